@@ -5,6 +5,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
 
 const imports = /(?:\bfrom|\bimport)\s*\(?\s*["'](\.[^"']+)["']/g;
+const bundledScripts = /\bbundledScriptPath\([^)]*\)/g;
 const paths = /["']([\w./-]+)\.[jt]s["']/g;
 
 /** Writes `dist/.npmignore`. `chunks` are the output files of the bundler, by absolute path, with the modules that they contain. */
@@ -30,7 +31,7 @@ export function writePackageFilter(dist, chunks) {
 
 /** The compiled modules whose path is a string in this module. A model passes its own URL to the checker's threads. */
 function loadedByPath(module, dist) {
-  const code = readFileSync(module, 'utf8').replaceAll(imports, '');
+  const code = readFileSync(module, 'utf8').replaceAll(imports, '').replaceAll(bundledScripts, '');
   const named = [...code.matchAll(paths)].flatMap(([, path]) =>
     [dirname(module), dist].map((base) => join(base, `${path}.js`)),
   );

@@ -49,7 +49,7 @@ export type UnknownReason =
 
 /** A violation that has no counterexample among the operations, such as a crash. */
 export interface NamedViolation {
-  /** The same in every run that hits the same bug: it has no times, addresses or node names. */
+  /** Identifies the bug across runs, so it has no times, addresses or node names. */
   readonly name: string;
   readonly sentence: string;
 }

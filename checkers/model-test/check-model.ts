@@ -12,7 +12,7 @@ export interface ModelTrial {
   readonly calls: readonly Call[];
   /** The possible results of a call. No value and an unknown outcome are always tested. */
   readonly results?: (call: Call) => readonly Result[];
-  /** The same seed gives the same walks; 1 by default. */
+  /** Determines the random walks. Default: 1. */
   readonly seed?: number;
   /** The number of walks from the initial state, of eight steps each; 200 by default. */
   readonly cases?: number;

@@ -80,7 +80,7 @@ function unbounded(title: string, electionMs: number): Promise<Scene> {
   });
 }
 
-/** The same adversary, but from `fromMs` on it can delay messages by at most `maxDelayMs`. */
+/** An adversary that can delay messages by at most `maxDelayMs` from `fromMs` on. */
 function bounded(title: string, fromMs: number): Promise<Scene> {
   return scene(title, { nodes: 3, flags: [`--election-ms=${defaultElectionMs}`] }, async (stage) => {
     const watch = watchLeaders(stage);

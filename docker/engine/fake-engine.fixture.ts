@@ -16,7 +16,7 @@ export interface FakeEngine extends AsyncDisposable {
   readonly host: string;
   /** The requests, in order. */
   readonly requests: readonly string[];
-  /** The same requests with their headers. */
+  /** The requests with their headers. */
   readonly received: readonly ReceivedRequest[];
 }
 

@@ -57,7 +57,7 @@ export async function checkHistoryFile(
   return checkRecorded(path, await readRecorded(path, requested), requested, listener);
 }
 
-/** Of the checkers that are inferred from a file, only the one for key-value stores has kinds of findings. */
+/** Among the checkers that are inferred from a file, only the kv checker supports `--allow`. */
 function refuseAllow({ allow }: CheckFileOptions): void {
   if (allow !== undefined) throw new UsageError('--allow needs --workload or a run directory');
 }

@@ -33,5 +33,5 @@ process.stdout.on('error', ({ code, message }: NodeJS.ErrnoException) => {
 const exitCode =
   process.env[servingVariable] === undefined
     ? parse(process.argv.slice(2))
-    : import('./serve-runs.ts').then(({ serveRuns }) => serveRuns());
+    : import('./simulation/warm-controller.ts').then(({ serveRuns }) => serveRuns());
 exitCode.then(end, (error: unknown) => end(reportError(error)));

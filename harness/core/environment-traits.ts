@@ -2,7 +2,7 @@
 // declared by name.
 
 export interface EnvironmentTraits {
-  /** The same test with the same seed repeats a run byte for byte. */
+  /** A test's seed reproduces its run byte for byte. */
   readonly isDeterministic: boolean;
   /** Time is simulated: a run takes CPU time rather than its time limit, and a busy machine does not change its result. */
   readonly hasVirtualTime: boolean;

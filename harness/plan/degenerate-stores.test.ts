@@ -62,7 +62,7 @@ const valueOf = (outcome: Outcome) => (outcome.type === 'ok' ? outcome.value : u
 const hasData = (outcome: Outcome) =>
   !['[]', '{}', '0', undefined].includes(JSON.stringify(valueOf(outcome)));
 
-/** The same form of reply, without any data. */
+/** Removes all data from a reply, but keeps its shape. */
 function emptied(call: Call, outcome: Outcome): Outcome {
   const value = valueOf(outcome);
   if (call.f === 'txn') return { type: 'ok', value: call.value ?? [] };

@@ -38,7 +38,7 @@ export function splitSamples(samples: readonly RerunSample[]): {
   return { before: samples.slice(0, best), after: samples.slice(best) };
 }
 
-/** Of runs that share one failure rate, whose prior is a beta distribution with these counts. */
+/** The log likelihood of runs that share one failure rate, whose prior is a beta distribution with these counts. */
 function logLikelihood(samples: readonly RerunSample[], priorFailures: number, priorPasses: number): number {
   let [failed, passed, sum] = [priorFailures, priorPasses, 0];
   for (const { runs, failures } of samples) {

@@ -28,7 +28,7 @@ function revisionsText(rows: readonly WatchRow[]): string {
   );
 }
 
-/** The same two columns for a terminal. */
+/** The written and delivered revisions as two columns of text, for a terminal. */
 export function watchDiagram({ written, delivered }: WatchEvidence): string[] {
   const cell = (row: WatchRow | undefined, mark: string): string => {
     if (row === undefined) return '';

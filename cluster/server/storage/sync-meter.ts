@@ -4,7 +4,7 @@ import { Histogram } from '../histogram.ts';
 import type { Host } from '../host.ts';
 import { storageError } from './storage-error.ts';
 
-/** The same limit as etcd's. */
+/** Syncs that take longer are logged. etcd uses this threshold too. */
 const slowSyncMs = 1000;
 
 /** Runs `sync`, which makes `path` durable. Rejects with StorageError. */

@@ -13,7 +13,7 @@ export interface ContainerClock {
   readonly clock: NodeClock;
   /** Call it after each start of the container, before its program starts. */
   prepare(): Promise<void>;
-  /** The same command with this clock. Throws ImpossibleFaultError if its clock cannot be changed. */
+  /** Wraps a command so that it sees this clock. Throws ImpossibleFaultError if its clock cannot be changed. */
   wrap(command: Command): Promise<Command>;
 }
 

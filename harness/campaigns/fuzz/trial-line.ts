@@ -65,7 +65,7 @@ export const trialLineShape = v.object({
   /** The name and ID of the container image that its nodes ran. */
   image: optional(v.string()),
   faults: optional(v.pipe(v.array(v.string()), v.readonly())),
-  /** Those of `faults` that never took effect, for example because the trial ended early. */
+  /** The drawn faults that never took effect, for example because the trial ended early. */
   unusedFaults: optional(v.pipe(v.array(v.string()), v.readonly())),
   /** Such as `sync=false`. */
   settings: optional(v.pipe(v.array(v.string()), v.readonly())),

@@ -53,7 +53,7 @@ interface Results {
 
 const MAX_VIOLATIONS = 200;
 
-/** `folder` is the run directory, relative to the campaign's directory. */
+/** `directory` is the run directory, relative to the campaign's directory. */
 export function attemptOf(resultsJson: string, directory: string, ms: number): Attempt {
   const { verdict, sentence, advice, result, versions, availability } = JSON.parse(resultsJson) as Results;
   return {

@@ -45,7 +45,7 @@ export interface CauseOptions {
   readonly tries: number;
   /** How many times to rerun the smallest variant. */
   readonly counted: number;
-  /** The same seed gives the same run. */
+  /** Whether a seed reproduces a run exactly. */
   readonly isExact: boolean;
   readonly signal: AbortSignal;
   /** Called with a progress line after each step. */

@@ -1,4 +1,4 @@
-// Runs commands in the process of the test, in a temporary folder: they take milliseconds, a process of their own half a second.
+// Runs commands in the process of the test, in a temporary directory: they take milliseconds, a process of their own half a second.
 // For commands that start no nodes and receive no signals.
 
 import { mkdtemp, rm } from 'node:fs/promises';

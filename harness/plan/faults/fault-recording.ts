@@ -96,7 +96,7 @@ export function recordedBands({ faults }: Pick<FaultRecording, 'faults'>): reado
 
 const nameOf = (word: string): string => word.replace(/:.*/s, '');
 
-/** The same calls with the same pauses between them. */
+/** Generates the recorded calls, with the recorded pauses between them. */
 export function recordedSchedule({ calls, lengthMs }: FaultRecording): OpGenerator {
   let ended = 0;
   const steps = calls.flatMap(({ atMs, tookMs, f, value }) => {

@@ -18,7 +18,7 @@ export interface FakeClient extends Client {
 
 export interface Interpreted {
   readonly ops: Op[];
-  /** The same ops, validated as a history. */
+  /** The recorded ops, validated as a history. */
   readonly history: History;
   readonly clients: readonly FakeClient[];
   readonly report: InterpreterReport | undefined;

@@ -18,7 +18,7 @@ export interface Injection {
   readonly breaksQuorum?: boolean;
   /** Its effect may outlast the heal, in which case the next injection is skipped until it is healed again. */
   readonly isLasting?: boolean;
-  /** It is usually followed by another injection instead of a heal. */
+  /** The injection is usually followed by another injection instead of a heal. */
   readonly isFollowed?: boolean;
 }
 

@@ -12,9 +12,9 @@ export interface Combination {
   readonly faults: readonly string[];
   readonly settings: readonly (readonly [name: string, value: string])[];
   readonly nodes: string;
-  /** It has many faults, and needs more time. */
+  /** The trial has many faults, and needs more time. */
   readonly isLong: boolean;
-  /** It opens a block, and may be the only trial of a short campaign. */
+  /** The trial opens a block, and may be the only trial of a short campaign. */
   readonly isFirst: boolean;
 }
 

@@ -8,7 +8,7 @@ export interface SearchedWorkload {
   readonly calls?: number;
   /** The calls that `--skip-calls` accepts. */
   readonly skippableCalls?: readonly string[];
-  /** It can be checked during the run. */
+  /** The workload can be checked during the run. */
   readonly endsEarly?: boolean;
 }
 
@@ -30,6 +30,6 @@ export interface StoreSearch {
   readonly settings?: Readonly<Record<string, readonly string[]>>;
   /** Its clients can switch to other nodes, and no guarantee depends on which node they use. */
   readonly canFollowLeader?: boolean;
-  /** It supports `--keep-connections`. */
+  /** The store supports `--keep-connections`. */
   readonly canKeepConnections?: boolean;
 }

@@ -24,7 +24,7 @@ const SIMULATED_REPEATS = 6;
 const manyClients = 64;
 const maxClients = 256;
 const clientCounts = [1, 2, 4, 8, 16, 32, 64, 128, maxClients];
-/** The same register with its keys divided among several Raft groups, whose leaders share the work. */
+/** The built-in register with its keys divided among several Raft groups, whose leaders share the work. */
 const sharded = 'register-sharded';
 const shardedLabel = `${maxClients} clients, 4 Raft groups`;
 const clusterSizes = [1, 3, 5, 7];

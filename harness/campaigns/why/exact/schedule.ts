@@ -98,7 +98,7 @@ export function cutAt(schedule: Schedule, ms: number): Schedule {
   return { ...schedule, endMs, injections };
 }
 
-/** The same run up to this time, and fresh randomness from then on. */
+/** A schedule that is unchanged up to `atMs`, and uses fresh randomness from then on. */
 export function reseededAt(schedule: Schedule, atMs: number, seed: number): Schedule {
   const earlier = timed('reseed', schedule.reseed).filter(([, ms]) => ms < Math.floor(atMs));
   return { ...schedule, reseed: [...earlier.map(([old, ms]) => fromTime(old, ms)), fromTime(seed, atMs)] };

@@ -41,7 +41,7 @@ export class HostNode extends RunningNode implements Node, NetNode {
   readonly #parts: HostNodeParts;
   #place: HostPlace;
   #pids: readonly number[];
-  /** It is gone, and has not come back. */
+  /** The node is down, and has not come back. */
   isOff = false;
 
   constructor(name: NodeName, parts: HostNodeParts) {

@@ -341,7 +341,7 @@ guard() {
 } 2>/dev/null
 `;
 
-/** The functions with the settings of a run. `folder` and `cgroups` replace the system's paths in tests. */
+/** The functions with the settings of a run. `directory` and `cgroups` replace the system's paths in tests. */
 export function hostFunctions(
   { mark, owner }: HostRun,
   { service = '', process = '', startCommand = '', stopCommand = '', pod = '' }: HostProcess,

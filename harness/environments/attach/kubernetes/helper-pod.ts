@@ -11,7 +11,7 @@ import { explainKubectl, type KubectlSettings, kubectl, kubectlCommand } from '.
 import { type Pod, podsOf, runLabel } from './pods.ts';
 
 export interface HelperSettings extends KubectlSettings {
-  /** It has a shell, nsenter, iptables and perl. */
+  /** An image with a shell, nsenter, iptables and perl. */
   readonly image: string;
 }
 

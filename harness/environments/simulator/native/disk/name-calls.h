@@ -10,7 +10,7 @@ typedef struct {
   u64 path, flags;
 } OpenArguments;
 
-/** Of `open`, `openat`, `openat2` or `creat`. */
+/** Decodes the arguments of `open`, `openat`, `openat2` or `creat`. */
 OpenArguments openArguments(const Thread *thread);
 /** For a call that opens a real file. */
 void trackOpen(Thread *thread);

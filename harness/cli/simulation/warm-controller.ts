@@ -1,10 +1,10 @@
 // The controller of a warm simulator: runs one `faultline test` after another, as the simulator hands them over.
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import { order, servingVariable } from '../environments/simulator/commands.ts';
-import { reloadUserFiles } from '../plan/user-files/user-file.ts';
-import { exitCodes } from '../run/exit-codes.ts';
-import { parse } from './parse.ts';
+import { order, servingVariable } from '../../environments/simulator/commands.ts';
+import { reloadUserFiles } from '../../plan/user-files/user-file.ts';
+import { exitCodes } from '../../run/exit-codes.ts';
+import { parse } from '../parse.ts';
 
 /** Simulated time in which the timeouts and connections of a finished run expire. */
 const drainMs = 180_000;
