@@ -50,18 +50,31 @@ static bool isInterpreter(const char *name) {
   return false;
 }
 
+static const char *baseName(const char *path) {
+  return strrchr(path, '/') == NULL ? path : strrchr(path, '/') + 1;
+}
+
+/** Uses the name under which it was started, because that may be a link to a file with another name. */
+static void nameExecutable(const Thread *thread, Executable *executable) {
+  char path[64], command[4096] = "";
+  snprintf(path, sizeof path, "/proc/%d/cmdline", thread->tid);
+  readFile(path, command, sizeof command);
+  const char *name = baseName(command);
+  snprintf(executable->name, sizeof executable->name, "%.*s", (int)strcspn(name, "\t\n"), name);
+}
+
 static Executable *executableOf(const Thread *thread) {
   char link[64], path[4096];
   struct stat file;
   snprintf(link, sizeof link, "/proc/%d/exe", thread->tid);
   if (stat(link, &file) != 0 || !readLink(link, path, sizeof path)) return NULL;
-  const char *name = strrchr(path, '/') == NULL ? path : strrchr(path, '/') + 1;
   for (Executable *known = executables; known != NULL; known = known->next)
     if (known->file.st_dev == file.st_dev && known->file.st_ino == file.st_ino) return known;
   Executable *executable = allocate(sizeof *executable);
   *executable = (Executable){.file = file, .next = executables};
-  snprintf(executable->name, sizeof executable->name, "%.*s", (int)strcspn(name, "\t\n"), name);
-  executable->table = isInterpreter(name) ? (FunctionTable){.source = "interpreter"} : readFunctionTable(link);
+  nameExecutable(thread, executable);
+  executable->table =
+      isInterpreter(baseName(path)) ? (FunctionTable){.source = "interpreter"} : readFunctionTable(link);
   executable->firstBytes = allocate((size_t)executable->table.count + 1);
   return executables = executable;
 }
