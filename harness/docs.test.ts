@@ -6,6 +6,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { parseNodeOptions } from '../cluster/server/options.ts';
 import { commandNames } from './cli/commands.ts';
 import { parse } from './cli/parse.ts';
+import { whyNoSyscallFault } from './core/syscall-faults.ts';
 import { anchorsOf, callsOf, flagsOf, linksOf, readPages, root } from './documents.fixture.ts';
 import { planTest } from './plan/plan-test.ts';
 
@@ -134,7 +135,9 @@ async function printed(words: readonly string[]): Promise<string> {
 
 function isPossible(fault: string, environment: string): boolean {
   try {
-    const system = /-(shard|group)$/.test(fault) ? 'register-sharded' : 'register';
+    const register = /-(shard|group)$/.test(fault) ? 'register-sharded' : 'register';
+    // The built-in register makes no system calls in the simulator.
+    const system = whyNoSyscallFault(fault) === undefined ? register : 'etcd';
     planTest({ workload: 'register', system, environment, nemesis: [fault] });
     return true;
   } catch {
