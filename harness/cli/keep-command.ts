@@ -88,7 +88,7 @@ export async function keepCommand(args: KeepArguments): Promise<number> {
     }
     if (reproduced.failures === 0) {
       print(
-        `Not kept: the violation was not reproduced in ${plural(reproduced.runs, 'try', 'tries')}, so a regression test would not catch it. Minimize it first with "faultline why", or raise --tries.`,
+        `Not kept: the violation was not reproduced in ${plural(reproduced.runs, 'run')}, so a regression test would not catch it. Minimize it first with "faultline why", or raise --tries.`,
       );
       return exitCodes.unknown;
     }
@@ -104,7 +104,7 @@ export async function keepCommand(args: KeepArguments): Promise<number> {
 }
 
 function countText({ failures, runs }: Reproduction): string {
-  return `reproduced in ${failures} of ${plural(runs, 'try', 'tries')}`;
+  return `reproduced in ${failures} of ${plural(runs, 'run')}`;
 }
 
 async function saveMeasured(

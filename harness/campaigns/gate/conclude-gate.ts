@@ -94,7 +94,7 @@ export function concludeGate(gate: Gate, today: string): GateVerdict {
   };
 }
 
-/** `planned` includes the tries that a finding's failure made unnecessary. */
+/** `planned` includes the runs that a finding's failure made unnecessary. */
 function testsClause(tests: readonly TestOutcome[], planned: number, { isRepetition, ended }: Gate): string {
   const isLeft =
     tests.some(({ state }) => state === 'not-run') && (ended === 'budget' || ended === 'failure');
@@ -103,9 +103,7 @@ function testsClause(tests: readonly TestOutcome[], planned: number, { isRepetit
     `${plural(tests.length, isRepetition === true ? 'run' : 'test')}: ${countsText(tests)}`,
     ...(isLeft ? [`(skipped by ${ended === 'budget' ? '--budget' : '--until-failure'})`] : []),
     ...(needless > 0
-      ? [
-          `(${plural(needless, 'more try', 'more tries')} skipped, because one failure decides a saved finding)`,
-        ]
+      ? [`(${plural(needless, 'more run')} skipped, because one failure decides a saved finding)`]
       : []),
   ].join(' ');
 }

@@ -2,6 +2,7 @@
 
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { plural } from '../../../checkers/plural.ts';
 import { writeReports } from '../../check/write-reports.ts';
 import type { SavedConfig } from '../../plan/config/saved-config.ts';
 import { findingText, type KeptFinding } from '../../plan/faults/saved-finding.ts';
@@ -31,7 +32,7 @@ export async function saveCause(cause: Cause, config: SavedConfig, signal: Abort
   const isTraced = found !== undefined && (await traceRun(shown.directory, signal));
   const messages = isTraced ? await savedMessages(shown.directory, run, found) : [];
   const what = violationSentence(run, true);
-  const saved = { sentence: tries === 0 ? what : `${what} in ${times} of ${tries} tries`, messages };
+  const saved = { sentence: tries === 0 ? what : `${what} in ${times} of ${plural(tries, 'run')}`, messages };
   await writeCause(shown.directory, run, saved, findingOfRun(run, workloadVariant.recording, config, true));
   return saved;
 }

@@ -37,7 +37,7 @@ it('a violation is explained, saved, and rerun by the gate until it is fixed', {
   expect((await place.start('replay', run)).stdout).toContain('The replay is identical');
 
   const kept = await place.start('keep', run, '--name', 'old-leader', '--tries', '4');
-  expect(kept.stdout).toMatch(/^Kept as faultline-findings\/old-leader\.json: reproduced in \d of 4 tries/);
+  expect(kept.stdout).toMatch(/^Kept as faultline-findings\/old-leader\.json: reproduced in \d of 4 runs/);
   const failing = await place.start(...gate, '--jobs', '1');
   expect(failing.stdout).toMatch(/^old-leader: still invalid in 1 of \d runs?$/m);
   expect(failing.stdout.replaceAll('\n', ' ')).toMatch(/more tr\w+ skipped, because one failure decides/);
@@ -50,7 +50,7 @@ it('a violation is explained, saved, and rerun by the gate until it is fixed', {
   await writeFile(file, text.replace(' --mutant stale-read', ''));
   const passing = await place.start(...gate);
   expect(passing.stdout.replaceAll('\n', ' ')).toMatch(
-    /old-leader: last invalid on \d+ \w+, now valid in 4 of 4 runs; it failed \d of 4 runs when it was saved, so the unfixed bug would pass 4 tries [\d.]+% of the time/,
+    /old-leader: last invalid on \d+ \w+, now valid in 4 of 4 runs; it failed \d of 4 runs when it was saved, so the unfixed bug would pass 4 runs [\d.]+% of the time/,
   );
   expect(passing.exitCode).toBe(exitCodes.valid);
 });

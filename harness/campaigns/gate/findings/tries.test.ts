@@ -23,6 +23,6 @@ it.each([
 
 it('too few tries are reported with their real chance', () => {
   expect(passChanceText({ failures: 2, runs: 14 }, 5)).toBe(
-    'the unfixed bug would pass 5 tries 40% of the time',
+    'the unfixed bug would pass 5 runs 40% of the time',
   );
 });

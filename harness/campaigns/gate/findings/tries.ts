@@ -1,5 +1,7 @@
 // How many tries a saved finding needs, from how often it reproduced. Pure.
 
+import { plural } from '../../../../checkers/plural.ts';
+
 export interface Reproduction {
   readonly failures: number;
   readonly runs: number;
@@ -26,10 +28,10 @@ export function triesFor(reproduction: Reproduction): number {
   return tries;
 }
 
-/** `the unfixed bug would pass 12 tries 0.9% of the time`, rounded up. */
+/** `the unfixed bug would pass 12 runs 0.9% of the time`, rounded up. */
 export function passChanceText(reproduction: Reproduction, tries: number): string {
   const percent = 100 * passChance(reproduction, tries);
   const rounded =
     percent < 0.1 ? 'less than 0.1' : percent < 1 ? Math.ceil(percent * 100) / 100 : Math.ceil(percent);
-  return `the unfixed bug would pass ${tries === 1 ? '1 try' : `${tries} tries`} ${rounded}% of the time`;
+  return `the unfixed bug would pass ${plural(tries, 'run')} ${rounded}% of the time`;
 }
