@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import * as fc from './fast-check.fixture.ts';
-import { bare, findFlaw, quoted } from './json-errors.ts';
+import { bare, findJsonError, quoted } from './json-errors.ts';
 
 function accepts(text: string): boolean {
   try {
@@ -41,11 +41,11 @@ const pieces = fc.constantFrom(
   'é',
 );
 
-describe('findFlaw', () => {
+describe('findJsonError', () => {
   it('accepts the same texts as JSON.parse, except for lossy ones', () => {
     fc.assert(
       fc.property(fc.array(pieces, { maxLength: 12 }), (parts) => {
-        const flaw = findFlaw(parts.join(''), 100);
+        const flaw = findJsonError(parts.join(''), 100);
         // These texts are valid JSON, but are rejected because JSON.parse would change them.
         const lossy = /appears twice|too large|too small|lose precision/.test(flaw?.what ?? '');
         if (!lossy) expect(flaw === undefined).toBe(accepts(parts.join('')));
@@ -57,7 +57,7 @@ describe('findFlaw', () => {
   it('accepts the output of JSON.stringify', () => {
     fc.assert(
       fc.property(fc.jsonValue({ maxDepth: 6 }), fc.constantFrom(0, 2), (value, indent) => {
-        expect(findFlaw(JSON.stringify(value, undefined, indent), 100)).toBeUndefined();
+        expect(findJsonError(JSON.stringify(value, undefined, indent), 100)).toBeUndefined();
       }),
     );
   });
@@ -76,7 +76,7 @@ describe('findFlaw', () => {
     ['[[[[1]]]]', 3, 'nested deeper than 3 levels'],
     ['{"a":{"b":1,"\\u0062":2}}', 12, 'the name "b" appears twice; duplicates are not allowed'],
   ])('reports the place and the flaw of %s', (text, at, what) => {
-    expect(findFlaw(text, 3)).toEqual({ at, what });
+    expect(findJsonError(text, 3)).toEqual({ at, what });
   });
 
   it.each([
@@ -91,13 +91,13 @@ describe('findFlaw', () => {
     '1797787498.123456790',
     '1.23456789e-320',
   ])('rejects %s, which would be read as another number', (text) => {
-    expect(findFlaw(`[${text}]`, 9)?.what).toMatch(/would lose precision|too large|too small/);
+    expect(findJsonError(`[${text}]`, 9)?.what).toMatch(/would lose precision|too large|too small/);
   });
 
   it('allows fractions to lose digits in members that are never compared', () => {
     const isCompared = (name: string): boolean => name === 'value';
-    expect(findFlaw('{"took":0.1234567890123456789,"value":1}', 9, isCompared)).toBeUndefined();
-    expect(findFlaw('{"took":1,"value":{"took":0.1234567890123456789}}', 9, isCompared)?.at).toBe(26);
+    expect(findJsonError('{"took":0.1234567890123456789,"value":1}', 9, isCompared)).toBeUndefined();
+    expect(findJsonError('{"took":1,"value":{"took":0.1234567890123456789}}', 9, isCompared)?.at).toBe(26);
   });
 
   it.each([
@@ -114,23 +114,23 @@ describe('findFlaw', () => {
     '1E+3',
     '0.30000000000000004',
   ])('accepts %s', (text) => {
-    expect(findFlaw(text, 9)).toBeUndefined();
+    expect(findJsonError(text, 9)).toBeUndefined();
   });
 
   it('accepts every number in the notation of JSON.stringify', () => {
     const numbers = fc.oneof(fc.double({ noNaN: true, noDefaultInfinity: true }), fc.maxSafeInteger());
     fc.assert(
       fc.property(numbers, (value) => {
-        expect(findFlaw(JSON.stringify(value), 9)).toBeUndefined();
+        expect(findJsonError(JSON.stringify(value), 9)).toBeUndefined();
       }),
     );
   });
 
   it('handles a hundred thousand brackets, and numbers and strings of a million characters', () => {
-    expect(findFlaw('['.repeat(100_000), 100)?.what).toBe('nested deeper than 100 levels');
-    expect(findFlaw('['.repeat(100_000), 200_000)?.what).toBe('unexpected end of input');
-    expect(findFlaw('9'.repeat(1_000_000), 9)?.what).toMatch(/^the number 9{40}… is too large$/);
-    expect(findFlaw(`"${'\\n'.repeat(500_000)}"`, 9)).toBeUndefined();
+    expect(findJsonError('['.repeat(100_000), 100)?.what).toBe('nested deeper than 100 levels');
+    expect(findJsonError('['.repeat(100_000), 200_000)?.what).toBe('unexpected end of input');
+    expect(findJsonError('9'.repeat(1_000_000), 9)?.what).toMatch(/^the number 9{40}… is too large$/);
+    expect(findJsonError(`"${'\\n'.repeat(500_000)}"`, 9)).toBeUndefined();
   });
 });
 

@@ -28,7 +28,7 @@ const literals = ['true', 'false', 'null'] as const;
  * outermost object, fractions must be exact only if `isCompared` returns true for the name; by default it
  * always does.
  */
-export function findFlaw(
+export function findJsonError(
   text: string,
   maxNesting: number,
   isCompared: (name: string) => boolean = () => true,

@@ -19,18 +19,18 @@ export const formats: readonly FormatEntry[] = [
   {
     name: 'jsonl',
     title: 'JSON',
-    description: 'an object for each op in JSON, on a line each or not: what a run records',
+    description: 'one JSON object per event, as a run records it',
   },
   {
     name: 'edn',
     title: 'EDN',
-    description: 'maps of EDN, one after the other or in a vector: history.edn of Jepsen',
+    description: "EDN maps, in sequence or in a vector, as in Jepsen's history.edn",
   },
-  { name: 'json', title: 'JSON', description: 'one array of objects: histories of elle-cli' },
+  { name: 'json', title: 'JSON', description: 'one array of objects, as elle-cli reads it' },
   {
     name: 'jepsen-log',
     title: 'a Jepsen log',
-    description: 'lines "PROCESS :TYPE :F VALUE": history.txt and jepsen.log of Jepsen',
+    description: 'lines "PROCESS :TYPE :F VALUE", as in history.txt and jepsen.log',
   },
   {
     name: 'csv',
@@ -40,7 +40,7 @@ export const formats: readonly FormatEntry[] = [
   {
     name: 'sessions',
     title: 'sessions of transactions',
-    description: 'r(key,value,session,transaction) of PolySI, Plume and IsoVista; JSON of dbcop',
+    description: 'r(key,value,session,transaction) from PolySI, Plume and IsoVista, or dbcop JSON',
   },
 ];
 

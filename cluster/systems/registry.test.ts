@@ -32,5 +32,5 @@ test('only systems of this package need no further software', () => {
     'primary-backup',
     'register-sharded',
   ]);
-  expect(systems.filter(({ isOurs }) => isOurs)).toEqual(ours);
+  expect(systems.filter(({ isBuiltIn }) => isBuiltIn)).toEqual(ours);
 });

@@ -37,7 +37,7 @@ export interface SystemEntry {
   /** The number of nodes: the default and the limits. */
   readonly nodes: { readonly default: number; readonly min: number; readonly max: number };
   /** The program is part of this package, so it also runs in the simulator. */
-  readonly isOurs: boolean;
+  readonly isBuiltIn: boolean;
   /** The source of a system that is written as users write theirs, as for `programPath`. */
   readonly file?: string;
   /** Throws UsageError for an option that the system does not have. */
@@ -52,7 +52,7 @@ export const systems: readonly SystemEntry[] = [
     name: 'register',
     about: 'the built-in Raft register; linearizable, unless --mutant injects a bug',
     nodes: anySize,
-    isOurs: true,
+    isBuiltIn: true,
     make: registerSystem,
   },
   registerWith('lease', 'the built-in register with lease reads; linearizable while clock drift is bounded'),
@@ -64,7 +64,7 @@ export const systems: readonly SystemEntry[] = [
       anySize,
       () => primaryBackupSystem(),
     ),
-    isOurs: true,
+    isBuiltIn: true,
   },
   {
     ...withoutMutants(
@@ -73,7 +73,7 @@ export const systems: readonly SystemEntry[] = [
       anySize,
       () => registerSystem({ groups: 4 }),
     ),
-    isOurs: true,
+    isBuiltIn: true,
   },
   fromFile(
     'dqlite',
@@ -221,7 +221,7 @@ export function systemNamed(name: string): SystemEntry | undefined {
 /** Faultline's register with another consistency of reads. */
 function registerWith(reads: Consistency, about: string): SystemEntry {
   const entry = withoutMutants(`register-${reads}`, about, anySize, () => registerSystem({ reads }));
-  return { ...entry, isOurs: true };
+  return { ...entry, isBuiltIn: true };
 }
 
 function etcdWith(name: string, about: string, options: EtcdOptions): SystemEntry {
@@ -254,7 +254,7 @@ function withoutMutants(
     name,
     about,
     nodes,
-    isOurs: false,
+    isBuiltIn: false,
     make({ mutant, groups, image }) {
       if (mutant !== undefined)
         throw new UsageError(`--mutant: only the register system has mutants, not ${name}`);

@@ -64,8 +64,8 @@ async function cleanLedgers(
   ids: ReadonlySet<string>,
   healed: number,
 ): Promise<number> {
-  const isOurs = (entries: readonly LedgerEntry[]) => entries.some(({ undo }) => isOn(ids, undo));
-  const report = existsSync(out) ? await clean(out, allUndoers, { isOurs, dryRun }) : { runs: [] };
+  const isSelected = (entries: readonly LedgerEntry[]) => entries.some(({ undo }) => isOn(ids, undo));
+  const report = existsSync(out) ? await clean(out, allUndoers, { isSelected, dryRun }) : { runs: [] };
   const lines = cleanedLines(report, dryRun);
   if (lines.length === 0 && healed === 0) lines.push('Nothing to heal in this cluster.');
   for (const line of lines) process.stdout.write(`${line}\n`);

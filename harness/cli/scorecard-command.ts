@@ -6,7 +6,7 @@ import { wrappedText } from '../../reports/text/wrap-text.ts';
 import {
   leftOutOf,
   scorecardCode,
-  standingWords,
+  standingLabels,
   summaryOf,
 } from '../campaigns/scorecard/conclude-scorecard.ts';
 import { planOf } from '../campaigns/scorecard/run-experiment.ts';
@@ -64,7 +64,7 @@ export async function scorecardCommand(args: ScorecardArguments): Promise<number
 }
 
 function rowLines({ title, standing, sentence }: Row): readonly string[] {
-  return [`${standingWords[standing].toUpperCase()}: ${title}`, `  ${sentence}`];
+  return [`${standingLabels[standing].toUpperCase()}: ${title}`, `  ${sentence}`];
 }
 
 function endText(scorecard: Scorecard, directory: string): string {
@@ -101,7 +101,7 @@ function settingOf(args: ScorecardArguments): Setting {
   const { system = 'register', env, nodes, mutant, seed } = args;
   const defaultEnvironment = isSystemFile(system)
     ? 'local'
-    : systemNamed(system)?.isOurs === false
+    : systemNamed(system)?.isBuiltIn === false
       ? 'docker'
       : 'sim';
   return {

@@ -34,7 +34,7 @@ export async function shrinkCommand({
   const isRun = await isRunPath(path);
   if (isRun) {
     const { system } = (await readSimulatedTest(path)).config;
-    if (system !== undefined && systemNamed(system)?.isOurs !== true)
+    if (system !== undefined && systemNamed(system)?.isBuiltIn !== true)
       return (await import('./why-command.ts')).whyCommand({
         run: path,
         out: undefined,

@@ -8,7 +8,7 @@ import type { Environment } from '../core/environment.ts';
 import { UsageError } from '../core/errors.ts';
 import { rememberStart } from '../core/started-here.ts';
 import { ownKeysInWords } from '../environments/attach/own-keys.ts';
-import { insidePlace } from '../environments/simulator/commands.ts';
+import { simulationDirectory } from '../environments/simulator/commands.ts';
 import { linuxSimulator } from '../environments/simulator/provider.ts';
 import { parseSavedConfig } from '../plan/config/saved-config.ts';
 import type { TestConfig } from '../plan/config/test-config.ts';
@@ -35,7 +35,7 @@ export async function testCommand(
   args: TestArguments,
   assignedPlace: Pick<TestConfig, 'name' | 'out'> = {},
 ): Promise<number> {
-  const inside = insidePlace();
+  const inside = simulationDirectory();
   const place = inside === undefined ? assignedPlace : { out: inside };
   if (inside !== undefined)
     (await import('../environments/simulator/prepare-controller.ts')).prepareController(Number(args.seed));

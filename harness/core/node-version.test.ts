@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { execa } from 'execa';
 import { describe, expect, it } from 'vitest';
-import { nodeComplaint, supportedNodes } from './node-version.ts';
+import { nodeVersionError, supportedNodes } from './node-version.ts';
 import { scriptPath } from './process/script-path.ts';
 
 /** Run before the program: it sees this version, and no export that newer versions added. */
@@ -17,14 +17,14 @@ describe('the supported versions of Node.js', () => {
   it.each(['20.19.0', '20.20.2', '22.2.0', '22.12.0', '23.0.0', '24.0.0', '30.1.0'])(
     '%s is supported',
     (version) => {
-      expect(nodeComplaint(version)).toBeUndefined();
+      expect(nodeVersionError(version)).toBeUndefined();
     },
   );
 
   it.each(['16.20.2', '18.20.4', '20.0.0', '20.18.3', '21.7.3', '22.0.0', '22.1.0'])(
     '%s is refused',
     (version) => {
-      expect(nodeComplaint(version)).toBe(
+      expect(nodeVersionError(version)).toBe(
         `this is Node.js ${version}; Faultline needs Node.js 20.19 or newer (except 21, 22.0 and 22.1)`,
       );
     },

@@ -12,7 +12,7 @@ export function isSupportedNode(version: string): boolean {
 }
 
 /** A one-line error message, or undefined if the version is supported. */
-export function nodeComplaint(version: string): string | undefined {
+export function nodeVersionError(version: string): string | undefined {
   if (isSupportedNode(version)) return undefined;
   return `this is Node.js ${version}; Faultline needs ${supportedNodesText}`;
 }

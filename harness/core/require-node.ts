@@ -1,6 +1,6 @@
 // The entry point imports this first, so that an unsupported Node.js version is reported before anything else fails.
 
-import { nodeComplaint } from './node-version.ts';
+import { nodeVersionError } from './node-version.ts';
 
-const message = nodeComplaint(process.versions.node);
+const message = nodeVersionError(process.versions.node);
 if (message !== undefined) throw new Error(`faultline: ${message}`);

@@ -84,7 +84,7 @@ export function dockerOptions({
 
 /** Built-in systems have their own simulator, which runs on every platform. */
 function isBuiltIn(system: TestConfig['system'] = 'register'): boolean {
-  return (typeof system === 'string' ? systemNamed(system)?.isOurs : system.isBuiltIn) === true;
+  return (typeof system === 'string' ? systemNamed(system)?.isBuiltIn : system.isBuiltIn) === true;
 }
 
 /** Whether the test runs in the simulator for Linux binaries. */

@@ -75,7 +75,7 @@ function* obstacles({ config, environment, system, entry, workload, faults, node
     if (nodes < min || nodes > max)
       yield `--nodes: ${nodes} nodes; allowed for ${entry.name}: ${min === max ? min : `${min} to ${max}`}`;
     const runsOthers = environments.find((each) => each.name === name)?.runsOthers ?? true;
-    if (!runsOthers && !entry.isOurs)
+    if (!runsOthers && !entry.isBuiltIn)
       yield `--system ${entry.name} needs a separate machine for each node: use --env docker, or --env sim on Linux`;
   }
   const { object = 'register', calls = workload.required } = workload;

@@ -4,7 +4,7 @@ import { styleText } from 'node:util';
 import { plural } from '../../checkers/plural.ts';
 import { isSimulated } from '../../reports/model/run-facts.ts';
 import { singleLine } from '../../reports/text/safe-text.ts';
-import { insidePlace } from '../environments/simulator/commands.ts';
+import { simulationDirectory } from '../environments/simulator/commands.ts';
 import type { PlanSummary, TestRun } from '../run/finished-run.ts';
 import type { RunObserver } from '../run/test-plan.ts';
 import { RunStatus } from './run-status.ts';
@@ -67,7 +67,7 @@ function plainProgress(plan: PlanSummary, stream: NodeJS.WriteStream, isVerbose:
     stream.write(`${((performance.now() - begun) / 1000).toFixed(1).padStart(6)} s  ${singleLine(text)}\n`);
   };
   // Inside the Linux simulator all times are simulated, the directory is temporary, and every write is part of the replayed run.
-  const isInside = insidePlace() !== undefined;
+  const isInside = simulationDirectory() !== undefined;
   const isSim = isSimulated({ plan }) && !isInside;
   const status = new RunStatus(plan, isSim);
   const sayOfRun = (text: string) => say(isSim ? `[${status.counts.seconds.toFixed(1)} s] ${text}` : text);

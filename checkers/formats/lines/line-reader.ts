@@ -9,7 +9,7 @@ import { foundOf } from '../../history/json-lines/operation-json.ts';
 import { KeyNumbers } from '../../history/key-numbers.ts';
 import { ABSENT, type Dictionary, pairDepth } from '../../history/value-dictionary.ts';
 import { type Json, maxNesting } from '../../json.ts';
-import { findFlaw } from '../../json-errors.ts';
+import { findJsonError } from '../../json-errors.ts';
 import { readEdn } from '../edn/read-edn.ts';
 import type { ImportedHistory } from '../rules/imported-history.ts';
 import { importError } from '../rules/imported-value.ts';
@@ -364,7 +364,7 @@ export class LineReader {
       if (integers.test(list)) return this.#dictionary.internCanonical(list);
     }
     if (!this.#isEdn) {
-      if (findFlaw(text, maxNesting) !== undefined) return FALLBACK;
+      if (findJsonError(text, maxNesting) !== undefined) return FALLBACK;
       return this.#dictionary.intern(convert(JSON.parse(text) as Json));
     }
     const [form, ...others] = readEdn(text, maxNesting);

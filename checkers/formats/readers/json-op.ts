@@ -4,7 +4,7 @@ import { requireHeapSpaceForJson } from '../../budget/heap-limit.ts';
 import { FormatError, type Place } from '../../history/history-file-error.ts';
 import { isOpField } from '../../history/operation.ts';
 import { type Json, maxNesting } from '../../json.ts';
-import { bare, findFlaw } from '../../json-errors.ts';
+import { bare, findJsonError } from '../../json-errors.ts';
 import type { ImportedHistory } from '../rules/imported-history.ts';
 import { type Fields, marks } from '../rules/imported-operation.ts';
 import { namedMicroOps } from '../rules/micro-operations.ts';
@@ -17,13 +17,13 @@ type Members = { readonly [name: string]: Json };
 
 /** Quotes the times that are too large for a double. Returns undefined if the text has any other problem. */
 export function toLosslessJson(text: string): string | undefined {
-  if (findFlaw(text, maxNesting + 2, isOpField) === undefined) return text;
+  if (findJsonError(text, maxNesting + 2, isOpField) === undefined) return text;
   const withQuotedTimes = text.replaceAll(
     largeNumber,
     (field: string, name: string, colon: string, digits: string) =>
       isTimeName(name) ? `"${name}"${colon}"${digits}"` : field,
   );
-  return withQuotedTimes === text || findFlaw(withQuotedTimes, maxNesting + 2, isOpField) !== undefined
+  return withQuotedTimes === text || findJsonError(withQuotedTimes, maxNesting + 2, isOpField) !== undefined
     ? undefined
     : withQuotedTimes;
 }

@@ -3,7 +3,7 @@
 import { FormatError } from '../../history/history-file-error.ts';
 import { isOpField } from '../../history/operation.ts';
 import { maxNesting } from '../../json.ts';
-import { bare, findFlaw, quoted } from '../../json-errors.ts';
+import { bare, findJsonError, quoted } from '../../json-errors.ts';
 import type { ImportedHistory } from '../rules/imported-history.ts';
 import { addJson, toLosslessJson } from './json-op.ts';
 import { placeIn, TextPlaces } from './text-of-bytes.ts';
@@ -67,7 +67,7 @@ function endOfItem(text: string, start: number): number | undefined {
 /** A syntax error before the item's last line means that the file is damaged, not truncated. */
 function handleTruncation(text: string, at: number, line: number, history: ImportedHistory): void {
   const item = text.slice(at);
-  const problem = findFlaw(item, maxNesting + 2, isOpField);
+  const problem = findJsonError(item, maxNesting + 2, isOpField);
   const isDamaged = history.builder.length === 0 || (problem?.at ?? 0) < item.trimEnd().lastIndexOf('\n');
   if (problem !== undefined && isDamaged) throw syntaxError(text, at, item, line, history);
   history.cutOff(placeIn(text, at, line), placeIn(text, text.length, line).line, item);
@@ -93,6 +93,6 @@ function syntaxError(
       place,
     );
   }
-  const problem = findFlaw(item, maxNesting + 2, isOpField);
+  const problem = findJsonError(item, maxNesting + 2, isOpField);
   return new FormatError(`invalid JSON op: ${problem?.what}`, placeIn(text, at + (problem?.at ?? 0), line));
 }

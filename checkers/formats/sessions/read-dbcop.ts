@@ -4,7 +4,7 @@
 import { requireHeapSpaceForJson } from '../../budget/heap-limit.ts';
 import { FormatError } from '../../history/history-file-error.ts';
 import { type Json, maxNesting } from '../../json.ts';
-import { bare, findFlaw } from '../../json-errors.ts';
+import { bare, findJsonError } from '../../json-errors.ts';
 import { placeIn } from '../readers/text-of-bytes.ts';
 import type { ImportedHistory } from '../rules/imported-history.ts';
 import { addSessions, type SessionOperation, type SessionTransaction } from './session-transactions.ts';
@@ -13,7 +13,7 @@ type Members = { readonly [name: string]: Json | undefined };
 
 /** Throws a FormatError, or a HistoryFileError. */
 export function readDbcop(text: string, history: ImportedHistory): void {
-  const problem = findFlaw(text, maxNesting);
+  const problem = findJsonError(text, maxNesting);
   if (problem !== undefined)
     throw new FormatError(`not a dbcop history: ${problem.what}`, placeIn(text, problem.at));
   requireHeapSpaceForJson(text);

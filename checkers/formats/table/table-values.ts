@@ -5,7 +5,7 @@ import { requireHeapSpaceForJson } from '../../budget/heap-limit.ts';
 import { exactText, isKeptByDouble } from '../../exact-number.ts';
 import { FormatError } from '../../history/history-file-error.ts';
 import { type Json, maxNesting } from '../../json.ts';
-import { bare, findFlaw } from '../../json-errors.ts';
+import { bare, findJsonError } from '../../json-errors.ts';
 
 const numberPattern = /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?$/;
 const decimalComma = /^-?(?:0|[1-9]\d*),\d+$/;
@@ -79,7 +79,7 @@ function jsonOf({ value: text, line }: Cell): Json | undefined {
   const closer = closers.get(text.charAt(0));
   if (closer === undefined) return undefined;
   requireHeapSpaceForJson(text);
-  const problem = findFlaw(text, maxNesting);
+  const problem = findJsonError(text, maxNesting);
   if (problem === undefined) return JSON.parse(text) as Json;
   // Plain text may be in brackets too, such as {3F2504E0-4F89-41D3-9A0C-0305E82C3301}.
   if (text.length > 1 && text.endsWith(closer) && !isJson(text)) return undefined;

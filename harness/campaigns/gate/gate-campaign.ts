@@ -21,7 +21,11 @@ export async function simulatorFallback(
   environment = 'sim',
   image?: string,
 ): Promise<{ readonly environment: string; readonly reason: string } | undefined> {
-  if (system === undefined || !traitsOf(environment).isDeterministic || systemNamed(system)?.isOurs === true)
+  if (
+    system === undefined ||
+    !traitsOf(environment).isDeterministic ||
+    systemNamed(system)?.isBuiltIn === true
+  )
     return undefined;
   const runsImage = await hasImage(defined({ system, image }));
   const reason = await whyNoSimulator({ runsImage });

@@ -72,7 +72,7 @@ export class TestRunner implements AsyncDisposable {
 
 /** A simulated built-in system leaves nothing behind in its worker. All other tests get a new process. */
 function canShareWorker({ system, environment }: RunnableTest): boolean {
-  return traitsOf(environment).isDeterministic && systemNamed(system)?.isOurs === true;
+  return traitsOf(environment).isDeterministic && systemNamed(system)?.isBuiltIn === true;
 }
 
 function howItEnded(outcome: TaskOutcome<number>): string {

@@ -2,7 +2,7 @@
 
 import { textTable } from '../../../reports/text/text-table.ts';
 import { type ComparedFigure, type Comparison, differencesTitle } from './comparison.ts';
-import { standingWords } from './conclude-scorecard.ts';
+import { standingLabels } from './conclude-scorecard.ts';
 
 /** Lines without a final newline. */
 export function comparisonText({ systems, rows, note }: Comparison): string {
@@ -11,7 +11,7 @@ export function comparisonText({ systems, rows, note }: Comparison): string {
     ...rows.flatMap(({ title, cells, measured, differences }) => {
       const labels = new Set(cells.flatMap(({ figures }) => figures.map(({ label }) => label)));
       return [
-        [title, ...cells.map(({ standing }) => standingWords[standing])],
+        [title, ...cells.map(({ standing }) => standingLabels[standing])],
         // A string, unlike a row of cells, spans the whole width.
         ...(measured === undefined ? [] : [`  ${measured}`]),
         ...[...labels].map((label) => [

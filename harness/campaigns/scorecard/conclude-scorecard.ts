@@ -5,7 +5,7 @@ import { exitCodes } from '../../run/exit-codes.ts';
 import { guarantees } from './guarantees/registry.ts';
 import type { Scorecard, Standing } from './scorecard.ts';
 
-export const standingWords: Readonly<Record<Standing, string>> = {
+export const standingLabels: Readonly<Record<Standing, string>> = {
   held: 'met',
   broken: 'not met',
   'not-shown': 'unknown',
@@ -13,9 +13,9 @@ export const standingWords: Readonly<Record<Standing, string>> = {
 
 /** `register: 4 guarantees met, 1 guarantee unknown`. */
 export function summaryOf({ rows, setting }: Scorecard): string {
-  const counts = (Object.keys(standingWords) as Standing[]).flatMap((standing) => {
+  const counts = (Object.keys(standingLabels) as Standing[]).flatMap((standing) => {
     const count = rows.filter((row) => row.standing === standing).length;
-    return count === 0 ? [] : [`${plural(count, 'guarantee')} ${standingWords[standing]}`];
+    return count === 0 ? [] : [`${plural(count, 'guarantee')} ${standingLabels[standing]}`];
   });
   const mutant = setting.mutant === undefined ? '' : ` [mutant ${setting.mutant}]`;
   return `${setting.system}${mutant}: ${counts.join(', ')}`;

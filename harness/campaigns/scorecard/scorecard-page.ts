@@ -9,15 +9,15 @@ import { factList, table } from '../../../reports/html/table.ts';
 import { shortened } from '../../../reports/text/safe-text.ts';
 import { momentOfDay } from '../../../reports/text/time-text.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
-import { leftOutOf, standingWords, summaryOf } from './conclude-scorecard.ts';
+import { leftOutOf, standingLabels, summaryOf } from './conclude-scorecard.ts';
 import { growthPicture } from './growth-picture.ts';
 import type { ExperimentResult, Row, Scorecard, Standing } from './scorecard.ts';
 import { valuesLegend, valuesPicture } from './values-picture.ts';
 
 export const standingLooks: Readonly<Record<Standing, Look>> = {
-  held: { mark: 'tick', word: standingWords.held, tone: 'good' },
-  broken: { mark: 'cross', word: standingWords.broken, tone: 'bad' },
-  'not-shown': { mark: 'question', word: standingWords['not-shown'], tone: 'info' },
+  held: { mark: 'tick', word: standingLabels.held, tone: 'good' },
+  broken: { mark: 'cross', word: standingLabels.broken, tone: 'bad' },
+  'not-shown': { mark: 'question', word: standingLabels['not-shown'], tone: 'info' },
 };
 
 export function scorecardPage(scorecard: Scorecard): string {

@@ -1,7 +1,7 @@
 // Checks a path from the command line with the given flags.
 
 import { type Json, maxNesting } from '../../../checkers/json.ts';
-import { bare, findFlaw, quoted } from '../../../checkers/json-errors.ts';
+import { bare, findJsonError, quoted } from '../../../checkers/json-errors.ts';
 import { currentName } from '../../../checkers/linearizability/check-subhistory.ts';
 import { MAX_THREADS } from '../../../checkers/linearizability/threads/thread-pool.ts';
 import { everyAlgorithm } from '../../../checkers/objects/registry.ts';
@@ -112,7 +112,7 @@ function threadsOf(text: string): number {
 
 function initialOf(text: string): NonNullable<CheckFileOptions['initial']> {
   if (text === 'unknown') return text;
-  const flaw = findFlaw(text, maxNesting);
+  const flaw = findJsonError(text, maxNesting);
   if (flaw === undefined) return { value: JSON.parse(text) as Json };
   const found = text.trim() === '' ? 'nothing' : bare(text);
   throw new UsageError(

@@ -6,7 +6,7 @@ import type { Environment, Node } from '../../core/environment.ts';
 import { EnvironmentError, UsageError } from '../../core/errors.ts';
 import { linksOf } from '../../core/links.ts';
 import type { Administration, System } from '../../core/system.ts';
-import { oneAlone } from '../../run/nemesis/network/grudges.ts';
+import { isolateOne } from '../../run/nemesis/network/grudges.ts';
 import type { ClusterAction } from '../arguments/cluster-arguments.ts';
 
 const actionTimeoutMs = 30_000;
@@ -105,7 +105,7 @@ export function clusterActions(
     },
     async cut({ name }) {
       isolated.add(name);
-      await net.cut(oneAlone(names, name));
+      await net.cut(isolateOne(names, name));
       return `${name} is isolated from the other nodes, but clients still reach it; to heal it: faultline cluster heal ${name}`;
     },
     async heal({ name }) {

@@ -1,7 +1,7 @@
 // The controller of a warm simulator: runs one `faultline test` after another, as the simulator hands them over.
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import { order, servingVariable } from '../../environments/simulator/commands.ts';
+import { sendCommand, servingVariable } from '../../environments/simulator/commands.ts';
 import { reloadUserFiles } from '../../plan/user-files/user-file.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
 import { parse } from '../parse.ts';
@@ -15,8 +15,8 @@ export async function serveRuns(): Promise<number> {
   // Each run may add an exit handler.
   process.setMaxListeners(0);
   const environment = { ...process.env };
-  for (let line = order('start-run'); line !== ''; line = order('start-run')) {
-    order('finish-run', await parse(JSON.parse(line) as string[]));
+  for (let line = sendCommand('start-run'); line !== ''; line = sendCommand('start-run')) {
+    sendCommand('finish-run', await parse(JSON.parse(line) as string[]));
     await sleep(drainMs);
     // The timer of this sleep is released in the next turn.
     await new Promise(setImmediate);

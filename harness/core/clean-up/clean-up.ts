@@ -52,7 +52,7 @@ const maxDepth = 2;
 
 export interface CleanOptions {
   /** Selects the runs to clean by their open entries. Default: all runs. */
-  readonly isOurs?: (entries: readonly LedgerEntry[]) => boolean;
+  readonly isSelected?: (entries: readonly LedgerEntry[]) => boolean;
   /** Change nothing, and list in `removed` what would be removed. */
   readonly dryRun?: boolean;
 }
@@ -101,7 +101,7 @@ async function directoriesWithLedger(directory: string, depth: number): Promise<
 async function cleanRun(
   directory: string,
   undoers: Readonly<Record<string, Undoer>>,
-  { isOurs: shouldClean = () => true, dryRun = false }: CleanOptions,
+  { isSelected: shouldClean = () => true, dryRun = false }: CleanOptions,
 ): Promise<CleanedRun> {
   const open = unsettledEntries(directory);
   const entries = shouldClean(open) ? open : [];

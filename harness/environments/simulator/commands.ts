@@ -13,16 +13,16 @@ export const servingVariable = 'FAULTLINE_SERVES_RUNS';
 export const mappingsVariable = 'FAULTLINE_PATH_MAPPINGS';
 
 /** In the simulation: the directory for runs, as the launcher has set it. Undefined outside. */
-export function insidePlace(): string | undefined {
+export function simulationDirectory(): string | undefined {
   return process.env[insideVariable];
 }
 
-/** From the seed of the simulation. */
+/** A random integer that the simulation's seed determines. */
 export function randomBelow(limit: number): number {
-  return Number(BigInt(order('random').trim()) % BigInt(limit));
+  return Number(BigInt(sendCommand('random').trim()) % BigInt(limit));
 }
 
-export function order(...words: readonly (string | number)[]): string {
+export function sendCommand(...words: readonly (string | number)[]): string {
   try {
     return readFileSync(`/sim/${words.join(' ')}`, 'utf8');
   } catch (error) {

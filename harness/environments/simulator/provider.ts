@@ -7,7 +7,7 @@ import type { Address, Capability, Environment, EnvironmentProvider } from '../.
 import { EnvironmentError, throwIfAborted } from '../../core/errors.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
 import { type RunTime, realTime } from '../../core/time/run-time.ts';
-import { insidePlace, mappingsVariable, order } from './commands.ts';
+import { mappingsVariable, sendCommand, simulationDirectory } from './commands.ts';
 import { SharedMoment } from './crash-moments.ts';
 import { takeImages } from './images/image-view.ts';
 import type { PathMapping } from './project-view.ts';
@@ -23,7 +23,7 @@ const time: RunTime = {
   // Counts from a whole millisecond, like the timers.
   now: () => Number(process.hrtime.bigint()),
   timers: { ...realTime.timers, afterIsSoon: true, tickNanos: nanosPerMs },
-  reseed: (seed) => void order('reseed', seed),
+  reseed: (seed) => void sendCommand('reseed', seed),
   measureLag: () => ({ stop: () => ({ p50: 0, p99: 0, max: 0 }) }),
 };
 
@@ -42,20 +42,20 @@ async function up({
   signal,
   onUnexpectedExit,
 }: Parameters<EnvironmentProvider['up']>[0]): Promise<Environment> {
-  if (insidePlace() === undefined)
+  if (simulationDirectory() === undefined)
     throw new EnvironmentError(
       'custom stores can only be simulated from the command line: faultline test … --env sim',
     );
   throwIfAborted(signal);
   const hosts = new Map(
-    order('machines', ...names)
+    sendCommand('machines', ...names)
       .trim()
       .split('\n')
       .map((line) => line.split(' ') as [string, string]),
   );
   // Disks note what was not synced, which takes time.
   const hasDisk = needs?.some((need) => diskCapabilities.includes(need)) === true;
-  if (hasDisk) order('disk', ...names);
+  if (hasDisk) sendCommand('disk', ...names);
   const place = (name: string, port: string): Address => ({
     host: hosts.get(name) ?? '',
     port: firstPort + ports.indexOf(port),

@@ -2,7 +2,7 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { NodeClock, NodeName } from '../../core/environment.ts';
-import { order } from './commands.ts';
+import { sendCommand } from './commands.ts';
 
 /** The wall-clock time at which every simulation starts. Must match native/cluster/clock.h. */
 export const simulatedEpochMs = 1_700_000_000_000;
@@ -10,18 +10,18 @@ export const simulatedEpochMs = 1_700_000_000_000;
 export function simulatedClock(name: NodeName): NodeClock {
   let strobing = new AbortController();
   const endStrobe = (): void => strobing.abort();
-  const aheadMs = (): number => Number(order('clock', name));
-  const bump = (byMs: number): void => void order('clock', name, Math.round(byMs));
+  const aheadMs = (): number => Number(sendCommand('clock', name));
+  const bump = (byMs: number): void => void sendCommand('clock', name, Math.round(byMs));
   return {
     async bump(byMs) {
       bump(byMs);
     },
     async setRate(rate) {
       endStrobe();
-      order('rate', name, rate);
+      sendCommand('rate', name, rate);
     },
     async setMonotonicRate(rate) {
-      order('monotonic-rate', name, rate);
+      sendCommand('monotonic-rate', name, rate);
     },
     async strobe({ deltaMs, periodMs, durationMs }) {
       endStrobe();
@@ -37,8 +37,8 @@ export function simulatedClock(name: NodeName): NodeClock {
     },
     async reset() {
       endStrobe();
-      order('rate', name, 1);
-      order('monotonic-rate', name, 1);
+      sendCommand('rate', name, 1);
+      sendCommand('monotonic-rate', name, 1);
       bump(-aheadMs());
     },
     async offsetMs() {

@@ -3,7 +3,7 @@
 import type { Evidence, Link, LinkRule, Net, NodeName } from '../../core/environment.ts';
 import { likelyLeaders, whyUnused } from '../../core/link-use.ts';
 import { linkName, linksOf, refusedLinks } from '../../core/links.ts';
-import { order } from './commands.ts';
+import { sendCommand } from './commands.ts';
 
 export function simulatedLinks(nodes: readonly NodeName[]): Net {
   const impose = (
@@ -13,7 +13,7 @@ export function simulatedLinks(nodes: readonly NodeName[]): Net {
   ): Promise<Evidence> => {
     const unused = whyUnused(rule.kind, links, linksInUse(nodes));
     const toClients = clients.flatMap((name) => [`controller>${name}`, `${name}>controller`]);
-    order(rule.kind, ...amounts(rule), ...links.map(pair), ...toClients);
+    sendCommand(rule.kind, ...amounts(rule), ...links.map(pair), ...toClients);
     const seen = Object.fromEntries([
       ...links.map((link) => [linkName(link), rule.kind]),
       ...clients.map((name) => [`clients→${name}`, rule.kind]),
@@ -29,11 +29,11 @@ export function simulatedLinks(nodes: readonly NodeName[]): Net {
     cut: (grudge, clients) => impose(refusedLinks(grudge), { kind: 'drop' }, clients),
     shape(links, rule) {
       if (rule !== undefined) return impose(links, rule);
-      order('pass', ...links.map(pair));
+      sendCommand('pass', ...links.map(pair));
       return passing(links);
     },
     heal() {
-      order('heal');
+      sendCommand('heal');
       return passing(linksOf(nodes));
     },
   };
@@ -63,13 +63,16 @@ function trafficBetween(nodes: readonly NodeName[], answer: string): readonly Tr
 
 /** By the rule of harness/core/link-use.ts, from the times that the simulator has noted for each link. */
 function linksInUse(nodes: readonly NodeName[]): readonly Link[] {
-  return trafficBetween(nodes, order('traffic')).filter(
+  return trafficBetween(nodes, sendCommand('traffic')).filter(
     ({ firstMs, lastMs, nowMs }) => nowMs - lastMs <= Math.max(100, lastMs - firstMs),
   );
 }
 
 /** By the times of the messages between the nodes. */
-export function leadersByTraffic(nodes: readonly NodeName[], answer = order('traffic')): readonly NodeName[] {
+export function leadersByTraffic(
+  nodes: readonly NodeName[],
+  answer = sendCommand('traffic'),
+): readonly NodeName[] {
   const traffic = trafficBetween(nodes, answer);
   return likelyLeaders(traffic.map(({ lastMs, nowMs, ...link }) => ({ ...link, ageMs: nowMs - lastMs })));
 }

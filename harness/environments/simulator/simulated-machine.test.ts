@@ -3,11 +3,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import type { UnexpectedExit } from '../../core/environment.ts';
-import { order } from './commands.ts';
+import { sendCommand } from './commands.ts';
 import { SharedMoment } from './crash-moments.ts';
 import { SimulatedMachine } from './simulated-machine.ts';
 
-vi.mock('./commands.ts', () => ({ order: vi.fn(), randomBelow: () => 1 }));
+vi.mock('./commands.ts', () => ({ sendCommand: vi.fn(), randomBelow: () => 1 }));
 
 /** Kills a node whose process gets `signal` as soon as the kill is armed. */
 async function killInterruptedBy(signal: NodeJS.Signals) {
@@ -24,7 +24,7 @@ async function killInterruptedBy(signal: NodeJS.Signals) {
     onUnexpectedExit: (exit) => exits.push(exit),
   });
   const commands: string[][] = [];
-  vi.mocked(order).mockImplementation((...argv: unknown[]) => {
+  vi.mocked(sendCommand).mockImplementation((...argv: unknown[]) => {
     commands.push(argv.map(String));
     if (String(argv[0]).startsWith('at ')) process.kill(machine.pid() as number, signal);
     return argv[0] === 'counters' ? '{}' : '';

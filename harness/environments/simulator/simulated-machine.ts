@@ -23,7 +23,7 @@ import { crashLog } from '../../core/process/process-log.ts';
 import { scriptPath } from '../../core/process/script-path.ts';
 import { type GroupLeader, spawnGroup } from '../../core/process/spawn-group.ts';
 import { signalProcesses } from '../local/agent/signal-processes.ts';
-import { order } from './commands.ts';
+import { sendCommand } from './commands.ts';
 import { drawMomentAfterStart, type Moment, type SharedMoment } from './crash-moments.ts';
 import type { ShownImages } from './images/image-view.ts';
 import { SimulatedImage } from './images/simulated-image.ts';
@@ -101,7 +101,7 @@ export class SimulatedMachine implements Node {
   async wipe(): Promise<void> {
     if (this.#program !== undefined) throw this.#error('cannot wipe its data while its process is running');
     // A later power loss must not bring removed files back.
-    if (this.#parts.hasDisk) order('disk', this.name);
+    if (this.#parts.hasDisk) sendCommand('disk', this.name);
     for (const file of await readdir(this.dataDirectory)) {
       await rm(join(this.dataDirectory, file), { recursive: true });
     }
@@ -129,7 +129,7 @@ export class SimulatedMachine implements Node {
     const { code, signal } = await ended;
     this.#program = undefined;
     // A kill that is still armed would hit the next process, on this node and on those that share the moment.
-    if (this.#expectedExit === 'SIGKILL' && signal !== 'SIGKILL') order('kill', this.name);
+    if (this.#expectedExit === 'SIGKILL' && signal !== 'SIGKILL') sendCommand('kill', this.name);
     if (this.#expectedExit === 'any' || this.#expectedExit === signal) return;
     if (this.#exitsAreExcused || this.syscallFaults.explainsExit(this.#startedAt)) return;
     this.#parts.onUnexpectedExit({ node: this.name, code, signal, lastWords: crashLog(logFile, logStart) });
@@ -149,7 +149,7 @@ export class SimulatedMachine implements Node {
     if (exitCode !== 0) throw commandError(this.name, command.argv, `exit code ${exitCode ?? 'none'}`, all);
     this.image?.handOverData();
     // Stores are not to blame for the loss of a configuration file that was written for them.
-    if (this.#parts.hasDisk) order('disk', this.name);
+    if (this.#parts.hasDisk) sendCommand('disk', this.name);
     return all;
   }
 
@@ -180,7 +180,7 @@ export class SimulatedMachine implements Node {
   readonly freezer = {
     freeze: (): Promise<void> => {
       this.#isFrozen = true;
-      return Promise.resolve(void order('freeze', this.name));
+      return Promise.resolve(void sendCommand('freeze', this.name));
     },
     thaw: async (): Promise<void> => {
       this.#thaw();
@@ -190,7 +190,7 @@ export class SimulatedMachine implements Node {
 
   #thaw(): void {
     this.#isFrozen = false;
-    order('thaw', this.name);
+    sendCommand('thaw', this.name);
   }
 
   /** Powering off discards unsynced data, if the environment was started with disks. */
@@ -202,18 +202,18 @@ export class SimulatedMachine implements Node {
       if (!(await eventually(() => this.#program === undefined, signalTimeoutMs)))
         throw this.#error('its process is still running after the power loss');
       // The process may have exited before the drawn moment came.
-      order('power', this.name, 'off');
-      return { lost: describeLosses(order('losses', this.name), this.#parts.directory) };
+      sendCommand('power', this.name, 'off');
+      return { lost: describeLosses(sendCommand('losses', this.name), this.#parts.directory) };
     },
     on: (): Promise<void> => {
       this.#isOff = false;
-      return Promise.resolve(void order('power', this.name, 'on'));
+      return Promise.resolve(void sendCommand('power', this.name, 'on'));
     },
   };
 
   end(): void {
     this.#expectedExit = 'any';
-    order('kill', this.name);
+    sendCommand('kill', this.name);
   }
 
   /**
@@ -221,10 +221,10 @@ export class SimulatedMachine implements Node {
    */
   async #endAt(moment: Moment, ending: string): Promise<void> {
     for (const { event, timeoutMs } of moment) {
-      order(`at ${event}: ${ending}`);
+      sendCommand(`at ${event}: ${ending}`);
       if (await eventually(() => this.#program === undefined, timeoutMs)) return;
     }
-    order(ending);
+    sendCommand(ending);
   }
 
   #momentToKill(): Moment {
@@ -242,7 +242,7 @@ export class SimulatedMachine implements Node {
 
   /** The simulator knows them. In a container, /proc also has processes from outside, and a search there would differ from run to run. */
   #processes(): readonly ProcessIdentity[] {
-    return (order('processes', this.name).match(/\d+/g) ?? []).flatMap(
+    return (sendCommand('processes', this.name).match(/\d+/g) ?? []).flatMap(
       (pid) => identityOf(Number(pid)) ?? [],
     );
   }
@@ -252,7 +252,7 @@ export class SimulatedMachine implements Node {
     // JavaScript adapters may pass numbers.
     const shown = (text: string | number): string => mapPaths(String(text), this.#parts.mappings);
     const variables = Object.entries(defined(env)).map(([name, value]) => [name, shown(value)] as const);
-    order('spawn');
+    sendCommand('spawn');
     return {
       argv: argv.map((word) => shown(word)),
       env: { ...Object.fromEntries(variables), [machineVariable]: this.name },

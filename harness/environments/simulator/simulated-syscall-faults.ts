@@ -4,7 +4,7 @@ import type { Json } from '../../../checkers/json.ts';
 import type { Node, NodeName } from '../../core/environment.ts';
 import { EnvironmentError } from '../../core/errors.ts';
 import type { SyscallFault, SyscallFaults } from '../../core/syscall-faults.ts';
-import { order, randomBelow } from './commands.ts';
+import { randomBelow, sendCommand } from './commands.ts';
 
 /** The simulator's answer to `counters`. Each counts from the start of the run. */
 type Counters = Readonly<Record<'diskCalls' | 'slowSyncs' | 'failedCalls' | 'delayedCalls', number>>;
@@ -45,14 +45,14 @@ export class SimulatedSyscallFaults implements SyscallFaults {
 
   inject(fault: SyscallFault): Promise<void> {
     this.#begin(fault.kind);
-    if (fault.kind === 'slow-thread') order('slow', this.#node, fault.activity, fault.delayMs);
+    if (fault.kind === 'slow-thread') sendCommand('slow', this.#node, fault.activity, fault.delayMs);
     else if (fault.kind === 'slow-disk') this.#setDisk('slow', fault.maxSyncMs);
     else this.#setDisk(fault.failing === 'writes' ? 'write-errors' : 'sync-errors', fault.count ?? unlimited);
     return Promise.resolve();
   }
 
   heal(kind: SyscallFault['kind']): Promise<number> {
-    if (kind === 'slow-thread') order('slow', this.#node, 'thread', 0);
+    if (kind === 'slow-thread') sendCommand('slow', this.#node, 'thread', 0);
     else
       for (const each of kind === 'slow-disk' ? ['slow'] : ['write-errors', 'sync-errors'])
         this.#setDisk(each, 0);
@@ -88,10 +88,10 @@ export class SimulatedSyscallFaults implements SyscallFaults {
   }
 
   #setDisk(fault: string, amount: number): void {
-    order('disk-fault', this.#node, fault, amount);
+    sendCommand('disk-fault', this.#node, fault, amount);
   }
 
   #counters(): Counters {
-    return JSON.parse(order('counters', this.#node)) as Counters;
+    return JSON.parse(sendCommand('counters', this.#node)) as Counters;
   }
 }

@@ -9,7 +9,7 @@ import { execa } from 'execa';
 import { expect, onTestFinished, test } from 'vitest';
 import { environmentContract } from '../../core/environment.contract.ts';
 import { askOverTcp, contractCommand } from '../../core/testdata/contract-over-tcp.ts';
-import { insidePlace, insideVariable } from './commands.ts';
+import { insideVariable, simulationDirectory } from './commands.ts';
 import { canSimulate, simulator } from './native/simulator.fixture.ts';
 import { linuxSimulator } from './provider.ts';
 
@@ -17,7 +17,7 @@ const skips = {
   'frees everything on disposal, which is idempotent': 'a simulation has one cluster',
 };
 
-if (insidePlace() === undefined)
+if (simulationDirectory() === undefined)
   test.skipIf(!canSimulate())(
     'simulated machines pass the suite for all environments',
     { timeout: 400_000 },

@@ -12,7 +12,7 @@ import type { System } from '../../core/system.ts';
 import { unknownName } from '../../core/unknown-name.ts';
 import { MessageNetwork } from '../../environments/messages/message-network.ts';
 import { withMessages } from '../../environments/messages/provider.ts';
-import { insidePlace } from '../../environments/simulator/commands.ts';
+import { simulationDirectory } from '../../environments/simulator/commands.ts';
 import { linuxSimulator } from '../../environments/simulator/provider.ts';
 import type { ResolvedConfig } from '../config/test-config.ts';
 
@@ -49,7 +49,7 @@ export function maelstromBinary(
     ...(workload === 'broadcast' && { broadcasts: topology }),
   });
   // Outside the simulator, the plan only describes what will run inside it.
-  const isOutside = base === linuxSimulator && insidePlace() === undefined;
+  const isOutside = base === linuxSimulator && simulationDirectory() === undefined;
   return { environment: isOutside ? base : withMessages(base, network), system };
 }
 

@@ -98,7 +98,8 @@ export class UncaughtErrors implements Disposable {
     const origin = clientCode.getStore();
     // Within a client call, an error from the bundle is an abort reason that the client did not handle.
     const directories = origin === undefined ? [...ownDirectories, 'bundle'] : ownDirectories;
-    if (isOurs(places, directories, this.#hasUserCode || origin !== undefined)) return this.#bug.abort(error);
+    if (isHarnessError(places, directories, this.#hasUserCode || origin !== undefined))
+      return this.#bug.abort(error);
     const message = errorText(error);
     const where = whereInClientCode(places, origin);
     // Numbers in messages may differ each time.
@@ -137,7 +138,7 @@ function atExit(code: number): void {
 }
 
 /** Skips stack frames in third-party packages, and attributes the error to their caller. */
-function isOurs(
+function isHarnessError(
   places: readonly SourceLine[],
   directories: readonly string[],
   hasUserCode: boolean,

@@ -1,4 +1,4 @@
-// What the cluster owes its clients after all faults were repaired: a leader, and a reply to each client.
+// What the cluster owes its clients after all faults were healed: a leader, and a reply to each client.
 
 import type { History } from '../../../../checkers/history/history.ts';
 import { wasForgotten } from './repeating-clients.ts';

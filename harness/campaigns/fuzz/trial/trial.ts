@@ -78,7 +78,7 @@ export const trialShape = v.object({
     ),
   ),
   eventPauseMs: v.exactOptional(positive),
-  /** The nodes that stay broken when all faults are repaired; by default none. */
+  /** The nodes that stay broken when all faults are healed; by default none. */
   core: v.exactOptional(
     v.pipe(
       v.picklist(['any', 'hearing', 'deaf leader']),
@@ -143,7 +143,7 @@ export function drawTrial(seed: number, mutant?: Mutant): Trial {
     rate: oneOf('rate', [25, 50, 100]),
     timeLimitMs: oneOf('time', [4_000, 6_000, 10_000]),
     nemesis,
-    // With a shorter interval, a strobed clock is repaired before its effect is observed.
+    // With a shorter interval, a strobed clock is healed before its effect is observed.
     nemesisIntervalMs: Math.max(oneOf('interval', [400, 800, 1_500]), nemesis.includes('clock') ? 800 : 0),
     values: oneOf('values', ['unique', 'unique', 'small']),
     opsPerKey: isList ? oneOf('items', [20, 60]) : oneOf('ops per key', [60, 200]),

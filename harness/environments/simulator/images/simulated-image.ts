@@ -22,7 +22,7 @@ import {
   type UnpackedImage,
 } from '../../../core/images/image-config.ts';
 import { resolveInRoot } from '../../../core/images/resolve-in-root.ts';
-import { order } from '../commands.ts';
+import { sendCommand } from '../commands.ts';
 import { type ImageUser, resolveUser } from './image-user.ts';
 import type { ShownImages } from './image-view.ts';
 import { copyAttributes, statOf, WritableLayer } from './writable-layer.ts';
@@ -139,7 +139,7 @@ export class SimulatedImage implements NodeImage {
     const volume = linked.find(([path]) => isWithin(workingDirectory, path));
     if (volume === undefined) upper.addDirectory(workingDirectory);
     else mkdirSync(join(volume[1], workingDirectory.slice(volume[0].length)), { recursive: true });
-    order('image', root, layer, directory);
+    sendCommand('image', root, layer, directory);
     this.#container = { layer, user };
     this.handOverData();
     return this.#container;

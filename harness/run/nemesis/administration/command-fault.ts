@@ -17,7 +17,7 @@ import {
 import { type Injection, scheduled } from '../fault-schedule.ts';
 import { type FaultDescription, type FaultOutcome, restoreOrder } from '../nemesis.ts';
 
-const ORDER_MS = 10_000;
+const COMMAND_TIMEOUT_MS = 10_000;
 
 export interface AdminCommands {
   /** The call that starts the fault. */
@@ -75,7 +75,7 @@ export function commandFault(
   };
 }
 
-export async function giveOrder(
+export async function runAdminCommand(
   context: FaultContext,
   f: string,
   evidence: Details,
@@ -91,7 +91,7 @@ export async function giveOrder(
     return { status: 'applied', evidence: { ...evidence, ms: elapsedMs(timer, begun) } };
   };
   try {
-    return (await withTimeout(timer, ORDER_MS, command, signal)) ?? skipped('timed out', evidence);
+    return (await withTimeout(timer, COMMAND_TIMEOUT_MS, command, signal)) ?? skipped('timed out', evidence);
   } catch (error) {
     return skipped(reasonOf(error), evidence);
   }

@@ -4,7 +4,7 @@
 import { type Details, type FaultContext, type FaultType, runningNodes, skipped } from '../fault-context.ts';
 import { commandTraits } from '../fault-traits.ts';
 import type { FaultOutcome } from '../nemesis.ts';
-import { commandFault, giveOrder } from './command-fault.ts';
+import { commandFault, runAdminCommand } from './command-fault.ts';
 
 const traits = {
   ...commandTraits(({ shards }) => shards !== undefined, 'the built-in register with --groups 4'),
@@ -90,7 +90,7 @@ const stopGroup: FaultType = commandFault(
     const everStopped = new Set<number>();
     const start = async (signal: AbortSignal) => {
       if (everStopped.size === 0) return skipped('no group was stopped');
-      return giveOrder(
+      return runAdminCommand(
         context,
         'start-group',
         { groups: [...everStopped] },
@@ -112,7 +112,7 @@ const stopGroup: FaultType = commandFault(
         const group = random.integer(shards.groups);
         everStopped.add(group);
         shards.stopped.add(group);
-        return giveOrder(context, 'stop-group', { group }, signal, async (timeoutSignal) => {
+        return runAdminCommand(context, 'stop-group', { group }, signal, async (timeoutSignal) => {
           await Promise.all(running.map((node) => shards.stop(group, node, timeoutSignal)));
         });
       },
@@ -137,7 +137,7 @@ async function moveShards(
   if (shards === undefined || running.length === 0) return skipped('no node is running');
   const [stopped] = shards.stopped;
   if (stopped !== undefined) return skipped(`group ${stopped} is stopped`, evidence);
-  return giveOrder(context, f, evidence, signal, async (timeoutSignal) => {
+  return runAdminCommand(context, f, evidence, signal, async (timeoutSignal) => {
     await Promise.all(moves.map(([shard, to]) => shards.move(shard, to, running, timeoutSignal)));
   });
 }

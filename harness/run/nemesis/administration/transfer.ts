@@ -4,7 +4,7 @@
 import { type FaultType, runningLeaders, runningMembers, skipped } from '../fault-context.ts';
 import { commandTraits } from '../fault-traits.ts';
 import { parseTargets } from '../targets.ts';
-import { commandFault, giveOrder } from './command-fault.ts';
+import { commandFault, runAdminCommand } from './command-fault.ts';
 
 /** Calls: `{f: 'transfer-leader', value?: [to]}` and `{f: 'settle-leader'}`, which reports the leaders. */
 export const transfer: FaultType = commandFault(
@@ -33,7 +33,7 @@ export const transfer: FaultType = commandFault(
           if (to === undefined) return skipped('no other node is running');
           const command = async (timeoutSignal: AbortSignal) =>
             administration.handOver?.(to, running, timeoutSignal);
-          return giveOrder(context, f, { targets: [to.name], from: leader }, signal, command);
+          return runAdminCommand(context, f, { targets: [to.name], from: leader }, signal, command);
         },
         async settle(signal) {
           const leaders = await runningLeaders(context, signal);

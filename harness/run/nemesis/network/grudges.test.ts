@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import * as fc from '../../../../checkers/fast-check.fixture.ts';
 import type { Grudge } from '../../../core/environment.ts';
 import { Stream } from '../../../core/random.ts';
-import { bridge, grudgeJson, halves, majoritiesRing, oneAlone, oneWay, refuses } from './grudges.ts';
+import { bridge, grudgeJson, halves, isolateOne, majoritiesRing, oneWay, refuses } from './grudges.ts';
 
 const names = (n: number) => Array.from({ length: n }, (_, i) => `n${i + 1}`);
 const sizes = fc.constantFrom(3, 4, 5, 7);
@@ -48,11 +48,11 @@ describe('grudges, as properties for 3, 4, 5 and 7 nodes', () => {
     );
   });
 
-  it('oneAlone: it hears only itself, and the others hear all but it', () => {
+  it('isolateOne: it hears only itself, and the others hear all but it', () => {
     fc.assert(
       fc.property(shuffled, (nodes) => {
         const alone = nodes[0] as string;
-        const grudge = oneAlone(nodes, alone);
+        const grudge = isolateOne(nodes, alone);
         expect(hears(nodes, grudge, alone)).toEqual([alone]);
         for (const node of nodes.slice(1)) expect(hears(nodes, grudge, node)).toEqual(nodes.slice(1).sort());
       }),

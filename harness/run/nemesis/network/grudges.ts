@@ -18,7 +18,7 @@ export function halves(nodes: Nodes): Grudge {
 }
 
 /** One node is cut off from the others, which stay connected. */
-export function oneAlone(nodes: Nodes, isolated: NodeName): Grudge {
+export function isolateOne(nodes: Nodes, isolated: NodeName): Grudge {
   return components([[isolated], nodes.filter((node) => node !== isolated)]);
 }
 

@@ -5,7 +5,7 @@ import type { Json } from '../../../../checkers/json.ts';
 import type { Grudge, NodeName } from '../../../core/environment.ts';
 import type { Random } from '../../../core/random.ts';
 import { preferring } from '../targets.ts';
-import { bridge, components, describeGrudge, halves, majoritiesRing, oneAlone, oneWay } from './grudges.ts';
+import { bridge, components, describeGrudge, halves, isolateOne, majoritiesRing, oneWay } from './grudges.ts';
 
 export interface PlannedPartition {
   /** Empty if the cluster is too small for the shape. */
@@ -25,10 +25,10 @@ type PickOne = (candidates: readonly NodeName[]) => NodeName;
 
 const isolateLeader: Plan = (nodes, _random, leader, pickOne) => {
   if (leader !== undefined)
-    return { grudge: oneAlone(nodes, leader), note: `the leader ${leader} is isolated` };
+    return { grudge: isolateOne(nodes, leader), note: `the leader ${leader} is isolated` };
   const isolated = pickOne(nodes);
   const note = `no node claims to be the leader, so a random node, ${isolated}, is isolated`;
-  return { grudge: oneAlone(nodes, isolated), note };
+  return { grudge: isolateOne(nodes, isolated), note };
 };
 
 const shapes = {
@@ -36,7 +36,7 @@ const shapes = {
   'random-halves': (nodes, random) => ({ grudge: halves(random.shuffle(nodes)) }),
   one(nodes, _random, _leader, pickOne) {
     const isolated = pickOne(nodes);
-    return { grudge: oneAlone(nodes, isolated), note: `${isolated} is isolated` };
+    return { grudge: isolateOne(nodes, isolated), note: `${isolated} is isolated` };
   },
   leader: isolateLeader,
   /** Isolates the leader, then its successor, and so on. */
@@ -45,11 +45,11 @@ const shapes = {
     const isolated = writer ?? pickOne(nodes);
     const note =
       writer === undefined ? 'no write has been acknowledged yet, so a random node' : 'the last writer';
-    return { grudge: oneAlone(nodes, isolated), note: `${note}, ${isolated}, is isolated` };
+    return { grudge: isolateOne(nodes, isolated), note: `${note}, ${isolated}, is isolated` };
   },
   follower(nodes, _random, leader, pickOne) {
     const isolated = pickOne(nodes.filter((node) => node !== leader));
-    return { grudge: oneAlone(nodes, isolated), note: `${isolated} is isolated` };
+    return { grudge: isolateOne(nodes, isolated), note: `${isolated} is isolated` };
   },
   'majorities-ring'(nodes, random) {
     const shuffled = random.shuffle(nodes);
