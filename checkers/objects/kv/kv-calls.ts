@@ -119,26 +119,29 @@ const shapes = {
 const nothing = {};
 const ignore: OnUnchecked = () => {};
 
+function membersOf(argument: Json | undefined, shape: Shape, onUnchecked: OnUnchecked): Members {
+  if (isJsonObject(argument)) return shape.read(argument, onUnchecked);
+  if (argument !== undefined) onUnchecked('value', false);
+  return nothing;
+}
+
+function need(f: string, isGiven: boolean, what: string): void {
+  if (!isGiven) throw new FormError(`${f === 'update' ? 'an' : 'a'} ${f} needs ${what}`);
+}
+
 /** Throws a FormError. */
 export function readRequest({ f, value }: Call, onUnchecked: OnUnchecked = ignore): Request {
   const argument = value ?? undefined;
-  const membersOf = (shape: Shape): Members => {
-    if (isJsonObject(argument)) return shape.read(argument, onUnchecked);
-    if (argument !== undefined) onUnchecked('value', false);
-    return nothing;
-  };
-  const need = (isGiven: boolean, what: string): void => {
-    if (!isGiven) throw new FormError(`${f === 'update' ? 'an' : 'a'} ${f} needs ${what}`);
-  };
   switch (f) {
     case 'put':
     case 'create':
-      need(argument !== undefined, 'a value');
+      need(f, argument !== undefined, 'a value');
       return { value: argument };
     case 'update':
     case 'delete': {
-      const { value: written, ifVersion, ifRevision } = membersOf(shapes[f]);
+      const { value: written, ifVersion, ifRevision } = membersOf(argument, shapes[f], onUnchecked);
       need(
+        f,
         f === 'delete' || (written !== undefined && (ifVersion ?? ifRevision) !== undefined),
         '{value, ifVersion}',
       );
@@ -150,15 +153,15 @@ export function readRequest({ f, value }: Call, onUnchecked: OnUnchecked = ignor
     }
     case 'batch': {
       const values = isJsonObject(argument) ? Object.values(argument) : [];
-      need(values.length > 0 && !values.includes(null), 'values by key');
+      need(f, values.length > 0 && !values.includes(null), 'values by key');
       return { value: argument };
     }
     case 'get':
-      membersOf(shapes.none);
+      membersOf(argument, shapes.none, onUnchecked);
       return nothing;
     case 'list': {
-      const { limit, after, token, revision: at } = membersOf(shapes.list);
-      need(after === undefined || typeof after === 'string', 'a key in after');
+      const { limit, after, token, revision: at } = membersOf(argument, shapes.list, onUnchecked);
+      need(f, after === undefined || typeof after === 'string', 'a key in after');
       return {
         limit: Number(revision(limit, 'limit') ?? 0) || undefined,
         after: after as string | undefined,
@@ -167,14 +170,14 @@ export function readRequest({ f, value }: Call, onUnchecked: OnUnchecked = ignor
       };
     }
     case 'watch': {
-      const { id, from } = membersOf(shapes.watch);
+      const { id, from } = membersOf(argument, shapes.watch, onUnchecked);
       // In etcd, revision 0 asks for the current one.
       return { id, revision: revision(from, 'from') || undefined };
     }
     case 'poll':
-      return { id: isJsonObject(argument) ? membersOf(shapes.watch).id : argument };
+      return { id: isJsonObject(argument) ? membersOf(argument, shapes.watch, onUnchecked).id : argument };
     case 'compact':
-      need(isRevision(argument), 'a revision');
+      need(f, isRevision(argument), 'a revision');
       return nothing;
     default:
       throw new FormError(`a key-value store supports only ${kvFunctions.join(', ')}`);
@@ -189,8 +192,14 @@ export function readReply(call: Call, answer: Json | undefined, onUnchecked: OnU
   if (f === 'list') return readList(answer, onUnchecked);
   if (f === 'watch' || f === 'poll') return readPoll(f, answer, onUnchecked);
   // Many recorders repeat the argument in the completion.
-  if (typeof answer === typeof call.value && sameValue(answer, call.value)) return nothing;
-  return readWrite(call, answer, onUnchecked);
+  return isEcho(answer, call.value) ? nothing : readWrite(call, answer, onUnchecked);
+}
+
+/** Compares the names of the members first, which is much cheaper than comparing two objects. */
+function isEcho(answer: Json, argument: Json | undefined): boolean {
+  if (isJsonObject(answer) && isJsonObject(argument))
+    for (const name in answer) if (answer[name] !== undefined && argument[name] === undefined) return false;
+  return sameValue(answer, argument);
 }
 
 function readGet({ key }: Call, answer: Json, onUnchecked: OnUnchecked): Reply {

@@ -35,7 +35,7 @@ export function omittedKeys(facts: Facts): ReadonlyMap<KvCall, readonly string[]
         keys.push(key);
         if (at === Infinity && list.invokedAt > (lastUses.get(key) ?? -1)) goneAt.set(key, list.completedAt);
       }
-      omitted.set(list, keys);
+      if (keys.length > 0) omitted.set(list, keys);
     });
   }
   return omitted;

@@ -96,7 +96,8 @@ function versionMeaning(calls: readonly KvCall[], numberOf: (revision: Revision)
   let [writesHaveRevisions, readsHaveVersions, readsHaveRevisions, differs] = [false, false, false, false];
   const keysWithVersions = new Set<string>();
   for (const { f, key, entries, version, revision, condition, outcome } of calls) {
-    for (const entry of entries ?? []) {
+    for (let i = 0; entries !== undefined && i < entries.length; i++) {
+      const entry = entries[i] as Entry;
       readsHaveVersions ||= entry.version !== undefined;
       readsHaveRevisions ||= entry.modRevision !== undefined;
       if (entry.version !== undefined && !isRevision(entry.version)) return 'own';

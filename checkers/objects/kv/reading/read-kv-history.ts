@@ -141,15 +141,13 @@ class Reader {
     let entries: readonly Entry[] = none;
     let invokedAt = id;
     if (f === 'list') {
-      entries =
-        reply.entries?.map((each) => ({ ...each, modRevision: this.#number(each.modRevision) })) ?? none;
+      entries = reply.entries?.map((each) => this.#entryOf(each.key, each)) ?? none;
       // A later page shows the snapshot of the first one, and a list at a given revision shows the past.
       if (request.revision !== undefined) invokedAt = -1;
       if (request.continues === true || request.revision !== undefined)
         invokedAt = this.#snapshots.get(revision) ?? invokedAt;
       else if (revision !== undefined && !this.#snapshots.has(revision)) this.#snapshots.set(revision, id);
-    } else if (value !== undefined)
-      entries = [{ key, value, version, modRevision: this.#number(modRevision) }];
+    } else if (value !== undefined) entries = [this.#entryOf(key, reply)];
     else if (Number(version ?? modRevision ?? 0) !== 0) this.#members.add('version of an absent key');
     this.#calls.push({
       id,
@@ -167,6 +165,10 @@ class Reader {
       isAtomic: reply.atomic === true || revision !== undefined,
       page: f === 'list' ? pageOf(request, reply, entries) : undefined,
     });
+  }
+
+  #entryOf(key: string, { value, version, modRevision }: Reply): Entry {
+    return { key, value, version, modRevision: this.#number(modRevision) };
   }
 
   #conditionOf(f: string, { ifVersion, ifRevision }: Request): Condition | undefined {

@@ -6,6 +6,7 @@ import { registerKey } from '../../register/register-model.ts';
 import type { Facts, KnownRevision } from '../facts/facts.ts';
 import type { Write } from '../facts/writes.ts';
 import type { Entry, KvCall, Version } from '../specification/kv-history.ts';
+import { sortedBy } from './sorted-by.ts';
 import {
   ABSENT,
   Access,
@@ -38,7 +39,7 @@ export class Steps {
     for (const known of facts.knownRevisions) if (known.writer === undefined) this.#addOpenRevision(known);
     calls.forEach((call, index) => this.#add(call, index));
     if (dialect.versions === 'opaque') this.#findReusedVersions();
-    const steps = this.#required.sort((a, b) => a.invokedAt - b.invokedAt);
+    const steps = sortedBy(this.#required, ({ invokedAt }) => invokedAt);
     const keys = [...this.#keys.values()];
     this.components = dialect.hasRevisions ? [componentOf(steps, keys)] : this.#split(steps, keys);
   }
@@ -57,16 +58,16 @@ export class Steps {
       else access.need = 'present';
     } else if (call.f === 'get') this.#expect(this.#addRead(index, key), entries[0]);
     else {
-      const seen = [...entries, ...this.#facts.omittedBy(call)];
       const step = call.isAtomic === true ? this.#requiredStep(index) : undefined;
-      const accesses = seen.map((each) => {
-        const name = typeof each === 'string' ? each : each.key;
+      const accessTo = (name: string, entry?: Entry): Access => {
         const access = step === undefined ? this.#addRead(index, name) : new Access(step, this.#key(name));
         access.step.isPart = step === undefined;
-        this.#expect(access, typeof each === 'string' ? undefined : each);
+        this.#expect(access, entry);
         return access;
-      });
-      if (step !== undefined) step.accesses = accesses;
+      };
+      const listed = entries.map((entry) => accessTo(entry.key, entry));
+      const omitted = this.#facts.omittedBy(call).map((name) => accessTo(name));
+      if (step !== undefined) step.accesses = listed.concat(omitted);
     }
   }
 
@@ -150,7 +151,15 @@ export class Steps {
     pool.steps.push(step);
     step.pool = pool;
     for (const { key, version, modRevision, writes: value } of step.accesses) {
-      key.optional ??= { all: [], byCondition: new Map(), general: [], firstInvoked: new Map(), usedHash: 0 };
+      key.optional ??= {
+        all: [],
+        byCondition: new Map(),
+        general: [],
+        firstInvoked: new Map(),
+        earliest: Infinity,
+        usedHash: 0,
+      };
+      key.optional.earliest = Math.min(key.optional.earliest, step.invokedAt);
       const { all, byCondition, general, firstInvoked } = key.optional;
       for (const each of value === ABSENT ? [value] : [value, SOME_VALUE])
         firstInvoked.set(each, Math.min(firstInvoked.get(each) ?? Infinity, step.invokedAt));
@@ -245,7 +254,10 @@ function componentOf(byInvocation: readonly Step[], keys: readonly Key[]): Compo
   return {
     keys,
     byInvocation,
-    byDeadline: byInvocation.toSorted((a, b) => a.deadline - b.deadline),
-    byStamp: byInvocation.filter(({ stamp }) => !Number.isNaN(stamp)).sort((a, b) => a.stamp - b.stamp),
+    byDeadline: sortedBy(byInvocation, ({ deadline }) => deadline),
+    byStamp: sortedBy(
+      byInvocation.filter(({ stamp }) => !Number.isNaN(stamp)),
+      ({ stamp }) => stamp,
+    ),
   };
 }

@@ -3,7 +3,7 @@
 import type { KnownRevision } from '../facts/facts.ts';
 import { Fingerprint, weightOf } from './fingerprint.ts';
 import type { KeyTransitions } from './key-transitions.ts';
-import type { Component, Key, KeyState, OpenRevision, Step } from './steps.ts';
+import type { Access, Component, Key, KeyState, OpenRevision, Step } from './steps.ts';
 
 /** A step with its effects. */
 export interface Move {
@@ -45,7 +45,7 @@ export class Configuration {
   readonly component: Component;
   readonly #knownRevisions: readonly KnownRevision[];
   readonly #openRevisions: ReadonlyMap<number, OpenRevision>;
-  readonly #fingerprint = new Fingerprint();
+  readonly #fingerprint: Fingerprint;
   /** Reads that may have become possible. */
   readonly #waking: Step[] = [];
 
@@ -65,7 +65,7 @@ export class Configuration {
       step.previous = last;
       last = step;
     }
-    for (const key of component.keys) this.#touch(key);
+    this.#fingerprint = new Fingerprint(component.keys);
   }
 
   get isComplete(): boolean {
@@ -106,7 +106,8 @@ export class Configuration {
   apply({ step, revision, read, states }: Move): void {
     step.revision = revision;
     this.#finish(step);
-    step.accesses.forEach((access, i) => {
+    for (let i = 0; i < step.accesses.length; i++) {
+      const access = step.accesses[i] as Access;
       const { key } = access;
       access.found = read[i];
       key.state = states[i] as KeyState;
@@ -116,7 +117,7 @@ export class Configuration {
         other = other.next
       )
         if (!other.step.isWrite) this.#waking.push(other.step);
-    });
+    }
     const reached = Number.isNaN(revision) ? step.stamp : revision;
     if (!(reached > this.revision)) return;
     this.revision = reached;
@@ -143,8 +144,7 @@ export class Configuration {
       }
       if (step.isDone || step.isWrite || !(Number.isNaN(step.stamp) || step.stamp === this.revision))
         continue;
-      if (step.accesses.every((access) => transitions.read(access, access.key.state) === access.key.state))
-        this.#finish(step);
+      if (isSatisfied(step, transitions)) this.#finish(step);
     }
     while (byStamp[this.stamped]?.isDone === true) this.stamped++;
   }
@@ -215,4 +215,11 @@ export class Configuration {
     this.#fingerprint.touch(key);
     if (key.optional !== undefined) this.changedKeys.add(key);
   }
+}
+
+/** Whether every access finds what it needs, and learns nothing new. */
+function isSatisfied({ accesses }: Step, transitions: KeyTransitions): boolean {
+  for (const access of accesses)
+    if (transitions.read(access, access.key.state) !== access.key.state) return false;
+  return true;
 }

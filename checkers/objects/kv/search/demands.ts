@@ -24,6 +24,7 @@ export class Demands {
   readonly #at: Configuration;
   readonly #transitions: KeyTransitions;
   readonly #byKey = new Map<Key, readonly Demand[]>();
+  #all: readonly Demand[] = [];
 
   constructor(at: Configuration, transitions: KeyTransitions) {
     this.#at = at;
@@ -32,13 +33,16 @@ export class Demands {
   }
 
   current(): readonly Demand[] {
+    if (this.#at.changedKeys.size === 0) return this.#all;
     for (const key of this.#at.changedKeys) {
       const demands = this.#demandsOf(key);
       if (demands.length === 0) this.#byKey.delete(key);
       else this.#byKey.set(key, demands);
     }
     this.#at.changedKeys.clear();
-    return this.#byKey.size === 0 ? [] : [...this.#byKey.values()].flat();
+    const all: Demand[] = [];
+    for (const demands of this.#byKey.values()) for (const demand of demands) all.push(demand);
+    return (this.#all = all);
   }
 
   #demandsOf(key: Key): readonly Demand[] {

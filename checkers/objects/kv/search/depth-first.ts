@@ -3,7 +3,7 @@
 import type { Budget, GaveUp } from '../../../checker.ts';
 import type { Configuration, Mark, Move } from './configuration.ts';
 import type { KeyTransitions } from './key-transitions.ts';
-import type { Moves } from './moves.ts';
+import type { Mode, Moves } from './moves.ts';
 import { neededKeys } from './needed-keys.ts';
 import type { Access, Key, Step } from './steps.ts';
 
@@ -35,24 +35,30 @@ const maxLookBack = 500;
 
 const noKeys: ReadonlySet<Key> = new Set();
 
+/**
+ * `jumping`: guided, and reconsiders only the choices that concern the key of a dead end. That avoids trying every combination of the
+ * choices on other keys, but may miss an order.
+ */
+export type Strategy = Mode | 'jumping';
+
 export interface Effort {
+  readonly strategy: Strategy;
+  /** The search ends once this many steps, in the order of their deadlines, are done. */
+  readonly goal: number;
   /** The number of moves without progress after which the search stalls. */
   readonly patience: number;
-  /**
-   * Whether to reconsider only the choices that concern the key of a dead end. That avoids trying every combination of the choices on
-   * other keys, but may miss an order.
-   */
-  readonly jumpsBack: boolean;
   readonly budget: Budget;
 }
 
-/** Leaves the order in `at.trail` if it finds one. */
+/** Continues from the current configuration, and leaves the order in `at.trail` if it finds one. */
 export function depthFirst(
   at: Configuration,
   moves: Moves,
   transitions: KeyTransitions,
-  { patience, jumpsBack, budget }: Effort,
+  { strategy, goal, patience, budget }: Effort,
 ): Outcome {
+  const jumpsBack = strategy === 'jumping';
+  const mode = jumpsBack ? 'guided' : strategy;
   const choices: Choice[] = [];
   /** By the position of the urgent step, and by fingerprint: the configurations from which no order exists, with the keys to blame. */
   const failed = new Map<number, Map<string, ReadonlySet<Key>>>();
@@ -75,11 +81,11 @@ export function depthFirst(
   let furthest = { urgent: -1, stamped: -1, work: 0, deadEnd: undefined as DeadEnd | undefined };
   for (let work = 0; ; work++) {
     at.settle(transitions);
-    if (at.isComplete) return { kind: 'found' };
+    if (at.isComplete || at.urgent >= goal) return { kind: 'found' };
     const cause = work % 1024 === 0 ? budget.giveUp(failures * bytesPerFailure) : undefined;
     if (cause !== undefined) return { kind: 'gave-up', cause };
     const blamed = failed.get(at.urgent)?.get(at.fingerprint());
-    const possible = blamed === undefined ? moves.list(jumpsBack) : [];
+    const possible = blamed === undefined ? moves.list(mode, jumpsBack) : [];
     let move = possible[0];
     if (possible.length > 1) choices.push({ mark: at.mark(), moves: possible, tried: 1, blamed: noKeys });
     if (move === undefined) {

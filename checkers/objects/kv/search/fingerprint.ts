@@ -11,16 +11,21 @@ export function mix(hash: number, number: number): number {
 function scramble(bits: number): number {
   const first = Math.imul(bits ^ (bits >>> 16), 0x85ebca6b);
   const second = Math.imul(first ^ (first >>> 13), 0xc2b2ae35);
-  return (second ^ (second >>> 16)) + 0x9e3779b9;
+  return ((second ^ (second >>> 16)) + 0x9e3779b9) | 0;
 }
-
-type Pair = readonly [number, number];
 
 export class Fingerprint {
   #low = 0;
   #high = 0;
-  readonly #changed = new Set<Key>();
-  readonly #shares = new Map<Key, Pair>();
+  readonly #changed: Key[] = [];
+
+  constructor(keys: readonly Key[]) {
+    for (const key of keys) {
+      key.lowShare = key.highShare = 0;
+      key.isShareStale = false;
+      this.touch(key);
+    }
+  }
 
   /** Adds a required step to the done ones, or removes it. */
   toggle({ call, stamp, accesses }: Step): void {
@@ -30,19 +35,22 @@ export class Fingerprint {
   }
 
   touch(key: Key): void {
-    this.#changed.add(key);
+    if (!key.isShareStale) this.#changed.push(key);
+    key.isShareStale = true;
   }
 
   /** `revision`: the store's. */
   text(revision: number): string {
     for (const key of this.#changed) {
-      const [low, high] = this.#shares.get(key) ?? [0, 0];
-      const share: Pair = key.pending === 0 ? [0, 0] : [hashOf(5, key), hashOf(6, key)];
-      this.#shares.set(key, share);
-      this.#low ^= low ^ share[0];
-      this.#high ^= high ^ share[1];
+      const low = key.pending === 0 ? 0 : hashOf(5, key);
+      const high = key.pending === 0 ? 0 : hashOf(6, key);
+      this.#low ^= key.lowShare ^ low;
+      this.#high ^= key.highShare ^ high;
+      key.lowShare = low;
+      key.highShare = high;
+      key.isShareStale = false;
     }
-    this.#changed.clear();
+    this.#changed.length = 0;
     return `${revision} ${this.#low} ${this.#high}`;
   }
 }

@@ -31,29 +31,23 @@ export class Moves {
   readonly #transitions: KeyTransitions;
   readonly #dialect: Dialect;
   readonly #coverage: WatchCoverage;
-  readonly #mode: Mode;
   readonly #demands: Demands;
+  #mode: Mode = 'guided';
   #moves: Move[] = [];
 
-  constructor(
-    at: Configuration,
-    transitions: KeyTransitions,
-    dialect: Dialect,
-    coverage: WatchCoverage,
-    mode: Mode,
-  ) {
+  constructor(at: Configuration, transitions: KeyTransitions, dialect: Dialect, coverage: WatchCoverage) {
     this.#at = at;
     this.#transitions = transitions;
     this.#dialect = dialect;
     this.#coverage = coverage;
-    this.#mode = mode;
     this.#demands = new Demands(at, transitions);
   }
 
   /** `isFocused`: leave out the moves that the urgent step does not wait for. */
-  list(isFocused: boolean): readonly Move[] {
+  list(mode: Mode, isFocused: boolean): readonly Move[] {
     const at = this.#at;
     const { frontier, nextStamp, component } = at;
+    this.#mode = mode;
     this.#moves = [];
     for (let i = at.stamped; i < component.byStamp.length; i++) {
       const step = component.byStamp[i] as Step;
@@ -76,7 +70,7 @@ export class Moves {
   #addOptional(): void {
     const at = this.#at;
     const open = at.nextOpen;
-    const [key] = open?.changes.keys() ?? [];
+    const key = open?.changes.keys().next().value;
     if (key?.optional !== undefined && at.nextKnown <= at.nextStamp) {
       for (const pool of this.#mode === 'guided' ? poolsFor(key, key.state) : key.optional.all)
         this.#addPool(pool, LATE, true);
@@ -84,15 +78,18 @@ export class Moves {
     const { hasRevisions, deletesTakeRevisions } = this.#dialect;
     const hasGap = at.revision < Math.min(at.nextKnown - 1, at.nextStamp);
     if (this.#mode === 'lenient' || (hasRevisions && deletesTakeRevisions && !hasGap)) return;
+    const demands = this.#demands.current();
+    if (demands.length === 0 && this.#mode === 'guided') return;
     const offered = new Set<Pool>();
-    for (const { pool, deadline, isCertain } of this.#demands.current()) {
+    for (const { pool, deadline, isCertain } of demands) {
       // A gap in the revisions does not come back, so a write that is certainly needed takes the first one.
       const rank = deadline + (!isCertain ? LATE : hasRevisions ? FIRST : 0);
       if (offered.size < offered.add(pool).size) this.#addPool(pool, rank, false);
     }
     if (this.#mode === 'guided') return;
     for (const { optional, pending } of at.component.keys) {
-      for (const pool of pending > 0 ? (optional?.all ?? []) : [])
+      if (pending === 0 || optional === undefined || optional.earliest >= at.frontier) continue;
+      for (const pool of optional.all)
         if (offered.size < offered.add(pool).size) this.#addPool(pool, LAST, false);
     }
   }
@@ -174,22 +171,30 @@ export class Moves {
     rank: number,
     open?: OpenRevision,
   ): void {
-    const written: KeyState[] = [];
-    for (const access of step.accesses) {
+    const written = states.slice();
+    for (let i = 0; i < written.length; i++) {
+      const access = step.accesses[i] as Access;
       const version = open?.changes.get(access.key)?.newVersion ?? Number.NaN;
-      const state = this.#transitions.write(access, states[written.length] as KeyState, revision, version);
+      const state = this.#transitions.write(access, states[i] as KeyState, revision, version);
       if (state === undefined || (Number.isNaN(step.stamp) && this.#mustWait(access))) return;
-      written.push(state);
+      written[i] = state;
     }
     this.#offer(step, revision, written, rank, states);
   }
 
   #offer(step: Step, revision: number, states: readonly KeyState[], rank: number, read = states): void {
-    const losesValue = ({ key: { state }, source }: Access, i: number): boolean =>
-      state.source !== undefined &&
-      state.source !== states[i]?.source &&
-      state.source.readers > Number(source === state.source);
-    if (!step.accesses.some(losesValue)) this.#moves.push({ step, revision, read, states, rank });
+    for (let i = 0; i < states.length; i++) {
+      const { key, source } = step.accesses[i] as Access;
+      const current = key.state.source;
+      // The move would overwrite a value that another access has yet to read.
+      if (
+        current !== undefined &&
+        current !== states[i]?.source &&
+        current.readers > Number(source === current)
+      )
+        return;
+    }
+    this.#moves.push({ step, revision, read, states, rank });
   }
 
   /** Whether another access must come first, because it could not come between the write and the last read of its value. */
@@ -212,13 +217,15 @@ export class Moves {
   }
 
   #read({ accesses }: Step): KeyState[] | undefined {
-    const states: KeyState[] = [];
-    for (const access of accesses) {
+    let states: KeyState[] | undefined;
+    for (let i = 0; i < accesses.length; i++) {
+      const access = accesses[i] as Access;
       const state = this.#transitions.read(access, access.key.state);
       if (state === undefined) return undefined;
-      states.push(state);
+      if (states === undefined) states = [state];
+      else states.push(state);
     }
-    return states;
+    return states ?? [];
   }
 
   #isEmptyDelete({ accesses }: Step, states: readonly KeyState[]): boolean {

@@ -12,6 +12,9 @@ export const NO_WRITE = -3;
 /** What an access needs. `other`: absent, or not at the version and revision. `present-or-absent`: at them, unless absent. */
 export type Need = 'nothing' | 'absent' | 'present' | 'other' | 'present-or-absent';
 
+const noAccesses: readonly Access[] = [];
+
+// Members that can be NaN are set in the constructors: with NaN as its initializer, V8 boxes the member in every instance.
 export class Step {
   /** The index of the call; -1 for a step that only requires a revision to have been reached. */
   readonly call: number;
@@ -20,7 +23,7 @@ export class Step {
   readonly deadline: number;
   /** The store's revision after the step; NaN if it is not known. */
   readonly stamp: number;
-  accesses: readonly Access[] = [];
+  accesses: readonly Access[] = noAccesses;
   isWrite = false;
   /** Whether the step is one key of a list that is not atomic. */
   isPart = false;
@@ -28,7 +31,7 @@ export class Step {
   pool: Pool | undefined = undefined;
   isDone = false;
   /** The revision that the write took; NaN if none. */
-  revision = Number.NaN;
+  revision: number;
   /** Links the pending steps without a stamp, by invocation. */
   previous: Step | undefined = undefined;
   next: Step | undefined = undefined;
@@ -38,6 +41,7 @@ export class Step {
     this.invokedAt = invokedAt;
     this.deadline = deadline;
     this.stamp = stamp;
+    this.revision = Number.NaN;
   }
 }
 
@@ -46,16 +50,16 @@ export class Access {
   readonly key: Key;
   need: Need = 'nothing';
   value = SOME_VALUE;
-  version = Number.NaN;
-  modRevision = Number.NaN;
+  version: number;
+  modRevision: number;
   /** The only write that can have stored the value that this access needs. */
   source: Access | undefined = undefined;
   /** A value, ABSENT or NO_WRITE. */
   writes = NO_WRITE;
-  newVersion = Number.NaN;
+  newVersion: number;
   /** The number of pending accesses whose source this is, and the last invocation among all of them. */
   readers = 0;
-  lastReader = -Infinity;
+  lastReader = -1;
   /** The key's state before the step was done, and with what the step learned from reading it. */
   before: KeyState | undefined = undefined;
   found: KeyState | undefined = undefined;
@@ -66,6 +70,7 @@ export class Access {
   constructor(step: Step, key: Key) {
     this.step = step;
     this.key = key;
+    this.version = this.modRevision = this.newVersion = Number.NaN;
   }
 }
 
@@ -120,6 +125,8 @@ export interface OptionalWrites {
   readonly general: Pool[];
   /** By value, including ABSENT and SOME_VALUE: the first invocation of a write that stores it. */
   readonly firstInvoked: Map<number, number>;
+  /** The first invocation among all of them. */
+  earliest: number;
   /** Identifies the set of those that have been used. */
   usedHash: number;
 }
@@ -137,6 +144,10 @@ export class Key {
   reusedVersions: Set<number> | undefined = undefined;
   /** The revisions that conditions name, but at which no change is known. */
   namedRevisions: number[] | undefined = undefined;
+  /** What the key contributes to the fingerprint, and whether it has changed since. */
+  lowShare = 0;
+  highShare = 0;
+  isShareStale = false;
 
   constructor(id: number, name: string) {
     this.id = id;

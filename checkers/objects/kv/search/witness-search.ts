@@ -9,10 +9,11 @@ import type { Facts } from '../facts/facts.ts';
 import { coveredRanges, WatchCoverage } from '../facts/watch-coverage.ts';
 import type { KvCall, Point, Version, Witness } from '../specification/kv-history.ts';
 import { Steps } from './build-steps.ts';
-import { Configuration } from './configuration.ts';
-import { type DeadEnd, depthFirst, type Outcome } from './depth-first.ts';
+import { Configuration, type Mark } from './configuration.ts';
+import { type DeadEnd, depthFirst, type Outcome, type Strategy } from './depth-first.ts';
 import { KeyTransitions, LenientTransitions } from './key-transitions.ts';
-import { type Mode, Moves } from './moves.ts';
+import { Moves } from './moves.ts';
+import { sortedBy } from './sorted-by.ts';
 import { ABSENT, type Component, type KeyState, NO_WRITE, type Step } from './steps.ts';
 
 export type SearchResult =
@@ -20,10 +21,11 @@ export type SearchResult =
   | { readonly kind: 'refuted'; readonly deadEnd: DeadEnd }
   | { readonly kind: 'gave-up'; readonly cause: GaveUp };
 
-/** `jumping`: guided, and reconsiders only the choices that concern the key of a dead end. */
-type Strategy = Mode | 'jumping';
-
 const firstPatience = 5_000;
+/** The quick search advances by this many steps at a time, and keeps only the choices within them. */
+const windowSteps = 500;
+/** How many earlier windows each attempt to get through a window searches again. */
+const retreats = [0, 1, 8];
 
 export class WitnessSearch {
   readonly #facts: Facts;
@@ -47,16 +49,49 @@ export class WitnessSearch {
 
   /** One pass in about linear time. Undefined if it is not enough. */
   quickly(): Witness | undefined {
-    this.#unsolved = this.#unsolved.filter((each) =>
-      this.#quickModes(each).every((mode) => this.#run(each, mode, firstPatience).kind !== 'found'),
-    );
+    this.#unsolved = this.#unsolved.filter((each) => !this.#runInWindows(each));
     return this.#unsolved.length === 0 ? this.#witness() : undefined;
   }
 
+  /** Changes the strategy only around a dead end, so that a long history is not searched again from its start. */
+  #runInWindows(component: Component): boolean {
+    const at = this.#start(component);
+    const moves = new Moves(at, this.#exact, this.#facts.kv.dialect, this.#coverage);
+    const strategies = this.#quickStrategies(component);
+    const start = at.mark();
+    const marks = [start];
+    const reaches = (goal: number): boolean => {
+      for (const retreat of retreats) {
+        if (retreat > 0 && marks.length === 1) break;
+        marks.length = Math.max(1, marks.length - retreat);
+        // Most dead ends come from the end of the previous window, where no strategy can undo them.
+        for (const strategy of retreat === 0 && marks.length > 1 ? strategies.slice(0, 1) : strategies) {
+          const effort = { strategy, goal, patience: firstPatience, budget: this.#budget };
+          at.undo(marks.at(-1) as Mark);
+          const { kind } = depthFirst(at, moves, this.#exact, effort);
+          if (kind === 'found' || kind === 'gave-up') return kind === 'found';
+        }
+      }
+      return false;
+    };
+    while (!at.isComplete) {
+      if (!reaches(at.urgent + windowSteps)) {
+        at.undo(start);
+        return false;
+      }
+      marks.push(at.mark());
+    }
+    this.#orders.push(at.trail);
+    return true;
+  }
+
   /** Revisions connect all keys, so a dead end on one key may be the fault of another. */
-  #quickModes({ keys }: Component): readonly Strategy[] {
-    if (keys.length === 1) return ['guided'];
-    return this.#facts.kv.dialect.hasRevisions ? ['guided', 'jumping'] : ['jumping', 'guided'];
+  #quickStrategies({ keys }: Component): readonly Strategy[] {
+    const last: Strategy[] = keys.some(({ optional }) => optional !== undefined) ? ['complete'] : [];
+    if (keys.length === 1) return ['guided', ...last];
+    return this.#facts.kv.dialect.hasRevisions
+      ? ['guided', 'jumping', ...last]
+      : ['jumping', 'guided', ...last];
   }
 
   /** Runs until the history is decided, or the budget is exhausted. */
@@ -81,24 +116,31 @@ export class WitnessSearch {
     return { kind: 'found', witness: this.#witness() };
   }
 
-  #run(component: Component, strategy: Strategy, patience: number): Outcome {
-    const jumpsBack = strategy === 'jumping';
-    const mode = jumpsBack ? 'guided' : strategy;
-    const { kv, knownRevisions } = this.#facts;
-    const revisions = {
+  #start(component: Component): Configuration {
+    const { kv, knownRevisions: known } = this.#facts;
+    return new Configuration(component, {
       initial: kv.dialect.initialRevision,
-      known: knownRevisions,
+      known,
       open: this.#steps.openRevisions,
-    };
-    const at = new Configuration(component, revisions);
+    });
+  }
+
+  #run(component: Component, strategy: Strategy, patience: number): Outcome {
+    const { kv } = this.#facts;
+    const at = this.#start(component);
     const transitions =
-      mode === 'lenient'
+      strategy === 'lenient'
         ? new LenientTransitions(kv.dialect, this.#mayKeepVersion, () => at.frontier)
         : this.#exact;
     const start = at.mark();
-    const moves = new Moves(at, transitions, kv.dialect, this.#coverage, mode);
-    const outcome = depthFirst(at, moves, transitions, { patience, jumpsBack, budget: this.#budget });
-    if (outcome.kind === 'found' && mode !== 'lenient') this.#orders.push(at.trail);
+    const moves = new Moves(at, transitions, kv.dialect, this.#coverage);
+    const outcome = depthFirst(at, moves, transitions, {
+      strategy,
+      goal: Infinity,
+      patience,
+      budget: this.#budget,
+    });
+    if (outcome.kind === 'found' && strategy !== 'lenient') this.#orders.push(at.trail);
     else at.undo(start);
     return outcome;
   }
@@ -123,7 +165,7 @@ export class WitnessSearch {
       points.push({ call, key: undefined, revision: undefined, versions: undefined });
       positions.push(completedAt);
     });
-    return sortedByPosition(points, positions);
+    return sortedBy(points, (_, i) => positions[i] as number);
   }
 
   /** The last state in which a write is current has everything that was learned about its version. */
@@ -139,27 +181,21 @@ export class WitnessSearch {
   }
 
   #pointOf({ call, isPart, isWrite, revision, accesses }: Step): Point {
-    const { versions } = this.#facts.kv.dialect;
-    const versionOf = (number: number): Version =>
-      versions === 'counter' ? number : (this.#steps.versions[number] ?? `\0unseen version of call ${call}`);
     return {
       call,
       key: isPart ? accesses[0]?.key.name : undefined,
       revision: isWrite && !Number.isNaN(revision) ? revision : undefined,
       versions:
-        isWrite && versions !== 'none'
-          ? accesses.map(({ writes, newVersion }) => (writes === ABSENT ? undefined : versionOf(newVersion)))
+        isWrite && this.#facts.kv.dialect.versions !== 'none'
+          ? accesses.map(({ writes, newVersion }) =>
+              writes === ABSENT ? undefined : this.#versionOf(newVersion, call),
+            )
           : undefined,
     };
   }
-}
 
-/** A stable counting sort. */
-function sortedByPosition(points: readonly Point[], positions: readonly number[]): Point[] {
-  const starts = new Int32Array(positions.reduce((max, position) => Math.max(max, position), 0) + 2);
-  for (const position of positions) (starts[position + 1] as number)++;
-  for (let i = 1; i < starts.length; i++) (starts[i] as number) += starts[i - 1] as number;
-  const sorted = points.slice();
-  points.forEach((point, i) => (sorted[(starts[positions[i] as number] as number)++] = point));
-  return sorted;
+  #versionOf(number: number, call: number): Version {
+    if (this.#facts.kv.dialect.versions === 'counter') return number;
+    return this.#steps.versions[number] ?? `\0unseen version of call ${call}`;
+  }
 }

@@ -122,6 +122,7 @@ export class KvStore {
     const key = this.#key(entry.key);
     const isDelete = entry.value === undefined;
     if (!isDelete && !this.#isNextVersion(key, entry)) return `it gave ${entry.key} an illegal version`;
+    const wasAbsent = key.current === undefined;
     key.current = isDelete ? undefined : entry;
     key.log.push(entry);
     if (isDelete) key.versions = undefined;
@@ -130,7 +131,7 @@ export class KvStore {
     for (const { present, log } of key.ranges) {
       log.push(entry);
       if (isDelete) present.delete(entry.key);
-      else present.add(entry.key);
+      else if (wasAbsent) present.add(entry.key);
     }
     return undefined;
   }

@@ -62,6 +62,7 @@ function replay(
   if (call.f === 'get') return store.get(call, call.key, call.entries?.[0]);
   if (call.f !== 'list')
     return call.outcome === 'rejected' ? store.reject(call) : store.write(call, point, now);
+  if (call.isAtomic === true) return store.list(call);
   const readBefore = lists.get(call)?.read;
   lists.delete(call);
   return store.list(call, readBefore);
