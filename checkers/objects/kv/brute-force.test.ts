@@ -15,6 +15,7 @@ import { type Recording, readKvHistory } from './reading/read-kv-history.ts';
 import { applyRules } from './rules/apply-rules.ts';
 import { Findings, watchKinds } from './rules/findings.ts';
 import { WitnessSearch } from './search/witness-search.ts';
+import { verifyKvWitness } from './specification/verify-witness.ts';
 
 const scale = process.env['FAULTLINE_LONG'] === '1' ? 20 : 1;
 
@@ -74,6 +75,25 @@ it('finds a witness for every history of a correct store, and no rule objects', 
     expect(ruleFindings(recording), about).toEqual([]);
   }
 }, 900_000);
+
+it.each(['revisions', 'etags', 'counters'] as const)(
+  'finds a witness with %s in one pass over many windows',
+  (versions) => {
+    const calls = ['get', 'put', 'create', 'update', 'delete', 'list'];
+    const shape = {
+      operations: 4000,
+      operationsPerPrefix: 1200,
+      clients: 10,
+      crashed: 0.05,
+      calls,
+      versions,
+    };
+    const recording = readKvHistory(simulatedKv(1, shape));
+    const witness = new WitnessSearch(new Facts(recording), [], budget({})).quickly();
+    expect(verifyKvWitness(recording, witness ?? [])).toBeUndefined();
+  },
+  120_000,
+);
 
 it.each([
   ['nothing', []],

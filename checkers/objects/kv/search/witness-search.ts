@@ -1,7 +1,7 @@
 // Searches for a witness of a key-value history, or proves that there is none.
 //
 // Reads are done as soon as they are possible, writes with known revisions in that order, and indeterminate writes only where a later
-// result needs them. A valid history therefore needs almost no backtracking. If that fails, the searches take turns with growing
+// result needs them. A valid history therefore needs almost no backtracking. If the quick search fails, all take turns with growing
 // effort: the guided ones, a lenient one that refutes quickly, and a complete one.
 
 import type { Budget, GaveUp } from '../../../checker.ts';
