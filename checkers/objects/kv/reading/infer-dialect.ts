@@ -96,8 +96,7 @@ function versionMeaning(calls: readonly KvCall[], numberOf: (revision: Revision)
   let [writesHaveRevisions, readsHaveVersions, readsHaveRevisions, differs] = [false, false, false, false];
   const keysWithVersions = new Set<string>();
   for (const { f, key, entries, version, revision, condition, outcome } of calls) {
-    for (let i = 0; entries !== undefined && i < entries.length; i++) {
-      const entry = entries[i] as Entry;
+    for (const entry of entries ?? []) {
       readsHaveVersions ||= entry.version !== undefined;
       readsHaveRevisions ||= entry.modRevision !== undefined;
       if (entry.version !== undefined && !isRevision(entry.version)) return 'own';
