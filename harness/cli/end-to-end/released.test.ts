@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import * as library from '../../library.ts';
+import { recordedFaults } from '../../plan/faults/recorded-faults.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
 import { type CommandDirectory, commandDirectory } from './tool-in-process.fixture.ts';
 
@@ -80,6 +81,34 @@ describe('a run directory', () => {
       expect.arrayContaining(pathsOf(before)),
     );
     expect(await readFile(join(place.path, 'run/report.html'), 'utf8')).toMatch(violation);
+  });
+});
+
+describe('the results of version 0.2.0', () => {
+  const archive = fileURLToPath(new URL('testdata/results-0.2.0.tar.gz', import.meta.url));
+
+  beforeAll(() => {
+    execFileSync('tar', ['-xzf', archive, '-C', place.path]);
+  });
+
+  it('a minimized run of a simulated store gets its verdict and its report again', async () => {
+    expect((await place.start('check', 'stored/minimized')).stdout).toMatch(/^INVALID: lost write/);
+    await place.start('report', 'stored/minimized');
+    const page = await readFile(join(place.path, 'stored/minimized/report.html'), 'utf8');
+    expect(page).toMatch(/point of no return/i);
+    expect(page).not.toContain('Requested but never applied');
+  });
+
+  it("a gate leads to its campaign's finding, and that campaign merges", async () => {
+    expect((await place.start('explain', 'stored/gate')).stdout).toMatch(/^INVALID: lost write/);
+    const merged = await place.start('merge', 'stored/gate/fuzz');
+    expect(merged.stdout).toContain('1 finding in 3 trials');
+    expect(merged.exitCode).toBe(exitCodes.violation);
+  });
+
+  it('a saved finding can be read', async () => {
+    const { recording } = await recordedFaults(join(place.path, 'stored/faultline-findings/lost-write.json'));
+    expect(recording.calls.map(({ f }) => f)).toEqual(['power-off', 'power-on']);
   });
 });
 

@@ -60,7 +60,9 @@ function datesText(run: TestRun): string {
 function warnings({ run, actions, facts }: RunView): Html | undefined {
   const { plan, verdict, problems, notes = [] } = run;
   const [advice, ...otherAdvice] = verdict.advice ?? [];
-  const unapplied = faultTotals(actions, plan.faults).filter(({ applied }) => applied === 0);
+  // A minimized run lists its fault calls, and leaves out the other faults on purpose.
+  const requested = 'faultCalls' in (plan.config ?? {}) ? [] : faultTotals(actions, plan.faults);
+  const unapplied = requested.filter(({ applied }) => applied === 0);
   const lines = [
     verdict.conclusion === 'valid' &&
       facts.outcomes.ok * 2 < facts.operations &&
