@@ -74,7 +74,7 @@ function withSavedConfig(plan: TestPlan, given: TestConfig): TestPlan {
 async function loadSystem(config: TestConfig): Promise<Pick<TestConfig, 'system'>> {
   const { system, environment, followLeader, image } = withDefaults(config);
   const path = typeof system === 'string' ? system : undefined;
-  if (path !== undefined) rejectMissingExtension(path);
+  if (typeof system === 'string' && !isSystemFile(path)) rejectMissingExtension(system);
   if (followLeader && !(await isStoreFile(path)))
     throw new UsageError('--follow-leader needs an adapter, such as --system ./my-store.mjs');
   if (!isSystemFile(path)) return {};

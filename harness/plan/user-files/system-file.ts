@@ -20,7 +20,7 @@ export function isSystemFile(name: string | undefined): name is string {
 
 /** Throws UsageError if `name` is not a built-in system but an adapter file without its extension. */
 export function rejectMissingExtension(name: string): void {
-  if (isSystemFile(name) || systemNamed(name) !== undefined) return;
+  if (systemNamed(name) !== undefined) return;
   const file = ['mjs', 'js', 'ts', 'mts', 'cjs']
     .map((extension) => `./${name}.${extension}`)
     .find(existsSync);
