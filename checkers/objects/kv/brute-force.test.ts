@@ -4,7 +4,8 @@
 import { expect, it } from 'vitest';
 import { type KvShape, simulatedKv, simulatedKvOps } from '../../bench/simulated-kv.ts';
 import { budget } from '../../checker.ts';
-import { History } from '../../history/history.ts';
+import { History, type NewOp } from '../../history/history.ts';
+import type { Json } from '../../json.ts';
 import { randomNumbers } from '../../random-numbers.ts';
 import { withWeakerReads } from './allow.ts';
 import { hasWitness, mutated } from './brute-force.fixture.ts';
@@ -94,6 +95,19 @@ it.each(['revisions', 'etags', 'counters'] as const)(
   },
   120_000,
 );
+
+it('refutes a stale read of a version that no write of a repeated value returned', () => {
+  const call = (f: string, argument: number | null, value: Json): NewOp[] => [
+    { type: 'invoke', time: 0, process: 0, f, key: 'a', value: argument },
+    { type: 'ok', time: 0, process: 0, f, key: 'a', value },
+  ];
+  const validityOf = (version: string): string => {
+    const writes = ['e1', 'e2'].flatMap((each) => call('put', 1, { version: each }));
+    const history = History.of([...writes, ...call('get', null, { value: 1, version })]);
+    return decide(readKvHistory(history), ['stale'], budget({})).validity;
+  };
+  expect(['e1', 'e3'].map(validityOf)).toEqual(['valid', 'invalid']);
+});
 
 it.each([
   ['nothing', []],

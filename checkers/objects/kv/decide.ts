@@ -8,6 +8,7 @@ import { Facts } from './facts/facts.ts';
 import type { Recording } from './reading/read-kv-history.ts';
 import { applyRules } from './rules/apply-rules.ts';
 import { type Finding, Findings, kvKinds } from './rules/findings.ts';
+import { unexplainedStaleRead } from './rules/stale-reads.ts';
 import { WitnessSearch } from './search/witness-search.ts';
 import type { KvHistory, Witness } from './specification/kv-history.ts';
 import { verifyKvWitness } from './specification/verify-witness.ts';
@@ -68,7 +69,9 @@ export function decide(recording: Recording, allow: readonly string[], budget: B
     witness = result.witness;
     rejected = verifyKvWitness(kv, witness, allow);
   }
-  return rejected === undefined
-    ? { validity: 'valid', found, checked: kv, witness }
-    : { validity: 'unknown', found, cause: { rejected } };
+  if (rejected === undefined) return { validity: 'valid', found, checked: kv, witness };
+  const stale = unexplainedStaleRead(facts, found, budget);
+  return stale === undefined
+    ? { validity: 'unknown', found, cause: { rejected } }
+    : { validity: 'invalid', found, violations: [stale] };
 }
