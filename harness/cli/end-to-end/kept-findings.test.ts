@@ -40,7 +40,7 @@ it('a violation is explained, saved, and rerun by the gate until it is fixed', {
   expect(kept.stdout).toMatch(/^Kept as faultline-findings\/old-leader\.json: reproduced in \d of 4 runs/);
   const failing = await place.start(...gate, '--jobs', '1');
   expect(failing.stdout).toMatch(/^old-leader: still invalid in 1 of \d runs?$/m);
-  expect(failing.stdout.replaceAll('\n', ' ')).toMatch(/more tr\w+ skipped, because one failure decides/);
+  expect(failing.stdout.replaceAll('\n', ' ')).toMatch(/more runs? skipped, because one failure decides/);
   expect(failing.exitCode).toBe(exitCodes.violation);
 
   const file = join(place.path, 'faultline-findings', 'old-leader.json');

@@ -74,7 +74,7 @@ describe.skipIf(!canSimulate)('the internals of a store', { timeout: 600_000 }, 
 
     await writeFile(join(place.path, 'server.cjs'), `console.log('starting');${server}`);
     const replayed = await place.start('replay', 'faultline-runs/latest');
-    expect(replayed.stdout).toContain('Changed since it was recorded: server.cjs\n');
+    expect(replayed.stdout).toContain('Changed since it was recorded: server.cjs.\n');
   });
 
   it('end a fuzz trial at a crash, which is reported by its reason, and count as coverage', async () => {

@@ -13,7 +13,7 @@ export interface Sighting {
   readonly revision: number | undefined;
 }
 
-/** `id` and `completedAt`: of the operation that saw it. */
+/** `visit` also gets the `id` and `completedAt` of the operation that made the sighting. */
 export function forEachSighting(
   { calls, watches }: KvHistory,
   visit: (seen: Sighting, id: number, completedAt: number) => void,

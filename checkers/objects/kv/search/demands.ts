@@ -6,7 +6,7 @@ import { type Access, type Key, type KeyState, NO_WRITE, type Pool } from './ste
 
 export interface Demand {
   readonly pool: Pool;
-  /** Of the access that needs it. */
+  /** The deadline of the access that needs this state. */
   readonly deadline: number;
   /** Whether no required write could serve that access instead. */
   readonly isCertain: boolean;

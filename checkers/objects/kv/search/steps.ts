@@ -85,7 +85,7 @@ export interface Versions {
   readonly version: number;
   readonly value: number;
   readonly rest: Versions | undefined;
-  /** Of the whole list, in any order. */
+  /** A hash of the whole list, independent of its order. */
   readonly hash: number;
   /** Whether the search chose one of the versions. */
   readonly hasGuess: boolean;
@@ -120,7 +120,7 @@ export const absent: KeyState = {
 /** The indeterminate writes of a key of which nothing was seen. */
 export interface OptionalWrites {
   readonly all: Pool[];
-  /** Those that need a particular version or revision, by that number, and the others. */
+  /** The pools that need a particular version or revision, by that number, and the others. */
   readonly byCondition: Map<number, Pool[]>;
   readonly general: Pool[];
   /** By value, including ABSENT and SOME_VALUE: the first invocation of a write that stores it. */
@@ -168,6 +168,6 @@ export interface Component {
   /** The steps that must be done, by invocation and by deadline. */
   readonly byInvocation: readonly Step[];
   readonly byDeadline: readonly Step[];
-  /** Those with a stamp, by stamp and then by invocation. */
+  /** The steps with a stamp, by stamp and then by invocation. */
   readonly byStamp: readonly Step[];
 }
