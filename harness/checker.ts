@@ -31,16 +31,6 @@ export {
 } from '../checkers/model-test/check-model.ts';
 export type { ObjectType } from '../checkers/object-type.ts';
 export { counter, counterType } from '../checkers/objects/counter/counter-model.ts';
-export { kvChecker } from '../checkers/objects/kv/kv-checker.ts';
-export { readKvHistory } from '../checkers/objects/kv/reading/read-kv-history.ts';
-export type {
-  Dialect as KvDialect,
-  KvCall,
-  KvHistory,
-  Witness as KvWitness,
-} from '../checkers/objects/kv/specification/kv-history.ts';
-export { KvStore } from '../checkers/objects/kv/specification/kv-store.ts';
-export { verifyKvWitness } from '../checkers/objects/kv/specification/verify-witness.ts';
 export { list, listType } from '../checkers/objects/list/list-model.ts';
 export { fencedLock, fencedLockType, mutex, mutexType } from '../checkers/objects/lock/lock-model.ts';
 export { kvAppend } from '../checkers/objects/map/kv-append-model.ts';

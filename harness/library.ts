@@ -27,6 +27,16 @@ import { runTest } from './run/run-test.ts';
 import { progress } from './terminal/progress.ts';
 
 export { parseHistory } from '../checkers/formats/read-history-file.ts';
+export { kvChecker } from '../checkers/objects/kv/kv-checker.ts';
+export { readKvHistory } from '../checkers/objects/kv/reading/read-kv-history.ts';
+export type {
+  Dialect as KvDialect,
+  KvCall,
+  KvHistory,
+  Witness as KvWitness,
+} from '../checkers/objects/kv/specification/kv-history.ts';
+export { KvStore } from '../checkers/objects/kv/specification/kv-store.ts';
+export { verifyKvWitness } from '../checkers/objects/kv/specification/verify-witness.ts';
 export { OnlineChecker, type OnlineOptions, type OnlineVerdict } from '../checkers/online/online-checker.ts';
 export type { CheckerSpec } from '../checkers/registry.ts';
 export type { GateConfig, GateTest } from './campaigns/gate/gate-config.ts';

@@ -166,7 +166,7 @@ await describeDocker('an image on a real engine', (engine) => {
     made.add(bare);
     await buildFrom(`FROM ${await defaultBase(engine)}\nENV PATH=/usr/sbin:/usr/bin:/sbin:/bin\n`, bare);
     await expect(ensureImage(engine, { software: 'register', base: bare, note, signal })).rejects.toThrow(
-      /step 4 of \d+ .* failed: the base image has no node in its PATH$/,
+      /step 4 of \d+ .* failed: the base image has no node in its PATH; .* pass it with --image instead of --base-image$/,
     );
   }, 300_000);
 });
