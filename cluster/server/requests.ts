@@ -196,7 +196,7 @@ export class Requests {
       this.#forward(ticket, pending, leader);
     } else {
       this.#leader = null;
-      this.#setTimeout(ticket, pending, leaderWaitMs, 'no-leader');
+      this.#startTimer(ticket, pending, leaderWaitMs, 'no-leader');
     }
   }
 
@@ -204,7 +204,7 @@ export class Requests {
     const { host, replica, serverRules } = this.#options;
     const { request } = pending;
     pending.stage = { at: 'raft' };
-    this.#setTimeout(ticket, pending, timeoutMs, this.#options.serverRules.timeoutError());
+    this.#startTimer(ticket, pending, timeoutMs, this.#options.serverRules.timeoutError());
     if (request.op === 'read') {
       const { consistency } = request;
       pending.readAt = host.clock.now();
@@ -233,7 +233,7 @@ export class Requests {
 
   #forward(ticket: number, pending: Pending, leader: NodeId): void {
     pending.stage = { at: 'leader', leader };
-    this.#setTimeout(ticket, pending, timeoutMs, this.#options.serverRules.timeoutError());
+    this.#startTimer(ticket, pending, timeoutMs, this.#options.serverRules.timeoutError());
     const id = `${this.#startId}-${ticket}`;
     if (!this.#options.send(leader, { kind: 'forward', id, request: pending.request })) {
       this.#settle(ticket, errorReply('not-forwarded'));
@@ -274,7 +274,7 @@ export class Requests {
   }
 
   /** Sets the time limit of the request and the error for when it expires. */
-  #setTimeout(ticket: number, pending: Pending, delayMs: number, code: ServerErrorCode): void {
+  #startTimer(ticket: number, pending: Pending, delayMs: number, code: ServerErrorCode): void {
     pending.timer?.cancel();
     pending.timer = this.#options.host.clock.timer(delayMs, () => this.#settle(ticket, errorReply(code)));
   }
