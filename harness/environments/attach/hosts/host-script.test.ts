@@ -161,12 +161,14 @@ test('signals reach what the program has started in another session', { timeout:
   await run(`${start} </dev/null >/dev/null 2>&1 &`);
   await expect.poll(() => run('find_program; set -- $pids; echo $#')).toEqual(['2', '0']);
   const [, server] = (await run('find_program; printf "%s\\n" $pids')) as [string, string];
-  expect(readFileSync(`/proc/${server}/comm`, 'utf8')).toBe('server\n');
+  // The child has the shell's name until it has executed the server.
+  await expect.poll(() => readFileSync(`/proc/${server}/comm`, 'utf8')).toBe('server\n');
   const stateOfServer = async () => (await run(`read_states ${server}; echo "state $letters"`))[0];
   await run('signal_program STOP paused 1000');
   expect(await stateOfServer()).toBe('state T');
   await run('signal_program CONT running 1000');
-  expect(await stateOfServer()).toBe('state S');
+  // A resumed process is runnable until it gets a CPU and sleeps again.
+  await expect.poll(stateOfServer).toBe('state S');
   await run('signal_program KILL dead 1000');
   expect(await stateOfServer()).toBe('state ');
 });
