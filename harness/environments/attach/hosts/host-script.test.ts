@@ -123,7 +123,8 @@ function host(mark: string, { service, isSilent = false }: { service?: string; i
     run: async (script: string) => {
       shell.stdin.write(commandLines(++id, script));
       const status = await line(new RegExp(`^done ${id} `));
-      const output = lines.filter((one) => one.startsWith(`out ${id} `)).map((one) => one.slice(6));
+      const prefix = `out ${id} `;
+      const output = lines.filter((one) => one.startsWith(prefix)).map((one) => one.slice(prefix.length));
       return [...output, status.slice(-1)];
     },
     /** The connection ends. */
