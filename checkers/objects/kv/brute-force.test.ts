@@ -110,7 +110,31 @@ it('refutes a stale read of a version that no write of a repeated value returned
 });
 
 it.each([
+  ['valid', 'put'],
+  ['invalid', 'create'],
+])('is %s if a stale read returns the value of one of two timed-out calls of %s', (validity, f) => {
+  const value = 1;
+  const op = (type: NewOp['type'], process: number, name: string, result: Json): NewOp => ({
+    type,
+    time: 0,
+    process,
+    f: name,
+    key: 'a',
+    value: result,
+  });
+  const history = History.of([
+    op('invoke', 0, 'put', 2),
+    op('ok', 0, 'put', { version: 'e1' }),
+    ...[1, 2].flatMap((process) => [op('invoke', process, f, value), op('info', process, f, value)]),
+    op('invoke', 0, 'get', null),
+    op('ok', 0, 'get', { value, version: 'e2' }),
+  ]);
+  expect(decide(readKvHistory(history), ['stale'], budget({})).validity).toBe(validity);
+});
+
+it.each([
   ['nothing', []],
+  ['stale reads', ['stale']],
   ['one kind', [...watchKinds, 'stale', 'spurious', 'inconsistent']],
 ])(
   'agrees with brute force on corrupted histories if it allows %s',
@@ -133,6 +157,7 @@ it.each([
       const isValid = hasWitness(weaker, allow);
       // The rules check more of a weakened read than its witness can show, such as the order of the revisions that it returned.
       if (weaker === recording || !isValid) expect(validity, about).toBe(isValid ? 'valid' : 'invalid');
+      expect(validity, about).not.toBe('unknown');
       if (allow.length > 0 || !isValid) continue;
       expect(ruleFindings(recording), about).toEqual([]);
       // The quick search rarely leaves anything for the other two.

@@ -8,8 +8,8 @@ import { Facts } from './facts/facts.ts';
 import type { Recording } from './reading/read-kv-history.ts';
 import { applyRules } from './rules/apply-rules.ts';
 import { type Finding, Findings, kvKinds } from './rules/findings.ts';
-import { unexplainedStaleRead } from './rules/stale-reads.ts';
-import { WitnessSearch } from './search/witness-search.ts';
+import { asEarlyGet, doubtfulEntries, impossibleState } from './rules/stale-reads.ts';
+import { type SearchResult, WitnessSearch } from './search/witness-search.ts';
 import type { KvHistory, Witness } from './specification/kv-history.ts';
 import { verifyKvWitness } from './specification/verify-witness.ts';
 
@@ -28,6 +28,14 @@ export function decide(recording: Recording, allow: readonly string[], budget: B
     );
     return violations.length === 0 ? undefined : { validity: 'invalid', found: findings, violations };
   };
+  const withoutWitness = (result: Exclude<SearchResult, { kind: 'found' }>, searched: Facts): Decision =>
+    result.kind === 'gave-up'
+      ? { validity: 'unknown', found, cause: result.cause }
+      : {
+          validity: 'invalid',
+          found,
+          violations: [explainDeadEnd(result.deadEnd, searched, allow, found, budget)],
+        };
   let kv: KvHistory = allow.includes('unexpected') ? withOutsideWrites(recording, found) : recording;
   if (allow.includes('unchanged')) kv = withSkippedWrites(kv, found);
   let facts = new Facts(kv);
@@ -59,19 +67,22 @@ export function decide(recording: Recording, allow: readonly string[], budget: B
   }
   if (witness === undefined) {
     const result = search.thoroughly();
-    if (result.kind === 'gave-up') return { validity: 'unknown', found, cause: result.cause };
-    if (result.kind === 'refuted')
-      return {
-        validity: 'invalid',
-        found,
-        violations: [explainDeadEnd(result.deadEnd, facts, allow, found, budget)],
-      };
+    if (result.kind !== 'found') return withoutWitness(result, facts);
     witness = result.witness;
     rejected = verifyKvWitness(kv, witness, allow);
   }
-  if (rejected === undefined) return { validity: 'valid', found, checked: kv, witness };
-  const stale = unexplainedStaleRead(facts, found, budget);
-  return stale === undefined
-    ? { validity: 'unknown', found, cause: { rejected } }
-    : { validity: 'invalid', found, violations: [stale] };
+  const doubtful = rejected === undefined ? [] : doubtfulEntries(facts, budget);
+  if (doubtful.length > 0) {
+    const impossible = doubtful.find(({ source }) => source === undefined);
+    if (impossible !== undefined)
+      return { validity: 'invalid', found, violations: [impossibleState(impossible, found)] };
+    const stricter = new Facts({ ...kv, calls: [...kv.calls, ...doubtful.map(asEarlyGet)] });
+    const result = new WitnessSearch(stricter, allow, budget).thoroughly();
+    if (result.kind !== 'found') return withoutWitness(result, stricter);
+    witness = result.witness.filter(({ call }) => call < kv.calls.length);
+    rejected = verifyKvWitness(kv, witness, allow);
+  }
+  return rejected === undefined
+    ? { validity: 'valid', found, checked: kv, witness }
+    : { validity: 'unknown', found, cause: { rejected } };
 }
