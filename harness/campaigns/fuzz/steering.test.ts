@@ -12,4 +12,16 @@ it('avoids the call that a finding needs, and not the rest of its workload', () 
     if (steering.choose(seed, draw).seed !== seed) replaced[seed % 3] = (replaced[seed % 3] ?? 0) + 1;
   expect(replaced.slice(0, 2)).toEqual([0, 0]);
   expect(replaced[2]).toBeGreaterThan(75);
+  const workloads = Array.from({ length: 300 }, (_, seed) => steering.choose(seed, draw).features[0]);
+  expect(workloads.filter((each) => each === 'workload=kv')).toHaveLength(200);
+});
+
+it('avoids a workload in which every test hits a finding', () => {
+  const draw = (seed: number) => ({ seed, features: [seed % 2 === 0 ? 'workload=set' : 'workload=kv'] });
+  const steering = new Steering();
+  for (let seed = 0; seed < 10; seed++)
+    steering.observe(draw(seed).features, seed % 2 === 0 ? [] : ['crash']);
+  const hits = Array.from({ length: 200 }, (_, seed) => steering.choose(seed, draw).seed % 2).filter(Boolean);
+  expect(hits.length).toBeGreaterThan(0);
+  expect(hits.length).toBeLessThan(25);
 });

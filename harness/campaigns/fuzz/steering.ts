@@ -10,7 +10,7 @@ interface Drawn {
 
 /** A replaced seed gets this added. It is prime, so that anything that rotates with the seed changes. */
 const seedOffset = 1_000_000_007;
-const maxReplacements = 8;
+const maxReplacements = 16;
 /** Even a feature that always hits a finding keeps this share of its trials, because it may expose other bugs too. */
 const minKeptShare = 0.1;
 const minHits = 2;
@@ -33,18 +33,28 @@ export class Steering {
     }
   }
 
-  /** The test of this seed, or that of another seed if this one would probably hit a known finding. */
+  /**
+   * The test of this seed, or that of another seed if this one would probably hit a known finding. Bugs cluster, so a safe test of the
+   * same workload comes first.
+   */
   choose<Test extends Drawn>(seed: number, draw: (seed: number) => Test): Test {
     const original = draw(seed);
-    let test = original;
+    if (this.#keeps(original)) return original;
+    const workload = original.features.find((feature) => feature.startsWith('workload='));
+    let fallback: Test | undefined;
     for (let round = 1; round <= maxReplacements; round++) {
-      const luck = Stream.of(test.seed).fork('steering').draw(0);
-      if (luck >= this.#risk(test.features) * (1 - minKeptShare)) return test;
       const next = seed + round * seedOffset;
       if (!Number.isSafeInteger(next)) break;
-      test = draw(next);
+      const test = draw(next);
+      if ((workload === undefined || test.features.includes(workload)) && this.#risk(test.features) === 0)
+        return test;
+      if (fallback === undefined && this.#keeps(test)) fallback = test;
     }
-    return original;
+    return fallback ?? original;
+  }
+
+  #keeps({ seed, features }: Drawn): boolean {
+    return Stream.of(seed).fork('steering').draw(0) >= this.#risk(features) * (1 - minKeptShare);
   }
 
   /** The highest hit rate among the features with which a finding is at least twice as likely as without. */

@@ -17,6 +17,12 @@ it('keeps the kind of every violation: its shape, its anomaly, or the check that
           validity: 'invalid',
           counterexamples: [{ shape: 'cycle', sentence: 'write skew', evidence: { anomaly: 'G2' } }],
         },
+        kv: {
+          validity: 'invalid',
+          counterexamples: [
+            { shape: 'out-of-order', sentence: 'old', evidence: { watch: { problem: 'early' } } },
+          ],
+        },
         crashes: { validity: 'invalid', summary: 'n1 crashed' },
         coverage: { validity: 'valid', summary: 'all' },
       },
@@ -25,6 +31,7 @@ it('keeps the kind of every violation: its shape, its anomaly, or the check that
   expect(attemptOf(JSON.stringify(results), 'run', 1).violations).toEqual([
     { key: 'k', shape: 'lost-element', sentence: 'lost' },
     { shape: 'G2', sentence: 'write skew' },
+    { shape: 'out-of-order', signature: 'watch: early', sentence: 'old' },
     { shape: 'crashes', sentence: 'n1 crashed' },
   ]);
 });

@@ -37,7 +37,7 @@ interface CheckedPart {
   readonly summary?: string;
   readonly violations?: readonly NamedViolation[];
   readonly counterexamples?: readonly (Violation & {
-    readonly evidence?: { readonly kind?: string; readonly anomaly?: string };
+    readonly evidence?: { readonly anomaly?: string; readonly watch?: { readonly problem: string } };
   })[];
   readonly parts?: Readonly<Record<string, CheckedPart>>;
 }
@@ -95,7 +95,9 @@ export function violationsOf(
     ...counterexamples.map(({ key, shape, sentence, evidence }) => {
       // All anomalies of transactions have the same shape.
       const kind = shape === 'cycle' ? (evidence?.anomaly ?? shape) : shape;
-      return { ...defined({ key, shape: kind }), sentence };
+      // Several guarantees of watches share a shape, and different bugs break them.
+      const signature = evidence?.watch && `watch: ${evidence.watch.problem}`;
+      return { ...defined({ key, shape: kind, signature }), sentence };
     }),
     ...Object.entries(parts).flatMap(([part, result]) => violationsOf(result, part)),
   ];
