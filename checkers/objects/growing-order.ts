@@ -36,7 +36,10 @@ export function growingOrder(name: string, put: string): Algorithm {
   };
 }
 
-/** Numbers the values: those of smaller reads come first, and those of one read in its order. */
+/**
+ * Numbers the values: those of smaller reads come first. A list shows their order. Those that a read of a set shows first share a
+ * number, and so stay in the order of their invocations.
+ */
 function placesIn(reads: readonly (readonly Json[])[], isList: boolean) {
   const sorted = [...reads].sort((a, b) => a.length - b.length);
   const places = new Map<string | number, number[]>();
@@ -46,7 +49,7 @@ function placesIn(reads: readonly (readonly Json[])[], isList: boolean) {
     for (const value of read) {
       const key = registerKey(value);
       const known = places.get(key);
-      if (known === undefined) places.set(key, [++count]);
+      if (known === undefined) places.set(key, [(count = isList ? count + 1 : read.length)]);
       else if (isList) known.push(++count);
     }
   }
