@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { budget, type Checker, compose, join, type Validity, worst } from './checker.ts';
+import { budget, type Checker, compose, join, type Validity, withMaxPolls, worst } from './checker.ts';
 import { History } from './history/history.ts';
 
 const empty = History.of([]);
@@ -69,4 +69,9 @@ describe('budget', () => {
     expect(budget({ timeMs: 60_000 }).giveUp(1e12)).toBeUndefined();
     expect(budget({ timeMs: -1, memoryBytes: 0, interrupted: () => true }).giveUp(1)).toBe('interrupted');
   });
+});
+
+it('a budget of polls runs out while the clock stands still', () => {
+  const limit = withMaxPolls(2, budget({ memoryBytes: 2 ** 40 }));
+  expect([0, 2 ** 41, 0].map((bytes) => limit.giveUp(bytes))).toEqual([undefined, 'memory', 'time']);
 });

@@ -22,6 +22,8 @@ export interface Budget {
   giveUp(bytes: number): GaveUp | undefined;
   /** Memory for all checking threads together, in bytes; absent if there is no limit or only `giveUp` knows it. */
   readonly memoryBytes?: number;
+  /** The limit on worker threads, unless the check is given another. */
+  readonly maxThreads?: number;
   /** Milliseconds until the deadline; absent if only `giveUp` knows it. */
   timeLeftMs?(): number;
   /** The limit that was reached, as in "2,048 MB allowed"; undefined if there is none. */
@@ -195,6 +197,16 @@ export function withDeadline(ms: number, budget: Budget): Budget {
   const deadline = performance.now() + ms;
   return {
     giveUp: (bytes) => budget.giveUp(bytes) ?? (performance.now() > deadline ? 'time' : undefined),
+  };
+}
+
+/** Limits a budget by work instead of time: it runs out after `maxPolls` calls of `giveUp`. Worker threads could not be counted. */
+export function withMaxPolls(maxPolls: number, budget: Budget): Budget {
+  let polls = 0;
+  return {
+    ...budget,
+    maxThreads: 0,
+    giveUp: (bytes) => (++polls > maxPolls ? 'time' : budget.giveUp(bytes)),
   };
 }
 

@@ -115,7 +115,7 @@ async function checkKeys<State>(
   // Smallest first, so that a key that exhausts the budget leaves as few other keys undecided as possible.
   const subhistories = [...partitioned.subhistories].sort((a, b) => a.size - b.size);
   const queue = new KeyQueue(subhistories, keysBudget(budget, partitioned.operations), algorithm);
-  const maxThreads = threadsFor(allowed, budget.memoryBytes);
+  const maxThreads = threadsFor(allowed ?? budget.maxThreads, budget.memoryBytes);
   await checkInThisThread(queue, maxThreads > 0 && subhistories.every(({ model }) => fitsInThread(model)));
   const threads = Math.min(maxThreads, queue.left);
   if (threads > 0) await (await import('./threads/check-in-threads.ts')).checkInThreads(queue, threads);

@@ -1,7 +1,7 @@
 // Runs a test: starts the environment and the system, runs operations under faults, heals the faults, tears everything down
 // and checks the history. Failures along the way are recorded as problems, and whatever was recorded is always checked.
 
-import { budget } from '../../checkers/checker.ts';
+import { budget, withMaxPolls } from '../../checkers/checker.ts';
 import { ImpossibleFaultError, UsageError } from '../core/errors.ts';
 import type { HarnessMeasures, TestRun } from './finished-run.ts';
 import { nodesAllowedToPanic } from './nemesis/files/damaged-nodes.ts';
@@ -17,6 +17,8 @@ import { findForbiddenLines } from './verdict/forbidden-lines.ts';
 import { leaderNote } from './verdict/leader-note.ts';
 import { withoutTimings } from './verdict/without-timings.ts';
 
+/** Beside one for each op. A search polls its budget every few milliseconds. */
+const SIMULATED_CHECK_POLLS = 1_000;
 /** The time limit for checking an interrupted run. */
 const INTERRUPTED_CHECK_MS = 30_000;
 
@@ -82,9 +84,13 @@ export async function runAndKeep<Keeper extends RunKeeper>(
   };
   // After Ctrl-C the user is waiting.
   const timeMs = state.signal.aborted ? Math.min(INTERRUPTED_CHECK_MS, checkTimeoutMs) : checkTimeoutMs;
-  const checked = await state.stage('check', () =>
-    checkRun(history, decision, budget({ timeMs, memoryBytes })),
-  );
+  const timed = budget({ timeMs, memoryBytes });
+  // A simulated controller's clock stands still while it computes. What it leaves undecided is checked outside the simulation.
+  const limit =
+    plan.environment.simulatesController === true
+      ? withMaxPolls(SIMULATED_CHECK_POLLS + history.length, timed)
+      : timed;
+  const checked = await state.stage('check', () => checkRun(history, decision, limit));
   const result = plan.environment.epochMs === undefined ? checked : withoutTimings(checked);
   const leaders = state.directory.path === undefined ? [] : await readLeaders(state.directory.path);
   const isInferred = plan.system.leaders === undefined;
