@@ -96,6 +96,18 @@ describe.each(faults)('the $name fault', ({ name, inject, heal, activeFaults }) 
 });
 
 describe('single faults', () => {
+  it('terminate kills a process that keeps running after SIGTERM', async () => {
+    const cluster = new FakeCluster(3);
+    const node = cluster.node('n1');
+    const signal = node.signal.bind(node);
+    node.signal = (name) => (name === 'SIGTERM' ? Promise.reject(new Error('still running')) : signal(name));
+    const { nemesis } = makeFault('terminate', cluster.context());
+    expect(await nemesis.invoke({ f: 'terminate', value: ['n1'] }, never)).toMatchObject({
+      status: 'applied',
+      evidence: { nodes: { n1: { now: 'dead', neededSigkill: true } } },
+    });
+  });
+
   it('crash-loop kills 3 to 5 starting processes', async () => {
     const counts = new Set<number>();
     for (let seed = 0; seed < 40; seed++) {

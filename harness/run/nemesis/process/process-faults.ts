@@ -38,7 +38,9 @@ export const terminate = nodeFault({
   targets: 'nodes',
   effect: 'kills',
   storeOwes: 'recovery',
-  onRunningCluster: { changes: 'the stop signal to the process, then a restart' },
+  onRunningCluster: {
+    changes: 'the stop signal to the process, SIGKILL if it keeps running, then a restart',
+  },
   colour: '#E9C0A0',
   restoreOrder: restoreOrder.dead,
   inject: { action: 'terminate', act: terminateNode },

@@ -115,9 +115,8 @@ function versionChanger(context: FaultContext, releases: Releases) {
   /** A process that crashes on the other version's data is a finding, like any other crash. */
   async function move(node: Node, version: string, signal: AbortSignal): Promise<NodeOutcome> {
     const before = releases.of(node);
-    // Some processes wait for their peers before exiting, so fall back on SIGKILL.
-    await terminateNode(node, context).catch(async () => {
-      if ((await node.state()) !== 'dead') await node.signal('SIGKILL');
+    await terminateNode(node, context).catch(async (error: unknown) => {
+      if ((await node.state()) !== 'dead') throw error;
     });
     releases.choose(node, version);
     const details = await startProcess(node, context, signal);
