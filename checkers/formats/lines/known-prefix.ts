@@ -3,6 +3,7 @@
 
 import { Buffer } from 'node:buffer';
 import { FALLBACK } from './line-reader.ts';
+import { maxPrefixLength } from './log-line.ts';
 
 const zero = 48;
 const nine = 57;
@@ -48,7 +49,7 @@ export class KnownPrefix {
       }
       at--;
     }
-    return at;
+    return at - start > maxPrefixLength ? FALLBACK : at;
   }
 }
 

@@ -16,13 +16,15 @@ export interface LogLine {
   readonly rest: string;
 }
 
+export const maxPrefixLength = 300;
+
 /**
  * The namespace that logs operations depends on the Jepsen version, and the text after it on the log layout.
  * Some versions add the time as `[ 1350999542 ]`.
  */
-const logger = String.raw`\s*|[^\n]{0,300}?\bj(?:epsen)?\.(?:util|print)(?: -|:)?\s+(?:\[ \d{1,20} \] )?`;
+const logger = String.raw`\s*|[^\n]{0,${maxPrefixLength}}?\bj(?:epsen)?\.(?:util|print)(?: -|:)?\s+(?:\[ \d{1,20} \] )?`;
 /** Other layouts leave out the name of the logger. */
-const unnamedLogger = String.raw`(?:[^{}"#;(\n]|\{GMT\}){0,300}?[\s\]:]`;
+const unnamedLogger = String.raw`(?:[^{}"#;(\n]|\{GMT\}){0,${maxPrefixLength}}?[\s\]:]`;
 export const maxFunctionLength = 200;
 const rest = String.raw`\s+:(invoke|ok|fail|info)\s+:([^\s,;"()[\]{}]{1,${maxFunctionLength}})(?:\s+(\S[^\n]*))?$`;
 const opPatterns = [
