@@ -56,12 +56,19 @@ export async function runCampaign(
   });
   const found = new Map<number, Sighting>();
   const others: TrialLine[] = [];
-  let [trials, cpuMs, isDone] = [0, 0, false];
+  let [trials, cpuMs, lastSampleMs, isDone] = [0, 0, 0, false];
+  // The time of a simulator that was killed vanishes from the process tree, so only increases count.
+  const sample = (): void => {
+    const sampleMs = treeCpuMs(child.pid ?? 0);
+    cpuMs += Math.max(0, sampleMs - lastSampleMs);
+    lastSampleMs = sampleMs;
+  };
+  const sampler = setInterval(sample, 1_000).unref();
   for await (const text of createInterface({ input: child.stdout })) {
     if (isDone) continue;
     const line = JSON.parse(text) as TrialLine;
     const { seed, finding, kept: run } = line;
-    cpuMs = treeCpuMs(child.pid ?? 0);
+    sample();
     trials++;
     onTrial(line, cpuMs);
     if (finding?.kind === 'violation') {
@@ -71,7 +78,9 @@ export async function runCampaign(
       if (shown.length === 0) others.push(line);
     } else if (finding?.kind === 'harness') others.push(line);
     isDone = cpuMs >= budgetMs || found.size === bugs.length;
-    if (isDone) child.kill('SIGINT');
+    if (!isDone) continue;
+    clearInterval(sampler);
+    child.kill('SIGINT');
   }
   const { stderr } = await child;
   if (!isDone) throw new Error(`faultline ${argv.join(' ')} stopped: ${stderr.split('\n').at(-1)}`);
