@@ -37,7 +37,11 @@ interface CheckedPart {
   readonly summary?: string;
   readonly violations?: readonly NamedViolation[];
   readonly counterexamples?: readonly (Violation & {
-    readonly evidence?: { readonly anomaly?: string; readonly watch?: { readonly problem: string } };
+    readonly evidence?: {
+      readonly kind?: string;
+      readonly anomaly?: string;
+      readonly watch?: { readonly problem: string };
+    };
   })[];
   readonly parts?: Readonly<Record<string, CheckedPart>>;
 }
