@@ -183,7 +183,7 @@ function unknownTakes({ calls }: Evidence): RecordedCall[] {
   return calls.filter(({ f, outcome }) => takeFunctions.includes(f) && outcome === 'info');
 }
 
-/** The acknowledged elements that no dequeue returned, although a later one found the queue empty. */
+/** The acknowledged elements that no dequeue returned after their enqueue began, although a later one found the queue empty. */
 function undelivered(evidence: Evidence): number {
   const empty = evidence.calls.findLast(
     (call) => call.f === 'dequeue' && isOk(call) && call.result === undefined,
@@ -194,7 +194,7 @@ function undelivered(evidence: Evidence): number {
       isOk(call) &&
       empty !== undefined &&
       precedes(call, empty) &&
-      returnersOf(evidence, show(call.argument)).length === 0,
+      returnersOf(evidence, show(call.argument)).every((take) => precedes(take, call)),
   ).length;
 }
 

@@ -2,12 +2,20 @@
 // n2, read at n1: a stale read".
 
 import type { Counterexample } from '../../checkers/counterexample.ts';
-import { affectedTargets, type FaultSpan, faultSpans, phases } from '../../checkers/faults/fault-spans.ts';
+import {
+  affectedTargets,
+  type FaultCall,
+  type FaultSpan,
+  faultCalls,
+  faultSpans,
+  phases,
+} from '../../checkers/faults/fault-spans.ts';
 import type { History } from '../../checkers/history/history.ts';
 import type { Operation } from '../../checkers/history/operation.ts';
 import type { Json } from '../../checkers/json.ts';
 import { isJsonObject } from '../../checkers/json.ts';
 import { list } from '../../checkers/linearizability/explain/describe-operation.ts';
+import { pushTo } from '../../checkers/push-to.ts';
 import type { TestRun } from '../../harness/run/finished-run.ts';
 import { safeLine, shortened } from '../text/safe-text.ts';
 import { timelinesOf } from './node-timelines.ts';
@@ -79,6 +87,7 @@ function faultSteps(
   const spans = all.length <= maxFaults + 1 ? all : all.slice(-maxFaults);
   const replacedBy = (span: FaultSpan) => spans.find(({ startIndex }) => startIndex === span.healIndex);
   const replacing = new Set(spans.map(replacedBy));
+  const calls = faultCalls(history);
   const steps = spans.flatMap((span): Step[] => {
     const { nodes, harm, heal } = describeFault(span);
     const affectsAllNodes = nodes.length === plan.nodes.length;
@@ -88,13 +97,43 @@ function faultSteps(
     const instead = replacing.has(span) ? ' instead' : '';
     const text = safeLine(harm + instead + role);
     const injected = { at: beganAt(history, span, nodes, operations), text };
-    const healed = span.healIndex === undefined ? Infinity : history.time(span.healIndex);
-    return healed < until && heal !== undefined && replacedBy(span) === undefined
-      ? [injected, { at: healed, text: safeLine(heal) }]
-      : [injected];
+    if (replacedBy(span) !== undefined) return [injected];
+    const heals = [...healsOf(span, nodes, calls)].map(([index, healed]) => ({
+      at: history.time(index),
+      text: safeLine(heal(healed)),
+    }));
+    return [injected, ...heals.filter(({ at }) => at < until)];
   });
   const omitted = all.length - spans.length;
   return omitted === 0 ? steps : [{ at: all[0]?.from ?? 0, text: `${omitted} other faults` }, ...steps];
+}
+
+/** By the invocation of a heal, the nodes that it restored. Another fault's heal may restart or resume a node before its own does. */
+function healsOf(
+  span: FaultSpan,
+  nodes: readonly string[],
+  calls: readonly FaultCall[],
+): ReadonlyMap<number, readonly string[]> {
+  const { fault, appliedIndex, healIndex } = span;
+  if (nodes.length === 0 || !Object.hasOwn(verbs, fault))
+    return new Map(healIndex === undefined ? [] : [[healIndex, nodes]]);
+  const heals = new Map<number, string[]>();
+  for (const node of nodes) {
+    const index = calls.find((call) => call.completion > appliedIndex && revives(call, node))?.index;
+    const first = Math.min(index ?? Infinity, healIndex ?? Infinity);
+    if (first !== Infinity) pushTo(heals, first, node);
+  }
+  return heals;
+}
+
+function revives({ outcome: { evidence } }: FaultCall, node: string): boolean {
+  const seen = isJsonObject(evidence['nodes']) ? evidence['nodes'][node] : undefined;
+  return (
+    isJsonObject(seen) &&
+    seen.status === 'applied' &&
+    seen.now === 'running' &&
+    (seen.was === 'dead' || seen.was === 'paused')
+  );
 }
 
 /**
@@ -128,7 +167,7 @@ function describeFault({ fault, outcome }: FaultSpan): {
   /** The nodes that the fault singles out. */
   readonly nodes: readonly string[];
   readonly harm: string;
-  readonly heal?: string;
+  readonly heal: (nodes: readonly string[]) => string;
 } {
   const { grudge, program } = outcome.evidence;
   const cut = sidesOf(grudge);
@@ -137,7 +176,7 @@ function describeFault({ fault, outcome }: FaultSpan): {
     return {
       nodes: alone,
       harm: `cut ${list(alone)} from ${list(others)}`,
-      heal: 'heal the network',
+      heal: () => 'heal the network',
     };
   }
   if (isJsonObject(grudge)) {
@@ -145,16 +184,17 @@ function describeFault({ fault, outcome }: FaultSpan): {
     return {
       nodes: [],
       harm: `cut the links from ${blockedLinks.join(' and from ')}`,
-      heal: 'heal the network',
+      heal: () => 'heal the network',
     };
   }
   const nodes = textsOf(affectedTargets(outcome));
-  const target = typeof program === 'string' ? `${program} on ${list(nodes)}` : list(nodes);
+  const target = (names: readonly string[]): string =>
+    typeof program === 'string' ? `${program} on ${list(names)}` : list(names);
   const [harm, heal] = verbs[fault] ?? [];
   if (harm !== undefined && nodes.length > 0)
-    return { nodes, harm: `${harm} ${target}`, heal: `${heal} ${target}` };
+    return { nodes, harm: `${harm} ${target(nodes)}`, heal: (healed) => `${heal} ${target(healed)}` };
   const where = nodes.length === 0 ? '' : ` on ${list(nodes)}`;
-  return { nodes, harm: `${fault}${where}`, heal: `end ${fault}` };
+  return { nodes, harm: `${fault}${where}`, heal: () => `end ${fault}` };
 }
 
 /** The two sides of a partition that cuts all links between them, the smaller one first; undefined for other shapes. */

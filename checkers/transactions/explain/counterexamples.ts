@@ -187,8 +187,9 @@ function counterexample(
 ): Counterexample {
   const ids = names.rows.map((t) => table.invoked[t]!).sort((a, b) => a - b);
   const operations = ids.flatMap((id) => history.operation(id) ?? []);
-  const ends = ids.map((id) => Math.max(id, history.partner(id)));
-  const last = ends.indexOf(Math.max(...ends));
+  const endOf = (id: number): number => Math.max(id, history.partner(id));
+  // An aborted transaction is no operation, so it is never the culprit.
+  const culprit = operations.toSorted((a, b) => endOf(a.id) - endOf(b.id)).at(-1);
   return {
     evidence: {
       ...evidence,
@@ -199,11 +200,11 @@ function counterexample(
     observed: names.rows.map((t) => describeTransaction(table, t, names.of(t))),
     because: [],
     operations,
-    culprit: ids[last] ?? 0,
+    culprit: culprit?.id ?? ids[0] ?? 0,
     longestOrder: [],
     deadEnds: [],
     operationsBefore: table.size,
     from: history.time(ids[0] ?? 0),
-    to: history.time(ends[last] ?? 0),
+    to: history.time(Math.max(0, ...ids.map(endOf))),
   };
 }
