@@ -15,6 +15,8 @@ const maxReplacements = 16;
 const minKeptShare = 0.1;
 const minHits = 2;
 const minHitRate = 0.3;
+const minHitsOfLostWorkload = 4;
+const minLostHitRate = 0.8;
 
 export class Steering {
   #trials = 0;
@@ -33,24 +35,28 @@ export class Steering {
     }
   }
 
-  /**
-   * The test of this seed, or that of another seed if this one would probably hit a known finding. Bugs cluster, so a safe test of the
-   * same workload comes first.
-   */
+  /** The test of this seed, or that of another seed if this one would probably hit a known finding. */
   choose<Test extends Drawn>(seed: number, draw: (seed: number) => Test): Test {
     const original = draw(seed);
     if (this.#keeps(original)) return original;
     const workload = original.features.find((feature) => feature.startsWith('workload='));
-    let fallback: Test | undefined;
+    const staysWith = workload !== undefined && !this.#isLost(workload) ? workload : undefined;
     for (let round = 1; round <= maxReplacements; round++) {
       const next = seed + round * seedOffset;
       if (!Number.isSafeInteger(next)) break;
       const test = draw(next);
-      if ((workload === undefined || test.features.includes(workload)) && this.#risk(test.features) === 0)
-        return test;
-      if (fallback === undefined && this.#keeps(test)) fallback = test;
+      if ((staysWith === undefined || test.features.includes(staysWith)) && this.#keeps(test)) return test;
     }
-    return fallback ?? original;
+    return original;
+  }
+
+  /** Bugs cluster, so a campaign leaves a workload only if nearly all of its trials hit one finding. */
+  #isLost(workload: string): boolean {
+    const enough = Math.max(
+      minHitsOfLostWorkload,
+      minLostHitRate * (this.#trialsByFeature.get(workload) ?? 0),
+    );
+    return [...this.#hits.values()].some(({ byFeature }) => (byFeature.get(workload) ?? 0) >= enough);
   }
 
   #keeps({ seed, features }: Drawn): boolean {

@@ -60,6 +60,13 @@ describe('the combinations of consecutive seeds', () => {
     expect(new Set(values).size).toBe(3);
   });
 
+  it('give a workload with many calls more trials', () => {
+    const names = trials(16).map(({ workload }) => workload.name);
+    expect(['register', 'set', 'kv'].map((name) => names.filter((each) => each === name).length)).toEqual([
+      3, 3, 10,
+    ]);
+  });
+
   it('have one to six faults, and only the long ones have more than four', () => {
     const shapes = trials(14).map(({ faults, isLong }) => `${new Set(faults).size}${isLong ? ' long' : ''}`);
     expect([...new Set(shapes)].toSorted()).toEqual(['1', '2', '3', '4', '6 long']);

@@ -2,7 +2,6 @@
 // greedily covers the most new pairs of them. Pure, apart from a cache.
 
 import { type Random, Stream } from '../../../core/random.ts';
-import { pickWeighted } from '../../../run/generator/parallel.ts';
 import { faultNames, faultTraits } from '../../../run/nemesis/registry.ts';
 import { type Feature, PairCoverage } from './pair-coverage.ts';
 import type { SearchedWorkload, StoreSearch } from './search-space.ts';
@@ -105,17 +104,18 @@ class Block {
   }
 
   #draw(index: number): Combination {
-    const { workloads, settings = {}, nodes } = this.#search;
+    const { settings = {}, nodes } = this.#search;
     const shape = shapes[index % shapes.length] as Shape;
     const random = this.#stream.fork(index).source();
     // These are the same for all candidates, since the candidate with the most features would always win.
     const isLarge = random.next() < (shape.largeShare ?? 0);
+    const workload = this.#nextWorkload(random);
     const choices = Object.entries(settings).map(
       ([name, values]) => [name, this.#valuesAt(index, name, values)] as const,
     );
     const candidates = Array.from({ length: candidatesPerTrial }, () => {
       const setup = {
-        workload: workloads[pickWeighted(workloads.map(workloadWeight), random.next())] as SearchedWorkload,
+        workload,
         settings: choices.map(([name, values]) => [name, random.pick(values)] as const),
         nodes: nodes ?? (isLarge ? '5' : '3'),
       };
@@ -130,6 +130,16 @@ class Block {
     );
     this.#coverage.cover(features);
     return { ...best, isLong: shape.isLong === true, isFirst: index === 0 };
+  }
+
+  /** The workload that is furthest behind its share. Choosing by new pairs would give all of them the same share. */
+  #nextWorkload(random: Random): SearchedWorkload {
+    const trialsOf = (workload: SearchedWorkload): number =>
+      this.#trials.filter((trial) => trial.workload === workload).length;
+    return maxBy(
+      random.shuffle(this.#search.workloads),
+      (workload) => workloadWeight(workload) / (trialsOf(workload) + 1 / 2),
+    );
   }
 
   /** Each fault adds the most to those before it. The first is the best of a few random ones, so that candidates differ. */
