@@ -3,7 +3,7 @@
 import type { Call, Outcome } from '../../../checkers/history/operation.ts';
 import type { Json } from '../../../checkers/json.ts';
 import { conditionFailed, refusesKvCall } from '../../../checkers/objects/kv/kv-calls.ts';
-import { failure } from '../../client/exchange.ts';
+import { failedOutcome } from '../../client/exchange.ts';
 import { ResultError, valueOf, valueOfReply } from './call-results.ts';
 
 /** These calls change nothing. */
@@ -17,7 +17,12 @@ export async function kvOutcome(call: Call, answer: unknown): Promise<Outcome> {
   const { f } = call;
   const { succeeded } = Object(answer) as { readonly succeeded?: unknown };
   if ((answer === false || succeeded === false) && (f === 'create' || f === 'update'))
-    return failure(call, conditionFailed);
+    return failedOutcome(
+      call,
+      conditionFailed,
+      f === 'create' ? 'the key exists' : 'the key is absent or has another version',
+      true,
+    );
   const value = kvReads.includes(f) ? readResult(f, answer) : await writeResult(f, answer);
   const why = refusesKvCall(call, value);
   if (why !== undefined) throw new ResultError(why);
