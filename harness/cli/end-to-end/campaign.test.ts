@@ -1,7 +1,7 @@
 // A fuzz campaign as a result that the other commands take, in the simulator and in real time.
 
 import { existsSync } from 'node:fs';
-import { mkdir, readFile, writeFile } from 'node:fs/promises';
+import { cp, mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { readCampaign } from '../../campaigns/fuzz/campaign-directory.ts';
@@ -85,4 +85,11 @@ it('reads a campaign in format 1', async () => {
   expect(JSON.parse((await inProcess('runs --json')).stdout)).toMatchObject([
     { kind: 'campaign', conclusion: 'violation', system: 'register' },
   ]);
+});
+
+it('merges a stored campaign with the coverage of a Go binary', async () => {
+  await cp(new URL('testdata/campaign-with-functions', import.meta.url), join(place.path, 'stored'), {
+    recursive: true,
+  });
+  expect((await place.start('merge', 'stored')).stdout).toContain('functions: 6 of 12 entered in etcd');
 });

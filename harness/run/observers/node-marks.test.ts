@@ -1,4 +1,4 @@
-import { mkdir, mkdtemp, rm } from 'node:fs/promises';
+import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
@@ -27,6 +27,15 @@ it('reads back moments and periods, relative to the start of the history', async
     { node: 'n1', text: 'two\nlines', from: 10e6, to: 30e6 },
   ]);
   expect(await readMarks(directory, 'n2', 1_000)).toEqual([]);
+});
+
+it('reads the marks that version 0.2.0 stored', async () => {
+  const { directory } = await runDirectory();
+  const lines = '{"id":1,"wallMs":1010,"text":"compaction"}\n{"id":1,"wallMs":1030,"text":"compaction"}\n';
+  await writeFile(join(directory, 'nodes/n1/marks.jsonl'), lines);
+  expect(await readMarks(directory, 'n1', 1_000)).toEqual([
+    { node: 'n1', text: 'compaction', from: 10e6, to: 30e6 },
+  ]);
 });
 
 it('says where it stopped recording', async () => {
