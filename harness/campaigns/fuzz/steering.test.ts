@@ -16,12 +16,15 @@ it('avoids the call that a finding needs, and not the rest of its workload', () 
   expect(workloads.filter((each) => each === 'workload=kv')).toHaveLength(200);
 });
 
-it('avoids a workload in which every test hits a finding', () => {
+it.each([
+  ['crash: panic', 1, 25],
+  ['watch: missed', 100, 100],
+])('if all trials of a workload hit "%s", it keeps %i to %i of 100', (signature, min, max) => {
   const draw = (seed: number) => ({ seed, features: [seed % 2 === 0 ? 'workload=set' : 'workload=kv'] });
   const steering = new Steering();
   for (let seed = 0; seed < 10; seed++)
-    steering.observe(draw(seed).features, seed % 2 === 0 ? [] : ['crash']);
-  const hits = Array.from({ length: 200 }, (_, seed) => steering.choose(seed, draw).seed % 2).filter(Boolean);
-  expect(hits.length).toBeGreaterThan(0);
-  expect(hits.length).toBeLessThan(25);
+    steering.observe(draw(seed).features, seed % 2 === 0 ? [] : [signature]);
+  const kept = Array.from({ length: 200 }, (_, seed) => steering.choose(seed, draw).seed % 2).filter(Boolean);
+  expect(kept.length).toBeGreaterThanOrEqual(min);
+  expect(kept.length).toBeLessThanOrEqual(max);
 });

@@ -50,13 +50,16 @@ export class Steering {
     return original;
   }
 
-  /** Bugs cluster, so a campaign leaves a workload only if nearly all of its trials hit one finding. */
+  /** Bugs cluster, so a campaign leaves a workload only if one crash ends nearly all of its trials. Other findings hide nothing. */
   #isLost(workload: string): boolean {
     const enough = Math.max(
       minHitsOfLostWorkload,
       minLostHitRate * (this.#trialsByFeature.get(workload) ?? 0),
     );
-    return [...this.#hits.values()].some(({ byFeature }) => (byFeature.get(workload) ?? 0) >= enough);
+    return [...this.#hits].some(
+      ([signature, { byFeature }]) =>
+        signature.startsWith('crash: ') && (byFeature.get(workload) ?? 0) >= enough,
+    );
   }
 
   #keeps({ seed, features }: Drawn): boolean {
