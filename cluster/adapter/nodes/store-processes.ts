@@ -11,7 +11,8 @@ export type StoreProcesses = Readonly<Record<string, readonly string[]>>;
 
 /**
  * The node's first process. Its arguments alternate between names and commands. Each command runs in its own session, so
- * that a signal reaches all of its descendants. `NAME.down` marks a requested exit; any other exit stops them all.
+ * that a signal reaches all of its descendants. `NAME.down` marks a requested exit; any other exit stops them all, even
+ * if the disk is too full to record its status.
  */
 const startAll = `command -v setsid >/dev/null || {
   echo 'cannot start several processes: setsid is not installed (it is part of util-linux)'
@@ -21,7 +22,7 @@ rm -f ./*.down first-end
 end_all() {
   status=$(cat first-end)
   for file in ./*.pid; do kill -9 -"$(cat "$file")" 2>/dev/null; done
-  exit "$status"
+  exit "\${status:-1}"
 }
 keep() {
   starts=0
@@ -33,7 +34,7 @@ keep() {
     [ -e "$1.down" ] || break
     while [ -e "$1.down" ]; do sleep 0.1; done
   done
-  (set -C; echo "$status" >first-end) 2>/dev/null || exit
+  (set -C; echo "$status" >first-end) 2>/dev/null || [ ! -s first-end ] || exit
   echo "$1 exited with code $status:"
   tail -n 20 "$1.log"
   kill -USR1 "$$"

@@ -77,6 +77,7 @@ describe.runIf(canSimulate && testsNeed(['go'], 'golang-go'))(
       'kill,clock',
       'pause,monotonic',
       'freeze,touch',
+      'pause,disk-full',
     ];
     let place: Workplace;
     beforeAll(async () => {
