@@ -81,6 +81,7 @@ export class DockerNode implements Node {
   #shell: MachineShell | undefined;
   #program: Program | undefined;
   #clock: ContainerClock | undefined;
+  #powerLoss: Promise<unknown> | undefined;
   #isFrozen = false;
   #exitsAreExcused = false;
   #outOfMemoryKills = 0;
@@ -223,9 +224,11 @@ export class DockerNode implements Node {
       if (this.#isFrozen) await this.#thaw();
       await this.#parts.machine.off();
       this.#isOff();
-      await this.#parts.lossyDisk?.losePower();
+      await (this.#powerLoss = this.#parts.lossyDisk?.losePower());
     },
     on: async () => {
+      // If `off` has timed out, the disk may still fail every call, and the process would crash on it.
+      await this.#powerLoss;
       if (this.#shell === undefined) await this.#switchOn();
     },
   };
