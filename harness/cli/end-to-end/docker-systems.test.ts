@@ -212,7 +212,8 @@ const expected: readonly Expected[] = [
     nodes: '3',
     nemesis: 'none',
     code: exitCodes.violation,
-    sentence: /^INVALID: .*lost update \(G-single\)/,
+    // The run ends at whichever comes first.
+    sentence: /^INVALID: .*\((?:G-single|G2-item)\)/,
   },
   {
     system: 'redis',
