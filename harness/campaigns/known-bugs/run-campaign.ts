@@ -87,10 +87,15 @@ export async function runCampaign(
   return { trials, cpuMs, found, others };
 }
 
-/** Without a saved run, only the sentences of its violations are known. */
+/** Without a saved run, only the sentences and signatures of its violations are known. */
 async function readFinding({ kept, faults = [], violations = [] }: TrialLine): Promise<ObservedFinding> {
   const sentences = violations.map(({ sentence }) => sentence);
-  if (kept === undefined) return { sentences, failedChecks: [], counts: {}, faults };
+  if (kept === undefined) {
+    const counts = Object.fromEntries(
+      violations.map(({ signature }) => [signature.replace('watch: ', ''), 1]),
+    );
+    return { sentences, failedChecks: [], counts, faults };
+  }
   const { result } = JSON.parse(await readFile(join(kept, 'results.json'), 'utf8')) as {
     result: CheckResult;
   };
