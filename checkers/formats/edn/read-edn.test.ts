@@ -104,3 +104,8 @@ it('any JSON value that is written reads back equal', () => {
     { numRuns: 1000 },
   );
 });
+
+it('writes deeply nested tags back', () => {
+  const text = `${'#x '.repeat(60)}1`;
+  expect(readEdn(text).map(ednText)).toEqual([text]);
+});

@@ -8,21 +8,35 @@ import { characterNames } from './read-token.ts';
 
 /** Throws a TypeError for a value that is not JSON. */
 export function ednText(json: Json): string {
+  return textOf(json, undefined);
+}
+
+/** The texts of the special forms that have been written. Each is written in two ways, so nested ones would take exponential time. */
+type Written = Map<Json, string>;
+
+function textOf(json: Json, written: Written | undefined): string {
   if (json === null) return 'nil';
   if (typeof json === 'string') return isKeywordText(json) ? json : stringText(json);
   if (typeof json === 'number' && Number.isInteger(json) && !Number.isSafeInteger(json)) return asText(json);
   if (typeof json !== 'object') return canonicalJson(json);
-  if (Array.isArray(json)) return `[${textsOf(json as readonly Json[])}]`;
+  if (Array.isArray(json)) return `[${textsOf(json as readonly Json[], written)}]`;
   const members = Object.entries(json).filter((member): member is [string, Json] => member[1] !== undefined);
-  const natural = `{${members.map(textsOf).join(', ')}}`;
+  const natural = (known: Written | undefined): string =>
+    `{${members.map((member) => textsOf(member, known)).join(', ')}}`;
   const only = members.length === 1 ? members[0] : undefined;
-  if (only === undefined || !(only[0].startsWith('edn/') || only[0] === JSON_TEXT)) return natural;
+  if (only === undefined || !(only[0].startsWith('edn/') || only[0] === JSON_TEXT)) return natural(written);
+  const known = written ?? new Map<Json, string>();
   // The value may use these names for other purposes, so a text is used only if it reads back as the same value.
-  return [specialText(...only), natural].find((text) => readsBackAs(json, text)) ?? asText(json);
+  const text =
+    known.get(json) ??
+    [specialText(...only, known), natural(known)].find((each) => readsBackAs(json, each)) ??
+    asText(json);
+  known.set(json, text);
+  return text;
 }
 
-function textsOf(values: readonly Json[]): string {
-  return values.map(ednText).join(' ');
+function textsOf(values: readonly Json[], written: Written | undefined): string {
+  return values.map((value) => textOf(value, written)).join(' ');
 }
 
 function asText(json: Json): string {
@@ -39,7 +53,7 @@ function readsBackAs(json: Json, text: string): boolean {
 }
 
 /** The EDN form that an object with one member represents. */
-function specialText(name: string, value: Json): string {
+function specialText(name: string, value: Json, written: Written): string {
   const items = Array.isArray(value) ? (value as readonly Json[]) : [];
   const text = plainText(value);
   switch (name) {
@@ -52,11 +66,11 @@ function specialText(name: string, value: Json): string {
     case 'edn/ratio':
       return items.map(plainText).join('/');
     case 'edn/set':
-      return `#{${textsOf(items)}}`;
+      return `#{${textsOf(items, written)}}`;
     case 'edn/map':
-      return `{${items.map((entry) => textsOf(Array.isArray(entry) ? (entry as readonly Json[]) : [])).join(', ')}}`;
+      return `{${items.map((entry) => textsOf(Array.isArray(entry) ? (entry as readonly Json[]) : [], written)).join(', ')}}`;
     case 'edn/tagged':
-      return `#${plainText(items[0] ?? null)} ${ednText(items[1] ?? null)}`;
+      return `#${plainText(items[0] ?? null)} ${textOf(items[1] ?? null, written)}`;
     default:
       return text;
   }
