@@ -1,6 +1,6 @@
 // Converts EDN sets and maps, whose items must be distinct, to JSON values. Equal collections become equal values.
 
-import { FormatError } from '../../history/history-file-error.ts';
+import { FormatError, type Place } from '../../history/history-file-error.ts';
 import { canonicalJson, type Json } from '../../json.ts';
 import { quoted } from '../../json-errors.ts';
 import { isKeywordText } from './edn-names.ts';
@@ -50,10 +50,19 @@ function inNamespace(key: Json, namespace: string): Json {
   return key.includes('/') ? key : `:${namespace}/${key.slice(1)}`;
 }
 
+/** Throws FormatError. A set, a map or a tag is several levels of JSON, so a form within the reader's limit can exceed that of values. */
+export function canonicalForm(form: Json, place?: Place): string {
+  try {
+    return canonicalJson(form);
+  } catch (error) {
+    throw error instanceof TypeError ? new FormatError(`found ${error.message}`, place) : error;
+  }
+}
+
 function rejectDuplicates(forms: readonly Json[], what: string): void {
   const seen = new Set<string>();
   for (const form of forms) {
-    const text = canonicalJson(form);
+    const text = canonicalForm(form);
     if (seen.has(text)) {
       const shown = typeof form === 'string' && isKeywordText(form) ? form : text;
       throw new FormatError(`${what} ${quoted(shown)} appears twice; duplicates are not allowed`);
@@ -64,7 +73,7 @@ function rejectDuplicates(forms: readonly Json[], what: string): void {
 
 function sortCanonically(values: readonly Json[]): Json[] {
   return values
-    .map((value) => [canonicalJson(value), value] as const)
+    .map((value) => [canonicalForm(value), value] as const)
     .sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0))
     .map(([, value]) => value);
 }

@@ -3,6 +3,7 @@ import * as fc from '../../fast-check.fixture.ts';
 import { FormatError } from '../../history/history-file-error.ts';
 import { canonicalJson, type Json } from '../../json.ts';
 import { json } from '../random-operations.fixture.ts';
+import { readHistory } from '../read-history-file.ts';
 import { readEdn } from './read-edn.ts';
 import { ednText } from './write-edn.ts';
 
@@ -106,6 +107,15 @@ it('any JSON value that is written reads back equal', () => {
 });
 
 it('writes deeply nested tags back', () => {
-  const text = `${'#x '.repeat(60)}1`;
+  const text = `${'#x '.repeat(45)}1`;
   expect(readEdn(text).map(ednText)).toEqual([text]);
 });
+
+it.each(['%', '#{%}', '{% 1, 2 3}', '{1 %}'])(
+  'rejects %s with tags that are too deep for a value',
+  async (form) => {
+    const line = form.replace('%', `${'#x '.repeat(60)}1`);
+    const bytes = Buffer.from(`{:process 0, :type :invoke, :f :read, :value nil}\n${line}\n`);
+    await expect(readHistory([bytes], 'h')).rejects.toThrow(/^h:2:\d+: .*nested deeper/);
+  },
+);

@@ -4,7 +4,7 @@ import type { Buffer } from 'node:buffer';
 import { FormatError, type Place } from '../../history/history-file-error.ts';
 import { type Json, maxNesting } from '../../json.ts';
 import { bare } from '../../json-errors.ts';
-import { mapOfEntries } from '../edn/edn-collections.ts';
+import { canonicalForm, mapOfEntries } from '../edn/edn-collections.ts';
 import { isKeywordText } from '../edn/edn-names.ts';
 import { EdnReader } from '../edn/read-edn.ts';
 import { ednText } from '../edn/write-edn.ts';
@@ -98,11 +98,14 @@ function onlyFormOf(text: string): Json | undefined {
 
 function addForm(form: Json, place: Place, history: ImportedHistory): void {
   const entries = entriesOf(form);
-  if (entries === undefined)
+  if (entries === undefined) {
+    // Rejects a form that is too deep to be written.
+    canonicalForm(form, place);
     throw new FormatError(
       `found ${bare(ednText(form))}; expected an op map such as {:process 0, :type :invoke, :f :read, :value nil}`,
       place,
     );
+  }
   history.add(fieldsOf(entries), place);
 }
 
