@@ -99,6 +99,28 @@ describe('the administration of a store', () => {
     });
   });
 
+  it('asks another node for the members if the new one has not caught up', async () => {
+    let members = ['n1', 'n2', 'n3'];
+    let hasRejoined = false;
+    const { own } = administered(
+      {
+        leave: () => void (members = ['n2', 'n3']),
+        members: ({ name }) => (hasRejoined && name === 'n1' ? [] : members),
+      },
+      (node) => {
+        hasRejoined = true;
+        members = ['n1', 'n2', 'n3'];
+        return node.start({ argv: [] });
+      },
+    );
+    const { nemesis } = makeFault('membership', own);
+    await nemesis.invoke({ f: 'shrink', value: ['n1'] }, never);
+    expect(await nemesis.invoke({ f: 'grow' }, never)).toMatchObject({
+      status: 'applied',
+      evidence: { targets: ['n1'], voters: ['n1', 'n2', 'n3'] },
+    });
+  });
+
   it('names the function that a timeout waited for', async () => {
     const hang = () => new Promise<never>(() => {});
     expect(await administered({ leave: hang }).invoke('membership', 'shrink')).toMatchObject({

@@ -66,16 +66,21 @@ function membership<Connection>(store: Store<Connection>, cluster: Cluster): Mem
     const present = cluster.nodes.filter((node) => !absences.has(node));
     if (store.members === undefined) return present.map(({ name }) => name);
     let last: unknown = new EnvironmentError('no member is running');
+    let stale: readonly NodeName[] | undefined;
     // A node that is being removed may never learn of later changes.
     for (const node of running.filter((each) => present.includes(each) && !requested.has(each))) {
       try {
         const ask = (fresh: AbortSignal) => store.members?.(cluster.viewOf(node), fresh);
-        return namesFrom(await call('members', () => withFreshSignal(signal, ask)));
+        const names = namesFrom(await call('members', () => withFreshSignal(signal, ask)));
+        if (names.includes(node.name)) return names;
+        // A node that has just joined may not have received the change that added it.
+        stale ??= names;
       } catch (error) {
         if (signal.aborted || error instanceof UsageError) throw error;
         last = error;
       }
     }
+    if (stale !== undefined) return stale;
     throw last;
   };
   return {
