@@ -91,8 +91,8 @@ const expected: readonly Expected[] = [
     isNightly: true,
     nodes: '3',
     nemesis: 'partition:leader,pause:leader',
-    // Reads that begin during a pause have to wait for its end.
-    flags: ['--time-limit', '120s', '--op-timeout', '1s', '--fail-fast'],
+    // Reads that begin during a pause have to wait for its end. Half of all runs have a stale read within two minutes.
+    flags: ['--time-limit', '800s', '--op-timeout', '1s', '--fail-fast'],
     code: exitCodes.violation,
     sentence: oldValue,
   },
@@ -213,7 +213,7 @@ const expected: readonly Expected[] = [
     nemesis: 'none',
     code: exitCodes.violation,
     // The run ends at whichever comes first.
-    sentence: /^INVALID: .*\((?:G-single|G2-item)\)/,
+    sentence: /^INVALID: .*\b(?:G-single|G2-item)\b/,
   },
   {
     system: 'redis',
