@@ -39,7 +39,7 @@ function whyNoSamples(lines: readonly StatusLine[]): string {
 
 function membershipChanges(history: History): readonly Period[] {
   return faultCalls(history)
-    .filter(({ f }) => f === 'shrink' || f === 'grow')
+    .filter(({ f }) => ['shrink', 'shrink-twice', 'grow'].includes(f))
     .map(({ index, completion }) => ({ from: history.time(index), to: history.time(completion) }));
 }
 

@@ -92,6 +92,7 @@ describe('the invariants of status samples', () => {
       ]),
     ],
     ['applied-past-commit', [...indexes([[4, 4]]), ...indexes(jump, { incarnation: 2 })]],
+    ['applied-past-commit', [committedElsewhere, ...indexes([...jump, [5, 9]], { role: 'leader' })]],
   ])('find %s', (expected, fields) => {
     expect(brokenInvariants(samplesOf(fields)).map(({ invariant }) => invariant)).toEqual([expected]);
   });
@@ -210,6 +211,60 @@ describe('the invariants of status samples', () => {
         ...indexes([[1, 1]], { incarnation: 2 }),
       ],
     ],
+    ['hashes without an index', [{ hash: 'a' }, { node: 'n2', hash: 'b' }]],
+    [
+      'an index without a hash',
+      [
+        { hash: 'a', hashAt: '4' },
+        { node: 'n2', hashAt: '4' },
+      ],
+    ],
+    ['a restart before the term is reported', [...workingInTerm3, { incarnation: 2 }]],
+    ['match indexes without a term', [7, 0].map((n2) => ({ role: 'leader', matchIndex: { n2 } }))],
+    ['a snapshot of everything that is committed', [{ node: 'n2', commitIndex: 9 }, ...indexes(jump)]],
+    [
+      'a snapshot in each incarnation',
+      [
+        committedElsewhere,
+        ...indexes(jump),
+        ...indexes(
+          [
+            [9, 10],
+            [9, 20],
+            [9, 20],
+          ],
+          { incarnation: 2 },
+        ),
+      ],
+    ],
+    [
+      'a replay by a leader of what it had applied before the commit index was sampled',
+      [
+        ...indexes([[5, 9]]),
+        ...indexes(
+          [
+            [1, 1],
+            [1, 9],
+            [1, 9],
+          ],
+          { incarnation: 2, role: 'leader' },
+        ),
+      ],
+    ],
+    [
+      'a replay by a leader of what it knew to be committed',
+      [
+        ...indexes([[9, 2]]),
+        ...indexes(
+          [
+            [1, 1],
+            [1, 9],
+            [1, 9],
+          ],
+          { incarnation: 2, role: 'leader' },
+        ),
+      ],
+    ],
     ['two installed snapshots', [committedElsewhere, ...indexes([...jump, [12, 12], [12, 20], [12, 20]])]],
   ])('accept %s', (_, fields) => {
     expect(brokenInvariants(samplesOf(fields))).toEqual([]);
@@ -222,6 +277,43 @@ describe('the invariants of status samples', () => {
         "n1's commit index decreased without a restart, from 9 at 0.00 s to 8 at 1.00 s (commitIndex-decreased)",
       violations: [{ name: 'commitIndex-decreased' }],
     });
+  });
+
+  it('list the first violation of each invariant, and then others in order of time up to a limit', async () => {
+    const terms = Array.from({ length: 60 }, (_, i) => ({ term: 99 - i }));
+    const samples = samplesOf([
+      { commitIndex: 9 },
+      { commitIndex: 8 },
+      ...terms,
+      { appliedIndex: 2 },
+      { appliedIndex: 1 },
+    ]);
+    const { details } = await check(samples);
+    expect(details).toHaveLength(50);
+    expect(Object(details).slice(0, 4)).toMatchObject([
+      { invariant: 'commitIndex-decreased', time: 1e9 },
+      { invariant: 'term-decreased', time: 3e9 },
+      { invariant: 'appliedIndex-decreased', time: 63e9 },
+      { invariant: 'term-decreased', time: 4e9 },
+    ]);
+  });
+
+  it('do not call a decrease without a restart a lost term', () => {
+    expect(brokenInvariants(samplesOf([...workingInTerm3, { term: 2 }]))).toMatchObject([
+      { invariant: 'term-decreased' },
+    ]);
+  });
+
+  it.each<[Fields[], string]>([
+    [[1, 1].map((term) => ({ term, role: 'leader' })), '2 status samples: no regression of term'],
+    [['n1', 'n2', 'n1', 'n1'].map((node) => ({ node, term: 1 })), '4 status samples: no regression of term'],
+    [
+      [1, 2].flatMap((incarnation) => ['1', '2'].map((hashAt) => ({ incarnation, hash: 'a', hashAt }))),
+      '4 status samples: equal hashes at 2 indexes',
+    ],
+  ])('have no gap and claim no more for %j', async (fields, summary) => {
+    const error = { time: 0, node: 'n1', error: 'HTTP 500' };
+    expect(await check([error, ...samplesOf(fields)])).toEqual({ validity: 'valid', summary });
   });
 
   it('claim only what was compared', async () => {
@@ -261,7 +353,7 @@ describe('the invariants of status samples', () => {
     [[{ term: 1 }, { incarnation: 2, term: 1 }], 'no node returned a term, an index or a hash twice'],
     [[{ role: 'leader' }, { node: 'n2', role: 'leader' }], 'status returned a role without a term'],
     [[{ term: 1, role: 'leader' }, { node: 'n2' }], 'only one node reported its role'],
-    [[leading(1, 1)], 'no leader reported them twice in one term'],
+    [[{}, leading(1, 1)], 'no leader reported them twice in one term'],
   ])('are unknown if %j leaves nothing to compare', async (fields, reason) => {
     expect(await check(samplesOf(fields))).toEqual({
       validity: 'unknown',
@@ -299,17 +391,24 @@ describe('the invariants of status samples', () => {
     expect((await check(samples, [], corrupting('n1'))).validity).toBe('valid');
     expect((await check(samples, [], corrupting('n2'))).validity).toBe('invalid');
     expect((await check(samples.slice(0, 2), [], corrupting('n1'))).summary).toContain('was corrupted');
+    const silent = { time: 0, node: 'n2', error: 'HTTP 500' };
+    expect((await check([...samples.slice(0, 2), silent], [], corrupting('n1'))).summary).toContain(
+      'was corrupted',
+    );
   });
 
   it.each([
-    [0.5, 'invalid'],
-    [1.5, 'valid'],
-    [2.5, 'invalid'],
+    ['grow', 0.5, 'invalid'],
+    ['grow', 1, 'valid'],
+    ['shrink', 2, 'valid'],
+    ['shrink-twice', 1.5, 'valid'],
+    ['kill', 1.5, 'invalid'],
+    ['grow', 2.5, 'invalid'],
   ])(
-    'excuse a reset match index only across a membership change (at %d s: %s)',
-    async (seconds, validity) => {
+    'excuse a reset match index only across a membership change (%s at %d s: %s)',
+    async (f, seconds, validity) => {
       const samples = samplesOf([leading(2, 7), leading(2, 7), leading(2, 0)]);
-      expect((await check(samples, [], faultAt(seconds, 'grow', {}))).validity).toBe(validity);
+      expect((await check(samples, [], faultAt(seconds, f, {}))).validity).toBe(validity);
     },
   );
 

@@ -62,6 +62,15 @@ it('records only the first error of a node, and keeps asking', async () => {
   });
 });
 
+it('records a node that does not answer in time', async () => {
+  const { sampler, lines } = sampling(() => new Promise(() => {}));
+  await vi.advanceTimersByTimeAsync(1500);
+  const stopping = sampler.stop();
+  await vi.advanceTimersByTimeAsync(1000);
+  await stopping;
+  expect(lines).toEqual([{ time: 1000, node: 'n1', error: 'no answer within 1000 ms' }]);
+});
+
 it('reports a broken adapter once, and stops asking', async () => {
   const status = vi.fn(() => Promise.reject(new UsageError('not a status')));
   const { sampler, errors } = sampling(status);
