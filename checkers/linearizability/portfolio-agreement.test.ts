@@ -39,7 +39,6 @@ function verdictsOn(model: Model<unknown>, operations: readonly Operation[]): Ma
 
 describe.each(models)('on long histories of a $name', ({ name, make }) => {
   it('all decisions agree, and histories of a correct object are valid', { timeout: 3_600_000 }, () => {
-    const model = make();
     let compared = 0;
     let invalid = 0;
     for (let seed = firstSeed; seed < firstSeed + histories; seed++) {
@@ -51,7 +50,8 @@ describe.each(models)('on long histories of a $name', ({ name, make }) => {
       const crashed = dice.chance(0.5) ? 0 : dice.random() * 0.1;
       const shape = { operations: size, processes: 2 + dice.below(6), crashed, wrong };
       const operations = randomModelHistory(object, dice, shape);
-      const verdicts = verdictsOn(model, operations);
+      // A model of sequences keeps all of its states, so a shared one would fill the heap.
+      const verdicts = verdictsOn(make(), operations);
       const kinds = new Set(verdicts.values());
       if (wrong === 0) kinds.add('valid');
       if (kinds.size > 1) throw failure(seed, JSON.stringify([...verdicts]), operations);
