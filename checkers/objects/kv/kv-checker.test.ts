@@ -1,60 +1,32 @@
-// Small histories for each form of result, each kind of `--allow`, and each way in which a witness can be wrong.
+// Small histories for each form of result and each kind of `--allow`.
 
-import { describe, expect, it } from 'vitest';
+import { afterEach, describe, expect, it, vi } from 'vitest';
 import { budget } from '../../checker.ts';
 import { withKnownCalls } from '../../formats/calls/known-calls.ts';
-import { History, type NewOp } from '../../history/history.ts';
-import type { Json } from '../../json.ts';
 import { kvChecker } from './kv-checker.ts';
-import { readKvHistory } from './reading/read-kv-history.ts';
-import type { Witness } from './specification/kv-history.ts';
-import { verifyKvWitness } from './specification/verify-witness.ts';
-
-/** A result of `lost` is a timeout, and one of `{ error }` a failure. */
-type Call = readonly [f: string, key: string, argument: Json | undefined, result: Json];
-
-/** The calls run one after another. */
-function historyOf(calls: readonly Call[]): History {
-  const ops = calls.flatMap(([f, key, value, result], i) => {
-    const call = { f, key, process: result === 'lost' ? i + 1 : 0 };
-    const { error: code } = Object(result);
-    const end =
-      result === 'lost'
-        ? { type: 'info' }
-        : code === undefined
-          ? { type: 'ok', value: result }
-          : { type: 'fail', error: { code } };
-    return [
-      { ...call, type: 'invoke', value },
-      { ...call, ...end },
-    ];
-  });
-  return History.of(ops.map((op, time) => ({ ...op, time }) as NewOp));
-}
+import { WitnessSearch } from './search/witness-search.ts';
+import {
+  type Call,
+  e1,
+  e2,
+  e3,
+  event,
+  get,
+  historyOf,
+  list,
+  put,
+  update,
+  watch,
+  x1,
+  x2,
+  x3,
+} from './sequential-calls.fixture.ts';
 
 async function verdict(calls: readonly Call[], ...allow: string[]): Promise<string> {
   const { validity, summary } = await kvChecker(allow).check(historyOf(calls), budget({}));
   return `${validity}: ${summary}`;
 }
 
-const put = (key: string, value: Json, result: Json): Call => [
-  'put',
-  key,
-  value,
-  typeof result === 'number' ? { revision: result } : result,
-];
-const get = (key: string, result: Json): Call => ['get', key, undefined, result];
-const update = (value: Json, ifVersion: Json, result: Json): Call => [
-  'update',
-  'x',
-  { value, ifVersion },
-  result,
-];
-const list = (result: Json, argument?: Json): Call => ['list', '', argument, result];
-const watch = (from: Json, ...responses: Json[]): Call => ['watch', '', { from }, { responses }];
-const event = (key: string, revision: Json, value?: Json): Json => ({ events: [{ key, revision, value }] });
-const [x1, x2, x3] = [put('x', 1, 11), put('x', 2, 12), put('x', 3, 13)] as const;
-const [e1, e2, e3] = [event('x', 11, 1), event('x', 12, 2), event('x', 13, 3)] as const;
 const large = (n: number): string => `900000000000000000${n}`;
 
 it.each<[string, Call[], RegExp]>([
@@ -204,6 +176,57 @@ it.each<[string, Call[], RegExp]>([
   expect(await verdict(calls)).toMatch(expected);
 });
 
+describe('the result', () => {
+  const check = (calls: readonly Call[], limits = budget({})) => kvChecker().check(historyOf(calls), limits);
+  const valid = [x1, x2, put('y', 1, 13), get('x', 2), list(['x', 'y'])];
+  afterEach(() => void vi.restoreAllMocks());
+
+  it('is unknown if the verifier rejects the witness', async () => {
+    vi.spyOn(WitnessSearch.prototype, 'quickly').mockReturnValue([]);
+    expect(await verdict(valid)).toBe(
+      'unknown: the verifier rejected the order that the checker found: operation 0 never takes effect',
+    );
+  });
+
+  it('is valid if only the thorough search finds a witness, and unknown if that gives up', async () => {
+    vi.spyOn(WitnessSearch.prototype, 'quickly').mockReturnValue(undefined);
+    expect(await verdict(valid)).toMatch(/^valid/);
+    vi.spyOn(WitnessSearch.prototype, 'thoroughly').mockReturnValue({ kind: 'gave-up', cause: 'time' });
+    expect(await check(valid, budget({ timeMs: 600_000 }))).toMatchObject({
+      validity: 'unknown',
+      summary: 'the check of the kv ran out of time (600 s allowed)',
+      lacks: [{ of: 'time' }],
+    });
+  });
+
+  it('is unknown if the check is interrupted', async () => {
+    expect(await check(valid, budget({ interrupted: () => true }))).toEqual({
+      validity: 'unknown',
+      summary: 'the check of the kv was interrupted',
+      lacks: [],
+    });
+  });
+
+  it('counts the operations on each key', async () => {
+    expect((await check(valid)).details).toMatchObject({
+      keys: { total: 2, valid: 2 },
+      perKey: [
+        { key: 'x', operations: 3 },
+        { key: 'y', operations: 1 },
+      ],
+      kv: { operations: 5, stale: 0 },
+    });
+  });
+
+  it('counts each kind of violation, and shows the operations of the first', async () => {
+    expect(await check([x1, x2, get('x', 1), watch(11, e1, e1)])).toMatchObject({
+      summary: expect.stringMatching(/\(in all: 1 stale and 1 duplicated\)$/),
+      details: { stale: 1, duplicated: 1 },
+      counterexamples: [{ culprit: 4 }, { culprit: 6, evidence: { kind: 'elements', watch: {} } }],
+    });
+  });
+});
+
 describe('--allow waives one guarantee', () => {
   const batch: Call = ['batch', '', { x: 1, y: 1 }, { revision: 11 }];
   const examples: Record<string, Call[]> = {
@@ -258,111 +281,4 @@ it('a file with a member that the checker does not understand is refused by name
     /3: the argument of the list has delimiter/,
   );
   expect(read(get('x', { value: 1, expired: true }))).toThrow(/4: the result of the get has expired/);
-});
-
-it.each<[string, Witness, RegExp | undefined]>([
-  ['accepts the true order', [{ call: 0, revision: 11 }, { call: 1, revision: 12 }, { call: 2 }], undefined],
-  [
-    'rejects a missing call',
-    [
-      { call: 0, revision: 11 },
-      { call: 1, revision: 12 },
-    ],
-    /never takes effect/,
-  ],
-  [
-    'rejects a repeated call',
-    [
-      { call: 0, revision: 11 },
-      { call: 0, revision: 12 },
-    ],
-    /twice/,
-  ],
-  [
-    'rejects an order against real time',
-    [
-      { call: 1, revision: 10 },
-      { call: 0, revision: 11 },
-    ],
-    /after its completion/,
-  ],
-  ['rejects a wrong state', [{ call: 0, revision: 11 }, { call: 2 }], /wrong state of x/],
-  [
-    'rejects a reused revision',
-    [
-      { call: 0, revision: 11 },
-      { call: 1, revision: 11 },
-    ],
-    /new revision/,
-  ],
-  [
-    'rejects a revision that the watch did not deliver',
-    [{ call: 0, revision: 11 }, { call: 1, revision: 13 }, { call: 2 }],
-    /^the watch/,
-  ],
-])('the verifier %s', (_, witness, expected) => {
-  const kv = readKvHistory(historyOf([x1, put('x', 2, 'lost'), get('x', 2), watch(11, e1, e2)]));
-  expect(verifyKvWitness(kv, witness)).toEqual(expected && expect.stringMatching(expected));
-});
-
-describe('the verifier alone rejects', () => {
-  /** Replays the calls in their own order, with the revisions and versions that they returned. */
-  function replay(calls: readonly Call[], ...allow: string[]): string | undefined {
-    const kv = readKvHistory(historyOf(calls));
-    const witness = kv.calls.map(({ revision, version }, call) => ({ call, revision, versions: [version] }));
-    return verifyKvWitness(kv, witness, allow);
-  }
-  const batch: Call = ['batch', '', { x: 1, y: 1 }, { revision: 11 }];
-  const versioned = (value: number, version: Json): Call => put('x', value, { version });
-
-  it.each<[Call[], string]>([
-    [[['delete', 'x', undefined, true]], 'a key that was absent'],
-    [[x1, ['delete', 'x', undefined, false]], 'found nothing to delete'],
-    [[x1, update(2, 10, { revision: 12 })], 'condition was false'],
-    [[x1, ['create', 'x', 2, { revision: 12 }]], 'condition was false'],
-    [[x1, update(2, 11, false)], 'condition was true'],
-    [[x1, put('x', 2, null)], 'new revision'],
-    [[x1, get('x', { value: 1, revision: 20 }), x2], 'new revision'],
-    [[x1, get('x', { value: 1, revision: 10 })], 'old revision'],
-    [[x1, get('x', {})], 'wrong state'],
-    [[x1, get('x', { value: 1, version: 10 })], 'wrong state'],
-    [[versioned(1, 'a'), get('x', { value: 1, version: 'b' })], 'wrong state'],
-    [[versioned(1, 2), versioned(1, 2)], 'illegal version'],
-    [[versioned(1, 2), versioned(2, 1)], 'illegal version'],
-    [[versioned(1, 'a'), versioned(2, 'b'), versioned(3, 'a')], 'illegal version'],
-    [[x1, list([])], 'left out x'],
-    [[x1, list(['x', 'x'])], 'must not list x'],
-    [[x1, list(['x'], { after: 'x' })], 'must not list x'],
-    [[x1, ['list', 'y', undefined, ['x']]], 'must not list x'],
-    [[x1, list([{ key: 'x', value: 2 }])], 'wrong state'],
-    [[watch(11, e1), x1], 'had not happened'],
-    [[x1, watch(11, event('x', 11, 2))], 'had not happened'],
-    [[x1, watch(11, event('x', 11))], 'had not happened'],
-  ])('%j', (calls, reason) => expect(replay(calls)).toContain(reason));
-
-  it.each<[string, Call[]]>([
-    ['unordered', [x1, x2, watch(11, e2, e1)]],
-    ['unordered', [x1, watch(11, e1, { progress: 10 })]],
-    ['unordered', [x1, watch(11, e1, { progress: 20 }, { progress: 19 })]],
-    ['duplicated', [x1, watch(11, e1, e1)]],
-    ['missed', [x1, x2, watch(11, e2)]],
-    ['split', [batch, watch(11, e1, event('y', 11, 1))]],
-    ['split', [batch, watch(11, e1)]],
-    ['early', [x1, x2, watch(12, e1, e2)]],
-    ['overtaken', [x1, watch(11, { progress: 11 }, e1)]],
-    ['overtaken', [x1, watch(11, { progress: 11 })]],
-  ])('a watch that is %s, unless that is allowed: %j', (kind, calls) => {
-    expect(replay(calls)).toContain(`(${kind})`);
-    expect(replay(calls, kind)).toBeUndefined();
-  });
-});
-
-it.each<[Call[], Witness, string]>([
-  [[x1], [{ call: 0, revision: 12 }], 'another revision'],
-  [[put('x', 1, null)], [{ call: 0, revision: 12 }], 'it got a revision'],
-  [[put('x', 1, { version: 1 })], [{ call: 0, versions: [2] }], 'another version'],
-  [[put('x', 1, 'lost'), put('x', 2, { version: 0 })], [{ call: 0, versions: [-1] }], 'illegal version'],
-  [[['delete', 'x', undefined, 'lost'], x1], [{ call: 0, revision: 5 }], 'the key was absent'],
-])('the verifier rejects a witness that invents a number: %j', (calls, witness, reason) => {
-  expect(verifyKvWitness(readKvHistory(historyOf(calls)), witness)).toContain(reason);
 });
