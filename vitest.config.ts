@@ -109,8 +109,9 @@ export default defineConfig({
     env: {
       // What tests start is not remembered for the user who runs them.
       XDG_STATE_HOME: join(tmpdir(), `faultline-tests-${process.pid}`),
-      // With it, each start of Node.js takes three times as long, and tests reach no server outside.
+      // With it, each start of Node.js takes three times as long. Only a test that installs packages needs it.
       NODE_EXTRA_CA_CERTS: '',
+      FAULTLINE_TEST_CA_CERTS: process.env['NODE_EXTRA_CA_CERTS'] ?? '',
     },
     // A busy machine may take long to show a change.
     expect: { poll: { timeout: 30_000 } },

@@ -87,7 +87,10 @@ async function buildImages(directory: string) {
     await build(images.pause, 'FROM scratch\nCOPY pause /\nENTRYPOINT ["/pause"]');
     await build(images.etcd, `FROM ${base.name}\nCOPY etcd /usr/bin/`);
     await execa(scriptPath('../docker/faultline-image.sh'), [images.faultline], {
-      env: { FAULTLINE_BASE_IMAGE: base.name },
+      env: {
+        FAULTLINE_BASE_IMAGE: base.name,
+        NODE_EXTRA_CA_CERTS: process.env['FAULTLINE_TEST_CA_CERTS'] ?? '',
+      },
     });
     await execa('docker', ['save', '--output', archive, ...Object.values(images)]);
   } finally {
