@@ -121,6 +121,19 @@ describe('the administration of a store', () => {
     });
   });
 
+  it('does not take a failed leave for a removal while some node still lists the member', async () => {
+    let leaves = 0;
+    const { own } = administered({
+      leave() {
+        if (++leaves < 3) throw new Error('not the leader');
+      },
+      members: ({ name }) => (name === 'n3' && leaves < 3 ? ['n1', 'n2', 'n3'] : ['n1', 'n3']),
+    });
+    const { nodes } = own.environment;
+    await own.system.administration?.remove?.(nodes[1] as Node, nodes, never);
+    expect(leaves).toBe(3);
+  });
+
   it('names the function that a timeout waited for', async () => {
     const hang = () => new Promise<never>(() => {});
     expect(await administered({ leave: hang }).invoke('membership', 'shrink')).toMatchObject({

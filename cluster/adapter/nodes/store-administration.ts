@@ -116,6 +116,12 @@ function membership<Connection>(store: Store<Connection>, cluster: Cluster): Mem
           return;
         }
         if (isListed !== false) throw refusal;
+        // A node that lags may omit a member because it has not yet learned of its join.
+        for (const other of others) {
+          const names = await voters([other], fresh, call).catch((): readonly NodeName[] => []);
+          fresh.throwIfAborted();
+          if (names.includes(node.name)) throw refusal;
+        }
         // An earlier call may have succeeded even though it threw.
         if (!mayBeUnlisted) return;
         if (elapsedMs(time, startedAt) < unlistedMs) throw new EnvironmentError(refusal.message);

@@ -69,6 +69,15 @@ class Administered extends FakeCluster {
 }
 
 describe('the membership fault', () => {
+  it('adds a removed node back even if a stale list of voters still has it', async () => {
+    const cluster = new Administered(3);
+    const { nemesis } = makeFault('membership', cluster.administered());
+    await nemesis.invoke({ f: 'shrink', value: ['n2'] }, never);
+    cluster.voting = ['n1', 'n2', 'n3'];
+    expect(await nemesis.invoke({ f: 'grow' }, never)).toMatchObject({ status: 'applied' });
+    expect(cluster.done.at(-1)).toBe('join n2');
+  });
+
   it('removes a node, and adds it back after killing and wiping it', async () => {
     const cluster = new Administered(5);
     const { nemesis } = makeFault('membership', cluster.administered());

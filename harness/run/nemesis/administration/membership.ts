@@ -92,6 +92,8 @@ class MembershipCommands implements AdminCommands {
   readonly #removed = new Set<string>();
   /** The nodes whose removal was requested but not confirmed. */
   readonly #unconfirmed = new Set<string>();
+  /** The removed nodes whose join has begun. If another is listed as a voter, the list is stale or the removal failed. */
+  readonly #joining = new Set<string>();
   /** Whether the next grow adds the removed nodes at the same time. If that fails, later ones add them in turn. */
   #joinsOverlap = false;
 
@@ -177,8 +179,10 @@ class MembershipCommands implements AdminCommands {
   async #removeMember(node: Node, signal: AbortSignal): Promise<boolean> {
     const wasRemoved = this.#removed.has(node.name);
     this.#removed.add(node.name);
+    const wasJoining = this.#joining.delete(node.name);
     this.#context.nodeStates.set(node.name, 'removed', true);
     if (await this.#tryRemove(node, signal)) return true;
+    if (wasJoining) this.#joining.add(node.name);
     if (!wasRemoved) this.#removed.delete(node.name);
     this.#context.nodeStates.set(node.name, 'removed', wasRemoved);
     return false;
@@ -297,7 +301,7 @@ class MembershipCommands implements AdminCommands {
       const outside: Node[] = [];
       for (const node of this.#context.environment.nodes.filter(({ name }) => this.#removed.has(name))) {
         const votes = (await this.#votersWithin(timeoutMs, signal, node.name)).includes(node.name);
-        if (votes && !this.#unconfirmed.has(node.name)) {
+        if (votes && this.#joining.has(node.name) && !this.#unconfirmed.has(node.name)) {
           this.#context.nodeStates.set(node.name, 'removed', false);
           continue;
         }
@@ -341,6 +345,7 @@ class MembershipCommands implements AdminCommands {
   }
 
   async #join(node: Node, signal: AbortSignal): Promise<void> {
+    this.#joining.add(node.name);
     await node.wipe();
     try {
       await this.#administration.join(node, this.#context.environment.nodes, signal);
