@@ -186,6 +186,15 @@ describe("the nodes of a user's store", () => {
     ]);
   });
 
+  it('stay in allNodes after leaving', async () => {
+    const { done, nodes } = cluster(['n1', 'n2', 'n3']);
+    const start = ({ allNodes }: StoreNode) => allNodes.map(({ name }) => name);
+    const system = await up({ ...small, start, leave: () => undefined }, nodes);
+    await system.administration?.remove?.(nodes[1] as Node, nodes, new AbortController().signal);
+    await system.start(nodes[0] as Node, nodes);
+    expect(done.at(-1)).toBe('n1 starts n1 n2 n3');
+  });
+
   it('are told to join once they listen, until the store accepts', async () => {
     const { done, nodes } = cluster(['n1', 'n2', 'n3']);
     let attempts = 0;

@@ -34,6 +34,8 @@ export interface StoreNode extends StoreEndpoint {
   readonly peers: readonly (StorePorts & { readonly name: string })[];
   /** All nodes including this one, in the same order on every node. */
   readonly nodes: readonly (StorePorts & { readonly name: string })[];
+  /** Like `nodes`, but also with the nodes that `membership` has removed. */
+  readonly allNodes: readonly (StorePorts & { readonly name: string })[];
   /** The node's data directory. It starts out empty and survives a kill. */
   readonly data: string;
   /** The entry of `versions` that the node is running or about to start; empty if the adapter lists none. */

@@ -22,6 +22,7 @@ const at: StoreNode = {
   ports,
   listen: ports,
   peers: [],
+  allNodes: [],
   nodes: [{ ...ports, name: 'n1' }],
   data: '/data',
   isNew: false,

@@ -18,6 +18,7 @@ export function storeNode(
 ): StoreNode {
   const { host, port } = node.endpoint('client');
   const isOther = ({ name }: { readonly name: string }) => name !== node.name;
+  const asPeer = ({ name }: Node) => ({ ...addresses(ports, (port) => node.peer(name, port)), name });
   return {
     name: node.name,
     node: node.name,
@@ -34,8 +35,10 @@ export function storeNode(
       return addresses(ports, (name) => node.peer(node.name, name));
     },
     get nodes() {
-      const members = nodes.filter((other) => other === node || !isAbsent(other));
-      return members.map(({ name }) => ({ ...addresses(ports, (port) => node.peer(name, port)), name }));
+      return nodes.filter((other) => other === node || !isAbsent(other)).map(asPeer);
+    },
+    get allNodes() {
+      return nodes.map(asPeer);
     },
     get peers() {
       return this.nodes.filter(isOther);

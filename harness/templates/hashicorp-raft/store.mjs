@@ -29,9 +29,9 @@ export default {
   name: 'hashicorp-raft',
   // `faultline fuzz` draws from these values; the first is the default.
   settings: { trailingLogs: [100, 5] },
-  start({ name, listen, data, nodes, rejoins, settings }) {
+  start({ name, listen, data, allNodes, rejoins, settings }) {
     const own = ['-id', name, '-data', data, '-listen', listen.client, '-raft', listen.peer];
-    const all = nodes.flatMap((node) => ['-node', `${node.name}=${node.peer}`]);
+    const all = allNodes.flatMap((node) => ['-node', `${node.name}=${node.peer}`]);
     const tuning = ['-trailing-logs', String(settings.trailingLogs)];
     return [`${folder}/server`, ...own, ...all, ...tuning, ...(rejoins ? ['-join'] : [])];
   },
