@@ -91,8 +91,8 @@ const expected: readonly Expected[] = [
     isNightly: true,
     nodes: '3',
     nemesis: 'partition:leader,pause:leader',
-    // Reads that begin during a pause have to wait for its end. Half of all runs have a stale read within two minutes.
-    flags: ['--time-limit', '800s', '--op-timeout', '1s', '--fail-fast'],
+    // Reads that begin during a pause have to wait for its end. About half of the runs have a stale read within two minutes.
+    flags: ['--time-limit', '10m', '--op-timeout', '1s', '--fail-fast'],
     code: exitCodes.violation,
     sentence: oldValue,
   },
@@ -211,9 +211,10 @@ const expected: readonly Expected[] = [
     isNightly: true,
     nodes: '3',
     nemesis: 'none',
+    // Without --fail-fast, which may stop at a weaker anomaly.
+    flags: ['--time-limit', '30s'],
     code: exitCodes.violation,
-    // The run ends at whichever comes first.
-    sentence: /^INVALID: .*\b(?:G-single|G2-item)\b/,
+    sentence: /^INVALID: .*lost update \(G-single\)/,
   },
   {
     system: 'redis',
