@@ -32,7 +32,7 @@ export interface StoreNode extends StoreEndpoint {
   readonly advertise: StorePorts;
   /** The other nodes' addresses. Traffic to them goes through links that faults can cut. */
   readonly peers: readonly (StorePorts & { readonly name: string })[];
-  /** All nodes including this one, in the same order on every node. */
+  /** `peers` and this node, in the same order on every node. */
   readonly nodes: readonly (StorePorts & { readonly name: string })[];
   /** Like `nodes`, but also with the nodes that `membership` has removed. */
   readonly allNodes: readonly (StorePorts & { readonly name: string })[];

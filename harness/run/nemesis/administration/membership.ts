@@ -92,7 +92,7 @@ class MembershipCommands implements AdminCommands {
   readonly #removed = new Set<string>();
   /** The nodes whose removal was requested but not confirmed. */
   readonly #unconfirmed = new Set<string>();
-  /** The removed nodes whose join has begun. If another is listed as a voter, the list is stale or the removal failed. */
+  /** The nodes whose join has begun since their last removal. Any other removed node is not back, whatever a list of voters says. */
   readonly #joining = new Set<string>();
   /** Whether the next grow adds the removed nodes at the same time. If that fails, later ones add them in turn. */
   #joinsOverlap = false;
