@@ -91,7 +91,7 @@ const expected: readonly Expected[] = [
     isNightly: true,
     nodes: '3',
     nemesis: 'partition:leader,pause:leader',
-    // Reads that begin during a pause have to wait for its end. About half of the runs have a stale read within two minutes.
+    // Reads that begin during a pause have to wait for its end. The first stale read can take many minutes.
     flags: ['--time-limit', '10m', '--op-timeout', '1s', '--fail-fast'],
     code: exitCodes.violation,
     sentence: oldValue,
