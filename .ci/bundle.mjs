@@ -75,7 +75,7 @@ const { output } = await build({
     'command-line': join(dist, 'harness/cli/command-line.js'),
     'check-worker': join(dist, 'harness/check/check-worker.js'),
     'test-worker': join(dist, 'harness/cli/test-worker.js'),
-    'trial-worker': join(dist, 'harness/campaigns/fuzz/trial/trial-worker.js'),
+    'trial-worker': join(dist, 'harness/campaigns/fuzz/register/trial/trial-worker.js'),
     library: join(dist, 'harness/library.js'),
     checker: join(dist, 'harness/checker.js'),
     'vitest-matcher': join(dist, 'harness/campaigns/gate/vitest-matcher.js'),

@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { formatOp } from '../../checkers/history/json-lines/operation-json.ts';
-import { runInMemory } from '../../harness/campaigns/fuzz/trial/run-trial.ts';
+import { runInMemory } from '../../harness/campaigns/fuzz/register/trial/run-trial.ts';
 import type { EnvironmentProvider, Grudge } from '../../harness/core/environment.ts';
 import type { TestConfig } from '../../harness/plan/config/test-config.ts';
 import { planTest } from '../../harness/plan/plan-test.ts';

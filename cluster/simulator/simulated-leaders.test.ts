@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { runInMemory } from '../../harness/campaigns/fuzz/trial/run-trial.ts';
+import { runInMemory } from '../../harness/campaigns/fuzz/register/trial/run-trial.ts';
 import { planTest } from '../../harness/plan/plan-test.ts';
 import { simEnvironment } from './simulated-environment.ts';
 import { watchClaims } from './simulated-leaders.ts';

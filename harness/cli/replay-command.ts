@@ -2,8 +2,8 @@
 
 import { join } from 'node:path';
 import { isRunPath, readTrial, trialFile, trialFileOf, writeTrial } from '../campaigns/fuzz/corpus.ts';
-import { checkedByRules, rulesPrefix } from '../campaigns/fuzz/trial/checked-rules.ts';
-import { planTrial, resultOf } from '../campaigns/fuzz/trial/run-trial.ts';
+import { checkedByRules, rulesPrefix } from '../campaigns/fuzz/register/trial/checked-rules.ts';
+import { planTrial, resultOf } from '../campaigns/fuzz/register/trial/run-trial.ts';
 import { replayRun } from '../campaigns/replay/replay-run.ts';
 import { writeReports } from '../check/write-reports.ts';
 import { UsageError } from '../core/errors.ts';

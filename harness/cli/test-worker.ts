@@ -18,7 +18,7 @@ const verdictCodes: readonly number[] = [exitCodes.valid, exitCodes.violation, e
 /** A saved finding of the built-in register. */
 async function replayTrial(file: string, directory: string): Promise<number> {
   const { readTrial } = await import('../campaigns/fuzz/corpus.ts');
-  const { recordTrial } = await import('../campaigns/fuzz/trial/record-trial.ts');
+  const { recordTrial } = await import('../campaigns/fuzz/register/trial/record-trial.ts');
   const { run } = await recordTrial(await readTrial(file), join(directory, stampOf(new Date())));
   return exitCodeOf(run.verdict.conclusion);
 }

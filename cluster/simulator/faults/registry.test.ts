@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { runTrial } from '../../../harness/campaigns/fuzz/trial/run-trial.ts';
-import { drawTrial, type Trial } from '../../../harness/campaigns/fuzz/trial/trial.ts';
+import { runTrial } from '../../../harness/campaigns/fuzz/register/trial/run-trial.ts';
+import { drawTrial, type Trial } from '../../../harness/campaigns/fuzz/register/trial/trial.ts';
 import { type EventFaultName, eventFaultNames } from './registry.ts';
 
 const timeoutMs = 120_000;

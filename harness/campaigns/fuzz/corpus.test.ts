@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { isRunPath, readTrial, saveScenario } from './corpus.ts';
-import type { Shrunk } from './shrink/shrink.ts';
+import type { Shrunk } from './register/shrink/shrink.ts';
 
 it('a shrunk scenario is saved beside its trial and can be read back', async () => {
   const directory = await mkdtemp(join(tmpdir(), 'faultline-corpus-'));

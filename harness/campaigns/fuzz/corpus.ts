@@ -7,9 +7,9 @@ import * as v from 'valibot';
 import { UsageError } from '../../core/errors.ts';
 import { isRunDirectory } from '../../run/run-directory/is-run-directory.ts';
 import { version } from '../../run/version.ts';
-import type { Finding, TrialResult } from './trial/run-trial.ts';
-import { type Scenario, scenarioShape } from './trial/scenario.ts';
-import { type Trial, trialShape } from './trial/trial.ts';
+import type { Finding, TrialResult } from './register/trial/run-trial.ts';
+import { type Scenario, scenarioShape } from './register/trial/scenario.ts';
+import { type Trial, trialShape } from './register/trial/trial.ts';
 
 export interface SavedTrial {
   readonly trial: Trial;

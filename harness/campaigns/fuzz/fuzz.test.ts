@@ -6,7 +6,7 @@ import { mutantNamed } from '../../../cluster/mutants/catalogue.ts';
 import type { Mutant } from '../../../cluster/mutants/mutant.ts';
 import { corpusFiles, readTrial } from './corpus.ts';
 import { fuzzPlan } from './fuzz-plan.ts';
-import { drawTrial } from './trial/trial.ts';
+import { drawTrial } from './register/trial/trial.ts';
 
 async function directory(): Promise<string> {
   const path = await mkdtemp(join(tmpdir(), 'faultline-corpus-'));

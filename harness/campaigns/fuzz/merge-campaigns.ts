@@ -8,9 +8,9 @@ import { type Campaign, campaignFormat, concludeCampaign, examplesOf } from './c
 import { copyRun, runNamer, trialsFile, writeCampaign } from './campaign-directory.ts';
 import { readTrial } from './corpus.ts';
 import { mergeCoverage } from './coverage/function-coverage.ts';
+import { TrialRunner } from './register/trial/trial-runner.ts';
 import { originalOf, type ShardResult, trialLines, whatIsMissing } from './shard-results.ts';
 import { Tally } from './tally.ts';
-import { TrialRunner } from './trial/trial-runner.ts';
 import type { CampaignPlan, TrialLine } from './trial-line.ts';
 
 /** For files of earlier versions, which record no plan. */

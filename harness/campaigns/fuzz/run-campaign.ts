@@ -74,7 +74,7 @@ async function targetOf(
   const misplaced = storeFlags.find((flag) => options[flag] !== undefined);
   if (misplaced !== undefined)
     throw new UsageError(`--${misplaced} needs --system to apply to a fuzz campaign`);
-  return (await import('./register-target.ts')).registerTarget(plan);
+  return (await import('./register/register-target.ts')).registerTarget(plan);
 }
 
 export async function runCampaign(

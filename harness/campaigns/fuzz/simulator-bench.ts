@@ -8,8 +8,8 @@ import { resolve } from 'node:path';
 import { parseScriptFlags, reportUsageErrors, wholeFlag } from '../../core/process/script-flags.ts';
 import { scriptPath } from '../../core/process/script-path.ts';
 import { trialsPerCpuMinute } from '../simulation/store-bench.ts';
-import { runTrial } from './trial/run-trial.ts';
-import type { Trial } from './trial/trial.ts';
+import { runTrial } from './register/trial/run-trial.ts';
+import type { Trial } from './register/trial/trial.ts';
 
 const flags = {
   runs: { type: 'string', default: '9' },

@@ -7,8 +7,8 @@ import { readSimulatedTest } from '../../plan/config/test-of-run.ts';
 import { planTest } from '../../plan/plan-test.ts';
 import { readSavedRun } from '../../run/run-directory/read-run.ts';
 import type { SavedTrial } from './corpus.ts';
-import { runTrial } from './trial/run-trial.ts';
-import type { Trial } from './trial/trial.ts';
+import { runTrial } from './register/trial/run-trial.ts';
+import type { Trial } from './register/trial/trial.ts';
 
 /** The settings that a trial can express, and those that do not change the operations and faults before a violation. */
 const trialSettings: readonly string[] = [

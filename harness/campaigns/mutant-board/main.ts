@@ -6,7 +6,7 @@
 
 import { reportUsageErrors } from '../../core/process/script-flags.ts';
 import { jobsForAllCores } from '../../core/workers/concurrently.ts';
-import { TrialRunner } from '../fuzz/trial/trial-runner.ts';
+import { TrialRunner } from '../fuzz/register/trial/trial-runner.ts';
 import { mutantBoard } from './mutant-board.ts';
 
 await reportUsageErrors(async () => {

@@ -4,8 +4,8 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import type { FindingKind } from '../fuzz/trial/run-trial.ts';
-import type { Trial } from '../fuzz/trial/trial.ts';
+import type { FindingKind } from '../fuzz/register/trial/run-trial.ts';
+import type { Trial } from '../fuzz/register/trial/trial.ts';
 import { mutantBoard, spareSeeds } from './mutant-board.ts';
 
 let directory: string;

@@ -9,8 +9,8 @@ import { parseScriptFlags, wholeFlag } from '../../core/process/script-flags.ts'
 import { unknownName } from '../../core/unknown-name.ts';
 import { forEachConcurrently } from '../../core/workers/concurrently.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
-import { findingsOfMutant, type RunTrial } from '../fuzz/trial/findings-of-mutant.ts';
-import { drawTrial } from '../fuzz/trial/trial.ts';
+import { findingsOfMutant, type RunTrial } from '../fuzz/register/trial/findings-of-mutant.ts';
+import { drawTrial } from '../fuzz/register/trial/trial.ts';
 
 export interface BoardTools {
   readonly say: (text: string) => void;

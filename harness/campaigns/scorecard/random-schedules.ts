@@ -2,9 +2,9 @@
 
 import { mutantNamed } from '../../../cluster/mutants/catalogue.ts';
 import type { Mutant } from '../../../cluster/mutants/mutant.ts';
-import { findingsOfMutant } from '../fuzz/trial/findings-of-mutant.ts';
-import { type Finding, type FindingKind, runTrial } from '../fuzz/trial/run-trial.ts';
-import { drawTrial } from '../fuzz/trial/trial.ts';
+import { findingsOfMutant } from '../fuzz/register/trial/findings-of-mutant.ts';
+import { type Finding, type FindingKind, runTrial } from '../fuzz/register/trial/run-trial.ts';
+import { drawTrial } from '../fuzz/register/trial/trial.ts';
 import type { ExperimentResult, Setting } from './scorecard.ts';
 
 export interface RandomSchedules {

@@ -11,7 +11,7 @@ import {
   type RecordedOperation,
 } from '../../plan/faults/fault-recording.ts';
 import type { PlanSummary } from '../../run/finished-run.ts';
-import { recordedCalls } from '../fuzz/shrink/recorded-scenario.ts';
+import { recordedCalls } from '../fuzz/register/shrink/recorded-scenario.ts';
 
 /** When the first operation starts, leaving time to connect. */
 const firstMs = 500;

@@ -7,7 +7,7 @@ import {
   withInjections,
 } from '../../plan/faults/fault-recording.ts';
 import { withoutIdleTime, withShorterFaults } from '../../plan/faults/shorter-recording.ts';
-import { ddmin } from '../fuzz/shrink/ddmin.ts';
+import { ddmin } from '../runner/ddmin.ts';
 
 /** Whether these faults reproduce the violation. */
 export type Shows = (recording: FaultRecording, what: string) => Promise<boolean>;

@@ -1,0 +1,89 @@
+// Fuzzes the built-in register in its own simulator. Trials run in memory, and the corpus holds each as a small file.
+
+import { mutantNamed } from '../../../../cluster/mutants/catalogue.ts';
+import { defined } from '../../../core/defined.ts';
+import { readMany } from '../../../core/read-many.ts';
+import { onePerSignature, type Violation } from '../../runner/attempt.ts';
+import { corpusFiles, readTrial, type SavedTrial, saveTrial } from '../corpus.ts';
+import type { FuzzPlan } from '../fuzz-plan.ts';
+import type { FuzzTarget, PlannedTrial } from '../fuzz-target.ts';
+import type { TrialLine, TrialViolation } from '../trial-line.ts';
+import { faultsToDraw } from './trial/draw-faults.ts';
+import { drawTrial, type Trial } from './trial/trial.ts';
+import { TrialRunner, type TrialSummary, type TrialTask } from './trial/trial-runner.ts';
+
+/** Throws UsageError for an invalid corpus. */
+export async function registerTarget(plan: FuzzPlan): Promise<FuzzTarget> {
+  const saved = await savedTrials(plan);
+  const mutant = plan.mutant === undefined ? undefined : mutantNamed(plan.mutant);
+  const runner = new TrialRunner();
+  const planned = (task: TrialTask): PlannedTrial => ({
+    seed: task.trial.seed,
+    features: featuresOf(task),
+    async run(signal) {
+      const line = lineOf(task.trial, await runner.run(task, signal));
+      const { finding, digest } = line;
+      return {
+        line,
+        ...(finding && { addToCorpus: () => saveTrial(plan.corpus, { trial: task.trial, digest }, finding) }),
+        // A trial that crashed its worker has no digest, and would crash it again.
+        ...(digest !== '' && { saveRun: async (saveAs) => void (await runner.run({ ...task, saveAs })) }),
+        [Symbol.asyncDispose]: () => Promise.resolve(),
+      };
+    },
+  });
+  return {
+    system: 'register',
+    space: { faults: faultsToDraw(mutant), workloads: ['register', 'list'] },
+    notes: [],
+    corpus: saved.map(({ trial, scenario }) => planned({ trial, scenario })),
+    draw: (seed) => planned({ trial: drawTrial(seed, mutant) }),
+    [Symbol.asyncDispose]: () => runner[Symbol.asyncDispose](),
+  };
+}
+
+/** The saved trials that have the same mutant, or none. */
+async function savedTrials({ corpus, mutant }: FuzzPlan): Promise<readonly SavedTrial[]> {
+  const saved = await readMany(await corpusFiles(corpus), readTrial);
+  const mutantOf = ({ trial }: SavedTrial): string | undefined =>
+    trial.mutant === undefined ? undefined : mutantNamed(trial.mutant)?.name;
+  return saved.filter((each) => mutantOf(each) === mutant);
+}
+
+function featuresOf({ trial, scenario }: TrialTask): readonly string[] {
+  const { seed: _seed, ...drawn } = trial;
+  const features = Object.entries(drawn).flatMap(([name, value]) =>
+    [value].flat().map((each) => `${name}=${JSON.stringify(each)}`),
+  );
+  return scenario === undefined ? features : [...features, 'scenario'];
+}
+
+function lineOf(trial: Trial, summary: TrialSummary): TrialLine {
+  const { digest, simulatedMs, events, findings, isValid, attempt, operations } = summary;
+  const [finding] = findings;
+  const isUnknown = finding === undefined && !isValid;
+  const violations = violationsOf(summary);
+  return {
+    seed: trial.seed,
+    digest,
+    simulatedMs,
+    events,
+    isUnknown,
+    ...defined({ finding, operations, note: isUnknown ? attempt?.sentence : undefined }),
+    ...(violations.length > 0 && { violations }),
+    workload: trial.workload ?? 'register',
+    faults: [...trial.nemesis, ...(trial.events ?? [])],
+  };
+}
+
+/** The checkers' violations, and those that only a trial looks for. */
+function violationsOf({ findings, attempt }: TrialSummary): readonly TrialViolation[] {
+  const own = findings.flatMap(({ kind, summary: sentence }): readonly Violation[] => {
+    if (kind === 'invariant') {
+      const signature = `invariant: ${sentence.split(': ')[0]}`;
+      return [{ shape: 'invariants', signature, sentence }];
+    }
+    return kind === 'liveness' || kind === 'storm' ? [{ shape: kind, sentence }] : [];
+  });
+  return onePerSignature([...(attempt?.violations ?? []), ...own]);
+}

@@ -1,0 +1,94 @@
+// Converts the history of a run to a scenario that repeats it. The random choices of faults (targets, amounts) become
+// explicit arguments, so that a call keeps its meaning when earlier calls are removed.
+
+import type { History } from '../../../../../checkers/history/history.ts';
+import type { Json } from '../../../../../checkers/json.ts';
+import { nanosPerMs } from '../../../../core/time/clock.ts';
+import type { Scenario, ScenarioCall } from '../trial/scenario.ts';
+
+type Fields = { readonly [field: string]: Json | undefined };
+
+/** Nemesis calls without effect on the cluster. */
+const idle = new Set(['phase', 'await-leader', 'await-recovery', 'settle-leader', 'settle-snapshots']);
+
+export interface RecordingOptions {
+  readonly concurrency: number;
+  /** Keeps `await-leader` calls: a liveness finding can depend on their completion. */
+  readonly keepsWaits?: boolean;
+  /** Limits client operations to these, by index of the invocation. */
+  readonly only?: ReadonlySet<number> | undefined;
+}
+
+/** In invocation order. Fault steps without effect are omitted. */
+export function recordedCalls(history: History, options: RecordingOptions): Scenario['calls'] {
+  const calls: ScenarioCall[] = [];
+  for (let index = 0; index < history.length; index++) {
+    if (history.type(index) !== 'invoke') continue;
+    const { time, process, f, key, value } = history.op(index);
+    const atMs = Math.round(time / 1_000) / (nanosPerMs / 1_000);
+    if (process === 'nemesis') {
+      const partner = history.partner(index);
+      const outcome = partner < 0 ? undefined : history.value(partner);
+      calls.push(...explicitSteps(f, value, outcome, options).map((step) => ({ atMs, ...step })));
+    } else if (options.only?.has(index) ?? true) {
+      const thread = process % options.concurrency;
+      calls.push({
+        atMs,
+        thread,
+        f,
+        ...(key !== undefined && { key }),
+        ...(value !== undefined && { value }),
+      });
+    }
+  }
+  return calls;
+}
+
+type Step = Omit<ScenarioCall, 'atMs'>;
+
+function explicitSteps(
+  f: string,
+  asked: Json | undefined,
+  outcome: Json | undefined,
+  { keepsWaits = false }: RecordingOptions,
+): readonly Step[] {
+  const step = (value: Json | undefined): Step => ({
+    thread: 'nemesis',
+    f,
+    ...(value !== undefined && { value }),
+  });
+  if (idle.has(f)) return keepsWaits && f === 'await-leader' ? [step(asked)] : [];
+  const result = fieldsOf(outcome);
+  const evidence = fieldsOf(result?.['evidence']);
+  const { grudge, targets, nodes } = evidence ?? {};
+  if (grudge !== undefined) return result?.['status'] === 'skipped' ? [] : [step(grudge)];
+  if (!Array.isArray(targets)) return result?.['status'] === 'skipped' ? [] : [step(asked)];
+  // A fault that started but did not complete also has targets, and may have had an effect.
+  if (targets.length === 0 || (result?.['status'] === 'skipped' && nodes !== undefined)) return [];
+  const amounts = clockAmounts(f, targets, fieldsOf(nodes));
+  return amounts === undefined ? [step(targets)] : amounts.map(step);
+}
+
+/** One step per clock, because each clock had its own random amount. Undefined for other faults. */
+function clockAmounts(
+  f: string,
+  targets: readonly Json[],
+  nodes: Fields | undefined,
+): readonly Json[] | undefined {
+  const isStrobe = f === 'strobe-clock';
+  if (!isStrobe && !['bump-clock', 'rate-clock', 'rate-monotonic'].includes(f)) return undefined;
+  return targets.flatMap((target): Json[] => {
+    const seen = fieldsOf(typeof target === 'string' ? nodes?.[target] : undefined);
+    const { byMs, rate, deltaMs, periodMs, durationMs } = seen ?? {};
+    if (isStrobe && deltaMs !== undefined && periodMs !== undefined && durationMs !== undefined) {
+      return [{ targets: [target], strobe: { deltaMs, periodMs, durationMs } }];
+    }
+    if (byMs !== undefined) return [{ targets: [target], byMs }];
+    if (rate !== undefined) return [{ targets: [target], rate }];
+    return [];
+  });
+}
+
+function fieldsOf(value: Json | undefined): Fields | undefined {
+  return typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as Fields) : undefined;
+}
