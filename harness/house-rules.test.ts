@@ -5,6 +5,7 @@ import { basename, dirname, join, posix, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import ts from 'typescript';
 import { describe, expect, it } from 'vitest';
+import { sourceFiles } from './environments/simulator/compile-simulator.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const directories = ['harness', 'cluster', 'checkers', 'workloads', 'reports', 'docker'];
@@ -111,6 +112,24 @@ describe('house rules', () => {
     expect(edges).toContainEqual(['gate', 'runner']);
     expect(onCycles(edges)).toEqual([]);
     expect(onCycles([...edges, ['runner', 'why']])).toEqual(expect.arrayContaining(['runner', 'why']));
+  });
+
+  it("the simulator's C files follow the layers in its README", () => {
+    const native = join(root, 'harness/environments/simulator/native');
+    const captures = (file: string, pattern: RegExp) =>
+      [...readFileSync(join(native, file), 'utf8').matchAll(pattern)].map((match) => match[1] ?? '');
+    const layers = [...captures('README.md', /^\| `([a-z-]+)\/` \|/gm), '.'];
+    const layerOf = (file: string) => layers.indexOf(dirname(file));
+    const files = sourceFiles(native);
+    const includes = files.flatMap((file) =>
+      captures(file, /^#include "(.+)"/gm).map((header) => ({ file, header })),
+    );
+    expect(includes).toContainEqual({ file: 'main.c', header: 'support/fail.h' });
+    expect(files.filter((file) => layerOf(file) < 0)).toEqual([]);
+    const upward = includes.filter(
+      ({ file, header }) => !files.includes(header) || layerOf(header) > layerOf(file),
+    );
+    expect(upward).toEqual([]);
   });
 
   it('the top level of harness/cli holds only commands and the code that starts them', () => {

@@ -13,27 +13,30 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "cluster/serving.h"
+#include "blocking/allowance.h"
+#include "blocking/exits.h"
+#include "cluster/trace.h"
+#include "control/commands.h"
+#include "control/serving.h"
+#include "control/summary.h"
 #include "coverage/coverage.h"
 #include "disk/disk.h"
 #include "network/tcp.h"
 #include "sandbox/cpu-affinity.h"
 #include "sandbox/enter-image.h"
 #include "sandbox/mounts.h"
-#include "sandbox/pids.h"
 #include "sandbox/preflight.h"
 #include "sandbox/project-view.h"
 #include "sandbox/sandbox.h"
+#include "scheduler/program-start.h"
 #include "scheduler/scheduler.h"
 #include "support/fail.h"
 #include "support/output.h"
-#include "support/summary.h"
-#include "support/trace.h"
 #include "syscalls/files.h"
+#include "syscalls/instructions.h"
+#include "syscalls/pids.h"
 #include "syscalls/system-files.h"
 #include "syscalls/table.h"
-#include "tracing/instructions.h"
-#include "tracing/program-start.h"
 
 static struct {
   const char *seed, *root, *out, *directory, *trace, *summary;
@@ -126,7 +129,7 @@ static int simulate(void) {
   openClocks(hidden);
   setDiskRoot(options.root);
   raiseFileLimit();
-  prepareFiles(hidden);
+  prepareFiles(hidden, executeCommand);
   openOutputs(hidden);
   openNetwork();
   openPids();

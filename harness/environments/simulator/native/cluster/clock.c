@@ -8,12 +8,12 @@
 #include <unistd.h>
 
 #include "cluster/machine.h"
+#include "cluster/vdso.h"
 #include "support/fail.h"
-#include "tracing/vdso.h"
 
 enum { PAGE = 4096, PAGES_BEFORE_MACHINES = 2 };
 
-volatile u64 *virtualTime;
+volatile TimePage *virtualTime;
 static char path[256];
 
 void openClocks(const char *directory) {
@@ -30,7 +30,7 @@ void openClocks(const char *directory) {
 }
 
 void resetClocks(void) {
-  virtualTime[0] = virtualTime[1] = 0;
+  virtualTime->now = virtualTime->nextDueAt = 0;
   for (int i = 0; i < MAX_MACHINES; i++) {
     *clockOfMachine(i) = (MachineClock){
         .wall = {WALL_START, 0, NORMAL_RATE},

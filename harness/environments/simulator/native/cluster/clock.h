@@ -32,22 +32,28 @@ typedef struct {
 #define NORMAL_RATE (1ull << 32)
 #define DIAL_AT(dial, moment) ((dial).base + (u64)(((unsigned __int128)((moment) - (dial).since) * (dial).rate) >> 32))
 
-/**
- * Four words: the current time, the time of the nodes' next due event, and the time at which the running thread must
- * rest. A node's thread that only reads the clock yields when it reaches either deadline. The last word is 0 while a node
- * runs, and otherwise one more than the number of clock reads that the controller's thread has left.
- */
-extern volatile u64 *virtualTime;
+enum { NODE_IS_RUNNING = 0, NO_READS_LEFT = 1 };
+
+/** Shared with all processes. A node's thread that only reads the clock yields when it reaches either deadline. */
+typedef struct {
+  u64 now;
+  u64 nextDueAt; // the nodes' next event or timeout
+  u64 restAt;    // when the running thread must rest
+  /** NODE_IS_RUNNING, or NO_READS_LEFT plus the clock reads that the controller's running thread has left. */
+  u64 controllerReads;
+} TimePage;
+
+extern volatile TimePage *virtualTime;
 
 /** Virtual nanoseconds since the start of the run. */
 static inline u64 now(void) {
-  return *virtualTime;
+  return virtualTime->now;
 }
 static inline void passTime(u64 nanoseconds) {
-  *virtualTime += nanoseconds;
+  virtualTime->now += nanoseconds;
 }
 static inline void expectMoment(u64 moment) {
-  if (moment < virtualTime[1]) virtualTime[1] = moment;
+  if (moment < virtualTime->nextDueAt) virtualTime->nextDueAt = moment;
 }
 
 /** Negative times become 0, and very large ones are capped so that sums cannot overflow. */

@@ -6,7 +6,7 @@
 #include <stdint.h>
 
 #include "cluster/clock.h"
-#include "support/streams.h"
+#include "cluster/streams.h"
 
 enum { MAX_MACHINES = 64 };
 

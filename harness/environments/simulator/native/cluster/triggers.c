@@ -3,17 +3,17 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cluster/commands.h"
-#include "scheduler/events.h"
+#include "cluster/events.h"
+#include "cluster/trace.h"
 #include "support/fail.h"
 #include "support/per-run.h"
-#include "support/trace.h"
 
 typedef struct Trigger {
   Machine *machine;
   EventKind kind;
   unsigned left; // 0: it is due
   u64 firesAt;   // 0: not scheduled yet
+  Executor executor;
   char *command;
   struct Trigger *next;
 } Trigger;
@@ -23,11 +23,11 @@ static const char *const names[EVENT_KINDS] = {
 };
 static PER_RUN Trigger *triggers;
 
-bool addTrigger(Machine *machine, const char *event, unsigned count, const char *command) {
+bool addTrigger(Machine *machine, const char *event, unsigned count, Executor executor, const char *command) {
   for (int kind = 0; kind < EVENT_KINDS; kind++) {
     if (strcmp(event, names[kind]) != 0 || count == 0) continue;
     Trigger *trigger = allocate(sizeof *trigger);
-    *trigger = (Trigger){machine, (EventKind)kind, count, 0, strdup(command), triggers};
+    *trigger = (Trigger){machine, (EventKind)kind, count, 0, executor, strdup(command), triggers};
     triggers = trigger;
     return true;
   }
@@ -53,12 +53,14 @@ void forgetTriggers(const Machine *machine) {
   }
 }
 
-static void execute(void *command, u64 detail) {
+static void execute(void *subject, u64 detail) {
+  Trigger *trigger = subject;
   char answer[4096];
   (void)detail;
-  trace("triggered: %s", (char *)command);
-  executeCommand(command, answer, sizeof answer);
-  free(command);
+  trace("triggered: %s", trigger->command);
+  trigger->executor(trigger->command, answer, sizeof answer);
+  free(trigger->command);
+  free(trigger);
 }
 
 /** Takes all of them off the list first, because a command that kills the machine discards its triggers. */
@@ -70,8 +72,7 @@ static void fireDueTriggers(void *machine, u64 time) {
       continue;
     }
     *place = trigger->next;
-    scheduleEvent(now(), execute, trigger->command, 0);
-    free(trigger);
+    scheduleEvent(now(), execute, trigger, 0);
   }
 }
 

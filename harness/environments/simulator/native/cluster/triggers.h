@@ -16,8 +16,11 @@ typedef enum {
   EVENT_KINDS
 } EventKind;
 
+/** Returns the length of the reply, or -1 if the command is invalid. */
+typedef int (*Executor)(const char *command, char *answer, int size);
+
 /** Returns false for an unknown event. */
-bool addTrigger(Machine *machine, const char *event, unsigned count, const char *command);
+bool addTrigger(Machine *machine, const char *event, unsigned count, Executor executor, const char *command);
 /** Call this when the machine's processes have exited, so that pending triggers do not hit their successors. */
 void forgetTriggers(const Machine *machine);
 /** Counts an event, and executes the commands of the triggers that were waiting for it. */

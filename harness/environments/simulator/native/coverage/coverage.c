@@ -11,6 +11,7 @@
 
 #include "coverage/function-table.h"
 #include "support/fail.h"
+#include "support/posix.h"
 #include "tracing/tracee.h"
 
 enum { INT3 = 0xcc, PAGE = 4096 };
@@ -131,7 +132,7 @@ bool passBreakpoint(const Thread *thread, int status) {
   if (function == NULL || !readMemory(thread, registers.rip, &current, 1) || current != INT3) return false;
   const unsigned char *original = &executable->firstBytes[function - executable->table.functions];
   function->wasEntered = true;
-  if (*original == INT3) return false; // the process's own breakpoint, or one from tracing/instructions.c
+  if (*original == INT3) return false; // the process's own breakpoint, or one from syscalls/instructions.c
   patchMemory(thread, registers.rip, original, 1);
   writeRegisters(thread, &registers);
   return true;

@@ -3,7 +3,7 @@
 #ifndef COVERAGE_COVERAGE_H
 #define COVERAGE_COVERAGE_H
 
-#include "scheduler/thread.h"
+#include "cluster/thread.h"
 
 /** A simulator that serves several runs accumulates their coverage. */
 void enableCoverage(void);

@@ -5,7 +5,7 @@
 #include <sys/mman.h>
 #include <sys/stat.h>
 
-#include "tracing/tracee.h"
+#include "support/posix.h"
 
 Bytes partOf(Bytes whole, u64 offset, u64 size) {
   return offset <= whole.size && size <= whole.size - offset ? (Bytes){whole.start + offset, size} : (Bytes){"", 0};

@@ -5,9 +5,9 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "cluster/trace.h"
 #include "support/fail.h"
-#include "support/trace.h"
-#include "tracing/tracee.h"
+#include "support/posix.h"
 
 enum { MAX_REPORTED_RANGES = 16 };
 

@@ -7,9 +7,9 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
+#include "cluster/trace.h"
 #include "disk/failed-writeback.h"
 #include "support/fail.h"
-#include "support/trace.h"
 
 enum { CHUNK = 1 << 16, MAX_COMPARED = 64 << 20 };
 

@@ -6,6 +6,9 @@
 #include <string.h>
 #include <sys/syscall.h>
 
+#include "blocking/known-streams.h"
+#include "blocking/parking.h"
+#include "cluster/trace.h"
 #include "cluster/triggers.h"
 #include "disk/disk-faults.h"
 #include "disk/failed-writeback.h"
@@ -13,8 +16,7 @@
 #include "disk/paths.h"
 #include "support/hash-table.h"
 #include "support/per-run.h"
-#include "support/trace.h"
-#include "syscalls/known-streams.h"
+#include "support/posix.h"
 #include "tracing/tracee.h"
 
 #define MIN_STALL (5 * MILLISECONDS)

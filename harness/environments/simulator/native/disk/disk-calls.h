@@ -2,7 +2,7 @@
 #ifndef DISK_DISK_CALLS_H
 #define DISK_DISK_CALLS_H
 
-#include "scheduler/thread.h"
+#include "cluster/thread.h"
 
 typedef enum { NO_DISK_CALL, WRITE, SYNC, TRUNCATE, ALLOCATE, CREATE, MAKE_DIRECTORY, RENAME, REMOVE } DiskCallKind;
 

@@ -5,10 +5,11 @@
 #include <string.h>
 #include <sys/syscall.h>
 
+#include "cluster/trace.h"
 #include "disk/content.h"
 #include "disk/sync-calls.h"
 #include "disk/write-calls.h"
-#include "support/trace.h"
+#include "support/posix.h"
 #include "tracing/tracee.h"
 
 bool setDiskFault(Disk *disk, const char *kind, u64 amount) {

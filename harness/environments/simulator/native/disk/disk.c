@@ -4,11 +4,11 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cluster/events.h"
 #include "disk/content-loss.h"
 #include "disk/content.h"
 #include "disk/failed-writeback.h"
 #include "disk/names.h"
-#include "scheduler/events.h"
 #include "support/fail.h"
 
 // Linux's defaults: vm.dirty_writeback_centisecs, which is also ext4's commit interval, and vm.dirty_expire_centisecs.

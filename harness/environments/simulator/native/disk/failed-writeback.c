@@ -5,8 +5,8 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "cluster/trace.h"
 #include "support/fail.h"
-#include "support/trace.h"
 
 typedef struct {
   off_t start;

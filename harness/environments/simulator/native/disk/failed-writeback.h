@@ -5,7 +5,7 @@
 #define DISK_FAILED_WRITEBACK_H
 
 #include "disk/content.h"
-#include "scheduler/thread.h"
+#include "cluster/thread.h"
 
 /**
  * Call this just before a sync makes the changes up to `sequence` within `range` durable. Returns true if the sync fails,

@@ -9,6 +9,7 @@
 #include "disk/content.h"
 #include "disk/names.h"
 #include "disk/paths.h"
+#include "support/posix.h"
 #include "tracing/tracee.h"
 
 /** From `begin…` to `finish…` of one call; no other thread runs in between. */

@@ -3,7 +3,7 @@
 #ifndef DISK_NAME_CALLS_H
 #define DISK_NAME_CALLS_H
 
-#include "scheduler/thread.h"
+#include "cluster/thread.h"
 
 typedef struct {
   int directory;

@@ -8,8 +8,8 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
+#include "cluster/trace.h"
 #include "support/fail.h"
-#include "support/trace.h"
 
 SavedEntry saveEntry(const char *path) {
   static unsigned savedCount;

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "disk/disk.h"
+#include "support/posix.h"
 #include "tracing/tracee.h"
 
 bool resolvePath(const Thread *thread, int directory, u64 address, Path *path) {

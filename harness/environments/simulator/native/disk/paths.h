@@ -4,7 +4,7 @@
 
 #include <sys/stat.h>
 
-#include "scheduler/thread.h"
+#include "cluster/thread.h"
 
 enum { PATH_SIZE = 4352 };
 

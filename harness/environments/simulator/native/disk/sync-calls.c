@@ -5,10 +5,12 @@
 #include <stdlib.h>
 #include <sys/mman.h>
 
+#include "blocking/parking.h"
 #include "cluster/triggers.h"
 #include "disk/failed-writeback.h"
 #include "disk/names.h"
 #include "support/fail.h"
+#include "support/posix.h"
 #include "tracing/tracee.h"
 
 #define MIN_SYNC_TIME MILLISECONDS

@@ -3,7 +3,7 @@
 #define DISK_SYNC_CALLS_H
 
 #include "disk/content.h"
-#include "scheduler/thread.h"
+#include "cluster/thread.h"
 
 /** `fsync` and `fdatasync`. */
 void callSyncFile(Thread *thread);

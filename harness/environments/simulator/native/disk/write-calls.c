@@ -15,7 +15,8 @@
 #include "disk/paths.h"
 #include "disk/sync-calls.h"
 #include "support/fail.h"
-#include "syscalls/buffers.h"
+#include "support/posix.h"
+#include "tracing/buffers.h"
 #include "tracing/tracee.h"
 
 enum { AT_POSITION = -1, MAX_WRITE = 0x7ffff000 };

@@ -7,7 +7,7 @@
 #include <sys/stat.h>
 
 #include "disk/content.h"
-#include "scheduler/thread.h"
+#include "cluster/thread.h"
 
 /** `pwrite64`, `pwritev`, `pwritev2` and `copy_file_range`. */
 void callWriteAt(Thread *thread);

@@ -5,7 +5,7 @@
 #include <sys/socket.h>
 #include <sys/un.h>
 
-#include "scheduler/thread.h"
+#include "cluster/thread.h"
 
 typedef struct {
   uint32_t address; // in network byte order

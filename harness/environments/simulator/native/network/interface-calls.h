@@ -2,7 +2,7 @@
 #ifndef NETWORK_INTERFACE_CALLS_H
 #define NETWORK_INTERFACE_CALLS_H
 
-#include "scheduler/thread.h"
+#include "cluster/thread.h"
 
 void callInterfaceIoctl(Thread *thread);
 /** Gives a new socket the name that messages from the kernel are sent to. */

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "network/connection.h"
+#include "support/posix.h"
 #include "tracing/tracee.h"
 
 enum {

@@ -2,7 +2,7 @@
 #ifndef NETWORK_OPTION_CALLS_H
 #define NETWORK_OPTION_CALLS_H
 
-#include "scheduler/thread.h"
+#include "cluster/thread.h"
 
 void callSetsockopt(Thread *thread);
 void callGetsockopt(Thread *thread);

@@ -7,13 +7,14 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
+#include "blocking/poll.h"
 #include "network/connection.h"
 #include "network/interface-calls.h"
 #include "network/tcp.h"
 #include "network/udp.h"
-#include "syscalls/poll.h"
-#include "syscalls/unsupported.h"
+#include "support/posix.h"
 #include "tracing/tracee.h"
+#include "tracing/unsupported.h"
 
 enum { TYPE_MASK = 15 };
 

@@ -2,7 +2,7 @@
 #ifndef NETWORK_SOCKET_CALLS_H
 #define NETWORK_SOCKET_CALLS_H
 
-#include "scheduler/thread.h"
+#include "cluster/thread.h"
 
 void callSocket(Thread *thread);
 void callBind(Thread *thread);

@@ -9,8 +9,9 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
+#include "blocking/known-streams.h"
 #include "support/fail.h"
-#include "syscalls/known-streams.h"
+#include "support/posix.h"
 #include "tracing/tracee.h"
 
 enum { MAX_REGISTRATIONS = 8 };

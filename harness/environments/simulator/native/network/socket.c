@@ -7,10 +7,11 @@
 #include <sys/stat.h>
 #include <sys/time.h>
 
+#include "blocking/known-streams.h"
+#include "blocking/parking.h"
 #include "support/fail.h"
 #include "support/hash-table.h"
 #include "support/per-run.h"
-#include "syscalls/known-streams.h"
 
 /** Sockets that share a port have a slot each, which is part of their name. */
 typedef struct {

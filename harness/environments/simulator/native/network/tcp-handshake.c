@@ -6,12 +6,14 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
+#include "blocking/parking.h"
+#include "blocking/poll.h"
+#include "cluster/trace.h"
 #include "network/connection.h"
 #include "network/socket-renewal.h"
 #include "network/tcp.h"
 #include "support/fail.h"
-#include "support/trace.h"
-#include "syscalls/poll.h"
+#include "support/posix.h"
 #include "tracing/tracee.h"
 
 enum { FILLING = 1 << 16 };

@@ -4,9 +4,9 @@
 #include <netinet/in.h>
 #include <netinet/tcp.h>
 
+#include "cluster/events.h"
+#include "cluster/trace.h"
 #include "network/connection.h"
-#include "scheduler/events.h"
-#include "support/trace.h"
 
 #define CONNECT_TIMEOUT (127 * SECONDS)        // tcp_syn_retries
 #define RETRANSMISSION_TIMEOUT (924 * SECONDS) // tcp_retries2

@@ -7,16 +7,16 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
+#include "blocking/pauses.h"
+#include "cluster/events.h"
+#include "cluster/trace.h"
 #include "cluster/triggers.h"
 #include "disk/disk.h"
 #include "disk/sync-calls.h"
 #include "network/connection.h"
-#include "scheduler/events.h"
-#include "scheduler/pauses.h"
 #include "support/fail.h"
 #include "support/per-run.h"
-#include "support/trace.h"
-#include "tracing/tracee.h"
+#include "support/posix.h"
 
 enum {
   MAX_READ = 1 << 18,

@@ -8,12 +8,13 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
+#include "cluster/events.h"
+#include "cluster/trace.h"
 #include "network/interface-calls.h"
 #include "network/links.h"
-#include "scheduler/events.h"
 #include "support/fail.h"
-#include "support/trace.h"
-#include "syscalls/buffers.h"
+#include "support/posix.h"
+#include "tracing/buffers.h"
 #include "tracing/tracee.h"
 
 enum { MAX_DATAGRAM = 65507 };

@@ -8,7 +8,7 @@
 #include <string.h>
 
 #include "support/fail.h"
-#include "tracing/tracee.h"
+#include "support/posix.h"
 
 static int simulationsOn[CPU_SETSIZE];
 

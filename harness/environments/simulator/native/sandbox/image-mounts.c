@@ -10,7 +10,6 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
-#include "disk/disk.h"
 #include "sandbox/mounts.h"
 #include "support/fail.h"
 
@@ -33,7 +32,7 @@ static void mountImage(const void *argument) {
     fail("cannot mount the image with overlayfs (%s); without root, that needs Linux 5.11. Use --env docker",
          strerror(errno));
   if (chdir("root") != 0) failCall("enter the image");
-  snprintf(machineFiles, sizeof machineFiles, "%s/.machines", diskRoot());
+  snprintf(machineFiles, sizeof machineFiles, "%s/.machines", directories->root);
   share("/proc");
   share("/dev");
   share(machineFiles);

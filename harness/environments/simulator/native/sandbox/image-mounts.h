@@ -8,6 +8,7 @@ typedef struct {
   const char *image; // the unpacked image, which is never modified
   const char *layer; // has the directories upper, work and root; upper contains all mount points
   const char *node;  // the node's directory, which is visible under the same path
+  const char *root;  // the simulation's directory
 } ImageDirectories;
 
 /** Creates the namespace, and a link to it named `mounts` in the layer's directory. */

@@ -14,7 +14,7 @@
 #include <unistd.h>
 
 #include "support/fail.h"
-#include "tracing/tracee.h"
+#include "support/posix.h"
 
 static const char **kept;
 static int keptCount;

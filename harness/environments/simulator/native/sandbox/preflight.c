@@ -12,7 +12,7 @@
 
 #include "sandbox/sandbox.h"
 #include "support/fail.h"
-#include "tracing/tracee.h"
+#include "support/posix.h"
 
 static bool isKernelOld(void) {
   struct utsname system;

@@ -20,7 +20,7 @@
 #include "sandbox/mounts.h"
 #include "sandbox/project-view.h"
 #include "support/fail.h"
-#include "tracing/tracee.h"
+#include "support/posix.h"
 
 static pid_t inner;
 static bool hasUserNamespace;

@@ -10,23 +10,27 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "blocking/allowance.h"
+#include "blocking/busy-threads.h"
+#include "blocking/exits.h"
+#include "blocking/parking.h"
+#include "blocking/pauses.h"
+#include "blocking/poll.h"
+#include "blocking/signals.h"
+#include "cluster/events.h"
+#include "cluster/trace.h"
 #include "coverage/coverage.h"
 #include "network/tcp.h"
-#include "sandbox/pids.h"
-#include "scheduler/busy-threads.h"
 #include "scheduler/controller.h"
-#include "scheduler/events.h"
-#include "scheduler/pauses.h"
+#include "scheduler/program-start.h"
 #include "scheduler/waiting-loops.h"
 #include "support/fail.h"
 #include "support/output.h"
 #include "support/per-run.h"
-#include "support/trace.h"
-#include "syscalls/poll.h"
-#include "syscalls/signals.h"
+#include "support/posix.h"
+#include "syscalls/instructions.h"
+#include "syscalls/pids.h"
 #include "syscalls/table.h"
-#include "tracing/instructions.h"
-#include "tracing/program-start.h"
 #include "tracing/tracee.h"
 
 enum {
@@ -39,11 +43,9 @@ enum {
 };
 #define MAX_TURN (3 * MILLISECONDS) // for a thread that only reads the clock
 
-Thread *running, *pinned;
 PER_RUN int interruptions;
 PER_RUN const Machine *firstInterrupted;
 PER_RUN bool wasSignalledFromOutside;
-int maxLoopSeconds = 10;
 
 static volatile sig_atomic_t outsideSignal;
 static bool isInterrupting;
@@ -91,12 +93,6 @@ static bool isPatient(const Thread *thread) {
 /** Uses CPU time rather than wall-clock time, so that load on the host cannot change the run. */
 static bool isTooLong(const Thread *thread, const Watch *watch) {
   return watch->spent > (isPatient(thread) ? (unsigned long)maxLoopSeconds * TICKS_PER_SECOND : 0);
-}
-
-void refuseEndlessLoop(u64 duration) {
-  const int longest = 3 * maxLoopSeconds;
-  if (duration < (u64)longest * SECONDS) return;
-  fail("client code has blocked the event loop for %d s; run with --env local to see which line", longest);
 }
 
 static void countLoop(Thread *thread, const Watch *watch) {
@@ -251,8 +247,8 @@ static void letRun(Thread *thread) {
   thread->begin = NULL;
   if (begin != NULL) begin(thread);
   const bool isFree = isOnController(thread);
-  virtualTime[2] = isFree ? FOREVER : beginTurn(thread);
-  virtualTime[3] = isFree ? beginControllerTurn(thread) + 1 : 0;
+  virtualTime->restAt = isFree ? FOREVER : beginTurn(thread);
+  virtualTime->controllerReads = isFree ? beginControllerTurn(thread) + NO_READS_LEFT : NODE_IS_RUNNING;
   thread->mayEnd = thread->signal != 0 || endsThreads(callNumber(thread));
   const long how = thread->stopsAtExit ? PTRACE_SYSCALL : PTRACE_CONT;
   if (ptrace((int)how, thread->tid, 0, thread->signal) != 0 && errno != ESRCH) failCall("resume a process");
@@ -261,7 +257,7 @@ static void letRun(Thread *thread) {
   int status = awaitThread(thread);
   for (; passBreakpoint(thread, status); status = awaitThread(thread))
     if (ptrace((int)how, thread->tid, 0, 0) != 0 && errno != ESRCH) failCall("resume after a breakpoint");
-  if (isFree) endControllerTurn(thread, virtualTime[3] - 1);
+  if (isFree) endControllerTurn(thread, virtualTime->controllerReads - NO_READS_LEFT);
   if (WIFSTOPPED(status)) {
     handleStop(thread, status);
     return;
@@ -269,42 +265,6 @@ static void letRun(Thread *thread) {
   const bool endsProcess = WIFSIGNALED(status) || callNumber(thread) == SYS_exit_group;
   noticeOther(thread->tid, status);
   if (endsProcess) reapProcess(thread->process);
-}
-
-bool canRun(const Thread *thread) {
-  return thread->state == RUNNABLE && !isHeld(thread) && !isResting(thread);
-}
-
-static bool canRunOnNode(const Thread *thread) {
-  return canRun(thread) && !isOnController(thread);
-}
-
-bool canAnyNodeRun(void) {
-  for (int i = 0; i < threadCount; i++)
-    if (canRunOnNode(threads[i])) return true;
-  return false;
-}
-
-static bool isWaiting(const Thread *thread) {
-  return thread->state >= ON_FUTEX && thread->state <= ON_SIGNAL && !isHeld(thread);
-}
-
-u64 nextDeadline(Party party) {
-  u64 next = FOREVER;
-  for (int i = 0; i < threadCount; i++) {
-    const Thread *thread = threads[i];
-    if (partyOf(thread) != party) continue;
-    if (isWaiting(thread) && thread->deadline < next) next = thread->deadline;
-    if (isResting(thread) && thread->pace.restsUntil < next) next = thread->pace.restsUntil;
-  }
-  return next;
-}
-
-void wakeDueThreads(Party party) {
-  for (int i = 0; i < threadCount; i++) {
-    Thread *thread = threads[i];
-    if (isWaiting(thread) && thread->deadline <= now() && partyOf(thread) == party) thread->atDeadline(thread);
-  }
 }
 
 static u64 nextNodeMoment(void) {
@@ -315,7 +275,7 @@ static u64 nextNodeMoment(void) {
 static void runDue(void) {
   runEvents();
   wakeDueThreads(NODES);
-  virtualTime[1] = nextNodeMoment();
+  virtualTime->nextDueAt = nextNodeMoment();
 }
 
 static Thread *chooseNodeThread(Thread *last) {
@@ -393,7 +353,7 @@ int runUntilEnd(Process *first) {
   while (first->isAlive) {
     forgetDeadThreads();
     if (last != NULL && last->state == DEAD) last = NULL;
-    if (virtualTime[1] <= now()) runDue();
+    if (virtualTime->nextDueAt <= now()) runDue();
     Thread *next = chooseNodeThread(last);
     if (next == NULL) {
       idle(first);
@@ -405,7 +365,7 @@ int runUntilEnd(Process *first) {
     runThread(last = next);
     if (callCount / CALLS_BETWEEN_MESSAGES != callsBefore / CALLS_BETWEEN_MESSAGES ||
         now() / MILLISECONDS != startedAt / MILLISECONDS || outsideSignal != 0) {
-      if (virtualTime[1] <= now()) runDue(); // a trigger fires before anything else happens
+      if (virtualTime->nextDueAt <= now()) runDue(); // a trigger fires before anything else happens
       exchangeMessages();
       runController(first);
     } else if (writes && callNumber(next) == SYS_read) {

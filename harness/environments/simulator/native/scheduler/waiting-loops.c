@@ -5,6 +5,7 @@
 #include <sys/ptrace.h>
 #include <sys/wait.h>
 
+#include "support/posix.h"
 #include "tracing/tracee.h"
 
 enum { MAX_ROUND = 5000 }; // instructions

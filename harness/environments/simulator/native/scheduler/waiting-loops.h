@@ -2,7 +2,7 @@
 #ifndef SCHEDULER_WAITING_LOOPS_H
 #define SCHEDULER_WAITING_LOOPS_H
 
-#include "scheduler/thread.h"
+#include "cluster/thread.h"
 
 /**
  * Steps a stopped thread to a deterministic point in its spin loop. Returns false if it is not in one, or if something

@@ -4,10 +4,11 @@
 #include <linux/aio_abi.h>
 #include <sys/syscall.h>
 
+#include "blocking/parking.h"
+#include "blocking/waits.h"
 #include "disk/write-calls.h"
-#include "syscalls/unsupported.h"
-#include "syscalls/waits.h"
 #include "tracing/tracee.h"
+#include "tracing/unsupported.h"
 
 static bool isSimulated(const struct iocb *request) {
   switch (request->aio_lio_opcode) {

@@ -3,7 +3,7 @@
 #ifndef SYSCALLS_AIO_H
 #define SYSCALLS_AIO_H
 
-#include "scheduler/thread.h"
+#include "cluster/thread.h"
 
 void callIoSubmit(Thread *thread);
 void callIoGetevents(Thread *thread);

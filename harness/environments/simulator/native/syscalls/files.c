@@ -13,14 +13,14 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "cluster/commands.h"
+#include "blocking/parking.h"
+#include "cluster/trace.h"
 #include "disk/inodes.h"
 #include "disk/name-calls.h"
-#include "scheduler/scheduler.h"
 #include "support/fail.h"
 #include "support/hash-table.h"
 #include "support/per-run.h"
-#include "support/trace.h"
+#include "support/posix.h"
 #include "syscalls/named-pipes.h"
 #include "syscalls/system-files.h"
 #include "tracing/tracee.h"
@@ -29,8 +29,10 @@ enum { MAX_ANSWER = 1 << 18, MAX_PATH = 65536, PROC_ROOT = 1, FIRST_INODE = 1000
 
 static char answerFile[256];
 static time_t realStart;
+static Executor executeCommand;
 
-void prepareFiles(const char *directory) {
+void prepareFiles(const char *directory, Executor executor) {
+  executeCommand = executor;
   snprintf(answerFile, sizeof answerFile, "%s/answer", directory);
   realStart = time(NULL);
 }

@@ -2,10 +2,11 @@
 #ifndef SYSCALLS_FILES_H
 #define SYSCALLS_FILES_H
 
-#include "scheduler/thread.h"
+#include "cluster/thread.h"
+#include "cluster/triggers.h"
 
-/** `directory` is hidden from users, and holds the substitute files. */
-void prepareFiles(const char *directory);
+/** `directory` is hidden from users, and holds the substitute files. `executor` handles opens of `/sim/COMMAND`. */
+void prepareFiles(const char *directory, Executor executor);
 
 void callOpen(Thread *thread);
 void callStat(Thread *thread);

@@ -2,7 +2,7 @@
 #ifndef SYSCALLS_MACHINE_INFO_H
 #define SYSCALLS_MACHINE_INFO_H
 
-#include "scheduler/thread.h"
+#include "cluster/thread.h"
 
 void callClockGettime(Thread *thread);
 void callGettimeofday(Thread *thread);

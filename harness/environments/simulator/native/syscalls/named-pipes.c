@@ -6,7 +6,9 @@
 #include <sys/stat.h>
 #include <sys/syscall.h>
 
+#include "blocking/parking.h"
 #include "disk/name-calls.h"
+#include "support/posix.h"
 #include "tracing/tracee.h"
 
 #define LOOK_AGAIN (100 * MILLISECONDS)

@@ -2,7 +2,7 @@
 #ifndef SYSCALLS_NAMED_PIPES_H
 #define SYSCALLS_NAMED_PIPES_H
 
-#include "scheduler/thread.h"
+#include "cluster/thread.h"
 
 /** Called for `open`. Returns false if the path is not a named pipe, or if the call would not block. */
 bool openNamedPipe(Thread *thread, const char *path);

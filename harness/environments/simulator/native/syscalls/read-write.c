@@ -9,14 +9,16 @@
 #include <sys/sysmacros.h>
 #include <unistd.h>
 
+#include "blocking/known-streams.h"
+#include "blocking/parking.h"
+#include "blocking/poll.h"
+#include "blocking/waits.h"
 #include "disk/write-calls.h"
 #include "network/udp.h"
-#include "syscalls/buffers.h"
-#include "syscalls/known-streams.h"
-#include "syscalls/poll.h"
-#include "syscalls/unsupported.h"
-#include "syscalls/waits.h"
+#include "support/posix.h"
+#include "tracing/buffers.h"
 #include "tracing/tracee.h"
+#include "tracing/unsupported.h"
 
 /** This many bytes can be written without blocking once a pipe or socket is writable. */
 enum { PIPE_PART = 4096, SOCKET_PART = 16384 };

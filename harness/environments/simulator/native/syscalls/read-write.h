@@ -2,7 +2,7 @@
 #ifndef SYSCALLS_READ_WRITE_H
 #define SYSCALLS_READ_WRITE_H
 
-#include "scheduler/thread.h"
+#include "cluster/thread.h"
 
 void callRead(Thread *thread);
 void callWrite(Thread *thread);

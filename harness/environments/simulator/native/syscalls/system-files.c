@@ -5,6 +5,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "support/posix.h"
 #include "support/text.h"
 #include "tracing/tracee.h"
 

@@ -2,7 +2,7 @@
 #ifndef SYSCALLS_SYSTEM_FILES_H
 #define SYSCALLS_SYSTEM_FILES_H
 
-#include "scheduler/thread.h"
+#include "cluster/thread.h"
 
 enum { REAL_FILE = -1, NO_SUCH_FILE = -2 };
 

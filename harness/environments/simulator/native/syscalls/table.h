@@ -2,7 +2,7 @@
 #ifndef SYSCALLS_TABLE_H
 #define SYSCALLS_TABLE_H
 
-#include "scheduler/thread.h"
+#include "cluster/thread.h"
 
 /** How many calls the nodes have made. */
 extern u64 callCount;

@@ -8,14 +8,15 @@
 #include <sys/time.h>
 #include <unistd.h>
 
-#include "scheduler/events.h"
+#include "blocking/signals.h"
+#include "cluster/events.h"
+#include "cluster/trace.h"
+#include "cluster/vdso.h"
 #include "support/fail.h"
 #include "support/per-run.h"
-#include "support/trace.h"
-#include "syscalls/signals.h"
-#include "syscalls/unsupported.h"
+#include "support/posix.h"
 #include "tracing/tracee.h"
-#include "tracing/vdso.h"
+#include "tracing/unsupported.h"
 
 typedef enum { DELETED, ALARM, DESCRIPTOR, POSIX } TimerKind;
 

@@ -2,7 +2,7 @@
 #ifndef SYSCALLS_TIMERS_H
 #define SYSCALLS_TIMERS_H
 
-#include "scheduler/thread.h"
+#include "cluster/thread.h"
 
 void callAlarm(Thread *thread);
 void callSetitimer(Thread *thread);

@@ -12,15 +12,9 @@
 #include <unistd.h>
 
 #include "support/fail.h"
+#include "support/posix.h"
 
 enum { SYSCALL_STOP = SIGTRAP | 0x80, RED_ZONE = 128, SYSCALL_SIZE = 2 };
-
-pid_t awaitStop(pid_t pid, int *status) {
-  pid_t found;
-  do found = waitpid(pid, status, __WALL);
-  while (found < 0 && errno == EINTR);
-  return found;
-}
 
 bool readMemory(const Thread *thread, u64 from, void *to, size_t size) {
   const struct iovec local = {to, size}, remote = {(void *)from, size};
@@ -60,10 +54,6 @@ u64 scratchMemory(const Thread *thread, const void *from, size_t size) {
 
 int borrowDescriptor(const Thread *thread, int descriptor) {
   return descriptor < 0 ? -1 : (int)syscall(SYS_pidfd_getfd, thread->process->pidfd, descriptor, 0);
-}
-
-void closeDescriptor(const int *descriptor) {
-  if (*descriptor >= 0) close(*descriptor);
 }
 
 void returnBorrowed(Thread *thread) {
@@ -203,12 +193,6 @@ void endInjectionAndRepeat(const Injection *injection) {
   repeatCall(injection->thread);
 }
 
-bool readLink(const char *link, char *to, size_t size) {
-  const ssize_t length = readlink(link, to, size - 1);
-  to[length < 0 ? 0 : length] = 0;
-  return length >= 0;
-}
-
 const char *programName(const Thread *thread) {
   static char name[64];
   char path[64];
@@ -216,15 +200,4 @@ const char *programName(const Thread *thread) {
   if (readFile(path, name, sizeof name) < 0) return "a program";
   name[strcspn(name, "\n")] = 0;
   return name;
-}
-
-int readFile(const char *path, char *to, int size) {
-  const int file = open(path, O_RDONLY | O_CLOEXEC);
-  if (file < 0) return -1;
-  int length = 0;
-  for (ssize_t part; length < size - 1 && (part = read(file, to + length, (size_t)(size - 1 - length))) > 0;)
-    length += (int)part;
-  to[length] = 0;
-  close(file);
-  return length;
 }

@@ -4,7 +4,7 @@
 
 #include <stddef.h>
 
-#include "scheduler/thread.h"
+#include "cluster/thread.h"
 
 /** The six arguments of a system call. */
 typedef struct {
@@ -32,9 +32,6 @@ static inline long callNumber(const Thread *thread) {
     Arguments all;             \
   } args = {.all = argumentsOf(thread)}
 
-/** Like waitpid, but retries when the simulator's own timer interrupts it. */
-pid_t awaitStop(pid_t pid, int *status);
-
 bool readMemory(const Thread *thread, u64 from, void *to, size_t size);
 bool writeMemory(const Thread *thread, u64 to, const void *from, size_t size);
 /** Reads a NUL-terminated string. Returns false if it is too long or unreadable. */
@@ -46,11 +43,6 @@ u64 scratchMemory(const Thread *thread, const void *from, size_t size);
 
 /** Duplicates one of the tracee's descriptors; the caller closes it. Returns -1 if it does not exist. */
 int borrowDescriptor(const Thread *thread, int descriptor);
-/** Reads a symbolic link in /proc. Returns false if it does not exist. */
-bool readLink(const char *link, char *to, size_t size);
-/** Declares a descriptor that is closed when it goes out of scope. */
-#define CLOSED_AT_END __attribute__((cleanup(closeDescriptor))) const int
-void closeDescriptor(const int *descriptor);
 /** Closes the descriptors that were borrowed for a wait. */
 void returnBorrowed(Thread *thread);
 
@@ -93,7 +85,4 @@ void endInjectionAndRepeat(const Injection *injection);
 
 /** The name of the thread's executable, valid until the next call. */
 const char *programName(const Thread *thread);
-/** Reads a whole file as text. Returns -1 on failure. */
-int readFile(const char *path, char *to, int size);
-
 #endif

@@ -1,0 +1,98 @@
+#include "blocking/exits.h"
+
+#include <signal.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "blocking/futex.h"
+#include "blocking/parking.h"
+#include "blocking/signals.h"
+#include "cluster/trace.h"
+#include "support/fail.h"
+#include "support/posix.h"
+#include "tracing/tracee.h"
+
+static pid_t *early; // new threads that have stopped before their parent reported them
+static int earlyCount;
+
+void releaseVforkParent(Process *process) {
+  Thread *parent = process->vforkParent;
+  process->vforkParent = NULL;
+  if (parent != NULL && parent->state == ON_VFORK) parent->state = RUNNABLE;
+}
+
+static void signalOrphans(Process *parent) {
+  for (int i = 0; i < processCount; i++) {
+    Process *child = processes[i];
+    if (!child->isAlive || child->parent != parent || child->parentDeathSignal == 0) continue;
+    if (child->parentDeathSignal == SIGKILL)
+      killProcess(child);
+    else
+      noticeSignal(child, NULL, child->parentDeathSignal);
+  }
+}
+
+static void noticeEnd(Process *process) {
+  if (!process->isAlive) return;
+  process->isAlive = false;
+  close(process->pidfd);
+  releaseVforkParent(process);
+  traceProcess(process, "ended");
+  Process *parent = process->parent;
+  if (parent != NULL && parent->isAlive) {
+    for (int i = 0; i < threadCount; i++)
+      if (threads[i]->process == parent && threads[i]->state == ON_CHILD) wakeToRepeat(threads[i]);
+    noticeSignal(parent, NULL, SIGCHLD);
+  }
+  signalOrphans(process);
+}
+
+void markThreadExited(Thread *thread) {
+  if (thread->state == DEAD) return;
+  returnBorrowed(thread);
+  thread->state = DEAD;
+  if (thread->clearTid != 0) wakeFutex(privateFutex(thread, thread->clearTid), 1, ~0u);
+  if (--thread->process->livingThreads == 0) noticeEnd(thread->process);
+}
+
+void reapProcess(Process *process) {
+  while (process->livingThreads > 0) {
+    int status;
+    const pid_t tid = awaitStop(-1, &status);
+    if (tid < 0) fail("a killed process did not exit");
+    noticeOther(tid, status);
+  }
+}
+
+void killProcess(Process *process) {
+  if (!process->isAlive) return;
+  kill(process->pid, SIGKILL);
+  reapProcess(process);
+}
+
+void killMachine(Machine *machine) {
+  for (int i = 0; i < processCount; i++)
+    if (processes[i]->machine == machine) killProcess(processes[i]);
+}
+
+void noticeOther(pid_t tid, int status) {
+  Thread *thread = threadOf(tid);
+  if (WIFEXITED(status) || WIFSIGNALED(status)) {
+    if (thread == NULL) return;
+    if (tid == thread->process->pid) thread->process->status = status;
+    markThreadExited(thread);
+  } else if (thread == NULL) {
+    early = grow(early, earlyCount, sizeof *early);
+    early[earlyCount++] = tid;
+  }
+}
+
+void awaitFirstStop(pid_t tid) {
+  for (int i = 0; i < earlyCount; i++) {
+    if (early[i] != tid) continue;
+    early[i] = early[--earlyCount];
+    return;
+  }
+  int status;
+  awaitStop(tid, &status);
+}

@@ -1,8 +1,0 @@
-// Commands from processes on the controller. Opening `/sim/COMMAND` executes the command, and reading it returns the reply.
-#ifndef CLUSTER_COMMANDS_H
-#define CLUSTER_COMMANDS_H
-
-/** Returns the length of the reply, or -1 if the command is invalid. */
-int executeCommand(const char *command, char *answer, int size);
-
-#endif

@@ -1,0 +1,55 @@
+#include "control/summary.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "cluster/trace.h"
+#include "coverage/coverage.h"
+#include "sandbox/sandbox.h"
+#include "scheduler/program-start.h"
+#include "scheduler/scheduler.h"
+#include "support/fail.h"
+#include "support/posix.h"
+#include "syscalls/table.h"
+#include "tracing/binaries.h"
+#include "tracing/unsupported.h"
+
+/** Increase this whenever a change makes a seed produce another run. A replay then says why it differs. */
+enum { MODEL_VERSION = 2 };
+
+/** Returns the rest of a line in /proc/cpuinfo. It matters because binaries choose code paths by CPU features. */
+static const char *processorLine(char *information, const char *name) {
+  char *line = strstr(information, name);
+  if (line == NULL || (line = strstr(line, ": ")) == NULL) return "";
+  line += 2;
+  line[strcspn(line, "\n\"\\")] = 0;
+  return line;
+}
+
+void writeSummary(const char *path, const char *seed, int exitCode) {
+  static char model[16384], flags[16384];
+  readFile("/proc/cpuinfo", model, sizeof model);
+  memcpy(flags, model, sizeof flags);
+  const char *features = processorLine(flags, "\nflags");
+  FILE *file = fopen(path, "we");
+  if (file == NULL) failCall(path);
+  fprintf(file, "{\"model\":%d,", MODEL_VERSION);
+  fprintf(file, "\"seed\":\"%s\",\"exitCode\":%d,\"simulatedMs\":%llu,\"calls\":%llu,\"hash\":\"%016llx\",", seed,
+          exitCode, (unsigned long long)(now() / MILLISECONDS), (unsigned long long)callCount,
+          (unsigned long long)traceHash());
+  const bool isRepeatable = interruptions == 0 && !wasSignalledFromOutside && hasFixedAddresses;
+  fprintf(file, "\"repeatable\":%s,\"interrupted\":%d,\"fixedAddresses\":%s,", isRepeatable ? "true" : "false",
+          interruptions, hasFixedAddresses ? "true" : "false");
+  fprintf(file, "\"fixedProcessNumbers\":%s,", hasFixedProcessNumbers() ? "true" : "false");
+  if (firstInterrupted != NULL) fprintf(file, "\"loopOn\":\"%s\",", firstInterrupted->name);
+  fprintf(file, "\"processor\":\"%s\",\"processorFeatures\":\"%016llx\",\"checkpoints\":",
+          processorLine(model, "\nmodel name"), (unsigned long long)hashOf(features, strlen(features)));
+  writeCheckpoints(file);
+  fputs(",\"unsupportedCalls\":", file);
+  writeUnsupported(file);
+  fputs(",\"binaries\":", file);
+  writeBinaries(file);
+  fputs("}\n", file);
+  if (fclose(file) != 0) failCall(path);
+  writeCoverage(path);
+}

@@ -1,0 +1,34 @@
+#include "support/posix.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+pid_t awaitStop(pid_t pid, int *status) {
+  pid_t found;
+  do found = waitpid(pid, status, __WALL);
+  while (found < 0 && errno == EINTR);
+  return found;
+}
+
+void closeDescriptor(const int *descriptor) {
+  if (*descriptor >= 0) close(*descriptor);
+}
+
+bool readLink(const char *link, char *to, size_t size) {
+  const ssize_t length = readlink(link, to, size - 1);
+  to[length < 0 ? 0 : length] = 0;
+  return length >= 0;
+}
+
+int readFile(const char *path, char *to, int size) {
+  const int file = open(path, O_RDONLY | O_CLOEXEC);
+  if (file < 0) return -1;
+  int length = 0;
+  for (ssize_t part; length < size - 1 && (part = read(file, to + length, (size_t)(size - 1 - length))) > 0;)
+    length += (int)part;
+  to[length] = 0;
+  close(file);
+  return length;
+}

@@ -1,0 +1,21 @@
+// Small wrappers for the simulator's own system calls.
+#ifndef SUPPORT_POSIX_H
+#define SUPPORT_POSIX_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <sys/types.h>
+
+/** Like waitpid, but retries when the simulator's own timer interrupts it. */
+pid_t awaitStop(pid_t pid, int *status);
+
+/** Reads a symbolic link in /proc. Returns false if it does not exist. */
+bool readLink(const char *link, char *to, size_t size);
+/** Declares a descriptor that is closed when it goes out of scope. */
+#define CLOSED_AT_END __attribute__((cleanup(closeDescriptor))) const int
+void closeDescriptor(const int *descriptor);
+
+/** Reads a whole file as text. Returns -1 on failure. */
+int readFile(const char *path, char *to, int size);
+
+#endif
