@@ -303,6 +303,10 @@ export class DockerNode implements Node {
   #imageOf(machine: ImageMachine): NodeImage {
     return {
       command: (args) => imageCommand(machine.image.config, args),
+      exec: (argv) => ({ argv, workingDirectory: machine.image.config.workingDirectory }),
+      get config() {
+        return machine.image.config;
+      },
       use: async (name) => {
         if (name === machine.image.name) return;
         if ((await this.state()) !== 'dead')

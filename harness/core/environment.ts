@@ -4,6 +4,8 @@
 import type { Json } from '../../checkers/json.ts';
 import type { EnvironmentError } from './errors.ts';
 import type { HttpTransport } from './http-transport.ts';
+import type { ImageConfig } from './images/image-config.ts';
+import type { NodeContainer } from './images/node-container.ts';
 import type { SyscallFault, SyscallFaults } from './syscall-faults.ts';
 import type { RunTime } from './time/run-time.ts';
 
@@ -44,7 +46,22 @@ export interface NodeSoftware {
   readonly dockerfile?: string;
   /** The Dockerfile's build context. Default: its directory. */
   readonly context?: string;
+  /** How to build entries of `images`, by name. */
+  readonly builds?: Readonly<Record<string, ImageBuild>>;
+  /** Set if the nodes differ. A node without an entry runs no image of the store's own. */
+  readonly containers?: Readonly<Record<NodeName, NodeContainer>>;
 }
+
+export interface ImageBuild {
+  readonly dockerfile: string;
+  readonly context?: string | undefined;
+  readonly args?: Readonly<Record<string, string>>;
+  /** The stage to build. Default: the last. */
+  readonly target?: string;
+}
+
+/** The numbers of the ports on which a node listens whatever it is told, by node. */
+export type FixedPorts = Readonly<Record<NodeName, Readonly<Record<PortName, number>>>>;
 
 export interface ProcessesHit {
   readonly ended: readonly NodeName[];
@@ -97,6 +114,7 @@ export interface EnvironmentProvider {
     readonly ports: readonly PortName[];
     /** Default port numbers, for nodes that other tooling started. */
     readonly usualPorts?: Readonly<Record<PortName, number>>;
+    readonly fixedPorts?: FixedPorts;
     readonly directory: string;
     readonly signal: AbortSignal;
     /** Software to install on the nodes. Default: what the built-in servers need. */
@@ -180,6 +198,9 @@ export interface NodeImage {
   use(name: string): Promise<void>;
   /** The command that passes these arguments to the image's entrypoint. */
   command(args: readonly string[]): Command;
+  /** The command that `docker exec` would run: in the image, with its user, variables and working directory. */
+  exec(argv: readonly string[]): Command;
+  readonly config: ImageConfig;
 }
 
 /** A machine of the cluster. */

@@ -5,11 +5,12 @@ import { mkdir } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import type { Address, Capability, Environment, EnvironmentProvider } from '../../core/environment.ts';
 import { EnvironmentError, throwIfAborted } from '../../core/errors.ts';
+import { imagesOfNode } from '../../core/images/node-container.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
 import { type RunTime, realTime } from '../../core/time/run-time.ts';
 import { mappingsVariable, sendCommand, simulationDirectory } from './commands.ts';
 import { SharedMoment } from './crash-moments.ts';
-import { takeImages } from './images/image-view.ts';
+import { type ShownImages, takeImages } from './images/image-view.ts';
 import type { PathMapping } from './project-view.ts';
 import { leadersByTraffic, simulatedLinks } from './simulated-links.ts';
 import { SimulatedMachine } from './simulated-machine.ts';
@@ -37,6 +38,8 @@ export const linuxSimulator: EnvironmentProvider = {
 async function up({
   nodes: names,
   ports,
+  fixedPorts,
+  software,
   directory,
   needs,
   signal,
@@ -58,11 +61,16 @@ async function up({
   if (hasDisk) sendCommand('disk', ...names);
   const place = (name: string, port: string): Address => ({
     host: hosts.get(name) ?? '',
-    port: firstPort + ports.indexOf(port),
+    port: fixedPorts?.[name]?.[port] ?? firstPort + ports.indexOf(port),
   });
   const moment = new SharedMoment();
   const mappings = takeMappings();
-  const images = takeImages();
+  const shown = takeImages();
+  const containers = typeof software === 'object' ? software.containers : undefined;
+  const imagesOf = (name: string): ShownImages | undefined => {
+    const images = imagesOfNode(shown?.images ?? [], containers, name);
+    return shown === undefined || images.length === 0 ? undefined : { ...shown, images };
+  };
   const machine = (name: string): SimulatedMachine =>
     new SimulatedMachine({
       name,
@@ -70,7 +78,7 @@ async function up({
       place,
       moment,
       mappings,
-      images,
+      images: imagesOf(name),
       hasDisk,
       onUnexpectedExit,
     });

@@ -17,6 +17,7 @@ import type { Command, NodeImage } from '../../../core/environment.ts';
 import { EnvironmentError } from '../../../core/errors.ts';
 import {
   dataVolumeOf,
+  type ImageConfig,
   imageCommand,
   locateExecutable,
   type UnpackedImage,
@@ -61,6 +62,14 @@ export class SimulatedImage implements NodeImage {
   command(args: readonly string[]): Command {
     const { argv, workingDirectory = '/' } = imageCommand(this.#image.config, args);
     return argv.length === 0 ? { argv } : this.#inImage({ argv }, workingDirectory);
+  }
+
+  exec(argv: readonly string[]): Command {
+    return this.#inImage({ argv }, this.config.workingDirectory);
+  }
+
+  get config(): ImageConfig {
+    return this.#image.config;
   }
 
   /** Runs the command in the image if its executable is there. Otherwise this machine's tools stand in for those that the image lacks. */

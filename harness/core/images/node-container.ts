@@ -1,0 +1,71 @@
+// The container of one node, in a system whose nodes differ from each other. Pure.
+
+import { posix } from 'node:path';
+import type { ImageConfig } from './image-config.ts';
+
+export interface NodeContainer {
+  /** The entries of the software's `images` that this node can run, oldest first. */
+  readonly images: readonly string[];
+  /** Replaces the image's ENTRYPOINT, and discards its CMD. */
+  readonly entrypoint?: readonly string[];
+  readonly cmd?: readonly string[];
+  /** Added to the image's variables. */
+  readonly env?: Readonly<Record<string, string>>;
+  readonly user?: string;
+  /** Supplementary groups, as names or IDs. */
+  readonly groups?: readonly string[];
+  readonly workingDirectory?: string;
+  /** Default: the node's name. */
+  readonly hostname?: string;
+  /** Names that resolve to this node besides its own. Several nodes may have the same alias. */
+  readonly aliases?: readonly string[];
+  /** Outer mounts come before those inside them. */
+  readonly mounts?: readonly Mount[];
+}
+
+/** Every mount belongs to the run, and ends with it. */
+export interface Mount {
+  readonly target: string;
+  /**
+   * `volume`: a directory that starts with the image's files at `target`. `directory`: one that hides them. `file`: a single file.
+   */
+  readonly kind: 'volume' | 'directory' | 'file';
+  /** A path on this machine, which is copied into the mount before the first start and is never written. */
+  readonly copyOf?: string;
+  /** Mounts with the same key are one directory, which several nodes share. */
+  readonly sharedAs?: string;
+}
+
+/** The image's configuration as the container changes it. Its `volumes` are those of the image, and the node's unshared `volume` mounts. */
+export function containerConfig(image: ImageConfig, container: NodeContainer): ImageConfig {
+  const { entrypoint, cmd, env, user, workingDirectory, mounts = [] } = container;
+  const ofImage = image.volumes.filter((path) => !mounts.some(({ target }) => target === path));
+  return {
+    ...image,
+    entrypoint: entrypoint ?? image.entrypoint,
+    cmd: cmd ?? (entrypoint === undefined ? image.cmd : []),
+    env: { ...image.env, ...env },
+    user: user ?? image.user,
+    workingDirectory: posix.resolve('/', workingDirectory ?? image.workingDirectory),
+    volumes: [...ofImage, ...mounts.filter(isPlainVolume).map(({ target }) => target)].toSorted(),
+  };
+}
+
+/** Whether the mount behaves exactly like a VOLUME of the image. */
+export function isPlainVolume({ kind, sharedAs }: Mount): boolean {
+  return kind === 'volume' && sharedAs === undefined;
+}
+
+/** The images that a node can run, as its container changes them. Without `containers`, every node can run all of them. */
+export function imagesOfNode<Image extends { readonly name: string; readonly config: ImageConfig }>(
+  images: readonly Image[],
+  containers: Readonly<Record<string, NodeContainer>> | undefined,
+  node: string,
+): readonly Image[] {
+  if (containers === undefined) return images;
+  const container = containers[node];
+  if (container === undefined) return [];
+  return container.images
+    .flatMap((name) => images.find((image) => image.name === name) ?? [])
+    .map((image) => ({ ...image, config: containerConfig(image.config, container) }));
+}
