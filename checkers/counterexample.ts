@@ -182,6 +182,11 @@ export interface Counterexample {
   readonly shape: ViolationShape;
   /** What happened: "stale read on key k3: n1 read 1 and missed the write of 2 that n2 had acknowledged 4 ms earlier". */
   readonly sentence: string;
+  /** The sentence's two parts, if it has them: the name of the violation (`stale read`), and what follows the key. */
+  readonly title?: string;
+  readonly happened?: string;
+  /** The history does not show whether the write that was missed is lost, or was only missed. */
+  readonly mayBeLost?: boolean;
   /** The observations in chronological order, one sentence each. */
   readonly observed: readonly string[];
   /** Why no order explains them, one clause each: the order that real time forces, and what contradicts it. */

@@ -33,7 +33,7 @@ export function explainBroken(
     ...(steps.length === 0 ? {} : { evidence: { kind: 'cycle', anomaly: guaranteeNames[guarantee], steps } }),
     ...(key === undefined ? {} : { key }),
     shape: 'other',
-    sentence: sentenceOf(operations, guarantee, key),
+    ...wordingOf(operations, guarantee, key),
     observed: operations.map((operation) => observation(history, operation)),
     because: others.length === 0 ? [] : readings.map((reading) => readingText(reading, objects)),
     operations,
@@ -73,8 +73,12 @@ function readingText({ violation, initialReads: older }: Reading, { table, reads
 }
 
 /** `no monotonic reads on key k3: process 2 wrote 5, process 4 read 5, process 4 found the key absent`. */
-function sentenceOf(operations: readonly Operation[], guarantee: Guarantee, key: string | undefined): string {
-  const happened = operations.map((operation) => {
+function wordingOf(
+  operations: readonly Operation[],
+  guarantee: Guarantee,
+  key: string | undefined,
+): Pick<Counterexample, 'sentence' | 'title' | 'happened'> {
+  const steps = operations.map((operation) => {
     // Clients often record the value of a call as its result as well.
     const { call, result } = operation;
     const repeats =
@@ -82,7 +86,7 @@ function sentenceOf(operations: readonly Operation[], guarantee: Guarantee, key:
     return `process ${operation.process} ${did(repeats ? { ...operation, result: {} } : operation)}`;
   });
   const where = key === undefined ? '' : ` on key ${key}`;
-  const what =
-    happened.length > 6 ? `${happened.length} operations contradict each other` : happened.join(', ');
-  return `no ${guaranteeNames[guarantee]}${where}: ${what}`;
+  const title = `no ${guaranteeNames[guarantee]}`;
+  const happened = steps.length > 6 ? `${steps.length} operations contradict each other` : steps.join(', ');
+  return { sentence: `${title}${where}: ${happened}`, title, happened };
 }

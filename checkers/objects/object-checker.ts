@@ -32,6 +32,7 @@ export interface Anomaly {
   readonly title: string;
   /** What happened, as a clause that follows the title and the key. */
   readonly happened: string;
+  readonly mayBeLost?: boolean;
   readonly because: readonly string[];
   /** The last one is the culprit. */
   readonly operations: readonly (Operation | undefined)[];
@@ -258,6 +259,9 @@ function counterexampleOf(
     ...(key === undefined ? {} : { key }),
     shape,
     sentence: `${title}${key === undefined ? '' : ` on key ${key}`}: ${happened}`,
+    title,
+    happened,
+    ...(finding.mayBeLost === true && { mayBeLost: true }),
     observed: uses.map((operation) => observed(history, operation, describe)),
     because,
     operations,

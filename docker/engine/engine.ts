@@ -265,7 +265,7 @@ function unreachable(error: unknown, endpoint: EngineEndpoint): string {
 }
 
 /** The error message of the engine, in one line. */
-function reasonOf(error: unknown): string {
+export function reasonOf(error: unknown): string {
   const { json, message, code } = (error ?? {}) as {
     json?: { message?: string };
     message?: string;

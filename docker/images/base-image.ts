@@ -3,7 +3,7 @@
 
 import { relative } from 'node:path';
 import { EnvironmentError } from '../../harness/core/errors.ts';
-import { type Engine, statusOf } from '../engine/engine.ts';
+import { type Engine, reasonOf, statusOf } from '../engine/engine.ts';
 import { registryLogin } from '../engine/registry-login.ts';
 import { errorOf, type ProgressEvent } from './build-progress.ts';
 import { besideDist } from './image-inputs.ts';
@@ -109,7 +109,7 @@ export async function pullImage(
     return undefined;
   } catch (error) {
     if (statusOf(error) === 404) return withProblem('the registry has no such image, or requires a login');
-    return withProblem((error as Error).message.replace(/^could not pull the image \S+: /, ''));
+    return withProblem(reasonOf((error as Error).cause ?? error));
   }
 }
 

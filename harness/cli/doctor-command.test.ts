@@ -30,7 +30,7 @@ describe('faultline doctor without an engine', () => {
     const { stdout, stderr, exitCode } = await doctor({ DOCKER_HOST: 'unix:///nowhere/docker.sock' });
     expect(exitCode).toBe(0);
     expect(stdout).toMatch(/missing +engine +no Docker engine at unix:\/\/\/nowhere/);
-    expect(stdout).toMatch(/fix: start one/);
+    expect(stdout).toMatch(/start\s+one/);
     expect(stdout).toMatch(/^partition +works/m);
     expect(stdout).toContain('The default test can run here');
     expect(stdout + stderr).not.toMatch(/^\s+at /m);

@@ -14,10 +14,10 @@ import { measureFinding } from '../campaigns/gate/findings/measure-finding.ts';
 import { maxTries, passChanceText, type Reproduction, triesFor } from '../campaigns/gate/findings/tries.ts';
 import { configFromHere } from '../campaigns/gate/system-from-here.ts';
 import { trustedConfig } from '../campaigns/replay/trusted-config.ts';
+import { reproducesKinds } from '../campaigns/runner/attempt.ts';
 import { today } from '../campaigns/runner/expected-violations.ts';
 import { faultsOfViolation, findingOfRun } from '../campaigns/why/finding-of-run.ts';
 import { readCheckedRun } from '../campaigns/why/read-checked-run.ts';
-import { isSameKind } from '../campaigns/why/same-kind.ts';
 import { causeFile } from '../campaigns/why/save-cause.ts';
 import { defined } from '../core/defined.ts';
 import { UsageError } from '../core/errors.ts';
@@ -73,7 +73,7 @@ export async function keepCommand(args: KeepArguments): Promise<number> {
         directory: await createSeriesDirectory(args.out ?? defaults.out, 'keep', new Date()),
         signal: interruption.signal,
         isFailure: (attempt) =>
-          'trial' in finding ? attempt.conclusion === 'violation' : isSameKind(attempt, finding.kinds),
+          'trial' in finding ? attempt.conclusion === 'violation' : reproducesKinds(attempt, finding.kinds),
         onRun: (soFar) => status.show(`measuring: ${countText(soFar)}`),
       },
     );

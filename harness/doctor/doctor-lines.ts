@@ -5,7 +5,7 @@ import { wrappedText } from '../../reports/text/wrap-text.ts';
 import { groupBy } from '../core/group-by.ts';
 import type { Diagnosis } from './doctor.ts';
 import type { DoctorCheck } from './doctor-check.ts';
-import { notTested, type Ruling } from './environment-trial.ts';
+import type { Ruling } from './environment-trial.ts';
 import type { FaultRow } from './faults-by-environment.ts';
 
 const stateWidth = 'degraded'.length;
@@ -42,7 +42,7 @@ function findingLines(
 
 function cellText(ruling: Ruling | undefined): string {
   if (ruling?.verdict !== 'not here') return ruling?.verdict ?? '';
-  return ruling.reason.startsWith(notTested) ? 'untested' : 'no';
+  return ruling.isUntested === true ? 'untested' : 'no';
 }
 
 /** A table of faults by environment, and below it each reason for a missing one. */

@@ -62,14 +62,13 @@ describe('the machine', () => {
 });
 
 describe('the Docker engine', () => {
-  it('is missing, with the advice of the error as fix', () => {
+  it('is missing, with the error and its advice', () => {
     const [engine] = engineFindings(
       'no Docker engine at unix:///x.sock: start one (apt-get install docker.io)',
     );
     expect(engine).toMatchObject({
       state: 'missing',
-      seen: 'no Docker engine at unix:///x.sock',
-      fix: 'start one (apt-get install docker.io)',
+      seen: 'no Docker engine at unix:///x.sock: start one (apt-get install docker.io)',
     });
   });
 

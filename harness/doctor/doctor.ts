@@ -3,8 +3,8 @@
 import type { Engine } from '../../docker/engine/engine.ts';
 import type { EnvironmentProvider } from '../core/environment.ts';
 import { type DoctorCheck, finding } from './doctor-check.ts';
-import { capabilityFixes, engineFindings, openEngine, splitAdvice } from './engine-checks.ts';
-import { type Abilities, notTested, type Ruling, tryEnvironment } from './environment-trial.ts';
+import { capabilityFixes, engineFindings, openEngine } from './engine-checks.ts';
+import { type Abilities, type Ruling, tryEnvironment } from './environment-trial.ts';
 import {
   assumedTrial,
   type FaultNeeds,
@@ -50,9 +50,13 @@ export async function examine(options: DoctorOptions): Promise<Diagnosis> {
     const engine = name === 'docker' ? await opening : undefined;
     if (typeof engine === 'object') missingImage = await options.declinedPull(engine);
     const reason =
-      typeof engine === 'object' ? missingImage && `${notTested} without the image ${missingImage}` : engine;
+      typeof engine === 'object' ? missingImage && `not tested without the image ${missingImage}` : engine;
     if (reason !== undefined) {
-      const ruling: Ruling = { verdict: 'not here', reason };
+      const ruling: Ruling = {
+        verdict: 'not here',
+        reason,
+        ...(typeof engine === 'object' && { isUntested: true }),
+      };
       trials.set(name, new Map([['basics', ruling], ...needs.map((need) => [need, ruling] as const)]));
     } else if (name === 'local' || name === 'docker') {
       note(`testing --env ${name} with two nodes`);
@@ -112,7 +116,7 @@ function trialFindings(name: string, trial: Abilities): readonly DoctorCheck[] {
         : ({
             state: 'missing',
             fix: name === 'docker' ? (capabilityFixes.basics ?? '') : localFix,
-            ...splitAdvice(ruling.reason),
+            seen: ruling.reason,
           } as const);
       return [finding('a cluster of two', 'every test', result)];
     }

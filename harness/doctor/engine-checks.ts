@@ -19,7 +19,7 @@ export async function openEngine(): Promise<Engine | string> {
 export function engineFindings(engine: Engine | string): readonly DoctorCheck[] {
   if (typeof engine === 'string') {
     const why = 'nodes in containers (--env docker); --env local needs none';
-    return [finding('engine', why, { state: 'missing', ...splitAdvice(engine) })];
+    return [finding('engine', why, { state: 'missing', seen: engine })];
   }
   const { version, apiVersion, system, kernel, cgroupVersion } = engine.facts;
   const { problem } = engine.config;
@@ -69,11 +69,3 @@ export const capabilityFixes: Readonly<Partial<Record<Capability | 'basics', str
   clock: `the engine must run on x86-64 and allow ptrace in containers; otherwise ${libfaketime}`,
   'clock-monotonic': libfaketime,
 };
-
-/** Separates the advice that the messages of the Docker environment contain. */
-export function splitAdvice(message: string): { readonly seen: string; readonly fix?: string } {
-  const at = message.search(
-    /: (?:start one|join the group|is it running|"docker context ls"|set DOCKER_CERT_PATH)|; without a registry|; the build cannot reach/,
-  );
-  return at < 0 ? { seen: message } : { seen: message.slice(0, at), fix: message.slice(at + 2) };
-}

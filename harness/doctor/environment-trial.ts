@@ -21,10 +21,7 @@ export type Ruling =
   | { readonly verdict: 'works' }
   /** The environment claims to support it, but it did not work. */
   | { readonly verdict: 'degraded'; readonly reason: string }
-  | { readonly verdict: 'not here'; readonly reason: string };
-
-/** Begins the reason of a ruling on an environment that was skipped. */
-export const notTested = 'not tested';
+  | { readonly verdict: 'not here'; readonly reason: string; readonly isUntested?: boolean };
 
 export type Abilities = ReadonlyMap<Ability, Ruling>;
 

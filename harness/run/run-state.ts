@@ -11,7 +11,6 @@ import { shellWords } from '../core/process/shell-words.ts';
 import { nanosPerMs } from '../core/time/clock.ts';
 import type { RunTime } from '../core/time/run-time.ts';
 import type { Assertion } from './assertions/assertions.ts';
-import { quotesRepeatedLine } from './failures/formation-failure.ts';
 import type { UncaughtErrors } from './failures/uncaught-errors.ts';
 import type { HarnessMeasures, HarnessProblem, StageTiming, TestRun, Verdict } from './finished-run.ts';
 import { type FailFast, failFast } from './observers/fail-fast.ts';
@@ -23,9 +22,8 @@ import { conclude } from './verdict/conclude.ts';
 import type { ForbiddenLine } from './verdict/forbidden-lines.ts';
 import { overload, overloadNote } from './verdict/overload-note.ts';
 
-/** Matches problem messages that describe a timeout. */
-const isLate =
-  /did not answer|no answer|in time|within \d|no result after|time[d ]?out|nothing is listening/i;
+/** A stage that failed sooner than this did not time out, so the machine's load is not the cause. */
+const minSlowStageMs = 3_000;
 
 export interface RunOptions {
   readonly observer?: RunObserver;
@@ -270,13 +268,12 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
   }
 
   /** Suggests overload as the cause of a slow run, except in virtual time, which load cannot affect. */
-  #causes({ conclusion, advice = [] }: Verdict): readonly string[] {
+  #causes({ conclusion }: Verdict): readonly string[] {
+    const failed = this.#stages.find(({ stage }) => stage === this.failedStage);
     const wasSlow =
-      conclusion === 'unknown' ||
-      this.problems.some(({ message }) => isLate.test(message) && !quotesRepeatedLine(message));
+      conclusion === 'unknown' || (this.problems.length > 0 && (failed?.ms ?? Infinity) >= minSlowStageMs);
     if (!wasSlow || traitsOf(this.#plan.summary.environment).hasVirtualTime) return [];
-    const needsHigherRate = advice.some((line) => line.includes('--rate'));
-    return [overloadNote(overload(), { needsHigherRate }) ?? []].flat();
+    return [overloadNote(overload()) ?? []].flat();
   }
 
   get #dates(): Pick<TestRun, 'startedAt' | 'madeAt'> {

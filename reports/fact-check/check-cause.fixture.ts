@@ -36,15 +36,8 @@ const meanings: Readonly<Record<string, RegExp>> = {
   'a stale read': /^stale read(?!.*may be lost)/,
   'a stale read or a lost write': /^stale read.*may be lost/,
   'an acknowledged write is lost': /^lost write/,
-  'an acknowledged element is lost': /^lost element/,
-  'an acknowledged append is lost': /^lost append/,
-  'a read returns a value that was never written': /^value never written/,
   'an operation that was reported as failed took effect': /^failed operation took effect/,
   'a later read returns an older value': /^reads going backwards/,
-  'two cas operations from the same value both succeed': /^two successful cas from one value/,
-  'a cas fails although the value matches': /^spurious cas failure/,
-  'two clients hold the lock': /^two holders of one lock/,
-  'answers that fit no order of the operations': /^(?:no valid order|wrong in every order)/,
 };
 
 /** The false claims of the sentence. */

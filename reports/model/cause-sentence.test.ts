@@ -12,7 +12,7 @@ const ms = 1_000_000;
 function sentence(
   events: readonly (readonly [f: string, at: string | { [name: string]: Json }])[],
   leader?: string,
-  what = { shape: 'stale-read', sentence: 'stale read on key k: …' },
+  what: object = { shape: 'stale-read' },
 ) {
   const ops = events.flatMap(([f, at], i): NewOp[] => {
     const [begun, ended] = [(i + 1) * 100 * ms, (i + 1) * 100 * ms + ms];
@@ -93,21 +93,17 @@ it('describes a cut in one direction', () => {
 });
 
 it('does not call a write late that may be lost', () => {
-  const what = { shape: 'stale-read', sentence: 'stale read: n1 read 1 and missed …, which may be lost: …' };
+  const what = { shape: 'stale-read', mayBeLost: true };
   expect(sentence([['read', 'n1']], undefined, what)).toBe('read at n1: a stale read or a lost write');
 });
 
-it.each([
-  ['no valid order on key k: …', 'answers that fit no order of the operations'],
-  ['impossible result on key k: …', 'impossible result'],
-])('says in other words what has no name: %s', (text, expected) => {
-  expect(sentence([['read', 'n1']], undefined, { shape: 'other', sentence: text })).toBe(
-    `read at n1: ${expected}`,
-  );
+it("uses the checker's title for a violation without a shape of its own", () => {
+  const what = { shape: 'other', title: 'impossible result' };
+  expect(sentence([['read', 'n1']], undefined, what)).toBe('read at n1: impossible result');
 });
 
 it('uses the name that the checker gave the violation, not that of its shape', () => {
-  const what = { shape: 'lost-element', sentence: 'missed event on key k: …' };
+  const what = { shape: 'lost-element', title: 'missed event', evidence: { kind: 'elements' } };
   expect(sentence([['poll', 'n1']], undefined, what)).toBe('poll at n1: missed event');
 });
 
@@ -138,7 +134,7 @@ it('names the writes whose values were read, if only reads contradict each other
   const operations = history.operations().slice(3);
   const found = {
     shape: 'reads-disagree',
-    sentence: 'reads contradict each other: …',
+    title: 'reads contradict each other',
     operations,
     key: 'k',
     from: 0,

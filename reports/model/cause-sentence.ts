@@ -1,7 +1,7 @@
 // Describes how to reproduce a violation in one sentence, without jargon: "cut n1 from n2 and n3 while n1 leads, write at
 // n2, read at n1: a stale read".
 
-import type { Counterexample } from '../../checkers/counterexample.ts';
+import type { Counterexample, ViolationShape } from '../../checkers/counterexample.ts';
 import {
   affectedTargets,
   type FaultCall,
@@ -233,33 +233,19 @@ function neededOperations(history: History, counterexample: Counterexample): rea
   return [...writers.filter((writer) => writer !== undefined), ...operations];
 }
 
-/** Plainer words for some of the checkers' titles. Any other title is used as it is. */
-const nouns: Readonly<Record<string, string>> = {
-  'stale read': 'a stale read',
-  'lost write': 'an acknowledged write is lost',
-  'lost element': 'an acknowledged element is lost',
-  'lost append': 'an acknowledged append is lost',
-  'value never written': 'a read returns a value that was never written',
-  'failed operation took effect': 'an operation that was reported as failed took effect',
-  'reads going backwards': 'a later read returns an older value',
-  'two successful cas from one value': 'two cas operations from the same value both succeed',
-  'spurious cas failure': 'a cas fails although the value matches',
-  'two holders of one lock': 'two clients hold the lock',
-  'no valid order': 'answers that fit no order of the operations',
-  'wrong in every order': 'answers that fit no order of the operations',
+/** Plainer words for the violations that mean the same for every object. */
+const nouns: Partial<Record<ViolationShape, string>> = {
+  'stale-read': 'a stale read',
+  'lost-write': 'an acknowledged write is lost',
+  'failed-took-effect': 'an operation that was reported as failed took effect',
+  'reads-backwards': 'a later read returns an older value',
 };
 
-/** The checker's name for the violation, such as `stale read` or `G-single`. It says more than the shape, which several kinds share. */
-export function violationKind({ shape, sentence, evidence }: Counterexample): string {
-  if (evidence?.kind === 'cycle' && shape === 'cycle') return evidence.anomaly;
-  const title = /^[^:]{3,80}?(?=(?: on key .*?)?: )/.exec(sentence)?.[0];
-  return title ?? (shape === 'other' ? 'no valid order' : shape.replaceAll('-', ' '));
-}
-
-function violationNoun(counterexample: Counterexample): string {
-  const { shape, sentence } = counterexample;
-  const kind = violationKind(counterexample);
-  if (shape === 'cycle') return `the transactions contradict each other (${safeLine(kind)})`;
-  if (kind === 'stale read' && sentence.includes('may be lost')) return 'a stale read or a lost write';
-  return (Object.hasOwn(nouns, kind) && nouns[kind]) || safeLine(kind);
+function violationNoun({ shape, title, evidence, mayBeLost }: Counterexample): string {
+  if (shape === 'cycle' && evidence?.kind === 'cycle')
+    return `the transactions contradict each other (${safeLine(evidence.anomaly)})`;
+  if (shape === 'stale-read' && mayBeLost === true) return 'a stale read or a lost write';
+  // An object's own rules share shapes, and their titles say more.
+  const noun = evidence === undefined || evidence.kind === 'stale-read' ? nouns[shape] : undefined;
+  return noun ?? safeLine(title ?? shape.replaceAll('-', ' '));
 }

@@ -38,17 +38,17 @@ const shapeNames: Partial<Record<ViolationShape, string>> = {
 };
 
 /** `Stale read on key k17`. */
-export function counterexampleTitle({ key, shape, sentence, evidence }: Counterexample): string {
+export function counterexampleTitle({ key, shape, title, evidence }: Counterexample): string {
   // The names of the shapes are about registers and collections, and would be wrong for an event or a rejection.
-  if (evidence?.kind === 'elements' && evidence.isDescribed === true)
-    return capitalized(sentence.split(':', 1)[0] ?? '');
+  if (evidence?.kind === 'elements' && evidence.isDescribed === true && title !== undefined)
+    return capitalized(title);
   const name = shapeNames[shape] ?? capitalized(shape.replaceAll('-', ' '));
   return `${name}${key === undefined ? '' : ` on key ${keyText(key)}`}`;
 }
 
 /** The sentence without the name of the violation, which the title already has. */
-export function withoutShape({ sentence }: Counterexample): string {
-  return sentence.replace(/^[a-z -]{4,60}(?: on key [^:]*)?: /, '');
+export function withoutShape({ sentence, happened }: Counterexample): string {
+  return happened ?? sentence;
 }
 
 export interface ViolationSection {

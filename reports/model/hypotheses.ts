@@ -13,7 +13,7 @@ export function hypotheses(run: TestRun, counterexample: Counterexample, states:
   // A record that a consumer missed may still be in the log, and so may an event that a watch missed.
   const isWatch =
     run.plan.model === 'kv' && ['watch', 'poll'].includes(run.history.f(counterexample.culprit));
-  if (isWatch || /^(?:skipped|undelivered) record/.test(counterexample.sentence))
+  if (isWatch || (counterexample.shape === 'lost-element' && counterexample.mayBeLost === true))
     return noFault(run, counterexample);
   const specific = [
     ...missingWriteBack(run, counterexample),

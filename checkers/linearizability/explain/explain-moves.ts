@@ -114,8 +114,9 @@ function explainStaleValue<State>(input: ExplanationInput<State>, newer: Operati
     return { shape, title: 'reads going backwards', happened, because };
   }
   const happened = `${acted(culprit)} and missed ${confirmed(input, newer, culprit)}`;
-  const caveat = isLost === false ? '' : ', which may be lost: no later read returned it';
-  return { shape, title: 'stale read', happened: `${happened}${caveat}`, because, context };
+  const mayBeLost = isLost !== false;
+  const caveat = mayBeLost ? ', which may be lost: no later read returned it' : '';
+  return { shape, title: 'stale read', happened: `${happened}${caveat}`, because, context, mayBeLost };
 }
 
 /** Explains two observations by both orders of the writes that they saw, if these overlapped; otherwise undefined. */

@@ -140,13 +140,16 @@ export function explain<State>(input: ExplanationInput<State> & { readonly size:
   const { type } = model;
   const explanation =
     (type?.explain === undefined ? explainMoves(plain) : type.explain(plain)) ?? explainNoOrder(plain);
-  const { shape, title, happened, because, observed = [], context = [], failed } = explanation;
+  const { shape, title, happened, because, observed = [], context = [], failed, mayBeLost } = explanation;
   const keyClause = culprit.call.key === undefined ? '' : ` on key ${culprit.call.key}`;
   const shown = refusals === undefined ? plain.shrunk.operations : [plain.shrunk.culprit];
   return {
     ...(key === undefined ? {} : { key }),
     shape,
     sentence: `${title}${keyClause}: ${happened}`,
+    title,
+    happened,
+    ...(mayBeLost === true && { mayBeLost }),
     observed: [...observed, ...shown.map((operation) => observation(history, operation))],
     because: [...forcedOrder(history, operations), ...because],
     operations,

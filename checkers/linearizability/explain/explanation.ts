@@ -34,6 +34,7 @@ export interface Explanation {
   readonly failed?: Operation;
   /** Operations that the text does not name, but on which the title depends. */
   readonly context?: readonly Operation[];
+  readonly mayBeLost?: boolean;
 }
 
 /** The node if it is known, otherwise the process. */

@@ -136,6 +136,8 @@ function counterexampleOf(finding: Finding, history: History, operationsBefore: 
         : { kind: 'range', read: culprit, found: element, least },
     shape,
     sentence: `${title}: ${happened}`,
+    title,
+    happened,
     observed: operations.map((operation) => {
       const { id, process, node, invokedAt, completedAt } = operation;
       const from = seconds(history.time(invokedAt));

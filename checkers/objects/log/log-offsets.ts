@@ -233,7 +233,7 @@ class Log {
   }
 }
 
-type Words = Pick<Anomaly, 'title' | 'shape'> & { readonly because: string };
+type Words = Pick<Anomaly, 'title' | 'shape' | 'mayBeLost'> & { readonly because: string };
 
 const words = {
   lost: { title: 'lost record', shape: 'lost-element', because: 'an acknowledged record stays in the log' },
@@ -259,6 +259,7 @@ const words = {
   },
   skipped: {
     title: 'skipped record',
+    mayBeLost: true,
     shape: 'lost-element',
     because: 'a consumer gets every record after its position',
   },

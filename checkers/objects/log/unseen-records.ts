@@ -51,6 +51,7 @@ function unseen({ history }: LogOperations, { send, offset }: UnseenRecord, poll
   return {
     shape: 'lost-element',
     title: 'undelivered record',
+    mayBeLost: true,
     happened: `a final poll at ${actor(poll)} returned nothing, though ${acknowledged}`,
     because: [
       `no poll returned ${valueText(value)}`,

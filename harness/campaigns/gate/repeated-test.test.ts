@@ -10,7 +10,7 @@ it.each([
   [[attempt('valid'), attempt('valid')], 'Valid in 2 of 2 runs (1 not run)'],
   [
     [violation('lost-write'), violation('stale-read'), attempt('harness-failure'), violation('stale-read')],
-    'Invalid in 3 of 4 runs: stale read 2, lost write 1 (1 with a harness failure, 1 not run)',
+    'Invalid in 3 of 4 runs: stale-read 2, lost-write 1 (1 with a harness failure, 1 not run)',
   ],
 ])('the violations of repeated runs are counted by kind (%#)', (attempts, expected) => {
   const gate = gateOf([...attempts, undefined].map((each, i) => [testCase(`run-${i}`), each]));

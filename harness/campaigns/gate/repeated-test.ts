@@ -3,7 +3,7 @@
 import { plural } from '../../../checkers/plural.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
 import type { PlanSummary } from '../../run/finished-run.ts';
-import { type Attempt } from '../runner/attempt.ts';
+import { signatureOf } from '../runner/attempt.ts';
 import { type TestOutcome, troubledTests } from './conclude-gate.ts';
 import type { TestCase } from './gate.ts';
 
@@ -38,13 +38,13 @@ export function seedOfRound(
   return isChosen && !traitsOf(environment).isDeterministic ? seed : seed + round;
 }
 
-/** `Invalid in 7 of 20 runs: stale read 6, lost write 1`, then the runs without a verdict. */
+/** `Invalid in 7 of 20 runs: stale-read 6, lost-write 1`, then the runs without a verdict. */
 export function repetitionSummary(tests: readonly TestOutcome[]): string {
   const ran = tests.filter(({ state }) => state !== 'not-run');
   const kinds = new Map<string, number>();
   for (const { state, attempt } of ran) {
     if (state !== 'violation' || attempt === undefined) continue;
-    const kind = violationKind(attempt);
+    const kind = signatureOf(attempt.violations[0] ?? {});
     kinds.set(kind, (kinds.get(kind) ?? 0) + 1);
   }
   const counts = [...kinds].sort(([, a], [, b]) => b - a);
@@ -70,9 +70,4 @@ function countOf(
 ): readonly string[] {
   const count = tests.filter(({ state }) => state === wanted).length;
   return count === 0 ? [] : [`${count} ${words}`];
-}
-
-/** The title of the first violation, such as `stale read`. A crash has none. */
-function violationKind({ violations }: Attempt): string {
-  return violations[0]?.shape?.replaceAll('-', ' ') ?? 'other';
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { attemptOf } from './attempt.ts';
+import { attemptOf, reproduces } from './attempt.ts';
 
 it('keeps the kind of every violation: its shape, its anomaly, or the check that found it', () => {
   const results = {
@@ -34,4 +34,18 @@ it('keeps the kind of every violation: its shape, its anomaly, or the check that
     { shape: 'out-of-order', signature: 'watch: early', sentence: 'old' },
     { shape: 'crashes', sentence: 'n1 crashed' },
   ]);
+});
+
+const panic = { shape: 'crashes', signature: 'crash: panic: no snapshot' };
+
+it.each([
+  [{ shape: 'stale-read' }, { shape: 'lost-write' }, true],
+  [{ shape: 'stale-read' }, panic, false],
+  [panic, { shape: 'stale-read' }, false],
+  [panic, panic, true],
+  [panic, { shape: 'crashes', signature: 'crash: SIGSEGV' }, false],
+  [{ shape: 'crashes' }, panic, true],
+  [{ shape: 'logs' }, panic, false],
+])('%j is reproduced by %j: %s', (wanted, found, expected) => {
+  expect(reproduces(wanted, found)).toBe(expected);
 });

@@ -32,6 +32,8 @@ export interface Violation {
   readonly sentence: string;
 }
 
+export type ViolationName = Pick<Violation, 'shape' | 'signature'>;
+
 interface CheckedPart {
   readonly validity?: Validity;
   readonly summary?: string;
@@ -85,9 +87,35 @@ export function failedAttempt(why: string, ms: number): Attempt {
   return { conclusion: 'harness-failure', sentence: `HARNESS FAILURE: ${why}`, ms, violations: [] };
 }
 
-/** The name that a bug has in every run: its kind (`stale-read`), or what failed (`crash: panic: no snapshot`). */
-export function signatureOf({ signature, shape = 'other' }: Violation): string {
+/** Violations are the same if their signatures are. It is the name that a bug has in every run: its kind (`stale-read`), or what failed (`crash: panic: no snapshot`). */
+export function signatureOf({ signature, shape = 'other' }: ViolationName): string {
   return signature ?? shape;
+}
+
+/** The checks whose violations are not wrong results returned to clients. */
+const internalChecks: readonly string[] = ['crashes', 'logs', 'liveness', 'invariants', 'assertions'];
+
+export function isWrongResult({ shape = 'other' }: ViolationName): boolean {
+  return !internalChecks.includes(shape);
+}
+
+/**
+ * Whether a run with other randomness shows the wanted violation again: it has its signature. The one exception is wrong results,
+ * because one bug causes a stale read with one seed and a lost write with the next. Kept findings name only a check, such as `crashes`.
+ */
+export function reproduces(wanted: ViolationName, found: ViolationName): boolean {
+  if (isWrongResult(wanted)) return isWrongResult(found);
+  return signatureOf(wanted) === signatureOf(found) || signatureOf(wanted) === found.shape;
+}
+
+/** Whether the attempt reproduces a finding with these kinds. A crash often comes with wrong results, which matter more. */
+export function reproducesKinds({ conclusion, violations }: Attempt, kinds: readonly string[]): boolean {
+  if (conclusion !== 'violation') return false;
+  const all = kinds.map((shape) => ({ shape }));
+  const wanted = all.some(isWrongResult) ? all.filter(isWrongResult) : all;
+  return (
+    violations.length === 0 || violations.some((found) => wanted.some((each) => reproduces(each, found)))
+  );
 }
 
 /** The violations of a check with no operations to show, such as the crash check, have the check's name as their kind. */

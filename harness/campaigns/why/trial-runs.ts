@@ -10,8 +10,8 @@ import { faultFileText } from '../../plan/faults/recorded-faults.ts';
 import { toConfirmedArgv } from '../../plan/flags/config-command.ts';
 import type { PlanSummary } from '../../run/finished-run.ts';
 import { seedOfRound, testCaseWithSeed } from '../gate/repeated-test.ts';
+import { reproducesKinds } from '../runner/attempt.ts';
 import { defaultJobs, TestRunner } from '../runner/test-runner.ts';
-import { isSameKind } from './same-kind.ts';
 
 /** What is repeated: the faults with their timing, and the settings that differ from the run's. */
 export interface Variant {
@@ -107,7 +107,7 @@ export class TrialRuns implements AsyncDisposable {
         if (end.aborted && attempt.conclusion !== 'violation') return;
         runs++;
         if (attempt.conclusion === 'harness-failure') failure = attempt.sentence;
-        if (attempt.folder !== undefined && isSameKind(attempt, kinds))
+        if (attempt.folder !== undefined && reproducesKinds(attempt, kinds))
           shown.push({ directory: join(directory, attempt.folder), seed: own, sentence: attempt.sentence });
         if (shown.length >= enough || runs - shown.length > maxMisses) suffices.abort();
       }

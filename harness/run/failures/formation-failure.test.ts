@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import type { TestPlan } from '../test-plan.ts';
-import { formationFailure, quotesRepeatedLine } from './formation-failure.ts';
+import { formationFailure } from './formation-failure.ts';
 
 async function messageFor(environment: string, logs: readonly string[], system = {}) {
   const directory = await mkdtemp(join(tmpdir(), 'faultline-formation-'));
@@ -25,7 +25,6 @@ it('quotes the most repeated line of any node, and points to its log', async () 
     `started\n${'wrong peer ID\n'.repeat(9)}`,
   ]);
   expect(message).toBe('n1 did not serve; n2 logged 9 times: wrong peer ID; see n2.txt');
-  expect(quotesRepeatedLine(message)).toBe(true);
 });
 
 it("recommends other environments only for a local cluster of a user's store", async () => {

@@ -38,8 +38,3 @@ export function formationFailure(
   const file = repeated?.file ?? nodes.find(({ name }) => name === node)?.logFiles[0];
   return new EnvironmentError(`${clauses.join('; ')}${seeLog(file)}`, { node, cause });
 }
-
-/** Whether the message already quotes a log line as the likely cause. */
-export function quotesRepeatedLine(message: string): boolean {
-  return / logged \d+ times: /.test(message);
-}

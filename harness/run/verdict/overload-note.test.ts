@@ -3,16 +3,10 @@ import { overload, overloadNote } from './overload-note.ts';
 
 it('reports the load and what to reduce, only if the machine is overloaded', () => {
   expect(overloadNote(overload(36.4, 2))).toMatch(
-    /^this machine is overloaded \(load 36 on 2 CPUs\), .*fewer --nodes, a lower --rate/,
+    /^this machine is overloaded \(load 36 on 2 CPUs\), .*fewer --nodes/,
   );
   expect(overloadNote(overload(4, 1))).toMatch(/load 4 on 1 CPU\)/);
   expect(overloadNote(overload(7.9, 2))).toBeUndefined();
   // Windows has no load.
   expect(overloadNote(overload(0, 2))).toBeUndefined();
-});
-
-it('does not advise a lower rate next to advice for a higher one', () => {
-  expect(overloadNote(overload(36, 2), { needsHigherRate: true })).toMatch(
-    /use fewer --nodes, or --env sim$/,
-  );
 });

@@ -15,11 +15,6 @@ export function overload(
   return `this machine is overloaded (load ${Math.round(load)} on ${on})`;
 }
 
-/** `needsHigherRate`: the verdict already advises a higher rate, which this note must not contradict. */
-export function overloadNote(
-  found: string | undefined,
-  { needsHigherRate = false } = {},
-): string | undefined {
-  const reduce = needsHigherRate ? 'fewer --nodes' : 'fewer --nodes, a lower --rate';
-  return found && `${found}, which may be the cause; stop other processes, or use ${reduce}, or --env sim`;
+export function overloadNote(found: string | undefined): string | undefined {
+  return found && `${found}, which may be the cause; stop other processes, or use fewer --nodes or --env sim`;
 }

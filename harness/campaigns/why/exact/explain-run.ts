@@ -18,6 +18,7 @@ import type { TestRun } from '../../../run/finished-run.ts';
 import { pointOfNoReturnFile, type Reruns } from '../../../run/observers/point-of-no-return.ts';
 import { countInvocations } from '../../../run/run-state.ts';
 import type { TestPlan } from '../../../run/test-plan.ts';
+import { reproduces, type ViolationName } from '../../runner/attempt.ts';
 import { defaultJobs } from '../../runner/test-runner.ts';
 import { faultsOfViolation, findingOfRun } from '../finding-of-run.ts';
 import { savedMessages } from '../messages-of-run.ts';
@@ -63,7 +64,7 @@ interface FailingRun extends Failure {
 export async function explainRun(original: TestRun, options: ExplainOptions): Promise<Explanation> {
   const { config, plan, onStep } = options;
   await using rerunner = new Rerunner(options);
-  const kind = violationsIn(original)[0]?.kind ?? '';
+  const kind = violationsIn(original)[0] ?? {};
   const replay = await rerunner.run(config);
   if (replay.outcome !== 'violation') return replay;
   const first = failureOf(replay, kind, scheduleOf(replay.run, config, plan));
@@ -122,7 +123,7 @@ function findingOf(run: TestRun, config: SavedConfig, original: TestPlan): KeptF
   return findingOfRun(run, { ...recording, lengthMs }, { ...withoutSchedule(config), warmUpMs });
 }
 
-function failureOf(rerun: Rerun, kind: string, schedule: Schedule): FailingRun | undefined {
+function failureOf(rerun: Rerun, kind: ViolationName, schedule: Schedule): FailingRun | undefined {
   if (rerun.outcome !== 'violation') return undefined;
   const { directory, run } = rerun;
   const violation = firstOfKind(run, kind);
@@ -165,7 +166,7 @@ function findPointOfNoReturn(
       if (rerun.outcome === 'error') onStep(outcomeText(rerun));
       if (rerun.outcome !== 'violation') return rerun.outcome === 'no violation' ? false : undefined;
       await rerunner.discard(rerun.directory);
-      return violationsIn(rerun.run).some(({ family }) => family === violation.family);
+      return violationsIn(rerun.run).some((found) => reproduces(violation, found));
     },
     onSample: ({ atMs, runs, failures }, omitsLaterFaults) =>
       onStep(

@@ -2,20 +2,15 @@
 
 import type { Counterexample } from '../../../../checkers/counterexample.ts';
 import { liveness } from '../../../../checkers/faults/liveness.ts';
-import { violationKind } from '../../../../reports/model/cause-sentence.ts';
 import { certainAt } from '../../../../reports/model/describe-violation.ts';
 import { missedRecovery } from '../../../../reports/model/missed-recovery.ts';
 import { writersOf } from '../../../../reports/model/open-writers.ts';
 import { defined } from '../../../core/defined.ts';
 import { nanosPerMs } from '../../../core/time/clock.ts';
 import type { TestRun } from '../../../run/finished-run.ts';
+import { signatureOf, type Violation, type ViolationName, violationsOf } from '../../runner/attempt.ts';
 
-export interface RunViolation {
-  /** The checker's name for it, such as `stale read`, or a crash site. */
-  readonly kind: string;
-  /** Shared by the kinds that one bug causes interchangeably, such as stale reads and lost writes in a register. */
-  readonly family: string;
-  readonly sentence: string;
+export interface RunViolation extends Violation {
   /** The time from which the history proves it. Absent if the check does not record one, as for a crash. */
   readonly atMs?: number;
   readonly counterexample?: Counterexample;
@@ -24,32 +19,27 @@ export interface RunViolation {
 /** Wrong results come first, in the checker's order. */
 export function violationsIn(run: TestRun): readonly RunViolation[] {
   const { counterexamples = [], parts = {} } = run.result;
-  const isLinearizability = parts['linearizable']?.validity === 'invalid';
-  const wrongResults = counterexamples.map((counterexample): RunViolation => {
-    const kind = violationKind(counterexample);
-    const isCycle = counterexample.evidence?.kind === 'cycle';
-    return {
-      kind,
-      family: isLinearizability ? 'linearizable' : isCycle ? 'cycle' : kind,
-      sentence: counterexample.sentence,
+  const wrongResults = counterexamples.flatMap((counterexample) =>
+    violationsOf({ counterexamples: [counterexample] }).map((violation) => ({
+      ...violation,
       atMs: provenAt(run, counterexample) / nanosPerMs,
       counterexample,
-    };
-  });
+    })),
+  );
   const others = Object.entries(parts).flatMap(([check, part]) => {
-    if (part.validity !== 'invalid' || (part.counterexamples ?? []).length > 0) return [];
-    return (part.violations ?? [{ name: '', sentence: part.summary }]).map(({ name, sentence }) => {
-      const kind = `${check}: ${name}`;
-      return { kind, family: kind, sentence, ...defined({ atMs: recordedTimeMs(run, check, name) }) };
-    });
+    if ((part.counterexamples ?? []).length > 0) return [];
+    return violationsOf(part, check).map((violation, index) => ({
+      ...violation,
+      ...defined({ atMs: recordedTimeMs(run, check, part.violations?.[index]?.name) }),
+    }));
   });
   return [...wrongResults, ...others];
 }
 
-/** The run's first violation of this kind. */
-export function firstOfKind(run: TestRun, kind: string): RunViolation | undefined {
+/** The run's first violation with the same signature. */
+export function firstOfKind(run: TestRun, wanted: ViolationName): RunViolation | undefined {
   return violationsIn(run)
-    .filter((violation) => violation.kind === kind)
+    .filter((violation) => signatureOf(violation) === signatureOf(wanted))
     .toSorted((a, b) => (a.atMs ?? 0) - (b.atMs ?? 0))[0];
 }
 
@@ -61,7 +51,11 @@ function provenAt({ history }: TestRun, counterexample: Counterexample): number 
   return Math.max(certainAt(history, counterexample), ...completions);
 }
 
-function recordedTimeMs({ history, result }: TestRun, check: string, name: string): number | undefined {
+function recordedTimeMs(
+  { history, result }: TestRun,
+  check: string,
+  name: string | undefined,
+): number | undefined {
   const details = result.parts?.[check]?.details;
   const broken = (Array.isArray(details) ? details : []).find((each) => Object(each).invariant === name);
   const time: unknown = check === liveness ? missedRecovery(history)?.deadline : Object(broken).time;
