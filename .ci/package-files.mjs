@@ -1,8 +1,9 @@
 // Chooses the compiled files that go into the package. Commands run from the bundles, so an unbundled module is needed only if it is
-// loaded by path, as a worker thread or a script, and a declaration file only if the types of an entry point refer to it.
+// loaded by path, as a worker thread, a script or an adapter that `init` copies, and a declaration file only if the types of an entry point refer to it.
 
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
+import { systems } from '../dist/cluster/systems/registry.js';
 
 const imports = /(?:\bfrom|\bimport)\s*\(?\s*["'](\.[^"']+)["']/g;
 const bundledScripts = /\bbundledScriptPath\([^)]*\)/g;
@@ -15,8 +16,9 @@ export function writePackageFilter(dist, chunks) {
   const bundled = new Set(
     chunks.flatMap(({ moduleIds }) => moduleIds.filter((id) => id.startsWith(dist + sep))),
   );
+  const adapters = systems.flatMap(({ file }) => (file ? [join(dist, file.replace(/ts$/, 'js'))] : []));
   const modules = closure(
-    [join(root, bin.faultline), ...[...bundled].flatMap((id) => loadedByPath(id, dist))],
+    [join(root, bin.faultline), ...adapters, ...[...bundled].flatMap((id) => loadedByPath(id, dist))],
     '.js',
   );
   const types = closure(

@@ -1,12 +1,12 @@
-// The examples in the documents for users are run, and print what stands there.
+// The examples in the documents for users are run with the installed package, and print what stands there.
 
-import { mkdir, mkdtemp, rm, symlink, writeFile } from 'node:fs/promises';
+import { mkdtemp, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { scriptPath } from './core/process/script-path.ts';
 import { beginsAs, readPages, root, sessionsOf } from './documents.fixture.ts';
+import { installPackage } from './package.fixture.ts';
 
 // The tutorial has its own files, and its own test: cli/end-to-end/tutorial.test.ts.
 const pages = readPages().filter(({ path }) => path !== 'docs/tutorial.md');
@@ -18,36 +18,31 @@ const files = pages.flatMap(({ blocks }) =>
 );
 
 let directory = '';
-let outputs: Promise<readonly string[]>;
-let complaints: Promise<string>;
+let bin = '';
 
 beforeAll(async () => {
   directory = await mkdtemp(join(tmpdir(), 'faultline-docs-'));
-  await mkdir(join(directory, 'node_modules'));
-  await symlink(root, join(directory, 'node_modules/faultline'));
-  for (const name of ['ioredis', 'vitest']) {
-    await symlink(join(root, 'node_modules', name), join(directory, 'node_modules', name));
-  }
+  ({ bin } = await installPackage(directory));
+  await symlink(join(root, 'node_modules/vitest'), join(directory, 'node_modules/vitest'));
   expect(new Set(files.map(({ file }) => file)).size, 'each file of an example has its own name').toBe(
     files.length,
   );
   for (const { file, text } of files) await writeFile(join(directory, file), text);
-  outputs = runPrograms();
-  complaints = compile();
 });
 afterAll(() => rm(directory, { recursive: true, force: true }));
 
-it.each(programs.map(({ command, output }, at) => ({ command, output, at })))(
-  '$command',
-  async ({ output, at }) => expectOutput((await outputs)[at], output),
-);
+it.each(programs)('$command', async ({ command, output }) => {
+  const [program, ...args] = command.replace('npx ', '').split(/\s+/);
+  const argv = program === 'node' ? args : [bin, ...args];
+  expectOutput((await execa('node', argv, { cwd: directory, reject: false })).stdout, output);
+});
 
 it('programs and stores have the types of the package', async () => {
-  expect(await complaints).toBe('');
+  expect(await compile()).toBe('');
 });
 
 it('a register answers as its page says', async () => {
-  const cluster = execa('node', [scriptPath('harness/cli/main.ts'), 'cluster', 'up', '--nodes', '1']);
+  const cluster = execa('node', [bin, 'cluster', 'up', '--nodes', '1']);
   let url = '';
   for await (const line of cluster) {
     url ||= /http:\S+/.exec(line)?.[0] ?? '';
@@ -60,20 +55,6 @@ it('a register answers as its page says', async () => {
   }
   expect(url).not.toBe('');
 });
-
-/** What each prints on stdout. All run in one process, since loading the package takes longer than they do. */
-async function runPrograms(): Promise<readonly string[]> {
-  const script = `
-    const { parse } = await import(${JSON.stringify(scriptPath('harness/cli/parse.ts'))});
-    for (const command of ${JSON.stringify(programs.map(({ command }) => command.replace('npx ', '')))}) {
-      const [program, ...words] = command.split(/\\s+/);
-      await (program === 'node' ? import('./' + words[0]) : parse(words));
-      console.log('---');
-    }`;
-  const words = ['--input-type=module', '--eval', script];
-  const { stdout } = await execa('node', words, { cwd: directory, reject: false });
-  return stdout.split(/^---\n/m);
-}
 
 /** What the compiler says of the examples in JavaScript. */
 async function compile(): Promise<string> {
@@ -92,8 +73,8 @@ async function compile(): Promise<string> {
 }
 
 /** `…` in a document stands for any text, and so does what follows its last line. */
-function expectOutput(output: string | undefined, expected: string): void {
-  if (output === undefined || !beginsAs(output, expected)) expect(output).toBe(expected);
+function expectOutput(output: string, expected: string): void {
+  if (!beginsAs(output, expected)) expect(output).toBe(expected);
 }
 
 /** Does what curl would do, which not every machine has. */

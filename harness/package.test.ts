@@ -1,37 +1,34 @@
 // The package as a stranger gets it: packed, unpacked into an empty directory beside the packages that it declares, run and imported there.
 
 import { existsSync } from 'node:fs';
-import { mkdir, mkdtemp, readFile, rm, stat, symlink, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtemp, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { systems } from '../cluster/systems/registry.ts';
+import { root } from './documents.fixture.ts';
+import { installPackage } from './package.fixture.ts';
+import { courseLabs } from './templates/course-labs.ts';
+import { goExample } from './templates/go-example.ts';
 
-const root = fileURLToPath(new URL('..', import.meta.url));
 /** Built where there is a C compiler. */
 const machines = 'dist/harness/environments/simulator/faultline-simulator';
 
-interface Manifest {
-  readonly license: string;
-  readonly bin: { readonly faultline: string };
-  readonly dependencies: Readonly<Record<string, string>>;
-  readonly optionalDependencies: Readonly<Record<string, string>>;
-}
-
 describe('the packed package', () => {
   let directory: string;
-  let manifest: Manifest;
+  let paths: readonly string[];
+  let bin: string;
 
   beforeAll(async () => {
     directory = await mkdtemp(join(tmpdir(), 'faultline-package-'));
-    const { stdout } = await execa(
-      'npm',
-      ['pack', '--json', '--ignore-scripts', '--pack-destination', directory],
-      { cwd: root },
-    );
-    const packed = JSON.parse(stdout) as { filename: string; files: { path: string }[] }[];
-    const paths = packed[0]?.files.map((file) => file.path) ?? [];
+    await writeFile(join(directory, 'package.json'), '{"name":"stranger","private":true,"type":"module"}');
+    ({ paths, bin } = await installPackage(directory));
+  });
+
+  afterAll(() => rm(directory, { recursive: true, force: true }));
+
+  it('has the sources and documents that users need, and no tests', async () => {
     // The C sources are there for machines on which the binaries have to be built.
     const isCSource = (path: string) => /\/native\/(?!testdata).*\.[chS]$/.test(path);
     expect(paths).toContain('harness/core/clock-skew/native/stub.S');
@@ -47,26 +44,11 @@ describe('the packed package', () => {
     expect(files.filter((file) => /\.test\.|testdata|^harness\/(?!templates\/)|^\.ci/.test(file))).toEqual(
       [],
     );
-    await writeFile(join(directory, 'package.json'), '{"name":"stranger","private":true,"type":"module"}');
-    const installed = join(directory, 'node_modules/faultline');
-    await mkdir(installed, { recursive: true });
-    await execa('tar', ['-xzf', packed[0]?.filename ?? '', '-C', installed, '--strip-components=1'], {
-      cwd: directory,
-    });
-    manifest = JSON.parse(await readFile(join(installed, 'package.json'), 'utf8')) as Manifest;
-    for (const name of Object.keys({ ...manifest.dependencies, ...manifest.optionalDependencies })) {
-      const link = join(directory, 'node_modules', name);
-      await mkdir(dirname(link), { recursive: true });
-      await symlink(join(root, 'node_modules', name), link);
-    }
   });
 
-  afterAll(() => rm(directory, { recursive: true, force: true }));
-
   it('has a command that runs', async () => {
-    const program = join(directory, 'node_modules/faultline', manifest.bin.faultline);
-    expect(await readFile(program, 'utf8')).toMatch(/^#!\/usr\/bin\/env node\n/);
-    const { stdout } = await execa('node', [program, 'list'], { cwd: directory });
+    expect(await readFile(bin, 'utf8')).toMatch(/^#!\/usr\/bin\/env node\n/);
+    const { stdout } = await execa('node', [bin, 'list'], { cwd: directory });
     expect(stdout).toContain('stale-read');
     expect(stdout).toContain('register');
   });
@@ -79,7 +61,6 @@ describe('the packed package', () => {
   });
 
   it("tests the example store that init writes, and writes the run's report", async () => {
-    const bin = join(directory, 'node_modules/faultline', manifest.bin.faultline);
     const faultline = (line: string) =>
       execa('node', [bin, ...line.split(' ')], { cwd: directory, reject: false });
     expect((await faultline('init')).exitCode).toBe(0);
@@ -90,6 +71,29 @@ describe('the packed package', () => {
     expect(stdout).toMatch(/^(?:VALID|UNKNOWN): /);
     expect(stderr).not.toMatch(/cannot find|ENOENT/i);
     expect(await readFile(join(directory, 'faultline-runs/latest/report.html'), 'utf8')).toContain('<script');
+  });
+
+  // Variants of a system share its file.
+  const adapters = new Map(systems.flatMap(({ file, name }) => (file === undefined ? [] : [[file, name]])));
+
+  it.each([...adapters.values()])('init %s writes an adapter that loads', async (name) => {
+    const cwd = await mkdtemp(join(directory, 'init-'));
+    await execa('node', [bin, 'init', name], { cwd });
+    const script = `console.log(typeof (await import('./${name}.mjs')).default.start)`;
+    const { stdout } = await execa('node', ['--input-type=module', '--eval', script], { cwd });
+    expect(stdout).toBe('function');
+  });
+
+  it.each([
+    goExample,
+    ...courseLabs,
+    ...['javascript', 'typescript', 'python', 'go'].map((language) => `--language ${language} --ci github`),
+  ])('init %s finds its templates', async (args) => {
+    const cwd = await mkdtemp(join(directory, 'init-'));
+    await writeFile(join(cwd, 'go.mod'), 'module 6.5840\n');
+    for (const lab of ['raft1', 'kvraft1', 'shardkv1']) await mkdir(join(cwd, lab));
+    const { stdout } = await execa('node', [bin, 'init', ...args.split(' ')], { cwd });
+    expect(stdout).toMatch(/^Written: \S*store\.m[jt]s$/m);
   });
 
   it('has a library entry that checks a history', async () => {
@@ -182,7 +186,8 @@ describe('the packed package', () => {
     expect(bad.stdout).toContain("Type 'string' is not assignable to type 'number'");
   }, 60_000);
 
-  it('names its license', () => {
-    expect(manifest.license).toBe('MIT');
+  it('names its license', async () => {
+    const manifest = await readFile(join(directory, 'node_modules/faultline/package.json'), 'utf8');
+    expect(JSON.parse(manifest)).toMatchObject({ license: 'MIT' });
   });
 });

@@ -38,7 +38,7 @@ export interface SystemEntry {
   readonly nodes: { readonly default: number; readonly min: number; readonly max: number };
   /** The program is part of this package, so it also runs in the simulator. */
   readonly isBuiltIn: boolean;
-  /** The source of a system that is written as users write theirs, as for `programPath`. */
+  /** The source of the adapter that `faultline init NAME` copies, as for `scriptPath`. */
   readonly file?: string;
   /** Throws UsageError for an option that the system does not have. */
   make(options: SystemOptions): System;
