@@ -67,8 +67,10 @@ export async function keepCommand(args: KeepArguments): Promise<number> {
   let isKept = false;
   try {
     await ('trial' in finding ? writeTrial(path, finding) : writeFile(path, findingText(finding)));
+    // The run's own seed is known to fail, so counting it would overstate the rate.
+    const fresh = 'trial' in finding ? finding : { ...finding, seed: finding.seed + 1 };
     const { problem, ...reproduced } = await measureFinding(
-      await testsOfFinding({ name: args.name, path, finding }),
+      await testsOfFinding({ name: args.name, path, finding: fresh }),
       {
         directory: await createSeriesDirectory(args.out ?? defaults.out, 'keep', new Date()),
         signal: interruption.signal,

@@ -50,7 +50,7 @@ it('a violation is explained, saved, and rerun by the gate until it is fixed', {
   await writeFile(file, text.replace(' --mutant stale-read', ''));
   const passing = await place.start(...gate);
   expect(passing.stdout.replaceAll('\n', ' ')).toMatch(
-    /old-leader: last invalid on \d+ \w+, now valid in 4 of 4 runs; it failed \d of 4 runs when it was saved, so the unfixed bug would pass 4 runs [\d.]+% of the time/,
+    /old-leader: last invalid on \d+ \w+, now valid in 4 of 4 runs; it failed \d of 4 runs when it was saved, so the unfixed bug would pass 4 runs at most [\d.]+% of the time/,
   );
   expect(passing.exitCode).toBe(exitCodes.valid);
 });

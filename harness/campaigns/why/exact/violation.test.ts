@@ -1,0 +1,29 @@
+import { expect, it } from 'vitest';
+import { staleCounterexample, staleRun } from '../../../../reports/testdata/synthetic-run.ts';
+import type { TestRun } from '../../../run/finished-run.ts';
+import { firstOfKind } from './violation.ts';
+
+const stale = staleRun();
+const crashes = {
+  validity: 'invalid',
+  summary: 'two crashes',
+  violations: [
+    { name: 'panic: no snapshot', sentence: 'n1 panicked' },
+    { name: 'SIGSEGV', sentence: 'n2 crashed' },
+  ],
+} as const;
+const counterexample = staleCounterexample(stale.history);
+const run: TestRun = {
+  ...stale,
+  result: { ...stale.result, counterexamples: [counterexample], parts: { crashes } },
+};
+
+it('finds the violation with the wanted signature, although others come first', () => {
+  expect(firstOfKind(run, { shape: 'stale-read' })?.counterexample).toBe(counterexample);
+  expect(firstOfKind(run, { shape: 'crashes', signature: 'crash: SIGSEGV' })?.sentence).toBe('n2 crashed');
+});
+
+it('does not take another violation for the wanted one', () => {
+  expect(firstOfKind(run, { shape: 'lost-write' })).toBeUndefined();
+  expect(firstOfKind(run, { shape: 'crashes', signature: 'crash: SIGABRT' })).toBeUndefined();
+});
