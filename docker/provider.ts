@@ -92,7 +92,7 @@ function whyNoClock(request: ClockRequest | undefined, software: Wanted['softwar
 function refuseImpossibleClock({ needs, software }: Wanted, engines: readonly Engine[]): void {
   for (const engine of engines) {
     const reason = whyNoClock(clockRequest(needs, engine), software);
-    if (reason !== undefined) throw new ImpossibleFaultError(reason);
+    if (reason !== undefined) throw new ImpossibleFaultError('clock', reason);
   }
 }
 

@@ -32,7 +32,6 @@ it.each([
   ['docs/configuration.md', 'GateTest', 'harness/campaigns/gate/gate-config.ts'],
   ['docs/configuration.md', 'Policy', 'harness/campaigns/gate/gate.ts'],
   ['docs/configuration.md', 'ExpectedViolation', 'harness/campaigns/runner/expected-violations.ts'],
-  ['docs/configuration.md', 'FuzzConfig', 'harness/campaigns/gate/fuzz-config.ts'],
 ])('%s has a row for each field of %s', (page, type, file) => {
   const fields = fieldsOf(file, type);
   expect(fields).not.toEqual([]);

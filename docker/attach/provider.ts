@@ -106,7 +106,7 @@ async function up(wanted: Wanted, options: AttachOptions): Promise<Environment> 
   const { methods, problem: clockless } = await chooseClockMethods(engine, targets);
   const changesClocks = wanted.needs?.includes('clock') === true;
   if (changesClocks && clockless !== undefined)
-    throw new ImpossibleFaultError(`the clock fault is not possible here: ${clockless}`);
+    throw new ImpossibleFaultError('clock', `the clock fault is not possible here: ${clockless}`);
   const clockMethods = new Map(changesClocks ? methods : []);
   const limitsCpu = wanted.needs?.includes('cpu') === true;
   const { baseImage: base } = options;

@@ -2,11 +2,13 @@
 
 import { resolve } from 'node:path';
 import { campaignKind } from '../campaigns/fuzz/campaign-directory.ts';
-import { type FuzzOptions, mergedOptions, withDrawnSeed } from '../campaigns/fuzz/fuzz-plan.ts';
+import { type FuzzOptions, fuzzOptionsFromFlags } from '../campaigns/fuzz/fuzz-options.ts';
+import { withDrawnSeed } from '../campaigns/fuzz/fuzz-plan.ts';
 import { campaignText } from '../campaigns/fuzz/reports/campaign-text.ts';
 import { prepareCampaign, runCampaign } from '../campaigns/fuzz/run-campaign.ts';
 import { fuzzOptionsOf } from '../campaigns/gate/fuzz-config.ts';
 import { reportToGithub } from '../campaigns/gate/write-gate-reports.ts';
+import { defined } from '../core/defined.ts';
 import { exitCodeOf } from '../run/exit-codes.ts';
 import { createSeriesDirectory } from '../run/run-directory/series-directory.ts';
 import { onInterrupt } from '../terminal/interrupt.ts';
@@ -18,8 +20,8 @@ import { type LoadedConfig, loadNearestConfig } from './arguments/plan-gate.ts';
 export async function fuzzCommand(args: FuzzArguments): Promise<number> {
   using status = new StatusLine();
   const loaded = await loadNearestConfig(args.config);
-  const given = { ...args, 'until-failure': args['until-failure'] || undefined };
-  const options = withDrawnSeed(mergedOptions(configuredOptions(args, loaded), given), status.print);
+  const given = fuzzOptionsFromFlags(args);
+  const options = withDrawnSeed({ ...configuredOptions(given, loaded), ...given }, status.print);
   await using prepared = await prepareCampaign(options, loaded?.config.expectedViolations ?? []);
   if (args.steer) status.print('--steer has no effect: a campaign steers away from known findings by itself');
   const directory = await createSeriesDirectory(args.out, campaignKind, new Date());
@@ -42,11 +44,11 @@ export async function fuzzCommand(args: FuzzArguments): Promise<number> {
 
 /** The `fuzz` entry of the configuration file, unless the flags name another system or a mutant. */
 function configuredOptions(
-  { system, mutant, seeds }: FuzzArguments,
+  { system, mutant, seeds }: FuzzOptions,
   loaded: LoadedConfig | undefined,
 ): FuzzOptions {
   if (loaded?.config.fuzz === undefined) return {};
-  const { 'min-trials': _ofGate, ...options } = fuzzOptionsOf(
+  const { minTrials: _ofGate, ...options } = fuzzOptionsOf(
     loaded.config,
     loaded.path,
     loaded.config.fuzz.system === undefined ? system : undefined,
@@ -54,5 +56,5 @@ function configuredOptions(
   const isOtherSystem = system !== undefined && resolve(system) !== resolve(options.system ?? '');
   if (isOtherSystem || (mutant !== undefined && options.system !== undefined)) return {};
   // Seeds that the user lists all run, however long that takes.
-  return /\d$/.test(seeds ?? '') ? { ...options, for: undefined } : options;
+  return /\d$/.test(seeds ?? '') ? defined({ ...options, for: undefined }) : options;
 }

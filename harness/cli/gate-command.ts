@@ -4,12 +4,17 @@ import { readFileSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { readCampaign } from '../campaigns/fuzz/campaign-directory.ts';
-import type { FuzzOptions } from '../campaigns/fuzz/fuzz-plan.ts';
+import {
+  type FuzzFlags,
+  type FuzzOptions,
+  fuzzArgv,
+  fuzzOptionsFromFlags,
+  selectOptions,
+} from '../campaigns/fuzz/fuzz-options.ts';
 import { prepareCampaign, runCampaign } from '../campaigns/fuzz/run-campaign.ts';
 import { type GateVerdict, shardOf } from '../campaigns/gate/conclude-gate.ts';
 import type { Gate } from '../campaigns/gate/gate.ts';
-import { campaignArgv, campaignDirectoryOf, externalArgv } from '../campaigns/gate/gate-campaign.ts';
-import { gateFile, readGate } from '../campaigns/gate/gate-directory.ts';
+import { campaignDirectoryOf, gateFile, readGate } from '../campaigns/gate/gate-directory.ts';
 import { gateProgress } from '../campaigns/gate/gate-progress.ts';
 import { gateText } from '../campaigns/gate/reports/gate-text.ts';
 import { commandOf } from '../campaigns/gate/reports/test-groups.ts';
@@ -34,11 +39,10 @@ export async function gateCommand(args: GateArguments): Promise<number> {
   const fuzz = pendingCampaign(gate);
   await using prepared = fuzz && (await prepareCampaign(fuzz, gate.policy.expectedViolations ?? []));
   if (args['dry-run']) {
+    for (const note of gate.notes ?? []) process.stderr.write(`${note}\n`);
     const tests = shardOf(gate).filter(({ name }) => gate.results[name] === undefined);
     print(
-      [...tests.map(commandOf), ...(fuzz ? [shellWords(['faultline', ...campaignArgv(fuzz)])] : [])].join(
-        '\n',
-      ),
+      [...tests.map(commandOf), ...(fuzz ? [shellWords(['faultline', ...fuzzArgv(fuzz)])] : [])].join('\n'),
     );
     return exitCodes.valid;
   }
@@ -84,12 +88,21 @@ export async function gateCommand(args: GateArguments): Promise<number> {
 function pendingCampaign({ fuzz, campaign, shard }: Gate): FuzzOptions | undefined {
   const conclusion = campaign?.verdict.conclusion;
   if (fuzz === undefined || conclusion === 'valid' || conclusion === 'violation') return undefined;
-  return { ...fuzz, ...(shard && { shard: `${shard.index}/${shard.count}` }) };
+  return { ...fuzzOptionsFromFlags(fuzz), ...(shard && { shard: `${shard.index}/${shard.count}` }) };
 }
 
 /** What this machine remembers of a gate that it planned. */
 function identityOf({ cells, fuzz }: Gate): unknown {
   return fuzz === undefined ? cells : [cells, fuzz];
+}
+
+/** The campaign's options that name code or directories, as the arguments of a test. */
+function externalArgv(fuzz: FuzzFlags): readonly string[] {
+  const options = fuzzOptionsFromFlags(fuzz);
+  const [, ...flags] = fuzzArgv(
+    selectOptions(options, ({ type }, name) => type.isExternal ?? name === 'system'),
+  );
+  return ['test', options.workload ?? 'register', ...flags];
 }
 
 async function earlierGate(

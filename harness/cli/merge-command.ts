@@ -2,10 +2,10 @@
 
 import { statSync } from 'node:fs';
 import { campaignKind, isCampaignDirectory } from '../campaigns/fuzz/campaign-directory.ts';
-import { mergeCampaigns } from '../campaigns/fuzz/merge-campaigns.ts';
+import { mergeCampaigns } from '../campaigns/fuzz/merge/merge-campaigns.ts';
+import { readShards } from '../campaigns/fuzz/merge/read-shards.ts';
 import { campaignText } from '../campaigns/fuzz/reports/campaign-text.ts';
-import { readShards } from '../campaigns/fuzz/shard-results.ts';
-import { campaignDirectoryOf } from '../campaigns/gate/gate-campaign.ts';
+import { campaignDirectoryOf } from '../campaigns/gate/gate-directory.ts';
 import { isGateDirectory } from '../campaigns/gate/gate-results.ts';
 import {
   copyRunDirectories,

@@ -25,6 +25,11 @@ export class EnvironmentError extends Error {
 /** The environment cannot inject the fault into this process. */
 export class ImpossibleFaultError extends EnvironmentError {
   override name = 'ImpossibleFaultError';
+  readonly fault: string;
+  constructor(fault: string, message: string, options: { node?: string } = {}) {
+    super(message, options);
+    this.fault = fault;
+  }
 }
 
 /** Used while an environment is starting. */

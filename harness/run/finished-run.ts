@@ -102,6 +102,8 @@ export interface HarnessProblem {
   readonly node?: string;
   /** The node's log lines around the error. */
   readonly log?: readonly string[];
+  /** The fault that the environment turned out not to support. */
+  readonly impossibleFault?: string;
 }
 
 export interface StageTiming {

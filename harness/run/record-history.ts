@@ -2,8 +2,8 @@
 // torn down on every code path.
 
 import { isRead } from '../../checkers/history/reads.ts';
-import type { Capability, Environment, Node } from '../core/environment.ts';
-import { EnvironmentError, UsageError } from '../core/errors.ts';
+import type { Environment, Node } from '../core/environment.ts';
+import { EnvironmentError, ImpossibleFaultError, UsageError } from '../core/errors.ts';
 import { allowedInstead } from '../core/nearest-word.ts';
 import type { System } from '../core/system.ts';
 import { type Clock, nanosPerMs } from '../core/time/clock.ts';
@@ -135,14 +135,15 @@ export async function recordHistory(plan: TestPlan, state: RunState): Promise<Ha
 
 /** Refuses faults that are not possible here, before anything is started. */
 function refuseMissingCapabilities(plan: TestPlan, environment: Environment): void {
-  const refuse = (what: string, need: Capability) => {
-    const reason = environment.lacks(need);
-    if (reason !== undefined) throw new EnvironmentError(`${what} is not possible here: ${reason}`);
-  };
   for (const fault of plan.faults) {
-    for (const need of needsOfRunning(fault)) refuse(`the ${fault} fault`, need);
+    for (const need of needsOfRunning(fault)) {
+      const reason = environment.lacks(need);
+      if (reason !== undefined)
+        throw new ImpossibleFaultError(fault, `the ${fault} fault is not possible here: ${reason}`);
+    }
   }
-  if (plan.cutClients) refuse('cutting off clients', 'cut-clients');
+  const reason = plan.cutClients ? environment.lacks('cut-clients') : undefined;
+  if (reason !== undefined) throw new EnvironmentError(`cutting off clients is not possible here: ${reason}`);
 }
 
 /** A node's process names are not known until it has started. */

@@ -5,7 +5,7 @@ import { type History, HistoryBuilder } from '../../checkers/history/history.ts'
 import type { Op } from '../../checkers/history/operation.ts';
 import type { Environment, MessageCount, UnexpectedExit } from '../core/environment.ts';
 import { traitsOf } from '../core/environment-traits.ts';
-import { EnvironmentError } from '../core/errors.ts';
+import { EnvironmentError, ImpossibleFaultError } from '../core/errors.ts';
 import { errorLine } from '../core/process/process-log.ts';
 import { shellWords } from '../core/process/shell-words.ts';
 import { nanosPerMs } from '../core/time/clock.ts';
@@ -152,6 +152,7 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
       message,
       ...(node === undefined ? {} : { node }),
       ...(log.length === 0 ? {} : { log }),
+      ...(error instanceof ImpossibleFaultError && { impossibleFault: error.fault }),
     });
     this.observer.note?.(`${stage}: ${message}`);
   }

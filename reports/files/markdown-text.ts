@@ -40,12 +40,9 @@ export function codeBlock(lines: readonly string[]): string {
   return [fence, ...lines, fence].join('\n');
 }
 
-/**
- * Inline code, delimited by more backticks than the text contains. Bars are replaced, because they would end a table cell even
- * within code.
- */
+/** Inline code, delimited by more backticks than the text contains. Not for a table cell, which a bar in the code would end. */
 export function inCode(text: string): string {
-  const line = safeLine(shortened(text, 2_000)).replaceAll('|', '¦');
+  const line = safeLine(shortened(text, 2_000));
   const longest = longestBackticks(line);
   const fence = '`'.repeat(longest + 1);
   return longest === 0 ? `${fence}${line}${fence}` : `${fence} ${line} ${fence}`;

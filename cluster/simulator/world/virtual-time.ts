@@ -53,6 +53,7 @@ const secondUs = 1_000_000;
 export class VirtualTime {
   #nowUs = 0;
   #events = 0;
+  #storm: StormError | undefined;
   #sequence = 0;
   readonly #heap: Event[] = [];
   #secondEndsUs = secondUs;
@@ -68,6 +69,11 @@ export class VirtualTime {
 
   get nowUs(): number {
     return this.#nowUs;
+  }
+
+  /** Set if too many events ended the run. */
+  get storm(): StormError | undefined {
+    return this.#storm;
   }
 
   /** Number of events that have run. */
@@ -153,7 +159,8 @@ export class VirtualTime {
       this.#eventsAtSecond = this.#events;
     } else if (this.#events - this.#eventsAtSecond > this.#maxEventsPerSecond) {
       const second = this.#secondEndsUs / secondUs - 1;
-      throw new StormError(`more than ${this.#maxEventsPerSecond} events in second ${second}`);
+      this.#storm = new StormError(`more than ${this.#maxEventsPerSecond} events in second ${second}`);
+      throw this.#storm;
     }
     event.run();
   }

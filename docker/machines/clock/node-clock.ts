@@ -35,7 +35,7 @@ export async function chooseClock(
   const why = whyFaketime ?? (await whyCheckFails(shell));
   if (why === undefined) return patchedClock(shell, socket);
   const refuse = (reason: string) =>
-    new ImpossibleFaultError(`${node}: ${faketimeRefusal(reason, why)}`, { node });
+    new ImpossibleFaultError('clock', `${node}: ${faketimeRefusal(reason, why)}`, { node });
   const library = await faketimeLibrary(shell);
   if (library === undefined) throw refuse('libfaketime is not installed in the node’s image');
   const options = { library, monotonic };

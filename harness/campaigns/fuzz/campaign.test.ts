@@ -38,6 +38,11 @@ describe('a campaign', () => {
     expect(representativeRun(campaign)).toBe('runs/seed-3');
   });
 
+  it('puts the accepting entry into its summary unchanged', () => {
+    const summary = campaignSummary(campaignOf([invalidTrial(1, 'log: a | b')]), '.');
+    expect(summary).toContain('{"signature":"log: a | b"');
+  });
+
   it('counts trials without a verdict by reason, and not as having exercised anything', () => {
     const { withoutVerdict, exercised } = campaignOf([
       invalidTrial(1, 'stale-read', { faults: ['kill', 'pause'], unusedFaults: ['pause'] }),

@@ -1,39 +1,14 @@
-// The options of a fuzz campaign, and their validation.
+// Which trials a fuzz campaign runs, for how long, and how many at once.
 
 import { randomInt } from 'node:crypto';
 import { mutantNamed, mutants } from '../../../cluster/mutants/catalogue.ts';
-import { defined } from '../../core/defined.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
 import { UsageError } from '../../core/errors.ts';
 import { entryNamed, unknownName } from '../../core/unknown-name.ts';
-import { jobsForAllCores, MAX_JOBS } from '../../core/workers/concurrently.ts';
+import { jobsForAllCores } from '../../core/workers/concurrently.ts';
 import { durationMs } from '../../plan/flags/duration.ts';
-import { integerInRange } from '../../plan/flags/flag-values.ts';
 import { parseShard, type Shard } from '../runner/shard.ts';
-
-/** The flags of `faultline fuzz` as given. A gate stores them, so that it can be resumed. */
-export interface FuzzOptions {
-  readonly for?: string | undefined;
-  readonly seeds?: string | undefined;
-  readonly system?: string | undefined;
-  readonly env?: string | undefined;
-  readonly workload?: string | undefined;
-  readonly nemesis?: string | undefined;
-  readonly except?: string | undefined;
-  readonly nodes?: number | undefined;
-  readonly settings?: string | undefined;
-  readonly consistency?: string | undefined;
-  readonly allow?: string | undefined;
-  readonly mutant?: string | undefined;
-  readonly image?: string | undefined;
-  readonly 'base-image'?: string | undefined;
-  readonly 'trial-cpu'?: string | undefined;
-  readonly 'min-trials'?: number | undefined;
-  readonly 'until-failure'?: boolean | undefined;
-  readonly jobs?: number | undefined;
-  readonly shard?: string | undefined;
-  readonly corpus?: string | undefined;
-}
+import { defaultCorpus, type FuzzOptions, validateFuzzOptions } from './fuzz-options.ts';
 
 export interface FuzzPlan {
   readonly environment: string;
@@ -53,7 +28,6 @@ export interface FuzzPlan {
   readonly maxCpuMs: number | undefined;
 }
 
-export const defaultCorpus = 'faultline-corpus';
 /** A trial of the built-in register takes milliseconds, and one of a store can take half a minute. */
 const defaultTimeLimits = { builtIn: '60s', store: '5m' };
 /** Running clusters are excluded, because a campaign draws the cluster size and injects faults unattended. */
@@ -61,7 +35,8 @@ export const fuzzEnvironments: readonly string[] = ['sim', 'local', 'docker'];
 
 /** Throws UsageError. */
 export function fuzzPlan(options: FuzzOptions): FuzzPlan {
-  const { env = 'sim', jobs, mutant, corpus = defaultCorpus, 'trial-cpu': maxCpu } = options;
+  validateFuzzOptions(options);
+  const { environment: env = 'sim', jobs, mutant, corpus = defaultCorpus, trialCpu: maxCpu } = options;
   if (!fuzzEnvironments.includes(env)) throw unknownName('--env of a fuzz campaign', env, fuzzEnvironments);
   const { hasVirtualTime, runsLocally } = traitsOf(env);
   if (maxCpu !== undefined && !hasVirtualTime)
@@ -76,10 +51,10 @@ export function fuzzPlan(options: FuzzOptions): FuzzPlan {
     firstSeed,
     lastSeed,
     timeLimitMs: limit === undefined ? Number.POSITIVE_INFINITY : durationMs('for', limit),
-    minTrials: integerInRange('min-trials', options['min-trials'] ?? 1, 1, 1e9),
-    jobs: jobs === undefined ? defaultJobs : integerInRange('jobs', jobs, 1, MAX_JOBS),
+    minTrials: options.minTrials ?? 1,
+    jobs: jobs ?? defaultJobs,
     shard: parseShard(options.shard ?? '1/1'),
-    untilFailure: options['until-failure'] === true,
+    untilFailure: options.untilFailure === true,
     mutant: mutant && (mutantNamed(mutant) ?? entryNamed('--mutant', mutant, mutants)).name,
     corpus,
     maxCpuMs: maxCpu === undefined ? undefined : durationMs('trial-cpu', maxCpu),
@@ -96,11 +71,6 @@ export function withDrawnSeed(options: FuzzOptions, say: (text: string) => void)
   const seeds = `${randomInt(2 ** 32)}..`;
   say(`Random fuzz seeds: ${seeds} (repeat them with faultline fuzz --seeds ${seeds})`);
   return { ...options, seeds };
-}
-
-/** `overrides` win where they have a value. */
-export function mergedOptions(base: FuzzOptions, overrides: FuzzOptions): FuzzOptions {
-  return { ...defined(base), ...defined(overrides) };
 }
 
 function seedsOf(text: string): readonly [number, number] {

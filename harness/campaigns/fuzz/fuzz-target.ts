@@ -6,6 +6,8 @@ import type { CampaignPlan, TrialLine } from './trial-line.ts';
 export interface FuzzTarget extends AsyncDisposable {
   /** The system's name. */
   readonly system: string;
+  /** The name of the container image that the nodes run, unless each machine builds it. */
+  readonly image?: string;
   readonly space: CampaignPlan['space'];
   /** What was left out of the search, and why. May grow while trials run. */
   readonly notes: readonly string[];

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { mutantNamed } from '../../../cluster/mutants/catalogue.ts';
 import type { Mutant } from '../../../cluster/mutants/mutant.ts';
+import { defined } from '../../core/defined.ts';
 import { corpusFiles, readTrial } from './corpus.ts';
 import { fuzzPlan } from './fuzz-plan.ts';
 import { drawTrial } from './register/trial/trial.ts';
@@ -60,16 +61,7 @@ describe('the corpus', () => {
 });
 
 describe('seeds', () => {
-  const args = {
-    seeds: undefined,
-    for: undefined,
-    jobs: 1,
-    shard: undefined,
-    'until-failure': false,
-    mutant: undefined,
-    corpus: 'c',
-    json: false,
-  } as unknown as Parameters<typeof fuzzPlan>[0];
+  const args = { jobs: 1, corpus: 'c' };
 
   it.each([
     [undefined, [1, Infinity, 60_000]],
@@ -77,7 +69,7 @@ describe('seeds', () => {
     ['3..9', [3, 9, Infinity]],
     ['500..', [500, Infinity, 60_000]],
   ])('%s are searched to the last one, or else for a minute', (seeds, expected) => {
-    const { firstSeed, lastSeed, timeLimitMs } = fuzzPlan({ ...args, seeds });
+    const { firstSeed, lastSeed, timeLimitMs } = fuzzPlan(defined({ ...args, seeds }));
     expect([firstSeed, lastSeed, timeLimitMs]).toEqual(expected);
   });
 

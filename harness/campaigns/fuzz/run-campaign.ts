@@ -1,17 +1,17 @@
 // Runs a fuzz campaign into its directory, for `faultline fuzz` and for a gate.
 
-import { createHash } from 'node:crypto';
 import { safeLine, shortened } from '../../../reports/text/safe-text.ts';
-import { defined } from '../../core/defined.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
 import { UsageError } from '../../core/errors.ts';
 import type { StatusLine } from '../../terminal/status-line.ts';
 import { acceptanceOf, type ExpectedViolation, isAbout, today } from '../runner/expected-violations.ts';
 import type { Campaign } from './campaign.ts';
+import { describeCampaign } from './campaign-identity.ts';
 import { CampaignProgress } from './campaign-progress.ts';
 import { CampaignRecorder } from './campaign-recorder.ts';
 import { fuzz } from './fuzz-loop.ts';
-import { type FuzzOptions, type FuzzPlan, fuzzPlan } from './fuzz-plan.ts';
+import { type FuzzOptions, flagNeedingSystem } from './fuzz-options.ts';
+import { type FuzzPlan, fuzzPlan } from './fuzz-plan.ts';
 import type { FuzzTarget } from './fuzz-target.ts';
 import { type CampaignPlan, type TrialLine, withoutVerdict } from './trial-line.ts';
 
@@ -31,18 +31,6 @@ export interface CampaignRun {
   readonly onTrial?: (line: TrialLine) => void;
 }
 
-const storeFlags = [
-  'workload',
-  'nemesis',
-  'except',
-  'nodes',
-  'settings',
-  'consistency',
-  'allow',
-  'image',
-  'trial-cpu',
-] as const;
-
 /** Throws UsageError. */
 export async function prepareCampaign(
   options: FuzzOptions,
@@ -50,12 +38,7 @@ export async function prepareCampaign(
 ): Promise<PreparedCampaign> {
   const plan = fuzzPlan(options);
   const target = await targetOf(options, plan, expected.length > 0);
-  const { environment, mutant, minTrials, shard, firstSeed, lastSeed } = plan;
-  const seeds = `${firstSeed}..${Number.isFinite(lastSeed) ? lastSeed : ''}`;
-  const shared = { system: target.system, environment, ...defined({ mutant }), seeds, minTrials };
-  const identity = JSON.stringify([shared, target.space, shard.count, options.consistency, options.allow]);
-  const id = createHash('sha256').update(identity).digest('hex').slice(0, 12);
-  const described = { ...shared, id, ...(shard.count > 1 && { shard }), space: target.space };
+  const described = describeCampaign(options, plan, target);
   return { plan, target, described, expected, [Symbol.asyncDispose]: () => target[Symbol.asyncDispose]() };
 }
 
@@ -65,13 +48,13 @@ async function targetOf(
   hasKnownFindings: boolean,
 ): Promise<FuzzTarget> {
   const { system = 'register' } = options;
-  if (options['base-image'] !== undefined && traitsOf(plan.environment).runsLocally)
+  if (options.baseImage !== undefined && traitsOf(plan.environment).runsLocally)
     throw new UsageError('--base-image needs --env docker');
   if (options.system !== undefined || !traitsOf(plan.environment).isDeterministic) {
     const { storeTarget } = await import('./store/store-target.ts');
-    return storeTarget({ ...options, system, env: plan.environment }, plan, hasKnownFindings);
+    return storeTarget({ ...options, system, environment: plan.environment }, plan, hasKnownFindings);
   }
-  const misplaced = storeFlags.find((flag) => options[flag] !== undefined);
+  const misplaced = flagNeedingSystem(options);
   if (misplaced !== undefined)
     throw new UsageError(`--${misplaced} needs --system to apply to a fuzz campaign`);
   return (await import('./register/register-target.ts')).registerTarget(plan);

@@ -19,6 +19,8 @@ export const campaignPlanShape = v.object({
   /** Equal for the shards of one campaign. */
   id: v.string(),
   shard: optional(v.object({ index: count, count })),
+  /** The options that change its trials, by flag. Earlier versions did not write them. */
+  flags: optional(v.record(v.string(), v.union([v.string(), v.number(), v.boolean()]))),
   /** By dimension, such as `faults`: everything that trials can draw. */
   space: v.record(v.string(), v.pipe(v.array(v.string()), v.readonly())),
 });

@@ -42,7 +42,7 @@ describe('the configuration', () => {
     const tests = { a: { system: './store.mjs', allow: ['stale'] } };
     expect(fuzzOptionsOf({ tests, fuzz: { for: '1m' } }, 'sub/faultline.config.mjs')).toMatchObject({
       system: './sub/store.mjs',
-      allow: 'stale',
+      allow: ['stale'],
       corpus: 'sub/faultline-corpus',
     });
     const two = { ...tests, b: { system: 'etcd' } };

@@ -8,6 +8,7 @@ import { jsonOf, shaped } from '../../plan/config/json-text.ts';
 import { conclusions } from '../../run/exit-codes.ts';
 import { replaceJson } from '../../run/run-directory/series-directory.ts';
 import { campaignShape } from '../fuzz/campaign.ts';
+import { campaignKind } from '../fuzz/campaign-directory.ts';
 import { type Gate, gateFormat } from './gate.ts';
 
 export const gateFile = 'gate.json';
@@ -49,6 +50,10 @@ const gateSchema = v.looseObject({
     }),
   ),
 });
+
+export function campaignDirectoryOf(gateDirectory: string): string {
+  return join(gateDirectory, campaignKind);
+}
 
 export function writeGate(directory: string, gate: Gate): void {
   replaceJson(join(directory, gateFile), gate);

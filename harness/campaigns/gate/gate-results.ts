@@ -17,8 +17,7 @@ import { representativeRun } from '../fuzz/campaign.ts';
 import { campaignKind, isCampaignDirectory, readCampaign } from '../fuzz/campaign-directory.ts';
 import { today } from '../runner/expected-violations.ts';
 import { concludeGate, troubledTests } from './conclude-gate.ts';
-import { campaignDirectoryOf } from './gate-campaign.ts';
-import { gateFile, readGate } from './gate-directory.ts';
+import { campaignDirectoryOf, gateFile, readGate } from './gate-directory.ts';
 
 export function isGateDirectory(path: string): boolean {
   return existsSync(join(path, gateFile));

@@ -3,7 +3,7 @@
 import type { Conclusion } from '../../run/finished-run.ts';
 import type { VersionPair } from '../../run/nemesis/process/version-pair.ts';
 import type { Campaign } from '../fuzz/campaign.ts';
-import type { FuzzOptions } from '../fuzz/fuzz-plan.ts';
+import type { FuzzFlags } from '../fuzz/fuzz-options.ts';
 import { type Attempt } from '../runner/attempt.ts';
 import type { ExpectedViolation } from '../runner/expected-violations.ts';
 import type { Shard } from '../runner/shard.ts';
@@ -23,7 +23,7 @@ export interface Gate {
   /** Absent if one machine runs all tests. */
   readonly shard?: Shard;
   /** The fuzz campaign that runs after the tests. */
-  readonly fuzz?: FuzzOptions;
+  readonly fuzz?: FuzzFlags;
   /** Its result, once it has ended. */
   readonly campaign?: Campaign;
   /** How the plan was adapted to this machine. */

@@ -1,7 +1,8 @@
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, relative } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import { planTest } from '../../plan/plan-test.ts';
 import { planTests } from './plan-tests.ts';
 
 let directory = '';
@@ -9,6 +10,16 @@ beforeAll(async () => {
   directory = await mkdtemp(join(tmpdir(), 'gate-tests-'));
 });
 afterAll(() => rm(directory, { recursive: true }));
+
+it('names the test of a workload file as its run directory is named', async () => {
+  const file = join(directory, 'mine.mjs');
+  const workload =
+    "{ generator: repeat({ f: 'read', key: 'k' }), checker: { checker: 'linearizable', model: 'register' } }";
+  await writeFile(file, `export default ({ repeat }) => (${workload});`);
+  const [test] = await planTests([{ workloads: [relative('.', file)], seeds: [1], flags: {}, axes: {} }], 1);
+  expect(test?.name).toMatch(/^\w.*mine\.mjs/);
+  expect(planTest({ workload: 'register', name: test?.name ?? '' }).summary.name).toBe(test?.name);
+});
 
 it("uses the system's default faults unless others are given", async () => {
   const file = join(directory, 'store.mjs');

@@ -102,7 +102,9 @@ async function planTestCase(combination: Combination): Promise<TestCase> {
       ...(round === 1 ? [] : [`round-${round}`]),
     ]
       .join('-')
-      .replaceAll(/[^A-Za-z0-9._-]+/g, '-'),
+      .replaceAll(/[^A-Za-z0-9._-]+/g, '-')
+      // A run directory's name cannot start with these, as the path of a workload file may.
+      .replace(/^[.-]+/, ''),
     ...(test === undefined ? {} : { test }),
     workload: plan.summary.workload,
     system: system.name,

@@ -2,23 +2,19 @@
 
 import {
   type FuzzOptions,
-  fuzzEnvironments,
-  fuzzPlan,
-  mergedOptions,
-  withDrawnSeed,
-} from '../../campaigns/fuzz/fuzz-plan.ts';
+  flagNeedingSystem,
+  fuzzOptions,
+  fuzzOptionsFromFlags,
+} from '../../campaigns/fuzz/fuzz-options.ts';
+import { fuzzEnvironments, fuzzPlan, withDrawnSeed } from '../../campaigns/fuzz/fuzz-plan.ts';
 import { fuzzOptionsOf } from '../../campaigns/gate/fuzz-config.ts';
 import { parseSeeds } from '../../campaigns/gate/matrix.ts';
 import { UsageError } from '../../core/errors.ts';
 import { durationMs } from '../../plan/flags/duration.ts';
 import { separated } from '../../plan/flags/flag-values.ts';
-import { type GateArguments, givenFlags } from './gate-arguments.ts';
+import { type GateArguments, givenFlags, givenTestFlags } from './gate-arguments.ts';
 import type { LoadedConfig } from './plan-gate.ts';
 import { faultSetSeparator } from './prepare-arguments.ts';
-
-const forwarded = ['settings', 'consistency', 'allow', 'mutant', 'image', 'base-image'];
-/** The test flags that also apply to the campaign. */
-export const campaignFlags: readonly string[] = ['system', 'env', 'seeds', 'nemesis', 'nodes', ...forwarded];
 
 const defaultMinTrials = 10;
 
@@ -40,45 +36,43 @@ export function gateFuzzOptions(
   if (givenFlags(args)['bin'] !== undefined)
     throw new UsageError('--bin: Maelstrom nodes cannot be fuzzed; add --fuzz none');
   const configured = loaded === undefined ? {} : fuzzOptionsOf(loaded.config, loaded.path, args.system);
-  const options = mergedOptions(configured, optionsOfFlags(args));
-  // The built-in register's own trials cannot be restricted, but ordinary tests of it can.
-  const isRestricted = [
-    options.nemesis,
-    options.except,
-    options.nodes,
-    options.consistency,
-    options.allow,
-  ].some((each) => each !== undefined);
-  const drawn = withDrawnSeed({ ...options, shard: args.shard }, (text) => process.stderr.write(`${text}\n`));
-  const { firstSeed, lastSeed } = fuzzPlan(drawn);
-  const defaults = {
-    'min-trials': Math.min(defaultMinTrials, lastSeed - firstSeed + 1),
-    system: isRestricted ? 'register' : undefined,
+  const given = { ...configured, ...optionsOfFlags(args) };
+  // The gate stores its own shard.
+  const { shard: _, ...options } = withDrawnSeed(given, (text) => process.stderr.write(`${text}\n`));
+  const { firstSeed, lastSeed } = fuzzPlan(options);
+  return {
+    minTrials: Math.min(defaultMinTrials, lastSeed - firstSeed + 1),
+    // The built-in register's own trials cannot be restricted, but ordinary tests of it can.
+    ...(flagNeedingSystem(options) !== undefined && { system: 'register' }),
+    ...options,
   };
-  return mergedOptions(defaults, { ...drawn, shard: undefined });
 }
 
+/** The given flags that describe the gate's tests, and that its campaign does not follow. */
+export function testOnlyFlags(args: GateArguments): readonly string[] {
+  const shared: readonly string[] = Object.values(fuzzOptions).map(({ flag }) => flag);
+  return givenTestFlags(args).filter((flag) =>
+    flag === 'env' ? fuzzEnvironmentOf(args) === undefined : !shared.includes(flag),
+  );
+}
+
+/** A flag of the gate sets the fuzz option of the same name. Flags with several values are reduced to one. */
 function optionsOfFlags(args: GateArguments): FuzzOptions {
-  const flags = givenFlags(args);
-  const { seeds, env, nemesis } = args;
-  const environments = separated(env ?? '');
-  const nodes = flags['nodes'] === undefined ? undefined : separated(String(flags['nodes']));
-  const faults = nemesis
-    ?.split(faultSetSeparator)
-    .flatMap(separated)
-    .map((fault) => fault.split(':')[0]);
+  const { seeds, nemesis } = args;
+  const faults = nemesis?.split(faultSetSeparator).flatMap(separated);
   const given = seeds === undefined ? undefined : parseSeeds(seeds);
-  return {
-    ...(Object.fromEntries(forwarded.map((name) => [name, flags[name]])) as FuzzOptions),
+  return fuzzOptionsFromFlags({
+    ...args,
+    // Not an image ID, which is a requirement of the gate.
+    image: givenFlags(args)['image'],
     for: args.fuzz,
-    'min-trials': args['min-trials'],
-    system: args.system,
-    env: fuzzEnvironments.find((name) => environments.includes(name)),
+    env: fuzzEnvironmentOf(args),
     // The campaign starts at the first seed of the tests, and goes on for as long as its time lasts.
     seeds: given && (given.hasRandomSeeds ? 'random' : `${given.seeds[0]}..`),
     nemesis: faults && ([...new Set(faults)].filter((fault) => fault !== 'none').join(',') || 'none'),
-    nodes: nodes && (nodes.length === 1 && Number(nodes[0]) > 0 ? Number(nodes[0]) : nodes.length),
-    jobs: args.jobs,
-    'until-failure': args['until-failure'] || undefined,
-  };
+  });
+}
+
+function fuzzEnvironmentOf({ env = '' }: GateArguments): string | undefined {
+  return fuzzEnvironments.find((name) => separated(env).includes(name));
 }

@@ -2,6 +2,7 @@
 
 import { randomInt } from 'node:crypto';
 import { dirname } from 'node:path';
+import { flagsFromFuzzOptions } from '../../campaigns/fuzz/fuzz-options.ts';
 import { testsOfFinding } from '../../campaigns/gate/findings/finding-tests.ts';
 import {
   findingsDirectory,
@@ -9,11 +10,11 @@ import {
   readFindings,
 } from '../../campaigns/gate/findings/findings-directory.ts';
 import { type Gate, gateFormat, type TestCase } from '../../campaigns/gate/gate.ts';
-import { simulatorFallback } from '../../campaigns/gate/gate-campaign.ts';
 import { type GateConfig, isImageId, matrixOf, policyOf } from '../../campaigns/gate/gate-config.ts';
 import { findConfig, loadConfig } from '../../campaigns/gate/load-config.ts';
 import type { Matrix } from '../../campaigns/gate/matrix.ts';
 import { planTests } from '../../campaigns/gate/plan-tests.ts';
+import { simulatorFallback } from '../../campaigns/gate/simulator-fallback.ts';
 import { systemFromHere } from '../../campaigns/gate/system-from-here.ts';
 import { defined } from '../../core/defined.ts';
 import { UsageError } from '../../core/errors.ts';
@@ -28,7 +29,7 @@ import {
   givenTestFlags,
   withFlags,
 } from './gate-arguments.ts';
-import { campaignFlags, gateFuzzOptions } from './gate-fuzz-options.ts';
+import { gateFuzzOptions, testOnlyFlags } from './gate-fuzz-options.ts';
 
 export interface LoadedConfig {
   readonly path: string;
@@ -50,11 +51,14 @@ export async function planGate(args: GateArguments, { rounds, shard }: GateSetti
   const [image, imageName] = isImageId(args.image ?? '') ? [args.image] : [undefined, args.image];
   const notes: string[] = [];
   let fuzz = gateFuzzOptions(args, loaded);
-  const fallback = fuzz && (await simulatorFallback(fuzz.system, fuzz.env, fuzz.image));
+  const fallback = fuzz && (await simulatorFallback(fuzz.system, fuzz.environment, fuzz.image));
   if (fallback !== undefined) {
-    fuzz = defined({ ...fuzz, env: fallback.environment, 'trial-cpu': undefined });
+    fuzz = defined({ ...fuzz, environment: fallback.environment, trialCpu: undefined });
     notes.push(`fuzzing runs in real time (--env ${fallback.environment}), because ${fallback.reason}`);
   }
+  const unfollowed = fuzz === undefined ? [] : testOnlyFlags(args).map((flag) => `--${flag}`);
+  if (unfollowed.length > 0)
+    notes.push(`fuzzing draws its own trials, so only the tests use ${unfollowed.join(', ')}`);
   const matrices = matricesOf(args, loaded, {
     hasFindings: findings.length > 0,
     isFuzzing: fuzz !== undefined,
@@ -79,7 +83,7 @@ export async function planGate(args: GateArguments, { rounds, shard }: GateSetti
     startedAt: new Date().toISOString(),
     cells: tests,
     policy: { ...(loaded && policyOf(loaded.config)), ...defined({ image }) },
-    ...defined({ shard, fuzz }),
+    ...defined({ shard, fuzz: fuzz && flagsFromFuzzOptions(fuzz) }),
     ...(notes.length > 0 && { notes }),
     results: {},
   };
@@ -143,7 +147,7 @@ function matricesOf(
   { hasFindings, isFuzzing }: { readonly hasFindings: boolean; readonly isFuzzing: boolean },
 ): readonly Matrix[] {
   if (loaded === undefined) {
-    const flags = givenTestFlags(args).filter((flag) => !isFuzzing || !campaignFlags.includes(flag));
+    const flags = isFuzzing ? testOnlyFlags(args) : givenTestFlags(args);
     const describesTests = args.names.length > 0 || flags.length > 0;
     // A project with findings has its own store, so testing the built-in register would prove nothing.
     return describesTests || !(hasFindings || isFuzzing) ? [defaultMatrix(args)] : [];

@@ -174,7 +174,7 @@ describe.skipIf(!canSimulate)("a user's store in simulated time", { timeout: 400
     expect(stdout).toContain('Repeats: 3 of 3.');
     expect(exitCode).toBe(exitCodes.violation);
     const workloads = [{ name: 'register', series: 'register-small-store' }];
-    const search = { system: 'stale.mjs', workloads, faults: [], frequent: [] };
+    const search = { fixed: { system: 'stale.mjs' }, workloads, faults: [] };
     const kept = await keptTests(join(place.path, 'faultline-runs'), search);
     expect(kept.map(({ seed }) => seed)).toContain(1);
   });

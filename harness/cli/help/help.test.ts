@@ -1,6 +1,7 @@
 // Every example in the help is accepted, and the examples that describe tests can be planned.
 
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { fuzzOptionsFromFlags } from '../../campaigns/fuzz/fuzz-options.ts';
 import { fuzzPlan } from '../../campaigns/fuzz/fuzz-plan.ts';
 import { parseArgs } from '../../plan/flags/parse-args.ts';
 import { testSyntax } from '../../plan/flags/test-options.ts';
@@ -64,7 +65,7 @@ const planners: Readonly<Record<string, (argv: readonly string[]) => unknown>> =
   test: (argv) => planConfig(configFromFlags(parseArgs(testSyntax, argv))),
   gate: (argv) => succeeds('gate', ...argv, '--dry-run'),
   check: (argv) => checkOptionsOf(parseArgs(checkSyntax, argv)),
-  fuzz: (argv) => fuzzPlan(parseArgs(fuzzSyntax, argv)),
+  fuzz: (argv) => fuzzPlan(fuzzOptionsFromFlags(parseArgs(fuzzSyntax, argv))),
   cluster: (argv) => clusterAction(parseArgs(clusterSyntax, argv)),
   demo: (argv) => succeeds('demo', ...argv),
   list: (argv) => succeeds('list', ...argv),

@@ -120,9 +120,9 @@ function flagEntries(flags: Flags, names: readonly string[]) {
 
 /** For flags that are not settings, which declare their own. */
 const placeholders: Readonly<Record<string, readonly string[]>> = {
-  DIR: ['out', 'dir', 'corpus'],
+  DIR: ['out', 'dir'],
   FILE: ['config', 'checker', 'orders', 'report'],
-  DURATION: ['for', 'fuzz', 'budget', 'time-budget', 'trial-cpu'],
+  DURATION: ['fuzz', 'budget', 'time-budget'],
   'A,B': ['nemesis', 'allow', 'nodes'],
   N: ['seed', 'threads'],
   RANGE: ['seeds'],

@@ -3,12 +3,14 @@
 import { UsageError } from '../../core/errors.ts';
 import { allowedInstead } from '../../core/nearest-word.ts';
 import type { RunOptions } from '../../run/run-state.ts';
-import type { SettingTable } from '../settings/setting.ts';
+import type { OptionTable } from '../settings/setting.ts';
 import { runningSettings, settings } from '../settings/settings.ts';
 import type { Kind } from '../settings/value-types.ts';
 import type { TestConfig } from './test-config.ts';
 
-function shapeOf<Table extends SettingTable>(table: Table): Readonly<Record<keyof Table, readonly Kind[]>> {
+export function shapeOf<Table extends OptionTable>(
+  table: Table,
+): Readonly<Record<keyof Table, readonly Kind[]>> {
   const entries = Object.entries(table).map(([name, { type }]) => [name, type.kinds]);
   return Object.fromEntries(entries) as Record<keyof Table, readonly Kind[]>;
 }

@@ -1,6 +1,6 @@
 // The flags of `faultline test`: one for each setting, and those that control the command instead of describing the test.
 
-import type { Setting, SettingGroup, SettingTable, ValueOf } from '../settings/setting.ts';
+import type { Option, OptionTable, SettingGroup, ValueOf } from '../settings/setting.ts';
 import { defaultNemesis, runningSettings, settingGroups, settings } from '../settings/settings.ts';
 import { type Flag, type Flags, needed, number, text, toggle, type ValuesOf } from './flag.ts';
 import type { ArgumentsOf } from './parse-args.ts';
@@ -13,19 +13,19 @@ interface FlagValueTypes {
   readonly text: string | undefined;
 }
 
-type FlagsOf<Table extends SettingTable> = {
+type FlagsOf<Table extends OptionTable> = {
   readonly [Name in keyof Table as Table[Name]['flag']]: Flag<
     FlagValueTypes[Table[Name]['type']['flagKind']]
   >;
 };
 
 /** The default as the help and the manual show it. */
-export function defaultText(setting: Setting): string | undefined {
+export function defaultText(setting: Option): string | undefined {
   return setting.default === undefined ? setting.defaultText : setting.type.format(setting.default);
 }
 
 /** The flag has no default value, so that a config holds only what the user chose. */
-function flagOf(setting: Setting): Flag {
+function flagOf(setting: Option): Flag {
   const { help, alias, type } = setting;
   const { flagKind: kind, choices } = type;
   const shownDefault = defaultText(setting);
@@ -39,7 +39,7 @@ function flagOf(setting: Setting): Flag {
   };
 }
 
-function flagsOf<Table extends SettingTable>(table: Table): FlagsOf<Table> {
+export function flagsOf<Table extends OptionTable>(table: Table): FlagsOf<Table> {
   return Object.fromEntries(Object.values(table).map((row) => [row.flag, flagOf(row)])) as FlagsOf<Table>;
 }
 

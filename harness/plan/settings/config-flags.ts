@@ -4,12 +4,12 @@ import { UsageError } from '../../core/errors.ts';
 import { givenSettings, nemesisIntervalMsOf, type TestConfig } from '../config/test-config.ts';
 import { durationMs } from '../flags/duration.ts';
 import type { RunningFlags } from '../flags/test-options.ts';
-import type { SettingTable } from './setting.ts';
+import type { ConfigOf, OptionTable } from './setting.ts';
 import { runningSettings, settings } from './settings.ts';
 import { duration } from './value-types.ts';
 
 /** Parsed flags by name, without dashes. */
-type FlagValues = Readonly<Record<string, string | number | boolean | readonly string[] | undefined>>;
+export type FlagValues = Readonly<Record<string, string | number | boolean | readonly string[] | undefined>>;
 
 const intervalFlag = settings.nemesisIntervalMs.flag;
 
@@ -43,7 +43,8 @@ export function flagsFromConfig(config: Partial<TestConfig>): Readonly<Record<st
   return flags;
 }
 
-function parseTable(table: SettingTable, args: FlagValues): object {
+/** The members whose flags were given. Throws UsageError. */
+export function parseTable<Table extends OptionTable>(table: Table, args: FlagValues): ConfigOf<Table> {
   const environment = args[settings.environment.flag]?.toString();
   return Object.fromEntries(
     Object.entries(table).flatMap(([name, { flag, type }]) => {
@@ -51,7 +52,7 @@ function parseTable(table: SettingTable, args: FlagValues): object {
       if (value === undefined || value === false) return [];
       return [[name, type.parse(String(value), { flag, environment })]];
     }),
-  );
+  ) as ConfigOf<Table>;
 }
 
 /** A mean such as `2s`, or a range such as `20ms..2s`. Throws UsageError. */

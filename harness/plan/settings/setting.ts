@@ -12,7 +12,8 @@ export type SettingGroup =
   | 'Reruns'
   | 'Checking and output';
 
-export interface Setting {
+/** A value that a flag or a member of a config can give. */
+export interface Option {
   /** The flag, without dashes. */
   readonly flag: string;
   readonly alias?: string;
@@ -22,6 +23,9 @@ export interface Setting {
   /** Describes a default that depends on other settings or on the system. */
   readonly defaultText?: string;
   readonly help: string;
+}
+
+export interface Setting extends Option {
   /** The page of the manual that explains the setting. */
   readonly link?: string;
   /** The tests that use the setting: those in all of these scopes. Others get a warning. */
@@ -30,9 +34,10 @@ export interface Setting {
   readonly copyToPlan?: true;
 }
 
+export type OptionTable = Readonly<Record<string, Option>>;
 export type SettingTable = Readonly<Record<string, Setting>>;
 
-export type ValueOf<S extends Setting> = ReturnType<S['type']['parse']>;
+export type ValueOf<S extends Option> = ReturnType<S['type']['parse']>;
 
 /** The optional config members that a table declares. */
-export type ConfigOf<Table extends SettingTable> = { readonly [Name in keyof Table]?: ValueOf<Table[Name]> };
+export type ConfigOf<Table extends OptionTable> = { readonly [Name in keyof Table]?: ValueOf<Table[Name]> };

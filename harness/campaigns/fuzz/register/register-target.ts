@@ -77,12 +77,10 @@ function lineOf(trial: Trial, summary: TrialSummary): TrialLine {
 }
 
 /** The checkers' violations, and those that only a trial looks for. */
-function violationsOf({ findings, attempt }: TrialSummary): readonly TrialViolation[] {
+function violationsOf({ findings, attempt, brokenRule }: TrialSummary): readonly TrialViolation[] {
   const own = findings.flatMap(({ kind, summary: sentence }): readonly Violation[] => {
-    if (kind === 'invariant') {
-      const signature = `invariant: ${sentence.split(': ')[0]}`;
-      return [{ shape: 'invariants', signature, sentence }];
-    }
+    if (kind === 'invariant')
+      return [{ shape: 'invariants', signature: `invariant: ${brokenRule}`, sentence }];
     return kind === 'liveness' || kind === 'storm' ? [{ shape: kind, sentence }] : [];
   });
   return onePerSignature([...(attempt?.violations ?? []), ...own]);

@@ -3,7 +3,7 @@ import { type Combination, drawCombination } from './draw-combination.ts';
 import type { StoreSearch } from './search-space.ts';
 
 const search: StoreSearch = {
-  system: './store.mjs',
+  fixed: {},
   workloads: [{ name: 'register' }, { name: 'set' }, { name: 'kv', calls: 10 }],
   faults:
     'partition slow delay long-delay reset crash-voter catch-up pause freeze kill power terminate membership clock failover'.split(

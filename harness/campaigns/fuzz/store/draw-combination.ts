@@ -10,7 +10,7 @@ export interface Combination {
   readonly workload: SearchedWorkload;
   readonly faults: readonly string[];
   readonly settings: readonly (readonly [name: string, value: string])[];
-  readonly nodes: string;
+  readonly nodes: NonNullable<StoreSearch['nodes']>;
   /** The trial has many faults, and needs more time. */
   readonly isLong: boolean;
   /** The trial opens a block, and may be the only trial of a short campaign. */
@@ -117,7 +117,7 @@ class Block {
       const setup = {
         workload,
         settings: choices.map(([name, values]) => [name, random.pick(values)] as const),
-        nodes: nodes ?? (isLarge ? '5' : '3'),
+        nodes: nodes ?? (isLarge ? 5 : 3),
       };
       // Trials with one fault go through the faults by weight. Chasing the last pairs would spend them on the least productive ones.
       const others = shape.faults === 1 ? [alone] : featuresOf(setup, settings);
@@ -202,6 +202,6 @@ function featuresOf(
       name: `setting ${name}=${value}`,
       weight: settingWeight(name, value),
     })),
-    ...(nodes === '5' ? [{ name: 'five nodes', weight: 1 }] : []),
+    ...(nodes === 5 ? [{ name: 'five nodes', weight: 1 }] : []),
   ];
 }

@@ -1,58 +1,46 @@
 import { describe, expect, it } from 'vitest';
-import { configFromArgv } from '../../../plan/flags/config-command.ts';
+import { configFromArgv, toArgv } from '../../../plan/flags/config-command.ts';
 import { drawTest } from './draw-test.ts';
-import type { StoreSearch } from './search-space.ts';
+import { faultOf, type StoreSearch } from './search-space.ts';
 
 const search = {
-  system: './my-store.mjs',
+  fixed: { environment: 'sim', system: './my-store.mjs' },
   workloads: [{ name: 'queue' }],
   faults: ['partition', 'kill', 'pause'],
 };
 const seeds = Array.from({ length: 200 }, (_, i) => i + 1);
-const commandsOf = (space: StoreSearch) => seeds.map((seed) => drawTest(space, seed).join(' '));
+const commandsOf = (space: StoreSearch) => seeds.map((seed) => toArgv(drawTest(space, seed)).join(' '));
 
 describe('the test of a seed', () => {
   it('is the same each time, and understood by the command line', () => {
     for (const seed of seeds.slice(0, 10)) {
       expect(drawTest(search, seed)).toEqual(drawTest(search, seed));
-      const { workload, environment: env, system, seed: parsed } = configFromArgv(drawTest(search, seed));
-      expect({ workload, env, system, parsed }).toEqual({
-        workload: 'queue',
-        env: 'sim',
-        system: './my-store.mjs',
-        parsed: seed,
-      });
+      const argv = toArgv(drawTest(search, seed));
+      expect(toArgv(configFromArgv(argv))).toEqual(argv);
+      expect(drawTest(search, seed)).toMatchObject({ workload: 'queue', ...search.fixed, seed });
     }
   });
 
   it('has the number of nodes that the system needs', () => {
-    const words = drawTest({ ...search, nodes: '1' }, 1);
-    expect(words[words.indexOf('--nodes') + 1]).toBe('1');
+    expect(drawTest({ ...search, nodes: 1 }, 1).nodes).toBe(1);
   });
 
   it('ends at the first violation if the workload can be checked meanwhile', () => {
-    expect(
-      configFromArgv(drawTest({ ...search, workloads: [{ name: 'queue', endsEarly: true }] }, 1)).failFast,
-    ).toBe(true);
-    expect(configFromArgv(drawTest(search, 1)).failFast).toBeUndefined();
-  });
-
-  it('is checked by what the store promises', () => {
-    const words = drawTest({ ...search, fixedArgs: ['--allow', 'duplicated'] }, 1);
-    expect(configFromArgv(words).allow).toEqual(['duplicated']);
+    expect(drawTest({ ...search, workloads: [{ name: 'queue', endsEarly: true }] }, 1).failFast).toBe(true);
+    expect(drawTest(search, 1).failFast).toBeUndefined();
   });
 
   it('has tests in which some nodes get no writes', () => {
     const clients = seeds.map((seed) => {
-      const words = drawTest(search, seed);
-      return [words[words.indexOf('--nodes') + 1], words[words.indexOf('--concurrency') + 1]].join();
+      const { nodes, concurrency } = drawTest(search, seed);
+      return [nodes, concurrency].join();
     });
     expect([...new Set(clients)].toSorted()).toEqual(['3,12', '3,2n', '3,4', '5,12', '5,2n', '5,6']);
   });
 
   it('lets clients wait for paused nodes in some tests with pauses, and in no others', () => {
     const kinds = seeds.map((seed) => {
-      const command = drawTest(search, seed).join(' ');
+      const command = toArgv(drawTest(search, seed)).join(' ');
       return [command.includes('pause'), command.includes('--wait-for-resume')].join();
     });
     expect([...new Set(kinds)].toSorted()).toEqual(['false,false', 'true,false', 'true,true']);
@@ -95,7 +83,7 @@ describe('the test of a seed', () => {
       settings: { a: ['1', '2'], b: ['x'] },
     };
     const space = { ...search, ...more };
-    const tests = seeds.map((seed) => drawTest(space, seed));
+    const tests = seeds.map((seed) => toArgv(drawTest(space, seed)));
     const after = (word: string) => tests.map((words) => words[words.indexOf(word) + 1]);
     expect(new Set(after('test'))).toEqual(new Set(['set', 'kv']));
     expect(after('test').filter((name) => name === 'kv').length).toBeGreaterThan(seeds.length / 2);
@@ -112,11 +100,9 @@ describe('the test of a seed', () => {
 
   it('has one to three of the faults, and every combination comes up', () => {
     const drawn = seeds.map((seed) => {
-      const words = drawTest(search, seed);
-      const faults = (words[words.indexOf('--nemesis') + 1] ?? '').replaceAll(/:[\w-]+/g, '').split(',');
-      return faults.toSorted().join();
+      return drawTest(search, seed).nemesis?.map(faultOf).toSorted().join();
     });
-    expect([...new Set(drawn)].toSorted()).toEqual([
+    expect([...new Set(drawn)].map(String).toSorted()).toEqual([
       'kill',
       'kill,partition',
       'kill,partition,pause',

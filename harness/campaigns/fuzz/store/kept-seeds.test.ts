@@ -8,7 +8,7 @@ import { keptTests } from './kept-seeds.ts';
 import type { StoreSearch } from './search-space.ts';
 
 const search: StoreSearch = {
-  system: './store.mjs',
+  fixed: { environment: 'sim', system: './store.mjs' },
   workloads: [{ name: 'register', series: 'register-mine' }, { name: 'set' }],
   faults: ['kill', 'pause', 'membership'],
 };
@@ -32,15 +32,16 @@ describe('the tests of a campaign', () => {
     const corpus = await corpusWith(
       'faultline test register --env sim --system ./other.mjs --bin x --nodes 5 --nemesis kill:leader --seed 7 --reread-keys',
     );
-    expect((await keptTests(corpus, search)).map(({ words }) => words.join(' '))).toEqual([
-      'test register --env sim --system ./store.mjs --nodes 5 --reread-keys --nemesis kill:leader --seed 7 --stop-on-crash',
+    const drawn = { nodes: 5, rereadKeys: true, nemesis: ['kill:leader'], seed: 7 };
+    expect(await keptTests(corpus, search)).toEqual([
+      { workload: 'register', ...search.fixed, ...drawn, stopOnCrash: true },
     ]);
   });
 
   it('redraw a finding seed if the campaign excludes its faults', async () => {
     const corpus = await corpusWith('faultline test register --nodes 3 --nemesis partition --seed 7');
     expect(await keptTests(corpus, search)).toEqual([
-      { seed: 7, words: drawTest({ ...search, workloads: [{ name: 'register' }] }, 7) },
+      drawTest({ ...search, workloads: [{ name: 'register' }] }, 7),
     ]);
   });
 });

@@ -5,56 +5,47 @@ import { join } from 'node:path';
 import { readMany } from '../../../core/read-many.ts';
 import { testOfRun } from '../../../plan/config/test-of-run.ts';
 import { readSavedPlan } from '../../../run/run-directory/read-run.ts';
-import { type DrawnTest, drawnFlagsOf, drawTest, testArgv } from './draw-test.ts';
-import type { StoreSearch } from './search-space.ts';
-
-export interface SeededTest {
-  readonly seed: number;
-  readonly words: readonly string[];
-}
+import { allowsTarget } from './draw-targets.ts';
+import { type DrawnSettings, drawnSettings, drawTest, trialConfig } from './draw-test.ts';
+import type { SearchedWorkload, StoreSearch, TrialConfig } from './search-space.ts';
 
 /** One test for each workload and seed, the latest finding of a workload first. */
-export async function keptTests(corpus: string, search: StoreSearch): Promise<readonly SeededTest[]> {
-  const tests = new Map<string, SeededTest>();
+export async function keptTests(corpus: string, search: StoreSearch): Promise<readonly TrialConfig[]> {
+  const tests = new Map<string, TrialConfig>();
   for (const workload of search.workloads) {
     const series = join(corpus, workload.series ?? workload.name);
     const runs = (await readdir(series).catch((): string[] => [])).toSorted().toReversed();
     // A campaign that was killed leaves a directory without a plan.
     const found = await readMany(runs, (run) => readDrawnTest(join(series, run)).catch(() => undefined));
-    for (const { seed, flags } of found.filter((test) => test !== undefined)) {
-      const saved = { workload, seed, flags };
-      // The saved flags come first, because a seed draws another test once the adapter has more faults or settings.
-      const words = isWithin(search, saved)
-        ? testArgv(search, saved)
+    for (const { seed, drawn } of found.filter((test) => test !== undefined)) {
+      // The saved settings come first, because a seed draws another test once the adapter has more faults or settings.
+      const config = isWithin(search, workload, drawn)
+        ? trialConfig(search, workload, seed, drawn)
         : drawTest({ ...search, workloads: [workload] }, seed);
       const key = `${workload.name} ${seed}`;
-      if (!tests.has(key)) tests.set(key, { seed, words });
+      if (!tests.has(key)) tests.set(key, config);
     }
   }
   return [...tests.values()];
 }
 
-async function readDrawnTest(directory: string): Promise<Pick<DrawnTest, 'seed' | 'flags'>> {
+async function readDrawnTest(directory: string): Promise<{ seed: number; drawn: DrawnSettings }> {
   const plan = await readSavedPlan(directory);
-  return { seed: plan.seed, flags: drawnFlagsOf(testOfRun(directory, plan).config) };
+  const { config } = testOfRun(directory, plan);
+  const given = drawnSettings.filter((name) => config[name] !== undefined);
+  return { seed: plan.seed, drawn: Object.fromEntries(given.map((name) => [name, config[name]])) };
 }
 
 /** Whether this campaign could have drawn the test. */
-function isWithin(
-  { faults, nodes, settings = {}, ...search }: StoreSearch,
-  { workload, flags }: DrawnTest,
-): boolean {
-  const entries = (flag: string): string[] =>
-    flags[flag] === undefined ? [] : String(flags[flag]).split(',');
-  const hasValue = ([name = '', value = '']: string[]) => settings[name]?.includes(value) === true;
+function isWithin(search: StoreSearch, workload: SearchedWorkload, drawn: DrawnSettings): boolean {
+  const { nemesis, skipCalls = [], settings } = drawn;
+  const hasValue = ([name = '', value = '']: string[]) => search.settings?.[name]?.includes(value) === true;
   return (
-    flags['nemesis'] !== undefined &&
-    entries('nemesis').every((fault) => fault === 'none' || faults.includes(fault.split(':')[0] ?? '')) &&
-    !(search.syncsLater === true && entries('nemesis').includes('power:all')) &&
-    (nodes === undefined || flags['nodes'] === nodes) &&
-    (flags['follow-leader'] === undefined || search.canFollowLeader === true) &&
-    (flags['keep-connections'] === undefined || search.canKeepConnections === true) &&
-    entries('skip-calls').every((f) => workload.skippableCalls?.includes(f)) &&
-    entries('settings').every((entry) => hasValue(entry.split(/=(.*)/s)))
+    nemesis?.every((entry) => entry === 'none' || allowsTarget(search, entry)) === true &&
+    (search.nodes === undefined || String(drawn.nodes) === String(search.nodes)) &&
+    (drawn.followLeader !== true || search.canFollowLeader === true) &&
+    (drawn.keepConnections !== true || search.canKeepConnections === true) &&
+    skipCalls.every((f) => workload.skippableCalls?.includes(f)) &&
+    (settings?.split(',') ?? []).every((entry) => hasValue(entry.split(/=(.*)/s)))
   );
 }

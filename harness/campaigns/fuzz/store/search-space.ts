@@ -1,5 +1,10 @@
 // What the tests of a store's fuzz campaign are drawn from.
 
+import type { SavedConfig } from '../../../plan/config/saved-config.ts';
+import type { FuzzOptions } from '../fuzz-options.ts';
+
+export type SearchOptions = FuzzOptions & { readonly system: string; readonly environment: string };
+
 export interface SearchedWorkload {
   readonly name: string;
   /** The directory of its runs in a corpus. */
@@ -8,22 +13,23 @@ export interface SearchedWorkload {
   readonly calls?: number;
   /** The calls that `--skip-calls` accepts. */
   readonly skippableCalls?: readonly string[];
+  /** The calls that every test leaves out. */
+  readonly skippedCalls?: readonly string[];
   /** The workload can be checked during the run. */
   readonly endsEarly?: boolean;
 }
 
 export interface StoreSearch {
-  readonly system: string;
-  /** `sim` by default. */
-  readonly environment?: string;
+  /** The settings that every test gets, such as the system and its guarantees. */
+  readonly fixed: Omit<SavedConfig, 'workload'>;
   readonly workloads: readonly SearchedWorkload[];
   /** Workloads that the store serves but that cannot run, each with its reason. */
   readonly leftOut?: readonly string[];
   readonly faults: readonly string[];
+  /** By fault, the entries of `--nemesis` to draw from, such as `kill:n1`. Absent if the user gave the fault no target. */
+  readonly targeted?: Readonly<Record<string, readonly string[]>>;
   /** If absent, the cluster size is random. */
-  readonly nodes?: string;
-  /** Arguments that every test gets, such as those that state the store's guarantees. */
-  readonly fixedArgs?: readonly string[];
+  readonly nodes?: NonNullable<SavedConfig['nodes']>;
   /** Its nodes must not all lose power at once. */
   readonly syncsLater?: boolean;
   /** The values to draw from, by setting. */
@@ -32,4 +38,16 @@ export interface StoreSearch {
   readonly canFollowLeader?: boolean;
   /** The store supports `--keep-connections`. */
   readonly canKeepConnections?: boolean;
+}
+
+/** A test whose seed is set. */
+export type TrialConfig = SavedConfig & { readonly seed: number };
+
+export function nodeCount(nodes: NonNullable<SavedConfig['nodes']>): number {
+  return typeof nodes === 'number' ? nodes : nodes.length;
+}
+
+/** `kill` for `kill:leader`. */
+export function faultOf(entry: string): string {
+  return entry.split(':')[0] ?? entry;
 }

@@ -10,6 +10,7 @@ import { saveCalls } from '../../simulation/saved-calls.ts';
 import { simulateStore } from '../../simulation/simulate-store.ts';
 import { WarmRuns } from '../../simulation/warm-runs.ts';
 import { parseCoverage } from '../coverage/function-coverage.ts';
+import type { TrialConfig } from './search-space.ts';
 import type { Execution, TrialExecutor } from './store-trial.ts';
 
 export class SimulatedTrials implements TrialExecutor {
@@ -24,12 +25,7 @@ export class SimulatedTrials implements TrialExecutor {
     this.#maxCpuMs = maxCpuMs;
   }
 
-  async run(
-    _argv: readonly string[],
-    plan: TestPlan,
-    scratch: string,
-    signal: AbortSignal,
-  ): Promise<Execution> {
+  async run(_config: TrialConfig, plan: TestPlan, scratch: string, signal: AbortSignal): Promise<Execution> {
     const maxCpuMs = this.#maxCpuMs ?? defaultCpuTimeoutMs(this.#finishedCpuMs);
     let lastLine = '';
     const simulation = {

@@ -1,15 +1,16 @@
 // Fuzzes any store, in the simulator or in real time. Each trial is a whole test, and the corpus holds run directories.
 
-import { configFromArgv } from '../../../plan/flags/config-command.ts';
+import type { System } from '../../../core/system.ts';
+import { planConfig } from '../../../plan/plan-config.ts';
 import { flagsFromConfig } from '../../../plan/settings/config-flags.ts';
 import type { FuzzPlan } from '../fuzz-plan.ts';
 import type { FinishedTrial, FuzzTarget, PlannedTrial } from '../fuzz-target.ts';
 import { drawTest } from './draw-test.ts';
-import { keptTests, type SeededTest } from './kept-seeds.ts';
-import type { StoreSearch } from './search-space.ts';
+import { keptTests } from './kept-seeds.ts';
+import type { SearchOptions, StoreSearch, TrialConfig } from './search-space.ts';
 import { SimulatedTrials } from './simulated-trials.ts';
-import { planOf, type SearchOptions, storeSearch } from './store-search.ts';
-import { runStoreTrial } from './store-trial.ts';
+import { storeSearch } from './store-search.ts';
+import { runStoreTrial, type StoreTrial } from './store-trial.ts';
 import { WorkerTrials } from './worker-trials.ts';
 
 /** Throws UsageError if no test of the store can be planned. */
@@ -22,32 +23,40 @@ export async function storeTarget(
   // A trial must not stop at a known violation, or it would hide those after it.
   if (hasKnownFindings)
     search = { ...search, workloads: search.workloads.map((each) => ({ ...each, endsEarly: false })) };
-  const first = await planOf(drawTest(search, 1));
+  const { plan: first } = await planConfig(drawTest(search, 1));
   const isSimulated = first.environment.simulatesController === true;
   const executor = isSimulated ? new SimulatedTrials(plan.maxCpuMs) : new WorkerTrials();
   const notes = (search.leftOut ?? []).map((reason) => `skipped the workload ${reason}`);
   /** Some faults turn out to be impossible only once the environment is up. Unless the user named them, they are dropped. */
-  const withoutImpossibleFault = (trial: FinishedTrial): FinishedTrial => {
-    const { finding, ...line } = trial.line;
-    const [note, fault] = /the (\S+) fault is not possible here: [^;]*/.exec(finding?.summary ?? '') ?? [];
-    if (note === undefined || finding?.kind !== 'harness' || options.nemesis !== undefined) return trial;
-    if (search.faults.includes(fault ?? '')) notes.push(note);
+  const withoutImpossibleFault = (trial: StoreTrial): FinishedTrial => {
+    const { impossibleFault: fault, message: note = '' } = trial.problem ?? {};
+    if (fault === undefined || options.nemesis !== undefined || !trial.line.faults?.includes(fault))
+      return trial;
+    if (search.faults.includes(fault)) notes.push(`skipped the fault ${fault}: ${note}`);
     search = { ...search, faults: search.faults.filter((name) => name !== fault) };
+    const { finding: _, ...line } = trial.line;
     return { ...trial, line: { ...line, isUnknown: true, note } };
   };
-  const planned = (test: SeededTest): PlannedTrial => ({
+  const planned = (test: TrialConfig): PlannedTrial => ({
     seed: test.seed,
-    features: featuresOf(search, test.words),
+    features: featuresOf(search, test),
     run: async (signal) => withoutImpossibleFault(await runStoreTrial(test, executor, plan.corpus, signal)),
   });
   return {
     system: first.summary.system.name,
+    ...prebuiltImage(first.system),
     space: spaceOf(search),
     notes,
     corpus: (await keptTests(plan.corpus, search)).map(planned),
-    draw: (seed) => planned({ seed, words: drawTest(search, seed) }),
+    draw: (seed) => planned(drawTest(search, seed)),
     [Symbol.asyncDispose]: () => executor[Symbol.asyncDispose](),
   };
+}
+
+function prebuiltImage({ software }: System): Pick<FuzzTarget, 'image'> {
+  if (typeof software !== 'object' || software.dockerfile !== undefined) return {};
+  const image = software.images?.at(-1);
+  return image === undefined ? {} : { image };
 }
 
 function spaceOf({ faults, workloads, settings = {} }: StoreSearch): FuzzTarget['space'] {
@@ -59,15 +68,14 @@ function spaceOf({ faults, workloads, settings = {} }: StoreSearch): FuzzTarget[
 }
 
 /** Each value of each flag, whatever the flags are, and each optional call that the test makes. `kill:leader` also counts as `kill`. */
-function featuresOf({ workloads }: StoreSearch, argv: readonly string[]): readonly string[] {
-  const config = configFromArgv(argv);
+function featuresOf({ workloads }: StoreSearch, config: TrialConfig): readonly string[] {
   const { seed: _, ...flags } = flagsFromConfig(config);
-  const optional = workloads.find(({ name }) => name === argv[1])?.skippableCalls ?? [];
+  const optional = workloads.find(({ name }) => name === config.workload)?.skippableCalls ?? [];
   const calls = optional.filter((f) => !config.skipCalls?.includes(f)).map((f) => `call=${f}`);
   const values = Object.entries(flags).flatMap(([flag, value]) =>
     String(value)
       .split(',')
       .flatMap((each) => [`${flag}=${each}`, `${flag}=${each.split(':')[0]}`]),
   );
-  return [...new Set([`workload=${argv[1]}`, ...calls, ...values])];
+  return [...new Set([`workload=${config.workload}`, ...calls, ...values])];
 }

@@ -8,8 +8,9 @@ import { writeReports } from '../../../check/write-reports.ts';
 import { defined } from '../../../core/defined.ts';
 import { traitsOf } from '../../../core/environment-traits.ts';
 import { EnvironmentError } from '../../../core/errors.ts';
+import { planConfig } from '../../../plan/plan-config.ts';
 import { isCoverage } from '../../../run/assertions/assertions.ts';
-import type { TestRun } from '../../../run/finished-run.ts';
+import type { HarnessProblem, TestRun } from '../../../run/finished-run.ts';
 import { readSavedAssertions } from '../../../run/run-directory/read-run.ts';
 import { makeRunDirectory, openRunDirectory } from '../../../run/run-directory/run-directory.ts';
 import { countInvocations } from '../../../run/run-state.ts';
@@ -20,13 +21,12 @@ import { copyRun } from '../campaign-directory.ts';
 import type { FunctionCoverage } from '../coverage/function-coverage.ts';
 import type { FinishedTrial } from '../fuzz-target.ts';
 import type { TrialLine } from '../trial-line.ts';
-import type { SeededTest } from './kept-seeds.ts';
-import { planOf } from './store-search.ts';
+import type { TrialConfig } from './search-space.ts';
 
 /** Runs the tests of trials, in the simulator or in worker processes. */
 export interface TrialExecutor extends AsyncDisposable {
   /** Writes below `scratch`. Throws EnvironmentError if the test left no run. */
-  run(argv: readonly string[], plan: TestPlan, scratch: string, signal: AbortSignal): Promise<Execution>;
+  run(config: TrialConfig, plan: TestPlan, scratch: string, signal: AbortSignal): Promise<Execution>;
 }
 
 export interface Execution extends Pick<TrialLine, 'digest' | 'simulatedMs' | 'events'> {
@@ -40,24 +40,29 @@ export interface Execution extends Pick<TrialLine, 'digest' | 'simulatedMs' | 'e
   readonly repeat?: (signatures: readonly string[]) => Promise<boolean | undefined>;
 }
 
+export interface StoreTrial extends FinishedTrial {
+  /** Why the trial is a harness failure, if it left a run. */
+  readonly problem?: HarnessProblem;
+}
+
 export async function runStoreTrial(
-  { seed, words }: SeededTest,
+  config: TrialConfig,
   executor: TrialExecutor,
   corpus: string,
   signal: AbortSignal,
-): Promise<FinishedTrial> {
-  const plan = await planOf(words);
+): Promise<StoreTrial> {
+  const { plan } = await planConfig(config);
   const scratch = await mkdtemp(join(tmpdir(), 'faultline-fuzz-'));
   const removal = { [Symbol.asyncDispose]: () => rm(scratch, { recursive: true, force: true }) };
   const settings = Object.entries(plan.settings ?? {}).map(([name, value]) => `${name}=${value}`);
   const drawn = {
-    seed,
+    seed: config.seed,
     workload: plan.summary.workload,
     faults: plan.faults,
     ...(settings.length > 0 && { settings }),
   };
   try {
-    const execution = await executor.run(words, plan, scratch, signal);
+    const execution = await executor.run(config, plan, scratch, signal);
     const { directory, digest, simulatedMs, events } = execution;
     const line = {
       ...drawn,
@@ -83,6 +88,7 @@ export async function runStoreTrial(
     };
     return {
       line: { ...line, ...(await outcomeOf(run, execution)) },
+      ...(run.verdict.conclusion === 'harness-failure' && defined({ problem: run.problems[0] })),
       saveRun,
       addToCorpus,
       ...functions,

@@ -3,21 +3,28 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { EnvironmentError } from '../../../core/errors.ts';
+import { toArgv } from '../../../plan/flags/config-command.ts';
 import type { TestPlan } from '../../../run/test-plan.ts';
 import { TestRunner } from '../../runner/test-runner.ts';
+import type { TrialConfig } from './search-space.ts';
 import type { Execution, TrialExecutor } from './store-trial.ts';
 
 export class WorkerTrials implements TrialExecutor {
   readonly #runner = new TestRunner();
 
   async run(
-    words: readonly string[],
+    config: TrialConfig,
     { summary }: TestPlan,
     scratch: string,
     signal: AbortSignal,
   ): Promise<Execution> {
     // The name is short, because node data lives below it, and the path of a Unix socket is limited to 107 bytes.
-    const test = { name: 'trial', system: summary.system.name, environment: summary.environment, words };
+    const test = {
+      name: 'trial',
+      system: summary.system.name,
+      environment: summary.environment,
+      words: toArgv(config),
+    };
     let attempt = await this.#runner.run(test, scratch, signal);
     // In real time a harness failure can be bad luck, such as a port that was taken.
     if (attempt.conclusion === 'harness-failure' && !signal.aborted)

@@ -2,7 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
-import { basename, dirname, join, resolve } from 'node:path';
+import { basename, dirname, extname, join, resolve } from 'node:path';
 import { parseJson } from '../../../../checkers/json.ts';
 import { UsageError } from '../../../core/errors.ts';
 import { type KeptFinding, parseFinding } from '../../../plan/faults/saved-finding.ts';
@@ -42,7 +42,7 @@ export function findingPath(directory: string, name: string): string {
 
 /** Sorted by name. Throws a UsageError that names any malformed file. */
 export async function readFindings(directory: string): Promise<readonly NamedFinding[]> {
-  const files = (await readdir(directory).catch(() => [])).filter((file) => file.endsWith('.json')).sort();
+  const files = (await readdir(directory).catch(() => [])).filter((file) => /\.json$/i.test(file)).sort();
   // Like a configuration file, a finding can execute code.
   if (files.length > 0) refuseAmongResults(directory);
   return Promise.all(
@@ -51,7 +51,7 @@ export async function readFindings(directory: string): Promise<readonly NamedFin
       const text = await readFile(path, 'utf8');
       const isTrial = Object(parseJson(text)).trial !== undefined;
       return {
-        name: basename(file, '.json'),
+        name: basename(file, extname(file)),
         path,
         finding: isTrial ? await readTrial(path) : parseFinding(text, path),
       };

@@ -2,11 +2,12 @@
 
 import { junitXml, type RunCase } from '../../../../reports/files/junit-xml.ts';
 import { defined } from '../../../core/defined.ts';
+import { fuzzOptionsFromFlags } from '../../fuzz/fuzz-options.ts';
 import { campaignCases } from '../../fuzz/reports/campaign-junit.ts';
 import { entryLines } from '../../runner/expected-violations.ts';
 import type { GateVerdict, TestOutcome } from '../conclude-gate.ts';
 import type { Gate } from '../gate.ts';
-import { campaignDirectoryOf } from '../gate-campaign.ts';
+import { campaignDirectoryOf } from '../gate-directory.ts';
 import { commandOf, explanationOf } from './test-groups.ts';
 
 export function gateJunit(gate: Gate, { tests, part, campaign }: GateVerdict, directory = '.'): string {
@@ -17,7 +18,7 @@ export function gateJunit(gate: Gate, { tests, part, campaign }: GateVerdict, di
 
 function missingCampaign({ fuzz, startedAt }: Gate): readonly RunCase[] {
   if (fuzz === undefined) return [];
-  const { workload = 'all', system = 'register', env: environment = 'sim' } = fuzz;
+  const { workload = 'all', system = 'register', environment = 'sim' } = fuzzOptionsFromFlags(fuzz);
   const trouble = { kind: 'error', message: 'not run', text: 'not run' } as const;
   return [
     {

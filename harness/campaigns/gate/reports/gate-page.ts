@@ -25,7 +25,7 @@ import {
   troubledTests,
 } from '../conclude-gate.ts';
 import type { Gate } from '../gate.ts';
-import { campaignDirectoryOf } from '../gate-campaign.ts';
+import { campaignDirectoryOf } from '../gate-directory.ts';
 import { type Requirement, requirementsOf } from '../requirements.ts';
 import { commandOf, explanationOf, testGroups, testName } from './test-groups.ts';
 

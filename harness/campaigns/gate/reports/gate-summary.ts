@@ -10,7 +10,7 @@ import { shortened } from '../../../../reports/text/safe-text.ts';
 import { campaignParagraphs } from '../../fuzz/reports/campaign-summary.ts';
 import { entryLines } from '../../runner/expected-violations.ts';
 import { type GateVerdict, imagesOf, type TestOutcome, troubledTests } from '../conclude-gate.ts';
-import { campaignDirectoryOf } from '../gate-campaign.ts';
+import { campaignDirectoryOf } from '../gate-directory.ts';
 import { requirementsOf } from '../requirements.ts';
 import { commandOf, explanationOf, testGroups, testName } from './test-groups.ts';
 

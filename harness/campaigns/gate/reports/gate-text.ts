@@ -6,7 +6,7 @@ import { wrappedText } from '../../../../reports/text/wrap-text.ts';
 import { campaignDetails } from '../../fuzz/reports/campaign-text.ts';
 import { entryLines } from '../../runner/expected-violations.ts';
 import { type GateVerdict, type TestOutcome, troubledTests } from '../conclude-gate.ts';
-import { campaignDirectoryOf } from '../gate-campaign.ts';
+import { campaignDirectoryOf } from '../gate-directory.ts';
 import { commandOf, explanationOf, testGroups, testName } from './test-groups.ts';
 
 const width = 80;

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { HistoryBuilder, type NewOp } from '../../../../../checkers/history/history.ts';
 import { livenessFailures } from './liveness.ts';
+import { forgottenCode } from './repeating-clients.ts';
 
 /** Two clients in the last phase; the second one ends its only call with `last`. */
 function failures(last: Partial<NewOp>): readonly string[] {
@@ -24,6 +25,6 @@ test('a client without an answer at the end is a failure of its node', () => {
 });
 
 test('an expired session is an answer', () => {
-  const error = { code: 'gave-up', message: 'the client stopped waiting: unknown-session' };
+  const error = { code: forgottenCode };
   expect(failures({ type: 'info', error })).toEqual([]);
 });

@@ -1,7 +1,7 @@
 // What the cluster owes its clients after all faults were healed: a leader, and a reply to each client.
 
 import type { History } from '../../../../../checkers/history/history.ts';
-import { wasForgotten } from './repeating-clients.ts';
+import { forgottenCode } from './repeating-clients.ts';
 
 /** What is missing, in words. Nodes in `broken` owe nothing. */
 export function livenessFailures(
@@ -21,7 +21,7 @@ export function livenessFailures(
       if (f === 'await-leader' && type !== 'invoke')
         hasLeader = !JSON.stringify(value ?? null).startsWith('{"status":"failed"');
     } else if (isFinal && node !== undefined && !broken.has(node)) {
-      if (type === 'ok' || wasForgotten(op)) waiting.delete(process % concurrency);
+      if (type === 'ok' || op.error?.code === forgottenCode) waiting.delete(process % concurrency);
       else waiting.set(process % concurrency, node);
     }
   }

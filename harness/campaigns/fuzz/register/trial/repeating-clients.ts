@@ -3,9 +3,9 @@
 // commands are requested again. Each invocation is one command, and the cluster guarantees that it executes the command only
 // once.
 
-import type { Call, Op, Outcome } from '../../../../../checkers/history/operation.ts';
+import type { Call, Outcome } from '../../../../../checkers/history/operation.ts';
 import { askNode } from '../../../../../cluster/client/ask-node.ts';
-import { failure, outcomeOf, requestOf } from '../../../../../cluster/client/exchange.ts';
+import { failedOutcome, failure, outcomeOf, requestOf } from '../../../../../cluster/client/exchange.ts';
 import type { Node } from '../../../../core/environment.ts';
 import type { Stream } from '../../../../core/random.ts';
 import type { System } from '../../../../core/system.ts';
@@ -16,9 +16,8 @@ import type { RetryOptions } from './trial.ts';
 const decided: readonly (string | undefined)[] = ['cas-mismatch', 'no-list', 'no-integer'];
 /** The outcome of an earlier attempt can no longer be determined. */
 const forgotten: readonly (string | undefined)[] = ['unknown-session', 'forgotten-sequence'];
-/** The cluster answered such a call: only the client, which waited too long between its attempts, does not know the outcome. */
-export const wasForgotten = ({ error }: Pick<Op, 'error'>): boolean =>
-  error?.code === 'gave-up' && forgotten.some((code) => code !== undefined && error.message?.endsWith(code));
+/** The cluster answered a call with this error: only the client, which waited too long between its attempts, does not know the outcome. */
+export const forgottenCode = 'forgotten-outcome';
 const maxPauseMs = 400;
 /** Share of retries that go to a random node. */
 const elsewhereShare = 0.3;
@@ -57,7 +56,7 @@ export function withRepeatingClients(system: System, options: RetryOptions, stre
           const code = outcome?.type === 'ok' ? undefined : outcome?.error?.code;
           if (forgotten.includes(code)) {
             session = undefined;
-            return failure(call, 'gave-up', code);
+            return failedOutcome(call, forgottenCode, `the client retried too late: ${code}`, false);
           }
           const isDecided = outcome?.type === 'ok' || decided.includes(code);
           if (outcome !== undefined && isDecided && random.integer(100) >= lostPercent) return outcome;

@@ -20,6 +20,7 @@ import {
 } from '../../../../../cluster/simulator/world/profile.ts';
 import type { World } from '../../../../../cluster/simulator/world/world.ts';
 import { registerSystem } from '../../../../../cluster/systems/register/register-system.ts';
+import { defined } from '../../../../core/defined.ts';
 import { Stream } from '../../../../core/random.ts';
 import type { System } from '../../../../core/system.ts';
 import { planTest } from '../../../../plan/plan-test.ts';
@@ -56,6 +57,8 @@ export interface TrialResult {
   readonly trial: Trial;
   /** Most severe first; empty if nothing was found. */
   readonly findings: readonly Finding[];
+  /** The name of the rule behind an `invariant` finding. */
+  readonly brokenRule?: string;
   /** Runs with the same digest are identical. */
   readonly digest: string;
   readonly simulatedMs: number;
@@ -261,7 +264,8 @@ export function resultOf(trial: Trial, { world, broken, left }: WatchedPlan, run
   const made = world();
   return {
     trial,
-    findings: findingsOf(run, trial.concurrency, broken(), left()),
+    findings: findingsOf(run, trial.concurrency, broken(), left(), made?.time.storm),
+    ...defined({ brokenRule: broken()?.rule }),
     digest: made?.digest() ?? '',
     simulatedMs: (made?.time.nowUs ?? 0) / 1_000,
     events: made?.time.events ?? 0,
@@ -274,6 +278,7 @@ function findingsOf(
   concurrency: number,
   broken: BrokenRule | undefined,
   left: ReadonlySet<string>,
+  storm: Error | undefined,
 ): readonly Finding[] {
   const findings: Finding[] = [];
   for (const [name, { validity, summary }] of Object.entries(result.parts ?? {}))
@@ -287,7 +292,7 @@ function findingsOf(
     for (const summary of livenessFailures(history, concurrency, left))
       findings.push({ kind: 'liveness', summary });
   for (const { stage, message } of problems) {
-    const kind = /^more than \d+ events/.test(message) ? 'storm' : 'harness';
+    const kind = message === storm?.message ? 'storm' : 'harness';
     findings.push({ kind, summary: `${stage}: ${message}` });
   }
   return findings.sort((a, b) => findingKinds.indexOf(a.kind) - findingKinds.indexOf(b.kind));

@@ -17,7 +17,8 @@ export interface TrialTask {
   readonly saveAs?: string;
 }
 
-export interface TrialSummary extends Pick<TrialResult, 'digest' | 'simulatedMs' | 'events' | 'findings'> {
+export interface TrialSummary
+  extends Pick<TrialResult, 'digest' | 'simulatedMs' | 'events' | 'findings' | 'brokenRule'> {
   readonly isValid: boolean;
   readonly attempt?: Pick<Attempt, 'sentence' | 'violations'>;
   readonly operations?: number;

@@ -7,13 +7,16 @@ import { runTrial } from './run-trial.ts';
 import type { TrialSummary, TrialTask } from './trial-runner.ts';
 
 serveTasks(async ({ trial, saveAs, ...options }: TrialTask): Promise<TrialSummary> => {
-  const { digest, simulatedMs, events, findings, run } =
-    saveAs === undefined
-      ? await runTrial(trial, options)
-      : await (await import('./record-trial.ts')).recordTrial({ trial, ...options }, saveAs);
+  const {
+    trial: _,
+    run,
+    ...summary
+  } = saveAs === undefined
+    ? await runTrial(trial, options)
+    : await (await import('./record-trial.ts')).recordTrial({ trial, ...options }, saveAs);
   const { result, verdict, history } = run;
   // A run with a mutant is never valid, but a trial that misses the bug has still checked everything.
   const isValid = result.validity === 'valid' && !verdict.partial && run.problems.length === 0;
   const attempt = { sentence: verdict.sentence, violations: violationsOf(result) };
-  return { digest, simulatedMs, events, findings, isValid, attempt, operations: countInvocations(history) };
+  return { ...summary, isValid, attempt, operations: countInvocations(history) };
 });

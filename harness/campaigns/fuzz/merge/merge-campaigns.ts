@@ -3,15 +3,17 @@
 import { existsSync } from 'node:fs';
 import { mkdir, open } from 'node:fs/promises';
 import { join } from 'node:path';
-import { realPathIn } from '../../run/run-directory/file-in-directory.ts';
-import { type Campaign, campaignFormat, concludeCampaign, examplesOf } from './campaign.ts';
-import { copyRun, runNamer, trialsFile, writeCampaign } from './campaign-directory.ts';
-import { readTrial } from './corpus.ts';
-import { mergeCoverage } from './coverage/function-coverage.ts';
-import { TrialRunner } from './register/trial/trial-runner.ts';
-import { originalOf, type ShardResult, trialLines, whatIsMissing } from './shard-results.ts';
-import { Tally } from './tally.ts';
-import type { CampaignPlan, TrialLine } from './trial-line.ts';
+import { realPathIn } from '../../../run/run-directory/file-in-directory.ts';
+import { type Campaign, campaignFormat, concludeCampaign, examplesOf } from '../campaign.ts';
+import { copyRun, runNamer, trialsFile, writeCampaign } from '../campaign-directory.ts';
+import { readTrial } from '../corpus.ts';
+import { mergeCoverage } from '../coverage/function-coverage.ts';
+import { TrialRunner } from '../register/trial/trial-runner.ts';
+import { Tally } from '../tally.ts';
+import type { CampaignPlan, TrialLine } from '../trial-line.ts';
+import { originalOf, whatIsMissing } from './missing-shards.ts';
+import type { ShardResult } from './read-shards.ts';
+import { trialLines } from './read-trial-lines.ts';
 
 /** For files of earlier versions, which record no plan. */
 const unknownPlan: CampaignPlan = {
@@ -49,7 +51,7 @@ export async function mergeCampaigns(shards: readonly ShardResult[], directory: 
   }
   const totals = tally.totals(plan.space);
   await collectRuns(new Set(examplesOf(totals).flatMap(({ run }) => run ?? [])), sources, directory);
-  const unverified = shards.filter((each) => each.plan === undefined && each.flaw === undefined);
+  const unverified = shards.filter((each) => each.plan === undefined && each.incompleteReason === undefined);
   const functions = mergeCoverage(shards.flatMap((each) => each.campaign?.functions ?? []));
   const campaign = concludeCampaign({
     format: campaignFormat,

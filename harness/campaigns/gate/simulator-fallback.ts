@@ -1,19 +1,11 @@
-// The fuzz campaign of a gate: its directory, its environment and its command.
+// Chooses a real-time environment for a gate's simulated findings and fuzzing, on machines that cannot run the simulator.
 
-import { join } from 'node:path';
 import { systemNamed } from '../../../cluster/systems/registry.ts';
 import { defined } from '../../core/defined.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
 import { whyNoSimulator } from '../../environments/simulator/launch.ts';
-import { flagsToArgv } from '../../plan/flags/flag-values.ts';
 import { hasImage } from '../../plan/system-image.ts';
 import { isSystemFile } from '../../plan/user-files/system-file.ts';
-import { campaignKind } from '../fuzz/campaign-directory.ts';
-import { defaultCorpus, type FuzzOptions } from '../fuzz/fuzz-plan.ts';
-
-export function campaignDirectoryOf(gateDirectory: string): string {
-  return join(gateDirectory, campaignKind);
-}
 
 /** The real-time environment that replaces the simulator on this machine, and why; undefined if the system can be simulated. */
 export async function simulatorFallback(
@@ -36,28 +28,4 @@ export async function simulatorFallback(
         environment: isSystemFile(system) && !runsImage ? 'local' : 'docker',
         reason: reason.split('; ')[0] ?? reason,
       };
-}
-
-/** The command that runs the campaign alone, without `faultline`. */
-export function campaignArgv({ corpus, ...options }: FuzzOptions): readonly string[] {
-  return [
-    'fuzz',
-    ...flagsToArgv(defined({ ...options, corpus: corpus === defaultCorpus ? undefined : corpus })),
-  ];
-}
-
-/** The options that name code or directories, as the arguments of a test, to check a gate from another machine. */
-export function externalArgv({
-  workload = 'register',
-  system,
-  corpus,
-  ...options
-}: FuzzOptions): readonly string[] {
-  const [, ...flags] = campaignArgv({
-    system,
-    corpus,
-    image: options.image,
-    'base-image': options['base-image'],
-  });
-  return ['test', workload, ...flags];
 }

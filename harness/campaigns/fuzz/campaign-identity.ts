@@ -1,0 +1,56 @@
+// What makes results shards of the same campaign: everything that changes its trials.
+
+import { createHash } from 'node:crypto';
+import { defined } from '../../core/defined.ts';
+import { version } from '../../run/version.ts';
+import { type FuzzOptions, flagsFromFuzzOptions, selectOptions } from './fuzz-options.ts';
+import type { FuzzPlan } from './fuzz-plan.ts';
+import type { FuzzTarget } from './fuzz-target.ts';
+import type { CampaignPlan } from './trial-line.ts';
+
+export function describeCampaign(
+  options: FuzzOptions,
+  { environment, mutant, minTrials, shard, firstSeed, lastSeed }: FuzzPlan,
+  { system, space, image }: Pick<FuzzTarget, 'system' | 'space' | 'image'>,
+): CampaignPlan {
+  const seeds = `${firstSeed}..${Number.isFinite(lastSeed) ? lastSeed : ''}`;
+  // The system counts by its name, since each machine may keep the adapter elsewhere.
+  const resolved = { ...options, system, environment, ...defined({ mutant, image }) };
+  const flags = flagsFromFuzzOptions(selectOptions(resolved, ({ effect }) => effect !== 'schedule'));
+  const identity = JSON.stringify([version(), flags, seeds, minTrials, space, shard.count]);
+  return {
+    system,
+    environment,
+    ...defined({ mutant }),
+    seeds,
+    minTrials,
+    id: createHash('sha256').update(identity).digest('hex').slice(0, 12),
+    ...(shard.count > 1 && { shard }),
+    flags,
+    space,
+  };
+}
+
+/** What a shard knows of its campaign. `image` has the ID of the image that its trials ran. */
+export interface ShardIdentity {
+  readonly plan: CampaignPlan;
+  readonly image: string | undefined;
+}
+
+/** How two shards differ, such as `--nodes 3 and --nodes 5`; undefined if they belong to one campaign. */
+export function campaignDifference(one: ShardIdentity, other: ShardIdentity): string | undefined {
+  const [a, b] = [comparedFlags(one.plan), comparedFlags(other.plan)];
+  if (one.plan.id === other.plan.id) {
+    // A tag can move between two shards. Images that each machine builds for itself are expected to differ.
+    const isMoved = 'image' in a && one.image && other.image && one.image !== other.image;
+    return isMoved ? `the images ${one.image} and ${other.image}` : undefined;
+  }
+  const flag = Object.keys({ ...a, ...b }).find((each) => a[each] !== b[each]);
+  if (flag === undefined || one.plan.flags === undefined || other.plan.flags === undefined)
+    return 'different options, adapters or versions of Faultline';
+  return [a, b].map((flags) => (flag in flags ? `--${flag} ${flags[flag]}` : `no --${flag}`)).join(' and ');
+}
+
+function comparedFlags({ flags, seeds, minTrials, shard }: CampaignPlan): NonNullable<CampaignPlan['flags']> {
+  return { ...flags, seeds, 'min-trials': minTrials, ...(shard && { shard: `I/${shard.count}` }) };
+}

@@ -1,0 +1,196 @@
+// The options of a fuzz campaign. The flags of `faultline fuzz`, the `fuzz` entry of the config file, what a gate passes on to
+// its campaign, and the identity that shards must share are all derived from this table.
+
+import { MAX_JOBS } from '../../core/workers/concurrently.ts';
+import { flagsToArgv } from '../../plan/flags/flag-values.ts';
+import { type FlagValues, parseTable } from '../../plan/settings/config-flags.ts';
+import type { ConfigOf, Option } from '../../plan/settings/setting.ts';
+import { settings } from '../../plan/settings/settings.ts';
+import * as type from '../../plan/settings/value-types.ts';
+
+export interface FuzzOption extends Option {
+  /**
+   * - `schedule`: decides only which trials run, when and where.
+   * - `search`: changes the trial that a seed draws.
+   * - `test`: is also a test setting, and every trial gets it unchanged.
+   */
+  readonly effect: 'schedule' | 'search' | 'test';
+  /** The built-in register's own trials cannot follow it. */
+  readonly needsSystem?: true;
+}
+
+export const defaultCorpus = 'faultline-corpus';
+
+function needingSystem<const Row extends FuzzOption>(option: Row) {
+  return { ...option, help: `with --system: ${option.help}`, needsSystem: true as const };
+}
+
+export const fuzzOptions = {
+  seeds: {
+    flag: 'seeds',
+    type: type.keyword('RANGE'),
+    defaultText: '1..',
+    help: 'seeds to run, such as 7, 1..1000, 500.. for an open range, or random',
+    effect: 'schedule',
+  },
+  for: {
+    flag: 'for',
+    type: type.keyword('DURATION'),
+    defaultText: '5m with --system, else 60s; with a last seed, none',
+    help: 'how long to run, such as 10m',
+    effect: 'schedule',
+  },
+  system: {
+    flag: 'system',
+    type: type.keyword('NAME'),
+    defaultText: 'as in the config file, or the built-in register',
+    help: 'system to fuzz, such as ./store.mjs or redis',
+    effect: 'test',
+  },
+  environment: {
+    flag: 'env',
+    type: type.keyword('NAME'),
+    defaultText: 'sim',
+    help: 'where trials run: sim, or in real time with local or docker',
+    effect: 'test',
+  },
+  image: needingSystem({ ...settings.image, effect: 'test' }),
+  baseImage: { ...settings.baseImage, effect: 'test' },
+  minTrials: {
+    flag: 'min-trials',
+    type: type.integer(1, 1e9),
+    defaultText: '1',
+    help: 'with fewer trials that reach a verdict, the campaign is unknown',
+    effect: 'schedule',
+  },
+  workload: needingSystem({
+    flag: 'workload',
+    type: type.keyword('NAME'),
+    defaultText: 'all that the system supports',
+    help: 'the workload',
+    effect: 'search',
+  }),
+  nemesis: needingSystem({
+    flag: 'nemesis',
+    type: type.faultList,
+    defaultText: 'all that the system supports',
+    help: 'faults to draw from, such as partition,kill:leader',
+    effect: 'search',
+  }),
+  except: needingSystem({
+    flag: 'except',
+    type: type.keywords,
+    help: 'faults to leave out of the default ones, such as kill,power',
+    effect: 'search',
+  }),
+  nodes: needingSystem({ ...settings.nodes, defaultText: '3, or 5 in some trials', effect: 'search' }),
+  settings: needingSystem({
+    ...settings.settings,
+    defaultText: 'all are randomized',
+    help: 'adapter settings to pin, such as snapshotEntries=10',
+    effect: 'search',
+  }),
+  skipCalls: needingSystem({
+    ...settings.skipCalls,
+    help: 'optional calls that no trial makes, such as cas or compact,delete',
+    effect: 'search',
+  }),
+  trialCpu: needingSystem({
+    flag: 'trial-cpu',
+    type: type.keyword('DURATION'),
+    defaultText: '2m, then five times the median, at least 30s',
+    help: 'CPU time limit per trial',
+    effect: 'search',
+  }),
+  consistency: needingSystem({ ...settings.consistency, effect: 'test' }),
+  allow: needingSystem({ ...settings.allow, effect: 'test' }),
+  jobs: {
+    flag: 'jobs',
+    alias: 'j',
+    type: type.integer(1, MAX_JOBS),
+    defaultText: 'one per CPU, or 1 with --env docker',
+    help: 'number of parallel trials',
+    effect: 'schedule',
+  },
+  shard: {
+    flag: 'shard',
+    type: type.keyword('I/N'),
+    help: 'run only this share of the seeds, such as 1/4',
+    effect: 'schedule',
+  },
+  untilFailure: {
+    flag: 'until-failure',
+    type: type.boolean,
+    help: 'stop at the first failure',
+    effect: 'schedule',
+  },
+  mutant: { ...settings.mutant, effect: 'test' },
+  corpus: {
+    flag: 'corpus',
+    type: type.external('DIR'),
+    defaultText: defaultCorpus,
+    help: 'directory of failing trials: they run first, and new ones are added',
+    effect: 'schedule',
+  },
+} as const satisfies Readonly<Record<string, FuzzOption>>;
+
+type Table = typeof fuzzOptions;
+
+export type FuzzOptions = ConfigOf<Table>;
+
+/** The options by flag, as a gate stores them. */
+export type FuzzFlags = Readonly<Record<string, string | number | boolean>>;
+
+type TestSettingName = {
+  [Name in keyof Table]: Table[Name]['effect'] extends 'test' ? Name : never;
+}[keyof Table];
+
+/** Ignores other flags. Throws UsageError. */
+export function fuzzOptionsFromFlags(flags: FlagValues): FuzzOptions {
+  return parseTable(fuzzOptions, flags);
+}
+
+/** The inverse of `fuzzOptionsFromFlags`. */
+export function flagsFromFuzzOptions(options: FuzzOptions): FuzzFlags {
+  const entries = givenOptions(options).map(({ option, value }) => {
+    const text = option.type.format(value);
+    // Numbers and booleans keep their JSON type, unless the flag spells them differently.
+    return [option.flag, text === JSON.stringify(value) ? value : text];
+  });
+  return Object.fromEntries(entries.filter(([, value]) => value !== ''));
+}
+
+/** The command that runs the campaign, without `faultline`. */
+export function fuzzArgv(options: FuzzOptions): readonly string[] {
+  const named = selectOptions(options, (_, name) => name !== 'corpus' || options.corpus !== defaultCorpus);
+  return ['fuzz', ...flagsToArgv(flagsFromFuzzOptions(named))];
+}
+
+/** Throws UsageError for a value that is out of range. */
+export function validateFuzzOptions(options: FuzzOptions): void {
+  for (const { option, value } of givenOptions(options)) option.type.validate?.(value, option.flag);
+}
+
+export function selectOptions(
+  options: FuzzOptions,
+  isWanted: (option: FuzzOption, name: keyof FuzzOptions) => boolean,
+): FuzzOptions {
+  const wanted = givenOptions(options).filter(({ option, name }) => isWanted(option, name));
+  return Object.fromEntries(wanted.map(({ name, value }) => [name, value]));
+}
+
+/** The settings that every trial gets. */
+export function testSettingsOf(options: FuzzOptions): Pick<FuzzOptions, TestSettingName> {
+  return selectOptions(options, ({ effect }) => effect === 'test');
+}
+
+/** The first flag that the built-in register's own trials cannot follow. */
+export function flagNeedingSystem(options: FuzzOptions): string | undefined {
+  return givenOptions(options).find(({ option }) => option.needsSystem)?.option.flag;
+}
+
+function givenOptions(options: FuzzOptions) {
+  return (Object.keys(fuzzOptions) as (keyof FuzzOptions)[])
+    .map((name) => ({ name, option: fuzzOptions[name] as FuzzOption, value: options[name] as unknown }))
+    .filter(({ value }) => value !== undefined);
+}

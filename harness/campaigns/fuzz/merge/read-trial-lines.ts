@@ -1,0 +1,28 @@
+// Reads a shard's trials.jsonl, or the output of `faultline fuzz --json`.
+
+import { open } from 'node:fs/promises';
+import * as v from 'valibot';
+import { parseJson } from '../../../../checkers/json.ts';
+import { UsageError } from '../../../core/errors.ts';
+import { type TrialLine, trialLineShape } from '../trial-line.ts';
+
+/** Undefined for a last line that is incomplete. Throws UsageError. */
+export async function* trialLines(file: string): AsyncGenerator<TrialLine | undefined> {
+  await using handle = await open(file);
+  let number = 0;
+  let broken: number | undefined;
+  for await (const text of handle.readLines({ autoClose: false })) {
+    number++;
+    if (broken !== undefined) break;
+    if (text.trim() === '') continue;
+    const parsed = v.safeParse(trialLineShape, parseJson(text.trim()));
+    if (parsed.success) yield parsed.output;
+    else broken = number;
+  }
+  if (broken === undefined) return;
+  if (broken < number || broken === 1)
+    throw new UsageError(
+      `merge ${file}: line ${broken} is not a trial; expected the output of "faultline fuzz --json"`,
+    );
+  yield undefined;
+}

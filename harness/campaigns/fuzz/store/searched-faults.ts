@@ -1,0 +1,56 @@
+// The faults that a store's fuzz campaign draws from.
+
+import { groupBy } from '../../../core/group-by.ts';
+import type { System } from '../../../core/system.ts';
+import { entryNamed } from '../../../core/unknown-name.ts';
+import { environments } from '../../../plan/environments.ts';
+import { versionPairs } from '../../../plan/faults/version-pair.ts';
+import { everyPair } from '../../../run/nemesis/fault-targets.ts';
+import {
+  faultNames,
+  faultNeeds,
+  faultTraits,
+  minNodesOf,
+  parseFaultNames,
+} from '../../../run/nemesis/registry.ts';
+import { faultOf, type SearchOptions, type StoreSearch } from './search-space.ts';
+
+/** Throws UsageError for an unknown fault. */
+export function searchedFaults(
+  system: System,
+  options: SearchOptions,
+  nodes: number,
+): Pick<StoreSearch, 'faults' | 'targeted'> {
+  const { nemesis, except = [] } = options;
+  const own = Object.keys(system.faults ?? {});
+  const parse = (flag: string, names: readonly string[]) =>
+    parseFaultNames(names.join(',') || 'none', { flag, own });
+  const excepted = parse('--except', except);
+  if (nemesis === undefined) {
+    const all = [...supportedFaults(system, options, nodes), ...own];
+    return { faults: all.filter((fault) => !excepted.includes(fault)) };
+  }
+  const entries = nemesis.flatMap((entry) =>
+    entry === `upgrade:${everyPair}`
+      ? versionPairs(system).map(({ from, to }) => `upgrade:${from}..${to}`)
+      : [entry],
+  );
+  const targeted = [...groupBy(entries, faultOf)].filter(([fault, its]) =>
+    its.some((each) => each !== fault),
+  );
+  return { faults: parse('--nemesis', entries.map(faultOf)), targeted: Object.fromEntries(targeted) };
+}
+
+/** Faults that a correct store need not survive are drawn only if `--nemesis` names them. */
+function supportedFaults(system: System, options: SearchOptions, nodes: number): readonly string[] {
+  const entry = entryNamed('--env', options.environment, environments);
+  const environment = entry.make({ workload: 'register', system: options.system }, 1);
+  return faultNames.filter(
+    (fault) =>
+      faultTraits(fault).storeOwes !== 'nothing' &&
+      minNodesOf(fault) <= nodes &&
+      faultTraits(fault).whyUnsupported(system) === undefined &&
+      (fault !== 'upgrade' || (system.releases?.versions.length ?? 0) >= 2) &&
+      faultNeeds(fault).every((need) => environment.never?.(need, system.software) === undefined),
+  );
+}

@@ -1,0 +1,72 @@
+// The workloads that a store's fuzz campaign draws from.
+
+import { makeLiveChecker } from '../../../../checkers/online/make-live-checker.ts';
+import { allWorkloads, workloads } from '../../../../workloads/registry.ts';
+import { UsageError } from '../../../core/errors.ts';
+import { allowedInstead } from '../../../core/nearest-word.ts';
+import type { System } from '../../../core/system.ts';
+import { planConfig } from '../../../plan/plan-config.ts';
+import { servedObjects } from '../../../plan/refuse-impossible.ts';
+import { skippableCalls } from '../../../plan/skip-calls.ts';
+import { drawTest } from './draw-test.ts';
+import type { SearchedWorkload, SearchOptions, StoreSearch } from './search-space.ts';
+
+/**
+ * Leaves out workloads that the store serves only in part, that need a skipped call, or to which `--allow` or `--consistency`
+ * does not apply. Throws UsageError if none is left.
+ */
+export async function searchedWorkloads(
+  search: StoreSearch,
+  system: System,
+  { workload, skipCalls = [] }: SearchOptions,
+): Promise<Pick<StoreSearch, 'workloads' | 'leftOut'>> {
+  const planned: SearchedWorkload[] = [];
+  const refusals = new Map<string, UsageError>();
+  for (const name of workload === undefined ? servedWorkloads(system) : [workload]) {
+    try {
+      planned.push(await inspectWorkload(search, name, skipCalls));
+    } catch (error) {
+      if (!(error instanceof UsageError)) throw error;
+      refusals.set(name, error);
+    }
+  }
+  const [refusal] = refusals.values();
+  if (planned.length === 0 && refusal !== undefined) throw refusal;
+  const skippable = [...new Set(planned.flatMap((each) => each.skippableCalls ?? []))];
+  const unknown = skipCalls.find((f) => !skippable.includes(f));
+  if (unknown !== undefined) {
+    const hint = skippable.length === 0 ? 'they need all of their calls' : allowedInstead(unknown, skippable);
+    throw new UsageError(`--skip-calls: no workload can skip '${unknown}' on this system; ${hint}`);
+  }
+  return { workloads: planned, leftOut: [...refusals].map(([name, { message }]) => `${name} (${message})`) };
+}
+
+/** If there is none, planning the register says what the system lacks. */
+function servedWorkloads(system: System): readonly string[] {
+  const served = servedObjects(system);
+  const names = workloads.filter(({ object }) => Object.hasOwn(served, object)).map(({ name }) => name);
+  return names.length === 0 ? ['register'] : names;
+}
+
+/** Throws UsageError if the workload cannot run. */
+async function inspectWorkload(
+  search: StoreSearch,
+  name: string,
+  skipCalls: readonly string[],
+): Promise<SearchedWorkload> {
+  const config = drawTest({ ...search, workloads: [{ name }] }, 1);
+  const { summary, workload, system } = (await planConfig(config)).plan;
+  const entry = allWorkloads.find((each) => each.name === name);
+  const skippable = entry ? skippableCalls(entry, servedObjects(system)[entry.object]) : [];
+  const calls = workload.calls ?? workload.required;
+  const skippedCalls = skipCalls.filter((f) => skippable.includes(f) || calls.includes(f));
+  if (skippedCalls.length > 0) await planConfig({ ...config, skipCalls: skippedCalls });
+  return {
+    name,
+    series: summary.name,
+    calls: calls.length,
+    skippableCalls: skippable,
+    skippedCalls,
+    endsEarly: summary.checker !== undefined && makeLiveChecker(summary.checker) !== undefined,
+  };
+}
