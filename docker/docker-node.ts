@@ -191,7 +191,12 @@ export class DockerNode implements Node {
     const isEnd = expected === 'dead';
     if (isEnd) program.endIsExpected = true;
     const timeoutMs = this.#parts.limits[signal];
-    const { stdout, status } = await this.#onShell().run(signalScript(signal, timeoutMs), timeoutMs + 10_000);
+    const stopSignal = signal === 'SIGTERM' ? this.image?.config.stopSignal : undefined;
+    const stop = stopSignal === undefined ? undefined : { signal: stopSignal, pid: program.pid };
+    const { stdout, status } = await this.#onShell().run(
+      signalScript(signal, timeoutMs, stop),
+      timeoutMs + 10_000,
+    );
     const state = parseState(stdout);
     if (status !== 0) throw this.#error(`cannot send ${signal}: ${stdout.trim()}`);
     if (state !== expected) {

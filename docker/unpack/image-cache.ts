@@ -70,7 +70,11 @@ async function cached(name: string, id: string | undefined): Promise<UnpackedIma
   if (id === undefined || !digestPattern.test(id)) return undefined;
   const text = await readFile(join(directoryOf(id), 'config.json'), 'utf8').catch(() => undefined);
   if (text === undefined) return undefined;
-  return { name, id, config: JSON.parse(text) as ImageConfig, root: join(directoryOf(id), 'root') };
+  const config = JSON.parse(text) as ImageConfig;
+  // Earlier versions cached only a part of the configuration.
+  return Object.hasOwn(config, 'ports')
+    ? { name, id, config, root: join(directoryOf(id), 'root') }
+    : undefined;
 }
 
 function directoryOf(id: string): string {
@@ -113,7 +117,12 @@ async function unpack(name: string, source: Source, signal: AbortSignal): Promis
     if (archive.platform !== platform)
       throw new Error(`it is built for ${archive.platform}, but the simulator runs only ${platform}`);
     const image = { name, id, config, root: join(directoryOf(id), 'root') };
-    if (existsSync(directoryOf(id))) return image;
+    const configFile = join(work, 'config.json');
+    await writeFile(configFile, JSON.stringify(config));
+    if (existsSync(directoryOf(id))) {
+      await rename(configFile, join(directoryOf(id), 'config.json'));
+      return image;
+    }
     const root = join(work, 'image', 'root');
     await mkdir(root, { recursive: true, mode: 0o755 });
     const limit = new SizeLimit();
@@ -121,7 +130,7 @@ async function unpack(name: string, source: Source, signal: AbortSignal): Promis
       if ((await applyLayer(file, root, limit, signal)) !== digest)
         throw new Error(`layer ${index + 1} does not match its digest, so the archive is damaged`);
     }
-    await writeFile(join(work, 'image', 'config.json'), JSON.stringify(config));
+    await rename(configFile, join(work, 'image', 'config.json'));
     await rename(join(work, 'image'), directoryOf(id)).catch((error: unknown) => {
       // Another process may have unpacked the same image meanwhile.
       if (!existsSync(directoryOf(id))) throw error;

@@ -1,6 +1,7 @@
 // How a container image starts its process. Pure.
 
 import { posix } from 'node:path';
+import { defined } from '../defined.ts';
 import type { Command } from '../environment.ts';
 
 /** The parts of an image's configuration that affect its process. */
@@ -13,6 +14,12 @@ export interface ImageConfig {
   readonly user: string;
   readonly workingDirectory: string;
   readonly volumes: readonly string[];
+  /** STOPSIGNAL, as Linux numbers it. Default: SIGTERM. */
+  readonly stopSignal?: number;
+  /** The test of HEALTHCHECK, which starts with `CMD`, `CMD-SHELL` or `NONE`. */
+  readonly healthcheck?: readonly string[];
+  /** The TCP ports in EXPOSE. */
+  readonly ports: readonly number[];
 }
 
 /** An image whose layers have been unpacked into a directory on this machine. */
@@ -33,6 +40,9 @@ export interface OciConfig {
   readonly User?: string | undefined;
   readonly WorkingDir?: string | undefined;
   readonly Volumes?: object | null | undefined;
+  readonly StopSignal?: string | null | undefined;
+  readonly Healthcheck?: { readonly Test?: readonly string[] | null | undefined } | null | undefined;
+  readonly ExposedPorts?: object | null | undefined;
 }
 
 const defaultPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
@@ -44,6 +54,9 @@ export function parseImageConfig({
   User,
   WorkingDir,
   Volumes,
+  StopSignal,
+  Healthcheck,
+  ExposedPorts,
 }: OciConfig): ImageConfig {
   const variables = (Env ?? []).map((line) => line.split(/=(.*)/s, 2) as [string, string?]);
   return {
@@ -55,7 +68,25 @@ export function parseImageConfig({
     volumes: Object.keys(Volumes ?? {})
       .map((path) => posix.resolve('/', path))
       .toSorted(),
+    ...defined({ stopSignal: signalNumber(StopSignal ?? '') }),
+    ...(Healthcheck?.Test && { healthcheck: Healthcheck.Test }),
+    ports: Object.keys(ExposedPorts ?? {})
+      .filter((port) => /^\d+(?:\/tcp)?$/.test(port))
+      .map((port) => Number.parseInt(port, 10)),
   };
+}
+
+const linuxSignals =
+  'HUP INT QUIT ILL TRAP ABRT BUS FPE KILL USR1 SEGV USR2 PIPE ALRM TERM STKFLT CHLD CONT STOP TSTP TTIN TTOU URG XCPU XFSZ VTALRM PROF WINCH IO PWR SYS'.split(
+    ' ',
+  );
+const firstRealTimeSignal = 34;
+
+/** Accepts `SIGINT`, `int`, `2` and `SIGRTMIN+3`. */
+export function signalNumber(text: string): number | undefined {
+  const name = text.toUpperCase().replace(/^SIG/, '');
+  if (/^RTMIN(?:\+\d+)?$/.test(name)) return firstRealTimeSignal + Number(name.slice('RTMIN'.length));
+  return (/^\d+$/.test(name) ? Number(name) : linuxSignals.indexOf(name) + 1) || undefined;
 }
 
 /**

@@ -48,15 +48,22 @@ const lettersAfterSignal: Readonly<Record<Signal, string>> = {
   SIGCONT: '[!T]',
 };
 
+/** An image's STOPSIGNAL. The first process gets it instead, and the others are signaled once that has exited. */
+interface StopSignal {
+  readonly signal: number;
+  readonly pid: number;
+}
+
 /**
  * A script that signals all of the node's processes, then any that started in the meantime, waits up to `timeoutMs` for the
  * effect, and prints the state. This lets a process run further commands while it shuts down.
  */
-export function signalScript(signal: Signal, timeoutMs: number): string {
+export function signalScript(signal: Signal, timeoutMs: number, stop?: StopSignal): string {
   const rounds = Math.ceil(timeoutMs / 20);
   return `${findProcessesFunction}find_program
 [ -n "$pids" ] || exit 1
 round=0 sent=' '
+${stop === undefined ? '' : `kill -${stop.signal} ${stop.pid} 2>/dev/null && sent=' ${stop.pid} '`}
 while [ $round -lt ${rounds} ]; do
   fresh= waits=
   for pid in $pids; do

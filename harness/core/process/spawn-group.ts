@@ -25,8 +25,8 @@ export interface SpawnOptions {
   readonly argv: readonly string[];
   /** A wrapper that execs `argv`. It closes file descriptor 3 on success, or writes an error message to it. */
   readonly launcher?: readonly string[];
-  /** Added to the environment of this process. */
-  readonly env: Readonly<Record<string, string>>;
+  /** Added to the environment of this process. Undefined removes a variable. */
+  readonly env: Readonly<Record<string, string | undefined>>;
   readonly workingDirectory: string;
   /** Receives standard error, and also standard output unless that is piped. */
   readonly logFile: string;

@@ -4,6 +4,8 @@ import { describeLosses } from './power-losses.ts';
 const answer = (...losses: readonly object[]): string =>
   losses.map((loss) => `${JSON.stringify(loss)}\n`).join('');
 
+const shown = (path: string): string => path.replace('/n1/', '');
+
 describe('describeLosses', () => {
   it('names files, byte ranges and directory changes', () => {
     const losses = answer(
@@ -29,7 +31,7 @@ describe('describeLosses', () => {
       { kind: 'rename', path: '/n1/a', target: '/n1/b' },
       { kind: 'creation', path: '/n1/a' },
     );
-    expect(describeLosses(losses, '/n1')).toEqual([
+    expect(describeLosses(losses, shown)).toEqual([
       'bytes 512–599 of data/log (size 600 → 512)',
       'bytes 0–1, 4–5 and 2 more ranges of db',
       'the rename of a to b',
@@ -39,10 +41,10 @@ describe('describeLosses', () => {
 
   it('shortens a long list, and ignores a line that was cut off', () => {
     const losses = answer(...Array.from({ length: 35 }, () => ({ kind: 'removal', path: '/n1/a' })));
-    expect(describeLosses(`${losses}{"kind":"rem`, '/n1').slice(29)).toEqual([
+    expect(describeLosses(`${losses}{"kind":"rem`, shown).slice(29)).toEqual([
       'the removal of a',
       'and 5 more',
     ]);
-    expect(describeLosses('', '/n1')).toEqual([]);
+    expect(describeLosses('', shown)).toEqual([]);
   });
 });

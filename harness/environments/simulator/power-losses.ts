@@ -1,7 +1,5 @@
 // Describes what a power loss took from a simulated disk.
 
-import { relative } from 'node:path';
-
 /** A line of the simulator's answer to `losses`. */
 type Loss =
   | {
@@ -18,22 +16,22 @@ type Loss =
 
 const maxDescriptions = 30;
 
-/** One description for each file and each directory change, with paths relative to `directory`. */
-export function describeLosses(answer: string, directory: string): readonly string[] {
+/** One description for each file and each directory change. `shown` rewrites their paths. */
+export function describeLosses(answer: string, shown: (path: string) => string): readonly string[] {
   // The last line is empty, or cut off if the answer was very long.
   const lines = answer.split('\n').slice(0, -1);
   const described = lines
     .slice(0, maxDescriptions)
-    .map((line) => describeLoss(JSON.parse(line) as Loss, directory));
+    .map((line) => describeLoss(JSON.parse(line) as Loss, shown));
   return lines.length > maxDescriptions
     ? [...described, `and ${lines.length - maxDescriptions} more`]
     : described;
 }
 
-function describeLoss(loss: Loss, directory: string): string {
-  const path = relative(directory, loss.path);
+function describeLoss(loss: Loss, shown: (path: string) => string): string {
+  const path = shown(loss.path);
   if ('target' in loss)
-    return `the ${loss.kind} of ${path} ${loss.kind === 'rename' ? 'to' : 'with'} ${relative(directory, loss.target)}`;
+    return `the ${loss.kind} of ${path} ${loss.kind === 'rename' ? 'to' : 'with'} ${shown(loss.target)}`;
   if (loss.kind !== 'content') return `the ${loss.kind} of ${path}`;
   const { ranges, rangeCount, sizeBefore, sizeAfter } = loss;
   const listed = ranges.map(([start, end]) => `${start}–${end - 1}`).join(', ');

@@ -79,6 +79,7 @@ async function up({
       moment,
       mappings,
       images: imagesOf(name),
+      container: containers?.[name],
       hasDisk,
       onUnexpectedExit,
     });

@@ -17,6 +17,7 @@ import type {
   UnexpectedExit,
 } from '../../core/environment.ts';
 import { EnvironmentError } from '../../core/errors.ts';
+import type { NodeContainer } from '../../core/images/node-container.ts';
 import { commandError } from '../../core/process/command-error.ts';
 import { eventually, identityOf, type ProcessIdentity, stateOf } from '../../core/process/os-process.ts';
 import { crashLog } from '../../core/process/process-log.ts';
@@ -27,14 +28,19 @@ import { sendCommand } from './commands.ts';
 import { drawMomentAfterStart, type Moment, type SharedMoment } from './crash-moments.ts';
 import type { ShownImages } from './images/image-view.ts';
 import { SimulatedImage } from './images/simulated-image.ts';
+import { rebase } from './images/volumes.ts';
 import { rejectLostProcess } from './kept-directories.ts';
 import { describeLosses } from './power-losses.ts';
-import { mapPaths, type PathMapping } from './project-view.ts';
+import { mapPaths, type PathMapping, reversed } from './project-view.ts';
 import { simulatedClock } from './simulated-clock.ts';
 import { SimulatedSyscallFaults } from './simulated-syscall-faults.ts';
 
 /** The environment variable that tells the simulator which machine a process and its children run on. */
 const machineVariable = 'SIM_MACHINE';
+/** Marks a command's processes, whose files no disk fault affects. */
+const toolVariable = 'SIM_TOOL';
+/** What a node with an image inherits from the controller: the PATH for this machine's tools, and settings that keep runs repeatable. */
+const inheritedByImages = ['PATH', 'JAVA_TOOL_OPTIONS', 'PYTHONDONTWRITEBYTECODE'];
 /** etcd waits 7 s for another leader before it ends. */
 const signalTimeoutMs = 20_000;
 /** For this long after its start, a process is killed at other moments than later. */
@@ -47,6 +53,7 @@ interface MachineParts {
   /** Applied to the paths in commands and their environment. */
   readonly mappings: readonly PathMapping[];
   readonly images?: ShownImages | undefined;
+  readonly container?: NodeContainer | undefined;
   /** Whether its disk can lose what was not synced. */
   readonly hasDisk: boolean;
   readonly place: (name: NodeName, port: PortName) => Address;
@@ -76,8 +83,11 @@ export class SimulatedMachine implements Node {
     this.dataDirectory = join(parts.directory, 'data');
     this.logFiles = [join(parts.directory, 'log.txt')];
     this.clock = simulatedClock(parts.name);
-    const { images, name, directory } = parts;
-    this.image = images && new SimulatedImage(images, { name, directory, dataDirectory: this.dataDirectory });
+    const { images, name, directory, container } = parts;
+    if (container !== undefined)
+      sendCommand('hostname', name, container.hostname ?? name, ...(container.aliases ?? []));
+    this.image =
+      images && new SimulatedImage(images, { name, directory, dataDirectory: this.dataDirectory, container });
     this.syscallFaults = new SimulatedSyscallFaults(parts.name);
     this.disk = this.syscallFaults.disk;
   }
@@ -136,10 +146,13 @@ export class SimulatedMachine implements Node {
   }
 
   async run(command: Command, timeoutMs = 10_000): Promise<string> {
-    const placed = this.#prepareSpawn(this.image?.place(command) ?? command);
+    // The command may replace a stopped store's files, and a later power loss must not undo that.
+    if (this.#parts.hasDisk && this.#program === undefined) sendCommand('disk', this.name);
+    const located = this.image?.place(command) ?? command;
+    const placed = this.#prepareSpawn(located);
     const [file = '', ...args] = placed.argv;
     const { exitCode, all } = await execa(file, args, {
-      env: placed.env,
+      env: { ...placed.env, [toolVariable]: '1' },
       cwd: placed.workingDirectory,
       stdin: 'ignore',
       all: true,
@@ -147,9 +160,7 @@ export class SimulatedMachine implements Node {
       timeout: timeoutMs,
     });
     if (exitCode !== 0) throw commandError(this.name, command.argv, `exit code ${exitCode ?? 'none'}`, all);
-    this.image?.handOverData();
-    // Stores are not to blame for the loss of a configuration file that was written for them.
-    if (this.#parts.hasDisk) sendCommand('disk', this.name);
+    if (this.image?.contains(located) === false) this.image.handOverData();
     return all;
   }
 
@@ -159,10 +170,20 @@ export class SimulatedMachine implements Node {
     const ends = signal === 'SIGKILL' || signal === 'SIGTERM' || signal === 'SIGINT';
     if (ends) this.#expectedExit = signal === 'SIGKILL' ? signal : 'any';
     if (signal === 'SIGKILL') await this.#endAt(this.#momentToKill(), `kill ${this.name}`);
+    const hasStopped = signal !== 'SIGTERM' || (await this.#sendStopSignal());
     const isDone =
+      hasStopped &&
       (await signalProcesses(() => this.#processes(), signal, signalTimeoutMs)) &&
       (!ends || (await eventually(() => this.#program === undefined, signalTimeoutMs)));
     if (!isDone) throw this.#error(`${signal} was sent, but its process is ${await this.state()}`);
+  }
+
+  /** As in a container, an image's STOPSIGNAL goes to the first process only. Returns false if that does not exit. */
+  async #sendStopSignal(): Promise<boolean> {
+    const [pid, signal] = [this.pid(), this.image?.config.stopSignal];
+    if (pid === undefined || signal === undefined) return true;
+    process.kill(pid, signal);
+    return eventually(() => this.#program === undefined, signalTimeoutMs);
   }
 
   state(): Promise<ProcessState> {
@@ -203,13 +224,20 @@ export class SimulatedMachine implements Node {
         throw this.#error('its process is still running after the power loss');
       // The process may have exited before the drawn moment came.
       sendCommand('power', this.name, 'off');
-      return { lost: describeLosses(sendCommand('losses', this.name), this.#parts.directory) };
+      return { lost: describeLosses(sendCommand('losses', this.name), (path) => this.#shownPath(path)) };
     },
     on: (): Promise<void> => {
       this.#isOff = false;
+      this.image?.reboot();
       return Promise.resolve(void sendCommand('power', this.name, 'on'));
     },
   };
+
+  /** As the node sees it, and relative to the node's directory if it is in there. */
+  #shownPath(path: string): string {
+    const inside = this.image?.pathInside(path) ?? mapPaths(path, reversed(this.#parts.mappings));
+    return rebase(inside, this.#parts.directory, '.') ?? inside;
+  }
 
   end(): void {
     this.#expectedExit = 'any';
@@ -252,10 +280,14 @@ export class SimulatedMachine implements Node {
     // JavaScript adapters may pass numbers.
     const shown = (text: string | number): string => mapPaths(String(text), this.#parts.mappings);
     const variables = Object.entries(defined(env)).map(([name, value]) => [name, shown(value)] as const);
+    const inherited = this.image === undefined ? [] : Object.keys(process.env);
+    const removed = inherited
+      .filter((name) => !inheritedByImages.includes(name))
+      .map((name) => [name, undefined] as const);
     sendCommand('spawn');
     return {
       argv: argv.map((word) => shown(word)),
-      env: { ...Object.fromEntries(variables), [machineVariable]: this.name },
+      env: { ...Object.fromEntries([...removed, ...variables]), [machineVariable]: this.name },
       workingDirectory: this.#parts.directory,
     };
   }

@@ -7,18 +7,24 @@ export interface ImageUser {
   readonly home: string;
 }
 
-/** `spec` is `USER[:GROUP]`, and empty for root. Undefined if it has a name that the files lack. */
-export function resolveUser(spec: string, passwd: string, group: string): ImageUser | undefined {
+/** `spec` is `USER[:GROUP]`, and empty for root. Undefined if it or `addedGroups` has a name that the files lack. */
+export function resolveUser(
+  spec: string,
+  passwd: string,
+  group: string,
+  addedGroups: readonly string[] = [],
+): ImageUser | undefined {
   const [userName = '', groupName = ''] = spec.split(':');
   const groups = rowsOf(group);
   const account = findRow(rowsOf(passwd), userName || '0');
   const uid = Number(account?.[2] ?? (userName || 0));
   const gid = Number(groupName === '' ? (account?.[3] ?? 0) : (findRow(groups, groupName)?.[2] ?? groupName));
-  if (!Number.isInteger(uid) || !Number.isInteger(gid)) return undefined;
+  const added = addedGroups.map((each) => Number(findRow(groups, each)?.[2] ?? each));
+  if (![uid, gid, ...added].every(Number.isInteger)) return undefined;
   // An explicit group replaces the supplementary ones.
   const name = groupName === '' ? account?.[0] : undefined;
   const others = groups.filter((row) => name !== undefined && row[3]?.split(',').includes(name));
-  return { uid, gids: [gid, ...others.map((row) => Number(row[2]))], home: account?.[5] || '/' };
+  return { uid, gids: [gid, ...others.map((row) => Number(row[2])), ...added], home: account?.[5] || '/' };
 }
 
 function rowsOf(text: string): readonly (readonly string[])[] {

@@ -1,38 +1,36 @@
 // The root file system of a simulated node that runs a container image. It behaves like the node's container under `--env docker`.
 
-import {
-  chmodSync,
-  copyFileSync,
-  lchownSync,
-  lstatSync,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  readlinkSync,
-  rmSync,
-  symlinkSync,
-} from 'node:fs';
-import { join, posix } from 'node:path';
+import { chmodSync, lchownSync, lstatSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import type { Command, NodeImage } from '../../../core/environment.ts';
 import { EnvironmentError } from '../../../core/errors.ts';
 import {
-  dataVolumeOf,
   type ImageConfig,
   imageCommand,
   locateExecutable,
   type UnpackedImage,
 } from '../../../core/images/image-config.ts';
+import type { NodeContainer } from '../../../core/images/node-container.ts';
 import { resolveInRoot } from '../../../core/images/resolve-in-root.ts';
 import { sendCommand } from '../commands.ts';
 import { type ImageUser, resolveUser } from './image-user.ts';
 import type { ShownImages } from './image-view.ts';
-import { copyAttributes, statOf, WritableLayer } from './writable-layer.ts';
+import { type Bind, prepareVolumes, rebase, removeVolumes } from './volumes.ts';
+import { statOf, WritableLayer } from './writable-layer.ts';
 
 interface ImageNode {
   readonly name: string;
   /** The node's directory, which contains its data directory. */
   readonly directory: string;
   readonly dataDirectory: string;
+  readonly container: NodeContainer | undefined;
+}
+
+interface Container {
+  /** The writable layer's directory. */
+  readonly layer: string;
+  readonly user: ImageUser;
+  readonly volumes: readonly Bind[];
 }
 
 export class SimulatedImage implements NodeImage {
@@ -40,8 +38,8 @@ export class SimulatedImage implements NodeImage {
   readonly #node: ImageNode;
   #image: UnpackedImage;
   #layerCount = 0;
-  /** The current writable layer's directory and the image's user; created on first use. */
-  #container: { readonly layer: string; readonly user: ImageUser } | undefined;
+  /** Created on first use. */
+  #container: Container | undefined;
 
   constructor(shown: ShownImages, node: ImageNode) {
     this.#shown = shown;
@@ -74,6 +72,7 @@ export class SimulatedImage implements NodeImage {
 
   /** Runs the command in the image if its executable is there. Otherwise this machine's tools stand in for those that the image lacks. */
   place(command: Command): Command {
+    if (this.contains(command)) return command;
     const [name = '', ...args] = command.argv;
     const found = [name, locateExecutable(this.#image.config, name)].find((each) =>
       this.#hasExecutable(each),
@@ -86,7 +85,28 @@ export class SimulatedImage implements NodeImage {
   /** Discards everything that the node has written outside its data directory. */
   reset(): void {
     this.#container = undefined;
-    rmSync(this.#volumesDirectory, { recursive: true, force: true });
+    removeVolumes(this.#node.directory);
+  }
+
+  /** Mounts the container's file systems. That empties /dev/shm, and keeps all other files. */
+  reboot(): void {
+    if (this.#container !== undefined) sendCommand('image', this.#image.root, this.#container.layer);
+  }
+
+  /** Whether the command runs in the image, rather than with this machine's tools. */
+  contains({ argv }: Command): boolean {
+    return argv[0] === this.#shown.launcher;
+  }
+
+  /** The path under which the container sees one of the simulator's files; the same path if it has no other. */
+  pathInside(path: string): string {
+    if (this.#container === undefined) return path;
+    const { layer, volumes } = this.#container;
+    const binds = [...volumes, { source: join(layer, 'root'), target: '/' }];
+    return (
+      binds.map(({ source, target }) => rebase(path, source, target)).find((each) => each !== undefined) ??
+      path
+    );
   }
 
   /** Hands the files that this machine's tools have written as root to the image's user. */
@@ -101,10 +121,6 @@ export class SimulatedImage implements NodeImage {
     visit(this.#node.dataDirectory);
   }
 
-  get #volumesDirectory(): string {
-    return join(this.#node.directory, 'volumes');
-  }
-
   #inImage({ argv, env }: Command, directory: string): Command {
     const { layer, user } = this.#ensureContainer();
     const enter = [
@@ -115,7 +131,10 @@ export class SimulatedImage implements NodeImage {
       user.gids.join(','),
       directory,
     ];
-    return { argv: [...enter, ...argv], env: { HOME: user.home, ...this.#image.config.env, ...env } };
+    return {
+      argv: [...enter, ...argv],
+      env: { HOME: user.home, HOSTNAME: this.#hostname, ...this.#image.config.env, ...env },
+    };
   }
 
   #hasExecutable(name: string): boolean {
@@ -126,81 +145,48 @@ export class SimulatedImage implements NodeImage {
     return paths.some((path) => statOf(resolveInRoot(root, path))?.isFile() === true);
   }
 
-  #ensureContainer(): { readonly layer: string; readonly user: ImageUser } {
+  get #hostname(): string {
+    return this.#node.container?.hostname ?? this.#node.name;
+  }
+
+  #ensureContainer(): Container {
     if (this.#container !== undefined) return this.#container;
-    const { name, directory, dataDirectory } = this.#node;
-    const { root, config } = this.#image;
+    const { name, directory, dataDirectory, container } = this.#node;
     const user = this.#findUser();
-    const layer = join(this.#shown.root, '.images', `${name}-${this.#layerCount++}`);
-    const upper = new WritableLayer(root, layer);
+    const containers = join(this.#shown.root, '.images');
+    const layer = join(containers, `${name}-${this.#layerCount++}`);
+    const upper = new WritableLayer(this.#image.root, layer);
     // An entrypoint that runs as root may switch to any user.
     chmodSync(directory, 0o777);
     if (readdirSync(dataDirectory).length === 0) chmodSync(dataDirectory, user.uid === 0 ? 0o777 : 0o755);
-    for (const path of ['/proc', '/dev', join(this.#shown.root, '.machines'), directory])
-      upper.addDirectory(path);
-    // Links rather than mounts, because the simulated disk recognizes the node's files by their paths.
-    const linked = this.#volumes();
-    for (const [path, target] of linked) {
-      fillVolume(target, join(root, path));
-      upper.addLink(path, target);
-    }
-    const workingDirectory = this.#resolve(config.workingDirectory);
-    const volume = linked.find(([path]) => isWithin(workingDirectory, path));
-    if (volume === undefined) upper.addDirectory(workingDirectory);
-    else mkdirSync(join(volume[1], workingDirectory.slice(volume[0].length)), { recursive: true });
-    sendCommand('image', root, layer, directory);
-    this.#container = { layer, user };
+    const samePaths = [join(this.#shown.root, '.machines'), directory];
+    for (const path of ['/proc', '/sys', '/dev', ...samePaths]) upper.addDirectory(path);
+    // The simulator answers reads of these files, but they have to exist.
+    for (const file of ['hostname', 'hosts', 'resolv.conf']) upper.addFile(`/etc/${file}`);
+    const volumes = prepareVolumes(this.#image, container?.mounts ?? [], upper, {
+      directory,
+      dataDirectory,
+      sharedDirectory: join(containers, 'shared'),
+    });
+    const binds = [...volumes, ...samePaths.map((path) => ({ source: path, target: path }))];
+    writeFileSync(join(layer, 'binds'), binds.map(({ source, target }) => `${source}\0${target}\0`).join(''));
+    this.#container = { layer, user, volumes };
+    this.reboot();
     this.handOverData();
     return this.#container;
   }
 
-  /** Each outermost VOLUME, with the directory that holds its files. */
-  #volumes(): readonly (readonly [path: string, target: string])[] {
-    const { config } = this.#image;
-    const paths = [...new Set(config.volumes.map((path) => this.#resolve(path)))];
-    const holdsData = dataVolumeOf(config) !== undefined;
-    return paths
-      .filter((path) => !paths.some((other) => other !== path && isWithin(path, other)))
-      .filter((path) => !isWithin(this.#shown.root, path) && path !== '/')
-      .map((path) => [path, holdsData ? this.#node.dataDirectory : join(this.#volumesDirectory, path)]);
-  }
-
-  /** A path in the image, without symbolic links. */
-  #resolve(path: string): string {
-    const { root } = this.#image;
-    return posix.resolve('/', resolveInRoot(root, path).slice(root.length));
-  }
-
   #findUser(): ImageUser {
     const { name, root, config } = this.#image;
+    const groups = this.#node.container?.groups ?? [];
     const read = (path: string): string => {
       const file = resolveInRoot(root, path);
       return statOf(file)?.isFile() === true ? readFileSync(file, 'utf8') : '';
     };
-    const user = resolveUser(config.user, read('/etc/passwd'), read('/etc/group'));
+    const user = resolveUser(config.user, read('/etc/passwd'), read('/etc/group'), groups);
     if (user !== undefined) return user;
     throw new EnvironmentError(
-      `the image ${name} has USER ${config.user}, which is not in its /etc/passwd or /etc/group`,
+      `the image ${name} has USER ${[config.user || 'root', ...groups].join(' with the group ')}, which is not in its /etc/passwd or /etc/group`,
     );
   }
-}
-
-function isWithin(path: string, directory: string): boolean {
-  return path === directory || path.startsWith(`${directory}/`);
-}
-
-/** Like Docker, copies what the image has at a volume's path into the volume if that is empty. */
-function fillVolume(volume: string, source: string): void {
-  mkdirSync(volume, { recursive: true });
-  if (readdirSync(volume).length === 0 && statOf(source)?.isDirectory() === true) copyTree(source, volume);
-}
-
-function copyTree(source: string, target: string): void {
-  const stats = lstatSync(source);
-  if (stats.isDirectory()) {
-    mkdirSync(target, { recursive: true });
-    for (const name of readdirSync(source).toSorted()) copyTree(join(source, name), join(target, name));
-  } else if (stats.isSymbolicLink()) symlinkSync(readlinkSync(source), target);
-  else copyFileSync(source, target);
-  copyAttributes(stats, target);
 }

@@ -1,7 +1,7 @@
 // Prepares the upper directory of a simulated node's overlay file system. All calls are synchronous, so that they take no part in
 // the simulation's scheduling.
 
-import { chmodSync, lchownSync, lstatSync, mkdirSync, type Stats, symlinkSync } from 'node:fs';
+import { chmodSync, lchownSync, lstatSync, mkdirSync, type Stats, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
 export class WritableLayer {
@@ -26,9 +26,9 @@ export class WritableLayer {
   }
 
   /** Hides whatever the image has at `path`. */
-  addLink(path: string, target: string): void {
+  addFile(path: string, text = ''): void {
     this.addDirectory(dirname(path));
-    symlinkSync(target, join(this.#upper, path));
+    writeFileSync(join(this.#upper, path), text);
   }
 }
 

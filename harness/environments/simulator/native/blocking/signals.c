@@ -194,18 +194,19 @@ void callSignalfd(Thread *thread) {
   thread->process->usesSignalfd = true;
 }
 
-static bool isMeant(const Process *process, pid_t target) {
-  if (!process->isAlive) return false;
+static bool isMeant(const Thread *sender, const Process *process, pid_t target) {
+  if (!process->isAlive || !canSee(sender->process, process)) return false;
   if (target == -1) return process->number != 0;
   return target > 0 ? process->pid == target : getpgid(process->pid) == -target;
 }
 
-/** These three have happened when the call returns. False: only the sender itself is left, which the kernel does. */
+/** SIGKILL, SIGSTOP and SIGCONT have happened when the call returns. False: the rest is left to the kernel. */
 static bool signalAtOnce(Thread *thread, pid_t target, int signal) {
   bool isFound = false, isSender = false;
+  if (signal != SIGKILL && signal != SIGSTOP && signal != SIGCONT) return false;
   for (int i = 0; i < processCount; i++) {
     Process *process = processes[i];
-    if (!isMeant(process, target)) continue;
+    if (!isMeant(thread, process, target)) continue;
     isFound = true;
     if (process == thread->process)
       isSender = true;
@@ -241,14 +242,36 @@ static void finishKill(Thread *thread, long result) {
   if (result != 0) return;
   const pid_t target = targetOfKill(thread);
   for (int i = 0; i < processCount; i++)
-    if (isMeant(processes[i], target)) noticeSignal(processes[i], NULL, (int)args.signal);
+    if (isMeant(thread, processes[i], target)) noticeSignal(processes[i], NULL, (int)args.signal);
+}
+
+/**
+ * All machines share one PID namespace, so the kernel would let a container signal any of them. Returns false if the
+ * target is the container's own.
+ */
+static bool confineKill(Thread *thread, pid_t target, int signal) {
+  if (target == -1) {
+    for (int i = 0; i < processCount; i++) {
+      Process *process = processes[i];
+      if (process == thread->process || !isMeant(thread, process, target)) continue;
+      if (!signalAtOnce(thread, process->pid, signal) && kill(process->pid, signal) == 0) noticeSignal(process, NULL, signal);
+    }
+    answerCall(thread, 0);
+    return true;
+  }
+  const Thread *named = threadOf(target);
+  bool isForeign = target == getpid() || (named != NULL && !canSee(thread->process, named->process));
+  for (int i = 0; i < processCount && target < 0; i++)
+    isForeign |= processes[i]->isAlive && !canSee(thread->process, processes[i]) && getpgid(processes[i]->pid) == -target;
+  if (isForeign) answerCall(thread, -ESRCH);
+  return isForeign;
 }
 
 void callKill(Thread *thread) {
   ARGUMENTS(thread, target, signal);
   const int signal = (int)args.signal;
-  const bool isDoneHere = signal == SIGKILL || signal == SIGSTOP || signal == SIGCONT;
-  if (isDoneHere && signalAtOnce(thread, targetOfKill(thread), signal)) return;
+  if (thread->process->container != NULL && confineKill(thread, targetOfKill(thread), signal)) return;
+  if (signalAtOnce(thread, targetOfKill(thread), signal)) return;
   if (signal != 0) finishCall(thread, finishKill);
 }
 
@@ -260,6 +283,8 @@ static void finishThreadKill(Thread *thread, long result) {
 }
 
 void callThreadKill(Thread *thread) {
+  const pid_t tid = (pid_t)argumentsOf(thread).at[callNumber(thread) == SYS_tkill ? 0 : 1];
+  if (thread->process->container != NULL && tid > 0 && confineKill(thread, tid, 0)) return;
   finishCall(thread, finishThreadKill);
 }
 

@@ -36,6 +36,7 @@ Machine *machineNamed(const char *name) {
       .mounts = openMounts(),
   };
   snprintf(machine->name, sizeof machine->name, "%s", name);
+  snprintf(machine->hostname, sizeof machine->hostname, "%s", name);
   machineCount++;
   return machine;
 }

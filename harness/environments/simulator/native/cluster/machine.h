@@ -15,7 +15,8 @@ typedef enum { NODES, CONTROLLER } Party;
 
 typedef struct Machine {
   int number;
-  char name[48];
+  char name[48], hostname[65];
+  char *aliases; // each preceded by a space; NULL: none
   uint32_t address; // in network byte order
   bool isFrozen;
   Stream entropy, scheduling, pauses, diskStream;

@@ -34,6 +34,8 @@ Process *addProcess(pid_t pid, Machine *machine, Process *parent) {
     process->handled = parent->handled;
     process->restarting = parent->restarting;
     process->usesSignalfd = parent->usesSignalfd;
+    process->container = parent->container;
+    process->tool = parent->tool;
     process->executable = parent->executable;
   }
   processes = grow(processes, processCount, sizeof *processes);

@@ -26,6 +26,8 @@ typedef struct Process {
   int pidfd;
   Machine *machine;
   struct Process *parent;
+  const struct Container *container; // NULL: it sees the host's files
+  const struct Process *tool;        // the adapter's command that it belongs to; NULL: it belongs to the store
   bool isAlive;
   bool isStopped; // by SIGSTOP
   bool usesSignalfd;
@@ -126,6 +128,16 @@ bool isController(const Thread *thread);
 static inline bool isOnController(const Thread *thread) {
   return isControllerMachine(thread->process->machine);
 }
+/** Whether it works for a command such as a health check. A daemon that outlives the command belongs to the store. */
+static inline bool isTool(const Thread *thread) {
+  return thread->process->tool != NULL && thread->process->tool->isAlive;
+}
+
+/** A container's processes see only those of their own machine. */
+static inline bool canSee(const Process *process, const Process *other) {
+  return process->container == NULL || process->machine == other->machine;
+}
+
 static inline Party partyOf(const Thread *thread) {
   return isOnController(thread) ? CONTROLLER : NODES;
 }

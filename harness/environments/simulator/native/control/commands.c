@@ -12,10 +12,12 @@
 #include "control/serving.h"
 #include "disk/disk-faults.h"
 #include "disk/disk.h"
+#include "disk/opened-files.h"
 #include "network/tcp.h"
 #include "sandbox/image-mounts.h"
 #include "sandbox/mounts.h"
 #include "support/per-run.h"
+#include "support/text.h"
 #include "syscalls/pids.h"
 #include "syscalls/slow-activity.h"
 #include "syscalls/timers.h"
@@ -298,11 +300,33 @@ static int spawn(Command *command) {
   return DONE;
 }
 
-/** `image IMAGE LAYER NODE`, with the directories of `ImageDirectories`. */
+/** `image IMAGE LAYER`; see `createImageMounts`. */
 static int mountImage(Command *command) {
-  if (command->count != 3) return INVALID;
-  createImageMounts(&(ImageDirectories){command->words[0], command->words[1], command->words[2], diskRoot()});
+  if (command->count != 2) return INVALID;
+  createImageMounts(command->words[0], command->words[1]);
   return DONE;
+}
+
+/** `hostname NODE HOSTNAME ALIAS…`. All of them resolve to the node. */
+static int setHostname(Command *command) {
+  Machine *machine;
+  if (command->count < 2 || !readMachine(command->words[0], &machine)) return INVALID;
+  snprintf(machine->hostname, sizeof machine->hostname, "%s", command->words[1]);
+  Text aliases = {command->answer, command->size, 0};
+  for (int i = 2; i < command->count; i++) appendText(&aliases, " %s", command->words[i]);
+  machine->aliases = strndup(aliases.to, (size_t)aliases.length);
+  return DONE;
+}
+
+/** `spared NODE MS` lists the files outside its disk that the node has changed in the last MS milliseconds. */
+static int spared(Command *command) {
+  Machine *machine;
+  double ms;
+  if (command->count != 2 || !readMachine(command->words[0], &machine) || machine->disk == NULL) return INVALID;
+  if (!readNumber(command->words[1], &ms) || ms < 0) return INVALID;
+  Text text = {command->answer, command->size, 0};
+  listSparedFiles(machine->disk, ms * MILLISECONDS < (double)now() ? now() - (u64)(ms * MILLISECONDS) : 0, &text);
+  return text.length;
 }
 
 static const struct {
@@ -328,7 +352,9 @@ static const struct {
     {"disk", prepareDisks},
     {"power", power},
     {"losses", losses},
+    {"spared", spared},
     {"image", mountImage},
+    {"hostname", setHostname},
     {"disk-fault", diskFault},
     {"slow", slowActivity},
     {"counters", counters},
@@ -353,7 +379,7 @@ static int addTriggerCommand(const char *text) {
 /** Nodes cannot observe a command that only asks for something. */
 static bool isQuery(const char *text) {
   static const char *const queries[] = {"traffic", "processes ", "losses ", "counters ", "random",
-                                        "start-run", "finish-run"};
+                                        "spared ", "start-run", "finish-run"};
   for (size_t i = 0; i < sizeof queries / sizeof *queries; i++)
     if (strncmp(text, queries[i], strlen(queries[i])) == 0) return true;
   return strncmp(text, "clock ", 6) == 0 && strchr(text + 6, ' ') == NULL;

@@ -19,12 +19,12 @@ static struct {
   Change change;
 } pending;
 
-void adoptFile(Disk *disk, const struct stat *status) {
-  if (!S_ISREG(status->st_mode) || status->st_dev != diskDevice()) return;
+File *adoptFile(Disk *disk, const struct stat *status) {
   Inode *inode = inodeFor(status);
-  if (inode->file != NULL) return;
+  if (inode->file != NULL) return inode->file;
   inode->file = allocate(sizeof *inode->file);
   *inode->file = (File){.disk = disk, .inode = inode, .descriptor = -1, .shadow = -1};
+  return inode->file;
 }
 
 static struct stat statusOf(const File *file) {

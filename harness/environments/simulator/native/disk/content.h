@@ -35,7 +35,7 @@ typedef struct File {
 } File;
 
 /** A process of the machine has opened this file for writing. Files that it only inherited (its log) lose nothing. */
-void adoptFile(Disk *disk, const struct stat *status);
+File *adoptFile(Disk *disk, const struct stat *status);
 
 /**
  * Call this just before a system call that may change this range or the size. `descriptor` is any descriptor of the

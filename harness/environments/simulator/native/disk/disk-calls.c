@@ -37,7 +37,7 @@ static PER_RUN Table countsBySite;
 static DiskCallKind onDescriptor(const Thread *thread, u64 descriptor, DiskCallKind kind, char *path) {
   char link[64];
   snprintf(link, sizeof link, "/proc/%d/fd/%d", thread->tid, (int)descriptor);
-  return (int)descriptor > 2 && readLink(link, path, PATH_SIZE) && isDiskPath(path) ? kind : NO_DISK_CALL;
+  return (int)descriptor > 2 && readLink(link, path, PATH_SIZE) && toDiskPath(thread, path) ? kind : NO_DISK_CALL;
 }
 
 static DiskCallKind onPath(const Thread *thread, int directory, u64 address, DiskCallKind kind, char *path) {
@@ -127,7 +127,7 @@ bool interceptDiskCall(Thread *thread) {
   static DiskCall call;
   Machine *machine = thread->process->machine;
   if (machine->disk != NULL) evictAfterExit(machine->disk);
-  if ((call.kind = classify(thread, call.path)) == NO_DISK_CALL) return false;
+  if (isTool(thread) || (call.kind = classify(thread, call.path)) == NO_DISK_CALL) return false;
   if (!thread->isRepeat && stallForTrigger(thread, countCall(machine, &call))) return true;
   return machine->disk != NULL && failDiskCall(thread, call.kind);
 }

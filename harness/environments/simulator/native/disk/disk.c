@@ -36,9 +36,12 @@ dev_t diskDevice(void) {
   return device;
 }
 
+bool isAssertionPath(const char *path) {
+  return strstr(path, "/faultline-assertions-") != NULL;
+}
+
 bool isDiskPath(const char *path) {
-  // Assertions are output, like a log, and survive a power loss.
-  if (strstr(path, "/faultline-assertions-") != NULL) return false;
+  if (isAssertionPath(path)) return false;
   if (strncmp(path, root, strlen(root)) != 0) return false;
   return path[strlen(root)] == '/' && strncmp(path + strlen(root), "/host/", 6) != 0; // the user's own files
 }

@@ -28,12 +28,15 @@ typedef struct Disk {
   char *losses; // what the last power loss discarded, one JSON object per line
   DiskFaults faults;
   struct FailedWriteback *failures;
+  struct SparedFile *spared; // see opened-files.h
 } Disk;
 
 /** Only files below this directory belong to disks. */
 void setDiskRoot(const char *directory);
 const char *diskRoot(void);
 dev_t diskDevice(void);
+/** Assertions are output, like a log, and survive a power loss. */
+bool isAssertionPath(const char *path);
 /** `path` is canonical. */
 bool isDiskPath(const char *path);
 

@@ -10,6 +10,9 @@ typedef struct {
   u64 id; // unlike an inode number, never reused
   /** Wall clock readings of the machine that made the change; 0: not in this run. */
   u64 createdAt, modifiedAt, changedAt;
+  u64 writtenAt; // the virtual time of its last write
+  bool isSpared; // a node writes it outside its disk
+  bool isMapped; // shared and writable
   int hiddenLinks;   // names under which the simulator keeps the file while its removal is unsynced
   struct File *file; // NULL: a power loss does not affect its content
 } Inode;

@@ -8,6 +8,7 @@
 
 #include "disk/content.h"
 #include "disk/names.h"
+#include "disk/opened-files.h"
 #include "disk/paths.h"
 #include "support/posix.h"
 #include "tracing/tracee.h"
@@ -152,7 +153,7 @@ static void finishOpen(Thread *thread, long result) {
     markModified(machine, inodeFor(&status));
     endChange(INT64_MAX, false);
   }
-  if (pending.path.isOnDisk) adoptFile(machine->disk, &status);
+  noticeWritableFile(thread, descriptor);
 }
 
 static void beginOpen(Thread *thread) {
@@ -163,15 +164,13 @@ static void beginOpen(Thread *thread) {
   pending.isNew = (call.flags & O_CREAT) != 0 && lstat(path->viaProc, &status) != 0;
   finishCall(thread, finishOpen);
   if ((call.flags & O_TRUNC) == 0 || pending.isNew) return;
-  CLOSED_AT_END existing = path->isOnDisk ? open(path->viaProc, O_PATH | O_CLOEXEC) : -1;
-  const bool exists = existing >= 0 && fstat(existing, &status) == 0;
-  if (exists) adoptFile(thread->process->machine->disk, &status);
-  beginChange(exists ? inodeFor(&status)->file : NULL, existing, WHOLE_FILE);
+  CLOSED_AT_END existing = openPathArgument(thread, call.directory, call.path);
+  beginChange(noticeWritableFile(thread, existing), existing, WHOLE_FILE);
 }
 
 void trackOpen(Thread *thread) {
   const u64 flags = openArguments(thread).flags;
-  const bool mayWrite = (flags & O_ACCMODE) != O_RDONLY && thread->process->machine->disk != NULL;
+  const bool mayWrite = (flags & O_ACCMODE) != O_RDONLY && diskOf(thread) != NULL;
   if (mayWrite || (flags & (O_CREAT | O_TRUNC)) != 0 || (flags & O_TMPFILE) == O_TMPFILE) beginCall(thread, beginOpen);
 }
 

@@ -1,6 +1,7 @@
 #include "disk/names.h"
 
 #include <fcntl.h>
+#include <limits.h>
 #include <linux/fs.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -9,19 +10,25 @@
 #include <unistd.h>
 
 #include "cluster/trace.h"
+#include "sandbox/image-mounts.h"
 #include "support/fail.h"
 
 SavedEntry saveEntry(const char *path) {
   static unsigned savedCount;
   struct stat status;
-  char hiddenName[300];
+  char hiddenName[PATH_MAX];
   if (lstat(path, &status) != 0) return (SavedEntry){0};
-  SavedEntry entry = {.exists = true, .mode = status.st_mode & 07777, .inode = inodeFor(&status)};
-  if (S_ISDIR(status.st_mode)) return entry;
-  snprintf(hiddenName, sizeof hiddenName, "%s/.machines/removed-%u", diskRoot(), ++savedCount);
-  if (link(path, hiddenName) != 0) failCall("keep a file that a node removes");
-  entry.hiddenName = strdup(hiddenName);
-  entry.inode->hiddenLinks++;
+  SavedEntry entry = {.exists = true, .mode = status.st_mode & 07777, .owner = status.st_uid, .group = status.st_gid};
+  if (!S_ISDIR(status.st_mode)) {
+    const char *hidden = hiddenDirectoryFor(path);
+    snprintf(hiddenName, sizeof hiddenName, "%s%s/removed-%u", hidden == NULL ? diskRoot() : hidden,
+             hidden == NULL ? "/.machines" : "", ++savedCount);
+    // The link makes an overlay copy the file up, which may change its inode number.
+    if (link(path, hiddenName) != 0 || lstat(path, &status) != 0) failCall("keep a file that a node removes");
+    entry.hiddenName = strdup(hiddenName);
+  }
+  entry.inode = inodeFor(&status);
+  entry.inode->hiddenLinks += entry.hiddenName != NULL;
   return entry;
 }
 
@@ -63,7 +70,8 @@ void syncNames(Disk *disk, u64 sequence, const Inode *inode) {
 
 static int restoreEntry(const SavedEntry *entry, const char *path) {
   if (!entry->exists) return 0;
-  return entry->hiddenName == NULL ? mkdir(path, entry->mode) : link(entry->hiddenName, path);
+  if (entry->hiddenName != NULL) return link(entry->hiddenName, path);
+  return mkdir(path, 0) != 0 || chmod(path, entry->mode) != 0 ? -1 : chown(path, entry->owner, entry->group);
 }
 
 /** Returns false if something untracked, such as a socket or the controller, has since changed these names. */

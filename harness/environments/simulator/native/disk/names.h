@@ -12,6 +12,8 @@ typedef enum { CREATED, REMOVED, RENAMED, EXCHANGED } NameChangeKind;
 typedef struct {
   bool exists;
   mode_t mode;
+  uid_t owner;
+  gid_t group;
   char *hiddenName; // keeps the file alive; NULL: a directory
   Inode *inode;
 } SavedEntry;

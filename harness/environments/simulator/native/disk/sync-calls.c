@@ -3,12 +3,14 @@
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <sys/mman.h>
 
 #include "blocking/parking.h"
 #include "cluster/triggers.h"
 #include "disk/failed-writeback.h"
 #include "disk/names.h"
+#include "disk/paths.h"
 #include "support/fail.h"
 #include "support/posix.h"
 #include "tracing/tracee.h"
@@ -120,20 +122,23 @@ void callSyncDisk(Thread *thread) {
 
 /** Adds the parts of files that are mapped at these addresses. */
 static void addMappedTargets(const Thread *thread, Sync *sync, u64 from, u64 to) {
-  char line[4608], permissions[8];
+  char line[2 * PATH_SIZE], permissions[8];
   snprintf(line, sizeof line, "/proc/%d/maps", thread->tid);
   FILE *maps = fopen(line, "re");
   if (maps == NULL) return;
   unsigned long start, end, offset, number;
-  for (int pathAt; fgets(line, sizeof line, maps) != NULL;) {
+  for (int pathAt; fgets(line, PATH_SIZE, maps) != NULL;) {
     if (sscanf(line, "%lx-%lx %7s %lx %*s %lu %n", &start, &end, permissions, &offset, &number, &pathAt) != 5) continue;
     if (start >= to) break;
-    if (end <= from || permissions[3] != 's' || !isDiskPath(line + pathAt)) continue;
-    Inode *inode = findInode(diskDevice(), number);
+    char *path = line + pathAt;
+    struct stat status;
+    path[strcspn(path, "\n")] = 0;
+    if (end <= from || permissions[3] != 's' || !toDiskPath(thread, path)) continue;
+    Inode *inode = stat(path, &status) == 0 ? inodeFor(&status) : findInode(diskDevice(), number);
     const Range range = {(off_t)(offset + (from > start ? from - start : 0)),
                          (off_t)(offset + (to < end ? to : end) - start)};
     if (inode == NULL)
-      sync->isWholeDisk = true; // an overlay file system may show another inode number here
+      sync->isWholeDisk = true; // a removed file, for which an overlay shows another inode number
     else
       addTarget(sync, inode, range);
   }

@@ -12,6 +12,7 @@
 
 #include "cluster/triggers.h"
 #include "disk/content.h"
+#include "disk/opened-files.h"
 #include "disk/paths.h"
 #include "disk/sync-calls.h"
 #include "support/fail.h"
@@ -87,8 +88,9 @@ static File *modifyFile(const Thread *thread, const struct stat *status) {
   const Machine *machine = thread->process->machine;
   Inode *inode = inodeFor(status);
   markModified(machine, inode);
-  if (inode->file == NULL || inode->file->disk == machine->disk) return inode->file;
-  syncAtOnce(inode, WHOLE_FILE); // the controller changes a node's file
+  if (!isTool(thread)) inode->writtenAt = now();
+  if (inode->file == NULL || inode->file->disk == diskOf(thread)) return inode->file;
+  syncAtOnce(inode, WHOLE_FILE); // something other than the store changes its file
   return NULL;
 }
 
@@ -174,20 +176,13 @@ static void finishTruncate(Thread *thread, long result) {
   endJournaledChange(result < 0 ? -1 : INT64_MAX);
 }
 
-static int openTruncated(const Thread *thread) {
-  ARGUMENTS(thread, file);
-  Path path;
-  struct stat status;
-  if (callNumber(thread) == SYS_ftruncate) return borrowDescriptor(thread, (int)args.file);
-  if (!resolvePath(thread, AT_FDCWD, args.file, &path)) return -1;
-  if (path.isOnDisk && stat(path.viaProc, &status) == 0) adoptFile(thread->process->machine->disk, &status);
-  return open(path.viaProc, O_PATH | O_CLOEXEC);
-}
-
 static void beginTruncate(Thread *thread) {
   ARGUMENTS(thread, file, size);
   struct stat status;
-  CLOSED_AT_END descriptor = openTruncated(thread);
+  const bool hasPath = callNumber(thread) == SYS_truncate;
+  CLOSED_AT_END descriptor =
+      hasPath ? openPathArgument(thread, AT_FDCWD, args.file) : borrowDescriptor(thread, (int)args.file);
+  if (hasPath) noticeWritableFile(thread, descriptor);
   if (fstat(descriptor, &status) != 0) return;
   File *file = modifyFile(thread, &status);
   if (file == NULL) return;
@@ -239,6 +234,7 @@ void trackSharedMapping(Thread *thread) {
   if ((args.protection & PROT_WRITE) == 0 || (args.flags & MAP_ANONYMOUS) != 0) return;
   CLOSED_AT_END borrowed = borrowDescriptor(thread, (int)args.descriptor);
   if (fstat(borrowed, &status) != 0) return;
-  File *file = inodeFor(&status)->file;
-  if (file != NULL) trackMapping(file, borrowed);
+  Inode *inode = inodeFor(&status);
+  inode->isMapped = true;
+  if (inode->file != NULL) trackMapping(inode->file, borrowed);
 }

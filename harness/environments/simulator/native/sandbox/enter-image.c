@@ -3,10 +3,15 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <grp.h>
+#include <linux/capability.h>
 #include <sched.h>
+#include <stdbool.h>
+#include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/prctl.h>
+#include <sys/syscall.h>
 #include <unistd.h>
 
 enum { MAX_GROUPS = 64, CANNOT_START = 127 };
@@ -22,8 +27,29 @@ static void switchUser(const char *user, char *groupList) {
   size_t count = 0;
   for (const char *group = strtok(groupList, ","); group != NULL && count < MAX_GROUPS; group = strtok(NULL, ","))
     groups[count++] = (gid_t)strtoul(group, NULL, 10);
-  if (setgroups(count, groups) != 0 || setgid(groups[0]) != 0 || setuid((uid_t)strtoul(user, NULL, 10)) != 0)
+  // A user namespace may forbid setgroups, which does not matter for root.
+  const bool hasGroups = setgroups(count, groups) == 0 || strcmp(user, "0") == 0;
+  if (!hasGroups || setgid(groups[0]) != 0 || setuid((uid_t)strtoul(user, NULL, 10)) != 0)
     failToStart("switch to the image's user");
+}
+
+/** The capabilities that Docker grants by default. */
+static const uint32_t granted = 1u << CAP_CHOWN | 1u << CAP_DAC_OVERRIDE | 1u << CAP_FOWNER | 1u << CAP_FSETID |
+                                1u << CAP_KILL | 1u << CAP_SETGID | 1u << CAP_SETUID | 1u << CAP_SETPCAP |
+                                1u << CAP_NET_BIND_SERVICE | 1u << CAP_NET_RAW | 1u << CAP_SYS_CHROOT |
+                                1u << CAP_MKNOD | 1u << CAP_AUDIT_WRITE | 1u << CAP_SETFCAP;
+
+/** After `exec`, root has the bounding set. Other users have only ambient capabilities, which must be inheritable. */
+static void dropCapabilities(void) {
+  struct __user_cap_header_struct header = {_LINUX_CAPABILITY_VERSION_3, 0};
+  struct __user_cap_data_struct sets[2];
+  for (int capability = 0; geteuid() == 0 && prctl(PR_CAPBSET_READ, capability, 0, 0, 0) >= 0; capability++) {
+    if (capability < 32 && (granted >> capability & 1) != 0) continue;
+    if (prctl(PR_CAPBSET_DROP, capability, 0, 0, 0) != 0) failToStart("drop capabilities");
+  }
+  if (syscall(SYS_capget, &header, sets) != 0) failToStart("drop capabilities");
+  sets[0].inheritable = sets[1].inheritable = 0;
+  if (syscall(SYS_capset, &header, sets) != 0) failToStart("drop capabilities");
 }
 
 _Noreturn void enterImage(int count, char **arguments) {
@@ -33,9 +59,11 @@ _Noreturn void enterImage(int count, char **arguments) {
   const int mounts = open(arguments[MOUNTS], O_RDONLY | O_CLOEXEC);
   if (mounts < 0 || setns(mounts, CLONE_NEWNS) != 0) failToStart("enter the image");
   if (chdir(arguments[DIRECTORY]) != 0) failToStart(arguments[DIRECTORY]);
+  dropCapabilities();
   // The user namespace of an unprivileged simulator has only one user.
-  if (geteuid() == 0 && (strcmp(arguments[USER], "0") != 0 || strcmp(arguments[GROUPS], "0") != 0))
-    switchUser(arguments[USER], arguments[GROUPS]);
+  if (geteuid() == 0) switchUser(arguments[USER], arguments[GROUPS]);
+  unsetenv("SIM_MACHINE");
+  unsetenv("SIM_TOOL");
   execvp(arguments[COMMAND], arguments + COMMAND);
   failToStart(arguments[COMMAND]);
 }

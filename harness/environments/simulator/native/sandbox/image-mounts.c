@@ -1,63 +1,114 @@
 #include "sandbox/image-mounts.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <limits.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/mount.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
+#include "sandbox/kernel-mounts.h"
 #include "sandbox/mounts.h"
 #include "support/fail.h"
+#include "support/posix.h"
 
-static struct stat *namespaces;
-static int namespaceCount;
+enum { MAX_BINDS_SIZE = 1 << 16, MAX_LAYER_PATH = 512 };
 
-/** Shows an absolute path under the working directory, which is about to become the root. */
-static void share(const char *path) {
-  if (mount(path, path + 1, NULL, MS_BIND | MS_REC, NULL) != 0) failCall(path);
+typedef struct {
+  const char *source, *target;
+} Bind;
+
+struct Container {
+  char root[MAX_LAYER_PATH]; // the simulator sees the overlay here, without the mounts on top of it
+  char hidden[MAX_LAYER_PATH];
+  Bind *binds;
+  int bindCount;
+  struct stat mounts;
+  struct Container *next;
+};
+
+static Container *containers;
+
+static void readBinds(Container *container, const char *layer) {
+  char path[PATH_MAX], *next = allocate(MAX_BINDS_SIZE);
+  snprintf(path, sizeof path, "%s/binds", layer);
+  const int size = readFile(path, next, MAX_BINDS_SIZE);
+  if (size < 0 || size == MAX_BINDS_SIZE - 1) fail("cannot read the list of mounts %s", path);
+  for (const char *end = next + size; next < end;) {
+    char *target = next + strlen(next) + 1;
+    container->binds = grow(container->binds, container->bindCount, sizeof(Bind));
+    container->binds[container->bindCount++] = (Bind){next, target};
+    next = target + strlen(target) + 1;
+  }
 }
 
-// Uses pivot_root rather than chroot, so that the disk sees the same paths of the node's files as the simulator does.
-static void mountImage(const void *argument) {
-  const ImageDirectories *directories = argument;
-  char options[PATH_MAX], machineFiles[PATH_MAX];
-  snprintf(options, sizeof options, "lowerdir=%s,upperdir=upper,workdir=work%s", directories->image,
+static Container *ensureContainer(const char *image, const char *layer) {
+  char root[MAX_LAYER_PATH], options[PATH_MAX];
+  snprintf(root, sizeof root, "%s/root", layer);
+  for (Container *known = containers; known != NULL; known = known->next)
+    if (strcmp(known->root, root) == 0) return known;
+  Container *container = allocate(sizeof *container);
+  strcpy(container->root, root);
+  snprintf(container->hidden, sizeof container->hidden, "%s/root/proc", layer);
+  readBinds(container, layer);
+  snprintf(options, sizeof options, "lowerdir=%s,upperdir=%s/upper,workdir=%s/work%s", image, layer, layer,
            geteuid() == 0 ? "" : ",userxattr");
-  if (chdir(directories->layer) != 0) failCall(directories->layer);
-  if (mount("overlay", "root", "overlay", MS_NOSUID | MS_NODEV, options) != 0)
+  if (mount("overlay", root, "overlay", MS_NOSUID | MS_NODEV, options) != 0)
     fail("cannot mount the image with overlayfs (%s); without root, that needs Linux 5.11. Use --env docker",
          strerror(errno));
-  if (chdir("root") != 0) failCall("enter the image");
-  snprintf(machineFiles, sizeof machineFiles, "%s/.machines", directories->root);
-  share("/proc");
-  share("/dev");
-  share(machineFiles);
-  share(directories->node);
-  if (mount("tmpfs", "dev/shm", "tmpfs", MS_NOSUID | MS_NODEV, "mode=1777") != 0) failCall("/dev/shm");
+  container->next = containers;
+  return containers = container;
+}
+
+static void enterContainer(const void *argument) {
+  const Container *container = argument;
+  if (chdir(container->root) != 0) failCall("enter the image");
+  mountKernelDirectories();
+  for (const Bind *bind = container->binds; bind < container->binds + container->bindCount; bind++)
+    if (mount(bind->source, bind->target + 1, NULL, MS_BIND, NULL) != 0) failCall(bind->target);
   if (syscall(SYS_pivot_root, ".", ".") != 0 || umount2(".", MNT_DETACH) != 0) failCall("make the image the root");
 }
 
-void createImageMounts(const ImageDirectories *directories) {
+void createImageMounts(const char *image, const char *layer) {
   char target[64], link[PATH_MAX];
-  const int mounts = openMountsWith(mountImage, directories);
-  if (mounts < 0)
+  if (!hasOwnMounts())
     fail("simulating an image needs mount namespaces; in a container, add --cap-add SYS_ADMIN "
          "--security-opt apparmor=unconfined, or use --env docker");
-  namespaces = grow(namespaces, namespaceCount, sizeof *namespaces);
-  if (fstat(mounts, &namespaces[namespaceCount++]) != 0) failCall("fstat");
+  Container *container = ensureContainer(image, layer);
+  const int mounts = openMountsWith(enterContainer, container);
+  if (fstat(mounts, &container->mounts) != 0) failCall("fstat");
   snprintf(target, sizeof target, "/proc/%d/fd/%d", getpid(), mounts);
-  snprintf(link, sizeof link, "%s/mounts", directories->layer);
+  snprintf(link, sizeof link, "%s/mounts", layer);
+  unlink(link);
   if (symlink(target, link) != 0) failCall(link);
 }
 
-bool isImageMounts(int descriptor) {
+const Container *containerOfMounts(int descriptor) {
   struct stat file;
-  if (fstat(descriptor, &file) != 0) return false;
-  for (int i = 0; i < namespaceCount; i++)
-    if (namespaces[i].st_ino == file.st_ino && namespaces[i].st_dev == file.st_dev) return true;
-  return false;
+  if (fstat(descriptor, &file) != 0) return NULL;
+  for (const Container *container = containers; container != NULL; container = container->next)
+    if (container->mounts.st_ino == file.st_ino && container->mounts.st_dev == file.st_dev) return container;
+  return NULL;
+}
+
+bool leaveContainer(const Container *container, char *path, size_t size) {
+  Bind innermost = {container->root, ""};
+  if (path[0] != '/' || isKernelPath(path)) return false;
+  for (int i = 0; i < container->bindCount; i++)
+    if (isWithin(path, container->binds[i].target)) innermost = container->binds[i];
+  const char *rest = strcmp(path, "/") == 0 ? "" : path + strlen(innermost.target);
+  const size_t length = strlen(innermost.source);
+  if (length + strlen(rest) >= size) return false;
+  memmove(path + length, rest, strlen(rest) + 1);
+  memcpy(path, innermost.source, length);
+  return true;
+}
+
+const char *hiddenDirectoryFor(const char *path) {
+  for (const Container *container = containers; container != NULL; container = container->next)
+    if (isWithin(path, container->root)) return container->hidden;
+  return NULL;
 }

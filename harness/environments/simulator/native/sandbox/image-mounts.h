@@ -3,17 +3,24 @@
 #define SANDBOX_IMAGE_MOUNTS_H
 
 #include <stdbool.h>
+#include <stddef.h>
 
-typedef struct {
-  const char *image; // the unpacked image, which is never modified
-  const char *layer; // has the directories upper, work and root; upper contains all mount points
-  const char *node;  // the node's directory, which is visible under the same path
-  const char *root;  // the simulation's directory
-} ImageDirectories;
+typedef struct Container Container;
 
-/** Creates the namespace, and a link to it named `mounts` in the layer's directory. */
-void createImageMounts(const ImageDirectories *directories);
-/** Whether the descriptor refers to such a namespace. */
-bool isImageMounts(int descriptor);
+/**
+ * Creates a namespace, and a link to it named `mounts` in `layer`. A second call for the same layer keeps its files, as a
+ * reboot does. `image` is the unpacked image, which is never modified. `layer` contains:
+ *
+ * - the directories `upper`, `work` and `root`, where `upper` has the mount points;
+ * - the file `binds`, with a source and a target for each bind mount, outer ones first. Each path ends with a NUL.
+ */
+void createImageMounts(const char *image, const char *layer);
+/** NULL unless the descriptor refers to such a namespace. */
+const Container *containerOfMounts(int descriptor);
+
+/** Rewrites a canonical path in the container to the simulator's path of the same file. False: it is not on a disk. */
+bool leaveContainer(const Container *container, char *path, size_t size);
+/** If the path is in a writable layer: a directory on the same mount that the container cannot see. Otherwise NULL. */
+const char *hiddenDirectoryFor(const char *path);
 
 #endif

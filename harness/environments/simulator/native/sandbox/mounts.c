@@ -32,6 +32,10 @@ void useMounts(void) {
   hasMounts = true;
 }
 
+bool hasOwnMounts(void) {
+  return hasMounts;
+}
+
 void makeParentDirectories(const char *path) {
   char part[4096];
   snprintf(part, sizeof part, "%s", path);
@@ -58,8 +62,7 @@ void bindMount(const char *path, int original) {
 }
 
 static bool isBelow(const char *path, const char *directory) {
-  const size_t length = strlen(directory);
-  return strncmp(path, directory, length) == 0 && path[length] == '/';
+  return isWithin(path, directory) && strcmp(path, directory) != 0;
 }
 
 void mountMemory(const char *path, const char *mode) {

@@ -8,6 +8,7 @@
 void keepPath(const char *path);
 /** From now on, machines get mounts of their own. */
 void useMounts(void);
+bool hasOwnMounts(void);
 /** A descriptor of a new mount namespace; -1 without `useMounts`. */
 int openMounts(void);
 /** Like `openMounts`, with the mounts that `setUp` creates in a child process. */

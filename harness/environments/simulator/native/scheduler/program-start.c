@@ -34,7 +34,6 @@
 #include "tracing/tracee.h"
 
 enum { MACHINE_NAME_SIZE = 48, OPEN_FILES = 4096, MAX_OPEN_FILES = 65536, STACK = 8 << 20 };
-static const char machineVariable[] = "SIM_MACHINE=";
 
 bool hasFixedAddresses;
 
@@ -96,24 +95,29 @@ static u64 environmentOf(const Thread *thread) {
   return stack + 8 * (count + 2);
 }
 
-/** Only processes on the controller can start a process on another machine. */
-static Machine *wantedMachine(const Thread *thread) {
-  Machine *current = thread->process->machine;
-  char text[sizeof machineVariable + MACHINE_NAME_SIZE];
-  if (!isControllerMachine(current)) return current;
+/** `prefix` is a short name and `=`. Returns false if the variable is unset or empty. */
+static bool readVariable(const Thread *thread, const char *prefix, char value[MACHINE_NAME_SIZE]) {
+  const size_t length = strlen(prefix);
   u64 variable;
   for (u64 at = environmentOf(thread); readMemory(thread, at, &variable, 8) && variable != 0; at += 8) {
-    const size_t length = sizeof machineVariable - 1;
-    if (!readMemory(thread, variable, text, length) || memcmp(text, machineVariable, length) != 0) continue;
-    if (readText(thread, variable + length, text, MACHINE_NAME_SIZE) && text[0] != 0) return machineNamed(text);
+    if (!readMemory(thread, variable, value, length) || memcmp(value, prefix, length) != 0) continue;
+    if (readText(thread, variable + length, value, MACHINE_NAME_SIZE) && value[0] != 0) return true;
   }
-  return current;
+  return false;
+}
+
+/** Only processes on the controller can start a process on another machine. */
+static Machine *wantedMachine(const Thread *thread) {
+  char name[MACHINE_NAME_SIZE];
+  return isOnController(thread) && readVariable(thread, "SIM_MACHINE=", name) ? machineNamed(name)
+                                                                              : thread->process->machine;
 }
 
 static void moveTo(const Injection *injection, Machine *machine) {
   Thread *thread = injection->thread;
   char path[64], directory[4096];
   if (machine == thread->process->machine) return;
+  if (readVariable(thread, "SIM_TOOL=", path)) thread->process->tool = thread->process;
   thread->process->machine = machine;
   thread->process->numberOnMachine = machine->processCount++;
   thread->pace = (Pace){0};

@@ -2,6 +2,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <string.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -31,4 +32,12 @@ int readFile(const char *path, char *to, int size) {
   to[length] = 0;
   close(file);
   return length;
+}
+
+bool startsWith(const char *text, const char *start) {
+  return strncmp(text, start, strlen(start)) == 0;
+}
+
+bool isWithin(const char *path, const char *directory) {
+  return startsWith(path, directory) && (path[strlen(directory)] == '/' || path[strlen(directory)] == 0);
 }

@@ -18,4 +18,8 @@ void closeDescriptor(const int *descriptor);
 /** Reads a whole file as text. Returns -1 on failure. */
 int readFile(const char *path, char *to, int size);
 
+bool startsWith(const char *text, const char *start);
+/** Whether the path is the directory or below it. */
+bool isWithin(const char *path, const char *directory);
+
 #endif

@@ -23,6 +23,7 @@
 #include "support/posix.h"
 #include "syscalls/named-pipes.h"
 #include "syscalls/system-files.h"
+#include "syscalls/output-devices.h"
 #include "tracing/tracee.h"
 
 enum { MAX_ANSWER = 1 << 18, MAX_PATH = 65536, PROC_ROOT = 1, FIRST_INODE = 1000 };
@@ -83,7 +84,7 @@ void callOpen(Thread *thread) {
     answerCall(thread, -ENOENT);
   else if (strncmp(path, "/sim/", 5) == 0)
     answerCall(thread, -EINVAL);
-  else if (!openNamedPipe(thread, path))
+  else if (!openOutputDevice(thread, path) && !openNamedPipe(thread, path))
     trackOpen(thread);
 }
 

@@ -14,7 +14,15 @@ int cpuCount = 1;
 static void writeHosts(Thread *thread, Text *text) {
   (void)thread;
   appendText(text, "127.0.0.1 localhost\n");
-  for (int i = 0; i < machineCount; i++) appendText(text, "%s %s\n", addressText(&machines[i]), machines[i].name);
+  for (const Machine *machine = machines; machine < machines + machineCount; machine++) {
+    appendText(text, "%s ", addressText(machine));
+    if (strcmp(machine->hostname, machine->name) != 0) appendText(text, "%s ", machine->hostname);
+    appendText(text, "%s%s\n", machine->name, machine->aliases == NULL ? "" : machine->aliases);
+  }
+}
+
+static void writeHostname(Thread *thread, Text *text) {
+  appendText(text, "%s\n", thread->process->machine->hostname);
 }
 
 static void writeProcessors(Thread *thread, Text *text) {
@@ -68,6 +76,8 @@ static const struct {
   void (*write)(Thread *, Text *);
 } files[] = {
     {"/etc/hosts", NULL, writeHosts},
+    {"/etc/hostname", NULL, writeHostname},
+    {"/proc/sys/kernel/hostname", NULL, writeHostname},
     {"/etc/resolv.conf", "", NULL},
     {"/sys/devices/system/cpu/online", NULL, writeProcessors},
     {"/sys/devices/system/cpu/possible", NULL, writeProcessors},
@@ -111,10 +121,6 @@ static int writeProcessStat(const Process *process, const Process *reader, Text 
   for (int i = 0; i < 27; i++) appendText(text, " %d", i == 12 ? 17 : 0);
   appendText(text, "\n");
   return text->length;
-}
-
-static bool startsWith(const char *line, const char *start) {
-  return strncmp(line, start, strlen(start)) == 0;
 }
 
 static bool isMeasured(const char *line) {
@@ -166,7 +172,7 @@ static int processFile(Thread *thread, const char *path, Text *text) {
   if (sscanf(path, "/proc/self/%63s", name) != 1 && sscanf(path, "/proc/%d/%63s", &pid, name) != 2) return REAL_FILE;
   if (sscanf(name, "task/%d/%63s", &tid, name) == 2 && strcmp(name, "comm") == 0) return REAL_FILE;
   const Process *process = processOf(pid);
-  if (process == NULL) return NO_SUCH_FILE; // dead, or outside the simulation
+  if (process == NULL || !canSee(thread->process, process)) return NO_SUCH_FILE;
   if (strcmp(name, "stat") == 0) return writeProcessStat(process, thread->process, text);
   if (strcmp(name, "status") == 0) return writeProcessStatus(process, thread->process, text);
   for (size_t i = 0; i < sizeof processFiles / sizeof *processFiles; i++) {

@@ -101,7 +101,11 @@ static void callSplice(Thread *thread) {
 static void callSetns(Thread *thread) {
   ARGUMENTS(thread, descriptor);
   CLOSED_AT_END mounts = borrowDescriptor(thread, (int)args.descriptor);
-  if (mounts < 0 || !isImageMounts(mounts)) answerCall(thread, -EPERM);
+  const Container *container = thread->process->container == NULL ? containerOfMounts(mounts) : NULL;
+  if (container == NULL)
+    answerCall(thread, -EPERM);
+  else
+    thread->process->container = container;
 }
 
 static void letKernel(Thread *thread) {

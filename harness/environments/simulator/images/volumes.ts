@@ -1,0 +1,112 @@
+// Creates the directories and files that a simulated container mounts. All calls are synchronous, so that they take no part in
+// the simulation's scheduling.
+
+import {
+  copyFileSync,
+  existsSync,
+  lstatSync,
+  mkdirSync,
+  readdirSync,
+  readlinkSync,
+  realpathSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
+import { dirname, join, posix } from 'node:path';
+import { dataVolumeOf, type UnpackedImage } from '../../../core/images/image-config.ts';
+import type { Mount } from '../../../core/images/node-container.ts';
+import { resolveInRoot } from '../../../core/images/resolve-in-root.ts';
+import { copyAttributes, statOf, type WritableLayer } from './writable-layer.ts';
+
+/** Shows the simulator's `source` at `target` in the container. */
+export interface Bind {
+  readonly source: string;
+  readonly target: string;
+}
+
+interface Directories {
+  /** The node's own directory. */
+  readonly directory: string;
+  readonly dataDirectory: string;
+  /** Holds the mounts that several nodes share. */
+  readonly sharedDirectory: string;
+}
+
+/** Fills the image's volumes and the container's mounts, and creates their mount points and the working directory. Outer ones come first. */
+export function prepareVolumes(
+  { root, config }: UnpackedImage,
+  mounts: readonly Mount[],
+  upper: WritableLayer,
+  directories: Directories,
+): readonly Bind[] {
+  const inImage = (path: string): string => posix.resolve('/', resolveInRoot(root, path).slice(root.length));
+  const ofImage = config.volumes.map((target): Mount => ({ target, kind: 'volume' }));
+  const byTarget = new Map([...ofImage, ...mounts].map((mount) => [inImage(mount.target), mount]));
+  byTarget.delete('/');
+  const binds: Bind[] = [];
+  const create = (path: string, isFile: boolean): string => {
+    const outer = binds.findLast(({ target }) => rebase(path, target, '/') !== undefined);
+    if (outer === undefined) {
+      if (isFile) upper.addFile(path);
+      else upper.addDirectory(path);
+      return path;
+    }
+    const real = resolveInRoot(outer.source, path.slice(outer.target.length));
+    createIfMissing(real, isFile);
+    return outer.target + real.slice(outer.source.length);
+  };
+  for (const [target, mount] of [...byTarget].toSorted(([a], [b]) => a.length - b.length)) {
+    const source = sourceOf(mount, mount.target === dataVolumeOf(config), directories);
+    fill(source, mount, join(root, target));
+    binds.push({ source, target: create(target, mount.kind === 'file') });
+  }
+  create(inImage(config.workingDirectory), false);
+  return binds;
+}
+
+/** Removes the node's own mounts, except for its data directory. */
+export function removeVolumes(directory: string): void {
+  rmSync(join(directory, 'volumes'), { recursive: true, force: true });
+}
+
+/** Moves a path from one directory to another. Undefined if it is not in the first. */
+export function rebase(path: string, from: string, to: string): string | undefined {
+  return path === from || path.startsWith(`${from}/`) ? join(to, path.slice(from.length)) : undefined;
+}
+
+function sourceOf(
+  { target, sharedAs }: Mount,
+  holdsData: boolean,
+  { directory, dataDirectory, sharedDirectory }: Directories,
+): string {
+  if (sharedAs !== undefined) return join(sharedDirectory, `_${encodeURIComponent(sharedAs)}`);
+  return holdsData ? dataDirectory : join(directory, 'volumes', encodeURIComponent(target.slice(1)));
+}
+
+/** Like Docker, copies what the image has at a volume's path into the volume if that is empty. */
+function fill(source: string, { kind, copyOf }: Mount, inImage: string): void {
+  const isNew = statOf(source) === undefined;
+  createIfMissing(source, kind === 'file');
+  if (kind === 'file' ? !isNew : readdirSync(source).length > 0) return;
+  if (copyOf !== undefined && existsSync(copyOf)) copyTree(realpathSync(copyOf), source);
+  else if (kind === 'volume' && statOf(inImage)?.isDirectory() === true) copyTree(inImage, source);
+}
+
+function createIfMissing(path: string, isFile: boolean): void {
+  if (statOf(path) !== undefined) return;
+  mkdirSync(isFile ? dirname(path) : path, { recursive: true });
+  if (isFile) writeFileSync(path, '');
+}
+
+/** Leaves out sockets, pipes and devices. */
+function copyTree(source: string, target: string): void {
+  const stats = lstatSync(source);
+  if (stats.isDirectory()) {
+    mkdirSync(target, { recursive: true });
+    for (const name of readdirSync(source).toSorted()) copyTree(join(source, name), join(target, name));
+  } else if (stats.isSymbolicLink()) symlinkSync(readlinkSync(source), target);
+  else if (stats.isFile()) copyFileSync(source, target);
+  else return;
+  copyAttributes(stats, target);
+}
