@@ -38,7 +38,6 @@ describe('coverage', () => {
 
   it.each([
     ['before the first fault', [failedRead, cut, read, heal, read]],
-    ['while a fault was active', [read, cut, failedRead, heal, read]],
     ['after a fault was healed', [read, cut, read, heal, failedRead]],
     ['after a fault was healed', [read, cut, read, fault('mend', 'failed'), read]],
   ])('is unknown when no operation succeeded %s', async (when, ops) => {
@@ -63,7 +62,7 @@ describe('coverage', () => {
     const both = [...read, ...done(1, 'cas', [1, 2])];
     expect(await check(['read', 'cas'], [partition], both, cut, read, heal, both)).toMatchObject({
       validity: 'unknown',
-      summary: 'no cas succeeded while a fault was active',
+      summary: 'no cas was tried while a fault was active',
     });
     expect(await check(['read', 'cas'], [partition], read, cut, read, heal, read)).toMatchObject({
       summary: 'no cas succeeded',
@@ -185,39 +184,30 @@ describe('coverage', () => {
     });
   });
 
-  it('requires no success while the only node is down, but everything else', async () => {
-    const alone = (...ops: ScriptedOp[][]) =>
-      coverage({ required: ['read'], faults: [kill], nodes: 1 }).check(scripted(...ops.flat()), {
-        giveUp: () => undefined,
+  it('accepts an outage, if calls were in flight and the system recovered', async () => {
+    const summary = 'read succeeded before and after faults, but no read during them; applied: partition (1)';
+    const stuck = [[invoke(1, 'read')], cut, [info(1, 'read')]];
+    for (const outage of [[cut, failedRead], stuck]) {
+      expect(await check(['read'], [partition], read, ...outage, heal, read)).toMatchObject({
+        validity: 'valid',
+        summary,
       });
-    const down = fault('kill', 'applied');
-    const up = fault('start', 'applied');
-    expect(await alone(read, down, failedRead, up, read)).toMatchObject({
-      validity: 'valid',
-      summary: 'read succeeded before and after faults, on a single node; applied: kill (1)',
-    });
-    expect(await alone(read, down, failedRead, up, failedRead)).toMatchObject({
-      validity: 'unknown',
-      summary: 'no read succeeded after a fault was healed',
-    });
+      expect((await check(['read'], [partition], read, ...outage, heal, failedRead)).validity).toBe('unknown');
+      expect((await check(['read'], [partition], failedRead, ...outage, heal, read)).validity).toBe('unknown');
+    }
   });
 
-  it('requires no success while all nodes are down', async () => {
-    const on3 = (...ops: ScriptedOp[][]) =>
-      coverage({ required: ['read'], faults: [kill], nodes: 3 }).check(scripted(...ops.flat()), {
-        giveUp: () => undefined,
-      });
-    const down = (...nodes: string[]) =>
-      fault('kill', 'applied', undefined, {
-        nodes: Object.fromEntries(nodes.map((name) => [name, { now: 'dead' }])),
-      });
-    const up = fault('start', 'applied');
-    expect(await on3(read, down('n1', 'n2', 'n3'), failedRead, up, read)).toMatchObject({
-      validity: 'valid',
-      summary: 'read succeeded before and after faults, which stopped all nodes; applied: kill (1)',
+  it('does not expect clients that are stuck in an outage to try every function', async () => {
+    const both = [...read, ...done(1, 'cas', [1, 2])];
+    const result = await check(['read', 'cas'], [partition], both, cut, failedRead, heal, both);
+    expect(result.validity).toBe('valid');
+  });
+
+  it('is unknown when no call met a fault', async () => {
+    expect(await check(['read'], [partition], read, cut, heal, read)).toMatchObject({
+      validity: 'unknown',
+      summary: 'no read was tried while a fault was active',
     });
-    const oneWasUp = [read, down('n1', 'n2', 'n3'), up, down('n1', 'n2'), failedRead, up, read];
-    expect(await on3(...oneWasUp)).toMatchObject({ summary: 'no read succeeded while a fault was active' });
   });
 
   it('an empty history, or one with only nemesis ops, is unknown', async () => {

@@ -1,5 +1,5 @@
-// Checks the coverage of a run: every requested fault was applied, and every required function succeeded before, during and
-// after faults. This checker finds no violations. Without coverage the verdict is unknown.
+// Checks the coverage of a run: every requested fault was applied, and every required function succeeded before and after
+// faults, and was tried during them. An outage during a fault can be correct. This checker finds no violations. Without coverage the verdict is unknown.
 
 import type { Checker, UnknownReason } from './checker.ts';
 import {
@@ -13,8 +13,6 @@ import {
   whyWithoutEffect,
 } from './faults/fault-spans.ts';
 import type { History } from './history/history.ts';
-import type { Json } from './json.ts';
-import { isJsonObject } from './json.ts';
 
 interface CoverageOptions {
   /** Functions that must succeed. */
@@ -23,10 +21,6 @@ interface CoverageOptions {
   readonly isOnceEnough?: boolean | undefined;
   /** The faults that were requested. */
   readonly faults: readonly FaultBandLike[];
-  /**
-   * The number of nodes. No operation can succeed while all are down, so success before and after is enough.
-   */
-  readonly nodes?: number;
 }
 
 /**
@@ -38,9 +32,9 @@ const periods = ['before', 'during', 'after'] as const;
 type Period = (typeof periods)[number];
 
 const clauses: Record<Period, string> = {
-  before: 'before the first fault',
-  during: 'while a fault was active',
-  after: 'after a fault was healed',
+  before: 'succeeded before the first fault',
+  during: 'was tried while a fault was active',
+  after: 'succeeded after a fault was healed',
 };
 
 type Counts = Record<Period, number>;
@@ -74,7 +68,7 @@ export function coverage(options: CoverageOptions): Checker {
       const faults = countFaults(faultCalls(history), options.faults, rangeOf(history, marks, ['main']));
       const counted = rangeOf(history, marks, ['warm-up', 'main', 'recovery']);
       const ok = countOk(history, spans, counted);
-      const functions = missingFunctions(options, spans, ok);
+      const functions = missingFunctions(options, spans, ok, triedDuringFaults(history, spans));
       const missing: readonly Missing[] =
         ok.size === 0
           ? [{ clause: 'no operation succeeded', lack: { of: 'success' } }]
@@ -86,7 +80,7 @@ export function coverage(options: CoverageOptions): Checker {
         validity: missing.length === 0 ? 'valid' : 'unknown',
         summary:
           missing.length === 0
-            ? validSummary(options, spans, faults)
+            ? validSummary(options, ok, faults)
             : missing.map(({ clause }) => clause).join('; '),
         details: {
           faults: Object.fromEntries([...faults].map(([name, counts]) => [name, { ...counts }])),
@@ -200,12 +194,30 @@ function missingFaults(faults: ReadonlyMap<string, FaultCounts>): Missing[] {
     });
 }
 
+/** The functions with an operation in flight while a fault was active. */
+function triedDuringFaults(history: History, spans: readonly FaultSpan[]): ReadonlySet<string> {
+  const tried = new Set<string>();
+  const active = spans.toSorted((a, b) => a.appliedIndex - b.appliedIndex);
+  let next = 0;
+  for (let index = 0; index < history.length; index++) {
+    if (history.isNemesis(index) || history.type(index) !== 'invoke') continue;
+    while (next < active.length && (active[next]?.healIndex ?? Infinity) < index) next++;
+    const span = active[next];
+    if (span === undefined) break;
+    const completion = history.partner(index);
+    if (completion === -1 || completion > span.startIndex) tried.add(history.f(index));
+  }
+  return tried;
+}
+
 function missingFunctions(
-  { required, isOnceEnough, faults, nodes }: CoverageOptions,
+  { required, isOnceEnough, faults }: CoverageOptions,
   spans: readonly FaultSpan[],
   ok: ReadonlyMap<string, Counts>,
+  tried: ReadonlySet<string>,
 ): Missing[] {
-  const canSucceed = !faultsStoppedAllNodes(spans, nodes);
+  // In an outage, clients are stuck in their first call, and may never get to the others.
+  const isOutage = tried.size > 0 && [...ok.values()].every(({ during }) => during === 0);
   return required.flatMap((f): Missing[] => {
     const counts = ok.get(f);
     if (counts === undefined)
@@ -213,27 +225,10 @@ function missingFunctions(
     // If no fault was applied, that is already reported as the reason.
     if (isOnceEnough === true || faults.length === 0 || spans.length === 0) return [];
     return periods
-      .filter((period) => counts[period] === 0 && (canSucceed || period !== 'during'))
-      .map((when) => ({
-        clause: `no ${f} succeeded ${clauses[when]}`,
-        lack: { of: 'function', f, when },
-      }));
+      .filter((period) => (period === 'during' ? !isOutage && !tried.has(f) : counts[period] === 0))
+      .map((when) => ({ clause: `no ${f} ${clauses[when]}`, lack: { of: 'function', f, when } }));
   });
 }
-
-/** Whether every fault stopped all nodes. */
-function faultsStoppedAllNodes(spans: readonly FaultSpan[], nodes?: number): boolean {
-  return (
-    nodes === 1 ||
-    (spans.length > 0 &&
-      spans.every(({ outcome: { evidence } }) => {
-        const seen = isJsonObject(evidence['nodes']) ? Object.values(evidence['nodes']) : [];
-        return seen.filter((node) => isJsonObject(node) && stoppedStates.has(node['now'])).length === nodes;
-      }))
-  );
-}
-
-const stoppedStates: ReadonlySet<Json | undefined> = new Set(['dead', 'paused']);
 
 /** A cluster that stays down after its last fault has shown no violation, but is not valid either. */
 function missingRecovery(
@@ -255,16 +250,18 @@ function missingRecovery(
 }
 
 function validSummary(
-  { required, isOnceEnough, nodes }: CoverageOptions,
-  spans: readonly FaultSpan[],
+  { required, isOnceEnough }: CoverageOptions,
+  ok: ReadonlyMap<string, Counts>,
   faults: ReadonlyMap<string, FaultCounts>,
 ): string {
   const functions = required.length === 0 ? 'no function was required' : `${required.join(', ')} succeeded`;
   if (faults.size === 0) return functions;
   const seen = [...faults].map(([name, { applied }]) => `${name} (${applied})`).join(', ');
   if (isOnceEnough === true) return `${functions}; applied: ${seen}`;
-  const when = faultsStoppedAllNodes(spans, nodes)
-    ? `before and after faults, ${nodes === 1 ? 'on a single node' : 'which stopped all nodes'}`
-    : 'before, during and after faults';
+  const stalled = required.filter((f) => ok.get(f)?.during === 0);
+  const when =
+    stalled.length === 0
+      ? 'before, during and after faults'
+      : `before and after faults, but no ${stalled.join(' or ')} during them`;
   return `${functions} ${when}; applied: ${seen}`;
 }

@@ -54,7 +54,6 @@ export async function checkRunDirectory(
       ...defined({ forbiddenLines, messageCounts, costLimits: plan.costLimits }),
       statusLines: await readStatusLines(path),
       assertions: saved.assertions,
-      nodes: plan.nodes.length,
     },
     budgetOf(options, listener),
   );

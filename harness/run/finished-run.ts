@@ -20,7 +20,7 @@ export interface PlanSummary {
   readonly checker?: CheckerSpec;
   /** What `--allow` accepts besides the checker's anomalies: `liveness`, invariants and assertions. */
   readonly allow?: readonly string[];
-  /** The functions that must succeed before, during and after faults. */
+  /** The functions that must succeed before and after faults, and be tried during them. */
   readonly required: readonly string[];
   /** The functions that do not change the store; absent if the workload does not say. */
   readonly reads?: readonly string[];

@@ -80,7 +80,6 @@ export async function runAndKeep<Keeper extends RunKeeper>(
     isBrief: state.directory.path === undefined || plan.environment.simulatesController === true,
     required: plan.workload.required,
     exits: state.findings,
-    nodes: summary.nodes.length,
   };
   // After Ctrl-C the user is waiting.
   const timeMs = state.signal.aborted ? Math.min(INTERRUPTED_CHECK_MS, checkTimeoutMs) : checkTimeoutMs;

@@ -25,7 +25,7 @@ export interface Workload {
   readonly finalSeesAll?: true;
   /** Prefer a spec, so that `faultline check` can check the run again; a checker object applies to this run only. */
   readonly checker: Checker | CheckerSpec;
-  /** Functions that need a successful operation before, during and after faults; without one the verdict is unknown. */
+  /** Functions that need a successful operation before and after faults, and an attempt during them; without one the verdict is unknown. */
   readonly required: readonly string[];
   /** With fewer clients, no store could fail this workload. */
   readonly minClients?: number;

@@ -76,7 +76,7 @@ export async function runExperiment(
   const load = experiment.load?.(nodes.length);
   return {
     name: experiment.name,
-    ...conclusionOf(run, experiment),
+    ...conclusionOf(run),
     ...(run.result.consistency === undefined ? {} : { consistency: run.result.consistency.summary }),
     folder: directory.path.slice(directory.path.lastIndexOf(`/${experiment.name}/`) + 1),
     rounds: measureRounds(run.history, { nodes, bands, leaders, concurrency: run.plan.concurrency }),
@@ -104,32 +104,13 @@ export function withoutFlags(message: string): string {
     .replace(/with --env (?=\w)/, 'in the environment ');
 }
 
-/**
- * A mutant breaks only some guarantees, so a run that does not expose its bug counts as valid here. A round may stop all
- * nodes, in which case nothing can succeed before the heal.
- */
-function conclusionOf(
-  { verdict, result, plan }: TestRun,
-  { rounds }: Experiment,
-): Pick<ExperimentResult, 'conclusion' | 'sentence'> {
-  const { conclusion, sentence } = verdict;
-  if (conclusion !== 'unknown' || verdict.partial) return { conclusion, sentence };
-  const undecided = Object.values(result.parts ?? {}).filter(({ validity }) => validity === 'unknown');
-  const lacksOnlyFaultCoverage =
-    rounds !== undefined &&
-    undecided.length > 0 &&
-    undecided.every(
-      ({ lacks = [] }) =>
-        lacks.length > 0 && lacks.every((lack) => lack.of === 'function' && lack.when === 'during'),
-    );
+/** A mutant breaks only some guarantees, so a run that does not expose its bug counts as valid here. */
+function conclusionOf({ verdict, result, plan }: TestRun): Pick<ExperimentResult, 'conclusion' | 'sentence'> {
+  const { conclusion, sentence, partial } = verdict;
   const isMutantHarmless = plan.mutant !== undefined && result.validity === 'valid';
-  if (isMutantHarmless)
-    return { conclusion: 'valid', sentence: 'the injected bug has no effect in this experiment' };
-  if (!lacksOnlyFaultCoverage) return { conclusion, sentence };
-  return {
-    conclusion: 'valid',
-    sentence: 'as expected, no operation succeeded without a quorum',
-  };
+  return conclusion === 'unknown' && !partial && isMutantHarmless
+    ? { conclusion: 'valid', sentence: 'the injected bug has no effect in this experiment' }
+    : { conclusion, sentence };
 }
 
 /** Throws UsageError. */

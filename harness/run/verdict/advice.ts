@@ -63,7 +63,7 @@ function adviceOn(
         ...(plan?.environment === 'local' ? [announcedAddressAdvice] : []),
       ];
     case 'function':
-      return onFunction(lack.when, plan);
+      return onFunction(lack.when);
   }
 }
 
@@ -87,10 +87,8 @@ function moreOf(lack: 'time' | 'memory' | 'heap', repetition: Repetition | undef
   return `check the same history with more ${lack === 'heap' ? 'heap' : lack}: ${repeated}`;
 }
 
-function onFunction(when: 'before' | 'during' | 'after' | 'ever', plan: PlanSummary | undefined): string {
+function onFunction(when: 'before' | 'during' | 'after' | 'ever'): string {
   if (when === 'before') return 'use a longer --warm-up, or a higher --rate';
-  if (when === 'during' && plan?.nodes.length === 2)
-    return 'use three or more nodes (--nodes): one node out of two is not a majority';
   return 'use a longer --time-limit, or a higher --rate';
 }
 

@@ -40,8 +40,6 @@ export interface RunChecks {
   /** Absent if the environment saw no messages. */
   readonly messageCounts?: readonly MessageCount[];
   readonly costLimits?: CostLimits;
-  /** The size of the cluster, if there was one. */
-  readonly nodes?: number;
 }
 
 /** The checks that every run gets. They must not overwrite a user's checker with the same name. */
