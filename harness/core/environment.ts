@@ -115,6 +115,8 @@ export interface EnvironmentProvider {
     /** Default port numbers, for nodes that other tooling started. */
     readonly usualPorts?: Readonly<Record<PortName, number>>;
     readonly fixedPorts?: FixedPorts;
+    /** The nodes to which clients connect. Default: all. */
+    readonly clientNodes?: readonly NodeName[];
     readonly directory: string;
     readonly signal: AbortSignal;
     /** Software to install on the nodes. Default: what the built-in servers need. */
@@ -382,4 +384,6 @@ export interface Net {
   shape(links: readonly Link[], rule: LinkRule | undefined): Promise<Evidence>;
   /** Removes every rule and probes every link. */
   heal(): Promise<Evidence>;
+  /** The links on which the system has had traffic lately. Absent if unknown. */
+  linksInUse?(): readonly Link[];
 }

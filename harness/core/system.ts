@@ -2,7 +2,8 @@
 
 import type { Call, Outcome } from '../../checkers/history/operation.ts';
 import type { Json } from '../../checkers/json.ts';
-import type { Node, NodeName, NodeSoftware, PortName } from './environment.ts';
+import type { FixedPorts, Node, NodeName, NodeSoftware, PortName, UnexpectedExit } from './environment.ts';
+import type { Role } from './roles.ts';
 
 export interface System {
   /** A label only: it selects no behavior. */
@@ -12,6 +13,18 @@ export interface System {
   readonly ports: readonly PortName[];
   /** Default port numbers, used to connect to a cluster that other tooling started. */
   readonly usualPorts?: Readonly<Record<PortName, number>>;
+  readonly fixedPorts?: FixedPorts;
+  /** Set if the system names its nodes itself, and they need not be alike. */
+  readonly roles?: readonly SystemRole[];
+  /**
+   * Called when a process exits although no fault ended it. Returns what to tell the user if the exit is no crash: the node has
+   * done its work, or will be started again because the cluster is still starting.
+   */
+  excuseExit?(exit: UnexpectedExit, isStarting: boolean): string | undefined;
+  /** Whether the node has done its work and exited. */
+  hasCompleted?(node: NodeName): boolean;
+  /** Whether the node's restart policy starts it again after this crash. */
+  restartsAfter?(exit: UnexpectedExit): boolean;
   /** For the report: versions, settings, the mutant if there is one. */
   readonly description: { readonly [field: string]: Json };
   /** Software to install on its nodes. Default: what the built-in servers need. */
@@ -106,6 +119,11 @@ export interface System {
   readonly administration?: Administration;
   /** Absent if all data is in one Raft group. */
   readonly shards?: Shards;
+}
+
+export interface SystemRole extends Role {
+  /** The role alone, as a system of identical nodes. */
+  readonly system: System;
 }
 
 export type SettingValue = string | number | boolean;
@@ -210,6 +228,8 @@ export interface NodeStatus {
   readonly generation: number;
   /** Increases each time its process starts. */
   readonly incarnation: number;
+  /** In a system with roles, the node's. Terms and indexes are compared only within a group. */
+  readonly group?: string;
   readonly term?: number;
   readonly role?: string;
   readonly commitIndex?: number;

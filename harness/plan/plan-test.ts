@@ -38,6 +38,8 @@ import { concurrencyOf } from './flags/concurrency.ts';
 import { mutantAdvice } from './mutant-advice.ts';
 import { refuseImpossible, servedObjects } from './refuse-impossible.ts';
 import { withoutCalls } from './skip-calls.ts';
+import { clientNodes } from '../core/roles.ts';
+import { rolesOf } from './system-roles.ts';
 import { refuseUnusableImage } from './system-image.ts';
 import { resolveSettings } from './system-settings.ts';
 import { maelstromBinary } from './user-files/maelstrom-binary.ts';
@@ -59,13 +61,14 @@ function planUnvaried(given: TestConfig, salt: Salt): TestPlan {
   const config = withDefaults(given);
   const entry =
     typeof config.system === 'string' ? entryNamed('--system', config.system, systems) : undefined;
-  const nodes = nodeNames(config.nodes ?? entry?.nodes.default ?? 5, config.bin !== undefined);
+  const roles = rolesOf(config);
+  const nodes = nodeNames(roles?.flatMap((role) => role.nodes) ?? config.nodes ?? entry?.nodes.default ?? 5, config.bin !== undefined || roles !== undefined);
   // Comes from the operating system. This is the only random choice that the seed does not determine.
   const seed = config.seed ?? crypto.getRandomValues(new Uint32Array(1))[0] ?? 0;
   const stream = Stream.of(seed, salt);
   const named = environments.find(({ name }) => name === config.environment);
   const nemesis = config.nemesis ?? defaultFaultsOf(config);
-  const wanted = splitTargets((nemesis.length === 0 ? ['none'] : nemesis).join(','), nodes);
+  const wanted = splitTargets((nemesis.length === 0 ? ['none'] : nemesis).join(','), nodes, roles);
   const { bin } = config;
   const provider = environmentOf(config, seed);
   const program = bin === undefined ? undefined : maelstromBinary({ ...config, bin }, provider, stream);
@@ -78,15 +81,16 @@ function planUnvaried(given: TestConfig, salt: Salt): TestPlan {
   });
   const upgrade = faults.includes('upgrade') ? versionPair(own, wanted.targets['upgrade']) : undefined;
   const { timeLimitMs, rate } = config;
-  const concurrency = concurrencyOf(String(config.concurrency), nodes.length);
+  const served = clientNodes({ nodes, roles }).length;
+  const concurrency = concurrencyOf(String(config.concurrency), served);
   if (environment.attached !== undefined && config.system === undefined)
     throw new UsageError(
       '--system is required for a running cluster: name a system, such as etcd, or an adapter',
     );
   const system = environment.attached === undefined ? own : attachedSystem(own);
+  const workload = workloadOf(config, system, { nodes: served, concurrency, stream });
   const size = { nodes: nodes.length, concurrency };
-  const workload = workloadOf(config, system, { ...size, stream });
-  refuseImpossible({ config, environment, system, entry, workload, faults, ...size });
+  refuseImpossible({ config, environment, system, entry, workload, faults, targets: wanted.targets, ...size });
   const allowed = allowing(checkerSpecOf(workload), config.allow);
   const spec = config.consistency === undefined ? allowed : requireLevel(allowed, config.consistency);
   const mutant = config.mutant === undefined ? undefined : mutantNamed(config.mutant);
@@ -106,6 +110,7 @@ function planUnvaried(given: TestConfig, salt: Salt): TestPlan {
       environment: environment.name,
       system: { ...system.description, ...settings, name: system.name },
       nodes,
+      ...(roles && { roles }),
       concurrency,
       rate,
       timeLimitMs,

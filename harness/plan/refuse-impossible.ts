@@ -4,7 +4,8 @@ import type { SystemEntry } from '../../cluster/systems/registry.ts';
 import type { EnvironmentProvider } from '../core/environment.ts';
 import { UsageError } from '../core/errors.ts';
 import type { System } from '../core/system.ts';
-import { faultNeeds, faultTraits, minNodesOf, whyExcluded } from '../run/nemesis/registry.ts';
+import { faultNeeds, minNodesOf, whyExcluded, whyUnsupported } from '../run/nemesis/registry.ts';
+import type { FaultTargets } from '../run/nemesis/fault-targets.ts';
 import type { Workload } from '../run/workload.ts';
 import type { TestConfig } from './config/test-config.ts';
 import { environments } from './environments.ts';
@@ -17,6 +18,7 @@ interface Planned {
   readonly entry: SystemEntry | undefined;
   readonly workload: Workload;
   readonly faults: readonly string[];
+  readonly targets: FaultTargets;
   /** How many. */
   readonly nodes: number;
   readonly concurrency: number;
@@ -34,7 +36,8 @@ const fleeting: Readonly<Record<string, string>> = {
   sim: 'its nodes exist only during the simulation',
 };
 
-function* obstacles({ config, environment, system, entry, workload, faults, nodes, concurrency }: Planned) {
+function* obstacles(planned: Planned) {
+  const { config, environment, system, entry, workload, faults, targets, nodes, concurrency } = planned;
   const { keep = false, cutClients = false, engines } = config;
   const { name, attached } = environment;
   const unable = cutClients ? environment.never?.('cut-clients') : undefined;
@@ -60,7 +63,7 @@ function* obstacles({ config, environment, system, entry, workload, faults, node
     yield `--nemesis: ${lonely} needs at least ${minNodes} nodes, but there ${nodes === 1 ? 'is only one' : 'are only two'}; try --nemesis ${rest}`;
   }
   for (const fault of faults) {
-    const reason = faultTraits(fault).whyUnsupported(system);
+    const reason = whyUnsupported(fault, system, targets[fault]);
     if (reason !== undefined) yield `--nemesis: ${fault} ${reason}`;
   }
   const { minClients = 1 } = workload;

@@ -5,6 +5,7 @@ import type { History } from '../../checkers/history/history.ts';
 import type { Json } from '../../checkers/json.ts';
 import type { CheckerSpec } from '../../checkers/registry.ts';
 import type { MessageCount } from '../core/environment.ts';
+import type { Role } from '../core/roles.ts';
 import type { FaultBand } from './nemesis/nemesis.ts';
 import type { VersionPair } from './nemesis/process/version-pair.ts';
 import type { WatchedNodes } from './observers/watched-nodes.ts';
@@ -30,6 +31,8 @@ export interface PlanSummary {
   readonly environment: string;
   readonly system: { readonly name: string; readonly [field: string]: Json };
   readonly nodes: readonly string[];
+  /** Absent if all nodes are alike. */
+  readonly roles?: readonly Role[];
   /** The number of client threads; 0 if unknown. */
   readonly concurrency: number;
   /** Requested operations per second, across all threads. */

@@ -92,6 +92,8 @@ export function faultsOfViolation(run: TestRun): FaultRecording {
     );
     return next?.node === undefined ? [] : [next.node];
   };
-  const recording = aimedAtRoles(faultRecording(plan, history), leadersAt);
+  const recorded = faultRecording(plan, history);
+  // A node of another role cannot stand in for the one that was hit.
+  const recording = (plan.roles?.length ?? 0) > 1 ? recorded : aimedAtRoles(recorded, leadersAt);
   return recordedUntil(recording, spanOfViolation(run).toMs);
 }

@@ -32,6 +32,7 @@ export function simulatedLinks(nodes: readonly NodeName[]): Net {
       sendCommand('pass', ...links.map(pair));
       return passing(links);
     },
+    linksInUse: () => linksInUse(nodes),
     heal() {
       sendCommand('heal');
       return passing(linksOf(nodes));

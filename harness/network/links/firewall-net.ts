@@ -133,6 +133,10 @@ export class FirewallNet implements Net {
     return evidence;
   }
 
+  linksInUse(atMs = performance.now()): readonly Link[] {
+    return this.#allLinks().filter((link) => this.#counters.traffic.isInUse(link, atMs));
+  }
+
   #allLinks(): readonly Link[] {
     return linksOf([...this.#nodes.keys()]);
   }
@@ -261,8 +265,7 @@ export class FirewallNet implements Net {
       const done = this.#rules.get(subject)?.rule.kind === 'reset' ? 'reset' : 'dropped';
       return [subject, `${words}, ${packets} packet${packets === 1 ? '' : 's'} ${done}`];
     });
-    const inUse = this.#allLinks().filter((link) => this.#counters.traffic.isInUse(link, atMs));
-    const unused = rule === undefined ? undefined : whyUnused(rule.kind, links, inUse);
+    const unused = rule === undefined ? undefined : whyUnused(rule.kind, links, this.linksInUse(atMs));
     return {
       verified,
       seen: Object.fromEntries(withPackets) as Evidence['seen'],

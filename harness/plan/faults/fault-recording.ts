@@ -65,7 +65,7 @@ export function faultRecording(plan: PlanSummary, history: History): FaultRecord
     } else if (isMain && f !== 'phase') {
       const { status, evidence } = value as { status?: string; evidence?: Readonly<Record<string, Json>> };
       if (status === 'skipped') continue;
-      const targets = evidence?.['grudge'] ?? evidence?.['targets'];
+      const targets = evidence?.['grudge'] ?? evidence?.['between'] ?? evidence?.['targets'];
       const program = evidence?.['program'];
       const chosen = targets === undefined || program === undefined ? targets : { targets, program };
       calls.push({

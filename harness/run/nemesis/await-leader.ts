@@ -1,6 +1,7 @@
 // Waits after the last heal until the cluster agrees on a leader, so that the final reads can succeed.
 
-import type { LeaderClaim } from '../../core/system.ts';
+import type { Node } from '../../core/environment.ts';
+import type { LeaderClaim, System } from '../../core/system.ts';
 import { elapsedMs, withTimeout } from '../../core/time/clock.ts';
 import type { NamedNemesis } from './compose.ts';
 import { type FaultContext, failed, skipped } from './fault-context.ts';
@@ -16,7 +17,7 @@ const SERVE_MS = 2_000;
  * lower terms are ignored. Skipped when all nodes of a part of a cluster serve, and none of them leads.
  */
 export function awaitLeader(
-  { environment, system, timer }: Pick<FaultContext, 'environment' | 'system' | 'timer'>,
+  { environment, system: whole, timer }: Pick<FaultContext, 'environment' | 'system' | 'timer'>,
   limitMs = TIMEOUT_MS,
 ): NamedNemesis {
   return {
@@ -25,18 +26,27 @@ export function awaitLeader(
       fs: ['await-leader'],
       // The limit is checked below, so that the outcome contains the last claims. The last poll may exceed it.
       timeoutMs: limitMs + 10_000,
-      invoke: (_call, signal) => poll(signal),
+      invoke: (_call, signal) => pollRoles(signal),
       restore: async () => skipped('there is nothing to heal'),
     },
   };
 
-  async function poll(signal: AbortSignal): Promise<FaultOutcome> {
+  /** Each role has a leader of its own. */
+  async function pollRoles(signal: AbortSignal): Promise<FaultOutcome> {
+    const roles = (whole.roles ?? []).filter(({ system }) => system.leaders !== undefined);
+    const outcomes = await Promise.all(
+      roles.map(({ system, nodes }) => poll(system, environment.nodes.filter(({ name }) => nodes.includes(name)), signal)),
+    );
+    return outcomes.find(({ status }) => status === 'failed') ?? outcomes[0] ?? poll(whole, environment.nodes, signal);
+  }
+
+  async function poll(system: System, nodes: readonly Node[], signal: AbortSignal): Promise<FaultOutcome> {
     if (system.leaders === undefined) return skipped(`${system.name} cannot report its leader`);
     const begun = timer.now();
     let before: LeaderClaim | undefined;
     let servedWithoutIt = false;
     for (;;) {
-      const claims = await findLeaders(system, environment.nodes, timer, signal);
+      const claims = await findLeaders(system, nodes, timer, signal);
       const leader = onlyLeader(claims);
       if (leader !== undefined && leader.node === before?.node && leader.term === before.term) {
         const evidence = { leader: leader.node, term: leader.term, ms: elapsedMs(timer, begun) };
@@ -47,7 +57,7 @@ export function awaitLeader(
       if (signal.aborted) return skipped('interrupted', evidence);
       if (claims.length === 0 && servedWithoutIt)
         return skipped('all nodes are serving, and the leader is not one of them', evidence);
-      servedWithoutIt = claims.length === 0 && system.mayLeadElsewhere === true && (await allServe(signal));
+      servedWithoutIt = claims.length === 0 && whole.mayLeadElsewhere === true && (await allServe(signal));
       if (ms >= limitMs) return failed(`no single leader within ${limitMs} ms`, evidence);
       before = leader;
       await timer.sleep(POLL_MS, signal);
@@ -56,7 +66,7 @@ export function awaitLeader(
 
   async function allServe(signal: AbortSignal): Promise<boolean> {
     const ask = (late: AbortSignal) =>
-      Promise.all(environment.nodes.map((node) => system.awaitReady(node, late)));
+      Promise.all(environment.nodes.map((node) => whole.awaitReady(node, late)));
     return (await withTimeout(timer, SERVE_MS, ask, signal).catch(() => undefined)) !== undefined;
   }
 }

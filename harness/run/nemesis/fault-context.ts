@@ -10,10 +10,11 @@ import { findLeaders } from './find-leaders.ts';
 import type { Fault, FaultDescription, FaultOutcome } from './nemesis.ts';
 import type { LinkRules } from './network/link-rules.ts';
 import type { NodeStates } from './process/node-states.ts';
+import { withinRole } from './roles/role-context.ts';
 import { chooseTargets, type TargetSpec, type Targets } from './targets.ts';
 
 export interface FaultContext {
-  readonly environment: Environment;
+  readonly environment: Pick<Environment, 'nodes' | 'net' | 'likelyLeaders'>;
   readonly system: System;
   /** Shared by all faults of a run. */
   readonly nodeStates: NodeStates;
@@ -75,7 +76,7 @@ export function callKey({ callTimeMs }: FaultContext, count: number): number {
   return callTimeMs?.() ?? count;
 }
 
-export function nodeNames(environment: Environment): string[] {
+export function nodeNames(environment: Pick<Environment, 'nodes'>): string[] {
   return environment.nodes.map((node) => node.name);
 }
 
@@ -123,6 +124,8 @@ export async function chooseNodes(
   signal: AbortSignal,
   isEligible: (node: NodeName) => boolean = (node) => context.nodeStates.state(node) === 'running',
 ): Promise<Targets> {
+  if (typeof spec === 'object' && 'role' in spec)
+    return chooseNodes(withinRole(context, spec.role), spec.target, random, signal, isEligible);
   const nodes = nodeNames(context.environment);
   // A user who asks for `minority` expects a majority to stay up, whatever else is down.
   if (spec === 'minority' && context.targets !== undefined) return runningMinority(context, random);

@@ -3,12 +3,16 @@
 import type { Call, Op } from '../../../checkers/history/operation.ts';
 import type { Json } from '../../../checkers/json.ts';
 import type { Stream } from '../../core/random.ts';
+import type { SystemRole } from '../../core/system.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
 import { type Context, exhausted, type Next, type OpGenerator, pending } from '../generator/generator.ts';
 import { pickWeighted } from '../generator/parallel.ts';
 import { sequence } from '../generator/sources.ts';
 import type { FaultContext } from './fault-context.ts';
 import type { Fault } from './nemesis.ts';
+import { distinctRoles } from './roles/role-context.ts';
+import { acrossRoles, inRole } from './roles/role-injections.ts';
+import { parseRoleTarget } from './roles/role-target.ts';
 
 /** One way to inject a fault, with a relative weight. */
 export interface Injection {
@@ -57,13 +61,16 @@ const maxDenseFaults = 4;
 
 /** Builds a fault's generators, using the heal as its final recovery. */
 export function scheduled(
-  { intervalMs, intervalGrows, shortestWaitMs, minimumFaultMs, targets, faultCount = 1 }: FaultContext,
+  context: FaultContext,
   stream: Stream,
   defaults: readonly Injection[],
   heal: Call,
   minWaitMs = 0,
 ): Pick<Fault, 'generator' | 'recovery'> {
-  const injections = targets === undefined ? defaults : aimedAt(targets, defaults);
+  const { intervalMs, intervalGrows, shortestWaitMs, minimumFaultMs, targets, faultCount = 1 } = context;
+  const roles = distinctRoles(context);
+  const aimed = targets === undefined ? defaults : aimedAt(targets, defaults, context.system.roles ?? []);
+  const injections = acrossRoles(aimed, roles, stream.fork('roles').source());
   const options = {
     injections,
     heal,
@@ -191,8 +198,11 @@ function choose({ injections, stream }: ScheduleOptions, count: number): Injecti
 }
 
 /** The injections of a fault with only these targets. */
-function aimedAt(targets: readonly Json[], injections: readonly Injection[]): readonly Injection[] {
+function aimedAt(targets: readonly Json[], injections: readonly Injection[], roles: readonly SystemRole[]): readonly Injection[] {
   return targets.flatMap((value) => {
+    const { role: name, target } = parseRoleTarget(value) ?? {};
+    const role = roles.find((each) => each.name === name);
+    if (role !== undefined && target === undefined) return inRole(injections, role);
     const same = injections.filter(({ call }) => call.value === value);
     if (same.length > 0) return same;
     const fs = [...new Set(injections.map(({ call }) => call.f))];

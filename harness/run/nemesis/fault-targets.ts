@@ -1,9 +1,10 @@
-// Targets that users give to a fault: `kill:leader`, `partition:n1+n2`. Pure.
+// Targets that users give to a fault: `kill:leader`, `partition:n1+n2`, `kill:db:majority`, `delay:app..db`. Pure.
 
 import type { Json } from '../../../checkers/json.ts';
 import type { NodeName } from '../../core/environment.ts';
 import { UsageError } from '../../core/errors.ts';
 import { allowedInstead } from '../../core/nearest-word.ts';
+import type { Role } from '../../core/roles.ts';
 import { shapeNames } from './network/partition-shapes.ts';
 import { faultNames, faultTraits } from './registry.ts';
 import { namedOnly, targetWords } from './targets.ts';
@@ -24,11 +25,12 @@ export const everyPair = 'pairs';
 export function splitTargets(
   list: string,
   nodes: readonly NodeName[],
+  roles: readonly Role[] = [],
 ): { readonly names: string; readonly targets: FaultTargets } {
   const targets: Record<string, Json[]> = {};
   const names = list.split(',').map((entry) => {
     const [name = '', text] = entry.split(/:(.*)/s).map((word) => word.trim());
-    if (text !== undefined) (targets[name] ??= []).push(targetOf(name, text, nodes));
+    if (text !== undefined) (targets[name] ??= []).push(targetOf(name, text, nodes, roles));
     return name;
   });
   const mixed = Object.keys(targets).find(
@@ -39,14 +41,21 @@ export function splitTargets(
   return { names: names.join(','), targets };
 }
 
-function targetOf(fault: string, text: string, nodes: readonly NodeName[]): Json {
+function targetOf(fault: string, text: string, nodes: readonly NodeName[], roles: readonly Role[]): Json {
   const kind = faultTraits(fault).targets;
-  if (kind === 'none' || fault === 'all' || fault === 'none')
+  const isSet = fault === 'all' || fault === 'none';
+  const oneShot = roles.find((role) => role.isOneShot && text.split(/[:+/]|\.\./).some((name) => name === role.name || role.nodes.includes(name)));
+  if (oneShot !== undefined)
+    throw new UsageError(`--nemesis: ${fault} cannot target ${oneShot.name}, which exits before clients start`);
+  // A role takes precedence over a node of the same name, as in `nats` with `nats-1`.
+  if (!isSet && kind !== 'versions' && roles.some(({ name }) => name === text)) return { role: text };
+  if (kind === 'none' || isSet)
     throw new UsageError(`--nemesis: ${fault} does not take a target; remove ':${text}'`);
   if (kind === 'versions') return pairOf(text);
   const [, place, program] = /^([^/]*)\/(.*)$/s.exec(text) ?? [];
   if (place !== undefined && program !== undefined) {
-    if (kind === 'processes') return { targets: targetOf(fault, place, nodes), program };
+    const targets = roles.some(({ name }) => name === place) ? `${place}:one` : place;
+    if (kind === 'processes') return { targets: targetOf(fault, targets, nodes, roles), program };
     const able = faultNames.filter((name) => faultTraits(name).targets === 'processes');
     throw new UsageError(
       `--nemesis: ${fault} cannot target a single process; remove '/${program}', or use ${able.toSorted().join(' or ')}`,
@@ -55,19 +64,51 @@ function targetOf(fault: string, text: string, nodes: readonly NodeName[]): Json
   const words = kind === 'partitions' ? shapes : ofNodes;
   const word = Object.hasOwn(words, text) ? words[text] : undefined;
   if (word !== undefined) return word;
-  const named = text.split('+');
+  const [, role, inside] = /^([^:]*):(.*)$/s.exec(text) ?? [];
+  if (role !== undefined && inside !== undefined) return targetInRole(fault, role, inside, roles, words);
+  const namesOf = (part: string) => part.split('+').flatMap((each) => roles.find(({ name }) => name === each)?.nodes ?? each);
+  const groups = text.split('..').map(namesOf);
+  const named = groups.flat();
   const unknown = named.find((name) => !nodes.includes(name));
   if (unknown !== undefined) {
-    const known = [...Object.keys(words), ...nodes];
+    const known = [...new Set([...Object.keys(words), ...roles.map(({ name }) => name), ...nodes])];
     const list = `${known.join(', ')}, or several nodes such as ${nodes.slice(0, 2).join('+')}`;
     throw new UsageError(
       `--nemesis: ${fault} cannot target '${unknown}'; ${allowedInstead(unknown, known, list)}`,
     );
   }
+  if (groups.length > 1) return linksBetween(fault, text, groups);
   if (kind !== 'partitions') return named;
   const others = nodes.filter((name) => !named.includes(name));
   if (others.length > 0) return [named, others];
   throw new UsageError(`--nemesis: partition:${text} leaves no node on the other side`);
+}
+
+function targetInRole(
+  fault: string,
+  name: string,
+  text: string,
+  roles: readonly Role[],
+  words: Readonly<Record<string, string>>,
+): Json {
+  const names = roles.map((role) => role.name);
+  if (!names.includes(name)) {
+    const instead = names.length === 0 ? 'this system has no roles' : allowedInstead(name, names);
+    throw new UsageError(`--nemesis: ${fault} cannot target the role '${name}'; ${instead}`);
+  }
+  const target = Object.hasOwn(words, text) ? words[text] : undefined;
+  const isSingle = roles.some((role) => role.name === name && role.nodes.length === 1);
+  if (target !== undefined && target !== 'last-writer') return { role: name, target: isSingle ? 'one' : target };
+  const known = Object.keys(words).filter((word) => word !== 'last-writer');
+  throw new UsageError(`--nemesis: ${fault} cannot target '${text}' of ${name}; ${allowedInstead(text, known)}`);
+}
+
+function linksBetween(fault: string, text: string, groups: readonly (readonly NodeName[])[]): Json {
+  if (!['partitions', 'links'].includes(faultTraits(fault).targets))
+    throw new UsageError(`--nemesis: ${fault} hits nodes, not the links between them; use ${fault}:${text.replaceAll('..', '+')}`);
+  if (new Set(groups.flat()).size < groups.flat().length)
+    throw new UsageError(`--nemesis: ${fault}:${text} has a node on both sides`);
+  return groups;
 }
 
 function pairOf(text: string): Json {

@@ -11,8 +11,8 @@ export interface FaultTraits {
   readonly whyUnsupported: (system: System) => string | undefined;
   /** The smallest cluster in which it takes effect. */
   readonly minNodes: 1 | 2 | 3;
-  /** What may follow the colon in `--nemesis NAME:…`. `processes`: nodes, or one of the processes on them. */
-  readonly targets: 'nodes' | 'processes' | 'partitions' | 'versions' | 'none';
+  /** What may follow the colon in `--nemesis NAME:…`. `processes`: nodes, or one of the processes on them. `links`: nodes, or the links between two roles. */
+  readonly targets: 'nodes' | 'processes' | 'links' | 'partitions' | 'versions' | 'none';
   /** What it does to the nodes that it hits. `isolates`: they keep running, but their peers stop hearing from them in time. */
   readonly effect: 'kills' | 'pauses' | 'isolates' | 'other';
   /**

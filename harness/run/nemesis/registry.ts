@@ -1,8 +1,10 @@
 // All faults by name.
 
+import type { Json } from '../../../checkers/json.ts';
 import type { Capability, NodeName, ProcessesHit } from '../../core/environment.ts';
 import { UsageError } from '../../core/errors.ts';
 import { allowedInstead } from '../../core/nearest-word.ts';
+import type { System } from '../../core/system.ts';
 import { groupFaults } from './administration/group-faults.ts';
 import { membership } from './administration/membership.ts';
 import { snapshot } from './administration/snapshot.ts';
@@ -21,6 +23,9 @@ import { catchUp } from './process/catch-up.ts';
 import { crashVoter } from './process/crash-voter.ts';
 import { crashLoop, kill, pause, terminate } from './process/process-faults.ts';
 import { upgrade } from './process/upgrade.ts';
+import { withinRole } from './roles/role-context.ts';
+import { roleOfTargets, rolesForFault, whyNoRole } from './roles/role-of-fault.ts';
+import { parseRoleTarget } from './roles/role-target.ts';
 
 /** In healing order: network, paused nodes, CPUs and disks, dead nodes, clocks. */
 const faults: readonly FaultType[] = [
@@ -144,7 +149,19 @@ export function makeFault(name: string, context: FaultContext): Fault {
   const own = context.system.faults?.[name];
   const type = registered(name) ?? (own && ownFault(name, own));
   if (type === undefined) throw new Error(`no such fault: ${name}`);
-  return type.make(context);
+  const role = roleOfTargets(rolesForFault(type.description, context.system) ?? [], context.targets);
+  if (role === undefined) return type.make(context);
+  const { targets = [], ...rest } = withinRole(context, role.name);
+  const inside = targets.flatMap((value) => {
+    const named = parseRoleTarget(value);
+    return named === undefined ? [value] : (named.target ?? []);
+  });
+  return type.make({ ...rest, ...(inside.length > 0 && { targets: inside }) });
+}
+
+/** Why the system cannot have the fault with these targets, as a clause that follows its name; undefined if it can. */
+export function whyUnsupported(name: string, system: System, targets?: readonly Json[]): string | undefined {
+  return whyNoRole({ ...faultTraits(name), name }, system, targets);
 }
 
 /** Undefined for a fault defined by the adapter. */

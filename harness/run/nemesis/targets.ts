@@ -10,8 +10,10 @@ export const targetWords = ['one', 'minority', 'majority', 'minority-third', 'pr
 /** These targets are used only on request. */
 export const namedOnly = ['follower', 'last-writer'] as const;
 
-/** A word, or node names. */
-export type TargetSpec = (typeof targetWords | typeof namedOnly)[number] | readonly NodeName[];
+type TargetWord = (typeof targetWords | typeof namedOnly)[number];
+
+/** A word, node names, or a word that applies to one role. */
+export type TargetSpec = TargetWord | readonly NodeName[] | { readonly role: string; readonly target: TargetWord };
 
 export interface Targets {
   /** In the order of the cluster; empty if none of the names exists. */
@@ -20,7 +22,8 @@ export interface Targets {
   readonly note?: string;
 }
 
-export const targetSchema = v.union([v.picklist([...targetWords, ...namedOnly]), v.array(v.string())]);
+const wordSchema = v.picklist([...targetWords, ...namedOnly]);
+export const targetSchema = v.union([wordSchema, v.array(v.string()), v.strictObject({ role: v.string(), target: wordSchema })]);
 
 /** Undefined if the value is neither a keyword nor a list of names. An absent value means `fallback`. */
 export function parseTargets(value: Json | undefined, fallback?: TargetSpec): TargetSpec | undefined {
@@ -66,6 +69,8 @@ export function chooseTargets(
     case 'all':
       return { nodes };
     default: {
+      // The caller has already narrowed `nodes` to the role.
+      if ('role' in spec) return chooseTargets(spec.target, nodes, primaries, random, isEligible);
       const unknown = spec.filter((name) => !nodes.includes(name));
       const note = `no such node: ${unknown.join(', ')}`;
       return { ...inOrder(nodes, spec), ...(unknown.length > 0 ? { note } : {}) };

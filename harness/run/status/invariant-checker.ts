@@ -5,6 +5,7 @@ import { faultCalls } from '../../../checkers/faults/fault-spans.ts';
 import type { History } from '../../../checkers/history/history.ts';
 import { list } from '../../../checkers/linearizability/explain/describe-operation.ts';
 import { plural } from '../../../checkers/plural.ts';
+import { groupBy } from '../../core/group-by.ts';
 import { damagedNodes } from '../nemesis/files/damaged-nodes.ts';
 import { type BrokenInvariant, brokenInvariants, type Period } from './invariants.ts';
 import { statusCoverage } from './status-coverage.ts';
@@ -24,7 +25,10 @@ export function invariantChecker(allLines: readonly StatusLine[], allow: readonl
       const lines = allLines.filter(({ node }) => !damaged.has(node));
       const samples = lines.filter(isSample);
       if (samples.length === 0) return { validity: 'unknown', summary: whyNoSamples(allLines) };
-      const broken = brokenInvariants(samples, membershipChanges(history));
+      const changes = membershipChanges(history);
+      const broken = [...groupBy(samples, ({ group }) => group).values()]
+        .flatMap((group) => brokenInvariants(group, changes))
+        .sort((a, b) => a.time - b.time);
       const forbidden = broken.filter(({ invariant }) => !allow.includes(invariant));
       return forbidden.length > 0 ? invalidResult(forbidden) : resultWithoutViolation(lines, broken);
     },

@@ -76,9 +76,10 @@ function hashes(samples: readonly StatusSample[]): Partial<StatusCoverage> {
   const compared = new Set<string>();
   for (const sample of samples) {
     if (sample.hashAt === undefined) continue;
-    const first = firsts.get(sample.hashAt) ?? sample;
-    firsts.set(sample.hashAt, first);
-    if (first.node !== sample.node || first.incarnation !== sample.incarnation) compared.add(sample.hashAt);
+    const position = JSON.stringify([sample.group, sample.hashAt]);
+    const first = firsts.get(position) ?? sample;
+    firsts.set(position, first);
+    if (first.node !== sample.node || first.incarnation !== sample.incarnation) compared.add(position);
   }
   if (compared.size > 0)
     return { checked: [`equal hashes at ${compared.size} ${compared.size === 1 ? 'index' : 'indexes'}`] };

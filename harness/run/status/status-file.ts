@@ -28,6 +28,7 @@ const lineSchema = v.pipe(
       ...stamp,
       generation: v.number(),
       incarnation: v.number(),
+      group: v.exactOptional(v.string()),
       term: v.exactOptional(v.number()),
       role: v.exactOptional(v.string()),
       commitIndex: v.exactOptional(v.number()),

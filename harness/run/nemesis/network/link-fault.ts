@@ -3,7 +3,7 @@
 
 import * as v from 'valibot';
 import type { Link, LinkRule } from '../../../core/environment.ts';
-import { linkName, linksOf } from '../../../core/links.ts';
+import { linkName, linksOf, refusedLinks } from '../../../core/links.ts';
 import {
   callKey,
   chooseNodes,
@@ -16,8 +16,12 @@ import {
 } from '../fault-context.ts';
 import { injectionsOn, scheduled } from '../fault-schedule.ts';
 import { type Fault, type FaultDescription, type FaultOutcome, restoreOrder } from '../nemesis.ts';
-import { parseTargets, type TargetSpec, targetSchema } from '../targets.ts';
+import { parseTargets, type TargetSpec, type Targets, targetSchema } from '../targets.ts';
 import { changeNet } from './change-net.ts';
+import { components } from './grudges.ts';
+import type { Random } from '../../../core/random.ts';
+import { chooseTwoRoles, type Groups, twoRoleInjections } from '../roles/role-links.ts';
+import { twoRoles } from '../roles/role-target.ts';
 
 /** Favor the leader's links. Rarely take all links, since that leaves none for other link faults. */
 const weights = { primaries: 4, one: 2, minority: 2, all: 1 };
@@ -29,6 +33,11 @@ const limitedCall = v.strictObject({
   targets: targetSchema,
   bytesPerSecond: v.pipe(v.number(), v.minValue(1)),
 });
+
+/** Groups of nodes, as the value of a call: only the links between the groups are affected. */
+const groupsSchema = v.array(v.array(v.string()));
+
+type LinkSpec = TargetSpec | typeof twoRoles | { readonly between: Groups };
 
 /** Calls: `{f: 'start-NAME', value: targets}` and `{f: 'stop-NAME'}`. `start-slow` also takes `{targets, bytesPerSecond}`. */
 export function linkFault(
@@ -43,24 +52,24 @@ export function linkFault(
   let invocations = 0;
 
   async function inject(
-    spec: TargetSpec,
+    spec: LinkSpec,
     bytesPerSecond: number | undefined,
     signal: AbortSignal,
   ): Promise<FaultOutcome> {
     if (rules.of(name) !== undefined) return skipped(`the ${name} fault is already active`);
     const random = stream.fork('harm').fork(callKey(context, invocations++)).source();
-    const targets = await chooseNodes(context, spec, random, signal);
+    const { links, between, ...targets } = await chooseLinks(context, spec, random, signal);
     const drawn = random.pick(kinds);
     const rule = bytesPerSecond === undefined ? drawn : ({ kind: 'limit', bytesPerSecond } as const);
-    const links = linksOf(nodeNames(environment), targets.nodes);
     const isFree = (link: Link) => rules.holder(link) === undefined;
     const targetLinks = links.filter(isFree);
     // Fall back on other links, or this fault could never run alongside faults that hold many links.
-    const isFallback = targetLinks.length === 0;
+    const isFallback = targetLinks.length === 0 && between === undefined;
     const free = isFallback ? linksOf(nodeNames(environment)).filter(isFree) : targetLinks;
     const notes = [targets.note ?? [], isFallback && free.length > 0 ? FALLBACK_NOTE : []].flat();
     const chosen = {
       targets: targets.nodes,
+      ...(between && { between }),
       ...(notes.length > 0 && { note: notes.join('; ') }),
       rule: { ...rule },
       ...heldByOthers(links.filter((link) => !free.includes(link))),
@@ -109,13 +118,28 @@ export function linkFault(
         const limited = v.safeParse(limitedCall, call.value);
         if (limited.success && description.needs?.includes('limit'))
           return inject(limited.output.targets, limited.output.bytesPerSecond, signal);
-        const spec = parseTargets(call.value);
+        const groups = v.safeParse(groupsSchema, call.value);
+        const spec = call.value === twoRoles ? twoRoles : (parseTargets(call.value) ?? (groups.success ? { between: groups.output } : undefined));
         return spec === undefined
           ? failed(`unknown targets ${JSON.stringify(call.value)}`)
           : inject(spec, undefined, signal);
       },
       restore: heal,
     },
-    ...scheduled(context, stream, injectionsOn(start, weights), { f: stop }),
+    ...scheduled(context, stream, [...twoRoleInjections(context, start), ...injectionsOn(start, weights)], { f: stop }),
   };
+}
+
+async function chooseLinks(
+  context: FaultContext,
+  spec: LinkSpec,
+  random: Random,
+  signal: AbortSignal,
+): Promise<Targets & { readonly links: readonly Link[]; readonly between?: Groups }> {
+  if (spec === twoRoles || (typeof spec === 'object' && 'between' in spec)) {
+    const between = spec === twoRoles ? chooseTwoRoles(context, random) : spec.between;
+    return { nodes: between.flat(), between, links: refusedLinks(components(between)) };
+  }
+  const targets = await chooseNodes(context, spec, random, signal);
+  return { ...targets, links: linksOf(nodeNames(context.environment), targets.nodes) };
 }

@@ -51,7 +51,7 @@ export const linkFaults: readonly FaultType[] = kinds.map(([name, colour, about,
     needs: rules.slice(0, 1).map(({ kind }) => kind),
     whyUnsupported: anySystem,
     minNodes: 2,
-    targets: 'nodes',
+    targets: 'links',
     effect: rules.some((rule) => 'delayMs' in rule && rule.delayMs >= isolatingDelayMs)
       ? 'isolates'
       : 'other',

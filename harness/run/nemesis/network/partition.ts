@@ -1,6 +1,7 @@
 // Cuts links between nodes, in many shapes, and heals them. Cuts and heals count only if probes confirm them.
 
 import type { NodeName } from '../../../core/environment.ts';
+import { clientNodes } from '../../../core/roles.ts';
 import { elapsedMs } from '../../../core/time/clock.ts';
 import {
   callKey,
@@ -17,9 +18,12 @@ import { type Injection, injectionsOn, scheduled } from '../fault-schedule.ts';
 import { anySystem, firewallRules } from '../fault-traits.ts';
 import { hostInjections } from '../hosts.ts';
 import { type Fault, type FaultDescription, type FaultOutcome, restoreOrder } from '../nemesis.ts';
+import { distinctRoles, withinRole } from '../roles/role-context.ts';
+import { chooseTwoRoles, extendToOtherRoles, twoRoleInjections, withoutQuorum } from '../roles/role-links.ts';
+import { parseRoleTarget, twoRoles } from '../roles/role-target.ts';
 import { changeNet } from './change-net.ts';
 import { cutLinks } from './cut-links.ts';
-import { grudgeJson, withoutMajority } from './grudges.ts';
+import { describeGrudge, grudgeJson } from './grudges.ts';
 import { needsLeader, parseShape, planPartition, type Shape, type ShapeName } from './partition-shapes.ts';
 
 const description: FaultDescription = {
@@ -68,23 +72,27 @@ function make(context: FaultContext): Fault {
   const stream = context.stream.fork('nemesis/partition');
   const isRunning = (name: NodeName) => context.nodeStates.state(name) === 'running';
   const possible = injections.filter(({ call }) => nodes.length > 2 || !needThreeNodes.includes(call.value));
+  const served = clientNodes({ nodes, roles: context.system.roles });
   let invocations = 0;
   let minority: readonly NodeName[] = [];
 
-  async function start(shape: Shape, signal: AbortSignal): Promise<FaultOutcome> {
+  async function start(shape: Shape, roleName: string | undefined, signal: AbortSignal): Promise<FaultOutcome> {
+    const role = distinctRoles(context).find(({ name }) => name === roleName);
     const isReplacing = links.areCut();
     if (isReplacing && !replacesOthers(shape)) return skipped('a partition is already active');
     const leaders =
       shape === 'last-writer'
         ? lastWriters(context)
         : needsLeader(shape)
-          ? await leadersOfMajority(signal)
+          ? await leadersOfMajority(role ? withinRole(context, role.name) : context, signal)
           : [];
     if (leaders === undefined) return skipped('the other nodes have no leader');
     const random = stream.fork('shape').fork(callKey(context, invocations++)).source();
-    const { grudge, note } = planPartition(shape, nodes, leaders[0], random, isRunning);
-    const isolated = withoutMajority(grudge, nodes);
-    const clients = context.cutClients === true ? isolated : [];
+    const planned = planPartition(shape, role?.nodes ?? nodes, leaders[0], random, isRunning);
+    const grudge = role ? extendToOtherRoles(context, role, planned.grudge, random) : planned.grudge;
+    const note = role ? describeGrudge(grudge) : planned.note;
+    const isolated = withoutQuorum(context, grudge);
+    const clients = context.cutClients === true ? isolated.filter((node) => served.includes(node)) : [];
     const chosen = {
       shape,
       ...(note === undefined ? {} : { note }),
@@ -107,10 +115,10 @@ function make(context: FaultContext): Fault {
   }
 
   /** Waits for a new leader, since an isolated one may still claim leadership. Returns undefined on timeout. */
-  async function leadersOfMajority(signal: AbortSignal): Promise<readonly NodeName[] | undefined> {
+  async function leadersOfMajority(within: FaultContext, signal: AbortSignal): Promise<readonly NodeName[] | undefined> {
     const startedAt = timer.now();
     for (;;) {
-      const claims = await runningLeaders(context, signal);
+      const claims = await runningLeaders(within, signal);
       const others = links.areCut() ? claims.filter((name) => !minority.includes(name)) : claims;
       if (others.length > 0 || claims.length === 0) return others;
       if (signal.aborted || elapsedMs(timer, startedAt) > electionTimeoutMs) return undefined;
@@ -134,14 +142,16 @@ function make(context: FaultContext): Fault {
       restoreOrder: restoreOrder.net,
       async invoke(call, signal) {
         if (call.f === 'stop-partition') return stop();
-        const shape = parseShape(call.value);
+        const { role, target = call.value } = parseRoleTarget(call.value) ?? {};
+        const random = stream.fork('roles').fork(callKey(context, invocations)).source();
+        const shape = parseShape(target === twoRoles ? chooseTwoRoles(context, random) : target);
         return shape === undefined
           ? failed(`unknown shape ${JSON.stringify(call.value)}`)
-          : start(shape, signal);
+          : start(shape, role, signal);
       },
       restore: stop,
     },
-    ...scheduled(context, stream, [...hostInjections(context, 'start-partition', 'links'), ...possible], {
+    ...scheduled(context, stream, [...hostInjections(context, 'start-partition', 'links'), ...twoRoleInjections(context, 'start-partition'), ...possible], {
       f: 'stop-partition',
     }),
   };

@@ -1,0 +1,45 @@
+// The roles of a system whose nodes differ, such as application servers and their database. Pure.
+
+import type { NodeName } from './environment.ts';
+
+export interface Role {
+  readonly name: string;
+  readonly nodes: readonly NodeName[];
+  /** Those of its nodes to which clients connect. */
+  readonly clientNodes: readonly NodeName[];
+  /** Its nodes do their work and exit before clients start, so faults leave them alone. */
+  readonly isOneShot?: true;
+}
+
+interface Cluster {
+  readonly nodes: readonly NodeName[];
+  /** Absent if all nodes are alike. */
+  readonly roles?: readonly Role[] | undefined;
+}
+
+/** The nodes to which clients connect. */
+export function clientNodes({ nodes, roles }: Cluster): readonly NodeName[] {
+  return roles?.flatMap((role) => role.clientNodes) ?? nodes;
+}
+
+/** The roles, each with only those of its nodes that are in `nodes`. Roles that have none are left out. */
+export function rolesAmong<R extends Role>(roles: readonly R[], nodes: readonly NodeName[]): readonly R[] {
+  const among = (some: readonly NodeName[]) => some.filter((node) => nodes.includes(node));
+  return roles
+    .map((role) => ({ ...role, nodes: among(role.nodes), clientNodes: among(role.clientNodes) }))
+    .filter((role) => role.nodes.length > 0);
+}
+
+/** Such as `app (app-1, app-2; serves clients), db`. */
+export function describeRoles(roles: readonly Role[]): string {
+  return roles
+    .map(({ name, nodes, clientNodes: served, isOneShot }) => {
+      const facts = [
+        nodes.join() === name ? [] : nodes.join(', '),
+        served.length === 0 ? [] : served.length < nodes.length ? `clients use ${served.join(', ')}` : 'serves clients',
+        isOneShot ? 'runs once' : [],
+      ].flat();
+      return facts.length === 0 ? name : `${name} (${facts.join('; ')})`;
+    })
+    .join(', ');
+}
