@@ -192,8 +192,12 @@ describe('coverage', () => {
         validity: 'valid',
         summary,
       });
-      expect((await check(['read'], [partition], read, ...outage, heal, failedRead)).validity).toBe('unknown');
-      expect((await check(['read'], [partition], failedRead, ...outage, heal, read)).validity).toBe('unknown');
+      expect((await check(['read'], [partition], read, ...outage, heal, failedRead)).validity).toBe(
+        'unknown',
+      );
+      expect((await check(['read'], [partition], failedRead, ...outage, heal, read)).validity).toBe(
+        'unknown',
+      );
     }
   });
 

@@ -65,7 +65,7 @@ await describeDocker('a node in a container', (engine) => {
       name: 'n1',
       machine,
       ports: new Map([['client', { inside: 7000, published: { host: '127.0.0.1', port: 1 } }]]),
-      addressOf: () => '127.0.0.1',
+      addressOf: () => ({ host: '127.0.0.1', port: 7000 }),
       directory: join(directory, 'n1'),
       limits,
       diskIsLimited: true,

@@ -41,7 +41,7 @@ interface DockerNodeParts {
   /** For each port its number in the container, and the published address for the controller. */
   readonly ports: ReadonlyMap<PortName, { readonly inside: number; readonly published: Address }>;
   /** The address at which this node's process reaches another node. */
-  readonly addressOf: (node: NodeName) => string;
+  readonly addressOf: (node: NodeName, port: PortName) => Address;
   /** The node's directory in the run directory. */
   readonly directory: string;
   readonly limits: SignalLimits;
@@ -132,7 +132,8 @@ export class DockerNode implements Node {
   }
 
   peer(name: NodeName, port: PortName): Address {
-    return { host: this.#parts.addressOf(name), port: this.#port(port).inside };
+    this.#port(port);
+    return this.#parts.addressOf(name, port);
   }
 
   argvOf(source: string): readonly string[] {

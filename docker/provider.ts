@@ -17,6 +17,7 @@ import type {
 } from '../harness/core/environment.ts';
 import { errorText } from '../harness/core/error-text.ts';
 import { EnvironmentError, ImpossibleFaultError, throwIfAborted } from '../harness/core/errors.ts';
+import { imagesOfNode } from '../harness/core/images/node-container.ts';
 import type { SignalLimits } from '../harness/core/process/running-node.ts';
 import { whyNoSyscallFault } from '../harness/core/syscall-faults.ts';
 import { awaitReachable } from '../harness/network/links/client-probe.ts';
@@ -38,6 +39,7 @@ import { type Helper, startHelper } from './links/helper-container.ts';
 import { whyNoClockBinary } from './machines/clock/clock-in-container.ts';
 import { faketimeRefusal, whyPackageOutOfReach } from './machines/clock/faketime-reach.ts';
 import type { ClockRequest } from './machines/clock/node-clock.ts';
+import { mountsToFill } from './machines/container-mounts.ts';
 import { ImageMachine } from './machines/image-machine.ts';
 import { type LossyDisk, startLossyDisk } from './machines/lossy-disk.ts';
 import { Machine } from './machines/machine.ts';
@@ -108,8 +110,10 @@ async function up(wanted: Wanted, options: DockerOptions): Promise<Environment> 
   const [engine, ...others] = engines;
   if (engine.config.problem !== undefined) note(engine.config.problem);
   const software = softwareOf(wanted.software);
-  const hasOwnImage = software !== 'register' && software.images !== undefined;
-  const mount = wanted.folder === undefined || hasOwnImage ? undefined : mountOf(wanted.folder, engine);
+  const { images: own, containers }: NodeSoftware = software === 'register' ? {} : software;
+  const allHaveImages =
+    own !== undefined && nodes.every((node) => containers === undefined || node in containers);
+  const mount = wanted.folder === undefined || allHaveImages ? undefined : mountOf(wanted.folder, engine);
   const directory = resolve(wanted.directory);
   await mkdir(join(directory, 'nodes'), { recursive: true });
   const stopwatch = new Stopwatch();
@@ -156,14 +160,18 @@ async function up(wanted: Wanted, options: DockerOptions): Promise<Environment> 
       ...images.versions,
     },
   });
-  const parts: Parts = { wanted, options, note, engineOf, labelled, prefix, directory, images };
+  const parts: Parts = { wanted, options, note, engineOf, labelled, prefix, directory, images, containers };
   try {
-    const network = await makeNetwork(engines, { name: prefix, run, labels: labelled('network') });
+    const network = await makeNetwork(engines, {
+      name: prefix,
+      run,
+      labels: labelled('network'),
+      isIpv4Only: containers !== undefined,
+    });
     const disks = await makeDisks(parts);
     stopwatch.lap('network');
     throwIfAborted(signal);
-    const inside = new Map(wanted.ports.map((port, index) => [port, firstPort + index]));
-    const helpers = await startHelpers(parts, network, [...inside.values()], disks.length > 0, (reason) =>
+    const helpers = await startHelpers(parts, network, disks.length > 0, (reason) =>
       environment.isLost(reason, wanted.onLost ?? note),
     );
     stopwatch.lap('helpers');
@@ -179,7 +187,6 @@ async function up(wanted: Wanted, options: DockerOptions): Promise<Environment> 
     environment.nodes = await startNodes(parts, {
       helpers,
       disks,
-      inside,
       ...(mount === undefined ? {} : { mount }),
       namesHosts: others.length > 0,
     });
@@ -205,6 +212,14 @@ interface Parts {
   readonly prefix: string;
   readonly directory: string;
   readonly images: RunImages;
+  readonly containers: NodeSoftware['containers'];
+}
+
+/** The numbers of a node's ports inside its container. */
+function portsOf({ wanted }: Parts, node: string): ReadonlyMap<PortName, number> {
+  return new Map(
+    wanted.ports.map((port, index) => [port, wanted.fixedPorts?.[node]?.[port] ?? firstPort + index]),
+  );
 }
 
 const volumeOf = ({ prefix }: Parts, node: string) => `${prefix}-${node}-data`;
@@ -248,12 +263,11 @@ async function makeDisks(parts: Parts): Promise<readonly LossyDisk[]> {
 async function startHelpers(
   parts: Parts,
   network: string,
-  ports: readonly number[],
   hasDisks: boolean,
   onLost: (reason: string) => void,
 ): Promise<readonly Helper[]> {
-  const { wanted, engineOf, labelled, prefix, directory, images } = parts;
-  const needsToolbox = typeof images.nodes !== 'string';
+  const { wanted, engineOf, labelled, prefix, directory, images, containers } = parts;
+  const needsToolbox = images.own.length > 0;
   await Promise.all(
     (needsToolbox ? wanted.nodes : []).map((name) =>
       makeVolume(engineOf(name), {
@@ -269,8 +283,10 @@ async function startHelpers(
         container: `${prefix}-${name}-net`,
         node: name,
         image: images.helper,
+        hostname: containers?.[name]?.hostname,
+        aliases: containers?.[name]?.aliases,
         network,
-        ports,
+        ports: [...portsOf(parts, name).values()],
         ...(hasDisks ? {} : { volume: volumeOf(parts, name) }),
         ...(needsToolbox && { toolboxVolume: toolboxOf(parts, name) }),
         labels: labelled('helper', name),
@@ -290,15 +306,13 @@ async function startHelpers(
 interface NodeParts {
   readonly helpers: readonly Helper[];
   readonly disks: readonly LossyDisk[];
-  /** The numbers of the ports inside the containers. */
-  readonly inside: ReadonlyMap<PortName, number>;
   readonly mount?: { readonly source: string; readonly target: string };
   /** With several engines, each node names its own. */
   readonly namesHosts: boolean;
 }
 
-function startNodes(parts: Parts, { helpers, disks, inside, mount, namesHosts }: NodeParts) {
-  const { wanted, options, engineOf, labelled, prefix, directory, images } = parts;
+function startNodes(parts: Parts, { helpers, disks, mount, namesHosts }: NodeParts) {
+  const { wanted, options, engineOf, labelled, prefix, directory, images, containers } = parts;
   const { nodes, needs } = wanted;
   const helperOf = new Map(nodes.map((name, index) => [name, helpers[index] as Helper]));
   return Promise.all(
@@ -313,16 +327,27 @@ function startNodes(parts: Parts, { helpers, disks, inside, mount, namesHosts }:
         hasClockBinary: clock !== undefined && clock.whyFaketime === undefined,
         ...(options.memoryMiB === undefined ? {} : { memoryBytes: options.memoryMiB * 2 ** 20 }),
       };
+      const own = imagesOfNode(images.own, containers, name);
       return DockerNode.up({
         name,
         lossyDisk: disks[index],
         ...(namesHosts ? { host: nameOf(engineOf(name)) } : {}),
         machine:
-          typeof images.nodes === 'string'
-            ? new Machine({ ...common, image: images.nodes, ...defined({ mount }) })
-            : new ImageMachine({ ...common, images: images.nodes, toolboxVolume: toolboxOf(parts, name) }),
-        ports: publishedPorts(inside, helper),
-        addressOf: (other) => helperOf.get(other)?.addresses.v4 ?? unknownNode(other, nodes),
+          own.length === 0
+            ? new Machine({ ...common, image: images.plain, ...defined({ mount }) })
+            : new ImageMachine({
+                ...common,
+                images: own,
+                toolboxVolume: toolboxOf(parts, name),
+                prefix,
+                own: containers?.[name],
+                copies: mountsToFill(containers ?? {}, name),
+              }),
+        ports: publishedPorts(portsOf(parts, name), helper),
+        addressOf: (other, port) => ({
+          host: helperOf.get(other)?.addresses.v4 ?? unknownNode(other, nodes),
+          port: portsOf(parts, other).get(port) ?? 0,
+        }),
         directory: join(directory, 'nodes', name),
         limits: { ...defaultLimits, ...options.limits },
         diskIsLimited: limitsDisk(parts),

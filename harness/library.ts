@@ -9,7 +9,7 @@ export type {
   StoreNode,
   StoreStatus,
 } from '../cluster/adapter/adapter.ts';
-export { storeSystem } from '../cluster/adapter/adapter-system.ts';
+export { storeSystem } from '../cluster/adapter/store-system.ts';
 
 import { type ConfigFile, type GateConfig, refuseMisshapenGate } from './campaigns/gate/gate-config.ts';
 import { writeReports } from './check/write-reports.ts';

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Node } from '../../harness/core/environment.ts';
 import type { System } from '../../harness/core/system.ts';
 import type { Store, StoreNode } from './adapter.ts';
-import { storeSystem } from './adapter-system.ts';
+import { storeSystem } from './store-system.ts';
 
 let server: Server;
 let port = 0;

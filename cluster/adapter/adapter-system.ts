@@ -1,4 +1,4 @@
-// Builds a `System` from an adapter's functions.
+// Builds a `System` from the functions of an adapter whose nodes are all alike.
 
 import { dirname } from 'node:path';
 import type { Node } from '../../harness/core/environment.ts';
@@ -20,21 +20,22 @@ import { systemFaults } from './nodes/store-faults.ts';
 import { actOnProcess } from './nodes/store-processes.ts';
 import { parseStatus } from './nodes/store-status.ts';
 import { findApart } from './startup/find-apart.ts';
+import type { Placement } from './startup/placement.ts';
 import { StoreCluster } from './startup/store-cluster.ts';
 import { unknownFieldWarnings } from './unknown-fields.ts';
-import { validateStore } from './validate-adapter.ts';
 
-/**
- * Turns an adapter into a `System`. `directory` contains the store's binary and everything that it needs. `image` replaces the
- * image of the newest version.
- */
-export function storeSystem<Connection = StoreNode>(
+interface AdapterOptions {
+  readonly directory?: string | undefined;
+  readonly image?: string | undefined;
+  /** Set if the adapter is one role of a system. */
+  readonly placement?: Placement;
+}
+
+/** The adapter must have passed `validateStore`. See `storeSystem` for the options. */
+export function adapterSystem<Connection = StoreNode>(
   given: Store<Connection>,
-  directory?: string,
-  image?: string,
+  { directory, image, placement }: AdapterOptions,
 ): System {
-  const problem = validateStore(given);
-  if (problem !== undefined) throw new UsageError(`the adapter ${problem}`);
   const pool = given.client && new ClientPool(given as unknown as Store);
   const store: Store<Connection> = withNodeNames(
     (pool === undefined ? given : withClientProcess(given as unknown as Store, pool)) as Store<Connection>,
@@ -47,7 +48,7 @@ export function storeSystem<Connection = StoreNode>(
     Object.keys({ ...calls, ...(object === 'kv' && 'watch' in calls && { poll: true }) }),
   ]);
   const { software, ...releases } = adapterSoftware(given, directory, image);
-  const cluster = new StoreCluster(store, ports, releases);
+  const cluster = new StoreCluster(store, ports, releases, placement);
   const viewOf = (node: Node): StoreNode => cluster.viewOf(node);
   const seen = observations(store, cluster);
 

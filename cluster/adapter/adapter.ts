@@ -24,6 +24,10 @@ export interface StoreEndpoint {
 /** A node, as seen by its server process and by its clients. */
 export interface StoreNode extends StoreEndpoint {
   readonly name: string;
+  /** The node's role; empty if the adapter has none. `number`, `peers` and `nodes` count only the nodes of this role. */
+  readonly role: string;
+  /** The nodes of each role, such as `roles.db[0].client`. */
+  readonly roles: Readonly<Record<string, readonly (StorePorts & { readonly name: string })[]>>;
   /** 1 for the first node, 2 for the second, and so on. */
   readonly number: number;
   /** The addresses to listen on: `client` for clients, `peer` for the other nodes, and those named in `ports`. */

@@ -52,7 +52,8 @@ const knownFields: Readonly<Record<keyof Store, true>> = {
   cas: true,
   objects: true,
 };
-const fields: readonly string[] = Object.keys(knownFields);
+export const adapterFields: readonly string[] = Object.keys(knownFields);
+const fields = [...adapterFields, 'roles', 'compose', 'clients'];
 
 /** Names that other tools use for an adapter's fields. */
 const synonyms: Readonly<Record<string, keyof Store>> = {

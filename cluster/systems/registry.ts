@@ -3,7 +3,7 @@
 import { UsageError } from '../../harness/core/errors.ts';
 import type { System } from '../../harness/core/system.ts';
 import type { Store } from '../adapter/adapter.ts';
-import { storeSystem } from '../adapter/adapter-system.ts';
+import { storeSystem } from '../adapter/store-system.ts';
 import { primaryBackupSystem } from '../primary-backup/primary-backup-system.ts';
 import type { Consistency } from '../server/request.ts';
 import { dqlite } from './dqlite/dqlite.ts';

@@ -31,10 +31,8 @@ interface AttachedParts {
 const lastLines = 20;
 const removalMs = 1_000;
 
-type JoinOptions = Pick<
-  AttachedNodeParts,
-  'network' | 'portNumber' | 'reach' | 'record' | 'onUnexpectedExit' | 'note'
-> & {
+type JoinOptions = Pick<AttachedNodeParts, 'network' | 'reach' | 'record' | 'onUnexpectedExit' | 'note'> & {
+  readonly portOf: (port: string, target: Target) => number;
   /** The helper image. */
   readonly image: string;
   readonly labels: Readonly<Record<string, string>>;
@@ -93,6 +91,7 @@ export class AttachedEnvironment implements Environment {
       engine,
       target,
       helper,
+      portNumber: (port) => shared.portOf(port, target),
       addressOf: (name) => this.nodes.find((one) => one.name === name)?.addresses.v4 ?? '',
       ...(clock === undefined ? {} : { clock }),
       reapply: (name) => this.net.reapply(name),

@@ -1,25 +1,21 @@
-// Finds the running containers of a Docker Compose project. It calls the user's own Compose binary, so that files,
-// variables and project names are resolved as usual.
+// Finds the running containers of a Docker Compose project.
 
-import { execa } from 'execa';
 import type { NodeName } from '../../harness/core/environment.ts';
 import { EnvironmentError } from '../../harness/core/errors.ts';
+import { runCompose } from '../compose/compose-command.ts';
 import { Engine } from '../engine/engine.ts';
 
 export interface ComposeProject {
-  readonly file?: string;
+  readonly file?: string | readonly string[];
   readonly project?: string;
 }
-
-const programs = [['docker', 'compose'], ['docker-compose']] as const;
-const timeoutMs = 60_000;
 
 /**
  * Container IDs by service name, with a number added if a service has several containers. Throws EnvironmentError if none
  * is running.
  */
 export async function composeContainers(wanted: ComposeProject): Promise<ReadonlyMap<NodeName, string>> {
-  const ids = (await compose(wanted, ['ps', '-q'])).split('\n').filter((id) => id !== '');
+  const ids = await containerIds(wanted);
   const engine = await Engine.open();
   const found = await Promise.all(ids.map((id) => engine.look(id)));
   const running = found.flatMap((facts) => {
@@ -42,23 +38,19 @@ export const composeLabel = 'com.docker.compose';
 /** db2 before db10. */
 const byName = new Intl.Collator('en', { numeric: true });
 
-async function compose({ file, project }: ComposeProject, words: readonly string[]): Promise<string> {
-  const options = [
-    ...(file === undefined ? [] : ['--file', file]),
+async function containerIds({ file, project }: ComposeProject): Promise<readonly string[]> {
+  const result = await runCompose([
+    ...[file ?? []].flat().flatMap((each) => ['--file', each]),
     ...(project === undefined ? [] : ['--project-name', project]),
-  ];
-  for (const [program, ...first] of programs) {
-    const ask = (...argv: string[]) =>
-      execa(program, [...first, ...argv], { reject: false, timeout: timeoutMs });
-    if ((await ask('version', '--short')).failed) continue;
-    const done = await ask(...options, ...words);
-    if (!done.failed) return done.stdout;
-    const said = done.stderr.replaceAll(/\s+/g, ' ').trim();
+    'ps',
+    '-q',
+  ]);
+  if (result === undefined)
     throw new EnvironmentError(
-      `${[program, ...first].join(' ')} could not list its containers: ${said === '' ? done.shortMessage : said}; use --compose-file if the file is in another directory`,
+      'neither "docker compose" nor "docker-compose" works here; --env containers does not need them',
     );
-  }
+  if (!result.failed) return result.stdout.split('\n').filter((id) => id !== '');
   throw new EnvironmentError(
-    'neither "docker compose" nor "docker-compose" works here; --env containers does not need them',
+    `${result.command} could not list its containers: ${result.stderr.replaceAll(/\s+/g, ' ').trim()}; use --compose-file if the file is in another directory`,
   );
 }

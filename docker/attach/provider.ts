@@ -96,12 +96,15 @@ async function up(wanted: Wanted, options: AttachOptions): Promise<Environment> 
   await releaseHeld(engine);
   const targets = await findTargets(engine, wanted.nodes, options.find);
   const network = commonNetwork(targets);
-  const given = {
-    ...wanted.usualPorts,
-    ...(options.clientPort === undefined ? {} : { client: options.clientPort }),
+  const served = targets.filter(({ node }) => wanted.clientNodes?.includes(node) ?? true);
+  const portOf = (port: string, target: Target): number => {
+    const { clientPort } = options;
+    const given = { ...wanted.usualPorts, ...wanted.fixedPorts?.[target.node] };
+    if (!served.includes(target)) return given[port] ?? 0;
+    return portNumber(port, { ...given, ...(clientPort !== undefined && { client: clientPort }) }, served);
   };
   const reach = wanted.ports.includes('client')
-    ? await wayToClients(engine, targets, network, portNumber('client', given, targets))
+    ? await wayToClients(engine, served, network, (target) => portOf('client', target))
     : noClients;
   const { methods, problem: clockless } = await chooseClockMethods(engine, targets);
   const changesClocks = wanted.needs?.includes('clock') === true;
@@ -159,7 +162,7 @@ async function up(wanted: Wanted, options: AttachOptions): Promise<Environment> 
       labels,
       clockMethods,
       limitsCpu,
-      portNumber: (port) => portNumber(port, given, targets),
+      portOf,
       reach,
       record,
       onUnexpectedExit,
@@ -181,7 +184,7 @@ async function wayToClients(
   { host }: Engine,
   targets: readonly Target[],
   network: string,
-  port: number,
+  portOf: (target: Target) => number,
 ): Promise<AttachedNodeParts['reach']> {
   const ways: readonly AttachedNodeParts['reach'][] = [
     (target, number) => ({ host: target.networks.get(network)?.v4 ?? '', port: number }),
@@ -189,13 +192,14 @@ async function wayToClients(
   ];
   let silent: readonly Target[] = [];
   for (const way of ways) {
-    const answered = await Promise.all(targets.map((target) => answers(way(target, port))));
+    const answered = await Promise.all(targets.map((target) => answers(way(target, portOf(target)))));
     silent = targets.filter((_, i) => answered[i] !== true);
     if (silent.length === 0) return way;
   }
   const names = silent.map(({ container }) => container).join(', ');
+  const ports = [...new Set(silent.map(portOf))].join(' or ');
   throw new EnvironmentError(
-    `nothing responds on port ${port} of ${names}; specify the store's nodes with --nodes and their port with --client-port`,
+    `nothing responds on port ${ports} of ${names}; specify the store's nodes with --nodes and their port with --client-port`,
   );
 }
 

@@ -7,6 +7,8 @@ interface NetworkOptions {
   readonly name: string;
   /** The run's mark, from which the private IPv6 prefix is derived. */
   readonly run: string;
+  /** Set for services that expect a Compose network, which has no IPv6. */
+  readonly isIpv4Only?: boolean;
   readonly labels: Readonly<Record<string, string>>;
 }
 
@@ -38,25 +40,24 @@ async function createOverlay(engine: Engine, { name, labels }: NetworkOptions): 
   return name;
 }
 
-async function createBridge(engine: Engine, { name, run, labels }: NetworkOptions): Promise<string> {
+async function createBridge(
+  engine: Engine,
+  { name, run, labels, isIpv4Only }: NetworkOptions,
+): Promise<string> {
   const base = {
     Name: name,
     Driver: 'bridge',
     CheckDuplicate: true,
     Labels: { ...labels },
   };
-  try {
-    await engine.attempt(`create the network ${name}`, (docker) =>
-      docker.createNetwork({
-        ...base,
-        EnableIPv6: true,
-        IPAM: { Driver: 'default', Config: [{ Subnet: uniqueLocalPrefix(run) }] },
-      }),
-    );
-  } catch {
-    // The engine has no IPv6.
-    await engine.attempt(`create the network ${name}`, (docker) => docker.createNetwork(base));
-  }
+  const create = (more: object) =>
+    engine.attempt(`create the network ${name}`, (docker) => docker.createNetwork({ ...base, ...more }));
+  const ipv6 = {
+    EnableIPv6: true,
+    IPAM: { Driver: 'default', Config: [{ Subnet: uniqueLocalPrefix(run) }] },
+  };
+  // The engine may have no IPv6.
+  await (isIpv4Only === true ? create({}) : create(ipv6).catch(() => create({})));
   return name;
 }
 

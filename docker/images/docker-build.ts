@@ -13,6 +13,7 @@ export interface ClientBuild {
   readonly dockerfile: string;
   readonly context: string;
   readonly buildArguments: Readonly<Record<string, string>>;
+  readonly target?: string | undefined;
   readonly labels: Readonly<Record<string, string>>;
   readonly signal: AbortSignal;
 }
@@ -28,7 +29,7 @@ export function needsClient(dockerfile: string): boolean {
 
 /** Returns the image ID. Throws EnvironmentError with the end of the build's output. */
 export async function buildWithClient(engine: Engine, build: ClientBuild): Promise<string> {
-  const { dockerfile, context, buildArguments, labels, signal } = build;
+  const { dockerfile, context, buildArguments, target, labels, signal } = build;
   const directory = await mkdtemp(join(tmpdir(), 'faultline-build-'));
   const idFile = join(directory, 'id');
   const pairs = (flag: string, values: Readonly<Record<string, string>>) =>
@@ -39,6 +40,7 @@ export async function buildWithClient(engine: Engine, build: ClientBuild): Promi
     `--iidfile=${idFile}`,
     '--network=host',
     ...pairs('--build-arg', buildArguments),
+    ...(target === undefined ? [] : [`--target=${target}`]),
     ...pairs('--label', labels),
     context,
   ];

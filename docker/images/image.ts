@@ -2,7 +2,7 @@
 
 import { dirname } from 'node:path';
 import { Readable } from 'node:stream';
-import type { NodeSoftware } from '../../harness/core/environment.ts';
+import type { ImageBuild, NodeSoftware } from '../../harness/core/environment.ts';
 import { EnvironmentError } from '../../harness/core/errors.ts';
 import { type Engine, statusOf } from '../engine/engine.ts';
 import { inputsLabel } from '../engine/labels.ts';
@@ -68,10 +68,7 @@ export async function ensureToolbox(
 /** Builds a user's Dockerfile. With `ARG BASE=…`, it is built on the same base as the other images. */
 export async function buildDockerfile(
   engine: Engine,
-  {
-    dockerfile,
-    context = dirname(dockerfile),
-  }: { readonly dockerfile: string; readonly context: string | undefined },
+  { dockerfile, context = dirname(dockerfile), args = {}, target }: ImageBuild,
   { base: asked, note, signal }: Omit<ImageOptions, 'software'>,
 ): Promise<BaseImage> {
   const inputs = await ownInputs(dockerfile);
@@ -80,13 +77,14 @@ export async function buildDockerfile(
     defaultBase === undefined
       ? undefined
       : await ensureBase(engine, { asked, byDefault: defaultBase, note, signal });
-  if (!needsClient(inputs.dockerfile))
+  if (!needsClient(inputs.dockerfile) && Object.keys(args).length === 0 && target === undefined)
     return ensureBuilt(engine, { name: 'own', inputs, base, note, signal });
   note(`building ${dockerfile}`);
   const id = await buildWithClient(engine, {
     dockerfile,
     context,
-    buildArguments: { ...engine.buildProxies(), ...(base && { BASE: base.name }) },
+    buildArguments: { ...engine.buildProxies(), ...(base && { BASE: base.name }), ...args },
+    target,
     labels: { [inputsLabel]: 'dockerfile' },
     signal,
   });

@@ -1,5 +1,6 @@
 // Prepares the images of one run on all of its engines: the helper's and the nodes'.
 
+import { defined } from '../../harness/core/defined.ts';
 import type { Engine } from '../engine/engine.ts';
 import { copyImage } from './copy-image.ts';
 import { ensureImage, ensureToolbox, type ImageOptions } from './image.ts';
@@ -7,8 +8,10 @@ import { ensureStoreImages, type StoreImage } from './store-image.ts';
 
 export interface RunImages {
   readonly helper: string;
-  /** The name of an image that Faultline built, or the store's own images, oldest first. */
-  readonly nodes: string | readonly StoreImage[];
+  /** The store's own images, oldest first. */
+  readonly own: readonly StoreImage[];
+  /** The image that Faultline built for nodes that run none of those. */
+  readonly plain: string;
   /** Names and digests, for the run's record. */
   readonly versions: Readonly<Record<string, string>>;
 }
@@ -26,21 +29,34 @@ export async function prepareImages(
     const nodes = await ensureStoreImages(engine, software, options);
     const toolbox = await ensureToolbox(engine, options);
     const helper = await ensureImage(engine, { ...options, software: 'register', base: toolbox.name });
-    await distribute(helper.name, ...nodes.map(({ id }) => id));
-    return { helper: helper.name, nodes, versions: imageVersions(nodes) };
+    const { containers, packages, dockerfile, context } = software;
+    const needsPlain = containers !== undefined && (packages ?? dockerfile) !== undefined;
+    const plain = needsPlain
+      ? await ensureImage(engine, { ...options, software: defined({ packages, dockerfile, context }) })
+      : helper;
+    await distribute(helper.name, plain.name, ...nodes.map(({ id }) => id));
+    return {
+      helper: helper.name,
+      own: nodes,
+      plain: plain.name,
+      versions: imageVersions(nodes, containers !== undefined),
+    };
   }
   const helper = await ensureImage(engine, { ...options, software: 'register' });
   const { name, id, base } =
     software === 'register' ? helper : await ensureImage(engine, { ...options, software });
   await distribute(helper.name, name);
   const versions = { image: `${name} (${id})`, ...(base && { 'base image': `${base.name} (${base.id})` }) };
-  return { helper: helper.name, nodes: name, versions };
+  return { helper: helper.name, own: [], plain: name, versions };
 }
 
-/** `image` is the newest one, which is the one under test. */
+/** `image` is what is under test: the newest one, or with `hasRoles` all of them. */
 export function imageVersions(
   images: readonly Pick<StoreImage, 'name' | 'id'>[],
+  hasRoles = false,
 ): Readonly<Record<string, string>> {
-  const [image = '', ...older] = images.map(({ name, id }) => `${name} (${id})`).toReversed();
+  const texts = images.map(({ name, id }) => `${name} (${id})`);
+  if (hasRoles) return { image: texts.join(', ') };
+  const [image = '', ...older] = texts.toReversed();
   return { image, ...(older.length > 0 && { 'older images': older.join(', ') }) };
 }

@@ -37,12 +37,13 @@ export async function ensureStoreImages(
 export async function ensureStoreImage(
   engine: Engine,
   name: string,
-  { images = [], dockerfile, context }: NodeSoftware,
+  { images = [], dockerfile, context, builds = {}, containers }: NodeSoftware,
   options: Options,
 ): Promise<StoreImage> {
-  const isBuilt = dockerfile !== undefined && name === images.at(-1);
-  const id = isBuilt
-    ? (await buildDockerfile(engine, { dockerfile, context }, options)).id
+  const isLastBuilt = dockerfile !== undefined && containers === undefined && name === images.at(-1);
+  const build = isLastBuilt ? { dockerfile, context } : builds[name];
+  const id = build
+    ? (await buildDockerfile(engine, build, options)).id
     : await (isImageArchive(name) ? loadArchive : findOrPull)(engine, name, options);
   const { Config } = await engine.attempt(`inspect the image ${name}`, (docker) =>
     docker.getImage(id).inspect(),

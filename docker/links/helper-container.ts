@@ -14,6 +14,10 @@ import { dataMount } from '../machines/machine.ts';
 interface HelperOptions {
   readonly container: string;
   readonly node: string;
+  /** Default: the node's name. */
+  readonly hostname?: string | undefined;
+  /** Names that resolve to the node besides its own. */
+  readonly aliases?: readonly string[] | undefined;
   readonly image: string;
   readonly network: string;
   /** The ports to publish. */
@@ -65,7 +69,10 @@ export async function startHelper(engine: Engine, options: HelperOptions): Promi
   await createAttachable(engine, {
     ...settings,
     name: container,
-    Hostname: options.node,
+    Hostname: options.hostname ?? options.node,
+    NetworkingConfig: {
+      EndpointsConfig: { [network]: { Aliases: [options.node, ...(options.aliases ?? [])] } },
+    },
     ExposedPorts: Object.fromEntries(ports.map((port) => [`${port}/tcp`, {}])),
     HostConfig: {
       ...settings.HostConfig,

@@ -6,10 +6,12 @@ import type Dockerode from 'dockerode';
 import type { Command } from '../../harness/core/environment.ts';
 import { EnvironmentError } from '../../harness/core/errors.ts';
 import { dataVolumeOf, type ImageConfig, locateExecutable } from '../../harness/core/images/image-config.ts';
+import type { Mount, NodeContainer } from '../../harness/core/images/node-container.ts';
 import { quoted, type Shell } from '../../harness/core/process/shell.ts';
 import { execShell } from '../engine/exec-shell.ts';
 import { makeVolume } from '../engine/make-volume.ts';
 import type { StoreImage } from '../images/store-image.ts';
+import { copyIntoContainer } from './container-mounts.ts';
 import { Machine, type MachineLayout, type MachineParts } from './machine.ts';
 import { machineScript } from './machine-script.ts';
 
@@ -22,6 +24,12 @@ export interface ImageMachineParts extends Omit<MachineParts, 'image' | 'mount'>
   /** The machine starts with the last one. */
   readonly images: readonly StoreImage[];
   readonly toolboxVolume: string;
+  /** The start of the names of volumes that nodes share. */
+  readonly prefix: string;
+  /** Set if the node has a container of its own. `images` already have its settings. */
+  readonly own?: NodeContainer | undefined;
+  /** The mounts that get a copy of the host's files. */
+  readonly copies: readonly Mount[];
 }
 
 export class ImageMachine extends Machine {
@@ -33,6 +41,7 @@ export class ImageMachine extends Machine {
   };
   readonly #parts: ImageMachineParts;
   #image: StoreImage;
+  #isCreated = false;
 
   constructor(parts: ImageMachineParts) {
     const image = parts.images.at(-1) as StoreImage;
@@ -53,10 +62,14 @@ export class ImageMachine extends Machine {
   }
 
   override async create(): Promise<void> {
-    const { engine, labels } = this.#parts;
-    for (const { Source: name } of this.#otherVolumes())
+    const { engine, container, labels, copies } = this.#parts;
+    for (const { Source: name } of [...this.#otherVolumes(), ...this.#sharedVolumes()])
       await makeVolume(engine, { name, labels, isLimited: false });
     await super.create();
+    // Volumes keep their files when the container is replaced.
+    for (const mount of copies.filter(({ kind }) => kind === 'file' || !this.#isCreated))
+      await copyIntoContainer(engine, container, mount);
+    this.#isCreated = true;
   }
 
   /** Hands the data directory to the image's user. An entrypoint that runs as root may switch to any user. */
@@ -77,7 +90,11 @@ elif [ ! -O ${data} ]; then echo "$(id -u):$(id -g)"; fi`,
   }
 
   override get wipeScript(): string {
-    const directories = [data, ...this.#otherVolumes().map(({ Target }) => Target)];
+    const isCopy = (path: string) => this.#parts.copies.some(({ target }) => target === path);
+    const directories = [
+      data,
+      ...this.#otherVolumes().flatMap(({ Target }) => (isCopy(Target) ? [] : Target)),
+    ];
     return `find ${directories.map(quoted).join(' ')} -mindepth 1 -delete`;
   }
 
@@ -103,17 +120,20 @@ exec ${tools}/env ${variables.map(quoted).join(' ')} "$file" ${argv.slice(1).map
 
   /** Keeps the engine's default capabilities, which entrypoints need to change owners and users. */
   protected override settings(isReadOnly: boolean): Dockerode.ContainerCreateOptions {
-    const { volume, toolboxVolume, hasClockBinary } = this.#parts;
+    const { volume, toolboxVolume, hasClockBinary, own } = this.#parts;
     const { id, config } = this.#image;
     const dataMounts = [data, dataVolumeOf(config) ?? []].flat();
     return {
       Image: id,
+      User: config.user,
+      WorkingDir: config.workingDirectory,
       Entrypoint: [`${tools}/sh`, '-c', machineScript],
       Env: [`PATH=${config.env.PATH}:${tools}`],
       Healthcheck: { Test: ['NONE'] },
       HostConfig: {
         // The clock tracer has to follow a process that switches to another user.
         CapAdd: hasClockBinary === true ? ['SYS_PTRACE'] : [],
+        GroupAdd: [...(own?.groups ?? [])],
         Mounts: [
           { Type: 'volume', Source: toolboxVolume, Target: toolboxMount },
           ...dataMounts.map((Target) => ({
@@ -123,6 +143,7 @@ exec ${tools}/env ${variables.map(quoted).join(' ')} "$file" ${argv.slice(1).map
             ReadOnly: isReadOnly,
           })),
           ...this.#otherVolumes(),
+          ...this.#sharedVolumes(),
         ],
       },
     };
@@ -131,11 +152,29 @@ exec ${tools}/env ${variables.map(quoted).join(' ')} "$file" ${argv.slice(1).map
   /** Named volumes survive an upgrade, which replaces the container. */
   #otherVolumes(): readonly Dockerode.MountSettings[] {
     const { config } = this.#image;
-    return withoutDataVolume(config).map((Target) => {
-      const suffix = createHash('sha256').update(Target).digest('hex').slice(0, 8);
-      return { Type: 'volume', Source: `${this.#parts.volume}-${suffix}`, Target };
-    });
+    const { volume, own } = this.#parts;
+    const directories = (own?.mounts ?? []).filter(
+      ({ kind, sharedAs }) => kind === 'directory' && sharedAs === undefined,
+    );
+    const volumes = withoutDataVolume(config).map((target): Mount => ({ target, kind: 'volume' }));
+    return [...volumes, ...directories].map((mount) =>
+      volumeMount(`${volume}-${createHash('sha256').update(mount.target).digest('hex').slice(0, 8)}`, mount),
+    );
   }
+
+  #sharedVolumes(): readonly Dockerode.MountSettings[] {
+    const { prefix, own } = this.#parts;
+    return (own?.mounts ?? []).flatMap((mount) =>
+      mount.sharedAs === undefined ? [] : volumeMount(`${prefix}-${mount.sharedAs}`, mount),
+    );
+  }
+}
+
+function volumeMount(Source: string, { target, kind }: Mount): Dockerode.MountSettings {
+  const VolumeOptions = { NoCopy: kind === 'directory' } as NonNullable<
+    Dockerode.MountSettings['VolumeOptions']
+  >;
+  return { Type: 'volume', Source, Target: target, VolumeOptions };
 }
 
 function withoutDataVolume(config: ImageConfig): readonly string[] {

@@ -6,6 +6,7 @@ import { resultsJson } from '../../reports/files/results-json.ts';
 import { writeReports } from '../check/write-reports.ts';
 import type { Environment } from '../core/environment.ts';
 import { UsageError } from '../core/errors.ts';
+import { describeRoles } from '../core/roles.ts';
 import { rememberStart } from '../core/started-here.ts';
 import { ownKeysInWords } from '../environments/attach/own-keys.ts';
 import { simulationDirectory } from '../environments/simulator/commands.ts';
@@ -44,7 +45,8 @@ export async function testCommand(
   refuseRepeating(args);
   if (inside === undefined) for (const warning of warnings) process.stderr.write(`${warning}\n`);
   const { environment: provider, faults, summary } = plan;
-  const { nodes } = summary;
+  const { nodes, roles } = summary;
+  if (inside === undefined && roles !== undefined) process.stderr.write(`Roles: ${describeRoles(roles)}\n`);
   if (args['dry-run'])
     return printDryRun({ environment: provider, nodes, faults, targets: nodes, keys: ownKeysInWords });
   await cleanUp(plan.directory, provider);

@@ -36,7 +36,11 @@ export function describeRoles(roles: readonly Role[]): string {
     .map(({ name, nodes, clientNodes: served, isOneShot }) => {
       const facts = [
         nodes.join() === name ? [] : nodes.join(', '),
-        served.length === 0 ? [] : served.length < nodes.length ? `clients use ${served.join(', ')}` : 'serves clients',
+        served.length === 0
+          ? []
+          : served.length < nodes.length
+            ? `clients use ${served.join(', ')}`
+            : 'serves clients',
         isOneShot ? 'runs once' : [],
       ].flat();
       return facts.length === 0 ? name : `${name} (${facts.join('; ')})`;

@@ -14,6 +14,12 @@ export interface System {
   /** Default port numbers, used to connect to a cluster that other tooling started. */
   readonly usualPorts?: Readonly<Record<PortName, number>>;
   readonly fixedPorts?: FixedPorts;
+  /** Set if its nodes are the services of a Compose project. `record` is saved with the run, and `project` is what the simulator needs. */
+  readonly compose?: {
+    readonly files: readonly string[];
+    readonly project: object;
+    readonly record?: object;
+  };
   /** Set if the system names its nodes itself, and they need not be alike. */
   readonly roles?: readonly SystemRole[];
   /**
@@ -122,6 +128,8 @@ export interface System {
 }
 
 export interface SystemRole extends Role {
+  /** Its nodes may turn out to be jobs that exit when they are done. */
+  readonly mayComplete?: true;
   /** The role alone, as a system of identical nodes. */
   readonly system: System;
 }

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import type { Call, Outcome } from '../../checkers/history/operation.ts';
-import { storeSystem } from '../../cluster/adapter/adapter-system.ts';
+import { storeSystem } from '../../cluster/adapter/store-system.ts';
 import { simEnvironment } from '../../cluster/simulator/simulated-environment.ts';
 import { registerSystem } from '../../cluster/systems/register/register-system.ts';
 import { allWorkloads } from '../../workloads/registry.ts';

@@ -1,7 +1,7 @@
 // An adapter for a key-value store in memory, with revisions, watches and optional bugs. It runs in the time of the built-in simulator.
 
 import type { StoreCall } from '../../cluster/adapter/adapter.ts';
-import { storeSystem } from '../../cluster/adapter/adapter-system.ts';
+import { storeSystem } from '../../cluster/adapter/store-system.ts';
 import { Stream } from '../core/random.ts';
 import type { System } from '../core/system.ts';
 import { type RunTime, realTime } from '../core/time/run-time.ts';

@@ -37,7 +37,10 @@ export async function planConfig(asked: TestConfig): Promise<PlannedTest> {
   if (exact !== undefined && recorded !== undefined)
     return { ...(await planExact(exact, recorded.plan)), recording: recorded.recording };
   const recording = recorded?.recording;
-  const config = await withRunningNodes(recording === undefined ? given : withRecording(given, recording));
+  const config = await withRunningNodes(
+    recording === undefined ? given : withRecording(given, recording),
+    system.system,
+  );
   refuseEndlessWarmUp(config);
   const loaded = { ...config, ...system, ...(await loadWorkload(given)) };
   const plan = withSavedConfig(planTest(loaded), given);

@@ -9,6 +9,7 @@ import { defined } from '../core/defined.ts';
 import { traitsOf } from '../core/environment-traits.ts';
 import { UsageError } from '../core/errors.ts';
 import { Salt, Stream } from '../core/random.ts';
+import { clientNodes } from '../core/roles.ts';
 import type { System } from '../core/system.ts';
 import { entryNamed } from '../core/unknown-name.ts';
 import { attachedSystem } from '../environments/attach/attached-system.ts';
@@ -38,9 +39,8 @@ import { concurrencyOf } from './flags/concurrency.ts';
 import { mutantAdvice } from './mutant-advice.ts';
 import { refuseImpossible, servedObjects } from './refuse-impossible.ts';
 import { withoutCalls } from './skip-calls.ts';
-import { clientNodes } from '../core/roles.ts';
-import { rolesOf } from './system-roles.ts';
 import { refuseUnusableImage } from './system-image.ts';
+import { rolesOf } from './system-roles.ts';
 import { resolveSettings } from './system-settings.ts';
 import { maelstromBinary } from './user-files/maelstrom-binary.ts';
 
@@ -62,7 +62,10 @@ function planUnvaried(given: TestConfig, salt: Salt): TestPlan {
   const entry =
     typeof config.system === 'string' ? entryNamed('--system', config.system, systems) : undefined;
   const roles = rolesOf(config);
-  const nodes = nodeNames(roles?.flatMap((role) => role.nodes) ?? config.nodes ?? entry?.nodes.default ?? 5, config.bin !== undefined || roles !== undefined);
+  const nodes = nodeNames(
+    roles?.flatMap((role) => role.nodes) ?? config.nodes ?? entry?.nodes.default ?? 5,
+    config.bin !== undefined || roles !== undefined,
+  );
   // Comes from the operating system. This is the only random choice that the seed does not determine.
   const seed = config.seed ?? crypto.getRandomValues(new Uint32Array(1))[0] ?? 0;
   const stream = Stream.of(seed, salt);
@@ -90,7 +93,16 @@ function planUnvaried(given: TestConfig, salt: Salt): TestPlan {
   const system = environment.attached === undefined ? own : attachedSystem(own);
   const workload = workloadOf(config, system, { nodes: served, concurrency, stream });
   const size = { nodes: nodes.length, concurrency };
-  refuseImpossible({ config, environment, system, entry, workload, faults, targets: wanted.targets, ...size });
+  refuseImpossible({
+    config,
+    environment,
+    system,
+    entry,
+    workload,
+    faults,
+    targets: wanted.targets,
+    ...size,
+  });
   const allowed = allowing(checkerSpecOf(workload), config.allow);
   const spec = config.consistency === undefined ? allowed : requireLevel(allowed, config.consistency);
   const mutant = config.mutant === undefined ? undefined : mutantNamed(config.mutant);

@@ -4,8 +4,8 @@ import type { SystemEntry } from '../../cluster/systems/registry.ts';
 import type { EnvironmentProvider } from '../core/environment.ts';
 import { UsageError } from '../core/errors.ts';
 import type { System } from '../core/system.ts';
-import { faultNeeds, minNodesOf, whyExcluded, whyUnsupported } from '../run/nemesis/registry.ts';
 import type { FaultTargets } from '../run/nemesis/fault-targets.ts';
+import { faultNeeds, minNodesOf, whyExcluded, whyUnsupported } from '../run/nemesis/registry.ts';
 import type { Workload } from '../run/workload.ts';
 import type { TestConfig } from './config/test-config.ts';
 import { environments } from './environments.ts';
@@ -40,6 +40,8 @@ function* obstacles(planned: Planned) {
   const { config, environment, system, entry, workload, faults, targets, nodes, concurrency } = planned;
   const { keep = false, cutClients = false, engines } = config;
   const { name, attached } = environment;
+  if (system.compose !== undefined && name === 'local')
+    yield '--env local cannot run a Compose project; use --env docker or --env sim';
   const unable = cutClients ? environment.never?.('cut-clients') : undefined;
   if (unable !== undefined) yield `--cut-clients is not possible with --env ${name}: ${unable}`;
   if (cutClients && !faults.includes('partition')) yield '--cut-clients needs --nemesis partition';

@@ -62,11 +62,15 @@ export function runningContainers(
 }
 
 /** Finds the nodes of a running cluster, as far as the configuration does not name them. Throws UsageError and EnvironmentError. */
-export async function withRunningNodes(config: TestConfig): Promise<TestConfig> {
+export async function withRunningNodes(
+  config: TestConfig,
+  system?: TestConfig['system'],
+): Promise<TestConfig> {
   const { environment, nodes, running } = config;
   if (environment === 'ssh') refuseUnnamedHosts(config);
   if (environment === 'compose') {
-    const services = await composeContainers(projectOf(running));
+    const file = typeof system === 'object' ? system.compose?.files : undefined;
+    const services = await composeContainers({ ...defined({ file }), ...projectOf(running) });
     const provider = runningContainers(environment, config, services);
     return { ...config, environment: provider, nodes: nodes ?? [...services.keys()] };
   }

@@ -4,7 +4,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { storeSystem } from '../../cluster/adapter/adapter-system.ts';
+import { storeSystem } from '../../cluster/adapter/store-system.ts';
 import { systems } from '../../cluster/systems/registry.ts';
 import { linuxSimulator } from '../environments/simulator/provider.ts';
 import { repeat } from '../run/generator/sources.ts';

@@ -2,15 +2,15 @@
 // torn down on every code path.
 
 import { isRead } from '../../checkers/history/reads.ts';
-import type { Environment, Node } from '../core/environment.ts';
+import type { Environment, Node, UnexpectedExit } from '../core/environment.ts';
 import { EnvironmentError, ImpossibleFaultError, UsageError } from '../core/errors.ts';
 import { allowedInstead } from '../core/nearest-word.ts';
+import { clientNodes } from '../core/roles.ts';
 import type { System } from '../core/system.ts';
 import { type Clock, nanosPerMs } from '../core/time/clock.ts';
 import { clockFromNow, type RunTime, realTime } from '../core/time/run-time.ts';
 import { AssertionCollector } from './assertions/assertion-collector.ts';
-import { formationFailure } from './failures/formation-failure.ts';
-import { neverServed, seeLog, startError } from './failures/start-errors.ts';
+import { neverServed, startError } from './failures/start-errors.ts';
 import type { HarnessMeasures } from './finished-run.ts';
 import { type InterpreterReport, interpret } from './interpreter/interpreter.ts';
 import { stoppedCalls } from './interpreter/stopped-calls.ts';
@@ -23,12 +23,14 @@ import { linkRules } from './nemesis/network/link-rules.ts';
 import { parseProcessTarget } from './nemesis/process/named-process-fault.ts';
 import { nodeStates } from './nemesis/process/node-states.ts';
 import { faultNeeds, makeFault, needsOfRunning } from './nemesis/registry.ts';
+import { withoutCompleted } from './nemesis/roles/role-context.ts';
 import { leaderLines, watchLeaders } from './observers/watch-leaders.ts';
 import { watchLogs } from './observers/watch-logs.ts';
 import { runPhases } from './phases.ts';
 import { keepCrashedData, keepLogs } from './run-directory/keep-files.ts';
 import type { RunState } from './run-state.ts';
 import { runStreams } from './run-streams.ts';
+import { startCluster } from './start-cluster.ts';
 import { type StatusSampler, sampleStatus } from './status/sample-status.ts';
 import { statusWriter } from './status/status-file.ts';
 import type { TestPlan } from './test-plan.ts';
@@ -48,7 +50,7 @@ interface Running {
 }
 
 export async function recordHistory(plan: TestPlan, state: RunState): Promise<HarnessMeasures> {
-  const { usualPorts, software, folder: directory } = plan.system;
+  const { usualPorts, fixedPorts, software, folder: directory } = plan.system;
   /** Nodes that have not served yet. */
   const starting = new Set(plan.summary.nodes);
   let up: Environment | undefined;
@@ -57,23 +59,19 @@ export async function recordHistory(plan: TestPlan, state: RunState): Promise<Ha
       nodes: plan.summary.nodes,
       ports: plan.system.ports,
       ...(usualPorts && { usualPorts }),
+      ...(fixedPorts && { fixedPorts }),
+      clientNodes: clientNodes(plan.summary),
       ...(software !== undefined && { software }),
       ...(directory !== undefined && { folder: directory }),
       needs: [...plan.faults.flatMap(faultNeeds), ...(plan.cutClients ? (['cut-clients'] as const) : [])],
       note: (text) => state.observer.note?.(text),
       directory: state.directory.path ?? '',
       signal: state.signal,
-      onUnexpectedExit: (exit) => {
-        const node = up?.nodes.find(({ name }) => name === exit.node);
-        const error = startError(exit, plan.system.ports, node);
-        if (error === undefined) state.unexpectedExit(exit);
-        // Fuzz trials use --stop-on-crash. Their drawn settings and timing can crash a store whose command is right.
-        const isCrash = error === undefined && plan.stopOnCrash === true && exit.code !== 0;
-        // A process that exits during cluster startup is not restarted.
-        if (starting.has(exit.node) && isCrash) state.endForStartupCrash();
-        else if (starting.has(exit.node)) state.abort(error ?? neverServed(exit, node?.logFiles[0]));
-        else if (error !== undefined) state.endFor(error);
-      },
+      onUnexpectedExit: (exit) =>
+        handleExit(plan, state, exit, {
+          node: up?.nodes.find(({ name }) => name === exit.node),
+          isStarting: starting.has(exit.node),
+        }),
       onLost: (reason) => state.abort(new EnvironmentError(`lost contact with the cluster: ${reason}`)),
       onMisuse: (error) => state.abort(error),
     }),
@@ -91,7 +89,9 @@ export async function recordHistory(plan: TestPlan, state: RunState): Promise<Ha
   try {
     return await time.drive(async () => {
       await state.stage('faults', async () => refuseMissingCapabilities(plan, environment));
-      await state.stage('system up', () => setUp(running, starting));
+      await state.stage('system up', () =>
+        startCluster(plan, { nodes: environment.nodes, time, ending: state.ending, starting }),
+      );
       rejectUnknownProcesses(plan);
       for (const text of (await plan.system.warnings?.(environment.nodes, state.ending)) ?? [])
         state.warn(text);
@@ -133,6 +133,24 @@ export async function recordHistory(plan: TestPlan, state: RunState): Promise<Ha
   }
 }
 
+function handleExit(
+  plan: TestPlan,
+  state: RunState,
+  exit: UnexpectedExit,
+  { node, isStarting }: { readonly node: Node | undefined; readonly isStarting: boolean },
+): void {
+  const error = startError(exit, plan.system.ports, node);
+  const excuse = error === undefined ? plan.system.excuseExit?.(exit, isStarting) : undefined;
+  if (excuse !== undefined) return state.observer.note?.(excuse);
+  if (error === undefined) state.unexpectedExit(exit);
+  // Fuzz trials use --stop-on-crash. Their drawn settings and timing can crash a store whose command is right.
+  const isCrash = error === undefined && plan.stopOnCrash === true && exit.code !== 0;
+  // A process that exits during cluster startup is not restarted.
+  if (isStarting && isCrash) state.endForStartupCrash();
+  else if (isStarting) state.abort(error ?? neverServed(exit, node?.logFiles[0]));
+  else if (error !== undefined) state.endFor(error);
+}
+
 /** Refuses faults that are not possible here, before anything is started. */
 function refuseMissingCapabilities(plan: TestPlan, environment: Environment): void {
   for (const fault of plan.faults) {
@@ -157,57 +175,19 @@ function rejectUnknownProcesses({ faultTargets = {}, system }: TestPlan): void {
   }
 }
 
-/** Starts all nodes together and waits until each of them serves. */
-async function setUp({ plan, environment, time, state }: Running, starting: Set<string>): Promise<void> {
-  const { system } = plan;
-  const { nodes } = environment;
-  const limit = AbortSignal.any([state.ending, time.timeout(plan.setUpMs)]);
-  if (plan.settings !== undefined) system.settings?.choose(plan.settings);
-  await Promise.all(nodes.map((node) => system.setUp(node, nodes)));
-  const { upgrade } = plan.summary;
-  if (upgrade !== undefined) for (const node of nodes) system.releases?.choose(node, upgrade.from);
-  const timedOut = (node: Node, cause: unknown): EnvironmentError => {
-    const last = cause instanceof Error ? cause.message : String(cause);
-    const reason = `${node.name} was not ready within ${plan.setUpMs / 1000} s: ${last}`;
-    return formationFailure(plan, nodes, { node: node.name, reason, cause });
-  };
-  await Promise.all(
-    nodes.map((node) =>
-      system.start(node, nodes, limit).catch((error: unknown) => {
-        throw limit.aborted && !state.ending.aborted ? timedOut(node, error) : error;
-      }),
-    ),
-  );
-  await Promise.all(
-    nodes.map(async (node) => {
-      try {
-        await system.awaitReady(node, limit, plan.workload.object);
-        starting.delete(node.name);
-      } catch (error) {
-        if (limit.aborted) throw timedOut(node, error);
-        const reason = error instanceof Error ? error.message : String(error);
-        throw new EnvironmentError(
-          `${node.name} did not become ready: ${reason}${seeLog(node.logFiles[0])}`,
-          {
-            node: node.name,
-            cause: error,
-          },
-        );
-      }
-    }),
-  );
-}
-
 /** Starts client processes before the history begins, so that they take no time from the warm-up. */
-async function startClients({
-  plan,
-  environment: { nodes },
-  state,
-}: Running): Promise<Disposable | undefined> {
+async function startClients(running: Running): Promise<Disposable | undefined> {
+  const { plan, state } = running;
+  const nodes = servingNodes(running);
   const { startClients: start } = plan.system;
   if (start === undefined) return undefined;
   const targets = Array.from({ length: plan.summary.concurrency }, (_, i) => nodes[i % nodes.length] as Node);
   return state.stage('clients up', () => start(targets, state.ending, plan.workload.object));
+}
+
+function servingNodes({ plan, environment }: Running): readonly Node[] {
+  const names = clientNodes(plan.summary);
+  return environment.nodes.filter(({ name }) => names.includes(name));
 }
 
 /** Runs the phases. Every fault is healed before this returns or throws. */
@@ -219,9 +199,11 @@ async function operate(running: Running): Promise<InterpreterReport> {
   let callTimeMs = 0;
   let lastWriter: string | undefined;
   const { nodes } = environment;
+  const served = servingNodes(running);
   const clock = clockFromNow(time);
   const hasCrashed = () => state.findings.length > 0;
-  const recovery = plan.recovery && awaitRecovery(plan.recovery, { nodes, clock, timer: time, hasCrashed });
+  const recovery =
+    plan.recovery && awaitRecovery(plan.recovery, { nodes, served, clock, timer: time, hasCrashed });
   const { faults, nemesis } = makeNemesis(running, recovery, {
     stream: streams.faults,
     lastWriter: () => lastWriter,
@@ -229,7 +211,7 @@ async function operate(running: Running): Promise<InterpreterReport> {
   });
   const healEarly = () => void restore(nemesis, state);
   state.ending.addEventListener('abort', healEarly);
-  const nodeOf = (thread: number) => nodes[thread % nodes.length]?.name ?? '';
+  const nodeOf = (thread: number) => served[thread % served.length]?.name ?? '';
   const restrained = plan.waitForResume && { restraint: clientsWaitForResume(nodeOf) };
   const nodesByName = new Map(nodes.map((node) => [node.name, node]));
   const { path } = state.directory;
@@ -290,11 +272,14 @@ async function operate(running: Running): Promise<InterpreterReport> {
 function startSampler({ plan, environment, time, state }: Running, clock: Clock): StatusSampler | undefined {
   const { status } = plan.system;
   if (status === undefined || state.directory.path === undefined) return undefined;
+  const silent = (plan.system.roles ?? []).flatMap(({ system, nodes }) =>
+    system.status === undefined ? nodes : [],
+  );
   const report = (error: Error): void => state.problem('status', error);
   const write = statusWriter(state.directory.path, report);
   return sampleStatus({
     status,
-    nodes: environment.nodes,
+    nodes: environment.nodes.filter(({ name }) => !silent.includes(name)),
     clock,
     timer: time,
     write,
@@ -329,7 +314,7 @@ function makeNemesis(
   ofRun: Pick<FaultContext, 'stream' | 'lastWriter' | 'callTimeMs'>,
 ): { faults: Fault[]; nemesis: Nemesis } {
   const context: FaultContext = {
-    environment,
+    environment: withoutCompleted(environment, plan.system),
     system: plan.system,
     nodeStates: nodeStates(environment.nodes.map((node) => node.name)),
     linkRules: linkRules(),

@@ -6,6 +6,7 @@ import { ImpossibleFaultError, UsageError } from '../core/errors.ts';
 import type { HarnessMeasures, TestRun } from './finished-run.ts';
 import { nodesAllowedToPanic } from './nemesis/files/damaged-nodes.ts';
 import { recordHistory } from './record-history.ts';
+import { saveComposeRecord } from './run-directory/compose-record.ts';
 import { readLeaders } from './run-directory/read-leaders.ts';
 import { makeRunDirectory, RunDirectory, type RunKeeper } from './run-directory/run-directory.ts';
 import { type KeeperMaker, type RunOptions, RunState } from './run-state.ts';
@@ -47,6 +48,7 @@ export async function runAndKeep<Keeper extends RunKeeper>(
 ): Promise<FinishedRun<Keeper>> {
   const state = new RunState(plan, options, makeKeeper);
   await state.open();
+  if (state.directory.path !== undefined) saveComposeRecord(state.directory.path, plan.system.compose);
   let measures: HarnessMeasures | undefined;
   try {
     measures = await recordHistory(plan, state);

@@ -23,6 +23,8 @@ const at: StoreNode = {
   listen: ports,
   peers: [],
   allNodes: [],
+  role: '',
+  roles: {},
   nodes: [{ ...ports, name: 'n1' }],
   data: '/data',
   isNew: false,

@@ -1,7 +1,7 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import type { Call } from '../../../checkers/history/operation.ts';
 import type { Node } from '../../../harness/core/environment.ts';
-import { storeSystem } from '../adapter-system.ts';
+import { storeSystem } from '../store-system.ts';
 
 const names = ['n1', 'n2', 'n3'];
 const nodes = names.map(

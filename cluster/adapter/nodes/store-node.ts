@@ -5,7 +5,8 @@ import { EnvironmentError } from '../../../harness/core/errors.ts';
 import { addMark } from '../../../harness/run/observers/node-marks.ts';
 import type { StoreNode, StorePorts } from '../adapter.ts';
 
-export interface StartFacts extends Pick<StoreNode, 'isNew' | 'rejoins' | 'version' | 'settings'> {
+export interface StartFacts extends Pick<StoreNode, 'isNew' | 'rejoins' | 'version' | 'settings' | 'role'> {
+  readonly roles: ReadonlyMap<string, readonly Node[]>;
   /** Whether a node has left the cluster. */
   readonly isAbsent: (node: Node) => boolean;
 }
@@ -14,7 +15,7 @@ export function storeNode(
   node: Node,
   nodes: readonly Node[],
   ports: readonly string[],
-  { isAbsent, ...start }: StartFacts,
+  { isAbsent, roles, ...start }: StartFacts,
 ): StoreNode {
   const { host, port } = node.endpoint('client');
   const isOther = ({ name }: { readonly name: string }) => name !== node.name;
@@ -43,8 +44,13 @@ export function storeNode(
     get peers() {
       return this.nodes.filter(isOther);
     },
+    get roles() {
+      return Object.fromEntries([...roles].map(([role, members]) => [role, members.map(asPeer)]));
+    },
     reach(address) {
-      const known = nodes.flatMap((other) => ports.map((name) => ({ other, name })));
+      const known = (roles.size === 0 ? nodes : [...roles.values()].flat()).flatMap((other) =>
+        ports.map((name) => ({ other, name })),
+      );
       const found = known.find(({ other, name }) => textOf(node.peer(other.name, name)) === address);
       if (found === undefined) throw new Error(`no node is listening on ${address}`);
       const endpoint = found.other.endpoint(found.name);

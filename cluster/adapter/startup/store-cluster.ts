@@ -4,20 +4,19 @@ import { bypassProxies } from '../../../harness/core/bypass-proxies.ts';
 import type { Command, Node } from '../../../harness/core/environment.ts';
 import { errorText } from '../../../harness/core/error-text.ts';
 import { EnvironmentError } from '../../../harness/core/errors.ts';
-import { acceptsConnections } from '../../../harness/core/process/accepts-connections.ts';
 import type { NodeStatus, SettingValues } from '../../../harness/core/system.ts';
 import { type RunTime, realTime, timeoutSignal } from '../../../harness/core/time/run-time.ts';
 import { assertionFile, assertionVariable } from '../../../harness/run/assertions/assertion-files.ts';
 import type { Store, StoreNode } from '../adapter.ts';
 import type { AdapterSoftware } from '../adapter-images.ts';
-import { untilAborted } from '../clients/fresh-signal.ts';
 import { type StartFacts, storeNode } from '../nodes/store-node.ts';
+import { awaitListening } from './await-listening.ts';
 import { prepareNode } from './first-start.ts';
+import type { Placement } from './placement.ts';
 import { smokeCheck } from './smoke-check.ts';
 import { commandsOf, isCommand, isVariable, startCommand } from './start-command.ts';
 import { type AdapterCall, type CallError, untilDone } from './until-done.ts';
 
-const readyPollMs = 50;
 const preparationMs = 60_000;
 
 type Releases = Pick<AdapterSoftware, 'versions' | 'imageOf'>;
@@ -38,6 +37,8 @@ export class StoreCluster<Connection> {
   readonly #store: Store<Connection>;
   readonly #releases: Releases;
   readonly #ports: readonly string[];
+  /** Absent if the adapter has no roles. */
+  readonly #placement: Placement | undefined;
   /** Nodes that have been ready before. After a restart, they only need to be listening. */
   readonly #haveServed = new WeakSet<Node>();
   /** Nodes that this run has wiped. Others may hold data from earlier runs. */
@@ -48,7 +49,8 @@ export class StoreCluster<Connection> {
   #leaderIsPrepared: Promise<void> | undefined;
   #hasServed = false;
 
-  constructor(store: Store<Connection>, ports: readonly string[], releases: Releases) {
+  constructor(store: Store<Connection>, ports: readonly string[], releases: Releases, placement?: Placement) {
+    this.#placement = placement;
     this.#releases = releases;
     this.#store = store;
     this.#ports = ports;
@@ -82,6 +84,8 @@ export class StoreCluster<Connection> {
       version: this.versionOf(node),
       settings: this.settings,
       isAbsent: (other) => this.absences.has(other),
+      role: this.#placement?.role ?? '',
+      roles: this.#placement?.roles() ?? new Map(),
       ...start,
     });
   }
@@ -144,7 +148,7 @@ export class StoreCluster<Connection> {
   async awaitReady(node: Node, signal: AbortSignal, object = 'register'): Promise<void> {
     const store = this.#store;
     const time = node.time ?? realTime;
-    await awaitListening(node, time, signal);
+    await this.#awaitListening(node, signal);
     if (this.#haveServed.has(node)) return;
     if (store.prepare !== undefined) await (this.#isPrepared ??= this.#prepare(node, signal));
     if (store.finishJoin !== undefined && this.#wereEmptied.has(node))
@@ -156,12 +160,18 @@ export class StoreCluster<Connection> {
     const tries = { mayHaveWritten: !this.#wereEmptied.has(node) };
     // In stores where only the leader takes writes, one node that serves is enough.
     const check = async (fresh: AbortSignal) => {
+      if (this.#placement?.servesClients(node) === false) return;
       if (!this.#hasServed) await smokeCheck(store, object, view, time, fresh, tries);
       this.#hasServed = true;
     };
     // Its calls have their own timeouts.
     await untilDone(store, time, signal, check, preparationMs);
     this.#haveServed.add(node);
+  }
+
+  async #awaitListening(node: Node, signal: AbortSignal): Promise<void> {
+    if (this.#placement?.listens(node) === false) return;
+    await awaitListening(node, node.time ?? realTime, signal, this.#placement?.hasFixedPort(node));
   }
 
   async #useImage(node: Node): Promise<void> {
@@ -181,7 +191,8 @@ export class StoreCluster<Connection> {
     }
     if (!isCommand(started)) this.programs = Object.keys(started);
     this.countStart(node, view.isNew || view.rejoins);
-    const { env, ...command } = startCommand(started, node.image);
+    const own = startCommand(started, node.image);
+    const { env, ...command } = this.#placement?.command(node, own) ?? own;
     const output = { [assertionVariable]: assertionFile(node, this.epochOf(node).incarnation) };
     await startProcess(this.#store, node, { ...command, env: { ...output, ...env } });
   }
@@ -190,7 +201,7 @@ export class StoreCluster<Connection> {
   async #prepare(node: Node, signal: AbortSignal): Promise<void> {
     const [first = node] = this.nodes;
     const time = first.time ?? realTime;
-    await awaitListening(first, time, signal);
+    await this.#awaitListening(first, signal);
     if (this.#store.prepare === undefined) return;
     const view = this.viewOf(first);
     await untilPrepared(this.#store, 'prepare', time, signal, () => Promise.resolve(view));
@@ -211,7 +222,7 @@ export class StoreCluster<Connection> {
   ): Promise<void> {
     if (this.#store[f] === undefined) return;
     const time = node.time ?? realTime;
-    await awaitListening(node, time, signal);
+    await this.#awaitListening(node, signal);
     await untilDone(this.#store, time, signal, async (fresh, call) => {
       await call(f, () => this.#store[f]?.(view, fresh));
     });
@@ -275,26 +286,6 @@ async function startProcess(
     throw new EnvironmentError(
       `${errorText(error)}. Install ${packages.join(' ')} on this machine, or use --env docker, which installs it for you`,
       { node: node.name, cause: error },
-    );
-  }
-}
-
-async function awaitListening(node: Node, time: RunTime, signal: AbortSignal): Promise<void> {
-  const at = node.endpoint('client');
-  try {
-    while (!(await untilAborted(signal, (fresh) => acceptsConnections(at, fresh))))
-      await time.sleep(readyPollMs, signal);
-  } catch (error) {
-    const { host, port } = node.listen('client');
-    const usesIpv6 =
-      host === '127.0.0.1' &&
-      (await acceptsConnections({ host: '::1', port }, AbortSignal.timeout(1_000)).catch(() => false));
-    const hint = usesIpv6
-      ? `; the server is listening on [::1]:${port}, so bind it to ${host} instead of localhost`
-      : '';
-    throw new EnvironmentError(
-      `nothing is listening on ${host}:${port}, the address passed to start as listen.client${hint}`,
-      { cause: error },
     );
   }
 }

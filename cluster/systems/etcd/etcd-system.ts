@@ -1,5 +1,5 @@
 import type { System } from '../../../harness/core/system.ts';
-import { storeSystem } from '../../adapter/adapter-system.ts';
+import { storeSystem } from '../../adapter/store-system.ts';
 import { type EtcdOptions, etcd } from './etcd.ts';
 
 export function etcdSystem(options: EtcdOptions = {}, image?: string): System {

@@ -7,6 +7,7 @@ import { type SavedConfig, without } from '../../plan/config/saved-config.ts';
 import type { TestOfRun } from '../../plan/config/test-of-run.ts';
 import { toArgv } from '../../plan/flags/config-command.ts';
 import { settings } from '../../plan/settings/settings.ts';
+import { adoptComposeVariables } from '../../plan/user-files/compose-file.ts';
 import { isSystemFile } from '../../plan/user-files/system-file.ts';
 import { adoptRun, hasSiblingWorkload, knownAdapter, withAdapter } from '../simulation/store-of-run.ts';
 
@@ -32,6 +33,8 @@ export async function trustedConfig(
   }
   await refuseForeignPlan({ directory, plan: identity, commands: [toArgv(unchecked)], system: undefined });
   const local = adapter === undefined ? config : withAdapter(config, adapter);
+  const note = adoptComposeVariables(directory);
+  if (note !== undefined) process.stderr.write(`${note}\n`);
   return isDeterministic ? adoptRun(directory, config, local) : local;
 }
 

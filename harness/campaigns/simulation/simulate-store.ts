@@ -18,8 +18,11 @@ import { parseSavedConfig, type SavedConfig } from '../../plan/config/saved-conf
 import { identityOf } from '../../plan/config/test-of-run.ts';
 import { faultFileText, recordedFaults } from '../../plan/faults/recorded-faults.ts';
 import { toArgv } from '../../plan/flags/config-command.ts';
+import { systemOfConfig } from '../../plan/system-image.ts';
+import { projectVariable } from '../../plan/user-files/compose-file.ts';
 import { isSystemFile } from '../../plan/user-files/system-file.ts';
 import type { PlanSummary, TestRun } from '../../run/finished-run.ts';
+import { saveComposeRecord } from '../../run/run-directory/compose-record.ts';
 import { provenance } from '../../run/run-directory/provenance.ts';
 import { makeRunDirectory } from '../../run/run-directory/run-directory.ts';
 import { replaceJson } from '../../run/run-directory/series-directory.ts';
@@ -56,7 +59,9 @@ export async function simulateStore(simulation: StoreSimulation): Promise<Record
   const faults =
     config.faults && faultFileText((await recordedFaults(resolve(directory, config.faults))).recording);
   const images = await unpackStoreImages(parseSavedConfig(plan.config), { note: onLine, signal });
+  const { compose, roles } = (await systemOfConfig(parseSavedConfig(plan.config))) ?? {};
   const runDirectory = makeRunDirectory(out, plan.name, new Date());
+  saveComposeRecord(runDirectory, compose);
   const files = [
     config.system,
     config.faults,
@@ -69,7 +74,7 @@ export async function simulateStore(simulation: StoreSimulation): Promise<Record
     project: projectOf(config, directory),
     seed: plan.seed,
     runDirectory,
-    variables,
+    variables: { ...variables, ...(compose && { [projectVariable]: JSON.stringify(compose.project) }) },
     files,
     images,
     ...(trace !== undefined && { trace }),
@@ -100,7 +105,7 @@ export async function simulateStore(simulation: StoreSimulation): Promise<Record
   const real = await provenance();
   changeRun(runDirectory, ({ versions, notes = [], problems }) => ({
     madeAt: new Date().toISOString(),
-    versions: { ...real, ...versions, ...(images.length > 0 && imageVersions(images)) },
+    versions: { ...real, ...versions, ...(images.length > 0 && imageVersions(images, roles !== undefined)) },
     ...(added.length > 0 && { notes: [...notes, ...added] }),
     problems: hasFailed ? [problem] : problems?.map((each) => withUnsupportedCalls(each, unsupported)),
   }));

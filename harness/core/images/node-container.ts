@@ -15,6 +15,7 @@ export interface NodeContainer {
   /** Supplementary groups, as names or IDs. */
   readonly groups?: readonly string[];
   readonly workingDirectory?: string;
+  readonly stopSignal?: number;
   /** Default: the node's name. */
   readonly hostname?: string;
   /** Names that resolve to this node besides its own. Several nodes may have the same alias. */
@@ -38,7 +39,7 @@ export interface Mount {
 
 /** The image's configuration as the container changes it. Its `volumes` are those of the image, and the node's unshared `volume` mounts. */
 export function containerConfig(image: ImageConfig, container: NodeContainer): ImageConfig {
-  const { entrypoint, cmd, env, user, workingDirectory, mounts = [] } = container;
+  const { entrypoint, cmd, env, user, workingDirectory, stopSignal, mounts = [] } = container;
   const ofImage = image.volumes.filter((path) => !mounts.some(({ target }) => target === path));
   return {
     ...image,
@@ -47,6 +48,7 @@ export function containerConfig(image: ImageConfig, container: NodeContainer): I
     env: { ...image.env, ...env },
     user: user ?? image.user,
     workingDirectory: posix.resolve('/', workingDirectory ?? image.workingDirectory),
+    ...(stopSignal !== undefined && { stopSignal }),
     volumes: [...ofImage, ...mounts.filter(isPlainVolume).map(({ target }) => target)].toSorted(),
   };
 }

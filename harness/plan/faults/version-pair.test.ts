@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { storeSystem } from '../../../cluster/adapter/adapter-system.ts';
+import { storeSystem } from '../../../cluster/adapter/store-system.ts';
 import { planTest } from '../plan-test.ts';
 import { versionPairs } from './version-pair.ts';
 

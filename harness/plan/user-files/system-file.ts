@@ -2,15 +2,19 @@
 
 import { existsSync } from 'node:fs';
 import { realpath } from 'node:fs/promises';
-import { dirname } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import type { Store } from '../../../cluster/adapter/adapter.ts';
-import { storeSystem } from '../../../cluster/adapter/adapter-system.ts';
 import { labelCalls } from '../../../cluster/adapter/label-calls.ts';
+import { hasRoles, type StoreWithRoles } from '../../../cluster/adapter/roles/role-fields.ts';
+import { rolesSystem } from '../../../cluster/adapter/roles/roles-system.ts';
+import { validateRoles } from '../../../cluster/adapter/roles/validate-roles.ts';
+import { storeSystem } from '../../../cluster/adapter/store-system.ts';
 import { validateStore } from '../../../cluster/adapter/validate-adapter.ts';
 import { systemNamed } from '../../../cluster/systems/registry.ts';
 import { UsageError } from '../../core/errors.ts';
 import type { System } from '../../core/system.ts';
 import { isOfRunningNodes } from '../running-cluster.ts';
+import { loadProject } from './compose-file.ts';
 import { defaultExportOf } from './user-file.ts';
 
 /** Names of built-in systems have neither a path nor an extension. */
@@ -44,12 +48,49 @@ export async function systemFromFile(
 ): Promise<System> {
   const exported = await defaultExportOf(path, '--system');
   if (isWholeSystem(exported)) return exported;
+  if (hasRoles(exported)) return systemWithRoles(path, exported, { environment, changes, image });
   const store = isOfRunningNodes(environment) ? withoutStart(exported) : exported;
   const problem = validateStore(store);
   if (problem !== undefined) throw new UsageError(`--system ${path}: ${problem}`);
   // Resolved like `import.meta.dirname`, which the adapter uses to locate its binary.
   const file = await realpath(path);
   return storeSystem(Object.assign(labelCalls(store as Store, file), changes), dirname(file), image);
+}
+
+interface Variation {
+  readonly environment: string;
+  readonly changes: Pick<Store, 'clientsFollowLeader'>;
+  readonly image: string | undefined;
+}
+
+async function systemWithRoles(
+  path: string,
+  exported: StoreWithRoles,
+  { environment, changes, image }: Variation,
+): Promise<System> {
+  const subject = `--system ${path}:`;
+  const problem = validateRoles(exported);
+  if (problem !== undefined) throw new UsageError(`${subject} ${problem}`);
+  const file = await realpath(path);
+  const directory = dirname(file);
+  const isRunning = isOfRunningNodes(environment);
+  const adapter = Object.assign(
+    labelCalls((isRunning ? withoutStart(exported) : exported) as Store, file),
+    changes,
+  );
+  if (exported.compose === undefined) return rolesSystem(adapter, { subject, directory, image });
+  const files = [exported.compose].flat();
+  const { record, ...project } = await loadProject(files, directory);
+  if (!isRunning && project.refusals.length > 0)
+    throw new UsageError(
+      `${files.join(', ')}: ${project.refusals.join('; ')}. Change that in a copy of the file, or start the project yourself and use --env compose`,
+    );
+  const system = rolesSystem(adapter, { subject, directory, image, services: project.services });
+  return {
+    ...system,
+    definitionWarnings: [...(system.definitionWarnings ?? []), ...(isRunning ? [] : project.warnings)],
+    compose: { files: files.map((each) => resolve(directory, each)), project, ...(record && { record }) },
+  };
 }
 
 /** Nodes that are already running need only the adapter's client functions. */

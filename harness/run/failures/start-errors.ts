@@ -2,10 +2,18 @@
 
 import type { Node, UnexpectedExit } from '../../core/environment.ts';
 import { EnvironmentError } from '../../core/errors.ts';
-import { errorExcerpt, errorLine, logStart, saysPortIsTaken } from '../../core/process/process-log.ts';
+import {
+  errorExcerpt,
+  errorLine,
+  logStart,
+  logTail,
+  saysPortIsTaken,
+  significantLines,
+} from '../../core/process/process-log.ts';
 
 /** The exit codes that a shell, `env` and the dynamic loader use for "not executable" and "not found". */
 const notRun: readonly (number | null)[] = [126, 127];
+const quotedLines = 5;
 const cannotOpen = /no such file|cannot find|can'?t open|cannot open|unable to access|permission denied/i;
 
 /** Undefined if the process did start, in which case its exit is a crash. */
@@ -60,6 +68,16 @@ export function neverServed(
     // A single line is in the message.
     { node, ...(excerpt.length > 1 && { log: excerpt }) },
   );
+}
+
+/** The error, with the last lines of the node's log. */
+export function withLogOf(
+  { name, logFiles: [file] }: Pick<Node, 'name' | 'logFiles'>,
+  error: EnvironmentError,
+): EnvironmentError {
+  const log = file === undefined ? [] : significantLines(logTail(file, 0)).slice(-quotedLines);
+  if (log.length === 0 || (error.log?.length ?? 0) > 0) return error;
+  return new EnvironmentError(error.message, { node: name, log, cause: error.cause });
 }
 
 export function seeLog(file: string | undefined): string {

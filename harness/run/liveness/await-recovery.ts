@@ -18,6 +18,8 @@ const maxLineLength = 300;
 
 interface Cluster {
   readonly nodes: readonly Pick<Node, 'name' | 'logFiles'>[];
+  /** The nodes to which clients connect. Default: all. */
+  readonly served?: readonly Pick<Node, 'name'>[];
   /** The clock of the history. */
   readonly clock: Clock;
   readonly timer: Pick<RunTime, 'sleep'>;
@@ -27,7 +29,7 @@ interface Cluster {
 /** `observe` must receive every event of the history. */
 export function awaitRecovery(
   { timeoutMs, writes, excuse }: RecoveryPlan,
-  { nodes, clock, timer, hasCrashed }: Cluster,
+  { nodes, served = nodes, clock, timer, hasCrashed }: Cluster,
 ): NamedNemesis & { observe(op: Op): void } {
   let progress = noProgress;
   return {
@@ -58,7 +60,9 @@ export function awaitRecovery(
 
   function evidence(): StallEvidence {
     // The leader may be a node that no writer calls.
-    const untried = nodes.filter(({ name }) => progress.failures[name] === undefined).map(({ name }) => name);
+    const untried = served
+      .filter(({ name }) => progress.failures[name] === undefined)
+      .map(({ name }) => name);
     const reason =
       excuse ?? (untried.length === 0 ? undefined : `no write was attempted on ${untried.join(', ')}`);
     const lastLines = Object.fromEntries(nodes.map(({ name, logFiles }) => [name, lastLinesOf(logFiles[0])]));

@@ -35,9 +35,19 @@ export function awaitLeader(
   async function pollRoles(signal: AbortSignal): Promise<FaultOutcome> {
     const roles = (whole.roles ?? []).filter(({ system }) => system.leaders !== undefined);
     const outcomes = await Promise.all(
-      roles.map(({ system, nodes }) => poll(system, environment.nodes.filter(({ name }) => nodes.includes(name)), signal)),
+      roles.map(({ system, nodes }) =>
+        poll(
+          system,
+          environment.nodes.filter(({ name }) => nodes.includes(name)),
+          signal,
+        ),
+      ),
     );
-    return outcomes.find(({ status }) => status === 'failed') ?? outcomes[0] ?? poll(whole, environment.nodes, signal);
+    return (
+      outcomes.find(({ status }) => status === 'failed') ??
+      outcomes[0] ??
+      poll(whole, environment.nodes, signal)
+    );
   }
 
   async function poll(system: System, nodes: readonly Node[], signal: AbortSignal): Promise<FaultOutcome> {

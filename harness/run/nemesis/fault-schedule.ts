@@ -198,7 +198,11 @@ function choose({ injections, stream }: ScheduleOptions, count: number): Injecti
 }
 
 /** The injections of a fault with only these targets. */
-function aimedAt(targets: readonly Json[], injections: readonly Injection[], roles: readonly SystemRole[]): readonly Injection[] {
+function aimedAt(
+  targets: readonly Json[],
+  injections: readonly Injection[],
+  roles: readonly SystemRole[],
+): readonly Injection[] {
   return targets.flatMap((value) => {
     const { role: name, target } = parseRoleTarget(value) ?? {};
     const role = roles.find((each) => each.name === name);

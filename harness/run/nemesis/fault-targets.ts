@@ -44,9 +44,15 @@ export function splitTargets(
 function targetOf(fault: string, text: string, nodes: readonly NodeName[], roles: readonly Role[]): Json {
   const kind = faultTraits(fault).targets;
   const isSet = fault === 'all' || fault === 'none';
-  const oneShot = roles.find((role) => role.isOneShot && text.split(/[:+/]|\.\./).some((name) => name === role.name || role.nodes.includes(name)));
+  const oneShot = roles.find(
+    (role) =>
+      role.isOneShot &&
+      text.split(/[:+/]|\.\./).some((name) => name === role.name || role.nodes.includes(name)),
+  );
   if (oneShot !== undefined)
-    throw new UsageError(`--nemesis: ${fault} cannot target ${oneShot.name}, which exits before clients start`);
+    throw new UsageError(
+      `--nemesis: ${fault} cannot target ${oneShot.name}, which exits before clients start`,
+    );
   // A role takes precedence over a node of the same name, as in `nats` with `nats-1`.
   if (!isSet && kind !== 'versions' && roles.some(({ name }) => name === text)) return { role: text };
   if (kind === 'none' || isSet)
@@ -66,7 +72,8 @@ function targetOf(fault: string, text: string, nodes: readonly NodeName[], roles
   if (word !== undefined) return word;
   const [, role, inside] = /^([^:]*):(.*)$/s.exec(text) ?? [];
   if (role !== undefined && inside !== undefined) return targetInRole(fault, role, inside, roles, words);
-  const namesOf = (part: string) => part.split('+').flatMap((each) => roles.find(({ name }) => name === each)?.nodes ?? each);
+  const namesOf = (part: string) =>
+    part.split('+').flatMap((each) => roles.find(({ name }) => name === each)?.nodes ?? each);
   const groups = text.split('..').map(namesOf);
   const named = groups.flat();
   const unknown = named.find((name) => !nodes.includes(name));
@@ -98,14 +105,19 @@ function targetInRole(
   }
   const target = Object.hasOwn(words, text) ? words[text] : undefined;
   const isSingle = roles.some((role) => role.name === name && role.nodes.length === 1);
-  if (target !== undefined && target !== 'last-writer') return { role: name, target: isSingle ? 'one' : target };
+  if (target !== undefined && target !== 'last-writer')
+    return { role: name, target: isSingle ? 'one' : target };
   const known = Object.keys(words).filter((word) => word !== 'last-writer');
-  throw new UsageError(`--nemesis: ${fault} cannot target '${text}' of ${name}; ${allowedInstead(text, known)}`);
+  throw new UsageError(
+    `--nemesis: ${fault} cannot target '${text}' of ${name}; ${allowedInstead(text, known)}`,
+  );
 }
 
 function linksBetween(fault: string, text: string, groups: readonly (readonly NodeName[])[]): Json {
   if (!['partitions', 'links'].includes(faultTraits(fault).targets))
-    throw new UsageError(`--nemesis: ${fault} hits nodes, not the links between them; use ${fault}:${text.replaceAll('..', '+')}`);
+    throw new UsageError(
+      `--nemesis: ${fault} hits nodes, not the links between them; use ${fault}:${text.replaceAll('..', '+')}`,
+    );
   if (new Set(groups.flat()).size < groups.flat().length)
     throw new UsageError(`--nemesis: ${fault}:${text} has a node on both sides`);
   return groups;

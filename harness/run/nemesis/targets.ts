@@ -13,7 +13,10 @@ export const namedOnly = ['follower', 'last-writer'] as const;
 type TargetWord = (typeof targetWords | typeof namedOnly)[number];
 
 /** A word, node names, or a word that applies to one role. */
-export type TargetSpec = TargetWord | readonly NodeName[] | { readonly role: string; readonly target: TargetWord };
+export type TargetSpec =
+  | TargetWord
+  | readonly NodeName[]
+  | { readonly role: string; readonly target: TargetWord };
 
 export interface Targets {
   /** In the order of the cluster; empty if none of the names exists. */
@@ -23,7 +26,11 @@ export interface Targets {
 }
 
 const wordSchema = v.picklist([...targetWords, ...namedOnly]);
-export const targetSchema = v.union([wordSchema, v.array(v.string()), v.strictObject({ role: v.string(), target: wordSchema })]);
+export const targetSchema = v.union([
+  wordSchema,
+  v.array(v.string()),
+  v.strictObject({ role: v.string(), target: wordSchema }),
+]);
 
 /** Undefined if the value is neither a keyword nor a list of names. An absent value means `fallback`. */
 export function parseTargets(value: Json | undefined, fallback?: TargetSpec): TargetSpec | undefined {

@@ -56,7 +56,9 @@ export function oneWay(nodes: Nodes, set: Nodes, direction: 'deaf' | 'mute'): Gr
 
 export function mergeGrudges(one: Grudge, other: Grudge): Grudge {
   const receivers = new Set([...one.keys(), ...other.keys()]);
-  return new Map([...receivers].map((node) => [node, new Set([...(one.get(node) ?? []), ...(other.get(node) ?? [])])]));
+  return new Map(
+    [...receivers].map((node) => [node, new Set([...(one.get(node) ?? []), ...(other.get(node) ?? [])])]),
+  );
 }
 
 export function refuses(grudge: Grudge, receiver: NodeName, sender: NodeName): boolean {

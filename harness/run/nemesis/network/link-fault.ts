@@ -4,6 +4,7 @@
 import * as v from 'valibot';
 import type { Link, LinkRule } from '../../../core/environment.ts';
 import { linkName, linksOf, refusedLinks } from '../../../core/links.ts';
+import type { Random } from '../../../core/random.ts';
 import {
   callKey,
   chooseNodes,
@@ -16,12 +17,11 @@ import {
 } from '../fault-context.ts';
 import { injectionsOn, scheduled } from '../fault-schedule.ts';
 import { type Fault, type FaultDescription, type FaultOutcome, restoreOrder } from '../nemesis.ts';
+import { chooseTwoRoles, type Groups, twoRoleInjections } from '../roles/role-links.ts';
+import { twoRoles } from '../roles/role-target.ts';
 import { parseTargets, type TargetSpec, type Targets, targetSchema } from '../targets.ts';
 import { changeNet } from './change-net.ts';
 import { components } from './grudges.ts';
-import type { Random } from '../../../core/random.ts';
-import { chooseTwoRoles, type Groups, twoRoleInjections } from '../roles/role-links.ts';
-import { twoRoles } from '../roles/role-target.ts';
 
 /** Favor the leader's links. Rarely take all links, since that leaves none for other link faults. */
 const weights = { primaries: 4, one: 2, minority: 2, all: 1 };
@@ -119,14 +119,19 @@ export function linkFault(
         if (limited.success && description.needs?.includes('limit'))
           return inject(limited.output.targets, limited.output.bytesPerSecond, signal);
         const groups = v.safeParse(groupsSchema, call.value);
-        const spec = call.value === twoRoles ? twoRoles : (parseTargets(call.value) ?? (groups.success ? { between: groups.output } : undefined));
+        const spec =
+          call.value === twoRoles
+            ? twoRoles
+            : (parseTargets(call.value) ?? (groups.success ? { between: groups.output } : undefined));
         return spec === undefined
           ? failed(`unknown targets ${JSON.stringify(call.value)}`)
           : inject(spec, undefined, signal);
       },
       restore: heal,
     },
-    ...scheduled(context, stream, [...twoRoleInjections(context, start), ...injectionsOn(start, weights)], { f: stop }),
+    ...scheduled(context, stream, [...twoRoleInjections(context, start), ...injectionsOn(start, weights)], {
+      f: stop,
+    }),
   };
 }
 

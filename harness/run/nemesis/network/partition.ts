@@ -76,7 +76,11 @@ function make(context: FaultContext): Fault {
   let invocations = 0;
   let minority: readonly NodeName[] = [];
 
-  async function start(shape: Shape, roleName: string | undefined, signal: AbortSignal): Promise<FaultOutcome> {
+  async function start(
+    shape: Shape,
+    roleName: string | undefined,
+    signal: AbortSignal,
+  ): Promise<FaultOutcome> {
     const role = distinctRoles(context).find(({ name }) => name === roleName);
     const isReplacing = links.areCut();
     if (isReplacing && !replacesOthers(shape)) return skipped('a partition is already active');
@@ -115,7 +119,10 @@ function make(context: FaultContext): Fault {
   }
 
   /** Waits for a new leader, since an isolated one may still claim leadership. Returns undefined on timeout. */
-  async function leadersOfMajority(within: FaultContext, signal: AbortSignal): Promise<readonly NodeName[] | undefined> {
+  async function leadersOfMajority(
+    within: FaultContext,
+    signal: AbortSignal,
+  ): Promise<readonly NodeName[] | undefined> {
     const startedAt = timer.now();
     for (;;) {
       const claims = await runningLeaders(within, signal);
@@ -151,9 +158,18 @@ function make(context: FaultContext): Fault {
       },
       restore: stop,
     },
-    ...scheduled(context, stream, [...hostInjections(context, 'start-partition', 'links'), ...twoRoleInjections(context, 'start-partition'), ...possible], {
-      f: 'stop-partition',
-    }),
+    ...scheduled(
+      context,
+      stream,
+      [
+        ...hostInjections(context, 'start-partition', 'links'),
+        ...twoRoleInjections(context, 'start-partition'),
+        ...possible,
+      ],
+      {
+        f: 'stop-partition',
+      },
+    ),
   };
 }
 

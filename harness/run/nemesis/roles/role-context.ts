@@ -1,11 +1,14 @@
 // Shows a fault one role of a system as if it were the whole cluster, so that leaders and majorities are those of the role.
 
 import { rolesAmong } from '../../../core/roles.ts';
-import type { SystemRole } from '../../../core/system.ts';
+import type { System, SystemRole } from '../../../core/system.ts';
 import type { FaultContext } from '../fault-context.ts';
 
 /** The roles that faults can hit; empty unless there are several. */
-export function distinctRoles({ system, environment }: Pick<FaultContext, 'system' | 'environment'>): readonly SystemRole[] {
+export function distinctRoles({
+  system,
+  environment,
+}: Pick<FaultContext, 'system' | 'environment'>): readonly SystemRole[] {
   const roles = rolesAmong(
     system.roles ?? [],
     environment.nodes.map(({ name }) => name),
@@ -18,8 +21,26 @@ export function withinRole(context: FaultContext, name: string): FaultContext {
   const role = context.system.roles?.find((each) => each.name === name);
   if (role === undefined) throw new Error(`no such role: ${name}`);
   const { environment } = context;
-  const nodes = environment.nodes.filter((node) => role.nodes.includes(node.name));
-  // Traffic with other roles would suggest the wrong leader.
-  const seen = nodes.length === environment.nodes.length ? environment : { nodes, net: environment.net };
-  return { ...context, system: role.system, environment: seen };
+  return {
+    ...context,
+    system: role.system,
+    environment: only(environment, (node) => role.nodes.includes(node)),
+  };
+}
+
+/** Nodes that have done their work and exited are no targets. */
+export function withoutCompleted(
+  environment: FaultContext['environment'],
+  system: System,
+): FaultContext['environment'] {
+  return only(environment, (node) => system.hasCompleted?.(node) !== true);
+}
+
+function only(
+  environment: FaultContext['environment'],
+  isKept: (node: string) => boolean,
+): FaultContext['environment'] {
+  const nodes = environment.nodes.filter(({ name }) => isKept(name));
+  // Traffic with the other nodes would suggest the wrong leader.
+  return nodes.length === environment.nodes.length ? environment : { nodes, net: environment.net };
 }

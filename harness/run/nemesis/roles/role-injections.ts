@@ -22,21 +22,29 @@ export function acrossRoles(
   random: Random,
 ): readonly Injection[] {
   if (roles.length === 0) return injections;
-  const isPerRole = ({ call: { value } }: Injection) => typeof value === 'string' && !systemTargets.includes(value);
+  const isPerRole = ({ call: { value } }: Injection) =>
+    typeof value === 'string' && !systemTargets.includes(value);
   const perRole = injections.filter(isPerRole);
   const shuffled = random.shuffle(roles);
-  const fitting = shuffled.flatMap((role) => perRole.filter((each) => fits(role, each)).map((each) => aim(each, role)));
+  const fitting = shuffled.flatMap((role) =>
+    perRole.filter((each) => fits(role, each)).map((each) => aim(each, role)),
+  );
   const chosen = fitting.length > 0 ? fitting : shuffled.flatMap((role) => inRole(perRole, role));
   const others = injections.filter((each) => !isPerRole(each));
   const isFirst = ({ call }: Injection) => call.value === twoRoles;
-  return [...others.filter(isFirst), ...shareWeight(chosen, perRole), ...others.filter((each) => !isFirst(each))];
+  return [
+    ...others.filter(isFirst),
+    ...shareWeight(chosen, perRole),
+    ...others.filter((each) => !isFirst(each)),
+  ];
 }
 
 /** The injections that fit one role; `one` if none does. */
 export function inRole(injections: readonly Injection[], role: SystemRole): readonly Injection[] {
   const fitting = injections.filter((each) => fits(role, each));
   const fs = new Set(injections.map(({ call }) => call.f));
-  const chosen = fitting.length > 0 ? fitting : [...fs].map((f) => ({ call: { f, value: 'one' }, weight: 1 }));
+  const chosen =
+    fitting.length > 0 ? fitting : [...fs].map((f) => ({ call: { f, value: 'one' }, weight: 1 }));
   return chosen.map((each) => aim(each, role));
 }
 

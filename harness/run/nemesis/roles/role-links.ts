@@ -16,13 +16,17 @@ const twoRolesWeight = 10;
 
 /** The injection on the links between two roles, if the system has several. */
 export function twoRoleInjections(context: FaultContext, f: string): readonly Injection[] {
-  return distinctRoles(context).length === 0 ? [] : [{ call: { f, value: twoRoles }, weight: twoRolesWeight }];
+  return distinctRoles(context).length === 0
+    ? []
+    : [{ call: { f, value: twoRoles }, weight: twoRolesWeight }];
 }
 
 /** The nodes of two roles that talk to each other, if any do. */
 export function chooseTwoRoles(context: FaultContext, random: Random): Groups {
   const roles = distinctRoles(context);
-  const pairs = roles.flatMap((one, i) => roles.slice(i + 1).map((other) => [one.nodes, other.nodes] as const));
+  const pairs = roles.flatMap((one, i) =>
+    roles.slice(i + 1).map((other) => [one.nodes, other.nodes] as const),
+  );
   const inUse = context.environment.net.linksInUse?.() ?? [];
   const talking = pairs.filter(([one, other]) => carriesTraffic(inUse, one, other));
   return pairs.length === 0 ? [] : [...random.pick(talking.length > 0 ? talking : pairs)];
@@ -31,7 +35,8 @@ export function chooseTwoRoles(context: FaultContext, random: Random): Groups {
 /** The nodes that do not hear a majority of their role. */
 export function withoutQuorum(context: FaultContext, grudge: Grudge): readonly NodeName[] {
   const roles = distinctRoles(context);
-  const groups = roles.length > 0 ? roles.map(({ nodes }) => nodes) : [context.environment.nodes.map(({ name }) => name)];
+  const groups =
+    roles.length > 0 ? roles.map(({ nodes }) => nodes) : [context.environment.nodes.map(({ name }) => name)];
   return groups.flatMap((nodes) => withoutMajority(grudge, nodes));
 }
 
@@ -47,15 +52,21 @@ export function extendToOtherRoles(
 ): Grudge {
   const others = distinctRoles(context).filter(({ name }) => name !== role.name);
   const inUse = context.environment.net.linksInUse?.();
-  const isReplicated = role.nodes.length > 1 && (inUse === undefined || carriesTraffic(inUse, role.nodes, role.nodes));
+  const isReplicated =
+    role.nodes.length > 1 && (inUse === undefined || carriesTraffic(inUse, role.nodes, role.nodes));
   const minority = withoutMajority(grudge, role.nodes);
   const isolated = isReplicated ? minority : [random.pick(minority.length > 0 ? minority : role.nodes)];
   const lost = others.filter(() => !isReplicated || random.next() < 0.5).flatMap(({ nodes }) => nodes);
   return mergeGrudges(isReplicated ? grudge : new Map(), components([isolated, lost]));
 }
 
-function carriesTraffic(inUse: readonly Link[], one: readonly NodeName[], other: readonly NodeName[]): boolean {
+function carriesTraffic(
+  inUse: readonly Link[],
+  one: readonly NodeName[],
+  other: readonly NodeName[],
+): boolean {
   return inUse.some(
-    ({ from, to }) => (one.includes(from) && other.includes(to)) || (one.includes(to) && other.includes(from)),
+    ({ from, to }) =>
+      (one.includes(from) && other.includes(to)) || (one.includes(to) && other.includes(from)),
   );
 }

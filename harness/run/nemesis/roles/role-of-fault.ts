@@ -28,7 +28,10 @@ export function rolesForFault(fault: NamedTraits, system: System): readonly Syst
 }
 
 /** The role that all of the targets belong to, by default the first; undefined if there is none. */
-export function roleOfTargets(roles: readonly SystemRole[], targets: readonly Json[] = []): SystemRole | undefined {
+export function roleOfTargets(
+  roles: readonly SystemRole[],
+  targets: readonly Json[] = [],
+): SystemRole | undefined {
   const belongs = (target: Json, { name, nodes }: SystemRole): boolean =>
     Array.isArray(target)
       ? target.every((node) => nodes.includes(node as string))
@@ -41,7 +44,8 @@ export function whyNoRole(fault: NamedTraits, system: System, targets?: readonly
   const roles = rolesForFault(fault, system);
   if (roles === undefined) return fault.whyUnsupported(system);
   if (roleOfTargets(roles, targets) !== undefined) return undefined;
-  if (roles.length > 0) return `acts within one role, which must be ${roles.map(({ name }) => name).join(' or ')}`;
+  if (roles.length > 0)
+    return `acts within one role, which must be ${roles.map(({ name }) => name).join(' or ')}`;
   const reasons = (system.roles ?? []).map((role) => fault.whyUnsupported(role.system));
   if (!reasons.includes(undefined)) return reasons[0];
   const leader = fault.minNodes > 2 ? ' and a leads function' : '';

@@ -1,0 +1,124 @@
+// Joins the systems of several roles into one, which hands each call to the role of its node.
+
+import type { Node } from '../../../harness/core/environment.ts';
+import type { System, SystemRole } from '../../../harness/core/system.ts';
+
+type Joined = Omit<System, 'start' | 'awaitReady'> & { readonly systemOf: (node: Node) => System };
+
+/** What faults use within one role, such as `administration`, stays with the roles. */
+export function joinRoles(roles: readonly SystemRole[]): Joined {
+  const systems = roles.map(({ system }) => system);
+  const roleOf = (node: Node) => roles.find(({ nodes }) => nodes.includes(node.name)) as SystemRole;
+  const systemOf = (node: Node): System => roleOf(node).system;
+  const own = (role: SystemRole, nodes: readonly Node[]) => nodes.filter((node) => roleOf(node) === role);
+  /** Calls each role that has some of the nodes. */
+  const each = <T>(
+    nodes: readonly Node[],
+    call: (system: System, its: readonly Node[], role: string) => T | Promise<T>,
+  ) =>
+    Promise.all(
+      roles
+        .filter((role) => own(role, nodes).length > 0)
+        .map(async (role) => call(role.system, own(role, nodes), role.name)),
+    );
+  const has = (member: keyof System): boolean => systems.some((system) => system[member] !== undefined);
+  const { system: front } = roles.find(({ clientNodes }) => clientNodes.length > 0) as SystemRole;
+  const { name, description, definitionWarnings = [], objects = {}, folder, usualFaults, usualPorts } = front;
+  const never = [...new Set(systems.flatMap(({ logs }) => logs?.never ?? []))];
+  return {
+    name,
+    description,
+    definitionWarnings,
+    objects,
+    ...(folder !== undefined && { folder }),
+    ...(usualFaults && { usualFaults }),
+    ...(usualPorts && { usualPorts }),
+    ports: [...new Set(systems.flatMap(({ ports }) => ports))],
+    roles,
+    systemOf,
+    setUp: (node, nodes) => systemOf(node).setUp(node, own(roleOf(node), nodes)),
+    adopt(nodes) {
+      for (const role of roles) role.system.adopt?.(own(role, nodes));
+    },
+    stop: (node) => systemOf(node).stop(node),
+    warnings: async (nodes, signal) =>
+      (await each(nodes, (system, its) => system.warnings?.(its, signal) ?? [])).flat(),
+    async versions(nodes) {
+      const found = await each(nodes, async (system, its, role) =>
+        Object.values((await system.versions?.(its)) ?? {}).map((version) => [role, version] as const),
+      );
+      return Object.fromEntries(found.flat());
+    },
+    openClient: (node, signal, object) => systemOf(node).openClient(node, signal, object),
+    ...(front.openKeptClient && {
+      openKeptClient: (node, signal, object) =>
+        systemOf(node).openKeptClient?.(node, signal, object) ??
+        systemOf(node).openClient(node, signal, object),
+    }),
+    ...(front.startClients && {
+      async startClients(nodes, signal, object) {
+        const started = await each(nodes, (system, its) => system.startClients?.(its, signal, object));
+        return {
+          [Symbol.dispose]() {
+            for (const clients of started) clients?.[Symbol.dispose]();
+          },
+        };
+      },
+    }),
+    ...(has('leaders') && {
+      leaders: async (nodes, signal) =>
+        (await each(nodes, (system, its) => system.leaders?.(its, signal) ?? [])).flat(),
+    }),
+    // With several roles, the center of the traffic is the database, not a leader.
+    ...(!has('leaders') && (roles.length > 1 || front.leaderless) && { leaderless: true }),
+    ...(has('status') && {
+      async status(node, signal) {
+        const { name: group, system } = roleOf(node);
+        if (system.status === undefined) throw new Error(`the role ${group} has no status`);
+        return { ...(await system.status(node, signal)), group };
+      },
+    }),
+    ...(front.assertionOutput && { assertionOutput: front.assertionOutput }),
+    commandWords: () => systems.flatMap((system) => system.commandWords?.() ?? []),
+    logs: { ...(never.length > 0 && { never }), files: (node) => systemOf(node).logs?.files?.(node) ?? [] },
+    ...(has('syncsLater') && { syncsLater: true }),
+    ...(has('faults') && {
+      faults: Object.fromEntries(systems.flatMap(({ faults = {} }) => Object.entries(faults))),
+    }),
+    programs: {
+      names: () => [...new Set(systems.flatMap(({ programs }) => programs?.names() ?? []))],
+      async act(node, program, action) {
+        const { programs } = systemOf(node);
+        return programs?.names().includes(program) === true && programs.act(node, program, action);
+      },
+    },
+    ...joinChoices(systems, systemOf),
+  };
+}
+
+/** All roles share the settings. Only the first role that has versions is upgraded. */
+function joinChoices(
+  systems: readonly System[],
+  systemOf: (node: Node) => System,
+): Pick<System, 'settings' | 'releases'> {
+  const choices = systems[0]?.settings?.choices;
+  const releases = systems.find((system) => system.releases !== undefined)?.releases;
+  return {
+    ...(choices && {
+      settings: {
+        choices,
+        choose(values) {
+          for (const { settings } of systems) settings?.choose(values);
+        },
+      },
+    }),
+    ...(releases && {
+      releases: {
+        ...releases,
+        choose(node, version) {
+          if (systemOf(node).releases === releases) releases.choose(node, version);
+        },
+      },
+    }),
+  };
+}

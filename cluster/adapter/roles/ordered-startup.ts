@@ -1,0 +1,171 @@
+// Starts the nodes of a system with roles in the order of their dependencies, and knows which exits are part of starting.
+
+import type { Node, UnexpectedExit } from '../../../harness/core/environment.ts';
+import { errorText } from '../../../harness/core/error-text.ts';
+import { EnvironmentError } from '../../../harness/core/errors.ts';
+import { errorLine } from '../../../harness/core/process/process-log.ts';
+import type { System } from '../../../harness/core/system.ts';
+import { realTime, timeoutSignal } from '../../../harness/core/time/run-time.ts';
+import { awaitListening } from '../startup/await-listening.ts';
+import { awaitHealthy, healthCommand, runInContainer } from './health-check.ts';
+import type { NodeLayout, Wait } from './layout.ts';
+import { withRunAddresses } from './run-addresses.ts';
+
+const pollMs = 50;
+const defaultTimeoutMs = 60_000;
+/** Compose starts a project whose health checks never pass, unless a service depends on one. */
+const optionalHealthMs = 30_000;
+/** As in Docker, the delay doubles with each restart. */
+const firstRestartMs = 100;
+const maxRestarts = 8;
+
+interface Progress {
+  readonly layout: NodeLayout;
+  readonly node: Node;
+  state: 'new' | 'starting' | 'started' | 'completed';
+  restarts: number;
+  /** Settles once. A restarted node only has to listen again. */
+  healthy?: Promise<void>;
+}
+
+export class OrderedStartup {
+  readonly warnings: string[] = [];
+  readonly #layouts: readonly NodeLayout[];
+  readonly #systemOf: (node: Node) => System;
+  readonly #progress = new Map<string, Progress>();
+  #nodes: readonly Node[] = [];
+
+  constructor(layouts: readonly NodeLayout[], systemOf: (node: Node) => System) {
+    this.#layouts = layouts;
+    this.#systemOf = systemOf;
+  }
+
+  /** Begins a run in which Faultline starts the node. */
+  reset(node: Node, nodes: readonly Node[]): void {
+    const layout = this.#layouts.find(({ name }) => name === node.name);
+    if (layout !== undefined) this.#progress.set(node.name, { layout, node, state: 'new', restarts: 0 });
+    this.#nodes = nodes;
+    this.warnings.length = 0;
+  }
+
+  async start(node: Node, signal?: AbortSignal): Promise<void> {
+    const progress = this.#progress.get(node.name);
+    if (progress?.state !== 'new') return this.#systemOf(node).start(node, this.#nodes, signal);
+    progress.state = 'starting';
+    const limit = signal ?? timeoutSignal(defaultTimeoutMs);
+    for (const [name, condition] of progress.layout.waitsFor) {
+      const other = this.#progress.get(name);
+      if (other !== undefined) await this.#await(other, condition, limit);
+    }
+    await this.#systemOf(node).start(node, this.#nodes, limit);
+    for (const argv of progress.layout.service?.postStart ?? [])
+      await runInContainer(node, this.#withAddresses(node, argv), defaultTimeoutMs).catch(
+        (cause: unknown) => {
+          throw new EnvironmentError(`post_start failed: ${errorText(cause)}`, { node: node.name, cause });
+        },
+      );
+    if (progress.state === 'starting') progress.state = 'started';
+  }
+
+  async awaitReady(node: Node, signal: AbortSignal, object?: string): Promise<void> {
+    const progress = this.#progress.get(node.name);
+    if (progress?.layout.isOneShot === true) return this.#await(progress, 'completed', signal);
+    if (progress !== undefined) await (progress.healthy ??= this.#awaitOptionalHealth(progress, signal));
+    await this.#systemOf(node).awaitReady(node, signal, object);
+  }
+
+  hasCompleted(name: string): boolean {
+    return this.#progress.get(name)?.state === 'completed';
+  }
+
+  /** See `System.excuseExit`. */
+  excuseExit(exit: UnexpectedExit, isStarting: boolean): string | undefined {
+    const progress = this.#progress.get(exit.node);
+    if (progress === undefined) return undefined;
+    if (exit.code === 0 && mayComplete(progress.layout)) {
+      progress.state = 'completed';
+      return `${exit.node} has completed`;
+    }
+    // A signal is a crash in any case.
+    if (!isStarting || exit.code === null || !this.restartsAfter(exit) || progress.restarts >= maxRestarts)
+      return undefined;
+    const reason = errorLine(exit.lastWords);
+    const text = `${exit.node} exited with code ${exit.code} while the cluster was starting, and its restart policy started it again${reason === '' ? '' : `: ${reason}`}`;
+    if (progress.restarts === 0) this.warnings.push(text);
+    void this.#restart(progress);
+    return `restarting ${exit.node}`;
+  }
+
+  restartsAfter({ node, code }: UnexpectedExit): boolean {
+    const policy = this.#progress.get(node)?.layout.service?.restart;
+    return policy === 'always' || (policy === 'on-failure' && code !== 0);
+  }
+
+  async #restart(progress: Progress): Promise<void> {
+    const { node } = progress;
+    await (node.time ?? realTime).sleep(firstRestartMs * 2 ** progress.restarts++);
+    // It fails if the run has ended meanwhile. Otherwise the wait for the node reports that it is not ready.
+    await this.#systemOf(node)
+      .start(node, this.#nodes)
+      .catch(() => undefined);
+  }
+
+  /** Throws EnvironmentError, for the awaited node, when the signal aborts. */
+  async #await(progress: Progress, condition: Wait, signal: AbortSignal): Promise<void> {
+    const { node, layout } = progress;
+    const time = node.time ?? realTime;
+    const states: readonly Progress['state'][] =
+      condition === 'completed' ? ['completed'] : ['started', 'completed'];
+    while (!states.includes(progress.state)) {
+      if (signal.aborted)
+        throw new EnvironmentError(`it has not ${progress.state === 'started' ? 'exited' : 'started'}`, {
+          node: node.name,
+        });
+      await time.sleep(pollMs, signal);
+    }
+    if (condition === 'completed' || condition === 'started') return;
+    const check = this.#healthCommand(progress);
+    if (check !== undefined) await (progress.healthy ??= awaitHealthy(node, check, signal));
+    else if (condition === 'healthy')
+      throw new EnvironmentError('a service waits until it is healthy, but it has no healthcheck', {
+        node: node.name,
+      });
+    if (condition === 'healthy') return;
+    // The first calls of clients have to wait for the whole system.
+    await (layout.servesClients
+      ? awaitListening(node, time, signal, layout.ports['client'] !== undefined)
+      : this.#systemOf(node).awaitReady(node, signal));
+  }
+
+  async #awaitOptionalHealth(progress: Progress, signal: AbortSignal): Promise<void> {
+    const { node } = progress;
+    const check = this.#healthCommand(progress);
+    if (check === undefined) return;
+    const limit = AbortSignal.any([signal, (node.time ?? realTime).timeout(optionalHealthMs)]);
+    await awaitHealthy(node, check, limit).catch((error: unknown) => {
+      if (signal.aborted) throw error;
+      this.warnings.push(`${node.name}: ${errorText(error)}`);
+    });
+  }
+
+  /** An image's own check assumes its default command, so it applies only to a Compose service. */
+  #healthCommand({ node, layout: { service } }: Progress): readonly string[] | undefined {
+    const argv = service && healthCommand(service.healthcheck ?? node.image?.config.healthcheck);
+    return argv && this.#withAddresses(node, argv);
+  }
+
+  #withAddresses(node: Node, argv: readonly string[]): readonly string[] {
+    return argv.map((word) => withRunAddresses(word, node, this.#layouts));
+  }
+}
+
+/** Few Compose files mark their setup jobs, but a job neither listens, nor has a health check, nor is always restarted. */
+export function mayComplete({ isOneShot, servesClients, service }: NodeLayout): boolean {
+  if (isOneShot || service === undefined) return isOneShot;
+  return (
+    !servesClients &&
+    service.ports.length === 0 &&
+    service.restart !== 'always' &&
+    healthCommand(service.healthcheck) === undefined
+  );
+}

@@ -1,0 +1,114 @@
+// Builds one `System` from an adapter with roles. Each role is a system of identical nodes, and each call goes to the node's role.
+
+import type { Service } from '../../../docker/compose/compose-services.ts';
+import type { Node, NodeSoftware } from '../../../harness/core/environment.ts';
+import { UsageError } from '../../../harness/core/errors.ts';
+import { groupBy } from '../../../harness/core/group-by.ts';
+import type { System, SystemRole } from '../../../harness/core/system.ts';
+import { adapterSystem } from '../adapter-system.ts';
+import type { Placement } from '../startup/placement.ts';
+import { validateStore } from '../validate-adapter.ts';
+import { joinRoles } from './join-roles.ts';
+import { layOut, type NodeLayout } from './layout.ts';
+import { mayComplete, OrderedStartup } from './ordered-startup.ts';
+import { replacedImages, roleAdapter, softwareOfRoles } from './role-adapter.ts';
+import { nodeHooks, type StoreWithRoles } from './role-fields.ts';
+import { commandWithRunAddresses } from './run-addresses.ts';
+
+interface RolesOptions {
+  /** How errors name the adapter. */
+  readonly subject: string;
+  /** The adapter's directory. */
+  readonly directory?: string | undefined;
+  /** The value of `--image`. */
+  readonly image?: string | undefined;
+  /** Those of the adapter's Compose file. */
+  readonly services?: readonly Service[] | undefined;
+}
+
+/** The adapter must have passed `validateRoles`. Throws UsageError. */
+export function rolesSystem(
+  adapter: StoreWithRoles,
+  { subject, directory, image, services }: RolesOptions,
+): System {
+  const layouts = naming(subject, () => layOut(adapter, services));
+  const replaced = replacedImages(image, layouts);
+  let nodes: readonly Node[] = [];
+  const startup = new OrderedStartup(layouts, (node) => systemOf(node));
+  const roles = [...groupBy(layouts, ({ role }) => role)].map(([name, members]): SystemRole => {
+    const store = roleAdapter(adapter, name, members);
+    const problem = validateStore(store);
+    if (problem !== undefined) throw new UsageError(`${subject} ${problem} (for the role ${name})`);
+    const placement = placementOf(
+      name,
+      layouts,
+      () => nodes,
+      nodeHooks.some((hook) => store[hook] !== undefined),
+    );
+    const ownImage = services === undefined ? replaced.get(members[0]?.name ?? '') : undefined;
+    return {
+      name,
+      nodes: members.map((node) => node.name),
+      clientNodes: members.flatMap((node) => (node.servesClients ? node.name : [])),
+      ...(members.every(({ isOneShot }) => isOneShot) && { isOneShot: true }),
+      ...(members.some(mayComplete) && { mayComplete: true }),
+      system: adapterSystem(store, { directory, image: ownImage, placement }),
+    };
+  });
+  const { systemOf, ...joined } = joinRoles(roles);
+  const ofRole = (role: string) =>
+    (roles.find(({ name }) => name === role)?.system.software ?? {}) as NodeSoftware;
+  const software = softwareOfRoles(layouts, ofRole, replaced);
+  return {
+    ...joined,
+    ...(software && { software }),
+    fixedPorts: Object.fromEntries(layouts.map(({ name, ports }) => [name, ports])),
+    setUp(node, all) {
+      nodes = all;
+      startup.reset(node, all);
+      return joined.setUp(node, all);
+    },
+    adopt(all) {
+      nodes = all;
+      joined.adopt?.(all);
+    },
+    start: (node, _, signal) => startup.start(node, signal),
+    awaitReady: (node, signal, object) => startup.awaitReady(node, signal, object),
+    warnings: async (all, signal) => [...startup.warnings, ...((await joined.warnings?.(all, signal)) ?? [])],
+    excuseExit: (exit, isStarting) => startup.excuseExit(exit, isStarting),
+    hasCompleted: (node) => startup.hasCompleted(node),
+    restartsAfter: (exit) => startup.restartsAfter(exit),
+  };
+}
+
+function placementOf(
+  role: string,
+  layouts: readonly NodeLayout[],
+  nodes: () => readonly Node[],
+  hasHooks: boolean,
+): Placement {
+  const layoutOf = (node: Node) => layouts.find(({ name }) => name === node.name) as NodeLayout;
+  return {
+    role,
+    roles: () => groupBy(nodes(), (node) => layoutOf(node).role),
+    servesClients: (node) => layoutOf(node).servesClients,
+    listens(node) {
+      const { servesClients, ports, service } = layoutOf(node);
+      // Nothing says that a worker listens at all.
+      const isNeeded = hasHooks || layouts.some(({ waitsFor }) => waitsFor.get(node.name) === 'ready');
+      return servesClients || ports['client'] !== undefined || (service === undefined && isNeeded);
+    },
+    hasFixedPort: (node) => layoutOf(node).ports['client'] !== undefined,
+    command: (node, command) => commandWithRunAddresses(command, node, layouts),
+  };
+}
+
+function naming<T>(subject: string, work: () => T): T {
+  try {
+    return work();
+  } catch (error) {
+    throw error instanceof UsageError
+      ? new UsageError(`${subject} ${error.message}`, { cause: error })
+      : error;
+  }
+}

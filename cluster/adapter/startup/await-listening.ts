@@ -1,0 +1,35 @@
+// Waits until a node accepts connections from clients.
+
+import type { Node } from '../../../harness/core/environment.ts';
+import { EnvironmentError } from '../../../harness/core/errors.ts';
+import { acceptsConnections } from '../../../harness/core/process/accepts-connections.ts';
+import type { RunTime } from '../../../harness/core/time/run-time.ts';
+import { untilAborted } from '../clients/fresh-signal.ts';
+
+const readyPollMs = 50;
+
+/** Throws EnvironmentError when the signal aborts. `hasFixedPort`: the adapter named the port, instead of Faultline. */
+export async function awaitListening(
+  node: Node,
+  time: RunTime,
+  signal: AbortSignal,
+  hasFixedPort = false,
+): Promise<void> {
+  const at = node.endpoint('client');
+  try {
+    while (!(await untilAborted(signal, (fresh) => acceptsConnections(at, fresh))))
+      await time.sleep(readyPollMs, signal);
+  } catch (error) {
+    const { host, port } = node.listen('client');
+    const usesIpv6 =
+      host === '127.0.0.1' &&
+      (await acceptsConnections({ host: '::1', port }, AbortSignal.timeout(1_000)).catch(() => false));
+    const hint = usesIpv6
+      ? `; the server is listening on [::1]:${port}, so bind it to ${host} instead of localhost`
+      : '';
+    const place = hasFixedPort
+      ? `port ${port}; use the port inside the container, on an address other than localhost`
+      : `${host}:${port}, the address passed to start as listen.client${hint}`;
+    throw new EnvironmentError(`nothing is listening on ${place}`, { node: node.name, cause: error });
+  }
+}

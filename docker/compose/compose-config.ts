@@ -1,0 +1,84 @@
+// The output of `docker compose config --format json`, in which short forms, anchors and variables are already resolved.
+
+export interface ComposeConfig {
+  readonly services?: Readonly<Record<string, ServiceConfig>>;
+  readonly volumes?: Readonly<Record<string, ResourceConfig | null>>;
+  readonly networks?: Readonly<Record<string, ResourceConfig | null>>;
+  readonly secrets?: Readonly<Record<string, ResourceConfig>>;
+  readonly configs?: Readonly<Record<string, ResourceConfig>>;
+}
+
+/** A volume, network, secret or config. */
+export interface ResourceConfig {
+  readonly external?: unknown;
+  readonly driver?: string;
+  readonly driver_opts?: object;
+  readonly file?: string;
+}
+
+export interface ServiceConfig {
+  readonly image?: string;
+  readonly build?: {
+    readonly context: string;
+    readonly dockerfile?: string;
+    readonly args?: Readonly<Record<string, string | null>>;
+    readonly target?: string;
+  };
+  readonly command?: readonly string[] | null;
+  readonly entrypoint?: readonly string[] | null;
+  /** A variable is null if it is passed through from a shell that does not have it. */
+  readonly environment?: Readonly<Record<string, string | null>>;
+  readonly user?: string;
+  readonly group_add?: readonly (string | number)[];
+  readonly working_dir?: string;
+  readonly stop_signal?: string;
+  readonly hostname?: string;
+  readonly container_name?: string;
+  readonly links?: readonly string[];
+  readonly network_mode?: string;
+  readonly networks?: Readonly<
+    Record<string, { readonly aliases?: readonly string[]; readonly ipv4_address?: string } | null>
+  >;
+  readonly volumes?: readonly VolumeConfig[];
+  readonly secrets?: readonly FileReference[];
+  readonly configs?: readonly FileReference[];
+  readonly depends_on?: Readonly<Record<string, { readonly condition?: string }>>;
+  readonly healthcheck?: { readonly test?: readonly string[]; readonly disable?: boolean };
+  readonly restart?: string;
+  readonly post_start?: readonly { readonly command: readonly string[] }[];
+  readonly scale?: number;
+  readonly deploy?: { readonly replicas?: number; readonly restart_policy?: { readonly condition?: string } };
+  readonly ports?: readonly { readonly target: number }[];
+  readonly expose?: readonly string[];
+}
+
+export interface VolumeConfig {
+  readonly type: string;
+  /** A volume's name, or an absolute path. Absent for an anonymous volume. */
+  readonly source?: string;
+  readonly target: string;
+  readonly read_only?: boolean;
+  readonly volume?: { readonly nocopy?: boolean; readonly subpath?: string };
+}
+
+export interface FileReference {
+  readonly source: string;
+  readonly target?: string;
+}
+
+/** Compose keeps `$` escaped in its output, so that the output is a Compose file again. */
+export function parseComposeConfig(json: string): ComposeConfig {
+  const unescape = (_key: string, value: unknown): unknown =>
+    typeof value === 'string' ? value.split('$$').join('$') : value;
+  return JSON.parse(json, unescape) as ComposeConfig;
+}
+
+/** The names of a service's nodes. They match those of a running project's containers. */
+export function nodesOfService(name: string, { deploy, scale }: ServiceConfig): readonly string[] {
+  return numberedNodes(name, deploy?.replicas ?? scale ?? 1);
+}
+
+/** `db` alone, or `app-1`, `app-2` and so on. */
+export function numberedNodes(name: string, count: number): readonly string[] {
+  return count === 1 ? [name] : Array.from({ length: count }, (_, i) => `${name}-${i + 1}`);
+}

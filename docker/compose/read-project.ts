@@ -1,0 +1,104 @@
+// Reads a Compose project through `docker compose config`, which needs no engine.
+
+import { existsSync, readFileSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import { parseEnv } from 'node:util';
+import { EnvironmentError, UsageError } from '../../harness/core/errors.ts';
+import { inspectBindSource } from './bind-sources.ts';
+import { runCompose } from './compose-command.ts';
+import { type ComposeConfig, parseComposeConfig } from './compose-config.ts';
+import { type ComposeRecord, composeRecord, usedVariables } from './compose-record.ts';
+import { bindPaths, composeServices, type Service } from './compose-services.ts';
+import { droppedKeysWarning, refusedKeys } from './service-keys.ts';
+
+export interface Project {
+  readonly services: readonly Service[];
+  /** Why Faultline must not start the project, one clause each. It can still test a running one. */
+  readonly refusals: readonly string[];
+  readonly warnings: readonly string[];
+}
+
+export interface RecordedProject extends Project {
+  readonly record: ComposeRecord;
+}
+
+type Variables = Readonly<Record<string, string>>;
+
+const installAdvice = 'install Docker Compose 2 or newer, which needs no engine for this';
+
+/** `defaults` are used for variables that the shell does not set. Throws UsageError and EnvironmentError. */
+export async function readProject(
+  files: readonly string[],
+  defaults: Variables = {},
+): Promise<RecordedProject> {
+  const missing = files.find((file) => !existsSync(file));
+  if (missing !== undefined) throw new UsageError(`compose: there is no file ${missing}`);
+  const env = { ...defaults, ...(process.env as Variables) };
+  const { config, unset } = await resolveConfig(files, env);
+  const paths = [...bindPaths(config)].map(([path, service]) => ({
+    path,
+    service,
+    bind: inspectBindSource(path),
+  }));
+  const services = composeServices(config, new Map(paths.map(({ path, bind }) => [path, bind])));
+  if (services.length === 0) throw new UsageError(`compose: ${files.join(', ')} has no services to start`);
+  const used = usedVariables(files.map((file) => readFileSync(file, 'utf8')).join('\n'), config);
+  const ofShell = Object.fromEntries(Object.entries(env).filter(([name]) => used.includes(name)));
+  const addresses = services.flatMap(({ staticAddresses }) => staticAddresses);
+  return {
+    services,
+    refusals: [
+      ...refusedKeys(config),
+      ...paths.flatMap(({ path, service, bind }) =>
+        bind.kind === 'refused' ? `services.${service}.volumes: ${path} is refused: ${bind.reason}` : [],
+      ),
+    ],
+    warnings: [
+      droppedKeysWarning(config) ?? [],
+      unset.length === 0
+        ? []
+        : `the Compose file uses variables that are not set, and are therefore empty: ${unset.join(', ')}`,
+      addresses.length === 0
+        ? []
+        : `nodes get addresses of the run's own; ${addresses.join(', ')} are replaced in commands and variables, but not in files`,
+    ].flat(),
+    record: composeRecord(config, ofShell, dotEnvBeside(files[0] ?? '')),
+  };
+}
+
+async function resolveConfig(
+  files: readonly string[],
+  env: Variables,
+): Promise<{ config: ComposeConfig; unset: readonly string[] }> {
+  const names = files.map((file) => basename(file)).join(', ');
+  const result = await runCompose(
+    [...files.flatMap((file) => ['--file', file]), 'config', '--format', 'json'],
+    env,
+  );
+  if (result === undefined)
+    throw new EnvironmentError(
+      `cannot read ${names}: neither "docker compose" nor "docker-compose" is installed; ${installAdvice}`,
+    );
+  const { command, version, stdout, stderr, failed } = result;
+  if (/^v?1\./.test(version))
+    throw new EnvironmentError(`cannot read ${names}: ${command} ${version} is too old; ${installAdvice}`);
+  if (failed) {
+    const errors = stderr.split('\n').filter((line) => !line.includes('level=warning'));
+    throw new UsageError(
+      `compose: ${command} rejects ${names}: ${errors.join(' ').replaceAll(/\s+/g, ' ').trim()}`,
+    );
+  }
+  const unset = Array.from(
+    stderr.matchAll(/The \\?"(\w+)\\?" variable is not set/g),
+    ([, name = '']) => name,
+  );
+  return { config: parseComposeConfig(stdout), unset: [...new Set(unset)] };
+}
+
+function dotEnvBeside(file: string): Variables {
+  try {
+    return parseEnv(readFileSync(join(dirname(file), '.env'), 'utf8')) as Variables;
+  } catch {
+    return {};
+  }
+}

@@ -1,0 +1,63 @@
+// Starts all nodes of a run together, and waits until each of them is ready.
+
+import type { Node } from '../core/environment.ts';
+import { errorText } from '../core/error-text.ts';
+import { EnvironmentError } from '../core/errors.ts';
+import type { RunTime } from '../core/time/run-time.ts';
+import { formationFailure } from './failures/formation-failure.ts';
+import { seeLog, withLogOf } from './failures/start-errors.ts';
+import type { TestPlan } from './test-plan.ts';
+
+interface Startup {
+  readonly nodes: readonly Node[];
+  readonly time: RunTime;
+  /** Aborts when the run ends. */
+  readonly ending: AbortSignal;
+  /** The nodes that are not ready yet. Each is removed when it is. */
+  readonly starting: Set<string>;
+}
+
+/** Throws EnvironmentError with the node that failed and the end of its log. */
+export async function startCluster(
+  plan: TestPlan,
+  { nodes, time, ending, starting }: Startup,
+): Promise<void> {
+  const { system } = plan;
+  const limit = AbortSignal.any([ending, time.timeout(plan.setUpMs)]);
+  if (plan.settings !== undefined) system.settings?.choose(plan.settings);
+  await Promise.all(nodes.map((node) => system.setUp(node, nodes)));
+  const { upgrade } = plan.summary;
+  if (upgrade !== undefined) for (const node of nodes) system.releases?.choose(node, upgrade.from);
+  // A node may fail because of another that it waits for.
+  const culpritOf = (waiting: Node, error: unknown): Node =>
+    nodes.find(({ name }) => error instanceof EnvironmentError && name === error.node) ?? waiting;
+  const timedOut = (node: Node, cause: unknown): EnvironmentError => {
+    const reason = `${node.name} was not ready within ${plan.setUpMs / 1000} s: ${errorText(cause)}`;
+    return withLogOf(node, formationFailure(plan, nodes, { node: node.name, reason, cause }));
+  };
+  await Promise.all(
+    nodes.map((node) =>
+      system.start(node, nodes, limit).catch((error: unknown) => {
+        const culprit = culpritOf(node, error);
+        if (limit.aborted && !ending.aborted) throw timedOut(culprit, error);
+        throw error instanceof EnvironmentError ? withLogOf(culprit, error) : error;
+      }),
+    ),
+  );
+  await Promise.all(
+    nodes.map(async (node) => {
+      try {
+        await system.awaitReady(node, limit, plan.workload.object);
+        // With roles, a node may count as ready before it has reached the nodes that it needs.
+        if (system.roles === undefined) starting.delete(node.name);
+      } catch (cause) {
+        const culprit = culpritOf(node, cause);
+        if (limit.aborted) throw timedOut(culprit, cause);
+        const message = `${culprit.name} did not become ready: ${errorText(cause)}${seeLog(culprit.logFiles[0])}`;
+        const error = new EnvironmentError(message, { node: culprit.name, cause });
+        throw withLogOf(culprit, error);
+      }
+    }),
+  );
+  starting.clear();
+}
