@@ -26,7 +26,7 @@ export interface StoreSearch {
   /** Workloads that the store serves but that cannot run, each with its reason. */
   readonly leftOut?: readonly string[];
   readonly faults: readonly string[];
-  /** By fault, the entries of `--nemesis` to draw from, such as `kill:n1`. Absent if the user gave the fault no target. */
+  /** By fault, the entries of `--nemesis` to draw from, such as `kill:n1`. Absent if neither the user nor roles give it targets. */
   readonly targeted?: Readonly<Record<string, readonly string[]>>;
   /** If absent, the cluster size is random. */
   readonly nodes?: NonNullable<SavedConfig['nodes']>;

@@ -12,7 +12,9 @@ import {
   faultTraits,
   minNodesOf,
   parseFaultNames,
+  whyUnsupported,
 } from '../../../run/nemesis/registry.ts';
+import { roleTargets } from './role-targets.ts';
 import { faultOf, type SearchOptions, type StoreSearch } from './search-space.ts';
 
 /** Throws UsageError for an unknown fault. */
@@ -28,7 +30,8 @@ export function searchedFaults(
   const excepted = parse('--except', except);
   if (nemesis === undefined) {
     const all = [...supportedFaults(system, options, nodes), ...own];
-    return { faults: all.filter((fault) => !excepted.includes(fault)) };
+    const faults = all.filter((fault) => !excepted.includes(fault));
+    return { faults, ...(system.roles && { targeted: roleTargets(system, faults) }) };
   }
   const entries = nemesis.flatMap((entry) =>
     entry === `upgrade:${everyPair}`
@@ -38,7 +41,8 @@ export function searchedFaults(
   const targeted = [...groupBy(entries, faultOf)].filter(([fault, its]) =>
     its.some((each) => each !== fault),
   );
-  return { faults: parse('--nemesis', entries.map(faultOf)), targeted: Object.fromEntries(targeted) };
+  const faults = parse('--nemesis', entries.map(faultOf));
+  return { faults, targeted: { ...roleTargets(system, faults), ...Object.fromEntries(targeted) } };
 }
 
 /** Faults that a correct store need not survive are drawn only if `--nemesis` names them. */
@@ -49,7 +53,7 @@ function supportedFaults(system: System, options: SearchOptions, nodes: number):
     (fault) =>
       faultTraits(fault).storeOwes !== 'nothing' &&
       minNodesOf(fault) <= nodes &&
-      faultTraits(fault).whyUnsupported(system) === undefined &&
+      whyUnsupported(fault, system) === undefined &&
       (fault !== 'upgrade' || (system.releases?.versions.length ?? 0) >= 2) &&
       faultNeeds(fault).every((need) => environment.never?.(need, system.software) === undefined),
   );

@@ -9,7 +9,7 @@ import { resolveSettings } from '../../../plan/system-settings.ts';
 import { isStoreFile, isSystemFile, systemFromFile } from '../../../plan/user-files/system-file.ts';
 import { testSettingsOf } from '../fuzz-options.ts';
 import { drawTest } from './draw-test.ts';
-import { nodeCount, type SearchOptions, type StoreSearch } from './search-space.ts';
+import { faultOf, nodeCount, type SearchOptions, type StoreSearch } from './search-space.ts';
 import { searchedFaults } from './searched-faults.ts';
 import { searchedWorkloads } from './searched-workloads.ts';
 
@@ -17,7 +17,8 @@ import { searchedWorkloads } from './searched-workloads.ts';
 export async function storeSearch(options: SearchOptions): Promise<StoreSearch> {
   const entry = isSystemFile(options.system) ? undefined : entryNamed('--system', options.system, systems);
   const system = entry?.make({}) ?? (await systemFromFile(options.system, options.environment));
-  const nodes = options.nodes ?? (entry?.nodes.max === 1 ? 1 : undefined);
+  const nodes =
+    options.nodes ?? system.roles?.flatMap((role) => role.nodes) ?? (entry?.nodes.max === 1 ? 1 : undefined);
   const search: StoreSearch = {
     fixed: testSettingsOf(options),
     workloads: [],
@@ -30,7 +31,7 @@ export async function storeSearch(options: SearchOptions): Promise<StoreSearch> 
   };
   const found = { ...search, ...(await searchedWorkloads(search, system, options)) };
   // A target must also exist in the smallest cluster.
-  for (const target of Object.values(search.targeted ?? {}).flat())
+  for (const target of (options.nemesis ?? []).flatMap((each) => search.targeted?.[faultOf(each)] ?? []))
     await planConfig({ ...drawTest(found, 1), nemesis: [target] });
   return found;
 }
