@@ -110,10 +110,8 @@ async function up(wanted: Wanted, options: DockerOptions): Promise<Environment> 
   const [engine, ...others] = engines;
   if (engine.config.problem !== undefined) note(engine.config.problem);
   const software = softwareOf(wanted.software);
-  const { images: own, containers }: NodeSoftware = software === 'register' ? {} : software;
-  const allHaveImages =
-    own !== undefined && nodes.every((node) => containers === undefined || node in containers);
-  const mount = wanted.folder === undefined || allHaveImages ? undefined : mountOf(wanted.folder, engine);
+  const containers = software === 'register' ? undefined : software.containers;
+  const mount = mountOf(wanted, engine);
   const directory = resolve(wanted.directory);
   await mkdir(join(directory, 'nodes'), { recursive: true });
   const stopwatch = new Stopwatch();
@@ -162,11 +160,12 @@ async function up(wanted: Wanted, options: DockerOptions): Promise<Environment> 
   });
   const parts: Parts = { wanted, options, note, engineOf, labelled, prefix, directory, images, containers };
   try {
+    const isIpv4Only = containers !== undefined;
     const network = await makeNetwork(engines, {
       name: prefix,
       run,
       labels: labelled('network'),
-      isIpv4Only: containers !== undefined,
+      isIpv4Only,
     });
     const disks = await makeDisks(parts);
     stopwatch.lap('network');
@@ -184,12 +183,7 @@ async function up(wanted: Wanted, options: DockerOptions): Promise<Environment> 
     });
     await environment.net.watchTraffic();
     environment.helpers = helpers;
-    environment.nodes = await startNodes(parts, {
-      helpers,
-      disks,
-      ...(mount === undefined ? {} : { mount }),
-      namesHosts: others.length > 0,
-    });
+    environment.nodes = await startNodes(parts, { helpers, disks, mount, namesHosts: others.length > 0 });
     stopwatch.lap('nodes');
     throwIfAborted(signal);
     note(`Docker: ${stopwatch.text()}`);
@@ -306,7 +300,7 @@ async function startHelpers(
 interface NodeParts {
   readonly helpers: readonly Helper[];
   readonly disks: readonly LossyDisk[];
-  readonly mount?: { readonly source: string; readonly target: string };
+  readonly mount: { readonly source: string; readonly target: string } | undefined;
   /** With several engines, each node names its own. */
   readonly namesHosts: boolean;
 }
@@ -359,8 +353,14 @@ function startNodes(parts: Parts, { helpers, disks, mount, namesHosts }: NodePar
   );
 }
 
-/** The directory has the same path on the nodes as here. */
-function mountOf(directory: string, { ownContainer }: Engine): { source: string; target: string } {
+/** The store's directory has the same path on the nodes as here. Nodes that run its own image do not need it. */
+function mountOf(
+  { folder: directory, software, nodes }: Wanted,
+  { ownContainer }: Engine,
+): NodeParts['mount'] {
+  const { images, containers } = typeof software === 'object' ? software : ({} as NodeSoftware);
+  const hasImage = (node: string) => images !== undefined && (containers === undefined || node in containers);
+  if (directory === undefined || nodes.every(hasImage)) return undefined;
   return {
     source: ownContainer === undefined ? directory : directoryOnEngine(directory, ownContainer),
     target: directory,

@@ -2,7 +2,6 @@
 // compiler can check that they fit. Errors are detected here, before any side effects.
 
 import { mutantNamed, mutants } from '../../cluster/mutants/catalogue.ts';
-import { clientsName } from '../../cluster/simulator/world/network/virtual-network.ts';
 import { type SystemEntry, systems } from '../../cluster/systems/registry.ts';
 import { allWorkloads, defaultOpsPerKey } from '../../workloads/registry.ts';
 import { defined } from '../core/defined.ts';
@@ -37,10 +36,10 @@ import { withVariations } from './faults/variations.ts';
 import { versionPair } from './faults/version-pair.ts';
 import { concurrencyOf } from './flags/concurrency.ts';
 import { mutantAdvice } from './mutant-advice.ts';
+import { planNodes } from './plan-nodes.ts';
 import { refuseImpossible, servedObjects } from './refuse-impossible.ts';
 import { withoutCalls } from './skip-calls.ts';
 import { refuseUnusableImage } from './system-image.ts';
-import { rolesOf } from './system-roles.ts';
 import { resolveSettings } from './system-settings.ts';
 import { maelstromBinary } from './user-files/maelstrom-binary.ts';
 
@@ -61,18 +60,14 @@ function planUnvaried(given: TestConfig, salt: Salt): TestPlan {
   const config = withDefaults(given);
   const entry =
     typeof config.system === 'string' ? entryNamed('--system', config.system, systems) : undefined;
-  const roles = rolesOf(config);
-  const nodes = nodeNames(
-    roles?.flatMap((role) => role.nodes) ?? config.nodes ?? entry?.nodes.default ?? 5,
-    config.bin !== undefined || roles !== undefined,
-  );
+  const { nodes, roles } = planNodes(config, entry?.nodes.default);
   // Comes from the operating system. This is the only random choice that the seed does not determine.
   const seed = config.seed ?? crypto.getRandomValues(new Uint32Array(1))[0] ?? 0;
   const stream = Stream.of(seed, salt);
   const named = environments.find(({ name }) => name === config.environment);
   const nemesis = config.nemesis ?? defaultFaultsOf(config);
   const wanted = splitTargets((nemesis.length === 0 ? ['none'] : nemesis).join(','), nodes, roles);
-  const { bin } = config;
+  const { bin, timeLimitMs, rate } = config;
   const provider = environmentOf(config, seed);
   const program = bin === undefined ? undefined : maelstromBinary({ ...config, bin }, provider, stream);
   const environment = program?.environment ?? provider;
@@ -83,7 +78,6 @@ function planUnvaried(given: TestConfig, salt: Salt): TestPlan {
     own: Object.keys(own.faults ?? {}),
   });
   const upgrade = faults.includes('upgrade') ? versionPair(own, wanted.targets['upgrade']) : undefined;
-  const { timeLimitMs, rate } = config;
   const served = clientNodes({ nodes, roles }).length;
   const concurrency = concurrencyOf(String(config.concurrency), served);
   if (environment.attached !== undefined && config.system === undefined)
@@ -92,17 +86,8 @@ function planUnvaried(given: TestConfig, salt: Salt): TestPlan {
     );
   const system = environment.attached === undefined ? own : attachedSystem(own);
   const workload = workloadOf(config, system, { nodes: served, concurrency, stream });
-  const size = { nodes: nodes.length, concurrency };
-  refuseImpossible({
-    config,
-    environment,
-    system,
-    entry,
-    workload,
-    faults,
-    targets: wanted.targets,
-    ...size,
-  });
+  const planned = { config, environment, system, entry, workload, faults, concurrency };
+  refuseImpossible({ ...planned, nodes: nodes.length, targets: wanted.targets });
   const allowed = allowing(checkerSpecOf(workload), config.allow);
   const spec = config.consistency === undefined ? allowed : requireLevel(allowed, config.consistency);
   const mutant = config.mutant === undefined ? undefined : mutantNamed(config.mutant);
@@ -166,25 +151,6 @@ function planUnvaried(given: TestConfig, salt: Salt): TestPlan {
 function runName(workload: string, system: string): string {
   if (system === 'register') return workload;
   return system.startsWith(`${workload}-`) ? system : `${workload}-${system}`;
-}
-
-/** With `likeMaelstrom`, names start at 0, as some Maelstrom nodes expect, and more nodes are allowed. */
-function nodeNames(nodes: number | readonly string[], likeMaelstrom: boolean): readonly string[] {
-  const maxNodes = likeMaelstrom ? 50 : 15;
-  if (typeof nodes !== 'number') {
-    // In evidence, this name stands for all clients.
-    const bad = nodes.find((name) => !/^[A-Za-z0-9][A-Za-z0-9._-]{0,62}$/.test(name) || name === clientsName);
-    if (bad !== undefined)
-      throw new UsageError(
-        `--nodes: "${bad}" is not a valid node name; use a number, or names such as n1,n2,n3`,
-      );
-    if (new Set(nodes).size !== nodes.length)
-      throw new UsageError(`--nodes: a name occurs twice in ${nodes.join(',')}`);
-    return nodeNames(nodes.length, likeMaelstrom) && nodes;
-  }
-  if (!Number.isSafeInteger(nodes) || nodes < 1 || nodes > maxNodes)
-    throw new UsageError(`--nodes: ${nodes} nodes; allowed: 1 to ${maxNodes}`);
-  return Array.from({ length: nodes }, (_, i) => `n${likeMaelstrom ? i : i + 1}`);
 }
 
 function systemOf({ system, mutant, groups, image }: TestConfig, entry: SystemEntry | undefined): System {

@@ -71,7 +71,6 @@ function make(context: FaultContext): Fault {
   const links = cutLinks(context, description.name);
   const stream = context.stream.fork('nemesis/partition');
   const isRunning = (name: NodeName) => context.nodeStates.state(name) === 'running';
-  const possible = injections.filter(({ call }) => nodes.length > 2 || !needThreeNodes.includes(call.value));
   const served = clientNodes({ nodes, roles: context.system.roles });
   let invocations = 0;
   let minority: readonly NodeName[] = [];
@@ -88,7 +87,11 @@ function make(context: FaultContext): Fault {
       shape === 'last-writer'
         ? lastWriters(context)
         : needsLeader(shape)
-          ? await leadersOfMajority(role ? withinRole(context, role.name) : context, signal)
+          ? await leadersOfMajority(
+              role ? withinRole(context, role.name) : context,
+              isReplacing ? minority : [],
+              signal,
+            )
           : [];
     if (leaders === undefined) return skipped('the other nodes have no leader');
     const random = stream.fork('shape').fork(callKey(context, invocations++)).source();
@@ -99,6 +102,7 @@ function make(context: FaultContext): Fault {
     const clients = context.cutClients === true ? isolated.filter((node) => served.includes(node)) : [];
     const chosen = {
       shape,
+      ...(role && { role: role.name }),
       ...(note === undefined ? {} : { note }),
       grudge: grudgeJson(grudge),
       ...(clients.length === 0 ? {} : { clients }),
@@ -116,21 +120,6 @@ function make(context: FaultContext): Fault {
       'the partition could not be verified on every link',
       chosen,
     );
-  }
-
-  /** Waits for a new leader, since an isolated one may still claim leadership. Returns undefined on timeout. */
-  async function leadersOfMajority(
-    within: FaultContext,
-    signal: AbortSignal,
-  ): Promise<readonly NodeName[] | undefined> {
-    const startedAt = timer.now();
-    for (;;) {
-      const claims = await runningLeaders(within, signal);
-      const others = links.areCut() ? claims.filter((name) => !minority.includes(name)) : claims;
-      if (others.length > 0 || claims.length === 0) return others;
-      if (signal.aborted || elapsedMs(timer, startedAt) > electionTimeoutMs) return undefined;
-      await timer.sleep(pollMs, signal);
-    }
   }
 
   /** Heals even if no partition is known, since an earlier heal may have failed. */
@@ -158,19 +147,34 @@ function make(context: FaultContext): Fault {
       },
       restore: stop,
     },
-    ...scheduled(
-      context,
-      stream,
-      [
-        ...hostInjections(context, 'start-partition', 'links'),
-        ...twoRoleInjections(context, 'start-partition'),
-        ...possible,
-      ],
-      {
-        f: 'stop-partition',
-      },
-    ),
+    ...scheduled(context, stream, injectionsIn(context), { f: 'stop-partition' }),
   };
+}
+
+function injectionsIn(context: FaultContext): readonly Injection[] {
+  const isSmall = context.environment.nodes.length < 3;
+  return [
+    ...hostInjections(context, 'start-partition', 'links'),
+    ...twoRoleInjections(context, 'start-partition'),
+    ...injections.filter(({ call }) => !isSmall || !needThreeNodes.includes(call.value)),
+  ];
+}
+
+/** Waits for a leader that is not `isolated`, since such a node may still claim leadership. Returns undefined on timeout. */
+async function leadersOfMajority(
+  context: FaultContext,
+  isolated: readonly NodeName[],
+  signal: AbortSignal,
+): Promise<readonly NodeName[] | undefined> {
+  const { timer } = context;
+  const startedAt = timer.now();
+  for (;;) {
+    const claims = await runningLeaders(context, signal);
+    const others = claims.filter((name) => !isolated.includes(name));
+    if (others.length > 0 || claims.length === 0) return others;
+    if (signal.aborted || elapsedMs(timer, startedAt) > electionTimeoutMs) return undefined;
+    await timer.sleep(pollMs, signal);
+  }
 }
 
 /**
