@@ -39,6 +39,7 @@ export { KvStore } from '../checkers/objects/kv/specification/kv-store.ts';
 export { verifyKvWitness } from '../checkers/objects/kv/specification/verify-witness.ts';
 export { OnlineChecker, type OnlineOptions, type OnlineVerdict } from '../checkers/online/online-checker.ts';
 export type { CheckerSpec } from '../checkers/registry.ts';
+export type { StoreRole, StoreWithRoles } from '../cluster/adapter/roles/role-fields.ts';
 export type { GateConfig, GateTest } from './campaigns/gate/gate-config.ts';
 export * from './checker.ts';
 export type { Environment, EnvironmentProvider, Evidence, Grudge, Net, Node } from './core/environment.ts';

@@ -11,12 +11,14 @@ interface CutNode {
 
 /**
  * The nodes with blocked links. A node is cut off if the nodes that it can reach in both directions, including itself, are not
- * a majority. `clients` lists nodes that are also separated from clients.
+ * a majority. `clients` lists nodes that are also separated from clients. In a system with roles, `minority` lists the nodes that are
+ * cut off within their role.
  */
 export function cutOf(
   grudge: Json | undefined,
   nodes: readonly string[],
   clients: Json | undefined,
+  minority?: Json,
 ): CutNode[] {
   const hears = (to: string, from: string): boolean => !namesOf(grudge, to).includes(from);
   const without = Array.isArray(clients) ? (clients as readonly Json[]) : [];
@@ -25,7 +27,7 @@ export function cutOf(
     const others = nodes.filter((other) => other !== node);
     const lost = others.filter((other) => !hears(node, other) || !hears(other, node));
     if (lost.length === 0) return [];
-    const isOff = nodes.length - lost.length < majority;
+    const isOff = Array.isArray(minority) ? minority.includes(node) : nodes.length - lost.length < majority;
     const deaf = without.includes(node) ? ' and its clients' : '';
     const from = lost.length === others.length ? 'all nodes' : lost.join(', ');
     return [{ node, kind: isOff ? 'cut-off' : 'links', what: `cut from ${from}${deaf}` }];

@@ -113,7 +113,7 @@ function hitBy({ outcome }: FaultCall, nodes: readonly string[], band: FaultBand
   }
   if (status !== 'applied') return [];
   const grudge = evidence['grudge'];
-  if (isJsonObject(grudge)) return cutOf(grudge, nodes, evidence['clients']);
+  if (isJsonObject(grudge)) return cutOf(grudge, nodes, evidence['clients'], evidence['minority']);
   const targets = namesIn(evidence['targets'], nodes);
   const kind = isJsonObject(evidence['links']) ? 'links' : 'other';
   return targets.map((node) => ({ node, kind, what: band.name }));

@@ -4,9 +4,11 @@ import { existsSync } from 'node:fs';
 import { appendFile, mkdir, readFile, writeFile } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import { systems } from '../../cluster/systems/registry.ts';
+import type { Service } from '../../docker/compose/compose-services.ts';
+import { readProject } from '../../docker/compose/read-project.ts';
 import { localImageConfig } from '../../docker/images/store-image.ts';
 import { configIn } from '../campaigns/gate/load-config.ts';
-import { UsageError } from '../core/errors.ts';
+import { EnvironmentError, UsageError } from '../core/errors.ts';
 import { isImageArchive, isImageName } from '../core/images/image-name.ts';
 import { scriptPath } from '../core/process/script-path.ts';
 import { unknownName } from '../core/unknown-name.ts';
@@ -16,6 +18,7 @@ import { exitCodes } from '../run/exit-codes.ts';
 import { adapterFile } from '../templates/adapter-file.ts';
 import { type CiServer, packageVariable, type Toolchain, workflowFile } from '../templates/ci-files.ts';
 import { type ClientLanguage, type ClientProcess, clientProcesses } from '../templates/clients.ts';
+import { composeFileNames, composeMembers } from '../templates/compose-start.ts';
 import { configFile } from '../templates/config-file.ts';
 import { type CourseLab, courseLabs, labFiles } from '../templates/course-labs.ts';
 import { goExample, goExampleFiles } from '../templates/go-example.ts';
@@ -80,20 +83,28 @@ async function initNamed(name: string, force: boolean): Promise<void> {
   return initDirectory({ name, files: goExampleFiles(), hint, ignored: `${name}/server`, force });
 }
 
-/** Writes an adapter, its client and a config file. Without `--image`, it also writes an example node, so that it runs as is. */
+/** Writes an adapter, its client and a config file. Without `--image` or a Compose file, it also writes an example node, so that it runs as is. */
 async function initAdapter(args: InitArguments): Promise<void> {
   const { object, language } = await choicesOf(args);
   const client: ClientProcess | undefined = clientProcesses[language];
   const { image } = args;
-  const adapter = adapterFile(language, object, image && imageMembers(image, await localImageConfig(image)));
+  const compose = image === undefined ? await findComposeProject() : undefined;
+  const adapter = compose
+    ? adapterFile(language, object, composeMembers(compose.files, compose.services), 'StoreWithRoles')
+    : adapterFile(language, object, image && imageMembers(image, await localImageConfig(image)));
+  const isExample = (image ?? compose) === undefined;
+  const composeNodes = compose?.services.flatMap(({ nodes }) => nodes).length;
   const project = inspectProject(client === undefined ? [] : [language as Toolchain]);
   const buildsImage = image !== undefined && !isImageArchive(image) && existsSync('Dockerfile');
   const build = buildsImage ? `docker build --tag ${image} .` : project.build;
   const files: GeneratedFile[] = [
     adapter,
-    ...(image === undefined ? [{ path: 'example-node.mjs', text: exampleNode(object) }] : []),
+    ...(isExample ? [{ path: 'example-node.mjs', text: exampleNode(object) }] : []),
     ...(client === undefined ? [] : [client]),
-    { path: 'faultline.config.mjs', text: configFile(`./${adapter.path}`, image && 'docker') },
+    {
+      path: 'faultline.config.mjs',
+      text: configFile(`./${adapter.path}`, isExample ? 'local' : 'docker', composeNodes),
+    },
     ...(args.ci === undefined ? [] : [workflowFile(args.ci, { ...project, build })]),
   ];
   const existing = files.filter(({ path }) => existsSync(path)).map(({ path }) => path);
@@ -106,9 +117,31 @@ async function initAdapter(args: InitArguments): Promise<void> {
   if (args.ci !== undefined && !project.listsFaultline) adviseInstallation();
   const problem = language === 'typescript' ? whyNoTypeScript(resolve(adapter.path)) : undefined;
   if (problem !== undefined) note(problem);
-  if (image !== undefined)
-    process.stdout.write(`First: edit start and the client calls in ${adapter.path}\n`);
-  process.stdout.write(`Next: npx faultline test ${object} --system ./${adapter.path} --nodes 3\n`);
+  if (!isExample)
+    process.stdout.write(
+      `First: edit ${compose ? 'clients' : 'start'} and the client calls in ${adapter.path}\n`,
+    );
+  process.stdout.write(
+    `Next: npx faultline test ${object} --system ./${adapter.path}${compose ? '' : ' --nodes 3'}\n`,
+  );
+}
+
+/** The files that `docker compose` would use here, and their services. Undefined if there is no such file. */
+async function findComposeProject(): Promise<
+  { files: readonly string[]; services: readonly Service[] } | undefined
+> {
+  const file = composeFileNames.find((name) => existsSync(name));
+  if (file === undefined) return undefined;
+  const files = [file, file.replace('.', '.override.')].filter((name) => existsSync(name));
+  try {
+    const { services, refusals } = await readProject(files);
+    if (refusals.length > 0) note(`${file} cannot be started as it is: ${refusals.join('; ')}`);
+    return { files, services };
+  } catch (error) {
+    if (!(error instanceof UsageError || error instanceof EnvironmentError)) throw error;
+    note(error.message);
+    return { files, services: [] };
+  }
 }
 
 /** Asks only on a terminal, and only if neither flag was given. */

@@ -1,7 +1,7 @@
 // The config file that `faultline init` writes.
 
-/** `system`: the path of an adapter. The file imports nothing, so that it also works in projects without npm packages. */
-export function configFile(system: string | undefined, environment = 'local'): string {
+/** `system`: the path of an adapter. `composeNodes`: how many nodes its Compose file has. The file imports nothing, so that it also works in projects without npm packages. */
+export function configFile(system: string | undefined, environment = 'local', composeNodes?: number): string {
   const tested =
     system === undefined
       ? `    // The built-in register. To test your own system, set system: './store.mjs', environment: 'local'
@@ -21,19 +21,19 @@ export function configFile(system: string | undefined, environment = 'local'): s
     // Remove this line once your store handles failed disk writes.
     except: ['disk-error', 'disk-full'],
   },`;
+  const faults = composeNodes === 1 ? "['kill', 'pause']" : "['partition', 'kill', 'pause']";
   return `/** @type {import('faultline').GateConfig} */
 export default {
   tests: {
-${tested}
-      nodes: 3,
-      nemesis: ['partition', 'kill', 'pause'],
+${tested}${composeNodes === undefined ? '\n      nodes: 3,' : ''}
+      nemesis: ${faults},
       seeds: '1..2',
       timeLimitMs: 20_000,
     },
   },
   // After these tests, the gate searches for bugs with randomized ones, as \`faultline fuzz\` does.
 ${fuzz}
-  requiredFaults: ['partition', 'kill', 'pause'],
+  requiredFaults: ${faults},
 };
 `;
 }

@@ -79,7 +79,7 @@ function readOutcome(value: Json | undefined): { status: FaultStatus; evidence: 
   if (isJsonObject(evidence)) {
     for (const [subject, seen] of Object.entries(evidence)) {
       if (subject === 'unused' && unused !== undefined) continue;
-      if (shownElsewhere.has(subject)) continue;
+      if (shownElsewhere.has(subject) || (subject === 'minority' && wordsOf(seen) === '')) continue;
       // The numbers of a rule differ in meaning, so they are not grouped.
       const shown =
         subject === 'rule' && isJsonObject(seen)
@@ -96,6 +96,7 @@ function readOutcome(value: Json | undefined): { status: FaultStatus; evidence: 
 /** Descriptive names for members whose names are not clear by themselves. */
 const subjects: ReadonlyMap<string, string> = new Map([
   ['grudge', 'blocked senders'],
+  ['minority', 'without a majority of their role'],
   ['clients', 'cut off from clients'],
   ['left to', 'left to other faults'],
   ['clock-offsets', 'clock offsets (s)'],
@@ -235,8 +236,10 @@ function describeTargets(outcome: FaultSpan['outcome']): string[] {
 }
 
 function targetNames(outcome: FaultSpan['outcome']): string[] {
-  const { grudge, shape } = outcome.evidence;
-  const targets = isJsonObject(grudge) ? (isolatedNodes(grudge) ?? [shape]) : [affectedTargets(outcome)];
+  const { grudge, shape, minority } = outcome.evidence;
+  // In a system with roles, the shape does not say where the partition is.
+  const unnamed = minority === undefined ? [shape] : Object.keys(Object(grudge));
+  const targets = isJsonObject(grudge) ? (isolatedNodes(grudge) ?? unnamed) : [affectedTargets(outcome)];
   return targets
     .flat()
     .filter((name) => typeof name === 'string')

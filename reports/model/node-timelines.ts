@@ -6,6 +6,7 @@ import { faultCalls } from '../../checkers/faults/fault-spans.ts';
 import { type NodeSpan, nodeFaults } from '../../checkers/faults/node-faults.ts';
 import type { History } from '../../checkers/history/history.ts';
 import { isJsonObject } from '../../checkers/json.ts';
+import type { Role } from '../../harness/core/roles.ts';
 import type { TestRun } from '../../harness/run/finished-run.ts';
 import type { FaultBand } from '../../harness/run/nemesis/nemesis.ts';
 import type { LeaderLine } from '../../harness/run/observers/watch-leaders.ts';
@@ -25,6 +26,8 @@ export interface VersionSpan {
 
 export interface NodeStrip {
   readonly node: string;
+  /** Set on the first node of each role, if there are several roles. */
+  readonly heading?: string;
   /** By start. */
   readonly spans: readonly NodeSpan[];
   readonly leads: readonly LeadSpan[];
@@ -56,7 +59,15 @@ export function nodeTimelines(history: History, { nodes, bands, leaders, end }: 
 export function timelinesOf({ history, plan, watched }: TestRun): NodeStrip[] {
   const end = history.length === 0 ? 0 : history.time(history.length - 1);
   const { nodes, faults: bands } = plan;
-  return nodeTimelines(history, { nodes, bands, leaders: watched?.leaders ?? [], end });
+  const roles = (plan.roles?.length ?? 0) > 1 ? plan.roles : [];
+  return nodeTimelines(history, { nodes, bands, leaders: watched?.leaders ?? [], end }).map((strip) => {
+    const role = roles?.find((each) => each.nodes[0] === strip.node);
+    return role === undefined ? strip : { ...strip, heading: headingOf(role) };
+  });
+}
+
+function headingOf({ name, clientNodes, isOneShot }: Role): string {
+  return `role ${name}${clientNodes.length > 0 ? ', serves clients' : ''}${isOneShot ? ', runs once' : ''}`;
 }
 
 /** From the evidence of the fault `upgrade`. */

@@ -69,10 +69,12 @@ export class OperationCounts {
 /** The status of a fault, and in a few words what it hit or why not. */
 function outcomeOf(value: Json | undefined): { readonly status: string; readonly subject: string } {
   const { status = '', reason, evidence } = Object(value) as Partial<FaultOutcome>;
-  const { unused, shape, targets } = evidence ?? {};
+  const { unused, shape, targets, minority, note } = evidence ?? {};
   if (reason !== undefined) return { status, subject: `(${reason})` };
   if (unused !== undefined)
     return { status, subject: `with no effect (${typeof unused === 'string' ? unused : 'unused'})` };
+  // In a system with roles, the shape does not say where a partition is.
+  if (minority !== undefined && typeof note === 'string') return { status, subject: `(${note})` };
   const words = [shape, ...(Array.isArray(targets) ? (targets as readonly Json[]) : [])];
   return { status, subject: words.filter((word) => typeof word === 'string').join(' ') };
 }

@@ -15,6 +15,8 @@ import { deadlineMark, type Mark, violationMarks } from './violation-marks.ts';
 const laneHeight = 16;
 const barHeight = 13;
 const gap = 10;
+const headingHeight = 18;
+const maxNameLength = 10;
 const lanes = ['process', 'version', 'leader', 'network', 'clock', 'other'] as const;
 
 interface BarLook {
@@ -59,7 +61,7 @@ export function nodesPicture(
   missed?: MissedRecovery,
 ): Html {
   const axis = timeAxis(0, end);
-  const rows = strips.map(({ node, ...strip }) => ({ node, bars: barsOf(strip) }));
+  const rows = strips.map(({ node, heading, ...strip }) => ({ node, heading, bars: barsOf(strip) }));
   const kinds = new Set(rows.flatMap(({ bars }) => bars.map(({ kind }) => kind)));
   const drawn = lanes.filter(
     (lane) => lane === 'process' || [...kinds].some((kind) => stateLooks[kind].lane === lane),
@@ -68,13 +70,19 @@ export function nodesPicture(
     kinds.has(kind as Bar['kind']) ? look : [],
   );
   const top = 28 + lanesHeight(spans);
-  const stride = drawn.length * laneHeight + gap;
-  const bottom = top + rows.length * stride;
+  // A name that does not fit beside the lanes gets a line of its own.
+  const nameHeight = rows.some(({ node }) => node.length > maxNameLength) ? laneHeight : 0;
+  const stride = nameHeight + drawn.length * laneHeight + gap;
+  const endOf = (count: number) =>
+    top +
+    count * stride +
+    rows.slice(0, count).filter(({ heading }) => heading !== undefined).length * headingHeight;
+  const bottom = endOf(rows.length);
   const content = html`${timeGrid(axis, top, bottom)}
 ${faultBands(spans, { left: frame.left, right: frame.right, top: 18, bottom, x: axis.x }, false)}
-${rows.map(({ node, bars }, row) => {
-  const y = top + row * stride + gap / 2;
-  return html`<path d="M0 ${y + stride - gap / 2}H${frame.right}" fill="none" ${paint({ stroke: 'grid' })}/><text x="8" y="${y + 10}" font-size="12.5" font-weight="600" ${paint({ fill: 'text' })}>${svgProse(fitting(node, 10))}</text>
+${rows.map(({ node, heading, bars }, row) => {
+  const y = endOf(row + 1) - stride + nameHeight + gap / 2;
+  return html`${heading && html`<text x="0" y="${endOf(row) + 15}" font-size="11" ${paint({ fill: 'muted' })}>${svgProse(heading)}</text>`}<path d="M0 ${endOf(row + 1)}H${frame.right}" fill="none" ${paint({ stroke: 'grid' })}/><text x="8" y="${y - nameHeight + 10}" font-size="12.5" font-weight="600" ${paint({ fill: 'text' })}>${svgProse(fitting(node, 64))}</text>
 ${drawn.map((lane, i) => html`<text x="${frame.left - 8}" y="${y + i * laneHeight + 10}" text-anchor="end" font-size="10" ${paint({ fill: 'muted' })}>${lane}</text>`)}
 <path d="M${frame.left} ${y + barHeight / 2}H${frame.right}" fill="none" stroke-width="2" ${paint({ stroke: 'edge' })}/>
 ${bars.map((bar) => barPicture(bar, axis, y + drawn.indexOf(stateLooks[bar.kind].lane) * laneHeight))}`;

@@ -1,6 +1,7 @@
 // The environment of the run, and the commands that repeat it.
 
 import type { Json } from '../../../checkers/json.ts';
+import { describeRoles } from '../../../harness/core/roles.ts';
 import type { PlanSummary } from '../../../harness/run/finished-run.ts';
 import { isImported, isSimulated } from '../../model/run-facts.ts';
 import { wordsOf } from '../../text/evidence-text.ts';
@@ -20,7 +21,7 @@ export function environmentSection({ run }: RunView): Html {
     'Test',
     formattedPairs({
       Model: plan.model,
-      Nodes: plan.nodes,
+      Nodes: plan.roles === undefined ? plan.nodes : describeRoles(plan.roles),
       'Client threads': plan.concurrency,
       'Requested rate': `${plan.rate} /s`,
       'Time limit': durationText(plan.timeLimitMs * 1e6),

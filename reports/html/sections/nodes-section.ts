@@ -32,7 +32,7 @@ function nodeStates({ run, facts: { end }, spans, missedRecovery }: RunView): Ht
   const shown = strips.length <= maxNodes ? strips : known.slice(0, maxNodes);
   return html`${nodesPicture(shown, spans, marks, end, missedRecovery)}
 <p class="quiet">${shown.length < strips.length ? `${shown.length} of ${strips.length} nodes. ` : ''}Each fault is drawn from its injection until it was healed. ${
-    watched?.leaders.length
+    watched?.leaders.some(({ node }) => node !== undefined) === true
       ? 'Leadership is as each node reported it, up to half a second late; if two nodes claim it, the one with the lower term has been deposed.'
       : 'Leadership was not recorded in this run.'
   }</p>`;

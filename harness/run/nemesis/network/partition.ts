@@ -97,12 +97,13 @@ function make(context: FaultContext): Fault {
     const random = stream.fork('shape').fork(callKey(context, invocations++)).source();
     const planned = planPartition(shape, role?.nodes ?? nodes, leaders[0], random, isRunning);
     const grudge = role ? extendToOtherRoles(context, role, planned.grudge, random) : planned.grudge;
-    const note = role ? describeGrudge(grudge) : planned.note;
+    const hasRoles = distinctRoles(context).length > 0;
+    const note = hasRoles ? describeGrudge(grudge) : planned.note;
     const isolated = withoutQuorum(context, grudge);
     const clients = context.cutClients === true ? isolated.filter((node) => served.includes(node)) : [];
     const chosen = {
       shape,
-      ...(role && { role: role.name }),
+      ...(hasRoles && { minority: isolated }),
       ...(note === undefined ? {} : { note }),
       grudge: grudgeJson(grudge),
       ...(clients.length === 0 ? {} : { clients }),
