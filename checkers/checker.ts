@@ -42,8 +42,10 @@ export type UnknownReason =
   | { readonly of: 'final-polls' }
   /** The cluster accepted no write after all faults were healed. */
   | { readonly of: 'recovery' }
-  /** A fault that never took effect in `tries` attempts. */
-  | { readonly of: 'fault'; readonly name: string; readonly tries: number }
+  /** A fault that never took effect in `tries` attempts. `wasUnused`: it was active, but the store did not run into it. */
+  | { readonly of: 'fault'; readonly name: string; readonly tries: number; readonly wasUnused?: true }
+  /** A disk fault that cannot reach files in which the store keeps data. */
+  | { readonly of: 'files'; readonly name: string }
   /** A fault that was active only on links that the system does not use. */
   | { readonly of: 'links'; readonly name: string }
   /** A function that never succeeded in the given period. */

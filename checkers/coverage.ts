@@ -2,6 +2,7 @@
 // faults, and was tried during them. An outage during a fault can be correct. This checker finds no violations. Without coverage the verdict is unknown.
 
 import type { Checker, UnknownReason } from './checker.ts';
+import { ineffectiveCalls, keptUnsyncedData, sparedFiles } from './faults/fault-effects.ts';
 import {
   type FaultBandLike,
   type FaultCall,
@@ -53,6 +54,8 @@ interface FaultCounts {
    * skipped.
    */
   unused?: string;
+  /** Like `unused`, for a fault on nodes that the store did not run into. */
+  ineffective?: string;
 }
 
 /**
@@ -65,7 +68,8 @@ export function coverage(options: CoverageOptions): Checker {
     async check(history) {
       const marks = phases(history);
       const spans = faultSpans(history, options.faults);
-      const faults = countFaults(faultCalls(history), options.faults, rangeOf(history, marks, ['main']));
+      const calls = faultCalls(history);
+      const faults = countFaults(calls, options.faults, rangeOf(history, marks, ['main']));
       const counted = rangeOf(history, marks, ['warm-up', 'main', 'recovery']);
       const ok = countOk(history, spans, counted);
       const functions = missingFunctions(options, spans, ok, triedDuringFaults(history, spans));
@@ -73,6 +77,7 @@ export function coverage(options: CoverageOptions): Checker {
         ok.size === 0
           ? [{ clause: 'no operation succeeded', lack: { of: 'success' } }]
           : [
+              ...missingFiles(calls, options.faults),
               ...missingFaults(faults),
               ...(functions.length > 0 ? functions : missingRecovery(options, spans, history)),
             ];
@@ -82,6 +87,9 @@ export function coverage(options: CoverageOptions): Checker {
           missing.length === 0
             ? validSummary(options, ok, faults)
             : missing.map(({ clause }) => clause).join('; '),
+        ...(options.faults.some((band) => keptUnsyncedData(calls, band)) && {
+          caveat: 'power only stopped the nodes, whose disks kept unsynced data',
+        }),
         details: {
           faults: Object.fromEntries([...faults].map(([name, counts]) => [name, { ...counts }])),
           ok: Object.fromEntries([...ok].map(([f, counts]) => [f, { ...counts }])),
@@ -118,14 +126,15 @@ function countFaults(
   const counts = new Map<string, FaultCounts>();
   for (const band of bands) {
     const count: FaultCounts = { applied: 0, skipped: 0, failed: 0 };
-    for (const { f, index, outcome } of calls) {
+    const ineffective = ineffectiveCalls(calls, band);
+    for (const call of calls) {
+      const { f, index, outcome } = call;
       if (!band.from.includes(f) || !contains(main, index)) continue;
       const unused = whyWithoutEffect(outcome);
-      if (unused === undefined) count[outcome.status]++;
-      else {
-        count.skipped++;
-        count.unused = unused;
-      }
+      const reason = ineffective.get(call);
+      if (unused !== undefined) count.unused = unused;
+      if (reason !== undefined) count.ineffective = reason;
+      count[(unused ?? reason) === undefined ? outcome.status : 'skipped']++;
     }
     counts.set(band.name, count);
   }
@@ -178,14 +187,28 @@ function periodsOf(spans: readonly FaultSpan[]): (index: number) => Period | und
   };
 }
 
+function missingFiles(calls: readonly FaultCall[], bands: readonly FaultBandLike[]): Missing[] {
+  return bands.flatMap((band): Missing[] => {
+    const spared = sparedFiles(calls, band);
+    if (spared === undefined) return [];
+    const clause = `${band.name} cannot reach files that ${spared.node} writes: ${spared.files.join(', ')}`;
+    return [{ clause, lack: { of: 'files', name: band.name } }];
+  });
+}
+
 function missingFaults(faults: ReadonlyMap<string, FaultCounts>): Missing[] {
   return [...faults]
     .filter(([, { applied }]) => applied === 0)
-    .map(([name, { skipped, failed, unused }]) => {
+    .map(([name, { skipped, failed, unused, ineffective }]) => {
       if (unused !== undefined) {
         return { clause: `${name} had no effect: ${unused}`, lack: { of: 'links', name } };
       }
       const tries = skipped + failed;
+      if (ineffective !== undefined)
+        return {
+          clause: `${name} had no effect: ${ineffective}`,
+          lack: { of: 'fault', name, tries, wasUnused: true },
+        };
       const clause =
         tries === 0
           ? `${name} was never attempted in the main phase`

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type {
   Address,
+  ChangedFiles,
   Command,
   Node,
   NodeClock,
@@ -29,7 +30,7 @@ import { ImageMachine } from './machines/image-machine.ts';
 import type { LossyDisk } from './machines/lossy-disk.ts';
 import { type Machine, outOfMemoryKills } from './machines/machine.ts';
 import { MachineShell, type ProcessExit } from './machines/machine-shell.ts';
-import { nodeDisk } from './machines/node-disk.ts';
+import { changedFiles, nodeDisk } from './machines/node-disk.ts';
 
 interface DockerNodeParts {
   readonly name: NodeName;
@@ -238,6 +239,12 @@ export class DockerNode implements Node {
       if (this.#shell === undefined) await this.#switchOn();
     },
   };
+
+  changedFiles(withinMs: number, fault: 'power' | 'disk'): Promise<ChangedFiles> {
+    const { machine, lossyDisk } = this.#parts;
+    const kind = fault === 'power' && lossyDisk === undefined ? 'power without loss' : fault;
+    return changedFiles(this.#onShell(), machine.directories, withinMs, kind);
+  }
 
   readonly freezer = {
     freeze: async () => {

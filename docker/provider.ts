@@ -333,6 +333,7 @@ function startNodes(parts: Parts, { helpers, disks, mount, namesHosts }: NodePar
                 ...common,
                 images: own,
                 toolboxVolume: toolboxOf(parts, name),
+                lossyDisk: disks[index],
                 prefix,
                 own: containers?.[name],
                 copies: mountsToFill(containers ?? {}, name),

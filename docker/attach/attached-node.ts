@@ -134,6 +134,7 @@ export class AttachedNode extends RunningNode implements Node, NetNode {
 
   /** Unlike after a kill, the container stays down until it is powered on. */
   readonly power = {
+    keepsUnsyncedData: true as const,
     off: async () => {
       await this.#prepareKill();
       const { ends } = this;

@@ -12,7 +12,8 @@ import { execShell } from '../engine/exec-shell.ts';
 import { makeVolume } from '../engine/make-volume.ts';
 import type { StoreImage } from '../images/store-image.ts';
 import { copyIntoContainer } from './container-mounts.ts';
-import { Machine, type MachineLayout, type MachineParts } from './machine.ts';
+import type { LossyDisk } from './lossy-disk.ts';
+import { Machine, type MachineLayout, type MachineParts, type NodeDirectories } from './machine.ts';
 import { machineScript } from './machine-script.ts';
 
 /** The helper mounts the volume first, which fills it from the helper image. */
@@ -24,6 +25,8 @@ export interface ImageMachineParts extends Omit<MachineParts, 'image' | 'mount'>
   /** The machine starts with the last one. */
   readonly images: readonly StoreImage[];
   readonly toolboxVolume: string;
+  /** If set, it provides the devices of the node's other volumes. */
+  readonly lossyDisk?: LossyDisk | undefined;
   /** The start of the names of volumes that nodes share. */
   readonly prefix: string;
   /** Set if the node has a container of its own. `images` already have its settings. */
@@ -62,8 +65,10 @@ export class ImageMachine extends Machine {
   }
 
   override async create(): Promise<void> {
-    const { engine, container, labels, copies } = this.#parts;
-    for (const { Source: name } of [...this.#otherVolumes(), ...this.#sharedVolumes()])
+    const { engine, container, labels, copies, lossyDisk } = this.#parts;
+    for (const { Source: name } of this.#otherVolumes())
+      await makeVolume(engine, { name, labels, isLimited: false, device: await lossyDisk?.deviceFor(name) });
+    for (const { Source: name } of this.#sharedVolumes())
       await makeVolume(engine, { name, labels, isLimited: false });
     await super.create();
     // Volumes keep their files when the container is replaced.
@@ -87,6 +92,14 @@ elif [ ! -O ${data} ]; then echo "$(id -u):$(id -g)"; fi`,
       throw new EnvironmentError(
         `${container}: cannot give ${data} to the user ${owner}: ${changed.stdout.trim()}`,
       );
+  }
+
+  override get directories(): NodeDirectories {
+    return {
+      data: [data, dataVolumeOf(this.#image.config) ?? []].flat(),
+      volumes: this.#otherVolumes().map(({ Target }) => Target),
+      readOnly: [],
+    };
   }
 
   override get wipeScript(): string {

@@ -11,6 +11,8 @@ import { MachineShell } from './machine-shell.ts';
 export interface LossyDisk {
   /** On the engine's machine. */
   readonly device: string;
+  /** The device for another of the node's volumes, which loses power with the first. */
+  deviceFor(volume: string): Promise<string>;
   /** Only after the node's container has ended. */
   losePower(): Promise<void>;
   /** The container keeps running after the controller has ended. */
@@ -23,8 +25,6 @@ interface LossyDiskOptions {
   readonly labels: Readonly<Record<string, string>>;
   readonly sizeMiB?: number | undefined;
 }
-
-const directory = '/mnt';
 
 /** Throws EnvironmentError if the engine's machine does not allow it. */
 export async function startLossyDisk(
@@ -56,10 +56,19 @@ export async function startLossyDisk(
     if (status !== 0) throw new EnvironmentError(`${container}: ${stdout.trim()}`);
     return stdout.trim();
   };
-  const device = await run(makeLossyDisk('/disk/image', directory, sizeMiB));
+  const devices = new Map<string, Promise<string>>();
+  const deviceFor = (volume: string): Promise<string> => {
+    const script = `mkdir /mnt/${volume}\n${makeLossyDisk(`/disk/${volume}`, `/mnt/${volume}`, sizeMiB)}`;
+    const device = devices.get(volume) ?? run(script);
+    devices.set(volume, device);
+    return device;
+  };
   return {
-    device,
-    losePower: async () => void (await run(losePower(directory))),
+    device: await deviceFor('data'),
+    deviceFor,
+    async losePower() {
+      await Promise.all([...devices.keys()].map((volume) => run(losePower(`/mnt/${volume}`))));
+    },
     keep: () => shell.keep(),
   };
 }

@@ -38,6 +38,14 @@ export interface MachineLayout {
   readonly clockSocket: string;
 }
 
+export interface NodeDirectories {
+  /** The mount points of the data volume. */
+  readonly data: readonly string[];
+  /** Those of the other volumes that belong to this node alone. */
+  readonly volumes: readonly string[];
+  readonly readOnly: readonly string[];
+}
+
 /** The mount point of the data volume in the images that Faultline builds. */
 export const dataMount = '/data';
 
@@ -106,6 +114,10 @@ export class Machine {
       throw new EnvironmentError(
         `${this.#parts.container}: cannot create the data directory: ${stdout.trim()}`,
       );
+  }
+
+  get directories(): NodeDirectories {
+    return { data: [dataMount], volumes: [], readOnly: [this.#parts.mount?.target ?? []].flat() };
   }
 
   /** A script that deletes the node's data. */

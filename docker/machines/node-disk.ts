@@ -1,17 +1,19 @@
 // A node's disk faults. The disk is filled with a file at the root of the data volume.
 
 import type { Json } from '../../checkers/json.ts';
-import type { Node } from '../../harness/core/environment.ts';
+import type { ChangedFiles, Node } from '../../harness/core/environment.ts';
 import { EnvironmentError } from '../../harness/core/errors.ts';
+import { parseRecentFiles, recentFilesScript } from '../../harness/core/process/recent-files.ts';
 import type { Shell } from '../../harness/core/process/shell.ts';
+import type { NodeDirectories } from './machine.ts';
 
 const fillTimeoutMs = 60_000;
 
-/** Prints the free bytes, and whether a block can be written. */
+/** Prints the free bytes, and whether a block can be written. BusyBox's `head` would ignore the error. */
 const inspect = (
   mount: string,
 ) => `df -P -k ${mount} | { read -r head; read -r device total used free rest; echo "$((free * 1024))"; }
-if head -c 4096 /dev/zero 2>/dev/null > ${mount}/.look; then echo writable; else echo refused; fi
+if dd if=/dev/zero of=${mount}/.look bs=4096 count=1 2>/dev/null; then echo writable; else echo refused; fi
 rm -f ${mount}/.look`;
 
 interface DiskParts {
@@ -59,4 +61,21 @@ dd if=/dev/zero bs=4k 2>/dev/null >> ${filling}
       return after;
     },
   };
+}
+
+/** `power` reaches all of a node's volumes if they are on loop devices, and the other disk faults reach the data volume. */
+export async function changedFiles(
+  shell: Shell,
+  { data, volumes, readOnly }: NodeDirectories,
+  withinMs: number,
+  fault: 'power' | 'power without loss' | 'disk',
+): Promise<ChangedFiles> {
+  const search = async (roots: readonly string[], skipped: readonly string[]) => {
+    const { stdout } = await shell.run(recentFilesScript({ roots, skipped, withinMs }), fillTimeoutMs);
+    return parseRecentFiles(stdout, withinMs);
+  };
+  if (fault === 'disk' && (await search(data.slice(0, 1), [])).length > 0) return { spared: [] };
+  const reached = { power: [...data, ...volumes], 'power without loss': data.slice(1), disk: data }[fault];
+  const spared = await search(['/'], ['/proc', '/sys', '/dev', ...readOnly, ...reached]);
+  return { spared, reachesNone: fault === 'disk' };
 }

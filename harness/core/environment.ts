@@ -251,15 +251,22 @@ export interface Node {
   readonly argv?: readonly string[];
   /** Log files on the controller's disk. */
   readonly logFiles: readonly string[];
-  /** While true, exits are attributed to an active fault (such as a full disk) and are not reported as crashes. */
-  excuseExits(excused: boolean): void;
+  /**
+   * While true, exits are attributed to an active fault and are not reported as crashes. With `cause`, an environment that
+   * sees system calls does so only once one has failed.
+   */
+  excuseExits(excused: boolean, cause?: 'disk-errors'): void;
   /** Controls the whole machine. Unsynced data is lost, except in clusters that other tooling started. */
   readonly power?: {
     /** Also kills the process. `lost` describes what the disk lost, if the environment knows. */
     off(): Promise<{ readonly lost: readonly string[] } | void>;
     /** Powers on without starting the process. `start` also powers on a machine that is off. */
     on(): Promise<void>;
+    /** Set if the environment never discards unsynced data. */
+    readonly keepsUnsyncedData?: true;
   };
+  /** The files that the node has changed in the last `withinMs`. Absent if disk faults reach all files, or by design none. */
+  changedFiles?(withinMs: number, fault: 'power' | 'disk'): Promise<ChangedFiles>;
   /** Freezes the whole machine, not just the node's own processes. */
   readonly freezer?: { freeze(): Promise<void>; thaw(): Promise<void> };
   readonly cpu?: {
@@ -285,6 +292,13 @@ export interface Node {
   readonly time?: RunTime;
   /** The HTTP transport to the node's ports. Default: real sockets. */
   readonly http?: HttpTransport;
+}
+
+export interface ChangedFiles {
+  /** Those that the fault cannot reach. */
+  readonly spared: readonly string[];
+  /** Set if the fault would reach none, and so may have no effect on the store's data. */
+  readonly reachesNone?: boolean;
 }
 
 /** The files in a node's data directory, by relative path. They are modified only while the process is not running. */

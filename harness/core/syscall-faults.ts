@@ -11,6 +11,10 @@ export type SyscallFault =
 export interface SyscallFaults {
   /** Whether the node has ever written to its disk. */
   hasUsedDisk(): boolean;
+  /** Whether it has synced in the last few seconds. */
+  syncsRegularly(): boolean;
+  /** The size of its log when a disk fault first made a call fail; undefined until then. */
+  logBytesAtFirstError(): number | undefined;
   inject(fault: SyscallFault): Promise<void>;
   /** Returns how many calls the fault has affected. */
   heal(kind: SyscallFault['kind']): Promise<number>;

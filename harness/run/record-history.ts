@@ -316,7 +316,10 @@ function makeNemesis(
   const context: FaultContext = {
     environment: withoutCompleted(environment, plan.system),
     system: plan.system,
-    nodeStates: nodeStates(environment.nodes.map((node) => node.name)),
+    nodeStates: nodeStates(
+      environment.nodes.map((node) => node.name),
+      () => time.now(),
+    ),
     linkRules: linkRules(),
     ...ofRun,
     intervalMs: plan.nemesisIntervalMs,

@@ -4,7 +4,7 @@
 import { budget, withMaxPolls } from '../../checkers/checker.ts';
 import { ImpossibleFaultError, UsageError } from '../core/errors.ts';
 import type { HarnessMeasures, TestRun } from './finished-run.ts';
-import { nodesAllowedToPanic } from './nemesis/files/damaged-nodes.ts';
+import { logMarks } from './nemesis/files/log-marks.ts';
 import { recordHistory } from './record-history.ts';
 import { saveComposeRecord } from './run-directory/compose-record.ts';
 import { readLeaders } from './run-directory/read-leaders.ts';
@@ -66,9 +66,8 @@ export async function runAndKeep<Keeper extends RunKeeper>(
   const history = state.history();
   const never = plan.system.logs?.never;
   if (never !== undefined && state.directory.path !== undefined) {
-    const excused = nodesAllowedToPanic(history);
-    const sound = plan.summary.nodes.filter((node) => !excused.has(node));
-    state.seen.forbiddenLines = await findForbiddenLines(state.directory.path, sound, never);
+    const { path } = state.directory;
+    state.seen.forbiddenLines = await findForbiddenLines(path, plan.summary.nodes, never, logMarks(history));
   }
   for (const problem of faultProblems(history)) state.problems.push(problem);
   const { summary, checkTimeoutMs, checkMemoryBytes: memoryBytes } = plan;

@@ -2,9 +2,11 @@
 // in imported histories may have any value. A value that is not a Faultline outcome is shown unchanged, with
 // the status unknown.
 
+import { ineffectiveCalls } from '../../checkers/faults/fault-effects.ts';
 import {
   affectedTargets,
   type FaultSpan,
+  faultCalls,
   faultSpans,
   whyWithoutEffect,
 } from '../../checkers/faults/fault-spans.ts';
@@ -36,6 +38,12 @@ export interface FaultAction {
 
 export function faultActions(history: History, bands: readonly FaultBand[]): readonly FaultAction[] {
   const actions: FaultAction[] = [];
+  const calls = faultCalls(history);
+  const ineffective = new Map(
+    bands.flatMap((band) =>
+      [...ineffectiveCalls(calls, band)].map(([{ index }, reason]) => [index, reason] as const),
+    ),
+  );
   for (let index = 0; index < history.length; index++) {
     const completion = history.partner(index);
     // An op without a partner is a separate action. An op with an earlier partner is part of that partner's action.
@@ -50,7 +58,7 @@ export function faultActions(history: History, bands: readonly FaultBand[]): rea
       ...(completion !== -1 && { to: history.time(completion) }),
       f,
       target: [wordsOf(history.value(index)), targetsOf(outcome)].filter((text) => text !== '').join(': '),
-      ...readOutcome(outcome),
+      ...readOutcome(outcome, ineffective.get(index)),
       ...(band && { band, kind: harms === undefined ? 'heal' : 'harm' }),
     });
   }
@@ -66,13 +74,17 @@ function targetsOf(outcome: Json | undefined): string {
   return wordsOf(outcome.evidence.targets);
 }
 
-function readOutcome(value: Json | undefined): { status: FaultStatus; evidence: string[] } {
+function readOutcome(
+  value: Json | undefined,
+  whyIneffective?: string,
+): { status: FaultStatus; evidence: string[] } {
   if (!isJsonObject(value))
     return { status: 'unknown', evidence: value === undefined ? [] : [wordsOf(value)] };
   const { status, reason, evidence } = value;
   if (status !== 'applied' && status !== 'skipped' && status !== 'failed')
     return { status: 'unknown', evidence: [wordsOf(value)] };
-  const unused = isJsonObject(evidence) ? whyWithoutEffect({ status, evidence }) : undefined;
+  const unused =
+    whyIneffective ?? (isJsonObject(evidence) ? whyWithoutEffect({ status, evidence }) : undefined);
   const lines = [reason, unused]
     .filter((text) => typeof text === 'string')
     .map((text) => safeLine(shortened(text, 300)));

@@ -1,4 +1,4 @@
-// A workplace with three kinds of container image for one small store, and an adapter for them.
+// A workplace with several kinds of container image for one small store, and an adapter for them.
 
 import { randomBytes } from 'node:crypto';
 import { copyFile, readFile, writeFile } from 'node:fs/promises';
@@ -10,7 +10,7 @@ import { scriptPath } from '../../core/process/script-path.ts';
 import { type Workplace, workplace } from './compiled-tool.fixture.ts';
 
 export interface StoreImages extends Workplace {
-  /** Its tags are `1` and `2` (scratch), `musl` and `debian`. */
+  /** Its tags are `1` and `2` (scratch), `musl`, `debian` and `shell`. */
   readonly repository: string;
   /** Writes an adapter with these fields, given as source code, and returns its path. */
   adapter(name: string, fields: string): Promise<string>;
@@ -48,6 +48,30 @@ VOLUME /var/lib/store
 ENTRYPOINT ["/entrypoint.sh"]
 `;
 
+/** Prints what a container can see and do. Its only write to the kernel's settings repeats the current value. */
+const lookScript = `#!/bin/sh
+echo "sees $(id) $(grep CapBnd /proc/self/status) $(cat /etc/hostname) $(find /dev -type b) $(ls /sys | wc -l)"
+echo "sees $(stat -c %F /one /two) $(cat /two/seed) \${LANG:-no locale}" | xargs
+setting=/proc/sys/vm/overcommit_memory value=$(cat /proc/sys/vm/overcommit_memory)
+echo "sees $({ echo "$value" >$setting; } 2>&1)"
+echo 'sees its output' >/dev/stdout
+trap 'echo sees STOPSIGNAL; exit' USR2
+/file-store "$@" &
+wait
+`;
+
+/** Has two volumes, so that neither is the data directory, and an absolute link to a directory in its writable layer. */
+const shellDockerfile = (base: string) => `FROM scratch
+COPY --from=${base} /bin/busybox /bin/busybox
+RUN ["/bin/busybox", "--install", "-s", "/bin"]
+COPY static /file-store
+COPY look /look
+RUN mkdir /one /two /layer && echo seed >/two/seed && ln -s /layer /link
+VOLUME /one /two
+STOPSIGNAL SIGUSR2
+ENTRYPOINT ["/look"]
+`;
+
 const calls = `read: async ({ url }, key, signal) => (await fetch(\`\${url}/\${key}\`, { signal })).json(),
   write: async ({ url }, key, value, signal) => (await fetch(\`\${url}/\${key}/\${value}\`, { signal })).json(),`;
 
@@ -58,6 +82,7 @@ export async function storeImages(engine: Engine): Promise<StoreImages> {
   await inPlace('musl-gcc', ['-static', '-o', 'static', source]);
   await inPlace('musl-gcc', ['-o', 'dynamic', source]);
   await copyFile('/lib/ld-musl-x86_64.so.1', join(place.path, 'libc.so'));
+  await writeFile(join(place.path, 'look'), lookScript, { mode: 0o755 });
   const { name: base } = await ensureToolbox(engine, {
     note: () => {},
     signal: new AbortController().signal,
@@ -68,6 +93,7 @@ export async function storeImages(engine: Engine): Promise<StoreImages> {
     2: scratchDockerfile(2),
     musl: muslDockerfile(base),
     debian: debianDockerfile(base),
+    shell: shellDockerfile(base),
   };
   for (const [tag, input] of Object.entries(dockerfiles))
     await inPlace('docker', ['build', '--tag', `${repository}:${tag}`, '--file', '-', '.'], {

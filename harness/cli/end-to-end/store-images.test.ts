@@ -95,6 +95,47 @@ await describeDocker("a store's own image", (engine) => {
     await test('unsynced', fields, '--env sim --nemesis power --seed 1', exitCodes.violation);
   });
 
+  const withDirectory = (directory: string, sync: string): string =>
+    `image: '${images.repository}:shell', start: ({ listen }) => ['STORE_SYNC=${sync}', listen.client, '${directory}']`;
+
+  it('a simulated container sees and may do the same as a real one', async () => {
+    const seenIn = async (env: string) => {
+      await test(
+        `look-${env}`,
+        withDirectory('/link', 'yes'),
+        `--env ${env} --nemesis terminate --time-limit 3s`,
+      );
+      return [...new Set((await images.read(`look-${env}`, 'nodes/n1/log.txt')).match(/^sees .*/gm))];
+    };
+    const real = await seenIn('docker');
+    expect(real.join('\n')).toMatch(
+      /directory directory seed[^]*Read-only file system[^]*its output[^]*STOPSIGNAL/,
+    );
+    expect(await seenIn('sim')).toEqual(real);
+  });
+
+  it.each([
+    ['sim', '/link', 'no', exitCodes.violation, 'INVALID'],
+    ['sim', '/link', 'yes', exitCodes.valid, 'VALID'],
+    ['docker', '/two', 'no', exitCodes.violation, 'INVALID'],
+    ['docker', '/link', 'no', exitCodes.unknown, 'power cannot reach files that n1 writes: /layer/'],
+  ])('power in %s on a store in %s with sync=%s', async (env, directory, sync, exitCode, sentence) => {
+    const name = `power-${env}-${directory.slice(1)}-${sync}`;
+    const system = await images.adapter(name, withDirectory(directory, sync));
+    const flags = `--env ${env} --nodes 1 --concurrency 2 --rate 20 --time-limit 4s --nemesis power --seed 1`;
+    const ended = await images.start(
+      'test',
+      'register',
+      '--system',
+      system,
+      '--out',
+      name,
+      ...flags.split(' '),
+    );
+    expect(ended.stdout).toContain(sentence);
+    expect(ended.exitCode).toBe(exitCode);
+  });
+
   it('simulates an upgrade from an archive, and replays it by digest after the archive has changed', async () => {
     const save = (tag: string) =>
       execa('docker', ['save', '--output', 'new.tar', `${images.repository}:${tag}`], { cwd: images.path });

@@ -19,3 +19,13 @@ it.each([
   const config = parseImageConfig({ Entrypoint: words(entrypoint), Cmd: words(cmd) });
   expect(imageCommand(config, words(args)).argv).toEqual(words(expected));
 });
+
+it.each([
+  ['SIGINT', 2],
+  ['winch', 28],
+  ['3', 3],
+  ['SIGRTMIN+3', 37],
+  ['SIGNONE', undefined],
+])('reads STOPSIGNAL %s', (StopSignal, number) => {
+  expect(parseImageConfig({ StopSignal }).stopSignal).toBe(number);
+});

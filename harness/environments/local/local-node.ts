@@ -7,6 +7,7 @@ import { SkewedClock } from '../../core/clock-skew/skewed-clock.ts';
 import { startTracer, type Tracer } from '../../core/clock-skew/tracer.ts';
 import type {
   Address,
+  ChangedFiles,
   Command,
   Node,
   NodeClock,
@@ -18,11 +19,13 @@ import type {
 import { EnvironmentError } from '../../core/errors.ts';
 import { commandError } from '../../core/process/command-error.ts';
 import { diskTimeoutMs, losePower, makeLossyDisk } from '../../core/process/lossy-disk.ts';
-import { type ProcessIdentity, stateOf } from '../../core/process/os-process.ts';
+import { liveProcesses, type ProcessIdentity, stateOf } from '../../core/process/os-process.ts';
+import { parseRecentFiles, recentFilesScript } from '../../core/process/recent-files.ts';
 import type { SignalLimits } from '../../core/process/running-node.ts';
 import { bundledScriptPath } from '../../core/process/script-path.ts';
 import type { AgentConnection } from './agent-connection.ts';
 import type { ClusterAddresses } from './agent-protocol.ts';
+import { filesWrittenBy } from './written-files.ts';
 
 interface NodeParts {
   readonly name: NodeName;
@@ -77,6 +80,21 @@ export class LocalNode implements Node {
       // `off` has already remounted the disk.
       on: () => Promise.resolve(),
     };
+  }
+
+  /** Sees only the node's directory and open files. A store with an empty data directory may keep its files anywhere. */
+  async changedFiles(withinMs: number): Promise<ChangedFiles> {
+    const processes = this.#process === undefined ? [] : liveProcesses(this.#process, []);
+    const open = processes.flatMap(({ pid }) => filesWrittenBy(pid));
+    const roots = [
+      this.#parts.directory,
+      ...new Set(open.filter((path) => !path.startsWith(`${this.dataDirectory}/`))),
+    ];
+    const script = recentFilesScript({ roots, skipped: [this.dataDirectory], withinMs });
+    const spared = parseRecentFiles(await this.run({ argv: ['sh', '-c', script] }, diskTimeoutMs), withinMs);
+    // The disk is mounted only in the agent's namespace.
+    const entries = await this.run({ argv: ['ls', '-A', this.dataDirectory] }, diskTimeoutMs);
+    return { spared, reachesNone: entries === '' };
   }
 
   /** Gives the node's future processes their own wall clock. */

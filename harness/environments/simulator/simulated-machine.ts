@@ -7,6 +7,7 @@ import { execa } from 'execa';
 import { defined } from '../../core/defined.ts';
 import type {
   Address,
+  ChangedFiles,
   Command,
   Node,
   NodeClock,
@@ -73,7 +74,7 @@ export class SimulatedMachine implements Node {
   #startedAt = 0;
   /** A process that is about to be killed can still crash while the kill waits for its moment. */
   #expectedExit: 'SIGKILL' | 'any' | undefined;
-  #exitsAreExcused = false;
+  #excusedExits: 'none' | 'disk-errors' | 'all' = 'none';
   #isFrozen = false;
   #isOff = false;
 
@@ -82,6 +83,7 @@ export class SimulatedMachine implements Node {
     this.name = parts.name;
     this.dataDirectory = join(parts.directory, 'data');
     this.logFiles = [join(parts.directory, 'log.txt')];
+    if (parts.hasDisk) sendCommand('log', parts.name, ...this.logFiles);
     this.clock = simulatedClock(parts.name);
     const { images, name, directory, container } = parts;
     if (container !== undefined)
@@ -141,7 +143,8 @@ export class SimulatedMachine implements Node {
     // A kill that is still armed would hit the next process, on this node and on those that share the moment.
     if (this.#expectedExit === 'SIGKILL' && signal !== 'SIGKILL') sendCommand('kill', this.name);
     if (this.#expectedExit === 'any' || this.#expectedExit === signal) return;
-    if (this.#exitsAreExcused || this.syscallFaults.explainsExit(this.#startedAt)) return;
+    if (this.#excusedExits === 'all' || this.syscallFaults.explainsExit(this.#startedAt)) return;
+    if (this.#excusedExits === 'disk-errors' && this.syscallFaults.hasFailedCall()) return;
     this.#parts.onUnexpectedExit({ node: this.name, code, signal, lastWords: crashLog(logFile, logStart) });
   }
 
@@ -194,8 +197,8 @@ export class SimulatedMachine implements Node {
     return this.#program?.identity.pid;
   }
 
-  excuseExits(excused: boolean): void {
-    this.#exitsAreExcused = excused;
+  excuseExits(excused: boolean, cause?: 'disk-errors'): void {
+    if (!excused || this.#excusedExits !== 'all') this.#excusedExits = excused ? (cause ?? 'all') : 'none';
   }
 
   readonly freezer = {
@@ -233,9 +236,15 @@ export class SimulatedMachine implements Node {
     },
   };
 
+  changedFiles(withinMs: number): Promise<ChangedFiles> {
+    const lines = sendCommand('spared', this.name, withinMs).split('\n').slice(0, -1);
+    const paths = lines.map((line) => mapPaths(JSON.parse(line) as string, reversed(this.#parts.mappings)));
+    return Promise.resolve({ spared: paths });
+  }
+
   /** As the node sees it, and relative to the node's directory if it is in there. */
   #shownPath(path: string): string {
-    const inside = this.image?.pathInside(path) ?? mapPaths(path, reversed(this.#parts.mappings));
+    const inside = this.image?.pathInside(path) ?? path;
     return rebase(inside, this.#parts.directory, '.') ?? inside;
   }
 

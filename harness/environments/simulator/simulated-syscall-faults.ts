@@ -6,8 +6,16 @@ import { EnvironmentError } from '../../core/errors.ts';
 import type { SyscallFault, SyscallFaults } from '../../core/syscall-faults.ts';
 import { randomBelow, sendCommand } from './commands.ts';
 
-/** The simulator's answer to `counters`. Each counts from the start of the run. */
-type Counters = Readonly<Record<'diskCalls' | 'slowSyncs' | 'failedCalls' | 'delayedCalls', number>>;
+/** The simulator's answer to `counters`. Calls are counted from the start of the run. */
+interface Counters {
+  readonly diskCalls: number;
+  readonly slowSyncs: number;
+  readonly failedCalls: number;
+  readonly delayedCalls: number;
+  readonly msSinceSync: number;
+  readonly msSinceAllocation: number;
+  readonly logBytesAtFirstError: number;
+}
 
 type Kind = SyscallFault['kind'] | 'disk-full';
 
@@ -22,6 +30,8 @@ const counterOf: Readonly<Record<Kind, keyof Counters>> = {
 const unlimited = 1e9;
 /** How long a process may take to shut down after a disk error. */
 const maxShutdownMs = 10_000;
+/** A fault is aimed at syncs or at new blocks only if the node has needed one this recently. */
+const recentMs = 2000;
 
 export class SimulatedSyscallFaults implements SyscallFaults {
   readonly #node: NodeName;
@@ -35,12 +45,26 @@ export class SimulatedSyscallFaults implements SyscallFaults {
 
   /** Whether a disk error may be why the process that started at this time has just exited. */
   explainsExit(startedAtMs: number): boolean {
-    if (this.#active.has('disk-error') || this.#active.has('disk-full')) return true;
+    const isFailing = this.#active.has('disk-error') || this.#active.has('disk-full');
+    if (isFailing) return this.hasFailedCall();
     return startedAtMs < this.#errorsEndedAtMs && Date.now() < this.#errorsEndedAtMs + maxShutdownMs;
+  }
+
+  hasFailedCall(): boolean {
+    return this.#counters().failedCalls > 0;
   }
 
   hasUsedDisk(): boolean {
     return this.#counters().diskCalls > 0;
+  }
+
+  syncsRegularly(): boolean {
+    return this.#counters().msSinceSync < recentMs;
+  }
+
+  logBytesAtFirstError(): number | undefined {
+    const { failedCalls, logBytesAtFirstError } = this.#counters();
+    return failedCalls > 0 ? logBytesAtFirstError : undefined;
   }
 
   inject(fault: SyscallFault): Promise<void> {
@@ -61,8 +85,8 @@ export class SimulatedSyscallFaults implements SyscallFaults {
 
   readonly disk: NonNullable<Node['disk']> = {
     fill: (): Promise<Json> => {
-      // A copy-on-write file system needs space for overwrites too, so preallocating a log does not help there.
-      const copyOnWrite = randomBelow(2) === 0;
+      // A copy-on-write file system needs space for overwrites too.
+      const copyOnWrite = randomBelow(2) === 0 || this.#counters().msSinceAllocation >= recentMs;
       this.#begin('disk-full');
       this.#setDisk('full', copyOnWrite ? 2 : 1);
       return Promise.resolve({ writable: false, copyOnWrite });

@@ -2,7 +2,7 @@
 
 import { mkdir, writeFile } from 'node:fs/promises';
 import { basename, dirname, resolve } from 'node:path';
-import type { Node } from '../../core/environment.ts';
+import type { Command, Node } from '../../core/environment.ts';
 import { EnvironmentError } from '../../core/errors.ts';
 import type { System } from '../../core/system.ts';
 
@@ -11,6 +11,10 @@ type Note = (text: string) => void;
 
 /** Larger logs are truncated to their tail, which matters most. */
 const maxBytes = 16 * 2 ** 20;
+
+export function tailOfLog(file: string): Command {
+  return { argv: ['tail', '-c', String(maxBytes), file] };
+}
 
 export async function keepLogs(
   { logs }: System,
@@ -23,7 +27,7 @@ export async function keepLogs(
     for (const file of files) {
       const name = ownName(file, files).replace(/(?<!\.(?:txt|log))$/, '.log');
       const to = resolve(directory, 'nodes', node.name, name === 'log.txt' ? 'own-log.txt' : name);
-      const end = (run: Run) => run({ argv: ['tail', '-c', String(maxBytes), file] });
+      const end = (run: Run) => run(tailOfLog(file));
       if (to !== file) await keep(node, `its log ${file}`, end, to, note);
     }
   };

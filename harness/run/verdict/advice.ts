@@ -53,7 +53,16 @@ function adviceOn(
         : 'use a longer --final-timeout, or accept undelivered records with --allow unseen';
     case 'recovery':
       return 'check the node logs (nodes/ in the run directory); if the store needs more time, raise --recovery-timeout';
+    case 'files':
+      return [
+        'make the store keep these files in `data` or in a volume, or list them in `logFiles` if they are logs',
+        ...(plan?.environment === 'docker'
+          ? ['use --env sim, where disk faults reach all files of a container']
+          : []),
+      ];
     case 'fault':
+      if (lack.wasUnused)
+        return `use a longer --time-limit or a higher --rate, check that the store keeps its files in \`data\`, or leave out ${lack.name}`;
       return lack.tries === 0
         ? 'use a longer --time-limit, or a shorter --nemesis-interval'
         : 'use fewer faults in --nemesis, or a longer --time-limit';

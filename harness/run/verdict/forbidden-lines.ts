@@ -18,6 +18,14 @@ export interface ForbiddenLine {
   readonly context: readonly string[];
 }
 
+/** What a node had logged when a fault gave it a reason to panic. Later lines are excused. */
+export interface LogMark {
+  /** The size of log.txt. */
+  readonly logBytes: number;
+  /** The forbidden lines in its other logs. */
+  readonly forbiddenLines: readonly string[];
+}
+
 const maxOfNode = 20;
 const before = 3;
 const after = 12;
@@ -28,6 +36,7 @@ export async function findForbiddenLines(
   directory: string,
   nodes: readonly string[],
   patterns: readonly RegExp[],
+  marks: ReadonlyMap<string, LogMark> = new Map(),
 ): Promise<ForbiddenLine[]> {
   const found: ForbiddenLine[] = [];
   for (const node of nodes) {
@@ -36,7 +45,13 @@ export async function findForbiddenLines(
     let left = maxOfNode;
     for (const { name } of names.toSorted((a, b) => a.name.localeCompare(b.name))) {
       const file = `nodes/${node}/${name}`;
-      const lines = await scan(join(directory, file), patterns, left);
+      const mark = marks.get(node);
+      const isOutput = name === 'log.txt';
+      const isForbidden = (line: string): boolean =>
+        matches(line, patterns) &&
+        (isOutput || (mark?.forbiddenLines.includes(line.slice(0, longest)) ?? true));
+      const maxBytes = (isOutput ? mark?.logBytes : undefined) ?? Number.POSITIVE_INFINITY;
+      const lines = maxBytes === 0 ? [] : await scan(join(directory, file), isForbidden, left, maxBytes);
       found.push(...lines.map((line) => ({ node, file, ...line })));
       left -= lines.length;
     }
@@ -44,15 +59,27 @@ export async function findForbiddenLines(
   return found;
 }
 
+/** The first few forbidden lines of a log, as a {@link LogMark} holds them. */
+export function matchingLines(log: string, patterns: readonly RegExp[]): readonly string[] {
+  const lines = log.split(/\r\n?|\n/).filter((line) => matches(line, patterns));
+  return lines.slice(0, maxOfNode).map((line) => line.slice(0, longest));
+}
+
+/** Uses search(), because test() on a global pattern would resume after its last match. */
+function matches(line: string, patterns: readonly RegExp[]): boolean {
+  return patterns.some((pattern) => line.search(pattern) !== -1);
+}
+
 async function scan(
   path: string,
-  patterns: readonly RegExp[],
+  isForbidden: (line: string) => boolean,
   max: number,
+  maxBytes: number,
 ): Promise<Omit<ForbiddenLine, 'node' | 'file'>[]> {
   const found: { line: number; text: string; context: string[]; missing: number }[] = [];
   const recent: string[] = [];
   const lines = createInterface({
-    input: createReadStream(path, 'utf8'),
+    input: createReadStream(path, { encoding: 'utf8', end: maxBytes - 1 }),
     crlfDelay: Number.POSITIVE_INFINITY,
   });
   let number = 0;
@@ -60,8 +87,7 @@ async function scan(
     number++;
     const text = whole.slice(0, longest);
     for (const each of found) if (each.missing-- > 0) each.context.push(text);
-    // Use search(), because test() on a global pattern would resume after its last match.
-    if (found.length < max && patterns.some((pattern) => whole.search(pattern) !== -1))
+    if (found.length < max && isForbidden(whole))
       found.push({ line: number, text, context: [...recent, text], missing: after });
     recent.push(text);
     if (recent.length > before) recent.shift();

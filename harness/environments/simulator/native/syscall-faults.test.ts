@@ -12,6 +12,7 @@ import {
   type TestBinary,
 } from './simulator.fixture.ts';
 
+const ioError = 'Input/output error';
 const noSpace = 'No space left on device';
 
 describe.skipIf(!canSimulate()).each(builds)('system call faults in the simulator%s', (build) => {
@@ -25,7 +26,7 @@ describe.skipIf(!canSimulate()).each(builds)('system call faults in the simulato
 
   it('a full disk behaves like a full file system on the real kernel', async () => {
     const script =
-      'mount -t tmpfs -o size=64k none "$1" && cd "$1" && "$0" createFile && { cat /dev/zero >ballast; "$0" useFullDisk; }';
+      'mount -t tmpfs -o size=64k none "$1" && cd "$1" && "$0" createFiles && { cat /dev/zero >ballast; "$0" useFullDisk; }';
     const mountPoint = await mkdtemp(join(binary.directory, 'full-'));
     const real = await execa('unshare', ['-Urm', 'sh', '-c', script, binary.path, mountPoint]);
     expect(real.stdout).toContain(`append that fits in part: 46\nappend: ${noSpace}`);
@@ -34,7 +35,12 @@ describe.skipIf(!canSimulate()).each(builds)('system call faults in the simulato
 
   it('a full copy-on-write disk refuses overwrites too', async () => {
     expect(await linesOf('fullDisk', 'copy-on-write')).toEqual(
-      expect.arrayContaining([`overwrite: ${noSpace}`, `create: ${noSpace}`, 'remove: 0']),
+      expect.arrayContaining([
+        `overwrite: ${noSpace}`,
+        `create: ${noSpace}`,
+        'preallocated: 4096',
+        'remove: 0',
+      ]),
     );
   });
 
@@ -54,6 +60,39 @@ describe.skipIf(!canSimulate()).each(builds)('system call faults in the simulato
     ],
   ])('%s', async (_title, scenario, whileRunning, afterRestart) => {
     expect(await linesOf('failingDisk', scenario)).toEqual([whileRunning, afterRestart]);
+  });
+
+  it('each open file gets the error of a failed sync once, whichever thread asks', async () => {
+    expect(await linesOf('stepWithFault', 'sync-errors 1:syncThroughSeveralFiles')).toEqual([
+      `first: ${ioError}`,
+      'same open file, other thread: 0',
+      'opened later: 0',
+      `other open file: ${ioError}`,
+      'its duplicate: 0',
+    ]);
+  });
+
+  it.each([
+    ['write-errors 1', ioError, '0', '0'],
+    ['sync-errors 9', ioError, '0', ioError],
+    ['full 1', '0', '0', noSpace],
+    ['full 2', noSpace, noSpace, noSpace],
+  ])('"%s" reaches a mapped file', async (fault, data, descriptor, hole) => {
+    expect(await linesOf('stepWithFault', `${fault}:useMapping`)).toEqual([
+      `data: ${data}`,
+      `its descriptor: ${descriptor}`,
+      `hole: ${hole}`,
+    ]);
+  });
+
+  it.each([
+    ['slow 0', 'written, written, fast bab'],
+    ['slow 1000', 'written, written, slow bab'],
+    ['write-errors 1', `${ioError}, written, fast aab`],
+    ['sync-errors 9', `${ioError}, ${ioError}, fast aa`],
+    ['full 1', `written, ${noSpace}, fast ba`],
+  ])('"%s" reaches io_submit', async (fault, expected) => {
+    expect(await linesOf('stepWithFault', `${fault}:submitWrites`)).toEqual([expected]);
   });
 
   it('a slow disk delays syncs until it is healed', async () => {

@@ -10,6 +10,7 @@ import { intactNodes, Postponed } from '../process/await-replication.ts';
 import { nodeFault } from '../process/node-fault.ts';
 import { startProcess } from '../process/start-process.ts';
 import { type Damage, flipBit, revertFile, truncateEnd, undoDamage } from './damage.ts';
+import { markLogs } from './log-marks.ts';
 import { matchesPattern } from './matches-pattern.ts';
 import { shellFiles } from './shell-files.ts';
 
@@ -43,6 +44,7 @@ export const corrupt = nodeFault({
     async act(node, context, signal, random) {
       node.excuseExits(true);
       await node.signal('SIGKILL');
+      const mark = await markLogs(node, context);
       const damage = await damageFile(node, context, signal, random);
       damages.set(node, damage);
       context.nodeStates.set(node.name, 'behind', hasReplicas(context));
@@ -52,7 +54,7 @@ export const corrupt = nodeFault({
         throw error;
       });
       damages.set(node, { ...damage, isRefused: (await node.state()) === 'dead' });
-      return { ...damage.evidence, ...started };
+      return { ...damage.evidence, ...mark, ...started };
     },
   },
   heal: { action: 'mend', act: heal },

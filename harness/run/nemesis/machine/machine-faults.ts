@@ -1,7 +1,10 @@
 // Machine-level faults.
 
+import { defined } from '../../../core/defined.ts';
 import { type FaultContext, reasonOf } from '../fault-context.ts';
 import { anySystem } from '../fault-traits.ts';
+import { checkReach } from '../files/fault-reach.ts';
+import { markFirstError, markLogs } from '../files/log-marks.ts';
 import { restoreOrder } from '../nemesis.ts';
 import { intactNodes } from '../process/await-replication.ts';
 import { nodeFault } from '../process/node-fault.ts';
@@ -44,9 +47,15 @@ export const power = nodeFault({
     action: 'power-off',
     require: (node, context) => void (reliesOnReplicas(context) && intactNodes(context, node)),
     async act(node, context) {
-      const disk = await requireCapability(node, 'power').off();
+      const supply = requireCapability(node, 'power');
+      const reach = await checkReach(node, context, 'power');
+      const disk = await supply.off();
       context.nodeStates.set(node.name, 'behind', reliesOnReplicas(context));
-      return disk ? { lost: disk.lost.length > 0 ? disk.lost : 'nothing' } : undefined;
+      return {
+        ...reach,
+        ...(disk && { lost: disk.lost.length > 0 ? disk.lost : 'nothing' }),
+        ...(supply.keepsUnsyncedData && { keepsUnsyncedData: true }),
+      };
     },
   },
   heal: {
@@ -113,9 +122,16 @@ export const diskFull = nodeFault({
   restoreOrder: restoreOrder.machine,
   inject: {
     action: 'fill-disk',
-    async act(node) {
-      node.excuseExits(true);
-      return verifyDisk('not writable', await requireCapability(node, 'disk').fill());
+    async act(node, context) {
+      // An environment that sees system calls counts the failed ones instead.
+      const reach = node.syscallFaults === undefined ? await checkReach(node, context, 'disk') : {};
+      const mark = await markLogs(node, context);
+      node.excuseExits(true, 'disk-errors');
+      return {
+        ...verifyDisk('not writable', await requireCapability(node, 'disk').fill()),
+        ...reach,
+        ...mark,
+      };
     },
   },
   heal: {
@@ -123,11 +139,12 @@ export const diskFull = nodeFault({
     async act(node, context, signal) {
       const freed = await requireCapability(node, 'disk').free();
       const seen = verifyDisk('writable', freed);
+      const { affectedCalls } = Object(freed) as { affectedCalls?: number };
       // A process that got an error may still be shutting down.
-      const { affectedCalls = 0 } = Object(freed) as { affectedCalls?: number };
-      if (affectedCalls > 0 && (await node.state()) === 'running')
+      if ((affectedCalls ?? 0) > 0 && (await node.state()) === 'running')
         await context.timer.sleep(SHUTDOWN_MS, signal);
-      return { ...seen, ...(await restartIfDead(node, context, signal)) };
+      const started = await restartIfDead(node, context, signal);
+      return { ...seen, ...defined({ affectedCalls }), ...markFirstError(node, context), ...started };
     },
   },
 });
@@ -147,11 +164,13 @@ export const diskReadOnly = nodeFault({
   restoreOrder: restoreOrder.machine,
   inject: {
     action: 'make-read-only',
-    async act(node, { environment, system }) {
+    async act(node, context) {
+      const { environment, system } = context;
       const disk = requireCapability(node, 'disk');
+      const before = { ...(await checkReach(node, context, 'disk')), ...(await markLogs(node, context)) };
       node.excuseExits(true);
       await node.signal('SIGKILL');
-      const seen = verifyDisk('not writable', await disk.setReadOnly(true));
+      const seen = { ...verifyDisk('not writable', await disk.setReadOnly(true)), ...before };
       // Refusing to start on a read-only disk is correct behavior, so the fault has not failed.
       const refused = await system.start(node, environment.nodes).then(() => undefined, reasonOf);
       return refused === undefined ? seen : { ...seen, start: refused };

@@ -5,6 +5,7 @@ import type { Random } from '../../../core/random.ts';
 import type { SyscallFault } from '../../../core/syscall-faults.ts';
 import type { Details } from '../fault-context.ts';
 import { anySystem } from '../fault-traits.ts';
+import { markFirstError, markLogs } from '../files/log-marks.ts';
 import { restoreOrder } from '../nemesis.ts';
 import { Postponed } from '../process/await-replication.ts';
 import { nodeFault } from '../process/node-fault.ts';
@@ -75,15 +76,17 @@ export const diskError = nodeFault({
   inject: {
     action: 'break-disk',
     require: requireUsedDisk,
-    act(node, _context, _signal, random) {
-      const failing = random.integer(3) === 0 ? 'writes' : 'syncs';
+    async act(node, context, _signal, random) {
+      const failsSyncs = random.integer(3) > 0 && requireCapability(node, 'syscallFaults').syncsRegularly();
       const isTransient = random.integer(2) === 0;
-      node.excuseExits(true);
-      return inject(node, {
+      const mark = await markLogs(node, context);
+      node.excuseExits(true, 'disk-errors');
+      const injected = await inject(node, {
         kind: 'disk-error',
-        failing,
+        failing: failsSyncs ? 'syncs' : 'writes',
         ...(isTransient && { count: 1 + random.integer(3) }),
       });
+      return { ...injected, ...mark };
     },
   },
   heal: {
@@ -98,7 +101,7 @@ export const diskError = nodeFault({
         context.nodeStates.set(node.name, 'damaged', true);
         node.excuseExits(true);
       }
-      return { ...healed, ...started };
+      return { ...healed, ...markFirstError(node, context), ...started };
     },
   },
 });

@@ -170,7 +170,9 @@ export function permission(
 export type NodeStates = ReturnType<typeof nodeStates>;
 
 /** Assumes that all nodes are running; observations correct that. */
-export function nodeStates(nodes: readonly NodeName[]) {
+export function nodeStates(nodes: readonly NodeName[], now: () => number = () => 0) {
+  const createdAt = now();
+  const lastActions = new Map<NodeName, number>();
   const known = new Map<
     NodeName,
     { state: ProcessState; readonly conditions: Set<Condition>; readonly pausedProcesses: Set<string> }
@@ -219,6 +221,8 @@ export function nodeStates(nodes: readonly NodeName[]) {
       const obstacle = outOfReach.find((condition) => entryOf(name).conditions.has(condition));
       return obstacle && conditionTexts[obstacle];
     },
+    /** When a fault last acted on the node, which includes waiting for it to start, or else when the nemesis began. */
+    changedAt: (name: NodeName): number => lastActions.get(name) ?? createdAt,
     /** Called before the action is tried. */
     begin(name: NodeName, action: NodeAction): void {
       const { begins }: Rule = rules[action];
@@ -226,6 +230,7 @@ export function nodeStates(nodes: readonly NodeName[]) {
     },
     /** Called when the action was confirmed. */
     end(name: NodeName, action: NodeAction): void {
+      lastActions.set(name, now());
       const { ends }: Rule = rules[action];
       if (ends !== undefined) entryOf(name).conditions.delete(ends);
     },

@@ -198,6 +198,8 @@ export class FakeNode implements Node {
   readonly #syscallFaults = new Set<string>();
   readonly syscallFaults: SyscallFaults = {
     hasUsedDisk: () => this.data.length > 0,
+    syncsRegularly: () => true,
+    logBytesAtFirstError: () => undefined,
     inject: async ({ kind }) => {
       await this.act(kind, () => void this.#syscallFaults.add(kind));
       if (!this.#syscallFaults.has(kind)) throw new Error(`${kind} was rejected`);

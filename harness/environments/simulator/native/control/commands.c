@@ -259,15 +259,36 @@ static int slowActivity(Command *command) {
   return setSlowActivity(machine, command->words[1], ms * MILLISECONDS) ? DONE : INVALID;
 }
 
-/** Reports, as JSON, how many disk calls a machine has made, and how many of its calls faults have affected. */
+/** Reports, as JSON, how a machine has used its disk, and how many of its calls faults have affected. */
 static int counters(Command *command) {
   Machine *machine;
   if (command->count != 1 || !readMachine(command->words[0], &machine)) return INVALID;
-  const DiskFaults faults = machine->disk == NULL ? (DiskFaults){0} : machine->disk->faults;
-  return snprintf(command->answer, (size_t)command->size,
-                  "{\"diskCalls\":%llu,\"slowSyncs\":%llu,\"failedCalls\":%llu,\"delayedCalls\":%llu}\n",
-                  (unsigned long long)diskCallCount(machine), (unsigned long long)faults.slowSyncs,
-                  (unsigned long long)faults.failedCalls, (unsigned long long)delayedCallCount(machine));
+  const Disk disk = machine->disk == NULL ? (Disk){0} : *machine->disk;
+  const struct {
+    const char *name;
+    u64 value;
+  } members[] = {
+      {"diskCalls", diskCallCount(machine)},
+      {"slowSyncs", disk.faults.slowSyncs},
+      {"failedCalls", disk.faults.failedCalls},
+      {"delayedCalls", delayedCallCount(machine)},
+      {"msSinceSync", (now() - disk.lastSyncAt) / MILLISECONDS},
+      {"msSinceAllocation", (now() - disk.lastAllocationAt) / MILLISECONDS},
+      {"logBytesAtFirstError", (u64)disk.faults.logSizeAtFirstError},
+  };
+  Text text = {command->answer, command->size, 0};
+  for (size_t i = 0; i < sizeof members / sizeof *members; i++)
+    appendText(&text, "%s\"%s\":%llu", i == 0 ? "{" : ",", members[i].name, (unsigned long long)members[i].value);
+  appendText(&text, "}\n");
+  return text.length;
+}
+
+/** `log NODE PATH` names the file with the node's output. */
+static int setLog(Command *command) {
+  Machine *machine;
+  if (command->count != 2 || !readMachine(command->words[0], &machine) || machine->disk == NULL) return INVALID;
+  machine->disk->faults.logPath = strdup(command->words[1]);
+  return DONE;
 }
 
 static int drawNumber(Command *command) {
@@ -358,6 +379,7 @@ static const struct {
     {"disk-fault", diskFault},
     {"slow", slowActivity},
     {"counters", counters},
+    {"log", setLog},
     {"random", drawNumber},
     {"reseed", reseed},
     {"spawn", spawn},
@@ -379,7 +401,7 @@ static int addTriggerCommand(const char *text) {
 /** Nodes cannot observe a command that only asks for something. */
 static bool isQuery(const char *text) {
   static const char *const queries[] = {"traffic", "processes ", "losses ", "counters ", "random",
-                                        "spared ", "start-run", "finish-run"};
+                                        "spared ", "log ", "start-run", "finish-run"};
   for (size_t i = 0; i < sizeof queries / sizeof *queries; i++)
     if (strncmp(text, queries[i], strlen(queries[i])) == 0) return true;
   return strncmp(text, "clock ", 6) == 0 && strchr(text + 6, ' ') == NULL;

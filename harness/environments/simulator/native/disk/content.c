@@ -9,6 +9,7 @@
 
 #include "cluster/trace.h"
 #include "disk/failed-writeback.h"
+#include "disk/space.h"
 #include "support/fail.h"
 
 enum { CHUNK = 1 << 16, MAX_COMPARED = 64 << 20 };
@@ -24,6 +25,7 @@ File *adoptFile(Disk *disk, const struct stat *status) {
   if (inode->file != NULL) return inode->file;
   inode->file = allocate(sizeof *inode->file);
   *inode->file = (File){.disk = disk, .inode = inode, .descriptor = -1, .shadow = -1};
+  addRange(&inode->file->allocated, blocksAround((Range){0, status->st_size}));
   return inode->file;
 }
 
@@ -54,6 +56,19 @@ static void readRange(int descriptor, Range range, char *to) {
   memset(to + length, 0, size - (size_t)length);
 }
 
+/** Like `readRange`, into zeroed memory. Skips holes, so that truncating a preallocated log touches no memory. */
+static void readData(int descriptor, Range range, char *to) {
+  if (range.end - range.start <= CHUNK) {
+    readRange(descriptor, range, to);
+    return;
+  }
+  for (off_t at = range.start; (at = lseek(descriptor, at, SEEK_DATA)) >= 0 && at < range.end;) {
+    const Range data = {at, minOffset(lseek(descriptor, at, SEEK_HOLE), range.end)};
+    readRange(descriptor, data, to + (at - range.start));
+    at = data.end;
+  }
+}
+
 static void keepChange(File *file, Change change) {
   file->changes = grow(file->changes, file->changeCount, sizeof change);
   file->changes[file->changeCount++] = change;
@@ -63,6 +78,7 @@ static void addChange(File *file, Change change) {
   change.sequence = nextSequence(file->disk);
   change.time = now();
   noteRewrite(file, &change);
+  if (change.isMapped && file->disk->faults.space == HAS_SPACE) allocateWritten(file, change.range);
   keepChange(file, change);
 }
 
@@ -82,6 +98,7 @@ static void compareChunk(File *file, Range chunk, off_t fileSize, bool logsChang
     addChange(file, (Change){.range = {chunk.start + (off_t)first, chunk.start + (off_t)end},
                              .sizeBefore = fileSize,
                              .sizeAfter = fileSize,
+                             .isMapped = true,
                              .oldBytes = memcpy(allocate(end - first), known + first, end - first)});
   }
 }
@@ -126,7 +143,7 @@ void findMappedWrites(File *file, Range range) {
 void forgetMapping(File *file) {
   if (file->shadow >= 0) close(file->shadow);
   file->shadow = -1;
-  file->isUntracked = false;
+  file->isUntracked = file->mappingHasError = false;
 }
 
 void beginChange(File *file, int descriptor, Range range) {
@@ -140,7 +157,7 @@ void beginChange(File *file, int descriptor, Range range) {
   pending.file = file;
   pending.change = (Change){.range = range, .sizeBefore = size};
   if (old.start < old.end)
-    readRange(file->descriptor, old, pending.change.oldBytes = allocate((size_t)(old.end - old.start)));
+    readData(file->descriptor, old, pending.change.oldBytes = allocate((size_t)(old.end - old.start)));
 }
 
 void endChange(off_t length, bool overlapsSync) {

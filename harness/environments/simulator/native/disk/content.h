@@ -4,14 +4,7 @@
 
 #include "disk/disk.h"
 #include "disk/inodes.h"
-
-enum { SECTOR = 512, BLOCK = 4096 };
-
-/** Bytes from `start` up to, but not including, `end`. */
-typedef struct {
-  off_t start, end;
-} Range;
-#define WHOLE_FILE ((Range){0, INT64_MAX})
+#include "disk/ranges.h"
 
 typedef struct {
   u64 sequence, time;
@@ -19,6 +12,7 @@ typedef struct {
   off_t sizeBefore, sizeAfter;
   char *oldBytes;   // of the part of `range` below `sizeBefore`
   bool isJournaled; // a truncation or an allocation, which a sync of any part of the file commits
+  bool isMapped;    // a store through a mapping
   bool overlapsSync;
 } Change;
 
@@ -32,6 +26,8 @@ typedef struct File {
   Change *changes;  // the oldest first
   int changeCount;
   struct FailedWriteback *failure; // NULL: the cache has no pages whose writeback failed
+  bool mappingHasError;            // see sync-errors.h
+  RangeSet allocated, preallocated; // see space.h; the first includes the second
 } File;
 
 /** A process of the machine has opened this file for writing. Files that it only inherited (its log) lose nothing. */
@@ -57,12 +53,5 @@ void syncContent(File *file, u64 sequence, Range range);
 void syncContentOlderThan(File *file, u64 time);
 /** Takes files without changes or mappings off the disk's list. */
 void releaseCleanFiles(Disk *disk);
-
-static inline off_t minOffset(off_t a, off_t b) {
-  return a < b ? a : b;
-}
-static inline off_t maxOffset(off_t a, off_t b) {
-  return a > b ? a : b;
-}
 
 #endif

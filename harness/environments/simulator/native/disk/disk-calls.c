@@ -14,6 +14,7 @@
 #include "disk/failed-writeback.h"
 #include "disk/name-calls.h"
 #include "disk/paths.h"
+#include "disk/submitted-writes.h"
 #include "support/hash-table.h"
 #include "support/per-run.h"
 #include "support/posix.h"
@@ -58,6 +59,13 @@ static DiskCallKind onOpen(const Thread *thread, char *path) {
   return onPath(thread, call.directory, call.path, TRUNCATE, path);
 }
 
+static DiskCallKind onSubmit(const Thread *thread, char *path) {
+  Request request;
+  for (u64 i = 0; readRequest(thread, i, &request); i++)
+    if (isWriteRequest(&request)) return onDescriptor(thread, request.block.aio_fildes, SUBMIT, path);
+  return NO_DISK_CALL;
+}
+
 static DiskCallKind classify(const Thread *thread, char *path) {
   ARGUMENTS(thread, first, second, third);
   path[0] = 0;
@@ -69,6 +77,7 @@ static DiskCallKind classify(const Thread *thread, char *path) {
     case SYS_pwritev2:
     case SYS_sendfile: return isKnownStream(thread) ? NO_DISK_CALL : onDescriptor(thread, args.first, WRITE, path);
     case SYS_copy_file_range: return onDescriptor(thread, args.third, WRITE, path);
+    case SYS_io_submit: return onSubmit(thread, path);
     case SYS_fsync:
     case SYS_fdatasync: return onDescriptor(thread, args.first, SYNC, path);
     case SYS_msync:

@@ -4,7 +4,7 @@
 
 #include "cluster/thread.h"
 
-typedef enum { NO_DISK_CALL, WRITE, SYNC, TRUNCATE, ALLOCATE, CREATE, MAKE_DIRECTORY, RENAME, REMOVE } DiskCallKind;
+typedef enum { NO_DISK_CALL, WRITE, SYNC, TRUNCATE, ALLOCATE, CREATE, MAKE_DIRECTORY, RENAME, REMOVE, SUBMIT } DiskCallKind;
 
 /** Call this before a node's call is handled. Returns true if a fault has stalled or answered it. */
 bool interceptDiskCall(Thread *thread);

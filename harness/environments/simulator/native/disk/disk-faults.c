@@ -7,6 +7,7 @@
 
 #include "cluster/trace.h"
 #include "disk/content.h"
+#include "disk/space.h"
 #include "disk/sync-calls.h"
 #include "disk/write-calls.h"
 #include "support/posix.h"
@@ -14,6 +15,7 @@
 
 bool setDiskFault(Disk *disk, const char *kind, u64 amount) {
   DiskFaults *faults = &disk->faults;
+  findAllMappedWrites(disk); // they came before the change
   if (strcmp(kind, "slow") == 0) {
     faults->maxSyncTime = amount * MILLISECONDS;
     if (amount == 0) hurrySyncs(disk->machine);
@@ -29,33 +31,33 @@ bool setDiskFault(Disk *disk, const char *kind, u64 amount) {
   return true;
 }
 
-static bool refuse(Thread *thread, int error) {
+int noticeFailedCall(const Thread *thread, int error) {
   traceProcess(thread->process, "gets %s", error == EIO ? "EIO" : "ENOSPC");
-  thread->process->machine->disk->faults.failedCalls++;
-  answerCall(thread, -error);
+  countFailedCall(thread->process->machine->disk);
+  return -error;
+}
+
+static bool refuse(Thread *thread, int error) {
+  answerCall(thread, noticeFailedCall(thread, error));
   return true;
 }
 
-static off_t endOfLastBlock(off_t size) {
-  return (size + BLOCK - 1) / BLOCK * BLOCK;
-}
-
 /** Like Linux, writes the part that fits, and fails only if nothing does. */
-static bool failWrite(Thread *thread, DiskFaults *faults) {
+static bool failWrite(Thread *thread, Disk *disk) {
   ARGUMENTS(thread, descriptor, data, size);
   Range range;
-  off_t fileSize;
-  if (!findWrittenRange(thread, &range, &fileSize) || range.start == range.end) return false;
-  if (faults->writeErrors > 0) {
-    faults->writeErrors--;
+  const File *file = findWrittenRange(thread, &range);
+  if (file == NULL || range.start == range.end) return false;
+  if (disk->faults.writeErrors > 0) {
+    disk->faults.writeErrors--;
     return refuse(thread, EIO);
   }
-  const off_t limit = faults->space == NO_WRITES ? 0 : endOfLastBlock(fileSize);
+  const off_t limit = endOfSpace(file, range.start);
   if (range.end <= limit) return false;
   if (range.start >= limit || (callNumber(thread) != SYS_write && callNumber(thread) != SYS_pwrite64))
     return refuse(thread, ENOSPC);
   args.size = (u64)(limit - range.start);
-  faults->failedCalls++;
+  countFailedCall(disk);
   changeCall(thread, callNumber(thread), args.all, NULL);
   return false;
 }
@@ -64,13 +66,15 @@ static bool allocatesBlocks(const Thread *thread) {
   ARGUMENTS(thread, descriptor, mode, offset, size);
   struct stat status;
   CLOSED_AT_END borrowed = borrowDescriptor(thread, (int)args.descriptor);
-  return (args.mode & FALLOC_FL_PUNCH_HOLE) == 0 && fstat(borrowed, &status) == 0 &&
-         args.offset + args.size > (u64)endOfLastBlock(status.st_size);
+  const File *file = fstat(borrowed, &status) == 0 ? inodeFor(&status)->file : NULL;
+  return (args.mode & FALLOC_FL_PUNCH_HOLE) == 0 && file != NULL &&
+         !isAllocated(file, (Range){(off_t)args.offset, (off_t)(args.offset + args.size)});
 }
 
 bool failDiskCall(Thread *thread, DiskCallKind kind) {
-  DiskFaults *faults = &thread->process->machine->disk->faults;
-  if (kind == WRITE) return (faults->space != HAS_SPACE || faults->writeErrors > 0) && failWrite(thread, faults);
+  Disk *disk = thread->process->machine->disk;
+  const DiskFaults *faults = &disk->faults;
+  if (kind == WRITE) return (faults->space != HAS_SPACE || faults->writeErrors > 0) && failWrite(thread, disk);
   if (faults->space == HAS_SPACE) return false;
   const bool needsSpace = kind == MAKE_DIRECTORY || (kind == CREATE && faults->space == NO_WRITES) ||
                           (kind == ALLOCATE && allocatesBlocks(thread));

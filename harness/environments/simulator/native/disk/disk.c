@@ -50,8 +50,19 @@ void prepareDisk(Machine *machine) {
   if (machine->disk == NULL) machine->disk = allocate(sizeof *machine->disk);
   Disk *disk = machine->disk;
   disk->machine = machine;
-  for (int i = 0; i < disk->fileCount; i++) findMappedWrites(disk->files[i], WHOLE_FILE);
+  findAllMappedWrites(disk);
   syncDisk(disk, disk->lastSequence);
+}
+
+void findAllMappedWrites(Disk *disk) {
+  for (int i = 0; i < disk->fileCount; i++) findMappedWrites(disk->files[i], WHOLE_FILE);
+}
+
+void countFailedCall(Disk *disk) {
+  DiskFaults *faults = &disk->faults;
+  struct stat log;
+  if (faults->failedCalls++ == 0 && faults->logPath != NULL && stat(faults->logPath, &log) == 0)
+    faults->logSizeAtFirstError = log.st_size;
 }
 
 static void writeBack(void *subject, u64 detail) {

@@ -15,6 +15,8 @@ typedef struct {
   Space space;
   u64 writeErrors, syncErrors; // still to come
   u64 slowSyncs, failedCalls;  // so far
+  char *logPath;               // the node's output; NULL: unknown
+  off_t logSizeAtFirstError;
 } DiskFaults;
 
 typedef struct Disk {
@@ -27,6 +29,7 @@ typedef struct Disk {
   bool isWritebackScheduled;
   char *losses; // what the last power loss discarded, one JSON object per line
   DiskFaults faults;
+  u64 lastSyncAt, lastAllocationAt;
   struct FailedWriteback *failures;
   struct SparedFile *spared; // see opened-files.h
 } Disk;
@@ -42,6 +45,10 @@ bool isDiskPath(const char *path);
 
 /** Makes all earlier changes durable. Later ones are tracked until they are synced. */
 void prepareDisk(Machine *machine);
+/** Finds all stores through mappings so far. */
+void findAllMappedWrites(Disk *disk);
+/** Counts a call that a fault has made fail or cut short. */
+void countFailedCall(Disk *disk);
 /** Numbers a new change, and makes sure that it is written back in time. */
 u64 nextSequence(Disk *disk);
 /** Makes all changes up to this one durable. */

@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include "cluster/trace.h"
+#include "disk/sync-errors.h"
 #include "support/fail.h"
 
 typedef struct {
@@ -21,17 +22,12 @@ typedef struct FailedWriteback {
   int pageCount;
   off_t sizeOnDisk;
   u64 nextChange;          // the sequence of the file's first change since the last failure; 0: there is none
-  const Thread **informed; // the threads that got the last error
-  int informedCount;
+  const Process *process;  // whose sync failed last
   struct FailedWriteback *next;
 } Failure;
 
 static Range rangeOfPage(const FailedPage *page) {
   return (Range){page->start, page->start + BLOCK};
-}
-
-static Range intersect(Range a, Range b) {
-  return (Range){maxOffset(a.start, b.start), minOffset(a.end, b.end)};
 }
 
 static bool overlaps(Range a, Range b) {
@@ -89,7 +85,6 @@ static Failure *beginFailure(File *file, off_t sizeOnDisk) {
   }
   if (failure->nextChange != 0 && !isPending(file, failure->nextChange, WHOLE_FILE)) failure->sizeOnDisk = sizeOnDisk;
   failure->nextChange = 0;
-  failure->informedCount = 0;
   return failure;
 }
 
@@ -108,22 +103,21 @@ static bool failPages(File *file, u64 sequence, Range range) {
   return failure != NULL;
 }
 
-// Linux reports the error once to each open file description. Reporting it to each thread is never less.
-static bool inform(Failure *failure, const Thread *thread) {
-  for (int i = 0; i < failure->informedCount; i++)
-    if (failure->informed[i] == thread) return false;
-  failure->informed = grow(failure->informed, failure->informedCount, sizeof(Thread *));
-  failure->informed[failure->informedCount++] = thread;
-  return true;
+static bool hasMappedWrites(const File *file, u64 sequence, Range range) {
+  for (int i = 0; i < file->changeCount && file->changes[i].sequence <= sequence; i++)
+    if (file->changes[i].isMapped && overlaps(file->changes[i].range, range)) return true;
+  return false;
 }
 
-bool failWriteback(const Thread *thread, File *file, u64 sequence, Range range) {
+void failWriteback(const Thread *thread, File *file, u64 sequence, Range range) {
   DiskFaults *faults = &file->disk->faults;
-  if (faults->syncErrors > 0 && failPages(file, sequence, range)) faults->syncErrors--;
-  if (file->failure == NULL || !inform(file->failure, thread)) return false;
-  traceProcess(thread->process, "gets EIO");
-  faults->failedCalls++;
-  return true;
+  // A store through a mapping has no write call that could fail.
+  const bool failsAsWrite = faults->writeErrors > 0 && hasMappedWrites(file, sequence, range);
+  u64 *errors = failsAsWrite ? &faults->writeErrors : &faults->syncErrors;
+  if (*errors == 0 || !failPages(file, sequence, range)) return;
+  --*errors;
+  file->failure->process = thread->process;
+  raiseSyncError(file);
 }
 
 void noteRewrite(File *file, const Change *change) {
@@ -165,13 +159,12 @@ void evictFailedPages(Disk *disk) {
     failure->file->failure = NULL;
     close(failure->descriptor);
     free(failure->pages);
-    free(failure->informed);
   }
 }
 
 void evictAfterExit(Disk *disk) {
   bool hasExited = false;
   for (const Failure *failure = disk->failures; failure != NULL; failure = failure->next)
-    for (int i = 0; i < failure->informedCount; i++) hasExited |= !failure->informed[i]->process->isAlive;
+    hasExited |= !failure->process->isAlive;
   if (hasExited) evictFailedPages(disk);
 }

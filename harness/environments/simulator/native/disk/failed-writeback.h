@@ -8,10 +8,10 @@
 #include "cluster/thread.h"
 
 /**
- * Call this just before a sync makes the changes up to `sequence` within `range` durable. Returns true if the sync fails,
- * either because of a fault or because another thread's sync of the file has failed.
+ * Call this just before a sync makes the changes up to `sequence` within `range` durable. If a fault makes their
+ * writeback fail, the file's open descriptions get an error to report; see sync-errors.h.
  */
-bool failWriteback(const Thread *thread, File *file, u64 sequence, Range range);
+void failWriteback(const Thread *thread, File *file, u64 sequence, Range range);
 /** A page that is changed again becomes dirty, and its next writeback includes the data that had failed. */
 void noteRewrite(File *file, const Change *change);
 /** Drops the pages whose writeback failed from the cache. */

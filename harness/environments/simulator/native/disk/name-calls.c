@@ -10,6 +10,7 @@
 #include "disk/names.h"
 #include "disk/opened-files.h"
 #include "disk/paths.h"
+#include "disk/space.h"
 #include "support/posix.h"
 #include "tracing/tracee.h"
 
@@ -152,6 +153,7 @@ static void finishOpen(Thread *thread, long result) {
   } else if ((flags & O_TRUNC) != 0) {
     markModified(machine, inodeFor(&status));
     endChange(INT64_MAX, false);
+    if (inodeFor(&status)->file != NULL) deallocate(inodeFor(&status)->file, WHOLE_FILE);
   }
   noticeWritableFile(thread, descriptor);
 }

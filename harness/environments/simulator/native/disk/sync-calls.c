@@ -8,9 +8,12 @@
 
 #include "blocking/parking.h"
 #include "cluster/triggers.h"
+#include "disk/disk-faults.h"
 #include "disk/failed-writeback.h"
 #include "disk/names.h"
 #include "disk/paths.h"
+#include "disk/space.h"
+#include "disk/sync-errors.h"
 #include "support/fail.h"
 #include "support/posix.h"
 #include "tracing/tracee.h"
@@ -21,6 +24,7 @@ enum { MAX_TARGETS = 4 };
 
 typedef struct Sync {
   u64 sequence; // the last change that it covers
+  int descriptor; // the process's, or MAPPED_DESCRIPTION
   bool isWholeDisk;
   int targetCount;
   struct {
@@ -39,7 +43,7 @@ static void addTarget(Sync *sync, Inode *inode, Range range) {
 }
 
 static void startSync(Disk *disk, Sync *sync) {
-  for (int i = 0; sync->isWholeDisk && i < disk->fileCount; i++) findMappedWrites(disk->files[i], WHOLE_FILE);
+  if (sync->isWholeDisk) findAllMappedWrites(disk);
   for (int i = 0; i < sync->targetCount; i++)
     if (sync->targets[i].inode->file != NULL) findMappedWrites(sync->targets[i].inode->file, sync->targets[i].range);
   sync->sequence = disk->lastSequence;
@@ -54,21 +58,29 @@ static void completeSync(Disk *disk, const Sync *sync) {
   }
 }
 
-static bool failsSync(const Thread *thread, const Disk *disk) {
+/** Returns the error with which the sync fails, or 0. */
+static int findSyncError(const Thread *thread, const Disk *disk) {
   const Sync *sync = thread->sync;
-  bool fails = false;
+  CLOSED_AT_END borrowed = borrowDescriptor(thread, sync->descriptor);
+  int error = 0;
   for (int i = 0; i < sync->targetCount; i++) {
     File *file = sync->targets[i].inode->file;
-    if (file != NULL && file->disk == disk) fails |= failWriteback(thread, file, sync->sequence, sync->targets[i].range);
+    if (file == NULL || file->disk != disk) continue;
+    if (lacksSpaceForMappedWrites(file, sync->targets[i].range)) return ENOSPC;
+    failWriteback(thread, file, sync->sequence, sync->targets[i].range);
+    // Another thread may have closed the descriptor meanwhile.
+    if (takeSyncError(file, borrowed < 0 ? MAPPED_DESCRIPTION : borrowed)) error = EIO;
   }
-  return fails;
+  return error;
 }
 
 /** Unless the sync fails, the kernel still executes the call, and so checks its arguments. */
 static void finishSync(Thread *thread) {
   Disk *disk = thread->process->machine->disk;
-  if (disk != NULL && failsSync(thread, disk)) answerCall(thread, -EIO);
-  if (disk != NULL) completeSync(disk, thread->sync);
+  const int error = diskOf(thread) == NULL ? 0 : findSyncError(thread, disk);
+  if (error != 0) answerCall(thread, noticeFailedCall(thread, error));
+  // Pages that found no space stay dirty.
+  if (disk != NULL && error != ENOSPC) completeSync(disk, thread->sync);
   thread->state = RUNNABLE;
 }
 
@@ -76,20 +88,33 @@ static bool isInSync(const Thread *thread, const Machine *machine) {
   return thread->state == ON_DISK && thread->atDeadline == finishSync && thread->process->machine == machine;
 }
 
-static u64 drawSyncTime(Machine *machine) {
-  const u64 drawn = drawFrom(&machine->diskStream);
-  const u64 max = machine->disk == NULL ? 0 : machine->disk->faults.maxSyncTime;
+/** `reachesDisk`: the sync covers files on the thread's disk, so a slow disk delays it. */
+static u64 drawSyncTime(const Thread *thread, bool reachesDisk) {
+  const u64 drawn = drawFrom(&thread->process->machine->diskStream);
+  Disk *disk = reachesDisk ? diskOf(thread) : NULL;
+  if (disk != NULL) disk->lastSyncAt = now();
+  const u64 max = disk == NULL ? 0 : disk->faults.maxSyncTime;
   if (max == 0) return MIN_SYNC_TIME + drawn % MORE_SYNC_TIME;
-  machine->disk->faults.slowSyncs++;
+  disk->faults.slowSyncs++;
   return max - drawn % (max / 2);
+}
+
+static void repeatAfterSync(Thread *thread) {
+  wakeToRepeat(thread);
+}
+
+void waitAsForSync(Thread *thread) {
+  park(thread, ON_DISK, now() + drawSyncTime(thread, true), repeatAfterSync);
 }
 
 void hurrySyncs(const Machine *machine) {
   const u64 soon = now() + MIN_SYNC_TIME;
   for (int i = 0; i < threadCount; i++) {
-    if (!isInSync(threads[i], machine) || threads[i]->deadline <= soon) continue;
-    threads[i]->deadline = soon;
-    expectDeadline(threads[i], soon);
+    Thread *thread = threads[i];
+    if (thread->state != ON_DISK || thread->process->machine != machine || thread->deadline <= soon) continue;
+    if (thread->atDeadline != finishSync && thread->atDeadline != repeatAfterSync) continue;
+    thread->deadline = soon;
+    expectDeadline(thread, soon);
   }
 }
 
@@ -100,20 +125,22 @@ static void waitForSync(Thread *thread, Sync sync) {
   if (thread->sync == NULL) thread->sync = allocate(sizeof sync);
   *thread->sync = sync;
   noticeEvent(machine, SYNCS);
-  park(thread, ON_DISK, now() + drawSyncTime(machine), finishSync);
+  park(thread, ON_DISK, now() + drawSyncTime(thread, sync.isWholeDisk || sync.targetCount > 0), finishSync);
 }
 
 /** The kernel writes back whole pages. */
-static Sync syncOf(Inode *inode, Range range) {
-  const off_t end = range.end > INT64_MAX - BLOCK ? INT64_MAX : (range.end + BLOCK - 1) / BLOCK * BLOCK;
-  return (Sync){.targetCount = 1, .targets = {{inode, {range.start / BLOCK * BLOCK, end}}}};
+static Sync syncOf(Inode *inode, int descriptor, Range range) {
+  return (Sync){.descriptor = descriptor, .targetCount = 1, .targets = {{inode, blocksAround(range)}}};
 }
 
 void callSyncFile(Thread *thread) {
   ARGUMENTS(thread, descriptor);
   struct stat status;
+  char path[PATH_SIZE];
   CLOSED_AT_END file = thread->process->machine->disk == NULL ? -1 : borrowDescriptor(thread, (int)args.descriptor);
-  waitForSync(thread, file >= 0 && fstat(file, &status) == 0 ? syncOf(inodeFor(&status), WHOLE_FILE) : (Sync){0});
+  const bool isOnDisk =
+      file >= 0 && fstat(file, &status) == 0 && (inodeFor(&status)->file != NULL || findDiskPath(thread, file, path));
+  waitForSync(thread, isOnDisk ? syncOf(inodeFor(&status), (int)args.descriptor, WHOLE_FILE) : (Sync){0});
 }
 
 void callSyncDisk(Thread *thread) {
@@ -147,18 +174,18 @@ static void addMappedTargets(const Thread *thread, Sync *sync, u64 from, u64 to)
 
 void callMsync(Thread *thread) {
   ARGUMENTS(thread, address, size, flags);
-  Sync sync = {0};
+  Sync sync = {.descriptor = MAPPED_DESCRIPTION};
   addMappedTargets(thread, &sync, args.address, args.address + (args.size + BLOCK - 1) / BLOCK * BLOCK);
   for (int i = 0; i < sync.targetCount; i++) markModified(thread->process->machine, sync.targets[i].inode);
   if ((args.flags & MS_SYNC) != 0) waitForSync(thread, sync);
 }
 
-void syncAfterWrite(Thread *thread, Inode *inode, Range written) {
-  waitForSync(thread, syncOf(inode, written));
+void syncAfterWrite(Thread *thread, Inode *inode, int descriptor, Range written) {
+  waitForSync(thread, syncOf(inode, descriptor, written));
 }
 
 void syncAtOnce(Inode *inode, Range range) {
-  Sync sync = syncOf(inode, range);
+  Sync sync = syncOf(inode, MAPPED_DESCRIPTION, range);
   startSync(inode->file->disk, &sync);
   completeSync(inode->file->disk, &sync);
 }

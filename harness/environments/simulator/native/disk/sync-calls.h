@@ -12,7 +12,9 @@ void callSyncDisk(Thread *thread);
 void callMsync(Thread *thread);
 
 /** Blocks the thread on a sync of the pages that hold `written`, as after a write with O_DSYNC. */
-void syncAfterWrite(Thread *thread, Inode *inode, Range written);
+void syncAfterWrite(Thread *thread, Inode *inode, int descriptor, Range written);
+/** Blocks the thread for as long as a sync takes, and then restarts its call. */
+void waitAsForSync(Thread *thread);
 /** Syncs the pages that hold `range` without taking time. */
 void syncAtOnce(Inode *inode, Range range);
 /** Lets the syncs that a slow disk is delaying finish. */

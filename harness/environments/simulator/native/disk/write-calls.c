@@ -4,7 +4,6 @@
 #include <fcntl.h>
 #include <linux/falloc.h>
 #include <linux/fs.h>
-#include <stdlib.h>
 #include <sys/mman.h>
 #include <sys/syscall.h>
 #include <sys/uio.h>
@@ -14,13 +13,15 @@
 #include "disk/content.h"
 #include "disk/opened-files.h"
 #include "disk/paths.h"
+#include "disk/space.h"
 #include "disk/sync-calls.h"
-#include "support/fail.h"
+#include "disk/sync-errors.h"
 #include "support/posix.h"
 #include "tracing/buffers.h"
 #include "tracing/tracee.h"
 
 enum { AT_POSITION = -1, MAX_WRITE = 0x7ffff000 };
+#define MAX_HOLE (1ull << 36) // the kernel decides about larger allocations
 
 typedef struct {
   int descriptor; // the process's
@@ -69,22 +70,20 @@ static Range rangeOf(const Write *write, int borrowed, int openFlags, const stru
   return (Range){offset, minOffset(offset, INT64_MAX - size) + size};
 }
 
-bool findWrittenRange(const Thread *thread, Range *range, off_t *fileSize) {
+File *findWrittenRange(const Thread *thread, Range *range) {
   const Write write = describeWrite(thread);
   struct stat status;
   CLOSED_AT_END borrowed = borrowDescriptor(thread, write.descriptor);
-  if (fstat(borrowed, &status) != 0 || !S_ISREG(status.st_mode) || inodeFor(&status)->file == NULL) return false;
+  if (fstat(borrowed, &status) != 0 || !S_ISREG(status.st_mode)) return NULL;
   *range = rangeOf(&write, borrowed, fcntl(borrowed, F_GETFL), &status);
-  *fileSize = status.st_size;
-  return true;
+  return inodeFor(&status)->file;
 }
 
-static bool isSynchronous(int openFlags, u64 writeFlags) {
+bool isSynchronous(int openFlags, u64 writeFlags) {
   return (openFlags & O_DSYNC) != 0 || (writeFlags & (RWF_DSYNC | RWF_SYNC)) != 0;
 }
 
-/** Updates the file's times, and returns it if a power loss of the thread's machine can undo the change. */
-static File *modifyFile(const Thread *thread, const struct stat *status) {
+File *modifyFile(const Thread *thread, const struct stat *status) {
   const Machine *machine = thread->process->machine;
   Inode *inode = inodeFor(status);
   markModified(machine, inode);
@@ -97,17 +96,19 @@ static File *modifyFile(const Thread *thread, const struct stat *status) {
 static void finishWrite(Thread *thread, long result) {
   Machine *machine = thread->process->machine;
   if (result <= 0) return;
+  const Range written = {pending.offset, pending.offset + result};
+  allocateWritten(pending.inode->file, written);
   endChange(result, isSyncing(machine, pending.inode));
   noticeEvent(machine, WRITES);
   if (pending.offset / SECTOR != (pending.offset + result - 1) / SECTOR) noticeEvent(machine, MULTI_SECTOR_WRITES);
-  if (pending.isSynchronous) syncAfterWrite(thread, pending.inode, (Range){pending.offset, pending.offset + result});
+  if (pending.isSynchronous) syncAfterWrite(thread, pending.inode, describeWrite(thread).descriptor, written);
 }
 
 static void beginWrite(Thread *thread) {
   const Write write = describeWrite(thread);
   struct stat status;
   CLOSED_AT_END borrowed = borrowDescriptor(thread, write.descriptor);
-  if (fstat(borrowed, &status) != 0 || !S_ISREG(status.st_mode)) return;
+  if (fstat(borrowed, &status) != 0 || inodeFor(&status)->file == NULL) return;
   const int openFlags = fcntl(borrowed, F_GETFL);
   const Range range = rangeOf(&write, borrowed, openFlags, &status);
   pending.inode = inodeFor(&status);
@@ -140,39 +141,9 @@ void callWriteAt(Thread *thread) {
   if (fstat(borrowed, &status) == 0 && S_ISREG(status.st_mode)) trackWrite(thread, borrowed, &status);
 }
 
-static void writePart(const Thread *thread, File *file, int borrowed, struct iovec part, off_t offset) {
-  char *bytes = allocate(part.iov_len + 1);
-  beginChange(file, borrowed, (Range){offset, offset + (off_t)part.iov_len});
-  if (file->descriptor >= 0 && readMemory(thread, (u64)part.iov_base, bytes, part.iov_len))
-    endChange(pwrite(file->descriptor, bytes, part.iov_len, offset), false);
-  free(bytes);
-}
-
-// One call submits several requests. The simulator writes each itself to record it, and the kernel writes it again.
-void trackSubmittedWrite(const Thread *thread, const struct iocb *request) {
-  const bool hasParts = request->aio_lio_opcode == IOCB_CMD_PWRITEV;
-  struct stat status;
-  if (!hasParts && request->aio_lio_opcode != IOCB_CMD_PWRITE) return;
-  CLOSED_AT_END borrowed = borrowDescriptor(thread, (int)request->aio_fildes);
-  if (fstat(borrowed, &status) != 0 || !S_ISREG(status.st_mode)) return;
-  const int openFlags = fcntl(borrowed, F_GETFL);
-  File *file = modifyFile(thread, &status);
-  if (file == NULL || (openFlags & O_ACCMODE) == O_RDONLY) return;
-  const bool appends = (openFlags & O_APPEND) != 0 || (request->aio_rw_flags & RWF_APPEND) != 0; // cannot be repeated
-  struct iovec part = {(void *)request->aio_buf, request->aio_nbytes};
-  off_t offset = request->aio_offset;
-  for (u64 i = 0; !appends && i < (hasParts ? request->aio_nbytes : 1); i++, offset += (off_t)part.iov_len) {
-    if (hasParts && !readMemory(thread, request->aio_buf + i * sizeof part, &part, sizeof part)) break;
-    writePart(thread, file, borrowed, part, offset);
-  }
-  if (appends)
-    syncAtOnce(file->inode, WHOLE_FILE);
-  else if (isSynchronous(openFlags, (u64)request->aio_rw_flags))
-    syncAtOnce(file->inode, (Range){request->aio_offset, offset});
-}
-
 static void finishTruncate(Thread *thread, long result) {
-  (void)thread;
+  ARGUMENTS(thread, file, size);
+  if (result == 0 && (off_t)args.size <= pending.sizeBefore) deallocate(pending.inode->file, (Range){(off_t)args.size, INT64_MAX});
   endJournaledChange(result < 0 ? -1 : INT64_MAX);
 }
 
@@ -186,6 +157,8 @@ static void beginTruncate(Thread *thread) {
   if (fstat(descriptor, &status) != 0) return;
   File *file = modifyFile(thread, &status);
   if (file == NULL) return;
+  pending.inode = file->inode;
+  pending.sizeBefore = status.st_size;
   beginChange(file, descriptor, (Range){(off_t)args.size, INT64_MAX});
   finishCall(thread, finishTruncate);
 }
@@ -203,6 +176,8 @@ static void finishFallocate(Thread *thread, long result) {
     CLOSED_AT_END borrowed = borrowDescriptor(thread, (int)args.descriptor);
     if (ftruncate(borrowed, end) != 0) setResult(thread, -errno);
   }
+  File *file = result == 0 ? pending.inode->file : NULL;
+  if (file != NULL) ((args.mode & FALLOC_FL_PUNCH_HOLE) != 0 ? deallocate : preallocate)(file, (Range){(off_t)args.offset, end});
   endJournaledChange(result == 0 ? changed : -1);
 }
 
@@ -216,9 +191,17 @@ static void beginFallocate(Thread *thread) {
   }
   CLOSED_AT_END borrowed = borrowDescriptor(thread, (int)args.descriptor);
   if (fstat(borrowed, &status) != 0) return;
+  pending.inode = inodeFor(&status);
   pending.sizeBefore = status.st_size;
   const Range range = {(off_t)args.offset, (off_t)(args.offset + (action == 0 ? 0 : args.size))};
   beginChange(modifyFile(thread, &status), borrowed, range);
+  // The simulator accounts for the space itself, so a hole serves as well, and tmpfs need not allocate its pages.
+  const bool isWritable = S_ISREG(status.st_mode) && (fcntl(borrowed, F_GETFL) & O_ACCMODE) != O_RDONLY;
+  if (args.mode == 0 && isWritable && args.size > 0 && args.offset < MAX_HOLE && args.size < MAX_HOLE) {
+    const off_t size = maxOffset(status.st_size, (off_t)(args.offset + args.size));
+    changeCall(thread, SYS_ftruncate, (Arguments){{args.descriptor, (u64)size}}, finishFallocate);
+    return;
+  }
   // tmpfs lacks this mode, but a hole also reads as zeros.
   if (action == FALLOC_FL_ZERO_RANGE) args.mode = FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE;
   changeCall(thread, SYS_fallocate, args.all, finishFallocate);
@@ -236,5 +219,7 @@ void trackSharedMapping(Thread *thread) {
   if (fstat(borrowed, &status) != 0) return;
   Inode *inode = inodeFor(&status);
   inode->isMapped = true;
-  if (inode->file != NULL) trackMapping(inode->file, borrowed);
+  if (inode->file == NULL) return;
+  noticeMappedDescription(borrowed);
+  trackMapping(inode->file, borrowed);
 }

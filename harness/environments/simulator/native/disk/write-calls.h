@@ -3,7 +3,6 @@
 #ifndef DISK_WRITE_CALLS_H
 #define DISK_WRITE_CALLS_H
 
-#include <linux/aio_abi.h>
 #include <sys/stat.h>
 
 #include "disk/content.h"
@@ -15,12 +14,14 @@ void callWriteAt(Thread *thread);
 void callTruncate(Thread *thread);
 void callFallocate(Thread *thread);
 
-/** The bytes that a write would change. Returns false unless it writes to a file that the node's disk tracks. */
-bool findWrittenRange(const Thread *thread, Range *range, off_t *fileSize);
+/** The bytes that a write would change, and their file. Returns NULL unless a disk tracks that file. */
+File *findWrittenRange(const Thread *thread, Range *range);
+/** Whether a write returns only when it is durable. `writeFlags`: RWF_…. */
+bool isSynchronous(int openFlags, u64 writeFlags);
+/** Updates the file's times, and returns it if a power loss of the thread's machine can undo the change. */
+File *modifyFile(const Thread *thread, const struct stat *status);
 /** For any call that writes to a regular file, which the simulator has borrowed. */
 void trackWrite(Thread *thread, int borrowed, const struct stat *status);
-/** Right before the kernel executes a request of `io_submit`. */
-void trackSubmittedWrite(const Thread *thread, const struct iocb *request);
 /** For `mmap` with MAP_SHARED. */
 void trackSharedMapping(Thread *thread);
 

@@ -4,12 +4,16 @@
 #include <arpa/inet.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <linux/aio_abi.h>
 #include <pthread.h>
 #include <stdbool.h>
+#include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/mman.h>
 #include <sys/stat.h>
+#include <sys/syscall.h>
 #include <sys/wait.h>
 #include <time.h>
 #include <unistd.h>
@@ -55,6 +59,14 @@ static void createFile(void) {
   fsync(file);
 }
 
+/** `log` is empty, with two preallocated pages. `sparse` has one page of data and a hole. */
+static void createFiles(void) {
+  const int log = open("log", O_WRONLY | O_CREAT, 0600), sparse = open("sparse", O_WRONLY | O_CREAT, 0600);
+  if (fallocate(log, FALLOC_FL_KEEP_SIZE, 0, 2 * PAGE) != 0 || writePage(sparse, 0, 'a') < 0 || ftruncate(sparse, 2 * PAGE) != 0)
+    exit(2);
+  createFile();
+}
+
 /** Prints the first letter of each page. */
 static void showFile(void) {
   const int file = open("file", O_RDONLY);
@@ -72,13 +84,17 @@ static void useFullDisk(void) {
   show("append", write(appending, bytes, 1));
   show("fallocate", fallocate(file, 0, 0, 3 * PAGE));
   show("sync", fsync(file));
+  const int log = open("log", O_WRONLY);
+  show("preallocated", writePage(log, 1, 'b'));
+  show("beyond the preallocation", writePage(log, 2, 'b'));
+  show("hole", writePage(open("sparse", O_WRONLY), 1, 'b'));
   const int empty = open("empty", O_WRONLY | O_CREAT, 0600);
   show("create", empty < 0 ? -1 : write(empty, bytes, 0));
   show("remove", unlink("file"));
 }
 
 static void fullDisk(void) {
-  runStep("createFile");
+  runStep("createFiles");
   command(strcmp(argument, "copy-on-write") == 0 ? "disk-fault n1 full 2" : "disk-fault n1 full 1");
   runStep("useFullDisk");
 }
@@ -102,6 +118,61 @@ static void failingDisk(void) {
   command(fault);
   runStep("makeCalls");
   runStep("showFile");
+}
+
+static void *syncFile(void *file) {
+  show("same open file, other thread", fsync((int)(long)file));
+  return NULL;
+}
+
+static void syncThroughSeveralFiles(void) {
+  const int first = open("file", O_RDWR), second = open("file", O_RDONLY), copy = dup(second);
+  pthread_t thread;
+  writePage(first, 0, 'b');
+  show("first", fsync(first));
+  pthread_create(&thread, NULL, syncFile, (void *)(long)first);
+  pthread_join(thread, NULL);
+  show("opened later", fsync(open("file", O_RDWR)));
+  show("other open file", fsync(second));
+  show("its duplicate", fsync(copy));
+}
+
+static void useMapping(void) {
+  const int file = open("sparse", O_RDWR);
+  char *pages = mmap(NULL, 2 * PAGE, PROT_READ | PROT_WRITE, MAP_SHARED, file, 0);
+  pages[0] = 'b';
+  show("data", msync(pages, PAGE, MS_SYNC));
+  show("its descriptor", fsync(file));
+  pages[PAGE] = 'b';
+  show("hole", msync(pages + PAGE, PAGE, MS_SYNC));
+}
+
+/** Overwrites the first page and appends a third in one call, and then prints the file. */
+static void submitWrites(void) {
+  static char page[PAGE];
+  const uint32_t file = (uint32_t)open("file", O_RDWR | O_DSYNC);
+  struct iocb blocks[2], *requests[] = {&blocks[0], &blocks[1]};
+  struct io_event events[2];
+  aio_context_t context = 0;
+  for (int i = 0; i < 2; i++)
+    blocks[i] = (struct iocb){.aio_lio_opcode = IOCB_CMD_PWRITE, .aio_fildes = file, .aio_nbytes = PAGE,
+                              .aio_buf = (uintptr_t)memset(page, 'b', PAGE), .aio_offset = 2 * i * PAGE};
+  const long start = nowMs();
+  if (syscall(SYS_io_setup, 2, &context) != 0 || syscall(SYS_io_submit, context, 2, requests) != 2 ||
+      syscall(SYS_io_getevents, context, 2, 2, events, NULL) != 2 || blocks[0].aio_nbytes + blocks[1].aio_nbytes != 2 * PAGE)
+    exit(2);
+  for (int i = 0; i < 2; i++) printf("%s, ", events[i].res == PAGE ? "written" : strerror((int)-events[i].res));
+  printf(nowMs() - start >= 500 ? "slow " : "fast ");
+  showFile();
+}
+
+/** The argument is `FAULT:STEP`. */
+static void stepWithFault(void) {
+  char fault[64];
+  runStep("createFiles");
+  snprintf(fault, sizeof fault, "disk-fault n1 %.*s", (int)strcspn(argument, ":"), argument);
+  command(fault);
+  runStep(strchr(argument, ':') + 1);
 }
 
 static void timeSync(void) {
@@ -200,7 +271,8 @@ int main(int count, char **arguments) {
   } programs[] = {
       PROGRAM(createFile),   PROGRAM(showFile),     PROGRAM(useFullDisk), PROGRAM(fullDisk), PROGRAM(makeCalls),
       PROGRAM(failingDisk),  PROGRAM(timeSync),     PROGRAM(slowDisk),    PROGRAM(runSenders),
-      PROGRAM(slowActivity), PROGRAM(logAndRename), PROGRAM(stall),
+      PROGRAM(slowActivity), PROGRAM(logAndRename), PROGRAM(stall),      PROGRAM(createFiles),
+      PROGRAM(useMapping),   PROGRAM(submitWrites), PROGRAM(stepWithFault), PROGRAM(syncThroughSeveralFiles),
   };
   self = arguments[0];
   argument = count > 2 ? arguments[2] : "";

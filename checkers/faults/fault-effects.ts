@@ -1,0 +1,70 @@
+// Decides from a fault's evidence on each node whether it reached the store. A disk that fails while the store does not use
+// it tests nothing.
+
+import { isJsonObject, type Json } from '../json.ts';
+import { type FaultBandLike, type FaultCall } from './fault-spans.ts';
+
+type Evidence = { readonly [subject: string]: Json | undefined };
+type Band = Pick<FaultBandLike, 'from' | 'to'>;
+
+export interface FaultOnNode {
+  readonly call: FaultCall;
+  readonly node: string;
+  readonly injection: Evidence;
+  /** Absent if the fault was never healed there. */
+  readonly heal: Evidence | undefined;
+}
+
+/** Each node on which one of the band's injections was not skipped. `calls` are sorted by completion. */
+export function faultsOnNodes(calls: readonly FaultCall[], band: Band): readonly FaultOnNode[] {
+  const heals = calls.filter(({ f }) => band.to.includes(f));
+  return calls
+    .filter(({ f }) => band.from.includes(f))
+    .flatMap((call) =>
+      [...evidenceByNode(call)].map(([node, injection]) => {
+        const heal = heals.find((each) => each.index > call.index && evidenceByNode(each).has(node));
+        return { call, node, injection, heal: heal && evidenceByNode(heal).get(node) };
+      }),
+    );
+}
+
+/** For each applied injection that had no effect on any node, the reason. */
+export function ineffectiveCalls(calls: readonly FaultCall[], band: Band): ReadonlyMap<FaultCall, string> {
+  const faults = faultsOnNodes(calls, band);
+  const effective = new Set(
+    faults.filter((fault) => whyUnaffected(fault) === undefined).map(({ call }) => call),
+  );
+  const others = faults.filter(({ call }) => call.outcome.status === 'applied' && !effective.has(call));
+  return new Map(others.map((fault) => [fault.call, `on ${fault.node}, ${whyUnaffected(fault)}`]));
+}
+
+function whyUnaffected({ injection: { unused }, heal }: FaultOnNode): string | undefined {
+  if (heal?.['affectedCalls'] === 0) return 'the store made no system call that it affects';
+  return typeof unused === 'string' ? unused : undefined;
+}
+
+/** The first node on which the fault could not reach files that the store was writing. */
+export function sparedFiles(
+  calls: readonly FaultCall[],
+  band: Band,
+): { readonly node: string; readonly files: readonly string[] } | undefined {
+  for (const { node, injection } of faultsOnNodes(calls, band)) {
+    const { spared } = injection;
+    if (Array.isArray(spared)) return { node, files: spared.filter((file) => typeof file === 'string') };
+  }
+  return undefined;
+}
+
+/** Whether the fault only stopped processes, in an environment that cannot discard unsynced data. */
+export function keptUnsyncedData(calls: readonly FaultCall[], band: Band): boolean {
+  return faultsOnNodes(calls, band).some(({ injection }) => injection['keepsUnsyncedData'] === true);
+}
+
+function evidenceByNode({ outcome: { evidence } }: FaultCall): ReadonlyMap<string, Evidence> {
+  const entries = isJsonObject(evidence['nodes']) ? Object.entries(evidence['nodes']) : [];
+  return new Map(
+    entries.flatMap(([node, seen]) =>
+      isJsonObject(seen) && seen['status'] !== 'skipped' ? [[node, seen]] : [],
+    ),
+  );
+}

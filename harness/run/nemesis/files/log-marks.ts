@@ -1,0 +1,54 @@
+// A panic is a correct response to damaged data or a failed disk call. These marks separate what a node logged before
+// that from what it logged afterwards.
+
+import { stat } from 'node:fs/promises';
+import * as v from 'valibot';
+import { faultsOnNodes } from '../../../../checkers/faults/fault-effects.ts';
+import { faultCalls } from '../../../../checkers/faults/fault-spans.ts';
+import type { History } from '../../../../checkers/history/history.ts';
+import type { Node } from '../../../core/environment.ts';
+import { tailOfLog } from '../../run-directory/keep-files.ts';
+import { type LogMark, matchingLines } from '../../verdict/forbidden-lines.ts';
+import type { Details, FaultContext } from '../fault-context.ts';
+
+const excusingFaults = [
+  { from: ['corrupt'], to: ['mend'] },
+  { from: ['fill-disk'], to: ['free-disk'] },
+  { from: ['break-disk'], to: ['fix-disk'] },
+  { from: ['make-read-only'], to: ['make-writable'] },
+];
+
+const markSchema = v.object({
+  logBytes: v.optional(v.number(), 0),
+  forbiddenLines: v.optional(v.array(v.string()), []),
+});
+
+/** Evidence for the injection of such a fault. */
+export async function markLogs(node: Node, { system: { logs } }: FaultContext): Promise<Details> {
+  if (logs?.never === undefined) return {};
+  const logBytes = (await stat(node.logFiles[0] ?? '').catch(() => undefined))?.size ?? 0;
+  // Logs that the store writes itself may be rotated or truncated, so an offset would not do.
+  const texts = await Promise.all(
+    (logs.files?.(node) ?? []).map(async (file) => (await node.run?.(tailOfLog(file)).catch(() => '')) ?? ''),
+  );
+  const forbiddenLines = matchingLines(texts.join('\n'), logs.never);
+  return { logBytes, ...(forbiddenLines.length > 0 && { forbiddenLines }) };
+}
+
+/** Evidence for its heal, in an environment that sees the calls fail. */
+export function markFirstError(node: Node, { system: { logs } }: FaultContext): Details {
+  const logBytes = logs?.never && node.syscallFaults?.logBytesAtFirstError();
+  return logBytes === undefined ? {} : { logBytes };
+}
+
+/** For each node that may panic, the mark of the first fault that reached it. */
+export function logMarks(history: History): ReadonlyMap<string, LogMark> {
+  const calls = faultCalls(history);
+  const reached = excusingFaults
+    .flatMap((band) => faultsOnNodes(calls, band))
+    .filter(({ heal }) => heal?.['affectedCalls'] !== 0)
+    .toSorted((a, b) => b.call.index - a.call.index);
+  return new Map(
+    reached.map(({ node, injection, heal }) => [node, v.parse(markSchema, { ...injection, ...heal })]),
+  );
+}
