@@ -54,14 +54,14 @@ export { imperfect, perfect, perfectInfo, quick, simulate } from './run/generato
 export type { Workload } from './run/workload.ts';
 
 /**
- * Validates a configuration for `run`, or for `faultline gate` if it has `tests` or `fuzz`, and returns it unchanged. Throws UsageError if
+ * Validates a configuration for `run`, or for `faultline gate` if it has `tests`, `fuzz` or `expectedViolations`, and returns it unchanged. Throws UsageError if
  * a setting is unknown or has the wrong type.
  */
 export function defineConfig(config: TestConfig): TestConfig;
 export function defineConfig(config: GateConfig): GateConfig;
 export function defineConfig(config: ConfigFile): ConfigFile;
 export function defineConfig(config: TestConfig | ConfigFile): TestConfig | ConfigFile {
-  if ('tests' in config || 'fuzz' in config) refuseMisshapenGate(config);
+  if ('tests' in config || 'fuzz' in config || 'expectedViolations' in config) refuseMisshapenGate(config);
   else refuseUnknownSettings(config);
   return config;
 }

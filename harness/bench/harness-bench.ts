@@ -72,7 +72,7 @@ async function speedOf(seed: number, seconds: number, concurrency: number, out: 
 async function checkingShare(workload: string, out: string): Promise<number> {
   const config = { workload, environment: 'sim', nemesis: ['partition'], timeLimitMs: 60_000, seed: 1, out };
   const { run } = await runTest(planTest(config));
-  const checker = planTest({ ...config, failFast: true }).failFast;
+  const checker = planTest({ ...config, failFast: true }).liveChecker;
   if (checker === undefined) throw new Error(`${workload} is not checked during a run`);
   const ops = [...run.history];
   const begun = process.cpuUsage();

@@ -28,6 +28,9 @@ export interface PlannedTest {
   readonly recording?: FaultRecording;
 }
 
+const partialFailFastWarning =
+  '--fail-fast: only invariants, assertions and log lines can stop this run; its operations are checked at the end';
+
 /** Throws UsageError. */
 export async function planConfig(asked: TestConfig): Promise<PlannedTest> {
   const system = await loadSystem(asked);
@@ -48,6 +51,7 @@ export async function planConfig(asked: TestConfig): Promise<PlannedTest> {
     ...ignoredSettingWarnings(config),
     ...(plan.system.definitionWarnings ?? []),
     ...unusedImageWarnings(plan, config),
+    ...(plan.failFast === true && plan.liveChecker === undefined ? [partialFailFastWarning] : []),
     ...(recorded?.plan === undefined ? [] : otherSystemWarnings(recorded.plan, plan.summary)),
   ];
   if (recording === undefined) return { plan, warnings };

@@ -141,7 +141,8 @@ function planUnvaried(given: TestConfig, salt: Salt): TestPlan {
     }),
     finalMs: config.finalTimeoutMs,
     setUpMs: config.startTimeoutMs,
-    ...(config.failFast && { failFast: liveCheckerOf(workload, spec) }),
+    ...(config.failFast &&
+      defined({ liveChecker: liveCheckerOf(workload, spec, system, config.continueAfter) })),
     checkMemoryBytes: config.checkMemoryMiB * 1024 * 1024,
     directory: config.out,
   };

@@ -12,6 +12,7 @@ import { onClients, onNemesis } from './generator/threads.ts';
 import { sleep, stagger, timeLimit } from './generator/timing.ts';
 import { ifStalled } from './liveness/progress-tracker.ts';
 import type { Fault } from './nemesis/nemesis.ts';
+import { withOvertime } from './overtime.ts';
 import type { RecoveryPlan } from './test-plan.ts';
 import type { Workload } from './workload.ts';
 
@@ -35,6 +36,7 @@ export interface ScheduleOptions {
   readonly warmUpMs: number;
   readonly calmMs: number;
   readonly finalMs: number;
+  readonly overtimeMs?: number;
   readonly recovery?: Pick<RecoveryPlan, 'writes'> | undefined;
   readonly stream: Stream;
   /** Holds back client calls. It receives all events. */
@@ -65,12 +67,20 @@ export function runPhases(options: ScheduleOptions): OpGenerator {
   const main = pipe(
     script,
     onNemesis,
+    overtimeOf(options),
     recovery === undefined ? (same) => same : ifStalled(recovery.writes, wait),
   );
   const work = phases(during(main, traffic), pipe(mark('final'), onNemesis));
   const timedOut = pipe(mark(finalTimeoutMark), onNemesis);
   const last = pipe(workload.finalGenerator ?? none, onClients, timeLimit(finalMs, timedOut));
   return workload.finalSeesAll === true ? informed(work, last) : phases(work, last);
+}
+
+function overtimeOf({
+  overtimeMs: maxMs = 0,
+  workload: { required, progressCalls },
+}: ScheduleOptions): Wrapper {
+  return maxMs === 0 ? (same) => same : withOvertime({ maxMs, required, writes: progressCalls ?? required });
 }
 
 function mark(phase: Phase | typeof finalTimeoutMark): OpGenerator {

@@ -22,8 +22,10 @@ import type { Fault, Nemesis } from './nemesis/nemesis.ts';
 import { linkRules } from './nemesis/network/link-rules.ts';
 import { parseProcessTarget } from './nemesis/process/named-process-fault.ts';
 import { nodeStates } from './nemesis/process/node-states.ts';
+import { superviseNodes } from './nemesis/process/restart-crashed.ts';
 import { faultNeeds, makeFault, needsOfRunning } from './nemesis/registry.ts';
 import { withoutCompleted } from './nemesis/roles/role-context.ts';
+import { hasInternalChecks, InternalsWatch } from './observers/watch-internals.ts';
 import { leaderLines, watchLeaders } from './observers/watch-leaders.ts';
 import { watchLogs } from './observers/watch-logs.ts';
 import { runPhases } from './phases.ts';
@@ -228,7 +230,8 @@ async function operate(running: Running): Promise<InterpreterReport> {
           write: leaderLines(path, (reason) => state.observer.note?.(reason)),
           ...(watchClaims && { watchClaims }),
         });
-  const sampler = startSampler(running, clock);
+  const internals = watchInternals(running);
+  const sampler = startSampler(running, clock, internals);
   try {
     return await interpret({
       generator: plan.script ?? runPhases({ ...plan.summary, ...plan, faults, stream, ...restrained }),
@@ -257,6 +260,7 @@ async function operate(running: Running): Promise<InterpreterReport> {
         sampler?.observe(op);
         running.assertions.observe(op);
         state.record(op);
+        internals?.observe(op);
       },
       signal: state.ending,
     });
@@ -269,7 +273,25 @@ async function operate(running: Running): Promise<InterpreterReport> {
   }
 }
 
-function startSampler({ plan, environment, time, state }: Running, clock: Clock): StatusSampler | undefined {
+function watchInternals({ plan, environment, state, assertions }: Running): InternalsWatch | undefined {
+  if (plan.failFast !== true || !hasInternalChecks(plan.system)) return undefined;
+  return new InternalsWatch({
+    nodes: environment.nodes,
+    neverLogged: plan.system.logs?.never ?? [],
+    allow: plan.summary.allow ?? [],
+    known: plan.continueAfter ?? [],
+    history: () => state.history(),
+    exits: () => state.findings,
+    assertions: () => assertions.peek(),
+    onViolation: (sentence) => state.endForViolation(sentence),
+  });
+}
+
+function startSampler(
+  { plan, environment, time, state }: Running,
+  clock: Clock,
+  internals: InternalsWatch | undefined,
+): StatusSampler | undefined {
   const { status } = plan.system;
   if (status === undefined || state.directory.path === undefined) return undefined;
   const silent = (plan.system.roles ?? []).flatMap(({ system, nodes }) =>
@@ -282,7 +304,10 @@ function startSampler({ plan, environment, time, state }: Running, clock: Clock)
     nodes: environment.nodes.filter(({ name }) => !silent.includes(name)),
     clock,
     timer: time,
-    write,
+    write(line) {
+      write(line);
+      internals?.addSample(line);
+    },
     onAdapterError: report,
   });
 }
@@ -336,13 +361,12 @@ function makeNemesis(
     return makeFault(name, { ...context, ...(targets && { targets }) });
   });
   const parts = [...faults, awaitLeader(context, plan.leaderMs), ...(recovery ? [recovery] : [])];
-  return {
-    faults,
-    nemesis: composeNemesis(parts, {
-      timer: time,
-      timeoutMs: NEMESIS_MS + (environment.maxRestartDelayMs ?? 0),
-    }),
-  };
+  const timeoutMs = NEMESIS_MS + (environment.maxRestartDelayMs ?? 0);
+  const composed = composeNemesis(parts, { timer: time, timeoutMs });
+  if (plan.continueAfter === undefined) return { faults, nemesis: composed };
+  const supervisor = superviseNodes(context, composed);
+  state.restartNode = (node) => supervisor.restart(node);
+  return { faults, nemesis: supervisor.nemesis };
 }
 
 async function restore(nemesis: Nemesis, state: RunState): Promise<void> {

@@ -6,6 +6,7 @@ import type { Op } from '../../checkers/history/operation.ts';
 import type { Environment, MessageCount, UnexpectedExit } from '../core/environment.ts';
 import { traitsOf } from '../core/environment-traits.ts';
 import { EnvironmentError, ImpossibleFaultError } from '../core/errors.ts';
+import { crashSite } from '../core/process/crash-site.ts';
 import { errorLine } from '../core/process/process-log.ts';
 import { shellWords } from '../core/process/shell-words.ts';
 import { nanosPerMs } from '../core/time/clock.ts';
@@ -17,10 +18,12 @@ import { type FailFast, failFast } from './observers/fail-fast.ts';
 import { provenance } from './run-directory/provenance.ts';
 import type { RunKeeper } from './run-directory/run-directory.ts';
 import type { RunObserver, TestPlan } from './test-plan.ts';
+import { nodesOf } from './verdict/check-run.ts';
 import { ClientBugs } from './verdict/client-bugs.ts';
 import { conclude } from './verdict/conclude.ts';
 import type { ForbiddenLine } from './verdict/forbidden-lines.ts';
 import { overload, overloadNote } from './verdict/overload-note.ts';
+import { isKnownViolation } from './verdict/signatures.ts';
 
 /** A stage that failed sooner than this did not time out, so the machine's load is not the cause. */
 const minSlowStageMs = 3_000;
@@ -61,6 +64,8 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
   readonly ending: AbortSignal;
   readonly onEnvironment: (environment: Environment) => void;
   currentStage = 'start';
+  /** Set while crashed nodes can be restarted. False if the node stays down. */
+  restartNode: ((node: string) => boolean) | undefined;
   /** The first stage that threw. */
   failedStage: string | undefined;
   readonly #exits: UnexpectedExit[] = [];
@@ -87,7 +92,7 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
     this.observer = observer;
     this.signal = signal;
     this.onEnvironment = onEnvironment ?? (() => {});
-    this.#failFast = plan.failFast && failFast(plan.failFast, note);
+    this.#failFast = plan.failFast === true ? failFast(plan.liveChecker, note) : undefined;
     this.#uncaught = uncaught;
     if (uncaught !== undefined) uncaught.onNote = note;
     const ends = [signal, this.#loss.signal, this.#crash.signal, this.#failFast?.signal, uncaught?.bug];
@@ -209,7 +214,24 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
   unexpectedExit(exit: UnexpectedExit): void {
     this.#exits.push(exit);
     this.observer.note?.(`${exit.node} crashed (${exit.signal ?? `exit code ${exit.code}`})`);
-    if (this.#plan.stopOnCrash === true && this.currentStage === 'operations') this.#crash.abort();
+    if (this.currentStage !== 'operations') return;
+    const isRestarting = this.#isKnownCrash(exit) && this.restartNode?.(exit.node) === true;
+    if (this.#plan.stopOnCrash === true && !isRestarting) this.#crash.abort();
+  }
+
+  #isKnownCrash(exit: UnexpectedExit): boolean {
+    const { continueAfter: known } = this.#plan;
+    if (known === undefined) return false;
+    return isKnownViolation(
+      known,
+      'crashes',
+      crashSite(exit, nodesOf(this.history(), { exits: this.#exits })),
+    );
+  }
+
+  /** With --fail-fast, ends operations because of a violation that the history does not show. */
+  endForViolation(sentence: string): void {
+    if (!this.ending.aborted) this.#failFast?.stop(sentence);
   }
 
   finish(

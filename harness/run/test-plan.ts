@@ -46,6 +46,8 @@ export interface TestPlan {
   readonly warmUpMs: number;
   /** The fault-free period after the last heal, in which damage becomes visible. It comes after the time limit. */
   readonly calmMs: number;
+  /** How much longer each phase may run to see the successes that it needs. */
+  readonly overtimeMs?: number;
   /** How long to wait for a leader after the last heal. Default: one minute. */
   readonly leaderMs?: number;
   /** Absent: the run does not wait for a stalled cluster. */
@@ -60,8 +62,12 @@ export interface TestPlan {
   readonly cutClients: boolean;
   /** Clients hold their requests to a paused node until just before it resumes. */
   readonly waitForResume?: boolean;
-  /** With --fail-fast: checks operations during the run. */
-  readonly failFast?: LiveChecker;
+  /** The first violation ends the run. */
+  readonly failFast?: boolean;
+  /** With `failFast`: checks operations during the run. Absent if the workload's checker needs the whole history. */
+  readonly liveChecker?: LiveChecker;
+  /** The signatures and kinds of the violations that do not end the run. After such a crash, the node restarts. */
+  readonly continueAfter?: readonly string[];
   /** A crash of a node ends the run. */
   readonly stopOnCrash?: boolean;
   readonly checkTimeoutMs: number;

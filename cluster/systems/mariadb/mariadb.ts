@@ -47,6 +47,7 @@ export function mariadb({ locks = false, snapshots = false } = {}): Store<Socket
     connect: ({ host, port }, signal) => open(host, port, signal),
     // Deadlocks, lock timeouts, and conflicts with `snapshots`: the server has rolled back, or does when the connection ends.
     definite: [1205, 1213, 1020],
+    alwaysReconnect: true,
     disconnect: (socket) => socket.destroy(),
     objects: {
       append: {

@@ -32,7 +32,11 @@ export function postgres({
   let majorVersion = Number.POSITIVE_INFINITY;
   const transact: Transact = async (socket, work) => {
     await query(socket, `begin isolation level ${isolation}`);
-    const result = await work();
+    const result = await work().catch(async (error: unknown) => {
+      // The connection may be used again.
+      await query(socket, 'rollback').catch(() => socket.destroy());
+      throw error;
+    });
     await query(socket, 'commit');
     return result;
   };

@@ -16,6 +16,7 @@ const writeIntervalMs = 5_000;
 const maxSavedTrials = 5;
 
 export class CampaignRecorder {
+  timing: Campaign['timing'];
   readonly #directory: string;
   readonly #plan: CampaignPlan;
   readonly #notes: () => readonly string[];
@@ -72,7 +73,7 @@ export class CampaignRecorder {
       format: campaignFormat,
       startedAt: this.#startedAt,
       plan: this.#plan,
-      ...defined({ ended }),
+      ...defined({ ended, timing: this.timing }),
       missing: [],
       notes: [...this.#notes()],
       elapsedMs: this.#elapsedMs,

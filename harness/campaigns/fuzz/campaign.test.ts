@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { defined } from '../../core/defined.ts';
 import { campaignOf, invalidTrial, plan, validTrial } from './campaign.fixture.ts';
 import { concludeCampaign, representativeRun } from './campaign.ts';
 import { campaignJunit } from './reports/campaign-junit.ts';
@@ -36,6 +37,41 @@ describe('a campaign', () => {
     ]);
     expect(campaign.verdict.sentence).toBe('INVALID: 2 new findings in 5 trials; 1 known finding');
     expect(representativeRun(campaign)).toBe('runs/seed-3');
+  });
+
+  it('counts as valid only the trials that reached that verdict', () => {
+    const failed = validTrial(3, { finding: { kind: 'harness', summary: 'no port' } });
+    const lines = [validTrial(1), unknown(2, 'too slow'), failed, invalidTrial(4, 'stale-read')];
+    expect(campaignOf(lines)).toMatchObject({ trials: 4, validTrials: 1 });
+  });
+
+  it('needs a trial in which a fault took effect', () => {
+    const faultFree = validTrial(1, { unusedFaults: ['kill'] });
+    expect(campaignOf([faultFree]).verdict.sentence).toMatch(
+      /^UNKNOWN: .*a verdict under a fault, and none did$/,
+    );
+    expect(campaignOf([faultFree, validTrial(2)]).verdict.conclusion).toBe('valid');
+  });
+
+  it('needs each fault that the user named to take effect in some trial', () => {
+    const partly = validTrial(1, { faults: ['kill', 'pause'], unusedFaults: ['pause'] });
+    const named = { plan: { ...plan, flags: { nemesis: 'kill,pause' } } };
+    expect(campaignOf([partly], named).verdict.sentence).toBe(
+      'UNKNOWN: no findings in 1 trial; pause never took effect',
+    );
+    expect(campaignOf([partly, validTrial(2, { faults: ['pause'] })], named).verdict.conclusion).toBe(
+      'valid',
+    );
+    expect(campaignText(campaignOf([partly]), '.')).toMatch(/never took effect: pause\n\nVALID/);
+  });
+
+  it.each([
+    [[true, undefined], 'a rerun of seed 1 was identical'],
+    [[true, false], 'a rerun of seed 2 differed'],
+    [[false, true], 'a rerun of seed 1 differed'],
+  ])('with the reruns %j says that %s', (reruns, remark) => {
+    const lines = reruns.map((repeats, i) => invalidTrial(i + 1, 'stale-read', defined({ repeats })));
+    expect(campaignSummary(campaignOf(lines), '.')).toContain(remark);
   });
 
   it('puts the accepting entry into its summary unchanged', () => {

@@ -5,6 +5,7 @@ import { plural } from '../../../checkers/plural.ts';
 import { conclusions } from '../../run/exit-codes.ts';
 import type { Conclusion } from '../../run/finished-run.ts';
 import { functionCoverageShape } from './coverage/function-coverage.ts';
+import { systemTimingShape } from './system-timing.ts';
 import { campaignPlanShape } from './trial-line.ts';
 
 export const campaignFormat = 1;
@@ -30,8 +31,10 @@ const findingShape = v.object({
   accepted: optional(v.string()),
   /** Set if `expectedViolations` accepted it until an earlier day. */
   expired: optional(v.string()),
-  /** Whether a rerun of one of its trials was identical; absent if there was no complete rerun. */
+  /** Whether every rerun of its trials was identical; absent if there was no complete rerun. */
   repeats: optional(v.boolean()),
+  /** The seed of the first rerun that differed, or else of the first rerun. */
+  rerunSeed: optional(v.number()),
   /** When it first appeared, counted from the start of the campaign. */
   firstMs: optional(v.number()),
   first: exampleShape,
@@ -66,11 +69,17 @@ export const campaignShape = v.object({
   startupCrashes: v.number(),
   /** Trials that replaced one likely to hit a known finding. */
   steeredTrials: v.number(),
+  /** Valid trials in which none of the drawn faults took effect. */
+  faultFreeTrials: optional(v.number()),
+  /** Faults that valid trials drew, and that took effect in no trial with a verdict. */
+  ineffectiveFaults: optional(v.array(v.string())),
   /** New findings first, each group in order of discovery. */
   findings: v.array(findingShape),
   withoutVerdict: v.array(missingVerdictShape),
   /** By dimension and name: the number of trials with a verdict that exercised it. */
   exercised: v.record(v.string(), v.record(v.string(), v.number())),
+  /** What its trials were scaled to. Absent for the built-in register, and if the measurement failed. */
+  timing: optional(systemTimingShape),
   /** Which of the store's functions any trial entered. Absent if that was not measured. */
   functions: optional(functionCoverageShape),
 });
@@ -136,13 +145,23 @@ export function campaignClaim(campaign: Counted): string {
 function shortcomings(campaign: Counted): readonly string[] {
   const { plan, ended, missing } = campaign;
   const required = Math.ceil(plan.minTrials / (plan.shard?.count ?? 1));
+  const { startupCrashes, faultFreeTrials = 0 } = campaign;
   // A known crash during startup lets a trial test nothing.
-  const decided = decidedTrials(campaign) - campaign.startupCrashes;
-  const goal = campaign.startupCrashes === 0 ? 'reach a verdict' : 'start and reach a verdict';
+  const decided = decidedTrials(campaign) - startupCrashes - faultFreeTrials;
+  const goal = `${startupCrashes === 0 ? '' : 'start and '}reach a verdict${faultFreeTrials === 0 ? '' : ' under a fault'}`;
   if (ended === undefined) return ['the campaign did not finish (it was killed, or is still running)'];
-  if (decided >= required) return missing;
-  const lack = `${required === 1 ? 'a trial' : `${required} trials`} must ${goal}, and ${decided === 0 ? 'none' : `only ${decided}`} did`;
-  return [...missing, lack];
+  const tooFew = `${required === 1 ? 'a trial' : `${required} trials`} must ${goal}, and ${decided === 0 ? 'none' : `only ${decided}`} did`;
+  const ineffective = requestedIneffectiveFaults(campaign);
+  return [
+    ...missing,
+    ...(decided >= required ? [] : [tooFew]),
+    ...(ineffective.length === 0 ? [] : [`${ineffective.join(', ')} never took effect`]),
+  ];
+}
+
+/** A fault that the user named must take effect in some trial. A shard leaves that to the merged campaign. */
+function requestedIneffectiveFaults({ plan, ineffectiveFaults = [] }: Counted): readonly string[] {
+  return plan.flags?.['nemesis'] === undefined || plan.shard !== undefined ? [] : ineffectiveFaults;
 }
 
 export function newFindings({ findings }: Pick<Campaign, 'findings'>): readonly CampaignFinding[] {

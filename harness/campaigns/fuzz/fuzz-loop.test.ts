@@ -17,12 +17,13 @@ type Options = Partial<Parameters<typeof fuzz>[1]> & {
   readonly corpus?: readonly number[];
   /** Interrupts the campaign when this seed starts. */
   readonly interruptAt?: number;
+  readonly probe?: TrialLine;
 };
 
 /** By default, the seeds 1 to 8. Even seeds finish before the odd seed ahead of them. */
 async function campaign(
   lineOf: (seed: number) => TrialLine,
-  { corpus = [], interruptAt, ...changes }: Options = {},
+  { corpus = [], interruptAt, probe, ...changes }: Options = {},
 ) {
   const interruption = new AbortController();
   const lines: TrialLine[] = [];
@@ -44,7 +45,11 @@ async function campaign(
     untilFailure: false,
   };
   const ended = await fuzz(
-    { corpus: corpus.map(draw), draw },
+    {
+      corpus: corpus.map(draw),
+      draw,
+      ...(probe && { failedProbe: { line: probe, [Symbol.asyncDispose]: () => Promise.resolve() } }),
+    },
     { ...plan, ...changes },
     {
       signal: interruption.signal,
@@ -109,5 +114,17 @@ describe('the fuzz loop', () => {
     expect(await kills({})).toBeGreaterThan(60);
     expect(await kills({ accepted: 'ticket 1' })).toBeGreaterThan(0);
     expect(await kills({ accepted: 'ticket 1' })).toBeLessThan(25);
+  });
+});
+
+it('a violation in the probe counts, unless a drawn trial has it too', async () => {
+  const options = { lastSeed: 2, probe: violation(0) };
+  const { lines } = await campaign(validTrial, options);
+  expect(lines.map(({ seed }) => seed)).toEqual([1, 2, 0]);
+  expect(lines.at(-1)?.totalTrials).toBe(3);
+  expect((await campaign(only([2], violation), options)).lines).toHaveLength(2);
+  expect(await campaign(validTrial, { ...options, untilFailure: true })).toMatchObject({
+    ended: 'failure',
+    lines: [{ seed: 0 }],
   });
 });

@@ -4,7 +4,7 @@
 import { mapConcurrently } from '../../core/workers/concurrently.ts';
 import type { Campaign } from './campaign.ts';
 import type { FuzzPlan } from './fuzz-plan.ts';
-import type { FinishedTrial, FuzzTarget, PlannedTrial } from './fuzz-target.ts';
+import type { FinishedTrial, PlannedTrial, TrialSource } from './fuzz-target.ts';
 import { Steering } from './steering.ts';
 import { type TrialLine, violationsOf } from './trial-line.ts';
 
@@ -31,11 +31,36 @@ const maxInitialFailures = 3;
 /** A store that crashes during startup in this many drawn trials, and never starts, has a wrong command rather than a bug. */
 const maxInitialCrashes = 8;
 
-export async function fuzz(
-  target: Pick<FuzzTarget, 'corpus' | 'draw'>,
+type Ending = NonNullable<Campaign['ended']>;
+
+/** A violation that the probe found counts as one more trial, unless a drawn trial finds it too. */
+export async function fuzz(source: TrialSource, plan: LoopPlan, hooks: LoopHooks): Promise<Ending> {
+  await using probe = source.failedProbe;
+  if (probe === undefined) return await runTrials(source, plan, hooks);
+  const line = hooks.withAcceptance(probe.line);
+  const unseen = new Set(newSignatures(line));
+  let trials = 0;
+  const record: LoopHooks['record'] = (trial, ran, isFromCorpus) => {
+    trials++;
+    for (const signature of newSignatures(ran)) unseen.delete(signature);
+    return hooks.record(trial, ran, isFromCorpus);
+  };
+  const ended = plan.untilFailure ? 'failure' : await runTrials(source, plan, { ...hooks, record });
+  // It runs in every campaign, so the corpus has no use for it.
+  if (unseen.size > 0)
+    await hooks.record(probe, ended === 'finished' ? { ...line, totalTrials: trials + 1 } : line, true);
+  return ended;
+}
+
+function newSignatures(line: TrialLine): readonly string[] {
+  return violationsOf(line).flatMap(({ signature, accepted }) => (accepted === undefined ? signature : []));
+}
+
+async function runTrials(
+  source: TrialSource,
   plan: LoopPlan,
   { signal, onStart, withAcceptance, record }: LoopHooks,
-): Promise<NonNullable<Campaign['ended']>> {
+): Promise<Ending> {
   const deadline = performance.now() + plan.timeLimitMs;
   const enough = new AbortController();
   const stop = AbortSignal.any([signal, enough.signal]);
@@ -44,7 +69,7 @@ export async function fuzz(
   let isExhausted = false;
   let ended: Campaign['ended'];
   function* remaining(): Generator<Scheduled> {
-    for (const scheduled of schedule(target, plan, steering)) {
+    for (const scheduled of schedule(source, plan, steering)) {
       if (stop.aborted) return;
       if (performance.now() > deadline) break;
       counts.started++;
@@ -81,8 +106,7 @@ export async function fuzz(
       else if (!isFromCorpus) counts.startupCrashes++;
       const isHopeless = counts.failures >= maxInitialFailures || counts.startupCrashes >= maxInitialCrashes;
       if (counts.working === 0 && isHopeless) ended = 'cannot-start';
-      else if (plan.untilFailure && (isFailure || violations.some(({ accepted }) => accepted === undefined)))
-        ended = 'failure';
+      else if (plan.untilFailure && (isFailure || newSignatures(line).length > 0)) ended = 'failure';
       if (ended !== undefined) enough.abort();
     }
   } finally {
@@ -93,16 +117,16 @@ export async function fuzz(
 
 /** This shard's share of the corpus, and then of the seeds. */
 function* schedule(
-  target: Pick<FuzzTarget, 'corpus' | 'draw'>,
+  source: TrialSource,
   { firstSeed, lastSeed, shard: { index, count } }: LoopPlan,
   steering: Steering,
 ): Generator<Scheduled> {
   const keyOf = ({ seed, features }: PlannedTrial): string => JSON.stringify([seed, features.toSorted()]);
-  const saved = target.corpus.filter((_, i) => i % count === index - 1);
+  const saved = source.corpus.filter((_, i) => i % count === index - 1);
   const tried = new Set(saved.map(keyOf));
   for (const trial of saved) yield { trial, isFromCorpus: true };
   for (let seed = firstSeed + index - 1; seed <= lastSeed; seed += count) {
-    const trial = steering.choose(seed, (each) => target.draw(each));
+    const trial = steering.choose(seed, (each) => source.draw(each));
     if (!tried.has(keyOf(trial)))
       yield { trial, isFromCorpus: false, ...(trial.seed !== seed && { replaces: seed }) };
   }

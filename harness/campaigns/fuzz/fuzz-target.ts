@@ -1,6 +1,7 @@
 // What a campaign needs from the system that it fuzzes: the built-in register, or any store.
 
 import type { FunctionCoverage } from './coverage/function-coverage.ts';
+import type { SystemTiming } from './system-timing.ts';
 import type { CampaignPlan, TrialLine } from './trial-line.ts';
 
 export interface FuzzTarget extends AsyncDisposable {
@@ -11,6 +12,14 @@ export interface FuzzTarget extends AsyncDisposable {
   readonly space: CampaignPlan['space'];
   /** What was left out of the search, and why. May grow while trials run. */
   readonly notes: readonly string[];
+  /** Measures the system, if its trials depend on that. Called once. */
+  start(signal: AbortSignal): Promise<TrialSource>;
+}
+
+export interface TrialSource {
+  readonly timing?: SystemTiming;
+  /** The run that measured the system, if it found a new violation. */
+  readonly failedProbe?: FinishedTrial;
   /** The trials in the corpus. */
   readonly corpus: readonly PlannedTrial[];
   draw(seed: number): PlannedTrial;

@@ -13,6 +13,7 @@ import { fuzz } from './fuzz-loop.ts';
 import { type FuzzOptions, flagNeedingSystem } from './fuzz-options.ts';
 import { type FuzzPlan, fuzzPlan } from './fuzz-plan.ts';
 import type { FuzzTarget } from './fuzz-target.ts';
+import { timingText } from './reports/campaign-facts.ts';
 import { type CampaignPlan, type TrialLine, withoutVerdict } from './trial-line.ts';
 
 /** A campaign whose options are valid, and that has not started. */
@@ -37,7 +38,7 @@ export async function prepareCampaign(
   expected: readonly ExpectedViolation[],
 ): Promise<PreparedCampaign> {
   const plan = fuzzPlan(options);
-  const target = await targetOf(options, plan, expected.length > 0);
+  const target = await targetOf(options, plan, expected);
   const described = describeCampaign(options, plan, target);
   return { plan, target, described, expected, [Symbol.asyncDispose]: () => target[Symbol.asyncDispose]() };
 }
@@ -45,14 +46,14 @@ export async function prepareCampaign(
 async function targetOf(
   options: FuzzOptions,
   plan: FuzzPlan,
-  hasKnownFindings: boolean,
+  expected: readonly ExpectedViolation[],
 ): Promise<FuzzTarget> {
   const { system = 'register' } = options;
   if (options.baseImage !== undefined && traitsOf(plan.environment).runsLocally)
     throw new UsageError('--base-image needs --env docker');
   if (options.system !== undefined || !traitsOf(plan.environment).isDeterministic) {
     const { storeTarget } = await import('./store/store-target.ts');
-    return storeTarget({ ...options, system, environment: plan.environment }, plan, hasKnownFindings);
+    return storeTarget({ ...options, system, environment: plan.environment }, plan, expected);
   }
   const misplaced = flagNeedingSystem(options);
   if (misplaced !== undefined)
@@ -73,8 +74,14 @@ export async function runCampaign(
   const writeAtExit = (): void => void recorder.write(signal.aborted ? 'interrupted' : undefined);
   process.on('exit', writeAtExit);
   try {
-    const limited = { ...plan, timeLimitMs: Math.min(plan.timeLimitMs, maxMs) };
-    const ended = await fuzz(target, limited, {
+    const deadline = performance.now() + maxMs;
+    const source = await target.start(signal);
+    recorder.timing = source.timing;
+    if (source.timing !== undefined) status.print(timingText(source.timing));
+    if (source.corpus.length > 0)
+      status.print(`starting with the corpus: ${source.corpus.length} in ${plan.corpus}`);
+    const limited = { ...plan, timeLimitMs: Math.min(plan.timeLimitMs, deadline - performance.now()) };
+    const ended = await fuzz(source, limited, {
       signal,
       onStart: progress.onStart,
       withAcceptance: (line) => withAcceptance(line, prepared),
@@ -103,12 +110,10 @@ export async function runCampaign(
 
 function introduction({ plan, target }: PreparedCampaign, directory: string): readonly string[] {
   const { workloads = [], faults = [] } = target.space;
-  const saved = target.corpus.length;
   return [
     `Fuzzing ${safeLine(target.system)} (${plan.environment}); results in ${directory}`,
     `workloads: ${workloads.join(', ')}; faults: ${faults.join(', ') || 'none'}`,
     ...target.notes,
-    ...(saved === 0 ? [] : [`starting with the corpus: ${saved} in ${plan.corpus}`]),
   ];
 }
 

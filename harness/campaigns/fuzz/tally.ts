@@ -19,6 +19,8 @@ type Totals = Pick<
   | 'validTrials'
   | 'startupCrashes'
   | 'steeredTrials'
+  | 'faultFreeTrials'
+  | 'ineffectiveFaults'
   | 'findings'
   | 'withoutVerdict'
   | 'exercised'
@@ -37,7 +39,16 @@ function exercisedBy(line: TrialLine): Record<string, readonly (readonly [string
 }
 
 export class Tally {
-  readonly #counts = { simulatedMs: 0, trials: 0, validTrials: 0, startupCrashes: 0, steeredTrials: 0 };
+  readonly #counts = {
+    simulatedMs: 0,
+    trials: 0,
+    validTrials: 0,
+    startupCrashes: 0,
+    steeredTrials: 0,
+    faultFreeTrials: 0,
+  };
+  /** The faults that valid trials drew in vain. */
+  readonly #unusedFaults = new Set<string>();
   readonly #findings = new Map<string, CampaignFinding>();
   readonly #withoutVerdict = new Map<string, MissingVerdict>();
   readonly #exercised = new Map<string, Map<string, number>>();
@@ -61,7 +72,7 @@ export class Tally {
     if (line.crashedAtStartup === true) this.#counts.startupCrashes++;
     if (line.replaces !== undefined) this.#counts.steeredTrials++;
     if (reason !== undefined) this.#addWithoutVerdict(reason, line);
-    else if (violations.length === 0) this.#counts.validTrials++;
+    else if (violations.length === 0) this.#addValid(line);
     for (const [dimension, entries] of Object.entries(exercisedBy(line))) {
       const counts = this.#exercised.get(dimension) ?? new Map<string, number>();
       this.#exercised.set(dimension, counts);
@@ -84,6 +95,7 @@ export class Tally {
     });
     return {
       ...this.#counts,
+      ineffectiveFaults: [...this.#unusedFaults].filter((name) => !this.#exercised.get('faults')?.get(name)),
       findings: [...this.#findings.values()].sort(
         (a, b) =>
           Number(a.accepted !== undefined) - Number(b.accepted !== undefined) ||
@@ -92,6 +104,13 @@ export class Tally {
       withoutVerdict: [...this.#withoutVerdict.values()].sort((a, b) => b.trials - a.trials),
       exercised: Object.fromEntries(dimensions.filter(([, counts]) => Object.keys(counts).length > 0)),
     };
+  }
+
+  #addValid({ faults = [], unusedFaults = [] }: TrialLine): void {
+    this.#counts.validTrials++;
+    for (const name of unusedFaults) this.#unusedFaults.add(name);
+    if (faults.length > 0 && faults.every((name) => unusedFaults.includes(name)))
+      this.#counts.faultFreeTrials++;
   }
 
   #addWithoutVerdict(reason: string, line: TrialLine): void {
@@ -118,7 +137,7 @@ export class Tally {
       ...defined({
         accepted,
         expired: before?.expired ?? expired,
-        repeats: before?.repeats === true ? true : (line.repeats ?? before?.repeats),
+        ...rerunOf(before, line),
         firstMs: isFirst ? line.atMs : before.firstMs,
       }),
       first: isFirst ? example : before.first,
@@ -130,6 +149,12 @@ export class Tally {
 /** An entry may accept a signature only for some workloads or faults. Its other trials form a new finding. */
 function keyOf({ signature, accepted }: TrialViolation): string {
   return `${accepted === undefined ? 'new' : 'known'} ${signature}`;
+}
+
+/** One rerun that differed outweighs any number of identical ones. */
+function rerunOf(before: CampaignFinding | undefined, { repeats, seed }: TrialLine) {
+  const isNews = repeats !== undefined && (before?.repeats === undefined || (before.repeats && !repeats));
+  return isNews ? { repeats, rerunSeed: seed } : { repeats: before?.repeats, rerunSeed: before?.rerunSeed };
 }
 
 function isShorter({ operations = Infinity }: TrialLine, than: ExampleTrial): boolean {

@@ -43,10 +43,13 @@ export interface GateConfig extends Policy {
   readonly maxRecoveryMs?: number;
 }
 
-/** A configuration may have only a fuzz campaign. */
+/** A configuration may have only a fuzz campaign, or only expected violations. */
 export type ConfigFile =
   | GateConfig
-  | (Omit<GateConfig, 'tests'> & { readonly fuzz: FuzzConfig; readonly tests?: never });
+  | (WithoutTests & Required<Pick<GateConfig, 'fuzz'>>)
+  | (WithoutTests & Required<Pick<GateConfig, 'expectedViolations'>>);
+
+type WithoutTests = Omit<GateConfig, 'tests'> & { readonly tests?: never };
 
 const { name: _name, seed: _seed, out: _out, ...plain } = testConfigShape;
 
@@ -95,7 +98,7 @@ export function refuseMisshapenGate(config: ConfigFile): void {
   const { tests = {}, fuzz, expectedViolations = [], image } = config;
   if (image !== undefined) refuseWrongImage('image', image);
   if (fuzz !== undefined) refuseMisshapen('fuzz', fuzz, fuzzShape);
-  else if (Object.keys(tests).length === 0)
+  else if (Object.keys(tests).length === 0 && config.expectedViolations === undefined)
     throw new UsageError(
       "the configuration: tests is missing; write tests: { NAME: { workload: 'register' } }",
     );

@@ -4,6 +4,7 @@ import type { NamedViolation, Validity } from '../../../checkers/checker.ts';
 import { defined } from '../../core/defined.ts';
 import { groupBy } from '../../core/group-by.ts';
 import type { Conclusion } from '../../run/finished-run.ts';
+import { internalChecks, signatureIn } from '../../run/verdict/signatures.ts';
 
 /** One run of a test. A gate makes another attempt after a harness failure. */
 export interface Attempt {
@@ -92,9 +93,6 @@ export function signatureOf({ signature, shape = 'other' }: ViolationName): stri
   return signature ?? shape;
 }
 
-/** The checks whose violations are not wrong results returned to clients. */
-const internalChecks: readonly string[] = ['crashes', 'logs', 'liveness', 'invariants', 'assertions'];
-
 export function isWrongResult({ shape = 'other' }: ViolationName): boolean {
   return !internalChecks.includes(shape);
 }
@@ -135,16 +133,12 @@ export function violationsOf(
   ];
   if (found.length > 0 || validity !== 'invalid') return found;
   if (violations.length === 0) return [{ shape: name, sentence: summary }];
-  const prefix = signaturePrefixes[name] ?? '';
-  return violations.map((each) => ({ shape: name, signature: prefix + each.name, sentence: each.sentence }));
+  return violations.map((each) => ({
+    shape: name,
+    signature: signatureIn(name, each.name),
+    sentence: each.sentence,
+  }));
 }
-
-/** By check. The names of assertions have their own prefix. */
-const signaturePrefixes: Readonly<Record<string, string>> = {
-  crashes: 'crash: ',
-  logs: 'log: ',
-  invariants: 'invariant: ',
-};
 
 /** The first violation of each signature. */
 export function onePerSignature(

@@ -87,6 +87,16 @@ export function acceptanceOf(
   };
 }
 
+/** The signatures and kinds that these entries accept on this day. */
+export function acceptedNames(known: readonly ExpectedViolation[], day: string): readonly string[] {
+  const current = known.filter(({ until }) => day <= until);
+  return [
+    ...new Set(
+      current.flatMap(({ signature, kind }) => signature ?? kind?.replaceAll(' ', '-') ?? oldValues),
+    ),
+  ];
+}
+
 export function acceptanceNote({ until, reason }: ExpectedViolation): string {
   return `accepted until ${until}: ${reason}`;
 }

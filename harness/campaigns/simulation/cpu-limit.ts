@@ -2,24 +2,26 @@
 
 import { treeCpuMs } from '../../core/process/cpu-time.ts';
 
-const pollMs = 1_000;
+const [minPollMs, maxPollMs] = [1_000, 60_000];
 /** After the limit, the CPU time in which a trial must stop and save its history. */
 const graceMs = 15_000;
+const probeTimeoutMs = 300_000;
 const initialTimeoutMs = 120_000;
 const minTimeoutMs = 30_000;
 
-/** Stores differ a hundredfold in cost, so the default follows the trials that have finished. */
-export function defaultCpuTimeoutMs(finishedMs: readonly number[]): number {
-  if (finishedMs.length < 3) return initialTimeoutMs;
-  const median = finishedMs.toSorted((a, b) => a - b)[finishedMs.length >> 1] ?? 0;
+/** Stores differ a hundredfold in cost, so the default follows the runs that have finished. The first is a short probe. */
+export function defaultCpuTimeoutMs([probeMs, ...trialsMs]: readonly number[]): number {
+  if (probeMs === undefined) return probeTimeoutMs;
+  if (trialsMs.length < 3) return Math.max(initialTimeoutMs, 5 * probeMs);
+  const median = trialsMs.toSorted((a, b) => a - b)[trialsMs.length >> 1] ?? 0;
   return Math.max(minTimeoutMs, 5 * median);
 }
 
 export class CpuLimit implements Disposable {
-  usedMs = 0;
   readonly #timeoutMs: number;
   readonly #exceeded = new AbortController();
   #timer: NodeJS.Timeout | undefined;
+  #usedMs = (): number => 0;
 
   constructor(timeoutMs: number) {
     this.#timeoutMs = timeoutMs;
@@ -30,19 +32,36 @@ export class CpuLimit implements Disposable {
     return this.#exceeded.signal;
   }
 
+  /** The CPU time of the watched simulator. Once that has exited, the elapsed time, which is no less. */
+  usedMs(): number {
+    return this.#usedMs();
+  }
+
   /** `kill` ends a simulator that does not react to the signal. */
   readonly watch = (pid: number, kill: () => void): void => {
-    clearInterval(this.#timer);
+    clearTimeout(this.#timer);
     // A warm simulator has already used some.
-    const earlierMs = treeCpuMs(pid);
-    this.#timer = setInterval(() => {
-      this.usedMs = Math.max(this.usedMs, treeCpuMs(pid) - earlierMs);
-      if (this.usedMs > this.#timeoutMs) this.#exceeded.abort();
-      if (this.usedMs > this.#timeoutMs + graceMs) kill();
-    }, pollMs);
+    const [earlierMs, startedAt] = [treeCpuMs(pid), performance.now()];
+    this.#usedMs = () => {
+      const totalMs = treeCpuMs(pid);
+      return totalMs === 0 ? performance.now() - startedAt : totalMs - earlierMs;
+    };
+    // Reading /proc is expensive. A simulator uses one CPU, so it cannot reach the limit in less than the time that is left.
+    const checkAfter = (leftMs: number): void => {
+      this.#timer = setTimeout(
+        () => {
+          const overMs = treeCpuMs(pid) - earlierMs - this.#timeoutMs;
+          if (overMs > 0) this.#exceeded.abort();
+          if (overMs > graceMs) kill();
+          checkAfter(-overMs);
+        },
+        Math.min(maxPollMs, Math.max(minPollMs, leftMs)),
+      );
+    };
+    checkAfter(this.#timeoutMs);
   };
 
   [Symbol.dispose](): void {
-    clearInterval(this.#timer);
+    clearTimeout(this.#timer);
   }
 }

@@ -146,7 +146,10 @@ function matricesOf(
   loaded: LoadedConfig | undefined,
   { hasFindings, isFuzzing }: { readonly hasFindings: boolean; readonly isFuzzing: boolean },
 ): readonly Matrix[] {
-  if (loaded === undefined) {
+  if (
+    loaded === undefined ||
+    (Object.keys(loaded.config.tests).length === 0 && loaded.config.fuzz === undefined)
+  ) {
     const flags = isFuzzing ? testOnlyFlags(args) : givenTestFlags(args);
     const describesTests = args.names.length > 0 || flags.length > 0;
     // A project with findings has its own store, so testing the built-in register would prove nothing.

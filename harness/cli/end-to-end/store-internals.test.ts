@@ -1,7 +1,7 @@
 // Status samples, assertions inside a store, and `faultline fuzz --system`, from the command line.
 
 import { readFile, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { exitCodes } from '../../run/exit-codes.ts';
 import { type Workplace, workplace } from './compiled-tool.fixture.ts';
@@ -95,6 +95,36 @@ describe.skipIf(!canSimulate)('the internals of a store', { timeout: 600_000 }, 
     expect(trial.simulatedMs).toBeLessThan(10_000);
     expect(stderr).toContain('assertions: 0 of 2 exercised; never: ');
     expect(exitCode).toBe(exitCodes.violation);
+  });
+
+  it('end a run with --fail-fast at the first violation that is not known', async () => {
+    const test = ['test', 'register', '--env', 'sim', ...store, '--settings', 'mode=broken'];
+    const flags = '--nemesis none --time-limit 10m --rate 20 --fail-fast --json --continue-after'.split(' ');
+    const endOf = async (known: string) => {
+      await place.start(...test, ...flags, known);
+      return JSON.parse(await readFile(join(place.path, 'faultline-runs/latest/run.json'), 'utf8'))
+        .endedEarly;
+    };
+    expect(await endOf('invariants')).toContain('failed the assertion');
+    expect(await endOf('assertion:the-log-is-whole')).toContain('commit index decreased');
+  });
+
+  it('restart a node after an accepted crash, which is one finding although a forbidden line matches it', async () => {
+    await writeFile(
+      join(place.path, 'strict.mjs'),
+      adapter.replace('read:', "neverLogged: ['panic'], read:"),
+    );
+    const known = { signature: 'crash: panic: no snapshot', reason: 'ticket 1', until: '2999-01-01' };
+    await writeFile(join(place.path, 'known.json'), JSON.stringify({ expectedViolations: [known] }));
+    const flags =
+      '--nodes 1 --nemesis none --settings mode=crash --seeds 1 --config known.json --corpus known --json';
+    const { stdout, exitCode } = await place.start('fuzz', '--system', './strict.mjs', ...flags.split(' '));
+    const { violations, kept } = JSON.parse(stdout);
+    expect(violations).toMatchObject([{ signature: known.signature, accepted: expect.any(String) }]);
+    const run = JSON.parse(await readFile(resolve(place.path, kept, 'run.json'), 'utf8'));
+    expect(run.completed).toBe(true);
+    expect(run.unexpectedExits.length).toBeGreaterThan(1);
+    expect(exitCode).toBe(exitCodes.valid);
   });
 
   it('leave a fuzz trial without a verdict at its CPU limit', async () => {

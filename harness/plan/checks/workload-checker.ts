@@ -7,7 +7,10 @@ import { makeLiveChecker } from '../../../checkers/online/make-live-checker.ts';
 import { type BuiltInChecker, builtInChecker, type CheckerSpec } from '../../../checkers/registry.ts';
 import { allWorkloads, smallestSize } from '../../../workloads/registry.ts';
 import { UsageError } from '../../core/errors.ts';
+import type { System } from '../../core/system.ts';
 import { entryNamed } from '../../core/unknown-name.ts';
+import { hasInternalChecks } from '../../run/observers/watch-internals.ts';
+import { namesWrongResult } from '../../run/verdict/signatures.ts';
 import type { Workload } from '../../run/workload.ts';
 import { separated } from '../flags/flag-values.ts';
 import { customChecker, pinned } from '../user-files/custom-checker.ts';
@@ -32,10 +35,20 @@ export function workloadSpec(name: string, allow: string | undefined): BuiltInCh
   return allowing(spec, allow === undefined ? undefined : separated(allow)) as BuiltInChecker;
 }
 
-/** Checks during the run. Throws UsageError if the checker of the workload needs the whole history. */
-export function liveCheckerOf({ name, model = '' }: Workload, spec: CheckerSpec | undefined): LiveChecker {
+/**
+ * Checks operations during the run. Undefined if only the system's status, assertions and logs can end it early. Throws
+ * UsageError if nothing can.
+ */
+export function liveCheckerOf(
+  { name, model = '' }: Workload,
+  spec: CheckerSpec | undefined,
+  system: System,
+  known: readonly string[] = [],
+): LiveChecker | undefined {
+  // A live checker sees nothing after its first violation.
+  if (known.some(namesWrongResult)) return undefined;
   const found = makeLiveChecker(spec ?? { checker: 'linearizable', model });
-  if (found !== undefined) return found;
+  if (found !== undefined || hasInternalChecks(system)) return found;
   if (spec === undefined || spec.checker === 'linearizable')
     return refuseModel(`--fail-fast: the workload ${name}`, modelOfSpec(spec) ?? model);
   throw new UsageError(`--fail-fast: the checker of the workload ${name} needs the whole history`);

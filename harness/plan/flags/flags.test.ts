@@ -137,8 +137,10 @@ const flags: Readonly<
   ],
   'stop-keys': ['--stop-keys k1@5ms', { stopped: { keys: new Map([['k1', 5]]) } }],
   reseed: ['--env sim --system etcd --reseed 7@1s', { reseeds: [{ seed: 7, atMs: 1_000 }] }],
+  overtime: ['--overtime 2s', { overtimeMs: 2_000 }],
+  'continue-after': ['--continue-after ["a,b"]', { continueAfter: ['a,b'] }],
   'stop-on-crash': ['--stop-on-crash', { stopOnCrash: true }],
-  'fail-fast': ['--fail-fast', { failFast: expect.anything() }],
+  'fail-fast': ['--fail-fast', { failFast: true, liveChecker: expect.anything() }],
   consistency: [
     '--consistency sequential',
     { summary: { checker: { checker: 'consistency', level: 'sequential' } } },

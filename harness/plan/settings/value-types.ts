@@ -1,5 +1,6 @@
 // The types of settings: how a value is parsed from a flag, printed as a flag, and validated.
 
+import { parseJson } from '../../../checkers/json.ts';
 import { parseEngineHost } from '../../../docker/engine/engine-host.ts';
 import { UsageError } from '../../core/errors.ts';
 import { unknownName } from '../../core/unknown-name.ts';
@@ -74,6 +75,18 @@ export const keywords: ValueType<readonly string[], 'text'> = {
   placeholder: 'A,B',
   parse: separated,
   format: (names) => names.join(','),
+};
+
+/** Texts that may contain commas, as a JSON array. Any other text is a single entry. */
+export const sentences: ValueType<readonly string[], 'text'> = {
+  ...keywords,
+  placeholder: 'JSON',
+  parse(text, { flag }) {
+    const entries = text.trimStart().startsWith('[') ? parseJson(text) : [text];
+    if (Array.isArray(entries) && entries.every((entry) => typeof entry === 'string')) return entries;
+    throw new UsageError(`--${flag}: expected a JSON array of strings, such as ["a","b"]`);
+  },
+  format: (entries) => (entries.length === 0 ? '' : JSON.stringify(entries)),
 };
 
 export const faultList: ValueType<readonly string[], 'text'> = {

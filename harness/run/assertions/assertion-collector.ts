@@ -54,6 +54,14 @@ export class AssertionCollector {
     }
   }
 
+  /** The assertions so far, of the nodes on which a visit has found any. */
+  async peek(): Promise<readonly Assertion[]> {
+    const outputs = new Map<string, string>();
+    for (const [node, { hasFiles }] of this.#visits)
+      if (hasFiles) outputs.set(node.name, (await this.#read?.(node).catch(() => '')) ?? '');
+    return collectAssertions(outputs).assertions;
+  }
+
   async collect(): Promise<CollectedAssertions> {
     const unreadable: string[] = [];
     const read = async ([node, { pending }]: readonly [Node, Visits]): Promise<readonly [string, string]> => {

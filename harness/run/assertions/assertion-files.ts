@@ -1,8 +1,7 @@
 // The files to which the Antithesis SDKs write assertions. Some SDKs truncate the file on load, so each process start gets
 // its own, and a file is renamed once it exists: its writer keeps it open, and a child process that loads the SDK creates another.
 
-import { readdirSync, renameSync } from 'node:fs';
-import { readdir, readFile } from 'node:fs/promises';
+import { readdirSync, readFileSync, renameSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Node } from '../../core/environment.ts';
 
@@ -25,9 +24,10 @@ export async function readAssertionOutput(node: Place): Promise<string> {
     const script = `for file in ${containerDirectory(node)}/${prefix}*; do [ ! -e "$file" ] || { cat "$file"; echo; }; done`;
     return (await node.run?.({ argv: ['sh', '-c', script] })) ?? '';
   }
-  const names = (await readdir(directory)).filter((name) => name.startsWith(prefix));
+  // Synchronous, so that it takes no part in the scheduling of a simulated run.
+  const names = readdirSync(directory).filter((name) => name.startsWith(prefix));
   names.sort(new Intl.Collator('en', { numeric: true }).compare);
-  return (await Promise.all(names.map((name) => readFile(join(directory, name), 'utf8')))).join('\n');
+  return names.map((name) => readFileSync(join(directory, name), 'utf8')).join('\n');
 }
 
 /** Renames the node's new files by appending `suffix`. Resolves to whether the node has any assertion file. */
@@ -38,7 +38,6 @@ export async function setAssertionFilesAside(node: Place, suffix: number): Promi
     const script = `for file in ${files}.jsonl; do [ ! -e "$file" ] || mv "$file" "$file.${suffix}"; done; echo ${files}`;
     return (await node.run?.({ argv: ['sh', '-c', script] }))?.includes('*') === false;
   }
-  // Synchronous, so that it takes no part in the scheduling of a simulated run.
   const names = readdirSync(directory).filter((name) => name.startsWith(prefix));
   for (const name of names.filter((each) => each.endsWith('.jsonl')))
     renameSync(join(directory, name), join(directory, `${name}.${suffix}`));

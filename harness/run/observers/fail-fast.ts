@@ -2,7 +2,7 @@
 // check of the same history.
 
 import type { Op } from '../../../checkers/history/operation.ts';
-import type { LiveChecker } from '../../../checkers/online/live-checker.ts';
+import type { LiveChecker, OnlineVerdict } from '../../../checkers/online/live-checker.ts';
 
 export interface FailFast {
   /** Aborts at the first violation. */
@@ -11,21 +11,26 @@ export interface FailFast {
   found(): string | undefined;
   /** Never throws: if the checker fails, it stops and the run continues. */
   watch(op: Op): void;
+  /** Stops the run for a violation that another check found. */
+  stop(sentence: string): void;
 }
 
-export function failFast(checker: LiveChecker, note: (text: string) => void): FailFast {
+export function failFast(checker: LiveChecker | undefined, note: (text: string) => void): FailFast {
   const end = new AbortController();
   let found: string | undefined;
   let isBroken = false;
   let isUnknown = false;
 
-  function readVerdict(): void {
-    const { validity, sentence } = checker.verdict();
+  function readVerdict({ validity, sentence }: OnlineVerdict): void {
     if (validity === 'unknown' && !isUnknown) {
       isUnknown = true;
       note(`--fail-fast: ${sentence}`);
     }
-    if (validity !== 'invalid') return;
+    if (validity === 'invalid') stop(sentence);
+  }
+
+  function stop(sentence: string): void {
+    if (found !== undefined) return;
     found = sentence;
     note(`--fail-fast is stopping the run: ${sentence}`);
     end.abort();
@@ -34,11 +39,12 @@ export function failFast(checker: LiveChecker, note: (text: string) => void): Fa
   return {
     signal: end.signal,
     found: () => found,
+    stop,
     watch(op) {
-      if (isBroken || found !== undefined) return;
+      if (checker === undefined || isBroken || found !== undefined) return;
       try {
         checker.append(op);
-        readVerdict();
+        readVerdict(checker.verdict());
       } catch (error) {
         isBroken = true;
         note(`--fail-fast stopped working: ${error instanceof Error ? error.message : String(error)}`);

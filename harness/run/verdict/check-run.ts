@@ -13,6 +13,7 @@ import type { FaultBand } from '../nemesis/nemesis.ts';
 import { invariantChecker, invariants } from '../status/invariant-checker.ts';
 import type { StatusLine } from '../status/status-file.ts';
 import { type CostLimits, withCosts } from './costs.ts';
+import { isOfCrash } from './crash-lines.ts';
 import { crashChecker } from './crashes.ts';
 import { type ForbiddenLine, forbiddenLineChecker } from './forbidden-lines.ts';
 
@@ -50,8 +51,9 @@ function partName({ name }: Checker): string {
 }
 
 export async function checkRun(history: History, checks: RunChecks, budget: Budget): Promise<CheckResult> {
-  const { checker, besides = [], exits, forbiddenLines, statusLines, assertions, allow = [] } = checks;
+  const { checker, besides = [], exits, statusLines, assertions, allow = [] } = checks;
   const nodes = nodesOf(history, checks);
+  const forbiddenLines = linesBesideCrashes(checks);
   const stall = livenessResult(history, allow.includes(liveness)) ?? unrecoveredNodesResult(history);
   const checked = await compose({
     ...Object.fromEntries([checker, ...besides].map((each) => [partName(each), each])),
@@ -67,8 +69,23 @@ export async function checkRun(history: History, checks: RunChecks, budget: Budg
   return checks.isBrief === true ? result : withConsistency(result, history, checks, budget);
 }
 
+/** Undefined if there is nothing to say about the logs that the crash check does not say. */
+function linesBesideCrashes({ forbiddenLines, exits }: RunChecks): readonly ForbiddenLine[] | undefined {
+  const others = forbiddenLines?.filter((line) => !isOfCrash(line, exits));
+  return others?.length === 0 && forbiddenLines?.length !== 0 ? undefined : others;
+}
+
 /** The node names that a crash or a forbidden line may mention. */
-function nodesOf(history: History, { exits, forbiddenLines = [] }: RunChecks): readonly string[] {
+export function nodesOf(
+  history: History,
+  {
+    exits,
+    forbiddenLines = [],
+  }: {
+    readonly exits: readonly { readonly node: string }[];
+    readonly forbiddenLines?: readonly ForbiddenLine[];
+  },
+): readonly string[] {
   const nodes = new Set([...exits, ...forbiddenLines].map(({ node }) => node));
   if (nodes.size > 0)
     for (let index = 0; index < history.length; index++) nodes.add(history.node(index) ?? '');

@@ -56,6 +56,12 @@ test.each([
     'INVALID: 1 finding in 2 trials; missing shard 2',
   ],
   [
+    'a second copy of a shard that found a violation',
+    [shard(1), shard(2), text(first(2), invalidTrial(4, 'stale-read', { totalTrials: 2 }))],
+    exitCodes.violation,
+    'INVALID: 1 finding in 5 trials; 2.jsonl is the same shard',
+  ],
+  [
     'another campaign',
     [shard(1), shard(2, { id: 'other' })],
     exitCodes.usage,

@@ -3,6 +3,7 @@
 import { existsSync } from 'node:fs';
 import { mkdir, open } from 'node:fs/promises';
 import { join } from 'node:path';
+import { defined } from '../../../core/defined.ts';
 import { realPathIn } from '../../../run/run-directory/file-in-directory.ts';
 import { type Campaign, campaignFormat, concludeCampaign, examplesOf } from '../campaign.ts';
 import { copyRun, runNamer, trialsFile, writeCampaign } from '../campaign-directory.ts';
@@ -53,6 +54,8 @@ export async function mergeCampaigns(shards: readonly ShardResult[], directory: 
   await collectRuns(new Set(examplesOf(totals).flatMap(({ run }) => run ?? [])), sources, directory);
   const unverified = shards.filter((each) => each.plan === undefined && each.incompleteReason === undefined);
   const functions = mergeCoverage(shards.flatMap((each) => each.campaign?.functions ?? []));
+  const timings = shards.flatMap((each) => each.campaign?.timing ?? []);
+  const isScaledAlike = new Set(timings.map((timing) => JSON.stringify(timing))).size <= 1;
   const campaign = concludeCampaign({
     format: campaignFormat,
     startedAt: new Date().toISOString(),
@@ -61,12 +64,16 @@ export async function mergeCampaigns(shards: readonly ShardResult[], directory: 
     missing: [...whatIsMissing(shards)],
     notes: [
       ...new Set(shards.flatMap((each) => each.campaign?.notes ?? [])),
+      ...(isScaledAlike
+        ? []
+        : ['the shards measured different timings, so each scaled its trials to its own']),
       ...unverified.map(
         ({ path }) => `${path} is from an earlier version, so its completeness cannot be verified`,
       ),
     ],
     elapsedMs,
     ...totals,
+    ...defined({ timing: timings[0] }),
     ...(functions.length > 0 && { functions }),
   });
   writeCampaign(directory, campaign);

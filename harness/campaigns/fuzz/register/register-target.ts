@@ -36,8 +36,10 @@ export async function registerTarget(plan: FuzzPlan): Promise<FuzzTarget> {
     system: 'register',
     space: { faults: faultsToDraw(mutant), workloads: ['register', 'list'] },
     notes: [],
-    corpus: saved.map(({ trial, scenario }) => planned({ trial, scenario })),
-    draw: (seed) => planned({ trial: drawTrial(seed, mutant) }),
+    start: async () => ({
+      corpus: saved.map(({ trial, scenario }) => planned({ trial, scenario })),
+      draw: (seed) => planned({ trial: drawTrial(seed, mutant) }),
+    }),
     [Symbol.asyncDispose]: () => runner[Symbol.asyncDispose](),
   };
 }

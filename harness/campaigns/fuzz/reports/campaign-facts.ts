@@ -2,9 +2,12 @@
 
 import { join } from 'node:path';
 import { plural } from '../../../../checkers/plural.ts';
+import { durationText } from '../../../../reports/text/time-text.ts';
 import { traitsOf } from '../../../core/environment-traits.ts';
 import { shellWords } from '../../../core/process/shell-words.ts';
+import { nanosPerMs } from '../../../core/time/clock.ts';
 import type { Campaign, CampaignFinding, ExampleTrial } from '../campaign.ts';
+import type { SystemTiming } from '../system-timing.ts';
 
 /** How long the suggested `expectedViolations` entry lasts. */
 const acceptedDays = 30;
@@ -31,10 +34,11 @@ export function occurrenceText({ trials, first, shortest }: CampaignFinding, cam
 
 /** Whether the finding can be replayed, and whether it is accepted. */
 export function findingRemarks(
-  { repeats, accepted, expired }: CampaignFinding,
+  { repeats, rerunSeed, accepted, expired }: CampaignFinding,
   { plan }: Campaign,
 ): readonly string[] {
-  const rerun = repeats === true ? 'a rerun of its seed was identical' : 'a rerun of its seed differed';
+  const seed = rerunSeed === undefined ? 'one of its seeds' : `seed ${rerunSeed}`;
+  const rerun = `a rerun of ${seed} ${repeats === true ? 'was identical' : 'differed'}`;
   return [
     traitsOf(plan.environment).isDeterministic
       ? undefined
@@ -93,7 +97,7 @@ export function dimensionsOf({ exercised }: Campaign): readonly Dimension[] {
 }
 
 /** `faults: 5 of 7 exercised; never: clock, reset`. */
-export function dimensionText({ name, exercised, never }: Dimension): string {
+function dimensionText({ name, exercised, never }: Dimension): string {
   if (name === 'images') return `image: ${[...exercised.map(([image]) => image), ...never].join(', ')}`;
   const maxNamed = 10;
   const more = never.length > maxNamed ? ` and ${never.length - maxNamed} more` : '';
@@ -101,12 +105,50 @@ export function dimensionText({ name, exercised, never }: Dimension): string {
   return `${name}: ${exercised.length} of ${exercised.length + never.length} exercised${missing}`;
 }
 
-export function notesOf({ notes, trials, startupCrashes, steeredTrials }: Campaign): readonly string[] {
+/** Each measured figure with its label. */
+export function timingFigures({
+  startMs,
+  latencyMs,
+  failoverMs,
+  recoveryMs,
+}: SystemTiming): readonly (readonly [string, string])[] {
+  const figures = { start: startMs, operation: latencyMs, failover: failoverMs, recovery: recoveryMs };
+  return Object.entries(figures).map(([label, ms]) => [
+    label,
+    ms === undefined ? 'none seen' : durationText(ms * nanosPerMs),
+  ]);
+}
+
+/** `trials are scaled to: start 2 s, operation 5 ms, failover 1.5 s, recovery 1 s`. */
+export function timingText(timing: SystemTiming): string {
+  return `trials are scaled to: ${timingFigures(timing)
+    .map((figure) => figure.join(' '))
+    .join(', ')}`;
+}
+
+/** What was exercised, and what the trials were scaled to. */
+export function scopeLines(campaign: Campaign): readonly string[] {
+  return [
+    ...dimensionsOf(campaign).map(dimensionText),
+    ...(campaign.timing ? [timingText(campaign.timing)] : []),
+  ];
+}
+
+export function notesOf({
+  notes,
+  trials,
+  startupCrashes,
+  steeredTrials,
+  ineffectiveFaults = [],
+}: Campaign): readonly string[] {
   const neverStarted = "the store crashed during startup in every trial; check the adapter's start command";
   const steered = `${plural(steeredTrials, 'trial')} got another seed, to avoid tests that keep hitting a finding`;
   return [
     ...notes,
     ...(trials > 0 && startupCrashes === trials ? [neverStarted] : []),
+    ...(ineffectiveFaults.length > 0
+      ? [`drawn, but never took effect: ${ineffectiveFaults.join(', ')}`]
+      : []),
     ...(steeredTrials > 0 ? [steered] : []),
   ];
 }

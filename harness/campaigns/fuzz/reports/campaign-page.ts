@@ -27,6 +27,7 @@ import {
   shownTrial,
   subjectText,
   testText,
+  timingFigures,
 } from './campaign-facts.ts';
 import { coverageSection, coverageStyle } from './coverage-section.ts';
 import { discoveryPicture } from './discovery-picture.ts';
@@ -62,6 +63,7 @@ export function campaignPage(campaign: Campaign, directory: string): string {
     { id: 'known', title: 'Known findings', body: () => findingList(known, campaign, place) },
     { id: 'no-verdict', title: 'Trials without a verdict', body: () => reasonTable(campaign, place) },
     { id: 'exercised', title: 'What was exercised', body: () => exercised(campaign) },
+    { id: 'timing', title: 'Measured timing', body: () => timingSection(campaign) },
     { id: 'functions', title: 'Function coverage', body: () => coverageSection(campaign) },
     { id: 'over-time', title: 'Findings over time', body: () => discoveryPicture(campaign) },
   ].flatMap((section) => renderSection(section)?.markup ?? []);
@@ -178,13 +180,23 @@ function exercised(campaign: Campaign): Html | undefined {
   return html`<p class="quiet">The numbers count trials that reached a verdict.</p>${dimensions.map(dimensionList)}`;
 }
 
+function timingSection({ timing }: Campaign): Html | undefined {
+  if (timing === undefined) return undefined;
+  return html`<p class="quiet">A short run measured these, rounded up. The length of trials and faults, the rates and the timeouts are multiples of them.</p>
+${factList(timingFigures(timing).map(([label, text]) => [capitalized(label), text]))}`;
+}
+
+function capitalized(text: string): string {
+  return text.charAt(0).toUpperCase() + text.slice(1);
+}
+
 function dimensionList({ name, exercised: counts, never }: Dimension): Html {
   const maxItems = 300;
   const list = (kind: string, items: readonly (readonly [string, string])[]): Html | undefined =>
     items.length === 0
       ? undefined
       : html`<ul class="${kind}">${items.slice(0, maxItems).map(([item, count]) => html`<li>${prose(shortened(item, 200))} <small>${count}</small></li>`)}${items.length > maxItems ? html`<li>${items.length - maxItems} more in campaign.json</li>` : undefined}</ul>`;
-  return html`<h3>${name.charAt(0).toUpperCase()}${name.slice(1)}: ${counts.length} of ${counts.length + never.length}</h3>
+  return html`<h3>${capitalized(name)}: ${counts.length} of ${counts.length + never.length}</h3>
 ${list(
   'counts',
   counts.map(([item, trials]) => [item, countText(trials)]),

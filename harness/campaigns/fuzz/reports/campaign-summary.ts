@@ -11,12 +11,11 @@ import { shortened } from '../../../../reports/text/safe-text.ts';
 import type { Campaign } from '../campaign.ts';
 import {
   acceptingEntry,
-  dimensionsOf,
-  dimensionText,
   findingCommands,
   findingRemarks,
   notesOf,
   occurrenceText,
+  scopeLines,
   shownTrial,
   subjectText,
 } from './campaign-facts.ts';
@@ -64,7 +63,7 @@ export function campaignParagraphs(campaign: Campaign, directory: string): reado
     ),
     ...list('What was fuzzed', [
       subjectText(campaign),
-      ...dimensionsOf(campaign).map(dimensionText),
+      ...scopeLines(campaign),
       ...coverageLines(campaign),
       ...notesOf(campaign),
     ]),

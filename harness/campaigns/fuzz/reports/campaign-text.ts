@@ -6,12 +6,11 @@ import { safeLine, shortened, singleLine } from '../../../../reports/text/safe-t
 import { wrappedText } from '../../../../reports/text/wrap-text.ts';
 import { type Campaign, type CampaignFinding } from '../campaign.ts';
 import {
-  dimensionsOf,
-  dimensionText,
   findingCommands,
   findingRemarks,
   notesOf,
   occurrenceText,
+  scopeLines,
   shownTrial,
 } from './campaign-facts.ts';
 import { coverageLines } from './coverage-facts.ts';
@@ -44,9 +43,7 @@ export function campaignDetails(campaign: Campaign, directory: string): readonly
       ? [`${plural(findings.length - maxShown, 'more finding')} in the report.`]
       : [],
     reasons.length === 0 ? [] : ['Without a verdict:', ...reasons],
-    [...dimensionsOf(campaign).map(dimensionText), ...coverageLines(campaign)].map((line) =>
-      wrappedText(safeLine(line), width),
-    ),
+    [...scopeLines(campaign), ...coverageLines(campaign)].map((line) => wrappedText(safeLine(line), width)),
     notesOf(campaign).map((note) => wrappedText(`Note: ${safeLine(note)}`, width)),
   ];
   return paragraphs.flatMap((lines) => (lines.length === 0 ? [] : ['', ...lines]));

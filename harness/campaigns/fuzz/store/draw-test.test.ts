@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { withDefaults } from '../../../plan/config/test-config.ts';
 import { configFromArgv, toArgv } from '../../../plan/flags/config-command.ts';
 import { drawTest } from './draw-test.ts';
 import { faultOf, type StoreSearch } from './search-space.ts';
@@ -68,13 +69,36 @@ describe('the test of a seed', () => {
     expect([...new Set(skipped)].toSorted()).toEqual(['', 'compact', 'watch', 'watch,compact']);
   });
 
-  it('keeps connections in some tests, but never with transactions or if the adapter cannot', () => {
+  it('keeps connections in some tests, also with transactions, unless the adapter cannot', () => {
     const share = (more: object) =>
       commandsOf({ ...search, ...more }).filter((command) => command.includes('--keep-connections')).length /
       seeds.length;
-    expect(share({ canKeepConnections: true })).toBeCloseTo(1 / 3, 0.5);
-    expect(share({ canKeepConnections: true, workloads: [{ name: 'append' }] })).toBe(0);
+    expect(share({ canKeepConnections: true, workloads: [{ name: 'append' }] })).toBeCloseTo(1 / 3, 0.5);
     expect(share({})).toBe(0);
+  });
+
+  it.each([200, 2_000, 30_000])('fits a store whose failover takes %i ms', (failoverMs) => {
+    const timing = {
+      startMs: 2 * failoverMs,
+      latencyMs: failoverMs / 50,
+      failoverMs,
+      recoveryMs: failoverMs,
+    };
+    const tests = seeds.map((seed) => drawTest({ ...search, timing }, seed));
+    const outlasting = tests.filter(({ nemesisIntervalMs = 0 }) => nemesisIntervalMs > failoverMs);
+    expect(outlasting.length).toBeGreaterThan(0.6 * tests.length);
+    const [median] = tests
+      .map(({ nemesisIntervalMs = 0 }) => nemesisIntervalMs)
+      .sort((a, b) => a - b)
+      .slice(100);
+    expect(median).toBeLessThan(4 * failoverMs);
+    for (const test of tests.map(withDefaults)) {
+      expect(test.timeLimitMs).toBeGreaterThan(2 * (test.nemesisIntervalMs ?? Infinity));
+      expect(test.opTimeoutMs).toBeGreaterThan(2 * timing.latencyMs);
+      expect(Math.min(test.overtimeMs, test.startTimeoutMs, test.recoveryTimeoutMs)).toBeGreaterThan(
+        2 * timing.startMs,
+      );
+    }
   });
 
   it('has every workload and every value of a setting, and kills all nodes in some tests', () => {

@@ -2,6 +2,7 @@
 
 import type { SavedConfig } from '../../../plan/config/saved-config.ts';
 import type { FuzzOptions } from '../fuzz-options.ts';
+import type { SystemTiming } from '../system-timing.ts';
 
 export type SearchOptions = FuzzOptions & { readonly system: string; readonly environment: string };
 
@@ -15,7 +16,7 @@ export interface SearchedWorkload {
   readonly skippableCalls?: readonly string[];
   /** The calls that every test leaves out. */
   readonly skippedCalls?: readonly string[];
-  /** The workload can be checked during the run. */
+  /** Its tests can use `--fail-fast`. */
   readonly endsEarly?: boolean;
 }
 
@@ -38,6 +39,10 @@ export interface StoreSearch {
   readonly canFollowLeader?: boolean;
   /** The store supports `--keep-connections`. */
   readonly canKeepConnections?: boolean;
+  /** Absent until the store has been measured, and if that failed. */
+  readonly timing?: SystemTiming;
+  /** Multiplies the length of trials. */
+  readonly stretch?: number;
 }
 
 /** A test whose seed is set. */

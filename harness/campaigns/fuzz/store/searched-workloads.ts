@@ -8,6 +8,7 @@ import type { System } from '../../../core/system.ts';
 import { planConfig } from '../../../plan/plan-config.ts';
 import { servedObjects } from '../../../plan/refuse-impossible.ts';
 import { skippableCalls } from '../../../plan/skip-calls.ts';
+import { hasInternalChecks } from '../../../run/observers/watch-internals.ts';
 import { drawTest } from './draw-test.ts';
 import type { SearchedWorkload, SearchOptions, StoreSearch } from './search-space.ts';
 
@@ -67,6 +68,8 @@ async function inspectWorkload(
     calls: calls.length,
     skippableCalls: skippable,
     skippedCalls,
-    endsEarly: summary.checker !== undefined && makeLiveChecker(summary.checker) !== undefined,
+    endsEarly:
+      hasInternalChecks(system) ||
+      (summary.checker !== undefined && makeLiveChecker(summary.checker) !== undefined),
   };
 }

@@ -10,12 +10,16 @@ import { saveCalls } from '../../simulation/saved-calls.ts';
 import { simulateStore } from '../../simulation/simulate-store.ts';
 import { WarmRuns } from '../../simulation/warm-runs.ts';
 import { parseCoverage } from '../coverage/function-coverage.ts';
+import { probeSeed } from './probe.ts';
 import type { TrialConfig } from './search-space.ts';
 import type { Execution, TrialExecutor } from './store-trial.ts';
 
+/** Until a trial needs a cold rerun anyway, this many may go without one. */
+const maxUncheckedTrials = 20;
+
 export class SimulatedTrials implements TrialExecutor {
   readonly #maxCpuMs: number | undefined;
-  readonly #warm = new WarmRuns();
+  readonly #warm = new WarmRuns(maxUncheckedTrials);
   readonly #finishedCpuMs: number[] = [];
   /** The signatures that have been reproduced. A rerun costs a trial, so each gets only one. */
   readonly #repeated = new Set<string>();
@@ -25,7 +29,7 @@ export class SimulatedTrials implements TrialExecutor {
     this.#maxCpuMs = maxCpuMs;
   }
 
-  async run(_config: TrialConfig, plan: TestPlan, scratch: string, signal: AbortSignal): Promise<Execution> {
+  async run({ seed }: TrialConfig, plan: TestPlan, scratch: string, signal: AbortSignal): Promise<Execution> {
     const maxCpuMs = this.#maxCpuMs ?? defaultCpuTimeoutMs(this.#finishedCpuMs);
     let lastLine = '';
     const simulation = {
@@ -33,21 +37,24 @@ export class SimulatedTrials implements TrialExecutor {
       directory: process.cwd(),
       onLine: (line: string) => void (lastLine = line),
     };
+    const trace = join(scratch, 'calls.txt');
     using limit = new CpuLimit(maxCpuMs);
     const {
       folder: directory,
       exitCode,
       facts,
       coverage,
+      isRepeated,
     } = await this.#warm.simulate({
       ...simulation,
       out: scratch,
+      trace,
       recordsCoverage: true,
       signal: AbortSignal.any([signal, limit.signal]),
       onSpawn: limit.watch,
     });
     const isOverLimit = limit.signal.aborted;
-    if (!isOverLimit) this.#finishedCpuMs.push(limit.usedMs);
+    if (!isOverLimit) this.#finishedCpuMs.push(limit.usedMs());
     const stopped = `stopped at the CPU limit of ${formatDurationMs(maxCpuMs)}; raise it with --trial-cpu`;
     if (directory === undefined)
       throw new EnvironmentError(
@@ -56,18 +63,23 @@ export class SimulatedTrials implements TrialExecutor {
     const repeat = async (signatures: readonly string[]): Promise<boolean | undefined> => {
       if (isOverLimit || signal.aborted || facts === undefined) return undefined;
       if (signatures.every((signature) => this.#repeated.has(signature))) return undefined;
-      const trace = join(scratch, 'calls.txt');
-      // An error in the rerun must not hide the violation.
-      const again = await simulateStore({ ...simulation, signal, out: join(scratch, 'again'), trace }).catch(
-        () => undefined,
-      );
-      if (again?.facts?.hash !== facts.hash) {
+      if (isRepeated !== true) {
+        // An error in the rerun must not hide the violation.
+        const again = await simulateStore({
+          ...simulation,
+          signal,
+          out: join(scratch, 'again'),
+          trace,
+        }).catch(() => undefined);
         if (signal.aborted || again === undefined) return undefined;
-        this.#warm.distrust();
-        return false;
+        if (again.facts?.hash !== facts.hash) {
+          this.#warm.distrust();
+          return false;
+        }
       }
       await saveCalls(trace, directory);
-      for (const signature of signatures) this.#repeated.add(signature);
+      // A drawn trial takes the probe's place in the report.
+      if (seed !== probeSeed) for (const signature of signatures) this.#repeated.add(signature);
       return true;
     };
     return {

@@ -1,13 +1,17 @@
 // Fuzzes any store, in the simulator or in real time. Each trial is a whole test, and the corpus holds run directories.
 
+import { defined } from '../../../core/defined.ts';
 import type { System } from '../../../core/system.ts';
 import { planConfig } from '../../../plan/plan-config.ts';
 import { flagsFromConfig } from '../../../plan/settings/config-flags.ts';
+import { isWrongResult } from '../../runner/attempt.ts';
+import { acceptedNames, type ExpectedViolation, isAbout, today } from '../../runner/expected-violations.ts';
 import type { FuzzPlan } from '../fuzz-plan.ts';
 import type { FinishedTrial, FuzzTarget, PlannedTrial } from '../fuzz-target.ts';
 import { drawTest } from './draw-test.ts';
 import { keptTests } from './kept-seeds.ts';
-import type { SearchOptions, StoreSearch, TrialConfig } from './search-space.ts';
+import { measureStore } from './measure-store.ts';
+import { faultOf, type SearchOptions, type StoreSearch, type TrialConfig } from './search-space.ts';
 import { SimulatedTrials } from './simulated-trials.ts';
 import { storeSearch } from './store-search.ts';
 import { runStoreTrial, type StoreTrial } from './store-trial.ts';
@@ -17,16 +21,18 @@ import { WorkerTrials } from './worker-trials.ts';
 export async function storeTarget(
   options: SearchOptions,
   plan: FuzzPlan,
-  hasKnownFindings: boolean,
+  expected: readonly ExpectedViolation[],
 ): Promise<FuzzTarget> {
   let search = await storeSearch(options);
-  // A trial must not stop at a known violation, or it would hide those after it.
-  if (hasKnownFindings)
-    search = { ...search, workloads: search.workloads.map((each) => ({ ...each, endsEarly: false })) };
   const { plan: first } = await planConfig(drawTest(search, 1));
+  const system = first.summary.system.name;
   const isSimulated = first.environment.simulatesController === true;
   const executor = isSimulated ? new SimulatedTrials(plan.maxCpuMs) : new WorkerTrials();
   const notes = (search.leftOut ?? []).map((reason) => `skipped the workload ${reason}`);
+  /** The signatures of the crashes, invariants and assertions that an open-ended campaign has found. */
+  const found = new Set<string>();
+  const run = (test: TrialConfig, signal: AbortSignal): Promise<StoreTrial> =>
+    runStoreTrial(continuingAfterKnown(test, system, expected, found), executor, plan.corpus, signal);
   /** Some faults turn out to be impossible only once the environment is up. Unless the user named them, they are dropped. */
   const withoutImpossibleFault = (trial: StoreTrial): FinishedTrial => {
     const { impossibleFault: fault, message: note = '' } = trial.problem ?? {};
@@ -40,17 +46,49 @@ export async function storeTarget(
   const planned = (test: TrialConfig): PlannedTrial => ({
     seed: test.seed,
     features: featuresOf(search, test),
-    run: async (signal) => withoutImpossibleFault(await runStoreTrial(test, executor, plan.corpus, signal)),
+    async run(signal) {
+      const trial = await run(test, signal);
+      // A fixed range of seeds draws the same trials whatever it finds.
+      const violations = plan.lastSeed === Infinity ? (trial.line.violations ?? []) : [];
+      for (const violation of violations) if (!isWrongResult(violation)) found.add(violation.signature);
+      return withoutImpossibleFault(trial);
+    },
   });
   return {
-    system: first.summary.system.name,
+    system,
     ...prebuiltImage(first.system),
     space: spaceOf(search),
     notes,
-    corpus: (await keptTests(plan.corpus, search)).map(planned),
-    draw: (seed) => planned(drawTest(search, seed)),
+    async start(signal) {
+      const { timing, stretch, failed } = await measureStore(search, first.system, (test) =>
+        run(test, signal),
+      );
+      search = { ...search, ...defined({ timing, stretch }) };
+      if (timing === undefined && !signal.aborted)
+        notes.push('no write succeeded when the store was measured, so trials have a default timing');
+      return {
+        ...defined({ timing, failedProbe: failed }),
+        corpus: (await keptTests(plan.corpus, search)).map(planned),
+        draw: (seed) => planned(drawTest(search, seed)),
+      };
+    },
     [Symbol.asyncDispose]: () => executor[Symbol.asyncDispose](),
   };
+}
+
+/** A trial must not stop at a known violation, or it would hide those after it. */
+function continuingAfterKnown(
+  test: TrialConfig,
+  system: string,
+  expected: readonly ExpectedViolation[],
+  found: ReadonlySet<string>,
+): TrialConfig {
+  const { workload, environment = 'sim', nemesis = [] } = test;
+  const known = expected.filter((entry) =>
+    isAbout(entry, { system, environment, workload, faults: nemesis.map(faultOf) }),
+  );
+  const continueAfter = [...new Set([...acceptedNames(known, today()), ...found])];
+  return continueAfter.length === 0 ? test : { ...test, continueAfter };
 }
 
 function prebuiltImage({ software }: System): Pick<FuzzTarget, 'image'> {

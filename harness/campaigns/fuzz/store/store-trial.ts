@@ -3,7 +3,6 @@
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { faultCalls } from '../../../../checkers/faults/fault-spans.ts';
 import { writeReports } from '../../../check/write-reports.ts';
 import { defined } from '../../../core/defined.ts';
 import { traitsOf } from '../../../core/environment-traits.ts';
@@ -15,13 +14,20 @@ import { readSavedAssertions } from '../../../run/run-directory/read-run.ts';
 import { makeRunDirectory, openRunDirectory } from '../../../run/run-directory/run-directory.ts';
 import { countInvocations } from '../../../run/run-state.ts';
 import type { TestPlan } from '../../../run/test-plan.ts';
-import { onePerSignature, testedImage, violationsOf } from '../../runner/attempt.ts';
+import {
+  onePerSignature,
+  signatureOf,
+  testedImage,
+  type Violation,
+  violationsOf,
+} from '../../runner/attempt.ts';
 import { checkSimulation } from '../../simulation/simulate-store.ts';
 import { copyRun } from '../campaign-directory.ts';
 import type { FunctionCoverage } from '../coverage/function-coverage.ts';
 import type { FinishedTrial } from '../fuzz-target.ts';
 import type { TrialLine } from '../trial-line.ts';
 import type { TrialConfig } from './search-space.ts';
+import { isValidTrial, unusedFaultsOf } from './trial-coverage.ts';
 
 /** Runs the tests of trials, in the simulator or in worker processes. */
 export interface TrialExecutor extends AsyncDisposable {
@@ -36,13 +42,17 @@ export interface Execution extends Pick<TrialLine, 'digest' | 'simulatedMs' | 'e
   readonly functions?: FunctionCoverage;
   /** Why the executor stopped the test. */
   readonly stopped?: string;
-  /** Reruns a test with these violations. Resolves to whether the rerun was identical, or to undefined if there was none. */
+  /** Reruns a test with these new violations. Resolves to whether the rerun was identical, or to undefined if there was none. */
   readonly repeat?: (signatures: readonly string[]) => Promise<boolean | undefined>;
 }
 
 export interface StoreTrial extends FinishedTrial {
   /** Why the trial is a harness failure, if it left a run. */
   readonly problem?: HarnessProblem;
+  /** It has a violation that its config does not continue after. */
+  readonly hasNewViolation?: boolean;
+  /** Absent if the trial left no run. */
+  readonly readRun?: () => Promise<TestRun>;
 }
 
 export async function runStoreTrial(
@@ -74,8 +84,12 @@ export async function runStoreTrial(
       ...defined({ image: await imageOf(directory) }),
     };
     const functions = defined({ functions: execution.functions });
-    if (execution.isValid) return { line, ...functions, ...removal };
-    const run = await checkSimulation(directory, plan);
+    const readRun = () => checkSimulation(directory, plan);
+    if (execution.isValid) return { line, readRun, ...functions, ...removal };
+    const run = await readRun();
+    const newSignatures = violationsOf(run.result)
+      .filter((each) => !isKnown(each, config))
+      .map(signatureOf);
     const saveRun = async (to: string): Promise<void> => {
       await copyRun(directory, to);
       // Checked again, so that the reports name files in the new directory.
@@ -87,7 +101,9 @@ export async function runStoreTrial(
       return to;
     };
     return {
-      line: { ...line, ...(await outcomeOf(run, execution)) },
+      line: { ...line, ...(await outcomeOf(run, execution, newSignatures)) },
+      hasNewViolation: newSignatures.length > 0,
+      readRun: async () => run,
       ...(run.verdict.conclusion === 'harness-failure' && defined({ problem: run.problems[0] })),
       saveRun,
       addToCorpus,
@@ -105,20 +121,22 @@ export async function runStoreTrial(
   }
 }
 
-async function outcomeOf(run: TestRun, { stopped, repeat }: Execution): Promise<Partial<TrialLine>> {
+async function outcomeOf(
+  run: TestRun,
+  { stopped, repeat }: Execution,
+  newSignatures: readonly string[],
+): Promise<Partial<TrialLine>> {
   const { conclusion, sentence } = run.verdict;
-  if (conclusion === 'valid' || missedMutant(run)) return {};
+  const unusedFaults = unusedFaultsOf(run);
+  const unused = unusedFaults.length > 0 && { unusedFaults };
+  if (isValidTrial(run)) return { ...unused };
   if (conclusion === 'harness-failure' && stopped === undefined)
     return { finding: { kind: 'harness', summary: sentence } };
   if (conclusion !== 'violation') return { isUnknown: true, note: stopped ?? sentence };
   const violations = onePerSignature(violationsOf(run.result));
-  const repeats = await repeat?.(violations.map(({ signature }) => signature));
+  const repeats = await repeat?.(newSignatures);
   const remark = repeats === undefined ? 'not repeated' : repeats ? 'repeats' : 'the rerun differed';
   const operations = countInvocations(run.history);
-  const applied = faultCalls(run.history).filter(({ outcome }) => outcome.status === 'applied');
-  const unusedFaults = run.plan.faults
-    .filter(({ from }) => !applied.some(({ f }) => from.includes(f)))
-    .map(({ name }) => name);
   return {
     finding: {
       kind: 'violation',
@@ -127,20 +145,14 @@ async function outcomeOf(run: TestRun, { stopped, repeat }: Execution): Promise<
     violations,
     operations,
     ...defined({ repeats }),
-    ...(unusedFaults.length > 0 && { unusedFaults }),
+    ...unused,
     ...(operations === 0 &&
       run.result.parts?.['crashes']?.validity === 'invalid' && { crashedAtStartup: true }),
   };
 }
 
-/** A run with a mutant is never valid, but a trial that misses the bug has still checked everything. */
-function missedMutant({ plan, result, verdict }: TestRun): boolean {
-  return (
-    plan.mutant !== undefined &&
-    verdict.conclusion === 'unknown' &&
-    result.validity === 'valid' &&
-    !verdict.partial
-  );
+function isKnown(violation: Violation, { continueAfter = [] }: TrialConfig): boolean {
+  return continueAfter.some((name) => name === violation.shape || name === signatureOf(violation));
 }
 
 async function imageOf(directory: string): Promise<string | undefined> {

@@ -13,7 +13,7 @@ import { momentOfDay } from '../../../../reports/text/time-text.ts';
 import { formatDurationMs } from '../../../plan/flags/duration.ts';
 import { type Campaign, newFindings } from '../../fuzz/campaign.ts';
 import { campaignKind } from '../../fuzz/campaign-directory.ts';
-import { dimensionsOf, dimensionText, subjectText } from '../../fuzz/reports/campaign-facts.ts';
+import { scopeLines, subjectText } from '../../fuzz/reports/campaign-facts.ts';
 import { campaignFacts, campaignStyle, findingList } from '../../fuzz/reports/campaign-page.ts';
 import { coverageLines } from '../../fuzz/reports/coverage-facts.ts';
 import { entryLines } from '../../runner/expected-violations.ts';
@@ -114,7 +114,7 @@ function campaignOverview(campaign: Campaign): Html {
   const lines = [
     subjectText(campaign),
     ...known.map(({ signature, accepted }) => `known finding ${signature}, ${accepted}`),
-    ...dimensionsOf(campaign).map(dimensionText),
+    ...scopeLines(campaign),
     ...coverageLines(campaign),
   ];
   return html`${campaignFacts(campaign)}

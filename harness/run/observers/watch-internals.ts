@@ -1,0 +1,121 @@
+// --fail-fast for what clients do not see: looks at the nodes' status, assertions and logs from time to time, with the checkers
+// that run at the end of the run.
+
+import { budget, type Checker } from '../../../checkers/checker.ts';
+import { faultsOnNodes } from '../../../checkers/faults/fault-effects.ts';
+import { faultCalls } from '../../../checkers/faults/fault-spans.ts';
+import type { History } from '../../../checkers/history/history.ts';
+import type { Op } from '../../../checkers/history/operation.ts';
+import type { Node, UnexpectedExit } from '../../core/environment.ts';
+import { stableLine } from '../../core/process/crash-site.ts';
+import type { System } from '../../core/system.ts';
+import { nanosPerMs } from '../../core/time/clock.ts';
+import { type Assertion, assertionChecker } from '../assertions/assertions.ts';
+import { isWait } from '../nemesis/waits.ts';
+import { invariantChecker } from '../status/invariant-checker.ts';
+import type { StatusLine } from '../status/status-file.ts';
+import { nodesOf } from '../verdict/check-run.ts';
+import { isOfCrash } from '../verdict/crash-lines.ts';
+import { isKnownViolation } from '../verdict/signatures.ts';
+import { followLog } from './follow-log.ts';
+
+const minIntervalMs = 250;
+/** Each look reads the whole history, so a long run looks less often. */
+const intervalShare = 1 / 20;
+
+export function hasInternalChecks({ status, assertionOutput, logs }: System): boolean {
+  return (status ?? assertionOutput ?? logs?.never) !== undefined;
+}
+
+export interface Internals {
+  readonly nodes: readonly Pick<Node, 'name' | 'logFiles'>[];
+  readonly neverLogged: readonly RegExp[];
+  /** The invariants and assertions that the store may break. */
+  readonly allow: readonly string[];
+  /** Signatures and kinds to ignore. */
+  readonly known: readonly string[];
+  readonly history: () => History;
+  readonly exits: () => readonly UnexpectedExit[];
+  readonly assertions: () => Promise<readonly Assertion[]>;
+  readonly onViolation: (sentence: string) => void;
+}
+
+export class InternalsWatch {
+  readonly #internals: Internals;
+  readonly #samples: StatusLine[] = [];
+  readonly #logs: readonly (readonly [node: string, readNewLines: () => readonly string[]])[];
+  /** The forbidden lines of the last look. They wait for one more, since they may be the start of a crash. */
+  #suspects: readonly { readonly node: string; readonly text: string }[] = [];
+  #nextAt = 0;
+  #isFaultChanging = false;
+  #isLooking = false;
+
+  constructor(internals: Internals) {
+    this.#internals = internals;
+    const logged = internals.neverLogged.length === 0 ? [] : internals.nodes;
+    this.#logs = logged.flatMap(({ name, logFiles }) =>
+      logFiles.map((file) => [name, followLog(file)] as const),
+    );
+  }
+
+  addSample(line: StatusLine): void {
+    this.#samples.push(line);
+  }
+
+  /** Must receive every event of the history, after it has been recorded. */
+  observe({ process, type, f, time }: Op): void {
+    // A fault excuses some violations, but the checkers see it only once its call has completed.
+    if (process === 'nemesis') this.#isFaultChanging = type === 'invoke' && !isWait(f);
+    if (time < this.#nextAt || this.#isFaultChanging || this.#isLooking) return;
+    this.#nextAt = time + Math.max(minIntervalMs * nanosPerMs, time * intervalShare);
+    void this.#look();
+  }
+
+  async #look(): Promise<void> {
+    const { allow, history, assertions, onViolation } = this.#internals;
+    const recorded = history();
+    this.#isLooking = true;
+    // The check at the end of the run reports any error.
+    const check = async () =>
+      this.#forbiddenLine(recorded) ??
+      (await this.#newViolation(invariantChecker(this.#samples, allow), recorded)) ??
+      (await this.#newViolation(assertionChecker(await assertions(), allow), recorded));
+    const sentence = await check().catch(() => undefined);
+    this.#isLooking = false;
+    if (sentence !== undefined) onViolation(sentence);
+  }
+
+  async #newViolation(checker: Checker, history: History): Promise<string | undefined> {
+    const { violations = [] } = await checker.check(history, budget({}));
+    return violations.find(({ name }) => !isKnownViolation(this.#internals.known, checker.name, name))
+      ?.sentence;
+  }
+
+  #forbiddenLine(history: History): string | undefined {
+    const { neverLogged, known, exits } = this.#internals;
+    const earlier = this.#suspects;
+    this.#suspects = this.#logs.flatMap(([node, readNewLines]) =>
+      readNewLines()
+        .filter((text) => neverLogged.some((pattern) => text.search(pattern) !== -1))
+        .map((text) => ({ node, text })),
+    );
+    if (earlier.length === 0) return undefined;
+    const [excused, nodes] = [
+      nodesWithBadDisks(history),
+      nodesOf(history, { exits: [...exits(), ...earlier] }),
+    ];
+    const found = earlier.find(
+      (line) =>
+        !excused.has(line.node) &&
+        !isOfCrash(line, exits()) &&
+        !isKnownViolation(known, 'logs', stableLine(line.text, nodes)),
+    );
+    return found && `${found.node} logged a forbidden line`;
+  }
+}
+
+/** Whether a fault excuses their lines is known only once it has been healed. */
+function nodesWithBadDisks(history: History): ReadonlySet<string> {
+  const from = ['corrupt', 'fill-disk', 'break-disk', 'make-read-only'];
+  return new Set(faultsOnNodes(faultCalls(history), { from, to: [] }).map(({ node }) => node));
+}

@@ -1,0 +1,30 @@
+// The signatures of violations that a run's own checks find, as opposed to the wrong results that a workload's checker finds. Pure.
+
+import { assertionPrefix } from '../assertions/assertions.ts';
+
+/** Each is also the kind of its violations. */
+export const internalChecks: readonly string[] = ['crashes', 'logs', 'liveness', 'invariants', 'assertions'];
+
+/** By check. The names of assertions have their own prefix. */
+const prefixes: Readonly<Record<string, string>> = {
+  crashes: 'crash: ',
+  logs: 'log: ',
+  invariants: 'invariant: ',
+};
+
+/** `name` is what the check calls the violation. */
+export function signatureIn(check: string, name: string): string {
+  return (prefixes[check] ?? '') + name;
+}
+
+/** `known` has signatures and kinds. */
+export function isKnownViolation(known: readonly string[], check: string, name: string): boolean {
+  return known.includes(check) || known.includes(signatureIn(check, name));
+}
+
+export function namesWrongResult(signatureOrKind: string): boolean {
+  return (
+    !internalChecks.includes(signatureOrKind) &&
+    ![...Object.values(prefixes), assertionPrefix].some((prefix) => signatureOrKind.startsWith(prefix))
+  );
+}
