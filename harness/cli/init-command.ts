@@ -14,6 +14,7 @@ import { scriptPath } from '../core/process/script-path.ts';
 import { unknownName } from '../core/unknown-name.ts';
 import type { ArgumentsOf } from '../plan/flags/parse-args.ts';
 import { whyNoTypeScript } from '../plan/user-files/load-typescript.ts';
+import { adapterHere } from '../plan/user-files/system-file.ts';
 import { exitCodes } from '../run/exit-codes.ts';
 import { adapterFile } from '../templates/adapter-file.ts';
 import { type CiServer, packageVariable, type Toolchain, workflowFile } from '../templates/ci-files.ts';
@@ -192,7 +193,7 @@ async function initGate(ci: CiServer, system: string | undefined, force: boolean
   }
   if (system !== undefined && !existsSync(system)) throw new UsageError(`--system ${system}: does not exist`);
   const files: GeneratedFile[] = [{ path, text }];
-  const adapter = system ?? ['./store.mjs', './store.mts'].find((file) => existsSync(file));
+  const adapter = system ?? adapterHere();
   if (config === undefined) files.push({ path: 'faultline.config.mjs', text: configFile(adapter) });
   else if (system !== undefined) note(`--system has no effect: the workflow runs the tests in ${config}`);
   await writeFiles(files);

@@ -12,6 +12,7 @@ import { parseSeeds } from '../../campaigns/gate/matrix.ts';
 import { UsageError } from '../../core/errors.ts';
 import { durationMs } from '../../plan/flags/duration.ts';
 import { separated } from '../../plan/flags/flag-values.ts';
+import { adapterHere } from '../../plan/user-files/system-file.ts';
 import { type GateArguments, givenFlags, givenTestFlags } from './gate-arguments.ts';
 import type { LoadedConfig } from './plan-gate.ts';
 import { faultSetSeparator } from './prepare-arguments.ts';
@@ -36,7 +37,7 @@ export function gateFuzzOptions(
   if (givenFlags(args)['bin'] !== undefined)
     throw new UsageError('--bin: Maelstrom nodes cannot be fuzzed; add --fuzz none');
   const configured = loaded === undefined ? {} : fuzzOptionsOf(loaded.config, loaded.path, args.system);
-  const given = { ...configured, ...optionsOfFlags(args) };
+  const given = withAdapterHere({ ...configured, ...optionsOfFlags(args) }, args, loaded);
   // The gate stores its own shard.
   const { shard: _, ...options } = withDrawnSeed(given, (text) => process.stderr.write(`${text}\n`));
   const { firstSeed, lastSeed } = fuzzPlan(options);
@@ -46,6 +47,17 @@ export function gateFuzzOptions(
     ...(flagNeedingSystem(options) !== undefined && { system: 'register' }),
     ...options,
   };
+}
+
+/** Without tests that name a system, the gate is for the adapter beside it. Fuzzing the built-in register instead would always pass. */
+function withAdapterHere(
+  options: FuzzOptions,
+  { names }: GateArguments,
+  loaded: LoadedConfig | undefined,
+): FuzzOptions {
+  const hasTests = names.length + Object.keys(loaded?.config.tests ?? {}).length > 0;
+  const system = hasTests || (options.system ?? options.mutant) !== undefined ? undefined : adapterHere();
+  return system === undefined ? options : { ...options, system };
 }
 
 /** The given flags that describe the gate's tests, and that its campaign does not follow. */

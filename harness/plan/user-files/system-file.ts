@@ -22,6 +22,11 @@ export function isSystemFile(name: string | undefined): name is string {
   return name !== undefined && (/[/\\]/.test(name) || /\.[cm]?[jt]s$/.test(name));
 }
 
+/** The adapter in the working directory, if it has the name that `init` gives it. */
+export function adapterHere(): string | undefined {
+  return ['./store.mjs', './store.mts'].find((file) => existsSync(file));
+}
+
 /** Throws UsageError if `name` is not a built-in system but an adapter file without its extension. */
 export function rejectMissingExtension(name: string): void {
   if (systemNamed(name) !== undefined) return;
