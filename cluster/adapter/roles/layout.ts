@@ -39,7 +39,9 @@ export function layOut(adapter: StoreWithRoles, services?: readonly Service[]): 
     false;
   const laidOut = nodes.map((node): NodeLayout => {
     const { ports = [], dependsOn = [] } = roles[node.role] ?? {};
-    const ofRoles = dependsOn.flatMap((role) => named(role, nodes, `a role ${node.role} that depends on`));
+    const ofRoles = dependsOn.flatMap((role) =>
+      named(role, nodes, `has an invalid dependsOn in the role ${node.role}`),
+    );
     const ofServices = nodes.flatMap(({ name, service }) => {
       const condition = node.service?.dependsOn[service?.name ?? ''];
       return condition === undefined ? [] : [[name, condition] as const];
@@ -115,7 +117,7 @@ function clientsOf(
     const port = text === undefined ? undefined : Number(text);
     if (port !== undefined && !isPort(port))
       throw new UsageError(`has clients with the invalid port '${text}'; write ${example(name)}`);
-    const served = named(name, nodes, 'clients that connect to');
+    const served = named(name, nodes, 'has invalid clients');
     if (
       compose !== undefined &&
       port === undefined &&
@@ -129,18 +131,17 @@ function clientsOf(
   return new Map(entries);
 }
 
-/** The nodes of the role, service or node with this name. */
+/** The nodes of the role, service or node with this name. `context` begins the error message. Throws UsageError. */
 export function named<Node extends Placed>(
   name: string,
   nodes: readonly Node[],
-  subject: string,
+  context: string,
 ): readonly Node[] {
   const namesOf = ({ name: node, role, service }: Placed) => [role, service?.name ?? role, node];
   const found = nodes.filter((node) => namesOf(node).includes(name));
   if (found.length > 0) return found;
-  throw new UsageError(
-    `has ${subject} '${name}', which does not exist; ${allowedInstead(name, [...new Set(nodes.flatMap(namesOf))])}`,
-  );
+  const known = [...new Set(nodes.flatMap(namesOf))];
+  throw new UsageError(`${context}: there is no service or role '${name}'; ${allowedInstead(name, known)}`);
 }
 
 function refuseContradictions(nodes: readonly NodeLayout[]): void {

@@ -55,7 +55,7 @@ export function replacedImages(
         `--image: "${image}" is not an image name, such as my-store:1.4 or ./my-store.tar`,
       );
     const located = isImageArchive(image) ? resolve(image) : image;
-    return named(name, nodes, 'no image to replace for').map((node) => [node.name, located] as const);
+    return named(name, nodes, '--image').map((node) => [node.name, located] as const);
   });
   return new Map(entries);
 }

@@ -6,12 +6,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { SavedConfig } from '../../plan/config/saved-config.ts';
+import { systemOfConfig } from '../../plan/system-image.ts';
 
 /** A typical trial. It names every timing, because the defaults differ between versions. */
 const trial = {
-  workload: 'register',
   environment: 'sim',
-  nodes: 3,
   nemesis: ['partition'],
   shortestWaitMs: 10,
   nemesisIntervalMs: 3_000,
@@ -19,7 +18,7 @@ const trial = {
   warmUpMs: 500,
   rate: 80,
   opTimeoutMs: 500,
-} as const satisfies SavedConfig;
+} as const satisfies Partial<SavedConfig>;
 
 /** Includes the start of the warm controller, but not the one cold run with which a campaign verifies it. */
 export async function trialsPerCpuMinute(dist: string, system: string, trials: number): Promise<number> {
@@ -34,12 +33,16 @@ export async function trialsPerCpuMinute(dist: string, system: string, trials: n
     ? await load<typeof import('../../environments/simulator/warm-simulators.ts')>(warmPath)
     : undefined;
   // The adapter may build its store when it is loaded.
-  await planConfig({ ...trial, system });
+  const { objects = {}, roles } = (await systemOfConfig({ system })) ?? {};
+  const workload =
+    Object.keys(objects).find((name) => name === 'register') ?? Object.keys(objects)[0] ?? 'register';
+  const config = { ...trial, system, workload, ...(roles === undefined && { nodes: 3 }) };
+  await planConfig(config);
   const out = await mkdtemp(join(tmpdir(), 'faultline-bench-'));
   const beforeMs = cpuMs();
   try {
     for (let seed = 1; seed <= trials; seed++) {
-      const { plan } = await planConfig({ ...trial, system, seed });
+      const { plan } = await planConfig({ ...config, seed });
       const { exitCode, facts } = await simulateStore({
         plan: plan.summary,
         out,
