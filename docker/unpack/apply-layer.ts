@@ -79,7 +79,7 @@ class Layer {
 
   #create(path: string, entry: TarEntry): EntrySink | undefined {
     const { type, linkpath = '' } = entry;
-    mkdirSync(dirname(path), { recursive: true, mode: 0o755 });
+    this.#createParents(path);
     for (let each = path; each !== this.#root && !this.#own.has(each); each = dirname(each))
       this.#own.add(each);
     // Removing the old entry first ensures that nothing is written through a link.
@@ -94,6 +94,12 @@ class Layer {
       setAttributes(path, entry);
     } else if (type === 'Link') linkSync(this.#hardLinkTarget(entry), path);
     return undefined;
+  }
+
+  /** An archive need not have entries for directories, but they take space all the same. */
+  #createParents(path: string): void {
+    for (let parent = dirname(path); !isDirectory(parent); parent = dirname(parent)) this.#limit.add(0);
+    mkdirSync(dirname(path), { recursive: true, mode: 0o755 });
   }
 
   #hardLinkTarget({ path, linkpath = '' }: TarEntry): string {

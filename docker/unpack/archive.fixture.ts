@@ -58,3 +58,39 @@ export function ociArchive(layers: readonly Buffer[], config = configOf(layers))
   const index = JSON.stringify({ manifests: [add(JSON.stringify({ manifests }))] });
   return tarOf([{ path: 'index.json', content: index }, ...blobs]);
 }
+
+export interface ListedImage {
+  /** The content of its only file, `name`. */
+  readonly name: string;
+  /** In addition to linux/amd64. */
+  readonly platform?: object;
+  readonly isPlatformListed?: boolean;
+  /** Further members of its manifest. */
+  readonly manifest?: object;
+}
+
+/** An OCI layout whose index lists these images. `isSaved`: a manifest.json names the first. */
+export function indexArchive(images: readonly ListedImage[], isSaved = false): Buffer {
+  const blobs: Member[] = [];
+  const pathOf = (content: string | Buffer) => `blobs/${digestOf(content).replace(':', '/')}`;
+  const add = (content: string | Buffer) => {
+    blobs.push({ path: pathOf(content), content });
+    return { digest: digestOf(content) };
+  };
+  const manifests = images.map(({ name, platform: own, isPlatformListed = true, manifest }, index) => {
+    const layer = tarOf([{ path: 'name', content: name }]);
+    const platform = { os: 'linux', architecture: 'amd64', ...own };
+    const config = JSON.stringify({
+      ...JSON.parse(configOf([layer], { User: null, WorkingDir: null })),
+      ...platform,
+    });
+    if (isSaved && index === 0)
+      blobs.push({
+        path: 'manifest.json',
+        content: JSON.stringify([{ Config: pathOf(config), Layers: [pathOf(layer)] }]),
+      });
+    const listed = add(JSON.stringify({ config: add(config), layers: [add(layer)], ...manifest }));
+    return { ...listed, ...(isPlatformListed && { platform }) };
+  });
+  return tarOf([{ path: 'index.json', content: JSON.stringify({ manifests }) }, ...blobs]);
+}

@@ -1,7 +1,7 @@
 // Reads an image archive, in the format of `docker save` or as an OCI image layout.
 
 import { createHash } from 'node:crypto';
-import { appendFileSync, createReadStream, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { appendFileSync, createReadStream, readFileSync, writeFileSync } from 'node:fs';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join, posix } from 'node:path';
@@ -9,6 +9,8 @@ import * as v from 'valibot';
 import { errorText } from '../../harness/core/error-text.ts';
 import { UsageError } from '../../harness/core/errors.ts';
 import { type ImageConfig, parseImageConfig } from '../../harness/core/images/image-config.ts';
+import { Members } from './archive-members.ts';
+import { findManifest } from './find-manifest.ts';
 import { SizeLimit } from './size-limit.ts';
 import { readTar } from './tar-entries.ts';
 
@@ -22,9 +24,6 @@ export interface ImageArchive {
   readonly layers: readonly { readonly file: string; readonly digest: string }[];
 }
 
-const maxJsonBytes = 16 * 2 ** 20;
-const maxIndexDepth = 4;
-
 const texts = v.nullish(v.array(v.string()));
 const configSchema = v.object({
   os: v.optional(v.string(), 'linux'),
@@ -34,8 +33,8 @@ const configSchema = v.object({
       Entrypoint: texts,
       Cmd: texts,
       Env: texts,
-      User: v.optional(v.string()),
-      WorkingDir: v.optional(v.string()),
+      User: v.nullish(v.string()),
+      WorkingDir: v.nullish(v.string()),
       Volumes: v.nullish(v.record(v.string(), v.unknown())),
       ExposedPorts: v.nullish(v.record(v.string(), v.unknown())),
       StopSignal: v.nullish(v.string()),
@@ -45,42 +44,6 @@ const configSchema = v.object({
   ),
   rootfs: v.object({ diff_ids: v.nullish(v.array(v.string()), []) }),
 });
-const savedSchema = v.array(v.object({ Config: v.string(), Layers: v.nullish(v.array(v.string()), []) }));
-const descriptor = v.object({
-  digest: v.string(),
-  platform: v.optional(v.object({ os: v.string(), architecture: v.string() })),
-});
-const ociSchema = v.union([
-  v.object({ manifests: v.array(descriptor) }),
-  v.object({ config: descriptor, layers: v.array(descriptor) }),
-]);
-
-/** The archive's members by name. They are stored under numbers, so their names never reach the file system. */
-class Members {
-  readonly files = new Map<string, string>();
-  readonly links = new Map<string, string>();
-
-  find(name: string): string | undefined {
-    const normal = posix.join('/', name);
-    return this.files.get(this.links.get(normal) ?? normal);
-  }
-
-  file(name: string): string {
-    const file = this.find(name);
-    if (file === undefined) throw new Error(`it lacks ${name}`);
-    return file;
-  }
-
-  json<Schema extends v.GenericSchema>(name: string, schema: Schema): v.InferOutput<Schema> {
-    const file = this.file(name);
-    if (statSync(file).size > maxJsonBytes) throw new Error(`its ${name} is too large`);
-    try {
-      return v.parse(schema, JSON.parse(readFileSync(file, 'utf8')));
-    } catch (error) {
-      throw new Error(`its ${name} is invalid: ${errorText(error)}`, { cause: error });
-    }
-  }
-}
 
 /** Copies the archive's members into `directory`. Throws an error whose message completes "cannot read the image: …". */
 export async function readImageArchive(
@@ -149,37 +112,4 @@ async function extractMembers(
     signal,
   );
   return members;
-}
-
-/** The member names of the image's configuration and layers. */
-function findManifest(members: Members): { readonly config: string; readonly layers: readonly string[] } {
-  if (members.find('manifest.json') !== undefined) {
-    const images = members.json('manifest.json', savedSchema);
-    const { Config, Layers } = onlyImage(images, ({ Config: name }) => name);
-    return { config: Config, layers: Layers };
-  }
-  if (members.find('index.json') === undefined)
-    throw new Error(
-      'it has neither manifest.json nor index.json; create it with "docker save", not "docker export"',
-    );
-  const blob = ({ digest }: { readonly digest: string }) => `blobs/${digest.replace(':', '/')}`;
-  let name = 'index.json';
-  for (let depth = 0; depth < maxIndexDepth; depth++) {
-    const found = members.json(name, ociSchema);
-    if ('layers' in found) return { config: blob(found.config), layers: found.layers.map(blob) };
-    const present = found.manifests.filter((each) => members.find(blob(each)) !== undefined);
-    const native = present.filter(({ platform }) => (platform?.architecture ?? 'amd64') === 'amd64');
-    // Attestations have the platform unknown/unknown.
-    const candidates =
-      native.length > 0 ? native : present.filter(({ platform }) => platform?.os !== 'unknown');
-    name = blob(onlyImage(candidates, ({ digest }) => digest));
-  }
-  throw new Error('its indexes are nested too deeply');
-}
-
-function onlyImage<T>(images: readonly T[], idOf: (image: T) => string): T {
-  const [first] = images;
-  const { size } = new Set(images.map(idOf));
-  if (first === undefined || size > 1) throw new Error(`it contains ${size} images; save exactly one`);
-  return first;
 }

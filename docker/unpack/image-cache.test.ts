@@ -13,7 +13,16 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { Pax } from 'tar/pax';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { configOf, digestOf, type Member, ociArchive, savedArchive, tarOf } from './archive.fixture.ts';
+import {
+  configOf,
+  digestOf,
+  indexArchive,
+  type ListedImage,
+  type Member,
+  ociArchive,
+  savedArchive,
+  tarOf,
+} from './archive.fixture.ts';
 import { imageCacheDirectory, unpackImage } from './image-cache.ts';
 
 let directory: string;
@@ -140,11 +149,34 @@ describe('unpacking an image', () => {
     expect(filesIn(join(root, outside))).toEqual(['a', 'b', 'c', 'd']);
   });
 
+  it.each<[string, Omit<ListedImage, 'name'>, boolean?]>([
+    ['Windows', { platform: { os: 'windows' } }],
+    ['newer CPUs', { platform: { variant: 'v3' } }],
+    [
+      'arm64, which only its configuration says',
+      { platform: { architecture: 'arm64' }, isPlatformListed: false },
+    ],
+    ['arm64, which manifest.json names', { platform: { architecture: 'arm64' } }, true],
+    ['an attestation', { manifest: { subject: { digest: 'sha256:0' } }, isPlatformListed: false }],
+    [
+      'a signature',
+      { manifest: { config: { digest: 'sha256:0', mediaType: 'application/vnd.oci.empty.v1+json' } } },
+    ],
+  ])('passes over a manifest for %s', async (_, other, isSaved) => {
+    const { root } = await unpack(indexArchive([{ name: 'other', ...other }, { name: 'wanted' }], isSaved));
+    expect(readFileSync(join(root, 'name'), 'utf8')).toBe('wanted');
+  });
+
   it('rejects a bad image with the reason, and keeps nothing of it', async () => {
     vi.stubEnv('FAULTLINE_MAX_IMAGE_MIB', '1');
     const saved = (...members: Member[]) => savedArchive([tarOf(members)]);
     const cases: readonly (readonly [Buffer, string])[] = [
       [saved({ path: 'x', type: 'Link', linkpath: join(outside, 'kept') }), 'which is not in the image'],
+      [
+        saved(...['a', 'b', 'c', 'd', 'e', 'f', 'g'].map((top) => ({ path: `${top}/${'d/'.repeat(40)}f` }))),
+        'more than 1 MiB',
+      ],
+      [indexArchive([{ name: 'one' }, { name: 'two' }]), 'it contains 2 images'],
       [saved({ path: 'a/.wh...' }), 'invalid whiteout'],
       [saved(link('loop', 'loop'), { path: 'loop/x' }), 'too many levels'],
       [ociArchive([tarOf([{ path: 'zeros', content: Buffer.alloc(2 ** 21) }])]), 'more than 1 MiB'],

@@ -37,8 +37,8 @@ export interface OciConfig {
   readonly Entrypoint?: readonly string[] | string | null | undefined;
   readonly Cmd?: readonly string[] | null | undefined;
   readonly Env?: readonly string[] | null | undefined;
-  readonly User?: string | undefined;
-  readonly WorkingDir?: string | undefined;
+  readonly User?: string | null | undefined;
+  readonly WorkingDir?: string | null | undefined;
   readonly Volumes?: object | null | undefined;
   readonly StopSignal?: string | null | undefined;
   readonly Healthcheck?: { readonly Test?: readonly string[] | null | undefined } | null | undefined;
