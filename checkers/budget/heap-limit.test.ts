@@ -1,8 +1,9 @@
-// The limit belongs to a process, so each case is a process.
+// The limit belongs to a process, so each of its cases is a process.
 
 import { execFileSync } from 'node:child_process';
 import { expect, it } from 'vitest';
 import { compiled, isCompiled } from '../linearizability/threads/compiled-check.fixture.ts';
+import { HeapGuard } from './heap-limit.ts';
 
 const program = `
   const { heapLimitBytes } = await import('${compiled}budget/heap-limit.js');
@@ -29,4 +30,23 @@ it.skipIf(!isCompiled).each([
 it.skipIf(!isCompiled)('the heap limit without a flag for the old generation is below the whole heap', () => {
   expect(limitWith('', '--max-heap-size=400')).toBeGreaterThan(300);
   expect(limitWith('', '--max-heap-size=400')).toBeLessThan(400);
+});
+
+function fakeHeap(live: number) {
+  const heap = { live, garbage: 0, collections: 0 };
+  const collect = () => void Object.assign(heap, { garbage: 0, collections: heap.collections + 1 });
+  return { heap, guard: new HeapGuard(() => heap.live + heap.garbage, collect) };
+}
+
+it('has room again as soon as the search that filled the heap has ended', () => {
+  const { heap, guard } = fakeHeap(0.85);
+  expect(guard.isFull(0)).toBe(true);
+  Object.assign(heap, { live: 0.1, garbage: 0.75 });
+  expect(guard.isFull(0)).toBe(false);
+});
+
+it('does not collect for every key while the heap stays full', () => {
+  const { heap, guard } = fakeHeap(0.85);
+  expect(new Set(Array.from({ length: 1000 }, (_, now) => guard.isFull(now)))).toEqual(new Set([true]));
+  expect(heap.collections).toBe(3);
 });

@@ -12,16 +12,39 @@ const MAX_HEAP_FRACTION = 0.8;
 /** Each measurement takes a few microseconds. */
 const POLL_INTERVAL_MS = 5;
 
-export class HeapGuard {
-  #measuredAt = -Infinity;
-  #isFull = false;
+/** A collection that leaves more than this fraction would soon be followed by the next one. */
+const MAX_LIVE_FRACTION = 0.7;
+/** After this many vain collections in a row, the heap is taken to be full of something that no search will free. */
+const MAX_VAIN_COLLECTIONS = 3;
+const FULL_POLL_INTERVAL_MS = 10_000;
 
-  /** `now` is a `performance.now()` timestamp. The result may be up to {@link POLL_INTERVAL_MS} old. */
+export class HeapGuard {
+  readonly #usedFraction: () => number;
+  readonly #collect: () => void;
+  #nextPollAt = -Infinity;
+  #vainCollections = 0;
+
+  constructor(
+    usedFraction = () => getHeapStatistics().used_heap_size / heapLimitBytes(),
+    collect = collectGarbage,
+  ) {
+    this.#usedFraction = usedFraction;
+    this.#collect = collect;
+  }
+
+  /**
+   * Garbage does not count, so a search that stops and frees its memory leaves room for the next one. `now` is a `performance.now()`
+   * timestamp.
+   */
   isFull(now: number): boolean {
-    if (now - this.#measuredAt < POLL_INTERVAL_MS) return this.#isFull;
-    this.#measuredAt = now;
-    this.#isFull = getHeapStatistics().used_heap_size > heapLimitBytes() * MAX_HEAP_FRACTION;
-    return this.#isFull;
+    if (now < this.#nextPollAt) return this.#vainCollections > 0;
+    const isCrowded = this.#usedFraction() > MAX_HEAP_FRACTION;
+    if (isCrowded) this.#collect();
+    const isFull = isCrowded && this.#usedFraction() > MAX_LIVE_FRACTION;
+    this.#vainCollections = isFull ? this.#vainCollections + 1 : 0;
+    if (!isFull) this.#nextPollAt = now + POLL_INTERVAL_MS;
+    else if (this.#vainCollections >= MAX_VAIN_COLLECTIONS) this.#nextPollAt = now + FULL_POLL_INTERVAL_MS;
+    return isFull;
   }
 }
 
