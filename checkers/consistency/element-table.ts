@@ -10,6 +10,8 @@ import { endRow, visitOperations } from './operation-rows.ts';
 /** Larger tables take gigabytes of memory. */
 const maxOperations = 20_000_000;
 const PRESENT = 1;
+/** No write stores this, so a read that has an element twice fits no order. */
+const REPEATED = 2;
 
 export interface ElementTable {
   readonly table: TransactionTable;
@@ -60,7 +62,8 @@ export function elementTable(
   const addedBy = new Map<number, number>();
   /** By register and its successor in a list: the first read that shows them adjacent. */
   const successors = new Map<number, Map<number, number>>();
-  const present = new Set<number>();
+  /** By register: what the current read saw. */
+  const seen = new Map<number, number>();
   visitOperations(history, (invocation, completion) => {
     if (completion !== ABSENT && history.type(completion) !== 'ok') return;
     const key = history.key(invocation);
@@ -91,7 +94,7 @@ export function elementTable(
   return { table, inOrder, shownBy };
 
   function readAll(key: string | undefined, elements: readonly Json[]): void {
-    present.clear();
+    seen.clear();
     let last: number | undefined;
     for (const element of elements) {
       const register = registerOf(key, element);
@@ -102,10 +105,10 @@ export function elementTable(
         if (!next.has(register)) next.set(register, table.size);
       }
       last = register;
-      present.add(register);
+      seen.set(register, seen.has(register) ? REPEATED : PRESENT);
     }
     for (const register of objects.get(key)?.values() ?? []) {
-      table.addOp(0, register, present.has(register) ? PRESENT : NIL);
+      table.addOp(0, register, seen.get(register) ?? NIL);
     }
   }
 }

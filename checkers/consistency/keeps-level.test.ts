@@ -26,6 +26,16 @@ it('checks whether a set contains an element', async () => {
   expect((await check('set', 'read-your-writes', contains(false))).validity).toBe('invalid');
 });
 
+it.each([
+  ['set', 'add'],
+  ['list', 'append'],
+])('a read of a %s that has an element twice breaks every guarantee', async (model, f) => {
+  const ops = (...elements: number[]) => [...done(0, f, 1), ...done(1, 'read', elements)];
+  expect((await check(model, 'sequential', ops(1))).validity).toBe('valid');
+  for (const level of ['sequential', 'monotonic-reads'] as const)
+    expect((await check(model, level, ops(1, 1))).validity).toBe('invalid');
+});
+
 it('takes a cas of unknown outcome for done if a later cas found its value', async () => {
   const ops = [
     ...done(0, 'write', 1),

@@ -13,7 +13,7 @@ interface WeakerCheck {
 function eventual(model: string, workloads: string): WeakerCheck {
   return {
     spec: { checker: 'consistency', model, level: 'eventual' },
-    advice: `the final reads are correct: if the system is only eventually consistent, use --consistency eventual or --workload ${workloads}`,
+    advice: `the final reads agree and lack no acknowledged add: if the system is only eventually consistent, use --consistency eventual or --workload ${workloads}`,
   };
 }
 

@@ -235,6 +235,9 @@ const logHeadlines: readonly Form[] = [
       calls.some((call) => hasRecord(call, a, first)) &&
       calls.some((call) => hasRecord(call, b, second)),
   ),
+  form`records out of order: ${actor} polled from offset ${integer} and got offset ${integer}`(
+    (_, poll, from, offset) => poll.argument === from && offset < from && hasRecord(poll, offset),
+  ),
   form`${oneOf('records out of order', 'consumer went backward')}: ${actor} polled offset ${integer} after offset ${integer}`(
     ({ calls }, _, poll, offset, before) =>
       hasRecord(poll, offset) &&

@@ -128,7 +128,8 @@ class Log {
 
   poll(poll: LogOperation): void {
     const start = poll.call.value;
-    let last = isInteger(start) ? { offset: start - 1, by: poll } : this.#positions.get(poll.process);
+    const requested = isInteger(start) ? { offset: start - 1, by: poll } : undefined;
+    let last = requested ?? this.#positions.get(poll.process);
     if (poll.restart !== undefined) last = undefined;
     for (const [offset, value] of recordsOf(poll)) {
       const record = { offset, value, by: poll };
@@ -147,7 +148,10 @@ class Log {
       this.#polled.add(offset);
       this.#polledValues.add(registerKey(value));
       if (last !== undefined && offset <= last.offset) {
-        const text = `${actor(poll)} polled offset ${offset} after offset ${last.offset}`;
+        const text =
+          last === requested
+            ? `${actor(poll)} polled from offset ${last.offset + 1} and got offset ${offset}`
+            : `${actor(poll)} polled offset ${offset} after offset ${last.offset}`;
         this.#find(last.by === poll ? 'reordered' : 'repeated', record, text, last.by);
       } else if (last !== undefined && offset > last.offset + 1)
         this.#gaps.push({ after: last.offset, record, isFirst: false });
