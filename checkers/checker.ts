@@ -6,6 +6,7 @@ import type { ConsistencyReport } from './consistency/consistency-report.ts';
 import type { Counterexample } from './counterexample.ts';
 import { ModelError } from './custom-model/model-error.ts';
 import type { History } from './history/history.ts';
+import type { Ignored } from './ignored.ts';
 import type { Json } from './json.ts';
 
 /** In order of severity. A result is as severe as its worst part. */
@@ -64,6 +65,8 @@ export interface CheckResult {
   readonly summary: string;
   /** What the verdict must mention although the result is valid, such as something that could not be checked. */
   readonly caveat?: string;
+  /** The parts of the history that the check did not use. The verdict names them. */
+  readonly ignored?: readonly Ignored[];
   readonly details?: Json;
   /** Why the result is unknown, if a larger limit or a longer run would help. */
   readonly lacks?: readonly UnknownReason[];

@@ -25,6 +25,12 @@ export interface KvShape {
   readonly hasGaps?: boolean;
   /** Whether gets and lists leave out the store's revision. */
   readonly hidesReadRevisions?: boolean;
+  /** Whether puts, creates, updates and batches leave it out. Gets and lists then return a key's revision as `modRevision`. */
+  readonly hidesWriteRevisions?: boolean;
+  /** Whether a write of the current value changes nothing. */
+  readonly skipsUnchanged?: boolean;
+  /** Whether watches name no start revision. */
+  readonly watchesFromNow?: boolean;
   readonly lists?: 'atomic' | 'key-by-key' | 'without-values' | 'paged';
 }
 
@@ -103,6 +109,7 @@ class SimulatedStore {
     if (f === 'list') return read({ f, key: prefix, ...(lists === 'paged' && { value: { limit: 1 } }) });
     if (f === 'watch') {
       if (this.#watches.has(process) && this.below(8) > 0) return read({ f: 'poll', key: '' });
+      if (this.#shape.watchesFromNow === true) return read({ f, key: '' });
       return read({ f, key: '', value: { from: Math.max(1, this.#revision - this.below(4)) } });
     }
     if (f === 'batch') return write({ f, key: prefix, value: { 0: value, 1: value } });
@@ -146,7 +153,7 @@ class SimulatedStore {
   }
 
   #poll({ f, value }: Running['call'], process: number): Json {
-    const from = Number((value as Members | undefined)?.['from']);
+    const from = Number((value as Members | undefined)?.['from'] ?? Infinity);
     const first =
       f === 'poll'
         ? (this.#watches.get(process) as number)
@@ -171,6 +178,8 @@ class SimulatedStore {
     )
       return false;
     if (f === 'delete') return this.#delete(key, stored !== undefined);
+    const { skipsUnchanged, hidesWriteRevisions } = this.#shape;
+    if (skipsUnchanged === true && f !== 'batch' && stored?.value === (updated ?? value)) return true;
     this.#revision++;
     for (const [suffix, each] of Object.entries(
       f === 'batch' ? (value as Members) : { '': updated ?? value },
@@ -179,6 +188,7 @@ class SimulatedStore {
       this.#state.set(key + suffix, { value: each as number, revision: this.#revision, counter });
       this.#log.push({ key: key + suffix, revision: this.#revision, value: each as number });
     }
+    if (hidesWriteRevisions === true) return true;
     const hasVersion = f !== 'batch' && this.#shape.versions !== 'revisions';
     return { ...this.#header(false), ...(hasVersion && { version: this.#entry(key)?.['version'] }) };
   }
@@ -194,7 +204,8 @@ class SimulatedStore {
 
   #entry(key: string): Members | undefined {
     const stored = this.#state.get(key);
-    return stored && { value: stored.value, version: this.#version(stored) };
+    const name = this.#shape.hidesWriteRevisions === true ? 'modRevision' : 'version';
+    return stored && { value: stored.value, [name]: this.#version(stored) };
   }
 
   #version({ revision, counter }: Stored): Json | undefined {

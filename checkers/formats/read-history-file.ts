@@ -179,6 +179,7 @@ class Source {
   readonly #name: string;
   readonly #keyed: boolean | undefined;
   readonly #keepsFields: boolean;
+  readonly #map: ReadOptions['map'];
   readonly #size: number;
   #format: FormatName | undefined;
   #lines: OperationLines | undefined;
@@ -186,7 +187,8 @@ class Source {
   #buffer = Buffer.alloc(0);
   #bufferedBytes = 0;
 
-  constructor(name: string, { format, keyed, strict, keepsFields = false }: ReadOptions, size = 0) {
+  constructor(name: string, { format, keyed, strict, keepsFields = false, map }: ReadOptions, size = 0) {
+    this.#map = map;
     this.#name = name;
     this.#size = size;
     this.#keyed = keyed;
@@ -201,7 +203,7 @@ class Source {
         return;
       }
       this.#append(chunk);
-      this.#format ??= formatOf(this.#beginning(), this.#bufferedBytes >= maxDetectionBytes);
+      this.#format ??= this.#detectFormat(this.#bufferedBytes >= maxDetectionBytes);
       if (this.#format !== undefined && isLineFormat(this.#format)) this.#openLines(this.#format);
     });
   }
@@ -239,10 +241,12 @@ class Source {
   /** `isTruncated`: the rest of the file is missing. */
   end({ isTruncated = false } = {}): LoadedHistory {
     return this.#withErrorContext(() => {
-      this.#format ??= formatOf(this.#beginning(), true) ?? 'jsonl';
+      this.#format ??= this.#detectFormat(true) ?? 'jsonl';
       // Rows may be in any order, so the missing ones may be from any time.
       if (isTruncated && (this.#format === 'csv' || this.#format === 'sessions'))
         throw new FormatError('the file is truncated, so rows are missing; copy it again');
+      if (this.#map !== undefined && this.#format === 'sessions')
+        throw new FormatError('--map needs a file of objects or rows');
       const format = this.#format;
       if (isLineFormat(format)) {
         const lines = this.#lines ?? this.#openLines(format);
@@ -258,6 +262,7 @@ class Source {
   #open(format: FormatName): ImportedHistory {
     this.#history = new ImportedHistory(this.#name, styles[format] ?? 'string', this.#keyed);
     this.#history.keepsFields = this.#keepsFields;
+    this.#history.map = this.#map;
     return this.#history;
   }
 
@@ -279,8 +284,11 @@ class Source {
     }
   }
 
-  #beginning(): string {
-    return this.#buffer.toString('utf8', 0, Math.min(this.#bufferedBytes, maxDetectionBytes));
+  #detectFormat(isWholeFile: boolean): FormatName | undefined {
+    const beginning = this.#buffer.toString('utf8', 0, Math.min(this.#bufferedBytes, maxDetectionBytes));
+    const format = formatOf(beginning, isWholeFile);
+    // A table that needs mapping may have any header.
+    return this.#map !== undefined && format === 'jsonl' && /^\s*[^\s{]/.test(beginning) ? 'csv' : format;
   }
 }
 

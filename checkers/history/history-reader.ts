@@ -1,6 +1,7 @@
 // The options and results of history file readers.
 
 import type { FormatName } from '../formats/registry.ts';
+import type { Ignored } from '../ignored.ts';
 import type { Json } from '../json.ts';
 import type { History } from './history.ts';
 import type { HistoryFileError } from './history-file-error.ts';
@@ -16,6 +17,10 @@ export interface LoadedHistory {
   readonly format: FormatName;
   /** Assumptions about what the file does not specify, one sentence each. */
   readonly notes: readonly string[];
+  /** What the readers left out. */
+  readonly ignored?: readonly Ignored[];
+  /** Each record is a whole operation, and not an invocation or a completion. */
+  readonly hasWholeOperations?: boolean;
   /** The file does not identify each call's client, so process numbers only distinguish overlapping calls. */
   readonly areClientsUnknown?: boolean;
   /** The line on which an event begins, by its index. */
@@ -26,7 +31,11 @@ export interface LoadedHistory {
   readonly ambiguity?: HistoryFileError;
 }
 
+/** Converts one object or row of a file to a record that Faultline reads, or to an array of any number of them. */
+export type RecordMapper = (record: { [field: string]: Json }) => unknown;
+
 export interface ReadOptions {
+  readonly map?: RecordMapper | undefined;
   /**
    * For histories in run directories: accepts only JSON lines that need no assumptions. Only the end may be
    * truncated.

@@ -28,7 +28,9 @@ export interface CheckFileOptions {
   readonly algorithm?: string;
   /** The maximum number of worker threads; 0 means none. */
   readonly threads?: number;
-  readonly read: ReadOptions;
+  /** A JavaScript file with a function that converts the records. */
+  readonly map?: string;
+  readonly read: Omit<ReadOptions, 'map'>;
   readonly timeMs: number;
   readonly memoryBytes: number;
 }

@@ -31,6 +31,7 @@ import { inputName, standardStream } from '../plan/flags/input-name.ts';
 import type { TestRun } from '../run/finished-run.ts';
 import type { CheckFileOptions, CheckListener } from './check-file-options.ts';
 import { checkLoadedHistory } from './check-loaded-history.ts';
+import { requestedMapper } from './requested-mapper.ts';
 import { bankFrom, hasVersions, isModelFile, requestedModel, startOf } from './requested-model.ts';
 import {
   checkersOf,
@@ -64,7 +65,7 @@ function refuseAllow({ allow }: CheckFileOptions): void {
 
 async function readRecorded(path: string, options: CheckFileOptions): Promise<LoadedHistory> {
   const keepsFields = isModelFile(options.model ?? '');
-  const read = { ...options.read, keepsFields };
+  const read = { ...options.read, keepsFields, map: await requestedMapper(options.map) };
   const loaded = await (path === standardStream
     ? readForConversion(process.stdin, inputName(path), read)
     : readFileForConversion(path, read));
@@ -85,6 +86,7 @@ async function inferModelAndCheck(
   if (
     format === undefined &&
     options.allow === undefined &&
+    options.map === undefined &&
     keyed !== true &&
     path !== standardStream &&
     statSync(path).size > largeFileBytes
@@ -107,9 +109,7 @@ async function inferModelAndCheck(
     return checkLoadedTransactions(path, loaded, options, listener);
   }
   if (options.transactions === true)
-    throw new UsageError(
-      `--workload: ${inputName(path)} has no transactions; allowed: ${checkersOf(loaded)}`,
-    );
+    throw new UsageError(`--workload: ${inputName(path)} has no transactions; ${checkersOf(loaded)}`);
   const model = consistency === undefined || consistency === 'eventual' ? defaultModel(loaded) : undefined;
   if (model === undefined) throw modelRequiredError(path, loaded, options);
   listener.note(`checked as a ${model}; use --model to override`);
@@ -127,8 +127,8 @@ function modelRequiredError(
   const allowed = checkersOf(loaded);
   return new UsageError(
     consistency === undefined
-      ? `--model is required, because it cannot be inferred from ${name}; allowed: ${allowed}`
-      : `--consistency: ${name} has no transactions; add --model with one of: ${allowed}`,
+      ? `--model is required, because it cannot be inferred from ${name}; ${allowed}`
+      : `--consistency: ${name} has no transactions, so it needs --model; ${allowed}`,
   );
 }
 

@@ -19,7 +19,7 @@ const transactionChecker: TransactionChecker['checker'] = 'transactions';
 /** `model` is the name of the model or checker. */
 export async function checkLoadedHistory(
   path: string,
-  { history: recorded, truncated, notes, areClientsUnknown }: LoadedHistory,
+  { history: recorded, truncated, notes, areClientsUnknown, ignored = [] }: LoadedHistory,
   checker: Checker,
   model: string,
   options: CheckFileOptions,
@@ -38,7 +38,10 @@ export async function checkLoadedHistory(
   const { initial, nilReads } = options;
   const settings = { initial, nilReads, areClientsUnknown };
   const objects = { ...settings, model, isPartial: partial, isTimeless: timeless };
-  const result = await withConsistency(checked, history, objects, budget);
+  const result = {
+    ...(await withConsistency(checked, history, objects, budget)),
+    ...(ignored.length > 0 && { ignored }),
+  };
   const operations = countInvocations(history);
   const plan = foreignPlan(path, model, options, history);
   const repetition = repetitionOf(plan.command, options);
@@ -82,7 +85,7 @@ function foreignPlan(path: string, model: string, options: CheckFileOptions, his
 
 /** The command with every option that the verdict depends on. */
 function repeatCommand(path: string, model: string, options: CheckFileOptions): string {
-  const { initial, nilReads, read } = options;
+  const { initial, nilReads, read, map } = options;
   const { format, keyed, versioned } = read;
   return shellWords([
     'faultline',
@@ -92,6 +95,7 @@ function repeatCommand(path: string, model: string, options: CheckFileOptions): 
     ...valuesToArgv({
       initial: typeof initial === 'object' ? JSON.stringify(initial.value) : initial,
       'nil-reads': nilReads,
+      map,
       format,
       keyed,
       versioned: versioned === 'detect' ? undefined : versioned,

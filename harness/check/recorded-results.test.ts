@@ -152,7 +152,7 @@ describe('an extra field', () => {
         ['write', 1, 1, { zone: 'x', status: 200, ttl: 0, response: { took: 2 } }],
         ['read', _, 1, { result: 'ok' }],
       ],
-      /^VALID[^]*ignored: zone/,
+      /^VALID.*not checked: field zone \(1 time\)/,
     ],
   ])('that %s', async (_name, lines, expected) => {
     expect(await checkText(jsonLines(...lines))).toMatch(expected);

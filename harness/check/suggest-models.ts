@@ -1,10 +1,12 @@
 // Suggests models that can check a history, for errors about a model or workload that cannot.
 
 import { withKnownCalls } from '../../checkers/formats/calls/known-calls.ts';
+import { mapAdvice } from '../../checkers/formats/records/map-records.ts';
 import type { History } from '../../checkers/history/history.ts';
 import { HistoryFileError } from '../../checkers/history/history-file-error.ts';
 import type { LoadedHistory } from '../../checkers/history/history-reader.ts';
-import { hasCondition, kvFunctions, replyOf } from '../../checkers/objects/kv/kv-calls.ts';
+import { isJsonObject } from '../../checkers/json.ts';
+import { hasCondition, isEnvelope, kvFunctions, replyOf } from '../../checkers/objects/kv/kv-calls.ts';
 import { hasMicroOps } from '../../checkers/objects/log/log-calls.ts';
 import { refusedOperation } from '../../checkers/objects/refused-operation.ts';
 import { modelNamed, models } from '../../checkers/objects/registry.ts';
@@ -22,7 +24,7 @@ export function rejectUnknownCalls(path: string, loaded: LoadedHistory, spec: Bu
   throw new HistoryFileError(
     inputName(path),
     lineOf?.(isAnswer ? history.partner(id) : id),
-    `operation ${operationNumber(history, id)} is ${f}, but ${why}; allowed: ${checkersOf(loaded)}`,
+    `operation ${operationNumber(history, id)} is ${f}, but ${why}; ${checkersOf(loaded)}`,
   );
 }
 
@@ -41,13 +43,17 @@ export function defaultModel(loaded: LoadedHistory): string | undefined {
 /** Whether the history has calls or versions that only the kv checker understands. Plain gets, puts and deletes are a register's. */
 export function isKeyValueHistory(loaded: LoadedHistory): boolean {
   const { history } = withKnownCalls(loaded, '', 'kv', { skipResults: true });
-  let isKeyValue = false;
+  let [isKeyValue, getsEnvelopes, putsObjects] = [false, false, false];
   for (let id = 0; id < history.length; id++) {
     if (history.type(id) !== 'invoke' || history.isNemesis(id)) continue;
     if (kvFunctions.includes(history.f(id))) isKeyValue ||= isBeyondRegisters(history, id);
     else if (history.operation(id) !== undefined) return false;
+    if (isKeyValue) continue;
+    const { call, result } = history.operation(id) ?? {};
+    getsEnvelopes ||= call?.f === 'get' && isJsonObject(result?.value) && isEnvelope(result.value);
+    putsObjects ||= call?.f === 'put' && isJsonObject(call.value);
   }
-  return isKeyValue;
+  return isKeyValue || (getsEnvelopes && !putsObjects);
 }
 
 function isBeyondRegisters(history: History, id: number): boolean {
@@ -86,13 +92,13 @@ function fittingCheckers(loaded: LoadedHistory): readonly string[] {
   return [...names, ...workloads.map((name) => `--workload ${name}`)];
 }
 
-/** The models and workloads that know every call of the history, or why there is none. */
+/** A clause with the models and workloads that know every call of the history, or with why there is none. */
 export function checkersOf(loaded: LoadedHistory): string {
   const fitting = fittingCheckers(loaded);
-  if (fitting.length > 0) return fitting.join(', ');
+  if (fitting.length > 0) return `allowed: ${fitting.join(', ')}`;
   return hasTransactions(loaded.history)
-    ? 'none, because it has transactions; omit --model, or use --consistency'
-    : 'none supports all of its operations; rename them or change their values';
+    ? 'no model supports its transactions; omit --model, or use --consistency'
+    : `no built-in model supports all of its operations; change them, ${mapAdvice}`;
 }
 
 /** Jepsen's workload for Kafka also has calls named txn, which send and poll. */

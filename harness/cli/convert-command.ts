@@ -7,6 +7,8 @@ import { type WrittenFormat, writtenFormats } from '../../checkers/formats/regis
 import { withoutVersions } from '../../checkers/formats/rules/remove-versions.ts';
 import { writeHistory } from '../../checkers/formats/write-history.ts';
 import type { LoadedHistory } from '../../checkers/history/history-reader.ts';
+import { ignoredText } from '../../checkers/ignored.ts';
+import { requestedMapper } from '../check/requested-mapper.ts';
 import { UsageError } from '../core/errors.ts';
 import { inputName, standardStream } from '../plan/flags/input-name.ts';
 import { exitCodes } from '../run/exit-codes.ts';
@@ -24,13 +26,13 @@ export async function convertCommand(args: ConvertArguments): Promise<number> {
   const to = args.to ?? formatByName(out);
   if (args.versioned !== undefined && to !== 'jsonl')
     throw new UsageError('--versioned needs --to jsonl; other formats keep values unchanged');
-  const { format, keyed } = args;
+  const options = { format: args.format, keyed: args.keyed, map: await requestedMapper(args.map) };
   using waiting = new StatusLine();
   waiting.wait(`converting ${inputName(from)} …`);
   const asFound =
     from === standardStream
-      ? await readForConversion(process.stdin, 'stdin', { format, keyed })
-      : await readFileForConversion(from, { format, keyed });
+      ? await readForConversion(process.stdin, 'stdin', options)
+      : await readFileForConversion(from, options);
   const loaded = to === 'jsonl' ? withVersionsResolved(asFound, args) : asFound;
   for (const note of notesOn(inputName(from), loaded, to)) waiting.print(note);
   const chunks = inChunks(writeHistory(loaded.history, to));
@@ -58,10 +60,15 @@ function formatByName(path: string): WrittenFormat {
 }
 
 /** Ambiguous values can be written to formats that keep the ambiguity. Ours does not. */
-function notesOn(from: string, { notes, truncated, ambiguity }: LoadedHistory, to: WrittenFormat): string[] {
+function notesOn(
+  from: string,
+  { notes, truncated, ambiguity, ignored }: LoadedHistory,
+  to: WrittenFormat,
+): string[] {
   if (ambiguity !== undefined && to === 'jsonl') throw ambiguity;
   return [
     ...notes.map((note) => `${from}: ${note}`),
+    ...(ignored === undefined ? [] : [`${from}: not converted: ${ignoredText(ignored)}`]),
     ...(ambiguity === undefined ? [] : [ambiguity.message]),
     ...(truncated === undefined
       ? []

@@ -14,10 +14,13 @@ interface State {
 const resultOf = ({ result }: RecordedCall) => Object(result);
 const isWrite = ({ f }: RecordedCall): boolean => ['put', 'create', 'update', 'delete', 'batch'].includes(f);
 
-function writtenBy(call: RecordedCall): State[] {
+const writtenBy = (call: RecordedCall): State[] => (call.outcome === 'fail' ? [] : requestedBy(call));
+const changeOf = (text: string): State => ({ ...parse(text), revision: undefined });
+
+function requestedBy(call: RecordedCall): State[] {
   const { f, key = '', argument } = call;
   const { revision, version } = resultOf(call);
-  if (!isWrite(call) || call.outcome === 'fail') return [];
+  if (!isWrite(call)) return [];
   const values =
     f === 'batch'
       ? Object(argument)
@@ -315,17 +318,44 @@ function describes(call: RecordedCall, clause: string): boolean {
 /** Claims about every order, which the checker's own tests compare with brute force, are checked only for what they say of one call. */
 export const kvHeadlines: readonly Form[] = [
   ...watchHeadlines,
-  sentence('unexpected value: @ saw (.+), which no client had requested', (evidence, [actor, seen]) => {
-    const { culprit, all } = evidence;
-    const wasRequested = all.some(
-      (call) =>
-        call.start < culprit.end &&
-        resultOf(call).deleted !== false &&
-        call.result !== false &&
-        writtenBy(call).some((state) => isLike(state, parse(seen))),
-    );
-    return isCulprit(evidence, actor) && shows(culprit, seen) && !wasRequested;
-  }),
+  sentence(
+    'unexpected value: @ saw (.+), which no client had requested( yet|)',
+    (evidence, [actor, seen, yet]) => {
+      const { culprit, all } = evidence;
+      const requests = all.filter((call) => requestedBy(call).some((state) => isLike(state, changeOf(seen))));
+      const isTrue =
+        requests.every(({ start }) => start > culprit.end) && (yet === '') === (requests.length === 0);
+      return isCulprit(evidence, actor) && shows(culprit, seen) && isTrue;
+    },
+  ),
+  sentence(
+    'failed write took effect: @ saw (.+), though the (\\w+) by @ had reported no effect',
+    (evidence, [actor, seen, f, writer]) => {
+      const { culprit, all, shown } = evidence;
+      const isRequest = (call: RecordedCall): boolean =>
+        call.start < culprit.end && requestedBy(call).some((state) => isLike(state, changeOf(seen)));
+      const hadNoEffect = (call: RecordedCall): boolean =>
+        call.outcome === 'fail' || call.result === false || resultOf(call).deleted === false;
+      return (
+        isCulprit(evidence, actor) &&
+        shows(culprit, seen) &&
+        all.filter(isRequest).every(hadNoEffect) &&
+        shown.some((call) => call.f === f && actorOf(call) === writer && isRequest(call))
+      );
+    },
+  ),
+  sentence(
+    'two states at one revision: @ returned (\\S+) absent at revision (\\d+), and @ returned it present',
+    (evidence, [actor, key, revision, other]) => {
+      const atRevision = evidence.shown.filter((call) => resultOf(call).revision === Number(revision));
+      return (
+        isCulprit(evidence, actor) &&
+        atRevision.includes(evidence.culprit) &&
+        shows(evidence.culprit, `${key} absent`) &&
+        atRevision.some((call) => actorOf(call) === other && shows(call, `${key} present`))
+      );
+    },
+  ),
   sentence('unexpected key: @ listed (\\S+) (twice|under the prefix \\S*)', ({ culprit }, [, key, how]) => {
     const count = seenBy(culprit).filter((state) => state.key === key).length;
     return how === 'twice' ? count > 1 : count > 0 && !key.startsWith(culprit.key ?? '');
@@ -438,7 +468,10 @@ export const kvObservations: readonly Form[] = [
 
 export const kvReasons: readonly Form[] = [
   rules(
-    'every such write had failed, or had not begun yet',
+    'a key changes only when a client writes it',
+    'a write that is rejected or fails must have no effect, and no other write explains this',
+    'a revision identifies one state of the store',
+    'the history would be valid if a write of the current value could keep its version; if the store skips such writes, use --allow unchanged',
     'each revision belongs to one write',
     'both saw the same write, which has one version',
     'a list has each key of its range once, and no other',

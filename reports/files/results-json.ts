@@ -64,6 +64,7 @@ function checkResult(result: CheckResult): object {
     validity: result.validity,
     summary: result.summary,
     caveat: result.caveat,
+    ignored: result.ignored,
     details: result.details,
     violations: result.violations,
     counterexamples: own.length > 0 ? own.map(counterexampleObject) : undefined,

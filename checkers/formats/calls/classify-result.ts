@@ -46,3 +46,14 @@ function classifyResponse(f: string, argument: Json | undefined, members: Member
   }
   return kind;
 }
+
+/** The members of a response object that neither repeat the request nor give the outcome. */
+export function unusedMembers(argument: Json | undefined, result: Json): string[] {
+  const requested = new Map(membersOf(argument));
+  const givesOutcome = (name: string): boolean =>
+    ['success', 'failure', 'status', 'result'].includes(roleOf(name) ?? '') ||
+    /^(?:err|error|type|value)$/.test(plainName(name));
+  return (membersOf(result) ?? [])
+    .filter(([name, value]) => !givesOutcome(name) && !sameValue(value, requested.get(name)))
+    .map(([name]) => name);
+}

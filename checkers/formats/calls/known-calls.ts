@@ -15,7 +15,9 @@ import { kvTokens } from './kv-tokens.ts';
 import { lockOwners } from './lock-owners.ts';
 import { nullKeys } from './null-keys.ts';
 import { storedValues } from './stored-values.ts';
+import { unusedErrors } from './unused-errors.ts';
 import { type UpdateRule, updateResults } from './update-results.ts';
+import { wrappedValues } from './wrapped-values.ts';
 
 interface CallSettings {
   /** What a read of nil saw: an absent key, or a value that the client did not record. */
@@ -35,6 +37,8 @@ const returnsBoolean: UpdateRule = { isModeled: (result) => typeof result === 'b
 const register = [
   functionNames({ get: 'read', put: 'write', set: 'write', del: 'delete', remove: 'delete' }),
   storedValues,
+  wrappedValues({ hasEnvelopes: false }),
+  unusedErrors,
   updateResults({ write, cas: conditional, delete: {} }),
   nullKeys,
 ];
@@ -84,7 +88,7 @@ const readers: Readonly<Record<string, readonly CallReader[]>> = {
   map: [updateResults({ write: {}, cas: conditional })],
   bank: [updateResults({ open: {}, transfer: conditional })],
   echo: [echoReplies],
-  kv: [functionNames({ del: 'delete', range: 'list' }), kvTokens],
+  kv: [functionNames({ del: 'delete', range: 'list' }), kvTokens, wrappedValues({ hasEnvelopes: true })],
 };
 
 /**

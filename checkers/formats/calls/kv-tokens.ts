@@ -1,42 +1,43 @@
-// Recordings of key-value stores often have the version and the revision beside the value. This moves them into the result, and refuses
-// members that the checker does not understand.
+// Recordings of key-value stores often have the version and the revision beside the value. This moves them into the result, and rejects
+// what the checker would otherwise drop: other versions, and members that it does not understand.
 
 import { type History, HistoryError } from '../../history/history.ts';
-import type { Op } from '../../history/operation.ts';
-import { isJsonObject, type Json } from '../../json.ts';
+import type { LoadedHistory } from '../../history/history-reader.ts';
+import type { Call, Op } from '../../history/operation.ts';
+import { IgnoredCounts } from '../../ignored.ts';
+import { isJsonObject, type Json, sameValue } from '../../json.ts';
 import { bare } from '../../json-errors.ts';
 import { isEnvelope, refusesKvCall } from '../../objects/kv/kv-calls.ts';
-import { type Role, roleOf } from '../../objects/kv/reading/members.ts';
+import { type OnUnchecked, type Role, roleOf } from '../../objects/kv/reading/members.ts';
+import { countOperations, extraFields } from '../fields/extra-fields.ts';
+import { isVersionName } from '../fields/field-roles.ts';
+import { mapAdvice } from '../records/map-records.ts';
+import { textOf } from '../rules/versioned-values.ts';
 import type { CallReader } from './known-calls.ts';
 
-const written: readonly Role[] = ['version', 'etag', 'modRevision', 'revision'];
+const versions: readonly Role[] = ['version', 'etag', 'modRevision', 'revision'];
 
-/** By function. A revision beside a get's value may be the key's revision, which would not be a snapshot of the store. */
-const fields: Readonly<Record<string, readonly (Role | undefined)[]>> = {
-  get: ['version', 'etag', 'modRevision'],
-  put: written,
-  create: written,
-  update: written,
-  batch: written,
-  delete: ['deleted', 'modRevision', 'revision'],
-  list: ['revision', 'atomic', 'more'],
-};
+/** By function: the fields that belong to its result. */
+const resultFields: ReadonlyMap<string, readonly (Role | undefined)[]> = new Map([
+  ...['get', 'put', 'create', 'update', 'batch'].map((f) => [f, versions] as const),
+  ['delete', ['deleted', 'modRevision', 'revision']],
+  ['list', ['revision', 'atomic', 'more']],
+]);
 
 export const kvTokens: CallReader = (loaded, { skipResults }) => {
-  const used = new Set<string>();
-  for (const index of loaded.history.raw.ext.keys())
-    for (const [name] of tokensOf(loaded.history.op(index))) used.add(bare(name));
-  const history =
-    used.size === 0 ? loaded.history : loaded.history.changed((op) => withTokens(op, loaded.history));
-  if (skipResults !== true) refuseUnknownMembers(history);
-  if (used.size === 0) return loaded;
-  const notes = loaded.notes.flatMap((note) => withoutFields(note, used));
-  return { ...loaded, history, notes: [...notes, 'versions and revisions are read from separate fields'] };
+  const recorded = loaded.history;
+  const hasTokens = [...recorded.raw.ext.keys()].some((index) => tokensOf(recorded.op(index)).length > 0);
+  const history = hasTokens ? recorded.changed((op) => withTokens(op, recorded)) : recorded;
+  if (skipResults === true) return { ...loaded, history };
+  const ignored = ignoredAfterTokens(loaded, history);
+  rejectUnknownForms(history);
+  const notes = hasTokens ? ['versions and revisions are read from separate fields'] : [];
+  return { ...loaded, history, ignored, notes: [...loaded.notes, ...notes] };
 };
 
 function tokensOf({ type, f, ext = {} }: Op): (readonly [string, Json])[] {
-  if (type !== 'ok' || !Object.hasOwn(fields, f)) return [];
-  return Object.entries(ext).filter(([name, token]) => token !== null && fields[f]?.includes(roleOf(name)));
+  const roles = type === 'ok' ? resultFields.get(f) : undefined;
+  return Object.entries(ext).filter(([name, token]) => token !== null && roles?.includes(roleOf(name)));
 }
 
 function withTokens(op: Op, history: History): Op {
@@ -53,37 +54,62 @@ function withTokens(op: Op, history: History): Op {
   return { ...op, value: { ...tokens, ...(result as object) } };
 }
 
-/** Corrects the note that lists the ignored fields. */
-function withoutFields(note: string, used: ReadonlySet<string>): string[] {
-  const [, names] = /^(?:a field is|fields are) ignored: (.*)$/.exec(note) ?? [];
-  if (names === undefined) return [note];
-  const rest = names.split(', ').filter((name) => !used.has(name));
-  return rest.length === 0
-    ? []
-    : [`${rest.length === 1 ? 'a field is' : 'fields are'} ignored: ${rest.join(', ')}`];
+/** `moved`: the history with the tokens in its results. Throws a HistoryError for a version that no result has taken. */
+function ignoredAfterTokens({ history, ignored = [], hasWholeOperations }: LoadedHistory, moved: History) {
+  const fields = extraFields(history).filter(
+    ({ name }) => isVersionName(name) || [...resultFields.values()].flat().includes(roleOf(name)),
+  );
+  const counts = new IgnoredCounts(
+    ignored.filter((each) => each.kind !== 'field' || fields.every(({ name }) => name !== each.name)),
+  );
+  for (const { name, values } of fields) {
+    const unused: number[] = [];
+    for (const [index, value] of values) {
+      const isInvocation = history.type(index) === 'invoke';
+      const end = isInvocation ? history.partner(index) : index;
+      // Both events of a whole operation have all its fields.
+      if (value === null || (isInvocation && hasWholeOperations === true && end !== -1)) continue;
+      const isToken = tokensOf(history.op(index)).some(([token]) => token === name);
+      if (isToken && sameValue(Object(moved.value(index))[name], value)) continue;
+      const isOfAnswer = end !== -1 && history.type(end) === 'ok';
+      if (isVersionName(name) && isOfAnswer && value !== 0)
+        throw new HistoryError(
+          index,
+          `the ${history.f(index)} has ${bare(name)} ${textOf(value)}, which the kv checker cannot use there; record a condition as ifVersion in the argument, and a returned version as version in the result, ${mapAdvice}`,
+        );
+      unused.push(index);
+    }
+    counts.add('field', name, countOperations(history, unused));
+  }
+  return counts.list();
 }
 
-/** An unknown member may change what the others mean, as `limit` does for a list. Throws a HistoryError. */
-function refuseUnknownMembers(history: History): void {
+/** Throws a HistoryError. */
+function rejectUnknownForms(history: History): void {
   for (let id = 0; id < history.length; id++) {
     if (history.type(id) !== 'invoke' || history.isNemesis(id)) continue;
     const end = history.partner(id);
-    const [f, key, value] = [history.f(id), history.key(id) ?? '', history.value(id) ?? null];
-    let unknown: string | undefined;
-    const onUnchecked = (name: string, isKnown: boolean): void =>
-      void (unknown ??= isKnown ? undefined : name);
-    refusesKvCall(
-      { f, key, value },
-      end !== -1 && history.type(end) === 'ok' ? history.value(end) : undefined,
-      onUnchecked,
-    );
-    if (unknown === undefined) continue;
-    const name = unknown;
-    unknown = undefined;
-    refusesKvCall({ f, key, value }, undefined, onUnchecked);
-    throw new HistoryError(
-      unknown === undefined ? end : id,
-      `the ${unknown === undefined ? 'result' : 'argument'} of the ${f} has ${bare(name)}, which the kv checker does not understand; remove it if it does not change the meaning of the call`,
-    );
+    const type = end === -1 ? 'info' : history.type(end);
+    const call = { f: history.f(id), key: history.key(id) ?? '', value: history.value(id) ?? null };
+    const problem = problemOf(call, type === 'ok' ? history.value(end) : undefined);
+    // A call that had no effect need not be understood.
+    if (problem === undefined || (type === 'fail' && refusesKvCall(call) !== undefined)) continue;
+    const inArgument = problemOf(call, undefined);
+    throw new HistoryError(inArgument === undefined ? end : id, `${inArgument ?? problem}, ${mapAdvice}`);
   }
+}
+
+/** An unknown member may change what the others mean, as `limit` does for a list. */
+function problemOf(call: Call, answer: Json | undefined): string | undefined {
+  const { f } = call;
+  const part = answer === undefined ? 'argument' : 'result';
+  let problem: string | undefined;
+  const onUnchecked: OnUnchecked = (name, kind) => {
+    if (kind === 'unknown')
+      problem ??= `the ${part} of the ${f} has ${bare(name)}, which the kv checker does not understand; remove it if it does not change the meaning of the call`;
+    else if (kind === 'value')
+      problem ??= `the ${part} of the ${f} is ${bare(name)}, whose meaning is unclear; ${part === 'result' ? 'name it, as in {"revision": 7} or {"version": 7}' : 'record an object with named members'}`;
+  };
+  const why = refusesKvCall(call, answer, onUnchecked);
+  return why === undefined ? problem : `the ${bare(f)} cannot be checked, because ${why}; correct it`;
 }

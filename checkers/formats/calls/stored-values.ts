@@ -1,5 +1,6 @@
 import { type History, HistoryError } from '../../history/history.ts';
 import { ABSENT } from '../../history/value-dictionary.ts';
+import { IgnoredCounts } from '../../ignored.ts';
 import { type Json, sameValue } from '../../json.ts';
 import { bare } from '../../json-errors.ts';
 import { readableJson } from '../../readable-json.ts';
@@ -31,7 +32,11 @@ export const storedValues: CallReader = (loaded) => {
       return inner === undefined ? op : { ...op, value: inner };
     });
     const note = `a write of ${textOf(argument)} returned ${textOf(stored)}, so only ${bare(member)} of each value that was read is compared`;
-    return { ...loaded, history: changed, notes: [...notes, note] };
+    const ignored = new IgnoredCounts(loaded.ignored);
+    for (const index of [...writes, ...reads])
+      for (const name of Object.keys(Object(history.value(index))))
+        if (name !== member) ignored.add('member', name);
+    return { ...loaded, ignored: ignored.list(), history: changed, notes: [...notes, note] };
   }
   rejectAmbiguousValues(history, writes, reads);
   return loaded;

@@ -2,9 +2,10 @@
 // rejects results that it does not understand.
 
 import { type History, HistoryError } from '../../history/history.ts';
+import { IgnoredCounts } from '../../ignored.ts';
 import type { Json } from '../../json.ts';
 import { textOf } from '../rules/versioned-values.ts';
-import { classifyResult } from './classify-result.ts';
+import { classifyResult, unusedMembers } from './classify-result.ts';
 import { withFailedCalls } from './failed-calls.ts';
 import type { CallReader } from './known-calls.ts';
 
@@ -22,16 +23,23 @@ export function updateResults(rules: Readonly<Record<string, UpdateRule>>): Call
   return (loaded, { skipResults }) => {
     if (skipResults === true) return loaded;
     const { history, notes } = loaded;
-    const declined = Object.entries(rules).flatMap(([f, rule]) => findDeclined(history, f, rule));
-    if (declined.length === 0) return loaded;
+    const counts = new IgnoredCounts(loaded.ignored);
+    const declined = Object.entries(rules).flatMap(([f, rule]) => findDeclined(history, f, rule, counts));
+    const ignored = counts.list();
+    if (declined.length === 0) return { ...loaded, ignored };
     const names = [...new Set(declined.map((index) => history.f(index)))];
     const added = names.map((f) => `each ${f} that returned false is treated as failed`);
-    return { ...loaded, history: withFailedCalls(history, declined), notes: [...notes, ...added] };
+    return { ...loaded, ignored, history: withFailedCalls(history, declined), notes: [...notes, ...added] };
   };
 }
 
-/** The completions of `f` that report no effect. Throws a HistoryError. */
-function findDeclined(history: History, f: string, { canDecline, isModeled, hint }: UpdateRule): number[] {
+/** The completions of `f` that report no effect. Counts the members of responses that say nothing about it. Throws a HistoryError. */
+function findDeclined(
+  history: History,
+  f: string,
+  { canDecline, isModeled, hint }: UpdateRule,
+  ignored: IgnoredCounts,
+): number[] {
   const { columns, dictionary } = history.raw;
   const name = dictionary.intern(f);
   const declined: number[] = [];
@@ -45,6 +53,7 @@ function findDeclined(history: History, f: string, { canDecline, isModeled, hint
       continue;
     const argument = history.value(invocation);
     const kind = classifyResult(f, argument, result);
+    for (const member of unusedMembers(argument, result)) ignored.add('member', member);
     if (kind === 'acknowledged' && typeof result !== 'object') acknowledged = index;
     else if (kind === 'declined' && canDecline === true) declined.push(index);
     else if (kind === 'declined' || kind === 'unknown') {

@@ -1,4 +1,6 @@
 import type { History } from '../../history/history.ts';
+import type { LoadedHistory } from '../../history/history-reader.ts';
+import { IgnoredCounts } from '../../ignored.ts';
 import type { Json } from '../../json.ts';
 import { marks } from '../rules/imported-operation.ts';
 
@@ -20,4 +22,18 @@ export function extraFields(history: History): ExtraField[] {
     }
   }
   return Array.from(fields, ([name, values]) => ({ name, values }));
+}
+
+/** The number of operations to which these events belong. */
+export function countOperations(history: History, events: Iterable<number>): number {
+  return new Set(
+    Array.from(events, (index) => (history.type(index) === 'invoke' ? index : history.partner(index))),
+  ).size;
+}
+
+/** Notes that the field of these events was not used. */
+export function ignoringField(loaded: LoadedHistory, name: string, events: Iterable<number>): LoadedHistory {
+  const ignored = new IgnoredCounts(loaded.ignored);
+  ignored.add('field', name, countOperations(loaded.history, events));
+  return { ...loaded, ignored: ignored.list() };
 }

@@ -70,6 +70,13 @@ export function roleOf(name: string): FieldRole | undefined {
   return roles.get(name);
 }
 
+/** Whether a field of this name holds a version or revision of the stored data. */
+export function isVersionName(name: string): boolean {
+  return /^(?:(?:mod|key|object|row|doc|resource|new|current|base)_?)?(?:version|revision|rev|e_?tag|generation)(?:_id)?$|^modify_?index$/.test(
+    plainName(name),
+  );
+}
+
 const acquires = ['acquire', 'lock'];
 const releases = ['release', 'unlock'];
 

@@ -8,9 +8,10 @@ import { isPair } from '../../history/keys.ts';
 import { type Json, sameValue } from '../../json.ts';
 import { bare } from '../../json-errors.ts';
 import { withFailedCalls } from '../calls/failed-calls.ts';
+import { mapAdvice } from '../records/map-records.ts';
 import { textOf } from '../rules/versioned-values.ts';
 import { plainName, processNameOf } from '../table/table-columns.ts';
-import { type ExtraField, extraFields } from './extra-fields.ts';
+import { type ExtraField, extraFields, ignoringField } from './extra-fields.ts';
 import {
   conditionalCalls,
   isFalse,
@@ -31,7 +32,6 @@ const knownElsewhere = new Set(['returned', 'original', 'rebalance-log', 'seek-t
 /** `file` is the name for messages. Throws a HistoryFileError. */
 export function withKnownFields(recorded: LoadedHistory, file: string): LoadedHistory {
   let loaded = recorded;
-  const unused: string[] = [];
   try {
     rejectErrorsInOk(recorded.history);
     for (const field of extraFields(recorded.history)) {
@@ -39,15 +39,21 @@ export function withKnownFields(recorded: LoadedHistory, file: string): LoadedHi
       rejectUnsupported(loaded.history, field);
       const read = applyField(loaded, field);
       if (read !== undefined) loaded = read;
-      else if (!knownElsewhere.has(name) && processNameOf([name]) === undefined) unused.push(bare(name));
+      else if (!knownElsewhere.has(name) && !namesProcess(loaded.history, field))
+        loaded = ignoringField(loaded, name, field.values.keys());
     }
   } catch (error) {
     if (!(error instanceof HistoryError)) throw error;
     throw new HistoryFileError(file, loaded.lineOf?.(error.index), error.message);
   }
-  if (unused.length === 0) return loaded;
-  const note = `${unused.length === 1 ? 'a field is' : 'fields are'} ignored: ${unused.join(', ')}`;
-  return { ...loaded, notes: [...loaded.notes, note] };
+  return loaded;
+}
+
+/** Whether the field is the source of the process, or says nothing more. */
+function namesProcess(history: History, { name, values }: ExtraField): boolean {
+  if (processNameOf([name]) === undefined) return false;
+  const byProcess = new Map(Array.from(values, ([index, value]) => [history.process(index), value]));
+  return [...values].every(([index, value]) => sameValue(byProcess.get(history.process(index)), value));
 }
 
 /** Like {@link withKnownFields} for a custom model, which gets every field and decides what the unclear ones mean. */
@@ -127,8 +133,7 @@ function rejectUnsupported(history: History, { name, values }: ExtraField): void
     const argument = history.value(invocation);
     let fix: string | undefined;
     if (role === 'modifier' && !readCalls.has(f) && isModifier(name, value, f, argument))
-      fix =
-        'which no built-in model checks; record a conditional write as a cas with the value [from, to], or remove the field';
+      fix = `which would not be checked; record a conditional write as a cas with the value [from, to] or an update with {value, ifVersion}, remove the field, ${mapAdvice}`;
     else if (role === 'amount' && /^(?:inc|dec|add)/.test(f) && (argument ?? 1) !== Number(value))
       fix = 'which would be ignored; put the amount in value';
     else if (

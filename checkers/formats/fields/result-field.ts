@@ -1,11 +1,13 @@
 // Reads results that a recorder wrote to a field such as `result` instead of `value`.
 
 import { type History, HistoryError } from '../../history/history.ts';
-import type { Json } from '../../json.ts';
+import { isJsonObject, type Json, sameValue } from '../../json.ts';
 import { bare } from '../../json-errors.ts';
+import { isEnvelope } from '../../objects/kv/kv-calls.ts';
 import { membersOf } from '../../objects/map/map-members.ts';
 import { isAcknowledgement } from '../calls/classify-result.ts';
 import { textOf } from '../rules/versioned-values.ts';
+import { ignoringField } from './extra-fields.ts';
 import { roleOf } from './field-roles.ts';
 import type { FieldReader } from './known-fields.ts';
 
@@ -16,7 +18,7 @@ export const resultField: FieldReader = (loaded, { name, values }) => {
   const { withOwnResults, hasMaps } = describeValues(history);
   const { dictionary } = history.raw;
   const column = history.raw.columns.value.slice();
-  let isUsed = false;
+  const used = new Set<number>();
   for (const [index, result] of values) {
     if (history.type(index) !== 'ok' || hasOwnResult(history, index)) continue;
     const f = history.f(index);
@@ -34,14 +36,24 @@ export const resultField: FieldReader = (loaded, { name, values }) => {
     const isMap = membersOf(result) !== undefined;
     // A raw response next to the values that were taken from it.
     if (isQuery && withOwnResults.has(f) && (isMap || result === null || role !== 'result')) continue;
-    if (isQuery && (withOwnResults.has(f) || (isMap && !hasMaps)))
+    const isKvResult = f === 'get' && isJsonObject(result) && isEnvelope(result);
+    if (isQuery && (withOwnResults.has(f) || (isMap && !hasMaps && !isKvResult)))
       throw ambiguousResultError(index, f, name, result);
     column[index] = dictionary.intern(result === null && format !== 'jsonl' ? undefined : result);
-    isUsed = true;
+    used.add(index).add(history.partner(index));
   }
-  if (!isUsed) return undefined;
+  if (used.size === 0) return undefined;
+  const unused = [...values].flatMap(([index, result]) =>
+    used.has(index) || result === null || name === 'returned' || sameValue(result, history.value(index))
+      ? []
+      : [index],
+  );
   const note = `the field ${bare(name)} is read as the result of an operation`;
-  return { ...loaded, history: history.withColumns({ value: column }), notes: [...notes, note] };
+  return {
+    ...ignoringField(loaded, name, unused),
+    history: history.withColumns({ value: column }),
+    notes: [...notes, note],
+  };
 };
 
 /** Whether the completion's value differs from its invocation's. */

@@ -6,9 +6,16 @@ import type { Json } from '../../json.ts';
 import type { ImportedHistory } from '../rules/imported-history.ts';
 import type { Fields } from '../rules/imported-operation.ts';
 import { addWholeCalls } from '../table/read-table.ts';
-import { callsOf, queryFunctions, type TableCall, withAllFields } from '../table/table-calls.ts';
+import {
+  type CellReader,
+  callsOf,
+  queryFunctions,
+  resultColumnOf,
+  type TableCall,
+  withAllFields,
+} from '../table/table-calls.ts';
 import { columnsOf } from '../table/table-columns.ts';
-import { noteOfExtras } from '../table/table-extras.ts';
+import { checkExtras } from '../table/table-extras.ts';
 import type { TableLayout } from '../table/table-layout.ts';
 import { porcupineOperation } from './porcupine-operation.ts';
 import type { RecordForm } from './record-form.ts';
@@ -29,6 +36,7 @@ export class CallRecords implements RecordForm {
   readonly #records: Fields[] = [];
   /** By row, for Porcupine's operations. */
   readonly #outputs = new Map<number, Json>();
+  readonly #readCell: CellReader = (text, name, row) => this.#records[row]?.get(name) ?? text;
 
   add(record: Fields, place: Place, history: ImportedHistory): void {
     const { line } = place;
@@ -55,30 +63,28 @@ export class CallRecords implements RecordForm {
     const columns = columnsOf(names);
     const [first] = this.#rows;
     const layout = { separator: ',', header: { line: first?.line ?? 1, cells: names }, columns };
-    const extras = history.keepsFields ? undefined : noteOfExtras(layout, this.#rows);
-    if (extras !== undefined) history.notes.push(extras);
+    if (!history.keepsFields) checkExtras(layout, this.#rows, history.ignored);
     const { start, end, roles } = columns;
     if (start === undefined || end === undefined || !roles.has('f'))
       throw new FormatError('f is missing; expected a function such as read or write', layout.header);
-    const known = callsOf(layout, this.#rows);
+    const known = callsOf(layout, this.#rows, this.#readCell);
     const calls = history.keepsFields ? this.#withFieldsAndOutputs(known, layout) : known;
     const value = names[roles.get('value') ?? -1] ?? '';
-    const values = calls.map(({ f, type, output }, at) =>
+    const result = resultColumnOf(layout)?.name ?? '';
+    const values = calls.map(({ f, type, output, value: text }, at) =>
       // A failed read may have an error in place of its result.
       output === undefined && queryFunctions.has(f) && (type === 'fail' || type === 'info')
         ? undefined
-        : this.#records[at]?.get(value),
+        : (this.#records[at]?.get(value) ?? (text === '' ? undefined : this.#records[at]?.get(result))),
     );
     addWholeCalls(calls, values, { start, end }, false, history);
   }
 
   #withFieldsAndOutputs(calls: readonly TableCall[], layout: TableLayout): TableCall[] {
-    return withAllFields(calls, layout, (text, name, row) => this.#records[row]?.get(name) ?? text).map(
-      (call, row) => {
-        const output = this.#outputs.get(row);
-        return output === undefined ? call : { ...call, output };
-      },
-    );
+    return withAllFields(calls, layout, this.#readCell).map((call, row) => {
+      const output = this.#outputs.get(row);
+      return output === undefined ? call : { ...call, output };
+    });
   }
 }
 

@@ -7,6 +7,7 @@ import { isTransaction } from '../../transactions/micro-operation.ts';
 import type { ImportedHistory } from '../rules/imported-history.ts';
 import type { Fields } from '../rules/imported-operation.ts';
 import { CallRecords, hasCallTimes } from './call-records.ts';
+import { mapAdvice } from './map-records.ts';
 import { TransactionRecords } from './transaction-records.ts';
 
 export interface RecordForm {
@@ -35,6 +36,6 @@ function notAnEventError(names: readonly string[]): FormatError {
   }
   const found = names.length === 0 ? 'no fields' : `the fields ${bare(names.join(', '))}`;
   return new FormatError(
-    `found ${found}; expected type (invoke, ok, fail or info) for an event, or start and end for a complete operation`,
+    `found ${found}; expected type (invoke, ok, fail or info) for an event, or start and end for a complete operation; rename the fields, ${mapAdvice}`,
   );
 }

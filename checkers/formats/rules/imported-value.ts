@@ -49,6 +49,7 @@ export function importError(
   style: CodeStyle,
 ): { readonly error: OpError; readonly isExact: boolean } {
   if (typeof json === 'string') return codeOnly(json, style);
+  if (typeof json === 'number') return { error: { code: String(json) }, isExact: false };
   if (Array.isArray(json)) {
     const [code, message] = json as readonly Json[];
     if (json.length === 2 && typeof code === 'string' && typeof message === 'string') {

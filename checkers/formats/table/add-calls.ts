@@ -32,6 +32,8 @@ export function addCalls(calls: CallColumns, history: ImportedHistory): void {
   const lines = new Int32Array(2 * clientOf.length);
   history.lines = lines;
   const clients = new Map<number, Client>();
+  /** The calls whose error has not been added yet. */
+  const withError = new Set(error.keys());
   const add = (call: number, code: number, time: number): void => {
     const output = calls.output.size === 0 ? undefined : calls.output.get(call);
     const hasValue = code === typeCode.ok || output !== undefined || !queries.has(f[call]!);
@@ -52,6 +54,7 @@ export function addCalls(calls: CallColumns, history: ImportedHistory): void {
       const place = { line: line[call]!, column: 1 };
       throw new FormatError('the operation conflicts with an earlier one from the same client', place);
     }
+    if (code !== INVOKE) withError.delete(call);
     lines[history.builder.length - 1] = line[call]!;
     const ext = calls.ext.size === 0 ? undefined : calls.ext.get(call);
     if (ext !== undefined) history.builder.setLastExt(ext);
@@ -78,6 +81,7 @@ export function addCalls(calls: CallColumns, history: ImportedHistory): void {
     client.unanswered = Number.isNaN(end[call]!) && name !== ABSENT ? call : -1;
     add(call, INVOKE, time);
   }
+  for (const call of withError) add(call, INFO, history.builder.lastTime);
 }
 
 /** The process that corresponds to the client's number; NEMESIS, which no client uses, for named clients. */

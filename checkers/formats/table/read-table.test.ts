@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { budget } from '../../checker.ts';
 import { check } from '../../linearizability/check.ts';
 import { casRegister } from '../../objects/register/cas-register-model.ts';
+import { withKnownFields } from '../fields/known-fields.ts';
 import { HistoryFileError, parseHistory, readHistory } from '../read-history-file.ts';
 
 /** Each op in short: type, process, function, key, value, and time in nanoseconds. */
@@ -20,6 +21,7 @@ async function validityOf(...lines: string[]): Promise<string> {
 }
 
 const notesOf = (...lines: string[]): readonly string[] => parseHistory(lines.join('\n'), 'h').notes;
+const ignoredIn = (...lines: string[]) => withKnownFields(parseHistory(lines.join('\n'), 'h'), 'h').ignored;
 
 const head = 'process,f,key,value,start_ms,end_ms';
 
@@ -31,6 +33,12 @@ describe('a table of operations', () => {
       'invoke 7 read x  2000000',
       'ok 7 read x 5 3500000',
     ]);
+  });
+
+  it('may have the results of reads in a column of their own', () => {
+    expect(opsOf(`${head},type,output`, '1,write,x,5,1,2,ok,', '7,read,x,,3,4,ok,5').at(-1)).toBe(
+      'ok 7 read x 5 3000000',
+    );
   });
 
   it('distinguishes times since 1970 that differ by a nanosecond', () => {
@@ -86,7 +94,7 @@ describe('a table of operations', () => {
     (name) => {
       const rows = [`f,value,start_ms,end_ms,${name}`, 'write,1,1,2,0', 'write,2,3,4,1'];
       expect(() => notesOf(...rows)).toThrow(`found the column ${name}, which may mark failed calls`);
-      expect(notesOf(...rows.slice(0, 2))).toContain(`a column is ignored: ${name}`);
+      expect(ignoredIn(...rows.slice(0, 2))).toEqual([{ kind: 'field', name, count: 1 }]);
     },
   );
 
@@ -275,7 +283,7 @@ describe('a table is read in the forms in which people and tools save it', () =>
     expect(notes).toEqual([expect.stringMatching(/^line 2 is not UTF-8 and is read as Windows-1252/)]);
   });
 
-  it('with other columns, which a note lists', () => {
+  it('with other columns, which are counted', () => {
     const lines = [`${header},node,took`, `${rows[0]},n1,5`, `${rows[1]},n2,5`];
     expect(opsOf(...lines)).toEqual(clean);
     expect([...parseHistory(lines.join('\n'), 'h').history].map(({ node }) => node)).toEqual([
@@ -284,7 +292,7 @@ describe('a table is read in the forms in which people and tools save it', () =>
       'n2',
       'n2',
     ]);
-    expect(notesOf(...lines)).toEqual(['a column is ignored: took']);
+    expect(ignoredIn(...lines)).toEqual([{ kind: 'field', name: 'took', count: 2 }]);
   });
 });
 
@@ -377,11 +385,7 @@ describe('a table is rejected with the line of the error', () => {
       ['f;value;start_ms;end_ms', 'write;1;1,5;2', 'write;2;1.234;4000'],
       'h:3: start_ms is 1.234, but other cells have a decimal comma',
     ],
-    [[`${head},result`, '1,read,x,,1,2,5'], 'h:2: result is 5; put the results of reads in the value column'],
-    [
-      [`${header},output`, `${rows[0]},`, '1,read,k1,,ok,3,4,1'],
-      'h:1: found the column output; put the results of reads in',
-    ],
+    [[`${head},result`, '1,read,x,,1,2,5'], 'h:2: result is 5; add a type column'],
     [
       ['f,account,value,start,end', 'write,a,1,1,2', 'write,b,2,3,4', 'read,a,1,5,6', 'read,b,2,7,8'],
       'h:1: found no key column, but account may be it',

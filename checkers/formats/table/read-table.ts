@@ -10,6 +10,7 @@ import { ABSENT } from '../../history/value-dictionary.ts';
 import type { Json } from '../../json.ts';
 import { bare } from '../../json-errors.ts';
 import { countValidUtf8Lines } from '../readers/text-of-bytes.ts';
+import { mapAdvice } from '../records/map-records.ts';
 import type { ImportedHistory } from '../rules/imported-history.ts';
 import { importValue } from '../rules/imported-value.ts';
 import { addCalls, indeterminateCallsNote, makeTimesRelative } from './add-calls.ts';
@@ -17,11 +18,11 @@ import { type CallColumns, callColumns, cellNumber, cellValue } from './call-col
 import { scanTable } from './scan-table.ts';
 import { callsOf, type TableCall, valuesOf, withAllFields } from './table-calls.ts';
 import type { TimeColumn } from './table-columns.ts';
-import { noteOfExtras } from './table-extras.ts';
+import { checkExtras } from './table-extras.ts';
 import { layoutOf, type TableLayout } from './table-layout.ts';
 import { type Row, rowsOf } from './table-rows.ts';
 import { likelyUnit, TimeReader } from './table-times.ts';
-import { isPlaceholder } from './table-values.ts';
+import { fieldValue, isPlaceholder } from './table-values.ts';
 
 const expectedColumns =
   'f, start_ms and end_ms (or _s, _us, _ns), and optionally process, key, value and type';
@@ -38,6 +39,7 @@ const bytesPerRow = 300;
  */
 export function readTable(file: { bytes: Buffer }, history: ImportedHistory): void {
   const { notes } = history;
+  if (history.map !== undefined) return addRecords(textOf(file.bytes, notes), history);
   const scanned = history.keepsFields ? undefined : scanCalls(file.bytes, history);
   if (scanned !== undefined) {
     file.bytes = Buffer.alloc(0);
@@ -48,17 +50,28 @@ export function readTable(file: { bytes: Buffer }, history: ImportedHistory): vo
   const layout = layoutOf(text);
   if (layout === undefined) throw missingHeaderError(text);
   const rows = dataRows(text, layout);
-  const extras = history.keepsFields ? undefined : noteOfExtras(layout, rows);
-  if (extras !== undefined) notes.push(extras);
+  if (!history.keepsFields) checkExtras(layout, rows, history.ignored);
   const { start, end, time } = layout.columns;
   const columns = [start, end, time].filter((column) => column !== undefined);
   const hasCommas = commasInTimes(layout, rows, columns);
-  const known = callsOf(layout, rows);
+  const known = callsOf(layout, rows, fieldValue);
   const calls = history.keepsFields ? withAllFields(known, layout, cellValue) : known;
   const values = valuesOf(calls, layout.separator === ';', hasCommas, notes);
   if (start === undefined || end === undefined)
     addEvents(calls, values, time as TimeColumn, hasCommas === true, history);
   else addWholeCalls(calls, values, { start, end }, hasCommas === true, history);
+}
+
+/** Adds each row as a record of strings, under the names in the first row. */
+function addRecords(text: string, history: ImportedHistory): void {
+  const separator = firstSeparator(text);
+  const [header = { line: 1, cells: [] }] = rowsOf(text, separator);
+  for (const { line, cells } of dataRows(text, { separator, header }))
+    history.add(new Map(header.cells.map((name, at) => [name, cells[at] ?? ''])), { line, column: 1 });
+}
+
+function firstSeparator(text: string): string {
+  return /[,;\t|]/.exec(text)?.[0] ?? ',';
 }
 
 function scanCalls(bytes: Buffer, history: ImportedHistory): CallColumns | undefined {
@@ -96,13 +109,15 @@ function textOf(bytes: Buffer, notes: string[]): string {
 }
 
 function missingHeaderError(text: string): FormatError {
-  const [first] = rowsOf(text, /[,;\t|]/.exec(text)?.[0] ?? ',');
+  const [first] = rowsOf(text, firstSeparator(text));
   const found = first === undefined ? 'nothing' : `the columns ${bare(first.cells.join(', '))}`;
-  return new FormatError(`found ${found}; expected ${expectedColumns}`, { line: first?.line ?? 1 });
+  return new FormatError(`found ${found}; expected ${expectedColumns}; rename the columns, ${mapAdvice}`, {
+    line: first?.line ?? 1,
+  });
 }
 
 /** The rows below the header, without a database client's footer. */
-function dataRows(text: string, { separator, header }: TableLayout): Row[] {
+function dataRows(text: string, { separator, header }: Omit<TableLayout, 'columns'>): Row[] {
   const columns = header.cells.length;
   requireHeapSpace(linesIn(text) * bytesPerRow);
   const rows = [...rowsOf(text, separator)].filter((row) => row.line > header.line && !isFooter(row));

@@ -13,7 +13,7 @@ import { indeterminateCallsNote, makeTimesRelative } from './add-calls.ts';
 import { type CallColumns, callColumns, cellNumber, firstCalls } from './call-columns.ts';
 import { noteOfPlaceholders, outcomes, queryFunctions } from './table-calls.ts';
 import { digitsOf, isResultColumn, type Role, type TimeColumn } from './table-columns.ts';
-import { isMetadata, noteOfExtras } from './table-extras.ts';
+import { countDropped, isMetadata } from './table-extras.ts';
 import type { TableLayout } from './table-layout.ts';
 import { likelyUnit } from './table-times.ts';
 import { isPlaceholder, ValueReader } from './table-values.ts';
@@ -69,7 +69,7 @@ class TableScanner {
   /** The bounds of the cells of a row. */
   readonly #from: Int32Array;
   readonly #to: Int32Array;
-  readonly #isUsed: Uint8Array;
+  readonly #filledCells: Uint32Array;
   #at = 0;
   readonly #start: TimeColumn;
   readonly #end: TimeColumn;
@@ -95,7 +95,7 @@ class TableScanner {
     this.#texts = new TextNumbers(this.#dictionary);
     this.#from = new Int32Array(width);
     this.#to = new Int32Array(width);
-    this.#isUsed = new Uint8Array(width);
+    this.#filledCells = new Uint32Array(width);
     this.#start = start;
     this.#end = end;
   }
@@ -157,11 +157,11 @@ class TableScanner {
     const rows = firstCalls(calls, count);
     makeTimesRelative(rows);
     const notes = [
-      this.#noteOfExtras(),
       this.#readValues(rows),
       indeterminate.count > 0 && indeterminateCallsNote(indeterminate.count, indeterminate.line),
     ];
     this.#history.notes.push(...notes.filter((note) => typeof note === 'string'));
+    countDropped(this.#layout, (at) => this.#filledCells[at]!, this.#history.ignored);
     return rows;
   }
 
@@ -228,7 +228,7 @@ class TableScanner {
       if (column >= width) throw new UnsupportedTable();
       this.#from[column] = from;
       this.#to[column] = to;
-      if (to > from) this.#isUsed[column] = 1;
+      if (to > from) this.#filledCells[column]!++;
       if (!isLast) at++;
       else if (column === width - 1) {
         this.#at = this.#afterLineEnd(at);
@@ -342,11 +342,6 @@ class TableScanner {
     )
       throw new UnsupportedTable();
     return typeCode[type] + (name === 'false' ? UNCONFIRMED : 0);
-  }
-
-  #noteOfExtras(): string | undefined {
-    const cells = Array.from(this.#isUsed, (isUsed) => (isUsed === 1 ? '1' : ''));
-    return noteOfExtras(this.#layout, [{ line: 0, cells }]);
   }
 
   /** Replaces the cells by their values. Returns a note if any were placeholders. */

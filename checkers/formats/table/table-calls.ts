@@ -4,8 +4,9 @@ import { FormatError } from '../../history/history-file-error.ts';
 import { isOpField, type Op } from '../../history/operation.ts';
 import type { Json } from '../../json.ts';
 import { bare } from '../../json-errors.ts';
-import { conditionalCalls } from '../fields/field-roles.ts';
-import { isResultColumn, type Role } from './table-columns.ts';
+import { isAcknowledgement } from '../calls/classify-result.ts';
+import { conditionalCalls, roleOf } from '../fields/field-roles.ts';
+import { isResultColumn, plainName, type Role } from './table-columns.ts';
 import { isExtraField } from './table-extras.ts';
 import type { TableLayout } from './table-layout.ts';
 import type { Row } from './table-rows.ts';
@@ -27,11 +28,11 @@ export interface TableCall extends Row {
   /** The other cells that may change what the call means. */
   readonly ext: Op['ext'];
   /** The result, if it is recorded apart from the argument. */
-  readonly output?: Json;
+  readonly output: Json | undefined;
 }
 
 /** Functions whose value is their result and not their argument. */
-export const queryFunctions: ReadonlySet<string> = new Set(['read', 'get', 'dequeue', 'pop']);
+export const queryFunctions: ReadonlySet<string> = new Set(['read', 'get', 'dequeue', 'pop', 'list']);
 
 /** Maps the words that tables use for outcomes to op types. */
 export const outcomes: ReadonlyMap<string, Type> = new Map([
@@ -40,15 +41,26 @@ export const outcomes: ReadonlyMap<string, Type> = new Map([
   ...['false', 'unknown', 'timeout', 'indeterminate'].map((word) => [word, 'info'] as const),
 ]);
 
+/** Reads a cell that is not empty, given the name of its column and the index of its row. */
+export type CellReader = (text: string, name: string, row: number) => Json;
+
+/** The column of results that are recorded apart from the arguments. Without one for outcomes, it may hold those too. */
+export function resultColumnOf({ header }: TableLayout): { at: number; name: string } | undefined {
+  const at = header.cells.findIndex((name) => roleOf(name) === 'result' && plainName(name) !== 'found');
+  return at === -1 ? undefined : { at, name: header.cells[at] as string };
+}
+
 /** Throws a FormatError. */
-export function callsOf(
-  { columns: { roles, others }, header }: TableLayout,
-  rows: readonly Row[],
-): TableCall[] {
+export function callsOf(layout: TableLayout, rows: readonly Row[], readCell: CellReader): TableCall[] {
+  const {
+    columns: { roles, others, start },
+    header,
+  } = layout;
   const extras = others.filter(({ name }) => isExtraField(name));
   const typeName = header.cells[roles.get('type') ?? -1] ?? '';
   const hasResults = isResultColumn(typeName);
-  return rows.map(({ line, cells }) => {
+  const resultColumn = resultColumnOf(layout);
+  return rows.map(({ line, cells }, row) => {
     const cell = (role: Role): string => cells[roles.get(role) ?? -1] ?? '';
     const known = (role: Role): string => (isPlaceholder(cell(role)) ? '' : cell(role));
     const f = cell('f').toLowerCase();
@@ -58,17 +70,29 @@ export function callsOf(
       const message = `f is ${f}, which is an outcome; add an f column with read, write and so on`;
       throw new FormatError(message, { line });
     }
-    const [outcome, error] = [known('type').toLowerCase(), known('error')];
+    const hasResultAsType = hasResults && /^[[{]/.test(cell('type'));
+    const [outcome, error] = [hasResultAsType ? '' : known('type').toLowerCase(), known('error')];
     const type = outcomes.get(outcome);
     if (type === undefined && outcome !== '') {
       const allowed = hasResults
-        ? 'put the results of reads in the value column, and remove this column'
+        ? 'add a type column with ok, fail or info, so that this one can hold results'
         : 'expected ok, fail (it definitely had no effect) or info (the outcome is unknown)';
       throw new FormatError(`${bare(typeName)} is ${bare(cell('type'))}; ${allowed}`, { line });
     }
-    const fields = extras
-      .map(({ at, name }): [string, Json] => [name, cells[at] ?? ''])
-      .filter(([, text]) => text !== '' && !isPlaceholder(text as string));
+    const texts = extras.map(({ at, name }) => [name, cells[at] ?? ''] as const);
+    if (hasResultAsType) texts.push([typeName, cell('type')]);
+    const result = texts.find(([name]) => name === resultColumn?.name)?.[1] ?? '';
+    // What a query returned is read like the values that were written. Only a list has an argument too.
+    const isStatus = !/^[[{]/.test(result) && isAcknowledgement(result);
+    const isQueryResult = queryFunctions.has(f) && !isStatus && start !== undefined;
+    const isValue = isQueryResult && f !== 'list' && cell('value') === '';
+    const isOutput = isQueryResult && f === 'list';
+    const fields = texts
+      .filter(
+        ([name, text]) =>
+          text !== '' && !isPlaceholder(text) && !((isValue || isOutput) && name === resultColumn?.name),
+      )
+      .map(([name, text]): [string, Json] => [name, readCell(text, name, row)]);
     // For these functions, true and false are what the call returned.
     const isResult =
       hasResults &&
@@ -85,7 +109,8 @@ export function callsOf(
       key: known('key'),
       node: known('node'),
       error,
-      value: cell('value'),
+      value: isValue ? result : cell('value'),
+      output: isOutput ? readCell(result, resultColumn?.name ?? '', row) : undefined,
       ext: fields.length === 0 ? undefined : Object.fromEntries(fields),
       type: isResult ? 'ok' : (type ?? (error === '' ? undefined : 'info')),
       isIndeterminate: outcome === '' || outcome === 'false',
@@ -151,11 +176,11 @@ export function noteOfPlaceholders(found: {
   return `${subject} such as ${bare(text)} (line ${line}) ${verb} treated as absent`;
 }
 
-/** The calls with all other columns as fields. `valueOf` reads a cell that is not empty. */
+/** The calls with all other columns as fields. */
 export function withAllFields(
   calls: readonly TableCall[],
   { columns }: TableLayout,
-  valueOf: (text: string, name: string, row: number) => Json,
+  valueOf: CellReader,
 ): TableCall[] {
   const others = columns.others.filter(({ name }) => !isOpField(name));
   return calls.map((call, row) => {

@@ -1,9 +1,10 @@
-// Handles columns whose names are not recognized. They are ignored with a note, unless a verdict could depend on them.
+// Handles columns whose names are not recognized. They become fields of the events, unless they only describe the run.
 
 import { FormatError } from '../../history/history-file-error.ts';
 import { isOpField } from '../../history/operation.ts';
+import type { IgnoredCounts } from '../../ignored.ts';
 import { bare } from '../../json-errors.ts';
-import { roleOf } from '../fields/field-roles.ts';
+import { isVersionName, roleOf } from '../fields/field-roles.ts';
 import { isOutcomeColumn, isResultColumn } from './table-columns.ts';
 import type { TableLayout } from './table-layout.ts';
 import type { Row } from './table-rows.ts';
@@ -14,25 +15,31 @@ const metadataNames =
 
 /** Whether a verdict never depends on the column, whatever its cells hold. */
 export function isMetadata(name: string): boolean {
-  return metadataNames.test(name) && !isResultColumn(name) && !isOutcomeColumn(name) && !isExtraField(name);
+  const hasMeaning = isResultColumn(name) || isOutcomeColumn(name) || roleOf(name) !== undefined;
+  return metadataNames.test(name) && !hasMeaning && !isVersionName(name);
 }
 
-/** Whether the column may change what an operation means. It then becomes a field of its events, see known-fields.ts. */
+/** Whether the column becomes a field of its events, which known-fields.ts then applies, rejects or counts. */
 export function isExtraField(name: string): boolean {
-  const role = roleOf(name);
-  return role !== undefined && role !== 'data' && !isOutcomeColumn(name) && !isOpField(name);
+  return !isMetadata(name) && roleOf(name) !== 'data' && !isOpField(name);
 }
 
-/** A note, or undefined if every column is used. Throws a FormatError. */
-export function noteOfExtras({ columns, header }: TableLayout, rows: readonly Row[]): string | undefined {
-  const used = columns.others.filter(({ at }) => rows.some(({ cells }) => (cells[at] ?? '') !== ''));
-  const resultColumn = used.find(({ name }) => isResultColumn(name) || roleOf(name) === 'result');
-  if (resultColumn !== undefined) {
-    throw new FormatError(
-      `found the column ${bare(resultColumn.name)}; put the results of reads in the value column, and remove this column`,
-      { line: header.line },
-    );
-  }
+/** Counts the cells of the columns that become no fields. `filledCells`: their number, by the index of the column. */
+export function countDropped(
+  { columns }: TableLayout,
+  filledCells: (at: number) => number,
+  ignored: IgnoredCounts,
+): void {
+  for (const { at, name } of columns.others)
+    if (!isExtraField(name)) ignored.add('field', name, filledCells(at));
+}
+
+/** Like {@link countDropped}, but first rejects a column that may have a role under an unknown name. Throws a FormatError. */
+export function checkExtras(layout: TableLayout, rows: readonly Row[], ignored: IgnoredCounts): void {
+  const { columns, header } = layout;
+  const filledCells = (at: number): number =>
+    rows.reduce((sum, { cells }) => sum + Number((cells[at] ?? '') !== ''), 0);
+  const used = columns.others.filter(({ at }) => filledCells(at) > 0);
   const outcome = columns.roles.has('type') ? undefined : used.find((column) => isOutcomeColumn(column.name));
   if (outcome !== undefined && new Set(rows.map(({ cells }) => cells[outcome.at])).size > 1) {
     throw new FormatError(
@@ -40,7 +47,12 @@ export function noteOfExtras({ columns, header }: TableLayout, rows: readonly Ro
       { line: header.line },
     );
   }
-  const suspects = used.filter(({ name }) => !metadataNames.test(name) && roleOf(name) !== 'success');
+  const suspects = used.filter(
+    ({ name }) =>
+      !metadataNames.test(name) &&
+      !isVersionName(name) &&
+      !['success', 'result'].includes(roleOf(name) ?? ''),
+  );
   const value = columns.roles.has('value') ? undefined : suspects.find(({ name }) => !/id$/i.test(name));
   const key = columns.roles.has('key')
     ? undefined
@@ -52,9 +64,7 @@ export function noteOfExtras({ columns, header }: TableLayout, rows: readonly Ro
       { line: header.line },
     );
   }
-  const names = used.filter(({ name }) => !isExtraField(name)).map(({ name }) => bare(name));
-  if (names.length === 0) return undefined;
-  return `${names.length === 1 ? 'a column is' : 'columns are'} ignored: ${names.join(', ')}`;
+  countDropped(layout, filledCells, ignored);
 }
 
 /** Whether the column has several values that occur twice or more on average. Keys do, unlike row numbers and measurements. */

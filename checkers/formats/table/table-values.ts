@@ -4,8 +4,9 @@
 import { requireHeapSpaceForJson } from '../../budget/heap-limit.ts';
 import { exactText, isKeptByDouble } from '../../exact-number.ts';
 import { FormatError } from '../../history/history-file-error.ts';
-import { type Json, maxNesting } from '../../json.ts';
+import { isJsonObject, type Json, maxNesting } from '../../json.ts';
 import { bare, findJsonError } from '../../json-errors.ts';
+import { cellValue } from './call-columns.ts';
 
 const numberPattern = /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?$/;
 const decimalComma = /^-?(?:0|[1-9]\d*),\d+$/;
@@ -86,6 +87,14 @@ function jsonOf({ value: text, line }: Cell): Json | undefined {
   throw new FormatError(`value is not valid JSON: ${problem.what}`, { line });
 }
 
+/** A cell of another column, which is typed by its own text. */
+export function fieldValue(text: string): Json {
+  if (booleanPattern.test(text)) return text.toLowerCase() === 'true';
+  return /^[[{]/.test(text) && findJsonError(text, maxNesting) === undefined
+    ? (JSON.parse(text) as Json)
+    : cellValue(text);
+}
+
 function isJson(text: string): boolean {
   try {
     JSON.parse(text);
@@ -100,8 +109,11 @@ function exactNumber(text: string): Json {
   return isKeptByDouble(text) ? Number(text) + 0 : exactText(text);
 }
 
-/** In a column of strings, numbers within arrays are strings too. */
+/** In a column of strings, numbers within arrays are strings too, and so is the `value` of an object. */
 function stringifyScalars(value: Json): Json {
   if (typeof value === 'number' || typeof value === 'boolean') return String(value);
-  return Array.isArray(value) ? value.map(stringifyScalars) : value;
+  if (Array.isArray(value)) return value.map(stringifyScalars);
+  return isJsonObject(value) && value['value'] !== undefined
+    ? { ...value, value: stringifyScalars(value['value']) }
+    : value;
 }

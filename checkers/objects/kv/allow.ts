@@ -61,9 +61,9 @@ export function withOutsideWrites(recorded: KvHistory, found: Findings): KvHisto
 }
 
 function withoutStrayEvents(watch: KvWatch): KvWatch {
-  const stretches = watch.stretches.map(({ start, messages }) => ({
-    start,
-    messages: messages.map((each) => ({
+  const stretches = watch.stretches.map((stretch) => ({
+    ...stretch,
+    messages: stretch.messages.map((each) => ({
       ...each,
       events: each.events.filter(({ key }) => key.startsWith(watch.prefix)),
     })),

@@ -36,10 +36,14 @@ export function hasWitness(kv: KvHistory, allow: readonly string[] = []): boolea
     );
   };
   const points = kv.calls.map(pointsOf);
+  // Otherwise the past matters too, and not only the last write of each key.
+  const isMemoryless = kv.watches.length === 0 && allow.length === 0 && kv.dialect.versions !== 'opaque';
+  const visited = new Set<string>();
   const extend = (witness: readonly Point[]): boolean => {
     const error = verifyKvWitness(kv, witness, allow);
     if (error === undefined) return true;
     if (!/never takes effect|^the watch/.test(error)) return false;
+    if (isMemoryless && visited.size === visited.add(stateAfter(kv, witness)).size) return false;
     const open = kv.calls.map(
       (_, index) => !witness.some(({ call, key }) => call === index && key === undefined),
     );
@@ -56,6 +60,50 @@ export function hasWitness(kv: KvHistory, allow: readonly string[] = []): boolea
     );
   };
   return extend([]);
+}
+
+/** What is done, the last write of each key, and the revisions that the search chose for them. */
+function stateAfter({ calls }: KvHistory, witness: readonly Point[]): string {
+  const lastWrites = new Map<string, Point>();
+  for (const point of witness) {
+    const { changes, outcome } = calls[point.call] as KvCall;
+    for (const { key } of outcome === 'rejected' ? [] : changes) lastWrites.set(key, point);
+  }
+  const done = witness.map(({ call, key }) => `${call} ${key}`).sort();
+  const revision = Math.max(...witness.map((point) => point.revision ?? 0));
+  return JSON.stringify([done, [...lastWrites].sort(([a], [b]) => a.localeCompare(b)), revision]);
+}
+
+/**
+ * Two clients call a store that answers at random, after many writes have timed out. Whether such a history is valid depends on using each
+ * of those writes in just the right place, which a real store's history seldom does.
+ */
+export function arbitraryOps(below: (count: number) => number): NewOp[] {
+  const pick = <const T>(...choices: T[]): T => choices[below(choices.length)] as T;
+  const keys = pick(['a'], ['a', 'b']);
+  const write = (): { f: string; key: string; value: Json } => {
+    const [f, key, value] = [pick('put', 'create', 'delete', 'batch'), pick(...keys), 1 + below(3)];
+    if (f === 'batch') return { f, key: '', value: Object.fromEntries(keys.map((each) => [each, value])) };
+    return { f, key, value: f === 'delete' ? null : value };
+  };
+  const ops: Omit<NewOp, 'time'>[] = [];
+  for (let process = 5 + below(4); process > 1; process--) ops.push({ ...write(), type: 'invoke', process });
+  for (let round = 4 + below(5); round > 0; round--) {
+    const calls = pick([0], [0, 1]).map((process) => ({
+      ...pick(write(), { f: 'get', key: pick(...keys), value: null }),
+      process,
+    }));
+    for (const call of calls) ops.push({ ...call, type: 'invoke' });
+    for (const call of calls) {
+      const mayFail = call.f === 'create' || call.f === 'delete';
+      ops.push({
+        ...call,
+        type: 'ok',
+        value: call.f === 'get' ? below(4) || null : !mayFail || below(2) === 0,
+      });
+    }
+  }
+  return ops.map((op, time) => ({ ...op, time }));
 }
 
 /** Changes, drops or swaps one member, entry or event of one result, or turns a rejection into a success or back. */

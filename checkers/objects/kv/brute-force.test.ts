@@ -8,7 +8,7 @@ import { History, type NewOp } from '../../history/history.ts';
 import type { Json } from '../../json.ts';
 import { randomNumbers } from '../../random-numbers.ts';
 import { withWeakerReads } from './allow.ts';
-import { hasWitness, mutated } from './brute-force.fixture.ts';
+import { arbitraryOps, hasWitness, mutated } from './brute-force.fixture.ts';
 import { decide } from './decide.ts';
 import { Facts } from './facts/facts.ts';
 import { FormError } from './reading/members.ts';
@@ -16,6 +16,7 @@ import { type Recording, readKvHistory } from './reading/read-kv-history.ts';
 import { applyRules } from './rules/apply-rules.ts';
 import { Findings, watchKinds } from './rules/findings.ts';
 import { WitnessSearch } from './search/witness-search.ts';
+import { type Call, get, historyOf, put, update } from './sequential-calls.fixture.ts';
 import { verifyKvWitness } from './specification/verify-witness.ts';
 
 const scale = process.env['FAULTLINE_LONG'] === '1' ? 20 : 1;
@@ -55,11 +56,23 @@ function randomShape(below: (count: number) => number, operations: number): KvSh
     crashed: pick(0, 0.1, 0.3),
     keys: 1 + below(2),
     hasGaps: below(4) === 0,
-    hidesReadRevisions: below(3) === 0,
+    // A revision identifies one state, so a store whose deletes take none cannot return it from a read.
+    hidesReadRevisions: below(3) === 0 || deletes === 'silent',
     lists: pick('atomic', 'atomic', 'key-by-key', 'without-values', 'paged'),
     ...(below(4) === 0 && { values: 2 }),
+    watchesFromNow: below(3) === 0,
+    hidesWriteRevisions: versions === 'revisions' && below(4) === 0,
   };
 }
+
+/** Like Consul. Writes that return their revision are converted before the search, which brute force does not do. */
+const skippingStore = {
+  versions: 'revisions',
+  deletes: 'boolean',
+  values: 2,
+  hidesWriteRevisions: true,
+  skipsUnchanged: true,
+} as const;
 
 function ruleFindings(recording: Recording): string[] {
   const found = new Findings(recording.history, recording.scale);
@@ -135,6 +148,7 @@ it.each([
 it.each([
   ['nothing', []],
   ['stale reads', ['stale']],
+  ['writes that change nothing', ['unchanged']],
   ['one kind', [...watchKinds, 'stale', 'spurious', 'inconsistent']],
 ])(
   'agrees with brute force on corrupted histories if it allows %s',
@@ -142,7 +156,8 @@ it.each([
     const seen = { valid: 0, invalid: 0, unknown: 0 };
     for (let seed = 1; seed <= 1000 * scale; seed++) {
       const below = diceOf(seed);
-      const shape = randomShape(below, 3 + below(4));
+      const skips = kinds.includes('unchanged');
+      const shape = { ...randomShape(below, 3 + below(4)), ...(skips && skippingStore) };
       const ops = mutated([...simulatedKvOps(seed, shape)], below);
       const allow = kinds.slice(seed % (kinds.length || 1)).slice(0, 1);
       const recording = readOrRefuse(History.of(ops));
@@ -167,6 +182,61 @@ it.each([
         );
     }
     expect(Math.min(seen.valid, seen.invalid)).toBeGreaterThan(200);
+  },
+  1_800_000,
+);
+
+it('finds a witness that the guided search misses, because it needs three timed-out writes in a row', () => {
+  const calls: Call[] = [
+    put('x', 1, { version: 'e1' }),
+    ['delete', 'x', undefined, 'lost'],
+    ['create', 'x', 2, 'lost'],
+    update(3, 'e2', 'lost'),
+    update(3, 'e2', 'lost'),
+    get('x', 3),
+  ];
+  const recording = readKvHistory(historyOf(calls));
+  const result = new WitnessSearch(new Facts(recording), [], budget({})).thoroughly();
+  expect(result.kind).toBe('found');
+  expect(verifyKvWitness(recording, result.kind === 'found' ? result.witness : [])).toBeUndefined();
+});
+
+function longerOps(seed: number, below: (count: number) => number): NewOp[] {
+  const versions = seed % 3 === 0 ? 'revisions' : 'none';
+  const others = ['create', 'update', 'batch', 'list'].filter(() => below(2) === 0);
+  const shape: KvShape = {
+    operations: versions === 'none' ? 12 + below(9) : 8 + below(4),
+    clients: 2 + below(2),
+    calls: ['put', 'get', 'get', 'delete', ...others],
+    versions,
+    crashed: versions === 'none' ? 0.5 : 0.25,
+    keys: 1 + below(2),
+    values: 2 + below(2),
+  };
+  return mutated([...simulatedKvOps(seed, shape)], below);
+}
+
+it.each<[string, number, typeof longerOps]>([
+  ['corrupted', 250, longerOps],
+  ['arbitrary', 150, (_, below) => arbitraryOps(below)],
+])(
+  'agrees with brute force on longer %s histories',
+  (_, count, opsOf) => {
+    const seen = { valid: 0, invalid: 0, unknown: 0 };
+    for (let seed = 1; seed <= count * scale; seed++) {
+      const recording = readOrRefuse(History.of(opsOf(seed, diceOf(seed))));
+      if (recording === undefined) continue;
+      const isValid = hasWitness(recording);
+      const { validity } = decide(recording, [], budget({}));
+      seen[validity]++;
+      expect(validity, `seed ${seed}`).toBe(isValid ? 'valid' : 'invalid');
+      if (!isValid) continue;
+      for (const modes of [undefined, ['complete'] as const]) {
+        const result = new WitnessSearch(new Facts(recording), [], budget({})).thoroughly(modes);
+        expect(result.kind, `seed ${seed}`).toBe('found');
+      }
+    }
+    expect(Math.min(seen.valid, seen.invalid)).toBeGreaterThan(count / 10);
   },
   1_800_000,
 );

@@ -6,7 +6,7 @@ import { kvClause, operationAt } from './kv-text.ts';
 import type { Finding, Findings } from './rules/findings.ts';
 import type { DeadEnd } from './search/depth-first.ts';
 import { WitnessSearch } from './search/witness-search.ts';
-import type { KvCall } from './specification/kv-history.ts';
+import type { KvCall, KvHistory } from './specification/kv-history.ts';
 import { verifyKvWitness } from './specification/verify-witness.ts';
 
 const maxRivals = 4;
@@ -53,12 +53,20 @@ export function explainDeadEnd(
     element: 'the result',
     fault: 'unexpected',
   };
-  if (call === undefined || (call.outcome !== 'rejected' && call.entries === undefined)) return finding;
-  const isValidWith = (replacement: readonly KvCall[]): boolean => {
-    const changed = { ...kv, calls: kv.calls.toSpliced(step.call, 1, ...replacement) };
-    const witness = new WitnessSearch(new Facts(changed), allow, budget).quickly();
-    return witness !== undefined && verifyKvWitness(changed, witness, allow) === undefined;
+  const isValid = (changed: KvHistory, allowed: readonly string[]): boolean => {
+    const witness = new WitnessSearch(new Facts(changed), allowed, budget).quickly();
+    return witness !== undefined && verifyKvWitness(changed, witness, allowed) === undefined;
   };
+  if (!allow.includes('unchanged') && isValid(kv, [...allow, 'unchanged'])) {
+    const because = [
+      'the history would be valid if a write of the current value could keep its version; if the store skips such writes, use --allow unchanged',
+    ];
+    found.add('unchanged', () => ({ ...finding, because }));
+    return { ...finding, because };
+  }
+  if (call === undefined || (call.outcome !== 'rejected' && call.entries === undefined)) return finding;
+  const isValidWith = (replacement: readonly KvCall[]): boolean =>
+    isValid({ ...kv, calls: kv.calls.toSpliced(step.call, 1, ...replacement) }, allow);
   const isRejection = call.outcome === 'rejected';
   if (!isValidWith(isRejection ? [] : [{ ...call, revision: undefined, isAtomic: false, mayBeStale: true }]))
     return finding;

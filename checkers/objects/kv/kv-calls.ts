@@ -3,11 +3,12 @@
 // A `version` identifies the current value of one key: a string is opaque, like an ETag, and a number must increase while the key exists.
 // A `revision` is a position in the order of all writes to the store.
 
-import type { Call, OpError } from '../../history/operation.ts';
+import type { Call } from '../../history/operation.ts';
 import { isJsonObject, type Json, sameValue } from '../../json.ts';
+import { readableJson } from '../../readable-json.ts';
 import { wrongAnswer } from '../unsupported-input.ts';
-import { FormError, type Members, type OnUnchecked, roleOf, Shape } from './reading/members.ts';
-import type { Version } from './specification/kv-history.ts';
+import { FormError, type Members, type OnUnchecked, type Role, roleOf, Shape } from './reading/members.ts';
+import type { Change, Version } from './specification/kv-history.ts';
 
 /** An integer, or its digits if a double cannot hold it. */
 export type Revision = number | string;
@@ -53,6 +54,8 @@ export interface Reply {
   readonly atomic?: boolean | undefined;
   /** Whether the list has another page. */
   readonly more?: boolean | undefined;
+  /** Requests the next page. */
+  readonly token?: Json | undefined;
   readonly responses?: readonly WatchResponse[] | undefined;
 }
 
@@ -63,8 +66,8 @@ export interface Request {
   readonly ifRevision?: Revision | undefined;
   readonly limit?: number | undefined;
   readonly after?: string | undefined;
-  /** The list continues an earlier page. */
-  readonly continues?: boolean | undefined;
+  /** From the earlier page that the list continues. */
+  readonly token?: Json | undefined;
   /** The revision at which a list reads, or at which a watch starts. */
   readonly revision?: Revision | undefined;
   /** Names a watch. */
@@ -87,14 +90,6 @@ export const kvFunctions: readonly string[] = [
 /** The error code of a write whose condition did not hold. */
 export const conditionFailed = 'cas-mismatch';
 
-const rejectionCodes =
-  /^(?:cas-?mismatch|(?:http-?)?412(?:-?precondition-?failed)?|precondition-?failed|condition-?not-?met|conditional-?check-?failed|bad-?version|version-?mismatch|(?:node|key|already)-?exists)(?:-?(?:exception|error))?$/i;
-
-/** Whether the error of a failed conditional write says that its condition was false. */
-export function isRejectionError(error: OpError | undefined): boolean {
-  return error !== undefined && rejectionCodes.test(error.code.replaceAll(/[_ ]/g, '-'));
-}
-
 /** Whether the call changes one key. */
 export function isKeyWrite(f: string): boolean {
   return f === 'put' || f === 'create' || f === 'update' || f === 'delete';
@@ -106,6 +101,7 @@ const shapes = {
   delete: new Shape('ifVersion', 'ifRevision'),
   list: new Shape('limit', 'after', 'token', 'revision'),
   watch: new Shape('id', 'from', 'progress'),
+  poll: new Shape('id'),
   none: new Shape(),
   got: new Shape('key', 'value', ...tokens),
   written: new Shape('succeeded', ...tokens),
@@ -121,7 +117,7 @@ const ignore: OnUnchecked = () => {};
 
 function membersOf(argument: Json | undefined, shape: Shape, onUnchecked: OnUnchecked): Members {
   if (isJsonObject(argument)) return shape.read(argument, onUnchecked);
-  if (argument !== undefined) onUnchecked('value', false);
+  if (argument !== undefined) onUnchecked(readableJson(argument), 'value');
   return nothing;
 }
 
@@ -153,7 +149,8 @@ export function readRequest({ f, value }: Call, onUnchecked: OnUnchecked = ignor
     }
     case 'batch': {
       const values = isJsonObject(argument) ? Object.values(argument) : [];
-      need(f, values.length > 0 && !values.includes(null), 'values by key');
+      need(f, values.length > 0, 'an object with a value for each key');
+      if (values.includes(null)) throw new FormError('a batch cannot delete a key or write null');
       return { value: argument };
     }
     case 'get':
@@ -165,7 +162,7 @@ export function readRequest({ f, value }: Call, onUnchecked: OnUnchecked = ignor
       return {
         limit: Number(revision(limit, 'limit') ?? 0) || undefined,
         after: after as string | undefined,
-        continues: Boolean(token),
+        token: token || undefined,
         revision: revision(at, 'revision') || undefined,
       };
     }
@@ -175,7 +172,7 @@ export function readRequest({ f, value }: Call, onUnchecked: OnUnchecked = ignor
       return { id, revision: revision(from, 'from') || undefined };
     }
     case 'poll':
-      return { id: isJsonObject(argument) ? membersOf(argument, shapes.watch, onUnchecked).id : argument };
+      return { id: isJsonObject(argument) ? membersOf(argument, shapes.poll, onUnchecked).id : argument };
     case 'compact':
       need(f, isRevision(argument), 'a revision');
       return nothing;
@@ -187,7 +184,8 @@ export function readRequest({ f, value }: Call, onUnchecked: OnUnchecked = ignor
 /** Accepts the short forms too: the bare value of a get, the boolean of a write, and the entries of a list. Throws a FormError. */
 export function readReply(call: Call, answer: Json | undefined, onUnchecked: OnUnchecked = ignore): Reply {
   const { f } = call;
-  if (answer === undefined || answer === null || f === 'compact') return nothing;
+  if (answer === undefined || answer === null) return nothing;
+  if (f === 'compact') return readCompaction(call, answer, onUnchecked);
   if (f === 'get') return readGet(call, answer, onUnchecked);
   if (f === 'list') return readList(answer, onUnchecked);
   if (f === 'watch' || f === 'poll') return readPoll(f, answer, onUnchecked);
@@ -195,8 +193,14 @@ export function readReply(call: Call, answer: Json | undefined, onUnchecked: OnU
   return isEcho(answer, call.value) ? nothing : readWrite(call, answer, onUnchecked);
 }
 
+function readCompaction({ value }: Call, answer: Json, onUnchecked: OnUnchecked): Reply {
+  const names = isJsonObject(answer) ? Object.keys(answer) : sameValue(answer, value) ? [] : ['value'];
+  for (const name of names) onUnchecked(`${name} of a compact`, 'metadata');
+  return nothing;
+}
+
 /** Compares the names of the members first, which is much cheaper than comparing two objects. */
-function isEcho(answer: Json, argument: Json | undefined): boolean {
+export function isEcho(answer: Json, argument: Json | undefined): boolean {
   if (isJsonObject(answer) && isJsonObject(argument))
     for (const name in answer) if (answer[name] !== undefined && argument[name] === undefined) return false;
   return sameValue(answer, argument);
@@ -205,7 +209,7 @@ function isEcho(answer: Json, argument: Json | undefined): boolean {
 function readGet({ key }: Call, answer: Json, onUnchecked: OnUnchecked): Reply {
   if (!isJsonObject(answer) || !isEnvelope(answer)) return { value: answer };
   const members = shapes.got.read(answer, onUnchecked);
-  if (members.key !== undefined && members.key !== key) onUnchecked('key', false);
+  if (members.key !== undefined && members.key !== key) onUnchecked('key', 'unknown');
   return {
     value: members.value,
     version: versionOf(members, onUnchecked),
@@ -217,11 +221,10 @@ function readGet({ key }: Call, answer: Json, onUnchecked: OnUnchecked): Reply {
 /** Whether the result of a get wraps the value, as opposed to being it. */
 export function isEnvelope(answer: { readonly [name: string]: Json }): boolean {
   if (answer['value'] !== undefined) return true;
-  for (const name in answer) {
-    const role = roleOf(name);
-    if (role !== 'nested' && !tokens.some((token) => token === role)) return false;
-  }
-  return true;
+  const roles = Object.keys(answer).map(roleOf);
+  const isToken = (role: Role | undefined): boolean =>
+    role === 'nested' || tokens.some((token) => token === role);
+  return roles.every(isToken) || (roles.some(isToken) && roles.every((role) => role !== undefined));
 }
 
 function readWrite({ f, value }: Call, answer: Json, onUnchecked: OnUnchecked): Reply {
@@ -231,19 +234,21 @@ function readWrite({ f, value }: Call, answer: Json, onUnchecked: OnUnchecked): 
   if (isJsonObject(answer)) members = shapes[isDelete ? 'removed' : 'written'].read(answer, onUnchecked);
   else if (isDelete && answer !== 'OK') members = { deleted: answer };
   else if (typeof answer === 'boolean') members = { succeeded: answer };
-  else if (answer !== 'OK') onUnchecked('value', false);
+  else if (answer !== 'OK') onUnchecked(readableJson(answer), 'value');
   const deleted = flag(members.deleted, 'deleted');
   const isRejected = flag(members.succeeded, 'succeeded') === false || (isConditional && deleted === false);
   if (isRejected && !isConditional)
     throw new FormError(wrongAnswer(f, '{version} or {revision} if it succeeded', answer));
   // A rejection may return the key's current version, but not as a rule.
   if (isRejected && (members.version ?? members.etag ?? members.modRevision) !== undefined)
-    onUnchecked('version of a rejected write', true);
+    onUnchecked('version of a rejected write', 'metadata');
   const modRevision = isRejected ? undefined : revision(members.modRevision, 'mod_revision');
+  const at = isRejected ? revision(members.revision, 'revision') : ownRevision(members, onUnchecked);
   return {
     version: isRejected ? undefined : versionOf(members, onUnchecked),
     modRevision,
-    revision: modRevision ?? revision(members.revision, 'revision'),
+    // A client in Go returns 0 if nothing was written.
+    revision: at === 0 && (isRejected || deleted === false) ? undefined : at,
     deleted,
     isRejected,
   };
@@ -259,6 +264,8 @@ export function hasCondition(value: Json | undefined): boolean {
 function readList(answer: Json, onUnchecked: OnUnchecked): Reply {
   const members = isJsonObject(answer) ? shapes.listed.read(answer, onUnchecked) : { entries: answer };
   const at = revision(members.revision ?? members.modRevision, 'revision');
+  if (at !== (revision(members.modRevision, 'revision') ?? at))
+    onUnchecked('mod_revision of a list', 'metadata');
   // Protocol buffers omit an empty list.
   const { entries = at === undefined ? undefined : [], token } = members;
   const refuse = (): never => {
@@ -269,12 +276,13 @@ function readList(answer: Json, onUnchecked: OnUnchecked): Reply {
     entries: (entries as readonly Json[]).map((entry) => {
       const each = isJsonObject(entry) ? shapes.got.read(entry, onUnchecked) : { key: entry };
       if (typeof each.key !== 'string') return refuse();
-      const modRevision = revision(each.modRevision ?? each.revision, 'mod_revision');
+      const modRevision = ownRevision(each, onUnchecked);
       return { key: each.key, value: each.value, version: versionOf(each, onUnchecked), modRevision };
     }),
     revision: at,
     atomic: flag(members.atomic, 'atomic'),
     more: flag(members.more, 'more') ?? (token === undefined ? undefined : Boolean(token)),
+    token: token || undefined,
   };
 }
 
@@ -295,14 +303,22 @@ function readPoll(f: string, answer: Json, onUnchecked: OnUnchecked): Reply {
   const responses: WatchResponse[] = [];
   const polled = isJsonObject(answer) ? shapes.polled.read(answer, onUnchecked) : refuse();
   for (const response of objects(polled.responses)) {
-    const { events: received, started, progress, compacted } = shapes.response.read(response, onUnchecked);
-    if ((received ?? started ?? progress ?? compacted) === undefined) refuse();
+    const all = shapes.response.read(response, onUnchecked);
+    const received = all.events;
+    if ((received ?? all.started ?? all.progress ?? all.compacted) === undefined) refuse();
+    // Recorders with one struct for all responses write 0 in the members that do not apply.
+    const isAlone = Object.keys(all).length === 1;
+    const unlessZero = (member: Json | undefined) => (member === 0 || member === '0' ? undefined : member);
+    const [started, progress] = [all.started, all.progress].map((each) =>
+      isAlone ? each : unlessZero(each),
+    );
+    const compacted = unlessZero(all.compacted);
     if (started !== undefined) responses.push({ started: revision(started, 'started') });
     let events: ReceivedEvent[] | undefined;
     for (const event of objects(received ?? [])) {
       const members = shapes.event.read(event, onUnchecked);
       const { key, value } = members;
-      const at = revision(members.modRevision ?? members.revision, 'revision') ?? refuse();
+      const at = ownRevision(members, onUnchecked) ?? refuse();
       const type = eventType(members);
       if (type === 'bookmark') {
         responses.push({ progress: at });
@@ -311,11 +327,12 @@ function readPoll(f: string, answer: Json, onUnchecked: OnUnchecked): Reply {
       }
       if (events === undefined) responses.push({ events: (events = []) });
       const isDelete = type === 'delete';
+      if (isDelete && (value || members.version || members.etag))
+        onUnchecked('last state of a deleted key', 'metadata');
       events.push({
         key: typeof key === 'string' ? key : refuse(),
         revision: at,
         isDelete,
-        // A delete event may carry the last state of its key.
         value: isDelete ? undefined : value,
         version: isDelete ? undefined : versionOf(members, onUnchecked),
       });
@@ -333,9 +350,17 @@ function eventType({ type, value }: Members): 'put' | 'delete' | 'bookmark' {
   throw wrongMember('type', 'PUT, DELETE, ADDED, MODIFIED, DELETED or BOOKMARK', type);
 }
 
+/** The revision of a write, an entry or an event. Beside `mod_revision`, `revision` is the store's. */
+function ownRevision(members: Members, onUnchecked: OnUnchecked): Revision | undefined {
+  const own = revision(members.modRevision, 'mod_revision');
+  const other = revision(members.revision, 'revision');
+  if (own !== undefined && own !== (other ?? own)) onUnchecked('revision beside mod_revision', 'metadata');
+  return own ?? other;
+}
+
 function versionOf(members: Members, onUnchecked: OnUnchecked): Version | undefined {
   const { version: own, etag } = members;
-  if (own !== undefined && etag !== undefined && own !== etag) onUnchecked('etag beside version', false);
+  if (own !== undefined && etag !== undefined && own !== etag) onUnchecked('etag beside version', 'unknown');
   return own === undefined && typeof etag === 'number' ? String(etag) : version(own ?? etag, 'version');
 }
 
@@ -386,6 +411,15 @@ export function replyOf(f: string, answer: Json | undefined, argument?: Json): R
     if (error instanceof FormError) return nothing;
     throw error;
   }
+}
+
+/** What a call writes if it takes effect. */
+export function changesOf({ f, key = '' }: Call, { value }: Request): Change[] {
+  if (f !== 'batch') return isKeyWrite(f) ? [{ key, value }] : [];
+  return Object.entries(value as Record<string, Json>).map(([name, each]) => ({
+    key: key + name,
+    value: each,
+  }));
 }
 
 /** The value that a `put`, `create` or `update` stores. */

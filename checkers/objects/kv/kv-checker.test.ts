@@ -3,6 +3,8 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { budget } from '../../checker.ts';
 import { withKnownCalls } from '../../formats/calls/known-calls.ts';
+import { History } from '../../history/history.ts';
+import { ignoredText } from '../../ignored.ts';
 import { kvChecker } from './kv-checker.ts';
 import { WitnessSearch } from './search/witness-search.ts';
 import {
@@ -14,6 +16,7 @@ import {
   get,
   historyOf,
   list,
+  poll,
   put,
   update,
   watch,
@@ -23,8 +26,8 @@ import {
 } from './sequential-calls.fixture.ts';
 
 async function verdict(calls: readonly Call[], ...allow: string[]): Promise<string> {
-  const { validity, summary } = await kvChecker(allow).check(historyOf(calls), budget({}));
-  return `${validity}: ${summary}`;
+  const { validity, summary, ignored } = await kvChecker(allow).check(historyOf(calls), budget({}));
+  return `${validity}: ${summary}${ignored === undefined ? '' : `; not checked: ${ignoredText(ignored)}`}`;
 }
 
 const large = (n: number): string => `900000000000000000${n}`;
@@ -94,7 +97,7 @@ it.each<[string, Call[], RegExp]>([
   [
     'another error',
     [x1, update(2, 11, { error: 'SlowDown' }), get('x', 1)],
-    /^valid.*not checked: 1 conditional write .*SlowDown/,
+    /^valid.*not checked: error SlowDown \(1 time\)/,
   ],
   [
     'version 0 for an absent key',
@@ -164,7 +167,87 @@ it.each<[string, Call[], RegExp]>([
   [
     'an unused member',
     [x1, get('x', { value: 1, lease: 7 })],
-    /^valid.*not checked: unused members \(lease\)/,
+    /^valid.*not checked: member lease \(1 time\)/,
+  ],
+  [
+    'creates without a rival',
+    [
+      ['create', 'x', 1, null],
+      ['create', 'y', 1, null],
+    ],
+    /^unknown: nothing to check/,
+  ],
+  [
+    'a race of creates',
+    [
+      ['create', 'x', 1, null],
+      ['create', 'x', 2, false],
+    ],
+    /^valid.*each conditional write/,
+  ],
+  ...[null, { succeeded: true }, { revision: 13 }].map((result): [string, Call[], RegExp] => [
+    `a second conditional delete that returns ${JSON.stringify(result)}`,
+    [x1, ['delete', 'x', { ifVersion: 11 }, { revision: 12 }], ['delete', 'x', { ifVersion: 11 }, result]],
+    /^invalid/,
+  ]),
+  [
+    'a delete on the condition that the key is absent',
+    [['delete', 'x', { ifVersion: 0 }, null], x1, get('x', 1)],
+    /^valid/,
+  ],
+  ...[-1, '*'].flatMap((any): [string, Call[], RegExp][] => [
+    [`version ${any} of a key that exists`, [x1, update(2, any, { revision: 12 }), get('x', 2)], /^valid/],
+    [`version ${any} of an absent key`, [update(2, any, { revision: 12 }), get('x', 2)], /^invalid/],
+  ]),
+  [
+    'an ETag with and without quotes',
+    [put('x', 1, { etag: '"a"' }), list([{ key: 'x', etag: 'a' }])],
+    /^valid/,
+  ],
+  ['"not found" for a key that exists', [x1, get('x', { error: 'NoSuchKey' })], /^invalid: stale read/],
+  [
+    '"not found" for a deleted key',
+    [x1, ['delete', 'x', undefined, true], get('x', { error: '404 Not Found' })],
+    /^valid[^(]*$/,
+  ],
+  [
+    'a rejection with details',
+    [x1, update(2, 11, { error: 'nats: wrong last sequence: 4' }), get('x', 1)],
+    /spurious/,
+  ],
+  [
+    'a rejected write that took effect',
+    [x1, update(2, 9, false), get('x', 2)],
+    /^invalid: failed write took effect: process 0 saw x = 2, though the update by process 0 had reported no effect/,
+  ],
+  ['a value from the future', [get('x', 1), x1], /which no client had requested yet/],
+  [
+    'a response whose other members are 0',
+    [x1, x2, x3, watch(11, e1, { ...Object(e3), started: 0, progress: 0, compacted: 0 })],
+    /^invalid: missed event/,
+  ],
+  ['a watch from now that skips its first event', [watch(null), x1, x2, poll(e2)], /skipped the put of 1/],
+  ['the same for a write without a revision', [watch(null), put('x', 1, null), x2, poll(e2)], /^invalid/],
+  ['a watch from now that skips the past', [x1, watch(null), x2, poll(e2)], /^valid/],
+  [
+    'two states at one revision',
+    [
+      x1,
+      list({ entries: ['x'], revision: 11 }),
+      ['delete', 'x', undefined, true],
+      get('x', { revision: 11 }),
+    ],
+    /^invalid: two states at one revision/,
+  ],
+  [
+    'a lost update whose versions could also be counters',
+    [put('x', 1, 1), put('x', 2, 2), update(3, 1, { revision: 3 }), get('x', { value: 3, version: 3 })],
+    /^invalid/,
+  ],
+  [
+    'a stale read beside counters that are no revisions',
+    [x1, get('x', { value: 1, version: 1 }), x2, get('x', { value: 1, version: 1 })],
+    /^invalid: stale read.*assuming that version counts/,
   ],
   ['writes alone', [x1, x2], /^unknown: nothing to check/],
   [
@@ -174,6 +257,54 @@ it.each<[string, Call[], RegExp]>([
   ],
 ])('%s', async (_, calls, expected) => {
   expect(await verdict(calls)).toMatch(expected);
+});
+
+describe('pages', () => {
+  const writes = (...keys: string[]): Call[] => keys.map((key, i) => put(key, 1, 11 + i));
+  /** Each page continues the one before it with a token. */
+  const pages = (...all: string[][]): Call[] =>
+    all.map((entries, i) =>
+      list(
+        { entries, next: i + 1 < all.length ? `t${i + 1}` : null },
+        { limit: 2, next: i === 0 ? null : `t${i}` },
+      ),
+    );
+
+  it.each<[string, Call[], RegExp]>([
+    ['lose no key between them', [...writes('a', 'b', 'c'), ...pages(['a'], ['c'])], /returned b absent/],
+    ['nor around an empty one', [...writes('a', 'b', 'c'), ...pages(['a'], [], ['c'])], /returned b absent/],
+    [
+      'nor after a full last one',
+      [...writes('a', 'b', 'c', 'd'), ...pages(['a'], ['b', 'c'])],
+      /returned d absent/,
+    ],
+    ['nor in another order', [...writes('a', 'b', 'c'), ...pages(['c'], ['a'])], /^invalid/],
+    ['repeat no key', [...writes('a', 'b'), ...pages(['a', 'b'], ['b'])], /listed b twice/],
+    [
+      'may be in any order',
+      [...writes('a', 'b', 'c'), ...pages(['c', 'a'], ['b'])],
+      /^valid.*not in byte order/,
+    ],
+    [
+      'may miss a key that is written between them',
+      [...writes('a', 'c'), ...pages(['a'], ['c']).toSpliced(1, 0, put('b', 1, 20))],
+      /^valid/,
+    ],
+  ])('%s', async (_, calls, expected) => {
+    expect(await verdict(calls)).toMatch(expected);
+  });
+});
+
+it("does not reinterpret an adapter's results, and does not expect its watch to be ready", async () => {
+  const inRun = async (calls: readonly Call[]) => {
+    const mark = { type: 'info', process: 'nemesis', f: 'phase', value: 'main', time: 0 } as const;
+    const ops = Array.from(historyOf(calls), ({ index: _index, ...op }) => op);
+    return (await kvChecker().check(History.of([mark, ...ops]), budget({}))).validity;
+  };
+  const lostValue = [x1, get('x', { version: 11 })];
+  expect(await verdict(lostValue)).toMatch(/^valid/);
+  expect(await inRun(lostValue)).toBe('invalid');
+  expect(await inRun([watch(null), x1, x2, poll(e2)])).toBe('valid');
 });
 
 describe('the result', () => {
@@ -261,6 +392,14 @@ describe('--allow waives one guarantee', () => {
       ([each]) => each !== kind,
     ))
       expect(await verdict(calls, ...other), other.join()).toMatch(/^invalid/);
+  });
+
+  it('lets a write of the current value keep a revision that only reads return', async () => {
+    const read = (value: number) => get('x', { value, ModifyIndex: 7 });
+    const calls = [put('x', 1, true), read(1), put('x', 1, true), read(1)];
+    expect(await verdict(calls)).toMatch(/^invalid/);
+    expect(await verdict(calls, 'unchanged')).toMatch(/^valid/);
+    expect(await verdict([...calls, put('x', 2, true), read(2)], 'unchanged')).toMatch(/^invalid/);
   });
 
   it('lets a write of the current value return its old revision', async () => {

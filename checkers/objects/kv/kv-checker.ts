@@ -2,17 +2,19 @@
 
 import type { Budget, Checker, CheckResult } from '../../checker.ts';
 import type { Counterexample } from '../../counterexample.ts';
-import type { History } from '../../history/history.ts';
 import type { Json } from '../../json.ts';
 import { list, seconds } from '../../linearizability/explain/describe-operation.ts';
 import { spanOf } from '../../linearizability/explain/explanation.ts';
-import { type Decision, decide } from './decide.ts';
+import type { Decision } from './decide.ts';
+import { type DecidedReading, decideReadings } from './decide-readings.ts';
 import { countedKinds, countsOf, validSummary, whyInconclusive } from './kv-summary.ts';
 import { kvClause, operationAt } from './kv-text.ts';
 import { FormError } from './reading/members.ts';
-import { type Recording, readKvHistory } from './reading/read-kv-history.ts';
+import type { Recording } from './reading/read-kv-history.ts';
 import { type Finding, kvKinds } from './rules/findings.ts';
 import type { KvCall } from './specification/kv-history.ts';
+
+const maxOperations = 8;
 
 /** `allow`: the guarantees that are waived. Their violations are counted, and everything else is still checked. */
 export function kvChecker(allow: readonly string[] = []): Checker {
@@ -22,20 +24,35 @@ export function kvChecker(allow: readonly string[] = []): Checker {
       const started = performance.now();
       const stopped = budget.giveUp(0);
       if (stopped !== undefined) return gaveUp(stopped, budget);
-      let recording: Recording;
+      let decided: DecidedReading;
       try {
-        recording = readKvHistory(history);
+        decided = decideReadings(history, allow, budget);
       } catch (error) {
         if (error instanceof FormError)
           return { validity: 'unknown', summary: `cannot be checked: ${error.message}` };
         throw error;
       }
-      const decision = decide(recording, allow, budget);
-      const result = resultOf(recording, decision, allow, budget);
+      const { recording, decision } = decided;
+      const result = withReading(resultOf(recording, decision, allow, budget), recording);
       if (decision.validity !== 'valid' || result.validity !== 'valid') return result;
       const details = { ...Object(result.details), ...keyDetails(decision, performance.now() - started) };
       return { ...result, details: { ...details, kv: result.details } };
     },
+  };
+}
+
+/** Adds what the reader assumed, and what it left out. */
+function withReading(result: CheckResult, { reading: { assumptions }, ignored }: Recording): CheckResult {
+  const assumed = `assuming that ${assumptions.join(', and that ')}`;
+  const clause =
+    result.validity === 'invalid' ? `${assumed}; the history is invalid without that too` : assumed;
+  return {
+    ...result,
+    ...(assumptions.length > 0 && {
+      summary: `${result.summary}, ${clause}`,
+      details: { ...Object(result.details), assumptions },
+    }),
+    ...(ignored.length > 0 && { ignored }),
   };
 }
 
@@ -45,15 +62,13 @@ function resultOf(
   allow: readonly string[],
   budget: Budget,
 ): CheckResult {
-  const { history, operations } = recording;
+  const { operations } = recording;
   const { found } = decision;
   const counts = countsOf(recording);
   const kinds = Object.fromEntries(kvKinds.map((kind) => [kind, found.counts.get(kind) ?? 0]));
   const details = { objects: 1, operations, ...counts, ...kinds };
   if (decision.validity === 'invalid') {
-    const counterexamples = decision.violations.map((finding) =>
-      counterexampleOf(finding, history, operations),
-    );
+    const counterexamples = decision.violations.map((finding) => counterexampleOf(finding, recording));
     const others = counterexamples.length === 1 ? '' : ` (in all: ${list(countedKinds(found))})`;
     return {
       validity: 'invalid',
@@ -118,10 +133,18 @@ function keyDetails(
   };
 }
 
-function counterexampleOf(finding: Finding, history: History, operationsBefore: number): Counterexample {
+function counterexampleOf(finding: Finding, recording: Recording): Counterexample {
+  const { history, previousPages, operations: operationsBefore } = recording;
   const { shape, title, happened, because, element, fault, watch, least } = finding;
   const ids = finding.operations.filter((id) => id !== undefined).filter((id) => id >= 0);
   const culprit = ids.at(-1) as number;
+  // A key may be missing from several pages together.
+  for (
+    let page = previousPages.get(culprit);
+    page !== undefined && ids.length < maxOperations;
+    page = previousPages.get(page)
+  )
+    ids.push(page);
   const operations = [...new Set(ids)].sort((a, b) => a - b).map((id) => operationAt(history, id));
   return {
     evidence:

@@ -1,17 +1,10 @@
 // One key of a key-value store as a model, with which the timeline shows the key's state after each operation. Verdicts do not depend on it.
 
+import { meaningOf } from '../../history/error-meanings.ts';
 import type { Call, Result } from '../../history/operation.ts';
 import { canonicalJson, type Json, sameValue } from '../../json.ts';
 import { illegal, legal, type Model, type Step } from '../../model.ts';
-import {
-  hasCondition,
-  isKeyWrite,
-  isRejectionError,
-  type Reply,
-  readRequest,
-  refusesKvCall,
-  replyOf,
-} from './kv-calls.ts';
+import { hasCondition, isKeyWrite, type Reply, readRequest, refusesKvCall, replyOf } from './kv-calls.ts';
 import type { Version } from './specification/kv-history.ts';
 
 interface KeyState {
@@ -37,7 +30,7 @@ export function kv(): Model<KeyState> {
         ? versionOf(replyOf(f, result?.value)) === undefined
         : !isKeyWrite(f) || result?.mismatch === true,
     readsFailure: ({ f, value }, error) =>
-      (f === 'create' || f === 'update' || hasCondition(value)) && isRejectionError(error),
+      (f === 'create' || f === 'update' || hasCondition(value)) && meaningOf(error) === 'rejected',
     refuses: (call, answer) => refusesKvCall(call, answer),
   };
 }

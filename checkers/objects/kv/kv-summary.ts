@@ -4,12 +4,11 @@ import type { UnknownReason } from '../../checker.ts';
 import { faultCalls } from '../../faults/fault-spans.ts';
 import { timedOutFinalPhase } from '../../faults/final-timeout.ts';
 import { groupedDigits } from '../../grouped-digits.ts';
-import { bare } from '../../json-errors.ts';
 import { list } from '../../linearizability/explain/describe-operation.ts';
 import { plural } from '../../plural.ts';
 import type { Recording } from './reading/read-kv-history.ts';
 import { type Findings, kvKinds } from './rules/findings.ts';
-import type { KvHistory } from './specification/kv-history.ts';
+import type { KvCall, KvHistory } from './specification/kv-history.ts';
 
 export interface Counts {
   readonly gets: number;
@@ -20,11 +19,6 @@ export interface Counts {
 
 /** A call that fails this often and never succeeds was not tested. */
 const maxFailures = 10;
-const maxNames = 5;
-
-/** Errors that say that a request never reached the store's condition. */
-const transportErrors =
-  /time|connect|unavailable|unreachable|leader|gave-up|not-sent|closed|reset|node-down|client-/i;
 
 export function countsOf({ tally, watches }: Recording): Counts {
   let events = 0;
@@ -53,7 +47,8 @@ export function whyInconclusive(
     lack: { of: 'success' } as const,
   });
   if (tally.size === 0) return nothing('there are no operations');
-  if (gets + lists + watches === 0) return nothing('no get, list or watch succeeded');
+  if (gets + lists + watches === 0 && contestedConditions(calls) === 0)
+    return nothing('no get, list or watch succeeded, and no conditional write had a rival');
   const untested = [...tally].filter(
     ([, { answered, unanswered }]) => answered === 0 && unanswered >= maxFailures,
   );
@@ -65,6 +60,16 @@ export function whyInconclusive(
   return { summary: 'no watch delivered an event', lack: { of: 'success' } };
 }
 
+/** The number of answered conditional writes on keys that were written more than once. They show the state of their key, like reads. */
+function contestedConditions(calls: readonly KvCall[]): number {
+  const writes = new Map<string, number>();
+  for (const { changes } of calls) for (const { key } of changes) writes.set(key, (writes.get(key) ?? 0) + 1);
+  return calls.filter(
+    ({ condition, outcome, key }) =>
+      condition !== undefined && outcome !== 'unknown' && writes.get(key) !== 1,
+  ).length;
+}
+
 /** `checked`: the history that has a witness, after `allow` has weakened it. */
 export function validSummary(
   recording: Recording,
@@ -73,11 +78,14 @@ export function validSummary(
   found: Findings,
   allow: readonly string[],
 ): string {
-  const { lists, events, watches } = counts;
+  const { gets, lists, events, watches } = counts;
   const allowed = countedKinds(found);
   const isWeakened = allow.length > 0;
   const shown = [
     ...(checked.dialect.hasRevisions ? ['revisions never decreased'] : []),
+    ...(gets + lists + watches === 0
+      ? ['each conditional write succeeded exactly if its condition held']
+      : []),
     ...(lists > 0 ? [`${plural(lists, 'list')} matched the writes`] : []),
     ...(events > 0
       ? [
@@ -96,24 +104,14 @@ export function validSummary(
 }
 
 function uncheckedParts(recording: Recording, checked: KvHistory): string[] {
-  const { watches, history, firstCompaction, uncheckedMembers, uncheckedFailures, dialect } = recording;
+  const { watches, history, firstCompaction, dialect } = recording;
   const lastOpened = watches.at(-1)?.id ?? Infinity;
   const firstFault = watches.length === 0 ? undefined : faultCalls(history).find(({ f }) => f !== 'phase');
-  const failures = [...uncheckedFailures].filter(([code]) => !transportErrors.test(code));
-  const failed = failures.reduce((sum, [, count]) => sum + count, 0);
-  const names = (all: readonly string[]): string =>
-    [...all.slice(0, maxNames).map((name) => bare(name)), ...(all.length > maxNames ? ['…'] : [])].join(', ');
   return [
     ...(watches.length > 0 && firstCompaction !== Infinity && lastOpened < firstCompaction
       ? ['opening a watch after a compaction']
       : []),
     ...(firstFault !== undefined && lastOpened < firstFault.index ? ['opening a watch after a fault'] : []),
     ...(dialect.hasRevisions && !checked.dialect.hasRevisions ? ['the order of revisions'] : []),
-    ...(failed > 0
-      ? [
-          `${plural(failed, 'conditional write')} that failed with an error other than a rejection (${names(failures.map(([code]) => code))})`,
-        ]
-      : []),
-    ...(uncheckedMembers.size > 0 ? [`unused members (${names([...uncheckedMembers].sort())})`] : []),
   ];
 }

@@ -39,6 +39,7 @@ export const update = (value: Json, ifVersion: Json, result: Json): Call => [
 ];
 export const list = (result: Json, argument?: Json): Call => ['list', '', argument, result];
 export const watch = (from: Json, ...responses: Json[]): Call => ['watch', '', { from }, { responses }];
+export const poll = (...responses: Json[]): Call => ['poll', '', undefined, { responses }];
 export const event = (key: string, revision: Json, value?: Json): Json => ({
   events: [{ key, revision, value }],
 });

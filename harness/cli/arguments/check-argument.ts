@@ -87,6 +87,7 @@ export async function checkOptionsOf(args: CheckerFlags): Promise<CheckFileOptio
     algorithm: args.algorithm,
     threads: args.threads === undefined ? undefined : threadsOf(args.threads),
     allow: args.allow === undefined || spec !== undefined ? undefined : separated(args.allow),
+    map: args.map,
     read: defined({ format: args.format, keyed: args.keyed, versioned: args.versioned }),
     ...budgets,
   });

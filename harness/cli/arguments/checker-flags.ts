@@ -10,6 +10,7 @@ const form = (describe: string): Flag<boolean | undefined> => ({ ...toggle(descr
 
 export const readFlags = {
   format: showingDefault(choice('input format', formatNames), 'detected'),
+  map: text('a JavaScript file that exports a function to convert each object or row of the input'),
   keyed: form(
     'values are [key value] tuples, as in jepsen.independent; --no-keyed if they are not [default: detected]',
   ),

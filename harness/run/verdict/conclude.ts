@@ -2,6 +2,7 @@
 
 import type { CheckResult } from '../../../checkers/checker.ts';
 import { liveness } from '../../../checkers/faults/liveness.ts';
+import { type Ignored, ignoredText } from '../../../checkers/ignored.ts';
 import { plural } from '../../../checkers/plural.ts';
 import type { Conclusion, Ending, Verdict } from '../finished-run.ts';
 import { faultsText } from '../nemesis/process/version-pair.ts';
@@ -39,7 +40,9 @@ const words: Readonly<Record<Conclusion, string>> = {
 
 function sentenceOf(conclusion: Conclusion, ending: Ending): string {
   const mutant = ending.plan?.mutant === undefined ? '' : ` [mutant ${ending.plan.mutant}]`;
-  return `${words[conclusion]}${mutant}: ${reasonOf(conclusion, ending)} (${circumstances(ending)})`;
+  const ignored = ignoredIn(ending.result);
+  const unchecked = ignored.length === 0 ? '' : `; not checked: ${ignoredText(ignored)}`;
+  return `${words[conclusion]}${mutant}: ${reasonOf(conclusion, ending)}${unchecked} (${circumstances(ending)})`;
 }
 
 function reasonOf(conclusion: Conclusion, ending: Ending): string {
@@ -85,6 +88,10 @@ function workloadSummary(result: CheckResult): string {
 
 function caveatsOf({ caveat, parts = {} }: CheckResult): readonly string[] {
   return [...(caveat === undefined ? [] : [caveat]), ...Object.values(parts).flatMap(caveatsOf)];
+}
+
+function ignoredIn({ ignored = [], parts = {} }: CheckResult): readonly Ignored[] {
+  return [...ignored, ...Object.values(parts).flatMap(ignoredIn)];
 }
 
 function circumstances({ operations, plan }: Ending): string {

@@ -31,7 +31,7 @@ export function omittedKeys(facts: Facts): ReadonlyMap<KvCall, readonly string[]
       const keys: string[] = [];
       for (const [key, at] of goneAt) {
         if (at < (firstInvoked[i] as number)) goneAt.delete(key);
-        if (at < list.invokedAt || listed.has(key) || !isOnPage(key, list.page)) continue;
+        if (at < list.invokedAt || listed.has(key) || !isCovered(key, list.page)) continue;
         keys.push(key);
         if (at === Infinity && list.invokedAt > (lastUses.get(key) ?? -1)) goneAt.set(key, list.completedAt);
       }
@@ -54,6 +54,11 @@ function lastUseOfKeys({ kv, deadlines }: Facts): ReadonlyMap<string, number> {
   });
   forEachSighting(kv, ({ key }, _id, completedAt) => use(key, completedAt));
   return lastUses;
+}
+
+/** Whether the page would have the key if it existed. */
+export function isCovered(key: string, page: Page | undefined): boolean {
+  return page?.hasUnknownRange !== true && isOnPage(key, page);
 }
 
 export function isOnPage(key: string, page: Page | undefined): boolean {

@@ -11,17 +11,17 @@ export interface Covered {
   readonly last: number;
 }
 
-/** The range of revisions in which each stretch must have delivered every event, given the guarantees that `allow` waives. */
+/** The range of revisions in which each stretch must have delivered every event, given the guarantees that `allow` waives. It may be empty. */
 export function coveredRanges(watches: readonly KvWatch[], allow: readonly string[]): Covered[] {
   if (allow.includes('missed')) return [];
   return watches.flatMap((watch) => {
     let last = -Infinity;
-    return watch.stretches.flatMap((stretch) => {
+    return watch.stretches.map((stretch) => {
       for (const { events, progress } of stretch.messages) {
         for (const { revision } of events) last = Math.max(last, revision - Number(allow.includes('split')));
         if (progress !== undefined && !allow.includes('overtaken')) last = Math.max(last, progress);
       }
-      return stretch.start <= last ? [{ watch, stretch, first: stretch.start, last }] : [];
+      return { watch, stretch, first: stretch.start, last };
     });
   });
 }
@@ -32,9 +32,13 @@ export class WatchCoverage {
   /** Disjoint and sorted. */
   readonly #byPrefix = new Map<string, { first: number; last: number }[]>();
   readonly #byKey = new Map<string, readonly Ranges[]>();
+  /** The watches that named no start revision. */
+  readonly #openedLive: readonly Covered[];
 
   constructor(covered: readonly Covered[]) {
-    for (const { watch, first, last } of covered.toSorted((a, b) => a.first - b.first)) {
+    this.#openedLive = covered.filter(({ stretch }) => stretch.openedAt !== undefined);
+    const ranges = covered.filter(({ first, last }) => first <= last).sort((a, b) => a.first - b.first);
+    for (const { watch, first, last } of ranges) {
       const before = this.#byPrefix.get(watch.prefix)?.at(-1);
       if (before !== undefined && first <= before.last + 1) before.last = Math.max(before.last, last);
       else pushTo(this.#byPrefix, watch.prefix, { first, last });
@@ -48,6 +52,15 @@ export class WatchCoverage {
       if (range !== undefined && range.first <= revision) return range.last + 1;
     }
     return revision;
+  }
+
+  /** The lowest revision for a write that was invoked at this position: watches that were open by then began with a later event. */
+  lowestRevision(key: string, invokedAt: number): number {
+    let lowest = -Infinity;
+    for (const { watch, stretch, first, last } of this.#openedLive)
+      if (invokedAt > (stretch.openedAt as number) && key.startsWith(watch.prefix))
+        lowest = Math.max(lowest, Math.min(first, last + 1));
+    return lowest;
   }
 
   #rangesOf(key: string): readonly Ranges[] {

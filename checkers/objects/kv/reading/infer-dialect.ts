@@ -2,21 +2,27 @@
 
 import { isRevision, type Revision } from '../kv-calls.ts';
 import type { Dialect, Entry, KvCall, KvWatch, Version, WatchEvent } from '../specification/kv-history.ts';
+import type { Reading } from './readings.ts';
 
 type Writable<T> = { -readonly [Member in keyof T]: T[Member] };
 type Versioned = Writable<Pick<Entry, 'version' | 'modRevision'>>;
+
+/** Conditions that every existing key meets, in ZooKeeper and in HTTP. */
+const anyVersion = ['-1', '*'];
 
 /** Changes the calls and events in place. */
 export function inferDialect(
   calls: readonly Writable<KvCall>[],
   watches: readonly KvWatch[],
   numberOf: (revision: Revision) => number,
+  reading: Reading,
 ): Dialect {
   const events = watches.flatMap(({ stretches }) => stretches.flatMap(({ messages }) => messages));
   const forEachEvent = (visit: (event: Writable<WatchEvent>) => void): void => {
     for (const message of events) for (const event of message.events) visit(event);
   };
-  const meaning = versionMeaning(calls, numberOf);
+  const inferred = versionMeaning(calls, numberOf);
+  const meaning = inferred === 'revision' && reading.assumes('counters') ? 'own' : inferred;
   const isRevisionOf = (version: Version | undefined, revision: number | undefined): boolean =>
     meaning === 'revision' && isRevision(version) && numberOf(version) === revision;
   const seen = { count: 0, areNumbers: true, min: Infinity, hasZero: false };
@@ -40,7 +46,7 @@ export function inferDialect(
     seeRevision(call.revision, isWritten);
     if (isWritten && call.f === 'delete' && call.revision !== undefined) {
       deletesTakeRevisions = true;
-      hasTombstones ||= call.deleted === undefined;
+      hasTombstones ||= call.deleted === undefined && call.condition === undefined;
     }
     if (call.entries === undefined) continue;
     for (const entry of call.entries as readonly Versioned[]) {
@@ -58,17 +64,21 @@ export function inferDialect(
   for (const call of calls) {
     if (typeof call.condition !== 'object') continue;
     const condition: Versioned = call.condition;
-    const token = condition.version ?? condition.modRevision;
+    const token = String(condition.version ?? condition.modRevision);
+    const mayBeVersion = condition.version !== undefined && meaning !== 'revision';
     // etcd, Consul and NATS write 0 for an absent key, but ZooKeeper's versions start at 0.
-    if ((token === 0 || token === '0') && !seen.hasZero && minRevision >= 0) call.condition = 'absent';
+    const isZero = token === '0' && !seen.hasZero && minRevision >= 0;
+    if (isZero && !(mayBeVersion && reading.assumes('zeroIsVersion'))) call.condition = 'absent';
+    else if (anyVersion.includes(token) && Math.min(seen.min, minRevision) >= 0) call.condition = {};
     else if (condition.version !== undefined) {
       if (meaning !== 'revision' && versions === 'none') versions = 'opaque';
       translateCondition(condition, meaning === 'revision' ? meaning : versions, numberOf);
     } else if (minRevision === Infinity) minRevision = 0;
+    if (call.f === 'delete' && call.outcome === 'ok') call.deleted ??= call.condition !== 'absent';
   }
   if (versions === 'opaque') {
     const toText = (each: Versioned): void => {
-      if (typeof each.version === 'number') each.version = String(each.version);
+      if (each.version !== undefined) each.version = opaqueText(each.version);
     };
     for (const call of calls) {
       toText(call);
@@ -124,13 +134,19 @@ function translate(entry: Versioned, meaning: Meaning, numberOf: (revision: Revi
   }
 }
 
+/** An ETag has quotes in a header, and often none in a list. */
+function opaqueText(version: Version): string {
+  const text = String(version);
+  return text.length > 1 && text.startsWith('"') && text.endsWith('"') ? text.slice(1, -1) : text;
+}
+
 function translateCondition(
   condition: Versioned,
   kind: 'revision' | Dialect['versions'],
   numberOf: (revision: Revision) => number,
 ): void {
   const { version } = condition;
-  if (kind === 'opaque') condition.version = String(version);
+  if (kind === 'opaque') condition.version = opaqueText(version as Version);
   else if (kind === 'counter' && isRevision(version)) condition.version = Number(version);
   else {
     // No write has the revision Infinity, so a malformed version matches nothing.

@@ -56,8 +56,11 @@ export type Role = keyof typeof names;
 
 export type Members = { [role in Role]?: Json | undefined };
 
-/** Called for a member that is not checked. `isKnown`: it is metadata, which cannot change what the others mean. */
-export type OnUnchecked = (name: string, isKnown: boolean) => void;
+/**
+ * Called for what is not checked. `metadata` cannot change what a call means, but an `unknown` member may. `value`: `name` is the text of
+ * a whole argument or result.
+ */
+export type OnUnchecked = (name: string, kind: 'metadata' | 'unknown' | 'value') => void;
 
 /** An argument or a result in a form that the checker does not know. The message fits after "but". */
 export class FormError extends Error {
@@ -102,10 +105,12 @@ export class Shape {
     onUnchecked: OnUnchecked,
   ): Members {
     for (const [name, member] of Object.entries(object)) {
-      if (member === null || member === undefined) continue;
       const role = roleOf(name);
+      if (member === null && !this.#roles.has(role)) onUnchecked(name, 'metadata');
+      if (member === null || member === undefined) continue;
       if (role === 'nested' && isJsonObject(member)) this.#translate(member, members, onUnchecked);
-      else if (role === undefined || !this.#roles.has(role)) onUnchecked(name, role === 'metadata');
+      else if (role === undefined || !this.#roles.has(role))
+        onUnchecked(name, role === 'metadata' ? role : 'unknown');
       else if (members[role] === undefined || JSON.stringify(members[role]) === JSON.stringify(member))
         members[role] = member;
       else throw new FormError(`its member ${name} contradicts another member with the same meaning`);

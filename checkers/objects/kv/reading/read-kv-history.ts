@@ -1,20 +1,27 @@
 // Reads a recorded history into the form of the specification.
 
+import { phases } from '../../../faults/fault-spans.ts';
+import { type ErrorMeaning, errorName, meaningOf } from '../../../history/error-meanings.ts';
 import type { History } from '../../../history/history.ts';
 import type { Call } from '../../../history/operation.ts';
-import type { Json } from '../../../json.ts';
+import { type Ignored, IgnoredCounts } from '../../../ignored.ts';
+import { canonicalJson, isJsonObject } from '../../../json.ts';
 import {
-  isRejectionError,
+  changesOf,
+  isEcho,
+  isEnvelope,
   type Reply,
   type Request,
   readReply,
   readRequest,
   refusesKvCall,
 } from '../kv-calls.ts';
-import type { Change, Condition, Entry, KvCall, KvHistory, Page } from '../specification/kv-history.ts';
+import type { Condition, Entry, KvCall, KvHistory } from '../specification/kv-history.ts';
 import { inferDialect } from './infer-dialect.ts';
 import { FormError } from './members.ts';
+import { PageReader } from './read-pages.ts';
 import { WatchReader } from './read-watches.ts';
+import { type AlternativeName, Reading } from './readings.ts';
 import { RevisionScale } from './revision-scale.ts';
 
 export interface Recording extends KvHistory {
@@ -24,42 +31,55 @@ export interface Recording extends KvHistory {
   readonly operations: number;
   /** By function: the number of calls that got an answer, and of those that did not. */
   readonly tally: ReadonlyMap<string, { answered: number; unanswered: number }>;
-  /** The names of the members that the checker does not use. */
-  readonly uncheckedMembers: ReadonlySet<string>;
-  /** By error code: the number of conditional writes that failed with an error that is not a known rejection. */
-  readonly uncheckedFailures: ReadonlyMap<string, number>;
+  readonly reading: Reading;
+  readonly ignored: readonly Ignored[];
+  /** Whether Faultline recorded the history, so that its results come from an adapter. */
+  readonly isFromRun: boolean;
+  /** By the ID of a page: that of the page before it. */
+  readonly previousPages: ReadonlyMap<number, number>;
   /** The completion of the first compaction; Infinity if none succeeded. */
   readonly firstCompaction: number;
 }
+
+type Snapshot = { readonly revision: number | undefined; readonly entries: readonly Entry[] };
 
 const none: readonly never[] = [];
 const noReply: Reply = {};
 
 /** Throws a FormError, whose message names the operation, for an argument or result in an unknown form. */
-export function readKvHistory(history: History): Recording {
+export function readKvHistory(history: History, assumed: readonly AlternativeName[] = []): Recording {
   const scale = new RevisionScale();
-  const recording = new Reader(history, scale).read();
-  return scale.complete(history.length + 2) ? new Reader(history, scale).read() : recording;
+  const read = (): Recording => new Reader(history, scale, new Reading(assumed)).read();
+  const recording = read();
+  return scale.complete(history.length + 2) ? read() : recording;
 }
 
 class Reader {
   readonly #history: History;
   readonly #scale: RevisionScale;
+  readonly #reading: Reading;
+  readonly #isFromRun: boolean;
   readonly #calls: KvCall[] = [];
   readonly #watches: WatchReader;
+  readonly #pages: PageReader;
   readonly #tally = new Map<string, { answered: number; unanswered: number }>();
-  readonly #members = new Set<string>();
-  readonly #failures = new Map<string, number>();
+  readonly #ignored = new IgnoredCounts();
   /** By revision: the invocation of the first list that returned it. */
   readonly #snapshots = new Map<number | undefined, number>();
-  readonly #onUnchecked = (name: string): void => void this.#members.add(name);
+  /** The written values that look like the result of a get. */
+  readonly #envelopeLike = new Set<string>();
+  readonly #onUnchecked = (name: string): void => this.#ignored.add('member', name);
   #operations = 0;
   #firstCompaction = Infinity;
 
-  constructor(history: History, scale: RevisionScale) {
+  constructor(history: History, scale: RevisionScale, reading: Reading) {
     this.#history = history;
     this.#scale = scale;
-    this.#watches = new WatchReader(scale.numberOf);
+    this.#reading = reading;
+    this.#isFromRun = phases(history).length > 0;
+    // An adapter's watch call returns without waiting for the store.
+    this.#watches = new WatchReader(scale.numberOf, !this.#isFromRun);
+    this.#pages = new PageReader(reading);
   }
 
   read(): Recording {
@@ -73,17 +93,19 @@ class Reader {
         throw new FormError(`operation ${id} is ${history.f(id)}, but ${error.message}`);
       }
     }
-    const [calls, { watches }] = [this.#calls, this.#watches];
+    const [calls, { watches }] = [this.#calls.concat(this.#pages.joinedLists()), this.#watches];
     return {
-      dialect: inferDialect(calls, watches, this.#scale.numberOf),
+      dialect: inferDialect(calls, watches, this.#scale.numberOf, this.#reading),
       calls,
       watches,
       history,
       scale: this.#scale,
       operations: this.#operations,
       tally: this.#tally,
-      uncheckedMembers: this.#members,
-      uncheckedFailures: this.#failures,
+      reading: this.#reading,
+      ignored: this.#ignored.list(),
+      isFromRun: this.#isFromRun,
+      previousPages: this.#pages.previousPages,
       firstCompaction: this.#firstCompaction,
     };
   }
@@ -96,17 +118,19 @@ class Reader {
     const key = history.key(id) ?? '';
     const call = { f, key, value: history.value(id) } as Call;
     // A call that had no effect need not be understood.
-    if (type === 'fail' && refusesKvCall(call) !== undefined) return;
+    if (type === 'fail' && refusesKvCall(call) !== undefined) return void this.#readError(end, []);
     const request = readRequest(call, this.#onUnchecked);
-    const reply = type === 'ok' ? readReply(call, history.value(end), this.#onUnchecked) : noReply;
+    const reply = end === -1 ? noReply : this.#readResult(call, end);
     const condition = this.#conditionOf(f, request);
-    const isRejected = type === 'fail' ? condition !== undefined && this.#isRejection(end) : reply.isRejected;
+    const answer = end === -1 ? undefined : this.#readError(end, this.#answersOf(end, condition, reply));
+    const isRejected = answer === 'rejected' || reply.isRejected === true;
     let tally = this.#tally.get(f);
     if (tally === undefined) this.#tally.set(f, (tally = { answered: 0, unanswered: 0 }));
-    if (type === 'ok' || isRejected === true) tally.answered++;
+    if (type === 'ok' || answer !== undefined) tally.answered++;
     else tally.unanswered++;
-    if (type !== 'fail' || isRejected === true) this.#operations++;
-    if (f === 'watch' || f === 'poll') {
+    if (type !== 'fail' || answer !== undefined) this.#operations++;
+    if (answer === 'absent' && type === 'fail') this.#addRead(id, end, { f: 'get', key }, {}, noReply);
+    else if (f === 'watch' || f === 'poll') {
       const responses = type === 'ok' ? (reply.responses ?? none) : undefined;
       const process = history.process(id) as number;
       this.#watches.add({ id, completedAt: end, process, f, prefix: key, request, responses });
@@ -114,8 +138,11 @@ class Reader {
       if (type === 'ok') this.#firstCompaction = Math.min(this.#firstCompaction, end);
     } else if (f === 'get' || f === 'list') {
       if (type === 'ok') this.#addRead(id, end, call, request, reply);
-    } else if (type !== 'fail' || isRejected === true) {
-      const outcome = isRejected === true ? 'rejected' : type === 'ok' ? 'ok' : 'unknown';
+    } else if (type !== 'fail' || isRejected) {
+      const changes = changesOf(call, request);
+      for (const { value } of changes)
+        if (isJsonObject(value) && isEnvelope(value)) this.#envelopeLike.add(canonicalJson(value));
+      const outcome = isRejected ? 'rejected' : type === 'ok' ? 'ok' : 'unknown';
       this.#calls.push({
         id,
         f,
@@ -123,7 +150,7 @@ class Reader {
         invokedAt: id,
         completedAt: outcome === 'unknown' ? Infinity : end,
         outcome,
-        changes: f === 'batch' ? batchChanges(key, request.value) : [{ key, value: request.value }],
+        changes,
         condition,
         entries: undefined,
         version: reply.version,
@@ -135,21 +162,55 @@ class Reader {
     }
   }
 
+  #readResult(call: Call, end: number): Reply {
+    const result = this.#history.value(end) ?? undefined;
+    if (result === undefined) return noReply;
+    if (this.#history.type(end) !== 'ok') {
+      const names = isEcho(result, call.value) ? [] : isJsonObject(result) ? Object.keys(result) : ['value'];
+      for (const name of names) this.#onUnchecked(`${name} of a failed call`);
+      return noReply;
+    }
+    const mayBeBare =
+      call.f === 'get' && this.#envelopeLike.size > 0 && this.#envelopeLike.has(canonicalJson(result));
+    if (mayBeBare && this.#reading.assumes('bareValues')) return { value: result };
+    return readReply(call, result, this.#onUnchecked);
+  }
+
+  /** What the error of this completion can say about the store. */
+  #answersOf(end: number, condition: Condition | undefined, reply: Reply): readonly ErrorMeaning[] {
+    const [type, f] = [this.#history.type(end), this.#history.f(end)];
+    if (type !== 'fail') return type === 'ok' && f === 'get' && reply.value === undefined ? ['absent'] : none;
+    // An adapter returns nothing for an absent key, so its errors mean something else.
+    const needsKey = !this.#isFromRun && (f === 'get' || f === 'update' || f === 'delete');
+    return [
+      ...(condition === undefined ? [] : ['rejected' as const]),
+      ...(needsKey ? ['absent' as const] : []),
+    ];
+  }
+
+  /** The meaning of the completion's error, if it is one of `answers`. Counts an error that is not understood. */
+  #readError(end: number, answers: readonly ErrorMeaning[]): ErrorMeaning | undefined {
+    const error = this.#history.error(end);
+    const type = this.#history.type(end);
+    if (error === undefined && !answers.includes('rejected')) return undefined;
+    const meaning = meaningOf(error);
+    if (meaning !== undefined && answers.includes(meaning)) return meaning;
+    if (meaning !== 'unanswered' || type === 'ok')
+      this.#ignored.add('error', error === undefined ? 'without a code' : errorName(error));
+    return undefined;
+  }
+
   #addRead(id: number, end: number, { f, key = '' }: Call, request: Request, reply: Reply): void {
-    const { value, version, modRevision } = reply;
-    const revision = this.#number(request.revision ?? reply.revision);
-    let entries: readonly Entry[] = none;
+    const { revision, entries } = f === 'get' ? this.#readGet(key, reply) : this.#readList(request, reply);
     let invokedAt = id;
     if (f === 'list') {
-      entries = reply.entries?.map((each) => this.#entryOf(each.key, each)) ?? none;
       // A later page shows the snapshot of the first one, and a list at a given revision shows the past.
       if (request.revision !== undefined) invokedAt = -1;
-      if (request.continues === true || request.revision !== undefined)
+      if (request.token !== undefined || request.revision !== undefined)
         invokedAt = this.#snapshots.get(revision) ?? invokedAt;
       else if (revision !== undefined && !this.#snapshots.has(revision)) this.#snapshots.set(revision, id);
-    } else if (value !== undefined) entries = [this.#entryOf(key, reply)];
-    else if (Number(version ?? modRevision ?? 0) !== 0) this.#members.add('version of an absent key');
-    this.#calls.push({
+    }
+    const read: KvCall = {
       id,
       f,
       key,
@@ -163,8 +224,34 @@ class Reader {
       revision,
       deleted: undefined,
       isAtomic: reply.atomic === true || revision !== undefined,
-      page: f === 'list' ? pageOf(request, reply, entries) : undefined,
-    });
+      page: undefined,
+    };
+    const process = this.#history.process(id) as number;
+    this.#calls.push(f === 'list' ? this.#pages.add(read, process, request, reply) : read);
+  }
+
+  #readGet(key: string, reply: Reply): Snapshot {
+    const { value, version, modRevision } = reply;
+    const revision = this.#number(reply.revision);
+    const token = version ?? modRevision;
+    if (value === undefined) {
+      const hasToken = token !== undefined && token !== '' && Number(token) !== 0;
+      if (hasToken && this.#reading.assumes('valuelessGets'))
+        return { revision, entries: [this.#entryOf(key, reply)] };
+      if (hasToken) this.#onUnchecked('version of an absent key');
+      // A client in Go returns 0 if it found nothing.
+      return { revision: revision || undefined, entries: none };
+    }
+    if (revision !== undefined && token === undefined && this.#reading.assumes('keyRevisions'))
+      return { revision: undefined, entries: [{ key, value, version, modRevision: revision }] };
+    return { revision, entries: [this.#entryOf(key, reply)] };
+  }
+
+  #readList(request: Request, reply: Reply): Snapshot {
+    const revision = request.revision ?? reply.revision;
+    if (revision !== (reply.revision ?? revision)) this.#onUnchecked('revision of a list of the past');
+    const entries = reply.entries?.map((each) => this.#entryOf(each.key, each)) ?? none;
+    return { revision: this.#number(revision), entries };
   }
 
   #entryOf(key: string, { value, version, modRevision }: Reply): Entry {
@@ -177,36 +264,7 @@ class Reader {
     return { version: ifVersion, modRevision: this.#number(ifRevision) };
   }
 
-  #isRejection(end: number): boolean {
-    const error = this.#history.error(end);
-    if (error?.code === 'cas-mismatch' || isRejectionError(error)) return true;
-    const code = error?.code ?? 'no error code';
-    this.#failures.set(code, (this.#failures.get(code) ?? 0) + 1);
-    return false;
-  }
-
   #number(revision: Reply['revision']): number | undefined {
     return revision === undefined ? undefined : this.#scale.numberOf(revision);
   }
-}
-
-function batchChanges(prefix: string, values: Json | undefined): Change[] {
-  return Object.entries(values as Record<string, Json>).map(([name, value]) => ({
-    key: prefix + name,
-    value,
-  }));
-}
-
-/** Undefined for a whole list. */
-function pageOf(
-  { limit, after, continues }: Request,
-  { more }: Reply,
-  entries: readonly Entry[],
-): Page | undefined {
-  const isCut = more ?? (limit !== undefined && entries.length >= limit);
-  if (!isCut && after === undefined && continues !== true) return undefined;
-  const keys = entries.map(({ key }) => key).sort();
-  // An empty page does not say where it begins or ends, so it covers no key.
-  if (keys.length === 0 && (isCut || continues === true)) return { after: '', last: '' };
-  return { after, first: continues === true ? keys[0] : undefined, last: isCut ? keys.at(-1) : undefined };
 }

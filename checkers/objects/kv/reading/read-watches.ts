@@ -6,6 +6,7 @@ import type { KvWatch, WatchEvent, WatchMessage } from '../specification/kv-hist
 
 interface OpenStretch {
   start: number;
+  openedAt?: number | undefined;
   readonly messages: WatchMessage[];
 }
 
@@ -31,9 +32,12 @@ export class WatchReader {
   readonly #byProcess = new Map<number, OpenWatch>();
   readonly #byName = new Map<string, OpenWatch>();
   readonly #numberOf: (revision: Revision) => number;
+  readonly #isReadyAtOnce: boolean;
 
-  constructor(numberOf: (revision: Revision) => number) {
+  /** `isReadyAtOnce`: whether the store has registered a watch by the completion of its `watch` call. */
+  constructor(numberOf: (revision: Revision) => number, isReadyAtOnce: boolean) {
     this.#numberOf = numberOf;
+    this.#isReadyAtOnce = isReadyAtOnce;
   }
 
   add(call: WatchCall): void {
@@ -56,7 +60,9 @@ export class WatchReader {
           watch.from === undefined &&
           watch.stretches.length === 1 &&
           stretch.messages.every((message) => message.events.length === 0);
-        if (isFirst) watch.from = stretch.start = this.#numberOf(started) + 1;
+        if (!isFirst) continue;
+        watch.from = stretch.start = this.#numberOf(started) + 1;
+        stretch.openedAt = undefined;
       } else {
         const message = {
           id,
@@ -73,9 +79,11 @@ export class WatchReader {
     }
   }
 
-  #open({ id, process, prefix, request }: WatchCall, name: string | undefined): OpenWatch {
+  #open({ id, completedAt, f, process, prefix, request }: WatchCall, name: string | undefined): OpenWatch {
     const from = request.revision === undefined ? undefined : this.#numberOf(request.revision);
-    const watch = { id, prefix, from, lastPoll: id, stretches: [{ start: from ?? Infinity, messages: [] }] };
+    const openedAt = from === undefined && f === 'watch' && this.#isReadyAtOnce ? completedAt : undefined;
+    const stretches = [{ start: from ?? Infinity, openedAt, messages: [] }];
+    const watch = { id, prefix, from, lastPoll: id, stretches };
     this.watches.push(watch);
     this.#byProcess.set(process, watch);
     if (name !== undefined) this.#byName.set(name, watch);

@@ -10,6 +10,7 @@ import { reportContradiction, strayEntries, strayKey } from './contradictions.ts
 import type { Findings } from './findings.ts';
 import { Lifetimes } from './lifetimes.ts';
 import { findDecreasing } from './monotonic-revisions.ts';
+import { findDifferingSnapshots } from './same-revision.ts';
 import { checkSnapshot } from './snapshots.ts';
 import { findSkippedWrites } from './unnumbered-writes.ts';
 import { CheckedWatch } from './watches.ts';
@@ -32,6 +33,7 @@ export function applyRules(facts: Facts, allow: readonly string[], found: Findin
     else if (call.revision !== undefined) checkSnapshot(call, facts, log, found);
     else if (call.entries !== undefined && call.mayBeStale !== true) lifetimes.check(call);
   }
+  if (!dialect.deletesTakeRevisions) findDifferingSnapshots(calls, found);
   checkWatches(facts, log, allow, found, !hasConflicts && !hasLowWrite);
   return !hasConflicts && !hasLowWrite;
 }
@@ -46,8 +48,10 @@ function checkWatches(
   const watches = facts.kv.watches.map(
     (watch) => new CheckedWatch(watch, log.under(watch.prefix), allow, found),
   );
-  for (const watch of watches) watch.check();
-  if (isOrdered && watches.length > 0) findSkippedWrites(facts, log, watches, found);
+  const invocationOf = ({ revision }: KnownChange): number =>
+    facts.kv.calls[facts.byRevision.get(revision)?.writer ?? -1]?.invokedAt ?? -1;
+  for (const watch of watches) watch.check(invocationOf);
+  if (isOrdered && watches.length > 0) findSkippedWrites(facts, log, watches, allow, found);
   const { history } = found;
   const finalFrom = timedOutFinalPhase(history);
   if (finalFrom === undefined) return;

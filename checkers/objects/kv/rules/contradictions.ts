@@ -1,9 +1,12 @@
 // Explains results that contradict each other whatever the order: values that nobody wrote, stray keys, and revisions or versions about
 // which two operations disagree.
 
+import type { History } from '../../../history/history.ts';
+import type { Call } from '../../../history/operation.ts';
 import { valueText } from '../../../linearizability/explain/describe-operation.ts';
-import type { Contradiction, Seen } from '../facts/facts.ts';
+import { agree, type Contradiction, type Seen } from '../facts/facts.ts';
 import { isOnPage } from '../facts/omitted-keys.ts';
+import { changesOf, readRequest, refusesKvCall } from '../kv-calls.ts';
 import type { Entry, KvCall } from '../specification/kv-history.ts';
 import { type Finding, type Findings, stateText, writeNoun } from './findings.ts';
 
@@ -19,15 +22,37 @@ export function reportContradiction(contradiction: Contradiction, found: Finding
 
 export function neverWritten(seen: Seen, found: Findings): Finding {
   const element = seen.isDelete ? `a delete of ${seen.key}` : stateText(seen.key, seen);
+  const saw = `${found.actor(seen.by)} saw ${element}`;
+  const request = firstRequestOf(seen, found.history);
+  const finding = { shape: 'never-written', element, fault: 'unexpected' } as const;
+  if (request === undefined || request > found.history.partner(seen.by))
+    return {
+      ...finding,
+      title: 'unexpected value',
+      happened: `${saw}, which no client had requested${request === undefined ? '' : ' yet'}`,
+      because: ['a key changes only when a client writes it'],
+      operations: [seen.by],
+    };
   return {
-    shape: 'never-written',
-    title: 'unexpected value',
-    happened: `${found.actor(seen.by)} saw ${element}, which no client had requested`,
-    because: ['every such write had failed, or had not begun yet'],
-    operations: [seen.by],
-    element,
-    fault: 'unexpected',
+    ...finding,
+    title: 'failed write took effect',
+    happened: `${saw}, though the ${found.history.f(request)} by ${found.actor(request)} had reported no effect`,
+    because: ['a write that is rejected or fails must have no effect, and no other write explains this'],
+    operations: [request, seen.by],
   };
+}
+
+/** The invocation of the first write that would have caused what was seen, whatever its outcome. */
+function firstRequestOf(seen: Seen, history: History): number | undefined {
+  for (let id = 0; id < history.length; id++) {
+    const key = history.key(id) ?? '';
+    if (history.type(id) !== 'invoke' || history.isNemesis(id) || !seen.key.startsWith(key)) continue;
+    const call = { f: history.f(id), key, value: history.value(id) } as Call;
+    if (refusesKvCall(call) !== undefined) continue;
+    if (changesOf(call, readRequest(call)).some((change) => change.key === seen.key && agree(change, seen)))
+      return id;
+  }
+  return undefined;
 }
 
 function twoWrites(first: Seen, second: Seen, found: Findings): Finding {

@@ -61,6 +61,10 @@ export class Findings {
     this.#scale = scale;
   }
 
+  get total(): number {
+    return [...this.counts.values()].reduce((sum, count) => sum + count, 0);
+  }
+
   add(kind: Kind, describe: () => Finding): void {
     this.counts.set(kind, (this.counts.get(kind) ?? 0) + 1);
     if (!this.first.has(kind)) this.first.set(kind, describe());

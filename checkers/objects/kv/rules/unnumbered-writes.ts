@@ -20,12 +20,15 @@ export function findSkippedWrites(
   facts: Facts,
   log: ChangeLog,
   watches: readonly CheckedWatch[],
+  allow: readonly string[],
   found: Findings,
 ): void {
   const { calls } = facts.kv;
-  const unnumbered = calls.flatMap((call, index) =>
-    hasWritten(call) && Number.isNaN(facts.revisions[index]) ? (facts.writes.byCall[index] ?? []) : [],
-  );
+  const unnumbered = calls
+    .flatMap((call, index) =>
+      hasWritten(call) && Number.isNaN(facts.revisions[index]) ? (facts.writes.byCall[index] ?? []) : [],
+    )
+    .filter(({ isUnique, value }) => isUnique || value === undefined || !allow.includes('unchanged'));
   if (unnumbered.length === 0) return;
   const bounds = calls
     .map((call, index) => ({ call, revision: facts.revisions[index] as number }))
@@ -49,6 +52,7 @@ export function findSkippedWrites(
   suspects.sort((a, b) => a.first - b.first);
   const byWatch = new Map(watches.map((each) => [each.watch, each]));
   for (const { watch, first, last } of coveredRanges(facts.kv.watches, ['split', 'overtaken'])) {
+    if (first > last) continue;
     const checked = byWatch.get(watch) as CheckedWatch;
     for (let i = firstIndex(suspects.length, (n) => (suspects[n]?.first as number) >= first); ; i++) {
       const { write, low, high } = suspects[i] ?? {};

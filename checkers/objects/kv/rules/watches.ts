@@ -28,10 +28,14 @@ export class CheckedWatch {
     this.#found = found;
   }
 
-  check(): void {
+  /** `invocationOf`: when the write of a change began; -1 if its write is not known. */
+  check(invocationOf: (change: KnownChange) => number): void {
     const faults: WatchFault[] = [];
     const firstAt = new Map<number, Delivery>();
-    const ends = this.watch.stretches.map(({ start, messages }) => {
+    const ends = this.watch.stretches.map(({ start: first, openedAt, messages }) => {
+      const owed =
+        openedAt === undefined ? undefined : this.#written.find((each) => invocationOf(each) > openedAt);
+      const start = Math.min(first, owed?.revision ?? Infinity);
       for (const message of messages) {
         for (const event of message.events)
           this.#onEvent({ message, revision: event.revision, event }, event, firstAt, faults);

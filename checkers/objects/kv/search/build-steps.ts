@@ -11,11 +11,13 @@ import {
   ABSENT,
   Access,
   type Component,
+  isKnown,
   Key,
   type OpenRevision,
   type Pool,
   SOME_VALUE,
   Step,
+  UNKNOWN,
 } from './steps.ts';
 
 export class Steps {
@@ -107,7 +109,7 @@ export class Steps {
   #need(access: Access, need: Access['need'], { version, modRevision }: Omit<Entry, 'key'>): void {
     access.need = need;
     access.version = this.#version(version);
-    access.modRevision = modRevision ?? Number.NaN;
+    access.modRevision = modRevision ?? UNKNOWN;
     if (access.step.isWrite || need === 'other') {
       if (modRevision !== undefined && !this.#facts.byRevision.has(modRevision))
         (access.key.namedRevisions ??= []).push(modRevision);
@@ -121,7 +123,7 @@ export class Steps {
       const access = new Access(step, this.#key(key));
       access.writes = value === undefined ? ABSENT : this.#value(value);
       access.newVersion = this.#version(version);
-      const mayFindNothing = value === undefined && deleted !== true;
+      const mayFindNothing = value === undefined && deleted !== true && condition === undefined;
       if (condition === 'absent') access.need = 'absent';
       else if (condition !== undefined || value === undefined)
         this.#need(access, mayFindNothing ? 'present-or-absent' : 'present', condition ?? {});
@@ -165,8 +167,8 @@ export class Steps {
         firstInvoked.set(each, Math.min(firstInvoked.get(each) ?? Infinity, step.invokedAt));
       if (known !== undefined) continue;
       all.push(pool);
-      const condition = Number.isNaN(modRevision) ? version : modRevision;
-      if (Number.isNaN(condition)) general.push(pool);
+      const condition = !isKnown(modRevision) ? version : modRevision;
+      if (!isKnown(condition)) general.push(pool);
       else pushTo(byCondition, condition, pool);
     }
   }
@@ -234,7 +236,7 @@ export class Steps {
   }
 
   #version(version: Version | undefined): number {
-    if (typeof version !== 'string') return version ?? Number.NaN;
+    if (typeof version !== 'string') return version ?? UNKNOWN;
     let id = this.#versions.get(version);
     if (id === undefined) this.#versions.set(version, (id = this.versions.push(version) - 1));
     return id;
@@ -256,7 +258,7 @@ function componentOf(byInvocation: readonly Step[], keys: readonly Key[]): Compo
     byInvocation,
     byDeadline: sortedBy(byInvocation, ({ deadline }) => deadline),
     byStamp: sortedBy(
-      byInvocation.filter(({ stamp }) => !Number.isNaN(stamp)),
+      byInvocation.filter(({ stamp }) => isKnown(stamp)),
       ({ stamp }) => stamp,
     ),
   };

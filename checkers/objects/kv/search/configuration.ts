@@ -3,12 +3,20 @@
 import type { KnownRevision } from '../facts/facts.ts';
 import { Fingerprint, weightOf } from './fingerprint.ts';
 import type { KeyTransitions } from './key-transitions.ts';
-import type { Access, Component, Key, KeyState, OpenRevision, Step } from './steps.ts';
+import {
+  type Access,
+  type Component,
+  isKnown,
+  type Key,
+  type KeyState,
+  type OpenRevision,
+  type Step,
+} from './steps.ts';
 
 /** A step with its effects. */
 export interface Move {
   readonly step: Step;
-  /** The revision that it takes; NaN if none. */
+  /** The revision that it takes; UNKNOWN if none. */
   readonly revision: number;
   /** The state of each key that it accesses, once it has read them and once it has written them. */
   readonly read: readonly KeyState[];
@@ -59,7 +67,7 @@ export class Configuration {
     this.#openRevisions = revisions.open;
     let last: Step | undefined;
     for (const step of component.byInvocation) {
-      if (!Number.isNaN(step.stamp)) continue;
+      if (isKnown(step.stamp)) continue;
       if (last === undefined) this.firstUnstamped = step;
       else last.next = step;
       step.previous = last;
@@ -118,7 +126,7 @@ export class Configuration {
       )
         if (!other.step.isWrite) this.#waking.push(other.step);
     }
-    const reached = Number.isNaN(revision) ? step.stamp : revision;
+    const reached = !isKnown(revision) ? step.stamp : revision;
     if (!(reached > this.revision)) return;
     this.revision = reached;
     if (reached === this.nextKnown) this.#known++;
@@ -142,8 +150,7 @@ export class Configuration {
         if (step === undefined || step.invokedAt >= this.frontier) break;
         this.#invoked++;
       }
-      if (step.isDone || step.isWrite || !(Number.isNaN(step.stamp) || step.stamp === this.revision))
-        continue;
+      if (step.isDone || step.isWrite || !(!isKnown(step.stamp) || step.stamp === this.revision)) continue;
       if (isSatisfied(step, transitions)) this.#finish(step);
     }
     while (byStamp[this.stamped]?.isDone === true) this.stamped++;
@@ -169,7 +176,7 @@ export class Configuration {
       else previous.next = next;
       if (next !== undefined) next.previous = previous;
     }
-    if (!Number.isNaN(step.stamp)) return;
+    if (isKnown(step.stamp)) return;
     if (step.previous === undefined) this.firstUnstamped = step.next;
     else step.previous.next = step.next;
     if (step.next !== undefined) step.next.previous = step.previous;
@@ -184,7 +191,7 @@ export class Configuration {
       else access.previous.next = access;
       if (access.next !== undefined) access.next.previous = access;
     }
-    if (!Number.isNaN(step.stamp)) return;
+    if (isKnown(step.stamp)) return;
     if (step.previous === undefined) this.firstUnstamped = step;
     else step.previous.next = step;
     if (step.next !== undefined) step.next.previous = step;

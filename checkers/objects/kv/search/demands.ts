@@ -2,7 +2,7 @@
 
 import type { Configuration } from './configuration.ts';
 import type { KeyTransitions } from './key-transitions.ts';
-import { type Access, type Key, type KeyState, NO_WRITE, type Pool } from './steps.ts';
+import { type Access, isKnown, type Key, type KeyState, NO_WRITE, type Pool, UNKNOWN } from './steps.ts';
 
 export interface Demand {
   readonly pool: Pool;
@@ -95,17 +95,14 @@ export class Demands {
   #after(access: Access, state: KeyState): KeyState | undefined {
     const read = this.#transitions.read(access, state);
     if (read === undefined || access.writes === NO_WRITE) return read;
-    return this.#transitions.write(access, read, Number.NaN, Number.NaN);
+    return this.#transitions.write(access, read, UNKNOWN, UNKNOWN);
   }
 }
 
 /** A rejection, or a read that only needs the key to exist. */
 function acceptsManyStates({ writes, need, value, version, modRevision }: Access): boolean {
   if (writes !== NO_WRITE) return false;
-  return (
-    need === 'other' ||
-    (need === 'present' && value < 0 && Number.isNaN(version) && Number.isNaN(modRevision))
-  );
+  return need === 'other' || (need === 'present' && value < 0 && !isKnown(version) && !isKnown(modRevision));
 }
 
 /** Whether a required write may come before the access. */

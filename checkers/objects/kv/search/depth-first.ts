@@ -5,7 +5,7 @@ import type { Configuration, Mark, Move } from './configuration.ts';
 import type { KeyTransitions } from './key-transitions.ts';
 import type { Mode, Moves } from './moves.ts';
 import { neededKeys } from './needed-keys.ts';
-import type { Access, Key, Step } from './steps.ts';
+import { type Access, type Key, type Step, UNKNOWN } from './steps.ts';
 
 /** Where the search got furthest. */
 export interface DeadEnd {
@@ -134,7 +134,7 @@ function deadEndOf(at: Configuration, transitions: KeyTransitions): DeadEnd {
     next !== undefined && next.stamp < urgent.stamp && next.invokedAt < at.frontier ? next : urgent;
   const isBlocked = (access: Access): boolean => {
     const state = transitions.read(access, access.key.state);
-    return state === undefined || (step.isWrite && !transitions.write(access, state, Number.NaN, Number.NaN));
+    return state === undefined || (step.isWrite && !transitions.write(access, state, UNKNOWN, UNKNOWN));
   };
   const key = (step.accesses.find(isBlocked) ?? step.accesses[0])?.key;
   const isDelete = ({ isWrite, accesses }: Step): boolean => isWrite && accesses[0]?.key === key;

@@ -2,7 +2,17 @@
 
 import type { Dialect } from '../specification/kv-history.ts';
 import { mix } from './fingerprint.ts';
-import { ABSENT, type Access, absent, type Key, type KeyState, SOME_VALUE, type Versions } from './steps.ts';
+import {
+  ABSENT,
+  type Access,
+  absent,
+  isKnown,
+  type Key,
+  type KeyState,
+  SOME_VALUE,
+  UNKNOWN,
+  type Versions,
+} from './steps.ts';
 
 export class KeyTransitions {
   protected readonly dialect: Dialect;
@@ -21,21 +31,21 @@ export class KeyTransitions {
     if (need === 'absent') return undefined;
     const differs =
       !this.hasValue(access, state) ||
-      (!Number.isNaN(modRevision) && modRevision !== state.modRevision) ||
-      (!Number.isNaN(version) && version !== state.version && !this.#canGuess(access.key, state, version));
+      (isKnown(modRevision) && modRevision !== state.modRevision) ||
+      (isKnown(version) && version !== state.version && !this.#canGuess(access.key, state, version));
     if (differs) return need === 'other' ? state : undefined;
-    if (Number.isNaN(version) || version === state.version) return need === 'other' ? undefined : state;
+    if (!isKnown(version) || version === state.version) return need === 'other' ? undefined : state;
     return need === 'other'
       ? this.exclude(state, version)
       : { ...state, version, excluded: undefined, isGuess: true };
   }
 
-  /** The state after the access has written; undefined if its version cannot follow. `seenVersion`: what an event showed, or NaN. */
+  /** The state after the access has written; undefined if its version cannot follow. `seenVersion`: what an event showed, or UNKNOWN. */
   write(access: Access, state: KeyState, modRevision: number, seenVersion: number): KeyState | undefined {
     const { key, writes: value, newVersion } = access;
     if (value === ABSENT) return absent;
-    const isGuess = Number.isNaN(newVersion) && !Number.isNaN(seenVersion);
-    if (!isGuess && !Number.isNaN(seenVersion) && seenVersion !== newVersion) return undefined;
+    const isGuess = !isKnown(newVersion) && isKnown(seenVersion);
+    if (!isGuess && isKnown(seenVersion) && seenVersion !== newVersion) return undefined;
     const version = isGuess ? seenVersion : newVersion;
     const next: KeyState = {
       value,
@@ -47,14 +57,20 @@ export class KeyTransitions {
       past: this.nextPast(state),
       isGuess,
     };
-    if (Number.isNaN(version)) return next;
+    if (!isKnown(version)) return next;
     const mayClash = isGuess || next.past?.hasGuess === true || key.reusedVersions?.has(version) === true;
     return version < next.minVersion || (mayClash && this.#isTaken(key, next, version)) ? undefined : next;
   }
 
-  /** The version that the current write has in the witness; NaN for an opaque one that is unlike all others. */
+  /** Whether a write without a revision may leave the state as it is, because it stores the current value. */
+  maySkip({ key, writes: value, newVersion }: Access, state: KeyState): boolean {
+    const isPossible = this.#mayKeepVersion && this.dialect.hasRevisions && !isKnown(newVersion);
+    return isPossible && value !== ABSENT && this.mayHaveValue(key, value, state);
+  }
+
+  /** The version that the current write has in the witness; UNKNOWN for an opaque one that is unlike all others. */
   finalVersion({ version, minVersion, excluded }: KeyState): number {
-    if (!Number.isNaN(version) || this.dialect.versions !== 'counter') return version;
+    if (isKnown(version) || this.dialect.versions !== 'counter') return version;
     let lowest = minVersion;
     while (includes(excluded, lowest)) lowest++;
     return lowest;
@@ -64,24 +80,28 @@ export class KeyTransitions {
     return value === SOME_VALUE || value === state.value;
   }
 
+  protected mayHaveValue(_key: Key, value: number, state: KeyState): boolean {
+    return value === state.value;
+  }
+
   protected exclude(state: KeyState, version: number): KeyState {
     return { ...state, excluded: prepend(state.excluded, version, 0, false) };
   }
 
   protected nextPast({ value, version, past, isGuess }: KeyState): Versions | undefined {
-    if (this.dialect.versions !== 'opaque' || Number.isNaN(version)) return past;
+    if (this.dialect.versions !== 'opaque' || !isKnown(version)) return past;
     return prepend(past, version, value, isGuess);
   }
 
   #nextMinVersion(state: KeyState, value: number): number {
-    if (this.dialect.versions !== 'counter') return Number.NaN;
+    if (this.dialect.versions !== 'counter') return UNKNOWN;
     if (state.value === ABSENT) return this.dialect.minVersion;
     const mayKeep = this.#mayKeepVersion && (value === state.value || state.value === SOME_VALUE);
     return this.finalVersion(state) + Number(!mayKeep);
   }
 
   #canGuess(key: Key, state: KeyState, version: number): boolean {
-    if (!Number.isNaN(state.version) || version < state.minVersion) return false;
+    if (isKnown(state.version) || version < state.minVersion) return false;
     return !includes(state.excluded, version) && !this.#isTaken(key, state, version);
   }
 
@@ -112,14 +132,14 @@ export class LenientTransitions extends KeyTransitions {
     if (found !== undefined || key.optional === undefined) return found;
     const mayBeDeleted = this.mayHold(key, ABSENT);
     const hasOpenRevision =
-      need === 'other' || Number.isNaN(modRevision) || key.namedRevisions?.includes(modRevision);
+      need === 'other' || !isKnown(modRevision) || key.namedRevisions?.includes(modRevision);
     if (need !== 'absent' && this.mayHold(key, value) && hasOpenRevision === true) {
       const isNew = mayBeDeleted || state.value === ABSENT;
-      const minVersion = this.dialect.versions === 'counter' ? this.dialect.minVersion : Number.NaN;
+      const minVersion = this.dialect.versions === 'counter' ? this.dialect.minVersion : UNKNOWN;
       const overwritten = {
         ...absent,
         value,
-        modRevision: need === 'other' ? Number.NaN : modRevision,
+        modRevision: need === 'other' ? UNKNOWN : modRevision,
         minVersion: isNew ? minVersion : state.minVersion,
         past: isNew ? undefined : state.past,
       };
@@ -147,6 +167,10 @@ export class LenientTransitions extends KeyTransitions {
     return (
       super.hasValue(access, state) || (state.value === SOME_VALUE && this.mayHold(access.key, access.value))
     );
+  }
+
+  protected override mayHaveValue(key: Key, value: number, state: KeyState): boolean {
+    return value === state.value || this.mayHold(key, value);
   }
 
   protected override exclude(state: KeyState): KeyState {

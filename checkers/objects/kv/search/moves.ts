@@ -10,11 +10,13 @@ import {
   ABSENT,
   Access,
   absent,
+  isKnown,
   type KeyState,
   type OpenRevision,
   type Pool,
   SOME_VALUE,
   Step,
+  UNKNOWN,
 } from './steps.ts';
 
 /**
@@ -102,7 +104,7 @@ export class Moves {
     const states = this.#read(step);
     if (states === undefined) return;
     if (isForOpen) this.#addAsOpen(step, states, rank);
-    else if (Number.isNaN(step.stamp)) this.#addUnseen(step, states, rank);
+    else if (!isKnown(step.stamp)) this.#addUnseen(step, states, rank);
   }
 
   #add(step: Step, rank: number): void {
@@ -112,12 +114,13 @@ export class Moves {
     const states = this.#read(step);
     if (states === undefined) return;
     if (!step.isWrite || this.#mayFindNothing(step, states)) {
-      if (stamp !== nextKnown) this.#offer(step, Number.NaN, step.isWrite ? [absent] : states, rank);
+      if (stamp !== nextKnown) this.#offer(step, UNKNOWN, step.isWrite ? [absent] : states, rank);
       if (!step.isWrite) return;
     }
-    if (this.#at.nextOpen !== undefined && (Number.isNaN(stamp) || stamp === nextKnown))
+    if (this.#mayChangeNothing(step, states)) this.#offer(step, UNKNOWN, states, rank + 0.5);
+    if (this.#at.nextOpen !== undefined && (!isKnown(stamp) || stamp === nextKnown))
       this.#addAsOpen(step, states, rank - 0.5);
-    if (Number.isNaN(stamp)) this.#addUnseen(step, states, rank);
+    if (!isKnown(stamp)) this.#addUnseen(step, states, rank);
     else if (stamp > revision && !this.#isEmptyDelete(step, states)) {
       // A delete that does not say whether it found the key is the only write whose stamp may not be a known revision.
       const isFree =
@@ -128,7 +131,7 @@ export class Moves {
 
   #addAsOpen(step: Step, states: readonly KeyState[], rank: number): void {
     const { nextOpen: open, nextKnown: revision, nextStamp } = this.#at;
-    if (open === undefined || revision > nextStamp || !(Number.isNaN(step.stamp) || step.stamp === revision))
+    if (open === undefined || revision > nextStamp || !(!isKnown(step.stamp) || step.stamp === revision))
       return;
     if (this.#isEmptyDelete(step, states) && !this.#dialect.hasTombstones) {
       const { key } = step.accesses[0] as Access;
@@ -150,7 +153,7 @@ export class Moves {
     if (this.#isEmptyDelete(step, states)) return;
     const { hasRevisions, deletesTakeRevisions } = this.#dialect;
     if (!hasRevisions || (!deletesTakeRevisions && step.accesses[0]?.writes === ABSENT))
-      return this.#addWrite(step, states, Number.NaN, rank);
+      return this.#addWrite(step, states, UNKNOWN, rank);
     const { revision, nextKnown, nextStamp } = this.#at;
     const max = Math.min(nextKnown - 1, nextStamp);
     if (revision >= max) return;
@@ -174,9 +177,10 @@ export class Moves {
     const written = states.slice();
     for (let i = 0; i < written.length; i++) {
       const access = step.accesses[i] as Access;
-      const version = open?.changes.get(access.key)?.newVersion ?? Number.NaN;
+      if (revision < this.#coverage.lowestRevision(access.key.name, step.invokedAt)) return;
+      const version = open?.changes.get(access.key)?.newVersion ?? UNKNOWN;
       const state = this.#transitions.write(access, states[i] as KeyState, revision, version);
-      if (state === undefined || (Number.isNaN(step.stamp) && this.#mustWait(access))) return;
+      if (state === undefined || (!isKnown(step.stamp) && this.#mustWait(access))) return;
       written[i] = state;
     }
     this.#offer(step, revision, written, rank, states);
@@ -242,11 +246,19 @@ export class Moves {
     );
   }
 
+  #mayChangeNothing({ stamp, accesses }: Step, [state]: readonly KeyState[]): boolean {
+    const isSingle = accesses.length === 1 && !isKnown(stamp);
+    return isSingle && this.#transitions.maySkip(accesses[0] as Access, state as KeyState);
+  }
+
   /** The first revision from `start` on at which no watch would have seen the step. */
-  #firstUncovered({ accesses }: Step, start: number): number {
+  #firstUncovered({ accesses, invokedAt }: Step, start: number): number {
     for (let revision = start; ; ) {
       const before = revision;
-      for (const { key } of accesses) revision = this.#coverage.skip(key.name, revision);
+      for (const { key } of accesses) {
+        revision = Math.max(revision, this.#coverage.lowestRevision(key.name, invokedAt));
+        revision = this.#coverage.skip(key.name, revision);
+      }
       if (revision === before) return revision;
     }
   }

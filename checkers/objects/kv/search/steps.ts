@@ -2,26 +2,33 @@
 
 import type { KnownRevision } from '../facts/facts.ts';
 
-/** Values and opaque versions are numbered from 0. NaN stands for a version or revision that is not known. */
+/** Values and opaque versions are numbered from 0. */
 export const ABSENT = -1;
 /** In an access: any value will do. In a state: the value of one of the key's indeterminate writes. */
 export const SOME_VALUE = -2;
 /** The access does not write. */
 export const NO_WRITE = -3;
 
-/** What an access needs. `other`: absent, or not at the version and revision. `present-or-absent`: at them, unless absent. */
+/** A version or revision that is not known, or does not apply. Every comparison with it is false, even that with itself. */
+export const UNKNOWN = Number.NaN;
+
+export function isKnown(versionOrRevision: number): boolean {
+  return !Number.isNaN(versionOrRevision);
+}
+
+/** What an access needs. `other`: absent, or not at the version and revision. `present-or-absent`: a delete that may find nothing. */
 export type Need = 'nothing' | 'absent' | 'present' | 'other' | 'present-or-absent';
 
 const noAccesses: readonly Access[] = [];
 
-// Members that can be NaN are set in the constructors: with NaN as its initializer, V8 boxes the member in every instance.
+// Members that can be UNKNOWN are set in the constructors: with NaN as its initializer, V8 boxes the member in every instance.
 export class Step {
   /** The index of the call; -1 for a step that only requires a revision to have been reached. */
   readonly call: number;
   readonly invokedAt: number;
   /** Infinity for an indeterminate write of which nothing was seen, which need not take effect. */
   readonly deadline: number;
-  /** The store's revision after the step; NaN if it is not known. */
+  /** The store's revision after the step; may be UNKNOWN. */
   readonly stamp: number;
   accesses: readonly Access[] = noAccesses;
   isWrite = false;
@@ -30,7 +37,7 @@ export class Step {
   /** The interchangeable steps among which an optional step is. */
   pool: Pool | undefined = undefined;
   isDone = false;
-  /** The revision that the write took; NaN if none. */
+  /** The revision that the write took; UNKNOWN if none. */
   revision: number;
   /** Links the pending steps without a stamp, by invocation. */
   previous: Step | undefined = undefined;
@@ -41,7 +48,7 @@ export class Step {
     this.invokedAt = invokedAt;
     this.deadline = deadline;
     this.stamp = stamp;
-    this.revision = Number.NaN;
+    this.revision = UNKNOWN;
   }
 }
 
@@ -70,7 +77,7 @@ export class Access {
   constructor(step: Step, key: Key) {
     this.step = step;
     this.key = key;
-    this.version = this.modRevision = this.newVersion = Number.NaN;
+    this.version = this.modRevision = this.newVersion = UNKNOWN;
   }
 }
 
@@ -108,10 +115,10 @@ export interface KeyState {
 
 export const absent: KeyState = {
   value: ABSENT,
-  version: Number.NaN,
-  modRevision: Number.NaN,
+  version: UNKNOWN,
+  modRevision: UNKNOWN,
   source: undefined,
-  minVersion: Number.NaN,
+  minVersion: UNKNOWN,
   excluded: undefined,
   past: undefined,
   isGuess: false,

@@ -14,7 +14,7 @@ import { type DeadEnd, depthFirst, type Outcome, type Strategy } from './depth-f
 import { KeyTransitions, LenientTransitions } from './key-transitions.ts';
 import { Moves } from './moves.ts';
 import { sortedBy } from './sorted-by.ts';
-import { ABSENT, type Component, type KeyState, NO_WRITE, type Step } from './steps.ts';
+import { ABSENT, type Component, isKnown, type KeyState, NO_WRITE, type Step } from './steps.ts';
 
 export type SearchResult =
   | { readonly kind: 'found'; readonly witness: Witness }
@@ -184,7 +184,7 @@ export class WitnessSearch {
     return {
       call,
       key: isPart ? accesses[0]?.key.name : undefined,
-      revision: isWrite && !Number.isNaN(revision) ? revision : undefined,
+      revision: isWrite && isKnown(revision) ? revision : undefined,
       versions:
         isWrite && this.#facts.kv.dialect.versions !== 'none'
           ? accesses.map(({ writes, newVersion }) =>

@@ -43,6 +43,8 @@ export interface Page {
   readonly after?: string | undefined;
   readonly first?: string | undefined;
   readonly last?: string | undefined;
+  /** The page says nothing about the keys that it leaves out. */
+  readonly hasUnknownRange?: boolean | undefined;
 }
 
 /** A get, a list or a write. */
@@ -94,6 +96,8 @@ export interface WatchMessage {
 export interface Stretch {
   /** The first revision that must be delivered; Infinity if nothing shows where the stretch began. */
   readonly start: number;
+  /** The position at which a watch without a start revision was open. Writes that were invoked later must be delivered too. */
+  readonly openedAt?: number | undefined;
   readonly messages: readonly WatchMessage[];
 }
 

@@ -10,6 +10,8 @@ export interface LogEntry extends Change {
   readonly modRevision: number | undefined;
   /** The position in the history from which on it was visible. */
   readonly at: number;
+  /** The invocation of its write. */
+  readonly invokedAt: number;
 }
 
 interface Key {
@@ -33,8 +35,10 @@ export class KvStore {
   readonly #keys = new Map<string, Key>();
   readonly #ranges = new Map<string, Range>();
   #revision: number;
+  /** The keys that reads have shown at this revision, if a delete can leave it as it is. */
+  readonly #shown = new Set<string>();
 
-  /** `prefixes`: all that will be listed or watched. `mayKeepVersion`: a write of the current value need not increase a counter. */
+  /** `prefixes`: all that will be listed or watched. `mayKeepVersion`: a write of the current value may keep the key's version and revision. */
   constructor(dialect: Dialect, prefixes: Iterable<string>, mayKeepVersion = false) {
     this.#dialect = dialect;
     this.#mayKeepVersion = mayKeepVersion;
@@ -51,24 +55,33 @@ export class KvStore {
   write(call: KvCall, { revision, versions }: Omit<Point, 'call'>, at: number): string | undefined {
     const { current } = this.#key(call.changes[0]?.key ?? call.key);
     const isDelete = call.f === 'delete';
+    if (!holds(call.condition, current)) return 'its condition was false';
     if (isDelete && current === undefined) {
       if (call.deleted === true) return 'it deleted a key that was absent';
       if (revision === undefined) return this.#reach(call.revision);
       if (!this.#dialect.hasTombstones) return 'it got a revision, though the key was absent';
-    } else if (!holds(call.condition, current)) return 'its condition was false';
+    }
     if (call.deleted === false) return 'it found nothing to delete, but changed the store';
     const { hasRevisions, deletesTakeRevisions } = this.#dialect;
+    if (hasRevisions && revision === undefined && this.#maySkip(call, current)) return undefined;
     if (hasRevisions && (deletesTakeRevisions || !isDelete)) {
       if (revision === undefined || !Number.isInteger(revision) || revision <= this.#revision)
         return 'it did not get a new revision';
       if (revision !== (call.revision ?? revision)) return 'it returned another revision';
-      this.#revision = revision;
+      this.#reach(revision);
     } else if (revision !== undefined) return 'it got a revision';
     for (let i = 0; i < call.changes.length; i++) {
       const { key, value } = call.changes[i] as Change;
       const version = versions?.[i];
       if (value !== undefined && version !== (call.version ?? version)) return 'it returned another version';
-      const error = this.#change({ key, value, version, modRevision: revision, at });
+      const error = this.#change({
+        key,
+        value,
+        version,
+        modRevision: revision,
+        at,
+        invokedAt: call.invokedAt,
+      });
       if (error !== undefined) return error;
     }
     return undefined;
@@ -89,7 +102,12 @@ export class KvStore {
         : entry === undefined
           ? current === undefined
           : entry.key === key && matches(entry, current);
-    return isTrue ? this.#reach(call.revision) : `it returned a wrong state of ${key}`;
+    if (!isTrue) return `it returned a wrong state of ${key}`;
+    const error = this.#reach(call.revision);
+    if (error !== undefined || call.revision === undefined || this.#dialect.deletesTakeRevisions)
+      return error;
+    if (entry !== undefined) this.#shown.add(key);
+    return entry === undefined && this.#shown.has(key) ? `${key} existed at its revision` : undefined;
   }
 
   /** A list, except for the keys that it has read before. */
@@ -103,17 +121,30 @@ export class KvStore {
       const error = readBefore?.has(key) === true ? undefined : this.get(call, key, entry);
       if (error !== undefined) return error;
     }
-    for (const key of call.mayBeStale === true ? [] : (this.#ranges.get(call.key)?.present ?? [])) {
-      if (!listed.has(key) && readBefore?.has(key) !== true && isOnPage(key, call.page))
-        return `it left out ${key}`;
+    const error = this.#reach(call.revision);
+    if (error !== undefined || call.mayBeStale === true || call.page?.hasUnknownRange === true) return error;
+    const shown =
+      call.revision === undefined ? [] : [...this.#shown].filter((key) => key.startsWith(call.key));
+    for (const keys of [this.#ranges.get(call.key)?.present ?? [], shown]) {
+      for (const key of keys)
+        if (!listed.has(key) && readBefore?.has(key) !== true && isOnPage(key, call.page))
+          return `it left out ${key}`;
     }
-    return this.#reach(call.revision);
+    return undefined;
+  }
+
+  /** Whether the call writes the current value, and its result does not say that it changed anything. */
+  #maySkip({ changes, version, revision }: KvCall, current: LogEntry | undefined): boolean {
+    const isSame =
+      current !== undefined && changes.length === 1 && sameValue(changes[0]?.value, current.value);
+    return this.#mayKeepVersion && isSame && version === undefined && revision === undefined;
   }
 
   /** Revisions may have gaps, so a call that changes nothing may still return a higher one. */
   #reach(revision: number | undefined): string | undefined {
     if (revision === undefined) return undefined;
     if (revision < this.#revision) return 'it returned an old revision';
+    if (revision > this.#revision && this.#shown.size > 0) this.#shown.clear();
     this.#revision = revision;
     return undefined;
   }

@@ -15,7 +15,7 @@ export function verifyWatch(
   const owed: [start: number, lastEvent: number, progress: number][] = [];
   const changes = new ChangeFinder(log);
   let [lastEvent, progress] = [-Infinity, -Infinity];
-  for (const { start, messages } of watch.stretches) {
+  for (const { start, openedAt = Infinity, messages } of watch.stretches) {
     for (const message of messages) {
       for (const event of message.events) {
         const { revision } = event;
@@ -38,7 +38,10 @@ export function verifyWatch(
       if (message.progress < Math.max(lastEvent, progress)) broken.add('unordered');
       progress = Math.max(progress, message.progress);
     }
-    owed.push([start, lastEvent, progress]);
+    let first = start;
+    for (let i = changes.firstAt(start) - 1; (log[i]?.at ?? -1) > openedAt; i--)
+      if ((log[i] as LogEntry).invokedAt > openedAt) first = log[i]?.modRevision as number;
+    owed.push([first, lastEvent, progress]);
   }
   for (const [start, reached, reported] of allow.includes('missed') ? [] : owed) {
     for (let i = changes.firstAt(start); i < log.length; i++) {

@@ -1,0 +1,117 @@
+// A recorder may wrap a value in an object, together with a version or a condition. Taken for the value itself, a wrapped result would
+// look like a value that nobody wrote, and a wrapped condition would not be checked. Such files are rejected.
+
+import { type History, HistoryError } from '../../history/history.ts';
+import { canonicalJson, isJsonObject, type Json } from '../../json.ts';
+import { bare } from '../../json-errors.ts';
+import { isEnvelope } from '../../objects/kv/kv-calls.ts';
+import { membersOf } from '../../objects/map/map-members.ts';
+import { isVersionName, roleOf } from '../fields/field-roles.ts';
+import { mapAdvice } from '../records/map-records.ts';
+import { textOf } from '../rules/versioned-values.ts';
+import { plainName } from '../table/table-columns.ts';
+import type { CallReader } from './known-calls.ts';
+
+/** Events by their values, each value once. */
+type Events = readonly (readonly [index: number, value: Json])[];
+
+const plainWrites = ['write', 'put', 'create'];
+const reads = ['read', 'get', 'list', 'watch', 'poll'];
+
+/** `hasEnvelopes`: whether a get may return `{value, version}`. Any other object that nobody wrote is then in an unknown form too. */
+export function wrappedValues({ hasEnvelopes }: { readonly hasEnvelopes: boolean }): CallReader {
+  const isOpaque = (value: Json): boolean =>
+    hasEnvelopes
+      ? Array.isArray(value) || (isJsonObject(value) && !isEnvelope(value))
+      : membersOf(value) !== undefined;
+  return (loaded, { skipResults }) => {
+    if (skipResults === true) return loaded;
+    const { history } = loaded;
+    rejectWrappedArguments(history);
+    rejectWrappedResults(history, eventsOf(history, 'ok', ['read', 'get'], isOpaque), hasEnvelopes);
+    return loaded;
+  };
+}
+
+function rejectWrappedResults(history: History, results: Events, isStrict: boolean): void {
+  if (results.length === 0) return;
+  const values = eventsOf(history, 'invoke', [...plainWrites, 'update', 'batch', 'cas']).flatMap(
+    ([index, value]) => (plainWrites.includes(history.f(index)) ? [value] : childrenOf(value)),
+  );
+  const written = new Set(values.map(canonicalJson));
+  const names = new Set(values.flatMap(namesOf));
+  for (const [index, result] of results) {
+    const unknown = namesOf(result).find((name) => !names.has(name));
+    if (unknown === undefined || !(isStrict || contains(result, written))) continue;
+    const why = Array.isArray(result) ? 'no call wrote an array' : `no written value has ${bare(unknown)}`;
+    throw new HistoryError(
+      index,
+      `the ${history.f(index)} returned ${textOf(result)}, but ${why}, so this may wrap the value; record the value itself, ${mapAdvice}`,
+    );
+  }
+}
+
+function rejectWrappedArguments(history: History): void {
+  const isSuspect = (value: Json): boolean =>
+    namesOf(value).some((name) => roleOf(name) === 'data' || plainName(name).startsWith('if_'));
+  const suspects = eventsOf(history, 'invoke', plainWrites, isSuspect);
+  if (suspects.length === 0) return;
+  const results = eventsOf(history, 'ok', reads).map(([, result]) => result);
+  const wholes = new Set(suspects.map(([, value]) => canonicalJson(value)));
+  // The store keeps such objects as they are.
+  if (results.some((result) => contains(result, wholes))) return;
+  const seen = new Set(results.flatMap(partsOf).map(canonicalJson));
+  for (const [index, argument] of suspects) {
+    const members = membersOf(argument) ?? [];
+    const [condition] = members.find(([name]) => roleOf(name) === 'modifier' || isVersionName(name)) ?? [];
+    const [data] =
+      members.find(([name, each]) => roleOf(name) === 'data' && seen.has(canonicalJson(each))) ?? [];
+    if (condition === undefined && data === undefined) continue;
+    const problem =
+      condition === undefined
+        ? `but a read returned only its ${bare(data ?? '')}; record the value itself`
+        : `whose ${bare(condition)} would be stored and not checked; record a conditional write as an update with {value, ifVersion}`;
+    throw new HistoryError(
+      index,
+      `the ${history.f(index)} has the value ${textOf(argument)}, ${problem}, ${mapAdvice}`,
+    );
+  }
+}
+
+function eventsOf(
+  history: History,
+  type: 'invoke' | 'ok',
+  functions: readonly string[],
+  matches?: (value: Json) => boolean,
+): Events {
+  const { columns, dictionary } = history.raw;
+  const numbers = functions.map((f) => dictionary.intern(f));
+  const events = new Map<number, readonly [number, Json]>();
+  for (let index = 0; index < history.length; index++) {
+    const number = columns.value[index] as number;
+    // Only small integers have negative numbers, and `matches` looks for objects.
+    if ((number < 0 && matches !== undefined) || !numbers.includes(columns.f[index] as number)) continue;
+    if (history.type(index) !== type || history.isNemesis(index) || events.has(number)) continue;
+    const value = history.value(index);
+    if (value !== undefined && matches?.(value) !== false) events.set(number, [index, value]);
+  }
+  return [...events.values()];
+}
+
+/** An array counts as having one member, whatever its length. */
+function namesOf(value: Json): readonly string[] {
+  return Array.isArray(value) ? ['[]'] : (membersOf(value) ?? []).map(([name]) => name);
+}
+
+function childrenOf(value: Json): readonly Json[] {
+  return Array.isArray(value) ? value : (membersOf(value) ?? []).map(([, member]) => member);
+}
+
+/** The value, and everything in it. */
+function partsOf(value: Json): readonly Json[] {
+  return [value, ...childrenOf(value).flatMap(partsOf)];
+}
+
+function contains(value: Json, texts: ReadonlySet<string>): boolean {
+  return partsOf(value).some((part) => texts.has(canonicalJson(part)));
+}

@@ -1,0 +1,46 @@
+// What the error codes of common stores and clients say about a call. An error that fits none of these is not interpreted.
+
+import type { OpError } from './operation.ts';
+
+/** `rejected`: the condition of a write was false. `absent`: the key does not exist. `unanswered`: the store gave no answer. */
+export type ErrorMeaning = 'rejected' | 'absent' | 'unanswered';
+
+/** In lowercase, with letters and digits only. */
+const phrases: Readonly<Record<ErrorMeaning, readonly string[]>> = {
+  rejected: [
+    '(http)?412(preconditionfailed)?',
+    '(precondition|cas|compare|conditional(check|request))failed',
+    'conditionnotmet',
+    '(cas|version|revision|etag)(mismatch|conflict)',
+    '(bad|wrong)(version|revision|lastsequence)',
+    '(node|key|blob|object)(already)?exists|alreadyexists',
+  ],
+  absent: ['(http)?404(notfound)?', '(key|blob|object)?notfound', 'nosuchkey|nonode|keydoesnotexist'],
+  unanswered: [
+    '(request|socket|read|connect|net)?(timeout|timedout)|etimedout|(context)?deadlineexceeded',
+    'connection(refused|lost|loss|reset|closed)|econn(refused|reset)|epipe',
+    '(http)?503|(temporarily|service)?unavailable|unreachable|(no|not)leader|noquorum|shardmoving',
+    'gaveup|notsent|notread|noclient|nodedown|clientmistake',
+  ],
+};
+
+const patterns = Object.entries(phrases).map(
+  ([meaning, all]) =>
+    [meaning as ErrorMeaning, new RegExp(`^(${all.join('|')})(exception|error)?$`)] as const,
+);
+
+/** A code may have a prefix or details, as in `nats: wrong last sequence: 7`. */
+export function meaningOf(error: OpError | undefined): ErrorMeaning | undefined {
+  const parts = (error?.code ?? '')
+    .toLowerCase()
+    .replaceAll(/[^a-z\d:]/g, '')
+    .split(':');
+  // A number among the details is no status code.
+  const names = parts.filter((part, i) => i === 0 || /\D/.test(part));
+  return patterns.find(([, pattern]) => names.some((name) => pattern.test(name)))?.[0];
+}
+
+/** The code, or the text of an error that was recorded without one. */
+export function errorName({ code, message }: OpError): string {
+  return code === 'error' ? (message ?? code) : code;
+}
