@@ -63,7 +63,8 @@ export function postgres({
         `port=${listen.client.split(':')[1]}`,
         'listen_addresses=*',
         `hba_file=${data}/hba.conf`,
-        `unix_socket_directories=${data}`,
+        // Clients use TCP. A socket's lock file in the data directory could be left empty by a power loss.
+        'unix_socket_directories=',
         // Standbys join at the same time, and the checkpoint of one would remove the log that another is about to copy.
         majorVersion < 13 ? 'wal_keep_segments=64' : 'wal_keep_size=1GB',
       ];
