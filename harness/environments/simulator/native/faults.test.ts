@@ -22,6 +22,10 @@ describe.skipIf(!canSimulate()).each(builds)('faults in the simulator%s', (build
     expect(await linesOf('reboot')).toEqual(['00000000 1000', '00000000 1000', '00000001 10']);
   });
 
+  it('System V shared memory belongs to one machine, and is gone after a reboot', async () => {
+    expect(await linesOf('sharedMemory')).toEqual(['created', 'exists', 'created', 'created']);
+  });
+
   it('absolute waits follow jumps of the wall clock, and relative ones do not', async () => {
     const absolute = ['futex', 'sleep', 'timer'].flatMap((way) => [`${way} 15`, `${way} 5`]);
     expect(await linesOf('clockJumps')).toEqual([...absolute, 'relative 10', 'relative 10']);

@@ -38,7 +38,8 @@ static void findSharedPage(const Thread *thread, u64 address, SharedPage *page) 
     if (sscanf(line, "%lx-%lx %7s %lx %x:%x %lu", &start, &end, rights, &offset, &major, &minor, &inode) != 7) continue;
     if (address < start || address >= end) continue;
     if (rights[3] == 's') {
-      page->space = 1ull << 63 | (u64)minor << 40 | inode;
+      // System V segments of different machines have the same inode numbers.
+      page->space = 1ull << 63 | (u64)thread->process->machine->number << 56 | (u64)(minor & 0xffff) << 40 | inode;
       page->offset = offset + (address - start) / PAGE * PAGE;
     }
     break;

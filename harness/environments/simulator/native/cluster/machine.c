@@ -34,6 +34,7 @@ Machine *machineNamed(const char *name) {
       .nextPort = FIRST_PORT,
       .clock = clockOfMachine(machineCount),
       .mounts = openMounts(),
+      .ipc = openIpcNamespace(),
   };
   snprintf(machine->name, sizeof machine->name, "%s", name);
   snprintf(machine->hostname, sizeof machine->hostname, "%s", name);

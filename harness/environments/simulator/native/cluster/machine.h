@@ -23,6 +23,7 @@ typedef struct Machine {
   int processCount; // including those that have exited
   int nextPort;
   int mounts; // its mount namespace's descriptor; -1 if it shares the simulator's
+  int ipc;    // likewise, for its IPC namespace
   MachineClock *clock;
   struct Disk *disk; // NULL: it never loses power
   bool isOff;

@@ -17,6 +17,7 @@
 #include "sandbox/image-mounts.h"
 #include "sandbox/mounts.h"
 #include "support/per-run.h"
+#include "support/posix.h"
 #include "support/text.h"
 #include "syscalls/pids.h"
 #include "syscalls/slow-activity.h"
@@ -210,6 +211,8 @@ static void powerOff(Machine *machine) {
   killMachine(machine);
   loseUnsynced(machine->disk);
   renewMounts(&machine->mounts);
+  closeDescriptor(&machine->ipc);
+  machine->ipc = openIpcNamespace();
 }
 
 static void powerOn(Machine *machine) {

@@ -153,6 +153,14 @@ void renewMounts(int *mounts) {
   *mounts = openMounts();
 }
 
+// The simulator itself has no shared memory, so it can stay in the new namespace.
+int openIpcNamespace(void) {
+  if (!hasMounts) return -1;
+  const int namespace = unshare(CLONE_NEWIPC) == 0 ? open("/proc/self/ns/ipc", O_RDONLY | O_CLOEXEC) : -1;
+  if (namespace < 0) failCall("create an IPC namespace");
+  return namespace;
+}
+
 void enterMounts(int mounts) {
   if (mounts >= 0 && setns(mounts, CLONE_NEWNS) != 0) failCall("enter a machine's mount namespace");
 }

@@ -1,4 +1,4 @@
-// Gives each machine its own /tmp, /dev/shm and /run, so that one machine's files cannot affect another.
+// Gives each machine its own /tmp, /dev/shm, /run and shared memory, so that one machine's files cannot affect another.
 #ifndef SANDBOX_MOUNTS_H
 #define SANDBOX_MOUNTS_H
 
@@ -15,6 +15,8 @@ int openMounts(void);
 int openMountsWith(void (*setUp)(const void *), const void *argument);
 /** Empties the machine's private mounts, as a reboot would. */
 void renewMounts(int *mounts);
+/** A descriptor of a new namespace for System V shared memory and semaphores; -1 without `useMounts`. */
+int openIpcNamespace(void);
 /** Called in a child process just before exec. */
 void enterMounts(int mounts);
 /** Mounts a tmpfs that is empty except for the paths given to `keepPath`. */

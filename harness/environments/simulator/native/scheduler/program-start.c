@@ -113,6 +113,17 @@ static Machine *wantedMachine(const Thread *thread) {
                                                                               : thread->process->machine;
 }
 
+static void enterNamespace(const Injection *injection, int namespace) {
+  const Thread *thread = injection->thread;
+  char path[64];
+  snprintf(path, sizeof path, "/proc/%d/fd/%d", getpid(), namespace);
+  const long file = injectCall(injection, SYS_open, scratchMemory(thread, path, sizeof path), O_RDONLY | O_CLOEXEC, 0, 0, 0, 0);
+  const long result = file < 0 ? file : injectCall(injection, SYS_setns, (u64)file, 0, 0, 0, 0, 0);
+  if (result < 0)
+    fail("%s cannot move to %s: %s", programName(thread), thread->process->machine->name, strerror((int)-result));
+  injectCall(injection, SYS_close, (u64)file, 0, 0, 0, 0, 0);
+}
+
 static void moveTo(const Injection *injection, Machine *machine) {
   Thread *thread = injection->thread;
   char path[64], directory[4096];
@@ -128,12 +139,8 @@ static void moveTo(const Injection *injection, Machine *machine) {
   const ssize_t length = readlink(path, directory, sizeof directory - 1);
   if (length < 0) failCall(path);
   directory[length] = 0;
-  snprintf(path, sizeof path, "/proc/%d/fd/%d", getpid(), machine->mounts);
-  const u64 place = scratchMemory(thread, path, sizeof path);
-  const long mounts = injectCall(injection, SYS_open, place, O_RDONLY | O_CLOEXEC, 0, 0, 0, 0);
-  const long result = mounts < 0 ? mounts : injectCall(injection, SYS_setns, (u64)mounts, 0, 0, 0, 0, 0);
-  if (result < 0) fail("%s cannot move to %s: %s", programName(thread), machine->name, strerror((int)-result));
-  injectCall(injection, SYS_close, (u64)mounts, 0, 0, 0, 0, 0);
+  enterNamespace(injection, machine->ipc);
+  enterNamespace(injection, machine->mounts);
   injectCall(injection, SYS_chdir, scratchMemory(thread, directory, (size_t)length + 1), 0, 0, 0, 0, 0);
 }
 

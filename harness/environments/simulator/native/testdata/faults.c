@@ -13,6 +13,7 @@
 #include <string.h>
 #include <sys/mman.h>
 #include <sys/sendfile.h>
+#include <sys/shm.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
 #include <sys/timerfd.h>
@@ -63,6 +64,18 @@ static void powerCycle(void) {
 
 static void showBoot(void) {
   printf("%.8s %ld\n", readText("/proc/sys/kernel/random/boot_id"), seconds(CLOCK_MONOTONIC));
+}
+
+static void createSegment(void) {
+  puts(shmget(1234, 64, IPC_CREAT | IPC_EXCL | 0600) < 0 ? "exists" : "created");
+}
+
+static void sharedMemory(void) {
+  runOn("n1", "createSegment", "");
+  runOn("n1", "createSegment", "");
+  runOn("n2", "createSegment", "");
+  powerCycle();
+  runOn("n1", "createSegment", "");
 }
 
 static void reboot(void) {
@@ -187,7 +200,8 @@ int main(int count, char **arguments) {
     const char *name;
     void (*run)(void);
   } programs[] = {
-      PROGRAM(showBoot),   PROGRAM(reboot),        PROGRAM(waitForWallClock),
+      PROGRAM(showBoot),   PROGRAM(reboot), PROGRAM(createSegment), PROGRAM(sharedMemory),
+             PROGRAM(waitForWallClock),
       PROGRAM(clockJumps), PROGRAM(acceptForever), PROGRAM(watchConnection),
       PROGRAM(connection), PROGRAM(writeUnsynced), PROGRAM(writeback),
   };
