@@ -23,7 +23,7 @@ export type FunctionCoverage = ExecutableCoverage[];
 
 /** The group of C functions whose source file the symbols do not reveal. */
 const unknownFile = '(file unknown)';
-/** Executables with a smaller share of the nodes' system calls are tools that start the store, such as `env`. */
+/** Executables with fewer system calls than this share of the busiest one's are tools that start the store, such as `env`. */
 const minCallShare = 0.02;
 
 interface Entry extends Required<FunctionName> {
@@ -42,10 +42,10 @@ export function parseCoverage(text: string): FunctionCoverage {
         .map((line) => line.split('\t'));
       return { name, source: sources.find((each) => each === source) ?? 'none', calls: Number(calls), rows };
     });
-  const totalCalls = executables.reduce((sum, { calls }) => sum + calls, 0);
+  const maxCalls = Math.max(...executables.map(({ calls }) => calls));
   return mergeCoverage(
     executables
-      .filter(({ calls }) => calls >= totalCalls * minCallShare)
+      .filter(({ calls }) => calls >= maxCalls * minCallShare)
       .map(({ name, source, rows }) => ({ name, source, groups: groupsOf(entriesOf(source, rows)) })),
   );
 }

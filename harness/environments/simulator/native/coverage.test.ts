@@ -27,6 +27,13 @@ int main(void) {
   if (fork() == 0) inChild(); else if (wait(0) > 0) inChild(), write(1, "done", 4);
 }`;
 
+const moduleSource = `static void __attribute__((noinline)) inModule(void) { __asm__(""); }
+void load(void) { inModule(); }
+void unload(void) {}`;
+
+const hostSource = `#include <dlfcn.h>
+int main(int count, char **arguments) { ((void (*)(void))dlsym(dlopen(MODULE, RTLD_NOW), "load"))(); }`;
+
 const goSource = `package main
 //go:noinline
 func inThread(done chan int) { done <- 1 }
@@ -60,6 +67,20 @@ describe.runIf(canSimulate() && testsNeed(['go'], 'golang-go'))(
       await execa(simulator, [...common, ...flags, '--', ...onNode], { extendEnv: false });
       return { out, hash: (JSON.parse(await readFile(`${out}.json`, 'utf8')) as SimulationFacts).hash };
     }
+
+    it('includes a module that the store loads, and not the C library', async () => {
+      const cc = (input: string, ...args: string[]) =>
+        execa('cc', ['-xc', '-', ...args], { cwd: scratch.directory, input });
+      await cc(moduleSource, '-shared', '-fPIC', '-o', 'module.so');
+      await cc(hostSource, `-DMODULE="${join(scratch.directory, 'module.so')}"`, '-o', 'store');
+      const { out, hash } = await simulate(['--coverage']);
+      const text = await readFile(`${out}.json.coverage`, 'utf8');
+      expect(text.match(/(?<=^executable\t)[^\t]+/gm)).toEqual(['module.so', 'store']);
+      expect(
+        text.match(/^\d\t.*\t(?:inModule|load|unload)$/gm)?.map((line) => line.replace(/\t.*\t/, ' ')),
+      ).toEqual(['1 inModule', '1 load', '0 unload']);
+      expect((await simulate([])).hash).toBe(hash);
+    });
 
     const ofC = ['0 neverCalled', '1 inChild', '1 inThread', '1 main'];
     const ofGo = ['0 main.neverCalled', '1 main.inThread', '1 main.main'];

@@ -10,18 +10,21 @@
 #include <unistd.h>
 
 #include "coverage/function-table.h"
+#include "coverage/own-libraries.h"
 #include "support/fail.h"
 #include "support/posix.h"
 #include "tracing/tracee.h"
 
 enum { INT3 = 0xcc, PAGE = 4096 };
 
+/** A program, or one of its own shared libraries. */
 typedef struct Executable {
   struct stat file;
   char name[256];
   FunctionTable table;
   unsigned char *firstBytes; // of each function; INT3: it gets no breakpoint
-  u64 calls;
+  bool isInterpreter;
+  u64 calls; // of the processes that have loaded it
   struct Executable *next;
 } Executable;
 
@@ -29,6 +32,7 @@ typedef struct Executable {
 typedef struct LoadedExecutable {
   Executable *executable;
   u64 relocation;
+  const struct LoadedExecutable *earlier; // NULL: this is the program
 } LoadedExecutable;
 
 /** Their functions say nothing about the store. A version may follow the name. */
@@ -64,20 +68,48 @@ static void nameExecutable(const Thread *thread, Executable *executable) {
   snprintf(executable->name, sizeof executable->name, "%.*s", (int)strcspn(name, "\t\n"), name);
 }
 
+static Executable *knownExecutable(const struct stat *file) {
+  for (Executable *known = executables; known != NULL; known = known->next)
+    if (known->file.st_dev == file->st_dev && known->file.st_ino == file->st_ino) return known;
+  return NULL;
+}
+
+static Executable *addExecutable(const struct stat *file, FunctionTable table) {
+  Executable *executable = allocate(sizeof *executable);
+  *executable = (Executable){.file = *file, .table = table, .next = executables};
+  executable->firstBytes = allocate((size_t)table.count + 1);
+  return executables = executable;
+}
+
 static Executable *executableOf(const Thread *thread) {
   char link[64], path[4096];
   struct stat file;
   snprintf(link, sizeof link, "/proc/%d/exe", thread->tid);
   if (stat(link, &file) != 0 || !readLink(link, path, sizeof path)) return NULL;
-  for (Executable *known = executables; known != NULL; known = known->next)
-    if (known->file.st_dev == file.st_dev && known->file.st_ino == file.st_ino) return known;
-  Executable *executable = allocate(sizeof *executable);
-  *executable = (Executable){.file = file, .next = executables};
+  Executable *executable = knownExecutable(&file);
+  if (executable != NULL) return executable;
+  const bool interprets = isInterpreter(baseName(path));
+  executable = addExecutable(&file, interprets ? (FunctionTable){.source = "interpreter"} : readFunctionTable(link));
+  executable->isInterpreter = interprets;
   nameExecutable(thread, executable);
-  executable->table =
-      isInterpreter(baseName(path)) ? (FunctionTable){.source = "interpreter"} : readFunctionTable(link);
-  executable->firstBytes = allocate((size_t)executable->table.count + 1);
-  return executables = executable;
+  return executable;
+}
+
+/** NULL unless the library belongs to the store. */
+static Executable *libraryOf(const LoadedExecutable *loaded, int descriptor) {
+  char link[64], path[4096];
+  struct stat file;
+  while (loaded->earlier != NULL) loaded = loaded->earlier;
+  snprintf(link, sizeof link, "/proc/self/fd/%d", descriptor);
+  if (fstat(descriptor, &file) != 0 || !readLink(link, path, sizeof path)) return NULL;
+  if (!isOwnLibrary(path, loaded->executable->isInterpreter)) return NULL;
+  Executable *library = knownExecutable(&file);
+  if (library != NULL) return library;
+  const FunctionTable table = readFunctionTable(link);
+  if (table.count == 0) return NULL;
+  library = addExecutable(&file, table);
+  snprintf(library->name, sizeof library->name, "%.*s", (int)strcspn(baseName(path), "\t\n"), baseName(path));
+  return library;
 }
 
 static u64 entryPointOf(const Thread *thread) {
@@ -108,38 +140,75 @@ static int setInPage(int memory, const LoadedExecutable *loaded, int index) {
   return index;
 }
 
+/** Sets the breakpoints of the functions between these addresses of the process. */
+static void setInRange(const Thread *thread, const LoadedExecutable *loaded, u64 start, u64 end) {
+  const FunctionTable *table = &loaded->executable->table;
+  char path[64];
+  snprintf(path, sizeof path, "/proc/%d/mem", thread->tid);
+  CLOSED_AT_END memory = open(path, O_RDWR | O_CLOEXEC);
+  for (int index = 0; index < table->count;) {
+    const u64 address = table->functions[index].address + loaded->relocation;
+    index = address >= start && address < end ? setInPage(memory, loaded, index) : index + 1;
+  }
+}
+
 void setBreakpoints(Thread *thread) {
-  Executable *executable = !isEnabled || isOnController(thread) ? NULL : executableOf(thread);
+  Executable *executable = !isEnabled || isOnController(thread) || isTool(thread) ? NULL : executableOf(thread);
   thread->process->executable = NULL;
   if (executable == NULL) return;
   LoadedExecutable *loaded = thread->process->executable = allocate(sizeof *loaded);
   loaded->executable = executable;
   if (executable->table.count == 0) return;
   loaded->relocation = entryPointOf(thread) - executable->table.entryPoint;
-  char path[64];
-  snprintf(path, sizeof path, "/proc/%d/mem", thread->tid);
-  CLOSED_AT_END memory = open(path, O_RDWR | O_CLOEXEC);
-  for (int index = 0; index < executable->table.count;) index = setInPage(memory, loaded, index);
+  setInRange(thread, loaded, 0, UINT64_MAX);
+}
+
+void setLibraryBreakpoints(Thread *thread, int descriptor, u64 offset, u64 start, u64 size) {
+  const LoadedExecutable *earlier = thread->process->executable;
+  Executable *library = earlier == NULL ? NULL : libraryOf(earlier, descriptor);
+  u64 address;
+  if (library == NULL || library->table.count == 0 || !findCodeAddress(&library->table.file, offset, &address)) return;
+  LoadedExecutable *loaded = thread->process->executable = allocate(sizeof *loaded);
+  *loaded = (LoadedExecutable){library, start - address, earlier};
+  setInRange(thread, loaded, start, start + size);
+}
+
+static bool hasLoaded(const Process *process, const LoadedExecutable *wanted) {
+  for (const LoadedExecutable *loaded = process->executable; loaded != NULL; loaded = loaded->earlier)
+    if (loaded == wanted) return true;
+  return false;
+}
+
+/** A server that forks for each connection would otherwise hit the same breakpoints in every child. */
+static void removeFromParent(const Process *process, const LoadedExecutable *loaded, u64 address, unsigned char original) {
+  const Process *parent = process->parent;
+  const Thread *thread = parent != NULL && parent->isAlive && hasLoaded(parent, loaded) ? threadOf(parent->pid) : NULL;
+  unsigned char current;
+  if (thread != NULL && readMemory(thread, address, &current, 1) && current == INT3) patchMemory(thread, address, &original, 1);
 }
 
 bool passBreakpoint(const Thread *thread, int status) {
   const LoadedExecutable *loaded = thread->process->executable;
   if (loaded == NULL || !WIFSTOPPED(status) || status >> 8 != SIGTRAP) return false;
-  const Executable *executable = loaded->executable;
   Registers registers = readRegisters(thread);
-  Function *function = functionAt(&executable->table, --registers.rip - loaded->relocation);
+  Function *function = NULL;
   unsigned char current;
+  registers.rip--;
+  while (loaded != NULL && (function = functionAt(&loaded->executable->table, registers.rip - loaded->relocation)) == NULL)
+    loaded = loaded->earlier;
   if (function == NULL || !readMemory(thread, registers.rip, &current, 1) || current != INT3) return false;
-  const unsigned char *original = &executable->firstBytes[function - executable->table.functions];
+  const unsigned char original = loaded->executable->firstBytes[function - loaded->executable->table.functions];
   function->wasEntered = true;
-  if (*original == INT3) return false; // the process's own breakpoint, or one from syscalls/instructions.c
-  patchMemory(thread, registers.rip, original, 1);
+  if (original == INT3) return false; // the process's own breakpoint, or one from syscalls/instructions.c
+  patchMemory(thread, registers.rip, &original, 1);
+  removeFromParent(thread->process, loaded, registers.rip, original);
   writeRegisters(thread, &registers);
   return true;
 }
 
 void countCallOfExecutable(const Thread *thread) {
-  if (thread->process->executable != NULL) thread->process->executable->executable->calls++;
+  for (const LoadedExecutable *loaded = thread->process->executable; loaded != NULL; loaded = loaded->earlier)
+    loaded->executable->calls++;
 }
 
 void writeCoverage(const char *summaryPath) {

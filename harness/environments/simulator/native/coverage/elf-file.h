@@ -33,4 +33,7 @@ const Elf64_Shdr *sectionNamed(const ElfFile *file, const char *name);
 Bytes bytesOf(const ElfFile *file, const Elf64_Shdr *section);
 bool isCode(const ElfFile *file, u64 address);
 
+/** The address, before relocation, at which the loader maps the code at this offset. False: there is none. */
+bool findCodeAddress(const ElfFile *file, u64 offset, u64 *address);
+
 #endif

@@ -117,7 +117,7 @@ FunctionTable readFunctionTable(const char *path) {
   const FunctionTable none = {.source = "none"};
   ElfFile file;
   if (!mapElfFile(path, &file)) return none;
-  FunctionTable table = {.source = "go", .entryPoint = file.header->e_entry};
+  FunctionTable table = {.source = "go", .entryPoint = file.header->e_entry, .file = file};
   if (!readGoFunctions(&file, &table)) {
     const Elf64_Shdr *all = sectionNamed(&file, ".symtab");
     table.source = all != NULL ? "symbols" : "exports";

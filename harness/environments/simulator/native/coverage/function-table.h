@@ -4,7 +4,7 @@
 
 #include <stdbool.h>
 
-#include "support/random.h"
+#include "coverage/elf-file.h"
 
 typedef struct {
   u64 address;      // before relocation
@@ -17,6 +17,7 @@ typedef struct {
   /** `go`, `symbols`, `exports` (a stripped binary's dynamic symbols), `none`, or `self-checking`. */
   const char *source;
   u64 entryPoint;      // before relocation
+  ElfFile file;        // only if there are functions
   Function *functions; // sorted by address, without those of the language's runtime
   int count;
 } FunctionTable;

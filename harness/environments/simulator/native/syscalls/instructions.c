@@ -13,6 +13,7 @@
 #include <unistd.h>
 
 #include "blocking/allowance.h"
+#include "coverage/coverage.h"
 #include "support/fail.h"
 #include "support/posix.h"
 #include "tracing/binaries.h"
@@ -198,6 +199,7 @@ static void finishMmap(Thread *thread, long result) {
   snprintf(link, sizeof link, "/proc/self/fd/%d", descriptor);
   noteBinary(thread, link);
   patchRange(thread, &file, (u64)result, args.offset, args.size);
+  if ((args.flags & MAP_SHARED) == 0) setLibraryBreakpoints(thread, descriptor, args.offset, (u64)result, args.size);
 }
 
 void patchMapped(Thread *thread) {
