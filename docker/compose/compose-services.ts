@@ -1,6 +1,7 @@
 // Turns the services of a Compose file into nodes, each with its container and what it waits for. Pure.
 
 import { posix, resolve } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { defined } from '../../harness/core/defined.ts';
 import type { ImageBuild } from '../../harness/core/environment.ts';
 import { signalNumber } from '../../harness/core/images/image-config.ts';
@@ -63,8 +64,7 @@ export function composeServices(config: ComposeConfig, binds: Binds): readonly S
       name,
       nodes,
       container: {
-        // A built image gets a name of the run's own, so that the user's tag stays as it is.
-        images: [service.build === undefined ? (service.image ?? '') : `${name.toLowerCase()}-build`],
+        images: [imageOf(service, entries)],
         ...processOf(service),
         aliases: [...new Set(aliases)].filter((alias) => !nodes.includes(alias)),
         mounts: mounts.toSorted((a, b) => a.target.length - b.target.length),
@@ -92,6 +92,13 @@ export function bindPaths(config: ComposeConfig): ReadonlyMap<string, string> {
     ),
   );
   return new Map(paths.toReversed());
+}
+
+/** A built image gets a name of the run's own, so that the user's tag stays as it is. Another service may use it under that tag. */
+function imageOf({ image = '', build }: ServiceConfig, services: readonly (readonly [string, ServiceConfig])[]): string {
+  const [builder] =
+    services.find(([, other]) => other.build && (build ? isDeepStrictEqual(other.build, build) : other.image === image)) ?? [];
+  return builder === undefined ? image : `${builder.toLowerCase()}-build`;
 }
 
 function processOf(service: ServiceConfig): Omit<NodeContainer, 'images'> {

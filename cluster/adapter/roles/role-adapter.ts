@@ -1,7 +1,7 @@
 // The adapter of one role, and the software that the nodes of all roles need.
 
 import { resolve } from 'node:path';
-import type { NodeSoftware } from '../../../harness/core/environment.ts';
+import type { ImageBuild, NodeSoftware } from '../../../harness/core/environment.ts';
 import { UsageError } from '../../../harness/core/errors.ts';
 import { isImageArchive, isImageName } from '../../../harness/core/images/image-name.ts';
 import type { NodeContainer } from '../../../harness/core/images/node-container.ts';
@@ -67,21 +67,21 @@ export function softwareOfRoles(
   replaced: ReadonlyMap<string, string>,
 ): NodeSoftware | undefined {
   const containers: Record<string, NodeContainer> = {};
-  const builds: Record<string, NonNullable<NodeSoftware['builds']>[string]> = {};
+  const builds: Record<string, ImageBuild> = {};
   const plain: NodeSoftware[] = [];
   for (const { name, role, service } of nodes) {
     const software = ofRole(role);
     const { images, dockerfile, context } = software;
-    const image = replaced.get(name);
-    const container =
-      service === undefined
-        ? images && { images }
-        : { ...service.container, ...(image && { images: [image] }) };
-    const build =
-      service === undefined ? dockerfile && { dockerfile, context } : image === undefined && service.build;
-    if (container === undefined) plain.push(software);
-    else containers[name] = container;
-    if (container !== undefined && build) builds[container.images.at(-1) ?? ''] = build;
+    const container = service?.container ?? (images && { images });
+    if (container === undefined) {
+      plain.push(software);
+      continue;
+    }
+    // A role's own software already has the replacement, beside its older versions.
+    const image = service && replaced.get(name);
+    containers[name] = image === undefined ? container : { ...container, images: [image] };
+    const build = service?.build ?? (dockerfile === undefined ? undefined : { dockerfile, context });
+    if (build !== undefined) builds[container.images.at(-1) ?? ''] = build;
   }
   const packages = [...new Set(plain.flatMap((software) => software.packages ?? []))];
   const base = {
