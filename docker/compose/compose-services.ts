@@ -95,9 +95,14 @@ export function bindPaths(config: ComposeConfig): ReadonlyMap<string, string> {
 }
 
 /** A built image gets a name of the run's own, so that the user's tag stays as it is. Another service may use it under that tag. */
-function imageOf({ image = '', build }: ServiceConfig, services: readonly (readonly [string, ServiceConfig])[]): string {
+function imageOf(
+  { image = '', build }: ServiceConfig,
+  services: readonly (readonly [string, ServiceConfig])[],
+): string {
   const [builder] =
-    services.find(([, other]) => other.build && (build ? isDeepStrictEqual(other.build, build) : other.image === image)) ?? [];
+    services.find(
+      ([, other]) => other.build && (build ? isDeepStrictEqual(other.build, build) : other.image === image),
+    ) ?? [];
   return builder === undefined ? image : `${builder.toLowerCase()}-build`;
 }
 

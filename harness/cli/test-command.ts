@@ -5,7 +5,7 @@ import { basename } from 'node:path';
 import { resultsJson } from '../../reports/files/results-json.ts';
 import { writeReports } from '../check/write-reports.ts';
 import type { Environment } from '../core/environment.ts';
-import { UsageError } from '../core/errors.ts';
+import { AdapterError, UsageError } from '../core/errors.ts';
 import { describeRoles } from '../core/roles.ts';
 import { rememberStart } from '../core/started-here.ts';
 import { ownKeysInWords } from '../environments/attach/own-keys.ts';
@@ -104,9 +104,8 @@ export async function testCommand(
   try {
     return await survivingErrors({ hasUserCode, abandon: () => environment?.abandon() }, work);
   } catch (error) {
-    const isOfStore = error instanceof UsageError && error.message.startsWith(`${plan.system.name}: `);
     const file = basename(args.system ?? '');
-    if (!hasUserCode || !isOfStore || error.message.includes(file)) throw error;
+    if (!hasUserCode || !(error instanceof AdapterError) || error.message.includes(file)) throw error;
     throw new UsageError(`${error.message} (${file})`, { cause: error });
   } finally {
     display.end();

@@ -6,6 +6,13 @@ export class UsageError extends Error {
   override name = 'UsageError';
 }
 
+/** A bug in an adapter that shows once its functions are called. */
+export class AdapterError extends UsageError {
+  constructor(adapter: string, what: string) {
+    super(`${adapter}: ${what}`);
+  }
+}
+
 /** An environment failure: what was attempted, where, and the result. Exit code 3; the recorded history is still checked. */
 export class EnvironmentError extends Error {
   override name = 'EnvironmentError';

@@ -363,7 +363,8 @@ function makeNemesis(
   const parts = [...faults, awaitLeader(context, plan.leaderMs), ...(recovery ? [recovery] : [])];
   const timeoutMs = NEMESIS_MS + (environment.maxRestartDelayMs ?? 0);
   const composed = composeNemesis(parts, { timer: time, timeoutMs });
-  if (plan.continueAfter === undefined) return { faults, nemesis: composed };
+  if (plan.continueAfter === undefined && plan.system.compose === undefined)
+    return { faults, nemesis: composed };
   const supervisor = superviseNodes(context, composed);
   state.restartNode = (node) => supervisor.restart(node);
   return { faults, nemesis: supervisor.nemesis };

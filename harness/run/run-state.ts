@@ -215,8 +215,12 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
     this.#exits.push(exit);
     this.observer.note?.(`${exit.node} crashed (${exit.signal ?? `exit code ${exit.code}`})`);
     if (this.currentStage !== 'operations') return;
-    const isRestarting = this.#isKnownCrash(exit) && this.restartNode?.(exit.node) === true;
-    if (this.#plan.stopOnCrash === true && !isRestarting) this.#crash.abort();
+    const { stopOnCrash, system } = this.#plan;
+    // A restart policy keeps the run going, but the crash still counts.
+    const goesOn =
+      this.#isKnownCrash(exit) || (stopOnCrash !== true && system.restartsAfter?.(exit) === true);
+    const isRestarting = goesOn && this.restartNode?.(exit.node) === true;
+    if (stopOnCrash === true && !isRestarting) this.#crash.abort();
   }
 
   #isKnownCrash(exit: UnexpectedExit): boolean {

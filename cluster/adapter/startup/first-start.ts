@@ -1,7 +1,7 @@
 // Runs an adapter's setup on a node before its process starts for the first time.
 
 import { errorText } from '../../../harness/core/error-text.ts';
-import { EnvironmentError, UsageError } from '../../../harness/core/errors.ts';
+import { AdapterError, EnvironmentError } from '../../../harness/core/errors.ts';
 import type { Store, StoreNode } from '../adapter.ts';
 import { describeResult } from '../clients/call-results.ts';
 import { untilAborted } from '../clients/fresh-signal.ts';
@@ -21,8 +21,9 @@ export async function prepareNode<Connection>(
     files === null ||
     Object.values(files).some((text) => typeof text !== 'string')
   ) {
-    throw new UsageError(
-      `${store.name}: files returned ${describeResult(files)}; it must return an object that maps file names to contents, such as { 'my.conf': 'port 1' }`,
+    throw new AdapterError(
+      store.name,
+      `files returned ${describeResult(files)}; it must return an object that maps file names to contents, such as { 'my.conf': 'port 1' }`,
     );
   }
   for (const [name, text] of Object.entries(files as Record<string, string>)) {

@@ -2,7 +2,7 @@
 
 import type { Call } from '../../../checkers/history/operation.ts';
 import type { Json } from '../../../checkers/json.ts';
-import { UsageError } from '../../../harness/core/errors.ts';
+import { AdapterError } from '../../../harness/core/errors.ts';
 import type { RunTime } from '../../../harness/core/time/run-time.ts';
 import type { Store, StoreNode } from '../adapter.ts';
 import { describeResult, valueOf, valueOfReply } from '../clients/call-results.ts';
@@ -52,7 +52,7 @@ export async function smokeCheck<Connection>(
   const call = ({ f, value }: Call, fresh: AbortSignal): unknown =>
     calls[f]?.(connection as Connection, { f, key, value }, fresh);
   const look = (one: Call) => within(one.f, async (fresh) => valueOf(await call(one, fresh), one.f).value);
-  const usageError = (what: string) => new UsageError(`${store.name}: ${what}`);
+  const usageError = (what: string) => new AdapterError(store.name, what);
   try {
     connection = (
       store.connect === undefined ? at : await within('connect', (fresh) => store.connect?.(at, fresh))

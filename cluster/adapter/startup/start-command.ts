@@ -1,7 +1,7 @@
 // Turns what an adapter's `start` returns into the command for a node. Pure.
 
 import type { Command, NodeImage } from '../../../harness/core/environment.ts';
-import { UsageError } from '../../../harness/core/errors.ts';
+import { AdapterError, UsageError } from '../../../harness/core/errors.ts';
 import type { Store, StoreNode } from '../adapter.ts';
 import { describeResult } from '../clients/call-results.ts';
 import { commandOfAll, type StoreProcesses } from '../nodes/store-processes.ts';
@@ -21,12 +21,14 @@ export function commandsOf<Connection>(
   const names = Object.keys(processes);
   const wrong = names.find((name) => !/^[\w-]+$/.test(name));
   if (wrong !== undefined)
-    throw new UsageError(
-      `${store.name}: start returned a process with the invalid name '${wrong}'; use a name such as 'agent'`,
+    throw new AdapterError(
+      store.name,
+      `start returned a process with the invalid name '${wrong}'; use a name such as 'agent'`,
     );
   if (names.length > 0 && Object.values(processes).every(isValid)) return started as Started;
-  throw new UsageError(
-    `${store.name}: start must return a command as an array of strings, or several named commands such as { db: ['my-db'], agent: ['my-agent'] }; it returned ${describeResult(started)}`,
+  throw new AdapterError(
+    store.name,
+    `start must return a command as an array of strings, or several named commands such as { db: ['my-db'], agent: ['my-agent'] }; it returned ${describeResult(started)}`,
   );
 }
 

@@ -3,7 +3,7 @@
 import { basename } from 'node:path';
 import { placesOf } from '../../../harness/core/error-place.ts';
 import { errorText } from '../../../harness/core/error-text.ts';
-import { EnvironmentError, UsageError } from '../../../harness/core/errors.ts';
+import { AdapterError, EnvironmentError, UsageError } from '../../../harness/core/errors.ts';
 import type { RunTime } from '../../../harness/core/time/run-time.ts';
 import { ResultError } from '../clients/call-results.ts';
 import { ClientProcessError } from '../clients/client-process.ts';
@@ -73,8 +73,7 @@ export async function untilDone(
       else last = limit.aborted ? `${prefix}no result after ${timeoutMs / 1000} s` : errorText(error);
       if (error instanceof CallError && isUserBug(error.cause)) {
         const toleratedMs = error.cause instanceof ClientProcessError ? clientProcessGraceMs : adapterGraceMs;
-        if (performance.now() - startedAt > toleratedMs)
-          throw new UsageError(`${store.name}: ${error.message}`);
+        if (performance.now() - startedAt > toleratedMs) throw new AdapterError(store.name, error.message);
       }
     }
     await time.sleep(pollMs, signal);
