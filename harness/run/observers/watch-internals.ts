@@ -2,8 +2,6 @@
 // that run at the end of the run.
 
 import { budget, type Checker } from '../../../checkers/checker.ts';
-import { faultsOnNodes } from '../../../checkers/faults/fault-effects.ts';
-import { faultCalls } from '../../../checkers/faults/fault-spans.ts';
 import type { History } from '../../../checkers/history/history.ts';
 import type { Op } from '../../../checkers/history/operation.ts';
 import type { Node, UnexpectedExit } from '../../core/environment.ts';
@@ -11,6 +9,7 @@ import { stableLine } from '../../core/process/crash-site.ts';
 import type { System } from '../../core/system.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
 import { type Assertion, assertionChecker } from '../assertions/assertions.ts';
+import { logMarks } from '../nemesis/files/log-marks.ts';
 import { isWait } from '../nemesis/waits.ts';
 import { invariantChecker } from '../status/invariant-checker.ts';
 import type { StatusLine } from '../status/status-file.ts';
@@ -100,10 +99,7 @@ export class InternalsWatch {
         .map((text) => ({ node, text })),
     );
     if (earlier.length === 0) return undefined;
-    const [excused, nodes] = [
-      nodesWithBadDisks(history),
-      nodesOf(history, { exits: [...exits(), ...earlier] }),
-    ];
+    const [excused, nodes] = [logMarks(history), nodesOf(history, { exits: [...exits(), ...earlier] })];
     const found = earlier.find(
       (line) =>
         !excused.has(line.node) &&
@@ -112,10 +108,4 @@ export class InternalsWatch {
     );
     return found && `${found.node} logged a forbidden line`;
   }
-}
-
-/** Whether a fault excuses their lines is known only once it has been healed. */
-function nodesWithBadDisks(history: History): ReadonlySet<string> {
-  const from = ['corrupt', 'fill-disk', 'break-disk', 'make-read-only'];
-  return new Set(faultsOnNodes(faultCalls(history), { from, to: [] }).map(({ node }) => node));
 }
