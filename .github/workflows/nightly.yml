@@ -32,7 +32,7 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
       - run: apt-get update && apt-get install -y musl-tools
       - run: npm ci
-      - run: npm run --silent bench:known-bugs | tee known-bugs.txt
+      - run: npm run --silent bench:known-bugs -- --seeds 1 | tee known-bugs.txt
         shell: bash
       - if: always()
         run: sed 's/^/    /' known-bugs.txt >> "$GITHUB_STEP_SUMMARY"

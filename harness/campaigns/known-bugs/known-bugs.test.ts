@@ -13,6 +13,7 @@ function issuesOf(steps: readonly Step[], finding: Partial<ObservedFinding>): re
     { type: 'ok', process: 0, f, key: 'a', value: reply },
   ]) as Op[];
   const observed = {
+    signatures: [],
     sentences: [],
     failedChecks: [],
     counts: {},

@@ -5,6 +5,7 @@ import type { Compactions } from './compactions.ts';
 
 /** A violation that a campaign saved. */
 export interface ObservedFinding {
+  readonly signatures: readonly string[];
   /** What the checks say about the violations. */
   readonly sentences: readonly string[];
   readonly failedChecks: readonly string[];
@@ -43,6 +44,8 @@ export interface Campaign {
 
 const says = ({ sentences }: ObservedFinding, pattern: RegExp): boolean =>
   sentences.some((sentence) => pattern.test(sentence));
+const is = ({ signatures }: ObservedFinding, ...wanted: string[]): boolean =>
+  wanted.some((signature) => signatures.includes(signature));
 const has = ({ counts }: ObservedFinding, kind: string): boolean => (counts[kind] ?? 0) > 0;
 const had = ({ faults }: ObservedFinding, ...names: string[]): boolean =>
   names.some((name) => faults.includes(name));
@@ -103,7 +106,7 @@ const etcdBugs: readonly KnownBug[] = [
       had(found, 'pause', 'freeze') &&
       !found.compactions?.lostRevisionOfDelete &&
       !has(found, 'conflicting') &&
-      (has(found, 'stale') || has(found, 'decreased') || says(found, /stale read/)),
+      (has(found, 'stale') || has(found, 'decreased') || is(found, 'stale-read')),
   },
 ];
 
@@ -119,14 +122,14 @@ const lostWrite: KnownBug = {
 const serializability: KnownBug = {
   number: 9,
   about: 'G2-item under serializable isolation',
-  matches: (found) => says(found, /G2-item/),
+  matches: (found) => is(found, 'G2-item'),
 };
 
 const pysyncobjBugs: readonly KnownBug[] = [
   {
     number: 10,
     about: '#84, #201: term and vote are not persisted',
-    matches: (found) => hadCrash(found) && says(found, /lost its term in a restart|two leaders in term/),
+    matches: (found) => hadCrash(found) && is(found, 'invariant: term-lost', 'invariant: two-leaders'),
   },
   {
     number: 11,
@@ -136,7 +139,8 @@ const pysyncobjBugs: readonly KnownBug[] = [
   {
     number: 12,
     about: '#166: the commit index decreases',
-    matches: (found) => says(found, /commit index of \S+ decreased|the commit index never decreases/),
+    matches: (found) =>
+      is(found, 'invariant: commitIndex-decreased') || says(found, /the commit index never decreases/),
   },
   {
     number: 13,

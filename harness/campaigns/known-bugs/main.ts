@@ -1,18 +1,25 @@
-// `npm run bench:known-bugs -- [--system NAME] [--cpu 10m]`: which published bugs `faultline fuzz` finds, and after how much CPU time.
+// `npm run bench:known-bugs -- [--system NAME] [--cpu 10m] [--seeds 1,1001,2001] [--against CHECKOUT]`:
+// which published bugs `faultline fuzz` finds, and after how much CPU time.
 
+import { existsSync } from 'node:fs';
 import { chmod, mkdtemp } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
-import { pushTo } from '../../../checkers/push-to.ts';
 import { errorText } from '../../core/error-text.ts';
+import { UsageError } from '../../core/errors.ts';
+import { scriptPath } from '../../core/process/script-path.ts';
 import { unknownName } from '../../core/unknown-name.ts';
 import { durationMs } from '../../plan/flags/duration.ts';
+import { separated } from '../../plan/flags/flag-values.ts';
+import { parseSeed } from '../../plan/settings/value-types.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
+import type { TrialLine } from '../fuzz/trial-line.ts';
 import { installPackage } from './install-package.ts';
 import { type Campaign, campaigns } from './known-bugs.ts';
 import { type CampaignResult, runCampaign } from './run-campaign.ts';
+import { type Comparison, campaignRows, seconds, totalRows } from './summarize.ts';
 
 /** This module runs from dist/. Simulated programs can see the checkout, wherever it is. */
 const checkout = fileURLToPath(new URL('../../../../', import.meta.url));
@@ -21,72 +28,79 @@ const adapter = join(checkout, 'harness/campaigns/known-bugs/pysyncobj/store.mjs
 
 const print = (text: string): void => void process.stdout.write(`${text}\n`);
 const note = (text: string): void => void process.stderr.write(`${text}\n`);
-const seconds = (ms: number): string => `${Math.round(ms / 1000)} s`;
 
-function rowsOf(
-  { name, bugs, isFixed }: Campaign,
-  { trials, cpuMs, found, others }: CampaignResult,
-): string[] {
-  const rows = bugs.map(({ number, about }) => {
-    const first = found.get(number);
-    const outcome =
-      first === undefined
-        ? `${isFixed ? 'absent, as expected' : 'missed'} in ${seconds(cpuMs)}`
-        : `${isFixed ? 'FOUND IN A FIXED VERSION' : 'found'} after ${seconds(first.cpuMs)}, seed ${first.seed}: ${first.run ?? 'not saved'}`;
-    return `  ${String(number).padStart(2)}  ${about.padEnd(66)} ${outcome}`;
-  });
-  return [`${name}: ${trials} trials in ${seconds(cpuMs)} of CPU time`, ...rows, ...otherRows(others)];
+interface Options {
+  readonly chosen: readonly Campaign[];
+  readonly budgetMs: number;
+  readonly firstSeeds: readonly number[];
+  /** The command line of the reference build. */
+  readonly reference: string | undefined;
 }
 
-/** One row for each kind of finding that matches none of the campaign's bugs. */
-function otherRows(others: CampaignResult['others']): string[] {
-  const seedsByTitle = new Map<string, number[]>();
-  for (const { seed, finding } of others)
-    pushTo(seedsByTitle, finding?.summary.split(': ').slice(0, 2).join(': ') ?? '', seed);
-  return [...seedsByTitle].map(
-    ([title, seeds]) =>
-      `      other finding (${seeds.length}, first with seed ${seeds[0]}): ${title.slice(0, 160)}`,
-  );
-}
-
-function readOptions(): { readonly chosen: readonly Campaign[]; readonly budgetMs: number } {
+function readOptions(): Options {
   const { values } = parseArgs({
-    options: { system: { type: 'string' }, cpu: { type: 'string', default: '10m' } },
+    options: {
+      system: { type: 'string', default: '' },
+      cpu: { type: 'string', default: '10m' },
+      seeds: { type: 'string', default: '1,1001,2001' },
+      against: { type: 'string' },
+    },
   });
-  const { system = '' } = values;
+  const { system, against } = values;
   const all = campaigns(adapter);
   const exact = all.filter(({ name }) => name === system);
   const chosen = exact.length > 0 ? exact : all.filter(({ name }) => name.startsWith(system));
   const names = all.map(({ name }) => name);
   if (chosen.length === 0) throw unknownName('--system', system, names);
-  return { chosen, budgetMs: durationMs('cpu', values.cpu) };
+  const reference = against && resolve(against, 'dist/harness/cli/main.js');
+  if (reference !== undefined && !existsSync(reference))
+    throw new UsageError(`--against: ${against} is not a built checkout; run "npm ci" there`);
+  const firstSeeds = separated(values.seeds).map((seed) => parseSeed(seed, 'seeds'));
+  return { chosen, budgetMs: durationMs('cpu', values.cpu), firstSeeds, reference };
 }
 
-async function main({ chosen, budgetMs }: ReturnType<typeof readOptions>): Promise<number> {
+/** The builds take turns, so that a change in the machine's load affects both. */
+async function compare(
+  campaign: Campaign,
+  { budgetMs, firstSeeds, reference }: Options,
+  root: string,
+): Promise<Comparison> {
+  const env = await installPackage(campaign.package, cache);
+  const run = (build: string, tool: string, firstSeed: number) => {
+    const name = `${campaign.name}-${build}-${firstSeed}`;
+    const onTrial = ({ seed, workload, isUnknown, finding }: TrialLine, cpuMs: number): void =>
+      note(
+        `${name} ${seconds(cpuMs)}, seed ${seed}, ${workload}: ${finding?.summary.slice(0, 120) ?? (isUnknown ? 'unknown' : 'valid')}`,
+      );
+    return runCampaign(campaign, { tool, firstSeed, directory: join(root, name), env, budgetMs, onTrial });
+  };
+  const results = { own: [] as CampaignResult[], reference: [] as CampaignResult[] };
+  for (const firstSeed of firstSeeds) {
+    results.own.push(await run('own', scriptPath('harness/cli/main.ts'), firstSeed));
+    if (reference !== undefined && campaign.isFixed !== true)
+      results.reference.push(await run('reference', reference, firstSeed));
+  }
+  return { campaign, ...results };
+}
+
+async function main(options: Options): Promise<number> {
   const root = await mkdtemp(join(tmpdir(), 'faultline-known-bugs-'));
   await chmod(root, 0o755);
-  let [exitCode, found, sought]: [number, number, number] = [exitCodes.valid, 0, 0];
-  for (const campaign of chosen) {
-    const { name, bugs, isFixed } = campaign;
+  let exitCode: number = exitCodes.valid;
+  const comparisons: Comparison[] = [];
+  for (const campaign of options.chosen) {
     try {
-      const result = await runCampaign(campaign, {
-        directory: join(root, name),
-        env: await installPackage(campaign.package, cache),
-        budgetMs,
-        onTrial: ({ seed, workload, isUnknown, finding }, cpuMs) =>
-          note(
-            `${name} ${seconds(cpuMs)}, seed ${seed}, ${workload}: ${finding?.summary.slice(0, 120) ?? (isUnknown ? 'unknown' : 'valid')}`,
-          ),
-      });
-      print(rowsOf(campaign, result).join('\n'));
-      if (isFixed && result.found.size > 0) exitCode = exitCodes.violation;
-      if (!isFixed) [found, sought] = [found + result.found.size, sought + bugs.length];
+      const comparison = await compare(campaign, options, root);
+      comparisons.push(comparison);
+      print(campaignRows(comparison).join('\n'));
+      if (campaign.isFixed && comparison.own.some(({ found }) => found.size > 0))
+        exitCode = exitCodes.violation;
     } catch (error) {
-      print(`${name}: not run: ${errorText(error)}`);
+      print(`${campaign.name}: not run: ${errorText(error)}`);
       exitCode ||= exitCodes.harnessFailure;
     }
   }
-  if (sought > 0) print(`Found ${found} of ${sought}.`);
+  for (const row of totalRows(comparisons)) print(row);
   return exitCode;
 }
 

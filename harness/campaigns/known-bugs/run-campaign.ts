@@ -6,7 +6,6 @@ import { createInterface } from 'node:readline';
 import { execa } from 'execa';
 import type { CheckResult } from '../../../checkers/checker.ts';
 import { treeCpuMs } from '../../core/process/cpu-time.ts';
-import { scriptPath } from '../../core/process/script-path.ts';
 import { readSavedRun } from '../../run/run-directory/read-run.ts';
 import type { TrialLine } from '../fuzz/trial-line.ts';
 import { compactionsOf } from './compactions.ts';
@@ -30,6 +29,9 @@ export interface CampaignResult {
 }
 
 interface CampaignOptions {
+  /** The main module of the build to measure. */
+  readonly tool: string;
+  readonly firstSeed: number;
   /** A new directory: a corpus of earlier findings would be tried first. */
   readonly directory: string;
   readonly env: Readonly<Record<string, string>>;
@@ -42,13 +44,13 @@ const nobody = 65_534;
 /** Throws if `fuzz` exits early. */
 export async function runCampaign(
   { system, bugs, needsUser }: Campaign,
-  { directory, env, budgetMs, onTrial }: CampaignOptions,
+  { tool, firstSeed, directory, env, budgetMs, onTrial }: CampaignOptions,
 ): Promise<CampaignResult> {
   await mkdir(directory, { recursive: true });
   const dropsRoot = needsUser === true && process.getuid?.() === 0;
   if (dropsRoot) await chown(directory, nobody, nobody);
-  const argv = ['fuzz', ...system, '--for', '24h', '--jobs', '1', '--json'];
-  const child = execa(process.execPath, [scriptPath('harness/cli/main.ts'), ...argv], {
+  const argv = ['fuzz', ...system, '--seeds', `${firstSeed}..`, '--for', '24h', '--jobs', '1', '--json'];
+  const child = execa(process.execPath, [tool, ...argv], {
     cwd: directory,
     env: { ...env, ...(dropsRoot && { HOME: directory }) },
     ...(dropsRoot && { uid: nobody, gid: nobody }),
@@ -90,17 +92,17 @@ export async function runCampaign(
 /** Without a saved run, only the sentences and signatures of its violations are known. */
 async function readFinding({ kept, faults = [], violations = [] }: TrialLine): Promise<ObservedFinding> {
   const sentences = violations.map(({ sentence }) => sentence);
+  const signatures = violations.map(({ signature }) => signature);
   if (kept === undefined) {
-    const counts = Object.fromEntries(
-      violations.map(({ signature }) => [signature.replace('watch: ', ''), 1]),
-    );
-    return { sentences, failedChecks: [], counts, faults };
+    const counts = Object.fromEntries(signatures.map((signature) => [signature.replace('watch: ', ''), 1]));
+    return { signatures, sentences, failedChecks: [], counts, faults };
   }
   const { result } = JSON.parse(await readFile(join(kept, 'results.json'), 'utf8')) as {
     result: CheckResult;
   };
   const failed = Object.entries(result.parts ?? {}).filter(([, { validity }]) => validity === 'invalid');
   return {
+    signatures,
     sentences: [...sentences, ...failed.map(([, { summary }]) => summary)],
     failedChecks: failed.map(([name]) => name),
     counts: Object(result.parts?.['kv']?.details),
