@@ -26,6 +26,6 @@ export async function simulatorFallback(
     ? undefined
     : {
         environment: isSystemFile(system) && !runsImage ? 'local' : 'docker',
-        reason: reason.split('; ')[0] ?? reason,
+        reason,
       };
 }
