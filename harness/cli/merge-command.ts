@@ -14,7 +14,7 @@ import {
   resultDirectories,
 } from '../campaigns/gate/merge-gates.ts';
 import { gateText } from '../campaigns/gate/reports/gate-text.ts';
-import { closeGate } from '../campaigns/gate/run-gate.ts';
+import { finishGate } from '../campaigns/gate/run-gate.ts';
 import { reportToGithub } from '../campaigns/gate/write-gate-reports.ts';
 import { exitCodeOf, worstExitCode } from '../run/exit-codes.ts';
 import { createSeriesDirectory } from '../run/run-directory/series-directory.ts';
@@ -49,7 +49,7 @@ async function mergeGateShards(directories: readonly string[], out: string): Pro
   await copyRunDirectories(directories, directory);
   const campaign =
     shards.length === 0 ? undefined : await mergeCampaigns(shards, campaignDirectoryOf(directory));
-  const verdict = closeGate({ ...gate, ...(campaign && { campaign }) }, directory);
+  const verdict = await finishGate({ ...gate, ...(campaign && { campaign }) }, directory);
   print(gateText(verdict, directory));
   reportToGithub(verdict, directory);
   return exitCodeOf(verdict.conclusion);

@@ -10,6 +10,7 @@ import { type Campaign, campaignFormat, campaignShape } from './campaign.ts';
 import { campaignJunit } from './reports/campaign-junit.ts';
 import { campaignPage } from './reports/campaign-page.ts';
 import { campaignSummary } from './reports/campaign-summary.ts';
+import { type FindingPictures, findingPictures } from './reports/finding-pictures.ts';
 
 /** The directory that holds campaigns below the results, and the campaign's directory in a gate's. */
 export const campaignKind = 'fuzz';
@@ -21,11 +22,16 @@ export function isCampaignDirectory(path: string): boolean {
 }
 
 /** Writes campaign.json and the reports. Synchronous, so that it also works after a second Ctrl-C. */
-export function writeCampaign(directory: string, campaign: Campaign): void {
+export function writeCampaign(directory: string, campaign: Campaign, pictures?: FindingPictures): void {
   replaceJson(join(directory, campaignFile), campaign);
-  replaceFile(join(directory, 'report.html'), campaignPage(campaign, directory));
+  replaceFile(join(directory, 'report.html'), campaignPage(campaign, directory, pictures));
   replaceFile(join(directory, 'junit.xml'), campaignJunit(campaign, directory));
   replaceFile(join(directory, 'summary.md'), campaignSummary(campaign, directory));
+}
+
+/** Like `writeCampaign`, with the pictures of its findings. */
+export async function writeFinishedCampaign(directory: string, campaign: Campaign): Promise<void> {
+  writeCampaign(directory, campaign, await findingPictures(campaign, directory));
 }
 
 /** Throws UsageError. */

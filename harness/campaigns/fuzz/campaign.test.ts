@@ -123,7 +123,7 @@ describe('its reports', () => {
       const lines = [invalidTrial(1, 'stale-read')];
       const text = (environment: string) =>
         report(campaignOf(lines, { plan: { ...plan, environment } }), 'out').replaceAll(/<\/?span>/g, '');
-      expect(text('sim')).toMatch(/faultline replay out\/runs\/seed-1.*faultline why out\/runs\/seed-1/s);
+      expect(text('sim')).toMatch(/faultline why out\/runs\/seed-1.*faultline replay out\/runs\/seed-1/s);
       expect(text('local')).toMatch(/not\s+deterministic/i);
       expect(text('local')).not.toContain('faultline replay');
     },

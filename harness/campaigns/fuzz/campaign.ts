@@ -5,6 +5,7 @@ import { plural } from '../../../checkers/plural.ts';
 import { conclusions } from '../../run/exit-codes.ts';
 import type { Conclusion } from '../../run/finished-run.ts';
 import { functionCoverageShape } from './coverage/function-coverage.ts';
+import { groupFindings } from './finding-groups.ts';
 import { systemTimingShape } from './system-timing.ts';
 import { campaignPlanShape } from './trial-line.ts';
 
@@ -26,7 +27,11 @@ const exampleShape = v.object({
 /** All violations with one signature. */
 const findingShape = v.object({
   signature: v.string(),
+  /** Such as `stale-read` or `crashes`. */
+  kind: optional(v.string()),
   trials: v.number(),
+  /** The faults that took effect in every one of its trials. */
+  commonFaults: optional(v.array(v.string())),
   /** Set if `expectedViolations` accepts it: until when, and why. */
   accepted: optional(v.string()),
   /** Set if `expectedViolations` accepted it until an earlier day. */
@@ -123,8 +128,8 @@ export function campaignClaim(campaign: Counted): string {
     const cause = campaign.withoutVerdict[0]?.example ?? findings[0]?.first;
     return `none of the first ${plural(trials, 'trial')} could run: ${cause?.sentence}`;
   }
-  const found = newFindings(campaign).length;
-  const known = findings.length - found;
+  const found = groupFindings(newFindings(campaign)).length;
+  const known = groupFindings(findings).length - found;
   const noun = known === 0 ? 'finding' : 'new finding';
   const undecided = trials - decidedTrials(campaign);
   const failures = sum(campaign.withoutVerdict.filter(({ isHarnessFailure }) => isHarnessFailure));

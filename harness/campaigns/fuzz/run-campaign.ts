@@ -6,6 +6,7 @@ import { UsageError } from '../../core/errors.ts';
 import type { StatusLine } from '../../terminal/status-line.ts';
 import { acceptanceOf, type ExpectedViolation, isAbout, today } from '../runner/expected-violations.ts';
 import type { Campaign } from './campaign.ts';
+import { writeFinishedCampaign } from './campaign-directory.ts';
 import { describeCampaign } from './campaign-identity.ts';
 import { CampaignProgress } from './campaign-progress.ts';
 import { CampaignRecorder } from './campaign-recorder.ts';
@@ -101,7 +102,10 @@ export async function runCampaign(
           status.print(`seed ${line.seed}: ${safeLine(shortened(text, 400))}${repeats}`);
       },
     });
-    return recorder.write(ended);
+    const campaign = recorder.write(ended);
+    process.off('exit', writeAtExit);
+    await writeFinishedCampaign(directory, campaign);
+    return campaign;
   } finally {
     process.off('exit', writeAtExit);
     status.clear();

@@ -126,7 +126,9 @@ export class Tally {
   }
 
   #addViolation(violation: TrialViolation, line: TrialLine): void {
-    const { signature, sentence, accepted, expired } = violation;
+    const { signature, shape: kind, sentence, accepted, expired } = violation;
+    const { faults = [], unusedFaults = [] } = line;
+    const applied = faults.filter((fault) => !unusedFaults.includes(fault));
     const example = exampleOf(line, sentence);
     const before = this.#findings.get(keyOf(violation));
     // The shards of a merged campaign arrive one after the other.
@@ -134,7 +136,9 @@ export class Tally {
     this.#findings.set(keyOf(violation), {
       signature,
       trials: (before?.trials ?? 0) + 1,
+      commonFaults: before?.commonFaults?.filter((fault) => applied.includes(fault)) ?? applied,
       ...defined({
+        kind,
         accepted,
         expired: before?.expired ?? expired,
         ...rerunOf(before, line),

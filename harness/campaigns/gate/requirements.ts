@@ -2,6 +2,7 @@
 
 import { plural } from '../../../checkers/plural.ts';
 import { type Campaign, newFindings } from '../fuzz/campaign.ts';
+import { groupFindings } from '../fuzz/finding-groups.ts';
 import { type ExpectedViolation, isAbout } from '../runner/expected-violations.ts';
 import {
   hasVerdict,
@@ -126,7 +127,7 @@ function exception(
   const covered = tests.filter((each) => hasVerdict(each) && isAbout(entry, each.testCase));
   const trials = trialsAcceptedBy(entry, campaign);
   const isFuzzed = campaign !== undefined && (trials > 0 || entry.signature !== undefined);
-  const others = isFuzzed ? newFindings(campaign).length : 0;
+  const others = isFuzzed ? groupFindings(newFindings(campaign)).length : 0;
   if (others > 0)
     return { text, status: 'not met', evidence: `fuzzing had ${plural(others, 'other finding')}` };
   if (covered.length === 0 && !isFuzzed)

@@ -2,12 +2,13 @@
 
 import { defined } from '../../core/defined.ts';
 import type { Campaign } from '../fuzz/campaign.ts';
+import { type FindingPictures, findingPictures } from '../fuzz/reports/finding-pictures.ts';
 import { type Attempt } from '../runner/attempt.ts';
 import { today } from '../runner/expected-violations.ts';
 import { defaultJobs, TestRunner } from '../runner/test-runner.ts';
 import { concludeGate, type GateVerdict, shardOf, type TestOutcome, testOutcome } from './conclude-gate.ts';
 import type { Gate, TestResult } from './gate.ts';
-import { writeGate } from './gate-directory.ts';
+import { campaignDirectoryOf, writeGate } from './gate-directory.ts';
 import { runTests, type Schedule } from './run-tests.ts';
 import { writeGateReports } from './write-gate-reports.ts';
 
@@ -75,14 +76,19 @@ export async function runGate(planned: Gate, directory: string, run: GateRun): P
   const campaign = isStopped
     ? undefined
     : await run.campaign?.run(run.budgetMs - (performance.now() - begun));
-  return closeGate({ ...gate(), ...defined({ ended, campaign }) }, directory);
+  return await finishGate({ ...gate(), ...defined({ ended, campaign }) }, directory);
 }
 
-/** Writes the verdict and the reports. */
-export function closeGate(gate: Gate, directory: string): GateVerdict {
+/** Writes the verdict and the reports, with the pictures of the campaign's findings. */
+export async function finishGate(gate: Gate, directory: string): Promise<GateVerdict> {
+  return closeGate(gate, directory, await findingPictures(gate.campaign, campaignDirectoryOf(directory)));
+}
+
+/** Synchronous, so that it also works after a second signal. */
+function closeGate(gate: Gate, directory: string, pictures?: FindingPictures): GateVerdict {
   const verdict = concludeGate(gate, today());
   const { conclusion, sentence } = verdict;
   writeGate(directory, { ...gate, verdict: { conclusion, sentence } });
-  writeGateReports(gate, verdict, directory);
+  writeGateReports(gate, verdict, directory, pictures);
   return verdict;
 }

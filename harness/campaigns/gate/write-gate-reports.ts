@@ -3,6 +3,7 @@
 import { appendFileSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { replaceFile } from '../../run/run-directory/series-directory.ts';
+import type { FindingPictures } from '../fuzz/reports/finding-pictures.ts';
 import type { GateVerdict } from './conclude-gate.ts';
 import type { Gate } from './gate.ts';
 import { type AnnotatedVerdict, annotations } from './reports/annotations.ts';
@@ -10,8 +11,13 @@ import { gateJunit } from './reports/gate-junit.ts';
 import { gatePage } from './reports/gate-page.ts';
 import { gateSummary } from './reports/gate-summary.ts';
 
-export function writeGateReports(gate: Gate, verdict: GateVerdict, directory: string): void {
-  replaceFile(join(directory, 'report.html'), gatePage(gate, verdict, directory));
+export function writeGateReports(
+  gate: Gate,
+  verdict: GateVerdict,
+  directory: string,
+  pictures?: FindingPictures,
+): void {
+  replaceFile(join(directory, 'report.html'), gatePage(gate, verdict, directory, pictures));
   replaceFile(join(directory, 'junit.xml'), gateJunit(gate, verdict, directory));
   replaceFile(join(directory, 'summary.md'), gateSummary(verdict, directory));
 }

@@ -82,22 +82,22 @@ ${explanation(counterexample, view)}
 </article>`;
 }
 
+export function violationPicture(counterexample: Counterexample, { run: { history }, spans }: RunView): Html {
+  const operations = drawnOperations(counterexample, nearCulprit(counterexample), history);
+  return shownViolation(counterexample).picture({ operations, history, bands: spans });
+}
+
 function explanation(counterexample: Counterexample, view: RunView): Html {
   const { history } = view.run;
-  const { picture, hint } = shownViolation(counterexample);
+  const { hint } = shownViolation(counterexample);
   const operations = nearCulprit(counterexample);
   const omitted = counterexample.operations.length - operations.length;
   const sections = violationSections(counterexample, view.run, true);
   const lists = (...names: readonly ViolationSection['name'][]): Html[] =>
     sections.filter(({ name }) => names.includes(name)).map(list);
-  const input = {
-    operations: drawnOperations(counterexample, operations, history),
-    history,
-    bands: view.spans,
-  };
   const isOpen = addsToDiagram(counterexample);
   const causes = lists('causes');
-  return html`${guarded(() => picture(input))}
+  return html`${guarded(() => violationPicture(counterexample, view))}
 <p class="quiet">${hint}${omitted > 0 ? ` The diagram omits ${plural(omitted, 'operation')}; the timeline marks all of them.` : undefined}</p>
 <p class="scripted"><a href="${operationAddress(history, counterexample.culprit)}">Show in the timeline</a></p>
 ${lists('reasons')}

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { defined } from '../../../core/defined.ts';
 import { realPathIn } from '../../../run/run-directory/file-in-directory.ts';
 import { type Campaign, campaignFormat, concludeCampaign, examplesOf } from '../campaign.ts';
-import { copyRun, runNamer, trialsFile, writeCampaign } from '../campaign-directory.ts';
+import { copyRun, runNamer, trialsFile, writeFinishedCampaign } from '../campaign-directory.ts';
 import { readTrial } from '../corpus.ts';
 import { mergeCoverage } from '../coverage/function-coverage.ts';
 import { TrialRunner } from '../register/trial/trial-runner.ts';
@@ -76,7 +76,7 @@ export async function mergeCampaigns(shards: readonly ShardResult[], directory: 
     ...defined({ timing: timings[0] }),
     ...(functions.length > 0 && { functions }),
   });
-  writeCampaign(directory, campaign);
+  await writeFinishedCampaign(directory, campaign);
   return campaign;
 }
 

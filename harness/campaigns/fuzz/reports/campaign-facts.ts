@@ -32,6 +32,11 @@ export function occurrenceText({ trials, first, shortest }: CampaignFinding, cam
   return `${trials} of ${plural(campaign.trials, 'trial')}; ${seeds}`;
 }
 
+/** Another finding of a group: `also as lost-write: 2 of 47 trials; first with seed 5`. */
+export function otherKindText(finding: CampaignFinding, campaign: Campaign): string {
+  return `also as ${finding.signature}: ${occurrenceText(finding, campaign)}`;
+}
+
 /** Whether the finding can be replayed, and whether it is accepted. */
 export function findingRemarks(
   { repeats, rerunSeed, accepted, expired }: CampaignFinding,
@@ -48,7 +53,7 @@ export function findingRemarks(
   ].filter((remark) => remark !== undefined);
 }
 
-/** Each command with its label. `directory` is the campaign's. */
+/** Each command with its label, the next step first. `directory` is the campaign's. */
 export function findingCommands(
   finding: CampaignFinding,
   { plan }: Campaign,
@@ -66,8 +71,8 @@ export function findingCommands(
       .join('-')
       .slice(0, 60) ?? 'finding';
   return [
-    ...(traitsOf(plan.environment).isDeterministic ? [['Replay', command('replay')] as const] : []),
     ['Minimize', command('why')],
+    ...(traitsOf(plan.environment).isDeterministic ? [['Replay', command('replay')] as const] : []),
     ['Keep', command('keep', '--name', name)],
   ];
 }

@@ -1,62 +1,30 @@
 // A campaign's report.html: its distinct findings, the trials without a verdict, what was exercised, and findings over time.
 
-import { plural } from '../../../../checkers/plural.ts';
-import { code, commandBlock, type Html, html, prose } from '../../../../reports/html/escape.ts';
-import { badge, conclusionLooks } from '../../../../reports/html/icons.ts';
+import { type Html, html, prose } from '../../../../reports/html/escape.ts';
+import { conclusionLooks } from '../../../../reports/html/icons.ts';
 import { summaryPage } from '../../../../reports/html/page.ts';
 import { renderSection } from '../../../../reports/html/section.ts';
-import { factList, folded, numbers, table } from '../../../../reports/html/table.ts';
+import { factList, numbers, table } from '../../../../reports/html/table.ts';
 import { verdictHeading } from '../../../../reports/html/verdict-heading.ts';
 import { asSentence } from '../../../../reports/model/describe-violation.ts';
 import { countText, shortened } from '../../../../reports/text/safe-text.ts';
 import { durationText, momentOfDay } from '../../../../reports/text/time-text.ts';
-import {
-  type Campaign,
-  type CampaignFinding,
-  decidedTrials,
-  type ExampleTrial,
-  newFindings,
-} from '../campaign.ts';
-import {
-  acceptingEntry,
-  type Dimension,
-  dimensionsOf,
-  findingCommands,
-  findingRemarks,
-  notesOf,
-  shownTrial,
-  subjectText,
-  testText,
-  timingFigures,
-} from './campaign-facts.ts';
+import { type Campaign, decidedTrials, newFindings } from '../campaign.ts';
+import { type Dimension, dimensionsOf, notesOf, subjectText, timingFigures } from './campaign-facts.ts';
 import { coverageSection, coverageStyle } from './coverage-section.ts';
 import { discoveryPicture } from './discovery-picture.ts';
+import { type CampaignPlace, findingList, findingStyle, trialLink } from './finding-list.ts';
+import type { FindingPictures } from './finding-pictures.ts';
 
-export const campaignStyle = `.finding+.finding{border-top:1px solid var(--border);margin-top:14px}
-.finding h3{margin-top:14px;overflow-wrap:anywhere}
-.finding p{overflow-wrap:anywhere}
-.finding .facts dd{font-size:15px}
-.finding h4{margin-top:10px}
-.counts{display:flex;flex-wrap:wrap;gap:6px;list-style:none;padding:0}
+export const campaignStyle = `${findingStyle}.counts{display:flex;flex-wrap:wrap;gap:6px;list-style:none;padding:0}
 section .counts li{margin:0;padding:1px 10px;border:1px solid var(--border);border-radius:8px}
 .counts small{color:var(--muted)}
 section .never li{background:var(--infoTint);border-color:var(--info)}
 `;
 
-/** With more findings than this, a table lists them first, and their commands are folded. */
-const maxUnfolded = 3;
-
-/** Where a page finds the campaign's directory. */
-export interface CampaignPlace {
-  /** For commands. */
-  readonly directory: string;
-  /** For links: empty, or a relative path that ends in a slash. */
-  readonly href: string;
-}
-
-export function campaignPage(campaign: Campaign, directory: string): string {
+export function campaignPage(campaign: Campaign, directory: string, pictures?: FindingPictures): string {
   const { conclusion, sentence } = campaign.verdict;
-  const place = { directory, href: '' };
+  const place = { directory, href: '', pictures };
   const known = campaign.findings.filter(({ accepted }) => accepted !== undefined);
   const sections = [
     { id: 'findings', title: 'Findings', body: () => findingList(newFindings(campaign), campaign, place) },
@@ -99,66 +67,6 @@ export function campaignFacts(campaign: Campaign): Html {
     ['Without a verdict', countText(trials - decided)],
     ...times.filter(([, ms]) => ms > 0).map(([name, ms]) => [name, durationText(ms * 1e6)] as const),
   ]);
-}
-
-/** Undefined if there are none. */
-export function findingList(
-  findings: readonly CampaignFinding[],
-  campaign: Campaign,
-  place: CampaignPlace,
-): Html | undefined {
-  if (findings.length === 0) return undefined;
-  const isShort = findings.length <= maxUnfolded;
-  const idOf = (finding: CampaignFinding): string => `finding-${campaign.findings.indexOf(finding) + 1}`;
-  const rows = findings.map((finding) => [
-    html`<a href="#${idOf(finding)}">${prose(shortened(finding.signature, 140))}</a>`,
-    countText(finding.trials),
-    finding.first.seed,
-  ]);
-  const overview = table('Findings', ['Signature', ...numbers('Trials', 'First seed')], rows, {
-    captioned: false,
-  });
-  return html`${isShort ? undefined : overview}${findings.map(
-    (finding) =>
-      html`<article class="finding" id="${idOf(finding)}">${findingDetails(finding, campaign, place, isShort)}</article>`,
-  )}`;
-}
-
-function findingDetails(
-  finding: CampaignFinding,
-  campaign: Campaign,
-  place: CampaignPlace,
-  isOpen: boolean,
-): Html {
-  const { signature, trials, first, shortest, accepted } = finding;
-  const shown = shownTrial(finding);
-  const isNew = accepted === undefined;
-  const look = isNew
-    ? ({ mark: 'cross', word: 'invalid', tone: 'bad' } as const)
-    : ({ mark: 'tick', word: 'known', tone: 'plain' } as const);
-  const length =
-    shortest.operations === undefined
-      ? undefined
-      : html` <small>${plural(shortest.operations, 'operation')}</small>`;
-  const commands = html`${findingCommands(finding, campaign, place.directory).map(([label, command]) => html`<h4>${label}</h4>${commandBlock(command)}`)}${
-    isNew
-      ? html`<h4>Accept it in <code>expectedViolations</code></h4>${commandBlock(acceptingEntry(finding, campaign))}`
-      : undefined
-  }`;
-  return html`<h3>${badge(look)} ${code(shortened(signature, 200))}</h3>
-<p>${prose(asSentence(shortened(shown.sentence, 2_000)))}</p>
-${factList([
-  ['Trials', html`${countText(trials)} <small>of ${countText(campaign.trials)}</small>`],
-  ['First run', trialLink(first, place)],
-  ['Shortest run', html`${trialLink(shortest, place)}${length}`],
-  ['Its workload and faults', prose(testText(shortest))],
-])}
-${findingRemarks(finding, campaign).map((remark) => html`<p class="quiet">${prose(asSentence(shortened(remark, 600)))}</p>`)}
-${folded('Commands', commands, isOpen && isNew)}`;
-}
-
-function trialLink({ seed, run }: ExampleTrial, { href }: CampaignPlace): Html {
-  return run === undefined ? html`seed ${seed}` : html`<a href="${href}${run}/report.html">seed ${seed}</a>`;
 }
 
 function reasonTable({ withoutVerdict }: Campaign, place: CampaignPlace): Html | undefined {

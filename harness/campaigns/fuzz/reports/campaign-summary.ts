@@ -9,12 +9,14 @@ import {
 } from '../../../../reports/files/markdown-text.ts';
 import { shortened } from '../../../../reports/text/safe-text.ts';
 import type { Campaign } from '../campaign.ts';
+import { groupFindings } from '../finding-groups.ts';
 import {
   acceptingEntry,
   findingCommands,
   findingRemarks,
   notesOf,
   occurrenceText,
+  otherKindText,
   scopeLines,
   shownTrial,
   subjectText,
@@ -33,21 +35,26 @@ export function campaignSummary(campaign: Campaign, directory: string): string {
 
 /** Everything below the verdict. */
 export function campaignParagraphs(campaign: Campaign, directory: string): readonly string[] {
-  const { findings, withoutVerdict } = campaign;
+  const { withoutVerdict } = campaign;
+  const findings = groupFindings(campaign.findings);
   const text = (line: string): string => escapedMarkdown(shortened(line, 2_000));
   const list = (title: string, items: readonly string[]): readonly string[] =>
     items.length === 0 ? [] : [`### ${title}`, items.map((item) => `- ${text(item)}`).join('\n')];
   return [
-    ...findings.slice(0, maxShownFindings).flatMap((finding) => {
+    ...findings.slice(0, maxShownFindings).flatMap((group) => {
+      const [finding, ...others] = group;
       const isNew = finding.accepted === undefined;
       const commands = [
         ...findingCommands(finding, campaign, directory),
-        ['To accept it, add to `expectedViolations`', acceptingEntry(finding, campaign)] as const,
+        ...group.map(
+          (each) => ['To accept it, add to `expectedViolations`', acceptingEntry(each, campaign)] as const,
+        ),
       ];
       return [
         `### ${isNew ? '❌' : '✅ known:'} ${inCode(finding.signature)}`,
         text(shownTrial(finding).sentence),
         text([occurrenceText(finding, campaign), ...findingRemarks(finding, campaign)].join('; ')),
+        ...others.map((other) => text(otherKindText(other, campaign))),
         ...(isNew ? [commands.map(([label, command]) => `- ${label}: ${inCode(command)}`).join('\n')] : []),
       ];
     }),

@@ -4,12 +4,14 @@ import { join } from 'node:path';
 import { plural } from '../../../../checkers/plural.ts';
 import { safeLine, shortened, singleLine } from '../../../../reports/text/safe-text.ts';
 import { wrappedText } from '../../../../reports/text/wrap-text.ts';
-import { type Campaign, type CampaignFinding } from '../campaign.ts';
+import type { Campaign } from '../campaign.ts';
+import { type FindingGroup, groupFindings } from '../finding-groups.ts';
 import {
   findingCommands,
   findingRemarks,
   notesOf,
   occurrenceText,
+  otherKindText,
   scopeLines,
   shownTrial,
 } from './campaign-facts.ts';
@@ -30,7 +32,8 @@ export function campaignText(campaign: Campaign, directory: string): string {
 
 /** The lines above the verdict. Each paragraph starts with an empty line. */
 export function campaignDetails(campaign: Campaign, directory: string): readonly string[] {
-  const { findings, withoutVerdict } = campaign;
+  const { withoutVerdict } = campaign;
+  const findings = groupFindings(campaign.findings);
   const reasons = withoutVerdict
     .slice(0, maxShown)
     .flatMap(({ trials, example: { seed, sentence, run } }) => [
@@ -38,7 +41,7 @@ export function campaignDetails(campaign: Campaign, directory: string): readonly
       ...(run === undefined ? [] : [`  Report: ${join(directory, run)}/report.html`]),
     ]);
   const paragraphs = [
-    ...findings.slice(0, maxShown).map((finding) => findingLines(finding, campaign, directory)),
+    ...findings.slice(0, maxShown).map((group) => findingLines(group, campaign, directory)),
     findings.length > maxShown
       ? [`${plural(findings.length - maxShown, 'more finding')} in the report.`]
       : [],
@@ -49,12 +52,17 @@ export function campaignDetails(campaign: Campaign, directory: string): readonly
   return paragraphs.flatMap((lines) => (lines.length === 0 ? [] : ['', ...lines]));
 }
 
-function findingLines(finding: CampaignFinding, campaign: Campaign, directory: string): readonly string[] {
+function findingLines(
+  [finding, ...others]: FindingGroup,
+  campaign: Campaign,
+  directory: string,
+): readonly string[] {
   const isNew = finding.accepted === undefined;
   return [
     `${isNew ? 'Finding' : 'Known finding'} ${safeLine(finding.signature)}`,
     indented(shownTrial(finding).sentence),
     indented([occurrenceText(finding, campaign), ...findingRemarks(finding, campaign)].join('; ')),
+    ...others.map((other) => indented(otherKindText(other, campaign))),
     ...(isNew ? findingCommands(finding, campaign, directory) : []).map(
       ([label, command]) => `  ${`${label}:`.padEnd(10)}${singleLine(command)}`,
     ),

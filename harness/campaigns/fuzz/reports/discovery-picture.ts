@@ -11,13 +11,15 @@ import {
 } from '../../../../reports/html/pictures/time-axis.ts';
 import { durationText } from '../../../../reports/text/time-text.ts';
 import type { Campaign } from '../campaign.ts';
+import { groupFindings } from '../finding-groups.ts';
 
 const title = 'Distinct findings over time';
 const [left, top, bottom] = [34, 12, 150];
 
 /** Undefined without findings, or without their times. */
 export function discoveryPicture({ findings, elapsedMs }: Campaign): Html | undefined {
-  const found = findings
+  const found = groupFindings(findings)
+    .map(([first]) => first)
     .flatMap(({ firstMs, signature }) => (firstMs === undefined ? [] : [{ firstMs, signature }]))
     .sort((a, b) => a.firstMs - b.firstMs);
   const last = found.at(-1);

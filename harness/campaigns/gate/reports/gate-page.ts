@@ -14,8 +14,10 @@ import { formatDurationMs } from '../../../plan/flags/duration.ts';
 import { type Campaign, newFindings } from '../../fuzz/campaign.ts';
 import { campaignKind } from '../../fuzz/campaign-directory.ts';
 import { scopeLines, subjectText } from '../../fuzz/reports/campaign-facts.ts';
-import { campaignFacts, campaignStyle, findingList } from '../../fuzz/reports/campaign-page.ts';
+import { campaignFacts, campaignStyle } from '../../fuzz/reports/campaign-page.ts';
 import { coverageLines } from '../../fuzz/reports/coverage-facts.ts';
+import { findingList } from '../../fuzz/reports/finding-list.ts';
+import type { FindingPictures } from '../../fuzz/reports/finding-pictures.ts';
 import { entryLines } from '../../runner/expected-violations.ts';
 import {
   type GateVerdict,
@@ -47,9 +49,14 @@ const looks: Readonly<Record<TestState, Look>> = {
   'not-run': { mark: 'dash', word: 'not run', tone: 'plain' },
 };
 
-export function gatePage(gate: Gate, verdict: GateVerdict, directory = '.'): string {
+export function gatePage(
+  gate: Gate,
+  verdict: GateVerdict,
+  directory = '.',
+  pictures?: FindingPictures,
+): string {
   const { tests, conclusion, sentence, campaign } = verdict;
-  const place = { directory: campaignDirectoryOf(directory), href: `${campaignKind}/` };
+  const place = { directory: campaignDirectoryOf(directory), href: `${campaignKind}/`, pictures };
   const failures = troubledTests(tests).filter(({ state }) => state !== 'expected');
   const expected = tests.filter(({ state }) => state === 'expected');
   const sections = [
