@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { beginsAs, readPages, root, sessionsOf } from './documents.fixture.ts';
-import { installPackage } from './package.fixture.ts';
+import { installPackage, installTimeoutMs } from './package.fixture.ts';
 
 // The tutorial has its own files, and its own test: cli/end-to-end/tutorial.test.ts.
 const pages = readPages().filter(({ path }) => path !== 'docs/tutorial.md');
@@ -28,7 +28,7 @@ beforeAll(async () => {
     files.length,
   );
   for (const { file, text } of files) await writeFile(join(directory, file), text);
-});
+}, installTimeoutMs);
 afterAll(() => rm(directory, { recursive: true, force: true }));
 
 it.each(programs)('$command', async ({ command, output }) => {

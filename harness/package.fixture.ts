@@ -12,6 +12,9 @@ export interface InstalledPackage {
   readonly bin: string;
 }
 
+/** Packing alone takes ten seconds of CPU time. */
+export const installTimeoutMs = 600_000;
+
 interface Manifest {
   readonly bin: { readonly faultline: string };
   readonly dependencies: Readonly<Record<string, string>>;

@@ -8,7 +8,7 @@ import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { systems } from '../cluster/systems/registry.ts';
 import { root } from './documents.fixture.ts';
-import { installPackage } from './package.fixture.ts';
+import { installPackage, installTimeoutMs } from './package.fixture.ts';
 import { courseLabs } from './templates/course-labs.ts';
 import { goExample } from './templates/go-example.ts';
 
@@ -24,7 +24,7 @@ describe('the packed package', () => {
     directory = await mkdtemp(join(tmpdir(), 'faultline-package-'));
     await writeFile(join(directory, 'package.json'), '{"name":"stranger","private":true,"type":"module"}');
     ({ paths, bin } = await installPackage(directory));
-  });
+  }, installTimeoutMs);
 
   afterAll(() => rm(directory, { recursive: true, force: true }));
 

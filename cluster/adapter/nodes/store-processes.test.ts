@@ -4,7 +4,11 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import type { Node } from '../../../harness/core/environment.ts';
-import { eventually, killWithVariable } from '../../../harness/core/process/os-process.ts';
+import {
+  eventually,
+  killWithVariable,
+  liveProcessesWithVariable,
+} from '../../../harness/core/process/os-process.ts';
 import { actOnProcess, commandOfAll } from './store-processes.ts';
 
 const variable = 'FAULTLINE_PROGRAMS_TEST';
@@ -60,6 +64,6 @@ onLinux('a process that crashes takes down the node, with the end of its log', a
   const { exitCode, stdout } = await start({ db: ticking, agent: ['sh', '-c', 'echo no disk; exit 3'] });
   expect(stdout).toBe('agent exited with code 3:\nno disk');
   expect(exitCode).toBe(3);
-  const before = await lines('db');
-  expect(await lines('db')).toBe(before);
+  const hasEnded = () => liveProcessesWithVariable(variable, directory).length === 0;
+  expect(await eventually(hasEnded, timeoutMs)).toBe(true);
 });
