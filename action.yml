@@ -16,6 +16,10 @@ runs:
     - run: npm ci
       shell: bash
       working-directory: ${{ github.action_path }}
+    # Ubuntu denies the user namespaces that the simulator needs. A self-hosted runner outlives the job, so it is left as it is.
+    - if: runner.os == 'Linux' && runner.environment == 'github-hosted' && !job.container.id
+      run: sudo sysctl -e -w kernel.apparmor_restrict_unprivileged_userns=0
+      shell: bash
     - id: results
       run: |
         set -f
@@ -39,6 +43,13 @@ runs:
     # gate, fuzz and merge write their own summary.
     - if: always() && startsWith(inputs.run, 'test ')
       run: if [ -f "$RESULTS/latest/summary.md" ]; then cat "$RESULTS/latest/summary.md" >> "$GITHUB_STEP_SUMMARY"; fi
+      shell: bash
+      env:
+        RESULTS: ${{ steps.results.outputs.path }}
+    # upload-artifact fails if a file name has one of these characters.
+    - if: always() && steps.results.outputs.path != ''
+      run: |
+        [ ! -d "$RESULTS" ] || find "$RESULTS" -depth -name '*[:"<>|*?]*' -execdir sh -c 'mv -- "$0" "$(printf %s "$0" | tr ":\"<>|*?" _______)"' {} \;
       shell: bash
       env:
         RESULTS: ${{ steps.results.outputs.path }}

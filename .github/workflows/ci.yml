@@ -26,7 +26,7 @@ jobs:
       - uses: actions/setup-node@v7
         with:
           node-version: ${{ matrix.node }}
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
       # The tests create network namespaces and mounts, so they need root.
       - run: sudo --preserve-env env "PATH=$PATH" .ci/run
 

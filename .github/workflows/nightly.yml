@@ -17,7 +17,7 @@ jobs:
       - uses: actions/setup-node@v7
         with:
           node-version: "24"
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
       - run: sudo --preserve-env env "PATH=$PATH" FAULTLINE_LONG=1 .ci/run
 
   known-bugs:
@@ -29,7 +29,7 @@ jobs:
       options: --privileged --init
     steps:
       - uses: actions/checkout@v7
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
       - run: apt-get update && apt-get install -y musl-tools
       - run: npm ci
       - run: npm run --silent bench:known-bugs -- --seeds 1 | tee known-bugs.txt

@@ -1,11 +1,11 @@
-import { mkdtemp, readFile, realpath, rm, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtemp, readdir, readFile, realpath, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { readPages, root } from '../documents.fixture.ts';
 import { canLintWorkflows, lintWorkflows } from './actionlint.fixture.ts';
-import { type Project, workflowFile } from './ci-files.ts';
+import { allowNamespaces, type Project, renameForUpload, workflowFile } from './ci-files.ts';
 
 let directory: string;
 beforeAll(async () => {
@@ -15,7 +15,12 @@ afterAll(() => rm(directory, { recursive: true }));
 
 const projects: readonly Project[] = [
   { toolchains: [], locksFaultline: true, build: undefined },
-  { toolchains: ['go', 'python'], locksFaultline: false, build: 'go build -o . ./...', lacksFuzzEntry: true },
+  {
+    toolchains: ['go', 'python', 'rust', 'java'],
+    locksFaultline: false,
+    build: 'go build -o . ./...',
+    lacksFuzzEntry: true,
+  },
 ];
 
 describe.skipIf(!canLintWorkflows)('actionlint', () => {
@@ -47,6 +52,20 @@ it.each(['github', 'gitlab'] as const)(
     expect(text).not.toContain('npx');
   },
 );
+
+it('the workflow and the action allow namespaces, and rename the files that cannot be uploaded', async () => {
+  const { text } = workflowFile('github', projects[0] as Project);
+  const action = await readFile(join(root, 'action.yml'), 'utf8');
+  expect(text.indexOf(allowNamespaces)).toBeLessThan(text.indexOf('faultline gate'));
+  for (const step of [allowNamespaces, renameForUpload('faultline-runs/gate')]) expect(text).toContain(step);
+  for (const step of [allowNamespaces, renameForUpload('"$RESULTS"')]) expect(action).toContain(step);
+  const rename = () => execa('bash', ['-e', '-c', renameForUpload('runs')], { cwd: directory });
+  await rename();
+  await mkdir(join(directory, 'runs/a:1'), { recursive: true });
+  await writeFile(join(directory, 'runs/a:1/-$x "10:30"*?.log'), '');
+  await rename();
+  expect(await readdir(join(directory, 'runs/a_1'))).toEqual(['-$x _10_30___.log']);
+});
 
 it.each([
   ['fuzz --for 1m', 'faultline-runs'],

@@ -4,7 +4,7 @@ export const ciServers = ['github', 'gitlab'] as const;
 export type CiServer = (typeof ciServers)[number];
 
 /** What a project needs besides Node.js. */
-export type Toolchain = 'python' | 'go';
+export type Toolchain = 'python' | 'go' | 'rust' | 'java';
 
 export interface Project {
   readonly toolchains: readonly Toolchain[];
@@ -39,9 +39,37 @@ const githubSetup: Readonly<Record<Toolchain, string>> = {
         with:
           go-version: stable
 `,
+  rust: '      - run: rustup update stable\n',
+  java: `      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 21
+`,
 };
 
-const debianPackages: Readonly<Record<Toolchain, string>> = { python: 'python3', go: 'golang-go' };
+/** For Debian, whose own Go and Rust are too old for most projects. */
+const gitlabSetup: Readonly<Record<Toolchain, readonly string[]>> = {
+  python: ['apt-get update && apt-get install -y python3'],
+  go: [
+    `go_version=$(curl -fsSL 'https://go.dev/VERSION?m=text' | sed -n 1p)`,
+    'curl -fsSL "https://go.dev/dl/$go_version.linux-$(dpkg --print-architecture).tar.gz" | tar -xz -C /usr/local',
+    'export PATH="/usr/local/go/bin:$PATH"',
+  ],
+  rust: [
+    'curl -fsSL https://sh.rustup.rs | sh -s -- -y --profile minimal',
+    'export PATH="$HOME/.cargo/bin:$PATH"',
+  ],
+  java: ['apt-get update && apt-get install -y default-jdk-headless maven'],
+};
+
+/** `-e` ignores a kernel without this parameter. */
+export const allowNamespaces = 'sudo sysctl -e -w kernel.apparmor_restrict_unprivileged_userns=0';
+
+/** upload-artifact fails if a file name has one of these characters, and a store may give its files any name. */
+export function renameForUpload(directory: string): string {
+  const rename = `'mv -- "$0" "$(printf %s "$0" | tr ":\\"<>|*?" _______)"'`;
+  return `[ ! -d ${directory} ] || find ${directory} -depth -name '*[:"<>|*?]*' -execdir sh -c ${rename} {} \\;`;
+}
 
 /** Works with and without a package.json, so that the workflow survives adding one. */
 const installScript = [
@@ -91,6 +119,8 @@ jobs:
           node-version: 24
 ${toolchains.map((name) => githubSetup[name]).join('')}${install}      - name: Build the store
         run: ${build}
+      - name: Allow the user namespaces that the simulator needs
+        run: ${allowNamespaces}
       # Pushes use fixed seeds. With exec, a canceled job still heals its faults and writes a report.
       - if: github.event_name != 'schedule'
         run: exec ${push}
@@ -108,6 +138,10 @@ ${toolchains.map((name) => githubSetup[name]).join('')}${install}      - name: B
         with:
           path: faultline-corpus
           key: ${corpusKey}
+      - name: Rename the files that cannot be uploaded
+        if: always()
+        run: |
+          ${renameForUpload('faultline-runs/gate')}
       - if: always()
         uses: actions/upload-artifact@v7
         with:
@@ -121,11 +155,13 @@ ${toolchains.map((name) => githubSetup[name]).join('')}${install}      - name: B
 function gitlabPipeline(project: Project): string {
   const { toolchains, locksFaultline, build = noBuild } = project;
   const { push, nightly } = gateCommands(project);
-  const packages = toolchains.map((name) => debianPackages[name]).join(' ');
-  const setup = packages === '' ? '' : `    - apt-get update && apt-get install -y ${packages}\n`;
+  const setup = indented(
+    toolchains.flatMap((name) => gitlabSetup[name]).map((command) => `- ${command}`),
+    4,
+  );
   const install = locksFaultline ? '    - npm ci\n' : `    - |\n${indented(installScript, 6)}`;
   return `faultline:
-  image: node:24
+  image: node:24-trixie
   timeout: 60m
   before_script:
 ${setup}${install}    # Builds the store.

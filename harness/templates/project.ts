@@ -7,6 +7,8 @@ import type { Project, Toolchain } from './ci-files.ts';
 const markers: Readonly<Record<Toolchain, readonly string[]>> = {
   python: ['client.py', 'pyproject.toml', 'requirements.txt'],
   go: ['client.go', 'go.mod'],
+  rust: ['Cargo.toml'],
+  java: ['pom.xml', 'gradlew', 'build.gradle', 'build.gradle.kts'],
 };
 
 /** By the file that marks a build system. The first match wins. */
@@ -15,6 +17,7 @@ const buildCommands = [
   ['Cargo.toml', 'cargo build --release'],
   ['go.mod', 'go build -o . ./...'],
   ['gradlew', './gradlew assemble'],
+  ['mvnw', './mvnw --batch-mode -DskipTests package'],
   ['pom.xml', 'mvn --batch-mode -DskipTests package'],
   ['package.json', 'npm run build --if-present'],
 ] as const;

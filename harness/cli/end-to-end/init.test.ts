@@ -75,8 +75,14 @@ it.each(['javascript', 'typescript', 'python', 'go'])(
     await linkPackages();
     const { stdout } = await place.start('init', '--language', language);
     const next = /^Next: npx faultline (.*) --nodes 3$/m.exec(stdout)?.[1]?.split(' ') ?? [];
-    const flags =
-      '--nodes 2 --nemesis kill:n1 --nemesis-interval 2s..3s --warm-up 1s --time-limit 7s --rate 40';
+    // The node refuses every second write, so that no fault has to come at the right moment.
+    const node = join(place.path, 'example-node.mjs');
+    const refusal = `if (body.includes('"write"') && ++writes % 2 === 0) return [503, 'refused'];`;
+    await writeFile(
+      node,
+      `let writes = 0;\n${(await readFile(node, 'utf8')).replace('if (!primary)', `${refusal} $&`)}`,
+    );
+    const flags = '--nodes 1 --nemesis none --time-limit 2s --rate 100';
     const { exitCode } = await place.start(...next, ...flags.split(' '));
     expect([exitCodes.valid, exitCodes.unknown]).toContain(exitCode);
     const history = await readFile(join(place.path, 'faultline-runs/latest/history.jsonl'), 'utf8');
@@ -104,13 +110,23 @@ describe('the workflow', () => {
   it.each([
     ['python', 'github', '.github/workflows/faultline.yml', 'actions/setup-python'],
     ['go', 'github', '.github/workflows/faultline.yml', 'actions/setup-go'],
-    ['go', 'gitlab', '.gitlab-ci.yml', 'apt-get install -y golang-go'],
+    ['go', 'gitlab', '.gitlab-ci.yml', 'https://go.dev/dl/'],
   ])('installs %s on %s, also when it is added later', async (language, server, path, step) => {
     await runIn(place.path, ['init', '--language', language, '--ci', server]);
     const together = await readFile(join(place.path, path), 'utf8');
     expect(together).toContain(step);
     await runIn(place.path, ['init', '--ci', server, '--force']);
     expect(await readFile(join(place.path, path), 'utf8')).toBe(together);
+  });
+
+  it.each([
+    ['Cargo.toml', 'gitlab', '.gitlab-ci.yml', /rustup.*cargo build/s],
+    ['pom.xml', 'gitlab', '.gitlab-ci.yml', /jdk.* maven.*mvn /s],
+    ['gradlew', 'github', '.github/workflows/faultline.yml', /setup-java.*gradlew assemble/s],
+  ])('installs the toolchain for %s before it builds', async (marker, server, path, steps) => {
+    await writeFile(join(place.path, marker), '');
+    await runIn(place.path, ['init', '--ci', server]);
+    expect(await readFile(join(place.path, path), 'utf8')).toMatch(steps);
   });
 
   it('gets its own config file if the parent directory has one', async () => {
