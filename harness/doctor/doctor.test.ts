@@ -10,6 +10,7 @@ import { type Abilities, tryEnvironment } from './environment-trial.ts';
 import type { FaultNeeds } from './faults-by-environment.ts';
 import { assumedTrial, faultTable, needsOf } from './faults-by-environment.ts';
 import { checkMachine, type MachineFacts, openFilesOf, readMachine } from './machine-checks.ts';
+import { simulatorFinding } from './simulator-check.ts';
 
 const signal = new AbortController().signal;
 const note = () => undefined;
@@ -59,6 +60,14 @@ describe('the machine', () => {
     ).toBe(1024);
     expect(openFilesOf(undefined)).toBeUndefined();
   });
+});
+
+it('says whether the simulator can run a store, and an image', async () => {
+  const stateWith = async (binary?: string, image = binary) =>
+    (await simulatorFinding(async (options) => (options?.runsImage === true ? image : binary))).state;
+  expect(await stateWith()).toBe('ok');
+  expect(await stateWith(undefined, 'no namespaces')).toBe('degraded');
+  expect(await stateWith('this is darwin on arm64')).toBe('missing');
 });
 
 describe('the Docker engine', () => {

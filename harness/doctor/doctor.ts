@@ -13,6 +13,7 @@ import {
   needsOf,
 } from './faults-by-environment.ts';
 import { checkMachine, readMachine } from './machine-checks.ts';
+import { simulatorFinding } from './simulator-check.ts';
 
 export interface Diagnosis {
   readonly sections: readonly { readonly title: string; readonly findings: readonly DoctorCheck[] }[];
@@ -67,6 +68,7 @@ export async function examine(options: DoctorOptions): Promise<Diagnosis> {
   }
   signal.throwIfAborted();
   const engine = await opening;
+  const simulator = trials.has('sim') ? [await simulatorFinding()] : [];
   const rows = faultTable(faults, trials);
   return {
     sections: [
@@ -79,6 +81,7 @@ export async function examine(options: DoctorOptions): Promise<Diagnosis> {
           ...(name === 'docker' && (typeof engine === 'string' || missingImage !== undefined)
             ? []
             : trialFindings(name, trial)),
+          ...(name === 'sim' ? simulator : []),
         ],
       })),
     ],
@@ -118,7 +121,7 @@ function trialFindings(name: string, trial: Abilities): readonly DoctorCheck[] {
             fix: name === 'docker' ? (capabilityFixes.basics ?? '') : localFix,
             seen: ruling.reason,
           } as const);
-      return [finding('a cluster of two', 'every test', result)];
+      return [finding(wasTried ? 'a cluster of two' : 'built-in register', 'every test', result)];
     }
     const fix = capabilityFixes[capability];
     if (name !== 'docker' || works || fix === undefined || trial.get('basics')?.verdict !== 'works')

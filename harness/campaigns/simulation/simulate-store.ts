@@ -7,6 +7,7 @@ import { checkRecording } from '../../check/check-recording.ts';
 import { EnvironmentError } from '../../core/errors.ts';
 import { scriptPath } from '../../core/process/script-path.ts';
 import { rememberStart } from '../../core/started-here.ts';
+import { isolationAdvice } from '../../environments/simulator/isolation-advice.ts';
 import {
   type EndedSimulation,
   launch,
@@ -99,9 +100,11 @@ export async function simulateStore(simulation: StoreSimulation): Promise<Record
   const problem = { stage: 'simulation', message: failure };
   const loopOn = ended.facts?.loopOn;
   const unsupported = ended.facts?.unsupportedCalls ?? [];
-  const added = [loopOn && loopNote(loopOn), unsupportedCallsNote(unsupported)].filter(
-    (note) => note !== undefined,
-  );
+  const added = [
+    loopOn && loopNote(loopOn),
+    unsupportedCallsNote(unsupported),
+    isolationAdvice(ended.facts ?? {}),
+  ].filter((note) => note !== undefined);
   const real = await provenance();
   changeRun(runDirectory, ({ versions, notes = [], problems }) => ({
     madeAt: new Date().toISOString(),

@@ -17,7 +17,6 @@ import { printVerdict } from '../../terminal/print-verdict.ts';
 import { logSimulatedFaults } from '../../terminal/progress.ts';
 import { StatusLine } from '../../terminal/status-line.ts';
 import { isLive } from '../../terminal/terminal.ts';
-import { containerAdvice } from './container-advice.ts';
 import { saveCalls } from './saved-calls.ts';
 import { changeRun, checkSimulation, type RecordedSimulation, simulateStore } from './simulate-store.ts';
 
@@ -72,7 +71,7 @@ export async function simulatedTest(
         return again.facts;
       });
       status.clear();
-      const notes = [...(run.notes ?? []), repetitionNote(equal, facts)];
+      const notes = [...(run.notes ?? []), repetitionNote(equal)];
       changeRun(directory, () => ({ notes }));
       run = { ...run, notes };
     }
@@ -100,11 +99,11 @@ async function countEqual(
   }
 }
 
-function repetitionNote(equal: number, facts: SimulationFacts): string {
+function repetitionNote(equal: number): string {
   const counted = `repeats: ${equal} of ${repetitions}`;
   if (equal === repetitions)
     return `${counted}. The same seed produced an identical run, down to each system call`;
-  return `${counted}. ${containerAdvice(facts) ?? 'The other runs differed; "faultline replay" shows the first difference'}`;
+  return `${counted}. The other runs differed; "faultline replay" shows the first difference`;
 }
 
 function print(run: TestRun, directory: string, { json, out, verbose }: TestArguments): void {

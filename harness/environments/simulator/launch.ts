@@ -9,6 +9,7 @@ import { scriptPath } from '../../core/process/script-path.ts';
 import { replaceJson } from '../../run/run-directory/series-directory.ts';
 import { insideVariable, mappingsVariable } from './commands.ts';
 import { imageView } from './images/image-view.ts';
+import { isolationAdvice, namespaceAdvice } from './isolation-advice.ts';
 import { keptDirectories, refuseLostFile } from './kept-directories.ts';
 import { mapPaths, type ProjectView, projectView, reversed } from './project-view.ts';
 import { recordedSetup } from './recorded-setup.ts';
@@ -305,11 +306,22 @@ export async function whyNoSimulator({ runsImage = false } = {}): Promise<string
   try {
     const { isolation } = await prepareSimulator();
     const hasNamespaces = !isolation.includes('--no-namespaces');
-    return runsImage && !hasNamespaces ? 'simulating an image needs mount namespaces' : undefined;
+    return runsImage && !hasNamespaces
+      ? `simulating an image needs mount namespaces (${namespaceAdvice()})`
+      : undefined;
   } catch (error) {
     if (error instanceof EnvironmentError) return error.message;
     throw error;
   }
+}
+
+/** Throws EnvironmentError if the store cannot be simulated on this machine. Returns a note if its runs will be less repeatable. */
+export async function requireSimulator(runsImage: boolean): Promise<readonly string[]> {
+  const problem = await whyNoSimulator({ runsImage });
+  if (problem !== undefined) throw new EnvironmentError(problem);
+  const { isolation } = await prepareSimulator();
+  const advice = isolationAdvice({ fixedProcessNumbers: !isolation.includes('--no-namespaces') });
+  return advice === undefined ? [] : [advice];
 }
 
 /**

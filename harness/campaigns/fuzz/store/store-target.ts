@@ -2,8 +2,10 @@
 
 import { defined } from '../../../core/defined.ts';
 import type { System } from '../../../core/system.ts';
+import { requireSimulator } from '../../../environments/simulator/launch.ts';
 import { planConfig } from '../../../plan/plan-config.ts';
 import { flagsFromConfig } from '../../../plan/settings/config-flags.ts';
+import { imagesOf } from '../../../plan/system-image.ts';
 import { isWrongResult } from '../../runner/attempt.ts';
 import { acceptedNames, type ExpectedViolation, isAbout, today } from '../../runner/expected-violations.ts';
 import type { FuzzPlan } from '../fuzz-plan.ts';
@@ -17,7 +19,7 @@ import { storeSearch } from './store-search.ts';
 import { runStoreTrial, type StoreTrial } from './store-trial.ts';
 import { WorkerTrials } from './worker-trials.ts';
 
-/** Throws UsageError if no test of the store can be planned. */
+/** Throws UsageError if no test of the store can be planned, and EnvironmentError if it cannot be simulated here. */
 export async function storeTarget(
   options: SearchOptions,
   plan: FuzzPlan,
@@ -27,8 +29,12 @@ export async function storeTarget(
   const { plan: first } = await planConfig(drawTest(search, 1));
   const system = first.summary.system.name;
   const isSimulated = first.environment.simulatesController === true;
+  const restrictions = isSimulated ? await requireSimulator(imagesOf(first.system).length > 0) : [];
   const executor = isSimulated ? new SimulatedTrials(plan.maxCpuMs) : new WorkerTrials();
-  const notes = (search.leftOut ?? []).map((reason) => `skipped the workload ${reason}`);
+  const notes = [
+    ...restrictions,
+    ...(search.leftOut ?? []).map((reason) => `skipped the workload ${reason}`),
+  ];
   /** The signatures of the crashes, invariants and assertions that an open-ended campaign has found. */
   const found = new Set<string>();
   const run = (test: TrialConfig, signal: AbortSignal): Promise<StoreTrial> =>
