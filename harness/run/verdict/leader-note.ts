@@ -2,6 +2,7 @@
 
 import { faultSpans } from '../../../checkers/faults/fault-spans.ts';
 import type { History } from '../../../checkers/history/history.ts';
+import { isJsonObject } from '../../../checkers/json.ts';
 import type { PlanSummary } from '../finished-run.ts';
 import { faultTraits } from '../nemesis/registry.ts';
 import type { LeaderLine } from '../observers/watch-leaders.ts';
@@ -18,7 +19,8 @@ export function leaderNote(
   const leader = lines.find(({ term }) => term !== undefined)?.node ?? '';
   const bands = faults.filter(({ name }) => faultTraits(name).effect !== 'other');
   const hits = faultSpans(history, bands).filter(({ outcome }) => {
-    const { targets } = outcome.evidence;
+    const { targets, grudge } = outcome.evidence;
+    if (isJsonObject(grudge)) return [Object.keys(grudge), ...Object.values(grudge)].flat().includes(leader);
     return !Array.isArray(targets) || targets.includes(leader);
   });
   if (hits.length === 0) return undefined;

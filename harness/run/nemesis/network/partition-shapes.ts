@@ -10,6 +10,8 @@ import { bridge, components, describeGrudge, halves, isolateOne, majoritiesRing,
 export interface PlannedPartition {
   /** Empty if the cluster is too small for the shape. */
   readonly grudge: Grudge;
+  /** Set if the shape cuts off one node. */
+  readonly isolated?: NodeName;
   /** The random choice, or why the partition differs from the shape. */
   readonly note?: string;
 }
@@ -25,10 +27,10 @@ type PickOne = (candidates: readonly NodeName[]) => NodeName;
 
 const isolateLeader: Plan = (nodes, _random, leader, pickOne) => {
   if (leader !== undefined)
-    return { grudge: isolateOne(nodes, leader), note: `the leader ${leader} is isolated` };
+    return { grudge: isolateOne(nodes, leader), isolated: leader, note: `the leader ${leader} is isolated` };
   const isolated = pickOne(nodes);
   const note = `no node claims to be the leader, so a random node, ${isolated}, is isolated`;
-  return { grudge: isolateOne(nodes, isolated), note };
+  return { grudge: isolateOne(nodes, isolated), isolated, note };
 };
 
 const shapes = {
@@ -36,7 +38,7 @@ const shapes = {
   'random-halves': (nodes, random) => ({ grudge: halves(random.shuffle(nodes)) }),
   one(nodes, _random, _leader, pickOne) {
     const isolated = pickOne(nodes);
-    return { grudge: isolateOne(nodes, isolated), note: `${isolated} is isolated` };
+    return { grudge: isolateOne(nodes, isolated), isolated, note: `${isolated} is isolated` };
   },
   leader: isolateLeader,
   /** Isolates the leader, then its successor, and so on. */
@@ -45,11 +47,11 @@ const shapes = {
     const isolated = writer ?? pickOne(nodes);
     const note =
       writer === undefined ? 'no write has been acknowledged yet, so a random node' : 'the last writer';
-    return { grudge: isolateOne(nodes, isolated), note: `${note}, ${isolated}, is isolated` };
+    return { grudge: isolateOne(nodes, isolated), isolated, note: `${note}, ${isolated}, is isolated` };
   },
   follower(nodes, _random, leader, pickOne) {
     const isolated = pickOne(nodes.filter((node) => node !== leader));
-    return { grudge: isolateOne(nodes, isolated), note: `${isolated} is isolated` };
+    return { grudge: isolateOne(nodes, isolated), isolated, note: `${isolated} is isolated` };
   },
   'majorities-ring'(nodes, random) {
     const shuffled = random.shuffle(nodes);

@@ -96,7 +96,7 @@ function make(context: FaultContext): Fault {
     if (leaders === undefined) return skipped('the other nodes have no leader');
     const random = stream.fork('shape').fork(callKey(context, invocations++)).source();
     const planned = planPartition(shape, role?.nodes ?? nodes, leaders[0], random, isRunning);
-    const grudge = role ? extendToOtherRoles(context, role, planned.grudge, random) : planned.grudge;
+    const grudge = role ? extendToOtherRoles(context, role, planned, random) : planned.grudge;
     const hasRoles = distinctRoles(context).length > 0;
     const note = hasRoles ? describeGrudge(grudge) : planned.note;
     const isolated = withoutQuorum(context, grudge);

@@ -5,7 +5,8 @@ import type { Random } from '../../../core/random.ts';
 import type { Role } from '../../../core/roles.ts';
 import type { FaultContext } from '../fault-context.ts';
 import type { Injection } from '../fault-schedule.ts';
-import { components, mergeGrudges, withoutMajority } from '../network/grudges.ts';
+import { components, mergeGrudges, refuses, withoutMajority } from '../network/grudges.ts';
+import type { PlannedPartition } from '../network/partition-shapes.ts';
 import { distinctRoles } from './role-context.ts';
 import { twoRoles } from './role-target.ts';
 
@@ -47,14 +48,20 @@ export function withoutQuorum(context: FaultContext, grudge: Grudge): readonly N
 export function extendToOtherRoles(
   context: FaultContext,
   role: Role,
-  grudge: Grudge,
+  { grudge, isolated: chosen }: PlannedPartition,
   random: Random,
 ): Grudge {
   const others = distinctRoles(context).filter(({ name }) => name !== role.name);
   const inUse = context.environment.net.linksInUse?.();
   const isReplicated =
     role.nodes.length > 1 && (inUse === undefined || carriesTraffic(inUse, role.nodes, role.nodes));
-  const minority = withoutMajority(grudge, role.nodes);
+  const outvoted = withoutMajority(grudge, role.nodes);
+  // In an even split, neither side has a majority, and only one of them loses the other roles.
+  const center = chosen ?? random.pick(role.nodes);
+  const minority =
+    outvoted.length < role.nodes.length
+      ? outvoted
+      : role.nodes.filter((node) => !refuses(grudge, center, node));
   const isolated = isReplicated ? minority : [random.pick(minority.length > 0 ? minority : role.nodes)];
   const lost = others.filter(() => !isReplicated || random.next() < 0.5).flatMap(({ nodes }) => nodes);
   return mergeGrudges(isReplicated ? grudge : new Map(), components([isolated, lost]));

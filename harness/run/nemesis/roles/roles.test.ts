@@ -64,6 +64,16 @@ test('an isolated leader always loses its peers, and only sometimes the applicat
   expect(keepsApps.size).toBe(2);
 });
 
+test('of two replicas, only the isolated leader loses other roles', async () => {
+  for (const seed of seeds) {
+    const { cluster, roles, inject } = shop(seed);
+    roles[1]?.nodes.pop();
+    await inject('partition', 'start-partition', { role: 'db', target: 'leader' });
+    expect([...cluster.net.rules.keys()].filter((link) => !link.includes('n4'))).toEqual([]);
+    expect(cluster.net.rules.has('n3→n4')).toBe(true);
+  }
+});
+
 test('a node whose peers it never talks to is cut off from the other roles', async () => {
   const { cluster, inject } = shop();
   await inject('partition', 'start-partition', { role: 'app', target: 'one' });
