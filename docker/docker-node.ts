@@ -88,6 +88,8 @@ export class DockerNode implements Node {
   #outOfMemoryKills = 0;
   /** Whether a command has run in the current container, and may have changed its files. */
   #isUsed = false;
+  /** Whether the engine or a command may have written files for the next process. */
+  #hasNewSetUp = true;
   /** Settles when the container that is being replaced is up again. */
   #replaced: Promise<unknown> = Promise.resolve();
 
@@ -164,6 +166,8 @@ export class DockerNode implements Node {
     const shell = this.#onShell();
     // Kill anything that the previous process left behind.
     if (this.argv.length > 0) await shell.run(signalScript('SIGKILL', this.#parts.limits.SIGKILL));
+    if (this.#hasNewSetUp) await this.#parts.lossyDisk?.sync();
+    this.#hasNewSetUp = false;
     this.argv = argv;
     this.#isUsed = true;
     const { status } = await shell.run(machine.findScript(command));
@@ -180,6 +184,7 @@ export class DockerNode implements Node {
   async run(command: Command, timeoutMs?: number): Promise<string> {
     await this.#replaced;
     this.#isUsed = true;
+    if (this.#program === undefined) this.#hasNewSetUp = true;
     const { stdout, status } = await this.#onShell().run(this.#parts.machine.execScript(command), timeoutMs);
     if (status !== 0) throw commandError(this.name, command.argv, `exit code ${status}`, stdout);
     return stdout.replace(/\n$/, '');
@@ -335,6 +340,7 @@ export class DockerNode implements Node {
       if (this.#isFrozen) await this.#thaw();
       this.#isOff();
       await this.#parts.machine.recreate(readOnly);
+      this.#hasNewSetUp = true;
       await this.#switchOn();
     };
     const replaced = this.#replaced.then(replace);

@@ -2,7 +2,7 @@
 // engine mounts the same device as its volume.
 
 import { EnvironmentError } from '../../harness/core/errors.ts';
-import { diskTimeoutMs, losePower, makeLossyDisk } from '../../harness/core/process/lossy-disk.ts';
+import { diskTimeoutMs, losePower, makeLossyDisk, syncDisk } from '../../harness/core/process/lossy-disk.ts';
 import { createAttachable, startAttached } from '../engine/attach-stream.ts';
 import type { Engine } from '../engine/engine.ts';
 import { machineScript } from './machine-script.ts';
@@ -13,6 +13,7 @@ export interface LossyDisk {
   readonly device: string;
   /** The device for another of the node's volumes, which loses power with the first. */
   deviceFor(volume: string): Promise<string>;
+  sync(): Promise<void>;
   /** Only after the node's container has ended. */
   losePower(): Promise<void>;
   /** The container keeps running after the controller has ended. */
@@ -63,12 +64,14 @@ export async function startLossyDisk(
     devices.set(volume, device);
     return device;
   };
+  const onEachDevice = async (script: (directory: string) => string): Promise<void> => {
+    await Promise.all([...devices.keys()].map((volume) => run(script(`/mnt/${volume}`))));
+  };
   return {
     device: await deviceFor('data'),
     deviceFor,
-    async losePower() {
-      await Promise.all([...devices.keys()].map((volume) => run(losePower(`/mnt/${volume}`))));
-    },
+    sync: () => onEachDevice(syncDisk),
+    losePower: () => onEachDevice(losePower),
     keep: () => shell.keep(),
   };
 }

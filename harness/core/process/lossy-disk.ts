@@ -25,6 +25,11 @@ rmdir ${mount}/lost+found
 findmnt -n -o SOURCE ${mount}`;
 }
 
+/** Returns a script that makes all files durable. A store is not to blame for the loss of files that were set up for it. */
+export function syncDisk(directory: string): string {
+  return `sync -f ${quoted(directory)}`;
+}
+
 /** EXT4_IOC_SHUTDOWN with EXT4_GOING_FLAGS_NOLOGFLUSH. */
 const shutDown = `open my $disk, "<", shift or die "$!\\n";
 my $how = pack "L", 2;

@@ -18,7 +18,7 @@ import type {
 } from '../../core/environment.ts';
 import { EnvironmentError } from '../../core/errors.ts';
 import { commandError } from '../../core/process/command-error.ts';
-import { diskTimeoutMs, losePower, makeLossyDisk } from '../../core/process/lossy-disk.ts';
+import { diskTimeoutMs, losePower, makeLossyDisk, syncDisk } from '../../core/process/lossy-disk.ts';
 import { liveProcesses, type ProcessIdentity, stateOf } from '../../core/process/os-process.ts';
 import { parseRecentFiles, recentFilesScript } from '../../core/process/recent-files.ts';
 import type { SignalLimits } from '../../core/process/running-node.ts';
@@ -52,6 +52,8 @@ export class LocalNode implements Node {
   #process: ProcessIdentity | undefined;
   #tracer: Tracer | undefined;
   #pauseEntry: string | undefined;
+  /** Whether a command may have written files for the next process. */
+  #hasNewSetUp = false;
 
   constructor(parts: NodeParts) {
     this.#parts = parts;
@@ -136,6 +138,9 @@ export class LocalNode implements Node {
 
   async start(command: Command): Promise<void> {
     const [logFile = ''] = this.logFiles;
+    if (this.#hasNewSetUp && this.power !== undefined)
+      await this.run({ argv: ['sh', '-c', syncDisk(this.dataDirectory)] }, diskTimeoutMs);
+    this.#hasNewSetUp = false;
     this.argv = command.argv;
     const launcher = this.#tracer?.launcher ?? [];
     const ask = { kind: 'start' as const, node: this.name, ...this.#processSpec(command), logFile, launcher };
@@ -144,6 +149,7 @@ export class LocalNode implements Node {
   }
 
   async run(command: Command, timeoutMs = 10_000): Promise<string> {
+    if (this.#process === undefined) this.#hasNewSetUp = true;
     const ask = { kind: 'run' as const, ...this.#processSpec(command), timeoutMs: timeoutMs };
     const { output, status } = await this.#parts.agent.ask(ask, timeoutMs);
     if (status !== '') throw commandError(this.name, command.argv, status, output);

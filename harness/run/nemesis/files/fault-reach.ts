@@ -29,7 +29,8 @@ export async function checkReach(
   // A node that is stopped or slowed cannot be searched in time.
   if (nodeStates.state(node.name) !== 'running' || nodeStates.has(node.name, 'slow-cpu')) return {};
   const servingMs = elapsedMs(context.timer, nodeStates.changedAt(node.name));
-  const changed = await node.changedFiles?.(servingMs, fault);
+  // A node may look ready before its entrypoint has finished, so the first half of that time is left out.
+  const changed = await node.changedFiles?.(servingMs / 2, fault);
   // A full or read-only disk tests the store even if it has other files too.
   if (changed === undefined || (fault === 'disk' && changed.reachesNone !== true)) return {};
   const logs = [...node.logFiles, arrivalsFile, ...(context.system.logs?.files?.(node) ?? [])].map((path) =>

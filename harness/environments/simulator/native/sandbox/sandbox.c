@@ -85,9 +85,21 @@ static bool runTool(char *const arguments[]) {
   return status == 0;
 }
 
+/** Root in a container may create devices and setuid files, which do nothing there. They must not reach the host. */
+static void disarmFiles(const char *root) {
+  char containers[300], controller[300];
+  snprintf(containers, sizeof containers, "%s/.images", root);
+  snprintf(controller, sizeof controller, "%s/controller", root);
+  if (access(containers, F_OK) != 0) return;
+  char *const disarm[] = {"find", controller, "(", "-type", "b", "-o", "-type", "c", ")", "-delete", "-o", "-type", "f",
+                          "-perm", "/6000", "-exec", "chmod", "ug-s", "{}", "+", NULL};
+  if (geteuid() == 0 && !runTool(disarm)) fail("cannot inspect the files in %s", controller);
+}
+
 static void copyTo(int out, const char *root) {
   char from[300], to[64];
   if (out < 0) return;
+  disarmFiles(root);
   snprintf(from, sizeof from, "%s/controller/.", root);
   snprintf(to, sizeof to, "/proc/self/fd/%d/", out);
   fcntl(out, F_SETFD, 0); // `cp` inherits it
