@@ -7,6 +7,7 @@ import zlib from 'node:zlib';
 import { Header, type HeaderData } from 'tar/header';
 import { Pax } from 'tar/pax';
 import { defined } from '../../harness/core/defined.ts';
+import { decompressFrames } from './zstd-frames.ts';
 
 export interface TarEntry {
   readonly type: Header['type'];
@@ -163,15 +164,11 @@ async function decompressed(source: AsyncIterable<Buffer | string>): Promise<Asy
     for await (const chunk of { [Symbol.asyncIterator]: () => chunks })
       yield Buffer.isBuffer(chunk) ? chunk : Buffer.from(chunk);
   }
-  const decompressor = decompressorFor(first.toString('hex', 0, 4));
+  const magic = first.toString('hex', 0, 4);
   // An error destroys the last stream, whose reader then throws it.
-  return decompressor === undefined ? all() : pipeline(Readable.from(all()), decompressor, () => undefined);
-}
-
-function decompressorFor(magic: string): Transform | undefined {
-  if (magic.startsWith('1f8b')) return zlib.createGunzip();
-  if (magic !== '28b52ffd') return undefined;
+  if (magic.startsWith('1f8b')) return pipeline(Readable.from(all()), zlib.createGunzip(), () => undefined);
+  if (magic !== '28b52ffd') return all();
   const { createZstdDecompress } = zlib as { createZstdDecompress?: () => Transform };
   if (createZstdDecompress === undefined) throw new Error('it uses zstd, which needs Node.js 22.15 or newer');
-  return createZstdDecompress();
+  return decompressFrames(all(), createZstdDecompress);
 }
