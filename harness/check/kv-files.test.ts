@@ -187,12 +187,14 @@ describe('a correct store is never invalid', () => {
   });
 
   it.each([
-    ['value', 'version', /^VALID/],
-    ['value', 'generation', /^refused/],
-    ['body', 'etag', /^refused/],
-  ])('if a get wraps the value in %s and %s', async (name, other, expected) => {
+    [{ value: 902, version: 1 }, /^VALID/],
+    [{ value: 902, generation: 1 }, /^refused/],
+    [{ body: 902, etag: 1 }, /^refused/],
+    [{ value: { data: 902 }, version: 1 }, /^refused/],
+    [[902, 1], /^refused/],
+  ])('if a get wraps the value as %j', async (value, expected) => {
     const events = withStaleRead([{ type: 'info', process: 'nemesis', f: 'start', time: 0 }]);
-    Object.assign(events.at(-1) ?? {}, { value: { [name]: 902, [other]: 1 } });
+    Object.assign(events.at(-1) ?? {}, { value });
     expect(await checkText(lines(events))).toMatch(expected);
   });
 

@@ -18,21 +18,35 @@ type Events = readonly (readonly [index: number, value: Json])[];
 const plainWrites = ['write', 'put', 'create'];
 const reads = ['read', 'get', 'list', 'watch', 'poll'];
 
-/** `hasEnvelopes`: whether a get may return `{value, version}`. Any other object that nobody wrote is then in an unknown form too. */
+/** `hasEnvelopes`: whether results have the form `{value, version}`. A get that returns anything else unwritten is in an unknown form too. */
 export function wrappedValues({ hasEnvelopes }: { readonly hasEnvelopes: boolean }): CallReader {
-  const isOpaque = (value: Json): boolean =>
-    hasEnvelopes
-      ? Array.isArray(value) || (isJsonObject(value) && !isEnvelope(value))
-      : membersOf(value) !== undefined;
+  const isBare = (value: Json): boolean =>
+    hasEnvelopes && isJsonObject(value) ? !isEnvelope(value) : namesOf(value).length > 0;
   return (loaded, { skipResults }) => {
     if (skipResults === true) return loaded;
     const { history } = loaded;
     rejectWrappedArguments(history);
-    rejectWrappedResults(history, eventsOf(history, 'ok', ['read', 'get'], isOpaque), hasEnvelopes);
+    rejectWrappedResults(history, eventsOf(history, 'ok', ['read', 'get'], isBare), hasEnvelopes);
+    if (!hasEnvelopes) return loaded;
+    const results = eventsOf(history, 'ok', reads, (result) => innerValues(result).length > 0);
+    const inner = results.flatMap(([index, result]) =>
+      innerValues(result).map((value) => [index, value] as const),
+    );
+    rejectWrappedResults(history, inner, false);
     return loaded;
   };
 }
 
+/** The arrays and objects in the `value` members of a result, its entries and its events. */
+function innerValues(result: Json | undefined, found: Json[] = []): Json[] {
+  if (typeof result !== 'object' || result === null) return found;
+  const { value } = result as { readonly value?: Json };
+  if (typeof value === 'object' && value !== null) found.push(value);
+  else if (value === undefined) for (const member of Object.values(result)) innerValues(member, found);
+  return found;
+}
+
+/** `isStrict`: whether to reject a result in an unknown form even if no written value is in it. */
 function rejectWrappedResults(history: History, results: Events, isStrict: boolean): void {
   if (results.length === 0) return;
   const values = eventsOf(history, 'invoke', [...plainWrites, 'update', 'batch', 'cas']).flatMap(
@@ -43,10 +57,10 @@ function rejectWrappedResults(history: History, results: Events, isStrict: boole
   for (const [index, result] of results) {
     const unknown = namesOf(result).find((name) => !names.has(name));
     if (unknown === undefined || !(isStrict || contains(result, written))) continue;
-    const why = Array.isArray(result) ? 'no call wrote an array' : `no written value has ${bare(unknown)}`;
+    const why = isJsonObject(result) ? `no written value has ${bare(unknown)}` : `no call wrote ${unknown}`;
     throw new HistoryError(
       index,
-      `the ${history.f(index)} returned ${textOf(result)}, but ${why}, so this may wrap the value; record the value itself, ${mapAdvice}`,
+      `the ${history.f(index)} returned ${textOf(result)}, but ${why}, so this may not be the stored value; record the value itself, ${mapAdvice}`,
     );
   }
 }
@@ -98,9 +112,10 @@ function eventsOf(
   return [...events.values()];
 }
 
-/** An array counts as having one member, whatever its length. */
+/** The names of an object's members, or a description of an array or a boolean. */
 function namesOf(value: Json): readonly string[] {
-  return Array.isArray(value) ? ['[]'] : (membersOf(value) ?? []).map(([name]) => name);
+  if (typeof value === 'boolean') return ['a boolean'];
+  return Array.isArray(value) ? ['an array'] : (membersOf(value) ?? []).map(([name]) => name);
 }
 
 function childrenOf(value: Json): readonly Json[] {

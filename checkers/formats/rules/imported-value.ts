@@ -62,9 +62,9 @@ export function importError(
   } else if (typeof json === 'object' && json !== null) {
     const { code, message, ...rest } = json as { [name: string]: Json };
     const isNative = Object.keys(rest).length === 0 && (message === undefined || typeof message === 'string');
-    if (isNative && typeof code === 'string') {
-      const error = message === undefined ? { code } : { code, message };
-      return { error, isExact: true };
+    if (isNative && (typeof code === 'string' || typeof code === 'number')) {
+      const error = { code: String(code), ...(message !== undefined && { message }) };
+      return { error, isExact: typeof code === 'string' };
     }
   }
   return { error: { code: 'error', message: canonicalJson(json) }, isExact: false };

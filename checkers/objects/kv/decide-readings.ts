@@ -20,10 +20,11 @@ export function decideReadings(history: History, allow: readonly string[], budge
   let best: DecidedReading | undefined;
   for (const assumed of queue.values()) {
     const recording = readKvHistory(history, assumed);
-    if (!recording.reading.isPlausibleFor(recording)) continue;
-    const decision = decide(recording, allow, budget);
-    if (decision.validity !== 'invalid') return { recording, decision };
-    if (best === undefined || explainsMore(decision, best.decision)) best = { recording, decision };
+    if (recording.reading.isPlausibleFor(recording)) {
+      const decision = decide(recording, allow, budget);
+      if (decision.validity !== 'invalid') return { recording, decision };
+      if (best === undefined || explainsMore(decision, best.decision)) best = { recording, decision };
+    }
     for (const name of recording.reading.open) {
       // The results of an adapter have documented meanings, except for its versions.
       if (recording.isFromRun && name !== 'counters') continue;

@@ -249,6 +249,13 @@ it.each<[string, Call[], RegExp]>([
     [x1, get('x', { value: 1, version: 1 }), x2, get('x', { value: 1, version: 1 })],
     /^invalid: stale read.*assuming that version counts/,
   ],
+  ['revisions that are always 0', [put('x', 1, 0), put('x', 2, 0), get('x', 2)], /^valid.*revision 0 means/],
+  ['a revision that falls to 0', [x1, put('x', 2, 0), get('x', 2)], /^invalid/],
+  [
+    'a condition on a counter that no result shows',
+    [x1, update(2, 1, { revision: 12 }), get('x', 2)],
+    /^valid.*version counts/,
+  ],
   ['writes alone', [x1, x2], /^unknown: nothing to check/],
   [
     'an unknown type of event',
@@ -279,6 +286,11 @@ describe('pages', () => {
       /returned d absent/,
     ],
     ['nor in another order', [...writes('a', 'b', 'c'), ...pages(['c'], ['a'])], /^invalid/],
+    [
+      'nor if their tokens were not recorded',
+      [...writes('a', 'b', 'c'), list({ entries: ['a'], more: true }), list(['c'], { continue: 't' })],
+      /returned b absent/,
+    ],
     ['repeat no key', [...writes('a', 'b'), ...pages(['a', 'b'], ['b'])], /listed b twice/],
     [
       'may be in any order',

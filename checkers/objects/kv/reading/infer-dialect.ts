@@ -29,7 +29,7 @@ export function inferDialect(
   const see = (version: Version | undefined): void => {
     if (version === undefined) return;
     seen.count++;
-    seen.hasZero ||= version === 0 || version === '0';
+    seen.hasZero ||= version === 0 || version === '0' || version === '';
     if (typeof version === 'number') seen.min = Math.min(seen.min, version);
     else seen.areNumbers = false;
   };
@@ -67,7 +67,7 @@ export function inferDialect(
     const token = String(condition.version ?? condition.modRevision);
     const mayBeVersion = condition.version !== undefined && meaning !== 'revision';
     // etcd, Consul and NATS write 0 for an absent key, but ZooKeeper's versions start at 0.
-    const isZero = token === '0' && !seen.hasZero && minRevision >= 0;
+    const isZero = (token === '0' || token === '') && !seen.hasZero && minRevision >= 0;
     if (isZero && !(mayBeVersion && reading.assumes('zeroIsVersion'))) call.condition = 'absent';
     else if (anyVersion.includes(token) && Math.min(seen.min, minRevision) >= 0) call.condition = {};
     else if (condition.version !== undefined) {

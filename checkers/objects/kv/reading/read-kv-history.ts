@@ -137,7 +137,10 @@ class Reader {
     } else if (f === 'compact') {
       if (type === 'ok') this.#firstCompaction = Math.min(this.#firstCompaction, end);
     } else if (f === 'get' || f === 'list') {
-      if (type === 'ok') this.#addRead(id, end, call, request, reply);
+      // With an error in place of a result, the read does not show that nothing was there.
+      const isError =
+        reply === noReply && answer === undefined && end !== -1 && history.error(end) !== undefined;
+      if (type === 'ok' && !isError) this.#addRead(id, end, call, request, reply);
     } else if (type !== 'fail' || isRejected) {
       const changes = changesOf(call, request);
       for (const { value } of changes)
@@ -154,7 +157,7 @@ class Reader {
         condition,
         entries: undefined,
         version: reply.version,
-        revision: this.#number(reply.revision),
+        revision: this.#returned(reply.revision),
         deleted: reply.deleted,
         isAtomic: undefined,
         page: undefined,
@@ -232,7 +235,7 @@ class Reader {
 
   #readGet(key: string, reply: Reply): Snapshot {
     const { value, version, modRevision } = reply;
-    const revision = this.#number(reply.revision);
+    const revision = this.#returned(reply.revision);
     const token = version ?? modRevision;
     if (value === undefined) {
       const hasToken = token !== undefined && token !== '' && Number(token) !== 0;
@@ -251,11 +254,11 @@ class Reader {
     const revision = request.revision ?? reply.revision;
     if (revision !== (reply.revision ?? revision)) this.#onUnchecked('revision of a list of the past');
     const entries = reply.entries?.map((each) => this.#entryOf(each.key, each)) ?? none;
-    return { revision: this.#number(revision), entries };
+    return { revision: this.#returned(revision), entries };
   }
 
   #entryOf(key: string, { value, version, modRevision }: Reply): Entry {
-    return { key, value, version, modRevision: this.#number(modRevision) };
+    return { key, value, version, modRevision: this.#returned(modRevision) };
   }
 
   #conditionOf(f: string, { ifVersion, ifRevision }: Request): Condition | undefined {
@@ -266,5 +269,9 @@ class Reader {
 
   #number(revision: Reply['revision']): number | undefined {
     return revision === undefined ? undefined : this.#scale.numberOf(revision);
+  }
+
+  #returned(revision: Reply['revision']): number | undefined {
+    return revision === 0 && this.#reading.assumes('zeroIsUnset') ? undefined : this.#number(revision);
   }
 }

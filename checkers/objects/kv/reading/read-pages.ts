@@ -13,6 +13,9 @@ interface RecordedPage {
   readonly previous: RecordedPage | undefined;
 }
 
+/** Stands for the token of a page that says only that there are more. */
+const unrecordedToken = true;
+
 export class PageReader {
   /** By the ID of a page: that of the page before it. */
   readonly previousPages = new Map<number, number>();
@@ -34,7 +37,11 @@ export class PageReader {
       canonicalJson([prefix, at ?? null, by]);
     // Another client can only have got a token from the store, but may choose any key to begin after.
     const candidate =
-      this.#cutPages.get(position(token ?? after, process)) ?? this.#cutPages.get(position(token, null));
+      this.#cutPages.get(position(token ?? after, process)) ??
+      (token === undefined
+        ? undefined
+        : (this.#cutPages.get(position(token, null)) ??
+          this.#cutPages.get(position(unrecordedToken, process))));
     const previous = (candidate?.list.completedAt ?? Infinity) < list.id ? candidate : undefined;
     const followsToken = previous !== undefined && token !== undefined;
     const isCut = reply.more ?? (!followsToken && entries.length >= limit);
@@ -49,6 +56,7 @@ export class PageReader {
     if (isCut && lastKey !== undefined) this.#cutPages.set(position(lastKey, process), page);
     if (isCut && reply.token !== undefined)
       this.#cutPages.set(position(reply.token, process), page).set(position(reply.token, null), page);
+    else if (isCut) this.#cutPages.set(position(unrecordedToken, process), page);
     if (previous !== undefined) {
       this.previousPages.set(list.id, previous.list.id);
       this.#lastPages.delete(previous);

@@ -6,7 +6,7 @@ import { firstIndex } from '../../../first-index.ts';
 import { sameValue } from '../../../json.ts';
 import { forEachSighting } from '../facts/sightings.ts';
 import { Writes } from '../facts/writes.ts';
-import type { Entry, KvHistory } from '../specification/kv-history.ts';
+import type { KvHistory } from '../specification/kv-history.ts';
 
 interface Alternative {
   /** Fits after "assuming that". */
@@ -25,6 +25,7 @@ const alternatives = {
     isPlausible: ({ calls }) => calls.every(({ f, revision }) => f !== 'get' || revision === undefined),
   },
   zeroIsVersion: { assumption: 'a condition on version 0 names a version, and not an absent key' },
+  zeroIsUnset: { assumption: 'revision 0 means that none was recorded', isPlausible: returnsRevisionsAlike },
   unsortedPages: { assumption: 'pages are not in byte order', isPlausible: mayHaveAnotherOrder },
   valuelessGets: { assumption: 'a get with a version but no value found the key' },
   bareValues: { assumption: 'the object that a get returns is the stored value' },
@@ -56,40 +57,43 @@ export class Reading {
   }
 }
 
-/** No version exceeds the number of its key's writes, and some read has a version that is not the revision of its write. */
+/** No version exceeds the number of its key's writes, and some version that was seen is not the revision of its write. */
 function versionsCountWrites(kv: KvHistory): boolean {
   const writes = new Writes(kv.calls);
   const writesOf = (key: string) => writes.byKey.get(key)?.all ?? [];
-  let isBounded = true;
-  forEachSighting(kv, ({ key, version }, _id, completedAt) => {
-    const all = writesOf(key);
-    const begun = firstIndex(all.length, (i) => (all[i]?.call.invokedAt as number) > completedAt);
-    isBounded &&= version === undefined || Number(version) <= begun;
-  });
-  if (!isBounded) return false;
   const returned = new Map(
     kv.calls.flatMap(({ changes, revision }) =>
       changes.map(({ key, value }) => [`${revision} ${key}`, value]),
     ),
   );
-  const isRevisionOfWrite = ({ key, value, version }: Entry): boolean => {
+  let [isBounded, areRevisions] = [true, true];
+  forEachSighting(kv, ({ key, value, version }, _id, completedAt) => {
+    if (version === undefined) return;
+    const all = writesOf(key);
+    const begun = firstIndex(all.length, (i) => (all[i]?.call.invokedAt as number) > completedAt);
+    isBounded &&= Number(version) <= begun;
     const written = returned.get(`${version} ${key}`);
-    return version === undefined || (written !== undefined && sameValue(value ?? written, written));
-  };
-  const events = kv.watches.flatMap(({ stretches }) =>
-    stretches.flatMap(({ messages }) => messages.flatMap((message) => message.events)),
-  );
-  return (
-    !events.every(isRevisionOfWrite) || kv.calls.some(({ entries = [] }) => !entries.every(isRevisionOfWrite))
+    areRevisions &&= written !== undefined && sameValue(value ?? written, written);
+  });
+  return isBounded && !areRevisions;
+}
+
+/** Each function returns a revision always or never. */
+function returnsRevisionsAlike({ calls }: KvHistory): boolean {
+  const answered = calls.filter(({ outcome }) => outcome === 'ok');
+  const withRevisions = new Set(answered.flatMap(({ f, revision }) => (revision === undefined ? [] : f)));
+  return answered.every(
+    ({ f, revision, deleted, entries }) =>
+      revision !== undefined || !withRevisions.has(f) || deleted === false || entries?.length === 0,
   );
 }
 
-/** Some list is not sorted, or the keys would be in another order in UTF-8 or in a dictionary. */
+/** Some list is not sorted, or the keys would be in another order in UTF-8, in a dictionary or as numbers. */
 function mayHaveAnotherOrder({ calls }: KvHistory): boolean {
   const isSorted = (keys: readonly string[], isBefore = (a: string, b: string) => a < b): boolean =>
     keys.every((key, i) => i === 0 || isBefore(keys[i - 1] as string, key));
   const written = [...new Set(calls.flatMap(({ changes }) => changes.map(({ key }) => key)))].sort();
-  const { compare } = new Intl.Collator('en');
+  const { compare } = new Intl.Collator('en', { numeric: true });
   return (
     !isSorted(written, (a, b) => compare(a, b) < 0 && Buffer.compare(Buffer.from(a), Buffer.from(b)) < 0) ||
     calls.some(({ entries = [] }) => !isSorted(entries.map(({ key }) => key)))
