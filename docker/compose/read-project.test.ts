@@ -23,6 +23,7 @@ it.each([
     'shard01-a shard01-b shard02-a shard02-b',
     { shard01: 'shard01-a shard01-b', shard02: 'shard02-a shard02-b' },
   ],
+  ['shard1-a shard1-b shard2', { shard1: 'shard1-a shard1-b', shard2: 'shard2' }],
   ['node-a node-b redis', { node: 'node-a node-b', redis: 'redis' }],
 ])('infers the roles of %s', (services, expected) => {
   const roles = [...inferRoles(services.split(' '))].map(([role, members]) => [role, members.join(' ')]);
