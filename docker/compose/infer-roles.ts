@@ -16,7 +16,8 @@ export function inferRoles(services: readonly string[]): ReadonlyMap<string, rea
   const families = groupBy(services.toSorted(byName), (name) => stem(name, counters));
   const roles = [...families].flatMap(([family, members]) => {
     const shards = groupBy(members, (name) => stem(name, lastCounter));
-    const isSharded = shards.size > 1 && [...shards].some(([shard, { length }]) => shard !== family && length > 1);
+    const isSharded =
+      shards.size > 1 && [...shards].some(([shard, { length }]) => shard !== family && length > 1);
     return isSharded ? [...shards] : [[family, members] as const];
   });
   return new Map(

@@ -18,7 +18,7 @@ export interface System {
   readonly compose?: {
     readonly files: readonly string[];
     readonly project: object;
-    readonly record?: object;
+    readonly record?: { readonly variables: Readonly<Record<string, string>> };
   };
   /** Set if the system names its nodes itself, and they need not be alike. */
   readonly roles?: readonly SystemRole[];

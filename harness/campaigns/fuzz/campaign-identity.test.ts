@@ -3,9 +3,12 @@ import { campaignDifference, describeCampaign } from './campaign-identity.ts';
 import type { FuzzOptions } from './fuzz-options.ts';
 import { fuzzPlan } from './fuzz-plan.ts';
 
-function shard(given: FuzzOptions, image?: string) {
+function shard(given: FuzzOptions, image?: string, variables = {}) {
   const options = { system: './store.mjs', shard: '1/2', ...given };
-  return { plan: describeCampaign(options, fuzzPlan(options), { system: 'mine', space: {} }), image };
+  return {
+    plan: describeCampaign(options, fuzzPlan(options), { system: 'mine', space: {}, variables }),
+    image,
+  };
 }
 
 it.each<[FuzzOptions, string]>([
@@ -17,6 +20,10 @@ it.each<[FuzzOptions, string]>([
   [{ shard: '2/3' }, '--shard I/2 and --shard I/3'],
 ])('a shard with %j belongs to another campaign', (options, difference) => {
   expect(campaignDifference(shard({}), shard(options))).toBe(difference);
+});
+
+it('shards of a Compose project must have the same variables', () => {
+  expect(campaignDifference(shard({}), shard({}, undefined, { BUG: '1' }))).toContain('variables');
 });
 
 it('shards may differ in how and where they run', () => {

@@ -11,13 +11,21 @@ import type { CampaignPlan } from './trial-line.ts';
 export function describeCampaign(
   options: FuzzOptions,
   { environment, mutant, minTrials, shard, firstSeed, lastSeed }: FuzzPlan,
-  { system, space, image }: Pick<FuzzTarget, 'system' | 'space' | 'image'>,
+  { system, space, image, variables = {} }: Pick<FuzzTarget, 'system' | 'space' | 'image' | 'variables'>,
 ): CampaignPlan {
   const seeds = `${firstSeed}..${Number.isFinite(lastSeed) ? lastSeed : ''}`;
   // The system counts by its name, since each machine may keep the adapter elsewhere.
   const resolved = { ...options, system, environment, ...defined({ mutant, image }) };
   const flags = flagsFromFuzzOptions(selectOptions(resolved, ({ effect }) => effect !== 'schedule'));
-  const identity = JSON.stringify([version(), flags, seeds, minTrials, space, shard.count]);
+  const identity = JSON.stringify([
+    version(),
+    flags,
+    seeds,
+    minTrials,
+    space,
+    shard.count,
+    ...Object.entries(variables).sort(([a], [b]) => (a < b ? -1 : 1)),
+  ]);
   return {
     system,
     environment,
@@ -47,7 +55,7 @@ export function campaignDifference(one: ShardIdentity, other: ShardIdentity): st
   }
   const flag = Object.keys({ ...a, ...b }).find((each) => a[each] !== b[each]);
   if (flag === undefined || one.plan.flags === undefined || other.plan.flags === undefined)
-    return 'different options, adapters or versions of Faultline';
+    return 'different options, variables, adapters or versions of Faultline';
   return [a, b].map((flags) => (flag in flags ? `--${flag} ${flags[flag]}` : `no --${flag}`)).join(' and ');
 }
 

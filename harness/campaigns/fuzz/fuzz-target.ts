@@ -9,6 +9,8 @@ export interface FuzzTarget extends AsyncDisposable {
   readonly system: string;
   /** The name of the container image that the nodes run, unless each machine builds it. */
   readonly image?: string;
+  /** What its Compose project takes from the shell. */
+  readonly variables?: Readonly<Record<string, string>>;
   readonly space: CampaignPlan['space'];
   /** What was left out of the search, and why. May grow while trials run. */
   readonly notes: readonly string[];

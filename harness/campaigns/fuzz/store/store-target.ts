@@ -63,6 +63,7 @@ export async function storeTarget(
   return {
     system,
     ...prebuiltImage(first.system),
+    ...defined({ variables: first.system.compose?.record?.variables }),
     space: spaceOf(search),
     notes,
     async start(signal) {
@@ -98,8 +99,10 @@ function continuingAfterKnown(
 }
 
 function prebuiltImage({ software }: System): Pick<FuzzTarget, 'image'> {
-  if (typeof software !== 'object' || software.dockerfile !== undefined) return {};
-  const image = software.images?.at(-1);
+  if (typeof software !== 'object') return {};
+  const { images = [], dockerfile, builds = {}, containers } = software;
+  if (dockerfile !== undefined || Object.keys(builds).length > 0) return {};
+  const image = containers === undefined ? images.at(-1) : images.join(',');
   return image === undefined ? {} : { image };
 }
 
