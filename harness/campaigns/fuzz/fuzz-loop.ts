@@ -46,9 +46,8 @@ export async function fuzz(source: TrialSource, plan: LoopPlan, hooks: LoopHooks
     return hooks.record(trial, ran, isFromCorpus);
   };
   const ended = plan.untilFailure ? 'failure' : await runTrials(source, plan, { ...hooks, record });
-  // It runs in every campaign, so the corpus has no use for it.
   if (unseen.size > 0)
-    await hooks.record(probe, ended === 'finished' ? { ...line, totalTrials: trials + 1 } : line, true);
+    await hooks.record(probe, ended === 'finished' ? { ...line, totalTrials: trials + 1 } : line, false);
   return ended;
 }
 

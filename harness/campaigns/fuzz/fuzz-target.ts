@@ -15,7 +15,7 @@ export interface FuzzTarget extends AsyncDisposable {
   /** What was left out of the search, and why. May grow while trials run. */
   readonly notes: readonly string[];
   /** Measures the system, if its trials depend on that. Called once. */
-  start(signal: AbortSignal): Promise<TrialSource>;
+  start(signal: AbortSignal, say: (text: string) => void): Promise<TrialSource>;
 }
 
 export interface TrialSource {

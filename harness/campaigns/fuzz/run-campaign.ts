@@ -76,7 +76,7 @@ export async function runCampaign(
   process.on('exit', writeAtExit);
   try {
     const deadline = performance.now() + maxMs;
-    const source = await target.start(signal);
+    const source = await target.start(signal, status.print);
     recorder.timing = source.timing;
     if (source.timing !== undefined) status.print(timingText(source.timing));
     if (source.corpus.length > 0)

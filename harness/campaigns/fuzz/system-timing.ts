@@ -5,7 +5,7 @@ import * as v from 'valibot';
 export const systemTimingShape = v.object({
   /** From the first start of the nodes to the first write. */
   startMs: v.number(),
-  /** The 90th percentile of operations without faults. */
+  /** The median of operations without faults. */
   latencyMs: v.number(),
   /** From the loss of the leader to the next write; at least the start if the leader was not known. Absent if nothing took over. */
   failoverMs: v.exactOptional(v.number()),

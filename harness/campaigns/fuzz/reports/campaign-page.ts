@@ -90,7 +90,7 @@ function exercised(campaign: Campaign): Html | undefined {
 
 function timingSection({ timing }: Campaign): Html | undefined {
   if (timing === undefined) return undefined;
-  return html`<p class="quiet">A short run measured these, rounded up. The length of trials and faults, the rates and the timeouts are multiples of them.</p>
+  return html`<p class="quiet">A short run measured these, roughly. The length of trials and faults, the rates and the timeouts are multiples of them.</p>
 ${factList(timingFigures(timing).map(([label, text]) => [capitalized(label), text]))}`;
 }
 

@@ -25,11 +25,11 @@ const shapes = {
   /** Many faults within one failover, and races between clients. */
   burst: { interval: [0.5], minIntervalMs: 300, length: 5, minLengthMs: 3_000, operations: 1_500 },
   /** Faults that just outlast a failover, one after the other. */
-  dense: { interval: [1.5, 2.5], minIntervalMs: 300, length: 4, minLengthMs: 3_000, operations: 1_200 },
+  dense: { interval: [1.5, 2], minIntervalMs: 300, length: 4, minLengthMs: 3_000, operations: 1_200 },
   /** Outlasts timeouts that the probe did not meet, and keeps a new leader's log shorter than the old leader's. */
-  sparse: { interval: [2, 4], minIntervalMs: 3_000, length: 7, minLengthMs: 20_000, operations: 700 },
+  sparse: { interval: [2, 3], minIntervalMs: 3_000, length: 6, minLengthMs: 20_000, operations: 700 },
   /** Leaves time for many kinds of faults. */
-  long: { interval: [2], minIntervalMs: 2_000, length: 12, minLengthMs: 30_000, operations: 1_400 },
+  long: { interval: [1.5], minIntervalMs: 2_000, length: 10, minLengthMs: 30_000, operations: 1_400 },
 } satisfies Record<string, Shape>;
 
 export type LoadShape = keyof typeof shapes;
@@ -66,7 +66,7 @@ export function drawLoad(
   const rate = Math.round(
     Math.min(rates.max, Math.max(rates.min, (stretch * shape.operations * 1_000) / lengthMs)),
   );
-  const warmUpMs = Math.max(300, 10 * timing.latencyMs);
+  const warmUpMs = Math.max(300, 5 * timing.latencyMs);
   // Clients that wait on a stale leader neither write to the new one nor read stale data. Longer timeouts expose what the
   // store does with requests that it retries.
   const opTimeoutMs = oneOf('timeout', [300, Math.max(500, intervalMs / 4), Math.max(1_000, intervalMs)]);
@@ -81,7 +81,7 @@ export function drawLoad(
       name === 'burst'
         ? manyClients
         : oneOf('concurrency', [manyClients, manyClients, '2n', nodeCount(nodes) + 1]),
-    opTimeoutMs: Math.round(Math.max(opTimeoutMs, 5 * timing.latencyMs)),
+    opTimeoutMs: Math.round(Math.max(opTimeoutMs, 8 * timing.latencyMs)),
     ...timeoutsFor(timing),
   } satisfies Partial<SavedConfig>;
 }
@@ -93,7 +93,7 @@ function outageOf(
 ): number {
   const effects = faults.map((fault) => faultTraits(fault).effect);
   return Math.max(
-    10 * latencyMs,
+    5 * latencyMs,
     // A pause shows most once another leader has written.
     (failoverMs ?? recoveryMs) * (effects.includes('pauses') ? 1.5 : 1),
     effects.includes('kills') ? recoveryMs : 0,

@@ -7,10 +7,11 @@ import { drawLoad, drawShape } from './draw-load.ts';
 import { drawTargets } from './draw-targets.ts';
 import { type SearchedWorkload, type StoreSearch, type TrialConfig } from './search-space.ts';
 
-/** The settings that a seed chooses. None of them names code or files. */
+/** The settings that a seed or the probe chooses. None of them names code or files. */
 export const drawnSettings = [
   'nodes',
   'nemesis',
+  'faultCalls',
   'nemesisIntervalMs',
   'shortestWaitMs',
   'timeLimitMs',

@@ -1,10 +1,11 @@
 // Runs the probe that a campaign scales a store's trials to.
 
 import { defined } from '../../../core/defined.ts';
+import { traitsOf } from '../../../core/environment-traits.ts';
 import type { System } from '../../../core/system.ts';
 import { planConfig } from '../../../plan/plan-config.ts';
 import type { TestRun } from '../../../run/finished-run.ts';
-import { measureTiming } from './measure-timing.ts';
+import { hasTimeouts, measureTiming } from './measure-timing.ts';
 import { patientProbe, probeTest, withProbeCalls } from './probe.ts';
 import type { StoreSearch, TrialConfig } from './search-space.ts';
 import type { StoreTrial } from './store-trial.ts';
@@ -40,12 +41,15 @@ async function measure(
   if (trial.hasNewViolation !== true) await trial[Symbol.asyncDispose]();
   return {
     ...defined({ timing }),
-    stretch: Math.min(maxStretch, Math.max(1, Math.round(trial.line.events / cheapProbeCalls))),
+    stretch: stretchOf(trial, run),
     ...(trial.hasNewViolation === true && { failed: trial }),
-    isTooSlow: run !== undefined && timing === undefined && hasTimeouts(run),
+    isTooSlow: run !== undefined && timing === undefined && !run.verdict.partial && hasTimeouts(run.history),
   };
 }
 
-function hasTimeouts({ history, verdict }: TestRun): boolean {
-  return !verdict.partial && [...history].some(({ error }) => error?.code === 'timeout');
+function stretchOf({ line }: StoreTrial, run: TestRun | undefined): number {
+  const startsContainers = run !== undefined && !traitsOf(run.plan.environment).runsLocally;
+  return startsContainers
+    ? maxStretch
+    : Math.min(maxStretch, Math.max(1, Math.round(line.events / cheapProbeCalls)));
 }

@@ -22,11 +22,11 @@ function timingOf(canWrite: (ms: number) => boolean, ready = true, note?: string
     for (const call of calls)
       history.append({ ...call, time: end, type: call.f === 'read' || canWrite(ms) ? 'ok' : 'fail' });
   }
-  return measureTiming({ history: history.build(), plan, stages: [{ stage: 'system up', ms: 8_000 }] });
+  return measureTiming({ history: history.build(), plan, stages: [{ stage: 'system up', ms: 9_000 }] });
 }
 
-it('measures the start, an operation, the failover and the recovery, rounded up', () => {
-  expect(timingOf((ms) => ms < 1_000 || ms > 3_300)).toEqual({
+it('measures the start, an operation, the failover and the recovery, rounded', () => {
+  expect(timingOf((ms) => ms < 1_000 || ms > 3_600)).toEqual({
     startMs: 10_000,
     latencyMs: 5,
     failoverMs: 3_000,

@@ -32,12 +32,18 @@ export function measureTiming(
   const calm = successes.filter(({ completed }) => completed < (fault?.startIndex ?? Infinity));
   const latencies = calm.map(({ invoked, completed }) => ms(completed) - ms(invoked)).sort((a, b) => a - b);
   const timing = {
-    startMs: roundUp(startMs),
-    latencyMs: roundUp(latencies[Math.floor(0.9 * latencies.length)] ?? 0),
+    startMs: rounded(startMs),
+    latencyMs: rounded(latencies[latencies.length >> 1] ?? 0),
   };
   if (fault?.healIndex === undefined || fault.endIndex === undefined) return timing;
   const failedOver = firstWriteAfter(fault.appliedIndex) ?? Infinity;
   const recovered = firstWriteAfter(fault.endIndex);
+  const outageMs = (write: number): number => {
+    // Writers that wait for a timeout notice the end of an outage late, so any success is taken for its end.
+    const lateMs = hasTimeouts(history) ? plan.opTimeoutMs : 0;
+    const answer = successes.find(({ invoked }) => invoked > fault.appliedIndex)?.completed ?? write;
+    return Math.max(ms(answer), ms(write) - lateMs) - ms(fault.appliedIndex);
+  };
   // The fault has a note if it hit a random node for lack of a known leader. The start had an election too.
   const minFailoverMs = !isLeaderless && fault.outcome.evidence['note'] !== undefined ? startMs : 0;
   // A heal does not wait long for a node that starts slowly.
@@ -46,10 +52,8 @@ export function measureTiming(
     ...timing,
     ...defined({
       failoverMs:
-        failedOver < fault.healIndex
-          ? roundUp(Math.max(minFailoverMs, ms(failedOver) - ms(fault.appliedIndex)))
-          : undefined,
-      recoveryMs: recovered && roundUp(Math.max(minRecoveryMs, ms(recovered) - ms(fault.healIndex))),
+        failedOver < fault.healIndex ? rounded(Math.max(minFailoverMs, outageMs(failedOver))) : undefined,
+      recoveryMs: recovered && rounded(Math.max(minRecoveryMs, ms(recovered) - ms(fault.healIndex))),
     }),
   };
 }
@@ -66,10 +70,15 @@ function leftNodesStarting(history: History, { endIndex = 0 }: FaultSpan): boole
   return Object.values(nodes).some((node) => isJsonObject(node) && node['ready'] === false);
 }
 
+export function hasTimeouts(history: History): boolean {
+  return [...history].some(({ error }) => error?.code === 'timeout');
+}
+
 const steps = [1, 1.5, 2, 3, 5, 7, 10];
 
 /** Coarse, so that shards that measure in real time usually agree. At least 1. */
-function roundUp(ms: number): number {
+function rounded(ms: number): number {
   const magnitude = 10 ** Math.floor(Math.log10(Math.max(1, ms)));
-  return Math.ceil((steps.find((step) => step * magnitude >= ms) ?? 10) * magnitude);
+  // A figure just above a step is rounded down.
+  return Math.ceil((steps.find((step) => 1.15 * step * magnitude >= ms) ?? 10) * magnitude);
 }

@@ -66,7 +66,8 @@ export async function storeTarget(
     ...defined({ variables: first.system.compose?.record?.variables }),
     space: spaceOf(search),
     notes,
-    async start(signal) {
+    async start(signal, say) {
+      say('measuring the store with a short run');
       const { timing, stretch, failed } = await measureStore(search, first.system, (test) =>
         run(test, signal),
       );
