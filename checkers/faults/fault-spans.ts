@@ -63,6 +63,18 @@ export function whyWithoutEffect({
   return status === 'applied' && typeof unused === 'string' ? unused : undefined;
 }
 
+/** A call that was skipped sooner than this asked no node. */
+const minBegunNanos = 1_000_000;
+
+/** Whether a call that was not applied may still have acted: it failed, the run ended during it, or it gave up after a while. */
+export function hadBegun(history: History, { index, completion, outcome }: FaultCall): boolean {
+  const { status, evidence } = outcome;
+  if (status !== 'skipped') return status === 'failed';
+  // It is known to have left each of these nodes alone.
+  if (evidence['nodes'] !== undefined) return false;
+  return evidence['unfinished'] === true || history.time(completion) - history.time(index) >= minBegunNanos;
+}
+
 /** The targets of a call, without those that it skipped or failed on. Undefined if the evidence names no targets. */
 export function affectedTargets({ evidence: { targets, nodes } }: FaultOutcomeLike): Json | undefined {
   if (!Array.isArray(targets) || !isJsonObject(nodes)) return targets;

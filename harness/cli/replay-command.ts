@@ -4,16 +4,17 @@ import { join } from 'node:path';
 import { isRunPath, readTrial, trialFile, trialFileOf, writeTrial } from '../campaigns/fuzz/corpus.ts';
 import { checkedByRules, rulesPrefix } from '../campaigns/fuzz/register/trial/checked-rules.ts';
 import { planTrial, resultOf } from '../campaigns/fuzz/register/trial/run-trial.ts';
-import { replayRun } from '../campaigns/replay/replay-run.ts';
+import { cannotDebug, replayRun } from '../campaigns/replay/replay-run.ts';
 import { writeReports } from '../check/write-reports.ts';
 import { UsageError } from '../core/errors.ts';
 import { exitCodes } from '../run/exit-codes.ts';
 import { runTest } from '../run/run-test.ts';
 import type { ReplayArguments } from './arguments/fuzz-arguments.ts';
 
-export async function replayCommand({ trial: given, out, system }: ReplayArguments): Promise<number> {
+export async function replayCommand({ trial: given, out, system, debug }: ReplayArguments): Promise<number> {
   const path = trialFileOf(given) ?? given;
-  if (await isRunPath(path)) return replayRun(path, out, system);
+  if (await isRunPath(path)) return replayRun(path, out, system, debug);
+  if (debug !== undefined) throw cannotDebug(given);
   if (system !== undefined)
     throw new UsageError(`--system ${system}: ${given} is a trial of the built-in register; remove --system`);
   const kept = await readTrial(path);

@@ -1,17 +1,20 @@
-// `faultline why RUN`: minimizes the faults and operations behind a violation, describes them in one sentence, and reports
-// its point of no return (for a deterministic run) or how often they reproduce it.
+// `faultline why RUN`: minimizes the faults and operations behind a violation, describes them in one sentence, and shows the
+// code involved (for a simulated store) or how often they reproduce it.
 
 import { plural } from '../../checkers/plural.ts';
+import { evidenceLines } from '../../reports/model/evidence-lines.ts';
 import { safeLine, singleLine } from '../../reports/text/safe-text.ts';
 import { wrappedText } from '../../reports/text/wrap-text.ts';
 import { trialFileOf } from '../campaigns/fuzz/corpus.ts';
 import { trustedConfig } from '../campaigns/replay/trusted-config.ts';
 import { changedInputs } from '../campaigns/simulation/changed-inputs.ts';
+import { bisectRun } from '../campaigns/why/exact/bisect-run.ts';
 import { explainRun, type MinimalRun } from '../campaigns/why/exact/explain-run.ts';
+import { Rerunner } from '../campaigns/why/exact/rerunner.ts';
 import { type Cause, findCause } from '../campaigns/why/find-cause.ts';
 import { kindsOfRun, violationSentence } from '../campaigns/why/finding-of-run.ts';
 import { readCheckedRun } from '../campaigns/why/read-checked-run.ts';
-import { saveCause } from '../campaigns/why/save-cause.ts';
+import { type Answer, addEvidence, saveCause } from '../campaigns/why/save-cause.ts';
 import { TrialRuns } from '../campaigns/why/trial-runs.ts';
 import { traitsOf } from '../core/environment-traits.ts';
 import { EnvironmentError, UsageError } from '../core/errors.ts';
@@ -39,12 +42,18 @@ import { cleanUp } from './clean-command.ts';
 const tries = 3;
 
 export async function whyCommand(
-  args: Pick<WhyArguments, 'run' | 'out' | 'time-budget' | 'repeat' | 'system' | 'yes'>,
+  args: Pick<WhyArguments, 'run' | 'out' | 'time-budget' | 'repeat' | 'system' | 'yes'> & {
+    readonly bisect?: boolean | undefined;
+  },
 ): Promise<number> {
   const timeoutMs = durationMs('time-budget', args['time-budget']);
   const counted = integerInRange('repeat', args.repeat, 1, 1000);
   const path = await chosenRun(args);
   const trial = trialFileOf(path);
+  if (trial !== undefined && args.bisect)
+    throw new UsageError(
+      `--bisect: ${path} is a trial of the built-in register, which is minimized to a trace; remove --bisect`,
+    );
   if (trial !== undefined)
     return (await import('./shrink-command.ts')).shrinkCommand({ trial, 'time-budget': args['time-budget'] });
   const run = await readCheckedRun(path);
@@ -52,6 +61,9 @@ export async function whyCommand(
     throw new UsageError(`${path}: has no violation to minimize: ${singleLine(run.verdict.sentence)}`);
   const config = await trustedConfig(path, testOfRun(path, run.plan), args.system);
   const { plan } = await planConfig(config);
+  const isExact = traitsOf(run.plan.environment).isDeterministic;
+  if (args.bisect && !isExact)
+    throw new UsageError(`--bisect: ${path} ran in real time; it needs a run with --env sim`);
   await cleanUp(args.out ?? defaults.out, plan.environment);
   const { nodes } = run.plan;
   const faults = run.plan.faults.map(({ name }) => name);
@@ -64,15 +76,16 @@ export async function whyCommand(
   const begun = performance.now();
   const clock = (): string => `${((performance.now() - begun) / 1000).toFixed(0).padStart(4)} s`;
   const onStep = (text: string): void => status.print(`${clock()}  ${text}`);
-  const isExact = traitsOf(run.plan.environment).isDeterministic;
   status.print(`Minimizing the violation, in ${directory}`);
   if (isExact) {
     if (counted !== whySyntax.flags.repeat.default)
       status.print('--repeat has no effect on a run that replays exactly');
-    const deadline = begun + timeoutMs;
-    const explained = await explainRun(run, { directory, config, plan, signal, deadline, onStep });
+    await using rerunner = new Rerunner({ directory, plan, signal, deadline: begun + timeoutMs });
+    const options = { config, plan, rerunner, onStep };
+    const explained = await explainRun(run, options);
     if (explained.outcome === 'explained') {
-      printResult(explained, ['replay', explained.directory]);
+      await printMinimalRun(explained, signal, interruption.signal);
+      if (args.bisect) printParagraph(await bisectRun(explained, options));
       return exitCodes.violation;
     }
     if (explained.outcome === 'canceled') return notReplayed(run, path, interruption.by() !== undefined);
@@ -101,18 +114,16 @@ export async function whyCommand(
   // The exact rerun counts too.
   if (cause === undefined)
     return notSeenAgain(run, trials.runs + Number(isExact), interruption.by() !== undefined);
-  await printCause(cause, trials, signal, isExact);
+  await printCause(cause, trials, interruption.signal, isExact);
   return exitCodes.violation;
 }
 
 /** Until its first rerun has ended, the best result is the run itself. */
 function notReplayed(run: TestRun, directory: string, isInterrupted: boolean): number {
   const reason = isInterrupted ? 'Interrupted' : 'The time budget ran out';
-  const details = [`${reason} during the first rerun, so this is the original run.`];
-  printResult({ directory, sentence: violationSentence(run, false), details, messages: [] }, [
-    'replay',
-    directory,
-  ]);
+  printParagraph(violationSentence(run, false));
+  printParagraph(`${reason} during the first rerun, so this is the original run.`);
+  printCommands(directory, ['replay', directory]);
   return exitCodes.violation;
 }
 
@@ -127,32 +138,50 @@ function notSeenAgain(run: TestRun, runs: number, isInterrupted: boolean): numbe
   return exitCodes.unknown;
 }
 
+/** The evidence is collected even after the time budget has ended the search, but not after Ctrl-C. */
+async function printMinimalRun(
+  minimal: MinimalRun,
+  search: AbortSignal,
+  interruption: AbortSignal,
+): Promise<void> {
+  printParagraph(minimal.sentence);
+  printParagraph(minimal.reduction);
+  if (search.aborted) printParagraph('The search was stopped early, so this is the best result so far.');
+  await printEvidence(minimal, interruption);
+  printCommands(minimal.directory, ['replay', minimal.directory]);
+}
+
 async function printCause(
   cause: Cause,
   trials: TrialRuns,
-  signal: AbortSignal,
+  interruption: AbortSignal,
   isExact: boolean,
 ): Promise<void> {
   const { shown, smallest, tries: all } = cause;
-  const { sentence, messages } = await saveCause(cause, trials.configOf(cause.workloadVariant), signal);
+  const answer = await saveCause(cause, trials.configOf(cause.workloadVariant));
+  printParagraph(answer.sentence);
+  if (all === 0) printParagraph('The time budget ran out before these steps could be confirmed.');
+  await printEvidence(answer, interruption);
   // In the simulator, a different command line produces a different run, so suggest a replay.
   const command = isExact
     ? ['replay', shown.directory]
     : [...(await trials.commandOf(smallest, 'smallest')), '--seed', String(shown.seed)];
-  const details = all === 0 ? ['The time budget ran out before these steps could be confirmed.'] : [];
-  printResult({ directory: shown.directory, sentence, details, messages }, command);
+  printCommands(shown.directory, command);
+}
+
+async function printEvidence(answer: Answer, signal: AbortSignal): Promise<void> {
+  const lines = evidenceLines(await addEvidence(answer, signal), answer.directory, outputWidth());
+  if (lines.length > 0) print(lines.join('\n'));
+}
+
+function printParagraph(text: string): void {
+  print(`\n${wrappedText(safeLine(text), outputWidth())}`);
 }
 
 /** `command` repeats the result. */
-function printResult(
-  { directory, sentence, details, messages }: MinimalRun,
-  command: readonly string[],
-): void {
+function printCommands(directory: string, command: readonly string[]): void {
   print(
     [
-      ...[sentence, ...details].flatMap((text) => ['', wrappedText(safeLine(text), outputWidth())]),
-      ...(messages.length === 0 ? [] : ['', 'Messages between the nodes during these steps:']),
-      ...messages.map((line) => `  ${line}`),
       '',
       `Report:  ${directory}/report.html`,
       `Repeat:  ${shellWords(['faultline', ...command])}`,

@@ -142,6 +142,8 @@ export interface UnexpectedExit {
   readonly signal: string | null;
   /** The tail of the process's log. */
   readonly lastWords: string;
+  /** The run adds the time of the history's last op before it, in nanoseconds. Absent if there was none. */
+  readonly time?: number;
 }
 
 /** Disposing stops every process, heals every fault and frees every port. It is safe to call twice. */

@@ -71,6 +71,7 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
   readonly #exits: UnexpectedExit[] = [];
   readonly #warnings: string[] = [];
   #exitsAreFindings = true;
+  #lastOpTime: number | undefined;
   readonly #plan: TestPlan;
   readonly #history = new HistoryBuilder();
   readonly #loss = new AbortController();
@@ -114,6 +115,7 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
     this.#history.append(op);
     const userError = op.error && this.#clientBugs.add(op.error);
     if (userError !== undefined) this.observer.note?.(userError);
+    this.#lastOpTime = op.time;
     this.directory.record?.(op);
     this.observer.op?.(op);
     this.#failFast?.watch(op);
@@ -212,7 +214,7 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
   }
 
   unexpectedExit(exit: UnexpectedExit): void {
-    this.#exits.push(exit);
+    this.#exits.push({ ...exit, ...(this.#lastOpTime !== undefined && { time: this.#lastOpTime }) });
     this.observer.note?.(`${exit.node} crashed (${exit.signal ?? `exit code ${exit.code}`})`);
     if (this.currentStage !== 'operations') return;
     const { stopOnCrash, system } = this.#plan;

@@ -102,6 +102,8 @@ function describes(step: string, call: RecordedCall, run: TestRun): boolean {
   const [, action = '', instead, leader] = /^(.*?)( instead)?(?: while (\w+) leads)?$/.exec(step) ?? [];
   const [, verb = '', targets] = /^(.*?)(?: (n\d.*))?$/.exec(action) ?? [];
   const affected = Object.keys(nodes).filter((node) => nodes[node]?.status === 'applied');
+  const band = run.plan.faults.find(({ name }) => step.split(' (')[0] === `begin ${name}`);
+  if (band !== undefined) return band.from.includes(call.f) && status !== 'applied';
   if (healVerbs[verb]?.includes(call.f))
     return (
       (status === 'applied' || nothingLeft === true) &&

@@ -15,6 +15,7 @@ import { guarded, renderSection, type Section } from './section.ts';
 import { assertionsSection } from './sections/assertions-section.ts';
 import { availability } from './sections/availability-section.ts';
 import { banner, shownSentence } from './sections/banner.ts';
+import { causeSection, stepsSection } from './sections/cause-section.ts';
 import { consistencySection } from './sections/consistency-section.ts';
 import { environmentSection, reproduceSection } from './sections/environment-section.ts';
 import { faultSchedule } from './sections/fault-table.ts';
@@ -45,6 +46,8 @@ const runOnlySections: ReadonlySet<string> = new Set(['faults', 'nodes', 'harnes
 function allSections(view: RunView): readonly Section[] {
   const { run } = view;
   return [
+    { id: 'cause', title: 'Cause', body: () => causeSection(view) },
+    { id: 'steps', title: 'Step by step', body: () => stepsSection(view) },
     { id: 'violation', title: 'Violation', body: () => violation(view) },
     { id: 'isolation', title: 'Isolation levels', body: () => isolationSection(run.result) },
     {
@@ -85,7 +88,15 @@ function openSections({ verdict, result }: TestRun): readonly string[] {
   const details = result.counterexamples === undefined ? overviewSections : evidenceSections;
   const orders: Record<Conclusion, readonly string[]> = {
     valid: overviewSections,
-    violation: ['violation', ...violated, ...details.slice(0, 2), ...logs, ...details.slice(2)],
+    violation: [
+      'cause',
+      'steps',
+      'violation',
+      ...violated,
+      ...details.slice(0, 2),
+      ...logs,
+      ...details.slice(2),
+    ],
     unknown: [...diagnosisSections, ...logs],
     'harness-failure': ['harness', ...overviewSections],
     interrupted: overviewSections,

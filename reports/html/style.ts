@@ -50,6 +50,11 @@ section:has(>.part){padding:0;margin-bottom:8px;border-radius:10px}
 .part[open]{padding-bottom:18px}
 section li{margin:4px 0;overflow-wrap:anywhere}
 .lead{font-size:17px;overflow-wrap:anywhere}
+.moment{margin:12px 0 0;padding-left:14px;border-left:3px solid var(--bad)}
+.moment p{margin:0}
+.frames{color:var(--muted);font-size:14px}
+section .frames li{margin:2px 0}
+.frames strong,.frames code{color:var(--text)}
 .quiet{color:var(--muted);font-size:13.5px;max-width:100ch;text-wrap:pretty}
 .folded>details{border-top:1px solid var(--border);margin:0;padding:6px 0}
 .folded>details>summary{color:var(--text);font-size:15px}

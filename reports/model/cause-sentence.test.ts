@@ -4,7 +4,7 @@ import { History, type NewOp } from '../../checkers/history/history.ts';
 import type { Json } from '../../checkers/json.ts';
 import { faultBands } from '../../harness/run/nemesis/registry.ts';
 import { runOf } from '../testdata/synthetic-run.ts';
-import { causeSentence } from './cause-sentence.ts';
+import { causeSentence, faultsSentence } from './cause-sentence.ts';
 
 const ms = 1_000_000;
 
@@ -143,4 +143,23 @@ it('names the writes whose values were read, if only reads contradict each other
   expect(causeSentence(runOf(history), found as unknown as Counterexample)).toBe(
     'write at n1, write at n2, read at n3: reads contradict each other',
   );
+});
+
+it.each([
+  [{ unfinished: true }, 0, 'begin membership (shrink): n1 crashed'],
+  [{}, 40 * ms, 'begin membership (shrink): n1 crashed'],
+  [{}, 0, 'without any fault: n1 crashed'],
+])('a skipped call is part of the cause if it had begun: %j, %i ns', (evidence, took, expected) => {
+  const history = History.of([
+    { process: 'nemesis', time: ms, type: 'invoke', f: 'shrink' },
+    {
+      process: 'nemesis',
+      time: ms + took,
+      type: 'info',
+      f: 'shrink',
+      value: { status: 'skipped', evidence },
+    },
+  ]);
+  const run = runOf(history, { plan: { faults: faultBands(['membership']) } });
+  expect(faultsSentence(run, Infinity, 'n1 crashed')).toBe(expected);
 });

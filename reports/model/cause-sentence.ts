@@ -8,6 +8,7 @@ import {
   type FaultSpan,
   faultCalls,
   faultSpans,
+  hadBegun,
   phases,
 } from '../../checkers/faults/fault-spans.ts';
 import type { History } from '../../checkers/history/history.ts';
@@ -105,7 +106,33 @@ function faultSteps(
     return [injected, ...heals.filter(({ at }) => at < until)];
   });
   const omitted = all.length - spans.length;
-  return omitted === 0 ? steps : [{ at: all[0]?.from ?? 0, text: `${omitted} other faults` }, ...steps];
+  const others = omitted === 0 ? [] : [{ at: all[0]?.from ?? 0, text: `${omitted} other faults` }];
+  return [...others, ...steps, ...unconfirmedSteps(run, calls, since, until)];
+}
+
+/** The injections that began and were never confirmed, often because the violation itself ended the run. */
+function unconfirmedSteps(
+  { history, plan }: TestRun,
+  calls: readonly FaultCall[],
+  since: number,
+  until: number,
+): readonly Step[] {
+  return calls
+    .filter(
+      (call) =>
+        hadBegun(history, call) &&
+        history.time(call.index) <= until &&
+        history.time(call.completion) >= since,
+    )
+    .flatMap(({ f, index }) => {
+      const band = plan.faults.find(({ from }) => from.includes(f));
+      if (band === undefined) return [];
+      return {
+        at: history.time(index),
+        text: safeLine(`begin ${band.name}${f.includes(band.name) ? '' : ` (${f})`}`),
+      };
+    })
+    .slice(-maxFaults);
 }
 
 /** By the invocation of a heal, the nodes that it restored. Another fault's heal may restart or resume a node before its own does. */

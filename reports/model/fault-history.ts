@@ -17,6 +17,7 @@ import type { FaultBand } from '../../harness/run/nemesis/nemesis.ts';
 import { wordsOf } from '../text/evidence-text.ts';
 import { safeLine, shortened } from '../text/safe-text.ts';
 import { momentText } from '../text/time-text.ts';
+import { struckSpans } from './struck-spans.ts';
 
 export type FaultStatus = 'applied' | 'skipped' | 'failed' | 'unknown';
 
@@ -197,7 +198,7 @@ function withStage(
 export function shadedSpans(history: History, bands: readonly FaultBand[]): readonly ShadedSpan[] {
   const last = new Map<string, number>();
   const shaded: ShadedSpan[] = [];
-  for (const { fault, from, to, endIndex, outcome } of faultSpans(history, bands)) {
+  for (const { fault, from, to, endIndex, outcome } of struckSpans(history, bands)) {
     const descriptions = describeTargets(outcome);
     const targets = targetNames(outcome);
     const isHealed = endIndex !== undefined;

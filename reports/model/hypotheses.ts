@@ -10,11 +10,15 @@ import { isImported } from './run-facts.ts';
 
 /** One sentence for each cause, the most likely first. */
 export function hypotheses(run: TestRun, counterexample: Counterexample, states: NodeStates): string[] {
+  // What `why` has observed needs no guesses beside it.
+  if ((run.watched?.explanation?.highlights.length ?? 0) > 0) return [];
   // A record that a consumer missed may still be in the log, and so may an event that a watch missed.
   const isWatch =
     run.plan.model === 'kv' && ['watch', 'poll'].includes(run.history.f(counterexample.culprit));
   if (isWatch || (counterexample.shape === 'lost-element' && counterexample.mayBeLost === true))
     return noFault(run, counterexample);
+  if (run.plan.nodes.length === 1 && !isImported(run))
+    return [...causesOnSingleNode(run, counterexample), ...noFault(run, counterexample)];
   const specific = [
     ...missingWriteBack(run, counterexample),
     ...causesOnNodes(counterexample, states, run.plan.reads),
@@ -23,6 +27,28 @@ export function hypotheses(run: TestRun, counterexample: Counterexample, states:
     ...(specific.length > 0 ? specific : commonCauses(counterexample, run)),
     ...noFault(run, counterexample),
   ];
+}
+
+/** The shapes whose typical causes assume replicas or a leader. */
+const replicationShapes: readonly ViolationShape[] = [
+  'stale-read',
+  'lost-write',
+  'reads-backwards',
+  'double-cas',
+  'taken-twice',
+  'out-of-order',
+  'lost-element',
+  'reads-disagree',
+  'two-holders',
+  'token-went-back',
+];
+
+function causesOnSingleNode(run: TestRun, counterexample: Counterexample): readonly string[] {
+  const { shape } = counterexample;
+  const isMissing = lostShapes.includes(shape) || staleShapes.includes(shape);
+  if (isMissing && mayHave('restart', run, counterexample))
+    return ['The write was acknowledged before it was on disk, or it was not recovered after the restart.'];
+  return replicationShapes.includes(shape) ? [] : commonCauses(counterexample, run);
 }
 
 function noFault(run: TestRun, counterexample: Counterexample): string[] {

@@ -6,7 +6,7 @@ import type { RerunSample, Reruns } from '../../harness/run/observers/point-of-n
 import { momentText } from '../text/time-text.ts';
 
 /** Fewer reruns than this say too little to be an end of the window. */
-const minRuns = 4;
+export const minRuns = 4;
 /** A window is sharp if it is shorter than this, or than this share of the time up to the violation. */
 const sharpMs = 250;
 const sharpShare = 0.1;
@@ -60,7 +60,7 @@ export interface RiseWindow {
 }
 
 /** Undefined if no time was sampled often enough. */
-export function riseWindow({ samples, provenMs }: Reruns): RiseWindow | undefined {
+export function riseWindow({ samples, provenMs, confirmation }: Reruns): RiseWindow | undefined {
   const isConfirmed = ({ runs }: RerunSample): boolean => runs >= minRuns;
   const { before, after } = splitSamples(samples);
   const low = before.filter(isConfirmed).findLast(isUnlikely);
@@ -71,8 +71,15 @@ export function riseWindow({ samples, provenMs }: Reruns): RiseWindow | undefine
   const isSharp =
     low !== undefined &&
     rateOf(to) - rateOf(low) >= minRise &&
-    toMs - low.atMs <= Math.max(sharpMs, sharpShare * provenMs);
+    toMs - low.atMs <= Math.max(sharpMs, sharpShare * provenMs) &&
+    (confirmation === undefined || confirms(confirmation, to !== undefined));
   return { from, ...(to && { to }), toMs, isSharp };
+}
+
+/** The search picks the samples that look most like a step, so only fresh ones can show that it is one. */
+function confirms([from, to]: readonly RerunSample[], hasEnd: boolean): boolean {
+  const isComplete = (from?.runs ?? 0) >= minRuns && (!hasEnd || (to?.runs ?? 0) >= minRuns);
+  return isComplete && rateOf(to) - rateOf(from) >= minRise;
 }
 
 /** Without a sample, the time is that of the violation. */
@@ -113,7 +120,10 @@ function windowText(reruns: Reruns): string {
   const headline = isSharp
     ? `The point of no return is between ${timeText(from.atMs)} and ${timeText(toMs)}`
     : 'The reruns show no sharp point of no return';
-  return `${headline}. ${first}; ${second}.`;
+  const fresh = (reruns.confirmation ?? [])
+    .map(({ failures, runs }) => `${failures} of ${runs}`)
+    .join(' and ');
+  return `${headline}. ${first}; ${second}.${fresh === '' ? '' : ` In fresh reruns from there, ${fresh} fail.`}`;
 }
 
 function timeText(ms: number): string {

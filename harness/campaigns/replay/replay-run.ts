@@ -4,6 +4,7 @@ import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { singleLine } from '../../../reports/text/safe-text.ts';
 import { writeReports } from '../../check/write-reports.ts';
+import { UsageError } from '../../core/errors.ts';
 import { linuxSimulator } from '../../environments/simulator/provider.ts';
 import { readSimulatedTest } from '../../plan/config/test-of-run.ts';
 import { planConfig } from '../../plan/plan-config.ts';
@@ -15,11 +16,20 @@ import { trustedConfig } from './trusted-config.ts';
 
 /**
  * Resolves with the exit code of the repeated run, or with a failure code if the recordings differ. Throws UsageError for a
- * run that cannot be repeated. `system` is the user's copy of the run's adapter.
+ * run that cannot be repeated. `system` is the user's copy of the run's adapter, and `debug` the moment to stop at.
  */
-export async function replayRun(directory: string, out: string, system?: string): Promise<number> {
+export async function replayRun(
+  directory: string,
+  out: string,
+  system?: string,
+  debug?: string,
+): Promise<number> {
   const config = await trustedConfig(directory, await readSimulatedTest(directory), system);
   const { plan } = await planConfig({ ...config, out });
+  if (debug !== undefined) {
+    if (plan.environment !== linuxSimulator) throw cannotDebug(directory);
+    return (await import('./debug-run.ts')).debugRun({ recorded: directory, plan, wanted: debug, out });
+  }
   if (plan.environment === linuxSimulator)
     return (await import('../simulation/replay-store.ts')).replayStore(directory, plan);
   const saved = await readSavedRun(directory);
@@ -47,6 +57,12 @@ export async function replayRun(directory: string, out: string, system?: string)
   const code = exitCodeOf(run.verdict.conclusion);
   if (isSame) return code;
   return worstExitCode([code, isOlder ? exitCodes.unknown : exitCodes.harnessFailure]);
+}
+
+export function cannotDebug(path: string): UsageError {
+  return new UsageError(
+    `--debug: ${path} ran the built-in register, whose simulated nodes are not processes; remove --debug`,
+  );
 }
 
 /** The first line that a node of the built-in register logged in versions without Raft events. */

@@ -1,5 +1,4 @@
-// Selects the messages between simulated nodes that relate to operations: those sent while one was open, other than
-// background traffic.
+// Reads the messages between simulated nodes from a run's saved system calls.
 
 export interface Message {
   /** Nanoseconds since the start of the run. */
@@ -11,31 +10,7 @@ export interface Message {
   readonly text?: string;
 }
 
-export interface OpenTime {
-  readonly from: number;
-  readonly to: number;
-}
-
-/** A message that was also sent at this many other times is considered background traffic. */
-const commonCount = 3;
-
-/** `calls`: the saved lines; `beganMs`: the start of the run in their time. */
-export async function messagesDuring(
-  calls: AsyncIterable<string>,
-  nodes: readonly string[],
-  beganMs: number,
-  open: readonly OpenTime[],
-): Promise<readonly Message[]> {
-  const elsewhere = new Map<string, number>();
-  const found: Message[] = [];
-  for await (const message of messagesIn(calls, nodes, beganMs)) {
-    if (open.some((time) => message.at >= time.from && message.at <= time.to)) found.push(message);
-    else elsewhere.set(kindOf(message), (elsewhere.get(kindOf(message)) ?? 0) + 1);
-  }
-  return found.filter((message) => (elsewhere.get(kindOf(message)) ?? 0) < commonCount);
-}
-
-/** All messages between the nodes, in order. */
+/** In order. `calls`: the saved lines; `beganMs`: the start of the run in their time. */
 export async function* messagesIn(
   calls: AsyncIterable<string>,
   nodes: readonly string[],
@@ -60,10 +35,6 @@ export async function* messagesIn(
       last = { at: (Number(ms) - beganMs) * 1e6, from, to, bytes: Number(bytes) };
   }
   if (last !== undefined) yield last;
-}
-
-function kindOf({ from, to, bytes }: Message): string {
-  return `${from} ${to} ${bytes}`;
 }
 
 /** `text` has `\\n` for line breaks. */

@@ -42,3 +42,7 @@ export function savedCalls(directory: string): AsyncIterable<string> {
   const saved = join(directory, fileName);
   return existsSync(saved) ? linesOf(createReadStream(saved).pipe(createGunzip())) : Readable.from([]);
 }
+
+export function hasSavedCalls(directory: string): boolean {
+  return existsSync(join(directory, fileName));
+}

@@ -36,7 +36,7 @@ import { unsupportedCallsNote, withUnsupportedCalls } from './unsupported-calls.
 export interface StoreSimulation
   extends Pick<
     Simulation,
-    'directory' | 'trace' | 'signal' | 'onLine' | 'onSpawn' | 'isWarm' | 'recordsCoverage'
+    'directory' | 'trace' | 'inspection' | 'signal' | 'onLine' | 'onSpawn' | 'isWarm' | 'recordsCoverage'
   > {
   readonly plan: Pick<PlanSummary, 'name' | 'seed' | 'config'>;
   /** Root of the run directories. */
@@ -79,6 +79,7 @@ export async function simulateStore(simulation: StoreSimulation): Promise<Record
     files,
     images,
     ...(trace !== undefined && { trace }),
+    ...(simulation.inspection !== undefined && { inspection: simulation.inspection }),
     ...(onSpawn && { onSpawn }),
     ...(simulation.isWarm && { isWarm: true }),
     ...(simulation.recordsCoverage && { recordsCoverage: true }),

@@ -1,54 +1,78 @@
-// Writes the cause into the run directory that shows it: a note in its reports, and the file that `faultline keep` copies.
+// Writes the cause into the run directory that shows it: its explanation for the reports, and the file that `faultline keep` copies.
 
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { plural } from '../../../checkers/plural.ts';
 import { writeReports } from '../../check/write-reports.ts';
+import { readSimulationFacts } from '../../environments/simulator/launch.ts';
 import type { SavedConfig } from '../../plan/config/saved-config.ts';
 import { findingText, type KeptFinding } from '../../plan/faults/saved-finding.ts';
 import type { TestRun } from '../../run/finished-run.ts';
+import {
+  type Evidence,
+  type Explanation,
+  explanationFile,
+  noEvidence,
+} from '../../run/observers/explanation.ts';
 import { openRunDirectory } from '../../run/run-directory/run-directory.ts';
 import { changeRun } from '../simulation/simulate-store.ts';
+import { collectEvidence } from './evidence/collect-evidence.ts';
+import { type RunViolation, violationsIn } from './exact/violation.ts';
 import type { Cause } from './find-cause.ts';
 import { findingOfRun, violationSentence } from './finding-of-run.ts';
-import { savedMessages } from './messages-of-run.ts';
+import { Inspector, savedPlanFromHere } from './inspection/inspector.ts';
 import { readCheckedRun } from './read-checked-run.ts';
-import { traceRun } from './trace-run.ts';
 
 export const causeFile = 'cause.json';
 
-export interface SavedCause {
-  /** The violation, and how often it was reproduced. */
+/** The smallest run that shows a violation. */
+export interface Answer {
+  readonly directory: string;
+  readonly run: TestRun;
+  readonly violation: RunViolation | undefined;
+  /** The steps that reproduce the violation. */
   readonly sentence: string;
-  /** The messages between the nodes, one line each. Only simulated runs have them. */
-  readonly messages: readonly string[];
 }
 
 /** `config`: the test with the workload's clients, without its faults and seed. */
-export async function saveCause(cause: Cause, config: SavedConfig, signal: AbortSignal): Promise<SavedCause> {
+export async function saveCause(cause: Cause, config: SavedConfig): Promise<Answer> {
   const { shown, times, tries, workloadVariant } = cause;
   const run = await readCheckedRun(shown.directory);
-  const [found] = run.result.counterexamples ?? [];
-  const isTraced = found !== undefined && (await traceRun(shown.directory, signal));
-  const messages = isTraced ? await savedMessages(shown.directory, run, found) : [];
   const what = violationSentence(run, true);
-  const saved = { sentence: tries === 0 ? what : `${what} in ${times} of ${plural(tries, 'run')}`, messages };
-  await writeCause(shown.directory, run, saved, findingOfRun(run, workloadVariant.recording, config, true));
-  return saved;
+  const sentence = tries === 0 ? what : `${what} in ${times} of ${plural(tries, 'run')}`;
+  const answer = { directory: shown.directory, run, violation: violationsIn(run)[0], sentence };
+  await saveAnswer(answer, findingOfRun(run, workloadVariant.recording, config, true));
+  return answer;
 }
 
-export async function writeCause(
-  directory: string,
-  run: TestRun,
-  { sentence, messages }: SavedCause,
-  finding: KeptFinding,
-): Promise<void> {
-  const notes = [
-    ...(run.notes ?? []),
-    sentence,
-    ...(messages.length === 0 ? [] : [`Messages between the nodes during that time: ${messages.join('; ')}`]),
-  ];
-  changeRun(directory, () => ({ notes }));
-  await writeReports({ ...run, notes }, openRunDirectory(directory), () => {});
-  await writeFile(join(directory, causeFile), findingText(finding));
+export async function saveAnswer(answer: Answer, finding: KeptFinding): Promise<void> {
+  changeRun(answer.directory, () => ({ notes: notesOf(answer) }));
+  await writeFile(join(answer.directory, causeFile), findingText(finding));
+  await saveExplanation(answer, noEvidence);
+}
+
+/** Only simulated stores have evidence. */
+export async function addEvidence(answer: Answer, signal: AbortSignal): Promise<Evidence> {
+  const { directory, run, violation } = answer;
+  if (violation === undefined || (await readSimulationFacts(directory)) === undefined) return noEvidence;
+  await using inspector = new Inspector({ directory, plan: await savedPlanFromHere(directory), signal });
+  const evidence = await collectEvidence(run, violation, inspector);
+  await saveExplanation(answer, evidence);
+  return evidence;
+}
+
+async function saveExplanation(answer: Answer, evidence: Evidence): Promise<void> {
+  const { directory, sentence } = answer;
+  const explanation: Explanation = { format: 1, sentence, directory, ...evidence };
+  await writeFile(join(directory, explanationFile), `${JSON.stringify(explanation)}\n`);
+  await writeReportsOf(answer);
+}
+
+export async function writeReportsOf(answer: Answer): Promise<void> {
+  await writeReports({ ...answer.run, notes: notesOf(answer) }, openRunDirectory(answer.directory), () => {});
+}
+
+/** The cause is a note too, for the reports that have no place of their own for it. */
+function notesOf({ run, sentence }: Answer): readonly string[] {
+  return [...(run.notes ?? []), sentence];
 }

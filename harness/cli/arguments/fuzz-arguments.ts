@@ -35,6 +35,10 @@ export const replaySyntax = {
   flags: {
     out: testOptions.out,
     system: { ...text('your copy of the adapter, for a run from elsewhere'), placeholder: 'FILE' },
+    debug: {
+      ...text('open a node in gdb or Delve at NODE@TIME, op:NUMBER or violation'),
+      placeholder: 'MOMENT',
+    },
   },
 };
 

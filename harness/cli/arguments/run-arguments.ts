@@ -41,6 +41,7 @@ export const whySyntax = {
     out,
     'time-budget': text('time limit; the smallest reproduction found by then is reported', '10m'),
     repeat: number('in real time: runs of the final reproduction, to measure how often it fails', 5),
+    bisect: toggle('in simulated time: also search for the moment from which the violation is certain'),
     system,
     yes: testOptions.yes,
   },

@@ -1,5 +1,6 @@
 // Runs the compiled tool as a child process in a temporary directory, for end-to-end tests of the command line.
 
+import { existsSync } from 'node:fs';
 import { mkdtemp, readdir, readFile, readlink, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -33,6 +34,14 @@ function startTool(cwd: string, argv: readonly string[], env: Readonly<Record<st
     // A run that was asked to end may need longer on a busy machine.
     forceKillAfterDelay: false,
   });
+}
+
+/** In CI a missing program is an error, not a reason to skip. */
+export function isInstalled(program: string): boolean {
+  const isFound = (process.env['PATH'] ?? '')
+    .split(':')
+    .some((directory) => existsSync(join(directory, program)));
+  return isFound || process.env['CI'] !== undefined;
 }
 
 type Ended = Awaited<ReturnType<typeof startTool>>;

@@ -21,7 +21,7 @@ it('a violation is explained, saved, and rerun by the gate until it is fixed', {
   const found = await place.start(...test, '--nemesis', 'partition', '--time-limit', '10s');
   expect(found.exitCode).toBe(exitCodes.violation);
 
-  const why = await place.start('why');
+  const why = await place.start('why', '--bisect');
   const sentence = /^cut (n\d) from n\d and n\d while \1 leads, .*read at \1: a stale read$/m;
   expect(why.stdout).toMatch(sentence);
   expect(why.exitCode).toBe(exitCodes.violation);

@@ -6,26 +6,28 @@ import { expect, it } from 'vitest';
 import { type Page, readPages, sessionsOf } from '../../documents.fixture.ts';
 import { isSupported } from '../../environments/simulator/simulator-binary.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
-import { workplace } from './compiled-tool.fixture.ts';
+import { isInstalled, workplace } from './compiled-tool.fixture.ts';
 
 const page = readPages().find(({ path }) => path === 'docs/tutorial.md') as Page;
-if (!isSupported(process)) process.stderr.write('skipped: the tutorial needs Linux on x86-64\n');
+const canRun = isSupported(process) && isInstalled('go');
+if (!canRun) process.stderr.write('skipped: the tutorial needs Linux on x86-64, and Go\n');
 
 /** For each command of the page: its exit code, and flags that make it run fewer tests unless FAULTLINE_LONG is set. */
 const steps = [
   [exitCodes.violation, '--until-failure --jobs 1'],
   [exitCodes.violation, '--repeat 1'],
-  [exitCodes.valid, '--tries 1'],
+  [exitCodes.valid, '--tries 3'],
   [exitCodes.valid, '--fuzz 1s --min-trials 1 --jobs 1'],
   [exitCodes.valid, ''],
 ] as const;
 
-/** The first words of the lines that carry a result. The rest varies with the Node.js version that runs the store. */
+/** The first words of the lines that carry a result. The rest varies with the version of Go. */
 const landmarks = (output: string): readonly string[] =>
-  output.match(/^(?:(?:IN)?VALID:|Finding|Report:|Keep:|Kept as \S+|lost-write: \w+ \w+|Written: \S+)/gm) ??
-  [];
+  output.match(
+    /^(?:(?:IN)?VALID:|Finding|Report:|Keep:|Kept as \S+|lost-write: \w+ \w+|Written: \S+|A power loss dropped| +in main\.serve at \S+)/gm,
+  ) ?? [];
 
-it.skipIf(!isSupported(process))('leads from a red gate to a green one', { timeout: 1_800_000 }, async () => {
+it.skipIf(!canRun)('leads from a red gate to a green one', { timeout: 1_800_000 }, async () => {
   await using place = await workplace();
   const sessions = sessionsOf(page);
   expect(sessions).toHaveLength(steps.length);
@@ -34,7 +36,7 @@ it.skipIf(!isSupported(process))('leads from a red gate to a green one', { timeo
   for (const { file, language, text } of page.blocks) {
     if (file !== undefined) await writeFile(join(place.path, file), text);
     if (language === 'diff') {
-      const server = join(place.path, 'server.mjs');
+      const server = join(place.path, 'server.go');
       const [before, after] = [text.replaceAll(/^\+.*\n|^ /gm, ''), text.replaceAll(/^[+ ]/gm, '')];
       await writeFile(
         server,

@@ -27,9 +27,10 @@ function howOf({ code, signal }: Exit): string {
 
 const logPrefix =
   /^(?:\d+:[A-Z] \d+ \w+ \d{4} [\d:.]+ [#*.-] |\[?\d{4}[-/]\d\d[-/]\d\d[T ][\d:.,]+(?:Z| ?[+-][\d:]{4,5}| UTC)?\]? +|[IWEF]\d{4} [\d:.]+ +\d+ )/;
-const fatal = /\b(?:FATAL|CRITICAL|EMERG)\b|\bfatal(?: error)?:|"(?:fatal|panic)"|level=(?:fatal|panic)/;
+const fatal =
+  /\b(?:FATAL|CRITICAL|EMERG)\b|\bfatal(?: error)?:|"(?:fatal|panic)"|level=(?:fatal|panic)|\[(?:fatal|crit(?:ical)?|emerg)\]|\b[Uu]nrecoverable\b|\b[Aa]borting\b/;
 const routine =
-  /\b(?:INFO|DEBUG|TRACE|LOG|DETAIL|HINT)\b|\bExiting JVM\b|\b(?:exiting|shut(?:ting)? down|bye)\W*$/;
+  /\b(?:INFO|DEBUG|TRACE|LOG|DETAIL|HINT)\b|(?:\[|level=|"level":")(?:info|debug|trace|notice)\b|\bExiting JVM\b|\b(?:exiting|shut(?:ting)? down|bye)\W*$/;
 
 function explain({ code, signal, lastWords }: Exit): { reason?: string; lastLine?: string } {
   const report = findCrashReport(lastWords.split(/\r?\n/));

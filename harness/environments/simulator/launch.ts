@@ -35,6 +35,8 @@ export interface Simulation {
   readonly images?: readonly UnpackedImage[];
   /** The file for a trace of every system call. */
   readonly trace?: string;
+  /** The directory of an inspection, with its requests; see native/inspection/inspection.h. Not for warm runs. */
+  readonly inspection?: string;
   /** Reuses the controller of an earlier run where possible. Call `stopWarmSimulators` after the last run. */
   readonly isWarm?: boolean;
   /** Records which functions the nodes enter. That does not change the run. */

@@ -16,15 +16,20 @@ type Loss =
 
 const maxDescriptions = 30;
 
+export function parseLosses(answer: string): readonly Loss[] {
+  // The last line is empty, or cut off if the answer was very long.
+  return answer
+    .split('\n')
+    .slice(0, -1)
+    .map((line) => JSON.parse(line) as Loss);
+}
+
 /** One description for each file and each directory change. `shown` rewrites their paths. */
 export function describeLosses(answer: string, shown: (path: string) => string): readonly string[] {
-  // The last line is empty, or cut off if the answer was very long.
-  const lines = answer.split('\n').slice(0, -1);
-  const described = lines
-    .slice(0, maxDescriptions)
-    .map((line) => describeLoss(JSON.parse(line) as Loss, shown));
-  return lines.length > maxDescriptions
-    ? [...described, `and ${lines.length - maxDescriptions} more`]
+  const losses = parseLosses(answer);
+  const described = losses.slice(0, maxDescriptions).map((loss) => describeLoss(loss, shown));
+  return losses.length > maxDescriptions
+    ? [...described, `and ${losses.length - maxDescriptions} more`]
     : described;
 }
 

@@ -20,6 +20,7 @@ export interface RunRequest {
   /** The file for the simulator's summary. */
   readonly summary: string;
   readonly trace?: string;
+  readonly inspection?: string;
   readonly words: readonly string[];
   readonly signal: AbortSignal;
   readonly onLine: (text: string) => void;
@@ -39,6 +40,7 @@ export async function runCold(
   const { seed, out, summary, trace, words, signal, onLine, onSpawn } = request;
   const flags = ['--seed', String(seed), '--out', out, '--summary', summary];
   if (trace !== undefined) flags.push('--trace', trace);
+  if (request.inspection !== undefined) flags.push('--inspect', request.inspection);
   const child = execa(file, [...flags, ...args, ...words], {
     env,
     extendEnv: false,

@@ -47,7 +47,7 @@ export interface RecordedCall {
   readonly value?: Json;
 }
 
-/** The calls that had an effect, on the nodes that were chosen. */
+/** The calls that had an effect or were cut short, on the nodes that were chosen. */
 export function faultRecording(plan: PlanSummary, history: History): FaultRecording {
   const calls: RecordedCall[] = [];
   let isMain = false;
@@ -64,7 +64,7 @@ export function faultRecording(plan: PlanSummary, history: History): FaultRecord
       if (isMain) start = time;
     } else if (isMain && f !== 'phase') {
       const { status, evidence } = value as { status?: string; evidence?: Readonly<Record<string, Json>> };
-      if (status === 'skipped') continue;
+      if (status === 'skipped' && evidence?.['unfinished'] !== true) continue;
       const targets = evidence?.['grudge'] ?? evidence?.['between'] ?? evidence?.['targets'];
       const program = evidence?.['program'];
       const chosen = targets === undefined || program === undefined ? targets : { targets, program };

@@ -75,13 +75,13 @@ export function assertionChecker(assertions: readonly Assertion[], allow: readon
     async check() {
       const allowed = allow
         .filter((kind) => kind.startsWith(assertionPrefix))
-        .map((kind) => nameOf(kind.slice(assertionPrefix.length)));
+        .map((kind) => assertionName(kind.slice(assertionPrefix.length)));
       const failed = assertions.flatMap(({ kind, message, location, example }) => {
         if (example === undefined) return [];
         const what = kind === 'always' ? 'failed the assertion' : 'reached the unreachable assertion';
         const where = location === undefined ? '' : ` (${location})`;
         const sentence = `${example.node} ${what} "${message}"${where}${example.details && `: ${example.details}`}`;
-        return [{ name: nameOf(message), sentence }];
+        return [{ name: assertionName(message), sentence }];
       });
       const violations = distinctViolations(failed.filter(({ name }) => !allowed.includes(name)));
       if (violations.length === 0)
@@ -102,7 +102,7 @@ export function assertionChecker(assertions: readonly Assertion[], allow: readon
 }
 
 /** Hyphens replace spaces and commas, so that the name can be part of a list on the command line. */
-function nameOf(message: string): string {
+export function assertionName(message: string): string {
   return assertionPrefix + message.trim().replace(/[\s,]+/g, '-');
 }
 

@@ -143,7 +143,11 @@ export function faultCompletion(end: AttemptEnd<FaultOutcome>): Completion {
 /** The run ended while the fault was being injected. All faults are healed next, so this is not a harness failure. */
 export const faultCutShort: Completion = {
   type: 'info',
-  value: { status: 'skipped', reason: 'the run ended while the fault was being injected', evidence: {} },
+  value: {
+    status: 'skipped',
+    reason: 'the run ended while the fault was being injected',
+    evidence: { unfinished: true },
+  },
 };
 
 function faultOutcome(end: AttemptEnd<FaultOutcome>): FaultOutcome {

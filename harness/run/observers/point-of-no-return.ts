@@ -21,6 +21,8 @@ export interface Reruns {
   readonly provenMs: number;
   /** Set if the faults suffice: the reruns from the start that showed this. The samples then lack the faults after their time. */
   readonly withAllFaults?: RerunSample;
+  /** Further reruns at the ends of a window that looked sharp, which had no part in choosing it. Absent in files of earlier versions. */
+  readonly confirmation?: readonly RerunSample[];
 }
 
 export interface NodeEvent {
@@ -53,6 +55,7 @@ const fileSchema = v.pipe(
     samples: v.array(sampleSchema),
     provenMs: time,
     withAllFaults: v.exactOptional(sampleSchema),
+    confirmation: v.exactOptional(v.array(sampleSchema)),
     isTraced: v.boolean(),
     events: v.array(
       v.object({

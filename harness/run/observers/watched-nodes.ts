@@ -1,6 +1,7 @@
 // Observations of nodes besides the history, for reports and never for a verdict. Old runs may lack all of it.
 
 import type { StatusSample } from '../status/status-file.ts';
+import type { Explanation } from './explanation.ts';
 import type { PointOfNoReturn } from './point-of-no-return.ts';
 import type { LeaderLine } from './watch-leaders.ts';
 
@@ -14,6 +15,7 @@ export interface WatchedNodes {
   readonly messages?: readonly SeenMessage[];
   readonly marks?: readonly NodeMark[];
   /** Only in a run that `faultline why` has minimized. */
+  readonly explanation?: Explanation;
   readonly pointOfNoReturn?: PointOfNoReturn;
 }
 

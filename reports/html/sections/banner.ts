@@ -30,7 +30,7 @@ export function banner(view: RunView): Html {
 ${verdictHeading(verdict.conclusion, shownSentence(verdict.sentence))}
 ${consistency === undefined ? undefined : html`<p>${prose(consistency.summary)} <a href="#consistency">Details</a>${oldestRead(view)}</p>`}
 ${guarded(() => warnings(view))}
-${guarded(() => totals(view))}
+${view.run.watched?.explanation === undefined ? guarded(() => totals(view)) : undefined}
 </header>`;
 }
 
@@ -87,7 +87,9 @@ function warnings({ run, actions, facts }: RunView): Html | undefined {
       html`<strong>Partial history</strong>: it ends before the planned end of the run. The verdict covers only what was recorded.`,
     problems.length > 0 &&
       html`<strong>${plural(problems.length, 'harness problem')}</strong>: see <a href="#harness">Harness</a>.`,
-    ...notes.map((note) => html`<strong>Note</strong>: ${prose(asSentence(shortened(note, 1_000)))}`),
+    ...notes
+      .filter((note) => note !== run.watched?.explanation?.sentence)
+      .map((note) => html`<strong>Note</strong>: ${prose(asSentence(shortened(note, 1_000)))}`),
   ].flatMap((line) => (line ? html`<li>${line}</li>` : []));
   return lines.length === 0 ? undefined : html`<ul class="warnings">${lines}</ul>`;
 }

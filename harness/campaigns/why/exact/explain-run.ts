@@ -1,12 +1,9 @@
-// `faultline why` for a deterministic run: replays it, minimizes it, finds its point of no return, and saves the result.
+// `faultline why` for a deterministic run: cuts it at its violation, minimizes it, and saves the result.
 
-import { writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
 import { faultSpans } from '../../../../checkers/faults/fault-spans.ts';
 import { plural } from '../../../../checkers/plural.ts';
 import { causeSentence, faultsSentence } from '../../../../reports/model/cause-sentence.ts';
-import { pointOfNoReturnText, shownPeriod } from '../../../../reports/model/point-of-no-return.ts';
-import { shortened, singleLine } from '../../../../reports/text/safe-text.ts';
+import { singleLine } from '../../../../reports/text/safe-text.ts';
 import { momentText } from '../../../../reports/text/time-text.ts';
 import { defined } from '../../../core/defined.ts';
 import { rememberStart } from '../../../core/started-here.ts';
@@ -15,101 +12,79 @@ import { parseSavedConfig, type SavedConfig, withoutSchedule } from '../../../pl
 import { identityOf } from '../../../plan/config/test-of-run.ts';
 import type { KeptFinding } from '../../../plan/faults/saved-finding.ts';
 import type { TestRun } from '../../../run/finished-run.ts';
-import { pointOfNoReturnFile, type Reruns } from '../../../run/observers/point-of-no-return.ts';
 import { countInvocations } from '../../../run/run-state.ts';
 import type { TestPlan } from '../../../run/test-plan.ts';
-import { reproduces, type ViolationName } from '../../runner/attempt.ts';
-import { defaultJobs } from '../../runner/test-runner.ts';
+import type { ViolationName } from '../../runner/attempt.ts';
 import { faultsOfViolation, findingOfRun } from '../finding-of-run.ts';
-import { savedMessages } from '../messages-of-run.ts';
-import { writeCause } from '../save-cause.ts';
-import { traceRun } from '../trace-run.ts';
-import { type Failure, minimizeRun, type Stage } from './minimize-run.ts';
-import { type Rerun, Rerunner, type RerunnerOptions } from './rerunner.ts';
-import { sampleReruns } from './sample-reruns.ts';
-import { configOf, pinnedConfig, type Schedule, scheduleOf } from './schedule.ts';
+import { type Answer, saveAnswer } from '../save-cause.ts';
+import { earlyEnds, type Failure, minimizeRun, type Stage } from './minimize-run.ts';
+import { outcomeText, type Rerun, type Rerunner } from './rerunner.ts';
+import { configOf, cutAt, pinnedConfig, type Schedule, scheduleOf } from './schedule.ts';
 import { bystandersOf, firstOfKind, type RunViolation, violationsIn } from './violation.ts';
-import { windowEvents } from './window-events.ts';
 
-/** The CPU time, in trials, that may have been used when each stage ends. One more run saves the trace. */
-const maxTrials: Readonly<Record<Stage | 'window', number>> = { cut: 6, faults: 13, load: 17, window: 39 };
-/** Errors in a row after which no more reruns are sampled. */
-const maxErrors = 3;
+/** The CPU time, in trials, that may have been used when each stage ends. The evidence takes two more runs. */
+const maxTrials: Readonly<Record<Stage, number>> = { cut: 5, faults: 11, load: 14 };
 
-export interface ExplainOptions extends RerunnerOptions {
+export interface ExplainOptions {
   /** The run's test, with its seed. */
   readonly config: SavedConfig;
+  readonly plan: TestPlan;
+  readonly rerunner: Rerunner;
   readonly onStep: (text: string) => void;
 }
 
-export interface MinimalRun {
-  readonly directory: string;
-  readonly sentence: string;
-  /** Paragraphs on what was removed, at what cost, and on the point of no return. */
-  readonly details: readonly string[];
-  readonly messages: readonly string[];
-}
-
-export type Explanation =
-  | (MinimalRun & { readonly outcome: 'explained' })
-  /** The first rerun lacked the violation, or did not finish. */
-  | Exclude<Rerun, { outcome: 'violation' }>;
-
-interface FailingRun extends Failure {
+export interface FailingRun extends Failure {
   readonly directory: string;
   readonly run: TestRun;
   readonly violation: RunViolation;
 }
 
-export async function explainRun(original: TestRun, options: ExplainOptions): Promise<Explanation> {
-  const { config, plan, onStep } = options;
-  await using rerunner = new Rerunner(options);
-  const kind = violationsIn(original)[0] ?? {};
-  const replay = await rerunner.run(config);
-  if (replay.outcome !== 'violation') return replay;
-  const first = failureOf(replay, kind, scheduleOf(replay.run, config, plan));
-  if (first === undefined) return { outcome: 'no violation', directory: replay.directory };
-  onStep('the exact run: reproduced');
+export interface MinimalRun extends FailingRun, Pick<Answer, 'sentence'> {
+  readonly outcome: 'explained';
+  /** What was removed. */
+  readonly reduction: string;
+}
 
+/** The exact rerun lacked the violation, or did not finish. */
+type NotReproduced = Exclude<Rerun, { outcome: 'violation' }>;
+
+export async function explainRun(
+  original: TestRun,
+  options: ExplainOptions,
+): Promise<MinimalRun | NotReproduced> {
+  const { config, plan, rerunner, onStep } = options;
+  const [wanted] = violationsIn(original);
   const pinned = pinnedConfig(config, plan);
-  const { smallest, withFullLoad } = await minimizeRun(first, {
-    // Scripted operations have no schedule to vary.
-    hasBudget: (stage) => plan.script === undefined && rerunner.runsLeft(maxTrials[stage]) >= 1,
-    async attempt(schedule, step) {
-      const rerun = await rerunner.run(configOf(pinned, schedule));
-      const failure = failureOf(rerun, kind, schedule);
-      if (rerun.outcome !== 'canceled') onStep(`${step}: ${failure ? 'still fails' : outcomeText(rerun)}`);
-      return failure;
-    },
-  });
-  const sentence = sentenceOf(smallest);
-  onStep(`so far: ${sentence}`);
-  const reruns = await findPointOfNoReturn(smallest, pinned, rerunner, options);
+  const attempt = async (schedule: Schedule, step: string): Promise<FailingRun | undefined> => {
+    const rerun = await rerunner.run(configOf(pinned, schedule));
+    const failure = failureOf(rerun, wanted ?? {}, schedule);
+    if (rerun.outcome !== 'canceled') onStep(`${step}: ${failure ? 'still fails' : outcomeText(rerun)}`);
+    return failure;
+  };
+  // Scripted operations have no schedule to vary.
+  const canVary = plan.script === undefined;
+  const whole = scheduleOf(original, config, plan);
+  let first: FailingRun | undefined;
+  for (const endMs of canVary ? earlyEnds(whole, wanted?.atMs) : [])
+    first ??= await attempt(cutAt(whole, endMs), `cut at ${momentText(endMs * nanosPerMs, 2)}`);
+  if (first === undefined) {
+    const replay = await rerunner.run(config, { isKept: true });
+    if (replay.outcome !== 'violation') return replay;
+    first = failureOf(replay, wanted ?? {}, scheduleOf(replay.run, config, plan));
+    if (first === undefined) return { outcome: 'no violation', directory: replay.directory };
+    onStep('the exact run: reproduced');
+  }
+  const hasBudget = (stage: Stage): boolean => canVary && rerunner.runsLeft(maxTrials[stage]) >= 1;
+  const { smallest, withFullLoad } = await minimizeRun(first, { attempt, hasBudget });
   await rerunner.discardAllBut(smallest.directory);
-
-  const { directory, run, violation } = smallest;
-  rememberStart(['plan', identityOf(parseSavedConfig(run.plan.config))]);
-  const isTraced = await traceRun(directory, options.signal);
-  const period = shownPeriod(reruns);
-  const events =
-    period === undefined ? { events: [], omittedEvents: 0 } : await windowEvents(directory, run, period);
-  if (reruns.samples.length > 0)
-    await writeFile(
-      join(directory, pointOfNoReturnFile),
-      `${JSON.stringify({ format: 1, ...reruns, isTraced, ...events })}\n`,
-    );
-  const { counterexample } = violation;
-  const messages = counterexample === undefined ? [] : await savedMessages(directory, run, counterexample);
-  const finding = findingOf(withFullLoad.run, config, plan);
-  await writeCause(directory, run, { sentence, messages }, { ...finding, violation: sentence });
-  const runs = plural(rerunner.runs + Number(isTraced), 'rerun');
-  const cost = `${runs} took ${Math.round(rerunner.trials)} times the CPU time of the original`;
-  const details = [`${reductionText(first.run, run)}. ${cost}.`, pointOfNoReturnText(reruns)];
-  if (plan.environment.simulatesController && !isTraced && !options.signal.aborted)
-    details.push('A replay of the result differed from it, so this store is not fully deterministic.');
-  if (options.signal.aborted)
-    details.push('The search was stopped early, so this is the best result so far.');
-  return { outcome: 'explained', directory, sentence, details, messages };
+  rememberStart(['plan', identityOf(parseSavedConfig(smallest.run.plan.config))]);
+  const sentence = sentenceOf(smallest);
+  await saveAnswer(
+    { ...smallest, sentence },
+    { ...findingOf(withFullLoad.run, config, plan), violation: sentence },
+  );
+  const reduction = `${reductionText(original, smallest.run)} in ${plural(rerunner.runs, 'rerun')}.`;
+  return { outcome: 'explained', ...smallest, sentence, reduction };
 }
 
 /** The finding for `keep`, whose tries have other seeds. */
@@ -133,46 +108,12 @@ function failureOf(rerun: Rerun, kind: ViolationName, schedule: Schedule): Faili
   return { directory, run, violation, schedule, bystanders: bystandersOf(run, violation), ...times };
 }
 
-function outcomeText(rerun: Rerun): string {
-  if (rerun.outcome === 'error') return shortened(singleLine(rerun.reason), 160);
-  return rerun.outcome === 'violation' ? 'only another kind of violation' : 'no violation';
-}
-
 function sentenceOf({ run, violation: { counterexample, sentence, atMs = Infinity } }: FailingRun): string {
   return singleLine(
     counterexample === undefined
       ? faultsSentence(run, atMs * nanosPerMs, sentence)
       : causeSentence(run, counterexample, 0),
   );
-}
-
-function findPointOfNoReturn(
-  { schedule, run: { history }, violation, fromMs }: FailingRun,
-  pinned: SavedConfig,
-  rerunner: Rerunner,
-  { plan, onStep }: ExplainOptions,
-): Promise<Reruns> {
-  const culpritMs = violation.counterexample && history.time(violation.counterexample.culprit) / nanosPerMs;
-  let errors = 0;
-  return sampleReruns({
-    schedule,
-    provenMs: violation.atMs ?? history.time(history.length - 1) / nanosPerMs,
-    hintsMs: [fromMs, culpritMs].filter((ms) => ms !== undefined),
-    jobs: defaultJobs(plan.environment.name),
-    runsLeft: () => (errors >= maxErrors || plan.script ? 0 : rerunner.runsLeft(maxTrials.window)),
-    async fails(varied) {
-      const rerun = await rerunner.run(configOf(pinned, varied));
-      errors = rerun.outcome === 'error' ? errors + 1 : 0;
-      if (rerun.outcome === 'error') onStep(outcomeText(rerun));
-      if (rerun.outcome !== 'violation') return rerun.outcome === 'no violation' ? false : undefined;
-      await rerunner.discard(rerun.directory);
-      return violationsIn(rerun.run).some((found) => reproduces(violation, found));
-    },
-    onSample: ({ atMs, runs, failures }, omitsLaterFaults) =>
-      onStep(
-        `new seed${omitsLaterFaults ? ' and no new faults' : ''} from ${momentText(atMs * nanosPerMs)}: ${failures} of ${runs} fail`,
-      ),
-  });
 }
 
 /** `Reduced from 9 faults and 640 operations to 1 fault and 12 operations`. Names only what has decreased. */

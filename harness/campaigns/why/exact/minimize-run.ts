@@ -37,6 +37,16 @@ const minSavingMs = 250;
 /** Removing a fault changes the rest of the run, so one valid rerun does not show that the fault is needed. */
 const faultRounds = 3;
 
+/** Without a time, the first reruns cover these shares of the run. */
+const earlyShares = [1 / 8, 1 / 3];
+
+/** The times at which to cut a run before it is ever replayed in full, which may take the whole time budget. */
+export function earlyEnds({ endMs }: Schedule, violationMs: number | undefined): readonly number[] {
+  const ends =
+    violationMs === undefined ? earlyShares.map((share) => share * endMs) : [violationMs + slackMs];
+  return ends.filter((ms) => ms >= slackMs && ms < endMs);
+}
+
 export async function minimizeRun<F extends Failure>(
   original: F,
   options: MinimizeOptions<F>,

@@ -1,8 +1,10 @@
-// Runs variations of a deterministic test, and measures their cost in trials: multiples of the first run's CPU time.
+// Runs variations of a deterministic test, and measures their cost in trials: multiples of the CPU time of the longest one,
+// which is at most that of the original.
 
 import { existsSync } from 'node:fs';
 import { readdir, rm } from 'node:fs/promises';
 import { join, relative, sep } from 'node:path';
+import { shortened, singleLine } from '../../../../reports/text/safe-text.ts';
 import { EnvironmentError } from '../../../core/errors.ts';
 import { treeCpuMs } from '../../../core/process/cpu-time.ts';
 import type { SavedConfig } from '../../../plan/config/saved-config.ts';
@@ -48,34 +50,36 @@ export class Rerunner implements AsyncDisposable {
 
   /** The cost of all runs so far. */
   get trials(): number {
-    return this.#trialCost === undefined ? 0 : (costMs() - this.#startCost) / this.#trialCost;
+    const measured = this.#trialCost === undefined ? 0 : (costMs() - this.#startCost) / this.#trialCost;
+    return Math.max(measured, this.runs * minTrialsPerRun);
   }
 
   /** How many more runs fit into this total number of trials, and into the time budget. */
   runsLeft(maxTrials: number): number {
     const { signal, deadline } = this.#options;
     if (signal.aborted) return 0;
-    const spent = Math.max(this.trials, this.runs * minTrialsPerRun);
-    const byCpu = (maxTrials - spent) / Math.max(minTrialsPerRun, this.#recent.trials);
+    const byCpu = (maxTrials - this.trials) / Math.max(minTrialsPerRun, this.#recent.trials);
     // One run's time is left for the report.
     return Math.min(byCpu, (deadline - performance.now()) / this.#recent.ms - 1);
   }
 
-  async run(config: SavedConfig): Promise<Rerun> {
+  /** The directory of a run without a violation is deleted, unless `isKept`. */
+  async run(config: SavedConfig, { isKept = false } = {}): Promise<Rerun> {
+    if (this.#options.signal.aborted) return { outcome: 'canceled' };
     const name = `run-${++this.runs}`;
     const [cost, began, runs] = [costMs(), performance.now(), this.runs];
     const others = this.#active++;
     try {
       const rerun = await this.#execute(config, name);
-      // The first run is kept, because it tells why the original did not replay.
-      if (rerun.outcome === 'no violation' && runs > 1) await this.#remove(name);
+      if (rerun.outcome === 'no violation' && !isKept) await this.#remove(name);
       return rerun.outcome !== 'violation' && this.#options.signal.aborted ? { outcome: 'canceled' } : rerun;
     } finally {
       this.#active--;
       const used = Math.max(1, costMs() - cost);
-      this.#trialCost ??= used;
-      if (others === 0 && runs === this.runs)
+      if (others === 0 && runs === this.runs) {
+        this.#trialCost = Math.max(this.#trialCost ?? 0, used);
         this.#recent = { trials: used / this.#trialCost, ms: performance.now() - began };
+      }
     }
   }
 
@@ -147,6 +151,12 @@ export class Rerunner implements AsyncDisposable {
       ? { outcome: 'violation', directory, run }
       : { outcome: 'no violation', directory };
   }
+}
+
+/** For a rerun that lacks the wanted violation. */
+export function outcomeText(rerun: Rerun): string {
+  if (rerun.outcome === 'error') return shortened(singleLine(rerun.reason), 160);
+  return rerun.outcome === 'violation' ? 'only another kind of violation' : 'no violation';
 }
 
 /** The CPU time of this process and its children, or the elapsed time where there is no /proc. */

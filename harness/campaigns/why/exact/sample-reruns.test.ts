@@ -33,7 +33,8 @@ async function search(chance: Chance, seed: number, maxRuns = 40, injections: re
 
 it.each([
   { before: 0, after: 1, maxRuns: 25, minFound: 100 },
-  { before: 0.15, after: 1, maxRuns: 40, minFound: 85 },
+  // At this rate, one in nine confirmations sees too many early failures.
+  { before: 0.15, after: 1, maxRuns: 40, minFound: 75 },
   { before: 0.05, after: 0.95, maxRuns: 40, minFound: 70 },
 ])('finds a jump from $before to $after in $maxRuns runs', async ({ before, after, maxRuns, minFound }) => {
   let [found, wrong] = [0, 0];
@@ -45,13 +46,13 @@ it.each([
     else wrong++;
   }
   expect(found).toBeGreaterThanOrEqual(minFound);
-  expect(wrong).toBeLessThanOrEqual(2);
+  expect(wrong).toBeLessThanOrEqual(1);
 });
 
 it('rarely reports a sharp window if the probability rises steadily', async () => {
   let sharp = 0;
   for (const seed of seeds) if ((await search((ms) => ms / provenMs, seed)).window?.isSharp) sharp++;
-  expect(sharp).toBeLessThanOrEqual(10);
+  expect(sharp).toBeLessThanOrEqual(1);
 });
 
 it('finds the deciding fault if the faults cause the violation with any seed', async () => {

@@ -1,7 +1,13 @@
 // Searches for the point of no return: reruns a failing run with fresh randomness from a time on, and bisects for the time at
 // which the violation becomes nearly certain. A single rerun can mislead, so every step weighs all samples again.
 
-import { isCertain, isUnlikely, splitSamples } from '../../../../reports/model/point-of-no-return.ts';
+import {
+  isCertain,
+  isUnlikely,
+  minRuns,
+  riseWindow,
+  splitSamples,
+} from '../../../../reports/model/point-of-no-return.ts';
 import type { RerunSample, Reruns } from '../../../run/observers/point-of-no-return.ts';
 import { reseededAt, type Schedule, slackMs, startOf } from './schedule.ts';
 
@@ -26,24 +32,28 @@ const edgeRuns = 6;
 const mixedEdgeRuns = 10;
 /** Reruns from the start, which show whether the faults suffice. */
 const startRuns = 4;
+/** With fewer reruns than this, the search gets them all. */
+const minBudgetToConfirm = 20;
 /** Seeds below this one are used to remove faults. */
 const firstSeed = 100;
 
 export async function sampleReruns(options: SamplingOptions): Promise<Reruns> {
-  const { schedule, provenMs, runsLeft, jobs, onSample } = options;
+  const { schedule, provenMs, jobs, onSample } = options;
+  const confirmingRuns = options.runsLeft() >= minBudgetToConfirm ? 2 * minRuns : 0;
+  const runsLeft = (): number => options.runsLeft() - confirmingRuns;
   const samples = new Map<number, RerunSample>();
   let withAllFaults: RerunSample | undefined;
   let seed = firstSeed;
   // The run ends right after its violation, but with another seed, the same damage may take longer to show.
   const longerEndMs = Math.max(schedule.endMs, Math.ceil(Math.min(provenMs, schedule.endMs) + slackMs));
-  const rerun = async (atMs: number): Promise<void> => {
+  const rerun = async (atMs: number, into = samples): Promise<void> => {
     const injections = schedule.injections.filter((each) => !withAllFaults || startOf(each) <= atMs);
     const endMs = atMs < schedule.endMs ? longerEndMs : schedule.endMs;
     const hasFailed = await options.fails(reseededAt({ ...schedule, injections, endMs }, atMs, seed++));
     if (hasFailed === undefined) return;
-    const { runs = 0, failures = 0 } = samples.get(atMs) ?? {};
+    const { runs = 0, failures = 0 } = into.get(atMs) ?? {};
     const sample = { atMs, runs: runs + 1, failures: failures + Number(hasFailed) };
-    samples.set(atMs, sample);
+    into.set(atMs, sample);
     onSample(sample, withAllFaults !== undefined);
   };
   const sorted = (): RerunSample[] => [...samples.values()].sort((a, b) => a.atMs - b.atMs);
@@ -65,9 +75,17 @@ export async function sampleReruns(options: SamplingOptions): Promise<Reruns> {
       0,
       Math.max(0, Math.min(jobs, left)),
     );
-    if (times.length === 0) return { samples: sorted(), provenMs, ...(withAllFaults && { withAllFaults }) };
-    await Promise.all(times.map(rerun));
+    if (times.length === 0) break;
+    await Promise.all(times.map((atMs) => rerun(atMs)));
   }
+  const found = { samples: sorted(), provenMs, ...(withAllFaults && { withAllFaults }) };
+  const window = riseWindow(found);
+  const fresh = new Map<number, RerunSample>();
+  // A window that ends with the violation itself has only one end to sample.
+  const edges = window?.isSharp ? [window.from, window.to ?? window.from] : [];
+  for (const { atMs } of edges)
+    for (let run = 0; run < minRuns && options.runsLeft() > 0; run++) await rerun(atMs, fresh);
+  return { ...found, confirmation: [...fresh.values()] };
 }
 
 function passes(sample: RerunSample | undefined): number {

@@ -6,14 +6,18 @@ import { certainAt } from '../../../../reports/model/describe-violation.ts';
 import { missedRecovery } from '../../../../reports/model/missed-recovery.ts';
 import { writersOf } from '../../../../reports/model/open-writers.ts';
 import { defined } from '../../../core/defined.ts';
+import { stableLine } from '../../../core/process/crash-site.ts';
 import { nanosPerMs } from '../../../core/time/clock.ts';
+import { assertionName, assertionsPart } from '../../../run/assertions/assertions.ts';
 import type { TestRun } from '../../../run/finished-run.ts';
 import { signatureOf, type Violation, type ViolationName, violationsOf } from '../../runner/attempt.ts';
 
 export interface RunViolation extends Violation {
-  /** The time from which the history proves it. Absent if the check does not record one, as for a crash. */
+  /** The time from which the history proves it. Absent if the check records none, as for an assertion. */
   readonly atMs?: number;
   readonly counterexample?: Counterexample;
+  /** The check's own record of it, such as the exit or the log line. */
+  readonly detail?: object;
 }
 
 /** Wrong results come first, in the checker's order. */
@@ -28,18 +32,26 @@ export function violationsIn(run: TestRun): readonly RunViolation[] {
   );
   const others = Object.entries(parts).flatMap(([check, part]) => {
     if ((part.counterexamples ?? []).length > 0) return [];
-    return violationsOf(part, check).map((violation, index) => ({
-      ...violation,
-      ...defined({ atMs: recordedTimeMs(run, check, part.violations?.[index]?.name) }),
-    }));
+    return violationsOf(part, check).map((violation, index) => {
+      const detail = detailOf(run, check, part.violations?.[index]?.name);
+      const time: unknown = check === liveness ? missedRecovery(run.history)?.deadline : Object(detail).time;
+      return {
+        ...violation,
+        ...defined({ detail, atMs: typeof time === 'number' ? time / nanosPerMs : undefined }),
+      };
+    });
   });
   return [...wrongResults, ...others];
 }
 
-/** The run's first violation with the same signature. */
-export function firstOfKind(run: TestRun, wanted: ViolationName): RunViolation | undefined {
+/** The run's first violation with the same signature. A missed write that may be lost can turn out to be lost. */
+export function firstOfKind(
+  run: TestRun,
+  wanted: ViolationName & Pick<RunViolation, 'counterexample'>,
+): RunViolation | undefined {
+  const signatures = [signatureOf(wanted), ...(wanted.counterexample?.mayBeLost ? ['lost-write'] : [])];
   return violationsIn(run)
-    .filter((violation) => signatureOf(violation) === signatureOf(wanted))
+    .filter((violation) => signatures.includes(signatureOf(violation)))
     .toSorted((a, b) => (a.atMs ?? 0) - (b.atMs ?? 0))[0];
 }
 
@@ -51,15 +63,14 @@ function provenAt({ history }: TestRun, counterexample: Counterexample): number 
   return Math.max(certainAt(history, counterexample), ...completions);
 }
 
-function recordedTimeMs(
-  { history, result }: TestRun,
-  check: string,
-  name: string | undefined,
-): number | undefined {
+function detailOf({ plan, result }: TestRun, check: string, name: string | undefined): object | undefined {
   const details = result.parts?.[check]?.details;
-  const broken = (Array.isArray(details) ? details : []).find((each) => Object(each).invariant === name);
-  const time: unknown = check === liveness ? missedRecovery(history)?.deadline : Object(broken).time;
-  return typeof time === 'number' ? time / nanosPerMs : undefined;
+  return (Array.isArray(details) ? details : [])
+    .map(Object)
+    .find(({ invariant, site, text, message, example }) => {
+      if (check === 'logs') return stableLine(text, plan.nodes) === name;
+      return (check === assertionsPart ? example && assertionName(message) : (invariant ?? site)) === name;
+    });
 }
 
 export interface Bystanders {

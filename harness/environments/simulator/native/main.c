@@ -21,6 +21,7 @@
 #include "control/summary.h"
 #include "coverage/coverage.h"
 #include "disk/disk.h"
+#include "inspection/inspection.h"
 #include "network/tcp.h"
 #include "sandbox/cpu-affinity.h"
 #include "sandbox/enter-image.h"
@@ -39,7 +40,7 @@
 #include "syscalls/table.h"
 
 static struct {
-  const char *seed, *root, *out, *directory, *trace, *summary;
+  const char *seed, *root, *out, *directory, *trace, *summary, *inspect;
   bool hasNamespaces, isCheck, serves;
   char **program;
 } options = {.root = "/mnt", .hasNamespaces = true};
@@ -47,7 +48,7 @@ static struct {
 static const char usage[] =
     "usage: faultline-simulator (--seed N --out DIR | --serve) [--root DIR] [--directory DIR] [--keep PATH]... "
     "[--mount SOURCE TARGET]... [--link SOURCE TARGET]... [--trace FILE] [--summary FILE] [--coverage] "
-    "[--processors N] [--longest-loop SECONDS] [--no-namespaces] -- PROGRAM ARGUMENTS...";
+    "[--inspect DIR] [--processors N] [--longest-loop SECONDS] [--no-namespaces] -- PROGRAM ARGUMENTS...";
 
 static u64 readNumber(const char *flag, const char *text, u64 least, u64 most) {
   char *end;
@@ -60,7 +61,7 @@ static u64 readNumber(const char *flag, const char *text, u64 least, u64 most) {
 }
 
 static void readArguments(int count, char **arguments) {
-  enum { SEED = 256, ROOT, OUT, DIRECTORY, KEEP, MOUNT, LINK, TRACE, SUMMARY, PROCESSORS, LOOP, IN_PLACE, COVERAGE, CHECK, SERVE };
+  enum { SEED = 256, ROOT, OUT, DIRECTORY, KEEP, MOUNT, LINK, TRACE, INSPECT, SUMMARY, PROCESSORS, LOOP, IN_PLACE, COVERAGE, CHECK, SERVE };
   static const struct option flags[] = {
       {"seed", required_argument, NULL, SEED},
       {"root", required_argument, NULL, ROOT},
@@ -70,6 +71,7 @@ static void readArguments(int count, char **arguments) {
       {"mount", required_argument, NULL, MOUNT},
       {"link", required_argument, NULL, LINK},
       {"trace", required_argument, NULL, TRACE},
+      {"inspect", required_argument, NULL, INSPECT},
       {"summary", required_argument, NULL, SUMMARY},
       {"processors", required_argument, NULL, PROCESSORS},
       {"longest-loop", required_argument, NULL, LOOP},
@@ -93,6 +95,7 @@ static void readArguments(int count, char **arguments) {
         addView(optarg, arguments[optind++], flag == MOUNT);
         break;
       case TRACE: options.trace = optarg; break;
+      case INSPECT: options.inspect = optarg; break;
       case SUMMARY: options.summary = optarg; break;
       case PROCESSORS: cpuCount = (int)readNumber("--processors", optarg, 1, 64); break;
       case LOOP: maxLoopSeconds = (int)readNumber("--longest-loop", optarg, 1, 3600); break;
@@ -123,6 +126,7 @@ static int simulate(void) {
   snprintf(controller, sizeof controller, "%s/controller", options.root);
   if (mkdir(hidden, 0755) != 0 && errno != EEXIST) failCall(hidden);
   if (options.trace != NULL) openTrace(options.trace);
+  if (options.inspect != NULL) openInspection(options.inspect);
   seedRun(readNumber("--seed", options.seed, 0, UINT64_MAX));
   requireTracing();
   tryCounter();
@@ -141,6 +145,7 @@ static int simulate(void) {
   for (int i = 0; i < machineCount; i++) killMachine(&machines[i]);
   passOutput();
   closeTrace();
+  closeInspection();
   const int code = WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status);
   if (options.summary != NULL) writeSummary(options.summary, options.seed, code);
   return code;

@@ -41,6 +41,7 @@ typedef struct Process {
   Stream ownEntropy; // on the controller
   Allowance allowance;
   struct LoadedExecutable *executable; // NULL: its coverage is not recorded
+  struct Program *program;             // NULL: it is not in an inspection's journal
 } Process;
 
 typedef enum {
@@ -106,6 +107,7 @@ struct Thread {
   bool hasOwnMask;
   int signal; // delivered when it resumes
   bool yields, mayEnd;
+  bool isResultInspected, hasWaited; // see inspection/
   Pace pace;
   unsigned long loopTime; // CPU time of its interrupted turns since its last call
   u64 clearTid;           // an address that the kernel clears, and whose waiters wake, when the thread ends

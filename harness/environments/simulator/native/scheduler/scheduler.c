@@ -20,6 +20,7 @@
 #include "cluster/events.h"
 #include "cluster/trace.h"
 #include "coverage/coverage.h"
+#include "inspection/inspection.h"
 #include "network/tcp.h"
 #include "scheduler/controller.h"
 #include "scheduler/program-start.h"
@@ -242,7 +243,12 @@ static bool endsThreads(long call) {
   return call == SYS_exit || call == SYS_exit_group || call == SYS_execve || call == SYS_execveat;
 }
 
+static int resumeRequest(const Thread *thread) {
+  return thread->stopsAtExit || thread->isResultInspected ? PTRACE_SYSCALL : PTRACE_CONT;
+}
+
 static void letRun(Thread *thread) {
+  inspectTurn();
   void (*begin)(Thread *) = thread->begin;
   thread->begin = NULL;
   if (begin != NULL) begin(thread);
@@ -250,16 +256,16 @@ static void letRun(Thread *thread) {
   virtualTime->restAt = isFree ? FOREVER : beginTurn(thread);
   virtualTime->controllerReads = isFree ? beginControllerTurn(thread) + NO_READS_LEFT : NODE_IS_RUNNING;
   thread->mayEnd = thread->signal != 0 || endsThreads(callNumber(thread));
-  const long how = thread->stopsAtExit ? PTRACE_SYSCALL : PTRACE_CONT;
-  if (ptrace((int)how, thread->tid, 0, thread->signal) != 0 && errno != ESRCH) failCall("resume a process");
+  if (ptrace(resumeRequest(thread), thread->tid, 0, thread->signal) != 0 && errno != ESRCH) failCall("resume a process");
   thread->signal = 0;
   if (thread->state == LEAVING) return; // its exit is reported after all other threads have exited
   int status = awaitThread(thread);
-  for (; passBreakpoint(thread, status); status = awaitThread(thread))
-    if (ptrace((int)how, thread->tid, 0, 0) != 0 && errno != ESRCH) failCall("resume after a breakpoint");
+  for (; passBreakpoint(thread, status) || passInspection(thread, status); status = awaitThread(thread))
+    if (ptrace(resumeRequest(thread), thread->tid, 0, 0) != 0 && errno != ESRCH) failCall("resume after a breakpoint");
   if (isFree) endControllerTurn(thread, virtualTime->controllerReads - NO_READS_LEFT);
   if (WIFSTOPPED(status)) {
     handleStop(thread, status);
+    inspectStop(thread, status);
     return;
   }
   const bool endsProcess = WIFSIGNALED(status) || callNumber(thread) == SYS_exit_group;

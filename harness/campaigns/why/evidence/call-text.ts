@@ -1,0 +1,53 @@
+// Short descriptions of what a node sent, wrote and synced. Pure.
+
+import { constants } from 'node:os';
+import { plural } from '../../../../checkers/plural.ts';
+import type { Crash, FileWrite, Sync, Transfer } from '../inspection/journal.ts';
+import { type ClientOperation, mentionAt } from './client-operations.ts';
+
+const maxPreview = 56;
+/** How many bytes a preview shows before the operation's key. */
+const lead = 12;
+
+/** Shows the part of the bytes that names the operation, and of HTTP only the first line and the body. */
+export function previewOf({ bytes, size }: Transfer | FileWrite, operation?: ClientOperation): string {
+  const [, line, body = ''] = /^([^\r\n]*\bHTTP\/1\.\d[^\r\n]*)\r\n.*?\r\n\r\n(.*)$/s.exec(bytes) ?? [];
+  const essence = line === undefined ? bytes : `${line.replace(/ ?HTTP\/1\.\d ?/, '')} ${body}`;
+  const text = essence
+    .replace(/[\r\n\t ]+/g, ' ')
+    .replace(/[^ -~]+/g, '·')
+    .trim();
+  const mention = operation === undefined ? -1 : mentionAt(operation, text);
+  const isBinary = /[^\r\n\t -~]/.test(essence);
+  if (text === '' || (isBinary && mention < 0 && !/\w{4}/.test(text))) return plural(size, 'byte');
+  const start = mention + lead * 2 > maxPreview && text.length > maxPreview ? mention - lead : 0;
+  const shown = `${start > 0 ? '…' : ''}${text.slice(start, start + maxPreview)}${text.length > start + maxPreview ? '…' : ''}`;
+  return isBinary ? `${shown} (${plural(size, 'byte')})` : shown;
+}
+
+/** Relative to the node's directory, if it is there. */
+export function fileText({ node, path }: FileWrite | Sync): string {
+  return path === undefined ? 'its files' : (path.split(`/nodes/${node}/`)[1] ?? path);
+}
+
+/** `bytes 120–131 of data/log`. `end` is exclusive. */
+export function rangeText(write: FileWrite, start = write.offset, end = start + write.size): string {
+  return `bytes ${start}–${end - 1} of ${fileText(write)}`;
+}
+
+/** Undefined if the call did all that it was asked to. */
+export function failureText(call: FileWrite | Sync): string | undefined {
+  const { result = 0 } = call;
+  if (result < 0) return `failed with ${nameOf(constants.errno, -result)}`;
+  return call.kind === 'write' && result < call.size
+    ? `wrote only ${result} of ${call.size} bytes`
+    : undefined;
+}
+
+export function crashText({ signal }: Crash): string {
+  return signal === 0 ? 'exits with an error' : `gets ${nameOf(constants.signals, signal)}`;
+}
+
+function nameOf(names: object, number: number): string {
+  return Object.entries(names).find(([, each]) => each === number)?.[0] ?? String(number);
+}

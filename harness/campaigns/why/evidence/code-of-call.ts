@@ -1,0 +1,83 @@
+// Names the store's code behind a call: its stack, and the functions that had run for the operation and returned. Pure.
+
+import type { Frame, StepCode } from '../../../run/observers/explanation.ts';
+import { type Call, type Capture, type FunctionEntry, taskOf } from '../inspection/journal.ts';
+import { goHandOffs } from '../stacks/symbols.ts';
+import type { FollowedOperation } from './follow-operation.ts';
+import type { Traffic } from './traffic.ts';
+
+type Stacks = ReadonlyMap<Capture | FunctionEntry, readonly Frame[]>;
+
+interface Entered {
+  readonly entry: FunctionEntry;
+  readonly frames: readonly Frame[];
+}
+
+const maxFrames = 32;
+const maxReturned = 8;
+
+const hasOwnCode = (frames: readonly Frame[]): boolean => frames.some(({ isOwn }) => isOwn);
+
+/** Undefined if nothing is known. */
+export function codeOfCall(
+  call: Call,
+  followed: FollowedOperation | undefined,
+  traffic: Traffic,
+  stacks: Stacks,
+): StepCode | undefined {
+  const captured =
+    [...stacks].find(([event]) => event.kind === 'capture' && event.event === call.id)?.[1] ?? [];
+  const since = followed?.operation.from ?? call.time;
+  const inProcess = [...stacks].flatMap(([entry, frames]): Entered[] =>
+    entry.kind === 'entry' &&
+    entry.node === call.node &&
+    entry.process === call.process &&
+    entry.time >= since &&
+    entry.time < call.time
+      ? [{ entry, frames }]
+      : [],
+  );
+  // An event loop serves other requests in between.
+  const resumedAt =
+    traffic
+      .between(since, call.time)
+      .findLast((event) => 'task' in event && taskOf(event) === taskOf(call) && !followed?.calls.has(event))
+      ?.time ?? since;
+  const inTask = inProcess.filter(({ entry }) => entry.task === call.task && entry.time >= resumedAt);
+  const handOff =
+    call.kind === 'send' && !hasOwnCode(captured) ? findHandOff(inTask, inProcess, followed) : undefined;
+  const stack = (handOff?.frames ?? captured).slice(0, maxFrames);
+  const isFromOtherThreads = !hasOwnCode(stack) && !inTask.some(({ frames }) => frames[0]?.isOwn);
+  const ran = handOff
+    ? inProcess.filter(({ entry }) => entry.task === handOff.entry.task && entry.time <= handOff.entry.time)
+    : inTask;
+  const returned = outermost(isFromOtherThreads ? inProcess : ran, stack);
+  if (stack.length + returned.length === 0) return undefined;
+  return { stack, returned, ...(isFromOtherThreads && returned.length > 0 && { isFromOtherThreads }) };
+}
+
+/** The call with which the store handed a message to Go's libraries. */
+function findHandOff(
+  inTask: readonly Entered[],
+  inProcess: readonly Entered[],
+  followed: FollowedOperation | undefined,
+): Entered | undefined {
+  const is =
+    (pattern: RegExp) =>
+    ({ frames }: Entered) =>
+      pattern.test(frames[0]?.function ?? '') && hasOwnCode(frames);
+  const tasks = new Set([...(followed?.calls.keys() ?? [])].map(taskOf));
+  const ofOperation = inProcess.filter(({ entry }) => tasks.has(taskOf(entry)));
+  return inTask.findLast(is(goHandOffs.reply)) ?? ofOperation.findLast(is(goHandOffs.request));
+}
+
+/** The store's functions that are not on the stack, in order. If there are too many, those that were called least deeply. */
+function outermost(entered: readonly Entered[], stack: readonly Frame[]): Frame[] {
+  const depthOf = ({ entry }: Entered): number => entry.stack?.length ?? -entry.stackPointer;
+  const names = new Set(stack.map((frame) => frame.function));
+  const distinct = entered.filter(
+    ({ frames: [frame] }) => frame?.isOwn && !names.has(frame.function) && names.add(frame.function),
+  );
+  const chosen = new Set(distinct.toSorted((a, b) => depthOf(a) - depthOf(b)).slice(0, maxReturned));
+  return distinct.filter((each) => chosen.has(each)).flatMap(({ frames }) => frames.slice(0, 1));
+}

@@ -1,0 +1,144 @@
+// Collects the evidence for a simulated store's violation in two replays: the first shows which calls matter, and the second
+// captures the code behind them.
+
+import { plural } from '../../../../checkers/plural.ts';
+import { capitalized } from '../../../../reports/model/describe-violation.ts';
+import { groupBy } from '../../../core/group-by.ts';
+import { nanosPerMs } from '../../../core/time/clock.ts';
+import type { TestRun } from '../../../run/finished-run.ts';
+import { type Evidence, noEvidence, type Step } from '../../../run/observers/explanation.ts';
+import type { RunViolation } from '../exact/violation.ts';
+import type { Inspector, Watch } from '../inspection/inspector.ts';
+import { type Call, clientMachine, type Journal } from '../inspection/journal.ts';
+import { type ResolvedStacks, resolveStacks, symbolsFor, withSources } from '../stacks/resolve-stacks.ts';
+import type { Symbols } from '../stacks/symbols.ts';
+import { codeOfCall } from './code-of-call.ts';
+import type { FollowedOperation } from './follow-operation.ts';
+import { type CallStep, stepOf, stepsOf } from './steps.ts';
+import { Tracker, type Trail } from './trail.ts';
+
+const maxSteps = 24;
+const maxStacks = 60;
+/** Payloads from before this time before the violation are not read. */
+const maxLookBack = 60_000 * nanosPerMs;
+
+export async function collectEvidence(
+  run: TestRun,
+  violation: RunViolation,
+  inspector: Inspector,
+): Promise<Evidence> {
+  const since = (violation.counterexample?.from ?? -Infinity) - maxLookBack;
+  const replay = await inspector.replay({ since, savesCalls: true });
+  if (replay === undefined) return noEvidence;
+  if (!replay.isIdentical)
+    return {
+      ...noEvidence,
+      gaps: [
+        'A replay of this run differed from it, so this store is not fully deterministic, and its calls cannot be shown.',
+      ],
+    };
+  const { journal } = replay;
+  const trail = new Tracker(run, journal.activity).trailOf(violation);
+  const { traffic, moments, operations } = trail;
+  const diagrams = operations.map((followed) => ({ followed, ...shownSteps(followed, trail) }));
+  const calls = [
+    ...moments.map(({ call }) => call),
+    ...diagrams.flatMap(({ steps }) => steps.flatMap(({ call }) => call ?? [])),
+  ];
+  const captured = [...new Set(calls)].filter(({ node }) => node !== clientMachine).slice(0, maxStacks);
+  const { stacks, gaps } = await captureStacks(captured, trail, journal, inspector);
+  const withCode = ({ step, call }: CallStep, followed: FollowedOperation | undefined): Step => {
+    const code = call && codeOfCall(call, followed, traffic, stacks);
+    if (call === undefined || code === undefined) return step;
+    const [stack, returned] = [
+      withSources(code.stack, call, journal),
+      withSources(code.returned, call, journal),
+    ];
+    return { ...step, code: { ...code, stack, returned } };
+  };
+  return {
+    highlights: moments.map(({ text, call, followed }) => ({
+      text,
+      step: withCode({ step: stepOf(call, traffic, followed), call }, followed),
+    })),
+    diagrams: diagrams.map(({ followed, steps, omitted }) => ({
+      title: capitalized(trail.nameOf(followed)),
+      steps: steps.map((step) => withCode(step, followed)),
+      notes: notesOn(followed, omitted),
+    })),
+    gaps: [...gaps],
+  };
+}
+
+/** The first steps, and those that matter. */
+function shownSteps(
+  followed: FollowedOperation,
+  { traffic, until, moments }: Trail,
+): { steps: readonly CallStep[]; omitted: number } {
+  const all = stepsOf(followed, traffic, until);
+  const steps = all.filter(
+    ({ step, call }, index) =>
+      index < maxSteps ||
+      step.kind === 'failure' ||
+      (step.kind === 'message' && step.to === undefined && index === all.length - 1) ||
+      moments.some((moment) => moment.call === call),
+  );
+  return { steps, omitted: all.length - steps.length };
+}
+
+function notesOn({ exchange, calls }: FollowedOperation, omitted: number): string[] {
+  return [
+    exchange.requests.length === 0 && 'No request of this operation was found on the network.',
+    exchange.isShared &&
+      'Other operations used the same connection at that time, so the request and the reply may be theirs.',
+    [...calls.values()].includes('uncertain') &&
+      'Steps with a question mark may belong to another operation.',
+    omitted > 0 && `The diagram omits ${plural(omitted, 'later step')}.`,
+  ].filter((note) => note !== false);
+}
+
+async function captureStacks(
+  calls: readonly Call[],
+  trail: Trail,
+  journal: Journal,
+  inspector: Inspector,
+): Promise<ResolvedStacks> {
+  const symbols = await symbolsFor(calls, journal);
+  const stacks = calls.filter(({ program = -1 }) => symbols.get(program)?.hasStacks).map(({ id }) => id);
+  if (stacks.length === 0) return resolveStacks(symbols, journal);
+  const replay = await inspector.replay({
+    stacks,
+    watches: watchesFor(trail, calls, symbols),
+    since: Infinity,
+  });
+  if (replay?.isIdentical) return resolveStacks(symbols, replay.journal);
+  const reason =
+    replay === undefined ? 'the search was stopped' : 'the replay that captures them differed from the run';
+  return { stacks: new Map(), gaps: [`There are no stacks, because ${reason}.`] };
+}
+
+/** For each operation and process, the period from its first call to the last captured one. */
+function watchesFor(
+  { operations }: Trail,
+  captured: readonly Call[],
+  symbols: ReadonlyMap<number, Symbols>,
+): readonly Watch[] {
+  const processOf = ({ node, process }: Pick<Call, 'node' | 'process'>): string => `${node}/${process}`;
+  const periods = operations.flatMap(({ calls }) =>
+    [...groupBy(calls.keys(), processOf).values()].flatMap((inProcess): Watch[] => {
+      const [first, last] = [inProcess[0], inProcess.findLast((call) => captured.includes(call))];
+      const addresses = symbols.get(last?.program ?? -1)?.watched;
+      return first && last && addresses
+        ? [{ node: first.node, process: first.process, from: first.time, to: last.time, addresses }]
+        : [];
+    }),
+  );
+  const merged: Watch[] = [];
+  for (const period of periods.sort((a, b) => a.from - b.from)) {
+    const index = merged.findIndex((each) => processOf(each) === processOf(period) && each.to >= period.from);
+    const earlier = merged[index];
+    if (earlier === undefined) merged.push(period);
+    else merged[index] = { ...earlier, to: Math.max(earlier.to, period.to) };
+  }
+  return merged;
+}

@@ -1,0 +1,93 @@
+// Reads what symbolization needs from a 64-bit little-endian ELF file. Its methods throw RangeError if it is damaged. Pure.
+
+interface Section {
+  readonly type: number;
+  readonly address: number;
+  readonly offset: number;
+  readonly size: number;
+  readonly link: number;
+}
+
+const header = { entryPoint: 24, sections: 40, sectionCount: 60 };
+const sectionHeader = { bytes: 64, type: 4, address: 16, offset: 24, size: 32, link: 40 };
+const symbol = { bytes: 24, info: 4, section: 6, value: 8, size: 16 };
+const relocation = { bytes: 24, type: 8, addend: 16 };
+const sectionTypes = { symbols: 2, relocations: 4, withoutContent: 8 };
+const functionSymbol = 2;
+const relativeRelocation = 8;
+
+export class ElfFile {
+  readonly bytes: Buffer;
+  readonly entryPoint: number;
+  readonly #sections: readonly Section[];
+
+  constructor(bytes: Buffer) {
+    this.bytes = bytes;
+    this.entryPoint = this.word(header.entryPoint);
+    const headerAt = (index: number): number => this.word(header.sections) + index * sectionHeader.bytes;
+    this.#sections = Array.from({ length: bytes.readUInt16LE(header.sectionCount) }, (_, index) => {
+      const at = headerAt(index);
+      return {
+        type: bytes.readUInt32LE(at + sectionHeader.type),
+        address: this.word(at + sectionHeader.address),
+        offset: this.word(at + sectionHeader.offset),
+        size: this.word(at + sectionHeader.size),
+        link: bytes.readUInt32LE(at + sectionHeader.link),
+      };
+    });
+  }
+
+  word(offset: number): number {
+    return Number(this.bytes.readBigUInt64LE(offset));
+  }
+
+  text(offset: number): string {
+    return this.bytes.toString('utf8', offset, this.bytes.indexOf(0, offset));
+  }
+
+  /** The position in the file of what is loaded at this address. */
+  offsetOf(address: number): number | undefined {
+    const section = this.#loaded().find(
+      (each) => address >= each.address && address < each.address + each.size,
+    );
+    return section && section.offset + address - section.address;
+  }
+
+  addressOf(offset: number): number | undefined {
+    const section = this.#loaded().find((each) => offset >= each.offset && offset < each.offset + each.size);
+    return section && section.address + offset - section.offset;
+  }
+
+  /** Fills in the pointers of a position-independent executable, as the loader would at address 0. */
+  relocate(): void {
+    for (const { offset, size } of this.#loaded().filter(({ type }) => type === sectionTypes.relocations)) {
+      for (let at = offset; at < offset + size; at += relocation.bytes) {
+        if (this.bytes.readUInt32LE(at + relocation.type) !== relativeRelocation) continue;
+        const target = this.offsetOf(this.word(at));
+        if (target !== undefined)
+          this.bytes.copy(this.bytes, target, at + relocation.addend, at + relocation.bytes);
+      }
+    }
+  }
+
+  /** Empty if the file is stripped. */
+  functions(): readonly { readonly name: string; readonly address: number }[] {
+    const table = this.#sections.find(({ type }) => type === sectionTypes.symbols);
+    const names = this.#sections[table?.link ?? -1];
+    if (table === undefined || names === undefined) return [];
+    return Array.from(
+      { length: table.size / symbol.bytes },
+      (_, index) => table.offset + index * symbol.bytes,
+    )
+      .filter((at) => this.bytes.readUInt8(at + symbol.info) % 16 === functionSymbol)
+      .filter((at) => this.bytes.readUInt16LE(at + symbol.section) !== 0 && this.word(at + symbol.size) > 0)
+      .map((at) => ({
+        name: this.text(names.offset + this.bytes.readUInt32LE(at)),
+        address: this.word(at + symbol.value),
+      }));
+  }
+
+  #loaded(): readonly Section[] {
+    return this.#sections.filter(({ address, type }) => address > 0 && type !== sectionTypes.withoutContent);
+  }
+}

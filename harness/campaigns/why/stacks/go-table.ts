@@ -1,0 +1,175 @@
+// Go's table of functions and lines (pclntab), which even stripped executables have. The layouts are those of
+// runtime/symtab.go since Go 1.16. Pure.
+
+import type { ElfFile } from './elf-file.ts';
+
+export interface GoFunction {
+  readonly name: string;
+  readonly address: number;
+  /** The position in the file of its fields after the address. */
+  readonly fields: number;
+}
+
+export interface GoPosition {
+  readonly function: string;
+  readonly file: string;
+  readonly line: number;
+}
+
+interface Layout {
+  readonly magic: number;
+  /** Whether functions have 32-bit offsets from the start of the code, instead of addresses. */
+  readonly isRelative: boolean;
+  /** Where a function's variable part begins. */
+  readonly fieldsSize: number;
+  /** `base`: the word of the module that inline trees are relative to. The others describe one inlined call. */
+  readonly inlining?: { base: number; size: number; name: number; parent: number };
+}
+
+/** Go 1.20 and later, 1.18 and 1.16. */
+const layouts: readonly Layout[] = [
+  { magic: 0xf1, isRelative: true, fieldsSize: 40, inlining: { base: 40, size: 16, name: 4, parent: 8 } },
+  { magic: 0xf0, isRelative: true, fieldsSize: 36, inlining: { base: 38, size: 20, name: 12, parent: 16 } },
+  { magic: 0xfa, isRelative: false, fieldsSize: 36 },
+];
+
+const wordSize = 8;
+/** Words of the module (`moduledata`) that point to the table's parts, and to the code. */
+const moduleWords = { names: 1, units: 4, files: 7, values: 10, functions: 13, code: 22 };
+const functionFields = { name: 0, files: 16, lines: 20, tableCount: 24, unit: 28 };
+const inlineIndexTable = 2;
+const inlineTreeData = 3;
+const maxInlineDepth = 50;
+
+export class GoTable {
+  readonly functions: readonly GoFunction[];
+  readonly #elf: ElfFile;
+  readonly #layout: Layout;
+  readonly #module: number;
+
+  /** Undefined if the file has no table in a known layout. */
+  static find(elf: ElfFile): GoTable | undefined {
+    elf.relocate();
+    for (const layout of layouts) {
+      const start = Buffer.from([layout.magic, 0xff, 0xff, 0xff, 0, 0, 1, wordSize]);
+      for (let at = elf.bytes.indexOf(start); at !== -1; at = elf.bytes.indexOf(start, at + 1)) {
+        const module = moduleOf(elf, layout, at);
+        if (module !== undefined) return new GoTable(elf, layout, module, elf.word(at + wordSize));
+      }
+    }
+    return undefined;
+  }
+
+  private constructor(elf: ElfFile, layout: Layout, module: number, count: number) {
+    this.#elf = elf;
+    this.#layout = layout;
+    this.#module = module;
+    const [table, names] = [this.#part(moduleWords.functions), this.#part(moduleWords.names)];
+    const size = layout.isRelative ? 4 : wordSize;
+    const read = (at: number): number => (layout.isRelative ? elf.bytes.readUInt32LE(at) : elf.word(at));
+    const code = layout.isRelative ? elf.word(module + wordSize * moduleWords.code) : 0;
+    this.functions = Array.from({ length: count }, (_, index) => {
+      const fields = table + read(table + (2 * index + 1) * size) + size;
+      const name = elf.text(names + this.#number(fields + functionFields.name));
+      return { name, address: code + read(table + 2 * index * size), fields };
+    });
+  }
+
+  /** The calls at this address, innermost first: more than one if functions were inlined. */
+  positionsAt(address: number): readonly GoPosition[] {
+    const outer = this.#functionAt(address);
+    if (outer === undefined) return [];
+    const positions: GoPosition[] = [];
+    let at = address;
+    for (let call = this.#inlinedCall(outer, at); call && positions.length < maxInlineDepth; ) {
+      positions.push({ function: call.name, ...this.#lineAt(outer, at) });
+      at = call.parent;
+      call = this.#inlinedCall(outer, at);
+    }
+    const position = { function: outer.name, ...this.#lineAt(outer, at) };
+    return position.line < 0 ? [] : [...positions, position];
+  }
+
+  fileOf(each: GoFunction): string {
+    return this.#lineAt(each, each.address).file;
+  }
+
+  #functionAt(address: number): GoFunction | undefined {
+    let [low, high] = [0, this.functions.length];
+    while (low < high) {
+      const middle = (low + high) >> 1;
+      if ((this.functions[middle]?.address ?? 0) <= address) low = middle + 1;
+      else high = middle;
+    }
+    return this.functions[low - 1];
+  }
+
+  #lineAt({ address: entry, fields }: GoFunction, address: number): Pick<GoPosition, 'file' | 'line'> {
+    const index = this.#valueAt(this.#number(fields + functionFields.files), address - entry);
+    const line = this.#valueAt(this.#number(fields + functionFields.lines), address - entry);
+    const unit = this.#number(fields + functionFields.unit);
+    const name = index < 0 ? -1 : this.#number(this.#part(moduleWords.units) + 4 * (unit + index));
+    return { file: name < 0 ? '' : this.#elf.text(this.#part(moduleWords.files) + name), line };
+  }
+
+  #inlinedCall({ address: entry, fields }: GoFunction, address: number) {
+    const { inlining, fieldsSize } = this.#layout;
+    const tableCount = this.#number(fields + functionFields.tableCount);
+    if (inlining === undefined || tableCount <= inlineIndexTable) return undefined;
+    const tables = fields + fieldsSize;
+    const index = this.#valueAt(this.#number(tables + 4 * inlineIndexTable), address - entry);
+    if (index < 0) return undefined;
+    const tree = this.#number(tables + 4 * (tableCount + inlineTreeData));
+    const call = this.#elf.offsetOf(this.#pointer(inlining.base) + tree + index * inlining.size);
+    if (call === undefined) return undefined;
+    const parent = entry + this.#number(call + inlining.parent);
+    // A later version of Go may have moved the base.
+    if (this.#functionAt(parent)?.address !== entry) return undefined;
+    return {
+      name: this.#elf.text(this.#part(moduleWords.names) + this.#number(call + inlining.name)),
+      parent,
+    };
+  }
+
+  /** Decodes a table of (change of value, length of code) pairs. -1 if it does not cover the offset. */
+  #valueAt(table: number, codeOffset: number): number {
+    if (table === 0) return -1;
+    let at = this.#part(moduleWords.values) + table;
+    const readVarint = (): number => {
+      for (let [value, shift] = [0, 0]; ; shift += 7) {
+        const byte = this.#elf.bytes.readUInt8(at++);
+        value |= (byte & 0x7f) << shift;
+        if (byte < 0x80) return value;
+      }
+    };
+    for (let [value, end] = [-1, 0]; ; ) {
+      const zigzag = readVarint();
+      if (zigzag === 0 && end > 0) return -1;
+      value += (zigzag >>> 1) ^ -(zigzag & 1);
+      end += readVarint();
+      if (codeOffset < end) return value;
+    }
+  }
+
+  #number(offset: number): number {
+    return this.#elf.bytes.readInt32LE(offset);
+  }
+
+  #pointer(word: number): number {
+    return this.#elf.word(this.#module + wordSize * word);
+  }
+
+  #part(word: number): number {
+    return this.#elf.offsetOf(this.#pointer(word)) ?? -1;
+  }
+}
+
+/** The position of the module, which begins with pointers to the table's header and to its names. */
+function moduleOf(elf: ElfFile, { isRelative }: Layout, header: number): number | undefined {
+  const address = elf.addressOf(header);
+  if (address === undefined) return undefined;
+  const namesOffset = elf.word(header + wordSize * (isRelative ? 4 : 3));
+  const start = Buffer.from(BigUint64Array.from([address, address + namesOffset], BigInt).buffer);
+  const at = elf.bytes.indexOf(start);
+  return at === -1 ? undefined : at;
+}

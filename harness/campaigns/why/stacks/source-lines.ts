@@ -1,0 +1,23 @@
+// Adds the text of source lines to frames.
+
+import { readFileSync, realpathSync, statSync } from 'node:fs';
+import { relative, resolve } from 'node:path';
+import type { Frame } from '../../../run/observers/explanation.ts';
+
+const sourceFile = /\.(?:go|rs|zig|[ch](?:c|h|pp|xx)?)$/;
+const maxLineLength = 200;
+
+/**
+ * Shortens the path of a file below the working directory, and quotes its line unless the file is newer than the executable.
+ * Other files are not read, because a store's debug information could name any file.
+ */
+export function withSource(frame: Frame, builtAtSeconds: number): Frame {
+  const { file, line, isOwn } = frame;
+  if (!isOwn || file === undefined || line === undefined || !sourceFile.test(file)) return frame;
+  const status = statSync(resolve(file), { throwIfNoEntry: false });
+  const path = status?.isFile() ? relative(realpathSync('.'), realpathSync(file)) : '..';
+  if (status === undefined || path.startsWith('..')) return frame;
+  if (Math.floor(status.mtimeMs / 1000) > builtAtSeconds) return { ...frame, file: path };
+  const source = readFileSync(path, 'utf8').split('\n')[line - 1]?.trim().slice(0, maxLineLength);
+  return { ...frame, file: path, ...(source && { source }) };
+}

@@ -1,0 +1,90 @@
+// The file in which `faultline why` saves a violation's cause and the evidence for it, for the run's reports.
+
+import { readFile } from 'node:fs/promises';
+import * as v from 'valibot';
+import { fileInDirectory } from '../run-directory/file-in-directory.ts';
+
+export const explanationFile = 'explanation.json';
+
+const frameSchema = v.object({
+  function: v.string(),
+  file: v.exactOptional(v.string()),
+  line: v.exactOptional(v.number()),
+  /** Set for the store's own code, as opposed to runtimes and third-party libraries. */
+  isOwn: v.exactOptional(v.literal(true)),
+  /** The line's text, if the file is in the user's project. */
+  source: v.exactOptional(v.string()),
+});
+
+const codeSchema = v.object({
+  /** Innermost first. */
+  stack: v.array(frameSchema),
+  /** The store's functions that ran for the operation before this step and had returned, in order. */
+  returned: v.array(frameSchema),
+  /** Set if the thread that made the call ran none of the store's code, so that `returned` is from other threads. */
+  isFromOtherThreads: v.exactOptional(v.literal(true)),
+});
+
+const stepSchema = v.object({
+  /** Nanoseconds since the start of the history. */
+  time: v.pipe(v.number(), v.finite()),
+  kind: v.picklist(['message', 'disk', 'log', 'failure']),
+  /** Absent for the client. */
+  from: v.exactOptional(v.string()),
+  /** The receiver of a message; absent for the client. */
+  to: v.exactOptional(v.string()),
+  text: v.string(),
+  isUndelivered: v.exactOptional(v.literal(true)),
+  /** The step may belong to another operation. */
+  isUncertain: v.exactOptional(v.literal(true)),
+  /** The value of `replay --debug` for this step. */
+  moment: v.exactOptional(v.string()),
+  code: v.exactOptional(codeSchema),
+});
+
+const diagramSchema = v.object({
+  title: v.string(),
+  steps: v.array(stepSchema),
+  notes: v.array(v.string()),
+});
+
+const evidenceSchema = v.object({
+  /** The steps that matter most, the most telling first. */
+  highlights: v.array(v.object({ text: v.string(), step: stepSchema })),
+  diagrams: v.array(diagramSchema),
+  /** What could not be shown, and why. */
+  gaps: v.array(v.string()),
+});
+
+const explanationSchema = v.object({
+  format: v.literal(1),
+  /** The faults and operations that reproduce the violation. */
+  sentence: v.string(),
+  /** The run directory, as `why` printed it. */
+  directory: v.string(),
+  ...evidenceSchema.entries,
+});
+
+export type Frame = v.InferOutput<typeof frameSchema>;
+export type StepCode = v.InferOutput<typeof codeSchema>;
+export type Step = v.InferOutput<typeof stepSchema>;
+export type Diagram = v.InferOutput<typeof diagramSchema>;
+export type Evidence = v.InferOutput<typeof evidenceSchema>;
+export type Explanation = v.InferOutput<typeof explanationSchema>;
+
+export const noEvidence: Evidence = { highlights: [], diagrams: [], gaps: [] };
+
+/** Undefined if the run has no such file. `warn` is told if the file is invalid. */
+export async function readExplanation(
+  directory: string,
+  warn: (text: string) => void,
+): Promise<Explanation | undefined> {
+  const text = await readFile(await fileInDirectory(directory, explanationFile), 'utf8').catch(
+    () => undefined,
+  );
+  if (text === undefined) return undefined;
+  const parsed = v.safeParse(v.pipe(v.string(), v.parseJson(), explanationSchema), text);
+  if (parsed.success) return parsed.output;
+  warn(`${explanationFile} is invalid, so the report leaves it out: ${parsed.issues[0].message}`);
+  return undefined;
+}

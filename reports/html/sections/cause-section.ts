@@ -1,0 +1,80 @@
+// The cause that `faultline why` found: the steps that reproduce the violation, the code at the moments that matter, and what each
+// operation did in the nodes.
+
+import type {
+  Diagram,
+  Explanation,
+  Frame,
+  Step,
+  StepCode,
+} from '../../../harness/run/observers/explanation.ts';
+import { asSentence } from '../../model/describe-violation.ts';
+import {
+  debugCommand,
+  frameText,
+  functionText,
+  locationText,
+  ownFrames,
+  returnedLabel,
+} from '../../model/evidence-lines.ts';
+import { shortened } from '../../text/safe-text.ts';
+import { code, commandBlock, type Html, html, prose } from '../escape.ts';
+import { sequenceDiagram } from '../pictures/sequence-diagram.ts';
+import type { RunView } from '../run-view.ts';
+import { guarded } from '../section.ts';
+import { folded } from '../table.ts';
+
+export function causeSection({ run }: RunView): Html | undefined {
+  const explanation = run.watched?.explanation;
+  if (explanation === undefined) return undefined;
+  const { sentence, highlights, gaps } = explanation;
+  return html`<p class="lead"><strong>${prose(asSentence(shortened(sentence, 1_000)))}</strong></p>
+${highlights.map(({ text, step }) => html`<div class="moment"><p>${prose(asSentence(text))}</p>${step.code && ownCode(step.code)}</div>`)}
+${gaps.map((gap) => html`<p class="quiet">${prose(gap)}</p>`)}`;
+}
+
+export function stepsSection({ run }: RunView): Html | undefined {
+  const explanation = run.watched?.explanation;
+  if (explanation === undefined) return undefined;
+  const { diagrams, highlights } = explanation;
+  const shown = new Set(diagrams.flatMap(({ steps }) => steps.map(({ moment }) => moment)));
+  const others = highlights.map(({ step }) => step).filter(({ moment }) => !shown.has(moment));
+  if (diagrams.length + others.length === 0) return undefined;
+  return html`${diagrams.map((diagram) => guarded(() => operation(diagram, explanation)))}
+${others.length === 0 ? undefined : html`<h3>Outside an operation</h3>${stepList(others, explanation)}`}`;
+}
+
+function operation({ title, steps, notes }: Diagram, explanation: Explanation): Html {
+  return html`<h3>${prose(title)}</h3>
+${steps.length === 0 ? undefined : sequenceDiagram(title, steps)}
+${notes.length === 0 ? undefined : html`<p class="quiet">${prose(notes.join(' '))}</p>`}
+${steps.length === 0 ? undefined : folded('The stack and the debugger command of each step', stepList(steps, explanation))}`;
+}
+
+function stepList(steps: readonly Step[], { directory }: Explanation): Html {
+  const items = steps.map(({ kind, from = 'client', to = 'client', text, code: ran, moment }) => {
+    const lines = ran && [
+      ...ran.stack.map(frameText),
+      ...ran.returned.map((frame) => `${returnedLabel(ran)} ${frameText(frame)}`),
+    ];
+    return html`<li><strong>${prose(kind === 'message' ? `${from} → ${to}` : from)}</strong>: ${prose(text)}
+${lines && html`<pre tabindex="0"><bdi>${lines.join('\n')}</bdi></pre>`}
+${moment === undefined ? undefined : commandBlock(debugCommand(directory, moment))}</li>`;
+  });
+  return html`<ol>${items}</ol>`;
+}
+
+function ownCode(ran: StepCode): Html | undefined {
+  const frames = ownFrames(ran).map(
+    (frame, index) =>
+      html`<li>${index === 0 ? 'in' : 'from'} ${named(frame)}${frame.source === undefined ? undefined : html` ${code(frame.source)}`}</li>`,
+  );
+  const returned = ran.returned.map((frame, index) => html`${index === 0 ? '' : ', '}${named(frame)}`);
+  if (frames.length + returned.length === 0) return undefined;
+  return html`<ul class="plain frames">${frames}${returned.length === 0 ? undefined : html`<li>${returnedLabel(ran)} ${returned}</li>`}</ul>`;
+}
+
+/** The last parts of a path are enough here. The stack has all of it. */
+function named(frame: Frame): Html {
+  return html`<strong>${prose(functionText(frame))}</strong> ${prose(locationText(frame).split('/').slice(-2).join('/'))}`;
+}
