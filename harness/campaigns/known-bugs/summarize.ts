@@ -70,8 +70,8 @@ export function campaignRows({
 
 /** Empty if only fixed versions ran. */
 export function totalRows(comparisons: readonly Comparison[]): readonly string[] {
-  const buggy = comparisons.filter(({ campaign }) => campaign.isFixed !== true);
-  const times = buggy.flatMap(({ campaign, own, reference }) =>
+  const affected = comparisons.filter(({ campaign }) => campaign.isFixed !== true);
+  const times = affected.flatMap(({ campaign, own, reference }) =>
     campaign.bugs.map(({ number }) => ({
       ownMs: medianCpuMs(own, number),
       referenceMs: medianCpuMs(reference, number),
@@ -80,7 +80,7 @@ export function totalRows(comparisons: readonly Comparison[]): readonly string[]
   if (times.length === 0) return [];
   const found = times.filter(({ ownMs }) => Number.isFinite(ownMs));
   const total = `Found ${found.length} of ${times.length}.`;
-  if (buggy.every(({ reference }) => reference.length === 0)) return [total];
+  if (affected.every(({ reference }) => reference.length === 0)) return [total];
   const foundByReference = times.filter(({ referenceMs }) => Number.isFinite(referenceMs));
   const both = found.filter((each) => foundByReference.includes(each));
   const ratio =
