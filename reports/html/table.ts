@@ -61,13 +61,3 @@ export function pairs(caption: string, rows: readonly (readonly [Content, Conten
   )}</tbody></table></div>
 ${omitted > 0 ? html`<p class="quiet">${countText(omitted)} more rows are not shown.</p>` : undefined}`;
 }
-
-export function factList(facts: readonly (readonly [string, Content])[]): Html {
-  return html`<dl class="facts">${facts.map(([name, value]) => html`<div><dt>${name}</dt><dd>${value}</dd></div>`)}</dl>`;
-}
-
-/** Content that opens with a click, and is always open in print. */
-export function folded(summary: Content, content: Html, open = false): Html {
-  return html`<details${open ? html` open` : undefined}><summary>${summary}</summary>
-${content}</details>`;
-}

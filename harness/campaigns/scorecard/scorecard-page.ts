@@ -2,10 +2,11 @@
 // The page has no script and makes no requests.
 
 import { type Html, html, prose } from '../../../reports/html/escape.ts';
+import { factList } from '../../../reports/html/fact-list.ts';
 import { badge, conclusionLooks, icon, type Look } from '../../../reports/html/icons.ts';
 import { summaryPage } from '../../../reports/html/page.ts';
 import { renderSection, type Section } from '../../../reports/html/section.ts';
-import { factList, table } from '../../../reports/html/table.ts';
+import { table } from '../../../reports/html/table.ts';
 import { shortened } from '../../../reports/text/safe-text.ts';
 import { momentOfDay } from '../../../reports/text/time-text.ts';
 import { traitsOf } from '../../core/environment-traits.ts';

@@ -1,9 +1,10 @@
 // Draws measured values: a line for each group with a dot for each value and a mark at the median, and the same as a table.
 
 import { type Html, html } from '../../../reports/html/escape.ts';
+import { folded } from '../../../reports/html/folded.ts';
 import { paint } from '../../../reports/html/palette.ts';
 import { forEachScreen, gridLines, picture, place, ticks } from '../../../reports/html/pictures/time-axis.ts';
-import { folded, table } from '../../../reports/html/table.ts';
+import { table } from '../../../reports/html/table.ts';
 import { quantile, rangeText, valueText } from './measured-values.ts';
 import type { Plot } from './scorecard.ts';
 import { medianRange } from './spread.ts';

@@ -5,9 +5,10 @@ import { answerTimes, aroundNanos, type FaultImpact, faultImpacts } from '../../
 import { countText } from '../../text/safe-text.ts';
 import { durationText, momentText } from '../../text/time-text.ts';
 import { type Html, html, prose } from '../escape.ts';
+import { folded } from '../folded.ts';
 import { swatch } from '../pictures/fault-bands.ts';
 import type { RunView } from '../run-view.ts';
-import { folded, numbers, table } from '../table.ts';
+import { numbers, table } from '../table.ts';
 
 /** A table with more faults is collapsed. */
 const maxExpandedImpacts = 16;

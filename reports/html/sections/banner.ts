@@ -10,11 +10,12 @@ import { withNpx } from '../../text/npx-commands.ts';
 import { countText, shortened } from '../../text/safe-text.ts';
 import { durationText, momentOfDay } from '../../text/time-text.ts';
 import { type Content, code, type Html, html, prose } from '../escape.ts';
+import { factList } from '../fact-list.ts';
+import { folded } from '../folded.ts';
 import { conclusionLooks } from '../icons.ts';
 import { operationAddress } from '../operation-links.ts';
 import type { RunView } from '../run-view.ts';
 import { guarded } from '../section.ts';
-import { factList, folded } from '../table.ts';
 import { verdictHeading } from '../verdict-heading.ts';
 
 /** The sentence as shown in the banner and in the page's title. */

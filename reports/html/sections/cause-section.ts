@@ -19,10 +19,10 @@ import {
 } from '../../model/evidence-lines.ts';
 import { shortened } from '../../text/safe-text.ts';
 import { code, commandBlock, type Html, html, prose } from '../escape.ts';
+import { folded } from '../folded.ts';
 import { sequenceDiagram } from '../pictures/sequence-diagram.ts';
 import type { RunView } from '../run-view.ts';
 import { guarded } from '../section.ts';
-import { folded } from '../table.ts';
 
 export function causeSection({ run }: RunView): Html | undefined {
   const explanation = run.watched?.explanation;

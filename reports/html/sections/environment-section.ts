@@ -8,8 +8,9 @@ import { wordsOf } from '../../text/evidence-text.ts';
 import { safeText, shortened } from '../../text/safe-text.ts';
 import { durationText } from '../../text/time-text.ts';
 import { commandBlock, type Html, html, prose } from '../escape.ts';
+import { folded } from '../folded.ts';
 import type { RunView } from '../run-view.ts';
-import { folded, pairs } from '../table.ts';
+import { pairs } from '../table.ts';
 
 export function environmentSection({ run }: RunView): Html {
   const { plan, versions } = run;

@@ -5,10 +5,11 @@ import { type FaultAction, faultTotals } from '../../model/fault-history.ts';
 import { countText, shortened } from '../../text/safe-text.ts';
 import { durationText, momentText } from '../../text/time-text.ts';
 import { type Html, html, prose } from '../escape.ts';
+import { folded } from '../folded.ts';
 import { badge, faultLook } from '../icons.ts';
 import { swatch } from '../pictures/fault-bands.ts';
 import type { RunView } from '../run-view.ts';
-import { folded, numbers, table } from '../table.ts';
+import { numbers, table } from '../table.ts';
 
 export function faultSchedule({ actions, spans, run }: RunView): Html {
   const totals = faultTotals(actions, run.plan.faults);

@@ -4,8 +4,8 @@ import { plural } from '../../../checkers/plural.ts';
 import { countText, safeLine, shortened } from '../../text/safe-text.ts';
 import { durationText } from '../../text/time-text.ts';
 import { type Html, html, prose } from '../escape.ts';
+import { factList } from '../fact-list.ts';
 import type { RunView } from '../run-view.ts';
-import { factList } from '../table.ts';
 
 const maxProblems = 100;
 /** A longer stall lengthens the recorded operations so much that it may hide a violation. */

@@ -7,9 +7,10 @@ import { operationNumber } from '../../model/operation-numbers.ts';
 import { countText, shortened } from '../../text/safe-text.ts';
 import { durationText, momentText } from '../../text/time-text.ts';
 import { type Content, code, type Html, html, prose } from '../escape.ts';
+import { folded } from '../folded.ts';
 import { swatch } from '../pictures/fault-bands.ts';
 import type { RunView } from '../run-view.ts';
-import { folded, numbers, table } from '../table.ts';
+import { numbers, table } from '../table.ts';
 
 interface Row {
   readonly time: number;

@@ -6,6 +6,7 @@ import { outcomeAt } from '../../model/run-facts.ts';
 import { safeLine, shortened } from '../../text/safe-text.ts';
 import { durationText } from '../../text/time-text.ts';
 import { type Html, html } from '../escape.ts';
+import { folded } from '../folded.ts';
 import { lineLegend, seriesLook } from '../legend.ts';
 import { paint } from '../palette.ts';
 import { faultBands, lanesHeight } from '../pictures/fault-bands.ts';
@@ -20,7 +21,6 @@ import {
 } from '../pictures/value-lines.ts';
 import { deadlineMark } from '../pictures/violation-marks.ts';
 import type { RunView } from '../run-view.ts';
-import { folded } from '../table.ts';
 
 const plotHeight = 150;
 /** Points within this many pixels are drawn as one. */

@@ -8,10 +8,11 @@ import { callText, keyText } from '../../text/operation-text.ts';
 import { countText, shortened } from '../../text/safe-text.ts';
 import { momentText } from '../../text/time-text.ts';
 import { type Content, type Html, html, prose } from '../escape.ts';
+import { folded } from '../folded.ts';
 import { swatch } from '../pictures/fault-bands.ts';
 import { probabilityPicture } from '../pictures/probability-picture.ts';
 import type { RunView } from '../run-view.ts';
-import { folded, numbers, table } from '../table.ts';
+import { numbers, table } from '../table.ts';
 
 const maxOperationRows = 60;
 /** A longer table starts collapsed. */

@@ -19,10 +19,10 @@ import { stallLogs } from '../../model/stall-logs.ts';
 import { countText, shortened } from '../../text/safe-text.ts';
 import { shownViolation } from '../../violations/violation-kinds.ts';
 import { type Html, html, prose } from '../escape.ts';
+import { folded } from '../folded.ts';
 import { linkedProse, operationAddress } from '../operation-links.ts';
 import type { RunView } from '../run-view.ts';
 import { guarded } from '../section.ts';
-import { folded } from '../table.ts';
 
 const maxFullViolations = 10;
 const maxOneLineViolations = 50;

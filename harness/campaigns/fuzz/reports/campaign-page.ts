@@ -1,10 +1,11 @@
 // A campaign's report.html: its distinct findings, the trials without a verdict, what was exercised, and findings over time.
 
 import { type Html, html, prose } from '../../../../reports/html/escape.ts';
+import { factList } from '../../../../reports/html/fact-list.ts';
 import { conclusionLooks } from '../../../../reports/html/icons.ts';
 import { summaryPage } from '../../../../reports/html/page.ts';
 import { renderSection } from '../../../../reports/html/section.ts';
-import { factList, numbers, table } from '../../../../reports/html/table.ts';
+import { numbers, table } from '../../../../reports/html/table.ts';
 import { verdictHeading } from '../../../../reports/html/verdict-heading.ts';
 import { asSentence } from '../../../../reports/model/describe-violation.ts';
 import { countText, shortened } from '../../../../reports/text/safe-text.ts';

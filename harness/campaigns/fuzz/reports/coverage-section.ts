@@ -1,7 +1,7 @@
 // The section of a campaign's page that lists, by package or file, the store's functions that no trial entered.
 
 import { code, type Html, html, prose } from '../../../../reports/html/escape.ts';
-import { folded } from '../../../../reports/html/table.ts';
+import { folded } from '../../../../reports/html/folded.ts';
 import { asSentence } from '../../../../reports/model/describe-violation.ts';
 import { shortened } from '../../../../reports/text/safe-text.ts';
 import type { Campaign } from '../campaign.ts';

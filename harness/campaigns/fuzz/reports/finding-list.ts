@@ -2,8 +2,9 @@
 
 import { plural } from '../../../../checkers/plural.ts';
 import { code, commandBlock, type Html, html, prose } from '../../../../reports/html/escape.ts';
+import { folded } from '../../../../reports/html/folded.ts';
 import { badge } from '../../../../reports/html/icons.ts';
-import { folded, numbers, table } from '../../../../reports/html/table.ts';
+import { numbers, table } from '../../../../reports/html/table.ts';
 import { asSentence } from '../../../../reports/model/describe-violation.ts';
 import { countText, shortened } from '../../../../reports/text/safe-text.ts';
 import type { Campaign, CampaignFinding, ExampleTrial } from '../campaign.ts';

@@ -1,10 +1,11 @@
 // A gate's report.html: the verdict, the failures, the requirements, and a table of all tests with links to their reports.
 
 import { code, commandBlock, type Html, html, prose } from '../../../../reports/html/escape.ts';
+import { factList } from '../../../../reports/html/fact-list.ts';
 import { badge, conclusionLooks, type Look } from '../../../../reports/html/icons.ts';
 import { summaryPage } from '../../../../reports/html/page.ts';
 import { renderSection } from '../../../../reports/html/section.ts';
-import { factList, table } from '../../../../reports/html/table.ts';
+import { table } from '../../../../reports/html/table.ts';
 import { verdictHeading } from '../../../../reports/html/verdict-heading.ts';
 import { asSentence } from '../../../../reports/model/describe-violation.ts';
 import { sentenceParts } from '../../../../reports/model/sentence-parts.ts';
