@@ -33,7 +33,9 @@ export async function startCluster(
     nodes.find(({ name }) => error instanceof EnvironmentError && name === error.node) ?? waiting;
   const timedOut = (node: Node, cause: unknown): EnvironmentError => {
     const reason = `${node.name} was not ready within ${plan.setUpMs / 1000} s: ${errorText(cause)}`;
-    return withLogOf(node, formationFailure(plan, nodes, { node: node.name, reason, cause }));
+    const role = system.roles?.find((each) => each.nodes.includes(node.name));
+    const peers = nodes.filter(({ name }) => role?.nodes.includes(name) ?? true);
+    return withLogOf(node, formationFailure(plan, peers, { node: node.name, reason, cause }));
   };
   await Promise.all(
     nodes.map((node) =>

@@ -13,8 +13,9 @@ import { withRunAddresses } from './run-addresses.ts';
 
 const pollMs = 50;
 const defaultTimeoutMs = 60_000;
-/** Compose starts a project whose health checks never pass, unless a service depends on one. */
-const optionalHealthMs = 30_000;
+/** Compose starts a project whose health checks never pass, or whose jobs never exit, unless a service depends on that. */
+const optionalWaitMs = 30_000;
+const jobName = /init|setup|migrat|seed|bootstrap|provision/i;
 /** As in Docker, the delay doubles with each restart. */
 const firstRestartMs = 100;
 const maxRestarts = 8;
@@ -34,6 +35,7 @@ export class OrderedStartup {
   readonly #systemOf: (node: Node) => System;
   readonly #progress = new Map<string, Progress>();
   #nodes: readonly Node[] = [];
+  #jobsAreDone: Promise<void> | undefined;
 
   constructor(layouts: readonly NodeLayout[], systemOf: (node: Node) => System) {
     this.#layouts = layouts;
@@ -45,6 +47,7 @@ export class OrderedStartup {
     const layout = this.#layouts.find(({ name }) => name === node.name);
     if (layout !== undefined) this.#progress.set(node.name, { layout, node, state: 'new', restarts: 0 });
     this.#nodes = nodes;
+    this.#jobsAreDone = undefined;
     this.warnings.length = 0;
   }
 
@@ -71,7 +74,20 @@ export class OrderedStartup {
     const progress = this.#progress.get(node.name);
     if (progress?.layout.isOneShot === true) return this.#await(progress, 'completed', signal);
     if (progress !== undefined) await (progress.healthy ??= this.#awaitOptionalHealth(progress, signal));
+    if (progress?.layout.servesClients === true) await (this.#jobsAreDone ??= this.#awaitJobs(signal));
     await this.#systemOf(node).awaitReady(node, signal, object);
+  }
+
+  /** The first calls of clients must not race with a migration. A job that is known only by its name may also never exit. */
+  async #awaitJobs(signal: AbortSignal): Promise<void> {
+    const waits = [...this.#progress.values()].map(async (progress) => {
+      const { layout, node } = progress;
+      if (layout.isOneShot) return this.#await(progress, 'completed', signal);
+      if (!mayComplete(layout) || !jobName.test(node.name)) return;
+      const limit = AbortSignal.any([signal, (node.time ?? realTime).timeout(optionalWaitMs)]);
+      await this.#await(progress, 'completed', limit).catch(() => undefined);
+    });
+    await Promise.all(waits);
   }
 
   hasCompleted(name: string): boolean {
@@ -141,7 +157,7 @@ export class OrderedStartup {
     const { node } = progress;
     const check = this.#healthCommand(progress);
     if (check === undefined) return;
-    const limit = AbortSignal.any([signal, (node.time ?? realTime).timeout(optionalHealthMs)]);
+    const limit = AbortSignal.any([signal, (node.time ?? realTime).timeout(optionalWaitMs)]);
     await awaitHealthy(node, check, limit).catch((error: unknown) => {
       if (signal.aborted) throw error;
       this.warnings.push(`${node.name}: ${errorText(error)}`);
