@@ -19,8 +19,10 @@ const phrases: Readonly<Record<ErrorMeaning, readonly string[]>> = {
   unanswered: [
     '(request|socket|read|connect|net)?(timeout|timedout)|etimedout|(context)?deadlineexceeded',
     'connection(refused|lost|loss|reset|closed)|econn(refused|reset)|epipe',
-    '(http)?503|(temporarily|service)?unavailable|unreachable|(no|not)leader|noquorum|shardmoving',
+    '(http)?503|(temporarily|service)?unavailable|unreachable|(no|not)leader|noquorum|overloaded',
+    // Faultline's own clients, and the built-in register.
     'gaveup|notsent|notread|noclient|nodedown|clientmistake',
+    'notforwarded|forwardlost|abandoned|transferring|shardmoving|tooearly|starting|shuttingdown',
   ],
 };
 

@@ -198,6 +198,8 @@ class Reader {
     if (error === undefined && !answers.includes('rejected')) return undefined;
     const meaning = meaningOf(error);
     if (meaning !== undefined && answers.includes(meaning)) return meaning;
+    // An adapter has turned its errors into outcomes, but may have missed a rejection.
+    if (this.#isFromRun && !answers.includes('rejected')) return undefined;
     if (meaning !== 'unanswered' || type === 'ok')
       this.#ignored.add('error', error === undefined ? 'without a code' : errorName(error));
     return undefined;
