@@ -2,6 +2,7 @@
 
 import type { Engine } from '../../docker/engine/engine.ts';
 import type { EnvironmentProvider } from '../core/environment.ts';
+import { traitsOf } from '../core/environment-traits.ts';
 import { type DoctorCheck, finding } from './doctor-check.ts';
 import { capabilityFixes, engineFindings, openEngine } from './engine-checks.ts';
 import { type Abilities, type Ruling, tryEnvironment } from './environment-trial.ts';
@@ -68,7 +69,7 @@ export async function examine(options: DoctorOptions): Promise<Diagnosis> {
   }
   signal.throwIfAborted();
   const engine = await opening;
-  const simulator = trials.has('sim') ? [await simulatorFinding()] : [];
+  const simulator = await simulatorFinding();
   const rows = faultTable(faults, trials);
   return {
     sections: [
@@ -81,7 +82,7 @@ export async function examine(options: DoctorOptions): Promise<Diagnosis> {
           ...(name === 'docker' && (typeof engine === 'string' || missingImage !== undefined)
             ? []
             : trialFindings(name, trial)),
-          ...(name === 'sim' ? simulator : []),
+          ...(traitsOf(name).hasVirtualTime ? [simulator] : []),
         ],
       })),
     ],
