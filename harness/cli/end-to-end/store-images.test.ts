@@ -122,7 +122,9 @@ await describeDocker("a store's own image", (engine) => {
   ])('power in %s on a store in %s with sync=%s', async (env, directory, sync, exitCode, sentence) => {
     const name = `power-${env}-${directory.slice(1)}-${sync}`;
     const system = await images.adapter(name, withDirectory(directory, sync));
-    const flags = `--env ${env} --nodes 1 --concurrency 2 --rate 20 --time-limit 4s --nemesis power --seed 1`;
+    // The next write can hide a lost one, so a violation may take several power losses.
+    const length = exitCode === exitCodes.violation ? '60s --nemesis-interval 1s --fail-fast' : '4s';
+    const flags = `--env ${env} --nodes 1 --concurrency 2 --rate 20 --time-limit ${length} --nemesis power --seed 1`;
     const ended = await images.start(
       'test',
       'register',
