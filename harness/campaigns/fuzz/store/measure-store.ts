@@ -17,6 +17,8 @@ const maxStretch = 3;
 export interface Measurement extends Pick<StoreSearch, 'timing' | 'stretch'> {
   /** The probe, if it found a new violation. The caller must dispose of it. */
   readonly failed?: StoreTrial;
+  /** Why figures may be missing, if the harness failed. */
+  readonly problem?: string;
 }
 
 export async function measureStore(
@@ -40,7 +42,7 @@ async function measure(
   const timing = run && measureTiming(run, leaderless === true);
   if (trial.hasNewViolation !== true) await trial[Symbol.asyncDispose]();
   return {
-    ...defined({ timing }),
+    ...defined({ timing, problem: trial.problem?.message }),
     stretch: stretchOf(trial, run),
     ...(trial.hasNewViolation === true && { failed: trial }),
     isTooSlow: run !== undefined && timing === undefined && !run.verdict.partial && hasTimeouts(run.history),

@@ -4,6 +4,7 @@
 import { traitsOf } from '../../../core/environment-traits.ts';
 import type { Role } from '../../../core/roles.ts';
 import { faultBands } from '../../../run/nemesis/registry.ts';
+import { parseRoleTarget } from '../../../run/nemesis/roles/role-target.ts';
 import type { TestPlan } from '../../../run/test-plan.ts';
 import { trialConfig } from './draw-test.ts';
 import { nodeCount, type StoreSearch, type TrialConfig } from './search-space.ts';
@@ -65,7 +66,14 @@ function targetsLeader(entry: string): boolean {
 export function withProbeCalls(config: TrialConfig, { faults, faultTargets }: TestPlan): TrialConfig {
   const [band] = faultBands(faults);
   if (band === undefined) return config;
-  const injection = [0, band.from[0], faultTargets?.[band.name]?.[0] ?? 'one'];
-  const calls = config.nemesis?.some(targetsLeader) ? [injection] : [injection, [0, band.to[0]]];
-  return { ...config, faultCalls: JSON.stringify(calls) };
+  const [aim = 'one'] = faultTargets?.[band.name] ?? [];
+  const { role, target = 'one' } = parseRoleTarget(aim) ?? {};
+  const injection = [0, band.from[0], role === undefined ? aim : { role, target }];
+  if (config.nemesis?.some(targetsLeader)) return { ...config, faultCalls: JSON.stringify([injection]) };
+  // The main phase must outlast the injection, or the heal would not be reached.
+  return {
+    ...config,
+    timeLimitMs: warmUpMs + 2_000,
+    faultCalls: JSON.stringify([injection, [0, band.to[0]]]),
+  };
 }

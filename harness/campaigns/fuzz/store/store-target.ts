@@ -68,11 +68,12 @@ export async function storeTarget(
     notes,
     async start(signal, say) {
       say('measuring the store with a short run');
-      const { timing, stretch, failed } = await measureStore(search, first.system, (test) =>
+      const { timing, stretch, failed, problem } = await measureStore(search, first.system, (test) =>
         run(test, signal),
       );
       search = { ...search, ...defined({ timing, stretch }) };
-      if (timing === undefined && !signal.aborted)
+      if (problem !== undefined) notes.push(`measuring the store failed: ${problem}`);
+      else if (timing === undefined && !signal.aborted)
         notes.push('no write succeeded when the store was measured, so trials have a default timing');
       return {
         ...defined({ timing, failedProbe: failed }),
