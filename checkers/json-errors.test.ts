@@ -45,10 +45,10 @@ describe('findJsonError', () => {
   it('accepts the same texts as JSON.parse, except for lossy ones', () => {
     fc.assert(
       fc.property(fc.array(pieces, { maxLength: 12 }), (parts) => {
-        const flaw = findJsonError(parts.join(''), 100);
+        const syntaxError = findJsonError(parts.join(''), 100);
         // These texts are valid JSON, but are rejected because JSON.parse would change them.
-        const lossy = /appears twice|too large|too small|lose precision/.test(flaw?.what ?? '');
-        if (!lossy) expect(flaw === undefined).toBe(accepts(parts.join('')));
+        const lossy = /appears twice|too large|too small|lose precision/.test(syntaxError?.what ?? '');
+        if (!lossy) expect(syntaxError === undefined).toBe(accepts(parts.join('')));
       }),
       { numRuns: 2000 },
     );
@@ -75,7 +75,7 @@ describe('findJsonError', () => {
     ['["a\u0001"]', 3, 'found "\\u0001\\"]"; expected an escaped control character'],
     ['[[[[1]]]]', 3, 'nested deeper than 3 levels'],
     ['{"a":{"b":1,"\\u0062":2}}', 12, 'the name "b" appears twice; duplicates are not allowed'],
-  ])('reports the place and the flaw of %s', (text, at, what) => {
+  ])('reports the position and the error of %s', (text, at, what) => {
     expect(findJsonError(text, 3)).toEqual({ at, what });
   });
 

@@ -106,7 +106,7 @@ function hitBy({ outcome }: FaultCall, nodes: readonly string[], band: FaultBand
   if (isJsonObject(observations)) {
     return nodes.flatMap((node) => {
       const seen = observations[node];
-      // Another version is no trouble.
+      // Running another version does not impair a node.
       if (!isJsonObject(seen) || seen.status !== 'applied' || typeof seen.version === 'string') return [];
       return [{ node, ...sightKind(seen, 'clock-offsets' in evidence, band.name) }];
     });

@@ -1,4 +1,4 @@
-// `checkModel` finds each kind of flaw in a model that has it, and none in the built-in models.
+// `checkModel` finds each kind of defect in a model that has it, and none in the built-in models.
 
 import { describe, expect, it } from 'vitest';
 import type { Call, Result } from '../history/operation.ts';
@@ -37,7 +37,7 @@ function trialOf(name: string): ModelTrial {
 }
 
 describe('checkModel', () => {
-  it.each(models)('finds no flaw in the built-in model $name', ({ name, make }) => {
+  it.each(models)('finds no defect in the built-in model $name', ({ name, make }) => {
     expect(checkModel(make(), trialOf(name))).toEqual([]);
   });
 
@@ -123,7 +123,7 @@ describe('checkModel', () => {
     ['commutes wrongly', { ...(counter() as Model<unknown>), commutes: () => true }, trialOf('counter')],
   ];
 
-  it.each(wrong)('finds a flaw: %s', (kind, model, its) => {
+  it.each(wrong)('finds a defect: %s', (kind, model, its) => {
     const kinds = checkModel(model, its).map((finding) => finding.kind);
     expect(kinds).toContain(kind);
     expect(() => assertModel(model, its)).toThrow(`the model ${model.name}: `);

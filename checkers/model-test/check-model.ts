@@ -54,7 +54,7 @@ export function assertModel<State>(model: CustomModel<State>, trial: ModelTrial)
 }
 
 /**
- * The flaws of the model, at most one of each kind. Different keys for states that behave the same are not reported: they make
+ * The defects of the model, at most one of each kind. Different keys for states that behave the same are not reported: they make
  * searches slower, but not wrong.
  */
 export function checkModel<State>(custom: CustomModel<State>, trial: ModelTrial): ModelDefect[] {
@@ -97,7 +97,7 @@ export function checkModel<State>(custom: CustomModel<State>, trial: ModelTrial)
   return [...findings.values()];
 }
 
-/** A deterministic model is tested as it is, because {@link completeModel} would turn some of its flaws into errors. */
+/** A deterministic model is tested as it is, because {@link completeModel} would turn some of its defects into errors. */
 function deterministic<State>(custom: CustomModel<State>, { calls }: ModelTrial): Model<State> {
   const returnsSeveral = (call: Call): boolean => {
     try {

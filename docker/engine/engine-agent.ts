@@ -37,9 +37,9 @@ function connectBySsh({ destination, user, port }: SshHost): Duplex {
   const login = user === undefined ? [] : ['-l', user];
   const options = [...login, ...(port === undefined ? [] : ['-p', `${port}`])];
   // Batch mode: without a terminal a question would never be answered.
-  const words = ['-T', '-o', 'BatchMode=yes', '-o', 'ConnectTimeout=30', ...options, '--', destination];
+  const args = ['-T', '-o', 'BatchMode=yes', '-o', 'ConnectTimeout=30', ...options, '--', destination];
   // Detached: after Ctrl-C the run still needs the engine to clean up.
-  const child = spawn('ssh', [...words, 'docker', 'system', 'dial-stdio'], { detached: true });
+  const child = spawn('ssh', [...args, 'docker', 'system', 'dial-stdio'], { detached: true });
   const stream = new Duplex({
     allowHalfOpen: false,
     read: () => void child.stdout.resume(),

@@ -133,8 +133,8 @@ function filesOfV2(directory: string): CpuFiles {
 
 /** Uses the shell, which also knows real-time signals. Processes that have exited in the meantime are ignored. */
 function sendByName(signal: string, pids: readonly number[]): void {
-  const words = [signal.trim().toUpperCase().replace(/^SIG/, ''), ...pids.map(String)];
-  const { stderr } = spawnSync('sh', ['-c', 'kill -s "$0" "$@"', ...words], { encoding: 'utf8' });
+  const args = [signal.trim().toUpperCase().replace(/^SIG/, ''), ...pids.map(String)];
+  const { stderr } = spawnSync('sh', ['-c', 'kill -s "$0" "$@"', ...args], { encoding: 'utf8' });
   const error = stderr.split('\n').find((line) => line !== '' && !line.includes('No such process'));
   if (error !== undefined) throw new Error(`${signal}: ${error}`);
 }

@@ -178,7 +178,7 @@ async function waitFor(waitMs: number, control: Promise<number | undefined>, beg
   const timeoutMs = Math.max(waitMs, slowness * ((await control) ?? 0));
   await sleep(Math.max(0, timeoutMs - (monotonicMs() - begun)));
 }
-async function connectOnce(host: string, nonce: string, patience: Promise<void>): Promise<Connecting> {
+async function connectOnce(host: string, nonce: string, timeout: Promise<void>): Promise<Connecting> {
   const begun = monotonicMs();
   const socket = connect({ host, port: probePort, noDelay: true });
   const seen = await Promise.race([
@@ -194,7 +194,7 @@ async function connectOnce(host: string, nonce: string, patience: Promise<void>)
         resolve({ outcome: 'failed', code: 'ended' });
       });
     }),
-    patience.then(() => ({ outcome: 'silent' as const })),
+    timeout.then(() => ({ outcome: 'silent' as const })),
   ]);
   socket.destroy();
   return { ...seen, ms: Math.round((monotonicMs() - begun) * 10) / 10 };

@@ -47,8 +47,8 @@ export async function tryQueues(device: string): Promise<TriedQueues> {
   const foreign = await foreignQueue(device);
   if (foreign !== null) return { htb: foreign, tbf: foreign, netem: foreign, u32: foreign };
   const place = ['dev', 'lo', 'root', 'handle', rootHandle];
-  const attempt = async (...words: string[]) => {
-    const refused = await runTc(['qdisc', 'add', ...place, ...words]);
+  const attempt = async (...args: string[]) => {
+    const refused = await runTc(['qdisc', 'add', ...place, ...args]);
     if (refused === null) await runTc(['qdisc', 'del', 'dev', 'lo', 'root']);
     return refused;
   };

@@ -27,26 +27,26 @@ const listOf: Readonly<Record<string, ListName>> = {
 /** `words` is the command line after `faultline`, up to the word to complete. Without words, prints the script. */
 export async function completionCommand(
   commands: readonly Command[],
-  words: readonly string[] = [],
+  argv: readonly string[] = [],
 ): Promise<number> {
-  process.stdout.write(words.length === 0 ? script : `${(await completions(commands, words)).join('\n')}\n`);
+  process.stdout.write(argv.length === 0 ? script : `${(await completions(commands, argv)).join('\n')}\n`);
   return 0;
 }
 
 /** If there are no completions, the shell offers files. */
 export async function completions(
   commands: readonly Command[],
-  words: readonly string[],
+  argv: readonly string[],
 ): Promise<readonly string[]> {
-  const [current = '', ...earlier] = words.toReversed();
+  const [current = '', ...earlier] = argv.toReversed();
   // For bash, `--env=sim` is three words.
   const before = earlier.find((word) => word !== '=') ?? '';
-  if (words.length === 1) return commands.flatMap(({ name, isHidden }) => (isHidden === true ? [] : [name]));
-  const command = commands.find(({ name }) => name === words[0]);
+  if (argv.length === 1) return commands.flatMap(({ name, isHidden }) => (isHidden === true ? [] : [name]));
+  const command = commands.find(({ name }) => name === argv[0]);
   if (command === undefined) return [];
   if (current.startsWith('-')) return flagNames(command.flags);
   const [positional] = Object.keys(command.positionals);
-  const name = (words.length === 2 ? positional : undefined) ?? before.replace(/^--/, '');
+  const name = (argv.length === 2 ? positional : undefined) ?? before.replace(/^--/, '');
   const choices = { ...command.flags, ...command.positionals }[name]?.choices;
   if (choices !== undefined) return choices;
   const list = listOf[name];

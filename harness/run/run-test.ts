@@ -78,7 +78,7 @@ export async function runAndKeep<Keeper extends RunKeeper>(
     checker: plan.checker,
     isPartial: measures === undefined || state.ending.aborted,
     // In-memory runs are fuzz trials, and the fuzzer reruns failing ones many times.
-    isBrief: state.directory.path === undefined || plan.environment.simulatesController === true,
+    verdictOnly: state.directory.path === undefined || plan.environment.simulatesController === true,
     required: plan.workload.required,
     exits: state.findings,
   };

@@ -20,7 +20,7 @@ export interface RunCase extends RunIdentity {
   readonly startedAt: string;
   readonly ms: number;
   /** Absent if the run passed. */
-  readonly trouble?: {
+  readonly result?: {
     readonly kind: 'failure' | 'error' | 'skipped';
     readonly message: string;
     readonly text: string;
@@ -68,7 +68,7 @@ function suite(run: RunCase, round: number): string {
     .map((part) => part.replaceAll(/[^\w+-]+/g, '-'))
     .join('.');
   const stamp = startedAt === '' ? '' : ` timestamp="${attribute(startedAt.slice(0, 19))}"`;
-  return `<testsuite name="${attribute(title)}" ${totals([run])} skipped="${run.trouble?.kind === 'skipped' ? 1 : 0}"${stamp}>
+  return `<testsuite name="${attribute(title)}" ${totals([run])} skipped="${run.result?.kind === 'skipped' ? 1 : 0}"${stamp}>
 <properties>
 ${Object.entries(properties)
   .map(([name, value]) => `<property name="${name}" value="${attribute(shortened(value, 4_000))}"/>`)
@@ -78,15 +78,15 @@ ${Object.entries(properties)
 </testsuite>`;
 }
 
-function resultElement({ trouble }: RunCase): string {
-  if (trouble === undefined) return '';
-  const { kind, message, text } = trouble;
+function resultElement({ result }: RunCase): string {
+  if (result === undefined) return '';
+  const { kind, message, text } = result;
   return `<${kind} message="${attribute(shortened(message, 2_000))}">${escaped(shortened(text, 50_000))}</${kind}>`;
 }
 
 function totals(runs: readonly RunCase[]): string {
   const count = (kind: 'failure' | 'error'): number =>
-    runs.filter(({ trouble }) => trouble?.kind === kind).length;
+    runs.filter(({ result }) => result?.kind === kind).length;
   return `tests="${runs.length}" failures="${count('failure')}" errors="${count('error')}" time="${seconds(runs)}"`;
 }
 

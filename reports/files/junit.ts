@@ -27,7 +27,7 @@ function caseOf(run: TestRun): RunCase {
     seed: plan.seed,
     startedAt,
     ms: stages.reduce((sum, { ms }) => sum + ms, 0),
-    ...(conclusion === 'valid' ? {} : { trouble: { kind, message: sentence, text: textOf(run) } }),
+    ...(conclusion === 'valid' ? {} : { result: { kind, message: sentence, text: textOf(run) } }),
     properties: {
       sentence,
       conclusion,

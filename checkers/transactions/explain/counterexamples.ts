@@ -57,8 +57,8 @@ function explainCycle(
   ]);
   const [first] = cases;
   if (first !== undefined) {
-    const [because, brief] = [false, true].map((isBrief) =>
-      cases.map((each) => explainCase(analysis, each, names, isBrief)),
+    const [because, brief] = [false, true].map((omitReasons) =>
+      cases.map((each) => explainCase(analysis, each, names, omitReasons)),
     ) as [string[], string[]];
     const evidence = { kind: 'cycle', anomaly: cycleName(first.edges), steps: [] } as const;
     const sentence = `no order of writes is possible: ${brief.join('; ')}`;
@@ -90,7 +90,7 @@ function explainCase(
   analysis: IsolationAnalysis,
   { assumed, edges }: AssumedCycle,
   names: TransactionNames,
-  isBrief: boolean,
+  omitReasons: boolean,
 ): string {
   const { table, writeOf } = analysis;
   const orders = assumed.map((edge) => {
@@ -100,7 +100,7 @@ function explainCase(
   const isAssumed = ({ from, to, kind }: CycleEdge): boolean =>
     assumed.some((edge) => edge.kind === kind && edge.from === from && edge.to === to);
   const clauses = edges.filter((edge) => !isAssumed(edge));
-  return `if ${list(orders)}, ${list(clauses.map((edge) => explainEdge(analysis, edge, names, isBrief)))}`;
+  return `if ${list(orders)}, ${list(clauses.map((edge) => explainEdge(analysis, edge, names, omitReasons)))}`;
 }
 
 /** Says in plain words what two transactions did, as a relative clause. */

@@ -21,12 +21,12 @@ export class TransactionNames {
   }
 }
 
-/** With `isBrief`, omits the reasons for an inferred write order. */
+/** With `omitReasons`, omits the reasons for an inferred write order. */
 export function explainEdge(
   analysis: IsolationAnalysis,
   edge: CycleEdge,
   names: TransactionNames,
-  isBrief = false,
+  omitReasons = false,
 ): string {
   const { table, writeOf } = analysis;
   const { kind, from, to, inferredFrom = [] } = edge;
@@ -38,7 +38,7 @@ export function explainEdge(
   const value = keyText(table.codes.valueOf(table.opValue[write]!));
   const isList = table.dataType === 'lists';
   const reasons = inferredFrom.map((each) => explainEdge(analysis, each, names));
-  const parenthetical = isBrief || reasons.length === 0 ? '' : ` (${list(reasons)})`;
+  const parenthetical = omitReasons || reasons.length === 0 ? '' : ` (${list(reasons)})`;
   switch (kind) {
     case WR:
       return isList

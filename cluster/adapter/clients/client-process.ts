@@ -68,9 +68,9 @@ export class ClientProcess {
       this.#ended(new ClientProcessError(`cannot start ${file}: ${message}`)),
     );
     this.#child.on('close', (code, signal) => {
-      const words = errorLine(this.#stderr);
+      const cause = errorLine(this.#stderr);
       const how = signal ?? `code ${code}`;
-      const text = `${this.#name} exited with ${how}${words === '' ? '' : `: ${words}`}`;
+      const text = `${this.#name} exited with ${how}${cause === '' ? '' : `: ${cause}`}`;
       const isUserBug = this.firstAnswerMs === undefined && !isNotReady.test(this.#stderr);
       this.#ended(isUserBug ? new ClientProcessError(text) : new Error(text));
     });

@@ -60,8 +60,8 @@ case $1 in
 esac`;
 
 export function commandOfAll(programs: StoreProcesses): readonly string[] {
-  const words = Object.entries(programs).flatMap(([name, argv]) => [name, argv.map(quoted).join(' ')]);
-  return ['sh', '-c', startAll, 'programs', ...words];
+  const args = Object.entries(programs).flatMap(([name, argv]) => [name, argv.map(quoted).join(' ')]);
+  return ['sh', '-c', startAll, 'programs', ...args];
 }
 
 export async function actOnProcess(node: Node, program: string, action: ProcessAction): Promise<boolean> {

@@ -11,9 +11,9 @@ const maxPauseMs = 3_000;
 const timeoutMs = 30_000;
 
 /** The command of a health check as an image or a Compose file writes it; undefined if it has none. */
-export function healthCommand([kind, ...words]: readonly string[] = []): readonly string[] | undefined {
-  if (kind === 'CMD') return words;
-  return kind === 'CMD-SHELL' ? ['/bin/sh', '-c', words.join(' ')] : undefined;
+export function healthCommand([kind, ...argv]: readonly string[] = []): readonly string[] | undefined {
+  if (kind === 'CMD') return argv;
+  return kind === 'CMD-SHELL' ? ['/bin/sh', '-c', argv.join(' ')] : undefined;
 }
 
 /** Throws EnvironmentError with the last failure when the signal aborts. */

@@ -35,8 +35,8 @@ export function commandsOf<Connection>(
 export function startCommand(started: Started, image: NodeImage | undefined): Command {
   if (isCommand(started)) return commandOf(started, image);
   if (image === undefined) return { argv: commandOfAll(started) };
-  const processes = Object.entries(started).map(([name, words]) => {
-    const { argv, env = {}, workingDirectory = '/' } = commandOf(words, image);
+  const processes = Object.entries(started).map(([name, args]) => {
+    const { argv, env = {}, workingDirectory = '/' } = commandOf(args, image);
     const variables = Object.entries(env).map(([variable, value]) => `${variable}=${value}`);
     return [name, ['sh', '-c', 'cd "$0" && exec env "$@"', workingDirectory, ...variables, ...argv]];
   });
@@ -44,11 +44,11 @@ export function startCommand(started: Started, image: NodeImage | undefined): Co
 }
 
 /** Leading `NAME=value` words are environment variables. */
-function commandOf(words: readonly string[], image: NodeImage | undefined): Command {
-  const first = words.findIndex((word) => !isVariable(word));
-  const count = first < 0 && image !== undefined ? words.length : Math.max(0, first);
-  const env = Object.fromEntries(words.slice(0, count).map((word) => word.split(/=(.*)/s, 2)));
-  const command = image?.command(words.slice(count)) ?? { argv: words.slice(count) };
+function commandOf(args: readonly string[], image: NodeImage | undefined): Command {
+  const first = args.findIndex((word) => !isVariable(word));
+  const count = first < 0 && image !== undefined ? args.length : Math.max(0, first);
+  const env = Object.fromEntries(args.slice(0, count).map((word) => word.split(/=(.*)/s, 2)));
+  const command = image?.command(args.slice(count)) ?? { argv: args.slice(count) };
   if (command.argv.length === 0)
     throw new UsageError('start returned no command, and the image has neither ENTRYPOINT nor CMD');
   return { ...command, env: { ...command.env, ...env } };

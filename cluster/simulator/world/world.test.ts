@@ -17,7 +17,7 @@ function cluster(options: Partial<ClusterOptions> = {}): VirtualCluster {
  * Clients write increasing numbers, each to a separate register, while machines are killed, switched off, paused and
  * cut off at random. Returns the last acknowledged and the last attempted number of each register.
  */
-async function troubled(
+async function runWithFaults(
   seed: number,
   options: Partial<ClusterOptions> = {},
 ): Promise<{
@@ -43,7 +43,7 @@ async function troubled(
       await pause(10);
     }
   };
-  const trouble = async (): Promise<void> => {
+  const injectFaults = async (): Promise<void> => {
     while (world.time.nowUs < untilUs) {
       await pause(100 + chance.integer(600));
       const machine = chance.pick(world.machines);
@@ -62,7 +62,7 @@ async function troubled(
       if (machine.state() === 'dead') made.start(machine.name);
     }
   };
-  await world.time.runFor(Promise.all([trouble(), write(0), write(1), write(2)]));
+  await world.time.runFor(Promise.all([injectFaults(), write(0), write(1), write(2)]));
   return { made, acknowledged, tried };
 }
 
@@ -139,7 +139,7 @@ describe('a simulated cluster of the real server', () => {
 
   test('no acknowledged write is lost, whatever is killed, switched off, paused or cut', async () => {
     for (let seed = firstSeed; seed < firstSeed + 3; seed++) {
-      const { made, acknowledged, tried } = await troubled(seed, { flags: ['--snapshot-every=20'] });
+      const { made, acknowledged, tried } = await runWithFaults(seed, { flags: ['--snapshot-every=20'] });
       // Finally, all machines lose power at once.
       for (const machine of made.world.machines) machine.powerOff();
       made.start(...nodes);
@@ -200,7 +200,7 @@ describe('a run', () => {
   test('depends only on its seed', async () => {
     const digests: string[] = [];
     for (const seed of [firstSeed, firstSeed, firstSeed + 1]) {
-      const { made } = await troubled(seed);
+      const { made } = await runWithFaults(seed);
       digests.push(made.world.digest());
     }
     expect(digests[1]).toBe(digests[0]);

@@ -131,6 +131,6 @@ function noMessage(line: string, node: Node): string {
 
 /** What the program says about itself. */
 function stderrOf({ logFiles: [file] }: Node): string {
-  const words = file === undefined ? '' : errorLine(logStart(file));
-  return words === '' ? '' : `; stderr: ${words}`;
+  const cause = file === undefined ? '' : errorLine(logStart(file));
+  return cause === '' ? '' : `; stderr: ${cause}`;
 }

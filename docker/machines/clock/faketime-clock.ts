@@ -164,9 +164,9 @@ async function runClockScript(
   seconds: readonly number[],
   takesMs = 0,
 ): Promise<string> {
-  const words = [directory, monotonic ? '1' : '0', command, ...seconds.map((number) => number.toFixed(9))];
+  const args = [directory, monotonic ? '1' : '0', command, ...seconds.map((number) => number.toFixed(9))];
   // The script itself must see the real time.
-  const script = `unset LD_PRELOAD; exec perl -e ${quoted(clockScript)} -- ${words.map(quoted).join(' ')} 2>&1`;
+  const script = `unset LD_PRELOAD; exec perl -e ${quoted(clockScript)} -- ${args.map(quoted).join(' ')} 2>&1`;
   const { stdout, status } = await shell.run(script, takesMs + timeoutMs);
   if (status !== 0) throw new EnvironmentError(`cannot change the clock (${command}): ${stdout.trim()}`);
   return stdout;

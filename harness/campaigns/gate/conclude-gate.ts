@@ -226,13 +226,13 @@ export const stateNames: Readonly<Record<TestState, string>> = {
   'not-run': 'not run',
 };
 
-const gravity: readonly TestState[] = Object.keys(stateNames) as TestState[];
+const bySeverity: readonly TestState[] = Object.keys(stateNames) as TestState[];
 
 /** The tests that ran and are not valid, worst first. */
-export function troubledTests(tests: readonly TestOutcome[]): readonly TestOutcome[] {
+export function testsNotValid(tests: readonly TestOutcome[]): readonly TestOutcome[] {
   return tests
     .filter(({ state }) => state !== 'valid' && state !== 'not-run')
-    .sort((a, b) => gravity.indexOf(a.state) - gravity.indexOf(b.state));
+    .sort((a, b) => bySeverity.indexOf(a.state) - bySeverity.indexOf(b.state));
 }
 
 /** `1 invalid, 11 valid`. */

@@ -16,7 +16,7 @@ import {
 import { representativeRun } from '../fuzz/campaign.ts';
 import { campaignKind, isCampaignDirectory, readCampaign } from '../fuzz/campaign-directory.ts';
 import { today } from '../runner/expected-violations.ts';
-import { concludeGate, troubledTests } from './conclude-gate.ts';
+import { concludeGate, testsNotValid } from './conclude-gate.ts';
 import { campaignDirectoryOf, gateFile, readGate } from './gate-directory.ts';
 
 export function isGateDirectory(path: string): boolean {
@@ -67,11 +67,11 @@ export async function seriesResult(directory: string): Promise<SeriesResult> {
   }
   const verdict = concludeGate(await readGate(directory), today());
   const { conclusion, campaign, tests } = verdict;
-  const troubled = troubledTests(tests);
+  const notValid = testsNotValid(tests);
   const chosen =
     conclusion === 'valid'
-      ? (troubled[0] ?? tests.findLast(({ attempt }) => attempt !== undefined))
-      : troubled.find(({ state }) => state !== 'expected');
+      ? (notValid[0] ?? tests.findLast(({ attempt }) => attempt !== undefined))
+      : notValid.find(({ state }) => state !== 'expected');
   const folder = chosen?.state === 'missed-limit' ? undefined : chosen?.attempt?.folder;
   // gate.json is untrusted, so reject paths that escape its directory.
   const isInside = folder !== undefined && !relative(directory, join(directory, folder)).startsWith('..');

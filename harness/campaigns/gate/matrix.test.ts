@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { combinationsOf, interleaved, seedsOf, wordsOf } from './matrix.ts';
+import { argvOf, combinationsOf, interleaved, seedsOf } from './matrix.ts';
 
 const matrix = {
   workloads: ['register', 'set'],
@@ -22,7 +22,7 @@ describe('combinationsOf', () => {
 
   it('gives each its command', () => {
     const [first] = combinationsOf(matrix, 1);
-    expect(first && wordsOf(first).join(' ')).toBe(
+    expect(first && argvOf(first).join(' ')).toBe(
       'test register --env sim --nemesis partition,kill --time-limit 5s --cut-clients --seed 1',
     );
   });

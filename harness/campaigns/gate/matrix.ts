@@ -60,7 +60,7 @@ export function interleaved<T>(lists: readonly (readonly T[])[]): readonly T[] {
 }
 
 /** The command of a combination, without `faultline`. */
-export function wordsOf({ workload, flags, seed }: Combination): readonly string[] {
+export function argvOf({ workload, flags, seed }: Combination): readonly string[] {
   return ['test', workload, ...flagsToArgv({ ...flags, seed })];
 }
 

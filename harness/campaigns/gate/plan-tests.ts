@@ -10,7 +10,7 @@ import { planConfig } from '../../plan/plan-config.ts';
 import { isSystemFile, systemFromFile } from '../../plan/user-files/system-file.ts';
 import { everyPair } from '../../run/nemesis/fault-targets.ts';
 import type { TestCase } from './gate.ts';
-import { type Combination, combinationsOf, interleaved, type Matrix, wordsOf } from './matrix.ts';
+import { argvOf, type Combination, combinationsOf, interleaved, type Matrix } from './matrix.ts';
 
 /** Throws UsageError for the first test that cannot run. */
 export async function planTests(matrices: readonly Matrix[], rounds: number): Promise<readonly TestCase[]> {
@@ -54,7 +54,7 @@ async function withFaults(combination: Combination): Promise<readonly Combinatio
   const { nemesis, env, system, ...flags } = combination.flags;
   if (nemesis !== undefined) return withVersionPairs(combination);
   const file = String(system ?? '');
-  const config = configFromArgv(wordsOf(combination));
+  const config = configFromArgv(argvOf(combination));
   const defaultFaults = defaultFaultsOf(
     isSystemFile(file) ? { ...config, system: await systemFromFile(file, String(env)) } : config,
   );
@@ -81,8 +81,8 @@ async function withVersionPairs(combination: Combination): Promise<readonly Comb
 
 async function planTestCase(combination: Combination): Promise<TestCase> {
   const { test, workload, seed, round } = combination;
-  const words = wordsOf(combination);
-  const planned = async () => planConfig(configFromArgv(words));
+  const argv = argvOf(combination);
+  const planned = async () => planConfig(configFromArgv(argv));
   const { plan } = await planned().catch((error: unknown) => {
     if (!(error instanceof UsageError) || test === undefined) throw error;
     throw new UsageError(`test ${test}: ${error.message}`, { cause: error });
@@ -113,6 +113,6 @@ async function planTestCase(combination: Combination): Promise<TestCase> {
     ...(upgrade && { upgrade }),
     seed,
     timeLimitMs,
-    words,
+    words: argv,
   };
 }

@@ -4,13 +4,13 @@ import { plural } from '../../../checkers/plural.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
 import type { PlanSummary } from '../../run/finished-run.ts';
 import { signatureOf } from '../runner/attempt.ts';
-import { type TestOutcome, troubledTests } from './conclude-gate.ts';
+import { type TestOutcome, testsNotValid } from './conclude-gate.ts';
 import type { TestCase } from './gate.ts';
 
 /** `words` is the command line, without `faultline` and without a seed. */
 export function testCaseWithSeed(
   name: string,
-  words: readonly string[],
+  argv: readonly string[],
   plan: PlanSummary,
   seed: number,
 ): TestCase {
@@ -22,7 +22,7 @@ export function testCaseWithSeed(
     faults: plan.faults.map((fault) => fault.name),
     seed,
     timeLimitMs: plan.timeLimitMs,
-    words: [...words, '--seed', String(seed)],
+    words: [...argv, '--seed', String(seed)],
   };
 }
 
@@ -49,25 +49,25 @@ export function repetitionSummary(tests: readonly TestOutcome[]): string {
   }
   const counts = [...kinds].sort(([, a], [, b]) => b - a);
   const found = counts.reduce((sum, [, count]) => sum + count, 0);
-  const others = troubledTests(ran).filter(({ state }) => state !== 'violation');
+  const others = testsNotValid(ran).filter(({ state }) => state !== 'violation');
   const unclear = [
     ...countOf(others, 'harness-failure', 'with a harness failure'),
     ...countOf(others, 'unknown', 'unknown'),
     ...countOf(tests, 'not-run', 'not run'),
   ];
   const runs = plural(ran.length, 'run');
-  const words =
+  const text =
     found === 0
       ? `Valid in ${ran.filter(({ state }) => state === 'valid').length} of ${runs}`
       : `Invalid in ${found} of ${runs}: ${counts.map(([kind, count]) => `${kind} ${count}`).join(', ')}`;
-  return unclear.length === 0 ? words : `${words} (${unclear.join(', ')})`;
+  return unclear.length === 0 ? text : `${text} (${unclear.join(', ')})`;
 }
 
 function countOf(
   tests: readonly TestOutcome[],
   wanted: TestOutcome['state'],
-  words: string,
+  text: string,
 ): readonly string[] {
   const count = tests.filter(({ state }) => state === wanted).length;
-  return count === 0 ? [] : [`${count} ${words}`];
+  return count === 0 ? [] : [`${count} ${text}`];
 }

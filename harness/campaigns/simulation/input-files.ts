@@ -20,7 +20,7 @@ interface Inputs {
   /** The files in the command line. */
   readonly named: readonly string[];
   /** The words of the nodes' commands, and the paths of their binaries. */
-  readonly words: readonly string[];
+  readonly commandWords: readonly string[];
   /** The environment variables that the adapter got. */
   readonly variables: Readonly<Record<string, string>>;
 }
@@ -28,10 +28,13 @@ interface Inputs {
 /** Marks the entries that are variables. Their hashes are too short to reveal a secret. */
 const variablePrefix = '$';
 
-export async function recordInputs(directory: string, { named, words, variables }: Inputs): Promise<void> {
+export async function recordInputs(
+  directory: string,
+  { named, commandWords, variables }: Inputs,
+): Promise<void> {
   const directories = new Set(named.filter((file) => sourcePattern.test(file)).map((file) => dirname(file)));
   const sources = await Promise.all([...directories].map((directory) => sourcesIn(directory, maxDepth)));
-  const files = new Set([...named, ...words.flatMap(fileOf), ...sources.flat().slice(0, maxSources)]);
+  const files = new Set([...named, ...commandWords.flatMap(fileOf), ...sources.flat().slice(0, maxSources)]);
   const entries = await Promise.all([...files].map(async (file) => [file, await hashOf(file)]));
   const ofVariables = Object.entries(variables).map(([name, value]) => [
     variablePrefix + name,

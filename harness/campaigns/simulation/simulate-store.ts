@@ -70,7 +70,7 @@ export async function simulateStore(simulation: StoreSimulation): Promise<Record
   ].filter((file) => file !== undefined);
   let reason: string | undefined;
   const ended = await launch({
-    words: toArgv(config),
+    argv: toArgv(config),
     directory,
     project: projectOf(config, directory),
     seed: plan.seed,
@@ -119,7 +119,7 @@ export async function simulateStore(simulation: StoreSimulation): Promise<Record
   await recordInputs(runDirectory, {
     named: files.map((file) => resolve(directory, file)),
     // An image's digest covers its binaries, whose paths mean nothing on this machine.
-    words: images.length > 0 ? [] : [...commandWords, ...(ended.facts?.binaries ?? [])],
+    commandWords: images.length > 0 ? [] : [...commandWords, ...(ended.facts?.binaries ?? [])],
     variables,
   });
   if (faults) writeFileSync(join(runDirectory, replayedFaultsFile), faults);

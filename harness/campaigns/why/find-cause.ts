@@ -63,7 +63,11 @@ export async function findCause(
   let withWorkload: Found | undefined;
   const shows = async (variant: Variant, what: string, maxTries = tries): Promise<boolean> => {
     if (signal.aborted) return false;
-    const { shown, runs, failure } = await trials.run(variant, { tries: maxTries, enough: 1, isBrief: true });
+    const { shown, runs, failure } = await trials.run(variant, {
+      tries: maxTries,
+      enough: 1,
+      failFast: true,
+    });
     const [first] = shown;
     const outcome = first === undefined ? shortened(failure ?? 'not reproduced', 160) : 'reproduced';
     if (runs > 0) onStep(`${what}: ${outcome} (${plural(runs, 'run')})`);
@@ -98,7 +102,7 @@ export async function findCause(
   await shows({ recording: faults, overrides: { concurrency: '1n', rate } }, 'fewer clients');
   return {
     workloadVariant: variant,
-    ...(await countShown(withWorkload, trials, options, { isBrief: isExact })),
+    ...(await countShown(withWorkload, trials, options, { failFast: isExact })),
   };
 }
 
@@ -108,12 +112,12 @@ async function countShown(
   { variant, shown: first }: Found,
   trials: TrialRuns,
   { counted, isExact }: CauseOptions,
-  { minShare = 0, isBrief = false }: { readonly minShare?: number; readonly isBrief?: boolean },
+  { minShare = 0, failFast = false }: { readonly minShare?: number; readonly failFast?: boolean },
 ): Promise<Counted> {
   const tries = isExact ? Math.min(counted, exactTries) : counted;
   const maxMisses = Math.round(tries * (1 - minShare));
   const seed = isExact ? { seed: first.seed } : {};
-  const { shown, runs } = await trials.run(variant, { tries, maxMisses, isBrief, ...seed });
+  const { shown, runs } = await trials.run(variant, { tries, maxMisses, failFast, ...seed });
   return { smallest: variant, shown: shown[0] ?? first, tries: runs, times: shown.length };
 }
 

@@ -46,7 +46,7 @@ export async function shrinkTest(args: TestArguments, { plan, recording }: Plann
   const shows = async (some: FaultRecording, what: string): Promise<boolean> => {
     if (signal.aborted) return false;
     const variant = { recording: some, overrides: {} };
-    const { shown, runs, failure } = await trials.run(variant, { tries, enough: 1, isBrief: true });
+    const { shown, runs, failure } = await trials.run(variant, { tries, enough: 1, failFast: true });
     lastFailure = failure ?? lastFailure;
     const [first] = shown;
     const { word, claim } = sentenceParts(first?.sentence ?? failure ?? 'not reproduced');

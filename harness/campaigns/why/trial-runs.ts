@@ -55,7 +55,7 @@ export interface Rounds {
   /** The seed for every try. If absent, each simulated try gets a different seed. */
   readonly seed?: number;
   /** Stop each run at its first violation, if the workload supports online checking. */
-  readonly isBrief?: boolean;
+  readonly failFast?: boolean;
 }
 
 const faultFile = 'faults.json';
@@ -81,14 +81,14 @@ export class TrialRuns implements AsyncDisposable {
   }
 
   async run(variant: Variant, rounds: Rounds): Promise<Outcome> {
-    const { tries, enough = tries, maxMisses = tries, seed, isBrief = false } = rounds;
+    const { tries, enough = tries, maxMisses = tries, seed, failFast = false } = rounds;
     const { directory, plan, kinds, signal } = this.#options;
     const name = this.#names.get(variant) ?? `variant-${this.#names.size + 1}`;
     this.#names.set(variant, name);
     const canEndEarly = plan.checker !== undefined && makeLiveChecker(plan.checker) !== undefined;
-    const words = [
+    const argv = [
       ...(await this.commandOf(variant, name)),
-      ...(isBrief && canEndEarly ? ['--fail-fast'] : []),
+      ...(failFast && canEndEarly ? ['--fail-fast'] : []),
     ];
     const shown: Shown[] = [];
     // Cancels the remaining runs once there are enough results.
@@ -101,7 +101,7 @@ export class TrialRuns implements AsyncDisposable {
       while (next < tries && !end.aborted) {
         const own = seed ?? seedOfRound(plan, next, true);
         next++;
-        const testCase = testCaseWithSeed(place, words, plan, own);
+        const testCase = testCaseWithSeed(place, argv, plan, own);
         const attempt = await this.#runner.run(testCase, directory, end);
         // A canceled run counts only if it found a violation.
         if (end.aborted && attempt.conclusion !== 'violation') return;

@@ -113,8 +113,8 @@ function threadsOf(text: string): number {
 
 function initialOf(text: string): NonNullable<CheckFileOptions['initial']> {
   if (text === 'unknown') return text;
-  const flaw = findJsonError(text, maxNesting);
-  if (flaw === undefined) return { value: JSON.parse(text) as Json };
+  const syntaxError = findJsonError(text, maxNesting);
+  if (syntaxError === undefined) return { value: JSON.parse(text) as Json };
   const found = text.trim() === '' ? 'nothing' : bare(text);
   throw new UsageError(
     `--initial: ${found} is not JSON; allowed: unknown, or a value such as 0, null or '"text"'`,

@@ -22,11 +22,11 @@ export function randomBelow(limit: number): number {
   return Number(BigInt(sendCommand('random').trim()) % BigInt(limit));
 }
 
-export function sendCommand(...words: readonly (string | number)[]): string {
+export function sendCommand(...args: readonly (string | number)[]): string {
   try {
-    return readFileSync(`/sim/${words.join(' ')}`, 'utf8');
+    return readFileSync(`/sim/${args.join(' ')}`, 'utf8');
   } catch (error) {
-    throw new EnvironmentError(`the simulator rejected the command "${words.join(' ')}"`, {
+    throw new EnvironmentError(`the simulator rejected the command "${args.join(' ')}"`, {
       cause: error,
     });
   }

@@ -20,7 +20,7 @@ import { runWarm } from './warm-simulators.ts';
 
 export interface Simulation {
   /** The arguments of `faultline`, relative to the directory `directory`. */
-  readonly words: readonly string[];
+  readonly argv: readonly string[];
   readonly directory: string;
   /** The directory that nodes see under a fixed path, without symbolic links. */
   readonly project: string;

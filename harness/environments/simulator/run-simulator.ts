@@ -21,7 +21,7 @@ export interface RunRequest {
   readonly summary: string;
   readonly trace?: string;
   readonly inspection?: string;
-  readonly words: readonly string[];
+  readonly argv: readonly string[];
   readonly signal: AbortSignal;
   readonly onLine: (text: string) => void;
   readonly onSpawn?: ((pid: number, kill: () => void) => void) | undefined;
@@ -37,11 +37,11 @@ export async function runCold(
   { file, args, env }: SimulatorCommand,
   request: RunRequest,
 ): Promise<RunOutcome> {
-  const { seed, out, summary, trace, words, signal, onLine, onSpawn } = request;
+  const { seed, out, summary, trace, argv, signal, onLine, onSpawn } = request;
   const flags = ['--seed', String(seed), '--out', out, '--summary', summary];
   if (trace !== undefined) flags.push('--trace', trace);
   if (request.inspection !== undefined) flags.push('--inspect', request.inspection);
-  const child = execa(file, [...flags, ...args, ...words], {
+  const child = execa(file, [...flags, ...args, ...argv], {
     env,
     extendEnv: false,
     stdin: 'ignore',

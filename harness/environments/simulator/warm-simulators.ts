@@ -64,7 +64,7 @@ class WarmSimulator {
   }
 
   /** Resolves to false if the simulator exits first. */
-  async run({ seed, out, summary, words, signal, onLine, onSpawn }: RunRequest): Promise<boolean> {
+  async run({ seed, out, summary, argv, signal, onLine, onSpawn }: RunRequest): Promise<boolean> {
     const child = this.#child;
     // The run ends as after Ctrl-C, with what it has recorded.
     const interrupt = (): void => void child.kill('SIGTERM');
@@ -77,7 +77,7 @@ class WarmSimulator {
     this.runs++;
     signal.addEventListener('abort', interrupt);
     if (child.pid !== undefined) onSpawn?.(child.pid, () => child.kill('SIGKILL'));
-    child.stdin.write(`${[seed, out, summary, JSON.stringify(words)].join('\n')}\n`);
+    child.stdin.write(`${[seed, out, summary, JSON.stringify(argv)].join('\n')}\n`);
     try {
       return await Promise.race([done, this.#exited]);
     } finally {

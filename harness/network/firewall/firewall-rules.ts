@@ -13,7 +13,7 @@ export interface FirewallPlan {
 }
 
 interface ChainRule {
-  readonly words: string;
+  readonly spec: string;
   readonly counts?: string;
 }
 
@@ -28,13 +28,13 @@ export function firewallPlan(
   );
   const fromNodes = inbound.flatMap(({ name, fromAddresses, rule }) =>
     ofFamily(fromAddresses, family).map(
-      (address): ChainRule => ({ words: `-s ${address} ${verdict(rule)}`, counts: name }),
+      (address): ChainRule => ({ spec: `-s ${address} ${verdict(rule)}`, counts: name }),
     ),
   );
   const clients = clientsCut === null ? [] : onlyNodes(clientsCut, family);
   const rules = [...counting, ...fromNodes, ...clients];
   const all = rules.length === 0 || family === 'v4' ? rules : [...neighbours, ...rules];
-  const lines = all.map(({ words }) => `-A ${chain} ${words}`);
+  const lines = all.map(({ spec }) => `-A ${chain} ${spec}`);
   return {
     restore: `${['*filter', `:${chain} - [0:0]`, ...lines, 'COMMIT'].join('\n')}\n`,
     counts: all.map(({ counts }) => counts),
@@ -51,14 +51,14 @@ export function probesOf(name: string): string {
  * iptables-nft treats two negated conditions as "not both".
  */
 function countingRules(address: string, name: string, port: number): readonly ChainRule[] {
-  const words = `-s ${address} -p`;
+  const spec = `-s ${address} -p`;
   return [
-    { words: `${words} tcp`, counts: name },
-    { words: `${words} udp`, counts: name },
-    { words: `${words} tcp -m tcp --dport ${port}`, counts: probesOf(name) },
-    { words: `${words} tcp -m tcp --sport ${port}`, counts: probesOf(name) },
+    { spec: `${spec} tcp`, counts: name },
+    { spec: `${spec} udp`, counts: name },
+    { spec: `${spec} tcp -m tcp --dport ${port}`, counts: probesOf(name) },
+    { spec: `${spec} tcp -m tcp --sport ${port}`, counts: probesOf(name) },
     // Probes by UDP use this port at both ends.
-    { words: `${words} udp -m udp --dport ${port}`, counts: probesOf(name) },
+    { spec: `${spec} udp -m udp --dport ${port}`, counts: probesOf(name) },
   ];
 }
 
@@ -68,7 +68,7 @@ function countingRules(address: string, name: string, port: number): readonly Ch
  */
 const neighbours: readonly ChainRule[] = ['neighbour-solicitation', 'neighbour-advertisement'].map(
   (type) => ({
-    words: `-p ipv6-icmp -m icmp6 --icmpv6-type ${type} -j RETURN`,
+    spec: `-p ipv6-icmp -m icmp6 --icmpv6-type ${type} -j RETURN`,
   }),
 );
 
@@ -92,9 +92,9 @@ function onlyNodes(
   family: Family,
 ): readonly ChainRule[] {
   return [
-    { words: '-i lo -j RETURN' },
-    ...ofFamily(nodeAddresses, family).map((address) => ({ words: `-s ${address} -j RETURN` })),
-    { words: '-j DROP', counts: name },
+    { spec: '-i lo -j RETURN' },
+    ...ofFamily(nodeAddresses, family).map((address) => ({ spec: `-s ${address} -j RETURN` })),
+    { spec: '-j DROP', counts: name },
   ];
 }
 

@@ -122,8 +122,8 @@ export class Firewall {
 }
 
 async function tryFirewall(program: string, { run }: FirewallPlace): Promise<TriedFirewall> {
-  const attempt = async (words: string) => {
-    const { ok, reason } = await run(program, [...wait, ...words.split(' ')]);
+  const attempt = async (args: string) => {
+    const { ok, reason } = await run(program, [...wait, ...args.split(' ')]);
     return ok ? null : reason;
   };
   const created = await attempt(`-N ${trialChain}`);

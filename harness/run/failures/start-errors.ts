@@ -24,18 +24,18 @@ export function startError(
 ): EnvironmentError | undefined {
   const { node: name, code, lastWords } = exit;
   if (saysPortIsTaken(lastWords)) return portIsTaken(exit, ports, node);
-  const words = errorLine(lastWords);
-  if (!notRun.includes(code) && !(cannotOpen.test(words) && namesProcess(words, node))) return undefined;
+  const cause = errorLine(lastWords);
+  if (!notRun.includes(code) && !(cannotOpen.test(cause) && namesProcess(cause, node))) return undefined;
   return new EnvironmentError(
-    `its process could not be started (exit code ${code})${words === '' ? '' : `: ${words}`}`,
+    `its process could not be started (exit code ${code})${cause === '' ? '' : `: ${cause}`}`,
     { node: name },
   );
 }
 
 /** Whether an interpreter's error names a file on its command line. The store's data files are the store's own concern. */
-function namesProcess(words: string, node: Node | undefined): boolean {
+function namesProcess(cause: string, node: Node | undefined): boolean {
   const files = (node?.argv ?? []).flatMap((word) => word.split(/\s+/)).filter((word) => /[/\\]/.test(word));
-  return files.some((file) => !file.includes(node?.dataDirectory ?? '') && words.includes(file));
+  return files.some((file) => !file.includes(node?.dataDirectory ?? '') && cause.includes(file));
 }
 
 function portIsTaken(
@@ -45,11 +45,11 @@ function portIsTaken(
 ): EnvironmentError {
   const given = ports.flatMap((port) => node?.listen(port).port ?? []);
   const taken = given.find((port) => new RegExp(`\\b${port}\\b`).test(lastWords));
-  const words = errorLine(lastWords);
+  const cause = errorLine(lastWords);
   return new EnvironmentError(
     taken === undefined
-      ? `its process exited because a port was in use: ${words}. Check that it listens only on the ports it was given (${given.join(', ')})`
-      : `its process exited because another process or connection was using port ${taken}: ${words}. Run the test again`,
+      ? `its process exited because a port was in use: ${cause}. Check that it listens only on the ports it was given (${given.join(', ')})`
+      : `its process exited because another process or connection was using port ${taken}: ${cause}. Run the test again`,
     { node: name },
   );
 }
@@ -60,11 +60,11 @@ export function neverServed(
 ): EnvironmentError {
   const start = logFile === undefined ? '' : logStart(logFile);
   const log = start.length > lastWords.length ? start : lastWords;
-  const words = errorLine(log);
+  const cause = errorLine(log);
   const excerpt = errorExcerpt(log);
   const hint = code === 0 ? '. If it daemonizes, run it in the foreground' : '';
   return new EnvironmentError(
-    `it exited during startup with ${signal ?? `exit code ${code}`}${words === '' ? '' : `: ${words}`}${hint}${seeLog(logFile)}`,
+    `it exited during startup with ${signal ?? `exit code ${code}`}${cause === '' ? '' : `: ${cause}`}${hint}${seeLog(logFile)}`,
     // A single line is in the message.
     { node, ...(excerpt.length > 1 && { log: excerpt }) },
   );

@@ -27,7 +27,7 @@ export interface RunChecks {
   /** What `--allow` accepts besides the workload's anomalies: `liveness`, invariants and assertions. */
   readonly allow?: readonly string[] | undefined;
   /** Compute only the verdict, and skip finding out which weaker guarantees still hold. */
-  readonly isBrief?: boolean;
+  readonly verdictOnly?: boolean;
   readonly required: readonly string[];
   readonly isOnceEnough?: boolean | undefined;
   readonly faults: readonly FaultBand[];
@@ -66,7 +66,7 @@ export async function checkRun(history: History, checks: RunChecks, budget: Budg
     coverage: coverage(checks),
   }).check(history, budget);
   const result = withCosts(checked, history, checks);
-  return checks.isBrief === true ? result : withConsistency(result, history, checks, budget);
+  return checks.verdictOnly === true ? result : withConsistency(result, history, checks, budget);
 }
 
 /** Undefined if there is nothing to say about the logs that the crash check does not say. */

@@ -46,7 +46,7 @@ export interface Effort {
   /** The search ends once this many steps, in the order of their deadlines, are done. */
   readonly goal: number;
   /** The number of moves without progress after which the search stalls. */
-  readonly patience: number;
+  readonly maxIdleMoves: number;
   readonly budget: Budget;
 }
 
@@ -55,7 +55,7 @@ export function depthFirst(
   at: Configuration,
   moves: Moves,
   transitions: KeyTransitions,
-  { strategy, goal, patience, budget }: Effort,
+  { strategy, goal, maxIdleMoves, budget }: Effort,
 ): Outcome {
   const jumpsBack = strategy === 'jumping';
   const mode = jumpsBack ? 'guided' : strategy;
@@ -93,7 +93,7 @@ export function depthFirst(
       if (urgent > furthest.urgent || (urgent === furthest.urgent && stamped > furthest.stamped))
         furthest = { urgent, stamped, work, deadEnd: deadEndOf(at, transitions) };
       const deadEnd = furthest.deadEnd as DeadEnd;
-      if (work - furthest.work > patience) return { kind: 'stalled', deadEnd };
+      if (work - furthest.work > maxIdleMoves) return { kind: 'stalled', deadEnd };
       move = backtrack(blamed ?? (jumpsBack ? neededKeys(at, transitions) : noKeys));
       if (move === undefined) return { kind: 'exhausted', deadEnd };
     }

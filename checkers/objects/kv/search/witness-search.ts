@@ -21,7 +21,7 @@ export type SearchResult =
   | { readonly kind: 'refuted'; readonly deadEnd: DeadEnd }
   | { readonly kind: 'gave-up'; readonly cause: GaveUp };
 
-const firstPatience = 5_000;
+const initialIdleMoves = 5_000;
 /** The quick search advances by this many steps at a time, and keeps only the choices within them. */
 const windowSteps = 500;
 /** How many earlier windows each attempt to get through a window searches again. */
@@ -66,7 +66,7 @@ export class WitnessSearch {
         marks.length = Math.max(1, marks.length - retreat);
         // Most dead ends come from the end of the previous window, where no strategy can undo them.
         for (const strategy of retreat === 0 && marks.length > 1 ? strategies.slice(0, 1) : strategies) {
-          const effort = { strategy, goal, patience: firstPatience, budget: this.#budget };
+          const effort = { strategy, goal, maxIdleMoves: initialIdleMoves, budget: this.#budget };
           at.undo(marks.at(-1) as Mark);
           const { kind } = depthFirst(at, moves, this.#exact, effort);
           if (kind === 'found' || kind === 'gave-up') return kind === 'found';
@@ -97,13 +97,17 @@ export class WitnessSearch {
   /** Runs until the history is decided, or the budget is exhausted. */
   thoroughly(modes: readonly Strategy[] = ['jumping', 'guided', 'lenient', 'complete']): SearchResult {
     const open = new Map(this.#unsolved.map((component) => [component, new Set(modes)]));
-    for (let patience = firstPatience; open.size > 0; patience *= 4) {
+    for (let maxIdleMoves = initialIdleMoves; open.size > 0; maxIdleMoves *= 4) {
       for (const [component, useful] of open) {
         const isExact = component.keys.every(({ optional }) => optional === undefined);
         for (const mode of useful) {
           // Without optional writes, the three modes are the same search.
           if (isExact && (mode === 'guided' || mode === 'lenient')) continue;
-          const outcome = this.#run(component, isExact && mode === 'complete' ? 'guided' : mode, patience);
+          const outcome = this.#run(
+            component,
+            isExact && mode === 'complete' ? 'guided' : mode,
+            maxIdleMoves,
+          );
           if (outcome.kind === 'gave-up') return outcome;
           if (outcome.kind === 'stalled') continue;
           if (outcome.kind === 'exhausted' && (mode === 'lenient' || mode === 'complete'))
@@ -125,7 +129,7 @@ export class WitnessSearch {
     });
   }
 
-  #run(component: Component, strategy: Strategy, patience: number): Outcome {
+  #run(component: Component, strategy: Strategy, maxIdleMoves: number): Outcome {
     const { kv } = this.#facts;
     const at = this.#start(component);
     const transitions =
@@ -137,7 +141,7 @@ export class WitnessSearch {
     const outcome = depthFirst(at, moves, transitions, {
       strategy,
       goal: Infinity,
-      patience,
+      maxIdleMoves,
       budget: this.#budget,
     });
     if (outcome.kind === 'found' && strategy !== 'lenient') this.#orders.push(at.trail);

@@ -53,10 +53,10 @@ describe('clients', () => {
     const { world } = lines;
     const connection = await client(lines);
     world.network.setRule({ from: clientsName, to: 'b' }, { kind: 'drop' });
-    const patience = new AbortController();
-    const pending = connection.attempt({ method: 'PUT', path: '/x', body: '1' }, patience.signal);
+    const timeout = new AbortController();
+    const pending = connection.attempt({ method: 'PUT', path: '/x', body: '1' }, timeout.signal);
     await lines.pass(500);
-    patience.abort(new Error('too slow'));
+    timeout.abort(new Error('too slow'));
     expect(await world.time.runFor(pending)).toMatchObject({
       kind: 'broken',
       wasSent: true,
@@ -73,10 +73,10 @@ describe('clients', () => {
     const { world } = lines;
     await lines.pass(20);
     world.machine('b').powerOff();
-    const patience = new AbortController();
-    const opening = world.network.openHttp(world.address('b', 'client'), patience.signal);
+    const timeout = new AbortController();
+    const opening = world.network.openHttp(world.address('b', 'client'), timeout.signal);
     await lines.pass(3_000);
-    patience.abort(new Error('too slow'));
+    timeout.abort(new Error('too slow'));
     await expect(world.time.runFor(opening)).rejects.toThrow('too slow');
   });
 

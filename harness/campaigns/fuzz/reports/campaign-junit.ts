@@ -24,7 +24,7 @@ export function campaignCases(campaign: Campaign, directory: string): readonly R
     startedAt,
     ms: campaign.elapsedMs,
     ...(conclusion !== 'valid' && {
-      trouble: { kind: conclusion === 'violation' ? 'failure' : 'error', message: sentence, text: sentence },
+      result: { kind: conclusion === 'violation' ? 'failure' : 'error', message: sentence, text: sentence },
     }),
     properties: { sentence, report: `${directory}/report.html` },
   };
@@ -45,7 +45,7 @@ export function campaignCases(campaign: Campaign, directory: string): readonly R
       seed,
       startedAt,
       ms: 0,
-      trouble: { kind: finding.accepted === undefined ? 'failure' : 'skipped', message, text },
+      result: { kind: finding.accepted === undefined ? 'failure' : 'skipped', message, text },
       properties: defined({ signature: finding.signature, report: run && `${directory}/${run}/report.html` }),
     };
   });

@@ -19,7 +19,7 @@ export function gateJunit(gate: Gate, { tests, part, campaign }: GateVerdict, di
 function missingCampaign({ fuzz, startedAt }: Gate): readonly RunCase[] {
   if (fuzz === undefined) return [];
   const { workload = 'all', system = 'register', environment = 'sim' } = fuzzOptionsFromFlags(fuzz);
-  const trouble = { kind: 'error', message: 'not run', text: 'not run' } as const;
+  const result = { kind: 'error', message: 'not run', text: 'not run' } as const;
   return [
     {
       test: 'fuzz',
@@ -30,7 +30,7 @@ function missingCampaign({ fuzz, startedAt }: Gate): readonly RunCase[] {
       seed: 0,
       startedAt,
       ms: 0,
-      trouble,
+      result,
       properties: {},
     },
   ];
@@ -39,12 +39,12 @@ function missingCampaign({ fuzz, startedAt }: Gate): readonly RunCase[] {
 function caseOf(checked: TestOutcome, { startedAt, results, ended }: Gate): RunCase {
   const { testCase, attempt } = checked;
   const attempts = results[testCase.name]?.attempts ?? [];
-  const trouble = troubleOf(checked, ended);
+  const result = resultOf(checked, ended);
   return {
     ...testCase,
     startedAt,
     ms: attempts.reduce((sum, { ms }) => sum + ms, 0),
-    ...(trouble !== undefined && { trouble }),
+    ...(result !== undefined && { result }),
     properties: defined({
       sentence: attempt?.sentence,
       command: commandOf(testCase),
@@ -57,7 +57,7 @@ function caseOf(checked: TestOutcome, { startedAt, results, ended }: Gate): RunC
 
 const kinds = { violation: 'failure', 'missed-limit': 'failure', expected: 'skipped' } as const;
 
-function troubleOf(checked: TestOutcome, ended: Gate['ended']): RunCase['trouble'] {
+function resultOf(checked: TestOutcome, ended: Gate['ended']): RunCase['result'] {
   const { testCase, state, attempt, note } = checked;
   if (state === 'valid') return undefined;
   if (attempt === undefined) {

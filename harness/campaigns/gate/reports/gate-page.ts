@@ -25,7 +25,7 @@ import {
   imagesOf,
   type TestOutcome,
   type TestState,
-  troubledTests,
+  testsNotValid,
 } from '../conclude-gate.ts';
 import type { Gate } from '../gate.ts';
 import { campaignDirectoryOf } from '../gate-directory.ts';
@@ -58,7 +58,7 @@ export function gatePage(
 ): string {
   const { tests, conclusion, sentence, campaign } = verdict;
   const place = { directory: campaignDirectoryOf(directory), href: `${campaignKind}/`, pictures };
-  const failures = troubledTests(tests).filter(({ state }) => state !== 'expected');
+  const failures = testsNotValid(tests).filter(({ state }) => state !== 'expected');
   const expected = tests.filter(({ state }) => state === 'expected');
   const sections = [
     {

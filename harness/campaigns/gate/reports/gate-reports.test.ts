@@ -185,12 +185,12 @@ describeInBrowser('the reports of a gate in a browser', ({ emptyPage }) => {
         of(xml.documentElement, 'tests', 'failures', 'errors', 'time'),
         ...[...xml.querySelectorAll('testcase')].map((each) => [
           ...of(each, 'time'),
-          ...[...each.children].flatMap((trouble) => [trouble.tagName, trouble.textContent]),
+          ...[...each.children].flatMap((result) => [result.tagName, result.textContent]),
         ]),
       ];
     })()`);
     expect(totals).toEqual(['4', '1', '2', '4.500']);
-    expect(cases.map(([time, trouble]) => [time, trouble])).toEqual([
+    expect(cases.map(([time, result]) => [time, result])).toEqual([
       ['1.500', undefined],
       ['1.500', 'failure'],
       ['1.500', 'error'],

@@ -9,7 +9,7 @@ import {
 import { shortened } from '../../../../reports/text/safe-text.ts';
 import { campaignParagraphs } from '../../fuzz/reports/campaign-summary.ts';
 import { entryLines } from '../../runner/expected-violations.ts';
-import { type GateVerdict, imagesOf, type TestOutcome, troubledTests } from '../conclude-gate.ts';
+import { type GateVerdict, imagesOf, type TestOutcome, testsNotValid } from '../conclude-gate.ts';
 import { campaignDirectoryOf } from '../gate-directory.ts';
 import { requirementsOf } from '../requirements.ts';
 import { commandOf, explanationOf, testGroups, testName } from './test-groups.ts';
@@ -18,7 +18,7 @@ const maxShownTests = 20;
 
 export function gateSummary(verdict: GateVerdict, directory = '.'): string {
   const { conclusion, sentence, tests, findings, notes, policy, campaign } = verdict;
-  const troubled = troubledTests(tests);
+  const notValid = testsNotValid(tests);
   const images = imagesOf(tests, campaign);
   const rows = testGroups(tests).map(
     ({ texts: [title, ...others] }) => `| ${[escapedMarkdown(title), ...others].join(' | ')} |`,
@@ -30,8 +30,8 @@ export function gateSummary(verdict: GateVerdict, directory = '.'): string {
     `## ${verdictIcons[conclusion]} ${escapedMarkdown(sentence)}`,
     ...findings.map((line) => escapedMarkdown(line)),
     ...notes.map((note) => `Note: ${escapedMarkdown(note)}`),
-    ...troubled.slice(0, maxShownTests).flatMap(testParts),
-    ...(troubled.length > maxShownTests ? [`${troubled.length - maxShownTests} more in report.html.`] : []),
+    ...notValid.slice(0, maxShownTests).flatMap(testParts),
+    ...(notValid.length > maxShownTests ? [`${notValid.length - maxShownTests} more in report.html.`] : []),
     ...(campaign === undefined ? [] : campaignParagraphs(campaign, campaignDirectoryOf(directory))),
     ...(requirements.length === 0
       ? []

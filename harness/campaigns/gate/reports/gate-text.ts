@@ -5,7 +5,7 @@ import { safeLine, shortened } from '../../../../reports/text/safe-text.ts';
 import { wrappedText } from '../../../../reports/text/wrap-text.ts';
 import { campaignDetails } from '../../fuzz/reports/campaign-text.ts';
 import { entryLines } from '../../runner/expected-violations.ts';
-import { type GateVerdict, type TestOutcome, troubledTests } from '../conclude-gate.ts';
+import { type GateVerdict, type TestOutcome, testsNotValid } from '../conclude-gate.ts';
 import { campaignDirectoryOf } from '../gate-directory.ts';
 import { commandOf, explanationOf, testGroups, testName } from './test-groups.ts';
 
@@ -15,13 +15,13 @@ const maxShownTests = 5;
 /** Has no trailing newline. `directory` is the gate's directory. */
 export function gateText(verdict: GateVerdict, directory: string): string {
   const { tests, sentence, findings, notes, campaign } = verdict;
-  const troubled = troubledTests(tests);
+  const notValid = testsNotValid(tests);
   return [
     ...tableLines(tests),
     ...(findings.length === 0 ? [] : ['', ...findings.map((line) => wrappedText(line, width))]),
-    ...troubled.slice(0, maxShownTests).flatMap((outcome) => ['', ...testLines(outcome, directory)]),
-    ...(troubled.length > maxShownTests
-      ? ['', `${troubled.length - maxShownTests} more in the report.`]
+    ...notValid.slice(0, maxShownTests).flatMap((outcome) => ['', ...testLines(outcome, directory)]),
+    ...(notValid.length > maxShownTests
+      ? ['', `${notValid.length - maxShownTests} more in the report.`]
       : []),
     ...(campaign === undefined ? [] : campaignDetails(campaign, campaignDirectoryOf(directory))),
     ...(notes.length === 0

@@ -45,11 +45,11 @@ export async function sshAccess(
   /** Leads to addresses that the host reaches. */
   async function forward(host: NodeName, forwardings: readonly Forwarding[]): Promise<void> {
     if (forwardings.length === 0) return;
-    const words = forwardings.flatMap(({ from, to }) => [
+    const flags = forwardings.flatMap(({ from, to }) => [
       '-L',
       `${from}:${to.host.includes(':') ? `[${to.host}]` : to.host}:${to.port}`,
     ]);
-    const args = [...sshArguments(settings, { uses: socketOf(host) }), '-O', 'forward', ...words, '--', host];
+    const args = [...sshArguments(settings, { uses: socketOf(host) }), '-O', 'forward', ...flags, '--', host];
     const done = await execa('ssh', args, { reject: false, detached: true, timeout: forwardTimeoutMs });
     if (done.exitCode === 0) return;
     const why = done.stderr.trim().split('\n').at(-1) || done.shortMessage;

@@ -20,20 +20,20 @@ export function kubectlCommand({ namespace, context }: KubectlSettings): readonl
 }
 
 /** Returns kubectl's output. Throws EnvironmentError with its error message. */
-export function kubectl(settings: KubectlSettings, ...words: readonly string[]): Promise<string> {
-  return kubectlWithInput(settings, '', words);
+export function kubectl(settings: KubectlSettings, ...args: readonly string[]): Promise<string> {
+  return kubectlWithInput(settings, '', args);
 }
 
 export async function kubectlWithInput(
   settings: KubectlSettings,
   input: string,
-  words: readonly string[],
+  args: readonly string[],
 ): Promise<string> {
   const [program, ...options] = kubectlCommand(settings);
-  const done = await execa(program, [...options, ...words], { input, reject: false, timeout: timeoutMs });
+  const done = await execa(program, [...options, ...args], { input, reject: false, timeout: timeoutMs });
   if (done.exitCode === 0) return done.stdout;
   if (done.code === 'ENOENT') throw new EnvironmentError('kubectl is not installed on this machine');
-  throw new EnvironmentError(`kubectl ${words[0]}: ${explainKubectl(done.stderr) || done.shortMessage}`);
+  throw new EnvironmentError(`kubectl ${args[0]}: ${explainKubectl(done.stderr) || done.shortMessage}`);
 }
 
 /** The last message that kubectl printed. */

@@ -16,8 +16,8 @@ alarm $ARGV[2];
 my $server = IO::Socket::IP->new(PeerHost => $ARGV[0], PeerPort => $ARGV[1]);
 print $server && <$server> ? "answered" : "ended"`;
 
-const perl = (program: string, ...words: readonly (string | number)[]) =>
-  ['perl -MIO::Socket::IP -e', ...[program, ...words].map((word) => quoted(String(word)))].join(' ');
+const perl = (program: string, ...args: readonly (string | number)[]) =>
+  ['perl -MIO::Socket::IP -e', ...[program, ...args].map((word) => quoted(String(word)))].join(' ');
 
 /** Returns when it listens. It answers until the guard ends. */
 export async function answerProbes(shell: Shell, { host, port }: Address): Promise<void> {

@@ -25,8 +25,8 @@ export function intactNodes(context: FaultContext, { name }: Node): readonly Nod
   );
   if (2 * intact.length < nodes.length) throw new Postponed('a majority must keep its data');
   for (const other of intact) {
-    const trouble = nodeStates.trouble(other.name);
-    if (trouble !== undefined) throw new Postponed(`${other.name} may be missing data: ${trouble}`);
+    const impairment = nodeStates.impairment(other.name);
+    if (impairment !== undefined) throw new Postponed(`${other.name} may be missing data: ${impairment}`);
   }
   const isIntact = (end: string) => intact.some((other) => other.name === end);
   const rule = linkRules

@@ -208,7 +208,7 @@ export function nodeStates(nodes: readonly NodeName[], now: () => number = () =>
     set: (name: NodeName, condition: 'behind' | 'removed' | 'damaged', holds: boolean) =>
       void (holds ? entryOf(name).conditions.add(condition) : entryOf(name).conditions.delete(condition)),
     /** What keeps a node from following the others; undefined if nothing does. */
-    trouble(name: NodeName): string | undefined {
+    impairment(name: NodeName): string | undefined {
       const { state, conditions } = entryOf(name);
       if (state !== 'running') return `it is ${state}`;
       const obstacle = (['removed', 'slow-cpu', ...stalled, ...brokenDisk] as const).find((each) =>

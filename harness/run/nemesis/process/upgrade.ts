@@ -69,7 +69,7 @@ export const upgrade: FaultType = {
         (node) => releases.of(node) !== version && (!Array.isArray(value) || value.includes(node.name)),
       );
       if (remaining.length === 0) return skipped(`no node is left to move to ${version}`, { done: true });
-      const nodes = remaining.filter((node) => context.nodeStates.trouble(node.name) === undefined);
+      const nodes = remaining.filter((node) => context.nodeStates.impairment(node.name) === undefined);
       return cluster.moveNodes(random.shuffle(nodes).slice(0, 1), version, signal);
     };
     return {

@@ -280,7 +280,7 @@ export class FakeNode implements Node {
       this.#isDamaged && 'damaged',
       (Math.abs(this.clock.aheadMs) >= 1 || this.clock.rate !== 1) && 'wrong time',
       ...this.#syscallFaults,
-    ].flatMap((trouble) => (trouble === false ? [] : [`${this.name}: ${trouble}`]));
+    ].flatMap((problem) => (problem === false ? [] : [`${this.name}: ${problem}`]));
   }
 
   get #isDamaged(): boolean {

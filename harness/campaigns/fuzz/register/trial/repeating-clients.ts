@@ -23,7 +23,7 @@ const maxPauseMs = 400;
 const elsewhereShare = 0.3;
 
 export function withRepeatingClients(system: System, options: RetryOptions, stream: Stream): System {
-  const { idleMs, patienceMs, lostPercent } = options;
+  const { idleMs, patienceMs: timeoutMs, lostPercent } = options;
   let nodes: readonly Node[] = [];
   let clients = 0;
   return {
@@ -41,7 +41,7 @@ export function withRepeatingClients(system: System, options: RetryOptions, stre
       let sequence = 0;
       const openSession = async (abort: AbortSignal): Promise<void> => {
         const request = { method: 'POST', path: '/sessions', body: JSON.stringify({ idleMs }) } as const;
-        const answer = await askNode(node, request, patienceMs, abort);
+        const answer = await askNode(node, request, timeoutMs, abort);
         if (answer?.status === 200) session = (answer.body as { readonly session: number }).session;
       };
       const command = async (call: Call, abort: AbortSignal): Promise<Outcome> => {
@@ -51,7 +51,7 @@ export function withRepeatingClients(system: System, options: RetryOptions, stre
         const asked = requestOf(call);
         const request = { ...asked, path: `${asked.path}?session=${session}&sequence=${sequence}` };
         for (let to = node; !abort.aborted; to = random.next() < elsewhereShare ? random.pick(nodes) : node) {
-          const answer = await askNode(to, request, patienceMs, abort);
+          const answer = await askNode(to, request, timeoutMs, abort);
           const outcome = answer && outcomeOf(call, answer.status, JSON.stringify(answer.body));
           const code = outcome?.type === 'ok' ? undefined : outcome?.error?.code;
           if (forgotten.includes(code)) {
