@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 import { isRunPath, readTrial, trialFile, trialFileOf, writeTrial } from '../campaigns/fuzz/corpus.ts';
-import { checkedByRules, rulesPrefix } from '../campaigns/fuzz/register/trial/checked-rules.ts';
+import { checkedByRules } from '../campaigns/fuzz/register/trial/checked-rules.ts';
 import { planTrial, resultOf } from '../campaigns/fuzz/register/trial/run-trial.ts';
 import { cannotDebug, replayRun } from '../campaigns/replay/replay-run.ts';
 import { writeReports } from '../check/write-reports.ts';
@@ -26,9 +26,7 @@ export async function replayCommand({ trial: given, out, system, debug }: Replay
     summary: { ...plan.summary, command: `faultline replay ${path}` },
     checker: isSeenInside ? checkedByRules(plan.checker, broken) : plan.checker,
   });
-  const { findings: all, digest } = resultOf(kept.trial, watched, run);
-  // Broken rules are in the report's verdict, and a separate kind of finding here.
-  const findings = all.filter(({ summary }) => !summary.startsWith(rulesPrefix));
+  const { findings, digest } = resultOf(kept.trial, watched, run);
   // So that `why` and `keep` take this run too.
   await writeTrial(join(directory.path, trialFile), kept);
   await writeReports(run, directory, (text) => process.stderr.write(`${text}\n`));

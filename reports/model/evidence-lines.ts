@@ -6,6 +6,7 @@ import { safeLine, shortened } from '../text/safe-text.ts';
 import { wrappedText } from '../text/wrap-text.ts';
 
 const maxOwnFrames = 3;
+const maxPathParts = 2;
 const maxNameLength = 120;
 
 /** Without Go's import path. */
@@ -18,6 +19,14 @@ export function locationText({ file, line }: Frame): string {
   return file === undefined ? '' : safeLine(line === undefined ? file : `${file}:${line}`);
 }
 
+/** The last parts of a long path are enough to find the file. */
+export function withShortPath(frame: Frame): Frame {
+  const parts = frame.file?.split('/') ?? [];
+  return parts.length <= maxPathParts + 1
+    ? frame
+    : { ...frame, file: `…/${parts.slice(-maxPathParts).join('/')}` };
+}
+
 export function frameText(frame: Frame): string {
   const location = locationText(frame);
   return location === '' ? functionText(frame) : `${functionText(frame)} at ${location}`;
@@ -28,8 +37,15 @@ export function ownFrames({ stack }: StepCode): readonly Frame[] {
   return stack.filter(({ isOwn }) => isOwn).slice(0, maxOwnFrames);
 }
 
-export function returnedLabel({ isFromOtherThreads }: StepCode): string {
-  return isFromOtherThreads ? 'meanwhile, other threads ran' : 'after running';
+/** The functions that ran and are not on the stack, in groups that are not empty. */
+export function otherFunctions({
+  returned,
+  elsewhere,
+}: StepCode): readonly { label: string; frames: readonly Frame[] }[] {
+  return [
+    { label: 'after running', frames: returned },
+    { label: 'other threads ran', frames: elsewhere },
+  ].filter(({ frames }) => frames.length > 0);
 }
 
 export function debugCommand(directory: string, moment: string): string {
@@ -57,12 +73,14 @@ export function evidenceLines(
 function codeLines(code: StepCode): readonly string[] {
   return [
     ...ownFrames(code).flatMap((frame, index) => [
-      `  ${index === 0 ? 'in' : 'from'} ${frameText(frame)}`,
+      `  ${index === 0 ? 'in' : 'from'} ${frameText(withShortPath(frame))}`,
       ...(frame.source === undefined ? [] : [`      ${safeLine(frame.source)}`]),
     ]),
-    ...code.returned.map(
-      (frame, index) =>
-        `  ${index === 0 ? returnedLabel(code) : ' '.repeat(returnedLabel(code).length)} ${frameText(frame)}`,
+    ...otherFunctions(code).flatMap(({ label, frames }) =>
+      frames.map(
+        (frame, index) =>
+          `  ${index === 0 ? label : ' '.repeat(label.length)} ${frameText(withShortPath(frame))}`,
+      ),
     ),
   ];
 }

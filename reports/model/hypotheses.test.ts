@@ -224,3 +224,12 @@ it('a write in progress whose value was read is drawn, and suggests a missing wr
     'Missing write-back: operation 1 had not completed when operation 3 began',
   );
 });
+
+it('blames no majority, follower or leader in a system of one node', () => {
+  for (const shape of ['lost-write', 'stale-read', 'lost-element'] as const) {
+    const { run, found } = stale(nemesis('kill', 1, { targets: ['n1'] }), { shape });
+    const single = { ...run, plan: { ...run.plan, nodes: ['n1'] } };
+    expect(hypotheses(run, found).join()).toMatch(/majority|follower|leader/);
+    expect(hypotheses(single, found)).toEqual([expect.stringContaining('before it was on disk')]);
+  }
+});

@@ -83,6 +83,8 @@ describe.skipIf(!canRun)('a store with an injected bug', { timeout: 900_000 }, (
     const [, , first = ''] = stdout.trim().split('\n\n');
     expect(first.replaceAll('\n', ' '), stdout + stderr).toMatch(says);
     expect(first).toContain(` at ${line}\n`);
+    // The compiler has inlined this function, and it has returned before the reply to the read.
+    if (store === 'c' && bug === 'unsynced') expect(stdout).toContain('format_value at store.c');
     const report = await readFile(join(place.path, /^Report: +(\S+)/m.exec(stdout)?.[1] ?? ''), 'utf8');
     expect(/<section id="\w+".*?<\/section>/s.exec(report)?.[0]).toContain(line);
     expect(report).not.toContain('Possible causes');

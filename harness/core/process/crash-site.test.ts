@@ -97,3 +97,12 @@ it('gives different sites to different source lines and functions', () => {
   ].map((log) => crashSite(abort(log)));
   expect(new Set(sites).size).toBe(4);
 });
+
+it('quotes the fatal line, and not the routine ones that other threads log after it', () => {
+  const log = '[error] Unrecoverable error, aborting now\n[info] 0 already expired\n';
+  for (const ended of [exit(log), abort(log)])
+    expect(describeCrash(ended)).toMatch(/: \[error\] Unrecoverable error, aborting now$/);
+  expect(describeCrash(exit('cannot open the log\n[info] 0 already expired'))).toMatch(
+    /: cannot open the log$/,
+  );
+});

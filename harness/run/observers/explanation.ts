@@ -21,8 +21,8 @@ const codeSchema = v.object({
   stack: v.array(frameSchema),
   /** The store's functions that ran for the operation before this step and had returned, in order. */
   returned: v.array(frameSchema),
-  /** Set if the thread that made the call ran none of the store's code, so that `returned` is from other threads. */
-  isFromOtherThreads: v.exactOptional(v.literal(true)),
+  /** For a reply: the store's functions that other threads ran since the request, except threads with I/O for other operations. */
+  elsewhere: v.optional(v.array(frameSchema), []),
 });
 
 const stepSchema = v.object({

@@ -14,8 +14,9 @@ import {
   frameText,
   functionText,
   locationText,
+  otherFunctions,
   ownFrames,
-  returnedLabel,
+  withShortPath,
 } from '../../model/evidence-lines.ts';
 import { shortened } from '../../text/safe-text.ts';
 import { code, commandBlock, type Html, html, prose } from '../escape.ts';
@@ -55,7 +56,9 @@ function stepList(steps: readonly Step[], { directory }: Explanation): Html {
   const items = steps.map(({ kind, from = 'client', to = 'client', text, code: ran, moment }) => {
     const lines = ran && [
       ...ran.stack.map(frameText),
-      ...ran.returned.map((frame) => `${returnedLabel(ran)} ${frameText(frame)}`),
+      ...otherFunctions(ran).flatMap(({ label, frames }) =>
+        frames.map((frame) => `${label} ${frameText(frame)}`),
+      ),
     ];
     return html`<li><strong>${prose(kind === 'message' ? `${from} → ${to}` : from)}</strong>: ${prose(text)}
 ${lines && html`<pre tabindex="0"><bdi>${lines.join('\n')}</bdi></pre>`}
@@ -69,12 +72,15 @@ function ownCode(ran: StepCode): Html | undefined {
     (frame, index) =>
       html`<li>${index === 0 ? 'in' : 'from'} ${named(frame)}${frame.source === undefined ? undefined : html` ${code(frame.source)}`}</li>`,
   );
-  const returned = ran.returned.map((frame, index) => html`${index === 0 ? '' : ', '}${named(frame)}`);
-  if (frames.length + returned.length === 0) return undefined;
-  return html`<ul class="plain frames">${frames}${returned.length === 0 ? undefined : html`<li>${returnedLabel(ran)} ${returned}</li>`}</ul>`;
+  const others = otherFunctions(ran).map(
+    ({ label, frames: all }) =>
+      html`<li>${label} ${all.map((frame, index) => html`${index === 0 ? '' : ', '}${named(frame)}`)}</li>`,
+  );
+  return frames.length + others.length === 0
+    ? undefined
+    : html`<ul class="plain frames">${frames}${others}</ul>`;
 }
 
-/** The last parts of a path are enough here. The stack has all of it. */
 function named(frame: Frame): Html {
-  return html`<strong>${prose(functionText(frame))}</strong> ${prose(locationText(frame).split('/').slice(-2).join('/'))}`;
+  return html`<strong>${prose(functionText(frame))}</strong> ${prose(locationText(withShortPath(frame)))}`;
 }

@@ -16,6 +16,7 @@ export function previewOf({ bytes, size }: Transfer | FileWrite, operation?: Cli
   const text = essence
     .replace(/[\r\n\t ]+/g, ' ')
     .replace(/[^ -~]+/g, '·')
+    .replace(/·[ ·]+/g, '·')
     .trim();
   const mention = operation === undefined ? -1 : mentionAt(operation, text);
   const isBinary = /[^\r\n\t -~]/.test(essence);

@@ -3,7 +3,7 @@
 import type { Frame, StepCode } from '../../../run/observers/explanation.ts';
 import { type Call, type Capture, type FunctionEntry, taskOf } from '../inspection/journal.ts';
 import { goHandOffs } from '../stacks/symbols.ts';
-import type { FollowedOperation } from './follow-operation.ts';
+import { type FollowedOperation, isReply } from './follow-operation.ts';
 import type { Traffic } from './traffic.ts';
 
 type Stacks = ReadonlyMap<Capture | FunctionEntry, readonly Frame[]>;
@@ -14,7 +14,7 @@ interface Entered {
 }
 
 const maxFrames = 32;
-const maxReturned = 8;
+const maxReturned = 6;
 
 const hasOwnCode = (frames: readonly Frame[]): boolean => frames.some(({ isOwn }) => isOwn);
 
@@ -37,23 +37,23 @@ export function codeOfCall(
       ? [{ entry, frames }]
       : [],
   );
+  const foreign = traffic
+    .between(since, call.time)
+    .filter((event): event is Call => 'task' in event && !followed?.calls.has(event));
   // An event loop serves other requests in between.
-  const resumedAt =
-    traffic
-      .between(since, call.time)
-      .findLast((event) => 'task' in event && taskOf(event) === taskOf(call) && !followed?.calls.has(event))
-      ?.time ?? since;
+  const resumedAt = foreign.findLast((event) => taskOf(event) === taskOf(call))?.time ?? since;
   const inTask = inProcess.filter(({ entry }) => entry.task === call.task && entry.time >= resumedAt);
   const handOff =
     call.kind === 'send' && !hasOwnCode(captured) ? findHandOff(inTask, inProcess, followed) : undefined;
   const stack = (handOff?.frames ?? captured).slice(0, maxFrames);
-  const isFromOtherThreads = !hasOwnCode(stack) && !inTask.some(({ frames }) => frames[0]?.isOwn);
   const ran = handOff
     ? inProcess.filter(({ entry }) => entry.task === handOff.entry.task && entry.time <= handOff.entry.time)
     : inTask;
-  const returned = outermost(isFromOtherThreads ? inProcess : ran, stack);
-  if (stack.length + returned.length === 0) return undefined;
-  return { stack, returned, ...(isFromOtherThreads && returned.length > 0 && { isFromOtherThreads }) };
+  const returned = outermost(ran, stack);
+  const busy = new Set(foreign.map(taskOf));
+  const helping = inProcess.filter(({ entry }) => entry.task !== call.task && !busy.has(taskOf(entry)));
+  const elsewhere = isReply(call) ? outermost(helping, [...stack, ...returned]) : [];
+  return stack.length + returned.length + elsewhere.length === 0 ? undefined : { stack, returned, elsewhere };
 }
 
 /** The call with which the store handed a message to Go's libraries. */

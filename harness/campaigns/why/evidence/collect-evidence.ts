@@ -6,7 +6,7 @@ import { capitalized } from '../../../../reports/model/describe-violation.ts';
 import { groupBy } from '../../../core/group-by.ts';
 import { nanosPerMs } from '../../../core/time/clock.ts';
 import type { TestRun } from '../../../run/finished-run.ts';
-import { type Evidence, noEvidence, type Step } from '../../../run/observers/explanation.ts';
+import { type Evidence, type Frame, noEvidence, type Step } from '../../../run/observers/explanation.ts';
 import type { RunViolation } from '../exact/violation.ts';
 import type { Inspector, Watch } from '../inspection/inspector.ts';
 import { type Call, clientMachine, type Journal } from '../inspection/journal.ts';
@@ -50,11 +50,11 @@ export async function collectEvidence(
   const withCode = ({ step, call }: CallStep, followed: FollowedOperation | undefined): Step => {
     const code = call && codeOfCall(call, followed, traffic, stacks);
     if (call === undefined || code === undefined) return step;
-    const [stack, returned] = [
-      withSources(code.stack, call, journal),
-      withSources(code.returned, call, journal),
-    ];
-    return { ...step, code: { ...code, stack, returned } };
+    const quoted = (frames: readonly Frame[]): Frame[] => withSources(frames, call, journal);
+    return {
+      ...step,
+      code: { stack: quoted(code.stack), returned: quoted(code.returned), elsewhere: quoted(code.elsewhere) },
+    };
   };
   return {
     highlights: moments.map(({ text, call, followed }) => ({

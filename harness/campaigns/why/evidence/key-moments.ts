@@ -2,6 +2,7 @@
 // journal shows. Pure.
 
 import type { Counterexample, ViolationShape } from '../../../../checkers/counterexample.ts';
+import { durationText } from '../../../../reports/text/time-text.ts';
 import { type Call, clientMachine, type FileWrite, type Transfer } from '../inspection/journal.ts';
 import { failureText, fileText, rangeText } from './call-text.ts';
 import { mentionAt } from './client-operations.ts';
@@ -59,13 +60,34 @@ export function keyMoments(
   const wasStopped = acknowledgment !== undefined && hasStopped(acknowledgment.call, scene);
   const order =
     isLoss || isOnDisk || wasStopped
-      ? [remarkable, acknowledgment, answer]
+      ? [
+          remarkable,
+          acknowledgment,
+          write && acknowledgment && writerMoment(write, acknowledgment.call, scene),
+          answer,
+        ]
       : isStale
         ? [answer, remarkable]
         : [remarkable, answer];
   return order
     .filter((moment) => moment !== undefined)
     .filter((moment, index, all) => all.findIndex(({ call }) => call === moment.call) === index);
+}
+
+/** If the node never wrote the operation, its previous write shows the code that would have. */
+function writerMoment(followed: FollowedOperation, reply: Call, { traffic }: Scene): KeyMoment | undefined {
+  if ([...followed.calls.keys()].some((call) => isDataWrite(call) && call.node === reply.node))
+    return undefined;
+  const call = traffic
+    .between(-Infinity, followed.operation.from)
+    .filter(isDataWrite)
+    .findLast(({ node }) => node === reply.node);
+  return (
+    call && {
+      text: `${call.node} had last written a file (${fileText(call)}) ${durationText(reply.time - call.time)} before that reply`,
+      call,
+    }
+  );
 }
 
 function hasStopped({ node, process, time }: Call, { traffic, until }: Scene): boolean {
@@ -153,7 +175,7 @@ function replyMoment(followed: FollowedOperation, scene: Scene): KeyMoment | und
   const isAcknowledgment = !operation.isRead && operation.outcome === 'ok';
   const remarks = [
     isAcknowledgment &&
-      (hasWritten ? unsyncedText(followed, reply, scene) : 'before writing anything to disk'),
+      (hasWritten ? unsyncedText(followed, reply, scene) : 'before any write or sync of a file'),
     scene.nodeCount > 1 && !hasHeard && 'without hearing from another node',
   ].filter(Boolean);
   const text = `${reply.node} ${isAcknowledgment ? 'acknowledged' : 'answered'} ${scene.nameOf(followed)} ${remarks.join(' and ')}`;

@@ -57,6 +57,28 @@ export async function queryGdb(
       ...ask(`-stack-list-frames --thread ${thread} 0 ${maxFrames}`),
     ]),
   ];
+  const stdout = await runGdb(directory, program, commands);
+  if (stdout === undefined) return undefined;
+  const answers = stdout
+    .split(`${separator}\n`)
+    .slice(1)
+    .map((text) => /^\^done,.*/m.exec(text)?.[0] ?? '');
+  return {
+    positions: addresses.map((_, index) => parseFrame(answers[index] ?? '')),
+    stacks: threads.map((_, index) =>
+      (answers[addresses.length + index] ?? '')
+        .split('frame={level=')
+        .flatMap((text) => parseFrame(text) ?? []),
+    ),
+  };
+}
+
+/** Resolves to its output, or to undefined if gdb is not installed. */
+export async function runGdb(
+  directory: string,
+  program: Program,
+  commands: readonly string[],
+): Promise<string | undefined> {
   const settings = gdbSettings.flatMap((setting) => ['-iex', setting]);
   const argv = [
     '-nx',
@@ -72,19 +94,7 @@ export async function queryGdb(
     stderr: 'ignore',
     timeout: timeoutMs,
   });
-  if (code === 'ENOENT') return undefined;
-  const answers = stdout
-    .split(`${separator}\n`)
-    .slice(1)
-    .map((text) => /^\^done,.*/m.exec(text)?.[0] ?? '');
-  return {
-    positions: addresses.map((_, index) => parseFrame(answers[index] ?? '')),
-    stacks: threads.map((_, index) =>
-      (answers[addresses.length + index] ?? '')
-        .split('frame={level=')
-        .flatMap((text) => parseFrame(text) ?? []),
-    ),
-  };
+  return code === 'ENOENT' ? undefined : stdout;
 }
 
 /** Reads a frame or an instruction in the format of gdb's machine interface. */

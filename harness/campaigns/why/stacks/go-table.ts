@@ -1,5 +1,5 @@
 // Go's table of functions and lines (pclntab), which even stripped executables have. The layouts are those of
-// runtime/symtab.go since Go 1.16. Pure.
+// runtime/symtab.go. Pure.
 
 import type { ElfFile } from './elf-file.ts';
 
@@ -20,18 +20,45 @@ interface Layout {
   readonly magic: number;
   /** Whether functions have 32-bit offsets from the start of the code, instead of addresses. */
   readonly isRelative: boolean;
-  /** Where a function's variable part begins. */
-  readonly fieldsSize: number;
-  /** `base`: the word of the module that inline trees are relative to. The others describe one inlined call. */
-  readonly inlining?: { base: number; size: number; name: number; parent: number };
+  /** Whether the table is in parts, to which the module points. */
+  readonly hasParts: boolean;
+  /**
+   * `base`: the word of the module that inline trees are relative to. `tables`: where a function's variable part begins. The others
+   * describe one inlined call.
+   */
+  readonly inlining?: { base: number; tables: number; size: number; name: number; parent: number };
 }
 
-/** Go 1.20 and later, 1.18 and 1.16. */
+/** Go 1.20 and later, 1.18, 1.16 and 1.2. */
 const layouts: readonly Layout[] = [
-  { magic: 0xf1, isRelative: true, fieldsSize: 40, inlining: { base: 40, size: 16, name: 4, parent: 8 } },
-  { magic: 0xf0, isRelative: true, fieldsSize: 36, inlining: { base: 38, size: 20, name: 12, parent: 16 } },
-  { magic: 0xfa, isRelative: false, fieldsSize: 36 },
+  {
+    magic: 0xf1,
+    isRelative: true,
+    hasParts: true,
+    inlining: { base: 40, tables: 40, size: 16, name: 4, parent: 8 },
+  },
+  {
+    magic: 0xf0,
+    isRelative: true,
+    hasParts: true,
+    inlining: { base: 38, tables: 36, size: 20, name: 12, parent: 16 },
+  },
+  { magic: 0xfa, isRelative: false, hasParts: true },
+  { magic: 0xfb, isRelative: false, hasParts: false },
 ];
+
+/** Positions in the file, except for the last two, which are addresses. */
+interface Parts {
+  readonly names: number;
+  readonly units: number;
+  readonly files: number;
+  readonly values: number;
+  /** The sorted list of functions, and what its offsets are relative to. */
+  readonly index: number;
+  readonly functions: number;
+  readonly code: number;
+  readonly inlineTrees: number;
+}
 
 const wordSize = 8;
 /** Words of the module (`moduledata`) that point to the table's parts, and to the code. */
@@ -45,7 +72,7 @@ export class GoTable {
   readonly functions: readonly GoFunction[];
   readonly #elf: ElfFile;
   readonly #layout: Layout;
-  readonly #module: number;
+  readonly #parts: Parts;
 
   /** Undefined if the file has no table in a known layout. */
   static find(elf: ElfFile): GoTable | undefined {
@@ -53,23 +80,22 @@ export class GoTable {
     for (const layout of layouts) {
       const start = Buffer.from([layout.magic, 0xff, 0xff, 0xff, 0, 0, 1, wordSize]);
       for (let at = elf.bytes.indexOf(start); at !== -1; at = elf.bytes.indexOf(start, at + 1)) {
-        const module = moduleOf(elf, layout, at);
-        if (module !== undefined) return new GoTable(elf, layout, module, elf.word(at + wordSize));
+        const parts = layout.hasParts ? partsOf(elf, layout, at) : partsOfOldTable(elf, at);
+        if (parts !== undefined) return new GoTable(elf, layout, parts, elf.word(at + wordSize));
       }
     }
     return undefined;
   }
 
-  private constructor(elf: ElfFile, layout: Layout, module: number, count: number) {
+  private constructor(elf: ElfFile, layout: Layout, parts: Parts, count: number) {
     this.#elf = elf;
     this.#layout = layout;
-    this.#module = module;
-    const [table, names] = [this.#part(moduleWords.functions), this.#part(moduleWords.names)];
+    this.#parts = parts;
+    const { index: table, functions, names, code } = parts;
     const size = layout.isRelative ? 4 : wordSize;
     const read = (at: number): number => (layout.isRelative ? elf.bytes.readUInt32LE(at) : elf.word(at));
-    const code = layout.isRelative ? elf.word(module + wordSize * moduleWords.code) : 0;
     this.functions = Array.from({ length: count }, (_, index) => {
-      const fields = table + read(table + (2 * index + 1) * size) + size;
+      const fields = functions + read(table + (2 * index + 1) * size) + size;
       const name = elf.text(names + this.#number(fields + functionFields.name));
       return { name, address: code + read(table + 2 * index * size), fields };
     });
@@ -107,26 +133,26 @@ export class GoTable {
   #lineAt({ address: entry, fields }: GoFunction, address: number): Pick<GoPosition, 'file' | 'line'> {
     const index = this.#valueAt(this.#number(fields + functionFields.files), address - entry);
     const line = this.#valueAt(this.#number(fields + functionFields.lines), address - entry);
-    const unit = this.#number(fields + functionFields.unit);
-    const name = index < 0 ? -1 : this.#number(this.#part(moduleWords.units) + 4 * (unit + index));
-    return { file: name < 0 ? '' : this.#elf.text(this.#part(moduleWords.files) + name), line };
+    const unit = this.#layout.hasParts ? this.#number(fields + functionFields.unit) : 0;
+    const name = index < 0 ? -1 : this.#number(this.#parts.units + 4 * (unit + index));
+    return { file: name < 0 ? '' : this.#elf.text(this.#parts.files + name), line };
   }
 
   #inlinedCall({ address: entry, fields }: GoFunction, address: number) {
-    const { inlining, fieldsSize } = this.#layout;
+    const { inlining } = this.#layout;
     const tableCount = this.#number(fields + functionFields.tableCount);
     if (inlining === undefined || tableCount <= inlineIndexTable) return undefined;
-    const tables = fields + fieldsSize;
+    const tables = fields + inlining.tables;
     const index = this.#valueAt(this.#number(tables + 4 * inlineIndexTable), address - entry);
     if (index < 0) return undefined;
     const tree = this.#number(tables + 4 * (tableCount + inlineTreeData));
-    const call = this.#elf.offsetOf(this.#pointer(inlining.base) + tree + index * inlining.size);
+    const call = this.#elf.offsetOf(this.#parts.inlineTrees + tree + index * inlining.size);
     if (call === undefined) return undefined;
     const parent = entry + this.#number(call + inlining.parent);
     // A later version of Go may have moved the base.
     if (this.#functionAt(parent)?.address !== entry) return undefined;
     return {
-      name: this.#elf.text(this.#part(moduleWords.names) + this.#number(call + inlining.name)),
+      name: this.#elf.text(this.#parts.names + this.#number(call + inlining.name)),
       parent,
     };
   }
@@ -134,7 +160,7 @@ export class GoTable {
   /** Decodes a table of (change of value, length of code) pairs. -1 if it does not cover the offset. */
   #valueAt(table: number, codeOffset: number): number {
     if (table === 0) return -1;
-    let at = this.#part(moduleWords.values) + table;
+    let at = this.#parts.values + table;
     const readVarint = (): number => {
       for (let [value, shift] = [0, 0]; ; shift += 7) {
         const byte = this.#elf.bytes.readUInt8(at++);
@@ -154,22 +180,45 @@ export class GoTable {
   #number(offset: number): number {
     return this.#elf.bytes.readInt32LE(offset);
   }
-
-  #pointer(word: number): number {
-    return this.#elf.word(this.#module + wordSize * word);
-  }
-
-  #part(word: number): number {
-    return this.#elf.offsetOf(this.#pointer(word)) ?? -1;
-  }
 }
 
-/** The position of the module, which begins with pointers to the table's header and to its names. */
-function moduleOf(elf: ElfFile, { isRelative }: Layout, header: number): number | undefined {
+/** The module begins with pointers to the table's header and to its names. */
+function partsOf(elf: ElfFile, { isRelative, inlining }: Layout, header: number): Parts | undefined {
   const address = elf.addressOf(header);
   if (address === undefined) return undefined;
   const namesOffset = elf.word(header + wordSize * (isRelative ? 4 : 3));
-  const start = Buffer.from(BigUint64Array.from([address, address + namesOffset], BigInt).buffer);
-  const at = elf.bytes.indexOf(start);
-  return at === -1 ? undefined : at;
+  const module = elf.bytes.indexOf(
+    Buffer.from(BigUint64Array.from([address, address + namesOffset], BigInt).buffer),
+  );
+  if (module === -1) return undefined;
+  const pointer = (word: number): number => elf.word(module + wordSize * word);
+  const part = (word: number): number => elf.offsetOf(pointer(word)) ?? -1;
+  return {
+    names: part(moduleWords.names),
+    units: part(moduleWords.units),
+    files: part(moduleWords.files),
+    values: part(moduleWords.values),
+    index: part(moduleWords.functions),
+    functions: part(moduleWords.functions),
+    code: isRelative ? pointer(moduleWords.code) : 0,
+    inlineTrees: inlining === undefined ? 0 : pointer(inlining.base),
+  };
+}
+
+/** All offsets count from the header. The list of functions ends with the offset of the list of files. */
+function partsOfOldTable(elf: ElfFile, header: number): Parts | undefined {
+  const index = header + 2 * wordSize;
+  const end = index + (2 * elf.word(header + wordSize) + 1) * wordSize;
+  if (end >= elf.bytes.length || elf.offsetOf(elf.word(index)) === undefined) return undefined;
+  const units = header + elf.bytes.readUInt32LE(end);
+  return {
+    names: header,
+    units,
+    files: header,
+    values: header,
+    index,
+    functions: header,
+    code: 0,
+    inlineTrees: 0,
+  };
 }

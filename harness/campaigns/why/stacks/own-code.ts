@@ -1,4 +1,4 @@
-// Tells a store's own code from runtimes and third-party libraries. Pure.
+// Tells a store's own code from runtimes, third-party libraries and generated code. Pure.
 
 import { basename } from 'node:path';
 
@@ -15,7 +15,7 @@ export function isOwnGoCode(
 ): boolean {
   const [root = '', owner = ''] = name.split(/[[(]/, 1)[0]?.split('/') ?? [];
   const isHosted = owner !== '' && root.includes('.');
-  if (!file.endsWith('.go') || file.includes('/vendor/')) return false;
+  if (!file.endsWith('.go') || /\/vendor\/|\.pb(?:\.gw)?\.go$/.test(file)) return false;
   if (!isHosted)
     return (
       !goStandardPackages.has(root.split(/[.:]/, 1)[0] ?? '') && !/\/src\/(?:runtime|internal)\//.test(file)

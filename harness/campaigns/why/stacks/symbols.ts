@@ -15,6 +15,7 @@ import {
 import { ElfFile } from './elf-file.ts';
 import { type NativeFrame, queryGdb } from './gdb.ts';
 import { GoTable } from './go-table.ts';
+import { inlinedFunctions } from './inlined-functions.ts';
 import { isInterpreter, isOwnGoCode, isOwnNativeCode, isRuntimeFunction } from './own-code.ts';
 
 export interface Resolved {
@@ -52,7 +53,9 @@ export async function loadSymbols(directory: string, program: Program): Promise<
     const elf = new ElfFile(await readFile(join(directory, copyName(program.file))));
     const table = program.isGo ? GoTable.find(elf) : undefined;
     const bias = program.entryPoint - elf.entryPoint;
-    return table === undefined ? nativeSymbols(program, elf, bias) : goSymbols(program, table, bias);
+    return table === undefined
+      ? await nativeSymbols(directory, program, elf, bias)
+      : goSymbols(program, table, bias);
   } catch (error) {
     if (!(error instanceof RangeError)) throw error;
     return withoutSymbols(`There are no stacks, because the symbols of ${name} are damaged.`);
@@ -86,16 +89,32 @@ function goSymbols({ number }: Program, table: GoTable, bias: number): Symbols {
   };
 }
 
-function nativeSymbols(program: Program, elf: ElfFile, bias: number): Symbols {
-  const functions = elf.functions().filter(({ name }) => !isRuntimeFunction(name));
+async function nativeSymbols(
+  directory: string,
+  program: Program,
+  elf: ElfFile,
+  bias: number,
+): Promise<Symbols> {
+  const functions = elf.functions().flatMap(({ name, address }) => (isRuntimeFunction(name) ? [] : address));
+  const found = await inlinedFunctions(directory, program, functions);
+  const inlined = new Map(
+    found.filter((frame) => frameOf(frame, program.path).isOwn).map((frame) => [frame.address, frame]),
+  );
+  // A function that begins with inlined code keeps its own name.
+  for (const address of functions) inlined.delete(address);
   return {
     hasStacks: true,
-    watched: functions.map(({ address }) => address + bias),
-    resolve: (journal) => resolveWithGdb(journal, program, bias),
+    watched: [...functions, ...inlined.keys()].map((address) => address + bias),
+    resolve: (journal) => resolveWithGdb(journal, program, bias, inlined),
   };
 }
 
-async function resolveWithGdb(journal: Journal, program: Program, bias: number): Promise<Resolved> {
+async function resolveWithGdb(
+  journal: Journal,
+  program: Program,
+  bias: number,
+  inlined: ReadonlyMap<number, NativeFrame>,
+): Promise<Resolved> {
   const name = basename(program.path);
   const stacks = new Map<Capture | FunctionEntry, readonly Frame[]>();
   const events = [...journal.captures, ...journal.entries].filter(
@@ -113,7 +132,9 @@ async function resolveWithGdb(journal: Journal, program: Program, bias: number):
   );
   let entries = events.filter((event) => event.kind === 'entry');
   for (const captures of sessions.values()) {
-    const addresses = [...new Set(entries.map(({ address }) => address - bias))];
+    const addresses = [...new Set(entries.map(({ address }) => address - bias))].filter(
+      (address) => !inlined.has(address),
+    );
     const mappings = captures.slice(0, 1).flatMap(mappingsOf);
     const threads = captures.map(({ capture }, index) => ({
       capture,
@@ -130,7 +151,8 @@ async function resolveWithGdb(journal: Journal, program: Program, bias: number):
         (answers.stacks[index] ?? []).map((frame) => frameOf(frame, libraryAt(frame.address))),
       );
     for (const entry of entries) {
-      const position = answers.positions[addresses.indexOf(entry.address - bias)];
+      const position =
+        inlined.get(entry.address - bias) ?? answers.positions[addresses.indexOf(entry.address - bias)];
       stacks.set(entry, position === undefined ? [] : [frameOf(position, program.path)]);
     }
     entries = [];

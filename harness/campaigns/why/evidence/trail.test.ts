@@ -1,0 +1,136 @@
+import { expect, it } from 'vitest';
+import type { Counterexample } from '../../../../checkers/counterexample.ts';
+import { History, type NewOp } from '../../../../checkers/history/history.ts';
+import { runOf } from '../../../../reports/testdata/synthetic-run.ts';
+import type { Activity } from '../inspection/journal.ts';
+import { stepsOf } from './steps.ts';
+import { Tracker } from './trail.ts';
+
+const path = '/run/nodes/db/data/log';
+
+/** Builds a journal of the node `db`, whose times are also the events' IDs. */
+const event = (time: number, kind: string, more: object = {}) =>
+  ({ kind, time, id: time, node: 'db', process: 1, task: 1, ...more }) as Activity;
+
+function transfer(
+  sentAt: number,
+  readAt: number,
+  connection: number,
+  bytes: string,
+  isRequest: boolean,
+): Activity[] {
+  const common = { connection, bytes, size: bytes.length };
+  const [client, server] = [
+    { ...common, node: 'controller', side: 0, peer: 'db' },
+    { ...common, side: 1, peer: 'controller' },
+  ];
+  return [
+    event(sentAt, 'send', isRequest ? client : server),
+    event(readAt, 'receive', isRequest ? server : client),
+  ];
+}
+
+const write = (time: number, bytes: string, offset: number, more: object = {}) =>
+  event(time, 'write', { path, bytes, offset, size: bytes.length, result: bytes.length, ...more });
+
+const power = (time: number, sizeBefore: number, sizeAfter: number) =>
+  event(time, 'power', {
+    losses: `${JSON.stringify({ kind: 'content', path, sizeBefore, sizeAfter, ranges: [[sizeAfter, sizeBefore]] })}\n`,
+  });
+
+/** Two concurrent writes, of which the one of 7 is lost, and a later read. */
+function follow(between: readonly Activity[], connectionOfOther = 2) {
+  const call = (process: number, f: string, value: number, type: 'invoke' | 'ok', time: number): NewOp => ({
+    process,
+    node: 'db',
+    f,
+    key: 'k',
+    value,
+    type,
+    time,
+  });
+  const history = History.of([
+    call(0, 'write', 7, 'invoke', 10),
+    call(1, 'write', 77, 'invoke', 11),
+    call(0, 'write', 7, 'ok', 60),
+    call(1, 'write', 77, 'ok', 61),
+    call(0, 'read', 1, 'invoke', 100),
+    call(0, 'read', 1, 'ok', 130),
+  ]);
+  const activity = [
+    ...transfer(10, 20, 1, 'put k 7', true),
+    ...transfer(11, 21, connectionOfOther, 'put k 77', true),
+    ...between,
+    ...transfer(50, 60, 1, 'ok', false),
+    ...transfer(51, 61, connectionOfOther, 'ok', false),
+    ...transfer(100, 110, 3, 'get k', true),
+    ...transfer(120, 130, 3, '1', false),
+  ].sort((a, b) => a.time - b.time);
+  const operations = [history.operation(0), history.operation(4)];
+  const counterexample = {
+    shape: 'lost-write',
+    key: 'k',
+    sentence: '',
+    observed: [],
+    because: [],
+    operations,
+    culprit: 4,
+  } as unknown as Counterexample;
+  const run = runOf(history, { plan: { nodes: ['db'] } });
+  const trail = new Tracker(run, activity).trailOf({ sentence: '', counterexample, atMs: 1 });
+  const steps = trail.operations.slice(0, 1).flatMap((lost) => stepsOf(lost, trail.traffic, trail.until));
+  return {
+    moments: trail.moments.map(({ text }) => text.replace(/ \(k: .*?\)/, '')),
+    steps: steps.map(({ step }) => `${step.isUncertain ? '? ' : ''}${step.text}`),
+  };
+}
+
+it('names the bytes of the lost write, and not those of a concurrent one', () => {
+  const { moments, steps } = follow([write(30, 'k=77;', 0), write(31, 'k=7;', 5), power(70, 9, 0)]);
+  expect(moments).toEqual([
+    'A power loss dropped bytes 5–8 of data/log, which db had written for operation 1 and not synced',
+    'db acknowledged operation 1 before data/log was synced',
+    'db answered operation 3',
+  ]);
+  expect(steps).toEqual([
+    'put k 7',
+    'write bytes 5–8 of data/log: k=7;',
+    'ok',
+    'power loss drops bytes 5–8 of data/log',
+  ]);
+});
+
+it.each([
+  ['after the write', 35, 0, 'db acknowledged operation 1'],
+  ['before the write', 25, 0, 'db acknowledged operation 1 before data/log was synced'],
+  ['that fails', 35, -5, 'db acknowledged operation 1 although that sync had failed'],
+])('judges a sync by another thread %s', (_, start, result, expected) => {
+  const sync = { path, task: 2 };
+  const { moments } = follow([
+    write(30, 'k=7;', 0),
+    event(start, 'sync', sync),
+    event(40, 'synced', { ...sync, result }),
+  ]);
+  expect(moments).toContain(expected);
+  expect(moments.some((text) => text.includes('failed with EIO'))).toBe(result < 0);
+});
+
+it('a short write that the next one completes has not failed', () => {
+  const short = write(30, 'k=7;', 0, { result: 0 });
+  expect(follow([short]).moments[0]).toMatch(/wrote only 0 of 4 bytes$/);
+  expect(follow([short, write(31, 'k=7;', 0)]).moments.join()).not.toContain('wrote only');
+});
+
+it('points to the previous write if the operation was never written', () => {
+  expect(follow([write(5, 'k=1;', 0)]).moments.slice(0, 2)).toEqual([
+    'db acknowledged operation 1 before any write or sync of a file',
+    'db had last written a file (data/log) 45 ns before that reply',
+  ]);
+});
+
+it('marks steps as uncertain if only their timing fits, or if the connection is shared', () => {
+  expect(follow([write(30, '\u0001\u0002', 0, { task: 2 })]).steps).toContain(
+    '? write bytes 0–1 of data/log: 2 bytes',
+  );
+  expect(follow([], 1).steps).toEqual(['? put k 7', '? ok']);
+});

@@ -1,0 +1,48 @@
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { explanationFile, readExplanation } from '../../../harness/run/observers/explanation.ts';
+import { staleRun } from '../../testdata/synthetic-run.ts';
+import { htmlReport } from '../html-report.ts';
+
+/** Format 1, which later versions must keep reading. */
+const stored = `{"format":1,"sentence":"cut the power of db: an acknowledged write is lost","directory":"my runs/1",
+"highlights":[{"text":"db acknowledged operation 1","step":{"time":2000000,"kind":"message","from":"db","text":"ok","moment":"db@2ms",
+"code":{"stack":[{"function":"kv/wal.append","file":"wal.go","line":31,"isOwn":true,"source":"a <b> c"}],"returned":[],"elsewhere":[]}}}],
+"diagrams":[{"title":"Operation 1","notes":[],"steps":[{"time":1000000,"kind":"message","to":"db","text":"<script>","isUncertain":true,"moment":"db@1.5ms"}]}],
+"gaps":["There are no stacks of app, because gdb is not installed."]}`;
+
+async function read(text: string, warnings: string[] = []) {
+  const directory = await mkdtemp(join(tmpdir(), 'faultline-'));
+  try {
+    await writeFile(join(directory, explanationFile), text);
+    return await readExplanation(directory, (warning) => warnings.push(warning));
+  } finally {
+    await rm(directory, { recursive: true });
+  }
+}
+
+it('a stored explanation leads the report, in place of a note and of guesses', async () => {
+  const explanation = await read(stored);
+  const watched = { leaders: [], logs: [], ...(explanation && { explanation }) };
+  const pageOf = (more: object) => String(htmlReport.render({ ...staleRun(), ...more })[0]?.content);
+  const page = pageOf({ watched, notes: [explanation?.sentence] });
+  expect(/<section id="(\w+)"/.exec(page)?.[1]).toBe('cause');
+  for (const text of [
+    '<strong>wal.append</strong> wal.go:31',
+    'a &lt;b&gt; c',
+    '? &lt;script&gt;',
+    'db@1.5ms',
+    'gdb is not installed',
+  ])
+    expect(page).toContain(text);
+  expect(page).not.toMatch(/<strong>Note|Possible causes/);
+  expect(pageOf({})).toContain('Possible causes');
+});
+
+it('a damaged explanation is left out, with a warning', async () => {
+  const warnings: string[] = [];
+  expect(await read(stored.slice(0, 100), warnings)).toBeUndefined();
+  expect(warnings).toEqual([expect.stringContaining('explanation.json is invalid')]);
+});
