@@ -178,8 +178,9 @@ async function comparedRun(root: string, id: string): Promise<ComparedRun | unde
   const directory = await runDirectory(root, id);
   if (directory === undefined) return undefined;
   const { plan, history, versions } = await readSavedRun(directory);
-  const { sentence = '', startedAt = '' } = (await runListing(root, directory)) ?? {};
-  return { id, sentence, startedAt, history, plan, versions };
+  const listing = await runListing(root, directory);
+  const { conclusion = 'unreadable', sentence = '', startedAt = '' } = listing ?? {};
+  return { id, conclusion, sentence, startedAt, history, plan, versions };
 }
 
 /** Sends an event a second until the run has ended or the browser has left. */

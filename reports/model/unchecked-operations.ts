@@ -5,13 +5,12 @@ import { plural } from '../../checkers/plural.ts';
 import type { TestRun } from '../../harness/run/finished-run.ts';
 import type { RunFacts } from './run-facts.ts';
 
-/** Undefined if the verdict states no count, or if failed operations do not account for the difference. */
+/** Only valid verdicts state a count. Undefined for others, or if failed operations do not account for the difference. */
 export function uncheckedText({ result, verdict }: TestRun, facts: RunFacts): string | undefined {
   // The workload's own checker comes first.
   const { details } = Object.values(result.parts ?? {})[0] ?? result;
   const { operations: checked, keys } = isJsonObject(details) ? details : {};
-  if (typeof checked !== 'number' || !verdict.sentence.includes(` ${plural(checked, 'operation')} checked`))
-    return undefined;
+  if (verdict.conclusion !== 'valid' || typeof checked !== 'number') return undefined;
   const rejected = facts.operations - checked;
   if (rejected <= 0 || rejected > facts.outcomes.fail) return undefined;
   const mismatches = facts.outcomes.fail - rejected;

@@ -7,6 +7,7 @@ import { badge, conclusionLooks, icon, type Look } from '../../../reports/html/i
 import { summaryPage } from '../../../reports/html/page.ts';
 import { renderSection, type Section } from '../../../reports/html/section.ts';
 import { table } from '../../../reports/html/table.ts';
+import { sentenceParts } from '../../../reports/model/sentence-parts.ts';
 import { shortened } from '../../../reports/text/safe-text.ts';
 import { momentOfDay } from '../../../reports/text/time-text.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
@@ -120,7 +121,7 @@ function runTable(rows: readonly Row[]): Html | undefined {
         directory === undefined ? name : html`<a href="${encodeURI(directory)}/report.html">${name}</a>`,
         badge(runLook(conclusion)),
         // The badge has the verdict.
-        prose(shortened(sentence.replace(/^[A-Z ]+: /, ''), 600)),
+        prose(shortened(sentence.slice(sentenceParts(sentence).word.length), 600)),
       ],
     ),
     { captioned: false, stacked: true },

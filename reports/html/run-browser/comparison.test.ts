@@ -12,7 +12,15 @@ function compared(id: string, latencyMs: number) {
     { process: i, time: (i * 100 + latencyMs) * ms, type: 'ok', f: 'read', key: 'k', value: 1 },
   ]).flat();
   const { history, plan, versions, startedAt } = runOf(History.of(ops));
-  return { id, sentence: `VALID: in ${latencyMs} ms`, history, plan, versions, startedAt };
+  return {
+    id,
+    conclusion: 'valid' as const,
+    sentence: `VALID: in ${latencyMs} ms`,
+    history,
+    plan,
+    versions,
+    startedAt,
+  };
 }
 
 /** The texts of the row with this title. */
@@ -21,6 +29,11 @@ function row(page: string, title: string): readonly string[] {
   const cells = rows.find((each) => each.includes(`>${title}<`)) ?? '';
   return cells.split('<td').map((cell) => cell.replaceAll(/<svg.*?<\/svg>|^[^>]*>|<[^>]*>/gs, '').trim());
 }
+
+it('marks verdicts that differ, however they are worded', () => {
+  const page = comparisonPage(compared('one', 20), { ...compared('two', 20), conclusion: 'unknown' });
+  expect(page).toContain('<strong>VALID');
+});
 
 it('marks the better latency if it is clearly better', () => {
   const page = comparisonPage(compared('one', 40), compared('two', 20));

@@ -2,6 +2,7 @@
 
 import { plural } from '../../../checkers/plural.ts';
 import type { TestRun } from '../../../harness/run/finished-run.ts';
+import type { RunListing } from '../../../harness/run/run-directory/list-runs.ts';
 import { answerTimes } from '../../model/availability.ts';
 import { shadedSpans } from '../../model/fault-history.ts';
 import { latenciesOf, quantiles } from '../../model/performance.ts';
@@ -17,6 +18,7 @@ import { overlay } from './overlay.ts';
 /** `startedAt` is wall-clock time, even for simulated runs. */
 export interface ComparedRun extends Pick<TestRun, 'history' | 'plan' | 'versions' | 'startedAt'> {
   readonly id: string;
+  readonly conclusion: RunListing['conclusion'];
   readonly sentence: string;
 }
 
@@ -37,7 +39,7 @@ ${table(
   Object.keys({ ...left, ...right }).map((name) => {
     // Measurements always differ, so only different settings are marked, and what only one run has.
     const isSame =
-      name === 'Verdict' ? verdictWord(a) === verdictWord(b) : settings[name] === otherSettings[name];
+      name === 'Verdict' ? a.conclusion === b.conclusion : settings[name] === otherSettings[name];
     const isMarked = !isSame || !(name in left && name in right);
     const better = betterOf(measured[name], otherMeasured[name]);
     const cells = [left[name], right[name]].map((text = '–', i) => {
@@ -54,9 +56,6 @@ ${table(
 <p class="quiet">Differences in the verdict and the settings are bold. Throughput or latency is marked as better if the runs differ by a factor of 1.5 or more.</p>`;
   return browsePage({ title: 'Two runs compared', body });
 }
-
-/** Such as `VALID`. */
-const verdictWord = ({ sentence }: ComparedRun): string => sentence.replace(/:.*/s, '');
 
 interface Measurement {
   readonly value: number;
