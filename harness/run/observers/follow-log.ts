@@ -4,7 +4,7 @@ import { closeSync, openSync, readSync, statSync } from 'node:fs';
 
 const maxReadBytes = 4 * 1024 * 1024;
 
-/** The result returns the complete lines that were added since it was last called. */
+/** Returns a function that reads the complete lines added since its last call. A line longer than one read is split. */
 export function followLog(file: string): () => readonly string[] {
   let offset = 0;
   return () => {
@@ -15,6 +15,10 @@ export function followLog(file: string): () => readonly string[] {
     try {
       const added = buffer.subarray(0, readSync(descriptor, buffer, 0, buffer.length, offset));
       const complete = added.lastIndexOf('\n') + 1;
+      if (complete === 0 && added.length === maxReadBytes) {
+        offset += added.length;
+        return [added.toString()];
+      }
       offset += complete;
       return added.toString('utf8', 0, complete).split('\n').slice(0, -1);
     } finally {
