@@ -43,7 +43,7 @@ export async function readProject(
   const services = composeServices(config, new Map(paths.map(({ path, bind }) => [path, bind])));
   if (services.length === 0) throw new UsageError(`compose: ${files.join(', ')} has no services to start`);
   const used = usedVariables(files.map((file) => readFileSync(file, 'utf8')).join('\n'), config);
-  const ofShell = Object.fromEntries(Object.entries(env).filter(([name]) => used.includes(name)));
+  const shellVariables = Object.fromEntries(Object.entries(env).filter(([name]) => used.includes(name)));
   const addresses = services.flatMap(({ staticAddresses }) => staticAddresses);
   return {
     services,
@@ -60,9 +60,9 @@ export async function readProject(
         : `the Compose file uses variables that are not set, and are therefore empty: ${unset.join(', ')}`,
       addresses.length === 0
         ? []
-        : `nodes get addresses of the run's own; ${addresses.join(', ')} are replaced in commands and variables, but not in files`,
+        : `the run assigns its own addresses: static ones (${addresses.join(', ')}) are replaced in commands and variables, but not in files`,
     ].flat(),
-    record: composeRecord(config, ofShell, dotEnvBeside(files[0] ?? '')),
+    record: composeRecord(config, shellVariables, dotEnvBeside(files[0] ?? '')),
   };
 }
 

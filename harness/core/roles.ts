@@ -5,7 +5,7 @@ import type { NodeName } from './environment.ts';
 export interface Role {
   readonly name: string;
   readonly nodes: readonly NodeName[];
-  /** Those of its nodes to which clients connect. */
+  /** The role's nodes that clients connect to. */
   readonly clientNodes: readonly NodeName[];
   /** Its nodes do their work and exit before clients start, so faults leave them alone. */
   readonly isOneShot?: true;

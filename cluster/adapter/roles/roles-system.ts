@@ -22,7 +22,7 @@ interface RolesOptions {
   readonly directory?: string | undefined;
   /** The value of `--image`. */
   readonly image?: string | undefined;
-  /** Those of the adapter's Compose file. */
+  /** The services in the adapter's Compose file. */
   readonly services?: readonly Service[] | undefined;
 }
 

@@ -10,7 +10,7 @@ export interface FileSearch {
   readonly withinMs: number;
 }
 
-/** `find` counts whole minutes, so the script also prints exact times. The first is that of a new file. */
+/** `find` counts whole minutes, so the script also prints exact times. The first is the current time, read from a new file. */
 export function recentFilesScript({ roots, skipped, withinMs }: FileSearch): string {
   const prune = skipped.map((path) => `-path ${quoted(path)} -prune -o`).join(' ');
   return `now=$(mktemp /dev/shm/faultline-XXXXXX) && stat -c '%y|' "$now" && rm "$now" || exit

@@ -17,7 +17,7 @@ interface RecordedPage {
 const unrecordedToken = true;
 
 export class PageReader {
-  /** By the ID of a page: that of the page before it. */
+  /** Maps a page's ID to the previous page's ID. */
   readonly previousPages = new Map<number, number>();
   readonly #reading: Reading;
   /** By the position at which each ended. */

@@ -13,7 +13,7 @@ import { isOutput } from './follow-operation.ts';
 import type { KeyMoment } from './key-moments.ts';
 
 /** A handler may log a report and raise the signal again. Earlier signals were survived. */
-const maxHandlerTime = 100 * nanosPerMs;
+const maxHandlerNanos = 100 * nanosPerMs;
 /** A logger may write a long line in parts. */
 const comparedLength = 80;
 
@@ -47,7 +47,7 @@ export function internalMoment(
   return call && { text: `${call.node} fails the assertion "${message}"`, call };
 }
 
-/** The first one from `since` on that ended its process. */
+/** The node's first crash that ended its process at or after `since`. */
 function crashOn(node: string, since: number, activity: readonly Activity[]): Crash | undefined {
   const crashes = activity.filter((event) => event.kind === 'crash').filter((crash) => crash.node === node);
   for (const end of activity) {
@@ -59,7 +59,7 @@ function crashOn(node: string, since: number, activity: readonly Activity[]): Cr
     )
       continue;
     const crash = crashes.find(
-      ({ process, time }) => process === end.process && end.time - time <= maxHandlerTime,
+      ({ process, time }) => process === end.process && end.time - time <= maxHandlerNanos,
     );
     if (crash !== undefined) return crash;
   }

@@ -30,12 +30,12 @@ export class Traffic {
     return this.#sends.get(receive) ?? [];
   }
 
-  /** Undefined if nobody read it. */
+  /** The receive that read the send's first byte; undefined if it was never read. */
   receiveOf(send: Transfer): Transfer | undefined {
     return this.#firstReceive.get(send);
   }
 
-  /** Both times are included. */
+  /** The events from `from` to `to`, inclusive. */
   between(from: number, to: number): readonly Activity[] {
     return this.activity.slice(this.#countBefore(from), this.#countBefore(to + 1));
   }
@@ -51,7 +51,7 @@ export class Traffic {
   }
 }
 
-/** One direction of a connection. A datagram is known by its content. */
+/** One direction of a connection. A datagram is identified by its content. */
 function channelOf({ kind, connection, side = 0, bytes }: Transfer): string {
   return connection === undefined
     ? `datagram ${bytes}`

@@ -27,7 +27,7 @@ export interface Requests {
   readonly savesCalls?: boolean;
 }
 
-/** A period in which to record the entries into these functions. Those of one process must not overlap. */
+/** A period in which to record the entries into these functions. A process's periods must not overlap. */
 export interface Watch {
   readonly node: string;
   readonly process: number;

@@ -1,5 +1,6 @@
 #include "blocking/exits.h"
 
+#include <linux/futex.h>
 #include <signal.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -51,7 +52,7 @@ void markThreadExited(Thread *thread) {
   if (thread->state == DEAD) return;
   returnBorrowed(thread);
   thread->state = DEAD;
-  if (thread->clearTid != 0) wakeFutex(privateFutex(thread, thread->clearTid), 1, ~0u);
+  if (thread->clearTid != 0) wakeFutex(privateFutex(thread, thread->clearTid), 1, FUTEX_BITSET_MATCH_ANY);
   if (--thread->process->livingThreads == 0) noticeEnd(thread->process);
 }
 

@@ -97,7 +97,7 @@ static void waitOnFutex(Thread *thread, int operation) {
     return;
   }
   thread->futex = keyOf(thread, args.futex);
-  thread->futexBits = operation == FUTEX_WAIT ? ~0u : (uint32_t)args.bits;
+  thread->futexBits = operation == FUTEX_WAIT ? FUTEX_BITSET_MATCH_ANY : (uint32_t)args.bits;
   const int clockId = (args.operation & FUTEX_CLOCK_REALTIME) != 0 ? CLOCK_REALTIME : CLOCK_MONOTONIC;
   const u64 deadline =
       operation == FUTEX_WAIT ? deadlineAfter(thread, args.timeout) : deadlineAt(thread, clockId, args.timeout);
@@ -113,10 +113,10 @@ static void requeueFutex(Thread *thread, int operation) {
     return;
   }
   const FutexKey from = keyOf(thread, args.futex), to = keyOf(thread, args.target);
-  int count = wakeFutex(from, (int)args.maxWoken, ~0u);
+  int count = wakeFutex(from, (int)args.maxWoken, FUTEX_BITSET_MATCH_ANY);
   const bool isSame = from.space == to.space && from.address == to.address;
   for (int moved = 0; moved < (int)args.maxMoved && !isSame; moved++, count++) {
-    Thread *next = firstWaiter(from, ~0u);
+    Thread *next = firstWaiter(from, FUTEX_BITSET_MATCH_ANY);
     if (next == NULL) break;
     next->futex = to;
   }
@@ -143,8 +143,9 @@ static void wakeWithOperation(Thread *thread) {
     return;
   }
   writeMemory(thread, args.second, &results[operation], sizeof old);
-  int woken = wakeFutex(keyOf(thread, args.futex), (int)args.maxWoken, ~0u);
-  if (isTrue[comparison]) woken += wakeFutex(keyOf(thread, args.second), (int)args.maxWokenSecond, ~0u);
+  int woken = wakeFutex(keyOf(thread, args.futex), (int)args.maxWoken, FUTEX_BITSET_MATCH_ANY);
+  if (isTrue[comparison])
+    woken += wakeFutex(keyOf(thread, args.second), (int)args.maxWokenSecond, FUTEX_BITSET_MATCH_ANY);
   answerCall(thread, woken);
 }
 
@@ -154,7 +155,9 @@ void callFutex(Thread *thread) {
   switch (operation) {
     case FUTEX_WAIT:
     case FUTEX_WAIT_BITSET: waitOnFutex(thread, operation); return;
-    case FUTEX_WAKE: answerCall(thread, wakeFutex(keyOf(thread, args.futex), (int)args.maxWoken, ~0u)); return;
+    case FUTEX_WAKE:
+      answerCall(thread, wakeFutex(keyOf(thread, args.futex), (int)args.maxWoken, FUTEX_BITSET_MATCH_ANY));
+      return;
     case FUTEX_WAKE_BITSET:
       answerCall(thread, wakeFutex(keyOf(thread, args.futex), (int)args.maxWoken, (uint32_t)args.bits));
       return;

@@ -30,8 +30,11 @@ int copyOut(const char *path) {
     if (isSameFile(&copied[i], &status)) return i;
   snprintf(name, sizeof name, "file-%d", copiedCount);
   CLOSED_AT_END to = openInspected(name, O_WRONLY | O_CREAT | O_TRUNC);
-  for (off_t at = 0; at < status.st_size;)
-    if (sendfile(to, from, &at, (size_t)(status.st_size - at)) <= 0 && errno != EINTR) failCall("copy an executable");
+  for (off_t at = 0; at < status.st_size;) {
+    const ssize_t sent = sendfile(to, from, &at, (size_t)(status.st_size - at));
+    if (sent == 0) break; // the file was truncated meanwhile
+    if (sent < 0 && errno != EINTR) failCall("copy an executable");
+  }
   copied = grow(copied, copiedCount, sizeof status);
   copied[copiedCount] = status;
   return copiedCount++;
