@@ -230,6 +230,7 @@ it('blames no majority, follower or leader in a system of one node', () => {
     const { run, found } = stale(nemesis('kill', 1, { targets: ['n1'] }), { shape });
     const single = { ...run, plan: { ...run.plan, nodes: ['n1'] } };
     expect(hypotheses(run, found).join()).toMatch(/majority|follower|leader/);
-    expect(hypotheses(single, found)).toEqual([expect.stringContaining('before it was on disk')]);
+    expect(hypotheses(single, found).join()).toContain('before it was on disk');
+    expect(hypotheses(single, found).join()).not.toMatch(/majority|follower|leader/);
   }
 });

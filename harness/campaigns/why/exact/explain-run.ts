@@ -14,7 +14,7 @@ import type { KeptFinding } from '../../../plan/faults/saved-finding.ts';
 import type { TestRun } from '../../../run/finished-run.ts';
 import { countInvocations } from '../../../run/run-state.ts';
 import type { TestPlan } from '../../../run/test-plan.ts';
-import type { ViolationName } from '../../runner/attempt.ts';
+import { signatureOf, type ViolationName } from '../../runner/attempt.ts';
 import { faultsOfViolation, findingOfRun } from '../finding-of-run.ts';
 import { type Answer, saveAnswer } from '../save-cause.ts';
 import { earlyEnds, type Failure, minimizeRun, type Stage } from './minimize-run.ts';
@@ -75,7 +75,10 @@ export async function explainRun(
     onStep('the exact run: reproduced');
   }
   const hasBudget = (stage: Stage): boolean => canVary && rerunner.runsLeft(maxTrials[stage]) >= 1;
-  const { smallest, withFullLoad } = await minimizeRun(first, { attempt, hasBudget });
+  const { smallest: found, withFullLoad } = await minimizeRun(first, { attempt, hasBudget });
+  // The search follows the earliest violation, but the report leads with the checker's first.
+  const shown = violationsIn(found.run).find((each) => signatureOf(each) === signatureOf(found.violation));
+  const smallest = { ...found, violation: shown ?? found.violation };
   await rerunner.discardAllBut(smallest.directory);
   rememberStart(['plan', identityOf(parseSavedConfig(smallest.run.plan.config))]);
   const sentence = sentenceOf(smallest);

@@ -16,6 +16,7 @@ export function isOwnGoCode(
   const [root = '', owner = ''] = name.split(/[[(]/, 1)[0]?.split('/') ?? [];
   const isHosted = owner !== '' && root.includes('.');
   if (!file.endsWith('.go') || /\/vendor\/|\.pb(?:\.gw)?\.go$/.test(file)) return false;
+  if (/\.(?:defer|go)wrap\d+$/.test(name)) return false;
   if (!isHosted)
     return (
       !goStandardPackages.has(root.split(/[.:]/, 1)[0] ?? '') && !/\/src\/(?:runtime|internal)\//.test(file)
