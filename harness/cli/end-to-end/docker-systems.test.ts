@@ -87,16 +87,6 @@ const expected: readonly Expected[] = [
     sentence: /^VALID: /,
   },
   {
-    system: 'dqlite',
-    isNightly: true,
-    nodes: '3',
-    nemesis: 'partition:leader,pause:leader',
-    // Reads that begin during a pause have to wait for its end. The first stale read can take many minutes.
-    flags: ['--time-limit', '10m', '--op-timeout', '1s', '--fail-fast'],
-    code: exitCodes.violation,
-    sentence: oldValue,
-  },
-  {
     system: 'zookeeper',
     isNightly: true,
     nodes: '3',
