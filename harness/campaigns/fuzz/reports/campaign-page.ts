@@ -91,7 +91,7 @@ function exercised(campaign: Campaign): Html | undefined {
 
 function timingSection({ timing }: Campaign): Html | undefined {
   if (timing === undefined) return undefined;
-  return html`<p class="quiet">A short run measured these, roughly. The length of trials and faults, the rates and the timeouts are multiples of them.</p>
+  return html`<p class="quiet">A short run measured these, roughly. The length of trials and faults, the rates and the timeouts are multiples of them. If no leader was known, the failover is at least the start.</p>
 ${factList(timingFigures(timing).map(([label, text]) => [capitalized(label), text]))}`;
 }
 
