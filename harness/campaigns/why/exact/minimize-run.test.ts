@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { type Failure, minimizeRun } from './minimize-run.ts';
+import { earlyEnds, type Failure, minimizeRun } from './minimize-run.ts';
 import { type Schedule, startOf } from './schedule.ts';
 
 /** A fault every 2 s, which lasts 1 s. */
@@ -67,4 +67,11 @@ it('tries other seeds before it concludes that a fault is needed', async () => {
   );
   expect(faults).toEqual([16_000]);
   expect(reseed).toEqual(['1@2000ms']);
+});
+
+it('the first reruns are cut short, whether or not the violation has a time', () => {
+  const schedule = { injections: [], endMs: 60_000, stopClients: [], stopKeys: [], reseed: [] };
+  expect(earlyEnds(schedule, 600)).toEqual([1_600]);
+  expect(earlyEnds(schedule, undefined)).toEqual([7_500, 20_000]);
+  expect(earlyEnds(schedule, 59_500)).toEqual([]);
 });
