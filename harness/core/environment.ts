@@ -129,6 +129,8 @@ export interface EnvironmentProvider {
     readonly note?: (text: string) => void;
     /** Called as soon as a process exits without a signal from the harness. */
     readonly onUnexpectedExit: (exit: UnexpectedExit) => void;
+    /** Called when a process exits because of a disk error, which may be some time after the fault was healed. */
+    readonly onExcusedExit?: (node: NodeName) => void;
     /** Called once when the whole environment is gone, which ends the run. */
     readonly onLost?: (reason: string) => void;
     /** Called when a process violates the environment's protocol, which also ends the run. */

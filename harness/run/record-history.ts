@@ -74,6 +74,7 @@ export async function recordHistory(plan: TestPlan, state: RunState): Promise<Ha
           node: up?.nodes.find(({ name }) => name === exit.node),
           isStarting: starting.has(exit.node),
         }),
+      onExcusedExit: (node) => void state.restartNode?.(node),
       onLost: (reason) => state.abort(new EnvironmentError(`lost contact with the cluster: ${reason}`)),
       onMisuse: (error) => state.abort(error),
     }),
@@ -363,8 +364,10 @@ function makeNemesis(
   const parts = [...faults, awaitLeader(context, plan.leaderMs), ...(recovery ? [recovery] : [])];
   const timeoutMs = NEMESIS_MS + (environment.maxRestartDelayMs ?? 0);
   const composed = composeNemesis(parts, { timer: time, timeoutMs });
-  if (plan.continueAfter === undefined && plan.system.compose === undefined)
-    return { faults, nemesis: composed };
+  const mayRestart =
+    (plan.continueAfter ?? plan.system.compose) !== undefined ||
+    plan.faults.some((fault) => faultNeeds(fault).includes('disk-full'));
+  if (!mayRestart) return { faults, nemesis: composed };
   const supervisor = superviseNodes(context, composed);
   state.restartNode = (node) => supervisor.restart(node);
   return { faults, nemesis: supervisor.nemesis };

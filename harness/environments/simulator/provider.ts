@@ -44,6 +44,7 @@ async function up({
   needs,
   signal,
   onUnexpectedExit,
+  onExcusedExit,
 }: Parameters<EnvironmentProvider['up']>[0]): Promise<Environment> {
   if (simulationDirectory() === undefined)
     throw new EnvironmentError(
@@ -82,6 +83,7 @@ async function up({
       container: containers?.[name],
       hasDisk,
       onUnexpectedExit,
+      onExcusedExit,
     });
   const nodes = names.map(machine);
   for (const { dataDirectory } of nodes) await mkdir(dataDirectory, { recursive: true });

@@ -59,6 +59,7 @@ interface MachineParts {
   readonly hasDisk: boolean;
   readonly place: (name: NodeName, port: PortName) => Address;
   readonly onUnexpectedExit: (exit: UnexpectedExit) => void;
+  readonly onExcusedExit?: ((node: NodeName) => void) | undefined;
 }
 
 export class SimulatedMachine implements Node {
@@ -143,7 +144,8 @@ export class SimulatedMachine implements Node {
     // A kill that is still armed would hit the next process, on this node and on those that share the moment.
     if (this.#expectedExit === 'SIGKILL' && signal !== 'SIGKILL') sendCommand('kill', this.name);
     if (this.#expectedExit === 'any' || this.#expectedExit === signal) return;
-    if (this.#excusedExits === 'all' || this.syscallFaults.explainsExit(this.#startedAt)) return;
+    if (this.#excusedExits === 'all') return;
+    if (this.syscallFaults.explainsExit(this.#startedAt)) return this.#parts.onExcusedExit?.(this.name);
     if (this.#excusedExits === 'disk-errors' && this.syscallFaults.hasFailedCall()) return;
     this.#parts.onUnexpectedExit({ node: this.name, code, signal, lastWords: crashLog(logFile, logStart) });
   }
