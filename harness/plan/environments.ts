@@ -2,7 +2,8 @@
 
 import { simEnvironment } from '../../cluster/simulator/simulated-environment.ts';
 import { systemNamed } from '../../cluster/systems/registry.ts';
-import { type DockerOptions, dockerEnvironment } from '../../docker/provider.ts';
+import { dockerEnvironment } from '../../docker/provider.ts';
+import type { DockerOptions } from '../../docker/start-nodes.ts';
 import { defined } from '../core/defined.ts';
 import type { EnvironmentProvider } from '../core/environment.ts';
 import { type EnvironmentName, traitsOf } from '../core/environment-traits.ts';

@@ -1,0 +1,249 @@
+// Creates the volumes, helpers and containers of a run's nodes.
+
+import { join } from 'node:path';
+import { whyNotBuilt } from '../harness/core/clock-skew/clock-binary.ts';
+import { defined } from '../harness/core/defined.ts';
+import type {
+  Address,
+  Capability,
+  EnvironmentProvider,
+  NodeSoftware,
+  PortName,
+} from '../harness/core/environment.ts';
+import { errorText } from '../harness/core/error-text.ts';
+import { EnvironmentError } from '../harness/core/errors.ts';
+import { imagesOfNode } from '../harness/core/images/node-container.ts';
+import type { SignalLimits } from '../harness/core/process/running-node.ts';
+import { awaitReachable } from '../harness/network/links/client-probe.ts';
+import { DockerNode } from './docker-node.ts';
+import type { Engine } from './engine/engine.ts';
+import { nameOf } from './engine/hosts.ts';
+import { limitedMiB, makeVolume } from './engine/make-volume.ts';
+import { directoryOnEngine } from './engine/own-container.ts';
+import { type RunImages } from './images/run-images.ts';
+import { type Helper, startHelper } from './links/helper-container.ts';
+import { whyNoClockBinary } from './machines/clock/clock-in-container.ts';
+import type { ClockRequest } from './machines/clock/node-clock.ts';
+import { mountsToFill } from './machines/container-mounts.ts';
+import { ImageMachine } from './machines/image-machine.ts';
+import { type LossyDisk, startLossyDisk } from './machines/lossy-disk.ts';
+import { Machine } from './machines/machine.ts';
+
+export interface DockerOptions {
+  /** Addresses as in DOCKER_HOST, of engines in one Swarm; absent: the engine that the docker client would use. */
+  readonly engines?: readonly string[];
+  /** The base of all images; see docker/Dockerfile. */
+  readonly baseImage?: string;
+  /** Keep the cluster running at the end. */
+  readonly keep?: boolean;
+  /** Memory limit of a node. */
+  readonly memoryMiB?: number;
+  readonly limits?: Partial<SignalLimits>;
+}
+
+const defaultLimits: SignalLimits = {
+  SIGKILL: 5_000,
+  SIGTERM: 10_000,
+  SIGINT: 10_000,
+  SIGSTOP: 2_000,
+  SIGCONT: 2_000,
+};
+const firstPort = 7_000;
+
+export type Wanted = Parameters<EnvironmentProvider['up']>[0];
+
+/** What all containers of the run have in common. */
+export interface Parts {
+  readonly wanted: Wanted;
+  readonly options: DockerOptions;
+  readonly note: (line: string) => void;
+  readonly engineOf: (node: string) => Engine;
+  readonly labelled: (role: string, node?: string) => Record<string, string>;
+  readonly prefix: string;
+  readonly directory: string;
+  readonly images: RunImages;
+  readonly containers: NodeSoftware['containers'];
+}
+
+/** The numbers of a node's ports inside its container. */
+function portsOf({ wanted }: Parts, node: string): ReadonlyMap<PortName, number> {
+  return new Map(
+    wanted.ports.map((port, index) => [port, wanted.fixedPorts?.[node]?.[port] ?? firstPort + index]),
+  );
+}
+
+const volumeOf = ({ prefix }: Parts, node: string) => `${prefix}-${node}-data`;
+const toolboxOf = ({ prefix }: Parts, node: string) => `${prefix}-${node}-toolbox`;
+const limitsDisk = ({ wanted }: Parts) => wanted.needs?.includes('disk-full') === true;
+
+/** Creates the nodes' volumes. Returns the disks that lose unsynced writes, if power loss is requested and supported. */
+export async function makeDisks(parts: Parts): Promise<readonly LossyDisk[]> {
+  const { wanted, note, engineOf, labelled, prefix, images } = parts;
+  const isLimited = limitsDisk(parts);
+  const started = await Promise.allSettled(
+    (wanted.needs?.includes('power') === true ? wanted.nodes : []).map((name) =>
+      startLossyDisk(engineOf(name), {
+        container: `${prefix}-${name}-disk`,
+        image: images.helper,
+        labels: labelled('disk', name),
+        sizeMiB: isLimited ? limitedMiB : undefined,
+      }),
+    ),
+  );
+  const failed = started.find((disk) => disk.status === 'rejected');
+  if (failed !== undefined)
+    note(
+      `The power fault stops containers but does not drop unsynced writes, because the engine provides no loop devices (${errorText(failed.reason)})`,
+    );
+  const disks =
+    failed === undefined ? started.flatMap((disk) => (disk.status === 'fulfilled' ? disk.value : [])) : [];
+  await Promise.all(
+    wanted.nodes.map((name, index) =>
+      makeVolume(engineOf(name), {
+        name: volumeOf(parts, name),
+        labels: labelled('data', name),
+        isLimited,
+        device: disks[index]?.device,
+      }),
+    ),
+  );
+  return disks;
+}
+
+export async function startHelpers(
+  parts: Parts,
+  network: string,
+  hasDisks: boolean,
+  onLost: (reason: string) => void,
+): Promise<readonly Helper[]> {
+  const { wanted, engineOf, labelled, prefix, directory, images, containers } = parts;
+  const needsToolbox = images.own.length > 0;
+  await Promise.all(
+    (needsToolbox ? wanted.nodes : []).map((name) =>
+      makeVolume(engineOf(name), {
+        name: toolboxOf(parts, name),
+        labels: labelled('data', name),
+        isLimited: false,
+      }),
+    ),
+  );
+  const helpers = await Promise.all(
+    wanted.nodes.map((name) =>
+      startHelper(engineOf(name), {
+        container: `${prefix}-${name}-net`,
+        node: name,
+        image: images.helper,
+        hostname: containers?.[name]?.hostname,
+        aliases: containers?.[name]?.aliases,
+        network,
+        ports: [...portsOf(parts, name).values()],
+        ...(hasDisks ? {} : { volume: volumeOf(parts, name) }),
+        ...(needsToolbox && { toolboxVolume: toolboxOf(parts, name) }),
+        labels: labelled('helper', name),
+        logFile: join(directory, 'nodes', `${name}-net.log`),
+        onLost,
+      }),
+    ),
+  );
+  await Promise.all(
+    helpers.map(({ clientProbe }, i) =>
+      awaitReachable(clientProbe, engineOf(wanted.nodes[i] ?? '').unreachableAdvice),
+    ),
+  );
+  return helpers;
+}
+
+interface NodeParts {
+  readonly helpers: readonly Helper[];
+  readonly disks: readonly LossyDisk[];
+  readonly mount: { readonly source: string; readonly target: string } | undefined;
+  /** With several engines, each node names its own. */
+  readonly namesHosts: boolean;
+}
+
+export function startNodes(
+  parts: Parts,
+  { helpers, disks, mount, namesHosts }: NodeParts,
+): Promise<DockerNode[]> {
+  const { wanted, options, engineOf, labelled, prefix, directory, images, containers } = parts;
+  const { nodes, needs } = wanted;
+  const helperOf = new Map(nodes.map((name, index) => [name, helpers[index] as Helper]));
+  return Promise.all(
+    [...helperOf].map(([name, helper], index) => {
+      const clock = clockRequest(needs, engineOf(name));
+      const common = {
+        engine: engineOf(name),
+        container: `${prefix}-${name}`,
+        helper: helper.container,
+        volume: volumeOf(parts, name),
+        labels: labelled('node', name),
+        hasClockBinary: clock !== undefined && clock.whyFaketime === undefined,
+        ...(options.memoryMiB === undefined ? {} : { memoryBytes: options.memoryMiB * 2 ** 20 }),
+      };
+      const own = imagesOfNode(images.own, containers, name);
+      return DockerNode.up({
+        name,
+        lossyDisk: disks[index],
+        ...(namesHosts ? { host: nameOf(engineOf(name)) } : {}),
+        machine:
+          own.length === 0
+            ? new Machine({ ...common, image: images.plain, ...defined({ mount }) })
+            : new ImageMachine({
+                ...common,
+                images: own,
+                toolboxVolume: toolboxOf(parts, name),
+                lossyDisk: disks[index],
+                prefix,
+                own: containers?.[name],
+                copies: mountsToFill(containers ?? {}, name),
+              }),
+        ports: publishedPorts(portsOf(parts, name), helper),
+        addressOf: (other, port) => ({
+          host: helperOf.get(other)?.addresses.v4 ?? unknownNode(other, nodes),
+          port: portsOf(parts, other).get(port) ?? 0,
+        }),
+        directory: join(directory, 'nodes', name),
+        limits: { ...defaultLimits, ...options.limits },
+        diskIsLimited: limitsDisk(parts),
+        networkIsGone: () => helper.connection.isGone,
+        ...(clock && { clock }),
+        onUnexpectedExit: wanted.onUnexpectedExit,
+      });
+    }),
+  );
+}
+
+/** The store's directory has the same path on the nodes as here. Nodes that run its own image do not need it. */
+export function mountOf(
+  { folder: directory, software, nodes }: Wanted,
+  { ownContainer }: Engine,
+): NodeParts['mount'] {
+  const { images, containers } = typeof software === 'object' ? software : ({} as NodeSoftware);
+  const hasImage = (node: string) => images !== undefined && (containers === undefined || node in containers);
+  if (directory === undefined || nodes.every(hasImage)) return undefined;
+  return {
+    source: ownContainer === undefined ? directory : directoryOnEngine(directory, ownContainer),
+    target: directory,
+  };
+}
+
+function publishedPorts(
+  inside: ReadonlyMap<PortName, number>,
+  helper: Helper,
+): ReadonlyMap<PortName, { inside: number; published: Address }> {
+  return new Map(
+    [...inside].map(([port, number]) => [port, { inside: number, published: helper.published(number) }]),
+  );
+}
+
+/** Undefined if no clock is changed. Without an engine, assumes a suitable one. */
+export function clockRequest(needs: readonly Capability[] = [], engine?: Engine): ClockRequest | undefined {
+  if (needs.includes('clock-monotonic'))
+    return { monotonic: true, whyFaketime: 'only libfaketime can change the monotonic clock in Docker' };
+  if (!needs.includes('clock')) return undefined;
+  return { monotonic: false, whyFaketime: engine === undefined ? whyNotBuilt() : whyNoClockBinary(engine) };
+}
+
+function unknownNode(name: string, nodes: readonly string[]): never {
+  throw new EnvironmentError(`unknown node "${name}"; the nodes are ${nodes.join(', ')}`);
+}
