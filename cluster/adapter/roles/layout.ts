@@ -5,6 +5,7 @@ import type { Condition, Service } from '../../../docker/compose/compose-service
 import { inferRoles } from '../../../docker/compose/infer-roles.ts';
 import { UsageError } from '../../../harness/core/errors.ts';
 import { allowedInstead } from '../../../harness/core/nearest-word.ts';
+import { mayBeJob } from './jobs.ts';
 import type { StoreRole, StoreWithRoles } from './role-fields.ts';
 import { isPort } from './validate-roles.ts';
 
@@ -18,6 +19,8 @@ export interface NodeLayout {
   readonly service?: Service;
   readonly servesClients: boolean;
   readonly isOneShot: boolean;
+  /** Whether exiting with 0 means that it has done its work. */
+  readonly mayComplete: boolean;
   /** By node. */
   readonly waitsFor: ReadonlyMap<string, Wait>;
   /** The ports whose numbers are fixed. */
@@ -51,6 +54,9 @@ export function layOut(adapter: StoreWithRoles, services?: readonly Service[]): 
       ...node,
       servesClients: clientPorts.has(node.name),
       isOneShot: isOneShot(node),
+      mayComplete:
+        isOneShot(node) ||
+        (node.service !== undefined && !clientPorts.has(node.name) && mayBeJob(node.service, services ?? [])),
       waitsFor: new Map<string, Wait>([
         ...ofServices,
         ...ofRoles.map((other) => [other.name, isOneShot(other) ? 'completed' : 'ready'] as const),

@@ -8,6 +8,7 @@ import type { System } from '../../../harness/core/system.ts';
 import { realTime, timeoutSignal } from '../../../harness/core/time/run-time.ts';
 import { awaitListening } from '../startup/await-listening.ts';
 import { awaitHealthy, healthCommand, runInContainer } from './health-check.ts';
+import { hasJobName } from './jobs.ts';
 import type { NodeLayout, Wait } from './layout.ts';
 import { withRunAddresses } from './run-addresses.ts';
 
@@ -15,7 +16,6 @@ const pollMs = 50;
 const defaultTimeoutMs = 60_000;
 /** Compose starts a project whose health checks never pass, or whose jobs never exit, unless a service depends on that. */
 const optionalWaitMs = 30_000;
-const jobName = /init|setup|migrat|seed|bootstrap|provision/i;
 /** As in Docker, the delay doubles with each restart. */
 const firstRestartMs = 100;
 const maxRestarts = 8;
@@ -83,7 +83,7 @@ export class OrderedStartup {
     const waits = [...this.#progress.values()].map(async (progress) => {
       const { layout, node } = progress;
       if (layout.isOneShot) return this.#await(progress, 'completed', signal);
-      if (!mayComplete(layout) || !jobName.test(node.name)) return;
+      if (!layout.mayComplete || !hasJobName(node.name)) return;
       const limit = AbortSignal.any([signal, (node.time ?? realTime).timeout(optionalWaitMs)]);
       await this.#await(progress, 'completed', limit).catch(() => undefined);
     });
@@ -98,7 +98,7 @@ export class OrderedStartup {
   excuseExit(exit: UnexpectedExit, isStarting: boolean): string | undefined {
     const progress = this.#progress.get(exit.node);
     if (progress === undefined) return undefined;
-    if (exit.code === 0 && mayComplete(progress.layout)) {
+    if (exit.code === 0 && progress.layout.mayComplete) {
       progress.state = 'completed';
       return `${exit.node} has completed`;
     }
@@ -173,15 +173,4 @@ export class OrderedStartup {
   #withAddresses(node: Node, argv: readonly string[]): readonly string[] {
     return argv.map((word) => withRunAddresses(word, node, this.#layouts));
   }
-}
-
-/** Few Compose files mark their setup jobs, but a job neither listens, nor has a health check, nor is always restarted. */
-export function mayComplete({ isOneShot, servesClients, service }: NodeLayout): boolean {
-  if (isOneShot || service === undefined) return isOneShot;
-  return (
-    !servesClients &&
-    service.ports.length === 0 &&
-    service.restart !== 'always' &&
-    healthCommand(service.healthcheck) === undefined
-  );
 }

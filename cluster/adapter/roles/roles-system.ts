@@ -10,7 +10,7 @@ import type { Placement } from '../startup/placement.ts';
 import { validateStore } from '../validate-adapter.ts';
 import { joinRoles } from './join-roles.ts';
 import { layOut, type NodeLayout } from './layout.ts';
-import { mayComplete, OrderedStartup } from './ordered-startup.ts';
+import { OrderedStartup } from './ordered-startup.ts';
 import { replacedImages, roleAdapter, softwareOfRoles } from './role-adapter.ts';
 import { nodeHooks, type StoreWithRoles } from './role-fields.ts';
 import { commandWithRunAddresses } from './run-addresses.ts';
@@ -51,7 +51,7 @@ export function rolesSystem(
       nodes: members.map((node) => node.name),
       clientNodes: members.flatMap((node) => (node.servesClients ? node.name : [])),
       ...(members.every(({ isOneShot }) => isOneShot) && { isOneShot: true }),
-      ...(members.some(mayComplete) && { mayComplete: true }),
+      ...(members.some(({ mayComplete }) => mayComplete) && { mayComplete: true }),
       system: adapterSystem(store, { directory, image: ownImage, placement }),
     };
   });
