@@ -235,11 +235,13 @@ test('a power failure loses what was not synced, and nothing else', async () => 
   if (lack !== undefined) return expect(lack).toMatch(/requires root on Linux/);
   const inData = (script: string) =>
     node.run?.({ argv: ['sh', '-c', `cd ${node.dataDirectory} && ${script}`] });
-  await inData('echo kept >a && sync a && echo lost >b');
+  // The store is not to blame for files that its adapter wrote before the start.
+  await inData('echo set-up >0');
   await node.start({ argv: ['sleep', '60'] });
+  await inData('echo kept >a && sync a && echo lost >b');
   await node.power?.off();
   expect(await node.state()).toBe('dead');
-  expect(await inData('cat *')).toBe('kept');
+  expect(await inData('cat *')).toBe('set-up\nkept');
 });
 
 /** A controller in another process, which starts two nodes, pauses one, and prints their process ids. */
