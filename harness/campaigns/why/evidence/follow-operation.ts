@@ -177,9 +177,19 @@ class Follower {
     // A read's key is also in the messages of writes.
     if ((!isMentioned || !hasValue(operation)) && rivals.some(hasValue)) return undefined;
     if (byTask !== undefined) return byTask;
-    if (call.time > operation.to && this.#reached.has(targetOf(call))) return undefined;
+    const isLate = call.time > operation.to;
+    if (isLate && this.#reached.has(targetOf(call)) && !this.#mayRetry(call)) return undefined;
+    // Later, only the bytes link the call to the operation, and another operation on its key may have the same number in them.
+    if (isLate && rivals.some((rival) => call.time <= rival.to)) return 'uncertain';
     const isAmbiguous = rivals.some((rival) => hasValue(rival) === hasValue(operation));
     return isAmbiguous && !this.#tasks.has(taskOf(call)) ? 'uncertain' : 'certain';
+  }
+
+  /** A node that still owes its reply may send the request again after the client has given up. */
+  #mayRetry(call: Transfer | FileWrite): boolean {
+    if (call.kind !== 'send' || this.#operation.outcome !== 'info') return false;
+    const calls = [...this.calls.keys()];
+    return calls.find(({ kind }) => kind === 'receive')?.node === call.node && !calls.some(isReply);
   }
 
   /** The next message in the other direction. If another task sends it, it may answer an earlier request. */

@@ -134,3 +134,50 @@ it('marks steps as uncertain if only their timing fits, or if the connection is 
   );
   expect(follow([], 1).steps).toEqual(['? put k 7', '? ok']);
 });
+
+it('follows a retry after the client has given up, and doubts what another call may have sent', () => {
+  const call = (process: number, f: string, type: NewOp['type'], time: number): NewOp => ({
+    process,
+    node: 'db',
+    f,
+    key: 'k',
+    ...(f === 'write' && { value: 7 }),
+    type,
+    time,
+  });
+  const history = History.of([
+    call(0, 'write', 'invoke', 10),
+    call(0, 'write', 'info', 40),
+    call(1, 'read', 'invoke', 50),
+    call(1, 'read', 'ok', 130),
+  ]);
+  const send = (time: number, peer: string, bytes: string, task: number) =>
+    event(time, 'send', { connection: time, side: 0, peer, bytes, size: bytes.length, task });
+  const activity = [
+    ...transfer(10, 20, 1, 'put k 7', true),
+    send(21, 'ledger', 'insert k 7', 1),
+    send(45, 'ledger', 'insert k 7 again', 2),
+    ...transfer(50, 55, 3, 'get k', true),
+    send(60, 'cache', 'lookup k 7', 3),
+    ...transfer(120, 130, 3, '1', false),
+  ];
+  const operations = [history.operation(0), history.operation(2)];
+  const counterexample = {
+    key: 'k',
+    sentence: '',
+    observed: [],
+    because: [],
+    operations,
+    culprit: 2,
+  } as unknown as Counterexample;
+  const trail = new Tracker(runOf(history, { plan: { nodes: ['db', 'ledger', 'cache'] } }), activity).trailOf(
+    { sentence: '', counterexample, atMs: 1 },
+  );
+  const steps = trail.operations.slice(0, 1).flatMap((write) => stepsOf(write, trail.traffic, trail.until));
+  expect(steps.map(({ step }) => `${step.isUncertain ? '? ' : ''}${step.text}`)).toEqual([
+    'put k 7',
+    'insert k 7',
+    'insert k 7 again',
+    '? lookup k 7',
+  ]);
+});
