@@ -129,7 +129,10 @@ describe.skipIf(!canSimulate)('the internals of a store', { timeout: 600_000 }, 
 
   it('leave a fuzz trial without a verdict at its CPU limit', async () => {
     // The reads of one trial cost many times the limit, on any machine.
-    const busy = adapter.replace('data.get(key)', '{ for (let i = 0; i < 1e9; i++); return data.get(key); }');
+    const busy = adapter
+      .replace('data.get(key)', '{ for (let i = 0; i < 3e8; i++); return data.get(key); }')
+      // Without it, clients take the server for dead, because it closes connections, and never read.
+      .replace('read:', 'connect: (node) => node, read:');
     await writeFile(join(place.path, 'busy.mjs'), busy);
     const flags =
       '--nodes 1 --nemesis none --settings mode=correct --seeds 1 --trial-cpu 2s --corpus other'.split(' ');
