@@ -4,7 +4,6 @@ import type { Checker } from '../../checkers/checker.ts';
 import { linearizable } from '../../checkers/linearizability/linearizable.ts';
 import { modelNamed } from '../../checkers/objects/registry.ts';
 import { builtInChecker, type CheckerSpec } from '../../checkers/registry.ts';
-import { sentenceParts } from '../../reports/model/sentence-parts.ts';
 import { defined } from '../core/defined.ts';
 import { shellWords } from '../core/process/shell-words.ts';
 import { allowing } from '../plan/checks/allow-findings.ts';
@@ -69,7 +68,7 @@ export async function checkRunDirectory(
     cutOff,
     ...(endedEarly === undefined ? {} : { endedEarly }),
     // A history that violated the run's guarantee may satisfy a different one.
-    ...(flags.length > 0 && unavailable === undefined ? {} : violationOf(saved)),
+    ...(flags.length > 0 && unavailable === undefined ? {} : defined({ violation: saved.violation })),
     operations,
     plan,
     repetition: repetitionOf(shellWords(['faultline', 'check', path, ...flags]), options),
@@ -130,13 +129,6 @@ async function checkersOf(
   if (unavailable === undefined) return { checker };
   const checked = `linearizability (model ${name}), crashes, coverage`;
   return { checker: placeholderChecker(unavailable, checked), besides: [checker] };
-}
-
-/** The violation found at the end of the run, without the verdict's first word and circumstances. */
-function violationOf({ violation }: Pick<SavedRun, 'violation'>): { readonly violation?: string } {
-  if (violation === undefined) return {};
-  const { claim, joint, story } = sentenceParts(violation);
-  return { violation: claim + joint + story };
 }
 
 /** The recorded problems, plus fault problems that only the history shows if the run was cut off. */

@@ -60,10 +60,15 @@ export interface PlanSummary {
 /** The result of a run. A violation takes precedence over all others; see harness/run/exit-codes.ts for the exit codes. */
 export type Conclusion = 'valid' | 'violation' | 'unknown' | 'harness-failure' | 'interrupted';
 
-export interface Verdict {
-  readonly conclusion: Conclusion;
+export interface VerdictSentence {
   /** The sentence shown in the terminal, the report, the summary and JUnit output. */
   readonly sentence: string;
+  /** The part of it after `INVALID: ` and before the run's circumstances. Earlier versions did not store it. */
+  readonly reason?: string | undefined;
+}
+
+export interface Verdict extends VerdictSentence {
+  readonly conclusion: Conclusion;
   /** The history is incomplete: the run was interrupted or crashed, or the last line is truncated. */
   readonly partial: boolean;
   /** For an unknown verdict: what to change to get a definite one, one short line per entry. */

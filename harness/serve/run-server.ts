@@ -208,10 +208,10 @@ async function follow(root: string, directory: string, response: ServerResponse)
 
 /** The final check's verdict replaces the online checker's. */
 async function lastWord(root: string, directory: string): Promise<{ verdict?: string }> {
-  const sentence = (await runListing(root, directory))?.sentence ?? '';
+  const listing = (await runListing(root, directory)) ?? { sentence: '' };
   // The page shows the circumstances beside it.
-  const { word, claim, joint, story } = sentenceParts(sentence);
-  return sentence === '' ? {} : { verdict: word + claim + joint + story };
+  const { word, claim, joint, story } = sentenceParts(listing);
+  return listing.sentence === '' ? {} : { verdict: word + claim + joint + story };
 }
 
 /** Seconds since the last write to the history. */

@@ -30,6 +30,7 @@ function results(run: TestRun): object {
     format: resultsFormat,
     verdict: run.verdict.conclusion,
     sentence: run.verdict.sentence,
+    reason: run.verdict.reason,
     partial: run.verdict.partial,
     advice: run.verdict.advice,
     startedAt: run.startedAt,

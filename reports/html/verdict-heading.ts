@@ -1,26 +1,30 @@
 // The icon, the name and the sentence of a verdict at the top of a page.
 
-import type { Conclusion } from '../../harness/run/finished-run.ts';
+import type { Counterexample } from '../../checkers/counterexample.ts';
+import type { Conclusion, VerdictSentence } from '../../harness/run/finished-run.ts';
 import { capitalized } from '../model/describe-violation.ts';
-import { sentenceParts } from '../model/sentence-parts.ts';
+import { type SentenceParts, sentenceParts } from '../model/sentence-parts.ts';
 import { type Html, html, prose } from './escape.ts';
 import { conclusionLooks, icon } from './icons.ts';
 
-export function verdictHeading(conclusion: Conclusion, sentence: string): Html {
+export function verdictHeading(
+  verdict: VerdictSentence & { readonly conclusion: Conclusion },
+  counterexample?: Counterexample,
+): Html {
+  const { conclusion } = verdict;
+  const parts = sentenceParts(verdict, { counterexample });
   const look = conclusionLooks[conclusion];
   return html`<div class="verdict">${icon(look, 52)}<div><p class="word">${look.word}</p>
-<h1>${conclusion === 'unknown' ? inconclusive(sentence) : headline(sentence)}</h1></div></div>`;
+<h1>${conclusion === 'unknown' ? inconclusive(parts) : headline(parts)}</h1></div></div>`;
 }
 
 /** The whole sentence with its claim emphasized. Parts that the banner shows elsewhere are visible only to screen readers. */
-function headline(sentence: string): Html {
-  const { word, claim, joint, story, circumstances } = sentenceParts(sentence);
+function headline({ word, claim, joint, story, circumstances }: SentenceParts): Html {
   return html`${hidden(word)}${part('claim', claim)}${story === '' ? undefined : html`${hidden(joint)}${part('story', story)}`}${hidden(circumstances)}`;
 }
 
 /** The reason is never the headline, because a clause such as "12 keys are linearizable" would read as a valid result. */
-function inconclusive(sentence: string): Html {
-  const { claim, joint, story, circumstances } = sentenceParts(sentence);
+function inconclusive({ claim, joint, story, circumstances }: SentenceParts): Html {
   return html`${part('claim', 'Inconclusive')}${hidden(': ')}${part('story', claim + joint + story)}${hidden(circumstances)}`;
 }
 

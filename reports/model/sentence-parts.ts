@@ -1,5 +1,10 @@
 // Splits the sentence of a verdict into parts that can be styled separately.
 
+import type { Counterexample } from '../../checkers/counterexample.ts';
+import type { VerdictSentence } from '../../harness/run/finished-run.ts';
+import { reasonOf } from '../../harness/run/verdict/verdict-sentence.ts';
+import { shortened } from '../text/safe-text.ts';
+
 export interface SentenceParts {
   /** Such as `INVALID [mutant stale-read]: `, with the separator, so that all parts joined give the sentence. */
   readonly word: string;
@@ -13,17 +18,38 @@ export interface SentenceParts {
   readonly circumstances: string;
 }
 
-/** Longer claims are split at a semicolon, a colon or ", but". */
-const maxClaimLength = 90;
+interface SplitOptions {
+  /** The one that the sentence begins with. */
+  readonly counterexample?: Pick<Counterexample, 'happened'> | undefined;
+  /** Of claim and story together. */
+  readonly maxLength?: number;
+}
 
-export function sentenceParts(sentence: string): SentenceParts {
-  const parts = /^([A-Z ]+(?: \[[^\]]*\])?: )(.+?)( \([\d,]+ operations? recorded[^()]*\))?$/su.exec(
-    sentence,
-  );
-  const [, word = '', what = sentence, circumstances = ''] = parts ?? [];
-  const cut =
-    /^(.{0,200}?(?:not linearizable| on key [^:]{1,100}))(: )(.+)$/su.exec(what) ??
-    (what.length > maxClaimLength ? /^(.{8,120}?)(, but |; |: )(.+)$/su.exec(what) : null);
-  const [, claim = what, joint = '', story = ''] = cut ?? [];
-  return { word, claim, joint, story, circumstances };
+/** A longer reason is split at the end of its first clause. */
+const maxClaimLength = 90;
+const firstClause = /^(.{8,120}?)(, but |; |: )/su;
+
+export function sentenceParts(
+  verdict: VerdictSentence,
+  { counterexample, maxLength = 2_000 }: SplitOptions = {},
+): SentenceParts {
+  const { sentence } = verdict;
+  const reason = reasonOf(verdict);
+  const start = reason === sentence ? 0 : sentence.indexOf(`: ${reason}`) + ': '.length;
+  const [claimLength, joint] = endOfClaim(reason, counterexample?.happened);
+  const shown = shortened(reason, maxLength);
+  const story = shown.slice(claimLength + joint.length);
+  return {
+    word: sentence.slice(0, start),
+    ...(story === '' ? { claim: shown, joint: '' } : { claim: shown.slice(0, claimLength), joint }),
+    story,
+    circumstances: sentence.slice(start + reason.length),
+  };
+}
+
+function endOfClaim(reason: string, happened: string | undefined): readonly [length: number, joint: string] {
+  const titleLength = happened === undefined ? -1 : reason.indexOf(`: ${happened}`);
+  if (titleLength > 0 && titleLength <= maxClaimLength) return [titleLength, ': '];
+  const [, claim = reason, joint = ''] = (reason.length > maxClaimLength && firstClause.exec(reason)) || [];
+  return [claim.length, joint];
 }

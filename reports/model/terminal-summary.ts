@@ -40,16 +40,19 @@ export function terminalSummary(
   { columns, directory, isLatest, colours }: TerminalInput,
 ): string {
   const { verdict } = run;
-  const { word, claim, story, circumstances } = sentenceParts(safeLine(shortened(verdict.sentence, 600)));
+  const { word, claim, story, circumstances } = sentenceParts(verdict, {
+    counterexample: run.result.counterexamples?.[0],
+    maxLength: 600,
+  });
   const wrap = (text: string): string[] => wrappedText(text, columns).split('\n');
-  const headline = wrap(word + claim);
+  const headline = wrap(safeLine(word + claim));
   const style = colours ? (['bold', colorOf[verdict.conclusion]] as const) : undefined;
   return [
     ...fittingDiagram(run, columns),
     ...headline.map((line) => (style === undefined ? line : styleText([...style], line, skipStreamCheck))),
-    ...(story === '' ? [] : wrap(asSentence(story))),
+    ...(story === '' ? [] : wrap(asSentence(safeLine(story)))),
     ...(run.result.consistency === undefined ? [] : wrap(safeLine(run.result.consistency.summary))),
-    ...wrap(circumstances.trim().replace(/^\((.*)\)$/, '$1')),
+    ...wrap(safeLine(circumstances).replace(/^\((.*)\)$/, '$1')),
     ...contextOf(run).flatMap(wrap),
     '',
     ...(directory === undefined ? [] : [`Report:  ${singleLine(directory)}/report.html`]),

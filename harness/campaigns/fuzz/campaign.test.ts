@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { defined } from '../../core/defined.ts';
 import { campaignOf, invalidTrial, plan, validTrial } from './campaign.fixture.ts';
 import { concludeCampaign, representativeRun } from './campaign.ts';
+import { migrateReleasedLine } from './released-trial-line.ts';
 import { campaignJunit } from './reports/campaign-junit.ts';
 import { campaignPage } from './reports/campaign-page.ts';
 import { campaignSummary } from './reports/campaign-summary.ts';
@@ -82,12 +83,17 @@ describe('a campaign', () => {
   it('counts trials without a verdict by reason, and not as having exercised anything', () => {
     const { withoutVerdict, exercised } = campaignOf([
       invalidTrial(1, 'stale-read', { faults: ['kill', 'pause'], unusedFaults: ['pause'] }),
-      unknown(2, 'UNKNOWN: no read succeeded on n1 (5 operations recorded, seed 2)'),
-      unknown(3, 'UNKNOWN: no read succeeded on n3 (81 operations recorded, seed 3)'),
+      { ...unknown(2, 'no read succeeded on n1'), cause: 'lacks function read ever' },
+      { ...unknown(3, 'all reads failed'), cause: 'lacks function read ever' },
+      migrateReleasedLine(
+        unknown(5, 'UNKNOWN: n1 did not recover; no read succeeded (5 operations recorded, seed 5)'),
+      ),
+      migrateReleasedLine(unknown(6, 'UNKNOWN: n3 did not recover (81 operations recorded, seed 6)')),
       unknown(4, 'stopped at the CPU limit of 30s'),
     ]);
     expect(withoutVerdict.map(({ trials, example }) => [trials, example.sentence])).toEqual([
       [2, 'no read succeeded on n1'],
+      [2, 'n1 did not recover; no read succeeded'],
       [1, 'stopped at the CPU limit of 30s'],
     ]);
     expect(exercised['faults']).toEqual({ kill: 1, pause: 0, clock: 0 });

@@ -4,6 +4,7 @@ import * as v from 'valibot';
 import { plural } from '../../../checkers/plural.ts';
 import { conclusions } from '../../run/exit-codes.ts';
 import type { Conclusion } from '../../run/finished-run.ts';
+import { verdictSentence } from '../../run/verdict/verdict-sentence.ts';
 import { functionCoverageShape } from './coverage/function-coverage.ts';
 import { groupFindings } from './finding-groups.ts';
 import { systemTimingShape } from './system-timing.ts';
@@ -61,7 +62,11 @@ export const campaignShape = v.object({
   plan: campaignPlanShape,
   /** Absent while the campaign runs, and if it was killed. */
   ended: optional(v.picklist(['finished', 'failure', 'interrupted', 'cannot-start'])),
-  verdict: v.object({ conclusion: v.picklist(conclusions), sentence: v.string() }),
+  verdict: v.object({
+    conclusion: v.picklist(conclusions),
+    sentence: v.string(),
+    reason: optional(v.string()),
+  }),
   /** Why a merged campaign is incomplete. */
   missing: v.array(v.string()),
   /** Remarks that do not change the verdict. */
@@ -96,20 +101,12 @@ export type ExampleTrial = v.InferOutput<typeof exampleShape>;
 
 type Counted = Omit<Campaign, 'verdict'>;
 
-export const verdictWords: Readonly<Record<Conclusion, string>> = {
-  valid: 'VALID',
-  violation: 'INVALID',
-  unknown: 'UNKNOWN',
-  'harness-failure': 'HARNESS FAILURE',
-  interrupted: 'INTERRUPTED',
-};
-
 export function concludeCampaign(campaign: Counted): Campaign {
   const conclusion = conclusionOf(campaign);
   const { shard, mutant } = campaign.plan;
   const part = shard === undefined ? '' : `part ${shard.index} of ${shard.count}: `;
-  const word = `${verdictWords[conclusion]}${mutant === undefined ? '' : ` [mutant ${mutant}]`}`;
-  return { ...campaign, verdict: { conclusion, sentence: `${word}: ${part}${campaignClaim(campaign)}` } };
+  const reason = part + campaignClaim(campaign);
+  return { ...campaign, verdict: { conclusion, ...verdictSentence(conclusion, reason, { mutant }) } };
 }
 
 function conclusionOf(campaign: Counted): Conclusion {

@@ -15,7 +15,7 @@ import { type FuzzOptions, flagNeedingSystem } from './fuzz-options.ts';
 import { type FuzzPlan, fuzzPlan } from './fuzz-plan.ts';
 import type { FuzzTarget } from './fuzz-target.ts';
 import { timingText } from './reports/campaign-facts.ts';
-import { type CampaignPlan, type TrialLine, withoutVerdict } from './trial-line.ts';
+import { type CampaignPlan, type TrialLine } from './trial-line.ts';
 
 /** A campaign whose options are valid, and that has not started. */
 export interface PreparedCampaign extends AsyncDisposable {
@@ -93,9 +93,9 @@ export async function runCampaign(
           ({ sentence, accepted }) =>
             `${accepted === undefined ? 'violation' : 'known violation'}: ${sentence}`,
         );
-        const problem = line.finding?.kind === 'harness' ? line.finding.summary : line.note;
+        const problem = line.note ?? (line.finding?.kind === 'harness' ? line.finding.summary : undefined);
         if (problem !== undefined && (line.run !== undefined || line.finding !== undefined))
-          news.push(withoutVerdict(problem));
+          news.push(problem);
         const repeats =
           line.repeats === undefined ? '' : line.repeats ? ' [repeats]' : ' [the rerun differed]';
         for (const text of news)

@@ -9,7 +9,6 @@ import {
   type TrialLine,
   type TrialViolation,
   violationsOf,
-  withoutVerdict,
 } from './trial-line.ts';
 
 type Totals = Pick<
@@ -114,12 +113,12 @@ export class Tally {
   }
 
   #addWithoutVerdict(reason: string, line: TrialLine): void {
-    const { finding, note = reason } = line;
+    const { finding, note } = line;
     const before = this.#withoutVerdict.get(reason) ?? {
       reason,
       isHarnessFailure: false,
       trials: 0,
-      example: exampleOf(line, withoutVerdict(finding?.summary ?? note)),
+      example: exampleOf(line, note ?? finding?.summary ?? reason),
     };
     const isHarnessFailure = before.isHarnessFailure || finding !== undefined;
     this.#withoutVerdict.set(reason, { ...before, isHarnessFailure, trials: before.trials + 1 });

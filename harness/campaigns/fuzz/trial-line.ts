@@ -1,8 +1,9 @@
 // The result of one trial: a line of `faultline fuzz --json` and of a campaign's trials.jsonl.
 
 import * as v from 'valibot';
-import { sentenceParts } from '../../../reports/model/sentence-parts.ts';
 import { stableLine } from '../../core/process/crash-site.ts';
+import type { TestRun } from '../../run/finished-run.ts';
+import { reasonOf } from '../../run/verdict/verdict-sentence.ts';
 import { findingShape } from './corpus.ts';
 
 const optional = v.exactOptional;
@@ -32,6 +33,10 @@ const violationShape = v.object({
   /** The kind, for `expectedViolations`. */
   shape: optional(v.string()),
   sentence: v.string(),
+  /** For a watch: what it missed, or should not have delivered. */
+  event: optional(
+    v.object({ type: v.picklist(['put', 'delete', 'progress']), revision: optional(v.string()) }),
+  ),
   /** Set if the configuration accepts it: until when, and why. */
   accepted: optional(v.string()),
   /** Set if the configuration accepted it until an earlier day. */
@@ -52,6 +57,8 @@ export const trialLineShape = v.object({
   violations: optional(v.pipe(v.array(violationShape), v.readonly())),
   /** Why the trial has no verdict. */
   note: optional(v.string()),
+  /** Equal, but for its numbers, in trials that have no verdict for the same reason. Defaults to `note`. */
+  cause: optional(v.string()),
   /** The path of its copy in the corpus. */
   kept: optional(v.string()),
   /** Its run directory, relative to the campaign's. Only the examples of a campaign remain there. */
@@ -84,23 +91,25 @@ export const trialLineShape = v.object({
 export type TrialLine = Readonly<v.InferOutput<typeof trialLineShape>>;
 export type TrialViolation = Readonly<v.InferOutput<typeof violationShape>>;
 
-/** Lines of earlier versions have only a summary, so their signature is its beginning. */
-export function violationsOf({ violations, finding }: TrialLine): readonly TrialViolation[] {
-  if (violations !== undefined) return violations;
-  if (finding === undefined || finding.kind === 'harness') return [];
-  const sentence = withoutVerdict(finding.summary);
-  return [{ signature: stableLine(sentence.split(/: | on key /)[0] ?? ''), sentence }];
+export function violationsOf({ violations = [] }: TrialLine): readonly TrialViolation[] {
+  return violations;
 }
 
 /** Why the trial has no verdict, in words that similar trials share; undefined if it has one. */
-export function missingVerdictReason({ isUnknown, finding, note }: TrialLine): string | undefined {
+export function missingVerdictReason({ isUnknown, finding, note, cause }: TrialLine): string | undefined {
   if (finding === undefined ? !isUnknown : finding.kind !== 'harness') return undefined;
-  const text = withoutVerdict(finding?.summary ?? note ?? 'no reason was recorded');
-  return stableLine(text.split('; ')[0] ?? '');
+  return stableLine(cause ?? note ?? finding?.summary ?? 'no reason was recorded');
 }
 
-/** A verdict's sentence without `INVALID: ` and the run's circumstances. */
-export function withoutVerdict(sentence: string): string {
-  const { claim, joint, story } = sentenceParts(sentence);
-  return claim + joint + story;
+/** For the line of a run that is neither valid nor invalid. */
+export function missingVerdictOf({ verdict, result, problems }: TestRun): Pick<TrialLine, 'note' | 'cause'> {
+  const note = reasonOf(verdict);
+  const [problem] = problems;
+  if (problem !== undefined) return { note, cause: `${problem.stage}: ${problem.message}` };
+  const part = Object.values(result.parts ?? {}).find(({ validity }) => validity === 'unknown');
+  const [lack] = part?.lacks ?? [];
+  return {
+    note,
+    cause: lack === undefined ? (part?.summary ?? note) : `lacks ${Object.values(lack).join(' ')}`,
+  };
 }

@@ -3,7 +3,8 @@
 
 import { plural } from '../../../checkers/plural.ts';
 import type { Conclusion } from '../../run/finished-run.ts';
-import { type Campaign, campaignClaim, verdictWords } from '../fuzz/campaign.ts';
+import { verdictSentence } from '../../run/verdict/verdict-sentence.ts';
+import { type Campaign, campaignClaim } from '../fuzz/campaign.ts';
 import { type Attempt } from '../runner/attempt.ts';
 import {
   acceptanceNote,
@@ -35,6 +36,7 @@ export interface GateVerdict {
   /** `part 1 of 2`, if other machines run the remaining tests. */
   readonly part?: string;
   readonly sentence: string;
+  readonly reason: string;
   readonly tests: readonly TestOutcome[];
   /** Absent if the gate has no fuzz campaign, or if it did not run. */
   readonly campaign?: Campaign;
@@ -84,7 +86,7 @@ export function concludeGate(gate: Gate, today: string): GateVerdict {
   return {
     conclusion,
     ...(part !== undefined && { part }),
-    sentence: `${verdictWords[conclusion]}: ${part === undefined ? '' : `${part}: `}${clauses.join('; ')}`,
+    ...verdictSentence(conclusion, `${part === undefined ? '' : `${part}: `}${clauses.join('; ')}`),
     tests,
     ...(campaign && { campaign }),
     policy,

@@ -42,6 +42,7 @@ const gateSchema = v.looseObject({
         v.looseObject({
           conclusion: v.picklist(conclusions),
           sentence: v.string(),
+          reason: v.exactOptional(v.string()),
           ms: v.number(),
           folder: v.exactOptional(v.string()),
           violations: v.array(v.looseObject({ sentence: v.string() })),

@@ -108,6 +108,7 @@ async function campaignListing(root: string, path: string): Promise<RunListing> 
       conclusion:
         ended === undefined && verdict.conclusion !== 'violation' ? 'unfinished' : verdict.conclusion,
       sentence: verdict.sentence,
+      reason: verdict.reason,
       workload: (space['workloads'] ?? []).join(','),
       system,
       environment,
@@ -138,6 +139,7 @@ async function gateListing(root: string, path: string): Promise<RunListing> {
       startedAt,
       conclusion: verdict?.conclusion ?? 'unfinished',
       sentence: verdict?.sentence ?? '',
+      reason: verdict?.reason,
       workload: all('workload'),
       system: all('system'),
       environment: all('environment'),

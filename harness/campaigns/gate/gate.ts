@@ -1,6 +1,6 @@
 // A gate runs many tests and a fuzz campaign, and gives one verdict. These types describe gate.json.
 
-import type { Conclusion } from '../../run/finished-run.ts';
+import type { Conclusion, VerdictSentence } from '../../run/finished-run.ts';
 import type { VersionPair } from '../../run/nemesis/process/version-pair.ts';
 import type { Campaign } from '../fuzz/campaign.ts';
 import type { FuzzFlags } from '../fuzz/fuzz-options.ts';
@@ -31,7 +31,7 @@ export interface Gate {
   /** Why some tests have no result. Absent while the gate is running, or if every test has one. */
   readonly ended?: 'budget' | 'failure' | 'interrupted';
   /** Absent while the gate runs. */
-  readonly verdict?: { readonly conclusion: Conclusion; readonly sentence: string };
+  readonly verdict?: VerdictSentence & { readonly conclusion: Conclusion };
   /** Keyed by test name. */
   readonly results: Readonly<Record<string, TestResult>>;
 }

@@ -48,7 +48,7 @@ export async function repeatTest(args: TestArguments, { plan, recording }: Plann
     untilFailure: false,
     signal: interruption.signal,
     onTestEnd({ attempt }, done) {
-      const { word, claim } = sentenceParts(attempt?.sentence ?? '');
+      const { word, claim } = sentenceParts(attempt ?? { sentence: '' });
       const seconds = ((attempt?.ms ?? 0) / 1000).toFixed(1);
       status.print(`${String(done).padStart(digits)}/${runs}  ${word}${claim} (${seconds} s)`);
     },

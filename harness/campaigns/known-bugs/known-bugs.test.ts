@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Op } from '../../../checkers/history/operation.ts';
 import type { Json } from '../../../checkers/json.ts';
+import { validTrial } from '../fuzz/campaign.fixture.ts';
+import { migrateReleasedLine } from '../fuzz/released-trial-line.ts';
 import { compactionsOf } from './compactions.ts';
 import { campaigns, type ObservedFinding } from './known-bugs.ts';
 
@@ -13,8 +15,7 @@ function issuesOf(steps: readonly Step[], finding: Partial<ObservedFinding>): re
     { type: 'ok', process: 0, f, key: 'a', value: reply },
   ]) as Op[];
   const observed = {
-    signatures: [],
-    sentences: [],
+    violations: [],
     failedChecks: [],
     counts: {},
     faults: [],
@@ -53,9 +54,23 @@ it.each([
   ['delete', 12, ['#17529']],
   ['put', 12, ['#17529']],
   ['put', 5, []],
-])('a skipped %s at revision 9, with a compaction at %i, is %j', (f, compacted, issues) => {
-  const sentences = [
-    `missed event: a watch at n1 skipped the ${f} of ${f === 'put' ? '5 to ' : ''}a at revision 9 and delivered revision 13`,
-  ];
-  expect(issuesOf([compact(compacted)], { sentences })).toEqual(issues);
+] as const)('a skipped %s at revision 9, with a compaction at %i, is %j', (type, compacted, issues) => {
+  const current = { signature: 'watch: missed', sentence: 'any wording', event: { type, revision: '9' } };
+  expect(issuesOf([compact(compacted)], { violations: [current] })).toEqual(issues);
+  const clause = `skipped the ${type} of ${type === 'put' ? '5 to ' : ''}a at revision 9 and delivered revision 13`;
+  expect(issuesOf([compact(compacted)], released('missed', clause))).toEqual(issues);
 });
+
+it.each([
+  ['delivered the delete of a at revision 4 after revision 9', ['#15271']],
+  ['reported progress to revision 4 after an event at revision 9', []],
+])('a watch of version 0.2.0 that %s is %j', (clause, issues) => {
+  expect(issuesOf([], released('unordered', clause))).toEqual(issues);
+});
+
+function released(kind: string, clause: string): Partial<ObservedFinding> {
+  const { violations = [] } = migrateReleasedLine(
+    validTrial(1, { violations: [{ signature: `watch: ${kind}`, sentence: `a watch at n1 ${clause}` }] }),
+  );
+  return { violations, counts: { [kind]: 1 } };
+}

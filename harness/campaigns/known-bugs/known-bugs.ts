@@ -1,13 +1,13 @@
 // Published bugs in versions that can be installed, and how to tell their findings from others. `faultline fuzz` knows nothing of this list.
 
+import { assertionName } from '../../run/assertions/assertions.ts';
 import { killsProcess } from '../../run/nemesis/registry.ts';
+import type { TrialViolation } from '../fuzz/trial-line.ts';
 import type { Compactions } from './compactions.ts';
 
 /** A violation that a campaign saved. */
 export interface ObservedFinding {
-  readonly signatures: readonly string[];
-  /** What the checks say about the violations. */
-  readonly sentences: readonly string[];
+  readonly violations: readonly TrialViolation[];
   readonly failedChecks: readonly string[];
   /** The counts of the kv checker, by kind of violation. */
   readonly counts: Readonly<Record<string, number>>;
@@ -42,10 +42,15 @@ export interface Campaign {
   readonly isFixed?: true;
 }
 
-const says = ({ sentences }: ObservedFinding, pattern: RegExp): boolean =>
-  sentences.some((sentence) => pattern.test(sentence));
-const is = ({ signatures }: ObservedFinding, ...wanted: string[]): boolean =>
-  wanted.some((signature) => signatures.includes(signature));
+/** `pattern` must be the store's own output, which the violation quotes. */
+const printed = ({ violations }: ObservedFinding, pattern: RegExp): boolean =>
+  violations.some(({ sentence }) => pattern.test(sentence));
+const is = ({ violations }: ObservedFinding, ...wanted: string[]): boolean =>
+  violations.some(({ signature }) => wanted.includes(signature));
+const failedAssertion = (found: ObservedFinding, message: string): boolean =>
+  is(found, assertionName(message));
+const involvesProgress = (found: ObservedFinding): boolean =>
+  is(found, 'watch: overtaken') || found.violations.some(({ event }) => event?.type === 'progress');
 const has = ({ counts }: ObservedFinding, kind: string): boolean => (counts[kind] ?? 0) > 0;
 const had = ({ faults }: ObservedFinding, ...names: string[]): boolean =>
   names.some((name) => faults.includes(name));
@@ -56,28 +61,31 @@ const wrongAnswers = ({ failedChecks }: ObservedFinding): boolean =>
 const lostRevision = (found: ObservedFinding): boolean =>
   hadCrash(found) && (has(found, 'decreased') || has(found, 'conflicting'));
 
-/** For each event that a watch skipped, how it relates to the compactions. */
-function skippedEvents({ sentences, compactions }: ObservedFinding): readonly string[] {
-  const events = sentences.join('; ').matchAll(/skipped (?:the|a) (\w+) [^;]*? at revision (\d+)/g);
-  return [...events].map(([, f, revision]) => {
-    if (compactions === undefined) return f === 'delete' ? 'delete at a compaction' : 'before a compaction';
-    const { revisions } = compactions;
-    if (f === 'delete' && revisions.includes(Number(revision))) return 'delete at a compaction';
-    return revisions.some((compacted) => compacted > Number(revision)) ? 'before a compaction' : 'other';
-  });
+/** How the event that a watch skipped relates to the compactions. Without a saved run, only its type can tell. */
+function skippedEvent({
+  violations,
+  compactions,
+}: ObservedFinding): 'delete at a compaction' | 'before a compaction' | undefined {
+  const { event } = violations.find(({ signature }) => signature === 'watch: missed') ?? {};
+  if (event?.revision === undefined) return undefined;
+  const revision = Number(event.revision);
+  if (event.type === 'delete' && (compactions?.revisions.includes(revision) ?? true))
+    return 'delete at a compaction';
+  return (compactions?.revisions.some((compacted) => compacted > revision) ?? true)
+    ? 'before a compaction'
+    : undefined;
 }
 
 const etcdBugs: readonly KnownBug[] = [
   {
     number: 1,
     about: '#18089: a watch misses a delete at the compacted revision',
-    matches: (found) => skippedEvents(found).includes('delete at a compaction'),
+    matches: (found) => skippedEvent(found) === 'delete at a compaction',
   },
   {
     number: 2,
     about: '#15271: a watch goes back in time after a snapshot',
-    matches: (found) =>
-      has(found, 'duplicated') || (has(found, 'unordered') && !says(found, /reported progress/)),
+    matches: (found) => has(found, 'duplicated') || (has(found, 'unordered') && !involvesProgress(found)),
   },
   {
     number: 3,
@@ -87,7 +95,7 @@ const etcdBugs: readonly KnownBug[] = [
   {
     number: 4,
     about: '#17529: a slow watcher loses events after a compaction',
-    matches: (found) => skippedEvents(found).includes('before a compaction'),
+    matches: (found) => skippedEvent(found) === 'before a compaction',
   },
   {
     number: 5,
@@ -134,23 +142,24 @@ const pysyncobjBugs: readonly KnownBug[] = [
   {
     number: 11,
     about: '#84: the memory-mapped journal is never synced',
-    matches: (found) => had(found, 'power') && says(found, /struct\.error|cannot mmap an empty file/),
+    matches: (found) => had(found, 'power') && printed(found, /struct\.error|cannot mmap an empty file/),
   },
   {
     number: 12,
     about: '#166: the commit index decreases',
     matches: (found) =>
-      is(found, 'invariant: commitIndex-decreased') || says(found, /the commit index never decreases/),
+      is(found, 'invariant: commitIndex-decreased') ||
+      failedAssertion(found, 'the commit index never decreases'),
   },
   {
     number: 13,
     about: '#169: the leader commits entries of an older term',
-    matches: (found) => says(found, /a leader commits only entries of its term/),
+    matches: (found) => failedAssertion(found, 'a leader commits only entries of its term'),
   },
   {
     number: 14,
     about: '#167: the match index decreases',
-    matches: (found) => says(found, /a match index never decreases/),
+    matches: (found) => failedAssertion(found, 'a match index never decreases'),
   },
 ];
 

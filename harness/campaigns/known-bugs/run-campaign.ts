@@ -7,6 +7,7 @@ import { execa } from 'execa';
 import type { CheckResult } from '../../../checkers/checker.ts';
 import { treeCpuMs } from '../../core/process/cpu-time.ts';
 import { readSavedRun } from '../../run/run-directory/read-run.ts';
+import { migrateReleasedLine } from '../fuzz/released-trial-line.ts';
 import type { TrialLine } from '../fuzz/trial-line.ts';
 import { compactionsOf } from './compactions.ts';
 import type { Campaign, ObservedFinding } from './known-bugs.ts';
@@ -68,7 +69,7 @@ export async function runCampaign(
   const sampler = setInterval(sample, 1_000).unref();
   for await (const text of createInterface({ input: child.stdout })) {
     if (isDone) continue;
-    const line = JSON.parse(text) as TrialLine;
+    const line = migrateReleasedLine(JSON.parse(text) as TrialLine);
     const { seed, finding, kept: run } = line;
     sample();
     trials++;
@@ -89,21 +90,20 @@ export async function runCampaign(
   return { trials, cpuMs, found, others };
 }
 
-/** Without a saved run, only the sentences and signatures of its violations are known. */
+/** Without a saved run, only its violations and faults are known. */
 async function readFinding({ kept, faults = [], violations = [] }: TrialLine): Promise<ObservedFinding> {
-  const sentences = violations.map(({ sentence }) => sentence);
-  const signatures = violations.map(({ signature }) => signature);
   if (kept === undefined) {
-    const counts = Object.fromEntries(signatures.map((signature) => [signature.replace('watch: ', ''), 1]));
-    return { signatures, sentences, failedChecks: [], counts, faults };
+    const counts = Object.fromEntries(
+      violations.map(({ signature }) => [signature.replace('watch: ', ''), 1]),
+    );
+    return { violations, failedChecks: [], counts, faults };
   }
   const { result } = JSON.parse(await readFile(join(kept, 'results.json'), 'utf8')) as {
     result: CheckResult;
   };
   const failed = Object.entries(result.parts ?? {}).filter(([, { validity }]) => validity === 'invalid');
   return {
-    signatures,
-    sentences: [...sentences, ...failed.map(([, { summary }]) => summary)],
+    violations,
     failedChecks: failed.map(([name]) => name),
     counts: Object(result.parts?.['kv']?.details),
     faults,

@@ -1,6 +1,11 @@
 import { expect, it } from 'vitest';
 import { attemptOf, reproduces } from './attempt.ts';
 
+const delivered = [
+  { type: 'put', revision: '2' },
+  { type: 'delete', revision: '3', isWrong: true },
+];
+
 it('keeps the kind of every violation: its shape, its anomaly, or the check that found it', () => {
   const results = {
     verdict: 'violation',
@@ -20,7 +25,11 @@ it('keeps the kind of every violation: its shape, its anomaly, or the check that
         kv: {
           validity: 'invalid',
           counterexamples: [
-            { shape: 'out-of-order', sentence: 'old', evidence: { watch: { problem: 'early' } } },
+            {
+              shape: 'out-of-order',
+              sentence: 'old',
+              evidence: { watch: { problem: 'early', written: [], delivered } },
+            },
           ],
         },
         crashes: { validity: 'invalid', summary: 'n1 crashed' },
@@ -31,7 +40,12 @@ it('keeps the kind of every violation: its shape, its anomaly, or the check that
   expect(attemptOf(JSON.stringify(results), 'run', 1).violations).toEqual([
     { key: 'k', shape: 'lost-element', sentence: 'lost' },
     { shape: 'G2', sentence: 'write skew' },
-    { shape: 'out-of-order', signature: 'watch: early', sentence: 'old' },
+    {
+      shape: 'out-of-order',
+      signature: 'watch: early',
+      event: { type: 'delete', revision: '3' },
+      sentence: 'old',
+    },
     { shape: 'crashes', sentence: 'n1 crashed' },
   ]);
 });

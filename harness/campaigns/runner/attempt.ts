@@ -1,15 +1,16 @@
 // What a campaign keeps of a run: its verdict and figures, from results.json.
 
 import type { NamedViolation, Validity } from '../../../checkers/checker.ts';
+import type { WatchEvidence, WatchRow } from '../../../checkers/counterexample.ts';
 import { defined } from '../../core/defined.ts';
 import { groupBy } from '../../core/group-by.ts';
-import type { Conclusion } from '../../run/finished-run.ts';
+import type { Conclusion, VerdictSentence } from '../../run/finished-run.ts';
 import { internalChecks, signatureIn } from '../../run/verdict/signatures.ts';
+import { verdictSentence } from '../../run/verdict/verdict-sentence.ts';
 
 /** One run of a test. A gate makes another attempt after a harness failure. */
-export interface Attempt {
+export interface Attempt extends VerdictSentence {
   readonly conclusion: Conclusion;
-  readonly sentence: string;
   readonly ms: number;
   /** Relative to the campaign's directory; absent if the run did not begin. */
   readonly folder?: string;
@@ -30,6 +31,8 @@ export interface Violation {
   readonly shape?: string;
   /** Present if it says more than `shape`; see {@link signatureOf}. */
   readonly signature?: string;
+  /** For a watch: what it missed, or should not have delivered. */
+  readonly event?: Pick<WatchRow, 'type' | 'revision'>;
   readonly sentence: string;
 }
 
@@ -43,15 +46,14 @@ interface CheckedPart {
     readonly evidence?: {
       readonly kind?: string;
       readonly anomaly?: string;
-      readonly watch?: { readonly problem: string };
+      readonly watch?: WatchEvidence;
     };
   })[];
   readonly parts?: Readonly<Record<string, CheckedPart>>;
 }
 
-interface Results {
+interface Results extends VerdictSentence {
   readonly verdict: Conclusion;
-  readonly sentence: string;
   readonly advice?: readonly string[];
   readonly result: CheckedPart;
   readonly versions: { readonly image?: string; readonly 'base image'?: string };
@@ -62,7 +64,9 @@ const MAX_VIOLATIONS = 200;
 
 /** `directory` is the run directory, relative to the campaign's directory. */
 export function attemptOf(resultsJson: string, directory: string, ms: number): Attempt {
-  const { verdict, sentence, advice, result, versions, availability } = JSON.parse(resultsJson) as Results;
+  const { verdict, sentence, reason, advice, result, versions, availability } = JSON.parse(
+    resultsJson,
+  ) as Results;
   return {
     conclusion: verdict,
     sentence,
@@ -70,6 +74,7 @@ export function attemptOf(resultsJson: string, directory: string, ms: number): A
     folder: directory,
     violations: violationsOf(result).slice(0, MAX_VIOLATIONS),
     ...defined({
+      reason,
       advice: advice?.[0],
       availability: availability?.answered,
       recoveryMs: availability?.longestRecoveryMs,
@@ -85,7 +90,7 @@ export function testedImage(versions: Results['versions']): string | undefined {
 }
 
 export function failedAttempt(why: string, ms: number): Attempt {
-  return { conclusion: 'harness-failure', sentence: `HARNESS FAILURE: ${why}`, ms, violations: [] };
+  return { conclusion: 'harness-failure', ...verdictSentence('harness-failure', why), ms, violations: [] };
 }
 
 /** Violations are the same if their signatures are. It is the name that a bug has in every run: its kind (`stale-read`), or what failed (`crash: panic: no snapshot`). */
@@ -127,7 +132,8 @@ export function violationsOf(
       const kind = shape === 'cycle' ? (evidence?.anomaly ?? shape) : shape;
       // Several guarantees of watches share a shape, and different bugs break them.
       const signature = evidence?.watch && `watch: ${evidence.watch.problem}`;
-      return { ...defined({ key, shape: kind, signature }), sentence };
+      const event = evidence?.watch && wrongEvent(evidence.watch);
+      return { ...defined({ key, shape: kind, signature, event }), sentence };
     }),
     ...Object.entries(parts).flatMap(([part, result]) => violationsOf(result, part)),
   ];
@@ -140,11 +146,18 @@ export function violationsOf(
   }));
 }
 
+function wrongEvent({ delivered, written }: WatchEvidence): Violation['event'] {
+  const row = [...delivered, ...written].find(({ isWrong }) => isWrong === true);
+  return row && { type: row.type, ...defined({ revision: row.revision }) };
+}
+
 /** The first violation of each signature. */
 export function onePerSignature(
   violations: readonly Violation[],
-): readonly (Pick<Violation, 'shape' | 'sentence'> & { readonly signature: string })[] {
+): readonly (Pick<Violation, 'shape' | 'event' | 'sentence'> & { readonly signature: string })[] {
   return [...groupBy(violations, signatureOf)].flatMap(([signature, [first]]) =>
-    first === undefined ? [] : [{ signature, ...defined({ shape: first.shape }), sentence: first.sentence }],
+    first === undefined
+      ? []
+      : [{ signature, ...defined({ shape: first.shape, event: first.event }), sentence: first.sentence }],
   );
 }

@@ -105,12 +105,16 @@ export function withoutFlags(message: string): string {
 }
 
 /** A mutant breaks only some guarantees, so a run that does not expose its bug counts as valid here. */
-function conclusionOf({ verdict, result, plan }: TestRun): Pick<ExperimentResult, 'conclusion' | 'sentence'> {
-  const { conclusion, sentence, partial } = verdict;
+function conclusionOf({
+  verdict,
+  result,
+  plan,
+}: TestRun): Pick<ExperimentResult, 'conclusion' | 'sentence' | 'reason'> {
+  const { conclusion, sentence, reason, partial } = verdict;
   const isMutantHarmless = plan.mutant !== undefined && result.validity === 'valid';
   return conclusion === 'unknown' && !partial && isMutantHarmless
     ? { conclusion: 'valid', sentence: 'the injected bug has no effect in this experiment' }
-    : { conclusion, sentence };
+    : { conclusion, sentence, reason };
 }
 
 /** Throws UsageError. */

@@ -117,11 +117,11 @@ function runTable(rows: readonly Row[]): Html | undefined {
     'Runs',
     [{ title: 'Run' }, { title: 'Verdict' }, { title: 'Result' }],
     [...results.filter((result) => !isValid(result)), ...results.filter(isValid)].map(
-      ({ name, conclusion, sentence, folder: directory }) => [
+      ({ name, conclusion, folder: directory, ...verdict }) => [
         directory === undefined ? name : html`<a href="${encodeURI(directory)}/report.html">${name}</a>`,
         badge(runLook(conclusion)),
         // The badge has the verdict.
-        prose(shortened(sentence.slice(sentenceParts(sentence).word.length), 600)),
+        prose(shortened(verdict.sentence.slice(sentenceParts(verdict).word.length), 600)),
       ],
     ),
     { captioned: false, stacked: true },

@@ -99,7 +99,7 @@ function verdictChanges(versions: readonly Runs[]): Changes {
     const text =
       first === undefined
         ? `no longer invalid in ${tried}`
-        : `invalid in ${failed.length} of ${tried}: ${sentenceParts(first.sentence).claim}`;
+        : `invalid in ${failed.length} of ${tried}: ${sentenceParts(first).claim}`;
     return { isBetter: before.isValid, text, since: earlier.since };
   });
 }

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { plural } from '../../../checkers/plural.ts';
 import { shadedSpans, spanText } from '../../../reports/model/fault-history.ts';
 import { sentenceParts } from '../../../reports/model/sentence-parts.ts';
+import { shortened } from '../../../reports/text/safe-text.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
 import { shellWords } from '../../core/process/shell-words.ts';
 import { parseSavedConfig, without } from '../../plan/config/saved-config.ts';
@@ -49,8 +50,10 @@ export async function shrinkTest(args: TestArguments, { plan, recording }: Plann
     const { shown, runs, failure } = await trials.run(variant, { tries, enough: 1, failFast: true });
     lastFailure = failure ?? lastFailure;
     const [first] = shown;
-    const { word, claim } = sentenceParts(first?.sentence ?? failure ?? 'not reproduced');
-    const outcome = first === undefined ? `${word}${claim}` : `reproduced: ${claim}`;
+    const outcome =
+      first === undefined
+        ? shortened(failure ?? 'not reproduced', 120)
+        : `reproduced: ${sentenceParts(first).claim}`;
     status.print(`${what}: ${outcome} (${plural(runs, 'run')})`);
     if (first !== undefined) best = { recording: some, shown: first };
     return first !== undefined;

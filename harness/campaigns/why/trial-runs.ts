@@ -8,7 +8,7 @@ import type { SavedConfig } from '../../plan/config/saved-config.ts';
 import type { FaultRecording } from '../../plan/faults/fault-recording.ts';
 import { faultFileText } from '../../plan/faults/recorded-faults.ts';
 import { toConfirmedArgv } from '../../plan/flags/config-command.ts';
-import type { PlanSummary } from '../../run/finished-run.ts';
+import type { PlanSummary, VerdictSentence } from '../../run/finished-run.ts';
 import { seedOfRound, testCaseWithSeed } from '../gate/repeated-test.ts';
 import { reproducesKinds } from '../runner/attempt.ts';
 import { defaultJobs, TestRunner } from '../runner/test-runner.ts';
@@ -19,12 +19,10 @@ export interface Variant {
   readonly overrides: Partial<SavedConfig>;
 }
 
-export interface Shown {
+export interface Shown extends VerdictSentence {
   /** The run directory. */
   readonly directory: string;
   readonly seed: number;
-  /** The verdict. */
-  readonly sentence: string;
 }
 
 export interface Outcome {
@@ -108,7 +106,12 @@ export class TrialRuns implements AsyncDisposable {
         runs++;
         if (attempt.conclusion === 'harness-failure') failure = attempt.sentence;
         if (attempt.folder !== undefined && reproducesKinds(attempt, kinds))
-          shown.push({ directory: join(directory, attempt.folder), seed: own, sentence: attempt.sentence });
+          shown.push({
+            directory: join(directory, attempt.folder),
+            seed: own,
+            sentence: attempt.sentence,
+            reason: attempt.reason,
+          });
         if (shown.length >= enough || runs - shown.length > maxMisses) suffices.abort();
       }
     };

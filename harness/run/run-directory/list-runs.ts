@@ -5,9 +5,9 @@ import { join, relative } from 'node:path';
 import { UsageError } from '../../core/errors.ts';
 import { readMany } from '../../core/read-many.ts';
 import { conclusions } from '../exit-codes.ts';
-import type { Conclusion } from '../finished-run.ts';
+import type { Conclusion, VerdictSentence } from '../finished-run.ts';
 
-export interface RunListing {
+export interface RunListing extends VerdictSentence {
   /** Absent for a single run. A gate or a fuzz campaign has the workloads, systems and environments of all its tests, separated by commas. */
   readonly kind?: 'gate' | 'campaign';
   readonly path: string;
@@ -17,7 +17,6 @@ export interface RunListing {
   readonly startedAt: string;
   /** `unfinished`: still running, or killed before it was checked. `unreadable`: its run.json is damaged. */
   readonly conclusion: Conclusion | 'unfinished' | 'unreadable';
-  readonly sentence: string;
   readonly workload: string;
   readonly system: string;
   readonly environment: string;
@@ -115,9 +114,7 @@ async function checkedLater(listing: RunListing): Promise<RunListing> {
       JSON.parse(await readFile(join(listing.path, 'results.json'), 'utf8')) as unknown,
     );
     const conclusion = conclusions.find((each) => each === results['verdict']);
-    return conclusion === undefined
-      ? listing
-      : { ...listing, conclusion, sentence: text(results['sentence']) };
+    return conclusion === undefined ? listing : { ...listing, conclusion, ...sentenceIn(results) };
   } catch {
     return listing;
   }
@@ -135,7 +132,7 @@ function listingOf(path: string, id: string, json: unknown): RunListing {
     // All simulated runs have the same start date, so the date of creation is preferred.
     startedAt: text(run['madeAt'] ?? run['startedAt']),
     conclusion: conclusion ?? 'unfinished',
-    sentence: text(verdict['sentence']),
+    ...sentenceIn(verdict),
     workload: text(plan['workload']),
     system: text(members(plan['system'])['name']),
     environment: text(plan['environment']),
@@ -156,4 +153,8 @@ function members(json: unknown): Readonly<Record<string, unknown>> {
 
 function text(value: unknown): string {
   return typeof value === 'string' ? value : '';
+}
+
+function sentenceIn({ sentence, reason }: Readonly<Record<string, unknown>>): VerdictSentence {
+  return { sentence: text(sentence), reason: typeof reason === 'string' ? reason : undefined };
 }

@@ -13,6 +13,7 @@ import { UsageError } from '../../core/errors.ts';
 import type { Assertion } from '../assertions/assertions.ts';
 import type { HarnessMeasures, HarnessProblem, PlanSummary, StageTiming } from '../finished-run.ts';
 import type { ForbiddenLine } from '../verdict/forbidden-lines.ts';
+import { reasonOf } from '../verdict/verdict-sentence.ts';
 import { fileInDirectory } from './file-in-directory.ts';
 
 const bandSchema = v.object({
@@ -73,7 +74,13 @@ const runSchema = v.object({
   interrupted: v.optional(v.boolean()),
   /** The violation for which --fail-fast ended the run. */
   endedEarly: v.exactOptional(v.string()),
-  verdict: v.optional(v.looseObject({ conclusion: v.string(), sentence: v.optional(v.string()) })),
+  verdict: v.optional(
+    v.looseObject({
+      conclusion: v.string(),
+      sentence: v.optional(v.string(), ''),
+      reason: v.optional(v.string()),
+    }),
+  ),
   /** The workload's checker. Earlier versions have it only in the results. */
   checker: v.exactOptional(v.string()),
   unexpectedExits: v.optional(listOf<UnexpectedExit>(), []),
@@ -106,8 +113,8 @@ export async function readSavedRun(path: string) {
   return {
     ...run,
     plan: run.plan as unknown as PlanSummary,
-    /** The sentence of the verdict, if that was a violation. */
-    violation: verdict?.conclusion === 'violation' ? (verdict.sentence ?? '') : undefined,
+    /** The reason for the verdict, if that was a violation. */
+    violation: verdict?.conclusion === 'violation' ? reasonOf(verdict) : undefined,
     history,
     /** The run did not complete, or the last line of its history is incomplete. */
     partial: completed !== true || truncated !== undefined,

@@ -4,9 +4,10 @@ import type { CheckResult } from '../../../checkers/checker.ts';
 import { liveness } from '../../../checkers/faults/liveness.ts';
 import { type Ignored, ignoredText } from '../../../checkers/ignored.ts';
 import { plural } from '../../../checkers/plural.ts';
-import type { Conclusion, Ending, Verdict } from '../finished-run.ts';
+import type { Conclusion, Ending, Verdict, VerdictSentence } from '../finished-run.ts';
 import { faultsText } from '../nemesis/process/version-pair.ts';
 import { adviceFor, assumptionAdvice } from './advice.ts';
+import { verdictSentence } from './verdict-sentence.ts';
 
 /** Precedence: a violation, then a harness failure (which makes a valid result meaningless), then an interruption. */
 export function conclude(ending: Ending): Verdict {
@@ -14,7 +15,7 @@ export function conclude(ending: Ending): Verdict {
   const advice = conclusion === 'unknown' ? adviceFor(ending) : [];
   return {
     conclusion,
-    sentence: sentenceOf(conclusion, ending),
+    ...sentenceOf(conclusion, ending),
     partial: ending.partial,
     ...(advice.length === 0 ? {} : { advice }),
   };
@@ -30,19 +31,13 @@ function conclusionOf({ result, problems, interrupted, partial, plan, violation 
   return result.validity === 'valid' && !partial && plan?.mutant === undefined ? 'valid' : 'unknown';
 }
 
-const words: Readonly<Record<Conclusion, string>> = {
-  valid: 'VALID',
-  violation: 'INVALID',
-  unknown: 'UNKNOWN',
-  'harness-failure': 'HARNESS FAILURE',
-  interrupted: 'INTERRUPTED',
-};
-
-function sentenceOf(conclusion: Conclusion, ending: Ending): string {
-  const mutant = ending.plan?.mutant === undefined ? '' : ` [mutant ${ending.plan.mutant}]`;
+function sentenceOf(conclusion: Conclusion, ending: Ending): VerdictSentence {
   const ignored = ignoredIn(ending.result);
   const unchecked = ignored.length === 0 ? '' : `; not checked: ${ignoredText(ignored)}`;
-  return `${words[conclusion]}${mutant}: ${reasonOf(conclusion, ending)}${unchecked} (${circumstances(ending)})`;
+  return verdictSentence(conclusion, reasonOf(conclusion, ending) + unchecked, {
+    mutant: ending.plan?.mutant,
+    circumstances: circumstances(ending),
+  });
 }
 
 function reasonOf(conclusion: Conclusion, ending: Ending): string {

@@ -67,7 +67,7 @@ function row(run: RunListing, i: number): Html[] {
   const directory = runPath(run.id);
   const isChecked = run.conclusion !== 'unfinished' && run.conclusion !== 'unreadable';
   const isLive = run.conclusion === 'unfinished' && run.kind === undefined;
-  const { claim, story } = sentenceParts(run.sentence);
+  const { claim, story } = sentenceParts(run);
   const system = run.mutant === undefined ? run.system : `${run.system}, mutant ${run.mutant}`;
   const circumstances = [
     run.environment,

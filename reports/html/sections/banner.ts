@@ -18,17 +18,12 @@ import type { RunView } from '../run-view.ts';
 import { guarded } from '../section.ts';
 import { verdictHeading } from '../verdict-heading.ts';
 
-/** The sentence as shown in the banner and in the page's title. */
-export function shownSentence(sentence: string): string {
-  return shortened(sentence, 2_000);
-}
-
 export function banner(view: RunView): Html {
   const { verdict, result } = view.run;
   const { consistency } = result;
   return html`<header class="banner ${conclusionLooks[verdict.conclusion].tone}">
 <p class="eyebrow">${guarded(() => origin(view.run))}</p>
-${verdictHeading(verdict.conclusion, shownSentence(verdict.sentence))}
+${verdictHeading(verdict, result.counterexamples?.[0])}
 ${consistency === undefined ? undefined : html`<p>${prose(consistency.summary)} <a href="#consistency">Details</a>${oldestRead(view)}</p>`}
 ${guarded(() => warnings(view))}
 ${view.run.watched?.explanation === undefined ? guarded(() => totals(view)) : undefined}

@@ -4,6 +4,7 @@ import { open } from 'node:fs/promises';
 import * as v from 'valibot';
 import { parseJson } from '../../../../checkers/json.ts';
 import { UsageError } from '../../../core/errors.ts';
+import { migrateReleasedLine } from '../released-trial-line.ts';
 import { type TrialLine, trialLineShape } from '../trial-line.ts';
 
 /** Undefined for a last line that is incomplete. Throws UsageError. */
@@ -16,7 +17,7 @@ export async function* trialLines(file: string): AsyncGenerator<TrialLine | unde
     if (broken !== undefined) break;
     if (text.trim() === '') continue;
     const parsed = v.safeParse(trialLineShape, parseJson(text.trim()));
-    if (parsed.success) yield parsed.output;
+    if (parsed.success) yield migrateReleasedLine(parsed.output);
     else broken = number;
   }
   if (broken === undefined) return;

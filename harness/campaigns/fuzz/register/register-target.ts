@@ -61,7 +61,7 @@ function featuresOf({ trial, scenario }: TrialTask): readonly string[] {
 }
 
 function lineOf(trial: Trial, summary: TrialSummary): TrialLine {
-  const { digest, simulatedMs, events, findings, isValid, attempt, operations } = summary;
+  const { digest, simulatedMs, events, findings, isValid, missingVerdict, operations } = summary;
   const [finding] = findings;
   const isUnknown = finding === undefined && !isValid;
   const violations = violationsOf(summary);
@@ -71,7 +71,8 @@ function lineOf(trial: Trial, summary: TrialSummary): TrialLine {
     simulatedMs,
     events,
     isUnknown,
-    ...defined({ finding, operations, note: isUnknown ? attempt?.sentence : undefined }),
+    ...defined({ finding, operations }),
+    ...(isUnknown && missingVerdict),
     ...(violations.length > 0 && { violations }),
     workload: trial.workload ?? 'register',
     faults: [...trial.nemesis, ...(trial.events ?? [])],
@@ -79,11 +80,11 @@ function lineOf(trial: Trial, summary: TrialSummary): TrialLine {
 }
 
 /** The checkers' violations, and those that only a trial looks for. */
-function violationsOf({ findings, attempt, brokenRule }: TrialSummary): readonly TrialViolation[] {
+function violationsOf({ findings, violations = [], brokenRule }: TrialSummary): readonly TrialViolation[] {
   const own = findings.flatMap(({ kind, summary: sentence }): readonly Violation[] => {
     if (kind === 'invariant')
       return [{ shape: 'invariants', signature: `invariant: ${brokenRule}`, sentence }];
     return kind === 'liveness' || kind === 'storm' ? [{ shape: kind, sentence }] : [];
   });
-  return onePerSignature([...(attempt?.violations ?? []), ...own]);
+  return onePerSignature([...violations, ...own]);
 }

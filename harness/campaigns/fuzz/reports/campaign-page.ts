@@ -47,11 +47,11 @@ export function campaignPage(campaign: Campaign, directory: string, pictures?: F
 }
 
 function banner(campaign: Campaign): Html {
-  const { conclusion, sentence } = campaign.verdict;
+  const { conclusion } = campaign.verdict;
   const notes = notesOf(campaign);
   return html`<header class="banner ${conclusionLooks[conclusion].tone}">
 <p class="eyebrow">Faultline · fuzz campaign · ${prose(subjectText(campaign))} · ${momentOfDay(campaign.startedAt)}</p>
-${verdictHeading(conclusion, sentence)}
+${verdictHeading(campaign.verdict)}
 ${notes.length === 0 ? undefined : html`<ul class="warnings">${notes.map((note) => html`<li><strong>Note</strong>: ${prose(shortened(note, 600))}</li>`)}</ul>`}
 ${campaignFacts(campaign)}
 </header>`;

@@ -25,7 +25,7 @@ import { checkSimulation } from '../../simulation/simulate-store.ts';
 import { copyRun } from '../campaign-directory.ts';
 import type { FunctionCoverage } from '../coverage/function-coverage.ts';
 import type { FinishedTrial } from '../fuzz-target.ts';
-import type { TrialLine } from '../trial-line.ts';
+import { missingVerdictOf, type TrialLine } from '../trial-line.ts';
 import type { TrialConfig } from './search-space.ts';
 import { isValidTrial, unusedFaultsOf } from './trial-coverage.ts';
 
@@ -131,8 +131,9 @@ async function outcomeOf(
   const unused = unusedFaults.length > 0 && { unusedFaults };
   if (isValidTrial(run)) return { ...unused };
   if (conclusion === 'harness-failure' && stopped === undefined)
-    return { finding: { kind: 'harness', summary: sentence } };
-  if (conclusion !== 'violation') return { isUnknown: true, note: stopped ?? sentence };
+    return { finding: { kind: 'harness', summary: sentence }, ...missingVerdictOf(run) };
+  if (conclusion !== 'violation')
+    return { isUnknown: true, ...(stopped === undefined ? missingVerdictOf(run) : { note: stopped }) };
   const violations = onePerSignature(violationsOf(run.result));
   const repeats = await repeat?.(newSignatures);
   const remark = repeats === undefined ? 'not repeated' : repeats ? 'repeats' : 'the rerun differed';

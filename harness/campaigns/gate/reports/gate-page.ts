@@ -8,10 +8,10 @@ import { renderSection } from '../../../../reports/html/section.ts';
 import { table } from '../../../../reports/html/table.ts';
 import { verdictHeading } from '../../../../reports/html/verdict-heading.ts';
 import { asSentence } from '../../../../reports/model/describe-violation.ts';
-import { sentenceParts } from '../../../../reports/model/sentence-parts.ts';
 import { shortened } from '../../../../reports/text/safe-text.ts';
 import { momentOfDay } from '../../../../reports/text/time-text.ts';
 import { formatDurationMs } from '../../../plan/flags/duration.ts';
+import { reasonOf } from '../../../run/verdict/verdict-sentence.ts';
 import { type Campaign, newFindings } from '../../fuzz/campaign.ts';
 import { campaignKind } from '../../fuzz/campaign-directory.ts';
 import { scopeLines, subjectText } from '../../fuzz/reports/campaign-facts.ts';
@@ -94,14 +94,15 @@ export function gatePage(
   });
 }
 
-function banner(gate: Gate, { tests, conclusion, part, sentence, findings, notes }: GateVerdict): Html {
+function banner(gate: Gate, verdict: GateVerdict): Html {
+  const { tests, conclusion, part, findings, notes } = verdict;
   const look = conclusionLooks[conclusion];
   const attempts = Object.values(gate.results).flatMap((result) => result.attempts);
   const retries = tests.reduce((sum, each) => sum + each.retries, 0);
   const images = imagesOf(tests, gate.campaign);
   return html`<header class="banner ${look.tone}">
 <p class="eyebrow">Faultline · ${gate.isRepetition === true ? 'repeated test' : 'gate'} · ${momentOfDay(gate.startedAt)}${part === undefined ? '' : ` · ${part}`}</p>
-${verdictHeading(conclusion, sentence)}
+${verdictHeading(verdict)}
 ${notes.length === 0 ? undefined : html`<ul class="warnings">${notes.map((note) => html`<li><strong>Note</strong>: ${prose(note)}</li>`)}</ul>`}
 ${findings.map((line) => html`<p>${prose(line)}</p>`)}
 ${factList([
@@ -164,10 +165,11 @@ function reportOf(directory: string): string {
 function testDetails(outcome: TestOutcome): Html {
   const { testCase, state, attempt } = outcome;
   // The badge has the verdict. The run of a test that missed a threshold is valid, so its note comes first.
-  const [sentence = '', ...notes] = explanationOf(outcome);
-  const { word, claim, joint, story } = sentenceParts(sentence);
-  const mutant = / \[.*\]/.exec(word)?.[0] ?? '';
-  const lines = state === 'missed-limit' ? notes : [claim + joint + story, ...notes];
+  const [, ...notes] = explanationOf(outcome);
+  const lines =
+    state === 'missed-limit' ? notes : [attempt === undefined ? state : reasonOf(attempt), ...notes];
+  const mutantName = testCase.words.find((_, i, argv) => argv[i - 1] === '--mutant');
+  const mutant = mutantName === undefined ? '' : ` [mutant ${mutantName}]`;
   return html`<article class="test"><h3>${badge(looks[state])} ${prose(testName(testCase) + mutant)}</h3>
 ${lines.map((line) => html`<p>${prose(asSentence(shortened(line, 2_000)))}</p>`)}
 ${attempt?.folder === undefined ? undefined : html`<p><a href="${reportOf(attempt.folder)}">Open the report</a></p>`}

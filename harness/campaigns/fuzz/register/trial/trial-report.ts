@@ -2,6 +2,7 @@
 
 import { shellWords } from '../../../../core/process/shell-words.ts';
 import type { TestRun } from '../../../../run/finished-run.ts';
+import { verdictSentence } from '../../../../run/verdict/verdict-sentence.ts';
 import type { TrialResult } from './run-trial.ts';
 
 /** `file` replays the trial, if it has a finding. */
@@ -18,6 +19,6 @@ export function reportedRun(
   if (finding === undefined || finding.kind === 'harness' || conclusion === 'violation')
     return { ...run, plan };
   // The checkers of a run see neither Raft's rules nor a trial's last phase.
-  const sentence = `INVALID${mutant === undefined ? '' : ` [mutant ${mutant}]`}: ${finding.summary}`;
-  return { ...run, plan, verdict: { conclusion: 'violation', sentence, partial } };
+  const sentence = verdictSentence('violation', finding.summary, { mutant });
+  return { ...run, plan, verdict: { conclusion: 'violation', ...sentence, partial } };
 }

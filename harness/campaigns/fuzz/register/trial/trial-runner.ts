@@ -3,7 +3,8 @@
 
 import { scriptPath } from '../../../../core/process/script-path.ts';
 import { WorkerPool } from '../../../../core/workers/worker-pool.ts';
-import type { Attempt } from '../../../runner/attempt.ts';
+import type { Violation } from '../../../runner/attempt.ts';
+import type { TrialLine } from '../../trial-line.ts';
 import type { FindingKind, TrialResult } from './run-trial.ts';
 import type { Scenario } from './scenario.ts';
 import type { Trial } from './trial.ts';
@@ -20,7 +21,9 @@ export interface TrialTask {
 export interface TrialSummary
   extends Pick<TrialResult, 'digest' | 'simulatedMs' | 'events' | 'findings' | 'brokenRule'> {
   readonly isValid: boolean;
-  readonly attempt?: Pick<Attempt, 'sentence' | 'violations'>;
+  readonly violations?: readonly Violation[];
+  /** Applies if the trial found nothing and is not valid. */
+  readonly missingVerdict?: Pick<TrialLine, 'note' | 'cause'>;
   readonly operations?: number;
 }
 

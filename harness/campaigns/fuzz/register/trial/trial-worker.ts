@@ -3,6 +3,7 @@
 import { serveTasks } from '../../../../core/workers/serve-tasks.ts';
 import { countInvocations } from '../../../../run/run-state.ts';
 import { violationsOf } from '../../../runner/attempt.ts';
+import { missingVerdictOf } from '../../trial-line.ts';
 import { runTrial } from './run-trial.ts';
 import type { TrialSummary, TrialTask } from './trial-runner.ts';
 
@@ -17,6 +18,11 @@ serveTasks(async ({ trial, saveAs, ...options }: TrialTask): Promise<TrialSummar
   const { result, verdict, history } = run;
   // A run with a mutant is never valid, but a trial that misses the bug has still checked everything.
   const isValid = result.validity === 'valid' && !verdict.partial && run.problems.length === 0;
-  const attempt = { sentence: verdict.sentence, violations: violationsOf(result) };
-  return { ...summary, isValid, attempt, operations: countInvocations(history) };
+  return {
+    ...summary,
+    isValid,
+    violations: violationsOf(result),
+    missingVerdict: missingVerdictOf(run),
+    operations: countInvocations(history),
+  };
 });

@@ -1,0 +1,39 @@
+// The sentence that states the verdict of a run, a campaign or a gate. Pure.
+
+import type { Conclusion, VerdictSentence } from '../finished-run.ts';
+
+const verdictWords: Readonly<Record<Conclusion, string>> = {
+  valid: 'VALID',
+  violation: 'INVALID',
+  unknown: 'UNKNOWN',
+  'harness-failure': 'HARNESS FAILURE',
+  interrupted: 'INTERRUPTED',
+};
+
+interface Context {
+  readonly mutant?: string | undefined;
+  /** Such as `12 operations recorded, seed 3`. */
+  readonly circumstances?: string;
+}
+
+export function verdictSentence(
+  conclusion: Conclusion,
+  reason: string,
+  { mutant, circumstances }: Context = {},
+): { readonly sentence: string; readonly reason: string } {
+  const label = verdictWords[conclusion] + (mutant === undefined ? '' : ` [mutant ${mutant}]`);
+  return {
+    sentence: `${label}: ${reason}${circumstances === undefined ? '' : ` (${circumstances})`}`,
+    reason,
+  };
+}
+
+export function reasonOf({ sentence, reason }: VerdictSentence): string {
+  return reason ?? reasonInReleasedSentence(sentence);
+}
+
+/** Versions up to 0.2.0 stored only the sentence. This pattern is their wording, so it never changes. */
+function reasonInReleasedSentence(sentence: string): string {
+  const released = /^[A-Z ]+(?: \[[^\]]*\])?: (.+?)(?: \([\d,]+ operations? recorded[^()]*\))?$/su;
+  return released.exec(sentence)?.[1] ?? sentence;
+}
