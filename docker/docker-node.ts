@@ -1,9 +1,7 @@
 // A node in a container: its process, signals, machine faults and clock.
 
-import { createWriteStream, type WriteStream } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import type {
   Address,
   ChangedFiles,
@@ -15,26 +13,22 @@ import type {
   PortName,
   ProcessState,
   Signal,
-  UnexpectedExit,
 } from '../harness/core/environment.ts';
 import { EnvironmentError } from '../harness/core/errors.ts';
 import { imageCommand } from '../harness/core/images/image-config.ts';
 import { commandError } from '../harness/core/process/command-error.ts';
-import { crashExcerpt, crashReportBytes } from '../harness/core/process/process-log.ts';
 import { parseState, signalScript, stateScript } from '../harness/core/process/process-states.ts';
 import { type SignalLimits, stateAfter } from '../harness/core/process/running-node.ts';
 import type { Shell } from '../harness/core/process/shell.ts';
-import type { Attached } from './engine/attach-stream.ts';
+import { cpuShare } from './machines/cgroup.ts';
 import { type ClockRequest, type ContainerClock, chooseClock } from './machines/clock/node-clock.ts';
 import { ImageMachine } from './machines/image-machine.ts';
 import type { LossyDisk } from './machines/lossy-disk.ts';
-import { type Machine, outOfMemoryKills } from './machines/machine.ts';
-import { MachineShell, type ProcessExit } from './machines/machine-shell.ts';
+import { MachineShell } from './machines/machine-shell.ts';
 import { changedFiles, nodeDisk } from './machines/node-disk.ts';
+import { type MonitorParts, ProcessMonitor } from './process-monitor.ts';
 
-interface DockerNodeParts {
-  readonly name: NodeName;
-  readonly machine: Machine;
+interface DockerNodeParts extends MonitorParts {
   /** If absent, the disk never loses unsynced data. */
   readonly lossyDisk?: LossyDisk | undefined;
   /** Absent: all nodes are on one engine. */
@@ -48,24 +42,10 @@ interface DockerNodeParts {
   readonly limits: SignalLimits;
   /** The disk is small and not shared, so it can be filled. */
   readonly diskIsLimited: boolean;
-  /** True if the engine is down, in which case an exit is not the system's fault. */
-  readonly networkIsGone: () => boolean;
   /** If absent, processes see the machine's real time. */
   readonly clock?: ClockRequest;
-  readonly onUnexpectedExit: (exit: UnexpectedExit) => void;
 }
 
-interface Program {
-  readonly pid: number;
-  /** The harness has sent a terminating signal, or powered the machine off. */
-  endIsExpected: boolean;
-  readonly ended: Promise<void>;
-  readonly end: () => void;
-}
-
-/** The log and the exit status arrive through different pipes, so the last lines of the log may come later. */
-const lastWordsMs = 100;
-const lossMs = 2_000;
 const bundlesRoot = '/opt/faultline/dist';
 
 export class DockerNode implements Node {
@@ -77,15 +57,11 @@ export class DockerNode implements Node {
   readonly host?: string;
   argv: readonly string[] = [];
   readonly #parts: DockerNodeParts;
-  readonly #log: WriteStream;
-  #lastWords = '';
+  readonly #monitor: ProcessMonitor;
   #shell: MachineShell | undefined;
-  #program: Program | undefined;
   #clock: ContainerClock | undefined;
   #powerLoss: Promise<unknown> | undefined;
   #isFrozen = false;
-  #exitsAreExcused = false;
-  #outOfMemoryKills = 0;
   /** Whether a command has run in the current container, and may have changed its files. */
   #isUsed = false;
   /** Whether the engine or a command may have written files for the next process. */
@@ -112,9 +88,7 @@ export class DockerNode implements Node {
     });
     const logFile = join(parts.directory, 'log.txt');
     this.logFiles = [logFile];
-    this.#log = createWriteStream(logFile, { flags: 'a' });
-    // A log that cannot be written must not end the run.
-    this.#log.on('error', () => undefined);
+    this.#monitor = new ProcessMonitor(parts, logFile);
   }
 
   /** Creates the machine and switches it on. */
@@ -176,30 +150,28 @@ export class DockerNode implements Node {
         `cannot start ${file}: it is not installed in the node's container, or its user may not execute it`,
       );
     const withClock = (await this.#clock?.wrap(command)) ?? command;
-    this.#outOfMemoryKills = await outOfMemoryKills(shell);
-    this.#lastWords = '';
-    this.#program = begunProgram(await shell.start(machine.execScript(withClock)));
+    await this.#monitor.start(shell, machine.execScript(withClock));
   }
 
   async run(command: Command, timeoutMs?: number): Promise<string> {
     await this.#replaced;
     this.#isUsed = true;
-    if (this.#program === undefined) this.#hasNewSetUp = true;
+    if (this.#monitor.process === undefined) this.#hasNewSetUp = true;
     const { stdout, status } = await this.#onShell().run(this.#parts.machine.execScript(command), timeoutMs);
     if (status !== 0) throw commandError(this.name, command.argv, `exit code ${status}`, stdout);
     return stdout.replace(/\n$/, '');
   }
 
   async signal(signal: Signal): Promise<void> {
-    const program = this.#program;
-    if (program === undefined) throw this.#error(`cannot send ${signal}: its process is not running`);
+    const running = this.#monitor.process;
+    if (running === undefined) throw this.#error(`cannot send ${signal}: its process is not running`);
     if (this.#isFrozen) await this.#thaw();
     const expected = stateAfter[signal];
     const isEnd = expected === 'dead';
-    if (isEnd) program.endIsExpected = true;
+    if (isEnd) running.isExitExpected = true;
     const timeoutMs = this.#parts.limits[signal];
     const stopSignal = signal === 'SIGTERM' ? this.image?.config.stopSignal : undefined;
-    const stop = stopSignal === undefined ? undefined : { signal: stopSignal, pid: program.pid };
+    const stop = stopSignal === undefined ? undefined : { signal: stopSignal, pid: running.pid };
     const { stdout, status } = await this.#onShell().run(
       signalScript(signal, timeoutMs, stop),
       timeoutMs + 10_000,
@@ -207,35 +179,34 @@ export class DockerNode implements Node {
     const state = parseState(stdout);
     if (status !== 0) throw this.#error(`cannot send ${signal}: ${stdout.trim()}`);
     if (state !== expected) {
-      program.endIsExpected = false;
+      running.isExitExpected = false;
       throw this.#error(`${signal} was sent, but ${timeoutMs / 1000} s later its process is ${state}`);
     }
-    if (isEnd) await program.ended;
+    if (isEnd) await running.exited;
   }
 
   async state(): Promise<ProcessState> {
     const shell = this.#shell;
-    const program = this.#program;
-    if (shell === undefined || program === undefined) return 'dead';
+    if (shell === undefined || this.#monitor.process === undefined) return 'dead';
     if (this.#isFrozen && (await this.#parts.machine.isFrozen())) return 'paused';
     const { stdout } = await shell.run(stateScript);
     return parseState(stdout);
   }
 
   pid(): number | undefined {
-    return this.#program?.pid;
+    return this.#monitor.process?.pid;
   }
 
   excuseExits(excused: boolean): void {
-    this.#exitsAreExcused = excused;
+    this.#monitor.areExitsExcused = excused;
   }
 
   readonly power = {
     off: async () => {
-      if (this.#program !== undefined) this.#program.endIsExpected = true;
+      this.#monitor.expectExit();
       if (this.#isFrozen) await this.#thaw();
       await this.#parts.machine.off();
-      this.#isOff();
+      this.#markOff();
       await (this.#powerLoss = this.#parts.lossyDisk?.losePower());
     },
     on: async () => {
@@ -265,11 +236,7 @@ export class DockerNode implements Node {
   readonly cpu = {
     limit: async (share: number | undefined) => {
       await this.#parts.machine.limitCpu(share);
-      const read = 'cat /sys/fs/cgroup/cpu/cpu.cfs_quota_us 2>/dev/null || cat /sys/fs/cgroup/cpu.max';
-      const { stdout } = await this.#onShell().run(read);
-      // `20000 100000`, the period being optional; `max` or -1 if unlimited.
-      const [granted = '', period = '100000'] = stdout.trim().split(/\s+/);
-      return { share: granted === 'max' || granted === '-1' ? null : Number(granted) / Number(period) };
+      return { share: await cpuShare(this.#onShell()) };
     },
   };
 
@@ -292,19 +259,15 @@ export class DockerNode implements Node {
 
   /** Exits are expected from now on. */
   close(): void {
-    if (this.#program !== undefined) this.#program.endIsExpected = true;
-    this.#log.end();
+    this.#monitor.close();
   }
 
   async #switchOn(): Promise<void> {
     const attached = await this.#parts.machine.on();
-    attached.stderr.on('data', (chunk: Buffer) => {
-      this.#log.write(chunk);
-      this.#lastWords = (this.#lastWords + chunk.toString('utf8')).slice(-crashReportBytes);
-    });
-    const shell = new MachineShell(this.name, attached, (end) => void this.#processExited(end));
+    attached.stderr.on('data', (chunk: Buffer) => this.#monitor.onOutput(chunk));
+    const shell = new MachineShell(this.name, attached, (exit) => void this.#monitor.onProcessExit(exit));
     this.#shell = shell;
-    void this.#awaitEnd(attached, shell);
+    void attached.closed.then(() => this.#shell === shell && this.#markOff());
     const { machine } = this.#parts;
     await machine.prepare(shell);
     if (this.#parts.clock === undefined) return;
@@ -338,7 +301,8 @@ export class DockerNode implements Node {
   async #replaceContainer(readOnly?: boolean): Promise<void> {
     const replace = async () => {
       if (this.#isFrozen) await this.#thaw();
-      this.#isOff();
+      this.#monitor.expectExit();
+      this.#markOff();
       await this.#parts.machine.recreate(readOnly);
       this.#hasNewSetUp = true;
       await this.#switchOn();
@@ -348,67 +312,15 @@ export class DockerNode implements Node {
     await replaced;
   }
 
-  async #awaitEnd(attached: Attached, shell: MachineShell): Promise<void> {
-    await attached.closed;
-    await this.#machineEnded(shell);
-  }
-
   async #thaw(): Promise<void> {
     await this.#parts.machine.thaw();
     this.#isFrozen = false;
   }
 
-  /** Called after the harness has switched the machine off. */
-  #isOff(): void {
+  #markOff(): void {
     this.#shell = undefined;
-    this.#program?.end();
-    this.#program = undefined;
     this.#isFrozen = false;
-  }
-
-  /** Called when the container has ended. If the harness did not cause it, the exit is reported. */
-  async #machineEnded(shell: MachineShell): Promise<void> {
-    if (this.#shell !== shell) return;
-    const program = this.#program;
-    this.#isOff();
-    if (program === undefined || program.endIsExpected || this.#exitsAreExcused) return;
-    // When an engine goes down, the network disappears a moment later.
-    for (let waitedMs = 0; waitedMs < lossMs; waitedMs += 100) {
-      if (this.#parts.networkIsGone()) return;
-      await sleep(100);
-    }
-    const how = await this.#parts.machine.lastEnd().catch(() => 'the engine is gone');
-    this.#parts.onUnexpectedExit({
-      node: this.name,
-      code: null,
-      signal: null,
-      lastWords: `${crashExcerpt(this.#lastWords)}\nits container exited: ${JSON.stringify(how)}`.trim(),
-    });
-  }
-
-  async #processExited({ pid, code, signal }: ProcessExit): Promise<void> {
-    const program = this.#program;
-    if (program?.pid !== pid) return;
-    this.#program = undefined;
-    program.end();
-    if (program.endIsExpected || this.#exitsAreExcused) return;
-    await sleep(lastWordsMs);
-    const memory = await this.#wasOutOfMemory(signal);
-    this.#parts.onUnexpectedExit({
-      node: this.name,
-      code,
-      signal,
-      lastWords: `${crashExcerpt(this.#lastWords)}${memory}`.trim(),
-    });
-  }
-
-  async #wasOutOfMemory(signal: string | null): Promise<string> {
-    const shell = this.#shell;
-    if (signal !== 'SIGKILL' || shell === undefined) return '';
-    const kills = await outOfMemoryKills(shell).catch(() => 0);
-    return kills > this.#outOfMemoryKills
-      ? '\nthe kernel killed it because its container ran out of memory'
-      : '';
+    void this.#monitor.onContainerExit();
   }
 
   #onShell(): MachineShell {
@@ -425,12 +337,4 @@ export class DockerNode implements Node {
   #error(reason: string): EnvironmentError {
     return new EnvironmentError(`${this.name}: ${reason}`, { node: this.name });
   }
-}
-
-function begunProgram(pid: number): Program {
-  let end = () => {};
-  const ended = new Promise<void>((resolve) => {
-    end = resolve;
-  });
-  return { pid, endIsExpected: false, ended, end };
 }

@@ -195,11 +195,3 @@ export class Machine {
     );
   }
 }
-
-/** How often the kernel has killed a process of the machine because of its memory limit. */
-export async function outOfMemoryKills(shell: Shell): Promise<number> {
-  // Versions 1 and 2 of cgroups have the same line in different files.
-  const files = '/sys/fs/cgroup/memory/memory.oom_control /sys/fs/cgroup/memory.events';
-  const { stdout } = await shell.run(`cat ${files} 2>/dev/null; true`);
-  return Number(/^oom_kill (\d+)$/m.exec(stdout)?.[1] ?? 0);
-}

@@ -1,0 +1,117 @@
+// Follows a node's process: writes its log, and reports its exit unless the harness caused it.
+
+import { createWriteStream, type WriteStream } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { NodeName, UnexpectedExit } from '../harness/core/environment.ts';
+import { crashExcerpt, crashReportBytes } from '../harness/core/process/process-log.ts';
+import type { Shell } from '../harness/core/process/shell.ts';
+import { outOfMemoryKills } from './machines/cgroup.ts';
+import type { Machine } from './machines/machine.ts';
+import type { MachineShell, ProcessExit } from './machines/machine-shell.ts';
+
+export interface MonitorParts {
+  readonly name: NodeName;
+  readonly machine: Machine;
+  /** True if the engine is down, in which case an exit is not the system's fault. */
+  readonly networkIsGone: () => boolean;
+  readonly onUnexpectedExit: (exit: UnexpectedExit) => void;
+}
+
+interface NodeProcess {
+  readonly pid: number;
+  /** The harness has sent a terminating signal, or powered the machine off. */
+  isExitExpected: boolean;
+  readonly exited: Promise<void>;
+}
+
+interface MonitoredProcess extends NodeProcess {
+  readonly shell: Shell;
+  readonly earlierOutOfMemoryKills: number;
+  readonly resolveExited: () => void;
+}
+
+/** The log and the exit status arrive through different pipes, so the last lines of the log may come later. */
+const logDelayMs = 100;
+/** When an engine goes down, the network disappears a moment after the containers. */
+const networkLossMs = 2_000;
+
+export class ProcessMonitor {
+  areExitsExcused = false;
+  readonly #parts: MonitorParts;
+  readonly #log: WriteStream;
+  #logTail = '';
+  #process: MonitoredProcess | undefined;
+
+  constructor(parts: MonitorParts, logFile: string) {
+    this.#parts = parts;
+    this.#log = createWriteStream(logFile, { flags: 'a' });
+    // A log that cannot be written must not end the run.
+    this.#log.on('error', () => undefined);
+  }
+
+  /** Undefined if none is running. */
+  get process(): NodeProcess | undefined {
+    return this.#process;
+  }
+
+  async start(shell: MachineShell, script: string): Promise<void> {
+    const earlierOutOfMemoryKills = await outOfMemoryKills(shell);
+    this.#logTail = '';
+    let resolveExited = () => {};
+    const exited = new Promise<void>((resolve) => {
+      resolveExited = resolve;
+    });
+    const pid = await shell.start(script);
+    this.#process = { pid, isExitExpected: false, exited, shell, earlierOutOfMemoryKills, resolveExited };
+  }
+
+  expectExit(): void {
+    if (this.#process !== undefined) this.#process.isExitExpected = true;
+  }
+
+  close(): void {
+    this.expectExit();
+    this.#log.end();
+  }
+
+  onOutput(chunk: Buffer): void {
+    this.#log.write(chunk);
+    this.#logTail = (this.#logTail + chunk.toString('utf8')).slice(-crashReportBytes);
+  }
+
+  async onProcessExit({ pid, code, signal }: ProcessExit): Promise<void> {
+    const crashed = this.#process?.pid === pid ? this.#takeCrashed() : undefined;
+    if (crashed === undefined) return;
+    await sleep(logDelayMs);
+    const kills = signal === 'SIGKILL' ? await outOfMemoryKills(crashed.shell).catch(() => 0) : 0;
+    const isOutOfMemory = kills > crashed.earlierOutOfMemoryKills;
+    this.#report(
+      { code, signal },
+      isOutOfMemory ? 'the kernel killed it because its container ran out of memory' : '',
+    );
+  }
+
+  /** The process has ended with its container. */
+  async onContainerExit(): Promise<void> {
+    if (this.#takeCrashed() === undefined) return;
+    for (let waitedMs = 0; waitedMs < networkLossMs; waitedMs += 100) {
+      if (this.#parts.networkIsGone()) return;
+      await sleep(100);
+    }
+    const how = await this.#parts.machine.lastEnd().catch(() => 'the engine is gone');
+    this.#report({ code: null, signal: null }, `its container exited: ${JSON.stringify(how)}`);
+  }
+
+  /** Forgets the process, which has exited. Returns it if that was unexpected. */
+  #takeCrashed(): MonitoredProcess | undefined {
+    const exited = this.#process;
+    this.#process = undefined;
+    exited?.resolveExited();
+    return exited?.isExitExpected === true || this.areExitsExcused ? undefined : exited;
+  }
+
+  #report(status: Pick<UnexpectedExit, 'code' | 'signal'>, cause: string): void {
+    const lastWords = `${crashExcerpt(this.#logTail)}\n${cause}`.trim();
+    this.#parts.onUnexpectedExit({ node: this.#parts.name, ...status, lastWords });
+  }
+}
