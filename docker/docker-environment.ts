@@ -36,6 +36,8 @@ export class DockerEnvironment implements Environment {
   /** Empty until the environment is up. */
   nodes: readonly DockerNode[] = [];
   helpers: readonly Helper[] = [];
+  /** The reason for each capability that the run needs and an engine lacks. */
+  missing: ReadonlyMap<Capability, string> = new Map();
   readonly #parts: DockerParts;
   #net: FirewallNet | undefined;
   #isEnding = false;
@@ -59,7 +61,7 @@ export class DockerEnvironment implements Environment {
 
   lacks(capability: Capability): string | undefined {
     return isOfMachines(capability)
-      ? undefined
+      ? this.missing.get(capability)
       : (whyNoSyscallFault(capability) ?? this.net.lacks(capability));
   }
 
@@ -115,7 +117,7 @@ export class DockerEnvironment implements Environment {
   }
 }
 
-/** Capabilities that every engine has. The others depend on the kernel. */
+/** Capabilities of a node's container, as opposed to those of the network. */
 function isOfMachines(capability: Capability): boolean {
   const all = ['power', 'freeze', 'cpu', 'disk-full', 'disk-read-only', 'clock', 'clock-monotonic'];
   return all.includes(capability);

@@ -29,7 +29,7 @@ import { changedFiles, nodeDisk } from './machines/node-disk.ts';
 import { type MonitorParts, ProcessMonitor } from './process-monitor.ts';
 
 interface DockerNodeParts extends MonitorParts {
-  /** If absent, the disk never loses unsynced data. */
+  /** Absent unless the run has power faults. */
   readonly lossyDisk?: LossyDisk | undefined;
   /** Absent: all nodes are on one engine. */
   readonly host?: string;
@@ -97,6 +97,7 @@ export class DockerNode implements Node {
     const node = new DockerNode(parts);
     await parts.machine.create();
     await node.#switchOn();
+    await parts.machine.verifyMemoryLimit(node.#onShell());
     return node;
   }
 
@@ -217,9 +218,7 @@ export class DockerNode implements Node {
   };
 
   changedFiles(withinMs: number, fault: 'power' | 'disk'): Promise<ChangedFiles> {
-    const { machine, lossyDisk } = this.#parts;
-    const kind = fault === 'power' && lossyDisk === undefined ? 'power without loss' : fault;
-    return changedFiles(this.#onShell(), machine.directories, withinMs, kind);
+    return changedFiles(this.#onShell(), this.#parts.machine.directories, withinMs, fault);
   }
 
   readonly freezer = {

@@ -23,6 +23,7 @@ import { prepareImages } from './images/run-images.ts';
 import { type Helper } from './links/helper-container.ts';
 import { faketimeRefusal, whyPackageOutOfReach } from './machines/clock/faketime-reach.ts';
 import type { ClockRequest } from './machines/clock/node-clock.ts';
+import { probeCgroups } from './probe-cgroups.ts';
 import {
   clockRequest,
   type DockerOptions,
@@ -117,7 +118,7 @@ async function up(wanted: Wanted, options: DockerOptions): Promise<Environment> 
       ...images.versions,
     },
   });
-  const parts: Parts = { wanted, options, note, engineOf, labelled, prefix, directory, images, containers };
+  const parts: Parts = { wanted, options, engineOf, labelled, prefix, directory, images, containers };
   try {
     const isIpv4Only = containers !== undefined;
     const network = await makeNetwork(engines, {
@@ -126,7 +127,7 @@ async function up(wanted: Wanted, options: DockerOptions): Promise<Environment> 
       labels: labelled('network'),
       isIpv4Only,
     });
-    const disks = await makeDisks(parts);
+    const { disks, whyNoPower } = await makeDisks(parts);
     stopwatch.lap('network');
     throwIfAborted(signal);
     const helpers = await startHelpers(parts, network, disks.length > 0, (reason) =>
@@ -143,6 +144,8 @@ async function up(wanted: Wanted, options: DockerOptions): Promise<Environment> 
     await environment.net.watchTraffic();
     environment.helpers = helpers;
     environment.nodes = await startNodes(parts, { helpers, disks, mount, namesHosts: others.length > 0 });
+    const missing = await probeCgroups(environment.nodes, wanted.needs ?? []);
+    environment.missing = whyNoPower === undefined ? missing : new Map([...missing, ['power', whyNoPower]]);
     stopwatch.lap('nodes');
     throwIfAborted(signal);
     note(`Docker: ${stopwatch.text()}`);

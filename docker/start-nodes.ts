@@ -56,7 +56,6 @@ export type Wanted = Parameters<EnvironmentProvider['up']>[0];
 export interface Parts {
   readonly wanted: Wanted;
   readonly options: DockerOptions;
-  readonly note: (line: string) => void;
   readonly engineOf: (node: string) => Engine;
   readonly labelled: (role: string, node?: string) => Record<string, string>;
   readonly prefix: string;
@@ -76,9 +75,15 @@ const volumeOf = ({ prefix }: Parts, node: string) => `${prefix}-${node}-data`;
 const toolboxOf = ({ prefix }: Parts, node: string) => `${prefix}-${node}-toolbox`;
 const limitsDisk = ({ wanted }: Parts) => wanted.needs?.includes('disk-full') === true;
 
-/** Creates the nodes' volumes. Returns the disks that lose unsynced writes, if power loss is requested and supported. */
-export async function makeDisks(parts: Parts): Promise<readonly LossyDisk[]> {
-  const { wanted, note, engineOf, labelled, prefix, images } = parts;
+interface NodeDisks {
+  /** The disks that lose unsynced writes. Empty unless power loss is requested and supported. */
+  readonly disks: readonly LossyDisk[];
+  readonly whyNoPower: string | undefined;
+}
+
+/** Creates the nodes' volumes. */
+export async function makeDisks(parts: Parts): Promise<NodeDisks> {
+  const { wanted, engineOf, labelled, prefix, images } = parts;
   const isLimited = limitsDisk(parts);
   const started = await Promise.allSettled(
     (wanted.needs?.includes('power') === true ? wanted.nodes : []).map((name) =>
@@ -91,10 +96,6 @@ export async function makeDisks(parts: Parts): Promise<readonly LossyDisk[]> {
     ),
   );
   const failed = started.find((disk) => disk.status === 'rejected');
-  if (failed !== undefined)
-    note(
-      `The power fault stops containers but does not drop unsynced writes, because the engine provides no loop devices (${errorText(failed.reason)})`,
-    );
   const disks =
     failed === undefined ? started.flatMap((disk) => (disk.status === 'fulfilled' ? disk.value : [])) : [];
   await Promise.all(
@@ -107,7 +108,10 @@ export async function makeDisks(parts: Parts): Promise<readonly LossyDisk[]> {
       }),
     ),
   );
-  return disks;
+  const whyNoPower =
+    failed &&
+    `the engine cannot mount loop devices, so no unsynced data would be lost (${errorText(failed.reason)})`;
+  return { disks, whyNoPower };
 }
 
 export async function startHelpers(

@@ -9,6 +9,7 @@ import { quoted, type Shell } from '../../harness/core/process/shell.ts';
 import { type Attached, createAttachable, endContainer, startAttached } from '../engine/attach-stream.ts';
 import type { Engine } from '../engine/engine.ts';
 import { freezeContainer } from '../engine/freeze-container.ts';
+import { memoryLimitBytes } from './cgroup.ts';
 import { copyClockBinary } from './clock/clock-in-container.ts';
 import { defaultClockSocket } from './clock/node-clock.ts';
 import { machineScript } from './machine-script.ts';
@@ -114,6 +115,15 @@ export class Machine {
       throw new EnvironmentError(
         `${this.#parts.container}: cannot create the data directory: ${stdout.trim()}`,
       );
+  }
+
+  /** An engine without the memory controller ignores the limit. */
+  async verifyMemoryLimit(shell: Shell): Promise<void> {
+    const { memoryBytes } = this.#parts;
+    if (memoryBytes === undefined || (await memoryLimitBytes(shell)) <= memoryBytes) return;
+    throw new EnvironmentError(
+      '--node-memory is not possible here: the engine does not apply memory limits; it needs the cgroup memory controller, which a rootless engine has only with cgroup v2 and systemd',
+    );
   }
 
   get directories(): NodeDirectories {

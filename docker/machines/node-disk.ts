@@ -63,19 +63,19 @@ dd if=/dev/zero bs=4k 2>/dev/null >> ${filling}
   };
 }
 
-/** `power` reaches all of a node's volumes if they are on loop devices, and the other disk faults reach the data volume. */
+/** `power` reaches all of a node's volumes, and the other disk faults reach the data volume. */
 export async function changedFiles(
   shell: Shell,
   { data, volumes, readOnly }: NodeDirectories,
   withinMs: number,
-  fault: 'power' | 'power without loss' | 'disk',
+  fault: 'power' | 'disk',
 ): Promise<ChangedFiles> {
   const search = async (roots: readonly string[], skipped: readonly string[]) => {
     const { stdout } = await shell.run(recentFilesScript({ roots, skipped, withinMs }), fillTimeoutMs);
     return parseRecentFiles(stdout, withinMs);
   };
   if (fault === 'disk' && (await search(data.slice(0, 1), [])).length > 0) return { spared: [] };
-  const reached = { power: [...data, ...volumes], 'power without loss': data.slice(1), disk: data }[fault];
+  const reached = fault === 'power' ? [...data, ...volumes] : data;
   const spared = await search(['/'], ['/proc', '/sys', '/dev', ...readOnly, ...reached]);
   return { spared, reachesNone: fault === 'disk' };
 }

@@ -62,9 +62,10 @@ export const capabilityFixes: Readonly<Partial<Record<Capability | 'basics', str
   delay: kernelModules('sch_netem sch_htb cls_u32'),
   duplicate: kernelModules('sch_netem sch_htb cls_u32'),
   reorder: kernelModules('sch_netem sch_htb cls_u32'),
-  power: 'the engine must allow privileged containers, and its kernel needs the loop and ext4 modules',
-  freeze: 'the engine needs the cgroup freezer; for a rootless engine, delegate it (systemd: Delegate=)',
-  cpu: 'the engine needs the cgroup cpu controller with quotas; for a rootless engine, delegate it (systemd: Delegate=)',
+  power:
+    'use an engine that runs as root, allows the SYS_ADMIN capability, and has the kernel modules loop and ext4',
+  freeze: 'the engine needs the cgroup freezer; a rootless engine has it only with cgroup v2 and systemd',
+  cpu: 'the engine needs the cgroup cpu controller; a rootless engine has it only with cgroup v2 and Delegate=cpu in systemd’s user@.service',
   'disk-full': 'the engine must support tmpfs volumes (driver local, type=tmpfs)',
   clock: `the engine must run on x86-64 and allow ptrace in containers; otherwise ${libfaketime}`,
   'clock-monotonic': libfaketime,
