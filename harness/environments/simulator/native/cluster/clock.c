@@ -11,7 +11,7 @@
 #include "cluster/vdso.h"
 #include "support/fail.h"
 
-enum { PAGE = 4096, PAGES_BEFORE_MACHINES = 2 };
+enum { PAGE = MAX_PAGE_SIZE, PAGES_BEFORE_MACHINES = 2 };
 
 volatile TimePage *virtualTime;
 static char path[256];

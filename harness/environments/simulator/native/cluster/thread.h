@@ -5,11 +5,10 @@
 #include <poll.h>
 #include <stdbool.h>
 #include <sys/types.h>
-#include <sys/user.h>
 
+#include "arch/arch.h"
 #include "cluster/machine.h"
 
-typedef struct user_regs_struct Registers;
 typedef struct Thread Thread;
 
 enum { KNOWN_STREAMS = 256 }; // descriptors below this number

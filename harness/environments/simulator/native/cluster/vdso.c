@@ -25,10 +25,8 @@ static inline __attribute__((always_inline)) u64 tick(void) {
   }
   if (time->controllerReads == NODE_IS_RUNNING) time->now += COST_OF_READ;
   const bool isOverdue = time->now >> OVERRUN_BITS > time->nextDueAt >> OVERRUN_BITS;
-  if (time->controllerReads == NO_READS_LEFT || isOverdue || time->now > time->restAt) {
-    long yield = SYS_sched_yield;
-    __asm__ volatile("syscall" : "+a"(yield) : : "rcx", "r11", "memory");
-  }
+  if (time->controllerReads == NO_READS_LEFT || isOverdue || time->now > time->restAt)
+    CALL_WITHOUT_ARGUMENTS(SYS_sched_yield);
   return time->now;
 }
 
@@ -87,6 +85,9 @@ u64 replacementOf(const char *vdsoFunction) {
       {"__vdso_clock_gettime", (const void *)clockGettime}, {"__vdso_gettimeofday", (const void *)getTimeOfDay},
       {"__vdso_time", (const void *)timeInSeconds},         {"__vdso_getcpu", (const void *)getCpu},
       {"__vdso_getrandom", (const void *)notImplemented},
+      // arm64
+      {"__kernel_clock_gettime", (const void *)clockGettime}, {"__kernel_gettimeofday", (const void *)getTimeOfDay},
+      {"__kernel_getrandom", (const void *)notImplemented},
   };
   for (size_t i = 0; i < sizeof replacements / sizeof *replacements; i++) {
     if (strcmp(vdsoFunction, replacements[i].name) == 0)

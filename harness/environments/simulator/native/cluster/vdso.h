@@ -4,12 +4,12 @@
 
 #include <stdbool.h>
 
-#include "support/random.h"
+#include "arch/arch.h"
 
 /** Where tracees map the time, their machine's clocks and this code, one page each. */
-#define TIME_PAGE 0x10000000000ull
-#define CLOCKS_PAGE (TIME_PAGE + 4096)
-#define CODE_PAGE (TIME_PAGE + 8192)
+#define TIME_PAGE UNUSED_ADDRESS
+#define CLOCKS_PAGE (TIME_PAGE + MAX_PAGE_SIZE)
+#define CODE_PAGE (TIME_PAGE + 2 * MAX_PAGE_SIZE)
 
 #define isWallClock(id) ((id) == 0 || (id) == 5 || (id) == 8 || (id) == 11)
 /** Process or thread CPU time. A negative ID refers to another process or thread. */

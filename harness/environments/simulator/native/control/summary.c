@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "arch/arch.h"
 #include "cluster/trace.h"
 #include "coverage/coverage.h"
 #include "sandbox/sandbox.h"
@@ -30,10 +31,10 @@ void writeSummary(const char *path, const char *seed, int exitCode) {
   static char model[16384], flags[16384];
   readFile("/proc/cpuinfo", model, sizeof model);
   memcpy(flags, model, sizeof flags);
-  const char *features = processorLine(flags, "\nflags");
+  const char *features = processorLine(flags, "\n" CPU_FEATURES_FIELD);
   FILE *file = fopen(path, "we");
   if (file == NULL) failCall(path);
-  fprintf(file, "{\"model\":%d,", MODEL_VERSION);
+  fprintf(file, "{\"model\":%d,\"architecture\":\"%s\",", MODEL_VERSION, ARCHITECTURE);
   fprintf(file, "\"seed\":\"%s\",\"exitCode\":%d,\"simulatedMs\":%llu,\"calls\":%llu,\"hash\":\"%016llx\",", seed,
           exitCode, (unsigned long long)(now() / MILLISECONDS), (unsigned long long)callCount,
           (unsigned long long)traceHash());
@@ -43,7 +44,7 @@ void writeSummary(const char *path, const char *seed, int exitCode) {
   fprintf(file, "\"fixedProcessNumbers\":%s,", hasFixedProcessNumbers() ? "true" : "false");
   if (firstInterrupted != NULL) fprintf(file, "\"loopOn\":\"%s\",", firstInterrupted->name);
   fprintf(file, "\"processor\":\"%s\",\"processorFeatures\":\"%016llx\",\"checkpoints\":",
-          processorLine(model, "\nmodel name"), (unsigned long long)hashOf(features, strlen(features)));
+          processorLine(model, "\n" CPU_MODEL_FIELD), (unsigned long long)hashOf(features, strlen(features)));
   writeCheckpoints(file);
   fputs(",\"unsupportedCalls\":", file);
   writeUnsupported(file);

@@ -15,14 +15,14 @@
 #include "support/posix.h"
 #include "tracing/tracee.h"
 
-enum { INT3 = 0xcc, PAGE = 4096 };
+enum { PAGE = 4096 }; // the smallest size
 
 /** A program, or one of its own shared libraries. */
 typedef struct Executable {
   struct stat file;
   char name[256];
   FunctionTable table;
-  unsigned char *firstBytes; // of each function; INT3: it gets no breakpoint
+  Opcode *originals; // the start of each function
   bool isInterpreter;
   u64 calls; // of the processes that have loaded it
   struct Executable *next;
@@ -77,7 +77,7 @@ static Executable *knownExecutable(const struct stat *file) {
 static Executable *addExecutable(const struct stat *file, FunctionTable table) {
   Executable *executable = allocate(sizeof *executable);
   *executable = (Executable){.file = *file, .table = table, .next = executables};
-  executable->firstBytes = allocate((size_t)table.count + 1);
+  executable->originals = allocate(((size_t)table.count + 1) * sizeof(Opcode));
   return executables = executable;
 }
 
@@ -126,14 +126,14 @@ static int setInPage(int memory, const LoadedExecutable *loaded, int index) {
   Executable *executable = loaded->executable;
   const Function *functions = executable->table.functions;
   const u64 start = functions[index].address / PAGE * PAGE;
-  unsigned char page[PAGE];
+  Opcode page[PAGE / sizeof(Opcode)];
   if (pread(memory, page, PAGE, (off_t)(start + loaded->relocation)) != PAGE) failCall("read a node's code");
   bool isChanged = false;
   for (; index < executable->table.count && functions[index].address < start + PAGE; index++) {
-    unsigned char *first = &page[functions[index].address - start];
-    executable->firstBytes[index] = *first;
+    Opcode *first = &page[(functions[index].address - start) / sizeof(Opcode)];
+    executable->originals[index] = *first;
     if (functions[index].wasEntered) continue;
-    *first = INT3;
+    *first = BREAKPOINT;
     isChanged = true;
   }
   if (isChanged && pwrite(memory, page, PAGE, (off_t)(start + loaded->relocation)) != PAGE) failCall("set breakpoints");
@@ -180,11 +180,12 @@ static bool hasLoaded(const Process *process, const LoadedExecutable *wanted) {
 }
 
 /** A server that forks for each connection would otherwise hit the same breakpoints in every child. */
-static void removeFromParent(const Process *process, const LoadedExecutable *loaded, u64 address, unsigned char original) {
+static void removeFromParent(const Process *process, const LoadedExecutable *loaded, u64 address, Opcode original) {
   const Process *parent = process->parent;
   const Thread *thread = parent != NULL && parent->isAlive && hasLoaded(parent, loaded) ? threadOf(parent->pid) : NULL;
-  unsigned char current;
-  if (thread != NULL && readMemory(thread, address, &current, 1) && current == INT3) patchMemory(thread, address, &original, 1);
+  Opcode current;
+  if (thread != NULL && readMemory(thread, address, &current, sizeof current) && current == BREAKPOINT)
+    patchMemory(thread, address, &original, sizeof original);
 }
 
 bool passBreakpoint(const Thread *thread, int status) {
@@ -192,16 +193,17 @@ bool passBreakpoint(const Thread *thread, int status) {
   if (loaded == NULL || !WIFSTOPPED(status) || status >> 8 != SIGTRAP) return false;
   Registers registers = readRegisters(thread);
   Function *function = NULL;
-  unsigned char current;
-  registers.rip--;
-  while (loaded != NULL && (function = functionAt(&loaded->executable->table, registers.rip - loaded->relocation)) == NULL)
+  Opcode current;
+  const u64 address = breakpointAddress(&registers);
+  while (loaded != NULL && (function = functionAt(&loaded->executable->table, address - loaded->relocation)) == NULL)
     loaded = loaded->earlier;
-  if (function == NULL || !readMemory(thread, registers.rip, &current, 1) || current != INT3) return false;
-  const unsigned char original = loaded->executable->firstBytes[function - loaded->executable->table.functions];
+  if (function == NULL || !readMemory(thread, address, &current, sizeof current) || current != BREAKPOINT) return false;
+  const Opcode original = loaded->executable->originals[function - loaded->executable->table.functions];
   function->wasEntered = true;
-  if (original == INT3) return false; // the process's own breakpoint, or one from syscalls/instructions.c
-  patchMemory(thread, registers.rip, &original, 1);
-  removeFromParent(thread->process, loaded, registers.rip, original);
+  if (isBreakpoint(original)) return false; // the process's own breakpoint, or one from syscalls/instructions.c
+  patchMemory(thread, address, &original, sizeof original);
+  removeFromParent(thread->process, loaded, address, original);
+  setProgramCounter(&registers, address);
   writeRegisters(thread, &registers);
   return true;
 }

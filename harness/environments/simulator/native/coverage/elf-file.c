@@ -4,6 +4,7 @@
 #include <string.h>
 #include <sys/mman.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 #include "support/posix.h"
 
@@ -55,13 +56,13 @@ bool isCode(const ElfFile *file, u64 address) {
 }
 
 bool findCodeAddress(const ElfFile *file, u64 offset, u64 *address) {
-  enum { PAGE = 4096 };
+  const u64 page = (u64)getpagesize();
   const Bytes segments = partOf(file->bytes, file->header->e_phoff, file->header->e_phnum * sizeof(Elf64_Phdr));
   for (u64 at = 0; at < segments.size; at += sizeof(Elf64_Phdr)) {
     Elf64_Phdr segment;
     memcpy(&segment, segments.start + at, sizeof segment);
-    if (segment.p_type != PT_LOAD || (segment.p_flags & PF_X) == 0 || segment.p_offset / PAGE * PAGE != offset) continue;
-    *address = segment.p_vaddr / PAGE * PAGE;
+    if (segment.p_type != PT_LOAD || (segment.p_flags & PF_X) == 0 || segment.p_offset / page * page != offset) continue;
+    *address = segment.p_vaddr / page * page;
     return true;
   }
   return false;

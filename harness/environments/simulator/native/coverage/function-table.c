@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "arch/arch.h"
 #include "coverage/elf-file.h"
 #include "support/fail.h"
 
@@ -21,7 +22,8 @@ static bool startsWith(const char *text, const char *prefix) {
 }
 
 static void addFunction(FunctionTable *table, const ElfFile *file, Function function) {
-  if (!isCode(file, function.address) || strpbrk(function.name, "\t\n") != NULL) return;
+  if (!isCode(file, function.address) || function.address % sizeof(Opcode) != 0) return;
+  if (strpbrk(function.name, "\t\n") != NULL) return;
   table->functions = grow(table->functions, table->count, sizeof function);
   table->functions[table->count++] = function;
 }

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "arch/arch.h"
 #include "support/posix.h"
 
 static const char *const systemDirectories[] = {"/lib/", "/lib64/", "/usr/lib/", "/usr/lib64/"};
@@ -16,7 +17,7 @@ static const char *const runtimes[] = {
 static bool isInSystemDirectory(const char *path, const char *name) {
   for (size_t i = 0; i < sizeof systemDirectories / sizeof *systemDirectories; i++)
     if (startsWith(path, systemDirectories[i]) && path + strlen(systemDirectories[i]) == name) return true;
-  return (startsWith(path, "/lib/") || startsWith(path, "/usr/lib/")) && strstr(path, "/x86_64-linux-") != NULL;
+  return (startsWith(path, "/lib/") || startsWith(path, "/usr/lib/")) && strstr(path, "/" ARCHITECTURE "-linux-") != NULL;
 }
 
 bool isOwnLibrary(const char *path, bool isInInterpreter) {

@@ -86,17 +86,11 @@ static DiskCallKind classify(const Thread *thread, char *path) {
     case SYS_ftruncate: return onDescriptor(thread, args.first, TRUNCATE, path);
     case SYS_fallocate: return onDescriptor(thread, args.first, ALLOCATE, path);
     case SYS_truncate: return onPath(thread, AT_FDCWD, args.first, TRUNCATE, path);
-    case SYS_open:
     case SYS_openat:
-    case SYS_openat2:
-    case SYS_creat: return onOpen(thread, path);
-    case SYS_mkdir: return onPath(thread, AT_FDCWD, args.first, MAKE_DIRECTORY, path);
+    case SYS_openat2: return onOpen(thread, path);
     case SYS_mkdirat: return onPath(thread, (int)args.first, args.second, MAKE_DIRECTORY, path);
-    case SYS_rename: return onPath(thread, AT_FDCWD, args.first, RENAME, path);
     case SYS_renameat:
     case SYS_renameat2: return onPath(thread, (int)args.first, args.second, RENAME, path);
-    case SYS_unlink:
-    case SYS_rmdir: return onPath(thread, AT_FDCWD, args.first, REMOVE, path);
     case SYS_unlinkat: return onPath(thread, (int)args.first, args.second, REMOVE, path);
     default: return NO_DISK_CALL;
   }

@@ -21,10 +21,10 @@ static struct {
   bool isNew;
 } pending;
 
-/** Resolves the path at this argument index, which follows its directory in the `…at` form of a call. */
-static bool resolveArgument(const Thread *thread, int index, bool hasDirectory, Path *path) {
+/** Resolves the path at this argument index, which follows its directory. */
+static bool resolveArgument(const Thread *thread, int index, Path *path) {
   const Arguments arguments = argumentsOf(thread);
-  return resolvePath(thread, hasDirectory ? (int)arguments.at[index - 1] : AT_FDCWD, arguments.at[index], path);
+  return resolvePath(thread, (int)arguments.at[index - 1], arguments.at[index], path);
 }
 
 /** Returns the directory's ID. */
@@ -48,10 +48,9 @@ static void recordCreation(const Thread *thread, const Path *path, bool isNewIno
 
 static void finishMakeName(Thread *thread, long result) {
   const long call = callNumber(thread);
-  const int index = call == SYS_mkdir ? 0 : call == SYS_symlinkat ? 2 : call == SYS_linkat ? 3 : 1;
-  const bool hasDirectory = call == SYS_mkdirat || call == SYS_symlinkat || call == SYS_linkat;
-  if (result == 0 && resolveArgument(thread, index, hasDirectory, &pending.path))
-    recordCreation(thread, &pending.path, call != SYS_link && call != SYS_linkat);
+  const int index = call == SYS_symlinkat ? 2 : call == SYS_linkat ? 3 : 1;
+  if (result == 0 && resolveArgument(thread, index, &pending.path))
+    recordCreation(thread, &pending.path, call != SYS_linkat);
 }
 
 void callMakeName(Thread *thread) {
@@ -76,8 +75,7 @@ static void finishRemoveName(Thread *thread, long result) {
 }
 
 static void beginRemoveName(Thread *thread) {
-  const bool hasDirectory = callNumber(thread) == SYS_unlinkat;
-  if (!resolveArgument(thread, hasDirectory ? 1 : 0, hasDirectory, &pending.path)) return;
+  if (!resolveArgument(thread, 1, &pending.path)) return;
   if (pending.path.isOnDisk) pending.removed = saveEntry(pending.path.canonical);
   finishCall(thread, finishRemoveName);
 }
@@ -115,10 +113,7 @@ static void finishRename(Thread *thread, long result) {
 }
 
 static void beginRename(Thread *thread) {
-  const bool hasDirectories = callNumber(thread) != SYS_rename;
-  if (!resolveArgument(thread, hasDirectories ? 1 : 0, hasDirectories, &pending.path) ||
-      !resolveArgument(thread, hasDirectories ? 3 : 1, hasDirectories, &pending.target))
-    return;
+  if (!resolveArgument(thread, 1, &pending.path) || !resolveArgument(thread, 3, &pending.target)) return;
   if (pending.target.isOnDisk && !isExchange(thread)) pending.removed = saveEntry(pending.target.canonical);
   finishCall(thread, finishRename);
 }
@@ -128,11 +123,6 @@ void callRename(Thread *thread) {
 }
 
 OpenArguments openArguments(const Thread *thread) {
-  if (callNumber(thread) == SYS_open || callNumber(thread) == SYS_creat) {
-    ARGUMENTS(thread, path, flags);
-    return (OpenArguments){AT_FDCWD, args.path,
-                           callNumber(thread) == SYS_open ? args.flags : O_CREAT | O_WRONLY | O_TRUNC};
-  }
   ARGUMENTS(thread, directory, path, flags);
   // `openat2` takes a structure that starts with the flags.
   if (callNumber(thread) == SYS_openat2 && !readMemory(thread, args.flags, &args.flags, sizeof args.flags))
@@ -179,23 +169,20 @@ void trackOpen(Thread *thread) {
 /** The file of a call that sets times. */
 static bool findTimedFile(const Thread *thread, struct stat *status) {
   ARGUMENTS(thread, directory, path, times, flags);
-  const bool hasDirectory = callNumber(thread) == SYS_utimensat || callNumber(thread) == SYS_futimesat;
-  if (hasDirectory && args.path == 0) {
+  if (args.path == 0) {
     CLOSED_AT_END descriptor = borrowDescriptor(thread, (int)args.directory);
     return fstat(descriptor, status) == 0;
   }
   const int flags = callNumber(thread) == SYS_utimensat ? (int)args.flags & AT_SYMLINK_NOFOLLOW : 0;
-  return resolveArgument(thread, hasDirectory ? 1 : 0, hasDirectory, &pending.path) &&
-         fstatat(AT_FDCWD, pending.path.viaProc, status, flags) == 0;
+  return resolveArgument(thread, 1, &pending.path) && fstatat(AT_FDCWD, pending.path.viaProc, status, flags) == 0;
 }
 
 static void finishSetTimes(Thread *thread, long result) {
-  const long call = callNumber(thread);
-  const u64 timesAddress = argumentsOf(thread).at[call == SYS_utime || call == SYS_utimes ? 1 : 2];
-  struct timespec times[2] = {{0, 0}, {0, timesAddress == 0 ? UTIME_NOW : 0}}; // access, modification
+  ARGUMENTS(thread, directory, path, times);
+  struct timespec times[2] = {{0, 0}, {0, args.times == 0 ? UTIME_NOW : 0}}; // access, modification
   struct stat status;
   if (result != 0 || !findTimedFile(thread, &status)) return;
-  if (call == SYS_utimensat && timesAddress != 0) readMemory(thread, timesAddress, times, sizeof times);
+  if (callNumber(thread) == SYS_utimensat && args.times != 0) readMemory(thread, args.times, times, sizeof times);
   Inode *inode = inodeFor(&status);
   markChanged(thread->process->machine, inode);
   if (times[1].tv_nsec == UTIME_OMIT) return;

@@ -9,13 +9,15 @@
 #include <string.h>
 #include <sys/procfs.h>
 #include <sys/ptrace.h>
+#include <sys/uio.h>
 #include <unistd.h>
 
 #include "support/fail.h"
 #include "support/posix.h"
 #include "tracing/tracee.h"
 
-enum { PAGE = 4096, PAGES_AT_ONCE = 512, MAX_STACK = 1 << 20, MAX_MAPPED_FILE = 256 << 20, MAX_SEGMENTS = PN_XNUM - 2 };
+#define PAGE ((u64)getpagesize())
+enum { PAGES_AT_ONCE = 512, MAX_STACK = 1 << 20, MAX_MAPPED_FILE = 256 << 20, MAX_SEGMENTS = PN_XNUM - 2 };
 #define IS_PRESENT_OR_SWAPPED (3ull << 62) // in /proc/PID/pagemap
 
 Mappings readMappings(const Thread *thread) {
@@ -60,9 +62,9 @@ static u64 writeNote(int file, u64 offset, uint32_t type, const void *content, s
 static u64 writeThread(int file, u64 offset, const Thread *thread) {
   const Registers registers = readRegisters(thread);
   struct elf_prstatus status = {.pr_pid = thread->tid, .pr_cursig = (short)thread->signal, .pr_fpvalid = true};
-  struct user_fpregs_struct floats = {0};
+  elf_fpregset_t floats = {0};
   memcpy(&status.pr_reg, &registers, sizeof registers);
-  ptrace(PTRACE_GETFPREGS, thread->tid, 0, &floats);
+  ptrace(PTRACE_GETREGSET, thread->tid, (long)NT_FPREGSET, &(struct iovec){&floats, sizeof floats});
   offset = writeNote(file, offset, NT_PRSTATUS, &status, sizeof status);
   return writeNote(file, offset, NT_FPREGSET, &floats, sizeof floats);
 }
@@ -89,13 +91,13 @@ static u64 writeNotes(int file, u64 offset, const Thread *thread, bool isComplet
 }
 
 /** The part of a mapping that goes into the file. Debuggers read code from the executables. */
-static Mapping savedPart(Mapping mapping, u64 stackPointer, bool isComplete) {
+static Mapping savedPart(Mapping mapping, u64 stackTop, bool isComplete) {
   const bool isFile = mapping.path[0] == '/';
   if (isComplete) {
     const bool isLeftOut = isFile && (mapping.isCode || mapping.end - mapping.start > MAX_MAPPED_FILE);
     if (isLeftOut || !mapping.isReadable) mapping.end = mapping.start;
-  } else if (stackPointer >= mapping.start && stackPointer < mapping.end) {
-    const u64 below = stackPointer / PAGE * PAGE - PAGE; // includes the red zone
+  } else if (stackTop >= mapping.start && stackTop < mapping.end) {
+    const u64 below = stackTop / PAGE * PAGE - PAGE; // includes the red zone
     if (below > mapping.start) mapping.start = below;
     if (mapping.end - mapping.start > MAX_STACK) mapping.end = mapping.start + MAX_STACK;
   } else {
@@ -109,7 +111,7 @@ static void writeMemoryOf(int file, u64 offset, const Thread *thread, const Mapp
   const bool isAnonymous = mapping->path[0] != '/' && !mapping->isCode;
   CLOSED_AT_END pagemap = openProcFile(thread, "pagemap");
   u64 states[PAGES_AT_ONCE];
-  char page[PAGE];
+  static char page[MAX_PAGE_SIZE];
   for (u64 at = mapping->start, index = 0; at < mapping->end; at += PAGE, index = (index + 1) % PAGES_AT_ONCE) {
     if (index == 0) {
       memset(states, 0xff, sizeof states);
@@ -124,7 +126,7 @@ static void writeHeader(int file, int segmentCount) {
   const Elf64_Ehdr header = {
       .e_ident = {ELFMAG0, ELFMAG1, ELFMAG2, ELFMAG3, ELFCLASS64, ELFDATA2LSB, EV_CURRENT},
       .e_type = ET_CORE,
-      .e_machine = EM_X86_64,
+      .e_machine = ELF_MACHINE,
       .e_version = EV_CURRENT,
       .e_phoff = sizeof header,
       .e_ehsize = sizeof header,
@@ -135,7 +137,7 @@ static void writeHeader(int file, int segmentCount) {
 }
 
 void writeCore(int file, const Thread *thread, const Mappings *mappings, bool isComplete) {
-  const u64 stackPointer = readRegisters(thread).rsp;
+  const Registers registers = readRegisters(thread);
   const u64 notesAt = sizeof(Elf64_Ehdr) + (u64)(mappings->count + 1) * sizeof(Elf64_Phdr);
   const u64 notesEnd = writeNotes(file, notesAt, thread, isComplete);
   Elf64_Phdr segment = {.p_type = PT_NOTE, .p_offset = notesAt, .p_filesz = notesEnd - notesAt};
@@ -143,7 +145,7 @@ void writeCore(int file, const Thread *thread, const Mappings *mappings, bool is
   int count = 1;
   u64 offset = (notesEnd + PAGE - 1) / PAGE * PAGE;
   for (int i = 0; i < mappings->count && count < MAX_SEGMENTS; i++) {
-    const Mapping part = savedPart(mappings->all[i], stackPointer, isComplete);
+    const Mapping part = savedPart(mappings->all[i], stackPointer(&registers), isComplete);
     const u64 size = part.end - part.start;
     if (size == 0) continue;
     const uint32_t flags = PF_R | (part.isWritable ? PF_W : 0) | (part.isCode ? PF_X : 0);

@@ -11,7 +11,7 @@
 #include "support/posix.h"
 #include "tracing/tracee.h"
 
-enum { INT3 = 0xcc, MAX_ENTRIES = 20000 };
+enum { MAX_ENTRIES = 20000 };
 
 typedef struct {
   char node[48];
@@ -21,7 +21,7 @@ typedef struct {
   Process *process;
   int memory;
   u64 *addresses;
-  unsigned char *firstBytes;
+  Opcode *originals;
   size_t count;
   size_t *entered; // in this turn
   int enteredCount, total;
@@ -38,7 +38,7 @@ void requestWatch(const char *node, int process, u64 from, u64 to, const char *n
   if (watch.count == 0) return;
   snprintf(watch.node, sizeof watch.node, "%s", node);
   watch.addresses = allocate((size_t)status.st_size);
-  watch.firstBytes = allocate(watch.count);
+  watch.originals = allocate(watch.count * sizeof *watch.originals);
   watch.entered = allocate(watch.count * sizeof *watch.entered);
   if (read(file, watch.addresses, (size_t)status.st_size) != status.st_size) failCall(name);
   watches = grow(watches, watchCount, sizeof watch);
@@ -47,13 +47,13 @@ void requestWatch(const char *node, int process, u64 from, u64 to, const char *n
 
 /** Returns false if the process has exited, or runs another program by now. */
 static bool patchAll(Watch *watch, bool isSetting) {
-  const u64 start = watch->addresses[0], size = watch->addresses[watch->count - 1] + 1 - start;
-  unsigned char *code = allocate(size);
+  const u64 start = watch->addresses[0], size = watch->addresses[watch->count - 1] + sizeof(Opcode) - start;
+  Opcode *code = allocate(size);
   bool isDone = pread(watch->memory, code, size, (off_t)start) == (ssize_t)size;
   for (size_t i = 0; i < watch->count && isDone; i++) {
-    unsigned char *first = &code[watch->addresses[i] - start];
-    if (isSetting) watch->firstBytes[i] = *first;
-    *first = isSetting ? INT3 : watch->firstBytes[i];
+    Opcode *first = &code[(watch->addresses[i] - start) / sizeof(Opcode)];
+    if (isSetting) watch->originals[i] = *first;
+    *first = isSetting ? BREAKPOINT : watch->originals[i];
   }
   isDone = isDone && pwrite(watch->memory, code, size, (off_t)start) == (ssize_t)size;
   free(code);
@@ -77,10 +77,12 @@ static void beginWatch(Watch *watch) {
 }
 
 static void continueWatch(Watch *watch) {
-  static const unsigned char breakpoint = INT3;
+  static const Opcode breakpoint = BREAKPOINT;
   bool isAlive = true;
-  for (; watch->enteredCount > 0; watch->enteredCount--)
-    isAlive = pwrite(watch->memory, &breakpoint, 1, (off_t)watch->addresses[watch->entered[watch->enteredCount - 1]]) == 1;
+  for (; watch->enteredCount > 0; watch->enteredCount--) {
+    const u64 address = watch->addresses[watch->entered[watch->enteredCount - 1]];
+    isAlive = pwrite(watch->memory, &breakpoint, sizeof breakpoint, (off_t)address) == sizeof breakpoint;
+  }
   if (isAlive && now() <= watch->to && watch->total < MAX_ENTRIES) return;
   patchAll(watch, false);
   close(watch->memory);
@@ -108,20 +110,21 @@ static bool mayHaveBreakpoints(const Watch *watch, const Process *process) {
 
 bool passFunctionEntry(Thread *thread) {
   Registers registers = readRegisters(thread);
-  const u64 address = --registers.rip;
+  const u64 address = breakpointAddress(&registers);
+  setProgramCounter(&registers, address);
   for (Watch *watch = watches; watch < watches + watchCount; watch++) {
     const u64 *found = bsearch(&address, watch->addresses, watch->count, sizeof address, byAddress);
     if (found == NULL || !mayHaveBreakpoints(watch, thread->process)) continue;
     const size_t index = (size_t)(found - watch->addresses);
-    if (watch->firstBytes[index] == INT3) continue; // the process's own breakpoint, or one from syscalls/instructions.c
-    patchMemory(thread, address, &watch->firstBytes[index], 1);
+    if (isBreakpoint(watch->originals[index])) continue; // the process's own breakpoint, or one from syscalls/instructions.c
+    patchMemory(thread, address, &watch->originals[index], sizeof(Opcode));
     writeRegisters(thread, &registers);
     if (thread->process != watch->process) return true;
     watch->entered[watch->enteredCount++] = index;
     watch->total++;
     beginEntryEvent(thread);
     addNumber("address", (long long)address);
-    addNumber("stackPointer", (long long)registers.rsp);
+    addNumber("stackPointer", (long long)stackPointer(&registers));
     endEvent();
     return true;
   }

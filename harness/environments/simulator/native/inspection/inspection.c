@@ -77,8 +77,9 @@ bool passInspection(Thread *thread, int status) {
   if (status >> 8 != SYSCALL_STOP || !thread->isResultInspected) return false;
   thread->isResultInspected = false;
   const Registers registers = readRegisters(thread);
-  const bool willRepeat = registers.rip != thread->call.rip || (long)registers.rax == -ENOSYS;
-  if (!willRepeat) journalResult(thread, (long)registers.rax);
+  const long result = callResult(&registers);
+  const bool willRepeat = programCounter(&registers) != programCounter(&thread->call) || result == -ENOSYS;
+  if (!willRepeat) journalResult(thread, result);
   return !thread->stopsAtExit;
 }
 

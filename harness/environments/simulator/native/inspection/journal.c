@@ -65,10 +65,9 @@ void beginProcessEvent(const char *kind, const Process *process) {
 static void addGoStack(const Thread *thread, const Registers *registers, bool isAtEntry) {
   struct {
     u64 callersFrame, returnAddress;
-  } frame = {registers->rbp, 0};
-  fprintf(journal, ",\"stack\":[%llu", registers->rip);
-  if (isAtEntry && readMemory(thread, registers->rsp, &frame.returnAddress, sizeof frame.returnAddress))
-    fprintf(journal, ",%llu", (unsigned long long)frame.returnAddress);
+  } frame = {framePointer(registers), 0};
+  fprintf(journal, ",\"stack\":[%llu", (unsigned long long)programCounter(registers));
+  if (isAtEntry) fprintf(journal, ",%llu", (unsigned long long)callerAddress(thread->tid, registers));
   for (int i = 0; i < MAX_FRAMES && readMemory(thread, frame.callersFrame, &frame, sizeof frame); i++)
     fprintf(journal, ",%llu", (unsigned long long)frame.returnAddress);
   fputc(']', journal);
@@ -80,8 +79,8 @@ static void beginEventOf(const char *kind, Thread *thread, bool isAtEntry) {
   beginProcessEvent(kind, thread->process);
   if (isGo) {
     const Registers registers = readRegisters(thread);
-    // The running goroutine is in the thread's last word of TLS.
-    readMemory(thread, registers.fs_base - sizeof task, &task, sizeof task);
+    const u64 goroutine = currentGoroutine(thread->tid, &registers);
+    if (goroutine != 0) task = goroutine;
     addGoStack(thread, &registers, isAtEntry);
   }
   addNumber("task", (long long)task);

@@ -17,6 +17,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "arch/patches.h"
 #include "blocking/exits.h"
 #include "blocking/known-streams.h"
 #include "cluster/trace.h"
@@ -89,7 +90,7 @@ Process *startFirstProcess(char *const arguments[], const char *directory) {
 
 /** A new process's stack holds argc, argv, 0, the environment, 0, and the auxiliary vector. */
 static u64 environmentOf(const Thread *thread) {
-  const u64 stack = thread->call.rsp;
+  const u64 stack = stackPointer(&thread->call);
   u64 count = 0;
   readMemory(thread, stack, &count, sizeof count);
   return stack + 8 * (count + 2);
@@ -113,11 +114,16 @@ static Machine *wantedMachine(const Thread *thread) {
                                                                               : thread->process->machine;
 }
 
+static long injectOpen(const Injection *injection, const char *path, u64 flags) {
+  const u64 address = scratchMemory(injection->thread, path, strlen(path) + 1);
+  return injectCall(injection, SYS_openat, (u64)AT_FDCWD, address, flags | O_CLOEXEC, 0, 0, 0);
+}
+
 static void enterNamespace(const Injection *injection, int namespace) {
   const Thread *thread = injection->thread;
   char path[64];
   snprintf(path, sizeof path, "/proc/%d/fd/%d", getpid(), namespace);
-  const long file = injectCall(injection, SYS_open, scratchMemory(thread, path, sizeof path), O_RDONLY | O_CLOEXEC, 0, 0, 0, 0);
+  const long file = injectOpen(injection, path, O_RDONLY);
   const long result = file < 0 ? file : injectCall(injection, SYS_setns, (u64)file, 0, 0, 0, 0, 0);
   if (result < 0)
     fail("%s cannot move to %s: %s", programName(thread), thread->process->machine->name, strerror((int)-result));
@@ -152,14 +158,13 @@ static void mapClocks(const Injection *injection) {
   } pages[] = {
       {TIME_PAGE, PROT_READ | PROT_WRITE, 0},
       {CLOCKS_PAGE, PROT_READ, clockOffset(thread->process->machine->number)},
-      {CODE_PAGE, PROT_READ | PROT_EXEC, 4096},
+      {CODE_PAGE, PROT_READ | PROT_EXEC, MAX_PAGE_SIZE},
   };
-  const u64 path = scratchMemory(thread, clockFile(), strlen(clockFile()) + 1);
-  const long file = injectCall(injection, SYS_open, path, O_RDWR | O_CLOEXEC, 0, 0, 0, 0);
+  const long file = injectOpen(injection, clockFile(), O_RDWR);
   if (file < 0) fail("%s cannot open %s: %s", programName(thread), clockFile(), strerror((int)-file));
   for (int i = 0; i < 3; i++) {
-    const long place = injectCall(injection, SYS_mmap, pages[i].address, 4096, pages[i].rights, MAP_SHARED | MAP_FIXED,
-                                  (u64)file, pages[i].offset);
+    const long place = injectCall(injection, SYS_mmap, pages[i].address, MAX_PAGE_SIZE, pages[i].rights,
+                                  MAP_SHARED | MAP_FIXED, (u64)file, pages[i].offset);
     if (place != (long)pages[i].address) fail("%s cannot map the clock page: %s", programName(thread), strerror((int)-place));
   }
   injectCall(injection, SYS_close, (u64)file, 0, 0, 0, 0, 0);
@@ -180,16 +185,17 @@ static void replaceVdso(const Thread *thread, u64 vdso) {
       if (entry->d_tag == DT_STRTAB) names = image + entry->d_un.d_ptr;
     }
   }
+  Patches jumps = {0};
   // The names follow the symbols.
   for (const Elf64_Sym *symbol = symbols; symbols != NULL && (const char *)(symbol + 1) <= names; symbol++) {
     const u64 replacement = replacementOf(names + symbol->st_name);
-    unsigned char jump[12] = {0x48, 0xb8, [10] = 0xff, 0xe0}; // mov rax, address; jmp rax
-    memcpy(jump + 2, &replacement, 8);
-    if (replacement != 0) patchMemory(thread, vdso + symbol->st_value, jump, sizeof jump);
+    if (replacement != 0) addVdsoJump(&jumps, header, symbol->st_value, replacement);
   }
+  for (int i = 0; i < jumps.count; i++) patchMemory(thread, vdso + jumps.all[i].offset, jumps.all[i].bytes, jumps.all[i].size);
+  free(jumps.all);
 }
 
-/** The auxiliary vector gives a process random bytes and the vDSO's address. */
+/** The auxiliary vector gives a process random bytes, the CPU's features and the vDSO's address. */
 static void changeAuxiliaryVector(Thread *thread) {
   u64 at = environmentOf(thread), entry[2], bytes[2];
   do {
@@ -198,6 +204,8 @@ static void changeAuxiliaryVector(Thread *thread) {
   } while (entry[0] != 0);
   for (; readMemory(thread, at, entry, sizeof entry) && entry[0] != AT_NULL; at += sizeof entry) {
     if (entry[0] == AT_SYSINFO_EHDR) replaceVdso(thread, entry[1]);
+    const u64 shown = withoutRandomFeatures(entry[0], entry[1]);
+    if (shown != entry[1]) writeMemory(thread, at + sizeof *entry, &shown, sizeof shown);
     if (entry[0] != AT_RANDOM) continue;
     bytes[0] = drawFrom(entropyOf(thread));
     bytes[1] = drawFrom(entropyOf(thread));
@@ -229,6 +237,7 @@ void startProgram(Thread *thread) {
   traceProgram(thread);
   mapClocks(&injection);
   endInjection(&injection);
+  resetRandomCpuState(thread->tid);
   changeAuxiliaryVector(thread);
   patchProgram(thread);
   setBreakpoints(thread);

@@ -193,9 +193,9 @@ static void addChild(Thread *parent, int event) {
   ptrace(PTRACE_GETEVENTMSG, parent->tid, 0, &tid);
   awaitFirstStop((pid_t)tid);
   noticePid((pid_t)tid);
-  ARGUMENTS(parent, flags, stack, parentTid, childTid);
+  ARGUMENTS(parent, flags);
   u64 clone3[3] = {0}; // flags, pidfd, address of the thread's ID
-  u64 flags = event == PTRACE_EVENT_CLONE ? args.flags : 0, clearTid = args.childTid;
+  u64 flags = event == PTRACE_EVENT_CLONE ? args.flags : 0, clearTid = args.all.at[CLONE_CHILD_TID_INDEX];
   if (callNumber(parent) == SYS_clone3 && readMemory(parent, args.flags, clone3, sizeof clone3)) {
     flags = clone3[0];
     clearTid = clone3[2];

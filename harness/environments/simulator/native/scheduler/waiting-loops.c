@@ -10,19 +10,22 @@
 
 enum { MAX_ROUND = 5000 }; // instructions
 
-/** Single-steps the thread. Returns false if something else stopped it. */
-static bool stepOver(const Thread *thread, Registers *registers, int *status) {
+/** Returns false if something else stopped the thread. */
+static bool singleStep(const Thread *thread, int *status) {
   siginfo_t cause;
   int stop;
   if (ptrace(PTRACE_SINGLESTEP, thread->tid, 0, 0) != 0) return false;
   awaitStop(thread->tid, &stop);
-  // TRAP_BRKPT: over a system call that the kernel answers. A breakpoint has another code.
   const bool isStep = WIFSTOPPED(stop) && stop >> 8 == SIGTRAP &&
-                      ptrace(PTRACE_GETSIGINFO, thread->tid, 0, &cause) == 0 &&
-                      (cause.si_code == TRAP_TRACE || cause.si_code == TRAP_BRKPT);
+                      ptrace(PTRACE_GETSIGINFO, thread->tid, 0, &cause) == 0 && isEndOfStep(&cause);
   if (!isStep) *status = stop;
-  *registers = readRegisters(thread);
   return isStep;
+}
+
+static bool stepOver(const Thread *thread, Registers *registers, int *status) {
+  if (!emulateUnsteppable(thread->tid) && !singleStep(thread, status)) return false;
+  *registers = readRegisters(thread);
+  return true;
 }
 
 static bool isSame(const Registers *a, const Registers *b) {
@@ -30,7 +33,7 @@ static bool isSame(const Registers *a, const Registers *b) {
 }
 
 static bool isBefore(const Registers *a, const Registers *b) {
-  return a->rip != b->rip ? a->rip < b->rip : memcmp(a, b, sizeof *a) < 0;
+  return programCounter(a) != programCounter(b) ? programCounter(a) < programCounter(b) : memcmp(a, b, sizeof *a) < 0;
 }
 
 // Every iteration of a spin loop is identical, including the registers. Its lowest instruction address is therefore the

@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <string.h>
+#include <sys/uio.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -11,6 +12,16 @@ pid_t awaitStop(pid_t pid, int *status) {
   do found = waitpid(pid, status, __WALL);
   while (found < 0 && errno == EINTR);
   return found;
+}
+
+bool readProcess(pid_t pid, uint64_t from, void *to, size_t size) {
+  const struct iovec local = {to, size}, remote = {(void *)from, size};
+  return process_vm_readv(pid, &local, 1, &remote, 1, 0) == (ssize_t)size;
+}
+
+bool writeProcess(pid_t pid, uint64_t to, const void *from, size_t size) {
+  const struct iovec local = {(void *)(uintptr_t)from, size}, remote = {(void *)to, size};
+  return process_vm_writev(pid, &local, 1, &remote, 1, 0) == (ssize_t)size;
 }
 
 void closeDescriptor(const int *descriptor) {

@@ -4,10 +4,15 @@
 
 #include <stdbool.h>
 #include <stddef.h>
+#include <stdint.h>
 #include <sys/types.h>
 
 /** Like waitpid, but retries when the simulator's own timer interrupts it. */
 pid_t awaitStop(pid_t pid, int *status);
+
+// These access another process's memory, and return false unless they can access all of it.
+bool readProcess(pid_t pid, uint64_t from, void *to, size_t size);
+bool writeProcess(pid_t pid, uint64_t to, const void *from, size_t size);
 
 /** Reads a symbolic link in /proc. Returns false if it does not exist. */
 bool readLink(const char *link, char *to, size_t size);

@@ -45,7 +45,7 @@ static void openText(Thread *thread, const char *text, int size) {
   if (file < 0 || fchmod(file, 0644) != 0 || write(file, text, (size_t)size) != size) failCall(answerFile);
   close(file);
   const u64 path = scratchMemory(thread, answerFile, strlen(answerFile) + 1);
-  changeCall(thread, SYS_open, (Arguments){{path, openArguments(thread).flags & O_CLOEXEC}}, NULL);
+  changeCall(thread, SYS_openat, (Arguments){{(u64)AT_FDCWD, path, openArguments(thread).flags & O_CLOEXEC}}, NULL);
   pinned = thread; // before another program replaces the file
 }
 

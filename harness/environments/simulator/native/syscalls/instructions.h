@@ -1,11 +1,11 @@
-// Emulates nondeterministic instructions: the timestamp counter (`rdtsc`), which is used as a clock and as a seed, and
-// the hardware random number generator (`rdrand`, `rdseed`), which backs C++'s `std::random_device`.
+// Emulates nondeterministic instructions: the CPU's counter (`rdtsc`, `cntvct_el0`), which is used as a clock and as a seed,
+// and its random number generator (`rdrand`, `rdseed`, `rndr`), which backs C++'s `std::random_device`.
 #ifndef SYSCALLS_INSTRUCTIONS_H
 #define SYSCALLS_INSTRUCTIONS_H
 
 #include "cluster/thread.h"
 
-/** Checks whether the kernel can trap `rdtsc` on this host. On some virtual machines it cannot. */
+/** Checks whether the kernel can trap the counter. It cannot on some virtual machines, or on arm64 before Linux 6.12. */
 void tryCounter(void);
 /** Called in the first process just before exec. */
 void trapCounter(void);

@@ -67,7 +67,7 @@ void callGetaffinity(Thread *thread) {
 
 void callUname(Thread *thread) {
   ARGUMENTS(thread, names);
-  struct utsname names = {.sysname = "Linux", .release = "6.1.0", .version = "#1 SMP", .machine = "x86_64"};
+  struct utsname names = {.sysname = "Linux", .release = "6.1.0", .version = "#1 SMP", .machine = ARCHITECTURE};
   snprintf(names.nodename, sizeof names.nodename, "%s", thread->process->machine->hostname);
   answerWith(thread, args.names, &names, sizeof names);
 }

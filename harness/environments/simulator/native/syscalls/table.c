@@ -125,83 +125,83 @@ static void refuseCall(Thread *thread) {
 
 static const Call calls[] = {
     // time
-    HANDLED(clock_gettime, callClockGettime), HANDLED(gettimeofday, callGettimeofday), HANDLED(time, callTime),
-    HANDLED(times, callTimes), HANDLED(getrusage, callGetrusage), HANDLED(nanosleep, callNanosleep),
-    HANDLED(clock_nanosleep, callClockNanosleep), HANDLED(setitimer, callSetitimer), HANDLED(getitimer, callGetitimer),
-    HANDLED(alarm, callAlarm), HANDLED(timerfd_create, callTimerfdCreate), HANDLED(timerfd_settime, callTimerSettime),
-    HANDLED(timerfd_gettime, callTimerGettime), HANDLED(timer_create, callTimerCreate),
-    HANDLED(timer_settime, callTimerSettime), HANDLED(timer_gettime, callTimerGettime),
-    HANDLED(timer_getoverrun, callTimerGetoverrun), HANDLED(timer_delete, callTimerDelete),
+    HANDLED(clock_gettime, callClockGettime), HANDLED(gettimeofday, callGettimeofday), HANDLED(times, callTimes),
+    HANDLED(getrusage, callGetrusage), HANDLED(nanosleep, callNanosleep), HANDLED(clock_nanosleep, callClockNanosleep),
+    HANDLED(setitimer, callSetitimer), HANDLED(getitimer, callGetitimer), HANDLED(timerfd_create, callTimerfdCreate),
+    HANDLED(timerfd_settime, callTimerSettime), HANDLED(timerfd_gettime, callTimerGettime),
+    HANDLED(timer_create, callTimerCreate), HANDLED(timer_settime, callTimerSettime),
+    HANDLED(timer_gettime, callTimerGettime), HANDLED(timer_getoverrun, callTimerGetoverrun),
+    HANDLED(timer_delete, callTimerDelete),
     // threads and children
     HANDLED(futex, callFutex), HANDLED(sched_yield, callYield), HANDLED(wait4, callWait4), HANDLED(waitid, callWaitid),
     HANDLED(exit, callExit), HANDLED(exit_group, letKernel), HANDLED(execve, letKernel), HANDLED(execveat, letKernel),
     HANDLED(set_tid_address, callSetTidAddress), HANDLED(clone, callClone), HANDLED(clone3, callClone),
-    HANDLED(fork, callClone), HANDLED(vfork, callClone),
     ONLY(prctl, callPrctl, 0, IS, PR_SET_PDEATHSIG),
     // signals
-    HANDLED(rt_sigaction, callSigaction), HANDLED(rt_sigsuspend, callSigsuspend), HANDLED(pause, callPause),
-    HANDLED(rt_sigtimedwait, callSigtimedwait), HANDLED(signalfd, callSignalfd), HANDLED(signalfd4, callSignalfd),
-    HANDLED(kill, callKill), HANDLED(rt_sigqueueinfo, callKill), HANDLED(tgkill, callThreadKill),
-    HANDLED(tkill, callThreadKill),
+    HANDLED(rt_sigaction, callSigaction), HANDLED(rt_sigsuspend, callSigsuspend),
+    HANDLED(rt_sigtimedwait, callSigtimedwait), HANDLED(signalfd4, callSignalfd), HANDLED(kill, callKill),
+    HANDLED(rt_sigqueueinfo, callKill), HANDLED(tgkill, callThreadKill), HANDLED(tkill, callThreadKill),
     HANDLED(rt_tgsigqueueinfo, callThreadKill), HANDLED(pidfd_send_signal, callKill),
     // descriptors
     HANDLED(read, callRead), HANDLED(readv, callRead), HANDLED(write, callWrite), HANDLED(writev, callWrite),
-    ONLY(close, callClose, 0, IS_BELOW, KNOWN_STREAMS), HANDLED(close_range, callClose), HANDLED(dup2, callClose),
-    HANDLED(dup3, callClose), ONLY(fcntl, callFcntl, 1, IS, F_SETFL), ONLY(ioctl, callIoctl, 1, IS, FIONBIO),
-    // without a time limit, the kernel does not wait
-    ONLY(poll, callPoll, 2, IS_NOT, 0), HANDLED(ppoll, callPoll), HANDLED(select, callSelect), HANDLED(pselect6, callSelect),
-    ONLY(epoll_wait, callEpollWait, 3, IS_NOT, 0), ONLY(epoll_pwait, callEpollWait, 3, IS_NOT, 0),
+    ONLY(close, callClose, 0, IS_BELOW, KNOWN_STREAMS), HANDLED(close_range, callClose), HANDLED(dup3, callClose),
+    ONLY(fcntl, callFcntl, 1, IS, F_SETFL), ONLY(ioctl, callIoctl, 1, IS, FIONBIO),
+    // waits; with a timeout of 0, the kernel does not block
+    HANDLED(ppoll, callPoll), HANDLED(pselect6, callSelect), ONLY(epoll_pwait, callEpollWait, 3, IS_NOT, 0),
     HANDLED(epoll_pwait2, callEpollWait),
     // network
     HANDLED(socket, callSocket), HANDLED(bind, callBind), HANDLED(connect, callConnect), HANDLED(accept, callAccept),
     HANDLED(accept4, callAccept), HANDLED(getsockname, callGetsockname), HANDLED(getpeername, callGetsockname),
     HANDLED(setsockopt, callSetsockopt), HANDLED(getsockopt, callGetsockopt), HANDLED(recvfrom, callRead),
-    HANDLED(recvmsg, callRead), HANDLED(sendto, callWrite), HANDLED(sendmsg, callWrite),
-    HANDLED(recvmmsg, callRead), HANDLED(sendmmsg, callWrite), HANDLED(sendfile, callWrite),
-    ONLY(ioctl, callIoctl, 1, HAS_BIT, SIOCGIFNAME & 0x8000),
+    HANDLED(recvmsg, callRead), HANDLED(sendto, callWrite), HANDLED(sendmsg, callWrite), HANDLED(recvmmsg, callRead),
+    HANDLED(sendmmsg, callWrite), HANDLED(sendfile, callWrite), ONLY(ioctl, callIoctl, 1, HAS_BIT, SIOCGIFNAME & 0x8000),
     // files
-    HANDLED(open, callOpen), HANDLED(openat, callOpen), HANDLED(stat, callStat), HANDLED(lstat, callStat),
-    HANDLED(fstat, callStat), HANDLED(newfstatat, callStat), HANDLED(statx, callStatx), HANDLED(statfs, callStatfs),
-    HANDLED(fstatfs, callStatfs), HANDLED(fsync, callSyncFile), HANDLED(fdatasync, callSyncFile),
-    HANDLED(sync, callSyncDisk), HANDLED(syncfs, callSyncDisk), HANDLED(msync, callMsync), HANDLED(flock, callFlock),
-    ONLY(fcntl, callFcntl, 1, IS, F_SETLKW), ONLY(fcntl, callFcntl, 1, IS, F_OFD_SETLKW),
-    HANDLED(io_submit, callIoSubmit), HANDLED(io_getevents, callIoGetevents), HANDLED(io_destroy, callIoDestroy),
-    HANDLED(pwrite64, callWriteAt), HANDLED(pwritev, callWriteAt), HANDLED(pwritev2, callWriteAt),
-    HANDLED(truncate, callTruncate), HANDLED(ftruncate, callTruncate), HANDLED(fallocate, callFallocate),
-    HANDLED(mkdir, callMakeName), HANDLED(mkdirat, callMakeName), HANDLED(link, callMakeName),
-    HANDLED(linkat, callMakeName), HANDLED(symlink, callMakeName), HANDLED(symlinkat, callMakeName),
-    HANDLED(unlink, callRemoveName), HANDLED(unlinkat, callRemoveName), HANDLED(rmdir, callRemoveName),
-    HANDLED(rename, callRename), HANDLED(renameat, callRename), HANDLED(renameat2, callRename),
-    HANDLED(creat, callOpen), HANDLED(openat2, callOpen), HANDLED(copy_file_range, callWriteAt),
-    HANDLED(utime, callSetTimes), HANDLED(utimes, callSetTimes), HANDLED(futimesat, callSetTimes),
+    HANDLED(openat, callOpen), HANDLED(fstat, callStat), HANDLED(newfstatat, callStat), HANDLED(statx, callStatx),
+    HANDLED(statfs, callStatfs), HANDLED(fstatfs, callStatfs), HANDLED(fsync, callSyncFile),
+    HANDLED(fdatasync, callSyncFile), HANDLED(sync, callSyncDisk), HANDLED(syncfs, callSyncDisk),
+    HANDLED(msync, callMsync), HANDLED(flock, callFlock), ONLY(fcntl, callFcntl, 1, IS, F_SETLKW),
+    ONLY(fcntl, callFcntl, 1, IS, F_OFD_SETLKW), HANDLED(io_submit, callIoSubmit), HANDLED(io_getevents, callIoGetevents),
+    HANDLED(io_destroy, callIoDestroy), HANDLED(pwrite64, callWriteAt), HANDLED(pwritev, callWriteAt),
+    HANDLED(pwritev2, callWriteAt), HANDLED(truncate, callTruncate), HANDLED(ftruncate, callTruncate),
+    HANDLED(fallocate, callFallocate), HANDLED(mkdirat, callMakeName), HANDLED(linkat, callMakeName),
+    HANDLED(symlinkat, callMakeName), HANDLED(unlinkat, callRemoveName), HANDLED(renameat, callRename),
+    HANDLED(renameat2, callRename), HANDLED(openat2, callOpen), HANDLED(copy_file_range, callWriteAt),
     HANDLED(utimensat, callSetTimes),
     // the machine
     HANDLED(getrandom, callGetrandom), HANDLED(getcpu, callGetcpu), HANDLED(sched_getaffinity, callGetaffinity),
-    ERROR(sched_setaffinity, 0), ERROR(sched_setscheduler, 0),
-    ERROR(sched_setparam, 0),
-    ERROR(sched_setattr, 0), HANDLED(uname, callUname), HANDLED(sysinfo, callSysinfo),
-    ONLY(mmap, callMmap, 2, HAS_BIT, PROT_EXEC), ONLY(mmap, callMmap, 3, HAS_BIT, MAP_SHARED),
+    ERROR(sched_setaffinity, 0), ERROR(sched_setscheduler, 0), ERROR(sched_setparam, 0), ERROR(sched_setattr, 0),
+    HANDLED(uname, callUname), HANDLED(sysinfo, callSysinfo), ONLY(mmap, callMmap, 2, HAS_BIT, PROT_EXEC),
+    ONLY(mmap, callMmap, 3, HAS_BIT, MAP_SHARED),
     // Applications have fallbacks for these. glibc tries `rseq` in every thread, so it is not reported.
     ERROR(rseq, ENOSYS), HANDLED(splice, callSplice), HANDLED(tee, callSplice), HANDLED(io_uring_setup, callMissing),
     HANDLED(io_uring_enter, callMissing), HANDLED(io_uring_register, callMissing), HANDLED(io_pgetevents, callMissing),
     HANDLED(add_key, callMissing), HANDLED(request_key, callMissing), HANDLED(keyctl, callMissing),
     HANDLED(pidfd_getfd, callMissing), NUMBERED(440, process_madvise), NUMBERED(444, landlock_create_ruleset),
     NUMBERED(447, memfd_secret), NUMBERED(449, futex_waitv), NUMBERED(451, cachestat), NUMBERED(452, fchmodat2),
-    NUMBERED(453, map_shadow_stack), NUMBERED(462, mseal),
-    ERROR(userfaultfd, EPERM), ERROR(perf_event_open, EPERM), ERROR(bpf, EPERM), ERROR(fanotify_init, EPERM),
+    NUMBERED(453, map_shadow_stack), NUMBERED(462, mseal), ERROR(userfaultfd, EPERM), ERROR(perf_event_open, EPERM),
+    ERROR(bpf, EPERM), ERROR(fanotify_init, EPERM),
     // Denied, as for an unprivileged user.
     ERROR(settimeofday, EPERM), ERROR(clock_settime, EPERM), ERROR(adjtimex, EPERM), ERROR(clock_adjtime, EPERM),
     ERROR(syslog, EPERM), ERROR(mount, EPERM), ERROR(umount2, EPERM), ERROR(pivot_root, EPERM), ERROR(unshare, EPERM),
     HANDLED(setns, callSetns), ERROR(sethostname, EPERM), ERROR(setdomainname, EPERM), ERROR(reboot, EPERM),
-    ERROR(swapon, EPERM), ERROR(swapoff, EPERM), ERROR(acct, EPERM), ERROR(iopl, EPERM), ERROR(ioperm, EPERM),
-    ERROR(init_module, EPERM), ERROR(finit_module, EPERM), ERROR(delete_module, EPERM), ERROR(kexec_load, EPERM),
-    ERROR(quotactl, EPERM), ERROR(vhangup, EPERM), ERROR(open_by_handle_at, EPERM),
+    ERROR(swapon, EPERM), ERROR(swapoff, EPERM), ERROR(acct, EPERM), ERROR(init_module, EPERM),
+    ERROR(finit_module, EPERM), ERROR(delete_module, EPERM), ERROR(kexec_load, EPERM), ERROR(quotactl, EPERM),
+    ERROR(vhangup, EPERM), ERROR(open_by_handle_at, EPERM),
     // Unsupported: these may block in the kernel, or would need more simulation.
-    HANDLED(semop, refuseCall), HANDLED(semtimedop, refuseCall), HANDLED(msgrcv, refuseCall),
-    HANDLED(msgsnd, refuseCall), HANDLED(mq_timedreceive, refuseCall), HANDLED(mq_timedsend, refuseCall),
-    HANDLED(mq_notify, refuseCall), ERROR(io_cancel, EINVAL),
-    HANDLED(vmsplice, refuseCall), HANDLED(ptrace, refuseCall),
-    HANDLED(modify_ldt, refuseCall), HANDLED(restart_syscall, refuseCall),
+    HANDLED(semop, refuseCall), HANDLED(semtimedop, refuseCall), HANDLED(msgrcv, refuseCall), HANDLED(msgsnd, refuseCall),
+    HANDLED(mq_timedreceive, refuseCall), HANDLED(mq_timedsend, refuseCall), HANDLED(mq_notify, refuseCall),
+    ERROR(io_cancel, EINVAL), HANDLED(vmsplice, refuseCall), HANDLED(ptrace, refuseCall),
+    HANDLED(restart_syscall, refuseCall),
+#ifdef __x86_64__
+    HANDLED(time, callTime), HANDLED(alarm, callAlarm), HANDLED(fork, callClone), HANDLED(vfork, callClone),
+    HANDLED(pause, callPause), HANDLED(signalfd, callSignalfd), HANDLED(dup2, callClose),
+    ONLY(poll, callPoll, 2, IS_NOT, 0), HANDLED(select, callSelect), ONLY(epoll_wait, callEpollWait, 3, IS_NOT, 0),
+    HANDLED(open, callOpen), HANDLED(stat, callStat), HANDLED(lstat, callStat), HANDLED(mkdir, callMakeName),
+    HANDLED(link, callMakeName), HANDLED(symlink, callMakeName), HANDLED(unlink, callRemoveName),
+    HANDLED(rmdir, callRemoveName), HANDLED(rename, callRename), HANDLED(creat, callOpen), HANDLED(utime, callSetTimes),
+    HANDLED(utimes, callSetTimes), HANDLED(futimesat, callSetTimes), ERROR(iopl, EPERM), ERROR(ioperm, EPERM),
+    HANDLED(modify_ldt, refuseCall),
+#endif
 };
 
 #define KERNEL(name) {SYS_##name, #name}
@@ -210,35 +210,33 @@ static const struct {
   const char *name;
 } harmless[] = {
     KERNEL(close), KERNEL(lseek), KERNEL(mmap), KERNEL(mprotect), KERNEL(munmap), KERNEL(brk), KERNEL(rt_sigprocmask),
-    KERNEL(rt_sigreturn), KERNEL(ioctl), KERNEL(pread64), KERNEL(access), KERNEL(pipe), KERNEL(mremap),
-    KERNEL(mincore), KERNEL(madvise), KERNEL(shmget), KERNEL(shmat), KERNEL(shmctl), KERNEL(dup),
-    KERNEL(getpid), KERNEL(shutdown), KERNEL(listen), KERNEL(socketpair),
-    KERNEL(semget), KERNEL(semctl), KERNEL(shmdt), KERNEL(msgget), KERNEL(msgctl),
-    KERNEL(fcntl), KERNEL(getdents), KERNEL(getcwd), KERNEL(chdir), KERNEL(fchdir),
-    KERNEL(readlink), KERNEL(chmod), KERNEL(fchmod), KERNEL(chown), KERNEL(fchown), KERNEL(lchown), KERNEL(umask),
-    KERNEL(getrlimit), KERNEL(getuid), KERNEL(getgid), KERNEL(setuid), KERNEL(setgid), KERNEL(geteuid), KERNEL(getegid),
-    KERNEL(setpgid), KERNEL(getppid), KERNEL(getpgrp), KERNEL(setsid), KERNEL(setreuid), KERNEL(setregid),
-    KERNEL(getgroups), KERNEL(setgroups), KERNEL(setresuid), KERNEL(getresuid), KERNEL(setresgid), KERNEL(getresgid),
-    KERNEL(getpgid), KERNEL(setfsuid), KERNEL(setfsgid), KERNEL(getsid), KERNEL(capget), KERNEL(capset),
-    KERNEL(rt_sigpending), KERNEL(sigaltstack), KERNEL(mknod), KERNEL(personality), KERNEL(getpriority),
-    KERNEL(setpriority), KERNEL(sched_getparam), KERNEL(sched_getscheduler), KERNEL(sched_get_priority_max),
-    KERNEL(sched_get_priority_min), KERNEL(sched_rr_get_interval), KERNEL(mlock), KERNEL(munlock), KERNEL(mlockall),
-    KERNEL(munlockall), KERNEL(prctl), KERNEL(arch_prctl), KERNEL(setrlimit), KERNEL(chroot), KERNEL(gettid),
-    KERNEL(epoll_wait), KERNEL(epoll_pwait), KERNEL(poll), KERNEL(readahead), KERNEL(setxattr), KERNEL(lsetxattr), KERNEL(fsetxattr), KERNEL(getxattr), KERNEL(lgetxattr),
-    KERNEL(fgetxattr), KERNEL(listxattr), KERNEL(llistxattr), KERNEL(flistxattr), KERNEL(removexattr),
-    KERNEL(lremovexattr), KERNEL(fremovexattr), KERNEL(io_setup), KERNEL(epoll_create), KERNEL(getdents64),
+    KERNEL(rt_sigreturn), KERNEL(ioctl), KERNEL(pread64), KERNEL(mremap), KERNEL(mincore), KERNEL(madvise),
+    KERNEL(shmget), KERNEL(shmat), KERNEL(shmctl), KERNEL(dup), KERNEL(getpid), KERNEL(shutdown), KERNEL(listen),
+    KERNEL(socketpair), KERNEL(semget), KERNEL(semctl), KERNEL(shmdt), KERNEL(msgget), KERNEL(msgctl), KERNEL(fcntl),
+    KERNEL(getcwd), KERNEL(chdir), KERNEL(fchdir), KERNEL(fchmod), KERNEL(fchown), KERNEL(umask), KERNEL(getrlimit),
+    KERNEL(getuid), KERNEL(getgid), KERNEL(setuid), KERNEL(setgid), KERNEL(geteuid), KERNEL(getegid), KERNEL(setpgid),
+    KERNEL(getppid), KERNEL(setsid), KERNEL(setreuid), KERNEL(setregid), KERNEL(getgroups), KERNEL(setgroups),
+    KERNEL(setresuid), KERNEL(getresuid), KERNEL(setresgid), KERNEL(getresgid), KERNEL(getpgid), KERNEL(setfsuid),
+    KERNEL(setfsgid), KERNEL(getsid), KERNEL(capget), KERNEL(capset), KERNEL(rt_sigpending), KERNEL(sigaltstack),
+    KERNEL(personality), KERNEL(getpriority), KERNEL(setpriority), KERNEL(sched_getparam), KERNEL(sched_getscheduler),
+    KERNEL(sched_get_priority_max), KERNEL(sched_get_priority_min), KERNEL(sched_rr_get_interval), KERNEL(mlock),
+    KERNEL(munlock), KERNEL(mlockall), KERNEL(munlockall), KERNEL(prctl), KERNEL(setrlimit), KERNEL(chroot),
+    KERNEL(gettid), KERNEL(epoll_pwait), KERNEL(readahead), KERNEL(setxattr), KERNEL(lsetxattr), KERNEL(fsetxattr),
+    KERNEL(getxattr), KERNEL(lgetxattr), KERNEL(fgetxattr), KERNEL(listxattr), KERNEL(llistxattr), KERNEL(flistxattr),
+    KERNEL(removexattr), KERNEL(lremovexattr), KERNEL(fremovexattr), KERNEL(io_setup), KERNEL(getdents64),
     KERNEL(fadvise64), KERNEL(clock_getres), KERNEL(epoll_ctl), KERNEL(mbind), KERNEL(set_mempolicy),
     KERNEL(get_mempolicy), KERNEL(mq_open), KERNEL(mq_unlink), KERNEL(mq_getsetattr), KERNEL(ioprio_set),
-    KERNEL(ioprio_get), KERNEL(inotify_init), KERNEL(inotify_add_watch), KERNEL(inotify_rm_watch),
-    KERNEL(mknodat), KERNEL(fchownat),
-    KERNEL(readlinkat), KERNEL(fchmodat), KERNEL(faccessat), KERNEL(set_robust_list),
-    KERNEL(get_robust_list), KERNEL(sync_file_range), KERNEL(eventfd),
-    KERNEL(eventfd2), KERNEL(epoll_create1), KERNEL(pipe2), KERNEL(inotify_init1), KERNEL(preadv),
-    KERNEL(prlimit64), KERNEL(name_to_handle_at), KERNEL(process_vm_readv), KERNEL(process_vm_writev),
-    KERNEL(kcmp), KERNEL(sched_getattr), KERNEL(seccomp), KERNEL(memfd_create),
-    KERNEL(membarrier), KERNEL(mlock2), KERNEL(preadv2),
-    KERNEL(pkey_mprotect), KERNEL(pkey_alloc), KERNEL(pkey_free),
-    KERNEL(faccessat2), KERNEL(pidfd_open),
+    KERNEL(ioprio_get), KERNEL(inotify_add_watch), KERNEL(inotify_rm_watch), KERNEL(mknodat), KERNEL(fchownat),
+    KERNEL(readlinkat), KERNEL(fchmodat), KERNEL(faccessat), KERNEL(set_robust_list), KERNEL(get_robust_list),
+    KERNEL(sync_file_range), KERNEL(eventfd2), KERNEL(epoll_create1), KERNEL(pipe2), KERNEL(inotify_init1),
+    KERNEL(preadv), KERNEL(prlimit64), KERNEL(name_to_handle_at), KERNEL(process_vm_readv), KERNEL(process_vm_writev),
+    KERNEL(kcmp), KERNEL(sched_getattr), KERNEL(seccomp), KERNEL(memfd_create), KERNEL(membarrier), KERNEL(mlock2),
+    KERNEL(preadv2), KERNEL(pkey_mprotect), KERNEL(pkey_alloc), KERNEL(pkey_free), KERNEL(faccessat2), KERNEL(pidfd_open),
+#ifdef __x86_64__
+    KERNEL(access), KERNEL(pipe), KERNEL(getdents), KERNEL(readlink), KERNEL(chmod), KERNEL(chown), KERNEL(lchown),
+    KERNEL(getpgrp), KERNEL(mknod), KERNEL(arch_prctl), KERNEL(epoll_wait), KERNEL(poll), KERNEL(epoll_create),
+    KERNEL(inotify_init), KERNEL(eventfd),
+#endif
 };
 // clang-format on
 
@@ -309,7 +307,9 @@ void installFilter(void) {
 }
 
 static bool isSameCall(const Registers *a, const Registers *b) {
-  return a->rip == b->rip && a->rsp == b->rsp && a->orig_rax == b->orig_rax && a->rdi == b->rdi;
+  const SystemCall first = callIn(a), second = callIn(b);
+  return programCounter(a) == programCounter(b) && stackPointer(a) == stackPointer(b) && first.number == second.number &&
+         first.arguments.at[0] == second.arguments.at[0];
 }
 
 void handleCall(Thread *thread) {
@@ -320,9 +320,9 @@ void handleCall(Thread *thread) {
   thread->hasOwnMask = false;
   thread->isRepeat = isSameCall(&thread->call, &thread->kept.call);
   thread->written = thread->isRepeat ? thread->kept.written : 0;
-  if (thread->isRepeat) thread->kept.call.rip = 0;
+  if (thread->isRepeat) setProgramCounter(&thread->kept.call, 0);
   thread->loopTime = 0;
-  const long number = callNumber(thread);
+  const long number = callIn(&thread->call).number;
   const Call *call = number >= 0 && number < CALL_NUMBERS ? byNumber[number] : NULL;
   if (isOnController(thread)) {
     chargeControllerCall(thread);

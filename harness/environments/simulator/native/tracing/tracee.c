@@ -7,23 +7,20 @@
 #include <string.h>
 #include <sys/ptrace.h>
 #include <sys/syscall.h>
-#include <sys/uio.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include "support/fail.h"
 #include "support/posix.h"
 
-enum { SYSCALL_STOP = SIGTRAP | 0x80, RED_ZONE = 128, SYSCALL_SIZE = 2 };
+enum { SYSCALL_STOP = SIGTRAP | 0x80, RED_ZONE = 128 };
 
 bool readMemory(const Thread *thread, u64 from, void *to, size_t size) {
-  const struct iovec local = {to, size}, remote = {(void *)from, size};
-  return process_vm_readv(thread->tid, &local, 1, &remote, 1, 0) == (ssize_t)size;
+  return readProcess(thread->tid, from, to, size);
 }
 
 bool writeMemory(const Thread *thread, u64 to, const void *from, size_t size) {
-  const struct iovec local = {(void *)(uintptr_t)from, size}, remote = {(void *)to, size};
-  return process_vm_writev(thread->tid, &local, 1, &remote, 1, 0) == (ssize_t)size;
+  return writeProcess(thread->tid, to, from, size);
 }
 
 bool readText(const Thread *thread, u64 from, char *to, size_t size) {
@@ -47,7 +44,7 @@ void patchMemory(const Thread *thread, u64 to, const void *from, size_t size) {
 }
 
 u64 scratchMemory(const Thread *thread, const void *from, size_t size) {
-  const u64 place = (thread->call.rsp - RED_ZONE - size) & ~15ull;
+  const u64 place = (stackPointer(&thread->call) - RED_ZONE - size) & ~15ull;
   writeMemory(thread, place, from, size);
   return place;
 }
@@ -66,38 +63,35 @@ void returnBorrowed(Thread *thread) {
 
 Registers readRegisters(const Thread *thread) {
   Registers registers = {0};
-  if (ptrace(PTRACE_GETREGS, thread->tid, 0, &registers) != 0 && errno != ESRCH) failCall("PTRACE_GETREGS");
+  if (!loadRegisters(thread->tid, &registers) && errno != ESRCH) failCall("read a thread's registers");
   return registers;
 }
 
 // ESRCH means that the thread's process was killed.
+static void requireWritten(bool isWritten) {
+  if (!isWritten && errno != ESRCH) failCall("write a thread's registers");
+}
+
 void writeRegisters(const Thread *thread, const Registers *registers) {
-  if (ptrace(PTRACE_SETREGS, thread->tid, 0, registers) != 0 && errno != ESRCH) failCall("PTRACE_SETREGS");
+  requireWritten(storeRegisters(thread->tid, registers));
+}
+
+static void writeRegistersInCall(const Thread *thread, Registers registers, long number) {
+  requireWritten(storeRegistersInCall(thread->tid, registers, number));
 }
 
 void answerCall(Thread *thread, long result) {
   Registers registers = thread->call;
-  registers.orig_rax = -1ull;
-  registers.rax = (u64)result;
-  writeRegisters(thread, &registers);
+  setCallResult(&registers, result);
+  writeRegistersInCall(thread, registers, NO_CALL);
   thread->finish = NULL;
   thread->stopsAtExit = false;
 }
 
-static void setArguments(Registers *registers, Arguments arguments) {
-  registers->rdi = arguments.at[0];
-  registers->rsi = arguments.at[1];
-  registers->rdx = arguments.at[2];
-  registers->r10 = arguments.at[3];
-  registers->r8 = arguments.at[4];
-  registers->r9 = arguments.at[5];
-}
-
 void changeCall(Thread *thread, long number, Arguments arguments, void (*finish)(Thread *, long)) {
   Registers registers = thread->call;
-  registers.orig_rax = (u64)number;
-  setArguments(&registers, arguments);
-  writeRegisters(thread, &registers);
+  setCallArguments(&registers, arguments);
+  writeRegistersInCall(thread, registers, number);
   thread->isChanged = true;
   finishCall(thread, finish);
 }
@@ -109,13 +103,15 @@ void beginCall(Thread *thread, void (*begin)(Thread *)) {
 void endCall(Thread *thread) {
   Registers registers = readRegisters(thread);
   void (*finish)(Thread *, long) = thread->finish;
+  const long result = callResult(&registers);
   if (thread->isChanged) {
-    setArguments(&registers, argumentsOf(thread));
+    setCallArguments(&registers, callIn(&thread->call).arguments);
+    setCallResult(&registers, result); // it may share a register with an argument
     writeRegisters(thread, &registers);
   }
   thread->finish = NULL;
   thread->stopsAtExit = false;
-  if (finish != NULL) finish(thread, (long)registers.rax);
+  if (finish != NULL) finish(thread, result);
 }
 
 void finishCall(Thread *thread, void (*finish)(Thread *, long)) {
@@ -125,16 +121,15 @@ void finishCall(Thread *thread, void (*finish)(Thread *, long)) {
 
 void setResult(const Thread *thread, long result) {
   Registers registers = readRegisters(thread);
-  registers.rax = (u64)result;
+  setCallResult(&registers, result);
   writeRegisters(thread, &registers);
 }
 
 void repeatCall(Thread *thread) {
   Registers registers = thread->call;
-  registers.rip -= SYSCALL_SIZE;
-  registers.rax = registers.orig_rax;
-  registers.orig_rax = -1ull;
-  writeRegisters(thread, &registers);
+  setProgramCounter(&registers, programCounter(&registers) - CALL_SIZE);
+  setCallNumber(&registers, callIn(&registers).number);
+  writeRegistersInCall(thread, registers, NO_CALL);
   thread->finish = NULL;
   thread->stopsAtExit = false;
 }
@@ -153,28 +148,26 @@ Injection beginInjection(Thread *thread) {
   step(thread); // the end of `exec`
   thread->call = readRegisters(thread);
   Injection injection = {.thread = thread, .registers = thread->call};
-  const u64 at = injection.registers.rip;
-  if (!readMemory(thread, at, injection.code, 2)) failCall("read a process's code");
-  patchMemory(thread, at, "\x0f\x05", 2);
+  const u64 at = programCounter(&injection.registers);
+  if (!readMemory(thread, at, injection.code, CALL_SIZE)) failCall("read a process's code");
+  patchMemory(thread, at, CALL_INSTRUCTION, CALL_SIZE);
   return injection;
 }
 
 long injectCall(const Injection *injection, long number, u64 a, u64 b, u64 c, u64 d, u64 e, u64 f) {
   Registers registers = injection->registers;
-  registers.orig_rax = -1ull;
-  registers.rax = (u64)number;
-  setArguments(&registers, (Arguments){{a, b, c, d, e, f}});
-  writeRegisters(injection->thread, &registers);
+  setCallNumber(&registers, number);
+  setCallArguments(&registers, (Arguments){{a, b, c, d, e, f}});
+  writeRegistersInCall(injection->thread, registers, NO_CALL);
   step(injection->thread);
   step(injection->thread);
-  return (long)readRegisters(injection->thread).rax;
+  registers = readRegisters(injection->thread);
+  return callResult(&registers);
 }
 
 void endInjection(const Injection *injection) {
-  Registers registers = injection->registers;
-  patchMemory(injection->thread, registers.rip, injection->code, 2);
-  registers.orig_rax = -1ull;
-  writeRegisters(injection->thread, &registers);
+  patchMemory(injection->thread, programCounter(&injection->registers), injection->code, CALL_SIZE);
+  writeRegistersInCall(injection->thread, injection->registers, NO_CALL);
 }
 
 Injection beginInjectionInCall(Thread *thread) {
@@ -184,7 +177,7 @@ Injection beginInjectionInCall(Thread *thread) {
   ptrace(PTRACE_SETSIGMASK, thread->tid, sizeof allSignals, &allSignals);
   answerCall(thread, 0);
   step(thread);
-  injection.registers.rip -= SYSCALL_SIZE;
+  setProgramCounter(&injection.registers, programCounter(&thread->call) - CALL_SIZE);
   return injection;
 }
 

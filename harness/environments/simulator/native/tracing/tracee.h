@@ -4,20 +4,16 @@
 
 #include <stddef.h>
 
+#include "arch/legacy-calls.h"
 #include "cluster/thread.h"
 
-/** The six arguments of a system call. */
-typedef struct {
-  u64 at[6];
-} Arguments;
-
+// The current call as handlers see it: `open` appears as `openat`, and so on.
 static inline Arguments argumentsOf(const Thread *thread) {
-  const Registers *call = &thread->call;
-  return (Arguments){{call->rdi, call->rsi, call->rdx, call->r10, call->r8, call->r9}};
+  return modernForm(callIn(&thread->call)).arguments;
 }
 
 static inline long callNumber(const Thread *thread) {
-  return (long)thread->call.orig_rax;
+  return modernForm(callIn(&thread->call)).number;
 }
 
 /**
@@ -72,7 +68,7 @@ void writeRegisters(const Thread *thread, const Registers *registers);
 typedef struct {
   Thread *thread;
   Registers registers;
-  unsigned char code[2];
+  unsigned char code[CALL_SIZE];
   u64 signalMask;
 } Injection;
 /** Call this at the end of `exec`, before the first instruction. */

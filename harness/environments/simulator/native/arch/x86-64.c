@@ -1,0 +1,103 @@
+#ifdef __x86_64__
+#include <sys/ptrace.h>
+
+#include "arch/arch.h"
+#include "support/posix.h"
+
+bool loadRegisters(pid_t tid, Registers *registers) {
+  return ptrace(PTRACE_GETREGS, tid, 0, registers) == 0;
+}
+
+bool storeRegisters(pid_t tid, const Registers *registers) {
+  return ptrace(PTRACE_SETREGS, tid, 0, registers) == 0;
+}
+
+bool storeRegistersInCall(pid_t tid, Registers registers, long number) {
+  registers.orig_rax = (u64)number;
+  return storeRegisters(tid, &registers);
+}
+
+u64 programCounter(const Registers *registers) {
+  return registers->rip;
+}
+
+void setProgramCounter(Registers *registers, u64 address) {
+  registers->rip = address;
+}
+
+u64 stackPointer(const Registers *registers) {
+  return registers->rsp;
+}
+
+u64 framePointer(const Registers *registers) {
+  return registers->rbp;
+}
+
+static u64 wordAt(pid_t tid, u64 address) {
+  u64 word;
+  return readProcess(tid, address, &word, sizeof word) ? word : 0;
+}
+
+u64 callerAddress(pid_t tid, const Registers *registers) {
+  return wordAt(tid, registers->rsp);
+}
+
+// Go keeps it in the thread's last word of TLS.
+u64 currentGoroutine(pid_t tid, const Registers *registers) {
+  return wordAt(tid, registers->fs_base - sizeof(u64));
+}
+
+SystemCall callIn(const Registers *registers) {
+  return (SystemCall){(long)registers->orig_rax,
+                      {{registers->rdi, registers->rsi, registers->rdx, registers->r10, registers->r8, registers->r9}}};
+}
+
+void setCallArguments(Registers *registers, Arguments arguments) {
+  registers->rdi = arguments.at[0];
+  registers->rsi = arguments.at[1];
+  registers->rdx = arguments.at[2];
+  registers->r10 = arguments.at[3];
+  registers->r8 = arguments.at[4];
+  registers->r9 = arguments.at[5];
+}
+
+void setCallNumber(Registers *registers, long number) {
+  registers->rax = (u64)number;
+}
+
+long callResult(const Registers *registers) {
+  return (long)registers->rax;
+}
+
+void setCallResult(Registers *registers, long result) {
+  registers->rax = (u64)result;
+}
+
+u64 breakpointAddress(const Registers *registers) {
+  return registers->rip - sizeof(Opcode);
+}
+
+bool isBreakpoint(Opcode opcode) {
+  return opcode == BREAKPOINT;
+}
+
+// TRAP_BRKPT: over a system call that the kernel answers. A breakpoint has another code.
+bool isEndOfStep(const siginfo_t *cause) {
+  return cause->si_code == TRAP_TRACE || cause->si_code == TRAP_BRKPT;
+}
+
+bool emulateUnsteppable(pid_t tid) {
+  (void)tid;
+  return false;
+}
+
+void resetRandomCpuState(pid_t tid) {
+  (void)tid;
+}
+
+// Programs ask the CPU itself for its features.
+u64 withoutRandomFeatures(u64 type, u64 value) {
+  (void)type;
+  return value;
+}
+#endif
