@@ -29,6 +29,8 @@ export interface Budget {
   timeLeftMs?(): number;
   /** The limit that was reached, as in "2,048 MB allowed"; undefined if there is none. */
   allowance?(cause: GaveUp): string | undefined;
+  /** Whether memory ran out at the heap limit of Node.js, and not at the budget's. */
+  wasHeapFull?(): boolean;
 }
 
 /** What a check lacked for a verdict, as data, so that the caller can name the option or setting that provides it. */
@@ -187,6 +189,7 @@ export function budget(limits: {
       return now > deadline ? 'time' : undefined;
     },
     timeLeftMs: () => Math.max(0, deadline - performance.now()),
+    wasHeapFull: () => heapWasFull,
     allowance(cause) {
       if (cause === 'time') return timeMs === undefined ? undefined : `${inSeconds(timeMs)} s allowed`;
       if (cause !== 'memory') return undefined;

@@ -5,6 +5,7 @@ import type { History } from '../history/history.ts';
 import type { Operation } from '../history/operation.ts';
 import { sameValue } from '../json.ts';
 import { did, list, observation } from '../linearizability/explain/describe-operation.ts';
+import { operationRef } from '../operation-reference.ts';
 import { keyText } from '../transactions/explain/value-text.ts';
 import { NEVER } from '../transactions/transaction-table.ts';
 import { type Guarantee, guaranteeNames } from './guarantees.ts';
@@ -67,7 +68,7 @@ function readingText({ violation, initialReads: older }: Reading, { table, reads
   if (older.length === 0) return contradiction;
   const found = older.map((read) => {
     const value = keyText(table.codes.valueOf(table.opValue[read]!));
-    return `operation ${table.invoked[reads.transactionOf[read]!]} read a ${value} that predates the history`;
+    return `${operationRef(table.invoked[reads.transactionOf[read]!]!)} read a ${value} that predates the history`;
   });
   return `if ${list(found)}: ${contradiction}`;
 }

@@ -1,6 +1,7 @@
 // Finds a few operations that are enough to violate a guarantee.
 
 import type { CycleStep } from '../counterexample.ts';
+import { operationRef } from '../operation-reference.ts';
 import { keyText } from '../transactions/explain/value-text.ts';
 import { PROCESS, RW, WR, WW } from '../transactions/graph/graph.ts';
 import type { CycleEdge } from '../transactions/graph/shortest-cycle.ts';
@@ -115,7 +116,7 @@ function explainEdge(
   { table, kind }: Objects,
   { from, to, kind: edge, about }: CycleEdge,
 ): string {
-  const nameOf = (index: number): string => `operation ${table.invoked[rows[index]!]}`;
+  const nameOf = (index: number): string => operationRef(table.invoked[rows[index]!]!);
   const [a, b] = [nameOf(from), nameOf(to)];
   if (edge === PROCESS) return `the same client issued ${b} after ${a}`;
   if (about < 0) {

@@ -7,6 +7,7 @@ interface CutNode {
   readonly node: string;
   readonly kind: 'cut-off' | 'links';
   readonly what: string;
+  readonly short: string;
 }
 
 /**
@@ -30,7 +31,8 @@ export function cutOf(
     const isOff = Array.isArray(minority) ? minority.includes(node) : nodes.length - lost.length < majority;
     const deaf = without.includes(node) ? ' and its clients' : '';
     const from = lost.length === others.length ? 'all nodes' : lost.join(', ');
-    return [{ node, kind: isOff ? 'cut-off' : 'links', what: `cut from ${from}${deaf}` }];
+    const short = lost.length === others.length ? 'isolated' : lost.join(',');
+    return [{ node, kind: isOff ? 'cut-off' : 'links', what: `cut from ${from}${deaf}`, short }];
   });
 }
 

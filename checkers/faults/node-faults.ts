@@ -18,6 +18,8 @@ export interface NodeSpan {
   readonly fault: string;
   /** A short description. */
   readonly what: string;
+  /** An abbreviation for narrow spaces, such as `+30 s`. */
+  readonly short?: string;
   /** Nanoseconds since the start of the run. */
   readonly from: number;
   readonly to: number;
@@ -93,11 +95,7 @@ function findEnd(
   return { heal };
 }
 
-interface Hit {
-  readonly node: string;
-  readonly kind: NodeFaultKind;
-  readonly what: string;
-}
+type Hit = Pick<FaultOfNode, 'node' | 'kind' | 'what' | 'short'>;
 
 /** The nodes affected by a call. A call that failed as a whole may still have affected some. */
 function hitBy({ outcome }: FaultCall, nodes: readonly string[], band: FaultBandLike): Hit[] {
@@ -123,19 +121,39 @@ function sightKind(
   seen: { readonly [member: string]: Json | undefined },
   isClock: boolean,
   fault: string,
-): Pick<Hit, 'kind' | 'what'> {
-  if (isClock) return { kind: 'clock', what: clockWords(seen) };
+): Omit<Hit, 'node'> {
+  if (isClock) return { kind: 'clock', ...clockChange(seen) };
   if (typeof seen.program === 'string') return { kind: 'other', what: `${fault} ${seen.program}` };
-  if (seen.now === 'dead') return { kind: 'dead', what: fault === 'kill' ? 'down' : `down: ${fault}` };
+  if (seen.now === 'dead')
+    return fault === 'kill'
+      ? { kind: 'dead', what: 'down' }
+      : { kind: 'dead', what: `down: ${fault}`, short: 'down' };
   if (seen.now === 'paused') return { kind: 'paused', what: fault === 'pause' ? 'paused' : fault };
   return { kind: 'other', what: fault };
 }
 
-function clockWords({ byMs, rate, deltaMs }: { readonly [member: string]: Json | undefined }): string {
-  if (typeof byMs === 'number') return `clock ${byMs < 0 ? 'back' : 'ahead'} by ${Math.abs(byMs) / 1000} s`;
-  if (typeof rate === 'number') return `clock at ${rate} times normal speed`;
-  if (typeof deltaMs === 'number') return `clock back and forth by ${deltaMs / 1000} s`;
-  return 'clock changed';
+function clockChange({
+  byMs,
+  rate,
+  deltaMs,
+}: {
+  readonly [member: string]: Json | undefined;
+}): Pick<Hit, 'what' | 'short'> {
+  if (typeof byMs === 'number') {
+    const [direction, sign] = byMs < 0 ? ['back', '−'] : ['ahead', '+'];
+    return {
+      what: `clock ${direction} by ${Math.abs(byMs) / 1000} s`,
+      short: sign + roundedSeconds(Math.abs(byMs)),
+    };
+  }
+  if (typeof rate === 'number') return { what: `clock at ${rate} times normal speed`, short: `×${rate}` };
+  if (typeof deltaMs === 'number')
+    return { what: `clock back and forth by ${deltaMs / 1000} s`, short: `±${roundedSeconds(deltaMs)}` };
+  return { what: 'clock changed' };
+}
+
+function roundedSeconds(ms: number): string {
+  return `${Number((ms / 1000).toPrecision(3))} s`;
 }
 
 function ends(call: FaultCall, band: FaultBandLike, hit: Hit): boolean {

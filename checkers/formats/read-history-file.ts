@@ -276,10 +276,8 @@ class Source {
           ? (this.#history?.error(thrown.message, thrown.place) ??
             new HistoryFileError(this.#name, undefined, thrown.message))
           : thrown;
-      if (error instanceof HistoryFileError && this.#format !== undefined) {
-        const title = titleOf(this.#format);
-        if (!error.message.includes(title)) error.message += ` (read as ${title})`;
-      }
+      if (error instanceof HistoryFileError && this.#format !== undefined)
+        error.message += ` (read as ${titleOf(this.#format)})`;
       throw error;
     }
   }

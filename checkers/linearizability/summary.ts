@@ -99,8 +99,7 @@ function describeUndecided(verdicts: readonly KeyVerdict[], budget: Budget): str
 
 /** Each reason once, even if it applies to several keys. */
 function lacksOf({ verdicts, budget }: Checked): UnknownReason[] {
-  // The text of the allowance mentions the heap if the limit comes from Node.js and not from the budget.
-  const isHeapLimited = budget.allowance?.('memory')?.includes('heap') === true;
+  const isHeapLimited = budget.wasHeapFull?.() === true;
   const kinds = verdicts.flatMap(({ decision, why }) => {
     if (decision.validity !== 'unknown' || decision.cause === 'interrupted') return [];
     if (decision.cause === 'limit') return 'algorithm';

@@ -18,6 +18,7 @@ import {
   neverPut,
   timeAt,
 } from '../linearizability/explain/explanation.ts';
+import { operationRef } from '../operation-reference.ts';
 import { elementsRead } from './set/elements-read.ts';
 
 interface Calls {
@@ -179,7 +180,7 @@ function cameBack<State>(input: ExplanationInput<State>): Explanation | undefine
       title: 'removed element came back',
       happened: `${acted(by)}, though${earlier(input.history, removal, by)} ${actor(removal)} had removed ${valueText(value)}`,
       because: [
-        `no add of ${valueText(value)} could have taken effect between ${noun(removal)} and operation ${by.id}`,
+        `no add of ${valueText(value)} could have taken effect between ${noun(removal)} and ${operationRef(by.id)}`,
       ],
     };
   }

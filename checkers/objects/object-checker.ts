@@ -10,6 +10,7 @@ import type { Operation } from '../history/operation.ts';
 import { type Json, sameValue } from '../json.ts';
 import { list, observation, seconds, valueText } from '../linearizability/explain/describe-operation.ts';
 import { failedOperation, spanOf } from '../linearizability/explain/explanation.ts';
+import { operationRef } from '../operation-reference.ts';
 import { plural } from '../plural.ts';
 import { quantiles } from '../quantiles.ts';
 import { type Refuses, refusedOperation } from './refused-operation.ts';
@@ -292,7 +293,7 @@ function evidenceOf({ shape, evidence }: Anomaly, seenBy: number, total: number)
 function observed(history: History, operation: Operation, describe: ObjectAnalysis['describe']): string {
   const { call, result, id, completedAt } = operation;
   if (result === undefined && completedAt !== Infinity) {
-    return `${seconds(history.time(completedAt))}: the ${call.f} of ${valueText(call.value)} failed (operation ${id})`;
+    return `${seconds(history.time(completedAt))}: the ${call.f} of ${valueText(call.value)} failed (${operationRef(id)})`;
   }
   if (describe !== undefined) return observation(history, operation, describe);
   // Clients often record the value of a call as its result as well.

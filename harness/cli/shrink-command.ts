@@ -9,7 +9,7 @@ import { wrappedText } from '../../reports/text/wrap-text.ts';
 import { isRunPath, readTrial, saveScenario, trialFileOf } from '../campaigns/fuzz/corpus.ts';
 import { NothingSmallerError } from '../campaigns/fuzz/register/shrink/shrink.ts';
 import { shrinkToRule } from '../campaigns/fuzz/register/shrink/shrink-to-rule.ts';
-import { findingText, scenarioTrace } from '../campaigns/fuzz/register/trace/scenario-trace.ts';
+import { scenarioTrace } from '../campaigns/fuzz/register/trace/scenario-trace.ts';
 import { type Scenario, sizeOf } from '../campaigns/fuzz/register/trial/scenario.ts';
 import { trialOfRun } from '../campaigns/fuzz/trial-of-run.ts';
 import { UsageError } from '../core/errors.ts';
@@ -73,7 +73,7 @@ export async function shrinkCommand({
     const { ledTo } = shrunk;
     if (ledTo !== undefined) {
       const calls = plural(sizeOf(ledTo.scenario).operations, 'client operation');
-      print(wrappedText(`The original failure needs ${calls}: ${findingText(ledTo.finding)}`, 120));
+      print(wrappedText(`The original failure needs ${calls}: ${ledTo.finding.summary}`, 120));
     }
     const { mutant } = shrunk.trial;
     if (mutant !== undefined) {

@@ -6,6 +6,7 @@ import { isSimulated } from '../../reports/model/run-facts.ts';
 import { singleLine } from '../../reports/text/safe-text.ts';
 import { simulationDirectory } from '../environments/simulator/commands.ts';
 import type { PlanSummary, TestRun } from '../run/finished-run.ts';
+import type { NemesisEvent } from '../run/observers/operation-counts.ts';
 import type { RunObserver } from '../run/test-plan.ts';
 import { RunStatus } from './run-status.ts';
 import { StatusLine } from './status-line.ts';
@@ -15,8 +16,6 @@ const FRAME_MS = 100;
 const LINE_MS = 10_000;
 /** A simulation can inject thousands of faults per second of real time. */
 const MAX_SIMULATED_EVENTS = 100;
-/** Nemesis events that changed nothing. */
-const isRoutine = /^(?:await-leader$|\S+ skipped\b)/;
 
 export interface Progress extends RunObserver {
   /** Ends the display. */
@@ -39,11 +38,11 @@ function heading(plan: PlanSummary): string {
 const simulatedTimes = 'times on the left are real; times in [ ] are simulated, as in the report';
 
 /** Returns a function that logs phases and faults. */
-function eventLog(isSimulation: boolean, say: (text: string) => void): (event: string) => void {
+function eventLog(isSimulation: boolean, say: (text: string) => void): (event: NemesisEvent) => void {
   let events = 0;
-  return (event) => {
-    if (isRoutine.test(event)) return;
-    if (!isSimulation || ++events <= MAX_SIMULATED_EVENTS) say(event);
+  return ({ text, isRoutine }) => {
+    if (isRoutine) return;
+    if (!isSimulation || ++events <= MAX_SIMULATED_EVENTS) say(text);
     else if (events === MAX_SIMULATED_EVENTS + 1) say('later faults are not logged; --verbose logs all');
   };
 }
@@ -74,7 +73,7 @@ function plainProgress(plan: PlanSummary, stream: NodeJS.WriteStream, isVerbose:
   const sayTotals = () => {
     if (status.counts.operations > 0) sayOfRun(status.totals);
   };
-  const sayEvent = isVerbose ? sayOfRun : eventLog(isSim, sayOfRun);
+  const sayEvent = isVerbose ? ({ text }: NemesisEvent) => sayOfRun(text) : eventLog(isSim, sayOfRun);
   say(heading(plan));
   if (isSim) say(simulatedTimes);
   let timer: NodeJS.Timeout | undefined = setInterval(sayTotals, LINE_MS).unref();

@@ -3,7 +3,7 @@
 import { groupedDigits } from '../../checkers/grouped-digits.ts';
 import type { Op } from '../../checkers/history/operation.ts';
 import type { PlanSummary } from '../run/finished-run.ts';
-import { OperationCounts } from '../run/observers/operation-counts.ts';
+import { type NemesisEvent, OperationCounts } from '../run/observers/operation-counts.ts';
 import type { Phase } from '../run/phases.ts';
 
 const stageLabels: Readonly<Record<string, string>> = {
@@ -40,27 +40,26 @@ export class RunStatus {
   }
 
   /** Returns what the nemesis did, if the operation completes one of its calls. */
-  add(op: Op): string | undefined {
+  add(op: Op): NemesisEvent | undefined {
     if (op.process !== 'nemesis') return this.counts.add(op);
-    const before = this.counts.faults;
+    const before = [...this.counts.faults];
     const event = this.counts.add(op);
     if (op.f === 'phase' && op.type === 'invoke' && isPhase(op.value)) {
       this.#phase = op.value;
       this.#phaseStartSeconds = this.counts.seconds;
     }
     // A heal names all nodes, so the fault that it ends says more.
-    const active = this.counts.faults.map(nameOf);
-    const healed = before.filter((fault) => !active.includes(nameOf(fault)));
-    return healed.length === 0 ? event : `healed ${healed.join(', ')}`;
+    const healed = before.flatMap(([name, text]) => (this.counts.faults.has(name) ? [] : text));
+    return healed.length === 0 ? event : { text: `healed ${healed.join(', ')}`, isRoutine: false };
   }
 
   /** The most detailed line that fits. Counts are dropped first, then the targets of faults, then faults. */
   line(width: number): string {
     if (this.stage !== 'operations') return `${stageLabels[this.stage] ?? this.stage} …`;
     const { faults, ended } = this.counts;
-    const names = faults.map(nameOf);
+    const names = [...faults.keys()];
     const ok = `${groupedDigits(ended.ok)} ok`;
-    const [detailed, brief] = [faults.join(', '), names.join(', ')];
+    const [detailed, brief] = [[...faults.values()].join(', '), names.join(', ')];
     const candidates = [
       [detailed, this.totals],
       [detailed, this.#outcomes],
@@ -93,11 +92,6 @@ export class RunStatus {
         : Math.floor(seconds - this.#phaseStartSeconds);
     return `${phaseLabels[this.#phase]} ${time} ${this.#unit}`;
   }
-}
-
-/** Drops the targets from a text such as `kill n1 n2`. */
-function nameOf(fault: string): string {
-  return fault.replace(/ .*/s, '');
 }
 
 function isPhase(value: unknown): value is Phase {

@@ -1,8 +1,9 @@
 // Links from operation numbers to the timeline.
 
 import type { History } from '../../checkers/history/history.ts';
+import { splitAtReferences } from '../../checkers/operation-reference.ts';
 import { formatAddress } from '../client/address.ts';
-import { operationNumber, operationReference } from '../model/operation-numbers.ts';
+import { operationNumber } from '../model/operation-numbers.ts';
 import { type Html, html, prose } from './escape.ts';
 
 /** The address that selects the operation in the view of its key. `id` is the index of its invocation. */
@@ -14,12 +15,9 @@ function numberAddress(op: number): string {
   return formatAddress({ op, isKeyView: true });
 }
 
-/** Prose in which the numbers of `operation 26` and `operations 26, 28` are links. */
+/** Prose in which references to operations are links. They must have numbers, not ids. */
 export function linkedProse(text: string): Html {
-  // Splitting by a pattern with one group puts the matches at the odd positions.
-  const link = (part: string, i: number): Html =>
-    i % 2 === 0 ? prose(part) : html`<a href="${numberAddress(Number(part))}">${part}</a>`;
-  return html`${text
-    .split(operationReference)
-    .map((part, i) => (i % 2 === 0 ? prose(part) : part.split(/(\d+)/).map(link)))}`;
+  return html`${splitAtReferences(text).map((piece) =>
+    typeof piece === 'number' ? html`<a href="${numberAddress(piece)}">${piece}</a>` : prose(piece),
+  )}`;
 }

@@ -90,10 +90,10 @@ function faultSteps(
   const replacing = new Set(spans.map(replacedBy));
   const calls = faultCalls(history);
   const steps = spans.flatMap((span): Step[] => {
-    const { nodes, harm, heal } = describeFault(span);
+    const { nodes, harm, heal, isCut = false } = describeFault(span);
     const affectsAllNodes = nodes.length === plan.nodes.length;
     const leader = affectsAllNodes ? undefined : nodes.find((node) => leads(node, span.from));
-    const subject = nodes.length === 1 && harm.endsWith(` ${leader}`) ? 'it' : leader;
+    const subject = nodes.length === 1 && !isCut ? 'it' : leader;
     const role = leader === undefined ? '' : ` while ${subject} leads`;
     const instead = replacing.has(span) ? ' instead' : '';
     const text = safeLine(harm + instead + role);
@@ -194,6 +194,8 @@ function describeFault({ fault, outcome }: FaultSpan): {
   /** The nodes that the fault singles out. */
   readonly nodes: readonly string[];
   readonly harm: string;
+  /** `harm` also names the nodes on the other side. */
+  readonly isCut?: boolean;
   readonly heal: (nodes: readonly string[]) => string;
 } {
   const { grudge, program } = outcome.evidence;
@@ -202,6 +204,7 @@ function describeFault({ fault, outcome }: FaultSpan): {
     const [alone, others] = cut;
     return {
       nodes: alone,
+      isCut: true,
       harm: `cut ${list(alone)} from ${list(others)}`,
       heal: () => 'heal the network',
     };

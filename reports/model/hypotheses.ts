@@ -2,6 +2,7 @@
 
 import type { Counterexample, ViolationShape } from '../../checkers/counterexample.ts';
 import { isRead } from '../../checkers/history/reads.ts';
+import { operationRef } from '../../checkers/operation-reference.ts';
 import type { TestRun } from '../../harness/run/finished-run.ts';
 import { faultActions } from './fault-history.ts';
 import type { FaultAtOperation, NodeStates } from './node-states.ts';
@@ -225,6 +226,6 @@ function missingWriteBack({ history }: TestRun, counterexample: Counterexample):
   );
   if (seen === undefined) return [];
   return [
-    `Missing write-back: operation ${seen.writer.id} had not completed when operation ${last.id} began, so only some nodes may have had its value. A read must write its value to a majority before returning it.`,
+    `Missing write-back: ${operationRef(seen.writer.id)} had not completed when ${operationRef(last.id)} began, so only some nodes may have had its value. A read must write its value to a majority before returning it.`,
   ];
 }

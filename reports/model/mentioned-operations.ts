@@ -3,6 +3,7 @@
 import type { Counterexample } from '../../checkers/counterexample.ts';
 import type { History } from '../../checkers/history/history.ts';
 import type { Operation } from '../../checkers/history/operation.ts';
+import { operationRef, referencedIds } from '../../checkers/operation-reference.ts';
 import { plural } from '../../checkers/plural.ts';
 import { operationText } from '../text/operation-text.ts';
 import { momentText } from '../text/time-text.ts';
@@ -53,8 +54,8 @@ export function operationAt(history: History, id: number): Operation {
 /** Operations that the text mentions, but does not show. */
 export function mentionedIds(counterexample: Counterexample, history: History): number[] {
   const shown = new Set(counterexample.operations.map(({ id }) => id));
-  const text = [counterexample.sentence, ...counterexample.observed, ...counterexample.because].join('\n');
-  const ids = new Set([...text.matchAll(/\boperation (\d+)/gu)].map(([, id]) => Number(id)));
+  const { sentence, observed, because } = counterexample;
+  const ids = new Set([sentence, ...observed, ...because].flatMap(referencedIds));
   const isCall = (id: number): boolean =>
     id < history.length && history.type(id) === 'invoke' && !history.isNemesis(id);
   return [...ids].filter((id) => !shown.has(id) && isCall(id)).sort((a, b) => a - b);
@@ -70,5 +71,5 @@ function clause(history: History, id: number): string {
   const { process, node, completedAt } = operation;
   const where = `process ${process}${node === undefined ? '' : ` on ${node}`}`;
   const end = Number.isFinite(completedAt) ? ` to ${momentText(history.time(completedAt))}` : '';
-  return `operation ${id}, ${where}: ${operationText(operation, 60)} (${momentText(history.time(id))}${end})`;
+  return `${operationRef(id)}, ${where}: ${operationText(operation, 60)} (${momentText(history.time(id))}${end})`;
 }

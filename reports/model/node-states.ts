@@ -6,6 +6,7 @@ import { type FaultOfNode, type NodeFaultKind, nodeFaults } from '../../checkers
 import type { History } from '../../checkers/history/history.ts';
 import type { Operation } from '../../checkers/history/operation.ts';
 import { list } from '../../checkers/linearizability/explain/describe-operation.ts';
+import { operationRef } from '../../checkers/operation-reference.ts';
 import type { TestRun } from '../../harness/run/finished-run.ts';
 import { durationText, momentText } from '../text/time-text.ts';
 import { type LeadSpan, type NodeStrip, timelinesOf } from './node-timelines.ts';
@@ -144,7 +145,9 @@ export function describeNodeStates(
     ...(newLeadership === undefined ? [] : [leadershipText(history, counterexample.culprit, newLeadership)]),
     ...(rivals.length === 0
       ? []
-      : [`several nodes were last seen as leader when operation ${counterexample.culprit} began: ${claims}`]),
+      : [
+          `several nodes were last seen as leader when ${operationRef(counterexample.culprit)} began: ${claims}`,
+        ]),
   ];
 }
 
@@ -168,12 +171,12 @@ function faultText(
 
 function timingText({ operation: { id }, timing, gap }: FaultAtOperation): string {
   const texts: Record<Timing, string> = {
-    before: `it answered operation ${id} before the fault began (${durationText(gap)} earlier)`,
-    injecting: `it answered operation ${id} while the fault was being injected`,
-    during: `it answered operation ${id} during that time`,
-    overlapping: `operation ${id} overlapped that time`,
-    healing: `operation ${id} began while the fault was being healed`,
-    after: `operation ${id} began ${durationText(gap)} after the fault had ended`,
+    before: `it answered ${operationRef(id)} before the fault began (${durationText(gap)} earlier)`,
+    injecting: `it answered ${operationRef(id)} while the fault was being injected`,
+    during: `it answered ${operationRef(id)} during that time`,
+    overlapping: `${operationRef(id)} overlapped that time`,
+    healing: `${operationRef(id)} began while the fault was being healed`,
+    after: `${operationRef(id)} began ${durationText(gap)} after the fault had ended`,
   };
   return texts[timing];
 }
@@ -182,8 +185,8 @@ function leadershipText(history: History, id: number, { node, term, from }: Lead
   const gap = history.time(history.partner(id)) - from;
   const claim = `it was first seen as leader${termText(term)} at ${momentText(from)}`;
   return gap >= 0
-    ? `${node} had just become leader: ${claim}, ${durationText(gap)} before operation ${id} completed`
-    : `${node} became leader around that time: ${claim}, ${durationText(-gap)} after operation ${id} completed`;
+    ? `${node} had just become leader: ${claim}, ${durationText(gap)} before ${operationRef(id)} completed`
+    : `${node} became leader around that time: ${claim}, ${durationText(-gap)} after ${operationRef(id)} completed`;
 }
 
 function termText(term: number): string {

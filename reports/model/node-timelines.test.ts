@@ -94,17 +94,24 @@ describe('the state of each node', () => {
       ...call('stop-partition', 200, 'applied', { links: {} }),
     ]);
     expect(found.get('n1')?.spans).toEqual([
-      { kind: 'cut-off', fault: 'partition', what: 'cut from n3, n4, n5', from: 100, to: 210 },
+      {
+        kind: 'cut-off',
+        fault: 'partition',
+        what: 'cut from n3, n4, n5',
+        short: 'n3,n4,n5',
+        from: 100,
+        to: 210,
+      },
     ]);
     expect(found.get('n4')?.spans).toEqual([
-      { kind: 'links', fault: 'partition', what: 'cut from n1, n2', from: 100, to: 210 },
+      { kind: 'links', fault: 'partition', what: 'cut from n1, n2', short: 'n1,n2', from: 100, to: 210 },
     ]);
   });
 
   it('one blocked direction separates two nodes, and a ring leaves every node a majority', () => {
     expect(cutOf({ n1: ['n2', 'n3', 'n4', 'n5'] }, nodes, ['n1'])).toEqual([
-      { node: 'n1', kind: 'cut-off', what: 'cut from all nodes and its clients' },
-      ...['n2', 'n3', 'n4', 'n5'].map((node) => ({ node, kind: 'links', what: 'cut from n1' })),
+      { node: 'n1', kind: 'cut-off', what: 'cut from all nodes and its clients', short: 'isolated' },
+      ...['n2', 'n3', 'n4', 'n5'].map((node) => ({ node, kind: 'links', what: 'cut from n1', short: 'n1' })),
     ]);
     const ring = { n1: ['n3', 'n4'], n2: ['n4', 'n5'], n3: ['n5', 'n1'], n4: ['n1', 'n2'], n5: ['n2', 'n3'] };
     expect(new Set(cutOf(ring, nodes, undefined).map(({ kind }) => kind))).toEqual(new Set(['links']));

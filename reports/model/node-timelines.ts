@@ -6,6 +6,7 @@ import { faultCalls } from '../../checkers/faults/fault-spans.ts';
 import { type NodeSpan, nodeFaults } from '../../checkers/faults/node-faults.ts';
 import type { History } from '../../checkers/history/history.ts';
 import { isJsonObject } from '../../checkers/json.ts';
+import { defined } from '../../harness/core/defined.ts';
 import type { Role } from '../../harness/core/roles.ts';
 import type { TestRun } from '../../harness/run/finished-run.ts';
 import type { FaultBand } from '../../harness/run/nemesis/nemesis.ts';
@@ -49,7 +50,14 @@ export function nodeTimelines(history: History, { nodes, bands, leaders, end }: 
     node,
     spans: spans
       .filter((span) => span.node === node)
-      .map(({ kind, fault, what, from, to }) => ({ kind, fault, what, from, to }))
+      .map(({ kind, fault, what, short, from, to }) => ({
+        kind,
+        fault,
+        what,
+        ...defined({ short }),
+        from,
+        to,
+      }))
       .sort((a, b) => a.from - b.from),
     leads: leadsOf(node, leaders, end),
     versions: versionsOf(node, history, end),

@@ -2,6 +2,7 @@
 // by the index of its invocation in the history, which counts completions and faults too.
 
 import type { History } from '../../checkers/history/history.ts';
+import { splitAtReferences } from '../../checkers/operation-reference.ts';
 
 const cache = new WeakMap<History, Int32Array>();
 
@@ -25,12 +26,9 @@ function numbersOf(history: History): Int32Array {
   return numbers;
 }
 
-/** `operation 26` or `operations 26, 28`. */
-export const operationReference = /\b(operation \d+|operations \d+(?:(?:, | and )\d+)*)\b(?! more)/gi;
-
 /** Replaces the ids in a checker's text with operation numbers. */
 export function withOperationNumbers(text: string, history: History): string {
-  return text.replace(operationReference, (ids) =>
-    ids.replace(/\d+/g, (id) => String(operationNumber(history, Number(id)))),
-  );
+  return splitAtReferences(text)
+    .map((piece) => (typeof piece === 'number' ? operationNumber(history, piece) : piece))
+    .join('');
 }

@@ -5,6 +5,7 @@ import { styleText } from 'node:util';
 import { shellWords } from '../../harness/core/process/shell-words.ts';
 import type { Conclusion, TestRun } from '../../harness/run/finished-run.ts';
 import { safeLine, shortened, singleLine } from '../text/safe-text.ts';
+import { splitTrailingCommand } from '../text/trailing-command.ts';
 import { wrappedText } from '../text/wrap-text.ts';
 import { asSentence, violationSections } from './describe-violation.ts';
 import { isImported } from './run-facts.ts';
@@ -89,9 +90,8 @@ function contextOf(run: TestRun): string[] {
   ];
 }
 
-/** Advice may end with the command to type. */
 function commandIn(advice: string): string | undefined {
-  return /: ((?:\S+=\S+ )?faultline .*)$/s.exec(advice)?.[1];
+  return splitTrailingCommand(advice).command;
 }
 
 function nextCommand(

@@ -1,6 +1,7 @@
 // Shows transactions that would each have to take effect before the next, and the last before the first.
 
 import type { CycleEvidence, CycleStep } from '../../checkers/counterexample.ts';
+import { operationRef } from '../../checkers/operation-reference.ts';
 import { cycleDiagram } from '../html/pictures/cycle-diagram.ts';
 import type { ShownViolation } from './violation-kinds.ts';
 
@@ -47,5 +48,5 @@ function stepText({ from, to, because }: CycleStep, evidence: CycleEvidence, i: 
 }
 
 function nameOf(id: number, { names }: CycleEvidence): string {
-  return names?.[id] ?? `operation ${id}`;
+  return names?.[id] ?? operationRef(id);
 }

@@ -1,6 +1,7 @@
 // Shows operations that have no legal order.
 
 import type { Counterexample, DeadEnd } from '../../checkers/counterexample.ts';
+import { operationRef, operationRefs } from '../../checkers/operation-reference.ts';
 import { plural } from '../../checkers/plural.ts';
 import { counterexamplePicture } from '../html/pictures/counterexample-picture.ts';
 import { callText } from '../text/operation-text.ts';
@@ -40,7 +41,7 @@ function deadEndLines(
         : among === undefined
           ? 'cannot come next'
           : 'fits into no order of the others';
-      return `operation ${id}${call} ${cannot}, because ${why}`;
+      return `${operationRef(id)}${call} ${cannot}, because ${why}`;
     }),
     ...moreText(end.remaining.length + end.remainingNotListed - limit, 'operation'),
   ]);
@@ -56,8 +57,7 @@ function orderText({ order, stateBefore }: DeadEnd): string {
   const state = stateBefore === undefined ? '' : `; then the state is ${stateBefore}`;
   const before = order.length - shownIds;
   const start = before > 0 ? `${plural(before, 'operation')}, then ` : '';
-  const noun = order.length === 1 ? 'operation' : 'operations';
-  return `${start}${noun} ${order.slice(-shownIds).join(', ')}${state}`;
+  return `${start}${operationRefs(order.slice(-shownIds))}${state}`;
 }
 
 function moreText(more: number, noun: string, nouns?: string): string[] {

@@ -7,6 +7,7 @@ import type {
   RangeEvidence,
   StaleReadEvidence,
 } from '../../checkers/counterexample.ts';
+import { operationRef } from '../../checkers/operation-reference.ts';
 import { counterexamplePicture } from '../html/pictures/counterexample-picture.ts';
 import { valueText } from '../text/operation-text.ts';
 import { countText } from '../text/safe-text.ts';
@@ -47,8 +48,8 @@ const faults: Readonly<Record<ElementFault['fault'], string>> = {
 
 /** `7 is missing in the result of operation 90; it comes from operation 12`. */
 function elementLine({ element, fault, addedBy, seenBy }: ElementFault): string {
-  const seen = seenBy === undefined ? '' : ` in the result of operation ${seenBy}`;
-  const added = addedBy === undefined ? '' : `; it comes from operation ${addedBy}`;
+  const seen = seenBy === undefined ? '' : ` in the result of ${operationRef(seenBy)}`;
+  const added = addedBy === undefined ? '' : `; it comes from ${operationRef(addedBy)}`;
   return `${valueText(element)} ${faults[fault]}${seen}${added}`;
 }
 
@@ -63,7 +64,7 @@ export function range(
     reasonsTitle: 'Explanation',
     details: () => ({
       title: `Allowed: ${allowed(least, most)}`,
-      lines: isInRange ? [] : [`operation ${read} ${isRead ? 'read' : 'has'} ${number}`],
+      lines: isInRange ? [] : [`${operationRef(read)} ${isRead ? 'read' : 'has'} ${number}`],
     }),
     picture: (input) => counterexamplePicture(found, input),
     hint: wrongResultHint,
@@ -80,14 +81,14 @@ export function staleRead(
   found: Counterexample,
   { read, written, newer, staleFor }: StaleReadEvidence,
 ): ShownViolation {
-  const value = written === undefined ? 'the initial value' : `the value that operation ${written} wrote`;
+  const value = written === undefined ? 'the initial value' : `the value that ${operationRef(written)} wrote`;
   return {
     reasonsTitle: 'Why the read is stale',
     details: () => ({
       title: `Stale by ${durationText(staleFor)}`,
       lines: [
-        `operation ${read} read ${value}`,
-        `operation ${newer} had replaced it ${durationText(staleFor)} before the read started`,
+        `${operationRef(read)} read ${value}`,
+        `${operationRef(newer)} had replaced it ${durationText(staleFor)} before the read started`,
       ],
     }),
     picture: (input) => counterexamplePicture(found, input, newer),

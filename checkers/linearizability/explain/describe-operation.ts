@@ -3,6 +3,7 @@
 import type { History } from '../../history/history.ts';
 import type { Operation } from '../../history/operation.ts';
 import type { Json } from '../../json.ts';
+import { operationRef } from '../../operation-reference.ts';
 import { readableJson } from '../../readable-json.ts';
 
 /** Nanoseconds since the start of the history as `12.304 s`. */
@@ -33,7 +34,7 @@ export function callNoun({ call, result }: Operation): string {
 
 /** `the write of 2 (operation 118)`. */
 export function noun(operation: Operation): string {
-  return `${callNoun(operation)} (operation ${operation.id})`;
+  return `${callNoun(operation)} (${operationRef(operation.id)})`;
 }
 
 function fromTo(value: Json | undefined): string {
@@ -93,8 +94,8 @@ export function observation(history: History, operation: Operation, describe = d
   const by = `process ${process}${node === undefined ? '' : ` (at ${node})`}`;
   const from = seconds(history.time(invokedAt));
   return completedAt === Infinity || result === undefined
-    ? `from ${from} on: ${by} began ${callNoun(operation)}, and its outcome is unknown (operation ${id})`
-    : `${from} to ${seconds(history.time(completedAt))}: ${by} ${describe(operation)} (operation ${id})`;
+    ? `from ${from} on: ${by} began ${callNoun(operation)}, and its outcome is unknown (${operationRef(id)})`
+    : `${from} to ${seconds(history.time(completedAt))}: ${by} ${describe(operation)} (${operationRef(id)})`;
 }
 
 export function list(items: readonly string[]): string {
@@ -103,7 +104,7 @@ export function list(items: readonly string[]): string {
 
 /** Lists at most five operations, since a value may have hundreds of writers. */
 export function numbered(operations: readonly Operation[]): string {
-  const shown = operations.slice(0, 5).map(({ id }) => `operation ${id}`);
+  const shown = operations.slice(0, 5).map(({ id }) => operationRef(id));
   const more = operations.length - shown.length;
   return list(more > 0 ? [...shown, `${more} more`] : shown);
 }

@@ -2,6 +2,7 @@
 
 import type { Operation } from '../../history/operation.ts';
 import type { Json } from '../../json.ts';
+import { operationRef } from '../../operation-reference.ts';
 import { isImpossible, sourcesOf, stateKeys } from '../shrink/direct-contradiction.ts';
 import { did, noun, numbered, valueText } from './describe-operation.ts';
 import {
@@ -59,7 +60,7 @@ function explainImpossible(culprit: Operation): Explanation {
     shape: 'other',
     title: 'impossible result',
     happened: `${acted(culprit)}, though that is the expected value`,
-    because: [`a ${culprit.call.f} that finds the expected value must succeed (operation ${culprit.id})`],
+    because: [`a ${culprit.call.f} that finds the expected value must succeed (${operationRef(culprit.id)})`],
   };
 }
 
@@ -100,7 +101,7 @@ function explainStaleValue<State>(input: ExplanationInput<State>, newer: Operati
   }
   const witness = findWitness(input, newer);
   if (witness !== undefined) {
-    const saw = `operation ${witness.id} found ${foundText(observedText(input, witness))}`;
+    const saw = `${operationRef(witness.id)} found ${foundText(observedText(input, witness))}`;
     because.push(
       isBefore(culprit, witness)
         ? `the newer value was not lost: ${saw} later`

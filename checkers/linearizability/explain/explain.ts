@@ -8,6 +8,7 @@ import type { History } from '../../history/history.ts';
 import type { Operation } from '../../history/operation.ts';
 import { type Json, sameValue } from '../../json.ts';
 import type { Model } from '../../model.ts';
+import { operationRef } from '../../operation-reference.ts';
 import { plural } from '../../plural.ts';
 import type { Verdict } from '../key-queue.ts';
 import type { Refusal } from '../shrink/refuted-answer.ts';
@@ -209,7 +210,7 @@ function explainNoOrder<State>(input: ExplanationInput<State>): Explanation {
       shape: 'other',
       title: 'impossible result',
       happened: `${acted(culprit)}, but ${why}`,
-      because: [`no other operation could have made the result of operation ${culprit.id} possible`],
+      because: [`no other operation could have made the result of ${operationRef(culprit.id)} possible`],
     };
   }
   return {

@@ -5,6 +5,7 @@ import type { History } from '../../history/history.ts';
 import type { Operation } from '../../history/operation.ts';
 import { type Json, sameValue } from '../../json.ts';
 import type { Model } from '../../model.ts';
+import { operationRef } from '../../operation-reference.ts';
 import { sourcesOf } from '../shrink/direct-contradiction.ts';
 import type { Shrunk } from '../shrink/shrink.ts';
 import { callNoun, did, noun, seconds, valueText } from './describe-operation.ts';
@@ -93,9 +94,10 @@ export function describeWitness(
   witnesses: readonly Operation[],
 ): string | undefined {
   const later = witnesses.find((one) => isBefore(missedBy, one));
-  if (later !== undefined) return `${valueText(value)} was not lost: operation ${later.id} returned it later`;
+  if (later !== undefined)
+    return `${valueText(value)} was not lost: ${operationRef(later.id)} returned it later`;
   const concurrent = witnesses.find((one) => !isBefore(one, missedBy));
-  return concurrent && `operation ${concurrent.id} returned ${valueText(value)} at the same time`;
+  return concurrent && `${operationRef(concurrent.id)} returned ${valueText(value)} at the same time`;
 }
 
 export function includes(values: readonly Json[], value: Json | undefined): boolean {

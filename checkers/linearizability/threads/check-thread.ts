@@ -38,7 +38,7 @@ async function runTask({ model: { module, name, initial }, ...task }: Task): Pro
     // The caller's budget does not know this thread's heap limit.
     const heap = limits.allowance?.('memory');
     const isFull = keyResult.decision.validity === 'unknown' && keyResult.decision.cause === 'memory';
-    if (!isFull || heap?.includes('heap') !== true) return { keyResult };
+    if (!isFull || limits.wasHeapFull?.() !== true) return { keyResult };
     return { keyResult: { ...keyResult, why: `ran out of memory (${heap})` } };
   } catch (error) {
     return { thrown: error };

@@ -7,6 +7,7 @@ import {
   isBefore,
   isDone,
 } from '../../linearizability/explain/explanation.ts';
+import { operationRef } from '../../operation-reference.ts';
 import { amountOf } from './amount.ts';
 
 /** Explains a count that is impossible for any subset of the additions that were open at the time. */
@@ -36,7 +37,7 @@ export function explainCounter<State>(input: ExplanationInput<State>): Explanati
     title: 'impossible count',
     happened: `${acted(culprit)}, though the count before was ${possible}`,
     because: [
-      `the changes that completed before operation ${culprit.id} began give a count of ${sure}, and ${concurrent}`,
+      `the changes that completed before ${operationRef(culprit.id)} began give a count of ${sure}, and ${concurrent}`,
     ],
   };
 }

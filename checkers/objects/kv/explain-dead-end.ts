@@ -1,6 +1,7 @@
 // Explains a history that the search refuted and no rule did, from the point at which the search got furthest.
 
 import type { Budget } from '../../checker.ts';
+import { operationRef } from '../../operation-reference.ts';
 import { Facts } from './facts/facts.ts';
 import { kvClause, operationAt } from './kv-text.ts';
 import type { Finding, Findings } from './rules/findings.ts';
@@ -42,7 +43,7 @@ export function explainDeadEnd(
     blocked === undefined || call === undefined || last === undefined || last.id === -1 || call.id === -1
       ? []
       : [
-          `the search got furthest with an order in which operation ${call.id} would follow operation ${last.id} on ${blocked.key}`,
+          `the search got furthest with an order in which ${operationRef(call.id)} would follow ${operationRef(last.id)} on ${blocked.key}`,
         ];
   const finding: Finding = {
     shape: 'other',

@@ -5,6 +5,7 @@ import type { Counterexample } from '../../counterexample.ts';
 import type { Json } from '../../json.ts';
 import { list, seconds } from '../../linearizability/explain/describe-operation.ts';
 import { spanOf } from '../../linearizability/explain/explanation.ts';
+import { operationRef } from '../../operation-reference.ts';
 import type { Decision } from './decide.ts';
 import { type DecidedReading, decideReadings } from './decide-readings.ts';
 import { countedKinds, countsOf, validSummary, whyInconclusive } from './kv-summary.ts';
@@ -166,7 +167,7 @@ function counterexampleOf(finding: Finding, recording: Recording): Counterexampl
       const from = seconds(history.time(invokedAt));
       const when =
         completedAt === Infinity ? `from ${from} on` : `${from} to ${seconds(history.time(completedAt))}`;
-      return `${when}: process ${process}${node === undefined ? '' : ` (at ${node})`} ${kvClause(operation)} (operation ${id})`;
+      return `${when}: process ${process}${node === undefined ? '' : ` (at ${node})`} ${kvClause(operation)} (${operationRef(id)})`;
     }),
     because,
     operations,

@@ -1,5 +1,6 @@
 // What a transaction did, in one clause.
 
+import { operationRef } from '../../operation-reference.ts';
 import { FAILED, NIL, OK, type TransactionTable } from '../transaction-table.ts';
 import { keyName, keyText, listText } from './value-text.ts';
 
@@ -22,5 +23,5 @@ export function describeTransaction(table: TransactionTable, t: number, name: st
   }
   const outcome =
     status[t] === OK ? '' : status[t] === FAILED ? ', which was aborted' : ', whose outcome is unknown';
-  return `${name} is operation ${invoked[t]} of process ${process[t]}${outcome}: ${steps.join(', ')}`;
+  return `${name} is ${operationRef(invoked[t]!)} of process ${process[t]}${outcome}: ${steps.join(', ')}`;
 }

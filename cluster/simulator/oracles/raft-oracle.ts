@@ -305,8 +305,7 @@ function hasQuorum(
 }
 
 function memberText({ voters, outgoing = [] }: Membership): string {
-  return [voters, outgoing]
+  return (outgoing.length === 0 ? [voters] : [voters, outgoing])
     .map((ids) => ids.toSorted().join(', '))
-    .join(' and formerly ')
-    .replace(/ and formerly $/, '');
+    .join(' and formerly ');
 }

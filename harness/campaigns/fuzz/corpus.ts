@@ -28,6 +28,7 @@ const formats = [1, 2] as const;
 export const findingShape = v.strictObject({
   kind: v.picklist(['violation', 'invariant', 'crash', 'liveness', 'storm', 'harness']),
   summary: v.string(),
+  rule: v.exactOptional(v.string()),
 });
 const contents = {
   trial: trialShape,
@@ -55,10 +56,16 @@ export async function readTrial(path: string): Promise<SavedTrial> {
     throw bad('is not valid JSON; expected a trial saved by faultline fuzz');
   }
   const parsed = v.safeParse(fileShape, data);
-  if (parsed.success) return parsed.output;
+  if (parsed.success) return { ...parsed.output, finding: migrateReleasedFinding(parsed.output.finding) };
   const [issue] = parsed.issues;
   const where = v.getDotPath(issue) ?? 'the file';
   throw bad(`${where} is ${issue.received}; expected ${issue.expected ?? 'a trial saved by faultline fuzz'}`);
+}
+
+/** Versions up to 0.2.0 named a broken rule only at the beginning of the summary. */
+function migrateReleasedFinding(finding: Finding): Finding {
+  const [releasedRule = ''] = finding.summary.split(':');
+  return finding.kind === 'invariant' ? { rule: releasedRule, ...finding } : finding;
 }
 
 /**

@@ -1,11 +1,18 @@
 // Live counts for a run in progress, from its operations as they are recorded.
 
+import { awaitLeaderCall } from '../../../checkers/faults/unrecovered-nodes.ts';
 import type { Op } from '../../../checkers/history/operation.ts';
 import type { Json } from '../../../checkers/json.ts';
 import type { FaultBand, FaultOutcome } from '../nemesis/nemesis.ts';
 
 const shownSeconds = 120;
 const shownCalls = 8;
+
+export interface NemesisEvent {
+  readonly text: string;
+  /** It changed nothing. */
+  readonly isRoutine: boolean;
+}
 
 export class OperationCounts {
   operations = 0;
@@ -16,15 +23,14 @@ export class OperationCounts {
   readonly calls: string[] = [];
   readonly #bands: readonly FaultBand[];
   readonly #endedIn = new Map<number, number>();
-  /** Maps each active fault to its targets. */
-  readonly #inForce = new Map<string, string>();
+  readonly #active = new Map<string, string>();
 
   constructor(bands: readonly FaultBand[]) {
     this.#bands = bands;
   }
 
   /** Returns what a completed call of the nemesis did; undefined for other operations. */
-  add(op: Op): string | undefined {
+  add(op: Op): NemesisEvent | undefined {
     this.seconds = Math.max(this.seconds, op.time / 1e9);
     if (op.process === 'nemesis') return this.#addNemesis(op);
     if (op.type === 'invoke') {
@@ -38,7 +44,7 @@ export class OperationCounts {
     return undefined;
   }
 
-  #addNemesis({ f, type, value, time }: Op): string | undefined {
+  #addNemesis({ f, type, value, time }: Op): NemesisEvent | undefined {
     // Only the invocation has the name of the phase.
     if ((f === 'phase') !== (type === 'invoke')) return undefined;
     const { status, subject } =
@@ -46,13 +52,13 @@ export class OperationCounts {
         ? { status: 'applied', subject: typeof value === 'string' ? value : '' }
         : outcomeOf(value);
     for (const { name, from, to } of this.#bands) {
-      if (from.includes(f) && status === 'applied') this.#inForce.set(name, subject);
-      if (to.includes(f) && status !== 'failed') this.#inForce.delete(name);
+      if (from.includes(f) && status === 'applied') this.#active.set(name, `${name} ${subject}`.trim());
+      if (to.includes(f) && status !== 'failed') this.#active.delete(name);
     }
     const text = [f, status === 'applied' ? '' : status, subject].filter((word) => word !== '').join(' ');
     this.calls.unshift(`${(time / 1e9).toFixed(1)} s  ${text}`);
     this.calls.length = Math.min(this.calls.length, shownCalls);
-    return text;
+    return { text, isRoutine: status === 'skipped' || (f === awaitLeaderCall && status === 'applied') };
   }
 
   get rates(): readonly number[] {
@@ -61,8 +67,9 @@ export class OperationCounts {
     return Array.from({ length: last - first + 1 }, (_, i) => this.#endedIn.get(first + i) ?? 0);
   }
 
-  get faults(): readonly string[] {
-    return [...this.#inForce].map((words) => words.join(' ').trim());
+  /** By the name of each active fault: that name with its targets, such as `kill n1 n2`. */
+  get faults(): ReadonlyMap<string, string> {
+    return this.#active;
   }
 }
 

@@ -45,7 +45,7 @@ export class LiveRun {
       ...ended,
       rates,
       seconds,
-      faults,
+      faults: [...faults.values()],
       nemesis: calls,
       leaders: liveClaims(await readLeaders(this.#directory)),
       verdict: this.#broken ?? this.#checker?.finish().sentence ?? 'checked at the end of the run',

@@ -25,7 +25,11 @@ function historyOf(...ended: [f: string, type: 'ok' | 'fail'][]): History {
 
 async function checked(cause: GaveUp, allowance: string, algorithm?: string): Promise<CheckResult> {
   const checker = linearizable({ model: casRegister(), threads: 0, algorithm });
-  const spent = { giveUp: () => (algorithm === undefined ? cause : undefined), allowance: () => allowance };
+  const spent = {
+    giveUp: () => (algorithm === undefined ? cause : undefined),
+    allowance: () => allowance,
+    wasHeapFull: () => allowance.includes('heap'),
+  };
   return compose({ checker, stats: stats() }).check(historyOf(['write', 'ok']), spent);
 }
 

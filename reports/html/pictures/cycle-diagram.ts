@@ -4,6 +4,7 @@
 import type { CycleEvidence, CycleStep } from '../../../checkers/counterexample.ts';
 import type { History } from '../../../checkers/history/history.ts';
 import { type Json, sameValue } from '../../../checkers/json.ts';
+import { operationRef } from '../../../checkers/operation-reference.ts';
 import { readableJson } from '../../../checkers/readable-json.ts';
 import {
   isTransaction,
@@ -33,7 +34,7 @@ export function cycleDiagram({ operations, history }: PictureInput, evidence: Cy
     step &&
     html`<p class="edge">${step.kind && html`<span class="dependency ${step.kind}">${step.kind}</span> `}${clause(step.because)}</p>`;
   const label = withOperationNumbers(
-    steps.map(({ from, to }) => `operation ${from} before operation ${to}`).join(', '),
+    steps.map(({ from, to }) => `${operationRef(from)} before ${operationRef(to)}`).join(', '),
     history,
   );
   const items = chain.map((id, i) => html`<li>${box(id, history, evidence)}${edge(steps[i])}</li>`);

@@ -4,7 +4,7 @@ import type { NodeFaultKind } from '../../../checkers/faults/node-faults.ts';
 import type { ShadedSpan } from '../../model/fault-history.ts';
 import type { MissedRecovery } from '../../model/missed-recovery.ts';
 import type { NodeStrip } from '../../model/node-timelines.ts';
-import { durationText, momentText } from '../../text/time-text.ts';
+import { momentText } from '../../text/time-text.ts';
 import { type Html, html, svgProse } from '../escape.ts';
 import { legend } from '../legend.ts';
 import { type Color, paint } from '../palette.ts';
@@ -48,6 +48,8 @@ export const stateLooks: Readonly<Record<NodeFaultKind | 'leader' | 'version', B
 interface Bar {
   readonly kind: keyof typeof stateLooks;
   readonly text: string;
+  /** Shown if the text does not fit. */
+  readonly short?: string | undefined;
   readonly from: number;
   readonly to: number;
 }
@@ -97,35 +99,23 @@ ${legend(used.map((look) => [box(look, 1, 3, 28), look.meaning]))}`;
 
 function barsOf({ spans, leads, versions }: Omit<NodeStrip, 'node'>): readonly Bar[] {
   return [
-    ...spans.map(({ kind, what, from, to }) => ({ kind, text: what.replace(/^clock /, ''), from, to })),
+    ...spans.map(({ kind, what, short, from, to }) => ({ kind, text: what, short, from, to })),
     ...versions.map(({ version, from, to }) => ({ kind: 'version' as const, text: version, from, to })),
     ...leads.map(({ term, from, to }) => ({
       kind: 'leader' as const,
       text: term === 0 ? 'leader' : `term ${term}`,
+      short: term === 0 ? undefined : String(term),
       from,
       to,
     })),
   ];
 }
 
-function barPicture({ kind, text, from, to }: Bar, axis: TimeAxis, y: number): Html {
+function barPicture({ kind, text, short = text, from, to }: Bar, axis: TimeAxis, y: number): Html {
   const x = place(axis.x(from));
   const width = place(Math.max(2, axis.x(to) - x));
-  const shown = [text, abbreviated(text)].find((each) => each.length * 5.8 + 6 <= width);
+  const shown = [text, short].find((each) => each.length * 5.8 + 6 <= width);
   return html`<g><title>${text}, ${momentText(from, 2)} to ${momentText(to, 2)}</title>${box(stateLooks[kind], x, y, width)}${shown && html`<text x="${x + 4}" y="${y + 10}" font-size="10" ${paint({ fill: 'text' })}>${svgProse(shown)}</text>`}</g>`;
-}
-
-/** For narrow bars: `+30 s` for `ahead by 30 s`, `×2` for a clock rate, and `n2` for `cut from n2`. */
-function abbreviated(text: string): string {
-  return text
-    .replace(/^strobing by /, '±')
-    .replace(/^ahead by /, '+')
-    .replace(/^back by /, '−')
-    .replace(/^at ([\d.]+) times .*/, '×$1')
-    .replace(/^cut from all nodes.*/, 'isolated')
-    .replace(/^(?:term|cut from) |: .*/, '')
-    .replaceAll(/, n(?=\d)/g, ',')
-    .replace(/[\d.]+ s$/, (seconds) => durationText(Number.parseFloat(seconds) * 1e9));
 }
 
 function box({ fill, stroke, dash }: BarLook, x: number, y: number, width: number): Html {

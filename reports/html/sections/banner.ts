@@ -9,6 +9,7 @@ import { uncheckedText } from '../../model/unchecked-operations.ts';
 import { withNpx } from '../../text/npx-commands.ts';
 import { countText, shortened } from '../../text/safe-text.ts';
 import { durationText, momentOfDay } from '../../text/time-text.ts';
+import { splitTrailingCommand } from '../../text/trailing-command.ts';
 import { type Content, code, type Html, html, prose } from '../escape.ts';
 import { factList } from '../fact-list.ts';
 import { folded } from '../folded.ts';
@@ -90,9 +91,8 @@ function warnings({ run, actions, facts }: RunView): Html | undefined {
   return lines.length === 0 ? undefined : html`<ul class="warnings">${lines}</ul>`;
 }
 
-/** Advice may end with a command to copy. */
 function withCommand(line: string): Html {
-  const [, text = line, command] = /^(.*?: )((?:\S+=\S+ )?faultline .*)$/s.exec(line) ?? [];
+  const { text, command } = splitTrailingCommand(line);
   return command === undefined
     ? prose(asSentence(line))
     : html`${prose(capitalized(text))}${code(withNpx(command))}`;

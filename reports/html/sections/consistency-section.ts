@@ -11,6 +11,7 @@ import {
   guarantees,
 } from '../../../checkers/consistency/guarantees.ts';
 import type { History } from '../../../checkers/history/history.ts';
+import { operationRef } from '../../../checkers/operation-reference.ts';
 import { plural } from '../../../checkers/plural.ts';
 import { capitalized } from '../../model/describe-violation.ts';
 import { operationNumber } from '../../model/operation-numbers.ts';
@@ -82,7 +83,7 @@ function convergenceText({ judged: checked, apart }: Convergence, history: Histo
   const objects = plural(checked, 'object');
   if (apart.length === 0) return `After the last write and the last fault, all nodes agreed on ${objects}.`;
   const names = apart.slice(0, 10).map(({ key, reads }) => {
-    const where = `operations ${reads.map((id) => operationNumber(history, id)).join(' and ')}`;
+    const where = reads.map((id) => operationRef(operationNumber(history, id))).join(' and ');
     return key === undefined ? where : `${keyText(key)} (${where})`;
   });
   return `After the last write and the last fault, nodes still returned different results for ${apart.length} of ${objects}: ${names.join(', ')}.`;

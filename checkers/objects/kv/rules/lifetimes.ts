@@ -2,6 +2,7 @@
 // later state of the key is certain. Each value must have been visible during the read, and all values of an atomic list at one moment.
 
 import { firstIndex } from '../../../first-index.ts';
+import { operationRef } from '../../../operation-reference.ts';
 import { pushTo } from '../../../push-to.ts';
 import { registerKey } from '../../register/register-model.ts';
 import type { Facts } from '../facts/facts.ts';
@@ -143,7 +144,7 @@ export class Lifetimes {
       title: 'inconsistent list',
       happened: `${this.#found.actor(list.id)} listed ${old} and ${young}, which were never current at the same time`,
       because: [
-        `${old} had ended by the completion of operation ${oldest.lifetime.ending?.provedBy}, before the write of ${young} began`,
+        `${old} had ended by the completion of ${operationRef((oldest.lifetime.ending as Ending).provedBy)}, before the write of ${young} began`,
       ],
       operations: [...this.#support(oldest.lifetime), youngest.lifetime.write?.call.id, list.id],
       element: old,

@@ -80,10 +80,9 @@ function lineOf(trial: Trial, summary: TrialSummary): TrialLine {
 }
 
 /** The checkers' violations, and those that only a trial looks for. */
-function violationsOf({ findings, violations = [], brokenRule }: TrialSummary): readonly TrialViolation[] {
-  const own = findings.flatMap(({ kind, summary: sentence }): readonly Violation[] => {
-    if (kind === 'invariant')
-      return [{ shape: 'invariants', signature: `invariant: ${brokenRule}`, sentence }];
+function violationsOf({ findings, violations = [] }: TrialSummary): readonly TrialViolation[] {
+  const own = findings.flatMap(({ kind, rule, summary: sentence }): readonly Violation[] => {
+    if (kind === 'invariant') return [{ shape: 'invariants', signature: `invariant: ${rule}`, sentence }];
     return kind === 'liveness' || kind === 'storm' ? [{ shape: kind, sentence }] : [];
   });
   return onePerSignature([...violations, ...own]);

@@ -95,9 +95,13 @@ function experiment(
   };
 }
 
+function clientsLabel(clients: number): string {
+  return `${clients} ${clients === 1 ? 'client' : 'clients'}`;
+}
+
 function clientPhases(ms: number): readonly LoadPhase[] {
   return clientCounts.map((clients) => ({
-    label: `${clients} ${clients === 1 ? 'client' : 'clients'}`,
+    label: clientsLabel(clients),
     // A small number of clients needs longer to complete enough operations.
     ms: clients <= 8 ? 2 * ms : ms,
     clients,
@@ -120,7 +124,7 @@ function assessScaling(results: readonly ExperimentResult[]): Assessment {
   if (problem !== undefined) return problem;
   const loads = results.flatMap((result) => result.loads ?? []);
   const groups = figuresOf(loads, labelOf, ({ perSecond }) => perSecond);
-  const growth = loads.filter(({ label }) => /^\d+ clients?$/.test(label));
+  const growth = loads.filter(({ label }) => clientCounts.map(clientsLabel).includes(label));
   const byClients = growthByClients(growth);
   const byNodes = growthByNodes(groups);
   const limits = main.flatMap(limitOf).slice(0, 1);

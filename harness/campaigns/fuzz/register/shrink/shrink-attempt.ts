@@ -79,8 +79,7 @@ export async function attempt(
 
 /** The first finding of the same kind. The same rule must be broken, too. */
 export function sameKind({ findings }: TrialResult, wanted: Finding): Finding | undefined {
-  const ruleOf = ({ kind, summary }: Finding) => (kind === 'invariant' ? summary.split(':')[0] : '');
-  return findings.find((each) => each.kind === wanted.kind && ruleOf(each) === ruleOf(wanted));
+  return findings.find(({ kind, rule }) => kind === wanted.kind && rule === wanted.rule);
 }
 
 /** Indices of the invocations in the smallest counterexample; empty if the finding names no operations. */

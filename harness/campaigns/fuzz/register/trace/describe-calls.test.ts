@@ -13,20 +13,20 @@ const op = (more: Partial<Op>): Op => ({
 });
 describe('a client operation', () => {
   it.each([
-    [{}, 'client 4: invokes read x'],
-    [{ f: 'write', value: 3 }, 'client 4: invokes write x = 3'],
-    [{ f: 'cas', value: [1, 2] }, 'client 4: invokes cas x from 1 to 2'],
-    [{ type: 'ok' }, 'client 4: read ok, x is absent'],
-    [{ type: 'ok', value: 3 }, 'client 4: read ok, x = 3'],
-    [{ type: 'ok', f: 'write', value: 3 }, 'client 4: write ok'],
-    [{ type: 'ok', f: 'cas', value: [3, 4] }, 'client 4: cas ok'],
+    [{}, 'process 4: invokes read x'],
+    [{ f: 'write', value: 3 }, 'process 4: invokes write x = 3'],
+    [{ f: 'cas', value: [1, 2] }, 'process 4: invokes cas x from 1 to 2'],
+    [{ type: 'ok' }, 'process 4: read ok, x is absent'],
+    [{ type: 'ok', value: 3 }, 'process 4: read ok, x = 3'],
+    [{ type: 'ok', f: 'write', value: 3 }, 'process 4: write ok'],
+    [{ type: 'ok', f: 'cas', value: [3, 4] }, 'process 4: cas ok'],
     [
       { type: 'fail', f: 'cas', error: { code: 'cas-mismatch' }, found: { value: 7 } },
-      'client 4: cas failed, x = 7',
+      'process 4: cas failed, x = 7',
     ],
     [
       { type: 'info', f: 'write', error: { code: 'timeout' } },
-      'client 4: write has an unknown outcome (timeout)',
+      'process 4: write has an unknown outcome (timeout)',
     ],
   ] as const)('with %j is described', (more, words) => {
     expect(describeOperation(op(more as Partial<Op>))).toBe(words);

@@ -6,7 +6,7 @@ import type { Command } from '../../../../../cluster/register/command.ts';
 
 /** Describes an invocation or completion, for the column of the client's node. */
 export function describeOperation({ process, type, f, key = '', value, error, found }: Op): string {
-  const client = `client ${process}:`;
+  const client = `process ${process}:`;
   if (type === 'invoke') return `${client} invokes ${callText(f, key, value)}`;
   if (type === 'ok') return `${client} ${f} ok${f === 'read' ? `, ${stateText(key, value)}` : ''}`;
   const why = error === undefined ? '' : ` (${error.code})`;

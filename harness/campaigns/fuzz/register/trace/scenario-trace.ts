@@ -2,6 +2,7 @@
 
 import type { Counterexample } from '../../../../../checkers/counterexample.ts';
 import type { Op } from '../../../../../checkers/history/operation.ts';
+import { operationRef, referencedIds } from '../../../../../checkers/operation-reference.ts';
 import type { BrokenRule } from '../../../../../cluster/simulator/oracles/raft-oracle.ts';
 import { unbroken } from '../../../../../cluster/simulator/trace/column-layout.ts';
 import { ColumnTrace, type Row } from '../../../../../cluster/simulator/trace/column-trace.ts';
@@ -10,7 +11,7 @@ import type { World } from '../../../../../cluster/simulator/world/world.ts';
 import { wrappedText } from '../../../../../reports/text/wrap-text.ts';
 import { errorLine } from '../../../../core/process/process-log.ts';
 import type { Shrunk } from '../shrink/shrink.ts';
-import { type Finding, runTrial } from '../trial/run-trial.ts';
+import { runTrial } from '../trial/run-trial.ts';
 import { describeOperation } from './describe-calls.ts';
 import { describeCut, describeFaultStep } from './describe-faults.ts';
 import { describeRule } from './describe-rules.ts';
@@ -89,10 +90,15 @@ export async function scenarioTrace({
   for (const each of operations) describeRow(each, smallest);
   const contradictionUs = operations.findLast(({ id }) => id === smallest?.culprit)?.row.atUs;
   const endUs = contradictionUs === undefined ? (broken?.atUs ?? exitedUs) : contradictionUs + aftermathUs;
+  // The finding of a broken rule has a time, which counts from the start of the simulation and not of the trace.
+  const summary =
+    findings[0]?.rule !== undefined && broken !== undefined
+      ? `${broken.rule}: ${broken.summary}`
+      : findings[0]?.summary;
   const wrapped = (lines: readonly string[]): readonly string[] =>
     lines.flatMap((line) => wrappedText(line, columns).split('\n'));
   return [
-    ...wrapped(findings[0] === undefined ? [] : [`Finding: ${findingText(findings[0])}`, '']),
+    ...wrapped(summary === undefined ? [] : [`Finding: ${summary}`, '']),
     ...wrapped([
       `${world.machines.length} nodes replicate data with Raft. Time runs downward. Each node has a column with its steps and ` +
         "its clients' operations. Lines marked -- concern the network or several nodes.",
@@ -108,7 +114,7 @@ export async function scenarioTrace({
         : [
             '',
             "The clients' results contradict each other (lines marked *):",
-            ...[...smallest.observed, ...smallest.because].map((text) => `  ${withClients(text)}`),
+            ...[...smallest.observed, ...smallest.because].map((text) => `  ${text}`),
           ]),
     ]),
   ];
@@ -117,17 +123,18 @@ export async function scenarioTrace({
 /** Operations that the explanation names are marked, and never folded. */
 function describeRow({ row, op, id }: OperationRow, counterexample: Counterexample | undefined): void {
   const text = describeOperation(op);
-  const named = [...(counterexample?.observed ?? []), ...(counterexample?.because ?? [])].join(' ');
+  const named = [...(counterexample?.observed ?? []), ...(counterexample?.because ?? [])].flatMap(
+    referencedIds,
+  );
   const isNamed =
-    counterexample?.operations.some((operation) => operation.id === id) === true ||
-    new RegExp(`\\boperation ${id}\\b`).test(named);
+    counterexample?.operations.some((operation) => operation.id === id) === true || named.includes(id);
   if (!isNamed) {
     row.text = text;
     row.isTypical = true;
     return;
   }
   const isEnd = id === counterexample?.culprit && op.type !== 'invoke';
-  const mark = `(operation ${id})${isEnd ? ' <== contradiction' : ''}`.replaceAll(' ', unbroken);
+  const mark = `(${operationRef(id)})${isEnd ? ' <== contradiction' : ''}`.replaceAll(' ', unbroken);
   row.text = `* ${text} ${mark}`;
 }
 
@@ -156,14 +163,4 @@ function ruleLines({ rule }: BrokenRule, at: string, isUnseen: boolean): readonl
     `  ${should}`,
     ...(isUnseen ? [`  Not visible to clients yet. ${harm}`] : []),
   ];
-}
-
-/** Removes the time of a broken rule, which counts from the start of the simulation and not of the trace. */
-export function findingText({ summary }: Finding): string {
-  return withClients(summary.replace(/, at [\d.]+ s$/, ''));
-}
-
-/** The columns say `client`, not `process`. */
-function withClients(text: string): string {
-  return text.replaceAll(/\bprocess (?=\d)/g, 'client ');
 }

@@ -20,7 +20,6 @@ import {
 } from '../../../../../cluster/simulator/world/profile.ts';
 import type { World } from '../../../../../cluster/simulator/world/world.ts';
 import { registerSystem } from '../../../../../cluster/systems/register/register-system.ts';
-import { defined } from '../../../../core/defined.ts';
 import { Stream } from '../../../../core/random.ts';
 import type { System } from '../../../../core/system.ts';
 import { planTest } from '../../../../plan/plan-test.ts';
@@ -51,14 +50,14 @@ export type FindingKind = (typeof findingKinds)[number];
 export interface Finding {
   readonly kind: FindingKind;
   readonly summary: string;
+  /** For an `invariant`: the name of the broken rule. */
+  readonly rule?: string;
 }
 
 export interface TrialResult {
   readonly trial: Trial;
   /** Most severe first; empty if nothing was found. */
   readonly findings: readonly Finding[];
-  /** The name of the rule behind an `invariant` finding. */
-  readonly brokenRule?: string;
   /** Runs with the same digest are identical. */
   readonly digest: string;
   readonly simulatedMs: number;
@@ -265,7 +264,6 @@ export function resultOf(trial: Trial, { world, broken, left }: WatchedPlan, run
   return {
     trial,
     findings: findingsOf(run, trial.concurrency, broken(), left(), made?.time.storm),
-    ...defined({ brokenRule: broken()?.rule }),
     digest: made?.digest() ?? '',
     simulatedMs: (made?.time.nowUs ?? 0) / 1_000,
     events: made?.time.events ?? 0,
@@ -285,7 +283,11 @@ function findingsOf(
     if (validity === 'invalid') findings.push({ kind: name === 'crashes' ? 'crash' : 'violation', summary });
   if (broken !== undefined) {
     const at = (broken.atUs / 1e6).toFixed(3);
-    findings.push({ kind: 'invariant', summary: `${broken.rule}: ${broken.summary}, at ${at} s` });
+    findings.push({
+      kind: 'invariant',
+      summary: `${broken.rule}: ${broken.summary}, at ${at} s`,
+      rule: broken.rule,
+    });
   }
   // A node with damaged data may refuse to start for ever, and then the others may be too few.
   if (damagedNodes(history).size === 0)

@@ -18,8 +18,7 @@ export interface TrialTask {
   readonly saveAs?: string;
 }
 
-export interface TrialSummary
-  extends Pick<TrialResult, 'digest' | 'simulatedMs' | 'events' | 'findings' | 'brokenRule'> {
+export interface TrialSummary extends Pick<TrialResult, 'digest' | 'simulatedMs' | 'events' | 'findings'> {
   readonly isValid: boolean;
   readonly violations?: readonly Violation[];
   /** Applies if the trial found nothing and is not valid. */
