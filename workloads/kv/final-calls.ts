@@ -1,7 +1,7 @@
 // The end of the kv workload: every key is read once more, and every watcher must catch up with a last write.
 
 import type { Call, Op, Process } from '../../checkers/history/operation.ts';
-import { replyOf } from '../../checkers/objects/kv/kv-calls.ts';
+import { replyOf } from '../../checkers/objects/kv/reading/read-reply.ts';
 import { exhausted, type OpGenerator, pending, type Thread } from '../../harness/run/generator/generator.ts';
 import { type LiveWatch, liveMarkerName, liveWatchStep } from './live-watch.ts';
 import {

@@ -1,13 +1,9 @@
 // What the clients of the kv workload have learned from replies, on which their next calls are based.
 
 import type { Op, Process } from '../../checkers/history/operation.ts';
-import {
-  isKeyWrite,
-  isRevision,
-  type Reply,
-  type Revision,
-  replyOf,
-} from '../../checkers/objects/kv/kv-calls.ts';
+import { isKeyWrite, type Reply, type Revision } from '../../checkers/objects/kv/kv-calls.ts';
+import { isRevision } from '../../checkers/objects/kv/reading/member-values.ts';
+import { replyOf } from '../../checkers/objects/kv/reading/read-reply.ts';
 import type { Version } from '../../checkers/objects/kv/specification/kv-history.ts';
 import type { WorkloadSize } from '../registry.ts';
 
@@ -36,7 +32,7 @@ export interface OpenWatch {
 export interface Observed {
   /** The versions that were returned last, newest last. */
   readonly versions: readonly (readonly [key: string, version: Version])[];
-  /** The highest revision that a reply had, and that of the last delete. */
+  /** The highest revision that a reply had, and the revision of the last delete. */
   readonly revision: bigint;
   readonly deletedAt: bigint;
   /** The highest revision that a client has asked to compact, or that a watch reported as compacted. */

@@ -4,7 +4,7 @@
 import { type History, HistoryError } from '../../history/history.ts';
 import { canonicalJson, isJsonObject, type Json } from '../../json.ts';
 import { bare } from '../../json-errors.ts';
-import { isEnvelope } from '../../objects/kv/kv-calls.ts';
+import { isEnvelope } from '../../objects/kv/reading/read-reply.ts';
 import { membersOf } from '../../objects/map/map-members.ts';
 import { isVersionName, roleOf } from '../fields/field-roles.ts';
 import { mapAdvice } from '../records/map-records.ts';

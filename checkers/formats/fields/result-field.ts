@@ -3,7 +3,7 @@
 import { type History, HistoryError } from '../../history/history.ts';
 import { isJsonObject, type Json, sameValue } from '../../json.ts';
 import { bare } from '../../json-errors.ts';
-import { isEnvelope } from '../../objects/kv/kv-calls.ts';
+import { isEnvelope } from '../../objects/kv/reading/read-reply.ts';
 import { membersOf } from '../../objects/map/map-members.ts';
 import { isAcknowledgement } from '../calls/classify-result.ts';
 import { textOf } from '../rules/versioned-values.ts';

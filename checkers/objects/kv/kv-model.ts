@@ -4,7 +4,9 @@ import { meaningOf } from '../../history/error-meanings.ts';
 import type { Call, Result } from '../../history/operation.ts';
 import { canonicalJson, type Json, sameValue } from '../../json.ts';
 import { illegal, legal, type Model, type Step } from '../../model.ts';
-import { hasCondition, isKeyWrite, type Reply, readRequest, refusesKvCall, replyOf } from './kv-calls.ts';
+import { isKeyWrite, type Reply } from './kv-calls.ts';
+import { refusesKvCall, replyOf } from './reading/read-reply.ts';
+import { hasCondition, readRequest } from './reading/read-request.ts';
 import type { Version } from './specification/kv-history.ts';
 
 interface KeyState {

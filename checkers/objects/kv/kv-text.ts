@@ -5,7 +5,9 @@ import type { Operation } from '../../history/operation.ts';
 import { valueText } from '../../linearizability/explain/describe-operation.ts';
 import { failedOperation } from '../../linearizability/explain/explanation.ts';
 import { plural } from '../../plural.ts';
-import { type Reply, readRequest, replyOf, type WatchResponse } from './kv-calls.ts';
+import { type Reply, type WatchResponse } from './kv-calls.ts';
+import { replyOf } from './reading/read-reply.ts';
+import { readRequest } from './reading/read-request.ts';
 
 const maxResponses = 4;
 

@@ -2,7 +2,8 @@
 
 import type { Call, Outcome } from '../../../checkers/history/operation.ts';
 import type { Json } from '../../../checkers/json.ts';
-import { conditionFailed, refusesKvCall } from '../../../checkers/objects/kv/kv-calls.ts';
+import { conditionFailed } from '../../../checkers/objects/kv/kv-calls.ts';
+import { refusesKvCall } from '../../../checkers/objects/kv/reading/read-reply.ts';
 import { failedOutcome } from '../../client/exchange.ts';
 import { ResultError, valueOf, valueOfReply } from './call-results.ts';
 
@@ -41,7 +42,7 @@ async function writeResult(f: string, answer: unknown): Promise<Json | undefined
   const reply = Object(answer) as Record<string, unknown>;
   const { deleted } = reply;
   const revision = reply['revision'] ?? reply['mod_revision'] ?? reply['modRevision'];
-  // A revision is the better version, and the version of a delete would be that of a key which is gone.
+  // A revision is the better version, and the version of a delete would belong to a key that is gone.
   const etag = revision === undefined ? (reply['etag'] ?? reply['ETag']) : undefined;
   const version = f === 'delete' ? undefined : (reply['version'] ?? etag);
   const isEmpty = version === undefined && revision === undefined && deleted === undefined;

@@ -2,7 +2,7 @@
 
 import type { Call } from '../../../checkers/history/operation.ts';
 import { type Json, sameValue } from '../../../checkers/json.ts';
-import { replyOf } from '../../../checkers/objects/kv/kv-calls.ts';
+import { replyOf } from '../../../checkers/objects/kv/reading/read-reply.ts';
 import { valueOf } from '../clients/call-results.ts';
 
 export interface FirstCalls {

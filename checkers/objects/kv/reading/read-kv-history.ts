@@ -6,20 +6,13 @@ import type { History } from '../../../history/history.ts';
 import type { Call } from '../../../history/operation.ts';
 import { type Ignored, IgnoredCounts } from '../../../ignored.ts';
 import { canonicalJson, isJsonObject } from '../../../json.ts';
-import {
-  changesOf,
-  isEcho,
-  isEnvelope,
-  type Reply,
-  type Request,
-  readReply,
-  readRequest,
-  refusesKvCall,
-} from '../kv-calls.ts';
+import { type Reply, type Request } from '../kv-calls.ts';
 import type { Condition, Entry, KvCall, KvHistory } from '../specification/kv-history.ts';
 import { inferDialect } from './infer-dialect.ts';
 import { FormError } from './members.ts';
 import { PageReader } from './read-pages.ts';
+import { isEcho, isEnvelope, readReply, refusesKvCall } from './read-reply.ts';
+import { changesOf, readRequest } from './read-request.ts';
 import { WatchReader } from './read-watches.ts';
 import { type AlternativeName, Reading } from './readings.ts';
 import { RevisionScale } from './revision-scale.ts';
@@ -35,7 +28,7 @@ export interface Recording extends KvHistory {
   readonly ignored: readonly Ignored[];
   /** Whether Faultline recorded the history, so that its results come from an adapter. */
   readonly isFromRun: boolean;
-  /** By the ID of a page: that of the page before it. */
+  /** Maps a page's ID to the previous page's ID. */
   readonly previousPages: ReadonlyMap<number, number>;
   /** The completion of the first compaction; Infinity if none succeeded. */
   readonly firstCompaction: number;

@@ -6,7 +6,8 @@ import type { Call } from '../../../history/operation.ts';
 import { valueText } from '../../../linearizability/explain/describe-operation.ts';
 import { agree, type Contradiction, type Seen } from '../facts/facts.ts';
 import { isOnPage } from '../facts/omitted-keys.ts';
-import { changesOf, readRequest, refusesKvCall } from '../kv-calls.ts';
+import { refusesKvCall } from '../reading/read-reply.ts';
+import { changesOf, readRequest } from '../reading/read-request.ts';
 import type { Entry, KvCall } from '../specification/kv-history.ts';
 import { type Finding, type Findings, stateText, writeNoun } from './findings.ts';
 

@@ -1,7 +1,8 @@
 // Keys with versions. The register has no order over all keys that clients can see, so there are no lists and no watches.
 
 import type { Call } from '../../../../checkers/history/operation.ts';
-import { conditionFailed, expectedVersion, writtenValue } from '../../../../checkers/objects/kv/kv-calls.ts';
+import { conditionFailed } from '../../../../checkers/objects/kv/kv-calls.ts';
+import { expectedVersion, writtenValue } from '../../../../checkers/objects/kv/reading/read-request.ts';
 import type { JsonObject } from '../../../client/json-object.ts';
 import { type ObjectCalls, refused, transact } from './transact.ts';
 
