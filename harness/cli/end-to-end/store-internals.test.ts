@@ -23,14 +23,18 @@ const server = `
   require('net').createServer((socket) => socket.destroy()).listen(port);
   if (mode === 'crash') setTimeout(() => { console.log('panic: no snapshot\\n' + 'frame\\n'.repeat(900)); process.exit(2); }, 1500);`;
 
+/** Keeps the data itself. Without `connect`, clients would take the server for dead, because it closes connections. */
 const adapter = `
   const data = new Map();
   let samples = 0;
   export default {
     name: 'inner',
     settings: { mode: ['correct', 'broken', 'crash'] },
-    start: ({ settings, isNew, port }) =>
-      [process.execPath, import.meta.dirname + '/server.cjs', settings.mode, String(isNew), String(port)],
+    start({ settings, isNew, port }) {
+      if (isNew) data.clear();
+      return [process.execPath, import.meta.dirname + '/server.cjs', settings.mode, String(isNew), String(port)];
+    },
+    connect: (node) => node,
     read: (_, key) => data.get(key),
     write: (_, key, value) => void data.set(key, value),
     status: ({ settings }) => ({ commitIndex: settings.mode === 'broken' ? -++samples : ++samples }),
@@ -68,6 +72,10 @@ describe.skipIf(!canSimulate)('the internals of a store', { timeout: 600_000 }, 
       );
       expect(exitCode).toBe(exitCodes.violation);
     }
+    const { result } = JSON.parse(
+      await readFile(join(place.path, 'faultline-runs/latest/results.json'), 'utf8'),
+    );
+    expect(result.parts.linearizable.validity).toBe('valid');
     const report = await readFile(join(place.path, 'faultline-runs/latest/report.html'), 'utf8');
     expect(report).toContain('Commit index of each node over time');
     expect(report).toContain('never true');
@@ -78,7 +86,7 @@ describe.skipIf(!canSimulate)('the internals of a store', { timeout: 600_000 }, 
   });
 
   it('end a fuzz trial at a crash, which is reported by its reason, and count as coverage', async () => {
-    const words = [
+    const argv = [
       'fuzz',
       ...store,
       '--nemesis',
@@ -89,7 +97,7 @@ describe.skipIf(!canSimulate)('the internals of a store', { timeout: 600_000 }, 
       '1',
       '--json',
     ];
-    const { stdout, stderr, exitCode } = await place.start(...words);
+    const { stdout, stderr, exitCode } = await place.start(...argv);
     const trial = JSON.parse(stdout);
     expect(trial.finding.summary).toMatch(/exit code 2: panic: no snapshot .*\[repeats\]/);
     expect(trial.simulatedMs).toBeLessThan(10_000);
@@ -123,16 +131,15 @@ describe.skipIf(!canSimulate)('the internals of a store', { timeout: 600_000 }, 
     expect(violations).toMatchObject([{ signature: known.signature, accepted: expect.any(String) }]);
     const run = JSON.parse(await readFile(resolve(place.path, kept, 'run.json'), 'utf8'));
     expect(run.completed).toBe(true);
+    const { operations } = JSON.parse(await readFile(resolve(place.path, kept, 'results.json'), 'utf8'));
+    expect(operations.ok).toBeGreaterThan(0);
     expect(run.unexpectedExits.length).toBeGreaterThan(1);
     expect(exitCode).toBe(exitCodes.valid);
   });
 
   it('leave a fuzz trial without a verdict at its CPU limit', async () => {
     // The reads of one trial cost many times the limit, on any machine.
-    const busy = adapter
-      .replace('data.get(key)', '{ for (let i = 0; i < 3e8; i++); return data.get(key); }')
-      // Without it, clients take the server for dead, because it closes connections, and never read.
-      .replace('read:', 'connect: (node) => node, read:');
+    const busy = adapter.replace('data.get(key)', '{ for (let i = 0; i < 3e8; i++); return data.get(key); }');
     await writeFile(join(place.path, 'busy.mjs'), busy);
     const flags =
       '--nodes 1 --nemesis none --settings mode=correct --seeds 1 --trial-cpu 2s --corpus other'.split(' ');
