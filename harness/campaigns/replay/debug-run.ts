@@ -13,7 +13,7 @@ import { createSeriesDirectory } from '../../run/run-directory/series-directory.
 import type { TestPlan } from '../../run/test-plan.ts';
 import { onInterrupt } from '../../terminal/interrupt.ts';
 import { Inspector } from '../why/inspection/inspector.ts';
-import { copyName, coreName, type Journal, type Program } from '../why/inspection/journal.ts';
+import { copyName, coreName, hasCopy, type Journal, type Program } from '../why/inspection/journal.ts';
 import { readCheckedRun } from '../why/read-checked-run.ts';
 import { gdbSettings, symbolCommands } from '../why/stacks/gdb.ts';
 import { resolveStacks, symbolsFor, withSources } from '../why/stacks/resolve-stacks.ts';
@@ -76,7 +76,8 @@ async function saveCore({ recorded, plan, wanted, out }: Session): Promise<Saved
   const program = journal.programs.find(({ number }) => number === journal.captures[0]?.program);
   if (program === undefined)
     throw new UsageError(`--debug ${wanted}: no process runs on ${moment.node} at that time`);
-  if (program.file < 0) throw new EnvironmentError(`${program.path} cannot be read, and a debugger needs it`);
+  if (!hasCopy(program))
+    throw new EnvironmentError(`${program.path} cannot be read, and a debugger needs it`);
   say(
     `${basename(program.path)} on ${moment.node} at ${momentText(moment.time, 6)}${moment.text ? `: ${moment.text}` : ''}.`,
   );
@@ -113,9 +114,7 @@ async function keepCore(journal: Journal, program: Program, directory: string): 
     join(journal.directory, coreName(journal.captures[0]?.capture ?? 0)),
     join(directory, coreFile),
   );
-  const copies = [program, ...journal.mappings]
-    .filter(({ file }) => file >= 0)
-    .map(({ file }) => copyName(file));
+  const copies = [program, ...journal.mappings].filter(hasCopy).map(({ file }) => copyName(file));
   for (const file of new Set(copies)) await rename(join(journal.directory, file), join(directory, file));
   const script = [
     ...gdbSettings,

@@ -73,11 +73,16 @@ function findHandOff(
 
 /** The store's functions that are not on the stack, in order. If there are too many, those that were called least deeply. */
 function outermost(entered: readonly Entered[], stack: readonly Frame[]): Frame[] {
+  // Only Go's entries have a stack. The stack pointer falls as calls nest.
   const depthOf = ({ entry }: Entered): number => entry.stack?.length ?? -entry.stackPointer;
   const names = new Set(stack.map((frame) => frame.function));
-  const distinct = entered.filter(
-    ({ frames: [frame] }) => frame?.isOwn && !names.has(frame.function) && names.add(frame.function),
-  );
+  const distinct: Entered[] = [];
+  for (const each of entered) {
+    const [frame] = each.frames;
+    if (frame?.isOwn !== true || names.has(frame.function)) continue;
+    names.add(frame.function);
+    distinct.push(each);
+  }
   const chosen = new Set(distinct.toSorted((a, b) => depthOf(a) - depthOf(b)).slice(0, maxReturned));
   return distinct.filter((each) => chosen.has(each)).flatMap(({ frames }) => frames.slice(0, 1));
 }

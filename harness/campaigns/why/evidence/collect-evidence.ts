@@ -19,7 +19,7 @@ import { Tracker, type Trail } from './trail.ts';
 
 const maxSteps = 24;
 const maxStacks = 60;
-/** Payloads from before this time before the violation are not read. */
+/** How long before the violation the journal's payloads are still read. */
 const maxLookBack = 60_000 * nanosPerMs;
 
 export async function collectEvidence(

@@ -58,17 +58,11 @@ export function keyMoments(
   const write = isOnDisk ? remarkable.followed : acknowledged;
   const acknowledgment = write?.operation.outcome === 'ok' ? replyMoment(write, scene) : undefined;
   const wasStopped = acknowledgment !== undefined && hasStopped(acknowledgment.call, scene);
-  const order =
-    isLoss || isOnDisk || wasStopped
-      ? [
-          remarkable,
-          acknowledgment,
-          write && acknowledgment && writerMoment(write, acknowledgment.call, scene),
-          answer,
-        ]
-      : isStale
-        ? [answer, remarkable]
-        : [remarkable, answer];
+  const blamesWrite = isLoss || isOnDisk || wasStopped;
+  const writer =
+    blamesWrite && write && acknowledgment ? writerMoment(write, acknowledgment.call, scene) : undefined;
+  const ofRead = isStale ? [answer, remarkable] : [remarkable, answer];
+  const order = blamesWrite ? [remarkable, acknowledgment, writer, answer] : ofRead;
   return order
     .filter((moment) => moment !== undefined)
     .filter((moment, index, all) => all.findIndex(({ call }) => call === moment.call) === index);
@@ -172,10 +166,12 @@ function replyMoment(followed: FollowedOperation, scene: Scene): KeyMoment | und
     (event) => event.kind === 'receive' && event.peer !== clientMachine && event.peer !== reply.node,
   );
   const hasWritten = meanwhile.some((event) => isDataWrite(event) || event.kind === 'synced');
+  // A proxy acknowledges writes that another node stores.
+  const keepsData = scene.traffic.activity.some((event) => isDataWrite(event) && event.node === reply.node);
   const isAcknowledgment = !operation.isRead && operation.outcome === 'ok';
   const remarks = [
-    isAcknowledgment &&
-      (hasWritten ? unsyncedText(followed, reply, scene) : 'before any write or sync of a file'),
+    isAcknowledgment && hasWritten && unsyncedText(followed, reply, scene),
+    isAcknowledgment && !hasWritten && keepsData && 'before any write or sync of a file',
     scene.nodeCount > 1 && !hasHeard && 'without hearing from another node',
   ].filter(Boolean);
   const text = `${reply.node} ${isAcknowledgment ? 'acknowledged' : 'answered'} ${scene.nameOf(followed)} ${remarks.join(' and ')}`;

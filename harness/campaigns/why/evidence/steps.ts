@@ -4,6 +4,7 @@ import { constants } from 'node:os';
 import { defined } from '../../../core/defined.ts';
 import { nanosPerMs } from '../../../core/time/clock.ts';
 import type { Step } from '../../../run/observers/explanation.ts';
+import type { PowerLoss } from '../inspection/journal.ts';
 import { type Call, clientMachine } from '../inspection/journal.ts';
 import { crashText, failureText, fileText, previewOf, rangeText } from './call-text.ts';
 import { fateOf } from './dropped-bytes.ts';
@@ -87,20 +88,18 @@ export function stepsOf(followed: FollowedOperation, traffic: Traffic, until: nu
               event.signal === constants.signals.SIGKILL)),
       );
     if (failure === undefined) return [];
-    const dropped = calls.flatMap((call) => {
-      if (call.kind !== 'write' || call.node !== node) return [];
-      const lost = fateOf(call, traffic, end).dropped;
-      return lost?.power !== failure
-        ? []
-        : lost.isWholeFile
-          ? fileText(call)
-          : rangeText(call, lost.start, lost.end);
-    });
-    const text =
-      failure.kind === 'end'
-        ? 'killed'
-        : `power loss${dropped.length === 0 ? '' : ` drops ${[...new Set(dropped)].join(', ')}`}`;
+    const text = failure.kind === 'power' ? powerLossText(failure, calls, traffic) : 'killed';
     return [{ step: { time: failure.time, kind: 'failure', from: node, text } }];
   });
   return [...steps, ...failures].sort((a, b) => a.step.time - b.step.time);
+}
+
+function powerLossText(power: PowerLoss, calls: readonly Call[], traffic: Traffic): string {
+  const losses = calls.flatMap((call) => {
+    if (call.kind !== 'write' || call.node !== power.node) return [];
+    const { dropped } = fateOf(call, traffic, power.time);
+    if (dropped?.power !== power) return [];
+    return dropped.isWholeFile ? fileText(call) : rangeText(call, dropped.start, dropped.end);
+  });
+  return losses.length === 0 ? 'power loss' : `power loss drops ${[...new Set(losses)].join(', ')}`;
 }

@@ -1,5 +1,6 @@
 // Matches the sends in a journal with the receives that read their bytes. Pure.
 
+import { firstIndex } from '../../../../checkers/first-index.ts';
 import { pushTo } from '../../../../checkers/push-to.ts';
 import type { Activity, Transfer } from '../inspection/journal.ts';
 
@@ -41,13 +42,7 @@ export class Traffic {
   }
 
   #countBefore(time: number): number {
-    let [low, high] = [0, this.activity.length];
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if ((this.activity[middle]?.time ?? 0) < time) low = middle + 1;
-      else high = middle;
-    }
-    return low;
+    return firstIndex(this.activity.length, (i) => (this.activity[i] as Activity).time >= time);
   }
 }
 

@@ -104,7 +104,7 @@ it.each([
   ['after the write', 35, 0, 'db acknowledged operation 1'],
   ['before the write', 25, 0, 'db acknowledged operation 1 before data/log was synced'],
   ['that fails', 35, -5, 'db acknowledged operation 1 although that sync had failed'],
-])('judges a sync by another thread %s', (_, start, result, expected) => {
+])('assesses a sync by another thread %s', (_, start, result, expected) => {
   const sync = { path, task: 2 };
   const { moments } = follow([
     write(30, 'k=7;', 0),
@@ -126,6 +126,10 @@ it('points to the previous write if the operation was never written', () => {
     'db acknowledged operation 1 before any write or sync of a file',
     'db had last written a file (data/log) 45 ns before that reply',
   ]);
+});
+
+it('does not expect a write of a node that never writes data, such as a proxy', () => {
+  expect(follow([]).moments[0]).toBe('db acknowledged operation 1');
 });
 
 it('marks steps as uncertain if only their timing fits, or if the connection is shared', () => {

@@ -43,7 +43,7 @@ export class Tracker {
   /** `number` counts from 1, as in reports. */
   followNumbered(number: number): FollowedOperation | undefined {
     const operation = this.#operations[number - 1];
-    return operation && this.#follow(operation, 0);
+    return operation && this.#follow(operation);
   }
 
   trailOf(violation: RunViolation): Trail {
@@ -78,7 +78,7 @@ export class Tracker {
       )
       .slice(-maxSearched);
     function* others(): Generator<FollowedOperation> {
-      for (const operation of earlier.reverse()) yield follow(operation);
+      for (const operation of earlier.toReversed()) yield follow(operation);
     }
     const moments = keyMoments(counterexample, shown, others(), scene);
     const operations = new Set([...shown, ...moments.flatMap(({ followed }) => followed ?? [])]);
@@ -92,7 +92,7 @@ export class Tracker {
     const { call, text } = moment;
     const followed = this.#operations
       .filter(({ from, to }) => from <= call.time && call.time <= to)
-      .map((operation) => this.#follow(operation, 0))
+      .map((operation) => this.#follow(operation))
       .find(({ calls }) => calls.has(call));
     const isCertain = followed?.calls.get(call) === 'certain';
     const context = isCertain ? ` while it serves ${this.#nameOf(followed)}` : this.#lastMessageText(call);
@@ -112,7 +112,7 @@ export class Tracker {
     return `. That thread's last message was "${previewOf(last)}", from ${sender} at ${momentText(last.time)}`;
   }
 
-  #follow(operation: ClientOperation, until: number): FollowedOperation {
+  #follow(operation: ClientOperation, until = operation.to): FollowedOperation {
     return followOperation(operation, until, this.#traffic, this.#exchanges);
   }
 

@@ -1,5 +1,5 @@
 // Runs variations of a deterministic test, and measures their cost in trials: multiples of the CPU time of the longest one,
-// which is at most that of the original.
+// which is at most the original's.
 
 import { existsSync } from 'node:fs';
 import { readdir, rm } from 'node:fs/promises';

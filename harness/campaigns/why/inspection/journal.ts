@@ -132,6 +132,11 @@ export interface Journal {
 export const copyName = (file: number): string => `file-${file}`;
 export const coreName = (capture: number): string => `core-${capture}`;
 
+/** Whether the simulator could read and copy the file. */
+export function hasCopy({ file }: Program | Mapping): boolean {
+  return file >= 0;
+}
+
 export function taskOf({ node, process, task }: TaskEvent): string {
   return `${node}/${process}/${task}`;
 }

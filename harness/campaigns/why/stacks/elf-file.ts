@@ -8,22 +8,30 @@ interface Section {
   readonly link: number;
 }
 
-const header = { entryPoint: 24, sections: 40, sectionCount: 60 };
+const header = { machine: 18, entryPoint: 24, sections: 40, sectionCount: 60 };
 const sectionHeader = { bytes: 64, type: 4, address: 16, offset: 24, size: 32, link: 40 };
 const symbol = { bytes: 24, info: 4, section: 6, value: 8, size: 16 };
 const relocation = { bytes: 24, type: 8, addend: 16 };
 const sectionTypes = { symbols: 2, relocations: 4, withoutContent: 8 };
+const arm64Machine = 183;
 const functionSymbol = 2;
-const relativeRelocation = 8;
+/** A symbol has its type in the low bits of `info`. */
+const symbolTypeMask = 0xf;
+const undefinedSection = 0;
+/** `R_X86_64_RELATIVE` and `R_AARCH64_RELATIVE`. Neither architecture uses the number of the other. */
+const relativeRelocations = [8, 1027];
 
 export class ElfFile {
   readonly bytes: Buffer;
   readonly entryPoint: number;
+  /** The size of the shortest instruction. */
+  readonly instructionBytes: number;
   readonly #sections: readonly Section[];
 
   constructor(bytes: Buffer) {
     this.bytes = bytes;
     this.entryPoint = this.word(header.entryPoint);
+    this.instructionBytes = bytes.readUInt16LE(header.machine) === arm64Machine ? 4 : 1;
     const headerAt = (index: number): number => this.word(header.sections) + index * sectionHeader.bytes;
     this.#sections = Array.from({ length: bytes.readUInt16LE(header.sectionCount) }, (_, index) => {
       const at = headerAt(index);
@@ -62,7 +70,7 @@ export class ElfFile {
   relocate(): void {
     for (const { offset, size } of this.#loaded().filter(({ type }) => type === sectionTypes.relocations)) {
       for (let at = offset; at < offset + size; at += relocation.bytes) {
-        if (this.bytes.readUInt32LE(at + relocation.type) !== relativeRelocation) continue;
+        if (!relativeRelocations.includes(this.bytes.readUInt32LE(at + relocation.type))) continue;
         const target = this.offsetOf(this.word(at));
         if (target !== undefined)
           this.bytes.copy(this.bytes, target, at + relocation.addend, at + relocation.bytes);
@@ -79,8 +87,12 @@ export class ElfFile {
       { length: table.size / symbol.bytes },
       (_, index) => table.offset + index * symbol.bytes,
     )
-      .filter((at) => this.bytes.readUInt8(at + symbol.info) % 16 === functionSymbol)
-      .filter((at) => this.bytes.readUInt16LE(at + symbol.section) !== 0 && this.word(at + symbol.size) > 0)
+      .filter((at) => (this.bytes.readUInt8(at + symbol.info) & symbolTypeMask) === functionSymbol)
+      .filter(
+        (at) =>
+          this.bytes.readUInt16LE(at + symbol.section) !== undefinedSection &&
+          this.word(at + symbol.size) > 0,
+      )
       .map((at) => ({
         name: this.text(names.offset + this.bytes.readUInt32LE(at)),
         address: this.word(at + symbol.value),

@@ -2,7 +2,7 @@
 
 import { execa } from 'execa';
 import { defined } from '../../../core/defined.ts';
-import { copyName, coreName, type Mapping, type Program } from '../inspection/journal.ts';
+import { copyName, coreName, hasCopy, type Mapping, type Program } from '../inspection/journal.ts';
 
 export interface NativeFrame {
   readonly address: number;
@@ -14,6 +14,8 @@ export interface NativeFrame {
 
 const maxFrames = 48;
 const timeoutMs = 120_000;
+/** The mode of `-data-disassemble` that adds each instruction's file and line. */
+const withSourceLines = 5;
 const separator = '--- faultline';
 
 /** A store's files must not make gdb run scripts or use the network, and this machine's libraries are not the node's. */
@@ -28,7 +30,7 @@ export const gdbSettings: readonly string[] = [
 
 /** Loads the symbols of a process. Paths are relative to the directory with the copies. */
 export function symbolCommands(program: Program, mappings: readonly Mapping[]): readonly string[] {
-  const libraries = mappings.filter(({ file }) => file >= 0 && file !== program.file);
+  const libraries = mappings.filter((each) => hasCopy(each) && each.file !== program.file);
   return libraries.map(({ file, address }) => `add-symbol-file ${copyName(file)} -o ${address}`);
 }
 
@@ -50,7 +52,9 @@ export async function queryGdb(
 > {
   const ask = (query: string): string[] => [`echo \\n${separator}\\n`, `interpreter-exec mi "${query}"`];
   const commands = [
-    ...addresses.flatMap((address) => ask(`-data-disassemble -s ${address} -e ${address + 1} -- 5`)),
+    ...addresses.flatMap((address) =>
+      ask(`-data-disassemble -s ${address} -e ${address + 1} -- ${withSourceLines}`),
+    ),
     ...threads.flatMap(({ capture, thread }, index) => [
       ...(capture === threads[index - 1]?.capture ? [] : [`core-file ${coreName(capture)}`]),
       ...(index === 0 ? symbolCommands(program, mappings) : []),

@@ -1,6 +1,7 @@
-// Go's table of functions and lines (pclntab), which even stripped executables have. The layouts are those of
+// Go's table of functions and lines (pclntab), which even stripped executables have. The layouts follow
 // runtime/symtab.go. Pure.
 
+import { firstIndex } from '../../../../checkers/first-index.ts';
 import type { ElfFile } from './elf-file.ts';
 
 export interface GoFunction {
@@ -78,7 +79,7 @@ export class GoTable {
   static find(elf: ElfFile): GoTable | undefined {
     elf.relocate();
     for (const layout of layouts) {
-      const start = Buffer.from([layout.magic, 0xff, 0xff, 0xff, 0, 0, 1, wordSize]);
+      const start = Buffer.from([layout.magic, 0xff, 0xff, 0xff, 0, 0, elf.instructionBytes, wordSize]);
       for (let at = elf.bytes.indexOf(start); at !== -1; at = elf.bytes.indexOf(start, at + 1)) {
         const parts = layout.hasParts ? partsOf(elf, layout, at) : partsOfOldTable(elf, at);
         if (parts !== undefined) return new GoTable(elf, layout, parts, elf.word(at + wordSize));
@@ -121,13 +122,8 @@ export class GoTable {
   }
 
   #functionAt(address: number): GoFunction | undefined {
-    let [low, high] = [0, this.functions.length];
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if ((this.functions[middle]?.address ?? 0) <= address) low = middle + 1;
-      else high = middle;
-    }
-    return this.functions[low - 1];
+    const { functions } = this;
+    return functions[firstIndex(functions.length, (i) => (functions[i] as GoFunction).address > address) - 1];
   }
 
   #lineAt({ address: entry, fields }: GoFunction, address: number): Pick<GoPosition, 'file' | 'line'> {
@@ -172,7 +168,7 @@ export class GoTable {
       const zigzag = readVarint();
       if (zigzag === 0 && end > 0) return -1;
       value += (zigzag >>> 1) ^ -(zigzag & 1);
-      end += readVarint();
+      end += readVarint() * this.#elf.instructionBytes;
       if (codeOffset < end) return value;
     }
   }

@@ -1,7 +1,7 @@
 // Adds the text of source lines to frames.
 
 import { readFileSync, realpathSync, statSync } from 'node:fs';
-import { relative, resolve } from 'node:path';
+import { relative } from 'node:path';
 import type { Frame } from '../../../run/observers/explanation.ts';
 
 const sourceFile = /\.(?:go|rs|zig|[ch](?:c|h|pp|xx)?)$/;
@@ -14,10 +14,15 @@ const maxLineLength = 200;
 export function withSource(frame: Frame, builtAtSeconds: number): Frame {
   const { file, line, isOwn } = frame;
   if (!isOwn || file === undefined || line === undefined || !sourceFile.test(file)) return frame;
-  const status = statSync(resolve(file), { throwIfNoEntry: false });
-  const path = status?.isFile() ? relative(realpathSync('.'), realpathSync(file)) : '..';
-  if (status === undefined || path.startsWith('..')) return frame;
-  if (Math.floor(status.mtimeMs / 1000) > builtAtSeconds) return { ...frame, file: path };
-  const source = readFileSync(path, 'utf8').split('\n')[line - 1]?.trim().slice(0, maxLineLength);
-  return { ...frame, file: path, ...(source && { source }) };
+  try {
+    const path = relative(realpathSync('.'), realpathSync(file));
+    const status = statSync(path);
+    if (path.startsWith('../') || !status.isFile()) return frame;
+    if (Math.floor(status.mtimeMs / 1000) > builtAtSeconds) return { ...frame, file: path };
+    const source = readFileSync(path, 'utf8').split('\n')[line - 1]?.trim().slice(0, maxLineLength);
+    return { ...frame, file: path, ...(source && { source }) };
+  } catch {
+    // The store was built on another machine, or in a directory that this user cannot read.
+    return frame;
+  }
 }
