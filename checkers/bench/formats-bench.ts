@@ -10,7 +10,7 @@ import { ednText } from '../formats/edn/write-edn.ts';
 import { writeHistory } from '../formats/write-history.ts';
 import type { History } from '../history/history.ts';
 import type { Op } from '../history/operation.ts';
-import { median } from './process-usage.ts';
+import { median } from '../median.ts';
 import { simulatedHistory } from './simulated-history.ts';
 
 const RUNS = 5;

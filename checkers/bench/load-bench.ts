@@ -8,7 +8,8 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { readHistoryFile } from '../formats/read-history-file.ts';
 import { writeHistory } from '../formats/write-history.ts';
-import { median, processorMs } from './process-usage.ts';
+import { median } from '../median.ts';
+import { processorMs } from './process-usage.ts';
 import { reference, runReference } from './reference-checker.ts';
 import { simulatedHistory } from './simulated-history.ts';
 

@@ -9,11 +9,12 @@ import { partition } from '../linearizability/partition.ts';
 import { algorithmsFor } from '../linearizability/portfolio.ts';
 import type { Subhistory } from '../linearizability/subhistory.ts';
 import { findOrderError } from '../linearizability/verify.ts';
+import { median } from '../median.ts';
 import type { Model } from '../model.ts';
 import { modelNamed } from '../objects/registry.ts';
 import { builtInChecker } from '../registry.ts';
 import { type BenchRow, rowNamed } from './bench-rows.ts';
-import { median, processorMs } from './process-usage.ts';
+import { processorMs } from './process-usage.ts';
 
 /** Both the steps and the whole check run at least this often. */
 export const RUNS = 5;

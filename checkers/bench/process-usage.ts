@@ -26,7 +26,3 @@ export function peakBytes(): number {
     return Number.NaN;
   }
 }
-
-export function median(values: readonly number[]): number {
-  return [...values].sort((a, b) => a - b)[Math.floor(values.length / 2)] as number;
-}

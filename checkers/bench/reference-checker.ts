@@ -1,7 +1,7 @@
 // Runs a reference checker on the same histories. FAULTLINE_REFERENCE_CHECKER is the path to its binary.
 
 import { execFileSync } from 'node:child_process';
-import { median } from './process-usage.ts';
+import { median } from '../median.ts';
 
 /** The path of the reference checker; undefined if there is none. Scripts may set the variable to an empty string. */
 export const reference = process.env['FAULTLINE_REFERENCE_CHECKER'] || undefined;

@@ -3,10 +3,11 @@
 
 import { fileURLToPath } from 'node:url';
 import { budget } from '../checker.ts';
+import { median } from '../median.ts';
 import type { Level } from '../transactions/levels.ts';
 import type { TransactionTable } from '../transactions/transaction-table.ts';
 import { checkTransactions, isBroken } from '../transactions/transactional.ts';
-import { median, peakBytes } from './process-usage.ts';
+import { peakBytes } from './process-usage.ts';
 import { runInChild } from './run-in-child.ts';
 import { simulatedTransactions, type TransactionShape } from './simulated-transactions.ts';
 

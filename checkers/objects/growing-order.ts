@@ -37,7 +37,7 @@ export function growingOrder(name: string, put: string): Algorithm {
 }
 
 /**
- * Numbers the values: those of smaller reads come first. A list shows their order. Those that a read of a set shows first share a
+ * Numbers the values, beginning with the smallest read. A list shows their order. Those that a read of a set shows first share a
  * number, and so stay in the order of their invocations.
  */
 function placesIn(reads: readonly (readonly Json[])[], isList: boolean) {

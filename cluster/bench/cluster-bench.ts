@@ -6,6 +6,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { median } from '../../checkers/median.ts';
 import { parseScriptFlags, reportUsageErrors, wholeFlag } from '../../harness/core/process/script-flags.ts';
 import { type Load, type LoadResult, mixes, runLoad } from './load.ts';
 import { etcd, register, startCluster } from './measured-cluster.ts';
@@ -73,10 +74,6 @@ await reportUsageErrors(async () => {
 function figures(results: readonly LoadResult[]): readonly string[] {
   const of = (name: keyof LoadResult): number => median(results.map((result) => result[name]));
   return [of('perSecond').toFixed(0), of('p50Ms').toFixed(1), of('p99Ms').toFixed(1), `${of('failures')}`];
-}
-
-function median(values: readonly number[]): number {
-  return values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)] ?? Number.NaN;
 }
 
 function printRow(cells: readonly string[]): void {

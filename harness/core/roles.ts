@@ -22,7 +22,7 @@ export function clientNodes({ nodes, roles }: Cluster): readonly NodeName[] {
   return roles?.flatMap((role) => role.clientNodes) ?? nodes;
 }
 
-/** The roles, each with only those of its nodes that are in `nodes`. Roles that have none are left out. */
+/** The roles, each reduced to its nodes in `nodes`. Roles that have none are left out. */
 export function rolesAmong<R extends Role>(roles: readonly R[], nodes: readonly NodeName[]): readonly R[] {
   const among = (some: readonly NodeName[]) => some.filter((node) => nodes.includes(node));
   return roles
@@ -35,14 +35,11 @@ export function describeRoles(roles: readonly Role[]): string {
   return roles
     .map(({ name, nodes, clientNodes: served, isOneShot }) => {
       const facts = [
-        nodes.join() === name ? [] : nodes.join(', '),
-        served.length === 0
-          ? []
-          : served.length < nodes.length
-            ? `clients use ${served.join(', ')}`
-            : 'serves clients',
-        isOneShot ? 'runs once' : [],
-      ].flat();
+        nodes.join() !== name && nodes.join(', '),
+        served.length > 0 &&
+          (served.length < nodes.length ? `clients use ${served.join(', ')}` : 'serves clients'),
+        isOneShot && 'runs once',
+      ].filter(Boolean);
       return facts.length === 0 ? name : `${name} (${facts.join('; ')})`;
     })
     .join(', ');

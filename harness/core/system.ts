@@ -35,7 +35,7 @@ export interface System {
   readonly description: { readonly [field: string]: Json };
   /** Software to install on its nodes. Default: what the built-in servers need. */
   readonly software?: string | NodeSoftware;
-  /** Likely mistakes in its definition, one line each. */
+  /** Likely errors in its definition, one line each. */
   readonly definitionWarnings?: readonly string[];
   /** The local directory that holds its binaries and their files; containers see it at the same path. */
   readonly folder?: string;

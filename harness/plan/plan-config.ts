@@ -22,7 +22,7 @@ import { workloadFromFile } from './user-files/workload-file.ts';
 
 export interface PlannedTest {
   readonly plan: TestPlan;
-  /** One line for each setting that has no effect or may be a mistake. */
+  /** One line for each setting that has no effect or may be unintended. */
   readonly warnings: readonly string[];
   /** With --faults. */
   readonly recording?: FaultRecording;

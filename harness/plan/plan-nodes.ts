@@ -31,7 +31,6 @@ export function planNodes(
 
 /** With `likeMaelstrom`, names start at 0, as some Maelstrom nodes expect, and more nodes are allowed. */
 function nodeNames(nodes: number | readonly string[], likeMaelstrom: boolean): readonly string[] {
-  const maxNodes = likeMaelstrom ? 50 : 15;
   if (typeof nodes !== 'number') {
     // In evidence, this name stands for all clients.
     const bad = nodes.find((name) => !/^[A-Za-z0-9][A-Za-z0-9._-]{0,62}$/.test(name) || name === clientsName);
@@ -41,10 +40,12 @@ function nodeNames(nodes: number | readonly string[], likeMaelstrom: boolean): r
       );
     if (new Set(nodes).size !== nodes.length)
       throw new UsageError(`--nodes: a name occurs twice in ${nodes.join(',')}`);
-    return nodeNames(nodes.length, likeMaelstrom) && nodes;
   }
-  if (!Number.isSafeInteger(nodes) || nodes < 1 || nodes > maxNodes)
-    throw new UsageError(`--nodes: ${nodes} nodes; allowed: 1 to ${maxNodes}`);
+  const count = typeof nodes === 'number' ? nodes : nodes.length;
+  const maxNodes = likeMaelstrom ? 50 : 15;
+  if (!Number.isSafeInteger(count) || count < 1 || count > maxNodes)
+    throw new UsageError(`--nodes: ${count} nodes; allowed: 1 to ${maxNodes}`);
+  if (typeof nodes !== 'number') return nodes;
   return Array.from({ length: nodes }, (_, i) => `n${likeMaelstrom ? i : i + 1}`);
 }
 

@@ -82,7 +82,7 @@ function confirms([from, to]: readonly RerunSample[], hasEnd: boolean): boolean 
   return isComplete && rateOf(to) - rateOf(from) >= minRise;
 }
 
-/** Without a sample, the time is that of the violation. */
+/** Without a sample, the time is the violation's. */
 function rateOf(sample: RerunSample | undefined): number {
   return sample === undefined ? 1 : sample.failures / sample.runs;
 }

@@ -19,8 +19,8 @@ export function struckSpans(history: History, bands: readonly FaultBandLike[]): 
     .sort((a, b) => a.from - b.from);
 }
 
-/** The nodes' states, beginning with the bands of their faults. */
-export function fromTheStrike(
+/** The nodes' timelines, in which each fault begins when it struck. */
+export function withStruckSpans(
   strips: readonly NodeStrip[],
   { history, plan }: TestRun,
 ): readonly NodeStrip[] {

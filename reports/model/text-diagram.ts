@@ -12,7 +12,7 @@ import { singleLine } from '../text/safe-text.ts';
  */
 const maxWidth = 76;
 
-/** The lines of the diagram, without colors. `operations` are those of the counterexample, by invocation. */
+/** The lines of the diagram, without colors. `operations` are the counterexample's, by invocation. */
 export function textDiagram(
   { operations, culprit }: Pick<Counterexample, 'operations' | 'culprit'>,
   numberOf: (id: number) => number = (id) => id,

@@ -9,7 +9,7 @@ import { safeText, shortened } from './safe-text.ts';
 /** A value as JSON with at most about `limit` characters. `undefined` is an absent key. */
 export function valueText(value: Json | undefined, limit = 40): string {
   if (value === undefined) return 'absent';
-  // Shortened before quoting, so that the quotes are balanced and the displayed length is that of the string.
+  // Shortened before quoting, so that the quotes are balanced and the displayed length is the string's.
   if (typeof value === 'string') {
     const short = shortened(value, limit);
     if (short === value) return safeText(JSON.stringify(value));

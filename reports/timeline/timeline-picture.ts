@@ -172,7 +172,7 @@ function bar(
   }</g>`;
 }
 
-/** Frames around the selected operation and those of violations, so that they stay visible among many others. */
+/** Frames around the selected operation and the operations of violations, so that they stay visible among many others. */
 function highlights(layout: Layout): Html {
   const { operations, view, firstRow, count } = layout;
   const outline = (op: number, stroke: Color, padding: number): Html | undefined => {

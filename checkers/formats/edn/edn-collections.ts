@@ -50,7 +50,7 @@ function inNamespace(key: Json, namespace: string): Json {
   return key.includes('/') ? key : `:${namespace}/${key.slice(1)}`;
 }
 
-/** Throws FormatError. A set, a map or a tag is several levels of JSON, so a form within the reader's limit can exceed that of values. */
+/** Throws FormatError. A set, a map or a tag is several levels of JSON, so a form within the reader's limit can exceed the limit for values. */
 export function canonicalForm(form: Json, place?: Place): string {
   try {
     return canonicalJson(form);

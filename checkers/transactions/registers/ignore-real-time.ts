@@ -7,7 +7,7 @@ import { findStaleReaders } from './find-stale-readers.ts';
 import type { RegisterReads } from './register-reads.ts';
 
 /**
- * Moves each invocation back to that of the transactions that it read from. Running early is harmless if each
+ * Moves each invocation back to the invocations of the transactions that it read from. Running early is harmless if each
  * write replaces a value that the transaction has read, or is never read. Other transactions are moved only
  * after a stale read, or with `all`, because real time gives the likely order of their writes.
  */

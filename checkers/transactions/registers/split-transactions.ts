@@ -13,7 +13,7 @@ import { type RegisterReads, SKIP } from './register-reads.ts';
 
 interface SplitTransactions {
   readonly table: TransactionTable;
-  /** Each mark, and the write that it is for: both have the same order among those of their key. */
+  /** Each mark, and the write that it is for: on each key, marks and writes have the same order. */
   readonly marks: readonly (readonly [mark: number, write: number])[];
 }
 

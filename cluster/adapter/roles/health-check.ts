@@ -8,7 +8,7 @@ import { realTime } from '../../../harness/core/time/run-time.ts';
 /** Only the first success matters, so the check's own interval, 30 s by default, would merely slow down every run. */
 const firstPauseMs = 400;
 const maxPauseMs = 3_000;
-const timeoutMs = 30_000;
+const checkTimeoutMs = 30_000;
 
 /** The command of a health check as an image or a Compose file writes it; undefined if it has none. */
 export function healthCommand([kind, ...argv]: readonly string[] = []): readonly string[] | undefined {
@@ -23,7 +23,7 @@ export async function awaitHealthy(node: Node, argv: readonly string[], signal: 
     await (node.time ?? realTime).sleep(pauseMs, signal);
     if (signal.aborted) break;
     try {
-      return await runInContainer(node, argv, timeoutMs);
+      return await runInContainer(node, argv, checkTimeoutMs);
     } catch (error) {
       last = error;
     }
@@ -31,7 +31,7 @@ export async function awaitHealthy(node: Node, argv: readonly string[], signal: 
   throw new EnvironmentError(`its healthcheck has not passed: ${errorText(last)}`, { node: node.name });
 }
 
-export async function runInContainer(node: Node, argv: readonly string[], limitMs: number): Promise<void> {
+export async function runInContainer(node: Node, argv: readonly string[], timeoutMs: number): Promise<void> {
   if (node.run === undefined || node.image === undefined) throw new Error(`${node.name} has no container`);
-  await node.run(node.image.exec(argv), limitMs);
+  await node.run(node.image.exec(argv), timeoutMs);
 }

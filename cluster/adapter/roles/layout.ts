@@ -29,7 +29,7 @@ export interface NodeLayout {
 
 type Placed = Pick<NodeLayout, 'name' | 'role' | 'service'>;
 
-/** The nodes, role by role. `services` are those of the adapter's Compose file. Throws UsageError with a clause about the adapter. */
+/** The nodes, role by role. `services` come from the adapter's Compose file. Throws UsageError with a clause about the adapter. */
 export function layOut(adapter: StoreWithRoles, services?: readonly Service[]): readonly NodeLayout[] {
   const { roles = {} } = adapter;
   const nodes = services === undefined ? declaredNodes(roles) : serviceNodes(roles, services);

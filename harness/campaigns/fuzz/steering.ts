@@ -35,7 +35,7 @@ export class Steering {
     }
   }
 
-  /** The test of this seed, or that of another seed if this one would probably hit a known finding. */
+  /** This seed's test, or another seed's if this one would probably hit a known finding. */
   choose<Test extends Drawn>(seed: number, draw: (seed: number) => Test): Test {
     const original = draw(seed);
     if (this.#keeps(original)) return original;

@@ -4,7 +4,7 @@ import { expect } from 'vitest';
 import { type Checked, verdictOf } from './assert-linearizable.ts';
 
 declare module 'vitest' {
-  // oxlint-disable-next-line typescript/no-explicit-any -- the declaration has to agree with that of Vitest
+  // oxlint-disable-next-line typescript/no-explicit-any -- the declaration has to agree with Vitest's
   interface Matchers<T = any> {
     /** Passes on a valid verdict, and with `.not` on a violation. An unknown verdict fails both ways. */
     toBeLinearizable(): T;

@@ -1,5 +1,6 @@
 // Limits the CPU time of a fuzz trial, so that nodes that spin do not use up a campaign.
 
+import { median } from '../../../checkers/median.ts';
 import { treeCpuMs } from '../../core/process/cpu-time.ts';
 
 const [minPollMs, maxPollMs] = [1_000, 60_000];
@@ -13,8 +14,7 @@ const minTimeoutMs = 30_000;
 export function defaultCpuTimeoutMs([probeMs, ...trialsMs]: readonly number[]): number {
   if (probeMs === undefined) return probeTimeoutMs;
   if (trialsMs.length < 3) return Math.max(initialTimeoutMs, 5 * probeMs);
-  const median = trialsMs.toSorted((a, b) => a - b)[trialsMs.length >> 1] ?? 0;
-  return Math.max(minTimeoutMs, 5 * median);
+  return Math.max(minTimeoutMs, 5 * median(trialsMs));
 }
 
 export class CpuLimit implements Disposable {

@@ -79,7 +79,7 @@ function optionsOfFlags(args: GateArguments): FuzzOptions {
     image: givenFlags(args)['image'],
     for: args.fuzz,
     env: fuzzEnvironmentOf(args),
-    // The campaign starts at the first seed of the tests, and goes on for as long as its time lasts.
+    // The campaign starts at the first seed of the tests, and runs until its time is up.
     seeds: given && (given.hasRandomSeeds ? 'random' : `${given.seeds[0]}..`),
     nemesis: faults && ([...new Set(faults)].filter((fault) => fault !== 'none').join(',') || 'none'),
   });

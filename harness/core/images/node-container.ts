@@ -37,7 +37,7 @@ export interface Mount {
   readonly sharedAs?: string;
 }
 
-/** The image's configuration as the container changes it. Its `volumes` are those of the image, and the node's unshared `volume` mounts. */
+/** The image's configuration as the container changes it. Its `volumes` are the image's, and the node's unshared `volume` mounts. */
 export function containerConfig(image: ImageConfig, container: NodeContainer): ImageConfig {
   const { entrypoint, cmd, env, user, workingDirectory, stopSignal, mounts = [] } = container;
   const ofImage = image.volumes.filter((path) => !mounts.some(({ target }) => target === path));

@@ -12,7 +12,7 @@ export interface Stopped {
 
 /**
  * The returned function must see every planned call, in order. All clients return for the liveness check and the final
- * reads, which would otherwise blame the store for calls that nobody made.
+ * reads, which would otherwise blame the store for calls that no client made.
  */
 export function stoppedCalls({ threads, keys }: Stopped): (planned: Planned, now: number) => boolean {
   let isOver = false;

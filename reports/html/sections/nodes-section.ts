@@ -2,7 +2,7 @@
 
 import { certainAt } from '../../model/describe-violation.ts';
 import { timelinesOf } from '../../model/node-timelines.ts';
-import { fromTheStrike } from '../../model/struck-spans.ts';
+import { withStruckSpans } from '../../model/struck-spans.ts';
 import { type Html, html } from '../escape.ts';
 import { nodesPicture } from '../pictures/nodes-picture.ts';
 import type { RunView } from '../run-view.ts';
@@ -23,7 +23,7 @@ ${pointOfNoReturnDetails(view, point)}`;
 
 function nodeStates({ run, facts: { end }, spans, missedRecovery }: RunView): Html | undefined {
   const { history, result, watched } = run;
-  const strips = fromTheStrike(timelinesOf(run), run);
+  const strips = withStruckSpans(timelinesOf(run), run);
   const known = strips.filter((strip) => strip.spans.length + strip.leads.length + strip.versions.length > 0);
   if (known.length === 0 || end === 0) return undefined;
   const marks = (result.counterexamples ?? []).map((counterexample) => ({

@@ -121,7 +121,7 @@ export class CheckedWatch {
     if (revision > (this.#progress?.revision ?? -Infinity)) this.#progress = delivery;
   }
 
-  /** `reached`: the revision of the last event. `reported`: that of the last progress notification. */
+  /** `reached`: the revision of the last event. `reported`: the revision of the last progress notification. */
   #findUndelivered(start: number, reached: number, reported: number, faults: WatchFault[]): void {
     const found = this.#found;
     let at = 0;

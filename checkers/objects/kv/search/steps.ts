@@ -107,7 +107,7 @@ export interface KeyState {
   readonly minVersion: number;
   /** While the version is unknown: those that rejections have ruled out. */
   readonly excluded: Versions | undefined;
-  /** For opaque versions: those of the earlier writes since the key was last absent. */
+  /** For opaque versions: the versions of the writes since the key was last absent. */
   readonly past: Versions | undefined;
   /** Whether the search chose the version. */
   readonly isGuess: boolean;

@@ -2,6 +2,9 @@
 
 import type { ShardResult } from './read-shards.ts';
 
+/** A damaged file may claim any number of shards. */
+const maxListedShards = 10_000;
+
 /** The first shard in the list of which `shard` is a copy. */
 export function originalOf(shard: ShardResult, shards: readonly ShardResult[]): ShardResult {
   return shards.find(({ identity }) => identity === shard.identity) ?? shard;
@@ -11,7 +14,7 @@ export function originalOf(shard: ShardResult, shards: readonly ShardResult[]): 
 export function whatIsMissing(shards: readonly ShardResult[]): readonly string[] {
   const given = new Set(shards.map(({ plan }) => plan?.shard?.index));
   const count = Math.max(0, ...shards.map(({ plan }) => plan?.shard?.count ?? 0));
-  const absent = Array.from({ length: Math.min(count, 10_000) }, (_, i) => i + 1).filter(
+  const absent = Array.from({ length: Math.min(count, maxListedShards) }, (_, i) => i + 1).filter(
     (i) => !given.has(i),
   );
   return [

@@ -1,6 +1,7 @@
-// Measures the speed of the built-in register's simulator with trials like those of the fuzzer: five nodes under load, with
+// Measures the speed of the built-in register's simulator with trials like the fuzzer's: five nodes under load, with
 // faults, invariant checks and a check of the history.
 
+import { median } from '../../../../checkers/median.ts';
 import { runTrial } from './trial/run-trial.ts';
 import type { Trial } from './trial/trial.ts';
 
@@ -30,9 +31,6 @@ async function speedOf(seed: number, size: (typeof sizes)[number]): Promise<read
   const seconds = (user + system) / 1e6;
   return [simulatedMs / 1_000 / seconds, events / seconds];
 }
-
-const median = (list: readonly number[]): number =>
-  list.toSorted((a, b) => a - b)[Math.floor(list.length / 2)] ?? 0;
 
 /** Prints medians over trials of different seeds, after some that warm up the compiler. */
 export async function benchRegister(runs: number, warmUps: number): Promise<void> {

@@ -1,7 +1,7 @@
 // Draws each new finding of a campaign from its saved run, as the run's own report does.
 
 import { join } from 'node:path';
-import { Html } from '../../../../reports/html/escape.ts';
+import { escaped, Html } from '../../../../reports/html/escape.ts';
 import { RunView } from '../../../../reports/html/run-view.ts';
 import { violationPicture } from '../../../../reports/html/sections/violation.ts';
 import { checkRecording } from '../../../check/check-recording.ts';
@@ -52,6 +52,8 @@ export function pictureOf(
   { href, pictures }: { readonly href: string; readonly pictures?: FindingPictures | undefined },
 ): Html | undefined {
   const markup = pictures?.get(finding.signature)?.markup;
-  const report = `${href}${shownTrial(finding).run}/report.html`;
-  return markup === undefined ? undefined : new Html(markup.replaceAll('<a href="#', `<a href="${report}#`));
+  const report = escaped(`${href}${shownTrial(finding).run}/report.html`);
+  return markup === undefined
+    ? undefined
+    : new Html(markup.replaceAll('<a href="#', () => `<a href="${report}#`));
 }

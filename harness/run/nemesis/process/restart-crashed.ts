@@ -1,4 +1,4 @@
-// Restarts crashed nodes while a run goes on, as a supervisor would, without undoing or racing with a fault.
+// Restarts crashed nodes during a run, as a supervisor would, without undoing or racing with a fault.
 
 import type { Node, NodeName } from '../../../core/environment.ts';
 import { elapsedMs } from '../../../core/time/clock.ts';

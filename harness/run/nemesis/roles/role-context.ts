@@ -1,4 +1,4 @@
-// Shows a fault one role of a system as if it were the whole cluster, so that leaders and majorities are those of the role.
+// Shows a fault one role of a system as if it were the whole cluster, so that leaders and majorities belong to the role.
 
 import { rolesAmong } from '../../../core/roles.ts';
 import type { System, SystemRole } from '../../../core/system.ts';

@@ -2,11 +2,13 @@
 
 import type { Op } from '../../../../../checkers/history/operation.ts';
 import type { Json } from '../../../../../checkers/json.ts';
+import { isJsonObject } from '../../../../../checkers/json.ts';
 
 /** `nemesis: kill n1, n2`, `nemesis: bump-clock n1 (byMs 4)`, `nemesis: pause the leader`. */
 export function describeFaultStep({ f, value }: Pick<Op, 'f' | 'value'>): string {
-  const isObject = typeof value === 'object' && value !== null && !Array.isArray(value);
-  const fields = (isObject ? value : { targets: value }) as Readonly<Record<string, Json | undefined>>;
+  const fields = (isJsonObject(value) ? value : { targets: value }) as Readonly<
+    Record<string, Json | undefined>
+  >;
   const { targets, ...amounts } = fields;
   const nodes = Array.isArray(targets)
     ? targets.join(', ')
