@@ -2,7 +2,6 @@
 // to its user, and what an engine reports about itself does not show which.
 
 import type { Capability } from '../harness/core/environment.ts';
-import { errorText } from '../harness/core/error-text.ts';
 import type { DockerNode } from './docker-node.ts';
 
 type ProbedNode = Pick<DockerNode, 'host' | 'freezer' | 'cpu'>;
@@ -45,8 +44,8 @@ export async function probeCgroups(
   const onePerEngine = new Map(nodes.map((node) => [node.host, node]));
   for (const { capability, action, run } of probes.filter((probe) => needs.includes(probe.capability)))
     for (const [host = 'the engine', node] of onePerEngine)
-      await run(node).catch((error: unknown) =>
-        missing.set(capability, `${host} cannot ${action} (${errorText(error)})`),
+      await run(node).catch((error: Error) =>
+        missing.set(capability, `${host} cannot ${action} (${error.message})`),
       );
   return missing;
 }

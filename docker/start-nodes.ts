@@ -10,7 +10,6 @@ import type {
   NodeSoftware,
   PortName,
 } from '../harness/core/environment.ts';
-import { errorText } from '../harness/core/error-text.ts';
 import { EnvironmentError } from '../harness/core/errors.ts';
 import { imagesOfNode } from '../harness/core/images/node-container.ts';
 import type { SignalLimits } from '../harness/core/process/running-node.ts';
@@ -110,7 +109,7 @@ export async function makeDisks(parts: Parts): Promise<NodeDisks> {
   );
   const whyNoPower =
     failed &&
-    `the engine cannot mount loop devices, so no unsynced data would be lost (${errorText(failed.reason)})`;
+    `the engine cannot mount loop devices, so no unsynced data would be lost (${(failed.reason as Error).message})`;
   return { disks, whyNoPower };
 }
 
