@@ -9,6 +9,9 @@ interface Manifest {
   readonly layers: readonly string[];
 }
 
+/** The simulator runs only images for this machine's CPU. Node.js and images have different names for x86-64. */
+export const nativeArchitecture = (): string => (process.arch === 'x64' ? 'amd64' : process.arch);
+
 const maxManifests = 1000;
 const configTypes = /^application\/vnd\.(?:oci\.image\.config|docker\.container\.image)\./;
 
@@ -35,7 +38,7 @@ const ociSchema = v.union([
 type Platform = v.InferOutput<typeof platformSchema>;
 type Image = Manifest & { readonly platform: Platform };
 
-/** Prefers linux/amd64, in the variant that most CPUs run. Throws an error whose message completes "cannot read the image: …". */
+/** Prefers this machine's architecture, in the variant that most CPUs run. Throws an error whose message completes "cannot read the image: …". */
 export function findManifest(members: Members): Manifest {
   const isSaved = members.find('manifest.json') !== undefined;
   const hasIndex = members.find('index.json') !== undefined;
@@ -90,7 +93,7 @@ function blobOf({ digest }: { readonly digest: string }): string {
 }
 
 function isNative({ platform }: Image): boolean {
-  return platform.os === 'linux' && platform.architecture === 'amd64';
+  return platform.os === 'linux' && platform.architecture === nativeArchitecture();
 }
 
 function variantOf({ platform }: Image): string {

@@ -25,6 +25,9 @@ import {
 } from './archive.fixture.ts';
 import { imageCacheDirectory, unpackImage } from './image-cache.ts';
 
+const realArchitecture = process.arch;
+const setArchitecture = (value: string) => Object.defineProperty(process, 'arch', { value });
+
 let directory: string;
 let outside: string;
 let notes: string[];
@@ -36,10 +39,12 @@ beforeEach(() => {
   writeFileSync(join(outside, 'kept'), 'original');
   notes = [];
   vi.stubEnv('XDG_CACHE_HOME', join(directory, 'cache'));
+  setArchitecture('x64');
 });
 
 afterEach(() => {
   vi.unstubAllEnvs();
+  setArchitecture(realArchitecture);
   rmSync(directory, { recursive: true });
 });
 
@@ -165,6 +170,16 @@ describe('unpacking an image', () => {
   ])('passes over a manifest for %s', async (_, other, isSaved) => {
     const { root } = await unpack(indexArchive([{ name: 'other', ...other }, { name: 'wanted' }], isSaved));
     expect(readFileSync(join(root, 'name'), 'utf8')).toBe('wanted');
+  });
+
+  it('takes the arm64 image on arm64, and rejects one for x86-64', async () => {
+    setArchitecture('arm64');
+    const arm = { name: 'arm', platform: { architecture: 'arm64', variant: 'v8' } };
+    const { root } = await unpack(indexArchive([{ name: 'x86' }, arm], true));
+    expect(readFileSync(join(root, 'name'), 'utf8')).toBe('arm');
+    await expect(unpack(savedArchive(layers))).rejects.toThrow(
+      'built for linux/amd64, but this machine simulates only linux/arm64',
+    );
   });
 
   const { zstdCompressSync } = zlib as { zstdCompressSync?: (bytes: Buffer) => Buffer };

@@ -15,6 +15,7 @@ import { Engine } from '../engine/engine.ts';
 import { imageOnEngine } from '../images/base-image.ts';
 import { ensureStoreImage } from '../images/store-image.ts';
 import { applyLayer } from './apply-layer.ts';
+import { nativeArchitecture } from './find-manifest.ts';
 import { readImageArchive, unreadableImage } from './image-archive.ts';
 import { SizeLimit } from './size-limit.ts';
 
@@ -32,7 +33,6 @@ interface Source {
 }
 
 const digestPattern = /^sha256:[0-9a-f]{64}$/;
-const platform = 'linux/amd64';
 
 export function imageCacheDirectory(): string {
   return join(process.env['XDG_CACHE_HOME'] || join(homedir(), '.cache'), 'faultline', 'images');
@@ -114,8 +114,9 @@ async function unpack(name: string, source: Source, signal: AbortSignal): Promis
   try {
     const archive = await readImageArchive(await source.open(), work, signal);
     const { digest: id, config } = archive;
+    const platform = `linux/${nativeArchitecture()}`;
     if (archive.platform !== platform)
-      throw new Error(`it is built for ${archive.platform}, but the simulator runs only ${platform}`);
+      throw new Error(`it is built for ${archive.platform}, but this machine simulates only ${platform}`);
     const image = { name, id, config, root: join(directoryOf(id), 'root') };
     const configFile = join(work, 'config.json');
     await writeFile(configFile, JSON.stringify(config));
