@@ -54,8 +54,10 @@ export async function fakeEngine(answer: FakeAnswer = healthy): Promise<FakeEngi
     const given = answer(asked, url.searchParams);
     if (given === undefined) return;
     const { status, body } = given;
-    response.writeHead(status, { 'content-type': 'application/json', connection: 'close' });
-    response.end(typeof body === 'string' ? body : JSON.stringify(body));
+    request.once('end', () => {
+      response.writeHead(status, { 'content-type': 'application/json', connection: 'close' });
+      response.end(typeof body === 'string' ? body : JSON.stringify(body));
+    });
   });
   await new Promise<void>((resolve) => server.listen(socket, resolve));
   return {

@@ -52,10 +52,10 @@ export async function prepareImages(
 
 /** `image` is what is under test: the newest one, or with `hasRoles` all of them. */
 export function imageVersions(
-  images: readonly Pick<StoreImage, 'name' | 'id'>[],
+  images: readonly Pick<StoreImage, 'name' | 'id' | 'digest'>[],
   hasRoles = false,
 ): Readonly<Record<string, string>> {
-  const texts = images.map(({ name, id }) => `${name} (${id})`);
+  const texts = images.map(({ name, id, digest = id }) => `${name} (${digest})`);
   if (hasRoles) return { image: texts.join(', ') };
   const [image = '', ...older] = texts.toReversed();
   return { image, ...(older.length > 0 && { 'older images': older.join(', ') }) };

@@ -16,6 +16,8 @@ export interface StoreImage {
   readonly name: string;
   /** The image ID, `sha256:…`. */
   readonly id: string;
+  /** Set for an archive, whose image has this digest on every engine and in the simulator, whatever its ID. */
+  readonly digest?: string;
   readonly config: ImageConfig;
 }
 
@@ -42,13 +44,14 @@ export async function ensureStoreImage(
 ): Promise<StoreImage> {
   const isLastBuilt = dockerfile !== undefined && containers === undefined && name === images.at(-1);
   const build = isLastBuilt ? { dockerfile, context } : builds[name];
+  const digest = !build && isImageArchive(name) ? await archiveDigest(name, options.signal) : undefined;
   const id = build
     ? (await buildDockerfile(engine, build, options)).id
-    : await (isImageArchive(name) ? loadArchive : findOrPull)(engine, name, options);
+    : await (digest ? loadArchive(engine, name, digest, options) : findOrPull(engine, name, options));
   const { Config } = await engine.attempt(`inspect the image ${name}`, (docker) =>
     docker.getImage(id).inspect(),
   );
-  return { name, id, config: parseImageConfig(Config ?? {}) };
+  return { name, id, ...(digest && { digest }), config: parseImageConfig(Config ?? {}) };
 }
 
 /** Undefined if there is no engine, or it lacks the image. Pulls nothing. */
@@ -77,8 +80,7 @@ async function findOrPull(engine: Engine, name: string, { note, signal }: Option
   );
 }
 
-async function loadArchive(engine: Engine, path: string, { note, signal }: Options): Promise<string> {
-  const digest = await archiveDigest(path, signal);
+async function loadArchive(engine: Engine, path: string, digest: string, { note }: Options): Promise<string> {
   if ((await imageOnEngine(engine, digest)) !== undefined) return digest;
   note(`loading the image ${path}`);
   const output = await loadImage(engine, createReadStream(path), `load the image ${path}`);

@@ -13,6 +13,10 @@ import { join } from 'node:path';
 import zlib, { gzipSync } from 'node:zlib';
 import { Pax } from 'tar/pax';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { Engine } from '../engine/engine.ts';
+import { fakeEngine, healthy } from '../engine/fake-engine.fixture.ts';
+import { imageVersions } from '../images/run-images.ts';
+import { ensureStoreImage } from '../images/store-image.ts';
 import {
   configOf,
   digestOf,
@@ -90,6 +94,32 @@ describe('unpacking an image', () => {
     expect(notes).toHaveLength(1);
     expect((await unpackLayers([{ path: 'other' }])).id).not.toBe(first.id);
     expect(await unpack(undefined, first.id)).toEqual(first);
+  });
+
+  it('records the same ID as a run in Docker, if the engine names images by their manifests', async () => {
+    const id = digestOf('a manifest');
+    const archive = savedArchive(layers, config);
+    await using fake = await fakeEngine((request, query) => {
+      if (request === `GET /images/${id}/get`) return { status: 200, body: archive.toString('latin1') };
+      if (request === 'POST /images/load') return { status: 200, body: { stream: 'Loaded image: store' } };
+      const isInspected = [id, 'store'].some((name) => request === `GET /images/${name}/json`);
+      return isInspected ? { status: 200, body: { Id: id } } : healthy(request, query);
+    });
+    vi.stubEnv('DOCKER_HOST', fake.host);
+    const options = { note: () => {}, signal: new AbortController().signal };
+    const path = join(directory, 'image.tar');
+    writeFileSync(path, archive);
+    for (const [name, digest] of [
+      ['store', id],
+      [path, digestOf(config)],
+    ] as const) {
+      const inDocker = await ensureStoreImage(await Engine.open(), name, {}, options);
+      const [unpacked, cached] = [await unpackImage(name, {}, options), await unpackImage(name, {}, options)];
+      for (const image of [inDocker, unpacked, cached])
+        expect(imageVersions([image])).toEqual({ image: `${name} (${digest})` });
+    }
+    vi.stubEnv('DOCKER_HOST', `unix://${directory}/no-engine`);
+    expect(await unpackImage('store', {}, { ...options, pinned: id })).toMatchObject({ id });
   });
 
   it('applies whiteouts to lower layers only, in whichever order they come', async () => {

@@ -29,6 +29,8 @@ export interface UnpackOptions {
 interface Source {
   /** Changes whenever the content does, and is known without reading it. */
   readonly key: string;
+  /** The engine's ID for the image, which runs in Docker record too. In the containerd image store, it is a manifest's digest. */
+  readonly id?: string;
   open(): Promise<AsyncIterable<Buffer | string>>;
 }
 
@@ -44,19 +46,16 @@ export async function unpackImage(
   software: NodeSoftware,
   options: UnpackOptions,
 ): Promise<UnpackedImage> {
-  const pinned = await cached(name, options.pinned);
-  if (pinned !== undefined) return pinned;
+  const { pinned = '' } = options;
+  const kept = (await cached(name, pinned)) ?? (await cachedFrom(name, { key: pinned, id: pinned }));
+  if (kept !== undefined) return kept;
   const source = await (isImageArchive(name) ? archiveSource(name) : engineSource(name, software, options));
-  const alias = join(
-    imageCacheDirectory(),
-    `source-${createHash('sha256').update(source.key).digest('hex')}`,
-  );
-  const known = await cached(name, await readFile(alias, 'utf8').catch(() => undefined));
+  const known = await cachedFrom(name, source);
   if (known !== undefined) return known;
   options.note(`unpacking the image ${name}`);
   const image = await unpack(name, source, options.signal);
-  await writeFile(alias, image.id);
-  return image;
+  await writeFile(aliasOf(source.key), image.id);
+  return { ...image, id: source.id ?? image.id };
 }
 
 /** Returns how many images the cache held. */
@@ -75,6 +74,19 @@ async function cached(name: string, id: string | undefined): Promise<UnpackedIma
   return Object.hasOwn(config, 'ports')
     ? { name, id, config, root: join(directoryOf(id), 'root') }
     : undefined;
+}
+
+async function cachedFrom(
+  name: string,
+  { key, id }: Omit<Source, 'open'>,
+): Promise<UnpackedImage | undefined> {
+  const image = await cached(name, await readFile(aliasOf(key), 'utf8').catch(() => undefined));
+  return image && { ...image, id: id ?? image.id };
+}
+
+/** The file that holds the digest of a source's image. */
+function aliasOf(key: string): string {
+  return join(imageCacheDirectory(), `source-${createHash('sha256').update(key).digest('hex')}`);
 }
 
 function directoryOf(id: string): string {
@@ -101,6 +113,7 @@ async function engineSource(name: string, software: NodeSoftware, options: Unpac
   const exportTimeoutMs = 15 * 60_000;
   return {
     key: id,
+    id,
     open: () =>
       engine.attempt(`read the image ${name}`, (docker) => docker.getImage(id).get(), exportTimeoutMs),
   };

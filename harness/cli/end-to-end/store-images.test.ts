@@ -148,7 +148,10 @@ await describeDocker("a store's own image", (engine) => {
       '--env sim --nemesis upgrade --seed 1',
     );
     expect(await images.read('pinned', 'nodes/n1/log.txt')).toMatch(/release=1[\s\S]*release=2/);
-    expect(await images.read('pinned', 'run.json')).toContain(`new.tar (${await images.idOf('2')})`);
+    // The configuration's digest, which is not the image's ID in the containerd image store.
+    const manifest = await execa('tar', ['-xOf', 'new.tar', 'manifest.json'], { cwd: images.path });
+    const [, digest] = /"Config":"[^"]*?([0-9a-f]{64})/.exec(manifest.stdout) ?? [];
+    expect(await images.read('pinned', 'run.json')).toContain(`new.tar (sha256:${digest})`);
     await save('musl');
     const { stdout } = await images.start('replay', 'pinned/latest');
     expect(stdout).toContain('The replay is identical');

@@ -26,7 +26,7 @@ export interface ImageConfig {
 export interface UnpackedImage {
   /** As the adapter or `--image` names it. */
   readonly name: string;
-  /** The digest of its configuration, which Docker calls the image ID. */
+  /** The ID that the engine has for it or, for an archive, the digest of its configuration. */
   readonly id: string;
   readonly config: ImageConfig;
   readonly root: string;
