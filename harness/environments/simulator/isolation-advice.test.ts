@@ -16,8 +16,8 @@ it.each([
   [hostWith(ubuntu), /sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0$/],
   [hostWith({ 'user.max_user_namespaces': '0' }), /sudo sysctl -w user.max_user_namespaces=\d+$/],
   [hostWith({}), /or run as root$/],
-  [hostWith(ubuntu, { isContainer: true, isRoot: true }), /container with --cap-add SYS_ADMIN/],
-  [hostWith({}, { isContainer: true }), /container with --security-opt systempaths/],
+  [hostWith(ubuntu, { isContainer: true, isRoot: true }), /container with .*SYS_ADMIN .*seccomp=unconfined/],
+  [hostWith({}, { isContainer: true }), /container with .*systempaths.* .*seccomp=unconfined/],
 ])('the advice on namespaces fits the host: %#', (host, advice) => {
   expect(isolationAdvice({ fixedProcessNumbers: false }, host)).toMatch(advice);
 });

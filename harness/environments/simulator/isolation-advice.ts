@@ -27,6 +27,12 @@ function thisHost(): Host {
   };
 }
 
+/** The options of `docker run` with which the simulator lacks nothing. Docker's seccomp filter denies `pivot_root` even with SYS_ADMIN. */
+export function containerOptions(isRoot: boolean): string {
+  const forNamespaces = isRoot ? '--cap-add SYS_ADMIN' : '--security-opt systempaths=unconfined';
+  return `--cap-add SYS_PTRACE ${forNamespaces} --security-opt seccomp=unconfined --security-opt apparmor=unconfined`;
+}
+
 /** A clause that says how to allow namespaces. */
 export function namespaceAdvice({ isContainer, isRoot, sysctl }: Host = thisHost()): string {
   const denying = namespaceParameters.find(({ name, denies }) => sysctl(name) === denies);
@@ -36,8 +42,7 @@ export function namespaceAdvice({ isContainer, isRoot, sysctl }: Host = thisHost
     return isRoot
       ? 'they need the capability SYS_ADMIN'
       : 'allow unprivileged user namespaces, or run as root';
-  const right = isRoot ? '--cap-add SYS_ADMIN' : '--security-opt systempaths=unconfined';
-  return `start the container with ${right} --security-opt apparmor=unconfined`;
+  return `start the container with ${containerOptions(isRoot)}`;
 }
 
 /** What a run lacked, as a sentence without its final period; undefined if nothing was missing. */
