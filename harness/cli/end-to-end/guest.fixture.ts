@@ -1,7 +1,7 @@
 // A Debian 13 guest under QEMU, with the packed package installed for an ordinary user. The scripts are in testdata/guest/.
 
 import { createHash } from 'node:crypto';
-import { mkdir, mkdtemp, readFile, rm } from 'node:fs/promises';
+import { appendFile, mkdir, mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { execa } from 'execa';
@@ -11,7 +11,7 @@ import { scriptPath } from '../../core/process/script-path.ts';
 type Architecture = 'amd64' | 'arm64';
 
 export interface GuestResult {
-  readonly exitCode: number | undefined;
+  readonly exitCode?: number;
   readonly stdout: string;
   /** Both stdout and stderr. */
   readonly all: string;
@@ -20,7 +20,7 @@ export interface GuestResult {
 export interface Guest extends AsyncDisposable {
   /** A directory of this machine that the guest sees, read-only, at /mnt. */
   readonly share: string;
-  /** Runs a Bash script as the user "dev", in an empty directory. `faultline` is in its PATH. */
+  /** Runs a Bash script as the user "dev" in ~/work, with `faultline` in its PATH. The output also goes to commands.log. */
   run(script: string): Promise<GuestResult>;
   /** Like `run`, but throws if a command fails. Returns stdout. */
   check(script: string): Promise<string>;
@@ -52,12 +52,16 @@ export async function startGuest(architecture: Architecture): Promise<Guest> {
     .catch(() => false);
   if (!wasRunning) await execa(guestScript('boot.sh'), [directory]);
 
-  const run = (script: string) =>
-    execa(guestScript('ssh.sh'), [directory, `${preamble}\n${script}`], {
+  const log = join(directory, 'commands.log');
+  const run = async (script: string): Promise<GuestResult> => {
+    await appendFile(log, `\n$ ${script}\n`);
+    const output = ['pipe', { file: log, append: true }] as const;
+    return execa(guestScript('ssh.sh'), [directory, `${preamble}\n${script}`], {
+      stdio: ['ignore', output, output],
       all: true,
       reject: false,
-      stdin: 'ignore',
     });
+  };
   const guest: Guest = {
     share: join(directory, 'share'),
     run,
@@ -67,7 +71,7 @@ export async function startGuest(architecture: Architecture): Promise<Guest> {
       return stdout;
     },
     async [Symbol.asyncDispose]() {
-      await run('rm -rf ~/work; sync');
+      await run('sync');
       if (!wasRunning) process.kill(Number(await pid()));
     },
   };
@@ -79,12 +83,13 @@ export async function startGuest(architecture: Architecture): Promise<Guest> {
 }
 
 const preamble = `export NO_COLOR=1 PATH=~/project/node_modules/.bin:$PATH
-mkdir -p ~/work && cd "$(mktemp -d -p ~/work)"`;
+mkdir -p ~/work && cd ~/work`;
 
 /** The guest has no network, so npm runs here. Does nothing if the guest has this build. */
 async function installPackage(guest: Guest): Promise<void> {
   const directory = await mkdtemp(join(tmpdir(), 'faultline-guest-'));
   try {
+    await guest.check('rm -rf ~/work');
     const npm = execa({
       cwd: scriptPath('..'),
       env: { NODE_EXTRA_CA_CERTS: process.env['FAULTLINE_TEST_CA_CERTS'] },
@@ -100,7 +105,7 @@ async function installPackage(guest: Guest): Promise<void> {
     await mkdir(project);
     await npm('npm', ['install', ...quiet, '--prefer-offline', '--no-audit', '--prefix', project, tarball]);
     await execa('tar', ['-cf', join(guest.share, 'project.tar'), '-C', directory, 'project']);
-    await guest.check(`rm -rf ~/project; tar -xf /mnt/project.tar -C ~; echo ${digest} >~/project/digest`);
+    await guest.check(`rm -rf ~/project; tar -xmf /mnt/project.tar -C ~; echo ${digest} >~/project/digest`);
   } finally {
     await rm(directory, { recursive: true });
   }
