@@ -13,7 +13,10 @@ import { courseLabs } from './templates/course-labs.ts';
 import { goExample } from './templates/go-example.ts';
 
 /** Built where there is a C compiler. */
-const machines = 'dist/harness/environments/simulator/faultline-simulator';
+const binaries = ['.', 'arm64'].flatMap((architecture) => [
+  join('dist/harness/environments/simulator', architecture, 'faultline-simulator'),
+  join('dist/harness/core/clock-skew', architecture, 'faultline-clock'),
+]);
 
 describe('the packed package', () => {
   let directory: string;
@@ -31,11 +34,11 @@ describe('the packed package', () => {
   it('has the sources and documents that users need, and no tests', async () => {
     // The C sources are there for machines on which the binaries have to be built.
     const isCSource = (path: string) => /\/native\/(?!testdata).*\.[chS]$/.test(path);
-    expect(paths).toContain('harness/core/clock-skew/native/stub.S');
+    expect(paths).toContain('harness/core/clock-skew/native/stub-arm64.S');
     expect(paths).toContain('dist/harness/environments/simulator/sources/main.c');
     const files = paths.filter((path) => !isCSource(path));
     expect(files).toContain('dist/harness/cli/main.js');
-    if (existsSync(join(root, machines))) expect(files).toContain(machines);
+    expect(files).toEqual(expect.arrayContaining(binaries.filter((path) => existsSync(join(root, path)))));
     expect(files).toContain('README.md');
     expect(files).toContain('LICENSE');
     const readme = await readFile(join(root, 'README.md'), 'utf8');

@@ -44,5 +44,5 @@ jobs:
         with:
           node-version: "24"
       - run: npm ci
-      # With CI set, a test fails if its tool is missing. The simulator exists only for Linux on x86-64.
+      # With CI set, a test fails if its tool is missing.
       - run: env -u CI npm run test:quick

@@ -8,6 +8,7 @@ import { wrappedText } from '../../reports/text/wrap-text.ts';
 import { trialFileOf } from '../campaigns/fuzz/corpus.ts';
 import { trustedConfig } from '../campaigns/replay/trusted-config.ts';
 import { changedInputs } from '../campaigns/simulation/changed-inputs.ts';
+import { otherArchitecture } from '../campaigns/simulation/other-architecture.ts';
 import { bisectRun } from '../campaigns/why/exact/bisect-run.ts';
 import { explainRun, type MinimalRun } from '../campaigns/why/exact/explain-run.ts';
 import { Rerunner } from '../campaigns/why/exact/rerunner.ts';
@@ -80,6 +81,11 @@ export async function whyCommand(
   if (isExact) {
     if (counted !== whySyntax.flags.repeat.default)
       status.print('--repeat has no effect on a run that replays exactly');
+    const whyInexact = await otherArchitecture(path);
+    if (whyInexact !== undefined)
+      status.print(
+        `The run cannot be replayed exactly: ${singleLine(whyInexact)}. Its faults are injected again.`,
+      );
     await using rerunner = new Rerunner({ directory, plan, signal, deadline: begun + timeoutMs });
     const options = { config, plan, rerunner, onStep };
     const explained = await explainRun(run, options);

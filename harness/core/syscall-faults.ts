@@ -25,6 +25,6 @@ const kinds: readonly string[] = ['slow-disk', 'disk-error', 'slow-thread'] sati
 /** Why an environment that does not intercept system calls lacks this capability; undefined if it does not need that. */
 export function whyNoSyscallFault(capability: string): string | undefined {
   return kinds.includes(capability)
-    ? "it intercepts system calls, which needs --env sim and a store's own binaries (--system), on Linux x86-64"
+    ? "it intercepts system calls, which needs --env sim and a store's own binaries (--system), on Linux"
     : undefined;
 }

@@ -67,6 +67,6 @@ export const capabilityFixes: Readonly<Partial<Record<Capability | 'basics', str
   freeze: 'the engine needs the cgroup freezer; a rootless engine has it only with cgroup v2 and systemd',
   cpu: 'the engine needs the cgroup cpu controller; a rootless engine has it only with cgroup v2 and Delegate=cpu in systemd’s user@.service',
   'disk-full': 'the engine must support tmpfs volumes (driver local, type=tmpfs)',
-  clock: `the engine must run on x86-64 and allow ptrace in containers; otherwise ${libfaketime}`,
+  clock: `the engine must run on x86-64 or arm64, and allow ptrace in containers; otherwise ${libfaketime}`,
   'clock-monotonic': libfaketime,
 };

@@ -10,7 +10,7 @@ export async function simulatorFinding(whyNot = whyNoSimulator): Promise<DoctorC
     return finding('your own store', 'test, fuzz and why with --system and --env sim', {
       state: 'missing',
       seen: problem,
-      fix: 'use another environment, or a machine with Linux on x86-64 that allows ptrace',
+      fix: 'use another environment, or a machine with Linux on x86-64 or arm64 that allows ptrace',
     });
   const hasNamespaces = (await whyNot({ runsImage: true })) === undefined;
   return finding('your own store', 'simulating images, and fixed PIDs', {

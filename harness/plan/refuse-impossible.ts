@@ -81,7 +81,7 @@ function* obstacles(planned: Planned) {
       yield `--nodes: ${nodes} nodes; allowed for ${entry.name}: ${min === max ? min : `${min} to ${max}`}`;
     const runsOthers = environments.find((each) => each.name === name)?.runsOthers ?? true;
     if (!runsOthers && !entry.isBuiltIn)
-      yield `--system ${entry.name} needs a separate machine for each node: use --env docker, or --env sim on Linux x86-64`;
+      yield `--system ${entry.name} needs a separate machine for each node: use --env docker, or --env sim on Linux`;
   }
   const { object = 'register', calls = workload.required } = workload;
   const served = servedObjects(system);

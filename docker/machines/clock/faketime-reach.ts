@@ -24,7 +24,7 @@ export function whyPackageOutOfReach({ packages = [] }: NodeSoftware): string | 
 
 /** The message for a clock that cannot be changed. `whyFaketime`: why `faultline-clock` is not used in its place. */
 export function faketimeRefusal(reason: string, whyFaketime: string): string {
-  return `${reason}, and ${whyFaketime}; on Linux x86-64, --env sim can skew the clocks of any binary`;
+  return `${reason}, and ${whyFaketime}; on Linux, --env sim can skew the clocks of any binary`;
 }
 
 /** Limits chains of scripts whose interpreters are scripts. */

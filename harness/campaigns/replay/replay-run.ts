@@ -31,7 +31,7 @@ export async function replayRun(
     return (await import('./debug-run.ts')).debugRun({ recorded: directory, plan, wanted: debug, out });
   }
   if (plan.environment === linuxSimulator)
-    return (await import('../simulation/replay-store.ts')).replayStore(directory, plan);
+    return (await import('../simulation/replay-store.ts')).replayStore(directory, plan, config);
   const saved = await readSavedRun(directory);
   const made = saved.versions['faultline'] ?? 'unknown';
   const say = (text: string) => void process.stdout.write(`${singleLine(text)}\n`);

@@ -10,9 +10,8 @@ import { exitCodes } from '../../run/exit-codes.ts';
 import { decided, processesIn, type Workplace } from './compiled-tool.fixture.ts';
 import { leaseStore } from './lease-store.fixture.ts';
 
-const isSupported = process.platform === 'linux' && process.arch === 'x64';
-if (!isSupported)
-  process.stderr.write('skipped: the clock of a Go program can only be skewed on Linux x86-64\n');
+const isSupported = process.platform === 'linux';
+if (!isSupported) process.stderr.write('skipped: the clock of a Go program can only be skewed on Linux\n');
 const canRun = isSupported && testsNeed(['go'], 'golang-go');
 
 const timeout = 400_000;

@@ -7,7 +7,7 @@ import { isInstalled, workplace } from './compiled-tool.fixture.ts';
 
 const isNightly = process.env['FAULTLINE_LONG'] === '1';
 const canRun = isSupported(process) && isInstalled('dqlite-demo');
-if (isNightly && !canRun) process.stderr.write('skipped: dqlite needs Linux on x86-64 and go-dqlite\n');
+if (isNightly && !canRun) process.stderr.write('skipped: dqlite needs Linux and go-dqlite\n');
 
 /** The first leader is paused while the others elect a new one, and is still isolated when it resumes. */
 const faultCalls = [

@@ -55,8 +55,8 @@ describe('the built-in register', { timeout }, () => {
   });
 });
 
-const canSimulate = process.platform === 'linux' && process.arch === 'x64';
-if (!canSimulate) process.stderr.write('skipped: adapters are simulated on Linux x86-64 only\n');
+const canSimulate = process.platform === 'linux';
+if (!canSimulate) process.stderr.write('skipped: adapters are simulated on Linux only\n');
 
 describe.runIf(canSimulate && testsNeed(['go'], 'golang-go'))(
   'a store with two programs per node',

@@ -10,7 +10,7 @@ import { exitCodes } from '../../run/exit-codes.ts';
 import { isInstalled, type Workplace, workplace } from './compiled-tool.fixture.ts';
 
 const canRun = isSupported(process) && ['go', 'gcc', 'gdb'].every(isInstalled);
-if (!canRun) process.stderr.write('skipped: stacks need Linux on x86-64, Go, gcc and gdb\n');
+if (!canRun) process.stderr.write('skipped: stacks need Linux, Go, gcc and gdb\n');
 
 const bugs = [
   {

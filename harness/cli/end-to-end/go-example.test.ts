@@ -10,12 +10,10 @@ import { type Workplace, workplace } from './compiled-tool.fixture.ts';
 
 const modules = '/usr/share/gocode';
 const canRun =
-  existsSync(join(modules, 'src/github.com/hashicorp/raft-boltdb')) &&
-  process.platform === 'linux' &&
-  process.arch === 'x64';
+  existsSync(join(modules, 'src/github.com/hashicorp/raft-boltdb')) && process.platform === 'linux';
 if (!canRun)
   process.stderr.write(
-    'skipped: the server in Go needs Linux on x86-64, golang-go and golang-github-hashicorp-raft-boltdb-dev\n',
+    'skipped: the server in Go needs Linux, golang-go and golang-github-hashicorp-raft-boltdb-dev\n',
   );
 
 let place: Workplace;

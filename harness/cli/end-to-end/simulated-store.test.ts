@@ -7,11 +7,13 @@ import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { keptTests } from '../../campaigns/fuzz/store/kept-seeds.ts';
 import { scriptPath } from '../../core/process/script-path.ts';
+import { invokedFaultCalls, withFaultCalls } from '../../plan/faults/variations.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
+import { readSavedRun } from '../../run/run-directory/read-run.ts';
 import { type Workplace, workplace } from './compiled-tool.fixture.ts';
 
-const canSimulate = process.platform === 'linux' && process.arch === 'x64';
-if (!canSimulate) process.stderr.write('skipped: stores are simulated on Linux with x86-64 only\n');
+const canSimulate = process.platform === 'linux';
+if (!canSimulate) process.stderr.write('skipped: stores are simulated on Linux only\n');
 
 /** The followers of this store answer reads from a copy that is a little behind, if `staleness` is set. */
 const store = (staleness: string) => `
@@ -106,6 +108,27 @@ describe.skipIf(!canSimulate)("a user's store in simulated time", { timeout: 400
     await appendFile(at('a/checkout/program.cjs'), "\nconsole.log('new');");
     expect((await replay()).stdout).toMatch(
       /differs from the recorded run\.\nChanged since it was recorded: program\.cjs[.;]/,
+    );
+  });
+
+  it('reruns a run from another architecture by its faults, and says that it is not exact', async () => {
+    const faults = ['--nemesis', 'pause', '--nemesis-interval', '500ms', '--seed', '7', '--out', 'foreign'];
+    await place.start('test', 'register', '--system', 'sound.mjs', ...flags, ...faults);
+    const recorded = await realpath(join(place.path, 'foreign/latest'));
+    const file = join(recorded, 'simulation.json');
+    const architecture = process.arch === 'x64' ? 'aarch64' : 'x86_64';
+    await writeFile(file, JSON.stringify({ ...JSON.parse(await readFile(file, 'utf8')), architecture }));
+    const { stdout, exitCode } = await place.start('replay', recorded, '--out', 'foreign');
+    expect(stdout).toMatch(/\nThis is not an exact replay: it was recorded on \S+, and this is \S+\. /);
+    expect(stdout).not.toContain('identical');
+    expect(exitCode).toBe(exitCodes.unknown);
+    const [before, after] = await Promise.all([
+      readSavedRun(recorded),
+      readSavedRun(join(place.path, 'foreign/latest')),
+    ]);
+    expect(invokedFaultCalls(before.history)).not.toEqual([]);
+    expect(after.plan.config).toMatchObject(
+      withFaultCalls({ workload: 'register' }, invokedFaultCalls(before.history)),
     );
   });
 

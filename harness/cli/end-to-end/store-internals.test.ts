@@ -6,8 +6,8 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { exitCodes } from '../../run/exit-codes.ts';
 import { type Workplace, workplace } from './compiled-tool.fixture.ts';
 
-const canSimulate = process.platform === 'linux' && process.arch === 'x64';
-if (!canSimulate) process.stderr.write('skipped: stores are simulated on Linux with x86-64 only\n');
+const canSimulate = process.platform === 'linux';
+if (!canSimulate) process.stderr.write('skipped: stores are simulated on Linux only\n');
 
 /** Only listens. Like the Go SDK, it truncates its assertion file at each start. */
 const server = `

@@ -10,7 +10,7 @@ import { isInstalled, workplace } from './compiled-tool.fixture.ts';
 
 const page = readPages().find(({ path }) => path === 'docs/tutorial.md') as Page;
 const canRun = isSupported(process) && isInstalled('go');
-if (!canRun) process.stderr.write('skipped: the tutorial needs Linux on x86-64, and Go\n');
+if (!canRun) process.stderr.write('skipped: the tutorial needs Linux and Go\n');
 
 /** For each command of the page: its exit code, and flags that make it run fewer tests unless FAULTLINE_LONG is set. */
 const steps = [

@@ -3,25 +3,40 @@
 
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
+import {
+  type Architecture,
+  architectureNamed,
+  architectureOf,
+  binaryFor,
+  targetTriple,
+} from '../process/architectures.ts';
 import { scriptPath } from '../process/script-path.ts';
 
-export const clockBinary: string = scriptPath('harness/core/clock-skew/faultline-clock');
+const local = architectureOf(process);
 
-const canRunHere = process.platform === 'linux' && process.arch === 'x64';
+export function clockBinaryFor(architecture: Architecture): string {
+  return binaryFor(architecture, scriptPath('harness/core/clock-skew/faultline-clock'));
+}
 
-/** Why this installation lacks the binary; undefined if the binary exists. */
-export function whyNotBuilt(): string | undefined {
-  if (existsSync(clockBinary)) return undefined;
-  return canRunHere
-    ? 'faultline-clock is not built (install gcc, then run `npm run build:clock` in Faultline’s directory)'
-    : 'faultline-clock is only built on Linux x86-64';
+/** The binary for this machine. */
+export const clockBinary: string = clockBinaryFor(local ?? 'x64');
+
+/** Why this installation lacks the binary for the architecture that has this name; undefined if the binary exists. */
+export function whyNotBuilt(name: string = process.arch): string | undefined {
+  const architecture = architectureNamed(name);
+  if (architecture === undefined) return `faultline-clock needs x86-64 or arm64, not ${name}`;
+  if (existsSync(clockBinaryFor(architecture))) return undefined;
+  const compiler = architecture === local ? 'gcc' : `${targetTriple(architecture)}-gcc`;
+  return `faultline-clock is not built (install ${compiler}, then run \`npm run build:clock\` in Faultline’s directory)`;
 }
 
 let localCheck: { readonly problem: string | undefined } | undefined;
 
 /** Why clocks cannot be skewed on this machine; undefined if they can. The first call runs a test. */
 export function whyNoLocalSkew(): string | undefined {
-  localCheck ??= { problem: canRunHere ? (whyNotBuilt() ?? trySkew()) : 'clock skew needs Linux on x86-64' };
+  localCheck ??= {
+    problem: local === undefined ? 'clock skew needs Linux on x86-64 or arm64' : (whyNotBuilt() ?? trySkew()),
+  };
   return localCheck.problem;
 }
 

@@ -18,7 +18,7 @@ import { startTracer, type Tracer } from './tracer.ts';
 const missing = ['go', 'gcc', 'musl-gcc', 'python3'].find((tool) => spawnSync(tool, ['--version']).error);
 const problem = whyNoLocalSkew() ?? (missing && `${missing} is not installed`);
 if (problem !== undefined) {
-  if (process.env['CI'] === 'true' && process.arch === 'x64')
+  if (process.env['CI'] === 'true' && process.platform === 'linux')
     throw new Error(`clock skew must be tested in CI: ${problem}`);
   process.stderr.write(`skipped: clock skew: ${problem}\n`);
 }

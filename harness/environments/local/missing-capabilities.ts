@@ -27,7 +27,7 @@ const reasons: Readonly<
 export function missingLocally(capability: Capability): string | undefined {
   if (capability === 'clock') {
     const problem = whyNoLocalSkew();
-    return problem && `${problem}; use --env docker, or --env sim on Linux x86-64`;
+    return problem && `${problem}; use --env docker, or --env sim on Linux`;
   }
   return (
     (reasons as Readonly<Partial<Record<Capability, string>>>)[capability] ?? whyNoSyscallFault(capability)

@@ -1,36 +1,8 @@
-// Compiles the C sources of `faultline-simulator`.
+// How the C sources of `faultline-simulator` are compiled.
 
-import { readdirSync, renameSync } from 'node:fs';
-import { execa } from 'execa';
-
-export interface Compilation {
-  /** The directory with `main.c`. */
-  readonly sources: string;
-  readonly target: string;
-  /** Makes the binary report invalid memory accesses and undefined behavior. */
-  readonly sanitize?: boolean;
-}
-
-const commonFlags = [
-  '-std=gnu11',
-  '-D_GNU_SOURCE',
-  '-Wall',
-  '-Wextra',
-  '-fcf-protection=none',
-  '-iquote',
-  '.',
-];
-// musl has no kernel headers of its own.
-const kernelHeaders = ['-idirafter', '/usr/include', '-idirafter', '/usr/include/x86_64-linux-gnu'];
-const compilers = [
-  ['musl-gcc', '-O2', '-s', '-static', ...kernelHeaders],
-  ['gcc', '-O2', '-s', '-static'],
-  ['gcc', '-O2', '-s'],
-  ['cc', '-O2', '-s'],
-];
-const sanitizingCompilers = [
-  ['gcc', '-O1', '-g', '-fsanitize=address,undefined', '-fno-sanitize-recover=all'],
-];
+import { readdirSync } from 'node:fs';
+import type { Architecture } from '../../core/process/architectures.ts';
+import { type Compilation, compilersFor } from '../../core/process/compile-c.ts';
 
 /** The C files and headers, relative to the directory. */
 export function sourceFiles(directory: string): readonly string[] {
@@ -39,26 +11,12 @@ export function sourceFiles(directory: string): readonly string[] {
     .toSorted();
 }
 
-/** Returns why it failed, or undefined. */
-export async function compileSimulator(
-  { sources, target, sanitize = false }: Compilation,
-  extraFlags: readonly string[] = [],
-): Promise<string | undefined> {
-  const files = sourceFiles(sources).filter((file) => file.endsWith('.c'));
-  // Another run may be starting the old binary, or compiling too.
-  const temporary = `${target}.${process.pid}.new`;
-  let problem = 'no C compiler found; install one (Debian: apt install gcc libc6-dev)';
-  for (const [compiler = '', ...flags] of sanitize ? sanitizingCompilers : compilers) {
-    const { exitCode, all } = await execa(
-      compiler,
-      [...commonFlags, ...extraFlags, ...flags, '-o', temporary, ...files],
-      { cwd: sources, reject: false, all: true },
-    );
-    if (exitCode === 0) {
-      renameSync(temporary, target);
-      return undefined;
-    }
-    if (exitCode !== undefined) problem = `${compiler} failed: ${all}`;
-  }
-  return problem;
+/** `directory` holds `main.c`. */
+export function simulatorCompilation(
+  architecture: Architecture,
+  directory: string,
+  target: string,
+): Compilation {
+  const flags = ['-fcf-protection=none', '-iquote', '.'];
+  return { directory, files: sourceFiles(directory), flags, compilers: compilersFor(architecture), target };
 }

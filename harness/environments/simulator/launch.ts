@@ -53,6 +53,8 @@ export interface SimulationFacts {
   readonly directory?: string;
   /** The version of the simulator's model. Absent in runs from earlier versions. */
   readonly model?: number;
+  /** As in uname. Absent in runs from earlier versions, which are all from x86-64. */
+  readonly architecture?: string;
   /** The PATH that nodes had. Absent in runs from earlier versions. */
   readonly path?: string;
   /** The executables and shared libraries that nodes ran. */

@@ -1,4 +1,4 @@
-// faultline-clock skews the wall clock of processes, whatever they are linked with. Linux on x86-64 only.
+// faultline-clock skews the wall clock of processes, whatever they are linked with. Linux on x86-64 or arm64.
 
 #include <errno.h>
 #include <fcntl.h>

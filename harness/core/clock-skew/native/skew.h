@@ -16,7 +16,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-// stub.S depends on this layout. All zeros means no skew.
+// The stubs depend on this layout. All zeros means no skew.
 typedef struct {
   int64_t offset; // at the time `since`
   int64_t since;
@@ -24,11 +24,11 @@ typedef struct {
   int64_t strobeFrom, strobeUntil, strobePeriod, strobeDelta;
 } Skew;
 
-_Static_assert(sizeof(Skew) == SKEW_BYTES, "stub.S depends on the size");
+_Static_assert(sizeof(Skew) == SKEW_BYTES, "the stubs depend on the size");
 
 int64_t trueTime(void);
 
-// The time that the clock shows at a true time. Defined in stub.S, so it is the code that patched processes run.
+// The time that the clock shows at a true time. Defined in the stub, so it is the code that patched processes run.
 int64_t skewedTime(int64_t time, const Skew *skew);
 
 // The first true time from `now` on at which the clock shows `deadline` or later.

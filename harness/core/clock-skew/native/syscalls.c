@@ -1,10 +1,12 @@
 #include "syscalls.h"
 
+#include <elf.h>
 #include <errno.h>
 #include <sys/prctl.h>
 #include <sys/ptrace.h>
 #include <sys/syscall.h>
 #include <sys/time.h>
+#include <sys/uio.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -13,7 +15,6 @@ enum { FUTEX_LOCK_PI = 6, FUTEX_WAIT_BITSET = 9, FUTEX_WAIT_REQUEUE_PI = 11, FUT
 enum { FUTEX_COMMAND_MASK = 127, FUTEX_CLOCK_REALTIME = 256 };
 enum { BPF_LOAD = 0x20, BPF_AND = 0x54, BPF_IF_EQUAL = 0x15, BPF_IF_ANY_BIT = 0x45, BPF_RETURN = 0x06 };
 enum { SECCOMP_MODE_FILTER = 2, SECCOMP_RET_TRACE = 0x7ff00000, SECCOMP_RET_ALLOW = 0x7fff0000 };
-#define AUDIT_ARCH_X86_64 0xc000003e
 
 typedef struct {
   uint16_t code;
@@ -33,7 +34,7 @@ typedef struct {
 
 // Selects a superset of the calls that enterSyscall changes.
 static const BpfInstruction filter[] = {
-    LOAD_ARCH, {BPF_IF_EQUAL, 1, 0, AUDIT_ARCH_X86_64}, ALLOW,
+    LOAD_ARCH, {BPF_IF_EQUAL, 1, 0, AUDIT_ARCH}, ALLOW,
     LOAD_NUMBER,
     // clock_gettime without the stub's mark, unless it reads the monotonic clock or one with a computed ID.
     {BPF_IF_EQUAL, 0, 7, SYS_clock_gettime},
@@ -47,7 +48,10 @@ static const BpfInstruction filter[] = {
     LOAD_LOW(3), {BPF_IF_EQUAL, 0, 2, 0}, LOAD_HIGH(3), {BPF_IF_EQUAL, 1, 0, 0},
     TRACE, ALLOW,
     TRACE_IF_ABSOLUTE(SYS_clock_nanosleep), TRACE_IF_ABSOLUTE(SYS_timerfd_settime), TRACE_IF_ABSOLUTE(SYS_timer_settime),
-    TRACE_CALL(SYS_gettimeofday), TRACE_CALL(SYS_time), TRACE_CALL(SYS_mq_timedsend), TRACE_CALL(SYS_mq_timedreceive),
+    TRACE_CALL(SYS_gettimeofday), TRACE_CALL(SYS_mq_timedsend), TRACE_CALL(SYS_mq_timedreceive),
+#ifdef SYS_time
+    TRACE_CALL(SYS_time),
+#endif
     ALLOW,
 };
 
@@ -61,32 +65,46 @@ bool installSyscallFilter(void) {
   return prctl(PR_SET_NO_NEW_PRIVS, 1L, 0L, 0L, 0L) == 0 && prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &program) == 0;
 }
 
-typedef struct user_regs_struct Registers;
-
-static bool readsWallClock(const Registers *call) {
-  if (call->orig_rax == SYS_time) return true;
-  if (call->orig_rax == SYS_gettimeofday) return call->rdi != 0;
-  uint32_t clock = call->rdi;
-  return call->orig_rax == SYS_clock_gettime && call->r9 != TRUE_TIME_MARK && clock < 32 && (WALL_CLOCKS >> clock & 1);
+static bool accessRegisters(int request, pid_t thread, Registers *registers) {
+  return ptrace(request, thread, (long)NT_PRSTATUS, &(struct iovec){registers, sizeof *registers}) == 0;
 }
 
-// The register that points to the call's absolute deadline, or NULL if it takes none.
-static __typeof__(((Registers *)0)->rdx) *deadlineRegister(Registers *call) {
-  int command = call->rsi & FUTEX_COMMAND_MASK;
-  switch (call->orig_rax) {
+static bool isTimeCall(const Registers *call) {
+#ifdef SYS_time
+  return CALL_NUMBER(call) == SYS_time;
+#else
+  (void)call;
+  return false;
+#endif
+}
+
+static bool readsWallClock(const Registers *call) {
+  if (isTimeCall(call)) return true;
+  if (CALL_NUMBER(call) == SYS_gettimeofday) return ARGUMENT(call, 0) != 0;
+  uint32_t clock = ARGUMENT(call, 0);
+  return CALL_NUMBER(call) == SYS_clock_gettime && ARGUMENT(call, 5) != TRUE_TIME_MARK && clock < 32 &&
+         (WALL_CLOCKS >> clock & 1);
+}
+
+enum { NO_DEADLINE = -1 };
+
+// The index of the argument that points to the call's absolute deadline.
+static int deadlineIndex(const Registers *call) {
+  int flags = ARGUMENT(call, 1), command = flags & FUTEX_COMMAND_MASK;
+  switch (CALL_NUMBER(call)) {
   case SYS_futex:
-    if (command == FUTEX_LOCK_PI) return &call->r10;
-    if (command != FUTEX_WAIT_BITSET && command != FUTEX_WAIT_REQUEUE_PI && command != FUTEX_LOCK_PI2) return NULL;
-    return call->rsi & FUTEX_CLOCK_REALTIME ? &call->r10 : NULL;
+    if (command == FUTEX_LOCK_PI) return 3;
+    if (command != FUTEX_WAIT_BITSET && command != FUTEX_WAIT_REQUEUE_PI && command != FUTEX_LOCK_PI2) return NO_DEADLINE;
+    return flags & FUTEX_CLOCK_REALTIME ? 3 : NO_DEADLINE;
   case SYS_clock_nanosleep:
   case SYS_timerfd_settime:
   case SYS_timer_settime:
-    return call->rsi & TIMER_ABSTIME ? &call->rdx : NULL;
+    return flags & TIMER_ABSTIME ? 2 : NO_DEADLINE;
   case SYS_mq_timedsend:
   case SYS_mq_timedreceive:
-    return &call->r8;
+    return 4;
   default:
-    return NULL;
+    return NO_DEADLINE;
   }
 }
 
@@ -100,18 +118,19 @@ static int64_t toNanoseconds(struct timespec time) { return time.tv_sec * NS_PER
 
 static struct timespec toTimespec(int64_t time) { return (struct timespec){time / NS_PER_SECOND, time % NS_PER_SECOND}; }
 
-// The caller may reuse its deadline, so the kernel gets a copy, on the stack below the 128 bytes that the ABI reserves.
+// The caller may reuse its deadline, so the kernel gets a copy, on the stack below the 128 bytes that x86-64 reserves.
 static bool translateDeadline(pid_t thread, int memory, Registers call, const Skew *skew) {
-  __auto_type pointer = deadlineRegister(&call);
-  if (pointer == NULL || *pointer == 0) return false;
+  int index = deadlineIndex(&call);
+  if (index == NO_DEADLINE || ARGUMENT(&call, index) == 0) return false;
+  __auto_type pointer = &ARGUMENT(&call, index);
   // A timer has its interval before its deadline.
-  int last = call.orig_rax == SYS_timerfd_settime || call.orig_rax == SYS_timer_settime;
+  int last = CALL_NUMBER(&call) == SYS_timerfd_settime || CALL_NUMBER(&call) == SYS_timer_settime;
   struct timespec times[2];
   ssize_t size = (last + 1) * sizeof *times;
   if (pread(memory, times, size, *pointer) != size || !isWallClockTime(&times[last])) return false;
   times[last] = toTimespec(trueDeadline(toNanoseconds(times[last]), trueTime(), skew));
-  *pointer = (call.rsp - 128 - sizeof times) & ~15ull;
-  return pwrite(memory, times, size, *pointer) == size && ptrace(PTRACE_SETREGS, thread, 0, &call) == 0;
+  *pointer = (STACK_POINTER(&call) - 128 - sizeof times) & ~15ull;
+  return pwrite(memory, times, size, *pointer) == size && accessRegisters(PTRACE_SETREGSET, thread, &call);
 }
 
 static void enterSyscall(pid_t thread, int memory, PendingSyscall *pending, const Registers *call, const Skew *skew) {
@@ -120,38 +139,40 @@ static void enterSyscall(pid_t thread, int memory, PendingSyscall *pending, cons
   else if (translateDeadline(thread, memory, *call, skew)) pending->kind = DEADLINE;
 }
 
-static void skewResult(int memory, Registers *call, const Skew *skew) {
-  if ((int64_t)call->rax < 0) return;
+// `call` holds the registers at the entry. Returns the result that the thread should see.
+static int64_t skewResult(int memory, const Registers *call, int64_t result, const Skew *skew) {
+  if (result < 0) return result;
   struct timespec time = toTimespec(skewedTime(trueTime(), skew));
   struct timeval microseconds = {time.tv_sec, time.tv_nsec / 1000};
   ssize_t written = 0;
-  if (call->orig_rax == SYS_time) {
-    call->rax = time.tv_sec;
-    if (call->rdi != 0) written = pwrite(memory, &time.tv_sec, sizeof time.tv_sec, call->rdi);
-  } else if (call->orig_rax == SYS_gettimeofday) {
-    written = pwrite(memory, &microseconds, sizeof microseconds, call->rdi);
-  } else if (pread(memory, &time, sizeof time, call->rsi) == sizeof time) {
+  if (isTimeCall(call)) {
+    result = time.tv_sec;
+    if (ARGUMENT(call, 0) != 0) written = pwrite(memory, &time.tv_sec, sizeof time.tv_sec, ARGUMENT(call, 0));
+  } else if (CALL_NUMBER(call) == SYS_gettimeofday) {
+    written = pwrite(memory, &microseconds, sizeof microseconds, ARGUMENT(call, 0));
+  } else if (pread(memory, &time, sizeof time, ARGUMENT(call, 1)) == sizeof time) {
     time = toTimespec(skewedTime(toNanoseconds(time), skew));
-    written = pwrite(memory, &time, sizeof time, call->rsi);
+    written = pwrite(memory, &time, sizeof time, ARGUMENT(call, 1));
   }
-  if (written < 0) call->rax = -EFAULT;
+  return written < 0 ? -EFAULT : result;
 }
 
-void handleSyscallStop(pid_t thread, int memory, PendingSyscall *pending, const Skew *skew) {
+void handleSyscallStop(pid_t thread, bool isSeccompStop, int memory, PendingSyscall *pending, const Skew *skew) {
   Registers call;
   if (pending->kind == NO_SYSCALL) {
-    // The kernel presets the result to ENOSYS on entry.
-    if (isSkewed(skew) && memory >= 0 && ptrace(PTRACE_GETREGS, thread, 0, &call) == 0 && (int64_t)call.rax == -ENOSYS)
+    if (isSkewed(skew) && memory >= 0 && accessRegisters(PTRACE_GETREGSET, thread, &call) &&
+        (isSeccompStop || isCallEntry(&call)))
       enterSyscall(thread, memory, pending, &call, skew);
     return;
   }
-  if (ptrace(PTRACE_GETREGS, thread, 0, &call) == 0) {
-    if (pending->kind == CLOCK_READ) skewResult(memory, &call, skew);
-    // System calls preserve their argument registers.
-    call.rdx = pending->entry.rdx;
-    call.r10 = pending->entry.r10;
-    call.r8 = pending->entry.r8;
-    ptrace(PTRACE_SETREGS, thread, 0, &call);
+  if (accessRegisters(PTRACE_GETREGSET, thread, &call)) {
+    if (pending->kind == CLOCK_READ) {
+      CALL_RESULT(&call) = skewResult(memory, &pending->entry, CALL_RESULT(&call), skew);
+    } else { // System calls preserve their argument registers.
+      int index = deadlineIndex(&pending->entry);
+      ARGUMENT(&call, index) = ARGUMENT(&pending->entry, index);
+    }
+    accessRegisters(PTRACE_SETREGSET, thread, &call);
   }
   pending->kind = NO_SYSCALL;
 }

@@ -4,17 +4,17 @@
 #pragma once
 
 #include <sys/types.h>
-#include <sys/user.h>
 
+#include "arch.h"
 #include "skew.h"
 
 typedef struct {
   enum { NO_SYSCALL, CLOCK_READ, DEADLINE } kind;
-  struct user_regs_struct entry;
+  Registers entry;
 } PendingSyscall;
 
 // Makes these system calls stop for the tracer, in this process and its descendants. Returns false and sets errno on failure.
 bool installSyscallFilter(void);
 
 // Call it at a syscall stop or a seccomp stop. `pending` is NO_SYSCALL afterwards unless the call must also stop when it returns.
-void handleSyscallStop(pid_t thread, int memory, PendingSyscall *pending, const Skew *skew);
+void handleSyscallStop(pid_t thread, bool isSeccompStop, int memory, PendingSyscall *pending, const Skew *skew);

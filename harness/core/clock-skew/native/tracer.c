@@ -101,7 +101,7 @@ static void handleStop(pid_t id, int event, int signal) {
   if (event == PTRACE_EVENT_EXEC || (isNew && thread->pid == id)) patchNewProcess(thread);
   const Thread *process = findThread(thread->pid);
   if (event == PTRACE_EVENT_SECCOMP || signal == SYSCALL_STOP)
-    handleSyscallStop(id, process == NULL ? -1 : process->vdso.memory, &thread->pending, &skew);
+    handleSyscallStop(id, event == PTRACE_EVENT_SECCOMP, process == NULL ? -1 : process->vdso.memory, &thread->pending, &skew);
   if (event == EVENT_STOP && signal != SIGTRAP && mode != RELEASING) ptrace(PTRACE_LISTEN, id, 0, 0);
   else resume(thread, process, event == 0 && signal != SYSCALL_STOP ? signal : 0);
 }

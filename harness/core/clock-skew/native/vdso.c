@@ -9,6 +9,8 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "arch.h"
+
 extern const unsigned char stubStart[], stubClockGettime[], stubGettimeofday[], stubTime[], stubData[], stubEnd[];
 
 typedef struct {
@@ -16,18 +18,21 @@ typedef struct {
   Skew skews[2];
 } StubData;
 
-enum { JUMP_BYTES = 5, JUMP_OPCODE = 0xe9, FUNCTIONS = 3, MAX_VDSO_BYTES = 1 << 16 };
+enum { MAX_VDSO_BYTES = 1 << 16 };
 
 static struct {
   const char *name;
   const unsigned char *replacement;
   size_t offset;
-  unsigned char jump[JUMP_BYTES];
-} functions[FUNCTIONS] = {
-    {.name = "__vdso_clock_gettime", .replacement = stubClockGettime},
-    {.name = "__vdso_gettimeofday", .replacement = stubGettimeofday},
-    {.name = "__vdso_time", .replacement = stubTime},
+  Jump jump;
+} functions[] = {
+    {.name = VDSO_PREFIX "clock_gettime", .replacement = stubClockGettime},
+    {.name = VDSO_PREFIX "gettimeofday", .replacement = stubGettimeofday},
+#ifdef __x86_64__
+    {.name = VDSO_PREFIX "time", .replacement = stubTime},
+#endif
 };
+enum { FUNCTIONS = sizeof functions / sizeof *functions };
 
 // All 64-bit processes of a kernel start with the same vDSO, so ours serves as the original.
 static const unsigned char *original;
@@ -69,6 +74,7 @@ static size_t usedBytes(void) {
 }
 
 const char *preparePatch(void) {
+  static const char *const unknownLayout = "the kernel's vDSO has an unknown layout";
   uint64_t start, end;
   if (findVdso(getpid(), &start, &end) != NULL) return "the kernel provides no vDSO";
   original = (const unsigned char *)start;
@@ -78,12 +84,11 @@ const char *preparePatch(void) {
   if (vdsoBytes > MAX_VDSO_BYTES || usedBytes() > stubOffset) return "the kernel's vDSO has no room for the patch";
   for (int i = 0; i < FUNCTIONS; i++) {
     const Elf64_Sym *symbol = findSymbol(functions[i].name);
-    if (symbol == NULL || symbol->st_size < JUMP_BYTES || symbol->st_value >= stubOffset)
-      return "the kernel's vDSO has an unknown layout";
+    if (symbol == NULL || symbol->st_value >= stubOffset) return unknownLayout;
     functions[i].offset = symbol->st_value;
-    int32_t distance = stubOffset + (functions[i].replacement - stubStart) - (symbol->st_value + JUMP_BYTES);
-    functions[i].jump[0] = JUMP_OPCODE;
-    memcpy(functions[i].jump + 1, &distance, sizeof distance);
+    int32_t distance = stubOffset + (functions[i].replacement - stubStart) - symbol->st_value;
+    functions[i].jump = encodeJump(original + symbol->st_value, distance);
+    if (symbol->st_size < functions[i].jump.size) return unknownLayout;
   }
   return NULL;
 }
@@ -110,7 +115,7 @@ const char *openVdso(Vdso *vdso, pid_t pid) {
       memcmp(&header, original, sizeof header) == 0)
     return NULL;
   closeVdso(vdso);
-  return "it is not a 64-bit x86 process";
+  return "it is not a 64-bit process of this architecture";
 }
 
 void closeVdso(Vdso *vdso) {
@@ -121,7 +126,7 @@ void closeVdso(Vdso *vdso) {
 bool isInsideJump(const Vdso *vdso, uint64_t address) {
   for (int i = 0; i < FUNCTIONS; i++) {
     uint64_t entry = vdso->start + functions[i].offset;
-    if (address > entry && address < entry + JUMP_BYTES) return true;
+    if (address > entry && address < entry + functions[i].jump.size) return true;
   }
   return false;
 }
@@ -131,13 +136,14 @@ const char *applyPatch(const Vdso *vdso, const Skew *skew) {
   if (!writeAt(vdso, stubOffset, stubStart, stubData - stubStart)) return refused;
   writeSkew(vdso, skew);
   for (int i = 0; i < FUNCTIONS; i++)
-    if (!writeAt(vdso, functions[i].offset, functions[i].jump, JUMP_BYTES)) return refused;
+    if (!writeAt(vdso, functions[i].offset, functions[i].jump.bytes, functions[i].jump.size)) return refused;
   return NULL;
 }
 
 // The stub stays, because a thread may be inside it.
 void removePatch(const Vdso *vdso) {
-  for (int i = 0; i < FUNCTIONS; i++) writeAt(vdso, functions[i].offset, original + functions[i].offset, JUMP_BYTES);
+  for (int i = 0; i < FUNCTIONS; i++)
+    writeAt(vdso, functions[i].offset, original + functions[i].offset, functions[i].jump.size);
 }
 
 void writeSkew(const Vdso *vdso, const Skew *skew) {
@@ -154,7 +160,7 @@ PatchState readSkew(const Vdso *vdso, Skew *skew) {
   if (size == 0) return EXITED;
   if (size != (ssize_t)vdsoBytes || memcmp(image + stubOffset, stubStart, stubData - stubStart) != 0) return UNPATCHED;
   for (int i = 0; i < FUNCTIONS; i++)
-    if (memcmp(image + functions[i].offset, functions[i].jump, JUMP_BYTES) != 0) return UNPATCHED;
+    if (memcmp(image + functions[i].offset, functions[i].jump.bytes, functions[i].jump.size) != 0) return UNPATCHED;
   StubData data;
   memcpy(&data, image + dataOffset, sizeof data);
   *skew = data.skews[data.generation % 2];

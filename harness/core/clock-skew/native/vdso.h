@@ -1,4 +1,4 @@
-// Patches a process's private copy of the vDSO, the code through which every runtime reads the clock, so that it jumps to stub.S.
+// Patches a process's private copy of the vDSO, the code through which every runtime reads the clock, so that it jumps to a stub.
 // Functions that return a string return NULL on success, and otherwise the reason for the failure.
 
 #pragma once

@@ -40,9 +40,13 @@ static void printClocks(void) {
   time(&seconds);
   syscall(SYS_gettimeofday, &direct, NULL);
   syscall(SYS_clock_gettime, CLOCK_REALTIME, &precise);
-  printf("%lld %lld %lld %lld %lld %lld %lld\n", millis(CLOCK_REALTIME), millis(CLOCK_REALTIME_COARSE),
+  printf("%lld %lld %lld %lld %lld %lld", millis(CLOCK_REALTIME), millis(CLOCK_REALTIME_COARSE),
          library.tv_sec * 1000LL + library.tv_usec / 1000, seconds * 1000LL, direct.tv_sec * 1000LL,
-         precise.tv_sec * 1000LL, syscall(SYS_time, NULL) * 1000LL);
+         precise.tv_sec * 1000LL);
+#ifdef SYS_time
+  printf(" %lld", syscall(SYS_time, NULL) * 1000LL);
+#endif
+  putchar('\n');
 }
 
 static void printWaits(void) {

@@ -6,12 +6,14 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { execa, execaSync } from 'execa';
+import { architectureOf } from '../../../core/process/architectures.ts';
 import type { SimulationFacts } from '../launch.ts';
+import { isSupported, simulatorFor } from '../simulator-binary.ts';
 
 export const built = fileURLToPath(
   new URL('../../../../dist/harness/environments/simulator', import.meta.url),
 );
-export const simulator = `${built}/faultline-simulator`;
+export const simulator = simulatorFor(architectureOf(process) ?? 'x64', built);
 
 /** Says why not, and throws in CI. */
 export function canSimulate(): boolean {
@@ -23,8 +25,7 @@ export function canSimulate(): boolean {
 }
 
 function findProblem(): string {
-  if (process.platform !== 'linux' || process.arch !== 'x64')
-    return 'only Linux on x86-64 can simulate machines';
+  if (!isSupported(process)) return 'only Linux on x86-64 or arm64 can simulate machines';
   if (!existsSync(simulator))
     return 'faultline-simulator is not built: install gcc, then run `npm run build`';
   return execaSync(simulator, ['--check'], { reject: false }).stderr;

@@ -123,6 +123,8 @@ describe.skipIf(!canSimulate()).each(builds)('processes on simulated nodes%s', (
     ['children', ['waitid 0', 'is its 1', 'exit code 3']],
     ['interfaces', ['lo 1 127.0.0.1 127.0.0.1', 'eth0 2 10.0.0.100 10.0.0.100', 'sends from 10.0.0.100']],
     ['loop', ['done 1']],
+    ['atomicLoop', ['done 1']],
+    ['processorState', ['counted 5', expect.stringMatching(/^pointer \w*400000$/)]],
     ['lossyStream', ['n1 10.0.0.1', 'wrong share -22', 'loss 0', 'some are late 1', 'answer 10.0.0.100']],
     ['cutStream', ['n1 10.0.0.1', 'n2 10.0.0.2', 'out of order 0']],
     [

@@ -94,11 +94,19 @@ static void clocks(void) {
 }
 
 /** As `std::random_device` of C++ takes it. */
+#ifdef __x86_64__
 __attribute__((target("rdrnd"))) static unsigned processorRandom(void) {
   unsigned number;
   while (!__builtin_ia32_rdrand32_step(&number)) continue;
   return number;
 }
+#else
+static unsigned processorRandom(void) {
+  unsigned long number;
+  __asm__ volatile("1: mrs %0, s3_3_c2_c4_0; b.eq 1b" : "=r"(number) : : "cc"); // rndr
+  return (unsigned)number;
+}
+#endif
 
 static void randomness(void) {
   say("processor", processorRandom());
@@ -968,6 +976,61 @@ static void calculation(void) {
   say("done", count > 0);
 }
 
+/** On arm64 this is a loop of exclusive accesses, which single steps must not keep from ending. */
+static void addAtomically(volatile long *number, long amount) {
+#ifdef __aarch64__
+  __asm__ volatile("1: ldaxr x9, %0; add x9, x9, %1; stlxr w10, x9, %0; cbnz w10, 1b" : "+Q"(*number) : "r"(amount) : "x9", "x10");
+#else
+  __atomic_fetch_add(number, amount, __ATOMIC_SEQ_CST);
+#endif
+}
+
+static void addUntilDone(long amount) {
+  static volatile long number;
+  pthread_t other;
+  pthread_create(&other, NULL, finishLater, NULL);
+  while (!isDone) addAtomically(&number, amount);
+  say("done", isDone);
+}
+
+static void atomicLoop(void) {
+  addUntilDone(0);
+}
+
+static void atomicCalculation(void) {
+  addUntilDone(1);
+}
+
+#ifdef __aarch64__
+static unsigned long counterMilliseconds(void) {
+  unsigned long count, frequency;
+  __asm__ volatile("mrs %0, cntvct_el0; mrs %1, cntfrq_el0" : "=r"(count), "=r"(frequency));
+  return count / (frequency / 1000);
+}
+
+static unsigned long signedPointer(void) {
+  register unsigned long pointer __asm__("x17") = 0x400000, salt __asm__("x16") = 0;
+  __asm__ volatile("hint #8" : "+r"(pointer) : "r"(salt)); // pacia1716
+  return pointer;
+}
+#else
+static unsigned long counterMilliseconds(void) {
+  return __builtin_ia32_rdtsc() / 1000000;
+}
+
+static unsigned long signedPointer(void) {
+  return 0x400000;
+}
+#endif
+
+/** What a program can read from the CPU without the kernel. */
+static void processorState(void) {
+  const unsigned long before = counterMilliseconds();
+  waitFor(5000);
+  say("counted", (long)(counterMilliseconds() - before) / 1000);
+  printf("pointer %lx\n", signedPointer());
+}
+
 static volatile long reads;
 
 static void *readEnd(void *ends) {
@@ -1043,6 +1106,7 @@ int main(int count, char **arguments) {
       PROGRAM(endlessLoop), PROGRAM(busyThreads), PROGRAM(spinningThreads), PROGRAM(busyController),
       PROGRAM(endlessCalls), PROGRAM(changedDescriptors),
       PROGRAM(pausedServer), PROGRAM(heartbeats), PROGRAM(pauses), PROGRAM(goTimers), PROGRAM(edgeClient), PROGRAM(edges),
+      PROGRAM(atomicLoop), PROGRAM(atomicCalculation), PROGRAM(processorState),
   };
   self = arguments[0];
   for (size_t i = 0; i < sizeof programs / sizeof *programs; i++)

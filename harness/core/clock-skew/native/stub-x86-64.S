@@ -1,6 +1,7 @@
 // Replacements for the vDSO's clock_gettime, gettimeofday and time. vdso.c copies everything from stubStart to stubEnd into the
 // unused end of a process's vDSO, so the code is position-independent. It needs 32 bytes of stack.
 
+#ifdef __x86_64__
 #include "skew.h"
 
 #define SYS_gettimeofday 96
@@ -122,5 +123,6 @@ stubData:
   .zero 2 * SKEW_BYTES
   .balign 16
 stubEnd:
+#endif
 
-  .section .note.GNU-stack, "", @progbits
+  .section .note.GNU-stack, "", %progbits

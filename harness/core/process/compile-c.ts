@@ -1,0 +1,97 @@
+// Compiles C sources into a Linux binary, with the first compiler that succeeds.
+
+import { mkdirSync, renameSync, rmSync, statSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import { execa } from 'execa';
+import { type Architecture, architectureOf, architectureText, targetTriple } from './architectures.ts';
+
+/** A compiler's command and its flags. */
+export type Compiler = readonly string[];
+
+export interface Compilation {
+  readonly directory: string;
+  /** The sources and headers, relative to the directory. */
+  readonly files: readonly string[];
+  readonly flags: readonly string[];
+  readonly compilers: readonly Compiler[];
+  readonly target: string;
+}
+
+export interface CompileFailure {
+  readonly hasCompiler: boolean;
+  readonly message: string;
+}
+
+/** Static binaries come first, because they also run in containers and on other distributions. */
+export function compilersFor(architecture: Architecture): readonly Compiler[] {
+  const triple = targetTriple(architecture);
+  // musl has no kernel headers of its own.
+  const kernelHeaders = ['-idirafter', '/usr/include', '-idirafter', `/usr/include/${triple}`];
+  const native = [
+    ['musl-gcc', '-static', ...kernelHeaders],
+    ['gcc', '-static'],
+    ['cc', '-static'],
+    ['gcc'],
+    ['cc'],
+  ];
+  const compilers = architecture === architectureOf(process) ? native : [[`${triple}-gcc`, '-static']];
+  return compilers.map((compiler) => [...compiler, '-O2', '-s']);
+}
+
+export async function compile(compilation: Compilation): Promise<CompileFailure | undefined> {
+  const { directory, files, flags, compilers, target } = compilation;
+  const sources = files.filter((file) => /\.[cS]$/.test(file));
+  // Another run may be starting the old binary, or compiling too.
+  const temporary = `${target}.${process.pid}.new`;
+  mkdirSync(dirname(target), { recursive: true });
+  let failure = {
+    hasCompiler: false,
+    message: 'no C compiler found; install one (Debian: apt install gcc libc6-dev)',
+  };
+  for (const [compiler = '', ...own] of compilers) {
+    const { exitCode, all } = await execa(
+      compiler,
+      [
+        '-std=gnu11',
+        '-D_GNU_SOURCE',
+        '-Wall',
+        '-Wextra',
+        '-fsigned-char',
+        ...flags,
+        ...own,
+        '-o',
+        temporary,
+        ...sources,
+      ],
+      { cwd: directory, reject: false, all: true },
+    );
+    if (exitCode === 0) {
+      renameSync(temporary, target);
+      return undefined;
+    }
+    if (exitCode !== undefined) failure = { hasCompiler: true, message: `${compiler} failed: ${all}` };
+  }
+  return failure;
+}
+
+/**
+ * For the package's build: compiles without warnings if a source has changed, and reports a failure, which is fatal in CI.
+ * A missing cross compiler is no failure. An outdated binary never stays.
+ */
+export async function buildBinary(
+  architecture: Architecture,
+  compilation: Compilation,
+  consequence: string,
+): Promise<void> {
+  const { directory, files, flags, target } = compilation;
+  const builtAt = statSync(target, { throwIfNoEntry: false })?.mtimeMs ?? 0;
+  if (files.every((file) => statSync(join(directory, file)).mtimeMs < builtAt)) return;
+  const failure = await compile({ ...compilation, flags: [...flags, '-Werror'] });
+  if (failure === undefined) return;
+  rmSync(target, { force: true });
+  if (!failure.hasCompiler && architecture !== architectureOf(process)) return;
+  process.stderr.write(
+    `${basename(target)} is not built for ${architectureText(architecture)}, so ${consequence}: ${failure.message}\n`,
+  );
+  if (process.env['CI'] !== undefined) process.exitCode = 1;
+}
