@@ -2,7 +2,7 @@
 
 import { execFileSync } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import * as library from '../../library.ts';
@@ -109,6 +109,35 @@ describe('the results of version 0.2.0', () => {
   it('a saved finding can be read', async () => {
     const { recording } = await recordedFaults(join(place.path, 'stored/faultline-findings/lost-write.json'));
     expect(recording.calls.map(({ f }) => f)).toEqual(['power-off', 'power-on']);
+  });
+});
+
+describe('results with the members that 0.2.0 did not have', () => {
+  const archive = fileURLToPath(new URL('testdata/roles-and-campaign.tar.gz', import.meta.url));
+
+  beforeAll(() => {
+    execFileSync('tar', ['-xzf', archive, '-C', place.path]);
+  });
+
+  it('a run keeps its roles, each of which has its own leader in one term', async () => {
+    const { plan, verdict, result } = JSON.parse(
+      (await place.start('check', 'current/roles', '--json')).stdout,
+    );
+    expect(plan.roles.map(({ name }: { name: string }) => name)).toEqual(['app', 'db', 'setup']);
+    expect([verdict, result.parts.invariants.validity]).toEqual(['valid', 'valid']);
+  });
+
+  it('a campaign keeps all its members when it is merged', async () => {
+    const stored = JSON.parse(await readFile(join(place.path, 'current/campaign/campaign.json'), 'utf8'));
+    const { stdout } = await place.start('merge', 'current/campaign');
+    const [, directory = ''] = /^Report: (.*)\/report\.html$/m.exec(stdout) ?? [];
+    const merged = JSON.parse(await readFile(resolve(place.path, directory, 'campaign.json'), 'utf8'));
+    const { plan, timing, functions, faultFreeTrials, ineffectiveFaults } = stored;
+    expect(merged).toMatchObject({ plan, timing, functions, faultFreeTrials, ineffectiveFaults });
+    expect(merged.findings).toMatchObject([
+      { kind: 'lost-write', commonFaults: [], rerunSeed: 1 },
+      { kind: 'stale-read', commonFaults: ['disk-error'], rerunSeed: 3 },
+    ]);
   });
 });
 
