@@ -3,7 +3,7 @@
 #
 #   docker/faultline-image.sh [TAG]          TAG defaults to faultline
 #
-# FAULTLINE_BASE_IMAGE: a base image with Node.js 20.19 or newer, for use when no registry is reachable.
+# FAULTLINE_BASE_IMAGE: a Debian-like base image with Node.js 20.19 or newer, for use when no registry is reachable.
 set -euo pipefail
 
 if [[ "${1:-}" == -* || $# -gt 1 ]]; then
@@ -21,10 +21,15 @@ context=$(mktemp -d "${TMPDIR:-/tmp}/faultline-image.XXXXXX")
 trap 'rm -rf "$context"' EXIT
 trap 'exit 130' INT
 trap 'exit 143' TERM
+# Keeps the tar of macOS from adding ._NAME files, which would be compiled as sources.
+export COPYFILE_DISABLE=1
 package=$(npm pack --ignore-scripts --silent --pack-destination "$context")
 # Install on the host, so that the base image needs neither npm nor a network.
 npm install --prefix "$context" --ignore-scripts --no-save --no-audit --no-fund --silent "$context/$package"
 rm "$context/$package"
-docker build --quiet --tag "$tag" --file docker/faultline.Dockerfile \
+# What the image needs to compile missing binaries. The compiler is downloaded through the network of the engine's machine.
+mkdir "$context/checkout"
+tar -cf - package.json dist harness/core/clock-skew/native harness/environments/simulator/native | tar -xf - -C "$context/checkout"
+docker build --quiet --network host --tag "$tag" --file docker/faultline.Dockerfile \
   ${FAULTLINE_BASE_IMAGE:+--build-arg "BASE=$FAULTLINE_BASE_IMAGE"} "$context" >/dev/null
 echo "built $tag; try it with: docker run --rm -v \"\$PWD:/work\" $tag test register --env sim"

@@ -75,6 +75,11 @@ ENTRYPOINT ["/look"]
 const calls = `read: async ({ url }, key, signal) => (await fetch(\`\${url}/\${key}\`, { signal })).json(),
   write: async ({ url }, key, value, signal) => (await fetch(\`\${url}/\${key}/\${value}\`, { signal })).json(),`;
 
+/** `fields` is source code. */
+export function fileStoreAdapter(name: string, fields: string): string {
+  return `export default {\n  name: '${name}',\n  ${fields},\n  ${calls}\n};\n`;
+}
+
 export async function storeImages(engine: Engine): Promise<StoreImages> {
   const place = await workplace();
   const inPlace = execa({ cwd: place.path });
@@ -105,10 +110,7 @@ export async function storeImages(engine: Engine): Promise<StoreImages> {
     repository,
     start: (...argv) => place.startWith({ XDG_CACHE_HOME: join(place.path, 'cache') }, ...argv),
     async adapter(name, fields) {
-      await writeFile(
-        join(place.path, `${name}.mjs`),
-        `export default {\n  name: '${name}',\n  ${fields},\n  ${calls}\n};\n`,
-      );
+      await writeFile(join(place.path, `${name}.mjs`), fileStoreAdapter(name, fields));
       return `./${name}.mjs`;
     },
     idOf: async (tag) =>
