@@ -57,7 +57,6 @@ _Noreturn static void becomeProgram(char *const arguments[], const char *directo
   umask(022);
   setsid();
   setLimits();
-  trapCounter();
   keepRights();
   if (chdir(directory) != 0) failCall(directory);
   if (ptrace(PTRACE_TRACEME) != 0) failCall("PTRACE_TRACEME");
@@ -236,6 +235,7 @@ void startProgram(Thread *thread) {
   moveTo(&injection, wantedMachine(thread));
   traceProgram(thread);
   mapClocks(&injection);
+  trapCounter(&injection);
   endInjection(&injection);
   resetRandomCpuState(thread->tid);
   changeAuxiliaryVector(thread);

@@ -17,7 +17,6 @@
 #include "support/fail.h"
 #include "support/posix.h"
 #include "tracing/binaries.h"
-#include "tracing/tracee.h"
 
 enum { TRAPPED = 7 };
 #define COST_OF_READING 20ull
@@ -35,7 +34,7 @@ void tryCounter(void) {
   if (child < 0) failCall("fork");
   if (child == 0) {
     signal(SIGSEGV, exitTrapped);
-    trapCounter();
+    prctl(PR_SET_TSC, PR_TSC_SIGSEGV);
     touchCounter();
     _exit(0);
   }
@@ -43,8 +42,8 @@ void tryCounter(void) {
   isTrapped = WIFEXITED(status) && WEXITSTATUS(status) == TRAPPED;
 }
 
-void trapCounter(void) {
-  prctl(PR_SET_TSC, PR_TSC_SIGSEGV);
+void trapCounter(const Injection *injection) {
+  if (isTrapped) injectCall(injection, SYS_prctl, PR_SET_TSC, PR_TSC_SIGSEGV, 0, 0, 0, 0);
 }
 
 /** Caches what was found in a code segment, since the same binaries are started repeatedly. */

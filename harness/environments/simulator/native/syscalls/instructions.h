@@ -3,12 +3,12 @@
 #ifndef SYSCALLS_INSTRUCTIONS_H
 #define SYSCALLS_INSTRUCTIONS_H
 
-#include "cluster/thread.h"
+#include "tracing/tracee.h"
 
 /** Checks whether the kernel can trap the counter. It cannot on some virtual machines, or on arm64 before Linux 6.12. */
 void tryCounter(void);
-/** Called in the first process just before exec. */
-void trapCounter(void);
+/** Called in each newly started executable, because `exec` turns the trap off on arm64. */
+void trapCounter(const Injection *injection);
 /** Patches the instructions that cannot be trapped, in a newly started executable. */
 void patchProgram(const Thread *thread);
 /** Patches a library's code when it is mapped. */
