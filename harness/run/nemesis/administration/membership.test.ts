@@ -324,6 +324,8 @@ describe('the transfer fault', () => {
     expect((await nemesis.invoke({ f: 'settle-leader' }, never)).status).toBe('applied');
     cluster.claims = [[]];
     expect((await nemesis.invoke({ f: 'transfer-leader' }, never)).status).toBe('skipped');
+    // A skipped heal would leave the fault active until the end of the run.
+    expect((await nemesis.invoke({ f: 'settle-leader' }, never)).status).toBe('applied');
     expect((await nemesis.restore()).status).toBe('skipped');
   });
 });

@@ -35,10 +35,9 @@ export const transfer: FaultType = commandFault(
             administration.handOver?.(to, running, timeoutSignal);
           return runAdminCommand(context, f, { targets: [to.name], from: leader }, signal, command);
         },
+        // The transfer is over even if another fault has left the cluster without a leader.
         async settle(signal) {
-          const leaders = await runningLeaders(context, signal);
-          if (leaders.length === 0) return skipped('no node claims to be the leader');
-          return { status: 'applied', evidence: { leaders } };
+          return { status: 'applied', evidence: { leaders: await runningLeaders(context, signal) } };
         },
       }
     );
