@@ -23,7 +23,7 @@ interface FaultOutcomeLike {
 export interface FaultSpan {
   /** The band's name. */
   readonly fault: string;
-  /** Nanoseconds since the start of the run: the invocation of the call that injected the fault. */
+  /** Nanoseconds since the start of the run: the invocation of the call that injected the fault, plus any wait for its target. */
   readonly from: number;
   /** The completion of the heal, or the time of the last op if the fault was never healed. */
   readonly to: number;
@@ -63,8 +63,9 @@ export function whyWithoutEffect({
   return status === 'applied' && typeof unused === 'string' ? unused : undefined;
 }
 
+const nanosPerMs = 1_000_000;
 /** A call that was skipped sooner than this asked no node. */
-const minBegunNanos = 1_000_000;
+const minBegunNanos = nanosPerMs;
 
 /** Whether a call that was not applied may still have acted: it failed, the run ended during it, or it gave up after a while. */
 export function hadBegun(history: History, { index, completion, outcome }: FaultCall): boolean {
@@ -126,9 +127,10 @@ function spansOf(history: History, band: FaultBandLike, calls: readonly FaultCal
           (band.to.includes(f) || (band.from.includes(f) && outcome.evidence['replaces'] === true)),
       );
       const value = history.value(start.index);
+      const { waitedMs } = start.outcome.evidence;
       return {
         fault: band.name,
-        from: history.time(start.index),
+        from: history.time(start.index) + (typeof waitedMs === 'number' ? waitedMs * nanosPerMs : 0),
         to: heal === undefined ? endOfHistory : history.time(heal.completion),
         startIndex: start.index,
         appliedIndex: start.completion,

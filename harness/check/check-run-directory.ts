@@ -86,7 +86,7 @@ export async function checkRunDirectory(
     verdict: unavailable === undefined ? verdict : withOtherChecks(verdict, path, plan.model, unavailable),
     problems,
     stages: saved.stages,
-    ...defined({ notes, measures, messageCounts }),
+    ...defined({ notes, measures, messageCounts, heldAtEnd: saved.heldAtEnd }),
     startedAt: saved.startedAt,
     ...defined({ madeAt: saved.madeAt }),
     versions: saved.versions,

@@ -6,6 +6,7 @@ import type { EnvironmentError } from './errors.ts';
 import type { HttpTransport } from './http-transport.ts';
 import type { ImageConfig } from './images/image-config.ts';
 import type { NodeContainer } from './images/node-container.ts';
+import type { RareCode } from './rare-code.ts';
 import type { SyscallFault, SyscallFaults } from './syscall-faults.ts';
 import type { RunTime } from './time/run-time.ts';
 
@@ -168,6 +169,8 @@ export interface Environment extends AsyncDisposable {
   readonly watchClaims?: (onClaim: (node: NodeName, term: number | undefined) => void) => () => void;
   /** Inferred from the messages between nodes; empty if they are inconclusive. Only in environments that observe messages. */
   likelyLeaders?(): Promise<readonly NodeName[]>;
+  /** Only in environments that see which code runs. */
+  readonly rareCode?: RareCode;
   /** The messages that nodes have sent to each other and to services. Absent if the environment cannot see messages. */
   readonly messageCounts?: () => readonly MessageCount[];
   /** Disposing leaves the nodes running. Returns lines that say how to inspect and how to stop them. */

@@ -5,8 +5,12 @@ export type SyscallFault =
   | { readonly kind: 'slow-disk'; readonly maxSyncMs: number }
   /** The next `count` writes or syncs fail with EIO. Without a count, all of them do. */
   | { readonly kind: 'disk-error'; readonly failing: 'writes' | 'syncs'; readonly count?: number }
-  /** Delays one thread, or the sends on one connection. */
-  | { readonly kind: 'slow-thread'; readonly activity: 'thread' | 'connection'; readonly delayMs: number };
+  /** Delays threads that reach rare code. With an activity, also one thread, or the sends on one connection. */
+  | {
+      readonly kind: 'slow-thread';
+      readonly activity?: 'thread' | 'connection';
+      readonly delayMs: number;
+    };
 
 export interface SyscallFaults {
   /** Whether the node has ever written to its disk. */
@@ -15,6 +19,8 @@ export interface SyscallFaults {
   syncsRegularly(): boolean;
   /** The size of its log when a disk fault first made a call fail; undefined until then. */
   logBytesAtFirstError(): number | undefined;
+  /** The last few places in rare code where its threads have been delayed since the previous call. */
+  takeRarePlaces(): readonly string[];
   inject(fault: SyscallFault): Promise<void>;
   /** Returns how many calls the fault has affected. */
   heal(kind: SyscallFault['kind']): Promise<number>;

@@ -3,6 +3,7 @@
 import type { SystemEntry } from '../../cluster/systems/registry.ts';
 import type { EnvironmentProvider } from '../core/environment.ts';
 import { UsageError } from '../core/errors.ts';
+import { rareCodeTarget } from '../core/rare-code.ts';
 import type { System } from '../core/system.ts';
 import type { FaultTargets } from '../run/nemesis/fault-targets.ts';
 import { faultNeeds, minNodesOf, whyExcluded, whyUnsupported } from '../run/nemesis/registry.ts';
@@ -58,6 +59,9 @@ function* obstacles(planned: Planned) {
         .find((why) => why !== undefined);
     if (reason !== undefined) yield `--nemesis: ${fault} is not possible with --env ${name}: ${reason}`;
   }
+  const aimed = config.nemesis?.find((entry) => entry.split(/[:/]/).includes(rareCodeTarget));
+  if (aimed !== undefined && environment.simulatesController !== true)
+    yield `--nemesis: ${aimed} needs --env sim and a store's own binaries (--system), because only that simulator sees which code runs`;
   const lonely = faults.find((fault) => minNodesOf(fault) > nodes);
   if (lonely !== undefined) {
     const rest = faults.filter((fault) => minNodesOf(fault) <= nodes).join(',') || 'kill';

@@ -146,6 +146,8 @@ export interface TestRun {
   readonly versions: { readonly [what: string]: string };
   /** Counts of the messages between nodes; absent if the environment cannot observe them. */
   readonly messageCounts?: readonly MessageCount[];
+  /** The rare code in which a fault had held threads, if the run ended before the history could record its heal. */
+  readonly heldAtEnd?: readonly string[];
   /** Loaded along with the history when reports are generated. */
   readonly watched?: WatchedNodes;
 }

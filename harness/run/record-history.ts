@@ -1,6 +1,7 @@
 // Executes a plan and records its history. This is the part of a run with side effects. Faults are healed and everything is
 // torn down on every code path.
 
+import { rarePlacesIn } from '../../checkers/faults/rare-places.ts';
 import { isRead } from '../../checkers/history/reads.ts';
 import type { Environment, Node, UnexpectedExit } from '../core/environment.ts';
 import { EnvironmentError, ImpossibleFaultError, UsageError } from '../core/errors.ts';
@@ -16,6 +17,7 @@ import { type InterpreterReport, interpret } from './interpreter/interpreter.ts'
 import { stoppedCalls } from './interpreter/stopped-calls.ts';
 import { awaitRecovery } from './liveness/await-recovery.ts';
 import { awaitLeader } from './nemesis/await-leader.ts';
+import { needsRareCode } from './nemesis/await-rare-code.ts';
 import { composeNemesis, type NamedNemesis } from './nemesis/compose.ts';
 import type { FaultContext } from './nemesis/fault-context.ts';
 import type { Fault, Nemesis } from './nemesis/nemesis.ts';
@@ -354,9 +356,11 @@ function makeNemesis(
     ...(plan.shortestWaitMs !== undefined && { shortestWaitMs: plan.shortestWaitMs }),
     timer: time,
     hostClockMs: () => time.wallMs(),
+    ...(environment.rareCode && { rareCode: environment.rareCode }),
     cutClients: plan.cutClients,
     intend: async (intent) => state.directory.intend(intent),
   };
+  if (needsRareCode(plan)) environment.rareCode?.watch();
   const faults = plan.faults.map((name) => {
     const targets = plan.faultTargets?.[name];
     return makeFault(name, { ...context, ...(targets && { targets }) });
@@ -375,6 +379,8 @@ function makeNemesis(
 
 async function restore(nemesis: Nemesis, state: RunState): Promise<void> {
   const outcome = await nemesis.restore();
+  const heldIn = Object.values(outcome.evidence).flatMap((each) => rarePlacesIn(Object(each).evidence));
+  if (heldIn.length > 0) state.seen.heldAtEnd = heldIn;
   // The reason of an aborted run has been reported already.
   if (outcome.status === 'failed' && !state.isAborted)
     state.problem('heal', outcome.reason ?? 'a fault could not be verified as healed');

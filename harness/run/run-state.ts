@@ -54,6 +54,7 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
   readonly seen: {
     forbiddenLines?: readonly ForbiddenLine[];
     messageCounts?: readonly MessageCount[];
+    heldAtEnd?: readonly string[];
     assertions?: readonly Assertion[];
     commandWords?: readonly string[];
   } = {};
@@ -248,7 +249,7 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
   ): TestRun {
     const { summary: plan, checkTimeoutMs: timeMs, checkMemoryBytes: memoryBytes } = this.#plan;
     const { path } = this.directory;
-    const { messageCounts } = this.seen;
+    const { messageCounts, heldAtEnd } = this.seen;
     const interrupted = this.signal.aborted;
     const partial = this.ending.aborted || measures === undefined;
     const endedEarly = this.#failFast?.found();
@@ -291,6 +292,7 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
       result,
       ...ended,
       ...(messageCounts && { messageCounts }),
+      ...(heldAtEnd && { heldAtEnd }),
       ...this.#dates,
       versions: this.#versions,
     };

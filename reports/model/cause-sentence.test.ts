@@ -55,6 +55,15 @@ it('names faults, operations and the violation in order of time', () => {
   expect(sentence(steps)).toBe('cut n1 from n2 and n3, write at n2, read at n1: a stale read');
 });
 
+it('names the rare code in which a fault hit a node', () => {
+  const steps = [
+    ['write', 'n1'],
+    ['kill', { targets: ['n1'], reached: 'wal.cut' }],
+    ['read', 'n2'],
+  ] as const;
+  expect(sentence(steps)).toBe('write at n1, kill n1 as it reaches wal.cut, read at n2: a stale read');
+});
+
 it('mentions a heal only if operations follow it, and a repeated step only once', () => {
   const killed = { targets: ['n1'] };
   const steps = [

@@ -11,6 +11,7 @@ import {
   hadBegun,
   phases,
 } from '../../checkers/faults/fault-spans.ts';
+import { rarePlacesIn } from '../../checkers/faults/rare-places.ts';
 import type { History } from '../../checkers/history/history.ts';
 import type { Operation } from '../../checkers/history/operation.ts';
 import type { Json } from '../../checkers/json.ts';
@@ -30,6 +31,7 @@ interface Step {
 
 const maxOperations = 6;
 const maxFaults = 4;
+const maxPlaces = 3;
 
 /**
  * Describes the faults and operations that led to the violation, in chronological order, and then the violation itself.
@@ -96,7 +98,7 @@ function faultSteps(
     const subject = nodes.length === 1 && !isCut ? 'it' : leader;
     const role = leader === undefined ? '' : ` while ${subject} leads`;
     const instead = replacing.has(span) ? ' instead' : '';
-    const text = safeLine(harm + instead + role);
+    const text = safeLine(harm + instead + role + placeText(span, calls, run));
     const injected = { at: beganAt(history, span, nodes, operations), text };
     if (replacedBy(span) !== undefined) return [injected];
     const heals = [...healsOf(span, nodes, calls)].map(([index, healed]) => ({
@@ -108,6 +110,17 @@ function faultSteps(
   const omitted = all.length - spans.length;
   const others = omitted === 0 ? [] : [{ at: all[0]?.from ?? 0, text: `${omitted} other faults` }];
   return [...others, ...steps, ...unconfirmedSteps(run, calls, since, until)];
+}
+
+/** Where in rare code the fault hit, as a clause with a leading space; empty if it did not. */
+function placeText(span: FaultSpan, calls: readonly FaultCall[], { heldAtEnd = [] }: TestRun): string {
+  const [reached] = rarePlacesIn(span.outcome.evidence);
+  if (reached !== undefined) return ` as it reaches ${reached}`;
+  const heal = calls.find(({ index }) => index === span.healIndex);
+  const held =
+    heal === undefined && span.fault === 'slow-thread' ? heldAtEnd : rarePlacesIn(heal?.outcome.evidence);
+  const shown = held.length > maxPlaces ? [...held.slice(-maxPlaces), 'other places'] : held;
+  return held.length === 0 ? '' : ` (in ${list(shown)})`;
 }
 
 /** The injections that began and were never confirmed, often because the violation itself ended the run. */

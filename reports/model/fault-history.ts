@@ -113,6 +113,7 @@ const subjects: ReadonlyMap<string, string> = new Map([
   ['clients', 'cut off from clients'],
   ['left to', 'left to other faults'],
   ['clock-offsets', 'clock offsets (s)'],
+  ['waitedMs', 'waited for rare code (ms)'],
   ['host-moved-ms', 'host clock change (ms)'],
 ]);
 

@@ -108,6 +108,7 @@ function withReadableMembers(value: Members): Members {
       facts[name.slice(0, -2)] = `${member / 1000} seconds`;
     else if (typeof member === 'number' && /^[a-z]+Ms$/i.test(name))
       facts[name.slice(0, -2)] = `${Number(member.toPrecision(3))} ms`;
+    else if (name === 'heldIn') facts['held in'] = member;
     else if (member === true) facts[name] = `${name}Ms` in rest ? undefined : null;
     else facts[name] = member;
   }

@@ -23,6 +23,7 @@ const exampleShape = v.object({
   operations: optional(v.number()),
   workload: optional(v.string()),
   faults: v.array(v.string()),
+  rarePlaces: optional(v.array(v.string())),
 });
 
 /** All violations with one signature. */

@@ -165,8 +165,8 @@ function isShorter({ operations = Infinity }: TrialLine, than: ExampleTrial): bo
 }
 
 function exampleOf(
-  { seed, run, operations, workload, faults = [] }: TrialLine,
+  { seed, run, operations, workload, rarePlaces, faults = [] }: TrialLine,
   sentence: string,
 ): ExampleTrial {
-  return { seed, sentence, ...defined({ run, operations, workload }), faults: [...faults] };
+  return { seed, sentence, ...defined({ run, operations, workload, rarePlaces }), faults: [...faults] };
 }

@@ -76,6 +76,8 @@ export const trialLineShape = v.object({
   faults: optional(v.pipe(v.array(v.string()), v.readonly())),
   /** The drawn faults that never took effect, for example because the trial ended early. */
   unusedFaults: optional(v.pipe(v.array(v.string()), v.readonly())),
+  /** The functions or log lines at which the last fault that hit rare code did so. Only with a violation. */
+  rarePlaces: optional(v.array(v.string())),
   /** Such as `sync=false`. */
   settings: optional(v.pipe(v.array(v.string()), v.readonly())),
   /** By message, whether the trial covered a `sometimes` or `reachable` assertion of the store. */

@@ -48,13 +48,22 @@ export interface Crash {
   readonly node: NodeName;
   readonly losesPower: boolean;
   readonly hasUsedDisk: boolean;
+  readonly isStarting: boolean;
 }
 
 /** Makes nodes that are killed together die at the same instant. Only then is data lost that none of them had synced. */
 export class SharedMoment {
   #drawn: Moment | undefined;
+  #chosenAtMs: number | undefined;
 
-  draw({ node, losesPower, hasUsedDisk }: Crash): Moment {
+  /** The nemesis has waited for this moment, so a crash that follows strikes at once. */
+  setToNow(): void {
+    this.#chosenAtMs = Date.now();
+  }
+
+  draw({ node, losesPower, hasUsedDisk, isStarting }: Crash): Moment {
+    if (Date.now() === this.#chosenAtMs) return [];
+    if (isStarting) return drawMomentAfterStart(node);
     if (this.#drawn === undefined) {
       const choices = [
         ...basicChoices,
@@ -74,6 +83,6 @@ export class SharedMoment {
 }
 
 /** A process that has just started is often killed as it sends its first message, which may be a vote. */
-export function drawMomentAfterStart(node: NodeName): Moment {
+function drawMomentAfterStart(node: NodeName): Moment {
   return randomBelow(4) > 0 ? [{ event: `${node} sends 1`, timeoutMs: shortWaitMs }] : [];
 }

@@ -14,6 +14,7 @@ import { type ShownImages, takeImages } from './images/image-view.ts';
 import type { PathMapping } from './project-view.ts';
 import { leadersByTraffic, simulatedLinks } from './simulated-links.ts';
 import { SimulatedMachine } from './simulated-machine.ts';
+import { simulatedRareCode } from './simulated-rare-code.ts';
 
 const firstPort = 7000;
 const diskCapabilities: readonly Capability[] = ['power', 'slow-disk', 'disk-full', 'disk-error'];
@@ -60,6 +61,8 @@ async function up({
   // Disks note what was not synced, which takes time.
   const hasDisk = needs?.some((need) => diskCapabilities.includes(need)) === true;
   if (hasDisk) sendCommand('disk', ...names);
+  // With one CPU, runtimes such as Go's run one thread, and delaying that pauses the whole process.
+  if (needs?.includes('slow-thread')) sendCommand('cpus', 2);
   const place = (name: string, port: string): Address => ({
     host: hosts.get(name) ?? '',
     port: fixedPorts?.[name]?.[port] ?? firstPort + ports.indexOf(port),
@@ -97,6 +100,7 @@ async function up({
     net: simulatedLinks(names),
     lacks: missingInSimulation,
     likelyLeaders: async () => leadersByTraffic(names),
+    rareCode: simulatedRareCode(moment),
     abandon,
     [Symbol.asyncDispose]: () => Promise.resolve(abandon()),
   };

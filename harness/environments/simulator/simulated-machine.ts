@@ -26,7 +26,7 @@ import { scriptPath } from '../../core/process/script-path.ts';
 import { type GroupLeader, spawnGroup } from '../../core/process/spawn-group.ts';
 import { signalProcesses } from '../local/agent/signal-processes.ts';
 import { sendCommand } from './commands.ts';
-import { drawMomentAfterStart, type Moment, type SharedMoment } from './crash-moments.ts';
+import { type Moment, type SharedMoment } from './crash-moments.ts';
 import type { ShownImages } from './images/image-view.ts';
 import { SimulatedImage } from './images/simulated-image.ts';
 import { rebase } from './images/volumes.ts';
@@ -174,7 +174,7 @@ export class SimulatedMachine implements Node {
     if (this.#isFrozen) this.#thaw();
     const ends = signal === 'SIGKILL' || signal === 'SIGTERM' || signal === 'SIGINT';
     if (ends) this.#expectedExit = signal === 'SIGKILL' ? signal : 'any';
-    if (signal === 'SIGKILL') await this.#endAt(this.#momentToKill(), `kill ${this.name}`);
+    if (signal === 'SIGKILL') await this.#endAt(this.#drawMoment({ losesPower: false }), `kill ${this.name}`);
     const hasStopped = signal !== 'SIGTERM' || (await this.#sendStopSignal());
     const isDone =
       hasStopped &&
@@ -266,16 +266,12 @@ export class SimulatedMachine implements Node {
     sendCommand(ending);
   }
 
-  #momentToKill(): Moment {
-    const isStarting = Date.now() - this.#startedAt < startupMs;
-    return isStarting ? drawMomentAfterStart(this.name) : this.#drawMoment({ losesPower: false });
-  }
-
   #drawMoment({ losesPower }: { readonly losesPower: boolean }): Moment {
     return this.#parts.moment.draw({
       node: this.name,
       losesPower,
       hasUsedDisk: this.syscallFaults.hasUsedDisk(),
+      isStarting: !losesPower && Date.now() - this.#startedAt < startupMs,
     });
   }
 

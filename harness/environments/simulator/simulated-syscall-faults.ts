@@ -5,6 +5,7 @@ import type { Node, NodeName } from '../../core/environment.ts';
 import { EnvironmentError } from '../../core/errors.ts';
 import type { SyscallFault, SyscallFaults } from '../../core/syscall-faults.ts';
 import { randomBelow, sendCommand } from './commands.ts';
+import { takeHolds } from './simulated-rare-code.ts';
 
 /** The simulator's answer to `counters`. Calls are counted from the start of the run. */
 interface Counters {
@@ -67,10 +68,16 @@ export class SimulatedSyscallFaults implements SyscallFaults {
     return failedCalls > 0 ? logBytesAtFirstError : undefined;
   }
 
+  takeRarePlaces(): readonly string[] {
+    return [...new Set(takeHolds(this.#node).map(({ place }) => place))];
+  }
+
   inject(fault: SyscallFault): Promise<void> {
     this.#begin(fault.kind);
-    if (fault.kind === 'slow-thread') sendCommand('slow', this.#node, fault.activity, fault.delayMs);
-    else if (fault.kind === 'slow-disk') this.#setDisk('slow', fault.maxSyncMs);
+    if (fault.kind === 'slow-thread') {
+      sendCommand('slow', this.#node, 'rare-code', fault.delayMs);
+      if (fault.activity !== undefined) sendCommand('slow', this.#node, fault.activity, fault.delayMs);
+    } else if (fault.kind === 'slow-disk') this.#setDisk('slow', fault.maxSyncMs);
     else this.#setDisk(fault.failing === 'writes' ? 'write-errors' : 'sync-errors', fault.count ?? unlimited);
     return Promise.resolve();
   }

@@ -65,7 +65,11 @@ export function faultRecording(plan: PlanSummary, history: History): FaultRecord
     } else if (isMain && f !== 'phase') {
       const { status, evidence } = value as { status?: string; evidence?: Readonly<Record<string, Json>> };
       if (status === 'skipped' && evidence?.['unfinished'] !== true) continue;
-      const targets = evidence?.['grudge'] ?? evidence?.['between'] ?? evidence?.['targets'];
+      // A fault in rare code has to wait for that code again.
+      const targets =
+        evidence?.['reached'] === undefined
+          ? (evidence?.['grudge'] ?? evidence?.['between'] ?? evidence?.['targets'])
+          : history.value(history.partner(index));
       const program = evidence?.['program'];
       const chosen = targets === undefined || program === undefined ? targets : { targets, program };
       calls.push({

@@ -3,8 +3,10 @@
 import type { Json } from '../../../checkers/json.ts';
 import type { Environment, Node, NodeName } from '../../core/environment.ts';
 import type { Random, Stream } from '../../core/random.ts';
+import { type RareCode, rareCodeTarget } from '../../core/rare-code.ts';
 import type { System } from '../../core/system.ts';
 import type { Timer } from '../../core/time/clock.ts';
+import { awaitRareCode } from './await-rare-code.ts';
 import type { FaultEvidence } from './fault-evidence.ts';
 import { findLeaders } from './find-leaders.ts';
 import type { Fault, FaultDescription, FaultOutcome } from './nemesis.ts';
@@ -46,6 +48,8 @@ export interface FaultContext {
   readonly readyTimeoutMs?: number;
   /** The node that acknowledged the last write. */
   readonly lastWriter?: () => NodeName | undefined;
+  /** Absent if the environment cannot see which code runs. */
+  readonly rareCode?: RareCode;
   /** Whether a partition also cuts off the clients of nodes without a majority. */
   readonly cutClients?: boolean;
   /** The controller's wall clock, in milliseconds since 1970; default `Date.now`. */
@@ -130,6 +134,7 @@ export async function chooseNodes(
   // A user who asks for `minority` expects a majority to stay up, whatever else is down.
   if (spec === 'minority' && context.targets !== undefined) return runningMinority(context, random);
   if (spec === 'last-writer') return chooseTargets(spec, nodes, lastWriters(context), random, isEligible);
+  if (spec === rareCodeTarget) return awaitRareCode(context, nodes, random, isEligible);
   const leaders = spec === 'primaries' || spec === 'follower' ? await runningLeaders(context, signal) : [];
   return chooseTargets(spec, nodes, leaders, random, isEligible);
 }

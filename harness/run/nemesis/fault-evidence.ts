@@ -14,6 +14,9 @@ type CommonEvidence = {
   readonly program?: string;
   /** How the choice differs from the request. */
   readonly note?: string;
+  /** The function or log line that the node had reached, and the time that the call waited for that before it acted. */
+  readonly reached?: string;
+  readonly waitedMs?: number;
   /** What was seen on each node. */
   readonly nodes?: Seen;
   /** What was seen on each link. */

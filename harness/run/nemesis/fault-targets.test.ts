@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { invocations, simulate } from '../generator/simulate.ts';
 import { splitTargets } from './fault-targets.ts';
 import { faultNames, makeFault } from './registry.ts';
@@ -44,6 +44,27 @@ describe('fault targets', () => {
     expect(
       await partition.nemesis.invoke({ f: 'start-partition', value: 'last-writer' }, never),
     ).toMatchObject({ evidence: { note: 'the last writer, n4, is isolated' } });
+  });
+
+  it('rare-code is the running node that reaches rare code first, or else a random one', async () => {
+    const awaitPlace = vi.fn(async () => ({ node: 'n4', place: 'takeSnapshot' }));
+    const context = { ...new FakeCluster(5).context(), rareCode: { watch() {}, awaitPlace } };
+    const invoke = (name: string, f: string, value = 'rare-code') =>
+      makeFault(name, context).nemesis.invoke({ f, value }, never);
+    expect(await invoke('partition', 'start-partition')).toMatchObject({
+      evidence: { reached: 'takeSnapshot', note: 'n4 is isolated' },
+    });
+    expect(await invoke('kill', 'kill')).toMatchObject({
+      evidence: { targets: ['n4'], reached: 'takeSnapshot' },
+    });
+    awaitPlace.mockResolvedValue(undefined as never);
+    const { status, evidence } = await invoke('pause', 'pause');
+    expect(awaitPlace).toHaveBeenLastCalledWith(['n1', 'n2', 'n3', 'n5'], 1, expect.any(Number));
+    expect([status, evidence.reached, evidence.note]).toEqual([
+      'applied',
+      undefined,
+      expect.stringContaining('random'),
+    ]);
   });
 
   it('minority faults together leave a majority running', async () => {

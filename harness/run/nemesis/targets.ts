@@ -4,11 +4,12 @@ import * as v from 'valibot';
 import type { Json } from '../../../checkers/json.ts';
 import type { NodeName } from '../../core/environment.ts';
 import type { Random } from '../../core/random.ts';
+import { rareCodeTarget } from '../../core/rare-code.ts';
 
 export const targetWords = ['one', 'minority', 'majority', 'minority-third', 'primaries', 'all'] as const;
 
 /** These targets are used only on request. */
-export const namedOnly = ['follower', 'last-writer'] as const;
+export const namedOnly = ['follower', 'last-writer', rareCodeTarget] as const;
 
 type TargetWord = (typeof targetWords | typeof namedOnly)[number];
 
@@ -23,6 +24,9 @@ export interface Targets {
   readonly nodes: readonly NodeName[];
   /** Set if these are not the nodes that were requested. */
   readonly note?: string;
+  /** For `rare-code`: where the node is, and how long it took until a node got there. */
+  readonly reached?: string;
+  readonly waitedMs?: number;
 }
 
 const wordSchema = v.picklist([...targetWords, ...namedOnly]);
@@ -56,6 +60,7 @@ export function chooseTargets(
   const some = (count: number): Targets => inOrder(nodes, shuffled(nodes).slice(0, Math.max(1, count)));
   switch (spec) {
     case 'one':
+    case rareCodeTarget:
       return some(1);
     case 'minority':
       return some(Math.ceil(nodes.length / 2) - 1);

@@ -88,6 +88,7 @@ const runSchema = v.object({
   forbiddenLines: v.exactOptional(listOf<ForbiddenLine>()),
   assertions: v.exactOptional(listOf<Assertion>()),
   messageCounts: v.exactOptional(listOf<MessageCount>()),
+  heldAtEnd: v.exactOptional(v.array(v.string())),
   stages: v.optional(listOf<StageTiming>(), []),
   problems: v.optional(listOf<HarnessProblem>(), []),
   notes: v.exactOptional(listOf<string>()),

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { goFunctionName, nativeFunctionName } from '../../../core/function-names.ts';
 import { coverageSentence } from '../reports/coverage-facts.ts';
 import { mergeCoverage, parseCoverage } from './function-coverage.ts';
-import { goFunctionName, nativeFunctionName } from './function-names.ts';
 
 describe('function names', () => {
   it.each([

@@ -1,7 +1,7 @@
 // Which of a store's functions a campaign entered: parsed from the simulator's output, and merged across trials and shards. Pure.
 
 import * as v from 'valibot';
-import { type FunctionName, goFunctionName, nativeFunctionName } from './function-names.ts';
+import { type FunctionName, goFunctionName, nativeFunctionName } from '../../../core/function-names.ts';
 
 /** Where the function names came from, or why there are none. */
 const sources = ['go', 'symbols', 'exports', 'none', 'self-checking', 'interpreter'] as const;
@@ -64,7 +64,7 @@ function entriesOf(
   });
 }
 
-/** Only static functions have a file. The linker keeps a file's code together, so a function between two of them is from there too. */
+/** Without `-g`, only static functions have a file. The linker keeps a file's code together, so a function between two of them is from there too. */
 function inferFiles(files: readonly string[]): readonly (string | undefined)[] {
   const inferred = files.map((file) => (file === '' ? undefined : file));
   let previous = -1;

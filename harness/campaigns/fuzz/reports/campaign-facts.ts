@@ -37,14 +37,14 @@ export function otherKindText(finding: CampaignFinding, campaign: Campaign): str
   return `also as ${finding.signature}: ${occurrenceText(finding, campaign)}`;
 }
 
-/** Whether the finding can be replayed, and whether it is accepted. */
-export function findingRemarks(
-  { repeats, rerunSeed, accepted, expired }: CampaignFinding,
-  { plan }: Campaign,
-): readonly string[] {
+/** Where faults hit rare code, whether the finding can be replayed, and whether it is accepted. */
+export function findingRemarks(finding: CampaignFinding, { plan }: Campaign): readonly string[] {
+  const { repeats, rerunSeed, accepted, expired } = finding;
+  const shown = shownTrial(finding);
   const seed = rerunSeed === undefined ? 'one of its seeds' : `seed ${rerunSeed}`;
   const rerun = `a rerun of ${seed} ${repeats === true ? 'was identical' : 'differed'}`;
   return [
+    shown.rarePlaces && `the last fault in rare code hit ${shown.rarePlaces.join(', ')} (seed ${shown.seed})`,
     traitsOf(plan.environment).isDeterministic
       ? undefined
       : 'not deterministic: it ran in real time, so its seed may not reproduce it',

@@ -1,6 +1,7 @@
 // Chooses the target of each fault in a trial. Pure.
 
 import type { Stream } from '../../../core/random.ts';
+import { rareCodeTarget } from '../../../core/rare-code.ts';
 import type { Combination } from './draw-combination.ts';
 import { faultOf, nodeCount, type StoreSearch } from './search-space.ts';
 
@@ -12,6 +13,15 @@ const bestTargets: Readonly<Record<string, readonly string[]>> = {
   kill: ['leader', 'all'],
 };
 
+/** These act at once, so they hit a node while it is still in the rare code. */
+const instantFaults = ['kill', 'power', 'pause', 'partition'];
+const rareCodeShare = 1 / 4;
+
+function canAimAtRareCode({ seesCode, targeted, syncsLater }: StoreSearch, fault: string): boolean {
+  if (seesCode !== true || (fault === 'power' && syncsLater === true)) return false;
+  return instantFaults.includes(fault) && (targeted?.[fault]?.includes(fault) ?? true);
+}
+
 /** The entries of `--nemesis`, such as `kill:leader`. */
 export function drawTargets(
   search: StoreSearch,
@@ -19,6 +29,8 @@ export function drawTargets(
   stream: Stream,
 ): readonly string[] {
   return faults.map((fault) => {
+    if (canAimAtRareCode(search, fault) && stream.fork(`rare ${fault}`).draw(0) < rareCodeShare)
+      return `${fault}:${rareCodeTarget}`;
     const isUntargeted =
       nodeCount(nodes) === 1 || isLong || (fault === 'power' && search.syncsLater === true);
     const targets = isUntargeted ? [] : (bestTargets[fault] ?? []);
@@ -28,8 +40,10 @@ export function drawTargets(
 }
 
 /** Whether the campaign allows this entry of `--nemesis`. */
-export function allowsTarget({ faults, targeted, syncsLater }: StoreSearch, entry: string): boolean {
+export function allowsTarget(search: StoreSearch, entry: string): boolean {
+  const { faults, targeted, syncsLater } = search;
   const fault = faultOf(entry);
   if (!faults.includes(fault)) return false;
+  if (entry === `${fault}:${rareCodeTarget}` && canAimAtRareCode(search, fault)) return true;
   return targeted?.[fault]?.includes(entry) ?? !(syncsLater === true && entry === 'power:all');
 }

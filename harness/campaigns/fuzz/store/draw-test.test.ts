@@ -31,6 +31,18 @@ describe('the test of a seed', () => {
     expect(drawTest(search, 1).failFast).toBeUndefined();
   });
 
+  it('aims at rare code in some tests, if the environment sees it and the user has named no target', () => {
+    const aimed = (more: object) =>
+      [
+        ...new Set(
+          commandsOf({ ...search, ...more }).flatMap((each) => each.match(/\w+(?=:rare-code)/g) ?? []),
+        ),
+      ].toSorted();
+    expect(aimed({})).toEqual([]);
+    expect(aimed({ seesCode: true })).toEqual(['kill', 'partition', 'pause']);
+    expect(aimed({ seesCode: true, targeted: { kill: ['kill:n1'] } })).toEqual(['partition', 'pause']);
+  });
+
   it('has tests in which some nodes get no writes', () => {
     const clients = seeds.map((seed) => {
       const { nodes, concurrency } = drawTest(search, seed);

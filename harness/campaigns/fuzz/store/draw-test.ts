@@ -2,7 +2,7 @@
 
 import { Stream } from '../../../core/random.ts';
 import type { SavedConfig } from '../../../plan/config/saved-config.ts';
-import { drawCombination } from './draw-combination.ts';
+import { type Combination, drawCombination } from './draw-combination.ts';
 import { drawLoad, drawShape } from './draw-load.ts';
 import { drawTargets } from './draw-targets.ts';
 import { type SearchedWorkload, type StoreSearch, type TrialConfig } from './search-space.ts';
@@ -35,11 +35,14 @@ export const drawnSettings = [
 
 export type DrawnSettings = Pick<SavedConfig, (typeof drawnSettings)[number]>;
 
+const slowThread = 'slow-thread';
+const slowThreadShare = 1 / 4;
+
 /** Each choice has a stream, so that a new choice does not change the others. */
 export function drawTest(search: StoreSearch, seed: number): TrialConfig {
-  const combination = drawCombination(search, seed);
-  const { workload, faults, nodes, settings } = combination;
   const stream = Stream.of(seed).fork('store test');
+  const combination = withSlowThreads(drawCombination(search, seed), search, stream);
+  const { workload, faults, nodes, settings } = combination;
   const oneOf = <const T>(what: string, choices: readonly T[]): T => stream.fork(what).source().pick(choices);
   const chance = (what: string, share: number): boolean => stream.fork(what).draw(0) < share;
   const nemesis = drawTargets(search, combination, stream);
@@ -62,6 +65,15 @@ export function drawTest(search: StoreSearch, seed: number): TrialConfig {
     ...(rereads && search.canFollowLeader === true && { followLeader: true }),
     ...(search.canKeepConnections === true && chance('keep connections', 1 / 3) && { keepConnections: true }),
   });
+}
+
+/** Delays expose races in the code that the other faults reach, and hardly disturb those faults. */
+function withSlowThreads(combination: Combination, search: StoreSearch, stream: Stream): Combination {
+  const isAdded =
+    search.faults.includes(slowThread) &&
+    !combination.faults.includes(slowThread) &&
+    stream.fork(slowThread).draw(0) < slowThreadShare;
+  return isAdded ? { ...combination, faults: [...combination.faults, slowThread] } : combination;
 }
 
 /** Adds what all tests of the campaign have in common. */

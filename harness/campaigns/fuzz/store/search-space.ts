@@ -39,6 +39,8 @@ export interface StoreSearch {
   readonly canFollowLeader?: boolean;
   /** The store supports `--keep-connections`. */
   readonly canKeepConnections?: boolean;
+  /** The environment can aim faults at rare code. */
+  readonly seesCode?: boolean;
   /** Absent until the store has been measured, and if that failed. */
   readonly timing?: SystemTiming;
   /** Multiplies the length of trials. */

@@ -1,5 +1,6 @@
 // The faults that a store's fuzz campaign draws from.
 
+import type { EnvironmentProvider } from '../../../core/environment.ts';
 import { groupBy } from '../../../core/group-by.ts';
 import type { System } from '../../../core/system.ts';
 import { entryNamed } from '../../../core/unknown-name.ts';
@@ -45,10 +46,13 @@ export function searchedFaults(
   return { faults, targeted: { ...roleTargets(system, faults), ...Object.fromEntries(targeted) } };
 }
 
+export function environmentOf({ environment, system }: SearchOptions): EnvironmentProvider {
+  return entryNamed('--env', environment, environments).make({ workload: 'register', system }, 1);
+}
+
 /** Faults that a correct store need not survive are drawn only if `--nemesis` names them. */
 function supportedFaults(system: System, options: SearchOptions, nodes: number): readonly string[] {
-  const entry = entryNamed('--env', options.environment, environments);
-  const environment = entry.make({ workload: 'register', system: options.system }, 1);
+  const environment = environmentOf(options);
   return faultNames.filter(
     (fault) =>
       faultTraits(fault).storeOwes !== 'nothing' &&

@@ -10,7 +10,7 @@ import { isStoreFile, isSystemFile, systemFromFile } from '../../../plan/user-fi
 import { testSettingsOf } from '../fuzz-options.ts';
 import { drawTest } from './draw-test.ts';
 import { faultOf, nodeCount, type SearchOptions, type StoreSearch } from './search-space.ts';
-import { searchedFaults } from './searched-faults.ts';
+import { environmentOf, searchedFaults } from './searched-faults.ts';
 import { searchedWorkloads } from './searched-workloads.ts';
 
 /** Throws UsageError if no test of the store can be planned. */
@@ -26,6 +26,7 @@ export async function storeSearch(options: SearchOptions): Promise<StoreSearch> 
     ...defined({ nodes }),
     ...(system.syncsLater === true && { syncsLater: true }),
     canFollowLeader: options.consistency === undefined && (await isStoreFile(options.system)),
+    seesCode: environmentOf(options).simulatesController === true,
     canKeepConnections: system.openKeptClient !== undefined,
     settings: settingChoices(system, options.settings),
   };

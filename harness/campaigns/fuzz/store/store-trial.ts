@@ -3,6 +3,8 @@
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { faultCalls } from '../../../../checkers/faults/fault-spans.ts';
+import { rarePlacesIn } from '../../../../checkers/faults/rare-places.ts';
 import { writeReports } from '../../../check/write-reports.ts';
 import { defined } from '../../../core/defined.ts';
 import { traitsOf } from '../../../core/environment-traits.ts';
@@ -54,6 +56,8 @@ export interface StoreTrial extends FinishedTrial {
   /** Absent if the trial left no run. */
   readonly readRun?: () => Promise<TestRun>;
 }
+
+const maxRarePlaces = 5;
 
 export async function runStoreTrial(
   config: TrialConfig,
@@ -145,11 +149,16 @@ async function outcomeOf(
     },
     violations,
     operations,
-    ...defined({ repeats }),
+    ...defined({ repeats, rarePlaces: lastRarePlaces(run) }),
     ...unused,
     ...(operations === 0 &&
       run.result.parts?.['crashes']?.validity === 'invalid' && { crashedAtStartup: true }),
   };
+}
+
+function lastRarePlaces({ history, heldAtEnd = [] }: TestRun): string[] | undefined {
+  const byFault = [...faultCalls(history).map(({ outcome }) => rarePlacesIn(outcome.evidence)), heldAtEnd];
+  return byFault.findLast((places) => places.length > 0)?.slice(-maxRarePlaces);
 }
 
 function isKnown(violation: Violation, { continueAfter = [] }: TrialConfig): boolean {

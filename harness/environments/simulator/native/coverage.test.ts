@@ -82,6 +82,23 @@ describe.runIf(canSimulate() && testsNeed(['go'], 'golang-go'))(
       expect((await simulate([])).hash).toBe(hash);
     });
 
+    it.each(['-gdwarf-2', '-gdwarf-4', '-gdwarf-5 -O2'])(
+      'names the file of each function with %s',
+      async (flags) => {
+        const inScratch = (name: string) => join(scratch.directory, name);
+        await writeFile(inScratch('log.h'), 'static inline int twice(int n) { return 2 * n; }');
+        await writeFile(inScratch('log.c'), '#include "log.h"\nint append(int n) { return twice(n); }');
+        const args = [...flags.split(' '), '-pthread', '-o', 'store', 'store.c', inScratch('log.c')];
+        await execa('cc', args, { cwd: scratch.directory });
+        const text = await readFile(`${(await simulate(['--coverage'])).out}.json.coverage`, 'utf8');
+        expect(text.match(/[^\t]*\t(?:main|neverCalled|append)$/gm)?.toSorted()).toEqual([
+          'log.c\tappend',
+          'store.c\tmain',
+          'store.c\tneverCalled',
+        ]);
+      },
+    );
+
     const ofC = ['0 neverCalled', '1 inChild', '1 inThread', '1 main'];
     const ofGo = ['0 main.neverCalled', '1 main.inThread', '1 main.main'];
     it.each<readonly [command: string, source: string, expected: readonly string[]]>([

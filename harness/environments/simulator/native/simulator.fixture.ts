@@ -48,7 +48,7 @@ export interface TestBinary extends AsyncDisposable {
   readonly directory: string;
   readonly path: string;
   /** Runs it on the machine `controller`, and throws if it fails. */
-  simulate(args: readonly string[], seed?: number): Promise<Simulated>;
+  simulate(args: readonly string[], seed?: number, moreFlags?: readonly string[]): Promise<Simulated>;
 }
 
 export interface Simulated {
@@ -65,10 +65,10 @@ export async function compileTestBinary(name: string, build = ''): Promise<TestB
   return {
     directory,
     path,
-    async simulate(args, seed = 1) {
+    async simulate(args, seed = 1, moreFlags = []) {
       const out = await mkdtemp(join(directory, 'run-'));
       const flags = ['--seed', String(seed), '--out', out, '--summary', `${out}.json`, '--keep', directory];
-      const { stdout } = await execa(simulator + build, [...flags, '--', path, ...args], {
+      const { stdout } = await execa(simulator + build, [...flags, ...moreFlags, '--', path, ...args], {
         extendEnv: false,
         env: { PATH: '/usr/bin:/bin' },
       });

@@ -98,7 +98,12 @@ class NodeClocks {
   async perform(f: string, call: ClockCall, signal: AbortSignal): Promise<FaultOutcome> {
     const startedAt = this.#context.timer.now();
     const draws = this.#stream.fork('harm').fork(callKey(this.#context, this.#invocations++));
-    const { nodes: targets, note } = await chooseNodes(this.#context, call.targets, draws.source(), signal);
+    const { nodes: targets, ...choice } = await chooseNodes(
+      this.#context,
+      call.targets,
+      draws.source(),
+      signal,
+    );
     const refused = f === this.#heal ? undefined : await recordIntent(this.#context, { f, targets });
     if (refused !== undefined) return refused;
     const seen = await Promise.all(
@@ -117,7 +122,7 @@ class NodeClocks {
       ...this.#combine(f, outcomes),
       evidence: {
         targets,
-        ...(note === undefined ? {} : { note }),
+        ...choice,
         nodes: Object.fromEntries(outcomes) as Details,
         'clock-offsets': Object.fromEntries(offsets),
         ms: elapsedMs(this.#context.timer, startedAt),

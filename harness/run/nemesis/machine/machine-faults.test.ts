@@ -86,11 +86,11 @@ describe.each(faults)('the $name fault', ({ name, inject, heal, activeFaults }) 
     expect(cluster.journal).toHaveLength(after);
   });
 
-  it('alternates between injecting and healing, starting with the leader', () => {
+  it('alternates between injecting and healing, starting with the most productive target', () => {
     const { generator, recovery } = makeFault(name, new FakeCluster(5).context());
     const ops = invocations(simulate(generator, { maxOps: 6 }));
     expect(ops.map(({ f }) => f)).toEqual([inject, heal, inject, heal, inject, heal]);
-    expect(ops[0]?.value).toBe('primaries');
+    expect(ops[0]?.value).toBe(name === 'slow-thread' ? 'all' : 'primaries');
     expect(invocations(simulate(recovery)).map(({ f, value }) => [f, value])).toEqual([[heal, 'all']]);
   });
 });

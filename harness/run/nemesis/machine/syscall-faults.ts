@@ -106,21 +106,35 @@ export const diskError = nodeFault({
   },
 });
 
+const onlyRareCodeShare = 3 / 4;
+
 export const slowThread = nodeFault({
   ...common,
   name: 'slow-thread',
-  about: 'delays one thread, or the sends on one connection, inside some nodes',
+  about: 'delays threads in rare code on some nodes, and at times one thread or connection throughout',
   needs: ['slow-thread'],
   whyUnsupported: anySystem,
   effect: 'other',
   storeOwes: 'recovery',
   colour: '#D9B89A',
+  // Which node will run rare code is not known in advance.
+  weights: { all: 4, primaries: 1, one: 1 },
   inject: {
     action: 'slow-down-thread',
-    act(node, _context, _signal, random) {
-      const activity = random.integer(2) === 0 ? 'thread' : 'connection';
+    act(node, { faultCount = 1 }, _signal, random) {
+      // Without other faults, rare code may never run.
+      if (faultCount > 1 && random.next() < onlyRareCodeShare)
+        return inject(node, { kind: 'slow-thread', delayMs: drawMs(random, 5, 1500) });
+      const activity = random.pick(['thread', 'connection'] as const);
       return inject(node, { kind: 'slow-thread', activity, delayMs: drawMs(random, 20, 1500) });
     },
   },
-  heal: { action: 'speed-up-thread', act: (node) => heal(node, 'slow-thread') },
+  heal: {
+    action: 'speed-up-thread',
+    async act(node) {
+      const { affectedCalls } = await heal(node, 'slow-thread');
+      const heldIn = requireCapability(node, 'syscallFaults').takeRarePlaces();
+      return heldIn.length === 0 ? { affectedCalls } : { heldIn };
+    },
+  },
 });

@@ -4,6 +4,7 @@ import * as v from 'valibot';
 import type { Json } from '../../../../checkers/json.ts';
 import type { Grudge, NodeName } from '../../../core/environment.ts';
 import type { Random } from '../../../core/random.ts';
+import { rareCodeTarget } from '../../../core/rare-code.ts';
 import { preferring } from '../targets.ts';
 import { bridge, components, describeGrudge, halves, isolateOne, majoritiesRing, oneWay } from './grudges.ts';
 
@@ -49,6 +50,10 @@ const shapes = {
       writer === undefined ? 'no write has been acknowledged yet, so a random node' : 'the last writer';
     return { grudge: isolateOne(nodes, isolated), isolated, note: `${note}, ${isolated}, is isolated` };
   },
+  [rareCodeTarget](nodes, _random, chosen, pickOne) {
+    const isolated = chosen ?? pickOne(nodes);
+    return { grudge: isolateOne(nodes, isolated), isolated, note: `${isolated} is isolated` };
+  },
   follower(nodes, _random, leader, pickOne) {
     const isolated = pickOne(nodes.filter((node) => node !== leader));
     return { grudge: isolateOne(nodes, isolated), isolated, note: `${isolated} is isolated` };
@@ -93,8 +98,7 @@ export function needsLeader(shape: Shape): boolean {
 }
 
 /**
- * For the `last-writer` shape, `leader` is the last writer. Running nodes are preferred when a node
- * is isolated at random.
+ * For `last-writer` and `rare-code`, `leader` is the node to isolate. Running nodes are preferred when a node is isolated at random.
  */
 export function planPartition(
   shape: Shape,

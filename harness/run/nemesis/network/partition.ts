@@ -1,10 +1,14 @@
 // Cuts links between nodes, in many shapes, and heals them. Cuts and heals count only if probes confirm them.
 
+import { defined } from '../../../core/defined.ts';
 import type { NodeName } from '../../../core/environment.ts';
+import type { Random } from '../../../core/random.ts';
+import { rareCodeTarget } from '../../../core/rare-code.ts';
 import { clientNodes } from '../../../core/roles.ts';
 import { elapsedMs } from '../../../core/time/clock.ts';
 import {
   callKey,
+  chooseNodes,
   type FaultContext,
   type FaultType,
   failed,
@@ -21,6 +25,7 @@ import { type Fault, type FaultDescription, type FaultOutcome, restoreOrder } fr
 import { distinctRoles, withinRole } from '../roles/role-context.ts';
 import { chooseTwoRoles, extendToOtherRoles, twoRoleInjections, withoutQuorum } from '../roles/role-links.ts';
 import { parseRoleTarget, twoRoles } from '../roles/role-target.ts';
+import type { namedOnly, Targets } from '../targets.ts';
 import { changeNet } from './change-net.ts';
 import { cutLinks } from './cut-links.ts';
 import { describeGrudge, grudgeJson } from './grudges.ts';
@@ -40,7 +45,7 @@ const description: FaultDescription = {
 };
 
 /** Isolating the leader finds the most violations. The excluded shapes are used only on request. */
-const weights: Readonly<Record<Exclude<ShapeName, 'follower' | 'last-writer' | 'each-leader'>, number>> = {
+const weights: Readonly<Record<Exclude<ShapeName, (typeof namedOnly)[number] | 'each-leader'>, number>> = {
   leader: 6,
   'random-halves': 2,
   'one-way': 2,
@@ -83,19 +88,16 @@ function make(context: FaultContext): Fault {
     const role = distinctRoles(context).find(({ name }) => name === roleName);
     const isReplacing = links.areCut();
     if (isReplacing && !replacesOthers(shape)) return skipped('a partition is already active');
-    const leaders =
-      shape === 'last-writer'
-        ? lastWriters(context)
-        : needsLeader(shape)
-          ? await leadersOfMajority(
-              role ? withinRole(context, role.name) : context,
-              isReplacing ? minority : [],
-              signal,
-            )
-          : [];
-    if (leaders === undefined) return skipped('the other nodes have no leader');
+    const focus = await focusOf(
+      shape,
+      role ? withinRole(context, role.name) : context,
+      isReplacing ? minority : [],
+      stream.fork('focus').fork(callKey(context, invocations)).source(),
+      signal,
+    );
+    if (focus === undefined) return skipped('the other nodes have no leader');
     const random = stream.fork('shape').fork(callKey(context, invocations++)).source();
-    const planned = planPartition(shape, role?.nodes ?? nodes, leaders[0], random, isRunning);
+    const planned = planPartition(shape, role?.nodes ?? nodes, focus.nodes[0], random, isRunning);
     const grudge = role ? extendToOtherRoles(context, role, planned, random) : planned.grudge;
     const hasRoles = distinctRoles(context).length > 0;
     const note = hasRoles ? describeGrudge(grudge) : planned.note;
@@ -103,6 +105,7 @@ function make(context: FaultContext): Fault {
     const clients = context.cutClients === true ? isolated.filter((node) => served.includes(node)) : [];
     const chosen = {
       shape,
+      ...defined({ reached: focus.reached, waitedMs: focus.waitedMs }),
       ...(hasRoles && { minority: isolated }),
       ...(note === undefined ? {} : { note }),
       grudge: grudgeJson(grudge),
@@ -159,6 +162,20 @@ function injectionsIn(context: FaultContext): readonly Injection[] {
     ...twoRoleInjections(context, 'start-partition'),
     ...injections.filter(({ call }) => !isSmall || !needThreeNodes.includes(call.value)),
   ];
+}
+
+/** The nodes that the shape is built around. Undefined if it needs a leader that is not `isolated`, and there is none. */
+async function focusOf(
+  shape: Shape,
+  context: FaultContext,
+  isolated: readonly NodeName[],
+  random: Random,
+  signal: AbortSignal,
+): Promise<Targets | undefined> {
+  if (shape === rareCodeTarget) return chooseNodes(context, shape, random, signal);
+  if (shape === 'last-writer') return { nodes: lastWriters(context) };
+  const nodes = needsLeader(shape) ? await leadersOfMajority(context, isolated, signal) : [];
+  return nodes && { nodes };
 }
 
 /** Waits for a leader that is not `isolated`, since such a node may still claim leadership. Returns undefined on timeout. */

@@ -119,8 +119,13 @@ class CatchUp {
     const context = this.#context;
     if (this.#links.areCut()) return skipped('a node is already isolated');
     const draws = context.stream.fork(`nemesis/${name}`).fork(callKey(context, this.#invocations++));
-    const { nodes: targets, note } = await chooseNodes(context, spec, draws.fork('targets').source(), signal);
-    const chosen = { targets, ...(note !== undefined && { note }) };
+    const { nodes: targets, ...choice } = await chooseNodes(
+      context,
+      spec,
+      draws.fork('targets').source(),
+      signal,
+    );
+    const chosen = { targets, ...choice };
     if (targets.length === 0) return skipped('no node was chosen', chosen);
     if (2 * this.#others(targets).length <= context.environment.nodes.length)
       return skipped('the other running nodes are not a majority, so they cannot get ahead', chosen);

@@ -58,8 +58,13 @@ function make(context: FaultContext): Fault {
     if (links.areCut()) return skipped('it is already active');
     const startedAt = timer.now();
     const draws = stream.fork(callKey(context, invocations++));
-    const { nodes: targets, note } = await chooseNodes(context, spec, draws.fork('targets').source(), signal);
-    const chosen: Details = { targets, ...(note !== undefined && { note }) };
+    const { nodes: targets, ...choice } = await chooseNodes(
+      context,
+      spec,
+      draws.fork('targets').source(),
+      signal,
+    );
+    const chosen: Details = { targets, ...choice };
     const candidates = nodeNames(environment).filter((name) => !targets.includes(name));
     if (targets.length === 0 || candidates.length < 2) return skipped('it needs two candidates', chosen);
     const refused = await recordIntent(context, { f: injectCall, targets });

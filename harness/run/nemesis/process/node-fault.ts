@@ -33,6 +33,8 @@ export interface NodeFault extends Omit<FaultDescription, 'band'> {
    * other targets.
    */
   readonly losesData?: (context: FaultContext) => boolean;
+  /** How often each kind of target is chosen, if the usual mix does not suit the fault. */
+  readonly weights?: { readonly [targets: string]: number };
   /** The call that injects the fault. It takes targets. */
   readonly inject: NodeCall;
   /** The call that heals the fault. It takes targets, and defaults to all nodes. */
@@ -57,13 +59,22 @@ export interface NodeCall {
 }
 
 /** Favor leaders and small groups: violations occur while the rest of the cluster keeps running. */
-const weights = { primaries: 4, one: 2, minority: 2, 'minority-third': 1, majority: 1, all: 1 };
+const usualWeights = { primaries: 4, one: 2, minority: 2, 'minority-third': 1, majority: 1, all: 1 };
 const quorumBreakingTargets: readonly unknown[] = ['majority', 'all'];
 /** The majority keeps its data. */
 const minorityWeights = { one: 2, minority: 1 };
 
 export function nodeFault(fault: NodeFault): FaultType {
-  const { colour, inject, heal, restoreOrder: _order, losesData: _loses, perProcess, ...traits } = fault;
+  const {
+    colour,
+    inject,
+    heal,
+    restoreOrder: _order,
+    losesData: _loses,
+    weights: _weights,
+    perProcess,
+    ...traits
+  } = fault;
   if ((traits.targets === 'processes') !== (perProcess !== undefined))
     throw new TypeError(
       `the fault ${fault.name} must have perProcess if and only if its targets are processes`,
@@ -100,7 +111,13 @@ function makeNodeFault(fault: NodeFault, description: FaultDescription, context:
       ? context.stream.fork('nemesis/data loss')
       : stream.fork('targets').fork(invocation);
     const isEligible = (name: NodeName) => losesData || context.nodeStates.allows(name, action);
-    const { nodes: targets, note } = await chooseNodes(context, spec, choices.source(), signal, isEligible);
+    const { nodes: targets, ...choice } = await chooseNodes(
+      context,
+      spec,
+      choices.source(),
+      signal,
+      isEligible,
+    );
     const refused = f === injectName ? await recordIntent(context, { f, targets }) : undefined;
     if (refused !== undefined) return refused;
     const draws = stream.fork('how').fork(invocation);
@@ -117,7 +134,7 @@ function makeNodeFault(fault: NodeFault, description: FaultDescription, context:
     );
     const evidence = {
       targets,
-      ...(note === undefined ? {} : { note }),
+      ...choice,
       ...(nothingLeft === undefined ? {} : { nothingLeft }),
       nodes: seen,
       ms: elapsedMs(timer, startedAt),
@@ -156,8 +173,10 @@ function makeNodeFault(fault: NodeFault, description: FaultDescription, context:
         ? injectionsOn(injectName, minorityWeights).map((each) => ({ ...each, isLasting: true }))
         : [
             ...hostInjections(context, injectName, 'nodes'),
-            ...injectionsOn(injectName, weights).map((each) =>
-              quorumBreakingTargets.includes(each.call.value) ? { ...each, breaksQuorum: true } : each,
+            ...injectionsOn(injectName, fault.weights ?? usualWeights).map((each) =>
+              fault.weights === undefined && quorumBreakingTargets.includes(each.call.value)
+                ? { ...each, breaksQuorum: true }
+                : each,
             ),
           ],
       { f: healName, value: 'all' },

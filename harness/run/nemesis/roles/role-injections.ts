@@ -2,6 +2,7 @@
 
 import type { Json } from '../../../../checkers/json.ts';
 import type { Random } from '../../../core/random.ts';
+import { rareCodeTarget } from '../../../core/rare-code.ts';
 import type { SystemRole } from '../../../core/system.ts';
 import type { Injection } from '../fault-schedule.ts';
 import { twoRoles } from './role-target.ts';
@@ -10,7 +11,7 @@ const leaderTargets: readonly Json[] = ['primaries', 'leader', 'each-leader', 'f
 /** These shapes cut nothing in a smaller role. */
 const needThreeNodes: readonly Json[] = ['bridge', 'majorities-ring'];
 /** These mean the same with and without roles. */
-const systemTargets: readonly Json[] = [twoRoles, 'last-writer', 'all'];
+const systemTargets: readonly Json[] = [twoRoles, 'last-writer', rareCodeTarget, 'all'];
 
 /**
  * Repeats each injection for the roles that it fits, so that `majority` is a majority of one role. The roles come in random

@@ -197,6 +197,7 @@ export class FakeNode implements Node {
 
   readonly #syscallFaults = new Set<string>();
   readonly syscallFaults: SyscallFaults = {
+    takeRarePlaces: () => [],
     hasUsedDisk: () => this.data.length > 0,
     syncsRegularly: () => true,
     logBytesAtFirstError: () => undefined,

@@ -82,6 +82,26 @@ func (s *store) watchLeader() {
 	s.isLeader.Store(true)
 }
 
+// No system call separates the copy from its installation.
+func (s *store) compactForever() {
+	for range time.Tick(1500 * time.Millisecond) {
+		s.Lock()
+		compacted := map[string]string{}
+		for key, value := range s.values {
+			compacted[key] = value
+		}
+		s.Unlock()
+		s.install(compacted)
+	}
+}
+
+//go:noinline
+func (s *store) install(values map[string]string) {
+	s.Lock()
+	defer s.Unlock()
+	s.values = values
+}
+
 func (s *store) recover(data string) {
 	s.log, _ = os.OpenFile(data+"/log", os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o644)
 	directory, _ := os.Open(data)
@@ -97,6 +117,9 @@ func (s *store) recover(data string) {
 func main() {
 	s := &store{bug: os.Args[1], values: map[string]string{}}
 	s.recover(os.Args[3])
+	if s.bug == "compaction" {
+		go s.compactForever()
+	}
 	if len(os.Args) > 4 {
 		s.peer = os.Args[4]
 	}

@@ -13,6 +13,7 @@ typedef enum {
   DISK,
   COMMANDS, // random numbers that the controller asks for
   SLOW_ACTIVITIES,
+  RARE_CODE,
 } StreamKind;
 
 /** A position in a stream. The numbers at that position depend on the current seed. */

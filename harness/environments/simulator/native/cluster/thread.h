@@ -39,7 +39,7 @@ typedef struct Process {
   bool knownStreams[KNOWN_STREAMS];
   Stream ownEntropy; // on the controller
   Allowance allowance;
-  struct LoadedExecutable *executable; // NULL: its coverage is not recorded
+  struct LoadedExecutable *executable; // NULL: it does not belong to the store
   struct Program *program;             // NULL: it is not in an inspection's journal
 } Process;
 
@@ -108,6 +108,7 @@ struct Thread {
   bool yields, mayEnd;
   bool isResultInspected, hasWaited; // see inspection/
   Pace pace;
+  u64 heldAt;             // the function at whose start it was last held
   unsigned long loopTime; // CPU time of its interrupted turns since its last call
   u64 clearTid;           // an address that the kernel clears, and whose waiters wake, when the thread ends
 };

@@ -10,6 +10,8 @@
 #include "cluster/trace.h"
 #include "cluster/triggers.h"
 #include "control/serving.h"
+#include "coverage/breakpoints.h"
+#include "coverage/rare-code.h"
 #include "disk/disk-faults.h"
 #include "disk/disk.h"
 #include "disk/opened-files.h"
@@ -21,6 +23,7 @@
 #include "support/text.h"
 #include "syscalls/pids.h"
 #include "syscalls/slow-activity.h"
+#include "syscalls/system-files.h"
 #include "syscalls/timers.h"
 
 enum { MAX_WORDS = MAX_MACHINES * MAX_MACHINES + 8, INVALID = -1, DONE = 0 };
@@ -259,7 +262,48 @@ static int slowActivity(Command *command) {
   Machine *machine;
   u64 ms;
   if (!readNodeFault(command, &machine, &ms)) return INVALID;
-  return setSlowActivity(machine, command->words[1], ms * MILLISECONDS) ? DONE : INVALID;
+  const bool isRareCode = strcmp(command->words[1], "rare-code") == 0;
+  if (isRareCode || ms == 0) delayRareCode(machine, ms * MILLISECONDS);
+  if (isRareCode) watchRareFunctions();
+  return isRareCode || setSlowActivity(machine, command->words[1], ms * MILLISECONDS) ? DONE : INVALID;
+}
+
+/** `catch COUNT NODE…`; see `catchRareCode`. */
+static int catchCommand(Command *command) {
+  double count;
+  u64 machineSet = 0;
+  Machine *machine;
+  if (!readNumber(command->words[0], &count) || count < 0 || count > 1e9) return INVALID;
+  for (int i = 1; i < command->count; i++) {
+    if (!readMachine(command->words[i], &machine) || isControllerMachine(machine)) return INVALID;
+    machineSet |= 1ull << machine->number;
+  }
+  catchRareCode(machineSet, (unsigned)count);
+  if (count > 0) watchRareFunctions();
+  return DONE;
+}
+
+static int watchCode(Command *command) {
+  (void)command;
+  watchRareFunctions();
+  return DONE;
+}
+
+/** `holds [NODE]`; see `takeHolds`. */
+static int holds(Command *command) {
+  Machine *machine = NULL;
+  if (command->count > 0 && !readMachine(command->words[0], &machine)) return INVALID;
+  Text text = {command->answer, command->size, 0};
+  takeHolds(machine, &text);
+  return text.length;
+}
+
+/** `cpus N`: how many CPUs the programs see that start from now on. */
+static int setCpus(Command *command) {
+  double count;
+  if (!readNumber(command->words[0], &count) || count < 1 || count > 64) return INVALID;
+  cpuCount = (int)count;
+  return DONE;
 }
 
 /** Reports, as JSON, how a machine has used its disk, and how many of its calls faults have affected. */
@@ -381,6 +425,10 @@ static const struct {
     {"hostname", setHostname},
     {"disk-fault", diskFault},
     {"slow", slowActivity},
+    {"watch-code", watchCode},
+    {"catch", catchCommand},
+    {"holds", holds},
+    {"cpus", setCpus},
     {"counters", counters},
     {"log", setLog},
     {"random", drawNumber},
@@ -404,7 +452,7 @@ static int addTriggerCommand(const char *text) {
 /** Nodes cannot observe a command that only asks for something. */
 static bool isQuery(const char *text) {
   static const char *const queries[] = {"traffic", "processes ", "losses ", "counters ", "random",
-                                        "spared ", "log ", "start-run", "finish-run"};
+                                        "spared ", "log ", "holds", "start-run", "finish-run"};
   for (size_t i = 0; i < sizeof queries / sizeof *queries; i++)
     if (strncmp(text, queries[i], strlen(queries[i])) == 0) return true;
   return strncmp(text, "clock ", 6) == 0 && strchr(text + 6, ' ') == NULL;

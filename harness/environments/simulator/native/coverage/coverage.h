@@ -1,6 +1,4 @@
-// Records which functions the nodes' executables and their own libraries enter, with a breakpoint at each that is removed
-// when it is first hit. A hit takes no simulated time and does not end the thread's turn, so the run is the same with and
-// without coverage.
+// Reports which functions the nodes' executables and their own libraries have entered; breakpoints.h finds that out.
 #ifndef COVERAGE_COVERAGE_H
 #define COVERAGE_COVERAGE_H
 
@@ -8,12 +6,7 @@
 
 /** A simulator that serves several runs accumulates their coverage. */
 void enableCoverage(void);
-/** Call this at the end of `exec`, after all other changes to the code. */
-void setBreakpoints(Thread *thread);
-/** Call this when `size` bytes of a file's code at `offset` have been mapped at `start`, after all other changes to them. */
-void setLibraryBreakpoints(Thread *thread, int descriptor, u64 offset, u64 start, u64 size);
-/** Returns true if the `waitpid` status is a hit. The thread can then resume as if it had not stopped. */
-bool passBreakpoint(const Thread *thread, int status);
+bool isCoverageEnabled(void);
 /** Call this for each of a node's system calls. The counts tell a store from the tools that start it. */
 void countCallOfExecutable(const Thread *thread);
 /**

@@ -64,7 +64,7 @@ static bool readGoFunctions(const ElfFile *file, FunctionTable *table) {
   for (u64 i = 0, entry = version == GO_1_2 ? 16 : records; i < count; i++, entry += 2 * size) {
     const u64 record = records + numberAt(bytes, entry + size, size);
     const char *name = stringAt(bytes, names + numberAt(bytes, record + size, 4));
-    if (!isGoRuntime(name)) addFunction(table, file, (Function){base + numberAt(bytes, entry, size), name, "", false});
+    if (!isGoRuntime(name)) addFunction(table, file, (Function){.address = base + numberAt(bytes, entry, size), .name = name, .file = ""});
   }
   return true;
 }
@@ -92,7 +92,7 @@ static bool readSymbols(const ElfFile *file, const Elf64_Shdr *section, Function
     if (marksCheckedCode(name)) return false;
     if (ELF64_ST_TYPE(symbol.st_info) == STT_FILE) source = strpbrk(name, "\t\n") == NULL ? name : "";
     if (ELF64_ST_TYPE(symbol.st_info) != STT_FUNC || symbol.st_shndx == SHN_UNDEF || symbol.st_size == 0) continue;
-    if (!isNativeRuntime(name)) addFunction(table, file, (Function){symbol.st_value, name, isLocal ? source : "", false});
+    if (!isNativeRuntime(name)) addFunction(table, file, (Function){.address = symbol.st_value, .name = name, .file = isLocal ? source : ""});
   }
   return true;
 }

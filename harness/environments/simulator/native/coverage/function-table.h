@@ -4,13 +4,15 @@
 
 #include <stdbool.h>
 
+#include "arch/arch.h"
 #include "coverage/elf-file.h"
 
 typedef struct {
   u64 address;      // before relocation
   const char *name; // mangled
   const char *file; // the source file; empty if unknown
-  bool wasEntered;
+  bool wasEntered, hasOriginal;
+  Opcode original; // its first instruction as a process has it without our breakpoint
 } Function;
 
 typedef struct {

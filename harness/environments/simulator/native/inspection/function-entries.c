@@ -6,6 +6,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "coverage/breakpoints.h"
 #include "inspection/journal.h"
 #include "support/fail.h"
 #include "support/posix.h"
@@ -52,8 +53,8 @@ static bool patchAll(Watch *watch, bool isSetting) {
   bool isDone = pread(watch->memory, code, size, (off_t)start) == (ssize_t)size;
   for (size_t i = 0; i < watch->count && isDone; i++) {
     Opcode *first = &code[(watch->addresses[i] - start) / sizeof(Opcode)];
-    if (isSetting) watch->originals[i] = *first;
-    *first = isSetting ? BREAKPOINT : watch->originals[i];
+    if (isSetting) watch->originals[i] = opcodeUnderBreakpoint(watch->process, watch->addresses[i], *first);
+    *first = isSetting || needsBreakpoint(watch->process, watch->addresses[i]) ? BREAKPOINT : watch->originals[i];
   }
   isDone = isDone && pwrite(watch->memory, code, size, (off_t)start) == (ssize_t)size;
   free(code);

@@ -22,7 +22,7 @@
 #include "blocking/known-streams.h"
 #include "cluster/trace.h"
 #include "cluster/vdso.h"
-#include "coverage/coverage.h"
+#include "coverage/breakpoints.h"
 #include "sandbox/mounts.h"
 #include "sandbox/sandbox.h"
 #include "support/fail.h"

@@ -19,7 +19,7 @@
 #include "blocking/signals.h"
 #include "cluster/events.h"
 #include "cluster/trace.h"
-#include "coverage/coverage.h"
+#include "coverage/breakpoints.h"
 #include "inspection/inspection.h"
 #include "network/tcp.h"
 #include "scheduler/controller.h"
@@ -260,8 +260,14 @@ static void letRun(Thread *thread) {
   thread->signal = 0;
   if (thread->state == LEAVING) return; // its exit is reported after all other threads have exited
   int status = awaitThread(thread);
-  for (; passBreakpoint(thread, status) || passInspection(thread, status); status = awaitThread(thread))
+  for (;; status = awaitThread(thread)) {
+    const Hit hit = noticeBreakpoint(thread, status);
+    const bool isInspected = passInspection(thread, status); // removes the breakpoint if it is also its own
+    if (hit == NO_HIT && !isInspected) break;
+    if (!isInspected) removeBreakpoint(thread);
+    if (hit == HOLDING_HIT) return;
     if (ptrace(resumeRequest(thread), thread->tid, 0, 0) != 0 && errno != ESRCH) failCall("resume after a breakpoint");
+  }
   if (isFree) endControllerTurn(thread, virtualTime->controllerReads - NO_READS_LEFT);
   if (WIFSTOPPED(status)) {
     handleStop(thread, status);

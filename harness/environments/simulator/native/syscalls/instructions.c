@@ -13,7 +13,7 @@
 
 #include "arch/patches.h"
 #include "blocking/allowance.h"
-#include "coverage/coverage.h"
+#include "coverage/breakpoints.h"
 #include "support/fail.h"
 #include "support/posix.h"
 #include "tracing/binaries.h"

@@ -5,11 +5,12 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "support/per-run.h"
 #include "support/posix.h"
 #include "support/text.h"
 #include "tracing/tracee.h"
 
-int cpuCount = 1;
+PER_RUN int cpuCount = 1;
 
 static void writeHosts(Thread *thread, Text *text) {
   (void)thread;

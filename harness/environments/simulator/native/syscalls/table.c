@@ -24,6 +24,7 @@
 #include "blocking/waits.h"
 #include "cluster/trace.h"
 #include "coverage/coverage.h"
+#include "coverage/rare-code.h"
 #include "disk/disk-calls.h"
 #include "disk/name-calls.h"
 #include "disk/sync-calls.h"
@@ -333,6 +334,7 @@ void handleCall(Thread *thread) {
     traceCall(thread, (int)number, call == NULL ? callName(number) : call->name);
     countCallOfExecutable(thread);
     delayIfSlow(thread);
+    noticeOutput(thread);
     if (interceptDiskCall(thread)) return;
   }
   if (call != NULL)
