@@ -1,6 +1,7 @@
 // Finds the image in an archive, among attestations, signatures and builds for other platforms.
 
 import * as v from 'valibot';
+import { imageArchitecture } from '../../harness/core/process/architectures.ts';
 import type { Members } from './archive-members.ts';
 
 /** The member names of an image's configuration and layers. */
@@ -8,9 +9,6 @@ interface Manifest {
   readonly config: string;
   readonly layers: readonly string[];
 }
-
-/** The simulator runs only images for this machine's CPU. Node.js and images have different names for x86-64. */
-export const nativeArchitecture = (): string => (process.arch === 'x64' ? 'amd64' : process.arch);
 
 const maxManifests = 1000;
 const configTypes = /^application\/vnd\.(?:oci\.image\.config|docker\.container\.image)\./;
@@ -93,7 +91,7 @@ function blobOf({ digest }: { readonly digest: string }): string {
 }
 
 function isNative({ platform }: Image): boolean {
-  return platform.os === 'linux' && platform.architecture === nativeArchitecture();
+  return platform.os === 'linux' && platform.architecture === imageArchitecture();
 }
 
 function variantOf({ platform }: Image): string {

@@ -10,12 +10,12 @@ import { errorText } from '../../harness/core/error-text.ts';
 import { EnvironmentError } from '../../harness/core/errors.ts';
 import type { ImageConfig, UnpackedImage } from '../../harness/core/images/image-config.ts';
 import { isImageArchive } from '../../harness/core/images/image-name.ts';
+import { imageArchitecture } from '../../harness/core/process/architectures.ts';
 import { identityOf } from '../../harness/core/process/os-process.ts';
 import { Engine } from '../engine/engine.ts';
 import { imageOnEngine } from '../images/base-image.ts';
 import { ensureStoreImage } from '../images/store-image.ts';
 import { applyLayer } from './apply-layer.ts';
-import { nativeArchitecture } from './find-manifest.ts';
 import { readImageArchive, unreadableImage } from './image-archive.ts';
 import { SizeLimit } from './size-limit.ts';
 
@@ -127,7 +127,7 @@ async function unpack(name: string, source: Source, signal: AbortSignal): Promis
   try {
     const archive = await readImageArchive(await source.open(), work, signal);
     const { digest: id, config } = archive;
-    const platform = `linux/${nativeArchitecture()}`;
+    const platform = `linux/${imageArchitecture()}`;
     if (archive.platform !== platform)
       throw new Error(`it is built for ${archive.platform}, but this machine simulates only ${platform}`);
     const image = { name, id, config, root: join(directoryOf(id), 'root') };

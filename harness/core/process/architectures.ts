@@ -29,6 +29,12 @@ export function architectureText(architecture: Architecture): string {
   return names[architecture].text;
 }
 
+/** The name that container images have for this machine's architecture. */
+export function imageArchitecture(): string {
+  const architecture = architectureNamed(process.arch);
+  return architecture === undefined ? process.arch : names[architecture].docker;
+}
+
 /** The GNU target triple, which prefixes a cross compiler and names Debian's directories of headers. */
 export function targetTriple(architecture: Architecture): string {
   return `${names[architecture].uname}-linux-gnu`;
