@@ -6,7 +6,10 @@ import { join } from 'node:path';
 import Dockerode from 'dockerode';
 import { afterAll, afterEach, expect, it, vi } from 'vitest';
 import type { Capability } from '../harness/core/environment.ts';
+import { helperName } from './attach/joined-helper.ts';
+import { attachedContainers } from './attach/provider.ts';
 import { describeDocker } from './engine.fixture.ts';
+import { ensureImage } from './images/image.ts';
 import { dockerEnvironment } from './provider.ts';
 
 const needs: readonly Capability[] = ['power', 'freeze', 'cpu'];
@@ -23,20 +26,13 @@ function changeContainers(change: (host: Dockerode.HostConfig) => Dockerode.Host
   });
 }
 
-await describeDocker('an engine with limited abilities', () => {
+await describeDocker('an engine with limited abilities', (engine) => {
   const directory = mkdtempSync(join(tmpdir(), 'faultline-limited-'));
   afterEach(() => void vi.restoreAllMocks());
   afterAll(() => rmSync(directory, { recursive: true }));
 
-  const up = (memoryMiB?: number) =>
-    dockerEnvironment(memoryMiB === undefined ? {} : { memoryMiB }).up({
-      nodes: ['n1'],
-      ports: [],
-      directory,
-      needs,
-      signal: new AbortController().signal,
-      onUnexpectedExit: () => {},
-    });
+  const { signal } = new AbortController();
+  const wanted = { nodes: ['n1'], ports: [], directory, needs, signal, onUnexpectedExit: () => {} };
 
   it('lacks power without loop devices, freeze without a freezer, and cpu if it ignores limits', async () => {
     changeContainers((host) => {
@@ -45,7 +41,7 @@ await describeDocker('an engine with limited abilities', () => {
     });
     vi.spyOn(Dockerode.Container.prototype, 'pause').mockRejectedValue(new Error('no cgroup'));
     vi.spyOn(Dockerode.Container.prototype, 'update').mockResolvedValue(undefined);
-    await using environment = await up();
+    await using environment = await dockerEnvironment().up(wanted);
     expect(needs.map((need) => environment.lacks(need))).toEqual([
       expect.stringMatching(/^the engine cannot mount loop devices.*operation not permitted/),
       expect.stringMatching(/^the engine cannot freeze containers.*no cgroup/),
@@ -56,6 +52,28 @@ await describeDocker('an engine with limited abilities', () => {
 
   it('does not start nodes whose memory limit it ignores', async () => {
     changeContainers((host) => ({ ...host, Memory: 0, MemorySwap: 0 }));
-    await expect(up(100)).rejects.toThrow('--node-memory is not possible here');
+    await expect(dockerEnvironment({ memoryMiB: 100 }).up(wanted)).rejects.toThrow(
+      '--node-memory is not possible here',
+    );
+  });
+
+  it('is not attached to if its containers have no cgroups', async () => {
+    const { name } = await ensureImage(engine, { software: 'register', note: () => {}, signal });
+    const container = await engine.attempt('create a container', (docker) =>
+      docker.createContainer({ Image: name, Entrypoint: ['sleep', '600'] }),
+    );
+    try {
+      await container.start();
+      // Outside the host's PID namespace, the helper finds no process in the container's cgroup either.
+      changeContainers((host) => ({ ...host, PidMode: '' }));
+      const attached = attachedContainers({
+        name: 'containers',
+        find: async () => new Map([['n1', container.id]]),
+      });
+      await expect(attached.up({ ...wanted, needs: [] })).rejects.toThrow('has no cgroup of its own');
+      expect(await engine.look(helperName(container))).toBeUndefined();
+    } finally {
+      await container.remove({ force: true });
+    }
   });
 });

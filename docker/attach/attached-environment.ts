@@ -83,6 +83,7 @@ export class AttachedEnvironment implements Environment {
       patchesClock: method === 'patch',
       limitsCpu,
     });
+    await refuseWithoutCgroup(engine, target, helper);
     const prepared =
       method === 'patch' ? await patchedClock(helper) : method && faketimeClock(engine, target);
     const clock = prepared && new TargetClock(prepared, () => node.isOff);
@@ -180,4 +181,15 @@ export function neverAttached(capability: Capability): string | undefined {
   if (capability === 'clock-monotonic')
     return 'Faultline can only change the monotonic clocks of processes that it starts';
   return whyNoSyscallFault(capability);
+}
+
+/** The helper finds a container's processes by their cgroup. Without one, the node would seem dead, and its faults would be skipped. */
+async function refuseWithoutCgroup(engine: Engine, target: Target, helper: JoinedHelper): Promise<void> {
+  if ((await helper.ask({ kind: 'processes' })).states !== '') return;
+  const state = (await engine.look(target.id))?.State;
+  if (state?.Running !== true || state.Pid !== target.pid) return;
+  throw new EnvironmentError(
+    `${target.container} has no cgroup of its own, so its processes cannot be found; a rootless engine needs cgroup v2 and systemd`,
+    { node: target.node },
+  );
 }
