@@ -6,7 +6,7 @@ import type { Campaign } from './campaign.ts';
 import type { FuzzPlan } from './fuzz-plan.ts';
 import type { FinishedTrial, PlannedTrial, TrialSource } from './fuzz-target.ts';
 import { Steering } from './steering.ts';
-import { type TrialLine, violationsOf } from './trial-line.ts';
+import { missingVerdictReason, type TrialLine, violationsOf } from './trial-line.ts';
 
 export interface LoopHooks {
   readonly signal: AbortSignal;
@@ -91,14 +91,7 @@ async function runTrials(
       counts.recorded++;
       const isLast = isExhausted && !wasCut && counts.recorded === counts.started;
       await record(finished, isLast ? { ...line, totalTrials: counts.recorded } : line, isFromCorpus);
-      // A fixed range of seeds is run as it is, unless the user has declared a finding as known.
-      const avoided = violations.filter(
-        ({ accepted }) => accepted !== undefined || plan.lastSeed === Infinity,
-      );
-      steering.observe(
-        trial.features,
-        avoided.map(({ signature }) => signature),
-      );
+      steering.observe(trial.features, outcomesToAvoid(line, plan.lastSeed === Infinity));
       const isFailure = line.finding?.kind === 'harness';
       if (isFailure) counts.failures++;
       else if (line.crashedAtStartup !== true) counts.working++;
@@ -112,6 +105,14 @@ async function runTrials(
     enough.abort();
   }
   return ended ?? (isExhausted && counts.recorded === counts.started ? 'finished' : 'interrupted');
+}
+
+/** A fixed range of seeds is run as it is, unless the user has declared a finding as known. */
+function outcomesToAvoid(line: TrialLine, isOpenEnded: boolean): readonly string[] {
+  const known = violationsOf(line).filter(({ accepted }) => accepted !== undefined || isOpenEnded);
+  // Such as a store that stays down after a full disk, which it may.
+  const reason = isOpenEnded && line.isUnknown ? missingVerdictReason(line) : undefined;
+  return reason === undefined ? known.map(({ signature }) => signature) : [reason];
 }
 
 /** This shard's share of the corpus, and then of the seeds. */

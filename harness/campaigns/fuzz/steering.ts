@@ -1,4 +1,4 @@
-// Steers a campaign away from tests that keep hitting a known finding. It knows a test only by its features, such as
+// Steers a campaign away from tests that keep hitting a known finding, or keep ending without a verdict. It knows a test only by its features, such as
 // `nemesis=kill` or `workload=set`, so it does not depend on how tests are drawn. Pure.
 
 import { Stream } from '../../core/random.ts';
@@ -23,7 +23,7 @@ export class Steering {
   readonly #trialsByFeature = new Map<string, number>();
   readonly #hits = new Map<string, { total: number; readonly byFeature: Map<string, number> }>();
 
-  /** `signatures`: the findings of this trial that later trials should avoid. */
+  /** `signatures`: the outcomes of this trial that later trials should avoid. */
   observe(features: readonly string[], signatures: readonly string[]): void {
     this.#trials++;
     count(this.#trialsByFeature, features);

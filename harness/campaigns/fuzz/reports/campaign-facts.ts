@@ -147,7 +147,7 @@ export function notesOf({
   ineffectiveFaults = [],
 }: Campaign): readonly string[] {
   const neverStarted = "the store crashed during startup in every trial; check the adapter's start command";
-  const steered = `${plural(steeredTrials, 'trial')} got another seed, to avoid tests that keep hitting a finding`;
+  const steered = `${plural(steeredTrials, 'trial')} got another seed, to avoid tests that keep hitting a finding or reach no verdict`;
   return [
     ...notes,
     ...(trials > 0 && startupCrashes === trials ? [neverStarted] : []),
