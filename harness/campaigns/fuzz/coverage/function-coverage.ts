@@ -23,7 +23,7 @@ export type FunctionCoverage = ExecutableCoverage[];
 
 /** The group of C functions whose source file the symbols do not reveal. */
 const unknownFile = '(file unknown)';
-/** Executables with fewer system calls than this share of the busiest one's are tools that start the store, such as `env`. */
+/** Executables with fewer system calls after their startup than this share of the busiest one's are tools that start the store, such as `env`. */
 const minCallShare = 0.02;
 
 interface Entry extends Required<FunctionName> {

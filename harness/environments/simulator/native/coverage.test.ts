@@ -22,6 +22,7 @@ void inChild(void) { usleep(10); }
 void neverCalled(void) { usleep(10); }
 int main(void) {
   pthread_t thread;
+  usleep(200000);
   pthread_create(&thread, 0, inThread, 0);
   pthread_join(thread, 0);
   if (fork() == 0) inChild(); else if (wait(0) > 0) inChild(), write(1, "done", 4);
@@ -35,12 +36,14 @@ const hostSource = `#include <dlfcn.h>
 int main(int count, char **arguments) { ((void (*)(void))dlsym(dlopen(MODULE, RTLD_NOW), "load"))(); }`;
 
 const goSource = `package main
+import "time"
 //go:noinline
 func inThread(done chan int) { done <- 1 }
 //go:noinline
 func neverCalled() { println() }
 var never bool
 func main() {
+  time.Sleep(200 * time.Millisecond)
   done := make(chan int)
   go inThread(done)
   <-done
@@ -75,7 +78,8 @@ describe.runIf(canSimulate() && testsNeed(['go'], 'golang-go'))(
       await cc(hostSource, `-DMODULE="${join(scratch.directory, 'module.so')}"`, '-o', 'store');
       const { out, hash } = await simulate(['--coverage']);
       const text = await readFile(`${out}.json.coverage`, 'utf8');
-      expect(text.match(/(?<=^executable\t)[^\t]+/gm)).toEqual(['module.so', 'store']);
+      // Like a tool, it exits before any of its calls count.
+      expect(text.match(/(?<=^executable\t).*/gm)).toEqual(['module.so\tsymbols\t0', 'store\tsymbols\t0']);
       expect(
         text.match(/^\d\t.*\t(?:inModule|load|unload)$/gm)?.map((line) => line.replace(/\t.*\t/, ' ')),
       ).toEqual(['1 inModule', '1 load', '0 unload']);

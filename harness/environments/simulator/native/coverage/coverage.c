@@ -19,7 +19,7 @@ bool isCoverageEnabled(void) {
 
 void countCallOfExecutable(const Thread *thread) {
   for (const LoadedExecutable *loaded = thread->process->executable; loaded != NULL; loaded = loaded->earlier)
-    loaded->executable->calls++;
+    if (!isStarting(loaded)) loaded->executable->calls++;
 }
 
 void writeCoverage(const char *summaryPath) {

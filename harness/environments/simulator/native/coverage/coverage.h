@@ -7,7 +7,7 @@
 /** A simulator that serves several runs accumulates their coverage. */
 void enableCoverage(void);
 bool isCoverageEnabled(void);
-/** Call this for each of a node's system calls. The counts tell a store from the tools that start it. */
+/** Call this for each of a node's system calls. Those after startup tell a store from the tools that prepare it. */
 void countCallOfExecutable(const Thread *thread);
 /**
  * Writes SUMMARY.coverage. Each executable or library has the line `executable NAME SOURCE CALLS`, and then `ENTERED FILE NAME` for

@@ -41,6 +41,11 @@ static inline u64 addressOf(const LoadedExecutable *loaded, int index) {
   return loaded->executable->table.functions[index].address + loaded->relocation;
 }
 
+/** At this stage nearly all of its code is new, so none of it counts as rare. Most tools never get past it. */
+static inline bool isStarting(const LoadedExecutable *loaded) {
+  return now() < loaded->loadedAt + 100 * MILLISECONDS;
+}
+
 /** Call this at the end of `exec`. NULL unless the process belongs to the store. */
 LoadedExecutable *loadProgram(Thread *thread);
 /** Call this when `size` bytes of a file's code at `offset` have been mapped at `start`. NULL unless the file belongs to the store. */

@@ -14,7 +14,6 @@
 
 #define RARE_PERIOD SECONDS                // a rare place has FREE_VISITS, and one more in each such period
 #define LEARNING_TIME (300 * MILLISECONDS) // until the busiest places are known to be common
-#define STARTUP_TIME (100 * MILLISECONDS)
 #define CATCH_TIME (10 * MILLISECONDS) // longer than the controller needs to notice
 /** A thread is held at every second place for this long, and for longer at fewer, so that it still gets through a burst. */
 #define SHORT_DELAY (40 * MILLISECONDS)
@@ -65,10 +64,6 @@ void delayRareCode(const Machine *machine, u64 delay) {
 void catchRareCode(u64 machineSet, unsigned count) {
   pendingCatch.machineSet = count > 0 ? machineSet : 0;
   pendingCatch.placesLeft = count;
-}
-
-bool isStarting(const LoadedExecutable *loaded) {
-  return now() < loaded->loadedAt + STARTUP_TIME;
 }
 
 bool isCommonFunction(const LoadedExecutable *loaded, int index) {

@@ -17,8 +17,6 @@ void delayRareCode(const Machine *machine, u64 delay);
 /** Briefly holds the thread that reaches the `count`th rare place on these machines, one bit each; 0 ends the wait. */
 void catchRareCode(u64 machineSet, unsigned count);
 
-/** Visits do not count at this stage, because nearly all of the code is new. */
-bool isStarting(const LoadedExecutable *loaded);
 bool isCommonFunction(const LoadedExecutable *loaded, int index);
 /** Returns true if the thread is now held. */
 bool noticeEntry(Thread *thread, const Entry *entry);
