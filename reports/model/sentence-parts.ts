@@ -53,3 +53,9 @@ function endOfClaim(reason: string, happened: string | undefined): readonly [len
   const [, claim = reason, joint = ''] = (reason.length > maxClaimLength && firstClause.exec(reason)) || [];
   return [claim.length, joint];
 }
+
+/** For lists that name a violation in a few words: `stale read on key k3`. */
+export function firstClauseOf(verdict: VerdictSentence): string {
+  const reason = reasonOf(verdict);
+  return firstClause.exec(reason)?.[1] ?? shortened(reason, 2 * maxClaimLength);
+}

@@ -1,7 +1,7 @@
 // The runs of one test by commit or version, and what changed from one to the next. Pure.
 
 import { plural } from '../../../checkers/plural.ts';
-import { sentenceParts } from '../../../reports/model/sentence-parts.ts';
+import { firstClauseOf } from '../../../reports/model/sentence-parts.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { withChanges } from '../../run/run-directory/provenance.ts';
@@ -99,7 +99,7 @@ function verdictChanges(versions: readonly Runs[]): Changes {
     const text =
       first === undefined
         ? `no longer invalid in ${tried}`
-        : `invalid in ${failed.length} of ${tried}: ${sentenceParts(first).claim}`;
+        : `invalid in ${failed.length} of ${tried}: ${firstClauseOf(first)}`;
     return { isBetter: before.isValid, text, since: earlier.since };
   });
 }

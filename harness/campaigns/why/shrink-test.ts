@@ -5,7 +5,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { plural } from '../../../checkers/plural.ts';
 import { shadedSpans, spanText } from '../../../reports/model/fault-history.ts';
-import { sentenceParts } from '../../../reports/model/sentence-parts.ts';
+import { firstClauseOf } from '../../../reports/model/sentence-parts.ts';
 import { shortened } from '../../../reports/text/safe-text.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
 import { shellWords } from '../../core/process/shell-words.ts';
@@ -53,7 +53,7 @@ export async function shrinkTest(args: TestArguments, { plan, recording }: Plann
     const outcome =
       first === undefined
         ? shortened(failure ?? 'not reproduced', 120)
-        : `reproduced: ${sentenceParts(first).claim}`;
+        : `reproduced: ${firstClauseOf(first)}`;
     status.print(`${what}: ${outcome} (${plural(runs, 'run')})`);
     if (first !== undefined) best = { recording: some, shown: first };
     return first !== undefined;
