@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
+#include <unistd.h>
 
 #include "blocking/parking.h"
 #include "cluster/triggers.h"
@@ -175,7 +176,8 @@ static void addMappedTargets(const Thread *thread, Sync *sync, u64 from, u64 to)
 void callMsync(Thread *thread) {
   ARGUMENTS(thread, address, size, flags);
   Sync sync = {.descriptor = MAPPED_DESCRIPTION};
-  addMappedTargets(thread, &sync, args.address, args.address + (args.size + BLOCK - 1) / BLOCK * BLOCK);
+  const u64 page = (u64)getpagesize();
+  addMappedTargets(thread, &sync, args.address, args.address + (args.size + page - 1) / page * page);
   for (int i = 0; i < sync.targetCount; i++) markModified(thread->process->machine, sync.targets[i].inode);
   if ((args.flags & MS_SYNC) != 0) waitForSync(thread, sync);
 }

@@ -1,0 +1,24 @@
+// Compares what the probes of testdata/conformance.c print on the real kernel and in the simulator.
+
+import { expect } from 'vitest';
+
+/** What the simulator prints where it differs from Linux, or where Linux depends on the host. The manual lists these. */
+const differences = {
+  kernelVersion: '6.1.0',
+  ioUring: '[Function not implemented]',
+  ipv6Loopback: '[Cannot assign requested address]',
+  // As on ext4; the host's temporary directory may be in memory.
+  diskFeatures: '3 0 1 0 4096 [Invalid argument]',
+};
+
+function byProbe(lines: readonly string[]): Record<string, string> {
+  return Object.fromEntries(lines.map((line) => line.split(': ', 2) as [string, string]));
+}
+
+export function expectConformance(realLines: readonly string[], simulatedLines: readonly string[]): void {
+  const real = byProbe(realLines);
+  expect(Object.keys(real)).toHaveLength(19);
+  // A host may have IPv6 turned off.
+  if (real['dualStack'] === 'no IPv6') real['dualStack'] = '0 0 ::ffff:127.0.0.1';
+  expect(byProbe(simulatedLines)).toEqual({ ...real, ...differences });
+}
