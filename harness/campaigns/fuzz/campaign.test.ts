@@ -54,6 +54,17 @@ describe('a campaign', () => {
     expect(campaignOf([faultFree, validTrial(2)]).verdict.conclusion).toBe('valid');
   });
 
+  it.each([
+    [{ crashedAtStartup: true }, 'start'],
+    [{ servedNothing: true }, 'serve clients'],
+  ])('does not pass on a known finding in a store that did nothing: %j', (more, goal) => {
+    expect(campaignOf([{ ...known(1), ...more }]).verdict).toMatchObject({
+      conclusion: 'unknown',
+      sentence: expect.stringContaining(`a trial must ${goal} and reach a verdict, and none did`),
+    });
+    expect(campaignOf([{ ...known(1), ...more }, known(2)]).verdict.conclusion).toBe('valid');
+  });
+
   it('needs each fault that the user named to take effect in some trial', () => {
     const partly = validTrial(1, { faults: ['kill', 'pause'], unusedFaults: ['pause'] });
     const named = { plan: { ...plan, flags: { nemesis: 'kill,pause' } } };

@@ -78,6 +78,8 @@ export const campaignShape = v.object({
   validTrials: v.number(),
   /** Trials in which a node crashed before the cluster was ready. */
   startupCrashes: v.number(),
+  /** Other trials with a violation in which no operation succeeded. */
+  unservedTrials: optional(v.number()),
   /** Trials that replaced one likely to hit a known finding. */
   steeredTrials: v.number(),
   /** Valid trials in which none of the drawn faults took effect. */
@@ -148,10 +150,11 @@ export function campaignClaim(campaign: Counted): string {
 function shortcomings(campaign: Counted): readonly string[] {
   const { plan, ended, missing } = campaign;
   const required = Math.ceil(plan.minTrials / (plan.shard?.count ?? 1));
-  const { startupCrashes, faultFreeTrials = 0 } = campaign;
-  // A known crash during startup lets a trial test nothing.
-  const decided = decidedTrials(campaign) - startupCrashes - faultFreeTrials;
-  const goal = `${startupCrashes === 0 ? '' : 'start and '}reach a verdict${faultFreeTrials === 0 ? '' : ' under a fault'}`;
+  const { startupCrashes, unservedTrials = 0, faultFreeTrials = 0 } = campaign;
+  // A known crash before the first success lets a trial test nothing.
+  const decided = decidedTrials(campaign) - startupCrashes - unservedTrials - faultFreeTrials;
+  const first = unservedTrials > 0 ? 'serve clients and ' : startupCrashes > 0 ? 'start and ' : '';
+  const goal = `${first}reach a verdict${faultFreeTrials === 0 ? '' : ' under a fault'}`;
   if (ended === undefined) return ['the campaign did not finish (it was killed, or is still running)'];
   const tooFew = `${required === 1 ? 'a trial' : `${required} trials`} must ${goal}, and ${decided === 0 ? 'none' : `only ${decided}`} did`;
   const ineffective = requestedIneffectiveFaults(campaign);

@@ -43,6 +43,7 @@ export class Tally {
     trials: 0,
     validTrials: 0,
     startupCrashes: 0,
+    unservedTrials: 0,
     steeredTrials: 0,
     faultFreeTrials: 0,
   };
@@ -69,6 +70,8 @@ export class Tally {
     this.#counts.trials++;
     this.#counts.simulatedMs += line.simulatedMs;
     if (line.crashedAtStartup === true) this.#counts.startupCrashes++;
+    if (line.servedNothing === true) this.#counts.unservedTrials++;
+    const hasTested = reason === undefined && line.crashedAtStartup !== true && line.servedNothing !== true;
     if (line.replaces !== undefined) this.#counts.steeredTrials++;
     if (reason !== undefined) this.#addWithoutVerdict(reason, line);
     else if (violations.length === 0) this.#addValid(line);
@@ -76,11 +79,7 @@ export class Tally {
       const counts = this.#exercised.get(dimension) ?? new Map<string, number>();
       this.#exercised.set(dimension, counts);
       for (const [name, isExercised] of entries)
-        counts.set(
-          name,
-          (counts.get(name) ?? 0) +
-            Number(isExercised && reason === undefined && line.crashedAtStartup !== true),
-        );
+        counts.set(name, (counts.get(name) ?? 0) + Number(isExercised && hasTested));
     }
     const fresh = violations.filter((violation) => !this.#findings.has(keyOf(violation)));
     for (const violation of violations) this.#addViolation(violation, line);

@@ -67,6 +67,8 @@ export const trialLineShape = v.object({
   repeats: optional(v.boolean()),
   /** A node crashed before the cluster was ready. */
   crashedAtStartup: optional(v.boolean()),
+  /** It has a violation, and clients ran, but none of their operations succeeded. */
+  servedNothing: optional(v.boolean()),
   operations: optional(v.number()),
   /** When it ended, counted from the start of the campaign. */
   atMs: optional(v.number()),

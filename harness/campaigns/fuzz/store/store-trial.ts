@@ -151,9 +151,14 @@ async function outcomeOf(
     operations,
     ...defined({ repeats, rarePlaces: lastRarePlaces(run) }),
     ...unused,
+    ...(operations > 0 && !hasSuccess(run) && { servedNothing: true }),
     ...(operations === 0 &&
       run.result.parts?.['crashes']?.validity === 'invalid' && { crashedAtStartup: true }),
   };
+}
+
+function hasSuccess({ history }: TestRun): boolean {
+  return [...history].some(({ type, process }) => type === 'ok' && process !== 'nemesis');
 }
 
 function lastRarePlaces({ history, heldAtEnd = [] }: TestRun): string[] | undefined {
