@@ -1,0 +1,84 @@
+// Commands that change or report the links between machines.
+
+#include <stdio.h>
+#include <string.h>
+
+#include "control/command.h"
+#include "network/tcp.h"
+
+/** Applies the rule to the links listed as `A>B C>D`, starting at word `first`. */
+static int setRules(const Command *command, int first, Rule rule) {
+  if (command->count <= first) return INVALID;
+  for (int i = first; i < command->count; i++) {
+    char *to = strchr(command->words[i], '>');
+    Machine *a, *b;
+    if (to == NULL) return INVALID;
+    *to++ = 0;
+    if (!readMachine(command->words[i], &a) || !readMachine(to, &b)) return INVALID;
+    linkBetween(a, b)->rule = rule;
+    if (rule.resets) resetConnections(a, b);
+  }
+  releaseMessages();
+  return DONE;
+}
+
+static int drop(Command *command) {
+  return setRules(command, 0, (Rule){.drops = true});
+}
+static int reset(Command *command) {
+  return setRules(command, 0, (Rule){.resets = true});
+}
+static int pass(Command *command) {
+  return setRules(command, 0, (Rule){0});
+}
+static int delay(Command *command) {
+  double delay, jitter;
+  if (command->count < 3 || !readNumber(command->words[0], &delay) || !readNumber(command->words[1], &jitter))
+    return INVALID;
+  if (delay < 0 || jitter < 0) return INVALID;
+  return setRules(command, 2, (Rule){.delay = (u64)(delay * MILLISECONDS), .jitter = (u64)(jitter * MILLISECONDS)});
+}
+static int limit(Command *command) {
+  double bytes;
+  if (!readNumber(command->words[0], &bytes) || bytes < 1) return INVALID;
+  return setRules(command, 1, (Rule){.bytesPerSecond = (u64)bytes});
+}
+static int loss(Command *command) {
+  double lost;
+  if (!readNumber(command->words[0], &lost) || lost < 0 || lost >= 1) return INVALID;
+  return setRules(command, 1, (Rule){.lost = lost});
+}
+static int heal(Command *command) {
+  (void)command;
+  clearRules();
+  releaseMessages();
+  return DONE;
+}
+
+static int traffic(Command *command) {
+  int length = 0;
+  for (int i = 0; i < machineCount; i++) {
+    for (int k = 0; k < machineCount; k++) {
+      const Link *link = linkBetween(&machines[i], &machines[k]);
+      if (link->carried == 0) continue;
+      length +=
+          snprintf(command->answer + length, (size_t)(command->size - length), "%s %s %llu %llu %llu\n",
+                   machines[i].name, machines[k].name, (unsigned long long)(link->firstUse / MILLISECONDS),
+                   (unsigned long long)(link->lastUse / MILLISECONDS), (unsigned long long)(now() / MILLISECONDS));
+      if (length >= command->size) return INVALID;
+    }
+  }
+  return length;
+}
+
+const CommandType networkCommands[] = {
+    {"drop", drop},
+    {"reset", reset},
+    {"pass", pass},
+    {"delay", delay},
+    {"limit", limit},
+    {"loss", loss},
+    {"heal", heal},
+    {"traffic", traffic},
+    {NULL, NULL},
+};

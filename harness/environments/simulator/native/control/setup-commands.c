@@ -1,0 +1,91 @@
+// Commands that set up a run and its machines.
+
+#include <stdio.h>
+#include <string.h>
+
+#include "control/command.h"
+#include "control/serving.h"
+#include "sandbox/image-mounts.h"
+#include "support/per-run.h"
+#include "support/text.h"
+#include "syscalls/pids.h"
+#include "syscalls/system-files.h"
+
+static int addMachines(Command *command) {
+  int length = 0;
+  for (int i = 0; i < command->count; i++) {
+    const Machine *machine = machineNamed(command->words[i]);
+    length += snprintf(command->answer + length, (size_t)(command->size - length), "%s %s\n", machine->name,
+                       addressText(machine));
+  }
+  return length;
+}
+
+/** `cpus N`: how many CPUs the programs see that start from now on. */
+static int setCpus(Command *command) {
+  double count;
+  if (!readNumber(command->words[0], &count) || count < 1 || count > 64) return INVALID;
+  cpuCount = (int)count;
+  return DONE;
+}
+
+static int spawn(Command *command) {
+  (void)command;
+  expectNodeProcess();
+  return DONE;
+}
+
+/** `image IMAGE LAYER`; see `createImageMounts`. */
+static int mountImage(Command *command) {
+  if (command->count != 2) return INVALID;
+  createImageMounts(command->words[0], command->words[1]);
+  return DONE;
+}
+
+/** `hostname NODE HOSTNAME ALIAS…`. All of them resolve to the node. */
+static int setHostname(Command *command) {
+  Machine *machine;
+  if (command->count < 2 || !readMachine(command->words[0], &machine)) return INVALID;
+  snprintf(machine->hostname, sizeof machine->hostname, "%s", command->words[1]);
+  Text aliases = {command->answer, command->size, 0};
+  for (int i = 2; i < command->count; i++) appendText(&aliases, " %s", command->words[i]);
+  machine->aliases = strndup(aliases.to, (size_t)aliases.length);
+  return DONE;
+}
+
+static int drawNumber(Command *command) {
+  static PER_RUN MomentCounter counter;
+  Stream stream = streamOfMoment(COMMANDS, &counter);
+  return snprintf(command->answer, (size_t)command->size, "%llu\n", (unsigned long long)drawFrom(&stream));
+}
+
+/** `reseed N`: all later random choices come from this seed. */
+static int reseed(Command *command) {
+  double seed;
+  if (command->count != 1 || !readNumber(command->words[0], &seed) || seed < 0 || seed > 0x1p53) return INVALID;
+  setSeed(~(u64)seed); // differs from a run that started with this seed
+  return DONE;
+}
+
+static int startRun(Command *command) {
+  return startServedRun(command->answer, command->size);
+}
+
+/** `finish-run EXIT-CODE`. */
+static int finishRun(Command *command) {
+  double exitCode;
+  return readNumber(command->words[0], &exitCode) && finishServedRun((int)exitCode) ? DONE : INVALID;
+}
+
+const CommandType setupCommands[] = {
+    {"machines", addMachines},
+    {"cpus", setCpus},
+    {"spawn", spawn},
+    {"image", mountImage},
+    {"hostname", setHostname},
+    {"random", drawNumber},
+    {"reseed", reseed},
+    {"start-run", startRun},
+    {"finish-run", finishRun},
+    {NULL, NULL},
+};
