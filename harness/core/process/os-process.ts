@@ -184,9 +184,9 @@ export function hostIdentity(): string {
 export async function eventually(
   condition: () => boolean | Promise<boolean>,
   timeoutMs: number,
+  pollIntervalMs: number = process.platform === 'linux' ? 3 : 25,
 ): Promise<boolean> {
   const deadline = performance.now() + timeoutMs;
-  const pollIntervalMs = process.platform === 'linux' ? 3 : 25;
   while (!(await condition())) {
     if (performance.now() > deadline) return false;
     await sleep(pollIntervalMs);

@@ -15,6 +15,9 @@ interface RawHold {
   readonly name: string;
 }
 
+/** Shorter than the time for which the simulator holds a thread that it has caught. */
+const pollIntervalMs = 8;
+
 export function placeOf({ kind, name: symbol }: Omit<RawHold, 'node'>): string {
   if (kind === 'log') return `the log line "${symbol}"`;
   const { group, name } = (kind === 'go' ? goFunctionName : nativeFunctionName)(symbol) ?? { name: symbol };
@@ -39,7 +42,8 @@ export function simulatedRareCode(moment: SharedMoment): RareCode {
     async awaitPlace(nodes, count, timeoutMs) {
       let caught: Hold | undefined;
       sendCommand('catch', count, ...nodes);
-      if (await eventually(() => (caught = takeHolds()[0]) !== undefined, timeoutMs)) moment.setToNow();
+      if (await eventually(() => (caught = takeHolds()[0]) !== undefined, timeoutMs, pollIntervalMs))
+        moment.setToNow();
       else sendCommand('catch', 0);
       return caught;
     },
