@@ -9,7 +9,13 @@ import { toArgv } from '../../plan/flags/config-command.ts';
 import { settings } from '../../plan/settings/settings.ts';
 import { adoptComposeVariables } from '../../plan/user-files/compose-file.ts';
 import { isSystemFile } from '../../plan/user-files/system-file.ts';
-import { adoptRun, hasSiblingWorkload, knownAdapter, withAdapter } from '../simulation/store-of-run.ts';
+import {
+  adoptRun,
+  hasSiblingWorkload,
+  isKnownImage,
+  knownAdapter,
+  withAdapter,
+} from '../simulation/store-of-run.ts';
 
 /**
  * The run's test with the files of this machine. `allowedSystem` is the adapter that the user named, which replaces the
@@ -26,6 +32,7 @@ export async function trustedConfig(
   const adapter = await adapterOf(directory, config.system, allowedSystem, isDeterministic);
   // Recorded faults are data, and in a simulation they reach nothing outside it.
   let unchecked = isDeterministic ? without(config, 'faults') : config;
+  if (isDeterministic && isKnownImage(config.image)) unchecked = without(unchecked, 'image');
   if (adapter !== undefined) {
     unchecked = without(unchecked, 'system');
     if (allowedSystem !== undefined && hasSiblingWorkload(config))

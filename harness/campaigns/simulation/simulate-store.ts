@@ -30,7 +30,7 @@ import { replaceJson } from '../../run/run-directory/series-directory.ts';
 import type { TestPlan } from '../../run/test-plan.ts';
 import { recordInputs } from './input-files.ts';
 import { unpackStoreImages } from './store-images.ts';
-import { pathFrom, rememberStore, replayedFaultsFile } from './store-of-run.ts';
+import { pathFrom, rememberImage, rememberStore, replayedFaultsFile } from './store-of-run.ts';
 import { unsupportedCallsNote, withUnsupportedCalls } from './unsupported-calls.ts';
 
 export interface StoreSimulation
@@ -55,6 +55,7 @@ export async function simulateStore(simulation: StoreSimulation): Promise<Record
   const config = seenFrom(directory, simulation.directory, parseSavedConfig(plan.config));
   const adapter = isSystemFile(config.system) ? resolve(directory, config.system) : undefined;
   if (adapter !== undefined) rememberStore(adapter);
+  if (config.image !== undefined) rememberImage(config.image);
   if (isSystemFile(config.workload)) rememberStart(['plan', identityOf(config)]);
   const variables = adapter === undefined ? {} : variablesNamedIn(adapter);
   const faults =

@@ -19,6 +19,15 @@ export function rememberStore(file: string): void {
   rememberStart(['simulated store', resolve(file)]);
 }
 
+export function rememberImage(image: string): void {
+  rememberStart(['simulated image', image]);
+}
+
+/** Whether a simulation on this machine has had this value of `--image`. */
+export function isKnownImage(image: string | undefined): boolean {
+  return image !== undefined && wasStartedHere(['simulated image', image]);
+}
+
 /** The adapter of a simulated run, if it has already run on this machine. Throws UsageError, with what to type. */
 export async function knownAdapter(runDirectory: string, system: string): Promise<string> {
   const recorded = (await readSimulationFacts(runDirectory))?.directory;

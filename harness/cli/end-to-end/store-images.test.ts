@@ -95,6 +95,18 @@ await describeDocker("a store's own image", (engine) => {
     await test('unsynced', fields, '--env sim --nemesis power --seed 1', exitCodes.violation);
   });
 
+  it('replays a finding of fuzz --image, but not for a user who has never run that image', async () => {
+    const fields = "image: 'replaced', start: ({ listen, data }) => ['STORE_SYNC=no', listen.client, data]";
+    const system = await images.adapter('fuzzed', fields);
+    const flags = `--image ${images.repository}:1 --nodes 1 --nemesis power --until-failure --jobs 1`;
+    const { stdout } = await images.start('fuzz', '--system', system, ...flags.split(' '));
+    const [, run = ''] = /Replay: .* replay (\S+)/.exec(stdout) ?? [];
+    expect((await images.start('replay', run)).stdout).toContain('The replay is identical');
+    const otherUser = { XDG_STATE_HOME: join(images.path, 'other-user') };
+    const { stderr } = await images.startWith(otherUser, 'replay', run, '--system', system);
+    expect(stderr).toContain('was not planned on this machine, and has --image');
+  });
+
   const withDirectory = (directory: string, sync: string): string =>
     `image: '${images.repository}:shell', start: ({ listen }) => ['STORE_SYNC=${sync}', listen.client, '${directory}']`;
 
