@@ -14,7 +14,7 @@ import { documentedFuzzCommand, unsyncedImageFiles } from './faultline-image.fix
 
 it('the documented command has exactly the options that the simulator advises', () => {
   expect(documentedFuzzCommand().replaceAll(/\s*\\\n\s*/g, ' ')).toContain(
-    `docker run --rm -v "$PWD:/work" ${containerOptions(true)} faultline fuzz `,
+    `docker run --rm -v "$PWD:/work" -v faultline:/root ${containerOptions(true)} faultline fuzz `,
   );
 });
 
@@ -42,17 +42,17 @@ await describeDocker("Faultline's image", () => {
           env: { NODE_EXTRA_CA_CERTS: process.env['FAULTLINE_TEST_CA_CERTS'] },
         });
         await shell(`docker build -t ${image}:store . && docker save -o store.tar ${image}:store`);
-        const command = documentedFuzzCommand().replace(' faultline fuzz ', ` ${image} fuzz `);
+        const command = documentedFuzzCommand().replaceAll('faultline', image);
         const fuzz = await shell(command);
         expect(fuzz.exitCode, fuzz.all).toBe(exitCodes.violation);
         expect(fuzz.all).not.toContain('start the container with');
         const [, run] = /Replay: .* replay (\S+)/.exec(fuzz.stdout) ?? [];
-        const replay = await shell(command.replace(/ fuzz [^]*/, ` replay ${run} --system ./store.mjs`));
+        const replay = await shell(command.replace(/ fuzz [^]*/, ` replay ${run}`));
         expect(replay.all).toContain('The replay is identical');
       } finally {
         // The container's files belong to root.
         await shell(`docker run --rm -v "$PWD:/work" --entrypoint find ${image} /work -mindepth 1 -delete`);
-        await shell(`docker rmi ${image} ${image}:store`);
+        await shell(`docker rmi ${image} ${image}:store; docker volume rm ${image}`);
       }
     },
   );
