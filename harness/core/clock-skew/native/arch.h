@@ -21,6 +21,7 @@ typedef struct {
 
 #define AUDIT_ARCH 0xc000003e
 #define VDSO_PREFIX "__vdso_"
+#define GO_USES_VDSO true
 #define CALL_NUMBER(registers) ((registers)->orig_rax)
 #define CALL_RESULT(registers) ((registers)->rax)
 #define STACK_POINTER(registers) ((registers)->rsp)
@@ -44,6 +45,7 @@ static inline Jump encodeJump(const unsigned char *function, int32_t distance) {
 
 #define AUDIT_ARCH 0xc00000b7
 #define VDSO_PREFIX "__kernel_"
+#define GO_USES_VDSO false // Go 1.19 reads the clock with a system call
 #define CALL_NUMBER(registers) ((registers)->regs[8])
 #define CALL_RESULT(registers) ((registers)->regs[0]) // also the first argument
 #define STACK_POINTER(registers) ((registers)->sp)

@@ -82,9 +82,9 @@ static void resume(Thread *thread, const Thread *process, long signal) {
     if (ptrace(PTRACE_DETACH, thread->id, 0, signal) == 0) removeThread(thread->id);
     return;
   }
-  // A filter cannot be removed again, so attached processes stop at every system call instead. Go needs neither: it reads the
-  // clock through the vDSO, and its timeouts are relative.
-  bool stopsAtSyscalls = isPending || (mode == ATTACHED && process != NULL && !process->isGo);
+  // A filter cannot be removed again, so attached processes stop at every system call instead. Go needs neither if it reads the
+  // clock through the vDSO, because its timeouts are relative.
+  bool stopsAtSyscalls = isPending || (mode == ATTACHED && process != NULL && !(GO_USES_VDSO && process->isGo));
   ptrace(stopsAtSyscalls ? PTRACE_SYSCALL : PTRACE_CONT, thread->id, 0, signal);
 }
 
