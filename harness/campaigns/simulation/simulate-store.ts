@@ -11,6 +11,7 @@ import { isolationAdvice } from '../../environments/simulator/isolation-advice.t
 import {
   type EndedSimulation,
   launch,
+  requireSimulator,
   type Simulation,
   simulatorFailure,
 } from '../../environments/simulator/launch.ts';
@@ -61,6 +62,7 @@ export async function simulateStore(simulation: StoreSimulation): Promise<Record
   const faults =
     config.faults && faultFileText((await recordedFaults(resolve(directory, config.faults))).recording);
   const images = await unpackStoreImages(parseSavedConfig(plan.config), { note: onLine, signal });
+  await requireSimulator(images.length > 0);
   const { compose, roles } = (await systemOfConfig(parseSavedConfig(plan.config))) ?? {};
   const runDirectory = makeRunDirectory(out, plan.name, new Date());
   saveComposeRecord(runDirectory, compose);

@@ -74,9 +74,7 @@ static void enterContainer(const void *argument) {
 
 void createImageMounts(const char *image, const char *layer) {
   char target[64], link[PATH_MAX];
-  if (!hasOwnMounts())
-    fail("simulating an image needs mount namespaces; in a container, add --cap-add SYS_ADMIN "
-         "--security-opt apparmor=unconfined, or use --env docker");
+  if (!hasOwnMounts()) fail("simulating an image needs mount namespaces");
   Container *container = ensureContainer(image, layer);
   const int mounts = openMountsWith(enterContainer, container);
   if (fstat(mounts, &container->mounts) != 0) failCall("fstat");
