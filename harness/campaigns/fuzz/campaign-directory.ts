@@ -1,8 +1,9 @@
 // A campaign's directory: campaign.json, trials.jsonl, the reports, and in runs/ the run directories of its examples.
 
 import { existsSync } from 'node:fs';
-import { cp, lstat, readFile, writeFile } from 'node:fs/promises';
+import { lstat, readFile, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
+import { copyDirectory } from '../../core/copy-directory.ts';
 import { UsageError } from '../../core/errors.ts';
 import { jsonOf, shaped } from '../../plan/config/json-text.ts';
 import { replaceFile, replaceJson } from '../../run/run-directory/series-directory.ts';
@@ -59,12 +60,7 @@ export function runNamer(): (seed: number) => string {
 
 /** Copies a run directory, and updates the paths in the messages of its run.json. */
 export async function copyRun(from: string, to: string): Promise<void> {
-  // Nodes may leave sockets and pipes in their data directories, which cannot be copied.
-  const filter = async (path: string): Promise<boolean> => {
-    const entry = await lstat(path);
-    return entry.isFile() || entry.isDirectory() || entry.isSymbolicLink();
-  };
-  await cp(from, to, { recursive: true, verbatimSymlinks: true, filter });
+  await copyDirectory(from, to);
   const file = join(to, 'run.json');
   // Never write through a link in a directory from another machine.
   if (!(await lstat(file)).isFile()) return;

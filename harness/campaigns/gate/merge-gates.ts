@@ -1,8 +1,9 @@
 // Merges the gates from several machines into one, and copies their run directories.
 
 import type { Dirent } from 'node:fs';
-import { cp, readdir, stat } from 'node:fs/promises';
+import { readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
+import { copyDirectory } from '../../core/copy-directory.ts';
 import { UsageError } from '../../core/errors.ts';
 import { readMany } from '../../core/read-many.ts';
 import { campaignFile, campaignKind } from '../fuzz/campaign-directory.ts';
@@ -89,10 +90,7 @@ export async function copyRunDirectories(from: readonly string[], to: string): P
   for (const directory of from) {
     for (const entry of await readdir(directory, { withFileTypes: true })) {
       if (!isOriginal(entry) || entry.name === campaignKind) continue;
-      await cp(join(directory, entry.name), join(to, entry.name), {
-        recursive: true,
-        verbatimSymlinks: true,
-      });
+      await copyDirectory(join(directory, entry.name), join(to, entry.name));
     }
   }
 }

@@ -1,0 +1,33 @@
+// Copies a directory that may contain the data of nodes.
+
+import { cp, lstat, open, rm } from 'node:fs/promises';
+
+const chunkBytes = 64 * 1024;
+const zeros = Buffer.alloc(chunkBytes);
+const minSparseBytes = 1024 * 1024;
+
+/** Leaves out sockets and pipes, which cannot be copied. Zeros in large files, such as preallocated logs, take no space in the copy. */
+export async function copyDirectory(from: string, to: string): Promise<void> {
+  const filter = async (source: string, target: string): Promise<boolean> => {
+    const entry = await lstat(source);
+    if (!entry.isFile()) return entry.isDirectory() || entry.isSymbolicLink();
+    if (entry.size < minSparseBytes) return true;
+    await copySparse(source, target, entry.mode);
+    return false;
+  };
+  await cp(from, to, { recursive: true, verbatimSymlinks: true, filter });
+}
+
+async function copySparse(from: string, to: string, mode: number): Promise<void> {
+  await using source = await open(from);
+  // Never write through a link.
+  await rm(to, { force: true });
+  await using target = await open(to, 'wx', mode);
+  const chunk = Buffer.alloc(chunkBytes);
+  for (let position = 0; ; ) {
+    const { bytesRead } = await source.read(chunk, 0, chunkBytes, position);
+    if (bytesRead === 0) return await target.truncate(position);
+    const isHole = zeros.compare(chunk, 0, bytesRead, 0, bytesRead) === 0;
+    position += isHole ? bytesRead : (await target.write(chunk, 0, bytesRead, position)).bytesWritten;
+  }
+}
