@@ -12,13 +12,17 @@ export function reportError(error: unknown): number {
     process.stderr.write(`${errorText(`faultline: ${runnable(singleLine(error.message))}`)}\n`);
     return exitCodes.usage;
   }
-  if (isNamed(error, 'EnvironmentError')) {
+  if (isNamed(error, 'EnvironmentError') || isDiskFull(error)) {
     process.stderr.write(`${errorText(`faultline: ${runnable(singleLine(error.message))}`)}\n`);
     return exitCodes.harnessFailure;
   }
   const stack = error instanceof Error ? (error.stack ?? error.message) : String(error);
   process.stderr.write(`faultline: this is a bug in Faultline, please report it\n${stack}\n`);
   return exitCodes.bug;
+}
+
+function isDiskFull(error: unknown): error is Error {
+  return error instanceof Error && 'code' in error && (error.code === 'ENOSPC' || error.code === 'EDQUOT');
 }
 
 /** By name, because importing the classes would make `--help` slow. */
