@@ -21,7 +21,8 @@ import { parseState, signalScript, stateScript } from '../harness/core/process/p
 import { type SignalLimits, stateAfter } from '../harness/core/process/running-node.ts';
 import type { Shell } from '../harness/core/process/shell.ts';
 import { cpuShare } from './machines/cgroup.ts';
-import { type ClockRequest, type ContainerClock, chooseClock } from './machines/clock/node-clock.ts';
+import type { ClockRequest } from './machines/clock/clock-request.ts';
+import { type ContainerClock, chooseClock } from './machines/clock/node-clock.ts';
 import { ImageMachine } from './machines/image-machine.ts';
 import type { LossyDisk } from './machines/lossy-disk.ts';
 import { MachineShell } from './machines/machine-shell.ts';

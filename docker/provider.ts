@@ -21,11 +21,10 @@ import { startReaper } from './engine/reaper-connection.ts';
 import type { Software } from './images/image-inputs.ts';
 import { prepareImages } from './images/run-images.ts';
 import { type Helper } from './links/helper-container.ts';
+import { type ClockRequest, clockRequest } from './machines/clock/clock-request.ts';
 import { faketimeRefusal, whyPackageOutOfReach } from './machines/clock/faketime-reach.ts';
-import type { ClockRequest } from './machines/clock/node-clock.ts';
 import { probeCgroups } from './probe-cgroups.ts';
 import {
-  clockRequest,
   type DockerOptions,
   makeDisks,
   mountOf,

@@ -1,15 +1,8 @@
 // Creates the volumes, helpers and containers of a run's nodes.
 
 import { join } from 'node:path';
-import { whyNotBuilt } from '../harness/core/clock-skew/clock-binary.ts';
 import { defined } from '../harness/core/defined.ts';
-import type {
-  Address,
-  Capability,
-  EnvironmentProvider,
-  NodeSoftware,
-  PortName,
-} from '../harness/core/environment.ts';
+import type { Address, EnvironmentProvider, NodeSoftware, PortName } from '../harness/core/environment.ts';
 import { EnvironmentError } from '../harness/core/errors.ts';
 import { imagesOfNode } from '../harness/core/images/node-container.ts';
 import type { SignalLimits } from '../harness/core/process/running-node.ts';
@@ -21,8 +14,7 @@ import { limitedMiB, makeVolume } from './engine/make-volume.ts';
 import { directoryOnEngine } from './engine/own-container.ts';
 import { type RunImages } from './images/run-images.ts';
 import { type Helper, startHelper } from './links/helper-container.ts';
-import { whyNoClockBinary } from './machines/clock/clock-in-container.ts';
-import type { ClockRequest } from './machines/clock/node-clock.ts';
+import { clockRequest } from './machines/clock/clock-request.ts';
 import { mountsToFill } from './machines/container-mounts.ts';
 import { ImageMachine } from './machines/image-machine.ts';
 import { type LossyDisk, startLossyDisk } from './machines/lossy-disk.ts';
@@ -237,14 +229,6 @@ function publishedPorts(
   return new Map(
     [...inside].map(([port, number]) => [port, { inside: number, published: helper.published(number) }]),
   );
-}
-
-/** Undefined if no clock is changed. Without an engine, assumes a suitable one. */
-export function clockRequest(needs: readonly Capability[] = [], engine?: Engine): ClockRequest | undefined {
-  if (needs.includes('clock-monotonic'))
-    return { monotonic: true, whyFaketime: 'only libfaketime can change the monotonic clock in Docker' };
-  if (!needs.includes('clock')) return undefined;
-  return { monotonic: false, whyFaketime: engine === undefined ? whyNotBuilt() : whyNoClockBinary(engine) };
 }
 
 function unknownNode(name: string, nodes: readonly string[]): never {

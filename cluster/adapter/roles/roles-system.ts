@@ -31,7 +31,7 @@ export function rolesSystem(
   adapter: StoreWithRoles,
   { subject, directory, image, services }: RolesOptions,
 ): System {
-  const layouts = naming(subject, () => layOut(adapter, services));
+  const layouts = withSubject(subject, () => layOut(adapter, services));
   const replaced = replacedImages(image, layouts);
   let nodes: readonly Node[] = [];
   const startup = new OrderedStartup(layouts, (node) => systemOf(node));
@@ -103,7 +103,7 @@ function placementOf(
   };
 }
 
-function naming<T>(subject: string, work: () => T): T {
+function withSubject<T>(subject: string, work: () => T): T {
   try {
     return work();
   } catch (error) {

@@ -6,6 +6,7 @@ import type { Command, NodeClock, NodeName } from '../../../harness/core/environ
 import { EnvironmentError, ImpossibleFaultError } from '../../../harness/core/errors.ts';
 import { quoted, type Shell } from '../../../harness/core/process/shell.ts';
 import { clockBinaryInContainer } from '../../../harness/network/helper/protocol.ts';
+import type { ClockRequest } from './clock-request.ts';
 import { FaketimeClock, faketimeEnvironment, faketimeLibrary, prepareClock } from './faketime-clock.ts';
 import { commandsIn, faketimeRefusal, reasonOutOfReach } from './faketime-reach.ts';
 
@@ -15,12 +16,6 @@ export interface ContainerClock {
   prepare(): Promise<void>;
   /** Wraps a command so that it sees this clock. Throws ImpossibleFaultError if its clock cannot be changed. */
   wrap(command: Command): Promise<Command>;
-}
-
-export interface ClockRequest {
-  readonly monotonic: boolean;
-  /** Why libfaketime has to be used; undefined if the container has `faultline-clock`. */
-  readonly whyFaketime: string | undefined;
 }
 
 export const defaultClockSocket = '/run/faultline/tracer';

@@ -51,9 +51,9 @@ async function readShard(path: string): Promise<ShardResult> {
   let last: TrialLine | undefined;
   let image: string | undefined;
   let trials = 0;
-  let isCut = false;
+  let isTruncated = false;
   for await (const line of trialLines(trialsPath)) {
-    isCut = line === undefined;
+    isTruncated = line === undefined;
     if (line === undefined) continue;
     trials++;
     first ??= line;
@@ -61,15 +61,15 @@ async function readShard(path: string): Promise<ShardResult> {
     last = line;
   }
   const plan = campaign?.plan ?? first?.campaign;
-  const isWhole =
+  const isComplete =
     campaign === undefined
       ? last?.totalTrials === trials
       : campaign.ended === 'finished' && campaign.trials === trials;
   const isOfEarlierVersion = plan === undefined && last?.atMs === undefined;
   const reasons = [
-    isCut && 'ends in the middle of a line, so its shard was killed',
+    isTruncated && 'ends in the middle of a line, so its shard was killed',
     trials === 0 && campaign === undefined && 'has no trials',
-    !isWhole && !isOfEarlierVersion && 'did not run to its end',
+    !isComplete && !isOfEarlierVersion && 'did not run to its end',
     ...(campaign?.missing ?? []).map((reason) => `is incomplete (${reason})`),
   ];
   // Files of earlier versions do not say which shard they are, but copies of one start with the same trial.
