@@ -19,12 +19,15 @@ const image = `--system ${stores.image} ${oneNode}`;
 const dockerRuns = [
   { faults: 'partition,kill,clock', flags: `${smallCluster} --time-limit 10s --nemesis-interval 2s` },
   {
-    faults: 'loss,slow,delay,long-delay,reset,duplicate,reorder,monotonic',
-    flags: `${smallCluster} --time-limit 15s --nemesis-interval 2s`,
+    faults: 'loss,delay,reset,monotonic',
+    flags: `${smallCluster} --time-limit 25s --nemesis-interval 1s..3s`,
   },
-  { faults: 'crash-voter,catch-up', flags: `${smallCluster} --time-limit 12s --nemesis-interval 4s` },
+  { faults: 'slow,long-delay', flags: `${smallCluster} --time-limit 20s --nemesis-interval 1s..3s` },
+  { faults: 'duplicate,reorder', flags: `${smallCluster} --time-limit 20s --nemesis-interval 1s..3s` },
+  { faults: 'crash-voter,catch-up', flags: `${smallCluster} --time-limit 45s --nemesis-interval 4s` },
+  { faults: 'corrupt', flags: `${smallCluster} --time-limit 45s --nemesis-interval 4s` },
   {
-    faults: 'corrupt,transfer,snapshot,membership',
+    faults: 'transfer,snapshot,membership',
     flags: `${smallCluster} --time-limit 20s --nemesis-interval 1s..3s`,
   },
   {
