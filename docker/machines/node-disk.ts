@@ -8,6 +8,8 @@ import type { Shell } from '../../harness/core/process/shell.ts';
 import type { NodeDirectories } from './machine.ts';
 
 const fillTimeoutMs = 60_000;
+/** Blocks become free again when the store deletes a file, or the file system releases a reservation. */
+const maxFillAttempts = 10;
 
 /** Prints the free bytes, and whether a block can be written. BusyBox's `head` would ignore the error. */
 const inspect = (
@@ -35,15 +37,16 @@ export function nodeDisk({ mount, shell, isLimited, setReadOnly }: DiskParts): N
       if (!isLimited())
         throw new EnvironmentError("the disk has no size limit, so this would fill the host's disk");
       // Large blocks first, then small ones for the rest.
-      const script = `dd if=/dev/zero of=${filling} bs=1M 2>/dev/null
+      const script = `dd if=/dev/zero bs=1M 2>/dev/null >> ${filling}
 dd if=/dev/zero bs=4k 2>/dev/null >> ${filling}
 [ -s ${filling} ]`;
-      const { status } = await shell().run(script, fillTimeoutMs);
-      const after = await seen();
-      if (status !== 0 || after.writable) {
-        throw new EnvironmentError(`could not fill the disk: ${after.freeBytes} bytes are still free`);
+      for (let attempt = 1; ; attempt++) {
+        const { status } = await shell().run(script, fillTimeoutMs);
+        const after = await seen();
+        if (status === 0 && !after.writable) return after;
+        if (status !== 0 || attempt === maxFillAttempts)
+          throw new EnvironmentError(`could not fill the disk: ${after.freeBytes} bytes are still free`);
       }
-      return after;
     },
     async free(): Promise<Json> {
       await shell().run(`rm -f ${filling}`);
