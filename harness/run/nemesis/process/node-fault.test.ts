@@ -104,6 +104,29 @@ describe('the kill fault', () => {
 });
 
 describe('the pause fault', () => {
+  /** Resumes a paused node whose environment then finds it in this state, and throws. */
+  async function resumeInto(state: 'dead' | 'paused') {
+    const cluster = new FakeCluster(1);
+    const node = cluster.node('n1');
+    node.program = 'paused';
+    node.signal = async () => {
+      node.program = state;
+      throw new Error(`SIGCONT was sent, but its process is ${state}`);
+    };
+    return pause.make(cluster.context()).nemesis.invoke({ f: 'resume', value: 'all' }, never);
+  }
+
+  it('is healed if the process exits as soon as it is resumed', async () => {
+    expect(await resumeInto('dead')).toMatchObject({
+      status: 'applied',
+      evidence: { nodes: { n1: { was: 'paused', now: 'dead' } } },
+    });
+  });
+
+  it('is not healed if the process stays paused', async () => {
+    expect(await resumeInto('paused')).toMatchObject({ status: 'failed' });
+  });
+
   it('restore is idempotent and also resumes nodes that it did not pause', async () => {
     const cluster = new FakeCluster(3);
     const { nemesis } = pause.make(cluster.context());

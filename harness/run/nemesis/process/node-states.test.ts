@@ -15,7 +15,7 @@ describe('node states', () => {
       [to('dead'), no('it is paused'), no('it is dead')],
       [healthy, no('it is paused'), to('running')],
       [to('paused'), no('it is paused'), no('it is dead')],
-      [healthy, to('running'), no('it is dead')],
+      [healthy, { ...to('running'), or: 'dead' }, no('it is dead')],
     ]);
   });
 

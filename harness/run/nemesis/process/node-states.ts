@@ -70,7 +70,8 @@ const fromRunning = (to: ProcessState | readonly [ProcessState, ProcessState]): 
   paused,
   dead,
 });
-const fromPaused: Rule['from'] = { running, paused: 'running', dead };
+/** A process may exit as soon as it runs again, for example on a watchdog timeout. That is reported as a crash. */
+const fromPaused: Rule['from'] = { running, paused: ['running', 'dead'], dead };
 const fromDead: Rule['from'] = { running, paused, dead: 'running' };
 const unchanged: Rule['from'] = { running: 'running', paused: 'paused', dead: 'dead' };
 

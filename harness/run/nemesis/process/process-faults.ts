@@ -47,6 +47,15 @@ export const terminate = nodeFault({
   heal: { action: 'start', f: 'start-terminated', act: startProcess },
 });
 
+async function resume(node: Node): Promise<void> {
+  try {
+    await node.signal('SIGCONT');
+  } catch (error) {
+    // The process may exit before the environment has seen it running.
+    if ((await node.state()) !== 'dead') throw error;
+  }
+}
+
 /** A paused node continues as if no time had passed. */
 export const pause = nodeFault({
   name: 'pause',
@@ -61,7 +70,7 @@ export const pause = nodeFault({
   colour: '#A0B1E9',
   restoreOrder: restoreOrder.paused,
   inject: { action: 'pause', act: (node) => node.signal('SIGSTOP') },
-  heal: { action: 'resume', act: (node) => node.signal('SIGCONT') },
+  heal: { action: 'resume', act: resume },
   perProcess: { inject: 'pause', heal: 'resume' },
 });
 
