@@ -58,6 +58,8 @@ export type UnknownReason =
 export interface NamedViolation {
   /** Identifies the bug across runs, so it has no times, addresses or node names. */
   readonly name: string;
+  /** Its name in an earlier release, if that differs. */
+  readonly formerName?: string;
   readonly sentence: string;
 }
 
@@ -88,10 +90,13 @@ export interface Checker {
 
 export const gravity: Record<Validity, number> = { valid: 0, unknown: 1, invalid: 2 };
 
-/** Keeps the first violation of each name. */
+/** Keeps the first violation of each name. Those that an earlier release told apart stay apart, because only one may be accepted. */
 export function distinctViolations(violations: readonly NamedViolation[]): readonly NamedViolation[] {
   const byName = new Map<string, NamedViolation>();
-  for (const violation of violations) if (!byName.has(violation.name)) byName.set(violation.name, violation);
+  for (const violation of violations) {
+    const names = `${violation.name}\n${violation.formerName ?? ''}`;
+    if (!byName.has(names)) byName.set(names, violation);
+  }
   return [...byName.values()];
 }
 

@@ -6,7 +6,7 @@ import type { Op } from '../../checkers/history/operation.ts';
 import type { Environment, MessageCount, UnexpectedExit } from '../core/environment.ts';
 import { traitsOf } from '../core/environment-traits.ts';
 import { EnvironmentError, ImpossibleFaultError } from '../core/errors.ts';
-import { crashSite } from '../core/process/crash-site.ts';
+import { crashSite, formerCrashSite } from '../core/process/crash-site.ts';
 import { errorLine } from '../core/process/process-log.ts';
 import { shellWords } from '../core/process/shell-words.ts';
 import { nanosPerMs } from '../core/time/clock.ts';
@@ -229,10 +229,9 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
   #isKnownCrash(exit: UnexpectedExit): boolean {
     const { continueAfter: known } = this.#plan;
     if (known === undefined) return false;
-    return isKnownViolation(
-      known,
-      'crashes',
-      crashSite(exit, nodesOf(this.history(), { exits: this.#exits })),
+    const nodes = nodesOf(this.history(), { exits: this.#exits });
+    return [crashSite(exit, nodes), formerCrashSite(exit, nodes)].some(
+      (site) => site !== undefined && isKnownViolation(known, 'crashes', site),
     );
   }
 

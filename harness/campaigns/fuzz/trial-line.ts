@@ -30,6 +30,8 @@ export type CampaignPlan = Readonly<v.InferOutput<typeof campaignPlanShape>>;
 
 const violationShape = v.object({
   signature: v.string(),
+  /** Its signature in an earlier release, if that differs. */
+  formerSignature: optional(v.string()),
   /** The kind, for `expectedViolations`. */
   shape: optional(v.string()),
   sentence: v.string(),
@@ -95,8 +97,11 @@ export const trialLineShape = v.object({
 export type TrialLine = Readonly<v.InferOutput<typeof trialLineShape>>;
 export type TrialViolation = Readonly<v.InferOutput<typeof violationShape>>;
 
+/** A trial counts once for a finding, even if an earlier release had several signatures for it. */
 export function violationsOf({ violations = [] }: TrialLine): readonly TrialViolation[] {
-  return violations;
+  const isSame = (a: TrialViolation, b: TrialViolation): boolean =>
+    a.signature === b.signature && (a.accepted === undefined) === (b.accepted === undefined);
+  return violations.filter((each) => violations.find((first) => isSame(first, each)) === each);
 }
 
 /** Why the trial has no verdict, in words that similar trials share; undefined if it has one. */

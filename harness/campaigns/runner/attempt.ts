@@ -31,12 +31,14 @@ export interface Violation {
   readonly shape?: string;
   /** Present if it says more than `shape`; see {@link signatureOf}. */
   readonly signature?: string;
+  /** Its signature in an earlier release, if that differs. */
+  readonly formerSignature?: string;
   /** For a watch: what it missed, or should not have delivered. */
   readonly event?: Pick<WatchRow, 'type' | 'revision'>;
   readonly sentence: string;
 }
 
-export type ViolationName = Pick<Violation, 'shape' | 'signature'>;
+export type ViolationName = Pick<Violation, 'shape' | 'signature' | 'formerSignature'>;
 
 interface CheckedPart {
   readonly validity?: Validity;
@@ -98,6 +100,11 @@ export function signatureOf({ signature, shape = 'other' }: ViolationName): stri
   return signature ?? shape;
 }
 
+/** Whether a stored signature, from any release, names this violation. */
+export function hasSignature(violation: ViolationName, signature: string): boolean {
+  return signature === signatureOf(violation) || signature === violation.formerSignature;
+}
+
 export function isWrongResult({ shape = 'other' }: ViolationName): boolean {
   return !internalChecks.includes(shape);
 }
@@ -108,7 +115,7 @@ export function isWrongResult({ shape = 'other' }: ViolationName): boolean {
  */
 export function reproduces(wanted: ViolationName, found: ViolationName): boolean {
   if (isWrongResult(wanted)) return isWrongResult(found);
-  return signatureOf(wanted) === signatureOf(found) || signatureOf(wanted) === found.shape;
+  return hasSignature(found, signatureOf(wanted)) || signatureOf(wanted) === found.shape;
 }
 
 /** Whether the attempt reproduces a finding with these kinds. A crash often comes with wrong results, which matter more. */
@@ -142,6 +149,7 @@ export function violationsOf(
   return violations.map((each) => ({
     shape: name,
     signature: signatureIn(name, each.name),
+    ...(each.formerName !== undefined && { formerSignature: signatureIn(name, each.formerName) }),
     sentence: each.sentence,
   }));
 }
@@ -151,13 +159,12 @@ function wrongEvent({ delivered, written }: WatchEvidence): Violation['event'] {
   return row && { type: row.type, ...defined({ revision: row.revision }) };
 }
 
-/** The first violation of each signature. */
+/** The first violation of each signature, and of each former one. */
 export function onePerSignature(
   violations: readonly Violation[],
-): readonly (Pick<Violation, 'shape' | 'event' | 'sentence'> & { readonly signature: string })[] {
-  return [...groupBy(violations, signatureOf)].flatMap(([signature, [first]]) =>
-    first === undefined
-      ? []
-      : [{ signature, ...defined({ shape: first.shape, event: first.event }), sentence: first.sentence }],
-  );
+): readonly (Omit<Violation, 'key'> & { readonly signature: string })[] {
+  const groups = groupBy(violations, (each) => `${signatureOf(each)}\n${each.formerSignature ?? ''}`);
+  return [...groups.values()]
+    .flatMap((group) => group.slice(0, 1))
+    .map(({ key: _, ...first }) => ({ signature: signatureOf(first), ...first }));
 }

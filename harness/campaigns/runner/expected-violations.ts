@@ -1,6 +1,6 @@
 // Decides whether the configuration accepts a run's violations. Each kind or signature needs its own entry.
 
-import { type Attempt, signatureOf, type Violation } from './attempt.ts';
+import { type Attempt, hasSignature, signatureOf, type Violation } from './attempt.ts';
 
 /** A known violation. It applies to tests and fuzz trials that match all of the given properties. */
 export interface ExpectedViolation {
@@ -104,7 +104,7 @@ export function acceptanceNote({ until, reason }: ExpectedViolation): string {
 function accepts({ kind, signature }: ExpectedViolation, violation: Violation | undefined): boolean {
   if (violation === undefined) return kind === undefined && signature === undefined;
   const { shape = 'other' } = violation;
-  if (signature !== undefined && signature !== signatureOf(violation)) return false;
+  if (signature !== undefined && !hasSignature(violation, signature)) return false;
   if (kind === undefined) return signature !== undefined || oldValues.includes(shape);
   // Also accept the spelling used in verdicts: `stale read`.
   return kind.replaceAll(' ', '-') === shape;

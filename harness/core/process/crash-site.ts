@@ -21,18 +21,36 @@ export function crashSite(exit: Exit, nodes: readonly string[] = []): string {
   return stableLine(explain(exit).reason ?? '', nodes) || howOf(exit);
 }
 
+/** The name that version 0.2.0 gave this crash, if it differs. Users have stored it in `expectedViolations`. */
+export function formerCrashSite(exit: Exit, nodes: readonly string[] = []): string | undefined {
+  const site = stableLine(explain(exit, formerLevels).reason ?? '', nodes) || howOf(exit);
+  return site === crashSite(exit, nodes) ? undefined : site;
+}
+
 function howOf({ code, signal }: Exit): string {
   return signal ?? `exit code ${code}`;
 }
 
 const logPrefix =
   /^(?:\d+:[A-Z] \d+ \w+ \d{4} [\d:.]+ [#*.-] |\[?\d{4}[-/]\d\d[-/]\d\d[T ][\d:.,]+(?:Z| ?[+-][\d:]{4,5}| UTC)?\]? +|[IWEF]\d{4} [\d:.]+ +\d+ )/;
-const fatal =
-  /\b(?:FATAL|CRITICAL|EMERG)\b|\bfatal(?: error)?:|"(?:fatal|panic)"|level=(?:fatal|panic)|\[(?:fatal|crit(?:ical)?|emerg)\]|\b[Uu]nrecoverable\b|\b[Aa]borting\b/;
-const routine =
-  /\b(?:INFO|DEBUG|TRACE|LOG|DETAIL|HINT)\b|(?:\[|level=|"level":")(?:info|debug|trace|notice)\b|\bExiting JVM\b|\b(?:exiting|shut(?:ting)? down|bye)\W*$/;
 
-function explain({ code, signal, lastWords }: Exit): { reason?: string; lastLine?: string } {
+/** Changing these patterns renames crashes, and every released name must keep matching. */
+const levels = {
+  fatal:
+    /\b(?:FATAL|CRITICAL|EMERG)\b|\bfatal(?: error)?:|"(?:fatal|panic)"|level=(?:fatal|panic)|\[(?:fatal|crit(?:ical)?|emerg)\]|\b[Uu]nrecoverable\b|\b[Aa]borting\b/,
+  routine:
+    /\b(?:INFO|DEBUG|TRACE|LOG|DETAIL|HINT)\b|(?:\[|level=|"level":")(?:info|debug|trace|notice)\b|\bExiting JVM\b|\b(?:exiting|shut(?:ting)? down|bye)\W*$/,
+};
+const formerLevels = {
+  fatal: /\b(?:FATAL|CRITICAL|EMERG)\b|\bfatal(?: error)?:|"(?:fatal|panic)"|level=(?:fatal|panic)/,
+  routine:
+    /\b(?:INFO|DEBUG|TRACE|LOG|DETAIL|HINT)\b|\bExiting JVM\b|\b(?:exiting|shut(?:ting)? down|bye)\W*$/,
+};
+
+function explain(
+  { code, signal, lastWords }: Exit,
+  { fatal, routine } = levels,
+): { reason?: string; lastLine?: string } {
   const report = findCrashReport(lastWords.split(/\r?\n/));
   if (report !== undefined) return { reason: withoutPrefix(report.reason) };
   const lines = significantLines(lastWords).filter((line) => !/^\s/.test(line));

@@ -1,8 +1,9 @@
 // Reports the processes that exited although no fault ended them.
 
 import { type Checker, distinctViolations } from '../../../checkers/checker.ts';
+import { defined } from '../../core/defined.ts';
 import type { UnexpectedExit } from '../../core/environment.ts';
-import { crashSite, describeCrash } from '../../core/process/crash-site.ts';
+import { crashSite, describeCrash, formerCrashSite } from '../../core/process/crash-site.ts';
 
 /** A crash is a violation, named after its crash site. */
 export function crashChecker(exits: readonly UnexpectedExit[], nodes: readonly string[]): Checker {
@@ -12,6 +13,7 @@ export function crashChecker(exits: readonly UnexpectedExit[], nodes: readonly s
       const violations = distinctViolations(
         exits.map((exit) => ({
           name: crashSite(exit, nodes),
+          ...defined({ formerName: formerCrashSite(exit, nodes) }),
           sentence: `${exit.node} ${describeCrash(exit)}`,
         })),
       );

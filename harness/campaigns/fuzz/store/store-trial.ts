@@ -17,6 +17,7 @@ import { makeRunDirectory, openRunDirectory } from '../../../run/run-directory/r
 import { countInvocations } from '../../../run/run-state.ts';
 import type { TestPlan } from '../../../run/test-plan.ts';
 import {
+  hasSignature,
   onePerSignature,
   signatureOf,
   testedImage,
@@ -167,7 +168,7 @@ function lastRarePlaces({ history, heldAtEnd = [] }: TestRun): string[] | undefi
 }
 
 function isKnown(violation: Violation, { continueAfter = [] }: TrialConfig): boolean {
-  return continueAfter.some((name) => name === violation.shape || name === signatureOf(violation));
+  return continueAfter.some((name) => name === violation.shape || hasSignature(violation, name));
 }
 
 async function imageOf(directory: string): Promise<string | undefined> {

@@ -1,0 +1,34 @@
+import { expect, it } from 'vitest';
+import { budget, compose } from '../../../checkers/checker.ts';
+import { HistoryBuilder } from '../../../checkers/history/history.ts';
+import type { UnexpectedExit } from '../../core/environment.ts';
+import { crashChecker } from '../../run/verdict/crashes.ts';
+import { onePerSignature, violationsOf } from './attempt.ts';
+import { acceptanceOf } from './expected-violations.ts';
+
+const exit = (signal: string | null, lastWords: string) =>
+  ({ node: 'n1', code: signal === null ? 1 : null, signal, lastWords }) as UnexpectedExit;
+
+async function accepts(signatures: readonly string[], ...exits: UnexpectedExit[]): Promise<boolean> {
+  const result = await compose({ crashes: crashChecker(exits, ['n1']) }).check(
+    new HistoryBuilder().build(),
+    budget({}),
+  );
+  const known = signatures.map((signature) => ({ signature, reason: 'known', until: '2099-01-01' }));
+  return acceptanceOf({ violations: onePerSignature(violationsOf(result)) }, known, '2026-01-01').isAccepted;
+}
+
+it.each([
+  ['crash: SIGABRT', 'crash: [crit] page N is torn', exit('SIGABRT', '[crit] page 7 is torn')],
+  ['crash: [info] closing', 'crash: exit code 1', exit(null, '[info] closing')],
+])('accepts a crash as "%s" and as "%s"', async (former, current, crash) => {
+  expect(await accepts([former], crash)).toBe(true);
+  expect(await accepts([current], crash)).toBe(true);
+  expect(await accepts(['crash: SIGBUS'], crash)).toBe(false);
+});
+
+it('accepts only the crashes that had the former signature', async () => {
+  const crashes = [exit('SIGABRT', 'Aborting'), exit('SIGSEGV', 'Aborting')];
+  expect(await accepts(['crash: SIGABRT'], ...crashes)).toBe(false);
+  expect(await accepts(['crash: SIGABRT', 'crash: SIGSEGV'], ...crashes)).toBe(true);
+});
