@@ -4,9 +4,9 @@
 import './core/require-node.ts';
 
 export type {
+  NodeLike as StoreNode,
   Store,
   StoreEndpoint,
-  StoreNode,
   StoreStatus,
 } from '../cluster/adapter/adapter.ts';
 export { storeSystem } from '../cluster/adapter/store-system.ts';

@@ -110,6 +110,7 @@ export function adapterSystem<Connection = StoreNode>(
     openClient: clientOpener(store, cluster, false),
     ...(given.connect &&
       store.alwaysReconnect !== true && { openKeptClient: clientOpener(store, cluster, true) }),
+    ...(store.alwaysReconnect === false && { rollsBack: true }),
 
     ...(store.dataFiles && { dataFiles: store.dataFiles }),
     ...(store.syncsLater && { syncsLater: true }),

@@ -22,12 +22,25 @@ export interface StoreEndpoint {
 }
 
 /** A node, as seen by its server process and by its clients. */
-export interface StoreNode extends StoreEndpoint {
-  readonly name: string;
+export type StoreNode = NodeInRole | NodeLike;
+
+type NodesByRole = Readonly<Record<string, readonly (StorePorts & { readonly name: string })[]>>;
+
+interface NodeInRole extends NodeLike {
   /** The node's role; empty if the adapter has none. `number`, `peers` and `nodes` count only the nodes of this role. */
   readonly role: string;
   /** The nodes of each role, such as `roles.db[0].client`. */
-  readonly roles: Readonly<Record<string, readonly (StorePorts & { readonly name: string })[]>>;
+  readonly roles: NodesByRole;
+}
+
+/**
+ * The package exports this as `StoreNode`. Its index signatures let programs read `role` and `roles`, which Faultline always sets,
+ * and also build a node without them, as unit tests that were written for version 0.2.0 do.
+ */
+export interface NodeLike extends StoreEndpoint {
+  readonly [role: `${string}role`]: string;
+  readonly [roles: `${string}roles`]: NodesByRole;
+  readonly name: string;
   /** 1 for the first node, 2 for the second, and so on. */
   readonly number: number;
   /** The addresses to listen on: `client` for clients, `peer` for the other nodes, and those named in `ports`. */
@@ -170,7 +183,10 @@ export interface Store<Connection = StoreNode> {
   /** Opens a client connection. Without it, calls receive the node. If it throws, the call definitely did not happen. */
   connect?(node: StoreNode, signal: AbortSignal): Connection | Promise<Connection>;
   disconnect?(connection: Connection): unknown;
-  /** Set if a connection is unsafe to reuse after a definite error, as with an open transaction. It rules out `--keep-connections`. */
+  /**
+   * `true` if a connection is unsafe to reuse after a definite error, which rules out `--keep-connections`. `false` if the adapter
+   * rolls back failed transactions, which lets `fuzz` reuse their connections too.
+   */
   readonly alwaysReconnect?: boolean;
   /**
    * The node that answered the last call on this connection, by name or `host:port`, for clients that are redirected to another

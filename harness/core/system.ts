@@ -74,6 +74,8 @@ export interface System {
   openClient(node: Node, signal: AbortSignal, object?: string): Promise<Client>;
   /** Like `openClient`, but the connection survives a few definite errors in a row. Absent if the system cannot do that. */
   readonly openKeptClient?: System['openClient'];
+  /** Its clients leave no transaction open after an error. */
+  readonly rollsBack?: boolean;
   /** The nodes that claim to be the leader, with their terms. Several or none is a valid result, not an error. */
   leaders?(nodes: readonly Node[], signal: AbortSignal): Promise<readonly LeaderClaim[]>;
   /**

@@ -55,6 +55,7 @@ export function joinRoles(roles: readonly SystemRole[]): Joined {
         systemOf(node).openKeptClient?.(node, signal, object) ??
         systemOf(node).openClient(node, signal, object),
     }),
+    ...(front.rollsBack === true && { rollsBack: true }),
     ...(front.startClients && {
       async startClients(nodes, signal, object) {
         const started = await each(nodes, (system, its) => system.startClients?.(its, signal, object));

@@ -43,6 +43,7 @@ export function postgres({
   return {
     name: isolation === 'read committed' ? 'postgres' : `postgres-${isolation.replace(' ', '-')}`,
     packages: ['postgresql-15'],
+    alwaysReconnect: false,
     usualPorts: { client: 5432 },
     dataFiles: ['db/pg_wal/*', 'db/base/**'],
     files: () => ({ 'hba.conf': 'host all all all trust\nhost replication all all trust\n' }),

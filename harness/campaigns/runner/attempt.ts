@@ -166,5 +166,8 @@ export function onePerSignature(
   const groups = groupBy(violations, (each) => `${signatureOf(each)}\n${each.formerSignature ?? ''}`);
   return [...groups.values()]
     .flatMap((group) => group.slice(0, 1))
-    .map(({ key: _, ...first }) => ({ signature: signatureOf(first), ...first }));
+    .map((first) => {
+      const { key: _, ...rest } = first;
+      return { signature: signatureOf(first), ...rest };
+    });
 }

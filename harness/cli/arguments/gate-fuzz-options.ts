@@ -12,7 +12,7 @@ import { parseSeeds } from '../../campaigns/gate/matrix.ts';
 import { UsageError } from '../../core/errors.ts';
 import { durationMs } from '../../plan/flags/duration.ts';
 import { separated } from '../../plan/flags/flag-values.ts';
-import { adapterHere } from '../../plan/user-files/system-file.ts';
+import { adapterHere, isUnrelatedModule } from '../../plan/user-files/system-file.ts';
 import { type GateArguments, givenFlags, givenTestFlags } from './gate-arguments.ts';
 import type { LoadedConfig } from './plan-gate.ts';
 import { faultSetSeparator } from './prepare-arguments.ts';
@@ -20,10 +20,10 @@ import { faultSetSeparator } from './prepare-arguments.ts';
 const defaultMinTrials = 10;
 
 /** Undefined if the gate does not fuzz. Throws UsageError. */
-export function gateFuzzOptions(
+export async function gateFuzzOptions(
   args: GateArguments,
   loaded: LoadedConfig | undefined,
-): FuzzOptions | undefined {
+): Promise<FuzzOptions | undefined> {
   // Naming tests selects only those.
   const isConfigured = loaded?.config.fuzz !== undefined && args.names.length === 0;
   if (args.fuzz === 'none' || (args.fuzz === undefined && !isConfigured)) {
@@ -37,7 +37,7 @@ export function gateFuzzOptions(
   if (givenFlags(args)['bin'] !== undefined)
     throw new UsageError('--bin: Maelstrom nodes cannot be fuzzed; add --fuzz none');
   const configured = loaded === undefined ? {} : fuzzOptionsOf(loaded.config, loaded.path, args.system);
-  const given = withAdapterHere({ ...configured, ...optionsOfFlags(args) }, args, loaded);
+  const given = await withAdapterHere({ ...configured, ...optionsOfFlags(args) }, args, loaded);
   // The gate stores its own shard.
   const { shard: _, ...options } = withDrawnSeed(given, (text) => process.stderr.write(`${text}\n`));
   const { firstSeed, lastSeed } = fuzzPlan(options);
@@ -50,14 +50,14 @@ export function gateFuzzOptions(
 }
 
 /** Without tests that name a system, the gate is for the adapter beside it. Fuzzing the built-in register instead would always pass. */
-function withAdapterHere(
+async function withAdapterHere(
   options: FuzzOptions,
   { names }: GateArguments,
   loaded: LoadedConfig | undefined,
-): FuzzOptions {
+): Promise<FuzzOptions> {
   const hasTests = names.length + Object.keys(loaded?.config.tests ?? {}).length > 0;
   const system = hasTests || (options.system ?? options.mutant) !== undefined ? undefined : adapterHere();
-  return system === undefined ? options : { ...options, system };
+  return system === undefined || (await isUnrelatedModule(system)) ? options : { ...options, system };
 }
 
 /** The given flags that describe the gate's tests, and that its campaign does not follow. */

@@ -23,3 +23,46 @@ it('a gate reads a finding whose extension is in capitals', async () => {
     stderr: expect.stringContaining('lost.JSON'),
   });
 });
+
+async function dryRun(flags: string, storeFile?: string) {
+  await using directory = await commandDirectory();
+  if (storeFile !== undefined) await writeFile(join(directory.path, 'store.mjs'), storeFile);
+  return await directory.start('gate', ...flags.split(' '), '--fuzz', '1m', '--dry-run');
+}
+
+const adapter = "export default { name: 'mine', start: () => ['true'], read() {}, write() {} };";
+
+it('a gate can target any of the five nodes of its tests', async () => {
+  expect((await dryRun('register --env sim --nemesis pause:n4')).stdout).toMatch(/ fuzz .*pause:n4/);
+  expect((await dryRun('--env sim --nemesis pause:n4 --nodes 3')).exitCode).toBe(exitCodes.usage);
+  expect((await dryRun('--env sim --nemesis pause:n6')).exitCode).toBe(exitCodes.usage);
+});
+
+it('a gate with --skip-calls runs tests beside its campaign', async () => {
+  expect((await dryRun('--env sim --skip-calls cas')).stdout).toMatch(/ test register .*--skip-calls cas/);
+});
+
+it.each(['throw new Error("must not run");', 'export default new Map();'])(
+  'a gate does not take "%s" for an adapter',
+  async (text) => {
+    const { exitCode, stdout, stderr } = await dryRun('--env sim', text);
+    expect(exitCode).toBe(exitCodes.valid);
+    expect(stdout).not.toContain('store.mjs');
+    expect(stderr).toContain("fuzzes Faultline's built-in register, not ./store.mjs");
+  },
+);
+
+it.each(['export default { start() {} };', 'export default {'])(
+  'a gate rejects the broken adapter "%s"',
+  async (text) => {
+    expect((await dryRun('--env sim', text)).exitCode).toBe(exitCodes.usage);
+  },
+);
+
+it('a gate warns if it tests the built-in register beside an adapter', async () => {
+  expect((await dryRun('register --env sim', adapter)).stderr).toContain(
+    "warning: this gate tests and fuzzes Faultline's built-in register",
+  );
+  expect((await dryRun('register --env sim --system register', adapter)).stderr).not.toContain('warning');
+  expect((await dryRun('--env local', adapter)).stderr).not.toContain('built-in register');
+});

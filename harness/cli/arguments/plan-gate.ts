@@ -2,7 +2,7 @@
 
 import { randomInt } from 'node:crypto';
 import { dirname } from 'node:path';
-import { flagsFromFuzzOptions } from '../../campaigns/fuzz/fuzz-options.ts';
+import { type FuzzOptions, flagsFromFuzzOptions } from '../../campaigns/fuzz/fuzz-options.ts';
 import { testsOfFinding } from '../../campaigns/gate/findings/finding-tests.ts';
 import {
   findingsDirectory,
@@ -22,6 +22,7 @@ import { unknownName } from '../../core/unknown-name.ts';
 import type { SavedConfig } from '../../plan/config/saved-config.ts';
 import { configOfFinding } from '../../plan/faults/saved-finding.ts';
 import { hasImage } from '../../plan/system-image.ts';
+import { adapterHere } from '../../plan/user-files/system-file.ts';
 import {
   defaultMatrix,
   type GateArguments,
@@ -50,7 +51,7 @@ export async function planGate(args: GateArguments, { rounds, shard }: GateSetti
   const loaded = await loadNearestConfig(args.config);
   const [image, imageName] = isImageId(args.image ?? '') ? [args.image] : [undefined, args.image];
   const notes: string[] = [];
-  let fuzz = gateFuzzOptions(args, loaded);
+  let fuzz = await gateFuzzOptions(args, loaded);
   const fallback = fuzz && (await simulatorFallback(fuzz.system, fuzz.environment, fuzz.image));
   if (fallback !== undefined) {
     fuzz = defined({ ...fuzz, environment: fallback.environment, trialCpu: undefined });
@@ -63,15 +64,24 @@ export async function planGate(args: GateArguments, { rounds, shard }: GateSetti
     hasFindings: findings.length > 0,
     isFuzzing: fuzz !== undefined,
   });
-  const seeded = withDrawnSeeds(
-    await Promise.all(
-      matrices.map((matrix) => withDefaultEnvironment(withFlags(matrix, args), args, loaded)),
-    ),
-    shard !== undefined,
-  );
+  const plan = async (planned: readonly Matrix[]): Promise<readonly TestCase[]> => {
+    const complete = await Promise.all(
+      planned.map((matrix) => withDefaultEnvironment(withFlags(matrix, args), args, loaded)),
+    );
+    return planTests(withDrawnSeeds(complete, shard !== undefined), rounds);
+  };
   const tests: TestCase[] = [];
   for (const finding of findings) tests.push(...(await testsOfSaved(finding, imageName, notes)));
-  tests.push(...(await planTests(seeded, rounds)));
+  tests.push(...(await plan(matrices)));
+  if (loaded === undefined && matrices.length === 0 && skipsCallsOfTests(args, fuzz)) {
+    try {
+      tests.push(...(await plan([defaultMatrix(args)])));
+    } catch (error) {
+      if (!(error instanceof UsageError)) throw error;
+      notes.push(`the gate only fuzzes, because these flags describe no test: ${error.message}`);
+    }
+  }
+  notes.push(...untestedAdapterWarnings(args, tests, fuzz));
   if (shard !== undefined && fuzz === undefined && shard.count > tests.length)
     throw new UsageError(
       `--shard: ${shard.count} shards for ${tests.length} tests; use at most one shard per test`,
@@ -87,6 +97,28 @@ export async function planGate(args: GateArguments, { rounds, shard }: GateSetti
     ...(notes.length > 0 && { notes }),
     results: {},
   };
+}
+
+/** `--skip-calls` asks for tests beside the campaign, unless they would test another system than it does. */
+function skipsCallsOfTests(args: GateArguments, fuzz: FuzzOptions | undefined): boolean {
+  return givenTestFlags(args).includes('skip-calls') && fuzz?.system === (args.system ?? 'register');
+}
+
+/** `register` names both a workload and the default system, so it is easy to test the built-in register by accident. */
+function untestedAdapterWarnings(
+  args: GateArguments,
+  tests: readonly TestCase[],
+  fuzz: FuzzOptions | undefined,
+): readonly string[] {
+  const adapter = adapterHere();
+  if (adapter === undefined || args.system !== undefined) return [];
+  const testsBuiltIn = tests.some(({ system, finding }) => system === 'register' && finding === undefined);
+  const fuzzesBuiltIn = fuzz !== undefined && (fuzz.system ?? 'register') === 'register';
+  const verbs = [...(testsBuiltIn ? ['tests'] : []), ...(fuzzesBuiltIn ? ['fuzzes'] : [])];
+  if (verbs.length === 0) return [];
+  return [
+    `warning: this gate ${verbs.join(' and ')} Faultline's built-in register, not ${adapter}; if that file is your adapter, add --system ${adapter}`,
+  ];
 }
 
 /** A store with its own image runs in Docker, unless an environment is named. */

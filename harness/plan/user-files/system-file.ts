@@ -1,7 +1,7 @@
 // A system under test from a user's file: its default export is a store, or a whole System.
 
 import { existsSync } from 'node:fs';
-import { realpath } from 'node:fs/promises';
+import { readFile, realpath } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import type { Store } from '../../../cluster/adapter/adapter.ts';
 import { labelCalls } from '../../../cluster/adapter/label-calls.ts';
@@ -25,6 +25,23 @@ export function isSystemFile(name: string | undefined): name is string {
 /** The adapter in the working directory, if it has the name that `init` gives it. */
 export function adapterHere(): string | undefined {
   return ['./store.mjs', './store.mts'].find((file) => existsSync(file));
+}
+
+/** Even an unfinished adapter has one of these. */
+const adapterMarks = ['start', 'image', 'compose', 'roles', 'objects', 'openClient'];
+
+/**
+ * Whether the file is application code that only has an adapter's name. A file without a default export is not run. One that
+ * cannot be loaded may be a broken adapter, so it does not count as unrelated.
+ */
+export async function isUnrelatedModule(path: string): Promise<boolean> {
+  try {
+    if (!/\bexport\s*(?:default|\{[^}]*\bdefault)\b/.test(await readFile(path, 'utf8'))) return true;
+    const exported = Object(await defaultExportOf(path, '--system')) as object;
+    return !adapterMarks.some((field) => field in exported) && !('name' in exported && 'read' in exported);
+  } catch {
+    return false;
+  }
 }
 
 /** Throws UsageError if `name` is not a built-in system but an adapter file without its extension. */

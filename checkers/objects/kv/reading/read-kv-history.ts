@@ -26,6 +26,10 @@ export interface Recording extends KvHistory {
   readonly tally: ReadonlyMap<string, { answered: number; unanswered: number }>;
   readonly reading: Reading;
   readonly ignored: readonly Ignored[];
+  /** The names of the members that the checker does not use. */
+  readonly uncheckedMembers: ReadonlySet<string>;
+  /** By error code: the number of conditional writes that failed with an error that is not a known rejection. */
+  readonly uncheckedFailures: ReadonlyMap<string, number>;
   /** Whether Faultline recorded the history, so that its results come from an adapter. */
   readonly isFromRun: boolean;
   /** Maps a page's ID to the previous page's ID. */
@@ -57,6 +61,7 @@ class Reader {
   readonly #pages: PageReader;
   readonly #tally = new Map<string, { answered: number; unanswered: number }>();
   readonly #ignored = new IgnoredCounts();
+  readonly #failures = new Map<string, number>();
   /** By revision: the invocation of the first list that returned it. */
   readonly #snapshots = new Map<number | undefined, number>();
   /** The written values that look like the result of a get. */
@@ -87,6 +92,7 @@ class Reader {
       }
     }
     const [calls, { watches }] = [this.#calls.concat(this.#pages.joinedLists()), this.#watches];
+    const ignored = this.#ignored.list();
     return {
       dialect: inferDialect(calls, watches, this.#scale.numberOf, this.#reading),
       calls,
@@ -96,7 +102,9 @@ class Reader {
       operations: this.#operations,
       tally: this.#tally,
       reading: this.#reading,
-      ignored: this.#ignored.list(),
+      ignored,
+      uncheckedMembers: new Set(ignored.filter(({ kind }) => kind === 'member').map(({ name }) => name)),
+      uncheckedFailures: this.#failures,
       isFromRun: this.#isFromRun,
       previousPages: this.#pages.previousPages,
       firstCompaction: this.#firstCompaction,
@@ -191,6 +199,8 @@ class Reader {
     if (error === undefined && !answers.includes('rejected')) return undefined;
     const meaning = meaningOf(error);
     if (meaning !== undefined && answers.includes(meaning)) return meaning;
+    const code = error?.code ?? 'no code';
+    if (answers.includes('rejected')) this.#failures.set(code, (this.#failures.get(code) ?? 0) + 1);
     // An adapter has turned its errors into outcomes, but may have missed a rejection.
     if (this.#isFromRun && !answers.includes('rejected')) return undefined;
     if (meaning !== 'unanswered' || type === 'ok')

@@ -4,7 +4,7 @@
 import { type Random, Stream } from '../../../core/random.ts';
 import { faultNames, faultTraits } from '../../../run/nemesis/registry.ts';
 import { type Feature, PairCoverage } from './pair-coverage.ts';
-import type { SearchedWorkload, StoreSearch } from './search-space.ts';
+import { largeClusterSize, type SearchedWorkload, type StoreSearch } from './search-space.ts';
 
 export interface Combination {
   readonly workload: SearchedWorkload;
@@ -117,7 +117,7 @@ class Block {
       const setup = {
         workload,
         settings: choices.map(([name, values]) => [name, random.pick(values)] as const),
-        nodes: nodes ?? (isLarge ? 5 : 3),
+        nodes: nodes ?? (isLarge ? largeClusterSize : 3),
       };
       // Trials with one fault go through the faults by weight. Chasing the last pairs would spend them on the least productive ones.
       const others = shape.faults === 1 ? [alone] : featuresOf(setup, settings);
@@ -202,6 +202,6 @@ function featuresOf(
       name: `setting ${name}=${value}`,
       weight: settingWeight(name, value),
     })),
-    ...(nodes === 5 ? [{ name: 'five nodes', weight: 1 }] : []),
+    ...(nodes === largeClusterSize ? [{ name: 'five nodes', weight: 1 }] : []),
   ];
 }

@@ -6,7 +6,7 @@ import { settings } from '../../../plan/settings/settings.ts';
 import { faultTraits } from '../../../run/nemesis/registry.ts';
 import type { SystemTiming } from '../system-timing.ts';
 import type { Combination } from './draw-combination.ts';
-import { nodeCount } from './search-space.ts';
+import { isTransactional, nodeCount } from './search-space.ts';
 
 /** For a store that could not be measured. Common Raft libraries are about this fast. */
 const assumedTiming: SystemTiming = { startMs: 2_000, latencyMs: 10, failoverMs: 1_500, recoveryMs: 1_000 };
@@ -34,8 +34,6 @@ const shapes = {
 
 export type LoadShape = keyof typeof shapes;
 
-/** Their calls consist of several requests, and conflict with each other. */
-const transactional = ['append', 'wr', 'bank'];
 const manyClients = 12;
 const rates = { min: 10, max: 600 };
 /** A slow store gets fewer faults instead of a trial that is longer than this. */
@@ -45,7 +43,7 @@ export function drawShape({ workload, faults, isLong, isFirst }: Combination, st
   if (isLong) return 'long';
   if (isFirst) return 'dense';
   // A burst is too short for many faults.
-  const burstShare = faults.length > 3 ? 0 : transactional.includes(workload.name) ? 2 / 3 : 1 / 3;
+  const burstShare = faults.length > 3 ? 0 : isTransactional(workload) ? 2 / 3 : 1 / 3;
   if (stream.fork('burst').draw(0) < burstShare) return 'burst';
   return stream.fork('sparse').draw(0) < 1 / 4 ? 'sparse' : 'dense';
 }

@@ -81,11 +81,14 @@ describe('the test of a seed', () => {
     expect([...new Set(skipped)].toSorted()).toEqual(['', 'compact', 'watch', 'watch,compact']);
   });
 
-  it('keeps connections in some tests, also with transactions, unless the adapter cannot', () => {
+  it('keeps connections in some tests, and with transactions only if the adapter rolls back', () => {
     const share = (more: object) =>
       commandsOf({ ...search, ...more }).filter((command) => command.includes('--keep-connections')).length /
       seeds.length;
-    expect(share({ canKeepConnections: true, workloads: [{ name: 'append' }] })).toBeCloseTo(1 / 3, 0.5);
+    const append = { canKeepConnections: true, workloads: [{ name: 'append' }] };
+    expect(share({ ...append, workloads: [{ name: 'register' }] })).toBeCloseTo(1 / 3, 0.5);
+    expect(share({ ...append, rollsBack: true })).toBeCloseTo(1 / 3, 0.5);
+    expect(share(append)).toBe(0);
     expect(share({})).toBe(0);
   });
 

@@ -5,7 +5,12 @@ import type { SavedConfig } from '../../../plan/config/saved-config.ts';
 import { type Combination, drawCombination } from './draw-combination.ts';
 import { drawLoad, drawShape } from './draw-load.ts';
 import { drawTargets } from './draw-targets.ts';
-import { type SearchedWorkload, type StoreSearch, type TrialConfig } from './search-space.ts';
+import {
+  mayKeepConnections,
+  type SearchedWorkload,
+  type StoreSearch,
+  type TrialConfig,
+} from './search-space.ts';
 
 /** The settings that a seed or the probe chooses. None of them names code or files. */
 export const drawnSettings = [
@@ -63,7 +68,8 @@ export function drawTest(search: StoreSearch, seed: number): TrialConfig {
     ...(waits && { waitForResume: true }),
     ...(rereads && { opsPerKey: 4, rereadKeys: true }),
     ...(rereads && search.canFollowLeader === true && { followLeader: true }),
-    ...(search.canKeepConnections === true && chance('keep connections', 1 / 3) && { keepConnections: true }),
+    ...(mayKeepConnections(search, workload) &&
+      chance('keep connections', 1 / 3) && { keepConnections: true }),
   });
 }
 

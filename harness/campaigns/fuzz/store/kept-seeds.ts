@@ -7,7 +7,12 @@ import { testOfRun } from '../../../plan/config/test-of-run.ts';
 import { readSavedPlan } from '../../../run/run-directory/read-run.ts';
 import { allowsTarget } from './draw-targets.ts';
 import { type DrawnSettings, drawnSettings, drawTest, trialConfig } from './draw-test.ts';
-import type { SearchedWorkload, StoreSearch, TrialConfig } from './search-space.ts';
+import {
+  mayKeepConnections,
+  type SearchedWorkload,
+  type StoreSearch,
+  type TrialConfig,
+} from './search-space.ts';
 
 /** One test for each workload and seed, the latest finding of a workload first. */
 export async function keptTests(corpus: string, search: StoreSearch): Promise<readonly TrialConfig[]> {
@@ -44,7 +49,7 @@ function isWithin(search: StoreSearch, workload: SearchedWorkload, drawn: DrawnS
     nemesis?.every((entry) => entry === 'none' || allowsTarget(search, entry)) === true &&
     (search.nodes === undefined || String(drawn.nodes) === String(search.nodes)) &&
     (drawn.followLeader !== true || search.canFollowLeader === true) &&
-    (drawn.keepConnections !== true || search.canKeepConnections === true) &&
+    (drawn.keepConnections !== true || mayKeepConnections(search, workload)) &&
     skipCalls.every((f) => workload.skippableCalls?.includes(f)) &&
     (settings?.split(',') ?? []).every((entry) => hasValue(entry.split(/=(.*)/s)))
   );

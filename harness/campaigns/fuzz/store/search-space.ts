@@ -39,6 +39,8 @@ export interface StoreSearch {
   readonly canFollowLeader?: boolean;
   /** The store supports `--keep-connections`. */
   readonly canKeepConnections?: boolean;
+  /** Its clients leave no transaction open after an error. */
+  readonly rollsBack?: boolean;
   /** The environment can aim faults at rare code. */
   readonly seesCode?: boolean;
   /** Absent until the store has been measured, and if that failed. */
@@ -46,6 +48,8 @@ export interface StoreSearch {
   /** Multiplies the length of trials. */
   readonly stretch?: number;
 }
+
+export const largeClusterSize = 5;
 
 /** A test whose seed is set. */
 export type TrialConfig = SavedConfig & { readonly seed: number };
@@ -57,4 +61,14 @@ export function nodeCount(nodes: NonNullable<SavedConfig['nodes']>): number {
 /** `kill` for `kill:leader`. */
 export function faultOf(entry: string): string {
   return entry.split(':')[0] ?? entry;
+}
+
+/** Its calls consist of several requests, and conflict with each other. */
+export function isTransactional({ name }: SearchedWorkload): boolean {
+  return ['append', 'wr', 'bank'].includes(name);
+}
+
+/** After an error, a transaction may still be open, and a correct adapter may rely on closing the connection to abort it. */
+export function mayKeepConnections(search: StoreSearch, workload: SearchedWorkload): boolean {
+  return search.canKeepConnections === true && (search.rollsBack === true || !isTransactional(workload));
 }

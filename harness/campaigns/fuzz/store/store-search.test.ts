@@ -42,7 +42,7 @@ it('--skip-calls applies to every trial of the workloads that make the call', as
 
 it.each<[FuzzOptions, RegExp]>([
   [{ except: ['kil'] }, /^--except: .*kil.*kill/],
-  [{ nemesis: ['pause', 'kill:n4'] }, /^--nemesis: kill cannot target 'n4'/],
+  [{ nemesis: ['pause', 'kill:n6'] }, /^--nemesis: kill cannot target 'n6'/],
   [{ skipCalls: ['compcat'] }, /^--skip-calls: no workload can skip 'compcat'.*compact/],
   [{ skipCalls: ['read'], workload: 'register' }, /^--skip-calls: the workload register cannot skip 'read'/],
 ])('rejects %j', async (options, message) => {

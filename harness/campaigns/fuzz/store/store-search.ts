@@ -2,6 +2,7 @@
 
 import { systems } from '../../../../cluster/systems/registry.ts';
 import { defined } from '../../../core/defined.ts';
+import { UsageError } from '../../../core/errors.ts';
 import type { System } from '../../../core/system.ts';
 import { entryNamed } from '../../../core/unknown-name.ts';
 import { planConfig } from '../../../plan/plan-config.ts';
@@ -9,16 +10,34 @@ import { resolveSettings } from '../../../plan/system-settings.ts';
 import { isStoreFile, isSystemFile, systemFromFile } from '../../../plan/user-files/system-file.ts';
 import { testSettingsOf } from '../fuzz-options.ts';
 import { drawTest } from './draw-test.ts';
-import { faultOf, nodeCount, type SearchOptions, type StoreSearch } from './search-space.ts';
+import {
+  faultOf,
+  largeClusterSize,
+  nodeCount,
+  type SearchOptions,
+  type StoreSearch,
+} from './search-space.ts';
 import { environmentOf, searchedFaults } from './searched-faults.ts';
 import { searchedWorkloads } from './searched-workloads.ts';
 
 /** Throws UsageError if no test of the store can be planned. */
 export async function storeSearch(options: SearchOptions): Promise<StoreSearch> {
+  try {
+    return await plannedSearch(options);
+  } catch (error) {
+    if (!(error instanceof UsageError) || options.nemesis === undefined) throw error;
+    // A target such as n5 exists only in the larger of the clusters that trials use.
+    return plannedSearch(options, largeClusterSize).catch(() => Promise.reject(error));
+  }
+}
+
+async function plannedSearch(options: SearchOptions, defaultNodes?: number): Promise<StoreSearch> {
   const entry = isSystemFile(options.system) ? undefined : entryNamed('--system', options.system, systems);
   const system = entry?.make({}) ?? (await systemFromFile(options.system, options.environment));
   const nodes =
-    options.nodes ?? system.roles?.flatMap((role) => role.nodes) ?? (entry?.nodes.max === 1 ? 1 : undefined);
+    options.nodes ??
+    system.roles?.flatMap((role) => role.nodes) ??
+    (entry?.nodes.max === 1 ? 1 : defaultNodes);
   const search: StoreSearch = {
     fixed: testSettingsOf(options),
     workloads: [],
@@ -28,6 +47,7 @@ export async function storeSearch(options: SearchOptions): Promise<StoreSearch> 
     canFollowLeader: options.consistency === undefined && (await isStoreFile(options.system)),
     seesCode: environmentOf(options).simulatesController === true,
     canKeepConnections: system.openKeptClient !== undefined,
+    ...(system.rollsBack === true && { rollsBack: true }),
     settings: settingChoices(system, options.settings),
   };
   const found = { ...search, ...(await searchedWorkloads(search, system, options)) };
