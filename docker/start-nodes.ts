@@ -5,6 +5,7 @@ import { defined } from '../harness/core/defined.ts';
 import type { Address, EnvironmentProvider, NodeSoftware, PortName } from '../harness/core/environment.ts';
 import { EnvironmentError } from '../harness/core/errors.ts';
 import { imagesOfNode } from '../harness/core/images/node-container.ts';
+import { portNumbers } from '../harness/core/port-numbers.ts';
 import type { SignalLimits } from '../harness/core/process/running-node.ts';
 import { awaitReachable } from '../harness/network/links/client-probe.ts';
 import { DockerNode } from './docker-node.ts';
@@ -39,7 +40,6 @@ const defaultLimits: SignalLimits = {
   SIGSTOP: 2_000,
   SIGCONT: 2_000,
 };
-const firstPort = 7_000;
 
 export type Wanted = Parameters<EnvironmentProvider['up']>[0];
 
@@ -57,9 +57,7 @@ export interface Parts {
 
 /** The numbers of a node's ports inside its container. */
 function portsOf({ wanted }: Parts, node: string): ReadonlyMap<PortName, number> {
-  return new Map(
-    wanted.ports.map((port, index) => [port, wanted.fixedPorts?.[node]?.[port] ?? firstPort + index]),
-  );
+  return portNumbers(wanted.ports, wanted.fixedPorts?.[node]);
 }
 
 const volumeOf = ({ prefix }: Parts, node: string) => `${prefix}-${node}-data`;

@@ -25,6 +25,8 @@ export interface WorkloadSize {
   readonly opsPerKey: number;
   /** Registers that were replaced are read again. */
   readonly rereadKeys?: boolean;
+  /** Nodes may disagree for a while, so the final reads must ask each of them. */
+  readonly isEventual?: boolean;
   readonly stream: Stream;
   /** The calls that the system supports; all by default. */
   readonly calls?: readonly string[];

@@ -19,6 +19,7 @@ import { storeAdministration } from './nodes/store-administration.ts';
 import { systemFaults } from './nodes/store-faults.ts';
 import { actOnProcess } from './nodes/store-processes.ts';
 import { parseStatus } from './nodes/store-status.ts';
+import { ignoredRoleWarnings } from './roles/role-fields.ts';
 import { findApart } from './startup/find-apart.ts';
 import type { Placement } from './startup/placement.ts';
 import { StoreCluster } from './startup/store-cluster.ts';
@@ -57,7 +58,8 @@ export function adapterSystem<Connection = StoreNode>(
     ports,
     description: {},
     ...seen,
-    definitionWarnings: unknownFieldWarnings(given),
+    definitionWarnings:
+      placement === undefined ? [...unknownFieldWarnings(given), ...ignoredRoleWarnings(given)] : [],
     ...(store.versions && {
       releases: {
         versions: releases.versions,

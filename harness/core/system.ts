@@ -20,7 +20,7 @@ export interface System {
     readonly project: object;
     readonly record?: { readonly variables: Readonly<Record<string, string>> };
   };
-  /** Set if the system names its nodes itself, and they need not be alike. */
+  /** Set if the system names its nodes itself, and they need not be alike. Read a node's properties through system-roles.ts. */
   readonly roles?: readonly SystemRole[];
   /**
    * Called when a process exits although no fault ended it. Returns what to tell the user if the exit is no crash: the node has

@@ -13,6 +13,7 @@ import type { System } from '../core/system.ts';
 import { entryNamed } from '../core/unknown-name.ts';
 import { attachedSystem } from '../environments/attach/attached-system.ts';
 import { splitTargets } from '../run/nemesis/fault-targets.ts';
+import { pairsOf } from '../run/nemesis/process/version-pair.ts';
 import { faultBands, parseFaultNames } from '../run/nemesis/registry.ts';
 import type { TestPlan } from '../run/test-plan.ts';
 import type { Workload } from '../run/workload.ts';
@@ -31,6 +32,7 @@ import {
 } from './config/test-config.ts';
 import { environmentOf, environments } from './environments.ts';
 import { defaultFaultsOf } from './faults/default-faults.ts';
+import { unsyncedRoles } from './faults/power-targets.ts';
 import { simulatedTiming } from './faults/simulated-timing.ts';
 import { withVariations } from './faults/variations.ts';
 import { versionPair } from './faults/version-pair.ts';
@@ -128,14 +130,17 @@ function planUnvaried(given: TestConfig, salt: Salt): TestPlan {
     workload,
     checker: checkerOf(workload, spec),
     faults,
-    faultTargets: { ...wanted.targets, ...(upgrade && { upgrade: [{ ...upgrade }] }) },
+    faultTargets: {
+      ...wanted.targets,
+      ...(upgrade && { upgrade: pairsOf(upgrade).map((pair) => ({ ...pair })) }),
+    },
     nemesisIntervalMs: nemesisIntervalMsOf(config),
     ...(config.shortestWaitMs !== undefined && { shortestWaitMs: config.shortestWaitMs }),
     warmUpMs: config.warmUpMs ?? Math.min(5 * SECOND, timeLimitMs / 6),
     calmMs: Math.min(CALM_MS, timeLimitMs / 6),
     recovery: recoveryPlan(workload, config.recoveryTimeoutMs, {
       config,
-      system,
+      system: { syncsLater: unsyncedRoles(system, wanted.targets['power']).length > 0 },
       faults,
       isSimulated: traitsOf(environment.name).hasVirtualTime,
     }),
@@ -174,7 +179,7 @@ function withConnections(system: System, { keepConnections }: TestConfig): Syste
 }
 
 function workloadOf(
-  { workload, values, opsPerKey, rereadKeys, skipCalls = [] }: ResolvedConfig,
+  { workload, values, opsPerKey, rereadKeys, consistency, skipCalls = [] }: ResolvedConfig,
   system: System,
   size: { readonly nodes: number; readonly concurrency: number; readonly stream: Stream },
 ): Workload {
@@ -186,6 +191,7 @@ function workloadOf(
     concurrency: size.concurrency,
     values,
     opsPerKey: opsPerKey ?? defaultOpsPerKey,
+    ...(consistency === 'eventual' && { isEventual: true }),
     ...(rereadKeys && { rereadKeys }),
     stream: size.stream.fork('workload'),
   };

@@ -10,6 +10,7 @@ import { faultNeeds, minNodesOf, whyExcluded, whyUnsupported } from '../run/neme
 import type { Workload } from '../run/workload.ts';
 import type { TestConfig } from './config/test-config.ts';
 import { environments } from './environments.ts';
+import { whyNoPowerTarget } from './faults/power-targets.ts';
 
 interface Planned {
   readonly config: TestConfig;
@@ -77,8 +78,8 @@ function* obstacles(planned: Planned) {
     yield `--concurrency: the workload ${workload.name} needs at least ${minClients} clients, because fewer cannot expose a violation`;
   if (config.nemesis?.some((each) => each.includes('/')) && system.programs === undefined)
     yield `--nemesis: targeting one process of a node needs an adapter that starts several; ${system.name} runs one per node`;
-  if (config.nemesis?.some((each) => each.includes('power:')) && system.syncsLater === true)
-    yield `--nemesis: power takes no target for ${system.name}, which acknowledges writes before it syncs them: only one minority may lose data`;
+  const noPower = whyNoPowerTarget(system, targets['power']);
+  if (noPower !== undefined) yield `--nemesis: ${noPower}`;
   if (entry !== undefined) {
     const { min, max } = entry.nodes;
     if (nodes < min || nodes > max)

@@ -7,7 +7,7 @@ import type { CheckerSpec } from '../../checkers/registry.ts';
 import type { MessageCount } from '../core/environment.ts';
 import type { Role } from '../core/roles.ts';
 import type { FaultBand } from './nemesis/nemesis.ts';
-import type { VersionPair } from './nemesis/process/version-pair.ts';
+import type { Upgrade } from './nemesis/process/version-pair.ts';
 import type { WatchedNodes } from './observers/watched-nodes.ts';
 import type { CostLimits } from './verdict/costs.ts';
 
@@ -42,7 +42,7 @@ export interface PlanSummary {
   readonly seed: number;
   readonly faults: readonly FaultBand[];
   /** The versions between which the `upgrade` fault moves the nodes. */
-  readonly upgrade?: VersionPair;
+  readonly upgrade?: Upgrade;
   /** Thresholds that fail the run. */
   readonly costLimits?: CostLimits;
   /** The test as data, with its seed; `parseSavedConfig` validates it. Absent in older runs and if the config contained code. */

@@ -8,6 +8,7 @@ import { EnvironmentError, ImpossibleFaultError, UsageError } from '../core/erro
 import { allowedInstead } from '../core/nearest-word.ts';
 import { clientNodes } from '../core/roles.ts';
 import type { System } from '../core/system.ts';
+import { forbiddenPatterns, systemOfNode } from '../core/system-roles.ts';
 import { type Clock, nanosPerMs } from '../core/time/clock.ts';
 import { clockFromNow, type RunTime, realTime } from '../core/time/run-time.ts';
 import { AssertionCollector } from './assertions/assertion-collector.ts';
@@ -280,7 +281,7 @@ function watchInternals({ plan, environment, state, assertions }: Running): Inte
   if (plan.failFast !== true || !hasInternalChecks(plan.system)) return undefined;
   return new InternalsWatch({
     nodes: environment.nodes,
-    neverLogged: plan.system.logs?.never ?? [],
+    neverLogged: forbiddenPatterns(plan.system, plan.summary.nodes),
     allow: plan.summary.allow ?? [],
     known: plan.continueAfter ?? [],
     history: () => state.history(),
@@ -297,14 +298,11 @@ function startSampler(
 ): StatusSampler | undefined {
   const { status } = plan.system;
   if (status === undefined || state.directory.path === undefined) return undefined;
-  const silent = (plan.system.roles ?? []).flatMap(({ system, nodes }) =>
-    system.status === undefined ? nodes : [],
-  );
   const report = (error: Error): void => state.problem('status', error);
   const write = statusWriter(state.directory.path, report);
   return sampleStatus({
     status,
-    nodes: environment.nodes.filter(({ name }) => !silent.includes(name)),
+    nodes: environment.nodes.filter(({ name }) => systemOfNode(plan.system, name).status !== undefined),
     clock,
     timer: time,
     write(line) {

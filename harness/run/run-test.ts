@@ -3,6 +3,7 @@
 
 import { budget, withMaxPolls } from '../../checkers/checker.ts';
 import { ImpossibleFaultError, UsageError } from '../core/errors.ts';
+import { forbiddenPatterns } from '../core/system-roles.ts';
 import type { HarnessMeasures, TestRun } from './finished-run.ts';
 import { logMarks } from './nemesis/files/log-marks.ts';
 import { recordHistory } from './record-history.ts';
@@ -64,10 +65,10 @@ export async function runAndKeep<Keeper extends RunKeeper>(
     state.directory.closeHistory();
   }
   const history = state.history();
-  const never = plan.system.logs?.never;
-  if (never !== undefined && state.directory.path !== undefined) {
+  const never = forbiddenPatterns(plan.system, plan.summary.nodes);
+  if (never.size > 0 && state.directory.path !== undefined) {
     const { path } = state.directory;
-    state.seen.forbiddenLines = await findForbiddenLines(path, plan.summary.nodes, never, logMarks(history));
+    state.seen.forbiddenLines = await findForbiddenLines(path, never, logMarks(history));
   }
   for (const problem of faultProblems(history)) state.problems.push(problem);
   const { summary, checkTimeoutMs, checkMemoryBytes: memoryBytes } = plan;

@@ -6,6 +6,8 @@ import { EnvironmentError } from '../core/errors.ts';
 import type { RunTime } from '../core/time/run-time.ts';
 import { formationFailure } from './failures/formation-failure.ts';
 import { seeLog, withLogOf } from './failures/start-errors.ts';
+import { upgradedNodes } from './nemesis/process/upgrade.ts';
+import { pairsOf } from './nemesis/process/version-pair.ts';
 import type { TestPlan } from './test-plan.ts';
 
 interface Startup {
@@ -27,7 +29,8 @@ export async function startCluster(
   if (plan.settings !== undefined) system.settings?.choose(plan.settings);
   await Promise.all(nodes.map((node) => system.setUp(node, nodes)));
   const { upgrade } = plan.summary;
-  if (upgrade !== undefined) for (const node of nodes) system.releases?.choose(node, upgrade.from);
+  for (const { node, releases, from } of upgradedNodes(system, nodes, upgrade ? pairsOf(upgrade) : []))
+    releases.choose(node, from);
   // A node may fail because of another that it waits for.
   const culpritOf = (waiting: Node, error: unknown): Node =>
     nodes.find(({ name }) => error instanceof EnvironmentError && name === error.node) ?? waiting;

@@ -5,7 +5,7 @@ import type { System, SystemRole } from '../../../harness/core/system.ts';
 
 type Joined = Omit<System, 'start' | 'awaitReady'> & { readonly systemOf: (node: Node) => System };
 
-/** What faults use within one role, such as `administration`, stays with the roles. */
+/** Properties of nodes, such as `syncsLater`, `releases` and `administration`, stay with their roles. */
 export function joinRoles(roles: readonly SystemRole[]): Joined {
   const systems = roles.map(({ system }) => system);
   const roleOf = (node: Node) => roles.find(({ nodes }) => nodes.includes(node.name)) as SystemRole;
@@ -23,12 +23,10 @@ export function joinRoles(roles: readonly SystemRole[]): Joined {
     );
   const has = (member: keyof System): boolean => systems.some((system) => system[member] !== undefined);
   const { system: front } = roles.find(({ clientNodes }) => clientNodes.length > 0) as SystemRole;
-  const { name, description, definitionWarnings = [], objects = {}, folder, usualFaults, usualPorts } = front;
-  const never = [...new Set(systems.flatMap(({ logs }) => logs?.never ?? []))];
+  const { name, description, objects = {}, folder, usualFaults, usualPorts } = front;
   return {
     name,
     description,
-    definitionWarnings,
     objects,
     ...(folder !== undefined && { folder }),
     ...(usualFaults && { usualFaults }),
@@ -81,8 +79,7 @@ export function joinRoles(roles: readonly SystemRole[]): Joined {
     }),
     ...(front.assertionOutput && { assertionOutput: front.assertionOutput }),
     commandWords: () => systems.flatMap((system) => system.commandWords?.() ?? []),
-    logs: { ...(never.length > 0 && { never }), files: (node) => systemOf(node).logs?.files?.(node) ?? [] },
-    ...(has('syncsLater') && { syncsLater: true }),
+    logs: { files: (node) => systemOf(node).logs?.files?.(node) ?? [] },
     ...(has('faults') && {
       faults: Object.fromEntries(systems.flatMap(({ faults = {} }) => Object.entries(faults))),
     }),
@@ -93,31 +90,11 @@ export function joinRoles(roles: readonly SystemRole[]): Joined {
         return programs?.names().includes(program) === true && programs.act(node, program, action);
       },
     },
-    ...joinChoices(systems, systemOf),
-  };
-}
-
-/** All roles share the settings. Only the first role that has versions is upgraded. */
-function joinChoices(
-  systems: readonly System[],
-  systemOf: (node: Node) => System,
-): Pick<System, 'settings' | 'releases'> {
-  const choices = systems[0]?.settings?.choices;
-  const releases = systems.find((system) => system.releases !== undefined)?.releases;
-  return {
-    ...(choices && {
+    ...(front.settings && {
       settings: {
-        choices,
+        choices: front.settings.choices,
         choose(values) {
           for (const { settings } of systems) settings?.choose(values);
-        },
-      },
-    }),
-    ...(releases && {
-      releases: {
-        ...releases,
-        choose(node, version) {
-          if (systemOf(node).releases === releases) releases.choose(node, version);
         },
       },
     }),

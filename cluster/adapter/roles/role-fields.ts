@@ -71,3 +71,18 @@ export function hasRoles(adapter: unknown): adapter is StoreWithRoles {
   const namesClients = clients !== undefined && [clients].flat().some((each) => typeof each === 'string');
   return (roles !== undefined || compose !== undefined) && (start === undefined || namesClients);
 }
+
+/** For an adapter that `hasRoles` rejects, although a field looks like a declaration and not like its own state. */
+export function ignoredRoleWarnings(adapter: Pick<Store, 'name'>): readonly string[] {
+  const { roles, compose } = Object(adapter) as Readonly<Record<string, unknown>>;
+  const subject = `the adapter ${adapter.name} has`;
+  if ([compose].flat().some((file) => typeof file === 'string'))
+    return [
+      `${subject} start and no clients, so compose is ignored; remove start, and add a field such as clients: 'app:8080'`,
+    ];
+  const [role] = Object.entries(Object(roles)).find(([, fields]) => typeof fields === 'object') ?? [];
+  if (role === undefined) return [];
+  return [
+    `${subject} no clients, so its roles are ignored and all nodes run the same start; name the role that clients connect to, as in clients: '${role}'`,
+  ];
+}

@@ -1,4 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import type { Node } from '../../../harness/core/environment.ts';
+import { forbiddenPatterns } from '../../../harness/core/system-roles.ts';
+import { nemesisValues } from '../../../harness/plan/faults/fault-recording.ts';
+import { unsyncedRoles, whyNoPowerTarget } from '../../../harness/plan/faults/power-targets.ts';
 import { planTest } from '../../../harness/plan/plan-test.ts';
 import { storeSystem } from '../store-system.ts';
 
@@ -86,5 +90,83 @@ describe('a test of a system with roles', () => {
     ['transfer', 'is not supported by shop'],
   ])('rejects %s', (nemesis, message) => {
     expect(() => plan(nemesis)).toThrow(message);
+  });
+});
+
+describe('the properties of a role', () => {
+  const system = systemOf({
+    clients: 'web',
+    roles: {
+      web: { start, count: 2, versions: ['a', 'b', 'c'], neverLogged: [/oops/], status: () => ({ term: 9 }) },
+      sql: { start, versions: ['a', 'b'], status: () => ({ term: 2 }) },
+      memo: { start, count: 3, syncsLater: true },
+    },
+  });
+  const planned = (...nemesis: string[]) => planTest({ workload: 'register', system, nemesis }).summary;
+
+  it('forbid log lines only on its own nodes', () => {
+    expect([...forbiddenPatterns(system, ['web-2', 'sql'])]).toEqual([['web-2', [/oops/]]]);
+  });
+
+  it('restrict power loss only on its own nodes', () => {
+    expect(whyNoPowerTarget(system, [{ role: 'sql' }, ['web-1'], { role: 'memo' }])).toBeUndefined();
+    expect(whyNoPowerTarget(system, [{ role: 'memo', target: 'all' }])).toContain('use power:memo');
+    expect(whyNoPowerTarget(system, [['sql', 'memo-2']])).toContain('use power:memo');
+    expect([unsyncedRoles(system), unsyncedRoles(system, [{ role: 'sql' }])]).toEqual([['memo'], []]);
+  });
+
+  it.each([
+    ['upgrade', ['upgrade:web:b..c', 'upgrade:sql:a..b']],
+    ['upgrade:sql', ['upgrade:sql:a..b']],
+    ['upgrade:a..b', ['upgrade:web:a..b', 'upgrade:sql:a..b']],
+    ['upgrade:a..c', ['upgrade:web:a..c']],
+  ])('decide what %s moves, also in a recording', (nemesis, entries) => {
+    expect(nemesisValues(planned(nemesis))).toEqual(entries);
+    expect(planned(...entries).upgrade).toEqual(planned(nemesis).upgrade);
+  });
+
+  it.each([
+    ['upgrade:memo', 'needs two versions of memo'],
+    ['upgrade:sql:a..c', "sql has no version 'c'"],
+    ['upgrade:a..z', "no role has the version 'z'"],
+  ])('rule out %s', (nemesis, message) => {
+    expect(() => planned(nemesis)).toThrow(message);
+  });
+
+  it('include its terms, which are not compared with those of another role', async () => {
+    const address = () => ({ host: '127.0.0.1', port: 1 });
+    const nodes = ['web-1', 'web-2', 'sql'].map(
+      (name) =>
+        ({
+          name,
+          listen: address,
+          endpoint: address,
+          peer: address,
+          wipe: async () => {},
+          start: async () => {},
+          dataDirectory: '/data',
+          logFiles: [],
+        }) as unknown as Node,
+    );
+    for (const node of nodes) await system.setUp(node, nodes);
+    for (const node of nodes) await system.start(node, nodes);
+    const statuses = await Promise.all(
+      nodes.map(async (node) => system.status?.(node, new AbortController().signal)),
+    );
+    expect(statuses).toMatchObject([
+      { group: 'web', term: 9 },
+      { group: 'web', term: 9 },
+      { group: 'sql', term: 2 },
+    ]);
+  });
+
+  it('are neither reported as unknown fields nor dropped in silence', () => {
+    expect(system.definitionWarnings).toEqual([]);
+    expect(systemOf({ start, roles: { sql: {} } }).definitionWarnings).toEqual([
+      expect.stringContaining("clients: 'sql'"),
+    ]);
+    expect(systemOf({ start, compose: './c.yml' }).definitionWarnings).toEqual([
+      expect.stringContaining('compose is ignored'),
+    ]);
   });
 });

@@ -7,6 +7,7 @@ import { groupBy } from '../../../harness/core/group-by.ts';
 import type { System, SystemRole } from '../../../harness/core/system.ts';
 import { adapterSystem } from '../adapter-system.ts';
 import type { Placement } from '../startup/placement.ts';
+import { unknownFieldWarnings } from '../unknown-fields.ts';
 import { validateStore } from '../validate-adapter.ts';
 import { joinRoles } from './join-roles.ts';
 import { layOut, type NodeLayout } from './layout.ts';
@@ -61,6 +62,7 @@ export function rolesSystem(
   const software = softwareOfRoles(layouts, ofRole, replaced);
   return {
     ...joined,
+    definitionWarnings: unknownFieldWarnings(adapter),
     ...(software && { software }),
     fixedPorts: Object.fromEntries(layouts.map(({ name, ports }) => [name, ports])),
     setUp(node, all) {

@@ -1,7 +1,7 @@
 // A gate runs many tests and a fuzz campaign, and gives one verdict. These types describe gate.json.
 
 import type { Conclusion, VerdictSentence } from '../../run/finished-run.ts';
-import type { VersionPair } from '../../run/nemesis/process/version-pair.ts';
+import type { Upgrade } from '../../run/nemesis/process/version-pair.ts';
 import type { Campaign } from '../fuzz/campaign.ts';
 import type { FuzzFlags } from '../fuzz/fuzz-options.ts';
 import { type Attempt } from '../runner/attempt.ts';
@@ -47,7 +47,7 @@ export interface TestCase {
   readonly environment: string;
   readonly faults: readonly string[];
   /** The versions for the `upgrade` fault. */
-  readonly upgrade?: VersionPair;
+  readonly upgrade?: Upgrade;
   readonly seed: number;
   readonly timeLimitMs: number;
   /** The saved finding that this test tries to reproduce. */

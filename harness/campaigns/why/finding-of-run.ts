@@ -92,8 +92,6 @@ export function faultsOfViolation(run: TestRun): FaultRecording {
     );
     return next?.node === undefined ? [] : [next.node];
   };
-  const recorded = faultRecording(plan, history);
-  // A node of another role cannot stand in for the one that was hit.
-  const recording = (plan.roles?.length ?? 0) > 1 ? recorded : aimedAtRoles(recorded, leadersAt);
+  const recording = aimedAtRoles(faultRecording(plan, history), leadersAt, plan.roles);
   return recordedUntil(recording, spanOfViolation(run).toMs);
 }

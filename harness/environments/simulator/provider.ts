@@ -6,6 +6,7 @@ import { resolve } from 'node:path';
 import type { Address, Capability, Environment, EnvironmentProvider } from '../../core/environment.ts';
 import { EnvironmentError, throwIfAborted } from '../../core/errors.ts';
 import { imagesOfNode } from '../../core/images/node-container.ts';
+import { portNumbers } from '../../core/port-numbers.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
 import { type RunTime, realTime } from '../../core/time/run-time.ts';
 import { mappingsVariable, sendCommand, simulationDirectory } from './commands.ts';
@@ -16,7 +17,6 @@ import { leadersByTraffic, simulatedLinks } from './simulated-links.ts';
 import { SimulatedMachine } from './simulated-machine.ts';
 import { simulatedRareCode } from './simulated-rare-code.ts';
 
-const firstPort = 7000;
 const diskCapabilities: readonly Capability[] = ['power', 'slow-disk', 'disk-full', 'disk-error'];
 
 /** Node's clock and timers, which the simulator drives. No time passes while the controller computes, so it is never late. */
@@ -63,9 +63,10 @@ async function up({
   if (hasDisk) sendCommand('disk', ...names);
   // With one CPU, runtimes such as Go's run one thread, and delaying that pauses the whole process.
   if (needs?.includes('slow-thread')) sendCommand('cpus', 2);
+  const numbers = new Map(names.map((name) => [name, portNumbers(ports, fixedPorts?.[name])]));
   const place = (name: string, port: string): Address => ({
     host: hosts.get(name) ?? '',
-    port: fixedPorts?.[name]?.[port] ?? firstPort + ports.indexOf(port),
+    port: numbers.get(name)?.get(port) ?? 0,
   });
   const moment = new SharedMoment();
   const mappings = takeMappings();

@@ -11,6 +11,7 @@ import { script } from '../../run/generator/script.ts';
 import { sequence } from '../../run/generator/sources.ts';
 import { sleep, timeLimit } from '../../run/generator/timing.ts';
 import type { FaultBand } from '../../run/nemesis/nemesis.ts';
+import { pairsOf, upgradeEntry } from '../../run/nemesis/process/version-pair.ts';
 import { faultBands } from '../../run/nemesis/registry.ts';
 
 export interface FaultRecording {
@@ -90,12 +91,13 @@ export function faultRecording(plan: PlanSummary, history: History): FaultRecord
 }
 
 export function nemesisValues({ faults, upgrade }: Pick<PlanSummary, 'faults' | 'upgrade'>): string[] {
-  const versions = upgrade === undefined ? '' : `:${upgrade.from}..${upgrade.to}`;
-  return faults.map(({ name }) => (name === 'upgrade' ? `${name}${versions}` : name));
+  return faults.flatMap(({ name }) =>
+    name === 'upgrade' && upgrade !== undefined ? pairsOf(upgrade).map(upgradeEntry) : name,
+  );
 }
 
 export function recordedBands({ faults }: Pick<FaultRecording, 'faults'>): readonly FaultBand[] {
-  return faultBands(faults.map(nameOf));
+  return faultBands([...new Set(faults.map(nameOf))]);
 }
 
 const nameOf = (word: string): string => word.replace(/:.*/s, '');

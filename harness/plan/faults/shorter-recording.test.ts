@@ -80,3 +80,22 @@ it('names the leader that is cut off in place of another one', () => {
   const aimed = aimedAtRoles({ ...recording, faults: ['partition'], calls }, leaders);
   expect(aimed.calls.map(({ value }) => value)).toEqual(['leader', 'each-leader', undefined, 'leader']);
 });
+
+it('with several roles, a fault is aimed at the leader of the role that it hit', () => {
+  const roles = ['a', 'b', 'c'].map((name) => ({ name, nodes: [`${name}1`, `${name}2`], clientNodes: [] }));
+  const calls = [
+    ...['b2', 'a2', 'c1'].map((node) => ({ f: 'kill', value: [node] })),
+    { f: 'start-partition', value: { b1: ['b2'], b2: ['b1', 'c1'], c1: ['b2'] } },
+  ].map((call) => ({ ...call, atMs: 0, tookMs: 0 }));
+  const aimed = aimedAtRoles(
+    { ...recording, faults: ['partition', 'kill'], calls },
+    () => ['b2', 'a1'],
+    roles,
+  );
+  expect(aimed.calls.map(({ value }) => value)).toEqual([
+    { role: 'b', target: 'primaries' },
+    { role: 'a', target: 'follower' },
+    ['c1'],
+    { role: 'b', target: 'leader' },
+  ]);
+});

@@ -2,9 +2,10 @@
 
 import type { Node } from '../../core/environment.ts';
 import type { LeaderClaim, System } from '../../core/system.ts';
+import { rolesOf } from '../../core/system-roles.ts';
 import { elapsedMs, withTimeout } from '../../core/time/clock.ts';
 import type { NamedNemesis } from './compose.ts';
-import { type FaultContext, failed, skipped } from './fault-context.ts';
+import { type FaultContext, failed, nodeNames, skipped } from './fault-context.ts';
 import { findLeaders } from './find-leaders.ts';
 import type { FaultOutcome } from './nemesis.ts';
 
@@ -33,7 +34,7 @@ export function awaitLeader(
 
   /** Each role has a leader of its own. */
   async function pollRoles(signal: AbortSignal): Promise<FaultOutcome> {
-    const roles = (whole.roles ?? []).filter(({ system }) => system.leaders !== undefined);
+    const roles = rolesOf(whole, nodeNames(environment)).filter(({ system }) => system.leaders !== undefined);
     const outcomes = await Promise.all(
       roles.map(({ system, nodes }) =>
         poll(
@@ -46,12 +47,11 @@ export function awaitLeader(
     return (
       outcomes.find(({ status }) => status === 'failed') ??
       outcomes[0] ??
-      poll(whole, environment.nodes, signal)
+      skipped(`${whole.name} cannot report its leader`)
     );
   }
 
   async function poll(system: System, nodes: readonly Node[], signal: AbortSignal): Promise<FaultOutcome> {
-    if (system.leaders === undefined) return skipped(`${system.name} cannot report its leader`);
     const begun = timer.now();
     let before: LeaderClaim | undefined;
     let servedWithoutIt = false;

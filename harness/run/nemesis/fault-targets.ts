@@ -54,7 +54,7 @@ function targetOf(fault: string, text: string, nodes: readonly NodeName[], roles
       `--nemesis: ${fault} cannot target ${oneShot.name}, which exits before clients start`,
     );
   // A role takes precedence over a node of the same name, as in `nats` with `nats-1`.
-  if (!isSet && kind !== 'versions' && roles.some(({ name }) => name === text)) return { role: text };
+  if (!isSet && roles.some(({ name }) => name === text)) return { role: text };
   if (kind === 'none' || isSet)
     throw new UsageError(`--nemesis: ${fault} does not take a target; remove ':${text}'`);
   if (kind === 'versions') return pairOf(text);

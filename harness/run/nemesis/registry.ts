@@ -23,9 +23,8 @@ import { catchUp } from './process/catch-up.ts';
 import { crashVoter } from './process/crash-voter.ts';
 import { crashLoop, kill, pause, terminate } from './process/process-faults.ts';
 import { upgrade } from './process/upgrade.ts';
-import { withinRole } from './roles/role-context.ts';
-import { roleOfTargets, rolesForFault, whyNoRole } from './roles/role-of-fault.ts';
-import { parseRoleTarget } from './roles/role-target.ts';
+import { confinedFault } from './roles/confined-fault.ts';
+import { rolesForFault, whyNoRole } from './roles/role-of-fault.ts';
 
 /** In healing order: network, paused nodes, CPUs and disks, dead nodes, clocks. */
 const faults: readonly FaultType[] = [
@@ -146,17 +145,17 @@ export function minNodesOf(name: string): FaultTraits['minNodes'] {
 }
 
 export function makeFault(name: string, context: FaultContext): Fault {
-  const own = context.system.faults?.[name];
+  const { description } = faultType(name, context.system);
+  // An upgrade has a pair of versions for each role.
+  const roles = description.targets === 'versions' ? [] : rolesForFault(description, context.system);
+  return confinedFault(context, roles ?? [], (inner) => faultType(name, inner.system).make(inner));
+}
+
+function faultType(name: string, system: System): FaultType {
+  const own = system.faults?.[name];
   const type = registered(name) ?? (own && ownFault(name, own));
   if (type === undefined) throw new Error(`no such fault: ${name}`);
-  const role = roleOfTargets(rolesForFault(type.description, context.system) ?? [], context.targets);
-  if (role === undefined) return type.make(context);
-  const { targets = [], ...rest } = withinRole(context, role.name);
-  const inside = targets.flatMap((value) => {
-    const named = parseRoleTarget(value);
-    return named === undefined ? [value] : (named.target ?? []);
-  });
-  return type.make({ ...rest, ...(inside.length > 0 && { targets: inside }) });
+  return type;
 }
 
 /** Why the system cannot have the fault with these targets, as a clause that follows its name; undefined if it can. */

@@ -22,13 +22,16 @@ const minIntervalMs = 250;
 /** Each look reads the whole history, so a long run looks less often. */
 const intervalShare = 1 / 20;
 
-export function hasInternalChecks({ status, assertionOutput, logs }: System): boolean {
-  return (status ?? assertionOutput ?? logs?.never) !== undefined;
+export function hasInternalChecks({ status, assertionOutput, logs, roles = [] }: System): boolean {
+  return (
+    (status ?? assertionOutput ?? logs?.never) !== undefined ||
+    roles.some(({ system }) => hasInternalChecks(system))
+  );
 }
 
 export interface Internals {
   readonly nodes: readonly Pick<Node, 'name' | 'logFiles'>[];
-  readonly neverLogged: readonly RegExp[];
+  readonly neverLogged: ReadonlyMap<string, readonly RegExp[]>;
   /** The invariants and assertions that the store may break. */
   readonly allow: readonly string[];
   /** Signatures and kinds to ignore. */
@@ -51,7 +54,7 @@ export class InternalsWatch {
 
   constructor(internals: Internals) {
     this.#internals = internals;
-    const logged = internals.neverLogged.length === 0 ? [] : internals.nodes;
+    const logged = internals.nodes.filter(({ name }) => internals.neverLogged.has(name));
     this.#logs = logged.flatMap(({ name, logFiles }) =>
       logFiles.map((file) => [name, followLog(file)] as const),
     );
@@ -95,7 +98,7 @@ export class InternalsWatch {
     const earlier = this.#suspects;
     this.#suspects = this.#logs.flatMap(([node, readNewLines]) =>
       readNewLines()
-        .filter((text) => neverLogged.some((pattern) => text.search(pattern) !== -1))
+        .filter((text) => neverLogged.get(node)?.some((pattern) => text.search(pattern) !== -1))
         .map((text) => ({ node, text })),
     );
     if (earlier.length === 0) return undefined;

@@ -37,7 +37,13 @@ const planSchema = v.looseObject({
   opTimeoutMs: v.number(),
   seed: v.number(),
   faults: v.array(bandSchema),
-  upgrade: v.exactOptional(v.object({ from: v.string(), to: v.string() })),
+  upgrade: v.exactOptional(
+    v.object({
+      from: v.string(),
+      to: v.string(),
+      roles: v.exactOptional(v.array(v.object({ role: v.string(), from: v.string(), to: v.string() }))),
+    }),
+  ),
   command: v.string(),
   mutant: v.optional(v.string()),
   checker: v.optional(

@@ -14,7 +14,10 @@ it('finds lines that must never be logged, with the lines around them', async ()
     await mkdir(join(directory, 'nodes/n2'), { recursive: true });
     await writeFile(join(directory, 'nodes/n1/log.txt'), 'all is well\n');
     await writeFile(join(directory, 'nodes/n2/log.txt'), lines.join('\n'));
-    const found = await findForbiddenLines(directory, ['n1', 'n2', 'n3'], [/^panic:/g]);
+    const found = await findForbiddenLines(
+      directory,
+      new Map(['n1', 'n2', 'n3'].map((node) => [node, [/^panic:/g]])),
+    );
     expect(found).toEqual([
       {
         node: 'n2',

@@ -34,12 +34,11 @@ const longest = 2_000;
 /** Reads the logs line by line, because they may be larger than memory. Only the first lines of each node are kept. */
 export async function findForbiddenLines(
   directory: string,
-  nodes: readonly string[],
-  patterns: readonly RegExp[],
+  patternsByNode: ReadonlyMap<string, readonly RegExp[]>,
   marks: ReadonlyMap<string, LogMark> = new Map(),
 ): Promise<ForbiddenLine[]> {
   const found: ForbiddenLine[] = [];
-  for (const node of nodes) {
+  for (const [node, patterns] of patternsByNode) {
     const entries = await readdir(join(directory, 'nodes', node), { withFileTypes: true }).catch(() => []);
     const names = entries.filter((entry) => entry.isFile() && /\.(?:txt|log)$/.test(entry.name));
     let left = maxOfNode;

@@ -17,12 +17,13 @@ export function roleTargets(
 
 function entriesOf(fault: string, system: System, roles: readonly SystemRole[]): readonly string[] {
   const traits = { ...faultTraits(fault), name: fault };
-  if (traits.targets === 'versions' || (fault === 'power' && system.syncsLater === true)) return [fault];
+  if (traits.targets === 'versions') return [fault];
   const confined = rolesForFault(traits, system);
   if (confined !== undefined)
     return confined.length === 0 ? [fault] : confined.map(({ name }) => `${fault}:${name}`);
   const hitsLinks = traits.targets === 'links' || traits.targets === 'partitions';
   const aimed = roles.flatMap(({ name, nodes, mayComplete, system: own }) => {
+    if (fault === 'power' && own.syncsLater === true) return [`${fault}:${name}`];
     if (own.leaders !== undefined && nodes.length > 1) return [`${fault}:${name}:leader`, `${fault}:${name}`];
     // Only the run itself sees which links carry traffic, and which nodes are jobs that have exited.
     return hitsLinks || mayComplete ? [] : [`${fault}:${name}`];

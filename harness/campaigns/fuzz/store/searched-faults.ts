@@ -58,7 +58,6 @@ function supportedFaults(system: System, options: SearchOptions, nodes: number):
       faultTraits(fault).storeOwes !== 'nothing' &&
       minNodesOf(fault) <= nodes &&
       whyUnsupported(fault, system) === undefined &&
-      (fault !== 'upgrade' || (system.releases?.versions.length ?? 0) >= 2) &&
       faultNeeds(fault).every((need) => environment.never?.(need, system.software) === undefined),
   );
 }

@@ -4,6 +4,7 @@ import { systems } from '../../../../cluster/systems/registry.ts';
 import { defined } from '../../../core/defined.ts';
 import { UsageError } from '../../../core/errors.ts';
 import type { System } from '../../../core/system.ts';
+import { serverRoles } from '../../../core/system-roles.ts';
 import { entryNamed } from '../../../core/unknown-name.ts';
 import { planConfig } from '../../../plan/plan-config.ts';
 import { resolveSettings } from '../../../plan/system-settings.ts';
@@ -43,7 +44,7 @@ async function plannedSearch(options: SearchOptions, defaultNodes?: number): Pro
     workloads: [],
     ...searchedFaults(system, options, nodeCount(nodes ?? 3)),
     ...defined({ nodes }),
-    ...(system.syncsLater === true && { syncsLater: true }),
+    ...(serverRoles(system).every((role) => role.system.syncsLater === true) && { syncsLater: true }),
     canFollowLeader: options.consistency === undefined && (await isStoreFile(options.system)),
     seesCode: environmentOf(options).simulatesController === true,
     canKeepConnections: system.openKeptClient !== undefined,

@@ -37,6 +37,10 @@ it.each([
   ],
   ['its data was corrupted first', [onNodes('corrupt', { n1: { logBytes: 0 } }), hit, affected], ''],
 ])('excuses only later lines if %s', async (_case, calls, expected) => {
-  const found = await findForbiddenLines(directory, ['n1'], [/panic/], logMarks(scripted(...calls.flat())));
+  const found = await findForbiddenLines(
+    directory,
+    new Map([['n1', [/panic/]]]),
+    logMarks(scripted(...calls.flat())),
+  );
   expect(found.map(({ text }) => text.at(-1)).join('')).toBe(expected);
 });

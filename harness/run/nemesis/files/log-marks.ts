@@ -7,6 +7,7 @@ import { faultsOnNodes } from '../../../../checkers/faults/fault-effects.ts';
 import { faultCalls } from '../../../../checkers/faults/fault-spans.ts';
 import type { History } from '../../../../checkers/history/history.ts';
 import type { Node } from '../../../core/environment.ts';
+import { systemOfNode } from '../../../core/system-roles.ts';
 import { tailOfLog } from '../../run-directory/keep-files.ts';
 import { type LogMark, matchingLines } from '../../verdict/forbidden-lines.ts';
 import type { Details, FaultContext } from '../fault-context.ts';
@@ -24,7 +25,8 @@ const markSchema = v.object({
 });
 
 /** Evidence for the injection of such a fault. */
-export async function markLogs(node: Node, { system: { logs } }: FaultContext): Promise<Details> {
+export async function markLogs(node: Node, { system }: FaultContext): Promise<Details> {
+  const { logs } = systemOfNode(system, node.name);
   if (logs?.never === undefined) return {};
   const logBytes = (await stat(node.logFiles[0] ?? '').catch(() => undefined))?.size ?? 0;
   // Logs that the store writes itself may be rotated or truncated, so an offset would not do.
@@ -36,7 +38,8 @@ export async function markLogs(node: Node, { system: { logs } }: FaultContext): 
 }
 
 /** Evidence for its heal, in an environment that sees the calls fail. */
-export function markFirstError(node: Node, { system: { logs } }: FaultContext): Details {
+export function markFirstError(node: Node, { system }: FaultContext): Details {
+  const { logs } = systemOfNode(system, node.name);
   const logBytes = logs?.never && node.syscallFaults?.logBytesAtFirstError();
   return logBytes === undefined ? {} : { logBytes };
 }

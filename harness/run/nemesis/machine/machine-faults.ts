@@ -10,6 +10,7 @@ import { intactNodes } from '../process/await-replication.ts';
 import { nodeFault } from '../process/node-fault.ts';
 import { killIfAlive, restartIfDead, startProcess } from '../process/start-process.ts';
 import { requireCapability } from '../require-capability.ts';
+import { withinRoleOf } from '../roles/role-context.ts';
 import { verifyCpuShare, verifyDisk } from './verify-machine.ts';
 
 /** Stops the whole machine, so that no process on it notices time passing. */
@@ -45,12 +46,13 @@ export const power = nodeFault({
   losesData: reliesOnReplicas,
   inject: {
     action: 'power-off',
-    require: (node, context) => void (reliesOnReplicas(context) && intactNodes(context, node)),
+    require: (node, context) =>
+      void (reliesOnReplicas(withinRoleOf(context, node.name)) && intactNodes(context, node)),
     async act(node, context) {
       const supply = requireCapability(node, 'power');
       const reach = await checkReach(node, context, 'power');
       const disk = await supply.off();
-      context.nodeStates.set(node.name, 'behind', reliesOnReplicas(context));
+      context.nodeStates.set(node.name, 'behind', reliesOnReplicas(withinRoleOf(context, node.name)));
       return {
         ...reach,
         ...(disk && { lost: disk.lost.length > 0 ? disk.lost : 'nothing' }),

@@ -6,6 +6,7 @@
 import type { Node } from '../../../core/environment.ts';
 import { elapsedMs, withTimeout } from '../../../core/time/clock.ts';
 import { type Details, type FaultContext, reasonOf } from '../fault-context.ts';
+import { withinRoleOf } from '../roles/role-context.ts';
 
 const timeoutMs = 10_000;
 const pollMs = 50;
@@ -15,9 +16,9 @@ const quietMs = 5_000;
 /** The action is not possible now, but may be later. */
 export class Postponed extends Error {}
 
-/** All nodes that keep their data. Throws Postponed if they are too few, or if another fault keeps them from exchanging data. */
+/** The nodes of its role that keep their data. Throws Postponed if they are too few, or if another fault keeps them from exchanging data. */
 export function intactNodes(context: FaultContext, { name }: Node): readonly Node[] {
-  const { environment, linkRules, nodeStates, system } = context;
+  const { environment, linkRules, nodeStates, system } = withinRoleOf(context, name);
   const { nodes } = environment;
   const intact = nodes.filter(
     (other) =>
@@ -42,10 +43,11 @@ export function intactNodes(context: FaultContext, { name }: Node): readonly Nod
 
 /** Resolves when all others have what this node may have acknowledged. Throws Postponed if that takes too long. */
 export async function awaitReplication(
-  context: FaultContext,
+  whole: FaultContext,
   node: Node,
   signal: AbortSignal,
 ): Promise<Details> {
+  const context = withinRoleOf(whole, node.name);
   const others = intactNodes(context, node);
   const wait = context.system.logEnds === undefined ? waitQuietly : waitForCatchUp;
   let obstacle = '';

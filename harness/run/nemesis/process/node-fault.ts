@@ -2,6 +2,7 @@
 
 import type { Node, NodeName } from '../../../core/environment.ts';
 import type { Random } from '../../../core/random.ts';
+import { rolesOf } from '../../../core/system-roles.ts';
 import { elapsedMs } from '../../../core/time/clock.ts';
 import {
   callKey,
@@ -10,11 +11,14 @@ import {
   type FaultContext,
   type FaultType,
   failed,
+  nodeNames,
   recordIntent,
 } from '../fault-context.ts';
-import { injectionsOn, scheduled } from '../fault-schedule.ts';
+import { type Injection, injectionsOn, scheduled } from '../fault-schedule.ts';
 import { hostInjections } from '../hosts.ts';
 import type { Fault, FaultDescription, FaultOutcome } from '../nemesis.ts';
+import { dataLossRandom, spareMajorities } from '../roles/data-loss.ts';
+import { withinRoleOf } from '../roles/role-context.ts';
 import { parseTargets, type TargetSpec } from '../targets.ts';
 import { actOnNodes } from './act-on-nodes.ts';
 import {
@@ -29,7 +33,7 @@ export interface NodeFault extends Omit<FaultDescription, 'band'> {
   readonly colour: string;
   readonly restoreOrder: number;
   /**
-   * Whether the fault makes nodes lose replicated data. If so, every call picks from the same minority, unless it names
+   * Whether the fault makes the nodes of this role lose replicated data. If so, every call picks from the same minority, unless it names
    * other targets.
    */
   readonly losesData?: (context: FaultContext) => boolean;
@@ -93,8 +97,13 @@ function makeNodeFault(fault: NodeFault, description: FaultDescription, context:
   const { environment, timer } = context;
   const stream = context.stream.fork(`nemesis/${fault.name}`);
   const [injectName = '', healName = ''] = [...description.band.from, ...description.band.to];
-  const losesData = fault.losesData?.(context) === true;
+  const roles = rolesOf(context.system, nodeNames(environment));
+  const lossyRoles = roles.filter(({ nodes: [node = ''] }) => fault.losesData?.(withinRoleOf(context, node)));
+  const losesData = lossyRoles.length === roles.length;
   const processFault = fault.perProcess && namedProcessFault(context, fault.perProcess);
+  const injections = losesData
+    ? injectionsOn(injectName, minorityWeights)
+    : usualInjections(fault, context, injectName);
   let invocations = 0;
 
   async function perform(
@@ -106,18 +115,13 @@ function makeNodeFault(fault: NodeFault, description: FaultDescription, context:
     const { action, act, require } = f === injectName ? fault.inject : fault.heal;
     const startedAt = timer.now();
     const invocation = callKey(context, invocations++);
-    // The minority that may lose data is the same for all faults.
-    const choices = losesData
-      ? context.stream.fork('nemesis/data loss')
-      : stream.fork('targets').fork(invocation);
+    const random = losesData ? dataLossRandom(context) : stream.fork('targets').fork(invocation).source();
     const isEligible = (name: NodeName) => losesData || context.nodeStates.allows(name, action);
-    const { nodes: targets, ...choice } = await chooseNodes(
-      context,
-      spec,
-      choices.source(),
-      signal,
-      isEligible,
-    );
+    const chosen = await chooseNodes(context, spec, random, signal, isEligible);
+    const mayHitMajority = f === injectName && roles.length > 1 && !Array.isArray(spec);
+    const { nodes: targets, ...choice } = mayHitMajority
+      ? spareMajorities(context, chosen, lossyRoles)
+      : chosen;
     const refused = f === injectName ? await recordIntent(context, { f, targets }) : undefined;
     if (refused !== undefined) return refused;
     const draws = stream.fork('how').fork(invocation);
@@ -164,22 +168,24 @@ function makeNodeFault(fault: NodeFault, description: FaultDescription, context:
         if (spec === undefined) return failed(`unknown targets ${JSON.stringify(value)}`);
         return f === healName ? healAll(spec, signal) : perform(f, spec, signal);
       },
-      restore: () => healAll('all', new AbortController().signal, losesData),
+      restore: () => healAll('all', new AbortController().signal, lossyRoles.length > 0),
     },
     ...scheduled(
       context,
       stream,
-      losesData
-        ? injectionsOn(injectName, minorityWeights).map((each) => ({ ...each, isLasting: true }))
-        : [
-            ...hostInjections(context, injectName, 'nodes'),
-            ...injectionsOn(injectName, fault.weights ?? usualWeights).map((each) =>
-              fault.weights === undefined && quorumBreakingTargets.includes(each.call.value)
-                ? { ...each, breaksQuorum: true }
-                : each,
-            ),
-          ],
+      lossyRoles.length > 0 ? injections.map((each) => ({ ...each, isLasting: true })) : injections,
       { f: healName, value: 'all' },
     ),
   };
+}
+
+function usualInjections({ weights }: NodeFault, context: FaultContext, f: string): readonly Injection[] {
+  return [
+    ...hostInjections(context, f, 'nodes'),
+    ...injectionsOn(f, weights ?? usualWeights).map((each) =>
+      weights === undefined && quorumBreakingTargets.includes(each.call.value)
+        ? { ...each, breaksQuorum: true }
+        : each,
+    ),
+  ];
 }

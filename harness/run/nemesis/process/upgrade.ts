@@ -2,7 +2,8 @@
 
 import type { Call } from '../../../../checkers/history/operation.ts';
 import type { Node } from '../../../core/environment.ts';
-import type { Releases } from '../../../core/system.ts';
+import type { Releases, System } from '../../../core/system.ts';
+import { rolesOf } from '../../../core/system-roles.ts';
 import { pipe } from '../../generator/generator.ts';
 import { cycle } from '../../generator/order.ts';
 import { sequence } from '../../generator/sources.ts';
@@ -49,28 +50,33 @@ export const upgrade: FaultType = {
     band: { name: 'upgrade', from: ['upgrade', 'downgrade'], to: ['settle-upgrade'], colour: '#A0D8E9' },
   },
   make(context) {
-    const { releases } = context.system;
-    const pair = parseVersionPair(context.targets?.[0]);
+    const pairs = (context.targets ?? []).flatMap((target) => parseVersionPair(target) ?? []);
+    const moving = upgradedNodes(context.system, context.environment.nodes, pairs);
+    const reversible = moving.filter(({ releases }) => releases.canDowngrade);
     const stream = context.stream.fork('nemesis/upgrade');
-    const steps = context.environment.nodes.map(() => ({ f: 'upgrade' }));
-    const back = releases?.canDowngrade === false ? [] : steps.map(() => ({ f: 'downgrade' }));
+    const steps = moving.map(() => ({ f: 'upgrade' }));
+    const back = reversible.map(() => ({ f: 'downgrade' }));
     const settle = { f: 'settle-upgrade' };
     const calls = sequence([...steps, ...back, settle]);
-    const everyMs = (rolloutIntervals * context.intervalMs) / steps.length;
+    const everyMs = (rolloutIntervals * context.intervalMs) / Math.max(1, steps.length);
     let invocations = 0;
     const invoke = async ({ f, value }: Call, signal: AbortSignal): Promise<FaultOutcome> => {
-      if (releases === undefined || pair === undefined)
+      if (moving.length === 0)
         return skipped(`${context.system.name} does not support this fault in this configuration`);
-      const cluster = versionChanger(context, releases);
-      if (f === settle.f) return cluster.settleAll(pair, signal);
+      if (f === settle.f) return settleAll(context, moving, signal);
       const random = stream.fork('targets').fork(callKey(context, invocations++)).source();
-      const version = f === 'upgrade' ? pair.to : pair.from;
-      const remaining = context.environment.nodes.filter(
-        (node) => releases.of(node) !== version && (!Array.isArray(value) || value.includes(node.name)),
+      const moves =
+        f === 'upgrade'
+          ? moving.map((each) => ({ ...each, version: each.to }))
+          : reversible.map((each) => ({ ...each, version: each.from }));
+      const remaining = moves.filter(
+        (move) => isPending(move) && (!Array.isArray(value) || value.includes(move.node.name)),
       );
-      if (remaining.length === 0) return skipped(`no node is left to move to ${version}`, { done: true });
-      const nodes = remaining.filter((node) => context.nodeStates.impairment(node.name) === undefined);
-      return cluster.moveNodes(random.shuffle(nodes).slice(0, 1), version, signal);
+      if (remaining.length === 0)
+        return skipped(`no node is left to move to ${versionsText(moves)}`, { done: true });
+      const possible = remaining.filter(({ node }) => context.nodeStates.impairment(node.name) === undefined);
+      if (possible.length === 0) return skipped(`no running node can move to ${versionsText(remaining)}`);
+      return moveNodes(context, random.shuffle(possible).slice(0, 1), signal);
     };
     return {
       ...upgrade.description,
@@ -92,49 +98,82 @@ export const upgrade: FaultType = {
   },
 };
 
-/** Moves nodes of the cluster to a version. */
-function versionChanger(context: FaultContext, releases: Releases) {
-  async function moveNodes(
-    nodes: readonly Node[],
-    version: string,
-    signal: AbortSignal,
-  ): Promise<FaultOutcome> {
-    const targets = nodes.map(({ name }) => name);
-    if (targets.length === 0) return skipped(`no running node can move to ${version}`);
-    const refused = await recordIntent(context, { f: 'upgrade', targets });
-    if (refused !== undefined) return refused;
-    const seen: [string, NodeOutcome][] = [];
-    // One node at a time, to keep a majority available.
-    for (const node of nodes) seen.push([node.name, await move(node, version, signal)]);
-    return {
-      ...joinOutcomes(seen),
-      evidence: { targets, version, nodes: Object.fromEntries(seen) },
-    };
-  }
+interface UpgradedNode extends VersionPair {
+  readonly node: Node;
+  readonly releases: Releases;
+}
 
-  /** A process that crashes on the other version's data is a finding, like any other crash. */
-  async function move(node: Node, version: string, signal: AbortSignal): Promise<NodeOutcome> {
-    const before = releases.of(node);
-    await terminateNode(node, context).catch(async (error: unknown) => {
-      if ((await node.state()) !== 'dead') throw error;
-    });
-    releases.choose(node, version);
-    const details = await startProcess(node, context, signal);
-    const now = await node.state();
-    context.nodeStates.observe(node.name, now);
-    return { status: 'applied', before, version, now, ...details };
-  }
+interface Move extends UpgradedNode {
+  readonly version: string;
+}
 
+/** The nodes whose role has one of the pairs. */
+export function upgradedNodes(
+  system: System,
+  nodes: readonly Node[],
+  pairs: readonly VersionPair[],
+): readonly UpgradedNode[] {
+  return nodes.flatMap((node) =>
+    rolesOf(system, [node.name]).flatMap(({ name, system: { releases } }) => {
+      const pair = pairs.find(({ role = name }) => role === name);
+      return pair && releases ? { ...pair, node, releases } : [];
+    }),
+  );
+}
+
+function isPending({ node, releases, version }: Move): boolean {
+  return releases.of(node) !== version;
+}
+
+function versionsText(moves: readonly Move[]): string {
+  return [...new Set(moves.map(({ version }) => version))].join(' and ');
+}
+
+/** Nodes that are down get their version for the next start. */
+async function settleAll(
+  context: FaultContext,
+  nodes: readonly UpgradedNode[],
+  signal: AbortSignal,
+): Promise<FaultOutcome> {
+  const moves = nodes.map((each) => ({ ...each, version: each.releases.canDowngrade ? each.from : each.to }));
+  const rest = moves.filter(isPending);
+  if (rest.length === 0) return skipped(`all nodes are on ${versionsText(moves)}`, { nothingLeft: true });
+  const running = rest.filter(({ node }) => runningNodes(context).includes(node));
+  for (const move of rest) if (!running.includes(move)) move.releases.choose(move.node, move.version);
+  if (running.length === 0) return skipped(`no running node can move to ${versionsText(rest)}`);
+  return moveNodes(context, running, signal);
+}
+
+async function moveNodes(
+  context: FaultContext,
+  moves: readonly Move[],
+  signal: AbortSignal,
+): Promise<FaultOutcome> {
+  const targets = moves.map(({ node }) => node.name);
+  const refused = await recordIntent(context, { f: 'upgrade', targets });
+  if (refused !== undefined) return refused;
+  const seen: [string, NodeOutcome][] = [];
+  // One node at a time, to keep a majority available.
+  for (const move of moves) seen.push([move.node.name, await moveNode(context, move, signal)]);
   return {
-    moveNodes,
-    /** Nodes that are down get their version for the next start. */
-    async settleAll({ from, to }: VersionPair, signal: AbortSignal): Promise<FaultOutcome> {
-      const version = releases.canDowngrade ? from : to;
-      const rest = context.environment.nodes.filter((node) => releases.of(node) !== version);
-      if (rest.length === 0) return skipped(`all nodes are on ${version}`, { nothingLeft: true });
-      const running = runningNodes(context).filter((node) => rest.includes(node));
-      for (const node of rest) if (!running.includes(node)) releases.choose(node, version);
-      return moveNodes(running, version, signal);
-    },
+    ...joinOutcomes(seen),
+    evidence: { targets, version: versionsText(moves), nodes: Object.fromEntries(seen) },
   };
+}
+
+/** A process that crashes on the other version's data is a finding, like any other crash. */
+async function moveNode(
+  context: FaultContext,
+  { node, releases, version }: Move,
+  signal: AbortSignal,
+): Promise<NodeOutcome> {
+  const before = releases.of(node);
+  await terminateNode(node, context).catch(async (error: unknown) => {
+    if ((await node.state()) !== 'dead') throw error;
+  });
+  releases.choose(node, version);
+  const details = await startProcess(node, context, signal);
+  const now = await node.state();
+  context.nodeStates.observe(node.name, now);
+  return { status: 'applied', before, version, now, ...details };
 }

@@ -1,7 +1,7 @@
 // Shows a fault one role of a system as if it were the whole cluster, so that leaders and majorities belong to the role.
 
-import { rolesAmong } from '../../../core/roles.ts';
 import type { System, SystemRole } from '../../../core/system.ts';
+import { rolesOf } from '../../../core/system-roles.ts';
 import type { FaultContext } from '../fault-context.ts';
 
 /** The roles that faults can hit; empty unless there are several. */
@@ -9,8 +9,8 @@ export function distinctRoles({
   system,
   environment,
 }: Pick<FaultContext, 'system' | 'environment'>): readonly SystemRole[] {
-  const roles = rolesAmong(
-    system.roles ?? [],
+  const roles = rolesOf(
+    system,
     environment.nodes.map(({ name }) => name),
   );
   return roles.length > 1 ? roles : [];
@@ -26,6 +26,12 @@ export function withinRole(context: FaultContext, name: string): FaultContext {
     system: role.system,
     environment: only(environment, (node) => role.nodes.includes(node)),
   };
+}
+
+/** The context of the node's role. */
+export function withinRoleOf(context: FaultContext, node: string): FaultContext {
+  const role = context.system.roles?.find(({ nodes }) => nodes.includes(node));
+  return role === undefined ? context : withinRole(context, role.name);
 }
 
 /** Nodes that have done their work and exited are no targets. */

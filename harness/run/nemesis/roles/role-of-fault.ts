@@ -43,6 +43,7 @@ export function roleOfTargets(
 export function whyNoRole(fault: NamedTraits, system: System, targets?: readonly Json[]): string | undefined {
   const roles = rolesForFault(fault, system);
   if (roles === undefined) return fault.whyUnsupported(system);
+  if (fault.targets === 'versions' && roles.length > 0) return undefined;
   if (roleOfTargets(roles, targets) !== undefined) return undefined;
   if (roles.length > 0)
     return `acts within one role, which must be ${roles.map(({ name }) => name).join(' or ')}`;

@@ -103,3 +103,33 @@ test('without a target, each role gets the injections that fit it', () => {
     'dbprimaries',
   ]);
 });
+
+test('power loss spares a majority only of the role that syncs later, and always the same one', async () => {
+  const hit = async (value: Json) => {
+    const { roles, inject } = shop();
+    Object.assign(roles[1]?.system ?? {}, { syncsLater: true });
+    return (await inject('power', 'power-off', value))['targets'] as string[];
+  };
+  const minority = await hit({ role: 'db', target: 'majority' });
+  expect(minority).toHaveLength(1);
+  expect(await hit({ role: 'db', target: 'primaries' })).toEqual(minority);
+  expect(await hit('all')).toEqual(['n1', 'n2', 'n6', ...minority]);
+});
+
+test("a recorded call of an adapter's fault uses the functions of the role that it names", async () => {
+  const { cluster, roles } = shop();
+  const calls: string[] = [];
+  const withFault = roles.map((role) => {
+    const start = async ({ name }: { name: string }) => calls.push(`${role.name} ${name}`);
+    return { ...role, system: { ...role.system, faults: { drain: { about: '', start, stop: start } } } };
+  });
+  const { nemesis } = makeFault(
+    'drain',
+    cluster.context({ system: { ...withFault[0]!.system, roles: withFault } }),
+  );
+  await nemesis.invoke({ f: 'start-drain', value: { role: 'db', target: 'primaries' } }, never);
+  await nemesis.invoke({ f: 'stop-drain' }, never);
+  await nemesis.invoke({ f: 'start-drain', value: ['n6'] }, never);
+  await nemesis.restore();
+  expect(calls).toEqual(['db n4', 'db n4', 'cache n6', 'cache n6']);
+});
