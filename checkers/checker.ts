@@ -2,6 +2,7 @@
 
 import { HeapGuard, heapLimitBytes } from './budget/heap-limit.ts';
 import { MemoryMonitor } from './budget/measure-memory.ts';
+import { type Checklist } from './checklist.ts';
 import type { ConsistencyReport } from './consistency/consistency-report.ts';
 import type { Counterexample } from './counterexample.ts';
 import { ModelError } from './custom-model/model-error.ts';
@@ -74,6 +75,8 @@ export interface CheckResult {
   readonly details?: Json;
   /** Why the result is unknown, if a larger limit or a longer run would help. */
   readonly lacks?: readonly UnknownReason[];
+  /** The goals that this check reports on separately. They join the run's checklist. */
+  readonly checklist?: Checklist;
   readonly parts?: Readonly<Record<string, CheckResult>>;
   /** The violations, worst first. */
   readonly counterexamples?: readonly Counterexample[];

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { coverage } from '../coverage.ts';
+import { coverage } from '../coverage/coverage.ts';
 import { done, scripted } from '../history/scripted-history.fixture.ts';
 import { onNodes } from './fault-on-nodes.fixture.ts';
 

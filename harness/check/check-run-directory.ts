@@ -49,6 +49,7 @@ export async function checkRunDirectory(
       required: plan.required,
       isOnceEnough: plan.isOnceEnough,
       faults: plan.faults,
+      targets: plan.targets,
       exits: saved.unexpectedExits,
       ...defined({ forbiddenLines, messageCounts, costLimits: plan.costLimits }),
       statusLines: await readStatusLines(path),

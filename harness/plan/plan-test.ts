@@ -16,6 +16,7 @@ import { splitTargets } from '../run/nemesis/fault-targets.ts';
 import { pairsOf } from '../run/nemesis/process/version-pair.ts';
 import { faultBands, parseFaultNames } from '../run/nemesis/registry.ts';
 import type { TestPlan } from '../run/test-plan.ts';
+import { checkGoals } from '../run/verdict/check-run.ts';
 import type { Workload } from '../run/workload.ts';
 import { allowing, isRunKind } from './checks/allow-findings.ts';
 import { costLimitsOf } from './checks/cost-limits.ts';
@@ -116,6 +117,8 @@ function planUnvaried(given: TestConfig, salt: Salt): TestPlan {
       opTimeoutMs: config.opTimeoutMs,
       seed,
       faults: faultBands(faults),
+      ...(wanted.named.length > 0 && { targets: wanted.named }),
+      goals: checkGoals(system, nodes),
       ...(upgrade && { upgrade }),
       ...(config.atMost !== undefined && { costLimits: costLimitsOf(config.atMost) }),
       command: '',

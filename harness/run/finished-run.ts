@@ -1,6 +1,8 @@
 // A finished run as plain data. Reports render it, and `faultline check` rebuilds it from the run directory.
 
 import type { CheckResult } from '../../checkers/checker.ts';
+import { type Checklist, type Conclusion, type Goal } from '../../checkers/checklist.ts';
+import { type NamedTarget } from '../../checkers/coverage/named-targets.ts';
 import type { History } from '../../checkers/history/history.ts';
 import type { Json } from '../../checkers/json.ts';
 import type { CheckerSpec } from '../../checkers/registry.ts';
@@ -41,6 +43,10 @@ export interface PlanSummary {
   readonly opTimeoutMs: number;
   readonly seed: number;
   readonly faults: readonly FaultBand[];
+  /** The targets that the user gave to the faults. Each must be hit. */
+  readonly targets?: readonly NamedTarget[];
+  /** What the run must show besides its faults and calls: its checks, and the return of its nodes. Earlier versions did not list them. */
+  readonly goals?: readonly Goal[];
   /** The versions between which the `upgrade` fault moves the nodes. */
   readonly upgrade?: Upgrade;
   /** Thresholds that fail the run. */
@@ -57,8 +63,7 @@ export interface PlanSummary {
   readonly mutantAdvice?: readonly string[];
 }
 
-/** The result of a run. A violation takes precedence over all others; see harness/run/exit-codes.ts for the exit codes. */
-export type Conclusion = 'valid' | 'violation' | 'unknown' | 'harness-failure' | 'interrupted';
+export type { Conclusion };
 
 export interface VerdictSentence {
   /** The sentence shown in the terminal, the report, the summary and JUnit output. */
@@ -71,6 +76,8 @@ export interface Verdict extends VerdictSentence {
   readonly conclusion: Conclusion;
   /** The history is incomplete: the run was interrupted or crashed, or the last line is truncated. */
   readonly partial: boolean;
+  /** What the run had to show, and whether it did. The conclusion follows from it. Earlier versions did not store it. */
+  readonly checklist?: Checklist;
   /** For an unknown verdict: what to change to get a definite one, one short line per entry. */
   readonly advice?: readonly string[];
 }

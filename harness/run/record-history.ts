@@ -207,9 +207,9 @@ async function operate(running: Running): Promise<InterpreterReport> {
   const { nodes } = environment;
   const served = servingNodes(running);
   const clock = clockFromNow(time);
-  const hasCrashed = () => state.findings.length > 0;
+  const crashes = { hasCrashed: () => state.hasNewCrash, crashLoopingNode: () => state.crashLoopingNode };
   const recovery =
-    plan.recovery && awaitRecovery(plan.recovery, { nodes, served, clock, timer: time, hasCrashed });
+    plan.recovery && awaitRecovery(plan.recovery, { nodes, served, clock, timer: time, ...crashes });
   const { faults, nemesis } = makeNemesis(running, recovery, {
     stream: streams.faults,
     lastWriter: () => lastWriter,

@@ -67,6 +67,10 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
   currentStage = 'start';
   /** Set while crashed nodes can be restarted. False if the node stays down. */
   restartNode: ((node: string) => boolean) | undefined;
+  /** A node has crashed in a way that the run does not continue after. */
+  hasNewCrash = false;
+  /** The node that the latest crash left down, because it kept crashing right after its start. */
+  crashLoopingNode: string | undefined;
   /** The first stage that threw. */
   failedStage: string | undefined;
   readonly #exits: UnexpectedExit[] = [];
@@ -217,12 +221,14 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
   unexpectedExit(exit: UnexpectedExit): void {
     this.#exits.push({ ...exit, ...(this.#lastOpTime !== undefined && { time: this.#lastOpTime }) });
     this.observer.note?.(`${exit.node} crashed (${exit.signal ?? `exit code ${exit.code}`})`);
+    const isKnown = this.#isKnownCrash(exit);
+    this.hasNewCrash ||= !isKnown;
     if (this.currentStage !== 'operations') return;
     const { stopOnCrash, system } = this.#plan;
     // A restart policy keeps the run going, but the crash still counts.
-    const goesOn =
-      this.#isKnownCrash(exit) || (stopOnCrash !== true && system.restartsAfter?.(exit) === true);
+    const goesOn = isKnown || (stopOnCrash !== true && system.restartsAfter?.(exit) === true);
     const isRestarting = goesOn && this.restartNode?.(exit.node) === true;
+    this.crashLoopingNode = goesOn && !isRestarting ? exit.node : undefined;
     if (stopOnCrash === true && !isRestarting) this.#crash.abort();
   }
 

@@ -83,6 +83,8 @@ export interface RecoveryPlan {
   readonly writes: readonly string[];
   /** Why a cluster that does not recover is not a violation in this run. */
   readonly excuse?: string;
+  /** A correct store may need an operator after this run's faults, or the user allows it, so a stall is not even suspicious. */
+  readonly mayStayDown?: true;
 }
 
 /** Progress of a run for the user. The run does not depend on it. */

@@ -33,6 +33,7 @@ function results(run: TestRun): object {
     reason: run.verdict.reason,
     partial: run.verdict.partial,
     advice: run.verdict.advice,
+    checklist: run.verdict.checklist,
     startedAt: run.startedAt,
     operations: { total: operations, ...outcomes },
     availability: runAvailability(run.history, facts, run.plan.faults),

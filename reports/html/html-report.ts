@@ -4,9 +4,11 @@
 
 import { liveness } from '../../checkers/faults/liveness.ts';
 import type { Conclusion, TestRun } from '../../harness/run/finished-run.ts';
+import { checkItems } from '../../harness/run/verdict/run-checklist.ts';
 import { isImported } from '../model/run-facts.ts';
 import type { Report } from '../report.ts';
 import { shortened } from '../text/safe-text.ts';
+import { checklistTable } from './checklist-table.ts';
 import { html } from './escape.ts';
 import { conclusionLooks } from './icons.ts';
 import { wholePage } from './page.ts';
@@ -22,6 +24,7 @@ import { environmentSection, reproduceSection } from './sections/environment-sec
 import { faultSchedule } from './sections/fault-table.ts';
 import { harnessSection } from './sections/harness-section.ts';
 import { isolationSection } from './sections/isolation-section.ts';
+import { keyTable } from './sections/key-table.ts';
 import { nodeLogs } from './sections/logs-section.ts';
 import { messages } from './sections/messages-section.ts';
 import { nodes } from './sections/nodes-section.ts';
@@ -29,7 +32,6 @@ import { operationTables } from './sections/operation-tables.ts';
 import { performance } from './sections/performance-charts.ts';
 import { statusSection } from './sections/status-section.ts';
 import { timeline } from './sections/timeline.ts';
-import { checkTable, keyTable } from './sections/verdict-tables.ts';
 import { violation } from './sections/violation.ts';
 
 export const htmlReport: Report = {
@@ -71,7 +73,11 @@ ${guarded(() => availability(view))}`,
     { id: 'messages', title: 'Messages', body: () => messages(view) },
     { id: 'keys', title: 'Keys', body: () => keyTable(view) },
     { id: 'operations', title: 'Operations', body: () => operationTables(view) },
-    { id: 'checks', title: 'Checks', body: () => checkTable(run.result) },
+    {
+      id: 'checks',
+      title: 'Checklist',
+      body: () => checklistTable(run.verdict.checklist ?? checkItems(run.result)),
+    },
     { id: 'logs', title: 'Node logs', body: () => nodeLogs(view) },
     { id: 'harness', title: 'Harness', body: () => harnessSection(view) },
     { id: 'environment', title: 'Environment', body: () => environmentSection(view) },

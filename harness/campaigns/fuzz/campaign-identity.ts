@@ -1,7 +1,9 @@
 // What makes results shards of the same campaign: everything that changes its trials.
 
 import { createHash } from 'node:crypto';
+import { type Goal } from '../../../checkers/checklist.ts';
 import { defined } from '../../core/defined.ts';
+import { everyPair } from '../../run/nemesis/fault-targets.ts';
 import { version } from '../../run/version.ts';
 import { type FuzzOptions, flagsFromFuzzOptions, selectOptions } from './fuzz-options.ts';
 import type { FuzzPlan } from './fuzz-plan.ts';
@@ -35,8 +37,25 @@ export function describeCampaign(
     id: createHash('sha256').update(identity).digest('hex').slice(0, 12),
     ...(shard.count > 1 && { shard }),
     flags,
+    goals: namedFaults(options.nemesis, space),
     space,
   };
+}
+
+/** A campaign must show what the user named. Of its defaults, it draws as many as it has time for. */
+function namedFaults(
+  entries: readonly string[] | undefined,
+  { faults = [] }: CampaignPlan['space'],
+): readonly Goal[] {
+  if (entries === undefined) return [];
+  return faults.flatMap((fault): readonly Goal[] => {
+    const targets = entries.filter(
+      (entry) => entry.startsWith(`${fault}:`) && entry !== `upgrade:${everyPair}`,
+    );
+    return targets.length === 0
+      ? [{ kind: 'fault', name: fault }]
+      : [...new Set(targets)].map((name) => ({ kind: 'target', name }));
+  });
 }
 
 /** What a shard knows of its campaign. `image` has the ID of the image that its trials ran. */

@@ -4,7 +4,7 @@ import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { defined } from '../../core/defined.ts';
-import { type Campaign, campaignFormat, concludeCampaign, examplesOf } from './campaign.ts';
+import { type Campaign, campaignFormat, concludeCampaign } from './campaign.ts';
 import { runNamer, trialsFile, writeCampaign } from './campaign-directory.ts';
 import { type FunctionCoverage, mergeCoverage } from './coverage/function-coverage.ts';
 import type { FinishedTrial } from './fuzz-target.ts';
@@ -62,8 +62,10 @@ export class CampaignRecorder {
     this.#functions = mergeCoverage([...this.#functions, ...(trial.functions ?? [])]);
     const fresh = this.#tally.add(line);
     appendFileSync(join(this.#directory, trialsFile), `${JSON.stringify(line)}\n`);
-    if (run !== undefined || atMs - this.#writtenMs > writeIntervalMs)
-      await this.#removeReplacedRuns(this.write());
+    if (run !== undefined || atMs - this.#writtenMs > writeIntervalMs) {
+      this.write();
+      await this.#removeReplacedRuns();
+    }
     return { line, fresh };
   }
 
@@ -110,8 +112,8 @@ export class CampaignRecorder {
     return wanted.length > 0;
   }
 
-  async #removeReplacedRuns(campaign: Campaign): Promise<void> {
-    const used = new Set(examplesOf(campaign).map(({ run }) => run));
+  async #removeReplacedRuns(): Promise<void> {
+    const used = this.#tally.keptRuns();
     for (const run of [...this.#runs].filter((each) => !used.has(each))) {
       this.#runs.delete(run);
       await rm(join(this.#directory, run), { recursive: true, force: true });

@@ -54,16 +54,16 @@ describe('a campaign', () => {
     expect(campaignOf([faultFree, validTrial(2)]).verdict.conclusion).toBe('valid');
   });
 
-  it.each([
-    [{ crashedAtStartup: true }, 'start'],
-    [{ servedNothing: true }, 'serve clients'],
-  ])('does not pass on a known finding in a store that did nothing: %j', (more, goal) => {
-    expect(campaignOf([{ ...known(1), ...more }]).verdict).toMatchObject({
-      conclusion: 'unknown',
-      sentence: expect.stringContaining(`a trial must ${goal} and reach a verdict, and none did`),
-    });
-    expect(campaignOf([{ ...known(1), ...more }, known(2)]).verdict.conclusion).toBe('valid');
-  });
+  it.each([{ crashedAtStartup: true }, { servedNothing: true }])(
+    'does not pass on a known finding in a store that did nothing: %j',
+    (more) => {
+      expect(campaignOf([{ ...known(1), ...more }]).verdict).toMatchObject({
+        conclusion: 'unknown',
+        sentence: expect.stringContaining('a trial must reach a verdict, and none did'),
+      });
+      expect(campaignOf([{ ...known(1), ...more }, known(2)]).verdict.conclusion).toBe('valid');
+    },
+  );
 
   it('needs each fault that the user named to take effect in some trial', () => {
     const partly = validTrial(1, { faults: ['kill', 'pause'], unusedFaults: ['pause'] });
@@ -127,7 +127,7 @@ describe('a campaign', () => {
 
   it('that was killed is unknown', () => {
     const { ended: _, ...killed } = campaignOf([validTrial(1)]);
-    expect(concludeCampaign(killed).verdict.sentence).toMatch(/^UNKNOWN: .*did not finish/);
+    expect(concludeCampaign({ ...killed, shown: [] }).verdict.sentence).toMatch(/^UNKNOWN: .*did not finish/);
   });
 });
 

@@ -1,10 +1,20 @@
 // The result of a fuzz campaign, as stored in campaign.json, and its verdict. Pure.
 
 import * as v from 'valibot';
+import {
+  type Checklist,
+  type ChecklistItem,
+  conclusionOf,
+  fillIn,
+  type Goal,
+  met,
+  notShown,
+  openDetails,
+} from '../../../checkers/checklist.ts';
 import { plural } from '../../../checkers/plural.ts';
 import { conclusions } from '../../run/exit-codes.ts';
-import type { Conclusion } from '../../run/finished-run.ts';
-import { verdictSentence } from '../../run/verdict/verdict-sentence.ts';
+import { reasonOf, verdictSentence } from '../../run/verdict/verdict-sentence.ts';
+import { checklistShape } from '../runner/checklist-shape.ts';
 import { functionCoverageShape } from './coverage/function-coverage.ts';
 import { groupFindings } from './finding-groups.ts';
 import { systemTimingShape } from './system-timing.ts';
@@ -67,6 +77,8 @@ export const campaignShape = v.object({
     conclusion: v.picklist(conclusions),
     sentence: v.string(),
     reason: optional(v.string()),
+    /** Earlier versions did not write it. */
+    checklist: optional(checklistShape),
   }),
   /** Why a merged campaign is incomplete. */
   missing: v.array(v.string()),
@@ -104,25 +116,71 @@ export type ExampleTrial = v.InferOutput<typeof exampleShape>;
 
 type Counted = Omit<Campaign, 'verdict'>;
 
-export function concludeCampaign(campaign: Counted): Campaign {
-  const conclusion = conclusionOf(campaign);
+/** `shown` is the sum of the trials' checklists. */
+export function concludeCampaign({ shown, ...campaign }: Counted & { readonly shown: Checklist }): Campaign {
+  const checklist = campaignChecklist(campaign, shown);
+  const conclusion = conclusionOf(checklist);
   const { shard, mutant } = campaign.plan;
   const part = shard === undefined ? '' : `part ${shard.index} of ${shard.count}: `;
-  const reason = part + campaignClaim(campaign);
-  return { ...campaign, verdict: { conclusion, ...verdictSentence(conclusion, reason, { mutant }) } };
+  const reason = part + claimOf(campaign, checklist);
+  return {
+    ...campaign,
+    verdict: { conclusion, ...verdictSentence(conclusion, reason, { mutant }), checklist },
+  };
 }
 
-function conclusionOf(campaign: Counted): Conclusion {
-  const { ended, withoutVerdict } = campaign;
-  if (ended === 'cannot-start') return 'harness-failure';
-  if (newFindings(campaign).length > 0) return 'violation';
-  if (withoutVerdict.some(({ isHarnessFailure }) => isHarnessFailure)) return 'harness-failure';
-  if (ended === 'interrupted') return 'interrupted';
-  return shortcomings(campaign).length > 0 ? 'unknown' : 'valid';
+function campaignChecklist(campaign: Counted, shown: Checklist): Checklist {
+  const { plan, ended, missing } = campaign;
+  // A store that never starts has a wrong command rather than a bug.
+  if (ended === 'cannot-start') return [endingItem(campaign)];
+  const named = plan.goals ?? releasedGoals(campaign);
+  const wanted = shown.filter(
+    (item) => item.kind !== 'target' || named.some(({ name }) => name === item.name),
+  );
+  // Another shard may draw what this one did not.
+  const goals = plan.shard === undefined ? named : [];
+  return [
+    endingItem(campaign),
+    ...missing.map((detail) => notShown({ kind: 'run', name: 'shards' }, detail)),
+    trialCountItem(campaign),
+    ...fillIn(goals, wanted, ({ name }) => `${name} never took effect`),
+  ];
+}
+
+/** The plans of earlier versions only required the named faults that a trial had drawn. */
+function releasedGoals({ plan, ineffectiveFaults = [] }: Counted): readonly Goal[] {
+  return plan.flags?.['nemesis'] === undefined
+    ? []
+    : ineffectiveFaults.map((name) => ({ kind: 'fault', name }));
+}
+
+function endingItem({ ended }: Counted): ChecklistItem {
+  const goal = { kind: 'run', name: 'campaign' } as const;
+  if (ended === undefined)
+    return notShown(goal, 'the campaign did not finish (it was killed, or is still running)');
+  if (ended === 'cannot-start') return notShown(goal, 'no trial could run', 'harness-failure');
+  return ended === 'interrupted'
+    ? notShown(goal, 'stopped early', ended)
+    : met(goal, 'the campaign finished');
+}
+
+function trialCountItem(campaign: Counted): ChecklistItem {
+  const { plan, faultFreeTrials = 0 } = campaign;
+  const required = Math.ceil(plan.minTrials / (plan.shard?.count ?? 1));
+  const decided = decidedTrials(campaign) - faultFreeTrials;
+  const rule = `${required === 1 ? 'a trial' : `${required} trials`} must reach a verdict${faultFreeTrials === 0 ? '' : ' under a fault'}`;
+  const goal = { kind: 'run', name: 'trials' } as const;
+  if (decided >= required) return met(goal, `${rule}, and ${decided} did`);
+  return notShown(goal, `${rule}, and ${decided === 0 ? 'none' : `only ${decided}`} did`);
 }
 
 /** The verdict's sentence without its first word: `2 findings in 47 trials; 6 reached no verdict`. */
-export function campaignClaim(campaign: Counted): string {
+export function campaignClaim(campaign: Campaign): string {
+  const { checklist } = campaign.verdict;
+  return checklist === undefined ? reasonOf(campaign.verdict) : claimOf(campaign, checklist);
+}
+
+function claimOf(campaign: Counted, checklist: Checklist): string {
   const { trials, findings, ended } = campaign;
   if (ended === 'cannot-start') {
     const cause = campaign.withoutVerdict[0]?.example ?? findings[0]?.first;
@@ -142,32 +200,23 @@ export function campaignClaim(campaign: Counted): string {
           `${known === 0 ? undecided : plural(undecided, 'trial')} reached no verdict${failures === 0 ? '' : ` (${plural(failures, 'harness failure')})`}`,
         ]),
     ...(ended === 'interrupted' ? ['stopped early'] : []),
-    ...(found > 0 || ended === 'interrupted' ? campaign.missing : shortcomings(campaign)),
+    ...(conclusionOf(checklist) === 'unknown' ? shortcomings(campaign, checklist) : campaign.missing),
   ].join('; ');
 }
 
-/** Why a campaign without findings is not valid. */
-function shortcomings(campaign: Counted): readonly string[] {
-  const { plan, ended, missing } = campaign;
-  const required = Math.ceil(plan.minTrials / (plan.shard?.count ?? 1));
-  const { startupCrashes, unservedTrials = 0, faultFreeTrials = 0 } = campaign;
-  // A known crash before the first success lets a trial test nothing.
-  const decided = decidedTrials(campaign) - startupCrashes - unservedTrials - faultFreeTrials;
-  const first = unservedTrials > 0 ? 'serve clients and ' : startupCrashes > 0 ? 'start and ' : '';
-  const goal = `${first}reach a verdict${faultFreeTrials === 0 ? '' : ' under a fault'}`;
-  if (ended === undefined) return ['the campaign did not finish (it was killed, or is still running)'];
-  const tooFew = `${required === 1 ? 'a trial' : `${required} trials`} must ${goal}, and ${decided === 0 ? 'none' : `only ${decided}`} did`;
-  const ineffective = requestedIneffectiveFaults(campaign);
-  return [
-    ...missing,
-    ...(decided >= required ? [] : [tooFew]),
-    ...(ineffective.length === 0 ? [] : [`${ineffective.join(', ')} never took effect`]),
-  ];
-}
+const maxShortcomings = 4;
 
-/** A fault that the user named must take effect in some trial. A shard leaves that to the merged campaign. */
-function requestedIneffectiveFaults({ plan, ineffectiveFaults = [] }: Counted): readonly string[] {
-  return plan.flags?.['nemesis'] === undefined || plan.shard !== undefined ? [] : ineffectiveFaults;
+/** Why a campaign without findings is not valid. The report has the whole list. */
+function shortcomings(campaign: Counted, checklist: Checklist): readonly string[] {
+  if (campaign.ended === undefined) return [endingItem(campaign).detail];
+  // If no trial reached a verdict, it goes without saying that no fault or workload did.
+  const open = openDetails(
+    checklist.filter(
+      ({ kind, obstacle }) => decidedTrials(campaign) > 0 || kind === 'run' || obstacle !== undefined,
+    ),
+  );
+  const more = open.length - maxShortcomings;
+  return more > 0 ? [...open.slice(0, maxShortcomings), `${plural(more, 'more item')} not shown`] : open;
 }
 
 export function newFindings({ findings }: Pick<Campaign, 'findings'>): readonly CampaignFinding[] {

@@ -116,16 +116,14 @@ describe('the fuzz loop', () => {
     expect(await kills({ accepted: 'ticket 1' })).toBeLessThan(25);
   });
 
-  it('steers away from the fault under which trials reach no verdict, unless its seeds are fixed', async () => {
+  it('keeps drawing a fault under which trials reach no verdict', async () => {
     const lineOf = (seed: number) =>
       validTrial(seed, faultOf(seed) === 'kill' ? { isUnknown: true, note: 'did not recover' } : {});
     const unknown = async (options: Options) =>
       (await campaign(lineOf, options)).lines.slice(50).filter(({ isUnknown }) => isUnknown).length;
     expect(await unknown({ lastSeed: 300 })).toBeGreaterThan(60);
     const interruptAt = [300, 301, 302, 303, 304].find((seed) => faultOf(seed) !== 'kill') ?? 0;
-    const steered = await unknown({ lastSeed: Infinity, interruptAt });
-    expect(steered).toBeGreaterThan(0);
-    expect(steered).toBeLessThan(25);
+    expect(await unknown({ lastSeed: Infinity, interruptAt })).toBeGreaterThan(60);
   });
 });
 

@@ -6,7 +6,7 @@ import type { Campaign } from './campaign.ts';
 import type { FuzzPlan } from './fuzz-plan.ts';
 import type { FinishedTrial, PlannedTrial, TrialSource } from './fuzz-target.ts';
 import { Steering } from './steering.ts';
-import { missingVerdictReason, type TrialLine, violationsOf } from './trial-line.ts';
+import { type TrialLine, violationsOf } from './trial-line.ts';
 
 export interface LoopHooks {
   readonly signal: AbortSignal;
@@ -110,9 +110,7 @@ async function runTrials(
 /** A fixed range of seeds is run as it is, unless the user has declared a finding as known. */
 function outcomesToAvoid(line: TrialLine, isOpenEnded: boolean): readonly string[] {
   const known = violationsOf(line).filter(({ accepted }) => accepted !== undefined || isOpenEnded);
-  // Such as a store that stays down after a full disk, which it may.
-  const reason = isOpenEnded && line.isUnknown ? missingVerdictReason(line) : undefined;
-  return reason === undefined ? known.map(({ signature }) => signature) : [reason];
+  return known.map(({ signature }) => signature);
 }
 
 /** This shard's share of the corpus, and then of the seeds. */

@@ -1,4 +1,4 @@
-// Steers a campaign away from tests that keep hitting a known finding, or keep ending without a verdict. It knows a test only by its features, such as
+// Steers a campaign away from tests that keep hitting a known finding. It knows a test only by its features, such as
 // `nemesis=kill` or `workload=set`, so it does not depend on how tests are drawn. Pure.
 
 import { Stream } from '../../core/random.ts';

@@ -1,15 +1,17 @@
 // Sums trials up to the totals of a campaign: findings by signature, trials without a verdict by reason, and what was
 // exercised. Pure.
 
+import { addUp, type Checklist, type ChecklistItem } from '../../../checkers/checklist.ts';
 import { defined } from '../../core/defined.ts';
-import type { Campaign, CampaignFinding, ExampleTrial, MissingVerdict } from './campaign.ts';
 import {
-  type CampaignPlan,
-  missingVerdictReason,
-  type TrialLine,
-  type TrialViolation,
-  violationsOf,
-} from './trial-line.ts';
+  type Campaign,
+  type CampaignFinding,
+  type ExampleTrial,
+  examplesOf,
+  type MissingVerdict,
+} from './campaign.ts';
+import { contributionOf, type MissingTrialVerdict, missingVerdict } from './trial-checklist.ts';
+import { type CampaignPlan, type TrialLine, type TrialViolation, violationsOf } from './trial-line.ts';
 
 type Totals = Pick<
   Campaign,
@@ -23,7 +25,7 @@ type Totals = Pick<
   | 'findings'
   | 'withoutVerdict'
   | 'exercised'
->;
+> & { readonly shown: Checklist };
 
 /** By dimension and name, whether the trial exercised it. The reports show every dimension that is listed here. */
 function exercisedBy(line: TrialLine): Record<string, readonly (readonly [string, boolean])[]> {
@@ -52,29 +54,51 @@ export class Tally {
   readonly #findings = new Map<string, CampaignFinding>();
   readonly #withoutVerdict = new Map<string, MissingVerdict>();
   readonly #exercised = new Map<string, Map<string, number>>();
+  #shown: Checklist = [];
+  /** The runs that open items of the checklist point to. */
+  readonly #citedRuns = new WeakMap<ChecklistItem, string>();
 
-  /** Whether the trial would be the first or the shortest of a finding, or the first without a verdict for its reason. */
+  /** Whether the trial would be the first or the shortest of a finding, or the first to leave something open for its reason. */
   isExample(line: TrialLine): boolean {
-    const reason = missingVerdictReason(line);
-    if (reason !== undefined) return !this.#withoutVerdict.has(reason);
+    const missing = missingVerdict(line);
+    if (missing !== undefined && (!this.#withoutVerdict.has(missing.reason) || this.#opensItem(line)))
+      return true;
     return violationsOf(line).some((violation) => {
       const finding = this.#findings.get(keyOf(violation));
       return finding === undefined || isShorter(line, finding.shortest);
     });
   }
 
+  #opensItem(line: TrialLine): boolean {
+    const added = contributionOf(line);
+    return addUp([...this.#shown, ...added]).some((item) => added.includes(item));
+  }
+
+  /** The runs that the campaign's directory must keep. */
+  keptRuns(): ReadonlySet<string> {
+    const examples = examplesOf({
+      findings: [...this.#findings.values()],
+      withoutVerdict: [...this.#withoutVerdict.values()],
+    });
+    return new Set([
+      ...examples.flatMap(({ run }) => run ?? []),
+      ...this.#shown.flatMap((item) => this.#citedRuns.get(item) ?? []),
+    ]);
+  }
+
   /** Returns the violations that no earlier trial had. */
   add(line: TrialLine): readonly TrialViolation[] {
-    const reason = missingVerdictReason(line);
+    const missing = missingVerdict(line);
     const violations = violationsOf(line);
     this.#counts.trials++;
     this.#counts.simulatedMs += line.simulatedMs;
     if (line.crashedAtStartup === true) this.#counts.startupCrashes++;
     if (line.servedNothing === true) this.#counts.unservedTrials++;
-    const hasTested = reason === undefined && line.crashedAtStartup !== true && line.servedNothing !== true;
+    const hasTested = missing === undefined && line.crashedAtStartup !== true && line.servedNothing !== true;
     if (line.replaces !== undefined) this.#counts.steeredTrials++;
-    if (reason !== undefined) this.#addWithoutVerdict(reason, line);
-    else if (violations.length === 0) this.#addValid(line);
+    if (missing !== undefined) this.#addWithoutVerdict(missing, line);
+    else if (violations.every(({ accepted }) => accepted !== undefined)) this.#addPassed(line);
+    this.#addToChecklist(line);
     for (const [dimension, entries] of Object.entries(exercisedBy(line))) {
       const counts = this.#exercised.get(dimension) ?? new Map<string, number>();
       this.#exercised.set(dimension, counts);
@@ -93,6 +117,7 @@ export class Tally {
     });
     return {
       ...this.#counts,
+      shown: this.#shown,
       ineffectiveFaults: [...this.#unusedFaults].filter((name) => !this.#exercised.get('faults')?.get(name)),
       findings: [...this.#findings.values()].sort(
         (a, b) =>
@@ -104,22 +129,29 @@ export class Tally {
     };
   }
 
-  #addValid({ faults = [], unusedFaults = [] }: TrialLine): void {
-    this.#counts.validTrials++;
+  #addToChecklist(line: TrialLine): void {
+    const added = contributionOf(line);
+    this.#shown = addUp([...this.#shown, ...added]);
+    for (const item of added)
+      if (item.status !== 'met' && line.run !== undefined) this.#citedRuns.set(item, line.run);
+  }
+
+  #addPassed({ faults = [], unusedFaults = [], violations = [] }: TrialLine): void {
+    if (violations.length === 0) this.#counts.validTrials++;
     for (const name of unusedFaults) this.#unusedFaults.add(name);
     if (faults.length > 0 && faults.every((name) => unusedFaults.includes(name)))
       this.#counts.faultFreeTrials++;
   }
 
-  #addWithoutVerdict(reason: string, line: TrialLine): void {
-    const { finding, note } = line;
+  #addWithoutVerdict(missing: MissingTrialVerdict, line: TrialLine): void {
+    const { reason, sentence } = missing;
     const before = this.#withoutVerdict.get(reason) ?? {
       reason,
       isHarnessFailure: false,
       trials: 0,
-      example: exampleOf(line, note ?? finding?.summary ?? reason),
+      example: exampleOf(line, sentence),
     };
-    const isHarnessFailure = before.isHarnessFailure || finding !== undefined;
+    const isHarnessFailure = before.isHarnessFailure || missing.isHarnessFailure;
     this.#withoutVerdict.set(reason, { ...before, isHarnessFailure, trials: before.trials + 1 });
   }
 

@@ -1,9 +1,9 @@
 // The result of one trial: a line of `faultline fuzz --json` and of a campaign's trials.jsonl.
 
 import * as v from 'valibot';
-import { stableLine } from '../../core/process/crash-site.ts';
 import type { TestRun } from '../../run/finished-run.ts';
 import { reasonOf } from '../../run/verdict/verdict-sentence.ts';
+import { checklistShape, goalsShape } from '../runner/checklist-shape.ts';
 import { findingShape } from './corpus.ts';
 
 const optional = v.exactOptional;
@@ -22,6 +22,8 @@ export const campaignPlanShape = v.object({
   shard: optional(v.object({ index: count, count })),
   /** The options that change its trials, by flag. Earlier versions did not write them. */
   flags: optional(v.record(v.string(), v.union([v.string(), v.number(), v.boolean()]))),
+  /** The faults and targets that the user named. Earlier versions did not write them. */
+  goals: optional(goalsShape),
   /** By dimension, such as `faults`: everything that trials can draw. */
   space: v.record(v.string(), v.pipe(v.array(v.string()), v.readonly())),
 });
@@ -57,6 +59,8 @@ export const trialLineShape = v.object({
   finding: optional(findingShape),
   /** One for each signature. */
   violations: optional(v.pipe(v.array(violationShape), v.readonly())),
+  /** Its run's checklist. Absent for the built-in register, if it left no run, and in lines of earlier versions. */
+  checklist: optional(checklistShape),
   /** Why the trial has no verdict. */
   note: optional(v.string()),
   /** Equal, but for its numbers, in trials that have no verdict for the same reason. Defaults to `note`. */
@@ -102,12 +106,6 @@ export function violationsOf({ violations = [] }: TrialLine): readonly TrialViol
   const isSame = (a: TrialViolation, b: TrialViolation): boolean =>
     a.signature === b.signature && (a.accepted === undefined) === (b.accepted === undefined);
   return violations.filter((each) => violations.find((first) => isSame(first, each)) === each);
-}
-
-/** Why the trial has no verdict, in words that similar trials share; undefined if it has one. */
-export function missingVerdictReason({ isUnknown, finding, note, cause }: TrialLine): string | undefined {
-  if (finding === undefined ? !isUnknown : finding.kind !== 'harness') return undefined;
-  return stableLine(cause ?? note ?? finding?.summary ?? 'no reason was recorded');
 }
 
 /** For the line of a run that is neither valid nor invalid. */

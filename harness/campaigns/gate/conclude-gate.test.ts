@@ -32,7 +32,7 @@ describe("a gate's verdict", () => {
 
   it('is valid if the budget skipped some tests, but not if it skipped all', () => {
     expect(verdictOf(gateWith(['valid', undefined], { ended: 'budget' }))).toBe(
-      'VALID: 2 tests: 1 valid, 1 not run (skipped by --budget)',
+      'VALID: 2 tests: 1 valid, 1 not run (skipped by --budget) (system: the built-in register)',
     );
     expect(concludeGate(gateWith([undefined], { ended: 'budget' }), '').conclusion).toBe('unknown');
   });
@@ -46,7 +46,7 @@ describe("a gate's verdict", () => {
 
   it('covers only the tests in its shard', () => {
     const gate = gateWith(['valid', undefined, undefined, 'valid'], { shard: { index: 1, count: 2 } });
-    expect(verdictOf(gate)).toBe('VALID: part 1 of 2: 2 tests: 2 valid');
+    expect(verdictOf(gate)).toBe('VALID: part 1 of 2: 2 tests: 2 valid (system: the built-in register)');
   });
 });
 
@@ -60,7 +60,9 @@ describe("a gate's policy", () => {
       { requiredWorkloads: ['set'], requiredFaults: ['kill'] },
       'UNKNOWN: 1 test: 1 valid; missing: the required workload set, the required fault kill',
     ],
-  ])('%j', (policy, sentence) => expect(verdictOf(gateWith(['valid'], { policy }))).toBe(sentence));
+  ])('%j', (policy, sentence) =>
+    expect(verdictOf(gateWith(['valid'], { policy }))).toBe(`${sentence} (system: the built-in register)`),
+  );
 
   it.each<readonly [Policy, string]>([
     [{ leastAvailability: 0.95 }, 'availability was 90 %, below the required 95 %'],
@@ -78,7 +80,9 @@ describe("a gate's policy", () => {
     ],
   ])('requires a test of the release image %s', (image, sentence) => {
     const tested = attempt('valid', { image: 'store:1 (sha256:0123456789abcdef)' });
-    expect(verdictOf(gateOf([[testCase('c0'), tested]], { policy: { image } }))).toBe(sentence);
+    expect(verdictOf(gateOf([[testCase('c0'), tested]], { policy: { image } }))).toBe(
+      `${sentence} (system: the built-in register)`,
+    );
     expect(verdictOf(gateWith(['valid'], { policy: { image } }))).toContain('missing: a test of the image');
   });
 

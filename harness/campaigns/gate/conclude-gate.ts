@@ -1,35 +1,14 @@
-// The verdict of a gate: violation > harness failure > unknown > valid. The policy can accept a known violation, and never turns
-// anything else into a valid result.
+// The verdict of a gate, from the checklists of its tests and its campaign, and the requirements of its policy. Pure.
 
+import { type Checklist, conclusionOf, itemFor, notShown } from '../../../checkers/checklist.ts';
 import { plural } from '../../../checkers/plural.ts';
 import type { Conclusion } from '../../run/finished-run.ts';
 import { verdictSentence } from '../../run/verdict/verdict-sentence.ts';
 import { type Campaign, campaignClaim } from '../fuzz/campaign.ts';
-import { type Attempt } from '../runner/attempt.ts';
-import {
-  acceptanceNote,
-  acceptanceOf,
-  type ExpectedViolation,
-  isAbout,
-} from '../runner/expected-violations.ts';
+import { acceptanceNote, type ExpectedViolation, isAbout } from '../runner/expected-violations.ts';
 import { findingLines } from './findings/finding-lines.ts';
 import type { Gate, Policy, TestCase } from './gate.ts';
-
-/** `missed-limit`: valid, but it missed a threshold of the policy. `expected`: a violation that the policy accepts. */
-export type TestState = Conclusion | 'missed-limit' | 'expected' | 'not-run';
-
-export interface TestOutcome {
-  readonly testCase: TestCase;
-  readonly state: TestState;
-  /** The attempt that determined the state; absent if the test was not run. */
-  readonly attempt?: Attempt;
-  /** The number of retries after harness failures. */
-  readonly retries: number;
-  /** The reason for the state, in addition to the run's summary. */
-  readonly note?: string;
-  /** Entries for the configuration file that would accept the violation. */
-  readonly entries?: readonly ExpectedViolation[];
-}
+import { type TestOutcome, type TestState, testOutcome } from './test-outcome.ts';
 
 export interface GateVerdict {
   readonly conclusion: Conclusion;
@@ -53,9 +32,7 @@ export interface GateVerdict {
 export function concludeGate(gate: Gate, today: string): GateVerdict {
   const checked = shardOf(gate).map((testCase) => testOutcome(testCase, gate, today));
   const failed = new Set(
-    checked.flatMap(({ testCase, attempt }) =>
-      attempt?.conclusion === 'violation' ? (testCase.finding?.name ?? []) : [],
-    ),
+    checked.flatMap(({ testCase, state }) => (state === 'violation' ? (testCase.finding?.name ?? []) : [])),
   );
   // One failure settles a finding, so ignore its tries that were not run.
   const tests = checked.filter(
@@ -68,14 +45,7 @@ export function concludeGate(gate: Gate, today: string): GateVerdict {
     ...missingImage(policy.image, tests, campaign),
   ];
   const part = shard && `part ${shard.index} of ${shard.count}`;
-  const states = new Set(tests.map(({ state }) => state));
-  if (campaign !== undefined) states.add(campaign.verdict.conclusion);
-  const isLacking = missing.length > 0 || isIncomplete(tests, gate);
-  const conclusion = conclusionOf(
-    states,
-    gate.ended === 'interrupted' || states.has('interrupted'),
-    isLacking,
-  );
+  const conclusion = conclusionOf(gateChecklist(tests, missing, gate));
   const clauses = [
     ...(tests.length === 0 && gate.fuzz !== undefined ? [] : [testsClause(tests, checked.length, gate)]),
     ...(gate.fuzz === undefined
@@ -86,7 +56,9 @@ export function concludeGate(gate: Gate, today: string): GateVerdict {
   return {
     conclusion,
     ...(part !== undefined && { part }),
-    ...verdictSentence(conclusion, `${part === undefined ? '' : `${part}: `}${clauses.join('; ')}`),
+    ...verdictSentence(conclusion, `${part === undefined ? '' : `${part}: `}${clauses.join('; ')}`, {
+      circumstances: systemsText(tests, campaign),
+    }),
     tests,
     ...(campaign && { campaign }),
     policy,
@@ -117,51 +89,35 @@ export function shardOf({ cells: tests, shard }: Gate): readonly TestCase[] {
   return tests.filter((_, i) => (i + Math.floor(i / count)) % count === index - 1);
 }
 
-export function testOutcome(testCase: TestCase, { results, policy }: Gate, today: string): TestOutcome {
-  const attempts = results[testCase.name]?.attempts ?? [];
-  const attempt = attempts.find(({ conclusion }) => conclusion === 'violation') ?? attempts.at(-1);
-  if (attempt === undefined) return { testCase, state: 'not-run', retries: 0 };
-  const checked = { testCase, attempt, retries: attempts.length - 1 };
-  if (attempt.conclusion === 'violation') {
-    const known = (policy.expectedViolations ?? []).filter((each) => isAbout(each, testCase));
-    const { isAccepted, ...why } = acceptanceOf(attempt, known, today);
-    return { ...checked, state: isAccepted ? 'expected' : 'violation', ...why };
-  }
-  if (attempt.conclusion !== 'valid') return { ...checked, state: attempt.conclusion };
-  // Thresholds do not apply to saved findings, because faults are active for much of their runs.
-  if (testCase.finding !== undefined) return { ...checked, state: 'valid' };
-  const missed = missedLimit(attempt, policy);
-  return missed === undefined ? { ...checked, state: 'valid' } : { ...checked, ...missed };
+/** Every test must meet its own list. Tests that `--budget` or `--until-failure` skipped are not part of the gate, unless all were. */
+function gateChecklist(
+  tests: readonly TestOutcome[],
+  missing: readonly string[],
+  { ended, fuzz, campaign }: Gate,
+): Checklist {
+  const ran = tests.filter(({ state }) => state !== 'not-run');
+  const fuzzing = { kind: 'run', name: 'fuzzing' } as const;
+  const {
+    conclusion = 'unknown',
+    sentence = 'not run',
+    checklist = [itemFor(fuzzing, conclusion, sentence)],
+  } = campaign?.verdict ?? {};
+  return [
+    ...(ended === undefined || ran.length === 0 ? tests : ran).flatMap((test) => test.checklist),
+    ...((fuzz ?? campaign) === undefined ? [] : checklist),
+    ...missing.map((name) => notShown({ kind: 'run', name }, `missing: ${name}`)),
+    ...(ended === 'interrupted' ? [notShown({ kind: 'run', name: 'gate' }, 'stopped early', ended)] : []),
+  ];
 }
 
-function missedLimit(
-  { availability, recoveryMs }: Attempt,
-  { leastAvailability, longestRecoveryMs }: Policy,
-): Pick<TestOutcome, 'state' | 'note'> | undefined {
-  if (leastAvailability !== undefined && (availability ?? 0) < leastAvailability) {
-    const note = `availability was ${percentText(availability ?? 0)}, below the required ${percentText(leastAvailability)}`;
-    return { state: 'missed-limit', note };
-  }
-  if (longestRecoveryMs !== undefined && recoveryMs !== undefined && recoveryMs > longestRecoveryMs)
-    return {
-      state: 'missed-limit',
-      note: `recovery took ${recoveryMs} ms, more than the allowed ${longestRecoveryMs} ms`,
-    };
-  return undefined;
-}
-
-/** Rounded down, so that a value below a threshold never looks equal to it. */
-export function percentText(share: number): string {
-  return `${Math.floor(share * 1e4 + 1e-6) / 100} %`;
-}
-
-/** Tests skipped by `--budget` or `--until-failure` do not make the gate unknown, unless nothing ran. */
-function isIncomplete(tests: readonly TestOutcome[], { ended, fuzz, campaign }: Gate): boolean {
-  if (fuzz !== undefined && campaign === undefined) return true;
-  const absent = tests.filter(({ state }) => state === 'not-run').length;
-  return (
-    (absent === tests.length && (absent > 0 || campaign === undefined)) || (absent > 0 && ended === undefined)
-  );
+/** Such as `etcd, the built-in register`. */
+function systemsText(tests: readonly TestOutcome[], campaign: Campaign | undefined): string {
+  const systems = new Set([
+    ...tests.map(({ testCase }) => testCase.system),
+    ...(campaign ? [campaign.plan.system] : []),
+  ]);
+  const names = [...systems].map((name) => (name === 'register' ? 'the built-in register' : name));
+  return `${systems.size > 1 ? 'systems' : 'system'}: ${names.join(', ') || 'none'}`;
 }
 
 /** A name is covered only by a test that reached a verdict: a valid verdict proves that its faults took effect. */
@@ -203,17 +159,6 @@ export function missingImage(
   const others = tested.filter((image) => !image.includes(`sha256:${released.replace(/^sha256:/, '')}`));
   if (tested.length > 0 && others.length === 0) return [];
   return [`a test of the image ${released}${others.length === 0 ? '' : ` instead of ${others.join(', ')}`}`];
-}
-
-function conclusionOf(
-  states: ReadonlySet<TestState>,
-  isInterrupted: boolean,
-  isLacking: boolean,
-): Conclusion {
-  if (states.has('violation') || states.has('missed-limit')) return 'violation';
-  if (states.has('harness-failure')) return 'harness-failure';
-  if (isInterrupted) return 'interrupted';
-  return states.has('unknown') || isLacking ? 'unknown' : 'valid';
 }
 
 /** Ordered from worst to best. */

@@ -15,24 +15,26 @@ describe('a gate with a fuzz campaign', () => {
 
   it('takes the worse of the two verdicts', () => {
     expect(sentence({ campaign: campaignOf([invalidTrial(1, 'stale-read')]) })).toBe(
-      'INVALID: 1 test: 1 valid; fuzzing: 1 finding in 1 trial',
+      'INVALID: 1 test: 1 valid; fuzzing: 1 finding in 1 trial (systems: the built-in register, my-store)',
     );
     expect(sentence({ campaign: campaignOf([validTrial(1)]) }, [])).toBe(
-      'VALID: fuzzing: no findings in 1 trial',
+      'VALID: fuzzing: no findings in 1 trial (system: my-store)',
     );
   });
 
   it('is unknown if the campaign did not run, or ran too few trials', () => {
-    expect(sentence({ ended: 'budget' })).toBe('UNKNOWN: 1 test: 1 valid; fuzzing: not run');
+    expect(sentence({ ended: 'budget' })).toBe(
+      'UNKNOWN: 1 test: 1 valid; fuzzing: not run (system: the built-in register)',
+    );
     expect(sentence({ campaign: campaignOf([validTrial(1)], { plan: { ...plan, minTrials: 10 } }) })).toMatch(
-      /^UNKNOWN: .*10 trials must reach a verdict, and only 1 did$/,
+      /^UNKNOWN: .*10 trials must reach a verdict, and only 1 did \(systems/,
     );
   });
 
   it('counts the faults that trials exercised as tested', () => {
     const policy = { requiredFaults: ['kill', 'pause'] };
     expect(sentence({ policy, campaign: campaignOf([validTrial(1)]) })).toMatch(
-      /; missing: the required fault pause$/,
+      /; missing: the required fault pause \(systems/,
     );
   });
 });

@@ -3,8 +3,9 @@
 import { plural } from '../../../checkers/plural.ts';
 import { formatDurationMs } from '../../plan/flags/duration.ts';
 import { StatusLine } from '../../terminal/status-line.ts';
-import { stateNames, type TestOutcome } from './conclude-gate.ts';
+import { stateNames } from './conclude-gate.ts';
 import { testName } from './reports/test-groups.ts';
+import { type TestOutcome } from './test-outcome.ts';
 
 export function gateProgress(tests: number, hasCampaign: boolean, directory: string) {
   const begun = performance.now();

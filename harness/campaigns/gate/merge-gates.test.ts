@@ -26,17 +26,21 @@ function verdictOf(...gates: readonly (readonly [string, Gate])[]): string {
 
 describe('mergedGate', () => {
   it('joins the results of all shards', () => {
-    expect(verdictOf(shard(1, ['a', 'c']), shard(2, ['b']))).toBe('VALID: 3 tests: 3 valid');
+    expect(verdictOf(shard(1, ['a', 'c']), shard(2, ['b']))).toBe(
+      'VALID: 3 tests: 3 valid (system: the built-in register)',
+    );
   });
 
   it('is not valid if a shard is missing, even if the others had a budget', () => {
     const budget = { ended: 'budget' } as const;
-    expect(verdictOf(shard(1, ['a'], budget))).toBe('UNKNOWN: 3 tests: 1 valid, 2 not run');
+    expect(verdictOf(shard(1, ['a'], budget))).toBe(
+      'UNKNOWN: 3 tests: 1 valid, 2 not run (system: the built-in register)',
+    );
     // This shard was killed.
     expect(verdictOf(shard(1, ['a'], budget), shard(2, ['b']))).toMatch(/^UNKNOWN/);
     const closed = { verdict: { conclusion: 'valid', sentence: '' } } as const;
     expect(verdictOf(shard(1, ['a'], budget), shard(2, ['b'], closed))).toMatch(
-      /^VALID: .* \(skipped by --budget\)$/,
+      /^VALID: .* \(skipped by --budget\) \(system/,
     );
   });
 

@@ -4,8 +4,9 @@ import { plural } from '../../../checkers/plural.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
 import type { PlanSummary } from '../../run/finished-run.ts';
 import { signatureOf } from '../runner/attempt.ts';
-import { type TestOutcome, testsNotValid } from './conclude-gate.ts';
+import { testsNotValid } from './conclude-gate.ts';
 import type { TestCase } from './gate.ts';
+import { type TestOutcome } from './test-outcome.ts';
 
 /** `words` is the command line, without `faultline` and without a seed. */
 export function testCaseWithSeed(

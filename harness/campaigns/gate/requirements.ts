@@ -4,16 +4,9 @@ import { plural } from '../../../checkers/plural.ts';
 import { type Campaign, newFindings } from '../fuzz/campaign.ts';
 import { groupFindings } from '../fuzz/finding-groups.ts';
 import { type ExpectedViolation, isAbout } from '../runner/expected-violations.ts';
-import {
-  hasVerdict,
-  imagesOf,
-  missingImage,
-  percentText,
-  type TestOutcome,
-  trialsAcceptedBy,
-  trialsWith,
-} from './conclude-gate.ts';
+import { hasVerdict, imagesOf, missingImage, trialsAcceptedBy, trialsWith } from './conclude-gate.ts';
 import type { Policy } from './gate.ts';
+import { percentText, type TestOutcome } from './test-outcome.ts';
 
 export interface Requirement {
   readonly text: string;

@@ -1,6 +1,7 @@
 // What a campaign keeps of a run: its verdict and figures, from results.json.
 
 import type { NamedViolation, Validity } from '../../../checkers/checker.ts';
+import { type Checklist } from '../../../checkers/checklist.ts';
 import type { WatchEvidence, WatchRow } from '../../../checkers/counterexample.ts';
 import { defined } from '../../core/defined.ts';
 import { groupBy } from '../../core/group-by.ts';
@@ -15,6 +16,8 @@ export interface Attempt extends VerdictSentence {
   /** Relative to the campaign's directory; absent if the run did not begin. */
   readonly folder?: string;
   readonly violations: readonly Violation[];
+  /** Absent if the run did not begin, and in gates of earlier versions. */
+  readonly checklist?: Checklist;
   /** What to change for a definite verdict. */
   readonly advice?: string;
   /** The share of operations that were answered, from 0 to 1. */
@@ -57,16 +60,15 @@ interface CheckedPart {
 interface Results extends VerdictSentence {
   readonly verdict: Conclusion;
   readonly advice?: readonly string[];
+  readonly checklist?: Checklist;
   readonly result: CheckedPart;
   readonly versions: { readonly image?: string; readonly 'base image'?: string };
   readonly availability?: { readonly answered?: number; readonly longestRecoveryMs?: number };
 }
 
-const MAX_VIOLATIONS = 200;
-
 /** `directory` is the run directory, relative to the campaign's directory. */
 export function attemptOf(resultsJson: string, directory: string, ms: number): Attempt {
-  const { verdict, sentence, reason, advice, result, versions, availability } = JSON.parse(
+  const { verdict, sentence, reason, advice, checklist, result, versions, availability } = JSON.parse(
     resultsJson,
   ) as Results;
   return {
@@ -74,9 +76,10 @@ export function attemptOf(resultsJson: string, directory: string, ms: number): A
     sentence,
     ms,
     folder: directory,
-    violations: violationsOf(result).slice(0, MAX_VIOLATIONS),
+    violations: violationsOf(result),
     ...defined({
       reason,
+      checklist,
       advice: advice?.[0],
       availability: availability?.answered,
       recoveryMs: availability?.longestRecoveryMs,

@@ -2,7 +2,7 @@
 
 import { liveness } from '../../../checkers/faults/liveness.ts';
 import type { System } from '../../core/system.ts';
-import { faultTraits, killsProcess } from '../../run/nemesis/registry.ts';
+import { faultNeeds, faultTraits, killsProcess } from '../../run/nemesis/registry.ts';
 import type { RecoveryPlan } from '../../run/test-plan.ts';
 import type { Workload } from '../../run/workload.ts';
 import type { TestConfig } from '../config/test-config.ts';
@@ -21,19 +21,26 @@ export function recoveryPlan(
   test: Test,
 ): RecoveryPlan | undefined {
   if (progressCalls === undefined) return undefined;
-  const excuse = excuseOf(test);
-  return { timeoutMs, writes: progressCalls, ...(excuse !== undefined && { excuse }) };
+  return { timeoutMs, writes: progressCalls, ...excuseOf(test) };
 }
 
-function excuseOf({ config, system, faults, isSimulated }: Test): string | undefined {
-  if (config.allow?.includes(liveness) === true) return `--allow ${liveness} accepts it`;
-  if (!isSimulated) return 'in real time this cannot be distinguished from a slow machine';
-  const fatal = faults.find(
-    (fault) =>
-      faultTraits(fault).storeOwes !== 'recovery' ||
-      (fault === 'power' && system.syncsLater === true) ||
-      // Maelstrom nodes keep their state in memory.
-      (config.bin !== undefined && killsProcess(fault)),
-  );
-  return fatal && `this system is not required to recover from the ${fatal} fault`;
+function excuseOf(test: Test): Pick<RecoveryPlan, 'excuse' | 'mayStayDown'> {
+  const { config, faults, isSimulated } = test;
+  if (config.allow?.includes(liveness) === true)
+    return { excuse: `--allow ${liveness} accepts it`, mayStayDown: true };
+  const fatal = faults.filter((fault) => !owesRecovery(fault, test));
+  // A wrong clock can delay recovery for as long as it was wrong, but needs no operator.
+  const mayStayDown = fatal.some((fault) => !faultNeeds(fault).some((need) => need.startsWith('clock')));
+  if (isSimulated && fatal.length === 0) return {};
+  const excuse = isSimulated
+    ? `this system is not required to recover from the ${fatal[0]} fault`
+    : 'in real time this cannot be distinguished from a slow machine';
+  return { excuse, ...(mayStayDown && { mayStayDown }) };
+}
+
+function owesRecovery(fault: string, { config, system }: Test): boolean {
+  if (fault === 'power' && system.syncsLater === true) return false;
+  // Maelstrom nodes keep their state in memory.
+  if (config.bin !== undefined && killsProcess(fault)) return false;
+  return faultTraits(fault).storeOwes === 'recovery';
 }

@@ -2,6 +2,7 @@
 // simulation, everything before that time stays identical. All times are milliseconds in the history.
 
 import * as v from 'valibot';
+import { isAimedAt } from '../../../checkers/coverage/named-targets.ts';
 import type { History } from '../../../checkers/history/history.ts';
 import type { Json } from '../../../checkers/json.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
@@ -67,7 +68,7 @@ export function withVariations(plan: TestPlan, config: TestConfig): TestPlan {
   const stopped = { threads: new Map(threads), keys: new Map(timed('stop-keys', stopKeys)) };
   return {
     ...plan,
-    ...(faultCalls !== undefined && { faultCalls: parseFaultCalls(faultCalls, plan.faults) }),
+    ...(faultCalls !== undefined && parseFaultCalls(faultCalls, plan)),
     ...(stopClients.length + stopKeys.length > 0 && { stopped }),
     ...(reseeds.length > 0 && { reseeds }),
   };
@@ -90,7 +91,10 @@ const callsShape = v.array(
   v.strictTuple([v.pipe(v.number(), v.minValue(0)), v.string(), v.optional(v.custom<Json>(() => true))]),
 );
 
-function parseFaultCalls(text: string, faults: readonly string[]): NonNullable<TestPlan['faultCalls']> {
+function parseFaultCalls(
+  text: string,
+  { faults, summary }: TestPlan,
+): Pick<TestPlan, 'faultCalls' | 'summary'> {
   const parsed = v.safeParse(callsShape, jsonOf(text, '--fault-calls'));
   if (!parsed.success)
     throw new UsageError('--fault-calls: expected a list such as [[1200,"kill",["n1"]],[2500,"start"]]');
@@ -100,11 +104,16 @@ function parseFaultCalls(text: string, faults: readonly string[]): NonNullable<T
     throw new UsageError(
       `--fault-calls: no fault in --nemesis has the call "${unknown[1]}"; allowed: ${known.join(', ') || 'none'}`,
     );
-  return script(
+  // The list replaces the schedule, so it decides which of the named targets are hit.
+  const targets = summary.targets?.filter((target) =>
+    parsed.output.some(([, , value]) => isAimedAt(target, value)),
+  );
+  const faultCalls = script(
     parsed.output.map(([atMs, f, value]) => ({
       time: Math.round(atMs * nanosPerMs),
       thread: 'nemesis' as const,
       call: { f, ...(value !== undefined && { value }) },
     })),
   );
+  return { faultCalls, summary: { ...summary, ...(targets && { targets }) } };
 }

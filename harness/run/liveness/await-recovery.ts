@@ -10,7 +10,7 @@ import type { NamedNemesis } from '../nemesis/compose.ts';
 import { failed, skipped } from '../nemesis/fault-context.ts';
 import type { FaultOutcome } from '../nemesis/nemesis.ts';
 import type { RecoveryPlan } from '../test-plan.ts';
-import { isStalled, noProgress, trackProgress } from './progress-tracker.ts';
+import { isServing, isStalled, noProgress, quietMs, trackProgress } from './progress-tracker.ts';
 
 const pollMs = 100;
 const quotedLines = 3;
@@ -23,13 +23,16 @@ interface Cluster {
   /** The clock of the history. */
   readonly clock: Clock;
   readonly timer: Pick<RunTime, 'sleep'>;
+  /** Whether a crash has already decided the run. An accepted one has not. */
   readonly hasCrashed: () => boolean;
+  /** A node that an accepted crash keeps from starting. */
+  readonly crashLoopingNode?: () => string | undefined;
 }
 
 /** `observe` must receive every event of the history. */
 export function awaitRecovery(
-  { timeoutMs, writes, excuse }: RecoveryPlan,
-  { nodes, served = nodes, clock, timer, hasCrashed }: Cluster,
+  { timeoutMs, writes, excuse, mayStayDown }: RecoveryPlan,
+  { nodes, served = nodes, clock, timer, hasCrashed, crashLoopingNode }: Cluster,
 ): NamedNemesis & { observe(op: Op): void } {
   let progress = noProgress;
   return {
@@ -46,12 +49,20 @@ export function awaitRecovery(
   };
 
   async function wait(signal: AbortSignal): Promise<FaultOutcome> {
+    const { servedAt, attempts } = progress;
+    // The clients of a store that had recovered may have run out of work, so only new attempts count against it.
+    const earlierAttempts = servedAt === undefined ? 0 : attempts;
     for (;;) {
-      const ms = Math.round((clock.now() - (progress.healedAt ?? 0)) / nanosPerMs);
-      if (progress.hasRecovered) return { status: 'applied', evidence: { ms } };
+      const now = clock.now();
+      if (progress.servedAt !== servedAt || isServing(progress, now))
+        return {
+          status: 'applied',
+          evidence: { ms: Math.round((now - (progress.healedAt ?? 0)) / nanosPerMs) },
+        };
       if (signal.aborted) return skipped('interrupted');
-      if (hasCrashed()) return skipped('a node crashed');
-      if (!isStalled(progress) || (ms >= timeoutMs && progress.attempts === 0))
+      if (hasCrashed()) return skipped('a node crashed', { crashed: true });
+      const ms = quietMs(progress, now);
+      if (!isStalled(progress, now) || (ms >= timeoutMs && progress.attempts === earlierAttempts))
         return skipped('the clients attempted no writes');
       if (ms >= timeoutMs) return failed(`no write succeeded within ${timeoutMs} ms`, { ...evidence() });
       await timer.sleep(pollMs, signal);
@@ -59,19 +70,25 @@ export function awaitRecovery(
   }
 
   function evidence(): StallEvidence {
-    // The leader may be a node that no writer calls.
-    const untried = served
-      .filter(({ name }) => progress.failures[name] === undefined)
-      .map(({ name }) => name);
-    const reason =
-      excuse ?? (untried.length === 0 ? undefined : `no write was attempted on ${untried.join(', ')}`);
+    const innocentCause = innocentCauseOfStall();
+    const reason = excuse ?? innocentCause;
     const lastLines = Object.fromEntries(nodes.map(({ name, logFiles }) => [name, lastLinesOf(logFiles[0])]));
     return {
       timeoutMs,
       attempts: progress.attempts,
       lastLines,
       ...(reason !== undefined && { excuse: reason }),
+      ...((mayStayDown ?? innocentCause) !== undefined && { mayStayDown: true }),
+      ...(progress.servedAt !== undefined && { isRelapse: true }),
     };
+  }
+
+  function innocentCauseOfStall(): string | undefined {
+    const down = crashLoopingNode?.();
+    if (down !== undefined) return `a known crash keeps ${down} down`;
+    // The leader may be a node that no writer calls.
+    const untried = served.map(({ name }) => name).filter((name) => progress.failures[name] === undefined);
+    return untried.length === 0 ? undefined : `no write was attempted on ${untried.join(', ')}`;
   }
 }
 

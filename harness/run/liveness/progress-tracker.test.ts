@@ -24,10 +24,11 @@ const track = (...events: Event[]) =>
     noProgress,
   );
 
-it('a write that is invoked after the heal is a recovery, whatever follows', () => {
+it('a write that is invoked after the heal is a recovery, until writes stop succeeding', () => {
   const progress = track(...worked, heal, ...worked, ...call('fail', 'write'));
-  expect(progress).toMatchObject({ hasRecovered: true, healedAt: 2, attempts: 1 });
-  expect(isStalled(progress)).toBe(false);
+  expect(progress).toMatchObject({ servedAt: 4, healedAt: 2, attempts: 1 });
+  expect(isStalled(progress, 0.1e9)).toBe(false);
+  expect(isStalled(progress, 1e9)).toBe(true);
 });
 
 it.each<[string, Event[]]>([
@@ -38,7 +39,7 @@ it.each<[string, Event[]]>([
   ['a read-only transaction', [heal, ...call('ok', 'txn', 0, { value: [['r', 'x', null]] })]],
   ['a write after another nemesis call', [{ ...heal, f: 'start' }, ...worked]],
 ])('%s is no recovery', (_, events) => {
-  expect(track(...worked, ...events).hasRecovered).toBe(false);
+  expect(track(...worked, ...events).servedAt).toBeUndefined();
 });
 
 it('a transaction with a write is a recovery', () => {
@@ -46,13 +47,13 @@ it('a transaction with a write is a recovery', () => {
     ['r', 'x', null],
     ['w', 'x', 1],
   ];
-  expect(track(heal, ...call('ok', 'txn', 0, { value })).hasRecovered).toBe(true);
+  expect(track(heal, ...call('ok', 'txn', 0, { value })).servedAt).toBe(2);
 });
 
 it('a write counts although another client failed meanwhile', () => {
   expect(
-    track(heal, event('invoke', 'write'), ...call('fail', 'write', 1), event('ok', 'write')).hasRecovered,
-  ).toBe(true);
+    track(heal, event('invoke', 'write'), ...call('fail', 'write', 1), event('ok', 'write')).servedAt,
+  ).toBe(4);
 });
 
 it.each<[string, Event[], boolean]>([
@@ -65,7 +66,7 @@ it.each<[string, Event[], boolean]>([
     false,
   ],
 ])('if %s, the cluster counts as stalled or not', (_, events, expected) => {
-  expect(isStalled(track(...events))).toBe(expected);
+  expect(isStalled(track(...events), 0)).toBe(expected);
 });
 
 it('remembers a failed write on a node, and a failed read only until the next success', () => {

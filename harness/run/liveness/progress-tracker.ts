@@ -4,6 +4,7 @@
 import { awaitLeaderCall } from '../../../checkers/faults/unrecovered-nodes.ts';
 import type { Op, Process } from '../../../checkers/history/operation.ts';
 import { isRead } from '../../../checkers/history/reads.ts';
+import { nanosPerMs } from '../../core/time/clock.ts';
 import { type OpGenerator, type Wrapper, wrapper } from '../generator/generator.ts';
 
 export interface Progress {
@@ -11,20 +12,20 @@ export interface Progress {
   readonly hadWorked: boolean;
   /** Absent until all faults are healed. */
   readonly healedAt?: number;
-  readonly hasRecovered: boolean;
+  /** When a write that was invoked after the heal last succeeded. */
+  readonly servedAt?: number;
   /** The number of client calls in progress. */
   readonly openCalls: number;
-  /** The number of writes that were invoked after the heal. */
+  /** The number of writes that were invoked after the heal, and after the last success. */
   readonly attempts: number;
-  /** The processes with such a write in progress. */
+  /** The processes with a write in progress that was invoked after the heal. */
   readonly writers: readonly Process[];
-  /** By node, since the heal: `write` once a write has failed there, else `read` if its latest read failed. */
+  /** By node, in the same period: `write` once a write has failed there, else `read` if its latest read failed. */
   readonly failures: { readonly [node: string]: 'write' | 'read' | undefined };
 }
 
 export const noProgress: Progress = {
   hadWorked: false,
-  hasRecovered: false,
   openCalls: 0,
   attempts: 0,
   writers: [],
@@ -33,7 +34,6 @@ export const noProgress: Progress = {
 
 /** `writes`: the functions whose success counts as progress. */
 export function trackProgress(progress: Progress, op: Op, writes: readonly string[]): Progress {
-  if (progress.hasRecovered) return progress;
   const { type, process, node = '' } = op;
   if (process === 'nemesis')
     return op.f === awaitLeaderCall && type === 'invoke' ? { ...progress, healedAt: op.time } : progress;
@@ -48,18 +48,27 @@ export function trackProgress(progress: Progress, op: Op, writes: readonly strin
   if (healedAt === undefined)
     return { ...closed, hadWorked: progress.hadWorked || (isWrite && type === 'ok') };
   const isAttempt = writers.includes(process);
-  const failure = isAttempt || failures[node] === 'write' ? 'write' : type === 'ok' ? undefined : 'read';
-  return {
-    ...closed,
-    hasRecovered: isAttempt && type === 'ok',
-    writers: writers.filter((writer) => writer !== process),
-    failures: { ...failures, [node]: failure },
-  };
+  const left = { ...closed, writers: writers.filter((writer) => writer !== process) };
+  if (isAttempt && type === 'ok') return { ...left, servedAt: op.time, attempts: 0, failures: {} };
+  if (isAttempt || failures[node] === 'write') return { ...left, failures: { ...failures, [node]: 'write' } };
+  return { ...left, failures: { ...failures, [node]: type === 'ok' ? undefined : 'read' } };
 }
 
-/** Whether clients are trying, and no write has succeeded since the heal. */
-export function isStalled({ hadWorked, hasRecovered, attempts, openCalls }: Progress): boolean {
-  return hadWorked && !hasRecovered && attempts + openCalls > 0;
+/** A store may accept a few writes after a restart, and then hang. */
+const minRelapseMs = 500;
+
+/** How long the healed cluster has accepted no write. */
+export function quietMs({ healedAt, servedAt }: Progress, now: number): number {
+  return Math.round((now - (servedAt ?? healedAt ?? now)) / nanosPerMs);
+}
+
+export function isServing(progress: Progress, now: number): boolean {
+  return progress.servedAt !== undefined && quietMs(progress, now) < minRelapseMs;
+}
+
+/** Whether clients are trying, and no write has succeeded since the heal, or for a while. */
+export function isStalled(progress: Progress, now: number): boolean {
+  return progress.hadWorked && !isServing(progress, now) && progress.attempts + progress.openCalls > 0;
 }
 
 /** Continues with `next` if the cluster is stalled when the wrapped generator ends. Needs the events of all threads. */
@@ -67,7 +76,9 @@ export function ifStalled(writes: readonly string[], next: OpGenerator): Wrapper
   return wrapper(noProgress, {
     next(self, context) {
       const step = self.inner.next(context);
-      return step.kind === 'exhausted' && isStalled(self.state) ? next.next(context) : self.pass(step);
+      return step.kind === 'exhausted' && isStalled(self.state, context.time)
+        ? next.next(context)
+        : self.pass(step);
     },
     update: (self, context, event) =>
       self.around(self.inner.update(context, event), trackProgress(self.state, event, writes)),

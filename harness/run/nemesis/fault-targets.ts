@@ -1,5 +1,6 @@
 // Targets that users give to a fault: `kill:leader`, `partition:n1+n2`, `kill:db:majority`, `delay:app..db`. Pure.
 
+import { type NamedTarget } from '../../../checkers/coverage/named-targets.ts';
 import type { Json } from '../../../checkers/json.ts';
 import type { NodeName } from '../../core/environment.ts';
 import { UsageError } from '../../core/errors.ts';
@@ -26,11 +27,15 @@ export function splitTargets(
   list: string,
   nodes: readonly NodeName[],
   roles: readonly Role[] = [],
-): { readonly names: string; readonly targets: FaultTargets } {
+): { readonly names: string; readonly targets: FaultTargets; readonly named: readonly NamedTarget[] } {
   const targets: Record<string, Json[]> = {};
+  const named = new Map<string, NamedTarget>();
   const names = list.split(',').map((entry) => {
     const [name = '', text] = entry.split(/:(.*)/s).map((word) => word.trim());
-    if (text !== undefined) (targets[name] ??= []).push(targetOf(name, text, nodes, roles));
+    if (text === undefined) return name;
+    const target = { name: `${name}:${text}`, fault: name, value: targetOf(name, text, nodes, roles) };
+    (targets[name] ??= []).push(target.value);
+    named.set(target.name, target);
     return name;
   });
   const mixed = Object.keys(targets).find(
@@ -38,7 +43,7 @@ export function splitTargets(
   );
   if (mixed !== undefined)
     throw new UsageError(`--nemesis: ${mixed} is given both with and without a target; remove one of them`);
-  return { names: names.join(','), targets };
+  return { names: names.join(','), targets, named: [...named.values()] };
 }
 
 function targetOf(fault: string, text: string, nodes: readonly NodeName[], roles: readonly Role[]): Json {

@@ -3,6 +3,7 @@
 import { existsSync } from 'node:fs';
 import { readFile, stat } from 'node:fs/promises';
 import * as v from 'valibot';
+import { type ChecklistItem } from '../../../checkers/checklist.ts';
 import { requiredGuarantees } from '../../../checkers/consistency/guarantees.ts';
 import { type LoadedHistory, readHistoryFile } from '../../../checkers/formats/read-history-file.ts';
 import { History } from '../../../checkers/history/history.ts';
@@ -85,6 +86,7 @@ const runSchema = v.object({
       conclusion: v.string(),
       sentence: v.optional(v.string(), ''),
       reason: v.optional(v.string()),
+      checklist: v.optional(listOf<ChecklistItem>()),
     }),
   ),
   /** The workload's checker. Earlier versions have it only in the results. */
@@ -122,6 +124,8 @@ export async function readSavedRun(path: string) {
     plan: run.plan as unknown as PlanSummary,
     /** The reason for the verdict, if that was a violation. */
     violation: verdict?.conclusion === 'violation' ? reasonOf(verdict) : undefined,
+    /** As the run itself filled it in. */
+    checklist: verdict?.checklist,
     history,
     /** The run did not complete, or the last line of its history is incomplete. */
     partial: completed !== true || truncated !== undefined,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { budget, type CheckResult, compose, type GaveUp } from '../../../checkers/checker.ts';
-import { coverage } from '../../../checkers/coverage.ts';
+import { coverage } from '../../../checkers/coverage/coverage.ts';
 import { History } from '../../../checkers/history/history.ts';
 import type { Op } from '../../../checkers/history/operation.ts';
 import { linearizable } from '../../../checkers/linearizability/linearizable.ts';

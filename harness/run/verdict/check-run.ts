@@ -1,15 +1,17 @@
 // Combines all of a run's checkers. Used both at the end of a run and when a saved run is checked again.
 
 import { type Budget, type Checker, type CheckResult, compose } from '../../../checkers/checker.ts';
+import { type Goal } from '../../../checkers/checklist.ts';
 import { withConsistency } from '../../../checkers/consistency/with-consistency.ts';
-import { coverage } from '../../../checkers/coverage.ts';
+import { type CoveragePlan, coverage } from '../../../checkers/coverage/coverage.ts';
 import { liveness, livenessResult } from '../../../checkers/faults/liveness.ts';
 import { unrecoveredNodesResult } from '../../../checkers/faults/unrecovered-nodes.ts';
 import type { History } from '../../../checkers/history/history.ts';
 import { stats } from '../../../checkers/stats.ts';
 import type { MessageCount, UnexpectedExit } from '../../core/environment.ts';
+import { type System } from '../../core/system.ts';
+import { forbiddenPatterns } from '../../core/system-roles.ts';
 import { type Assertion, assertionChecker, assertionsPart } from '../assertions/assertions.ts';
-import type { FaultBand } from '../nemesis/nemesis.ts';
 import { invariantChecker, invariants } from '../status/invariant-checker.ts';
 import type { StatusLine } from '../status/status-file.ts';
 import { type CostLimits, withCosts } from './costs.ts';
@@ -17,7 +19,7 @@ import { isOfCrash } from './crash-lines.ts';
 import { crashChecker } from './crashes.ts';
 import { type ForbiddenLine, forbiddenLineChecker } from './forbidden-lines.ts';
 
-export interface RunChecks {
+export interface RunChecks extends CoveragePlan {
   readonly checker: Checker;
   /** Additional checkers, reported after the main one. */
   readonly besides?: readonly Checker[];
@@ -28,9 +30,6 @@ export interface RunChecks {
   readonly allow?: readonly string[] | undefined;
   /** Compute only the verdict, and skip finding out which weaker guarantees still hold. */
   readonly verdictOnly?: boolean;
-  readonly required: readonly string[];
-  readonly isOnceEnough?: boolean | undefined;
-  readonly faults: readonly FaultBand[];
   readonly exits: readonly UnexpectedExit[];
   /** Absent if the system declares no forbidden log lines. */
   readonly forbiddenLines?: readonly ForbiddenLine[];
@@ -50,16 +49,26 @@ function partName({ name }: Checker): string {
   return standardParts.includes(name) ? `custom ${name}` : name;
 }
 
+/** The checks that a run of this system must pass, besides the workload's own, which `faultline check` may replace. */
+export function checkGoals(system: System, nodes: readonly string[]): readonly Goal[] {
+  const names = [
+    'crashes',
+    ...(forbiddenPatterns(system, nodes).size > 0 ? ['logs'] : []),
+    ...(system.status ? [invariants] : []),
+  ];
+  return names.map((name) => ({ kind: 'check', name }));
+}
+
 export async function checkRun(history: History, checks: RunChecks, budget: Budget): Promise<CheckResult> {
   const { checker, besides = [], exits, statusLines, assertions, allow = [] } = checks;
   const nodes = nodesOf(history, checks);
-  const forbiddenLines = linesBesideCrashes(checks);
+  const forbiddenLines = checks.forbiddenLines?.filter((line) => !isOfCrash(line, exits));
   const stall = livenessResult(history, allow.includes(liveness)) ?? unrecoveredNodesResult(history);
   const checked = await compose({
     ...Object.fromEntries([checker, ...besides].map((each) => [partName(each), each])),
     crashes: crashChecker(exits, nodes),
     ...(stall && { [liveness]: { name: liveness, check: async () => stall } }),
-    ...(forbiddenLines && { logs: forbiddenLineChecker(forbiddenLines, nodes) }),
+    ...(forbiddenLines && { logs: forbiddenLineChecker(forbiddenLines, nodes, exits.length > 0) }),
     ...(statusLines && { [invariants]: invariantChecker(statusLines, allow) }),
     ...(assertions && { [assertionsPart]: assertionChecker(assertions, allow) }),
     stats: stats(),
@@ -67,12 +76,6 @@ export async function checkRun(history: History, checks: RunChecks, budget: Budg
   }).check(history, budget);
   const result = withCosts(checked, history, checks);
   return checks.verdictOnly === true ? result : withConsistency(result, history, checks, budget);
-}
-
-/** Undefined if there is nothing to say about the logs that the crash check does not say. */
-function linesBesideCrashes({ forbiddenLines, exits }: RunChecks): readonly ForbiddenLine[] | undefined {
-  const others = forbiddenLines?.filter((line) => !isOfCrash(line, exits));
-  return others?.length === 0 && forbiddenLines?.length !== 0 ? undefined : others;
 }
 
 /** The node names that a crash or a forbidden line may mention. */

@@ -45,7 +45,13 @@ describe('the verdict', () => {
   });
 
   it('an undetected mutant is not a pass, and the verdict has advice', () => {
-    const plan = { mutant: 'stale-read', nodes: ['n1'], faults: [], seed: 1 } as unknown as PlanSummary;
+    const plan = {
+      mutant: 'stale-read',
+      nodes: ['n1'],
+      faults: [],
+      required: [],
+      seed: 1,
+    } as unknown as PlanSummary;
     const verdict = conclude(ending('valid', { plan: { ...plan, mutantAdvice: ['a partition'] } }));
     expect(verdict).toMatchObject({ conclusion: 'unknown', advice: ['a partition'] });
     expect(verdict.sentence).toMatch(

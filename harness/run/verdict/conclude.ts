@@ -1,50 +1,40 @@
-// Derives a run's verdict and summary sentence from the check result, any harness problems, and how the run ended.
+// A run's verdict: the conclusion that follows from its checklist, and the sentence that explains it.
 
 import type { CheckResult } from '../../../checkers/checker.ts';
+import { type Checklist, conclusionOf, openDetails } from '../../../checkers/checklist.ts';
 import { liveness } from '../../../checkers/faults/liveness.ts';
 import { type Ignored, ignoredText } from '../../../checkers/ignored.ts';
 import { plural } from '../../../checkers/plural.ts';
 import type { Conclusion, Ending, Verdict, VerdictSentence } from '../finished-run.ts';
 import { faultsText } from '../nemesis/process/version-pair.ts';
 import { adviceFor, assumptionAdvice } from './advice.ts';
+import { runChecklist } from './run-checklist.ts';
 import { verdictSentence } from './verdict-sentence.ts';
 
-/** Precedence: a violation, then a harness failure (which makes a valid result meaningless), then an interruption. */
 export function conclude(ending: Ending): Verdict {
-  const conclusion = conclusionOf(ending);
+  const checklist = runChecklist(ending);
+  const conclusion = conclusionOf(checklist);
   const advice = conclusion === 'unknown' ? adviceFor(ending) : [];
   return {
     conclusion,
-    ...sentenceOf(conclusion, ending),
+    ...sentenceOf(conclusion, checklist, ending),
     partial: ending.partial,
     ...(advice.length === 0 ? {} : { advice }),
+    checklist,
   };
 }
 
-/** A run with a mutant is never valid: it must detect the injected bug. */
-function conclusionOf({ result, problems, interrupted, partial, plan, violation }: Ending): Conclusion {
-  if (result.validity === 'invalid') return 'violation';
-  // A violation that was found once is never turned into a valid result.
-  if (violation !== undefined) return 'unknown';
-  if (problems.length > 0) return 'harness-failure';
-  if (interrupted) return 'interrupted';
-  return result.validity === 'valid' && !partial && plan?.mutant === undefined ? 'valid' : 'unknown';
-}
-
-function sentenceOf(conclusion: Conclusion, ending: Ending): VerdictSentence {
+function sentenceOf(conclusion: Conclusion, checklist: Checklist, ending: Ending): VerdictSentence {
   const ignored = ignoredIn(ending.result);
   const unchecked = ignored.length === 0 ? '' : `; not checked: ${ignoredText(ignored)}`;
-  return verdictSentence(conclusion, reasonOf(conclusion, ending) + unchecked, {
+  return verdictSentence(conclusion, reasonOf(conclusion, checklist, ending) + unchecked, {
     mutant: ending.plan?.mutant,
     circumstances: circumstances(ending),
   });
 }
 
-function reasonOf(conclusion: Conclusion, ending: Ending): string {
-  const { result, problems, partial, cutOff, endedEarly, violation } = ending;
-  const soFar = partial ? 'no violation in what was recorded' : 'no violation was found';
-  const besides = result.validity === 'valid' ? '' : `; ${result.summary}`;
-  const stall = result.parts?.[liveness];
+function reasonOf(conclusion: Conclusion, checklist: Checklist, ending: Ending): string {
+  const { result, partial, endedEarly } = ending;
   switch (conclusion) {
     case 'valid':
       return [workloadSummary(result), ...caveatsOf(result)].join('; ');
@@ -55,25 +45,27 @@ function reasonOf(conclusion: Conclusion, ending: Ending): string {
         ...(endedEarly === undefined ? [] : ['the run stopped at its first violation']),
       ].join('; ');
     case 'unknown':
-      if (violation !== undefined)
-        return `the run found a violation that this check does not confirm: ${violation}${besides}`;
-      if (endedEarly !== undefined)
-        return `--fail-fast stopped the run (${endedEarly}), but the final check does not confirm it: ${result.summary}`;
-      if (cutOff === true) return `the run did not finish (it was killed, or is still running)${besides}`;
-      if (stall?.validity === 'unknown') return stall.summary;
-      if (result.validity === 'valid' && !partial)
-        return `the injected bug was not detected: ${workloadSummary(result)}`;
-      if (result.validity === 'valid') return 'the history is partial, so only a part of the run was checked';
-      return result.summary;
-    case 'harness-failure': {
-      const first = problems[0];
-      const more = problems.length > 1 ? ` and ${problems.length - 1} more` : '';
-      const where = first?.node === undefined ? '' : ` (${first.node})`;
-      return `${first?.stage ?? 'the run'}${where}: ${first?.message ?? 'failed'}${more}; ${soFar}`;
-    }
+      return whyUnknown(checklist, ending);
+    case 'harness-failure':
     case 'interrupted':
-      return `stopped early; ${soFar}`;
+      return `${openDetails(checklist)[0]}; no violation ${partial ? 'in what was recorded' : 'was found'}`;
   }
+}
+
+/** Names the cause, and leaves out the open items that follow from it. */
+function whyUnknown(
+  checklist: Checklist,
+  { result, partial, cutOff, endedEarly, violation }: Ending,
+): string {
+  const [ofRun] = openDetails(checklist.filter(({ kind }) => kind === 'run'));
+  const besides = result.validity === 'valid' ? '' : `; ${result.summary}`;
+  const stall = result.parts?.[liveness];
+  if (violation !== undefined || cutOff === true) return `${ofRun}${besides}`;
+  if (endedEarly !== undefined) return `${ofRun}, but the final check does not confirm it: ${result.summary}`;
+  if (stall?.validity === 'unknown') return stall.summary;
+  if (result.validity !== 'valid') return result.summary;
+  if (ofRun === undefined) return openDetails(checklist).join('; ');
+  return partial ? ofRun : `${ofRun}: ${workloadSummary(result)}`;
 }
 
 /** The workload's own checker comes first. */

@@ -98,12 +98,17 @@ async function scan(
 export function forbiddenLineChecker(
   lines: readonly ForbiddenLine[],
   nodes: readonly string[] = [],
+  hasCrashes = false,
 ): Checker {
   return {
     name: 'logs',
     check: async () => {
       const [first] = lines;
-      if (first === undefined) return { validity: 'valid', summary: 'no forbidden log lines' };
+      if (first === undefined)
+        return {
+          validity: 'valid',
+          summary: `no forbidden log lines${hasCrashes ? ' outside of crash reports' : ''}`,
+        };
       return {
         validity: 'invalid',
         summary: sentenceOf(first, lines.length > 1 ? ` (${lines.length} in total)` : ''),

@@ -5,7 +5,7 @@ import { mkdir, open } from 'node:fs/promises';
 import { join } from 'node:path';
 import { defined } from '../../../core/defined.ts';
 import { realPathIn } from '../../../run/run-directory/file-in-directory.ts';
-import { type Campaign, campaignFormat, concludeCampaign, examplesOf } from '../campaign.ts';
+import { type Campaign, campaignFormat, concludeCampaign } from '../campaign.ts';
 import { copyRun, runNamer, trialsFile, writeFinishedCampaign } from '../campaign-directory.ts';
 import { readTrial } from '../corpus.ts';
 import { mergeCoverage } from '../coverage/function-coverage.ts';
@@ -51,7 +51,7 @@ export async function mergeCampaigns(shards: readonly ShardResult[], directory: 
     }
   }
   const totals = tally.totals(plan.space);
-  await collectRuns(new Set(examplesOf(totals).flatMap(({ run }) => run ?? [])), sources, directory);
+  await collectRuns(tally.keptRuns(), sources, directory);
   const unverified = shards.filter((each) => each.plan === undefined && each.incompleteReason === undefined);
   const functions = mergeCoverage(shards.flatMap((each) => each.campaign?.functions ?? []));
   const timings = shards.flatMap((each) => each.campaign?.timing ?? []);

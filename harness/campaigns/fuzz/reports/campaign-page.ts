@@ -1,5 +1,6 @@
 // A campaign's report.html: its distinct findings, the trials without a verdict, what was exercised, and findings over time.
 
+import { checklistTable } from '../../../../reports/html/checklist-table.ts';
 import { type Html, html, prose } from '../../../../reports/html/escape.ts';
 import { factList } from '../../../../reports/html/fact-list.ts';
 import { conclusionLooks } from '../../../../reports/html/icons.ts';
@@ -31,6 +32,7 @@ export function campaignPage(campaign: Campaign, directory: string, pictures?: F
     { id: 'findings', title: 'Findings', body: () => findingList(newFindings(campaign), campaign, place) },
     { id: 'known', title: 'Known findings', body: () => findingList(known, campaign, place) },
     { id: 'no-verdict', title: 'Trials without a verdict', body: () => reasonTable(campaign, place) },
+    { id: 'checklist', title: 'Checklist', body: () => checklistTable(campaign.verdict.checklist) },
     { id: 'exercised', title: 'What was exercised', body: () => exercised(campaign) },
     { id: 'timing', title: 'Measured timing', body: () => timingSection(campaign) },
     { id: 'functions', title: 'Function coverage', body: () => coverageSection(campaign) },

@@ -46,7 +46,7 @@ export async function storeTarget(
       return trial;
     if (search.faults.includes(fault)) notes.push(`skipped the fault ${fault}: ${note}`);
     search = { ...search, faults: search.faults.filter((name) => name !== fault) };
-    const { finding: _, ...line } = trial.line;
+    const { finding: _, checklist: _checklist, workload: _workload, ...line } = trial.line;
     return { ...trial, line: { ...line, isUnknown: true, note } };
   };
   const planned = (test: TrialConfig): PlannedTrial => ({

@@ -3,6 +3,7 @@
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { conclusionOf, openDetails } from '../../../../checkers/checklist.ts';
 import { faultCalls } from '../../../../checkers/faults/fault-spans.ts';
 import { rarePlacesIn } from '../../../../checkers/faults/rare-places.ts';
 import { writeReports } from '../../../check/write-reports.ts';
@@ -12,7 +13,7 @@ import { EnvironmentError } from '../../../core/errors.ts';
 import { planConfig } from '../../../plan/plan-config.ts';
 import { isCoverage } from '../../../run/assertions/assertions.ts';
 import type { HarnessProblem, TestRun } from '../../../run/finished-run.ts';
-import { readSavedAssertions } from '../../../run/run-directory/read-run.ts';
+import { readSavedAssertions, readSavedRun } from '../../../run/run-directory/read-run.ts';
 import { makeRunDirectory, openRunDirectory } from '../../../run/run-directory/run-directory.ts';
 import { countInvocations } from '../../../run/run-state.ts';
 import type { TestPlan } from '../../../run/test-plan.ts';
@@ -28,9 +29,10 @@ import { checkSimulation } from '../../simulation/simulate-store.ts';
 import { copyRun } from '../campaign-directory.ts';
 import type { FunctionCoverage } from '../coverage/function-coverage.ts';
 import type { FinishedTrial } from '../fuzz-target.ts';
+import { ownItems } from '../trial-checklist.ts';
 import { missingVerdictOf, type TrialLine } from '../trial-line.ts';
 import type { TrialConfig } from './search-space.ts';
-import { isValidTrial, unusedFaultsOf } from './trial-coverage.ts';
+import { trialChecklist, unusedFaultsOf } from './trial-coverage.ts';
 
 /** Runs the tests of trials, in the simulator or in worker processes. */
 export interface TrialExecutor extends AsyncDisposable {
@@ -90,7 +92,8 @@ export async function runStoreTrial(
     };
     const functions = defined({ functions: execution.functions });
     const readRun = () => checkSimulation(directory, plan);
-    if (execution.isValid) return { line, readRun, ...functions, ...removal };
+    if (execution.isValid)
+      return { line: { ...line, ...(await validOutcome(directory)) }, readRun, ...functions, ...removal };
     const run = await readRun();
     const newSignatures = violationsOf(run.result)
       .filter((each) => !isKnown(each, config))
@@ -106,7 +109,7 @@ export async function runStoreTrial(
       return to;
     };
     return {
-      line: { ...line, ...(await outcomeOf(run, execution, newSignatures)) },
+      line: { ...line, ...(await outcomeOf(run, plan, execution, newSignatures)) },
       hasNewViolation: newSignatures.length > 0,
       readRun: async () => run,
       ...(run.verdict.conclusion === 'harness-failure' && defined({ problem: run.problems[0] })),
@@ -126,19 +129,36 @@ export async function runStoreTrial(
   }
 }
 
+/** A valid run is not checked again. */
+async function validOutcome(directory: string): Promise<Partial<TrialLine>> {
+  const run = await readSavedRun(directory);
+  return { ...defined({ checklist: run.checklist }), ...unusedFaultsIn(run) };
+}
+
+function unusedFaultsIn(run: Pick<TestRun, 'plan' | 'history'>): Pick<TrialLine, 'unusedFaults'> {
+  const unusedFaults = unusedFaultsOf(run);
+  return unusedFaults.length > 0 ? { unusedFaults } : {};
+}
+
 async function outcomeOf(
   run: TestRun,
+  { recovery }: TestPlan,
   { stopped, repeat }: Execution,
   newSignatures: readonly string[],
 ): Promise<Partial<TrialLine>> {
-  const { conclusion, sentence } = run.verdict;
-  const unusedFaults = unusedFaultsOf(run);
-  const unused = unusedFaults.length > 0 && { unusedFaults };
-  if (isValidTrial(run)) return { ...unused };
-  if (conclusion === 'harness-failure' && stopped === undefined)
-    return { finding: { kind: 'harness', summary: sentence }, ...missingVerdictOf(run) };
+  const { sentence } = run.verdict;
+  const checklist = trialChecklist(run, recovery, stopped);
+  const shown = { checklist, ...unusedFaultsIn(run) };
+  const conclusion = conclusionOf(ownItems(checklist));
+  if (conclusion === 'valid') return shown;
+  if (conclusion === 'harness-failure')
+    return { ...shown, finding: { kind: 'harness', summary: sentence }, ...missingVerdictOf(run) };
   if (conclusion !== 'violation')
-    return { isUnknown: true, ...(stopped === undefined ? missingVerdictOf(run) : { note: stopped }) };
+    return {
+      ...shown,
+      isUnknown: true,
+      ...(stopped === undefined ? missingVerdictOf(run) : { note: openDetails(checklist)[0] ?? stopped }),
+    };
   const violations = onePerSignature(violationsOf(run.result));
   const repeats = await repeat?.(newSignatures);
   const remark = repeats === undefined ? 'not repeated' : repeats ? 'repeats' : 'the rerun differed';
@@ -151,7 +171,7 @@ async function outcomeOf(
     violations,
     operations,
     ...defined({ repeats, rarePlaces: lastRarePlaces(run) }),
-    ...unused,
+    ...shown,
     ...(operations > 0 && !hasSuccess(run) && { servedNothing: true }),
     ...(operations === 0 &&
       run.result.parts?.['crashes']?.validity === 'invalid' && { crashedAtStartup: true }),

@@ -1,32 +1,52 @@
-// What a trial must cover by itself, and what it may leave to the other trials of its campaign. Pure.
+// What a trial's line records of its run's checklist. Pure.
 
-import type { UnknownReason } from '../../../../checkers/checker.ts';
-import { faultCalls } from '../../../../checkers/faults/fault-spans.ts';
+import { type Checklist, type ChecklistItem, notShown } from '../../../../checkers/checklist.ts';
+import { faultCoverage } from '../../../../checkers/coverage/fault-coverage.ts';
+import { recoveryGoal } from '../../../../checkers/faults/liveness.ts';
+import { type History } from '../../../../checkers/history/history.ts';
 import type { TestRun } from '../../../run/finished-run.ts';
+import { isStalled, noProgress, quietMs, trackProgress } from '../../../run/liveness/progress-tracker.ts';
+import { type RecoveryPlan } from '../../../run/test-plan.ts';
+import { completionGoal } from '../../../run/verdict/run-checklist.ts';
 
-/**
- * Whether the whole run was checked without a violation, and the store worked before and after the faults. Unlike a test, a trial
- * need not see each of its faults take effect, or a mutant's bug.
- */
-export function isValidTrial({ result, verdict, problems }: TestRun): boolean {
-  if (verdict.partial || problems.length > 0 || verdict.conclusion === 'violation') return false;
-  const { coverage, ...others } = result.parts ?? {};
-  const isCovered = coverage?.validity === 'valid' || coverage?.lacks?.every(isLeftToCampaign) === true;
-  return isCovered && Object.values(others).every(({ validity }) => validity === 'valid');
+/** `stopped` says why the campaign stopped the trial. That neither interrupts the campaign nor counts as a harness failure. */
+export function trialChecklist(
+  { verdict: { checklist = [] }, history }: TestRun,
+  recovery: RecoveryPlan | undefined,
+  stopped: string | undefined,
+): Checklist {
+  const isComplete = checklist.some(({ name, status }) => name === completionGoal.name && status === 'met');
+  if (stopped === undefined || isComplete) return checklist;
+  const stall = recovery && stallAtEnd(history, recovery, stopped);
+  const others = checklist.filter(
+    ({ kind, status }) => status === 'violated' || (kind !== 'run' && kind !== stall?.kind),
+  );
+  return [...(stall ? [stall] : []), notShown(completionGoal, stopped), ...others];
 }
 
-function isLeftToCampaign(lack: UnknownReason): boolean {
-  return faultWithoutEffect(lack) !== undefined || (lack.of === 'function' && lack.when === 'during');
+/** A shorter silence may be an ordinary failover. */
+const minStallMs = 5_000;
+
+/** A stuck store often uses up the CPU limit, with its own retries or its clients', before the recovery timeout. */
+function stallAtEnd(
+  history: History,
+  { writes, mayStayDown }: RecoveryPlan,
+  stopped: string,
+): ChecklistItem | undefined {
+  let [progress, now] = [noProgress, 0];
+  for (const op of history) {
+    if (op.process === 'nemesis' && op.value === 'final') return undefined;
+    [progress, now] = [trackProgress(progress, op, writes), op.time];
+  }
+  const ms = quietMs(progress, now);
+  if (!isStalled(progress, now) || ms < minStallMs) return undefined;
+  const detail = `stalled: the healed store had accepted no write for ${Math.floor(ms / 1000)} s when it was ${stopped}`;
+  return notShown(recoveryGoal, detail, mayStayDown ? undefined : 'stall');
 }
 
-function faultWithoutEffect(lack: UnknownReason): string | undefined {
-  return lack.of === 'fault' || lack.of === 'links' ? lack.name : undefined;
-}
-
-export function unusedFaultsOf({ plan, history, result }: TestRun): readonly string[] {
-  const lacking = result.parts?.['coverage']?.lacks?.map(faultWithoutEffect) ?? [];
-  const applied = faultCalls(history).filter(({ outcome }) => outcome.status === 'applied');
-  return plan.faults
-    .filter(({ name, from }) => lacking.includes(name) || !applied.some(({ f }) => from.includes(f)))
-    .map(({ name }) => name);
+/** The faults that did not reach anything that the workload uses, whatever targets the trial drew for them. */
+export function unusedFaultsOf({ plan, history }: Pick<TestRun, 'plan' | 'history'>): readonly string[] {
+  return faultCoverage(history, plan.faults).flatMap(({ name, counts }) =>
+    counts.applied === 0 ? name : [],
+  );
 }

@@ -3,7 +3,8 @@
 
 import { safeText, shortened } from '../../../../reports/text/safe-text.ts';
 import { newFindings } from '../../fuzz/campaign.ts';
-import type { GateVerdict, TestOutcome } from '../conclude-gate.ts';
+import type { GateVerdict } from '../conclude-gate.ts';
+import type { TestOutcome } from '../test-outcome.ts';
 import { explanationOf, testName } from './test-groups.ts';
 
 const maxAnnotations = 10;

@@ -5,9 +5,10 @@ import { defined } from '../../../core/defined.ts';
 import { fuzzOptionsFromFlags } from '../../fuzz/fuzz-options.ts';
 import { campaignCases } from '../../fuzz/reports/campaign-junit.ts';
 import { entryLines } from '../../runner/expected-violations.ts';
-import type { GateVerdict, TestOutcome } from '../conclude-gate.ts';
+import type { GateVerdict } from '../conclude-gate.ts';
 import type { Gate } from '../gate.ts';
 import { campaignDirectoryOf } from '../gate-directory.ts';
+import type { TestOutcome } from '../test-outcome.ts';
 import { commandOf, explanationOf } from './test-groups.ts';
 
 export function gateJunit(gate: Gate, { tests, part, campaign }: GateVerdict, directory = '.'): string {

@@ -20,16 +20,11 @@ import { coverageLines } from '../../fuzz/reports/coverage-facts.ts';
 import { findingList } from '../../fuzz/reports/finding-list.ts';
 import type { FindingPictures } from '../../fuzz/reports/finding-pictures.ts';
 import { entryLines } from '../../runner/expected-violations.ts';
-import {
-  type GateVerdict,
-  imagesOf,
-  type TestOutcome,
-  type TestState,
-  testsNotValid,
-} from '../conclude-gate.ts';
+import { type GateVerdict, imagesOf, testsNotValid } from '../conclude-gate.ts';
 import type { Gate } from '../gate.ts';
 import { campaignDirectoryOf } from '../gate-directory.ts';
 import { type Requirement, requirementsOf } from '../requirements.ts';
+import { type TestOutcome, type TestState } from '../test-outcome.ts';
 import { commandOf, explanationOf, testGroups, testName } from './test-groups.ts';
 
 const seedListStyle = `.seeds{display:flex;flex-wrap:wrap;gap:6px}

@@ -149,7 +149,9 @@ it('a shard is never presented as the whole gate', () => {
     shard: { index: 1, count: 2 },
   };
   const passed = concludeGate(part, '2026-05-01');
-  expect(annotations(passed)).toEqual(['::notice title=Faultline::VALID: part 1 of 2: 1 test: 1 valid']);
+  expect(annotations(passed)).toEqual([
+    '::notice title=Faultline::VALID: part 1 of 2: 1 test: 1 valid (system: the built-in register)',
+  ]);
   const reports = [
     gateText(passed, 'f'),
     gateSummary(passed),

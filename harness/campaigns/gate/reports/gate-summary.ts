@@ -9,9 +9,10 @@ import {
 import { shortened } from '../../../../reports/text/safe-text.ts';
 import { campaignParagraphs } from '../../fuzz/reports/campaign-summary.ts';
 import { entryLines } from '../../runner/expected-violations.ts';
-import { type GateVerdict, imagesOf, type TestOutcome, testsNotValid } from '../conclude-gate.ts';
+import { type GateVerdict, imagesOf, testsNotValid } from '../conclude-gate.ts';
 import { campaignDirectoryOf } from '../gate-directory.ts';
 import { requirementsOf } from '../requirements.ts';
+import { type TestOutcome } from '../test-outcome.ts';
 import { commandOf, explanationOf, testGroups, testName } from './test-groups.ts';
 
 const maxShownTests = 20;

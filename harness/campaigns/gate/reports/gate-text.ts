@@ -5,8 +5,9 @@ import { safeLine, shortened } from '../../../../reports/text/safe-text.ts';
 import { wrappedText } from '../../../../reports/text/wrap-text.ts';
 import { campaignDetails } from '../../fuzz/reports/campaign-text.ts';
 import { entryLines } from '../../runner/expected-violations.ts';
-import { type GateVerdict, type TestOutcome, testsNotValid } from '../conclude-gate.ts';
+import { type GateVerdict, testsNotValid } from '../conclude-gate.ts';
 import { campaignDirectoryOf } from '../gate-directory.ts';
+import { type TestOutcome } from '../test-outcome.ts';
 import { commandOf, explanationOf, testGroups, testName } from './test-groups.ts';
 
 const width = 80;

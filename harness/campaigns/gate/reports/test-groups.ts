@@ -4,8 +4,9 @@ import { plural } from '../../../../checkers/plural.ts';
 import { groupBy } from '../../../core/group-by.ts';
 import { shellWords } from '../../../core/process/shell-words.ts';
 import { faultsText } from '../../../run/nemesis/process/version-pair.ts';
-import { countsText, type TestOutcome } from '../conclude-gate.ts';
+import { countsText } from '../conclude-gate.ts';
 import type { TestCase } from '../gate.ts';
+import { type TestOutcome } from '../test-outcome.ts';
 
 /** Tests that differ only in their seed. Each group is one table row. */
 export interface TestGroup {

@@ -1,32 +1,14 @@
-// Tables of the verdicts for each check and each key, worst first.
+// The verdict for each key, worst first.
 
-import { type CheckResult, gravity } from '../../../checkers/checker.ts';
 import { keyVerdicts } from '../../model/key-verdicts.ts';
 import { type KeyCounts, shareText } from '../../model/run-facts.ts';
 import { keyText } from '../../text/operation-text.ts';
-import { countText, shortened } from '../../text/safe-text.ts';
+import { countText } from '../../text/safe-text.ts';
 import { momentText } from '../../text/time-text.ts';
-import { code, type Html, html, prose } from '../escape.ts';
+import { code, type Html, html } from '../escape.ts';
 import { badge, validityLooks } from '../icons.ts';
 import type { RunView } from '../run-view.ts';
 import { numbers, table } from '../table.ts';
-
-export function checkTable(result: CheckResult): Html {
-  const checks = Object.entries(result.parts ?? {});
-  checks.sort(([, a], [, b]) => gravity[b.validity] - gravity[a.validity]);
-  const rows = checks.length === 0 ? [['all', result] as const] : checks;
-  return html`${table(
-    'Checks',
-    ['Check', 'Verdict', 'Result'],
-    rows.map(([name, { validity, summary }]) => [
-      html`<span class="whole">${prose(keyText(name, 80))}</span>`,
-      badge(validityLooks[validity]),
-      prose(shortened(summary, 600)),
-    ]),
-    { captioned: false, stacked: true, limit: 100 },
-  )}
-<p class="quiet">The details are in results.json.</p>`;
-}
 
 /** Undefined if no operation has a key. */
 export function keyTable({ facts, run }: RunView): Html | undefined {

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { CheckResult } from './checker.ts';
-import { coverage } from './coverage.ts';
-import type { FaultBandLike } from './faults/fault-spans.ts';
+import type { CheckResult } from '../checker.ts';
+import type { FaultBandLike } from '../faults/fault-spans.ts';
 import {
   done,
   fail,
@@ -12,7 +11,8 @@ import {
   phase,
   type ScriptedOp,
   scripted,
-} from './history/scripted-history.fixture.ts';
+} from '../history/scripted-history.fixture.ts';
+import { coverage } from './coverage.ts';
 
 const partition: FaultBandLike = { name: 'partition', from: ['cut'], to: ['mend'], colour: '#aa0000' };
 const kill: FaultBandLike = { name: 'kill', from: ['kill'], to: ['start'], colour: '#0000aa' };
@@ -55,7 +55,9 @@ describe('coverage', () => {
       summary: 'no operation succeeded after the last fault was healed',
     });
     expect((await check(['read'], [partition], ...again, ...again, failedRead, read)).validity).toBe('valid');
-    expect((await check(['read'], [partition], ...again, ...again)).validity).toBe('valid');
+    expect((await check(['read'], [partition], ...again, ...again)).summary).toBe(
+      'no operation was tried after the last fault was healed',
+    );
   });
 
   it('is unknown when one of several functions is not covered, and names it', async () => {

@@ -1,0 +1,117 @@
+// What a run, a campaign or a gate must show, and the one rule that turns such a list into a verdict. Pure.
+
+export const goalKinds = [
+  /** A checker accepts what was recorded. */
+  'check',
+  /** A fault takes effect on something that the workload uses. */
+  'fault',
+  /** A fault takes effect on a target that the user named, such as `kill:db`. */
+  'target',
+  /** A kind of call succeeds before and after the faults. */
+  'call',
+  /** A kind of call is tried while a fault is active. */
+  'overlap',
+  /** The system serves clients after the last heal. */
+  'recovery',
+  /** A node is back after the last heal. */
+  'node',
+  /** A workload reaches a verdict. */
+  'workload',
+  /** A run or a campaign is carried out as planned. */
+  'run',
+] as const;
+
+export interface Goal {
+  readonly kind: (typeof goalKinds)[number];
+  readonly name: string;
+}
+
+export const itemStatuses = ['met', 'violated', 'not-shown'] as const;
+
+/** `stall`: the system stopped serving, which proves no bug under the circumstances. */
+export const obstacles = ['harness-failure', 'interrupted', 'stall'] as const;
+
+export interface ChecklistItem extends Goal {
+  readonly status: (typeof itemStatuses)[number];
+  /** What was seen, as a clause that can stand alone. */
+  readonly detail: string;
+  /** What went wrong, if an item was not shown for another reason than bad luck. No other run makes up for it. */
+  readonly obstacle?: (typeof obstacles)[number];
+}
+
+export type Checklist = readonly ChecklistItem[];
+
+export type Conclusion = 'valid' | 'violation' | 'unknown' | 'harness-failure' | 'interrupted';
+
+export function met({ kind, name }: Goal, detail: string): ChecklistItem {
+  return { kind, name, status: 'met', detail };
+}
+
+export function violated({ kind, name }: Goal, detail: string): ChecklistItem {
+  return { kind, name, status: 'violated', detail };
+}
+
+export function notShown(
+  { kind, name }: Goal,
+  detail: string,
+  obstacle?: ChecklistItem['obstacle'],
+): ChecklistItem {
+  return { kind, name, status: 'not-shown', detail, ...(obstacle && { obstacle }) };
+}
+
+/** Only a list on which everything is met is valid. An empty list shows nothing. */
+export function conclusionOf(items: Checklist): Conclusion {
+  if (items.some(({ status }) => status === 'violated')) return 'violation';
+  if (items.some(({ obstacle }) => obstacle === 'harness-failure')) return 'harness-failure';
+  if (items.some(({ obstacle }) => obstacle === 'interrupted')) return 'interrupted';
+  return items.length > 0 && items.every(({ status }) => status === 'met') ? 'valid' : 'unknown';
+}
+
+/** One item that leads to this conclusion, so that a list can stand in a larger one. */
+export function itemFor(goal: Goal, conclusion: Conclusion, detail: string): ChecklistItem {
+  if (conclusion === 'valid') return met(goal, detail);
+  if (conclusion === 'violation') return violated(goal, detail);
+  return notShown(goal, detail, conclusion === 'unknown' ? undefined : conclusion);
+}
+
+/** The reported items, and every goal about which nothing was reported, as not shown. */
+export function fillIn(
+  goals: readonly Goal[],
+  reported: Checklist,
+  describe: (goal: Goal) => string,
+): Checklist {
+  const keys = new Set(reported.map(keyOf));
+  const unreported = goals.filter((goal) => !keys.has(keyOf(goal)));
+  return [...reported, ...unreported.map((goal) => notShown(goal, describe(goal)))];
+}
+
+/** Combines the items of several runs, one for each goal. One run is enough to meet a goal, and one is enough to fail it. */
+export function addUp(items: Checklist): Checklist {
+  const byGoal = new Map<string, ChecklistItem>();
+  for (const item of items) {
+    const before = byGoal.get(keyOf(item));
+    if (before === undefined || weightOf(item) > weightOf(before)) byGoal.set(keyOf(item), item);
+  }
+  return [...byGoal.values()];
+}
+
+function weightOf({ status, obstacle }: ChecklistItem): number {
+  return ['not-shown', 'met', 'stall', 'interrupted', 'harness-failure', 'violated'].indexOf(
+    obstacle ?? status,
+  );
+}
+
+/** The list of a run all of whose violations are accepted. What the run did not show stays open. */
+export function withViolationsAccepted(items: Checklist): Checklist {
+  return items.map((item) => (item.status === 'violated' ? met(item, `accepted: ${item.detail}`) : item));
+}
+
+/** What was not shown, each reason once. Obstacles come first, since they usually explain the rest. */
+export function openDetails(items: Checklist): readonly string[] {
+  const open = items.filter(({ status }) => status === 'not-shown');
+  return [...new Set(open.toSorted((a, b) => weightOf(b) - weightOf(a)).map(({ detail }) => detail))];
+}
+
+function keyOf({ kind, name }: Goal): string {
+  return `${kind} ${name}`;
+}

@@ -1,0 +1,112 @@
+// Reports which faults and calls a run exercised, as items of its checklist. This checker finds no violations.
+
+import type { Checker } from '../checker.ts';
+import { conclusionOf, type Goal, met, notShown } from '../checklist.ts';
+import { keptUnsyncedData } from '../faults/fault-effects.ts';
+import { type FaultBandLike, faultCalls, faultSpans } from '../faults/fault-spans.ts';
+import { recoveryGoal } from '../faults/liveness.ts';
+import { callItem, countSuccesses, overlapItems, type Successes } from './call-coverage.ts';
+import type { CoverageItem } from './coverage-item.ts';
+import { type FaultCoverage, faultCoverage } from './fault-coverage.ts';
+import type { NamedTarget } from './named-targets.ts';
+import { outageCaveats } from './outages.ts';
+import { recoveryItem } from './recovery-coverage.ts';
+
+export interface CoveragePlan {
+  /** Functions that must succeed. */
+  readonly required: readonly string[];
+  /** Whether one success at any time is enough for each required function. */
+  readonly isOnceEnough?: boolean | undefined;
+  /** The faults that were requested. */
+  readonly faults: readonly FaultBandLike[];
+  readonly targets?: readonly NamedTarget[] | undefined;
+}
+
+const anyCall: Goal = { kind: 'call', name: 'any call' };
+const unsyncedDataCaveat = 'power only stopped the nodes, whose disks kept unsynced data';
+
+export function coverageGoals(plan: CoveragePlan): readonly Goal[] {
+  const { required, faults, targets = [] } = plan;
+  const untargeted = faults.filter(({ name }) => !targets.some(({ fault }) => fault === name));
+  const overlaps = required.map((name): Goal => ({ kind: 'overlap', name }));
+  return [
+    ...untargeted.map(({ name }): Goal => ({ kind: 'fault', name })),
+    ...targets.map(({ name }): Goal => ({ kind: 'target', name })),
+    ...(required.length === 0 ? [anyCall] : required.map((name): Goal => ({ kind: 'call', name }))),
+    ...(hasPeriods(plan) ? [...overlaps, recoveryGoal] : []),
+  ];
+}
+
+/** Whether clients work before, during and after faults. */
+function hasPeriods({ faults, isOnceEnough }: CoveragePlan): boolean {
+  return faults.length > 0 && isOnceEnough !== true;
+}
+
+/** Returns valid or unknown. */
+export function coverage(plan: CoveragePlan): Checker {
+  const { required } = plan;
+  return {
+    name: 'coverage',
+    async check(history) {
+      const spans = faultSpans(history, plan.faults);
+      const faults = faultCoverage(history, plan.faults, plan.targets);
+      const ok = countSuccesses(history, spans);
+      const items = [
+        ...faults.flatMap((fault) => fault.items),
+        ...(required.length === 0 ? [anyCallItem(ok)] : []),
+        ...required.map((f) => callItem(f, ok, hasPeriods(plan) && spans.length > 0)),
+        ...(hasPeriods(plan)
+          ? [...overlapItems(history, required, spans, ok), recoveryItem(history, spans)]
+          : []),
+      ];
+      const isCovered = conclusionOf(items) === 'valid';
+      const causes = ok.size === 0 ? [anyCallItem(ok)] : rootCauses(items);
+      const missing = causes.map(({ detail }) => detail);
+      const calls = faultCalls(history);
+      const caveats = [
+        ...(plan.faults.some((band) => keptUnsyncedData(calls, band)) ? [unsyncedDataCaveat] : []),
+        ...(isCovered ? outageCaveats(history, spans) : []),
+      ];
+      return {
+        validity: isCovered ? 'valid' : 'unknown',
+        summary: isCovered ? validSummary(plan, ok, faults) : missing.join('; '),
+        ...(caveats.length > 0 && { caveat: caveats.join('; ') }),
+        details: {
+          faults: Object.fromEntries(faults.map(({ name, counts }) => [name, { ...counts }])),
+          ok: Object.fromEntries(ok),
+          missing,
+        },
+        checklist: items.map(({ lacks: _lacks, ...item }) => item),
+        ...(!isCovered && { lacks: causes.flatMap(({ lacks = [] }) => lacks) }),
+      };
+    },
+  };
+}
+
+function anyCallItem(ok: Successes): CoverageItem {
+  if (ok.size > 0) return met(anyCall, 'an operation succeeded');
+  return { ...notShown(anyCall, 'no operation succeeded'), lacks: [{ of: 'success' }] };
+}
+
+/** The open items that do not follow from others. */
+function rootCauses(items: readonly CoverageItem[]): readonly CoverageItem[] {
+  const open = items.filter(({ lacks }) => lacks !== undefined);
+  return open.some(({ kind }) => kind === 'call') ? open.filter(({ kind }) => kind !== 'recovery') : open;
+}
+
+function validSummary(
+  { required, isOnceEnough }: CoveragePlan,
+  ok: Successes,
+  faults: readonly FaultCoverage[],
+): string {
+  const functions = required.length === 0 ? 'no function was required' : `${required.join(', ')} succeeded`;
+  if (faults.length === 0) return functions;
+  const seen = faults.map(({ name, counts: { applied } }) => `${name} (${applied})`).join(', ');
+  if (isOnceEnough === true) return `${functions}; applied: ${seen}`;
+  const stalled = required.filter((f) => ok.get(f)?.during === 0);
+  const when =
+    stalled.length === 0
+      ? 'before, during and after faults'
+      : `before and after faults, but no ${stalled.join(' or ')} during them`;
+  return `${functions} ${when}; applied: ${seen}`;
+}

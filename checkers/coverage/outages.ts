@@ -1,0 +1,48 @@
+// Describes a valid run in which the store served little. That can be correct, but the verdict must say so.
+
+import type { FaultSpan } from '../faults/fault-spans.ts';
+import type { History } from '../history/history.ts';
+import { isClientCall, isSuccess, withinSpans } from './call-coverage.ts';
+
+/** Fewer calls may all have been unlucky. */
+const minCallsOfOutage = 2;
+const minAnsweredShare = 0.2;
+
+export function outageCaveats(history: History, spans: readonly FaultSpan[]): readonly string[] {
+  const faults = [...new Set(spans.map(({ fault }) => fault))];
+  const outages = faults.filter((name) =>
+    isOutage(
+      history,
+      spans.filter(({ fault }) => fault === name),
+    ),
+  );
+  const share = answeredShare(history);
+  return [
+    ...(outages.length === 0 ? [] : [`outage: no operation succeeded during ${outages.join(' or ')}`]),
+    ...(share < minAnsweredShare
+      ? [`${Math.floor(100 * (1 - share))}% of all operations ended in an error or a timeout`]
+      : []),
+  ];
+}
+
+function isOutage(history: History, spans: readonly FaultSpan[]): boolean {
+  const isWithin = withinSpans(spans);
+  let calls = 0;
+  for (let index = 0; index < history.length; index++) {
+    if (!isClientCall(history, index) || !isWithin(index, index)) continue;
+    if (isSuccess(history, index) && isWithin(index, history.partner(index))) return false;
+    calls++;
+  }
+  return calls >= minCallsOfOutage;
+}
+
+/** A compare-and-set that found another value was answered too. */
+function answeredShare(history: History): number {
+  let [calls, answered] = [0, 0];
+  for (let index = 0; index < history.length; index++) {
+    if (!isClientCall(history, index)) continue;
+    calls++;
+    if (isSuccess(history, index) || history.operation(index)?.result !== undefined) answered++;
+  }
+  return calls === 0 ? 1 : answered / calls;
+}

@@ -1,0 +1,32 @@
+// Whether the system served clients after the last heal. If the run gave up waiting for that, the liveness check says more.
+
+import { met, notShown } from '../checklist.ts';
+import { type FaultSpan, faultCalls } from '../faults/fault-spans.ts';
+import { awaitRecoveryCall, recoveryGoal } from '../faults/liveness.ts';
+import type { History } from '../history/history.ts';
+import { isClientCall, isSuccess } from './call-coverage.ts';
+import type { CoverageItem } from './coverage-item.ts';
+
+const served = met(recoveryGoal, 'the system served clients after the last fault');
+
+export function recoveryItem(history: History, spans: readonly FaultSpan[]): CoverageItem {
+  if (
+    faultCalls(history).some(
+      ({ f, outcome }) => f === awaitRecoveryCall && outcome.evidence['crashed'] === true,
+    )
+  )
+    return { ...notShown(recoveryGoal, 'writes stalled after a crash'), lacks: [{ of: 'recovery' }] };
+  if (spans.length === 0) return met(recoveryGoal, 'there was no fault to recover from');
+  // Some faults, such as a snapshot, leave nothing to heal. A heal that fails is a harness failure.
+  const healed = Math.max(...spans.map(({ appliedIndex, endIndex = appliedIndex }) => endIndex));
+  let tried = 0;
+  let hasLateReply = false;
+  for (let index = 0; index < history.length; index++) {
+    if (index < healed) hasLateReply ||= isSuccess(history, index) && history.partner(index) > healed;
+    else if (isSuccess(history, index)) return served;
+    else if (isClientCall(history, index)) tried++;
+  }
+  if (tried === 0 && hasLateReply) return served;
+  const detail = `no operation ${tried === 0 ? 'was tried' : 'succeeded'} after the last fault was healed`;
+  return { ...notShown(recoveryGoal, detail), lacks: [{ of: 'success' }] };
+}

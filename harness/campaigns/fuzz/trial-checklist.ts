@@ -1,0 +1,90 @@
+// What a trial must show by itself, and what it adds to the checklist of its campaign. Pure.
+
+import {
+  type Checklist,
+  type ChecklistItem,
+  conclusionOf,
+  type Goal,
+  met,
+  notShown,
+  openDetails,
+  violated,
+  withViolationsAccepted,
+} from '../../../checkers/checklist.ts';
+import { stableLine } from '../../core/process/crash-site.ts';
+import { completionGoal, harnessGoal, mutantGoal } from '../../run/verdict/run-checklist.ts';
+import { type TrialLine, violationsOf } from './trial-line.ts';
+
+/** Unlike a test, a trial need not see each of its faults take effect, or a mutant's bug. Other trials can show these. */
+export function ownItems(checklist: Checklist): Checklist {
+  return checklist.filter(
+    ({ kind, name }) =>
+      !['fault', 'target', 'overlap'].includes(kind) &&
+      !(kind === mutantGoal.kind && name === mutantGoal.name),
+  );
+}
+
+/** What decides the trial, without its accepted violations. */
+function decidingItems(line: TrialLine): Checklist {
+  const items = ownItems(line.checklist ?? [summaryItem(line)]);
+  const unaccepted = violationsOf(line).filter(({ accepted }) => accepted === undefined);
+  return [
+    ...(unaccepted.length > 0
+      ? items.filter(({ status }) => status !== 'violated')
+      : withViolationsAccepted(items)),
+    ...unaccepted.map(({ signature: name, sentence }) => violated({ kind: 'check', name }, sentence)),
+  ];
+}
+
+/** Stands in for the checklist of a line that has none. */
+function summaryItem(line: TrialLine): ChecklistItem {
+  const { finding, note = finding?.summary ?? 'no reason was recorded' } = line;
+  if (finding?.kind === 'harness') return notShown(harnessGoal, note, 'harness-failure');
+  if (finding === undefined && line.isUnknown) return notShown(completionGoal, note);
+  if (line.crashedAtStartup === true || line.servedNothing === true)
+    return notShown(completionGoal, 'no operation succeeded');
+  return met(completionGoal, 'the history is complete');
+}
+
+export interface MissingTrialVerdict {
+  /** In words that similar trials share. */
+  readonly reason: string;
+  readonly sentence: string;
+  readonly isHarnessFailure: boolean;
+}
+
+/** Undefined if the trial found a new violation, or met all of its own items. */
+export function missingVerdict(line: TrialLine): MissingTrialVerdict | undefined {
+  const items = decidingItems(line);
+  const conclusion = conclusionOf(items);
+  if (conclusion === 'valid' || conclusion === 'violation') return undefined;
+  const { note: sentence = openDetails(items)[0] ?? '', cause = sentence } = line;
+  return { reason: stableLine(cause), sentence, isHarnessFailure: conclusion === 'harness-failure' };
+}
+
+/** Only a trial with a verdict meets anything. One without leaves open what it tried, until another trial shows that. */
+export function contributionOf(line: TrialLine): Checklist {
+  const items = decidingItems(line);
+  const place = line.run ?? `seed ${line.seed}`;
+  const failures = items
+    .filter(({ status, obstacle }) => status === 'violated' || obstacle !== undefined)
+    .map((item) => ({ ...item, detail: `${item.detail} (see ${place})` }));
+  if (missingVerdict(line) !== undefined)
+    return [
+      ...failures,
+      ...triedBy(line).map((goal) =>
+        notShown(goal, `no trial with ${goal.name} reached a verdict (see ${place})`),
+      ),
+    ];
+  const shown = [...triedBy(line), ...(conclusionOf(items) === 'valid' ? items : [])];
+  return [...failures, ...shown.map((goal) => met(goal, `first shown by seed ${line.seed}`))];
+}
+
+/** Its workload, and the faults and targets that took effect. */
+function triedBy({ workload, faults = [], unusedFaults = [], checklist = [] }: TrialLine): readonly Goal[] {
+  return [
+    ...(workload === undefined ? [] : [{ kind: 'workload', name: workload } as const]),
+    ...faults.filter((name) => !unusedFaults.includes(name)).map((name): Goal => ({ kind: 'fault', name })),
+    ...checklist.filter(({ kind, status }) => kind === 'target' && status === 'met'),
+  ];
+}

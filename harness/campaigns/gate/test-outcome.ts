@@ -1,0 +1,97 @@
+// Applies a gate's policy to the checklist of one test. Pure.
+
+import {
+  type Checklist,
+  type Conclusion,
+  conclusionOf,
+  itemFor,
+  notShown,
+  openDetails,
+  violated,
+  withViolationsAccepted,
+} from '../../../checkers/checklist.ts';
+import type { Attempt } from '../runner/attempt.ts';
+import { acceptanceOf, type ExpectedViolation, isAbout } from '../runner/expected-violations.ts';
+import type { Gate, Policy, TestCase } from './gate.ts';
+
+/** `missed-limit`: valid, but it missed a threshold of the policy. `expected`: valid, apart from violations that the policy accepts. */
+export type TestState = Conclusion | 'missed-limit' | 'expected' | 'not-run';
+
+export interface TestOutcome {
+  readonly testCase: TestCase;
+  readonly state: TestState;
+  /** What the test adds to the gate's checklist. */
+  readonly checklist: Checklist;
+  /** The attempt that determined the state; absent if the test was not run. */
+  readonly attempt?: Attempt;
+  /** The number of retries after harness failures. */
+  readonly retries: number;
+  /** The reason for the state, in addition to the run's summary. */
+  readonly note?: string;
+  /** Entries for the configuration file that would accept the violation. */
+  readonly entries?: readonly ExpectedViolation[];
+}
+
+export function testOutcome(testCase: TestCase, { results, policy }: Gate, today: string): TestOutcome {
+  const attempts = results[testCase.name]?.attempts ?? [];
+  const outcomes = attempts.map((attempt) => ({
+    testCase,
+    attempt,
+    retries: attempts.length - 1,
+    ...applyPolicy(attempt, testCase, policy, today),
+  }));
+  const outcome = outcomes.find(({ state }) => state === 'violation') ?? outcomes.at(-1);
+  const checklist = [notShown({ kind: 'run', name: testCase.name }, 'not run')];
+  return outcome ?? { testCase, state: 'not-run', retries: 0, checklist };
+}
+
+function applyPolicy(
+  attempt: Attempt,
+  testCase: TestCase,
+  policy: Policy,
+  today: string,
+): Pick<TestOutcome, 'state' | 'checklist' | 'note' | 'entries'> {
+  const recorded = attempt.checklist ?? [
+    itemFor({ kind: 'run', name: testCase.name }, attempt.conclusion, attempt.sentence),
+  ];
+  // Thresholds do not apply to saved findings, because faults are active for much of their runs.
+  const limits = testCase.finding === undefined ? policy : {};
+  if (conclusionOf(recorded) !== 'violation') return withLimits(recorded, attempt, limits);
+  const known = (policy.expectedViolations ?? []).filter((each) => isAbout(each, testCase));
+  const { isAccepted, ...why } = acceptanceOf(attempt, known, today);
+  if (!isAccepted) return { state: 'violation', checklist: recorded, ...why };
+  const rest = withLimits(withViolationsAccepted(recorded), attempt, limits);
+  if (rest.state === 'valid') return { ...rest, state: 'expected', ...why };
+  return { ...rest, note: `${why.note}; but ${rest.note ?? openDetails(rest.checklist).join('; ')}` };
+}
+
+function withLimits(
+  checklist: Checklist,
+  attempt: Attempt,
+  limits: Policy,
+): Pick<TestOutcome, 'state' | 'checklist' | 'note'> {
+  const state = conclusionOf(checklist);
+  const note = state === 'valid' ? missedLimit(attempt, limits) : undefined;
+  if (note === undefined) return { state, checklist };
+  return {
+    state: 'missed-limit',
+    note,
+    checklist: [...checklist, violated({ kind: 'check', name: 'thresholds' }, note)],
+  };
+}
+
+function missedLimit(
+  { availability = 0, recoveryMs = 0 }: Attempt,
+  { leastAvailability = 0, longestRecoveryMs = Infinity }: Policy,
+): string | undefined {
+  if (availability < leastAvailability)
+    return `availability was ${percentText(availability)}, below the required ${percentText(leastAvailability)}`;
+  if (recoveryMs > longestRecoveryMs)
+    return `recovery took ${recoveryMs} ms, more than the allowed ${longestRecoveryMs} ms`;
+  return undefined;
+}
+
+/** Rounded down, so that a value below a threshold never looks equal to it. */
+export function percentText(share: number): string {
+  return `${Math.floor(share * 1e4 + 1e-6) / 100} %`;
+}

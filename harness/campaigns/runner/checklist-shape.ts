@@ -1,0 +1,15 @@
+// A checklist as gates and campaigns store it.
+
+import * as v from 'valibot';
+import { goalKinds, itemStatuses, obstacles } from '../../../checkers/checklist.ts';
+
+const goal = { kind: v.picklist(goalKinds), name: v.string() };
+const item = {
+  ...goal,
+  status: v.picklist(itemStatuses),
+  detail: v.string(),
+  obstacle: v.exactOptional(v.picklist(obstacles)),
+};
+
+export const goalsShape = v.pipe(v.array(v.object(goal)), v.readonly());
+export const checklistShape = v.pipe(v.array(v.object(item)), v.readonly());
