@@ -285,6 +285,7 @@ export class DockerNode implements Node {
     return {
       command: (args) => imageCommand(machine.image.config, args),
       exec: (argv) => ({ argv, workingDirectory: machine.image.config.workingDirectory }),
+      mountedInData: () => machine.mountedInData,
       get config() {
         return machine.image.config;
       },

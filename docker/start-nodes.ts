@@ -63,6 +63,8 @@ function portsOf({ wanted }: Parts, node: string): ReadonlyMap<PortName, number>
 const volumeOf = ({ prefix }: Parts, node: string) => `${prefix}-${node}-data`;
 const toolboxOf = ({ prefix }: Parts, node: string) => `${prefix}-${node}-toolbox`;
 const limitsDisk = ({ wanted }: Parts) => wanted.needs?.includes('disk-full') === true;
+const hasEgress = ({ wanted, containers }: Parts, node: string): boolean =>
+  wanted.egress !== false && containers?.[node]?.isInternal !== true;
 
 interface NodeDisks {
   /** The disks that lose unsynced writes. Empty unless power loss is requested and supported. */
@@ -128,6 +130,7 @@ export async function startHelpers(
         image: images.helper,
         hostname: containers?.[name]?.hostname,
         aliases: containers?.[name]?.aliases,
+        hasEgress: hasEgress(parts, name),
         network,
         ports: [...portsOf(parts, name).values()],
         ...(hasDisks ? {} : { volume: volumeOf(parts, name) }),
@@ -138,6 +141,9 @@ export async function startHelpers(
       }),
     ),
   );
+  const peers = helpers.flatMap(({ connection }) => connection.hello.addresses);
+  const confined = helpers.filter((_, i) => !hasEgress(parts, wanted.nodes[i] ?? ''));
+  await Promise.all(confined.map(({ connection }) => connection.ask({ kind: 'block-egress', peers })));
   await Promise.all(
     helpers.map(({ clientProbe }, i) =>
       awaitReachable(clientProbe, engineOf(wanted.nodes[i] ?? '').unreachableAdvice),

@@ -57,6 +57,7 @@ export function adapterSystem<Connection = StoreNode>(
     name: store.name,
     ports,
     description: {},
+    ...(store.egress !== undefined && { egress: store.egress }),
     ...seen,
     definitionWarnings:
       placement === undefined ? [...unknownFieldWarnings(given), ...ignoredRoleWarnings(given)] : [],

@@ -119,6 +119,8 @@ export interface Store<Connection = StoreNode> {
   readonly dataFiles?: readonly string[];
   /** Set if nodes acknowledge writes before syncing them, and rely on replication for durability. */
   readonly syncsLater?: boolean;
+  /** `false` blocks every route out of the run's network in Docker, so that nodes reach only each other. Default: `true`. */
+  readonly egress?: boolean;
   /** Set if the store has no leader. Without this or `leads`, Faultline infers a leader from the traffic. */
   readonly leaderless?: boolean;
   /** The default faults, in `--nemesis` syntax: `['partition', 'kill:all', 'kill:leader']`. */

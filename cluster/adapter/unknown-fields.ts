@@ -12,6 +12,7 @@ const knownFields: Readonly<Record<keyof Store, true>> = {
   image: true,
   dockerfile: true,
   context: true,
+  egress: true,
   versions: true,
   canDowngrade: true,
   settings: true,

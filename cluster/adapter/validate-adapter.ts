@@ -57,9 +57,14 @@ function findListError(store: Fields): string | undefined {
   });
   if (wrong !== undefined)
     return `has invalid ${wrong}; expected a list of strings, such as ['${wrong === 'usualFaults' ? 'kill:all' : 'redis-server'}']`;
-  const unclear = ['syncsLater', 'leaderless', 'clientsFollowLeader', 'canDowngrade', 'alwaysReconnect'].find(
-    (name) => !['undefined', 'boolean'].includes(typeof store[name]),
-  );
+  const unclear = [
+    'syncsLater',
+    'leaderless',
+    'clientsFollowLeader',
+    'canDowngrade',
+    'alwaysReconnect',
+    'egress',
+  ].find((name) => !['undefined', 'boolean'].includes(typeof store[name]));
   if (unclear !== undefined) return `has an invalid ${unclear}; expected true or false`;
   if (store['leaderless'] === true && store['leads'] !== undefined)
     return 'is leaderless, but has the function leads; remove one of them';

@@ -2,6 +2,7 @@
 
 import { lstatSync, readdirSync, realpathSync, type Stats } from 'node:fs';
 import { basename, join } from 'node:path';
+import { holdsResults } from '../../harness/core/images/mounted-files.ts';
 
 const maxBindMiB = 256;
 const maxBindFiles = 50_000;
@@ -47,5 +48,9 @@ function* walk(path: string): Generator<readonly [string, Stats]> {
   const stats = lstatSync(path, { throwIfNoEntry: false });
   if (stats === undefined) return;
   yield [path, stats];
-  if (stats.isDirectory()) for (const name of readdirSync(path)) yield* walk(join(path, name));
+  if (!stats.isDirectory()) return;
+  for (const entry of readdirSync(path, { withFileTypes: true })) {
+    const inner = join(path, entry.name);
+    if (!entry.isDirectory() || !holdsResults(inner)) yield* walk(inner);
+  }
 }

@@ -11,6 +11,7 @@ export interface ComposeConfig {
 /** A volume, network, secret or config. */
 export interface ResourceConfig {
   readonly external?: unknown;
+  readonly internal?: boolean;
   readonly driver?: string;
   readonly driver_opts?: object;
   readonly file?: string;

@@ -1,60 +1,122 @@
-// compose.json in a run directory: the project as Compose resolved it, without secrets. Pure.
+// compose.json in a run directory. CI uploads it, so it names the parts of a project and reveals none of their values. It has no
+// readable digest either, with which a guessed password could be confirmed.
 
-import type { Json } from '../../checkers/json.ts';
+import { createHash } from 'node:crypto';
+import { defined } from '../../harness/core/defined.ts';
+import { decryptFromHere, encryptForHere } from '../../harness/core/started-here.ts';
 import type { ComposeConfig } from './compose-config.ts';
+import { masked } from './mask-values.ts';
 
-type Variables = Readonly<Record<string, string>>;
+export type Variables = Readonly<Record<string, string>>;
 
 export interface ComposeRecord {
-  readonly format: 1;
-  /** The shell's variables that the project uses, except secrets. */
+  /** Format 1 has the values that did not look like secrets, and none of the optional members. */
+  readonly format: 1 | 2;
+  /** The shell's variables that the project uses, with masked values. */
   readonly variables: Variables;
-  readonly config: Json;
+  /** The keys of each service. All values but the image's name are masked. */
+  readonly config: object;
+  /** Of the services' images, commands and environments. */
+  readonly checksum?: string;
+  /** A `PrivateRecord`, whose key stays on the machine that made the run. */
+  readonly encrypted?: string;
 }
 
-const secretName = /pass|pwd|secret|token|key|credential|auth|private|cookie|dsn/i;
-const urlPassword = /(?<=:\/\/[^/:@\s]*:)[^/@\s]+(?=@)/g;
-const redacted = '***';
-/** Shorter values, such as `no` or `1`, occur everywhere. */
-const minSecretLength = 4;
-/** Compose itself needs these, and they say nothing about the project. */
-const machineVariables = ['HOME', 'PATH', 'PWD', 'USER'];
-
-/** The names of the variables that Compose takes from the shell for this project. `source` is the text of its files. */
-export function usedVariables(source: string, { services = {} }: ComposeConfig): readonly string[] {
-  const interpolated = Array.from(
-    source.replaceAll('$$', '').matchAll(/\$\{?([A-Za-z_]\w*)/g),
-    ([, name = '']) => name,
-  );
-  const passedThrough = Object.values(services)
-    .flatMap(({ environment = {} }) => Object.keys(environment))
-    .filter(
-      (name) =>
-        !source.includes(`${name}=`) &&
-        !new RegExp(String.raw`\b${name.replaceAll(/\W/g, '.')}: *\S`).test(source),
-    );
-  return [...new Set([...interpolated, ...passedThrough, 'COMPOSE_PROFILES'])].filter(
-    (name) => !machineVariables.includes(name),
-  );
+interface PrivateRecord {
+  readonly variables: Variables;
+  /** By part, such as `app.command`, `app.environment.MODE` or `conf/redis.conf`. */
+  readonly digests: Variables;
 }
 
-/** `ofShell` has the used variables from the shell, and `ofFile` those from `.env`. */
-export function composeRecord(config: ComposeConfig, ofShell: Variables, ofFile: Variables): ComposeRecord {
-  const isSecret = ([name, value]: readonly [string, string]) =>
-    secretName.test(name) || value.search(urlPassword) >= 0;
-  const secrets = [...Object.entries(ofShell), ...Object.entries(ofFile)]
-    .filter((entry) => isSecret(entry) && entry[1].length >= minSecretLength)
-    .map(([, value]) => value);
-  const redact = (key: string, value: unknown): unknown => {
-    if (typeof value !== 'string') return value;
-    if (secretName.test(key)) return redacted;
-    return secrets
-      .reduce((text, secret) => text.replaceAll(secret, redacted), value)
-      .replaceAll(urlPassword, redacted);
-  };
+export interface ResolvedProject {
+  readonly config: ComposeConfig;
+  /** The project's directory. Moving it changes nothing. */
+  readonly directory: string;
+  /** The shell's variables that the project uses. */
+  readonly variables: Variables;
+  /** The contents of the files that are mounted one by one, by relative path. */
+  readonly mountedFiles: Variables;
+}
+
+export function composeRecord({
+  config,
+  directory,
+  variables,
+  mountedFiles,
+}: ResolvedProject): ComposeRecord {
+  const services = Object.entries(config.services ?? {});
+  const digest = (value: unknown): string => sha256(JSON.stringify(value).replaceAll(directory, '.'));
+  const parts = services.flatMap(([name, { environment = {}, ...keys }]) => [
+    ...Object.entries(keys).map(([key, value]) => [`${name}.${key}`, value] as const),
+    ...Object.entries(environment).map(([key, value]) => [`${name}.environment.${key}`, value] as const),
+  ]);
+  const digests = mapValues({ ...mountedFiles, ...Object.fromEntries(parts) }, (value) =>
+    digest(value).slice(0, 12),
+  );
+  // Versions of Compose print other keys differently.
+  const processes = services.map(([name, { image, entrypoint, command, environment }]) => [
+    name,
+    image,
+    entrypoint,
+    command,
+    environment,
+  ]);
+  const outline = mapValues(config.services ?? {}, (service) => ({
+    ...mapValues(
+      defined({
+        ...service,
+        command: service.command ?? undefined,
+        entrypoint: service.entrypoint ?? undefined,
+      }),
+      () => masked,
+    ),
+    image: service.image,
+  }));
   return {
-    format: 1,
-    variables: Object.fromEntries(Object.entries(ofShell).filter((entry) => !isSecret(entry))),
-    config: JSON.parse(JSON.stringify(config, redact)) as Json,
+    format: 2,
+    variables: mapValues(variables, () => masked),
+    config: { services: outline },
+    checksum: checksumOf(digest(processes)),
+    ...defined({ encrypted: encryptForHere({ variables, digests } satisfies PrivateRecord) }),
   };
+}
+
+/** Undefined if another user or machine made the run. */
+export function privateRecordOf({ encrypted = '' }: ComposeRecord): PrivateRecord | undefined {
+  return decryptFromHere(encrypted) as PrivateRecord | undefined;
+}
+
+/** The parts of the project that differ. Only the machine that made the records can name them exactly. */
+export function changedParts(before: ComposeRecord, after: ComposeRecord): readonly string[] {
+  const [old, now] = [before, after].map((record) => privateRecordOf(record)?.digests);
+  if (old && now) return Object.keys({ ...old, ...now }).filter((part) => old[part] !== now[part]);
+  const hasChanged = before.checksum !== undefined && before.checksum !== after.checksum;
+  return hasChanged ? ["a service's image, command or environment"] : [];
+}
+
+/** CI often gives each job its own credentials, so shards may differ in those. */
+export function shardVariables(variables: Variables): Variables {
+  const isCredential = ([name, value]: readonly [string, string]): boolean =>
+    /pass|pwd|secret|token|key|credential|auth|private|cookie|dsn/i.test(name) ||
+    /:\/\/[^/@\s]*:[^/@\s]+@/.test(value);
+  return mapValues(
+    Object.fromEntries(Object.entries(variables).filter((each) => !isCredential(each))),
+    checksumOf,
+  );
+}
+
+/** Too short to identify a value. */
+function checksumOf(text: string): string {
+  return sha256(text).slice(0, 3);
+}
+
+function sha256(text: string): string {
+  return createHash('sha256').update(text).digest('hex');
+}
+
+function mapValues<From, To>(
+  members: Readonly<Record<string, From>>,
+  map: (value: From) => To,
+): Record<string, To> {
+  return Object.fromEntries(Object.entries(members).map(([key, value]) => [key, map(value)]));
 }

@@ -67,6 +67,7 @@ export function composeServices(config: ComposeConfig, binds: Binds): readonly S
         images: [imageOf(service, entries)],
         ...processOf(service),
         aliases: [...new Set(aliases)].filter((alias) => !nodes.includes(alias)),
+        ...(isInternal(service, config) && { isInternal: true }),
         mounts: mounts.toSorted((a, b) => a.target.length - b.target.length),
       },
       ...defined({ build: buildOf(service), healthcheck: disable === true ? ['NONE'] : test }),
@@ -104,6 +105,12 @@ function imageOf(
       ([, other]) => other.build && (build ? isDeepStrictEqual(other.build, build) : other.image === image),
     ) ?? [];
   return builder === undefined ? image : `${builder.toLowerCase()}-build`;
+}
+
+/** One ordinary network is enough for a route out. */
+function isInternal({ networks = {} }: ServiceConfig, config: ComposeConfig): boolean {
+  const names = Object.keys(networks);
+  return names.length > 0 && names.every((name) => config.networks?.[name]?.internal === true);
 }
 
 function processOf(service: ServiceConfig): Omit<NodeContainer, 'images'> {

@@ -83,19 +83,29 @@ describe.skipIf(await lacksCompose('reading Compose files'))('readProject', () =
     ]);
   });
 
-  it('records variables, but no secret from the shell, .env or a URL', async () => {
-    await writeFile(join(directory, '.env'), 'API_TOKEN=from-the-file');
-    const keys =
-      "command: [run, '$ADMIN_PASS', '$API_TOKEN', '$SPEED'], environment: [LEVEL, 'URL=pg://u:in-a-url@db', 'MY_SECRET=inline']";
-    const { record, services } = await read(service(keys), {
-      ADMIN_PASS: 'from-the-shell',
-      SPEED: 'fast',
-      LEVEL: '3',
+  it('records no value, whatever its name or source, and masks them all', async () => {
+    await writeFile(join(directory, '.env'), 'A=pl#um-dotenv');
+    await writeFile(join(directory, 'a.env'), 'B=host=db pw=plum-file');
+    await writeFile(join(directory, 'pem'), 'plum-pem\n');
+    const keys = `command: [plum-word, 'x$A', '$C'], env_file: a.env, secrets: [s], environment: [D, E=plum-inline],
+      labels: [l=plum-label], healthcheck: { test: ping -a plum-check }`;
+    const { record, services, mask } = await read(service(keys, 'secrets: { s: { file: pem } }'), {
+      C: 'plum-shell',
+      D: 'plum-passed',
       OTHER: 'x',
     });
-    expect(services[0]?.container.cmd).toEqual(['run', 'from-the-shell', 'from-the-file', 'fast']);
-    expect(record.variables).toEqual({ SPEED: 'fast', LEVEL: '3' });
-    expect(JSON.stringify(record)).not.toMatch(/from-the|in-a-url|inline/);
+    expect(services[0]?.container.cmd).toEqual(['plum-word', 'xpl#um-dotenv', 'plum-shell']);
+    expect(record.variables).toEqual({ C: '***', D: '***' });
+    expect(JSON.stringify(record)).not.toContain('um-');
+    const sent =
+      'pl#um-dotenv plum-file plum-pem plum-word plum-inline plum-check plum-shell plum-passed other';
+    expect(mask(sent)).toBe(`${'*** '.repeat(8)}other`);
+  });
+
+  it('confines a service only if all of its networks are internal', async () => {
+    const rest = '  b: { image: b, networks: [back, default] }\nnetworks: { back: { internal: true } }';
+    const { services } = await read(service('networks: [back]', rest));
+    expect(services.map(({ container }) => container.isInternal)).toEqual([true, undefined]);
   });
 
   it('quotes Compose about an invalid file', async () => {

@@ -1,14 +1,15 @@
 // Reads a Compose project through `docker compose config`, which needs no engine.
 
-import { existsSync, readFileSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
-import { parseEnv } from 'node:util';
+import { existsSync } from 'node:fs';
+import { basename } from 'node:path';
 import { EnvironmentError, UsageError } from '../../harness/core/errors.ts';
 import { inspectBindSource } from './bind-sources.ts';
 import { runCompose } from './compose-command.ts';
 import { type ComposeConfig, parseComposeConfig } from './compose-config.ts';
-import { type ComposeRecord, composeRecord, usedVariables } from './compose-record.ts';
+import { type ComposeRecord, composeRecord, shardVariables, type Variables } from './compose-record.ts';
 import { bindPaths, composeServices, type Service } from './compose-services.ts';
+import { maskOf } from './mask-values.ts';
+import { knownValues, resolvedProject } from './project-values.ts';
 import { droppedKeysWarning, refusedKeys } from './service-keys.ts';
 
 export interface Project {
@@ -20,9 +21,10 @@ export interface Project {
 
 export interface RecordedProject extends Project {
   readonly record: ComposeRecord;
+  /** Hides the project's values in a text. */
+  readonly mask: (text: string) => string;
+  readonly shardVariables: Variables;
 }
-
-type Variables = Readonly<Record<string, string>>;
 
 const installAdvice = 'install Docker Compose 2 or newer, which needs no engine for this';
 
@@ -42,8 +44,7 @@ export async function readProject(
   }));
   const services = composeServices(config, new Map(paths.map(({ path, bind }) => [path, bind])));
   if (services.length === 0) throw new UsageError(`compose: ${files.join(', ')} has no services to start`);
-  const used = usedVariables(files.map((file) => readFileSync(file, 'utf8')).join('\n'), config);
-  const shellVariables = Object.fromEntries(Object.entries(env).filter(([name]) => used.includes(name)));
+  const resolved = resolvedProject(files, config, env);
   const addresses = services.flatMap(({ staticAddresses }) => staticAddresses);
   return {
     services,
@@ -62,7 +63,12 @@ export async function readProject(
         ? []
         : `the run assigns its own addresses: static ones (${addresses.join(', ')}) are replaced in commands and variables, but not in files`,
     ].flat(),
-    record: composeRecord(config, shellVariables, dotEnvBeside(files[0] ?? '')),
+    record: composeRecord(resolved),
+    mask: maskOf(
+      knownValues(resolved),
+      services.map(({ name }) => name),
+    ),
+    shardVariables: shardVariables(resolved.variables),
   };
 }
 
@@ -93,12 +99,4 @@ async function resolveConfig(
     ([, name = '']) => name,
   );
   return { config: parseComposeConfig(stdout), unset: [...new Set(unset)] };
-}
-
-function dotEnvBeside(file: string): Variables {
-  try {
-    return parseEnv(readFileSync(join(dirname(file), '.env'), 'utf8')) as Variables;
-  } catch {
-    return {};
-  }
 }

@@ -17,6 +17,7 @@ interface EngineFacts {
   readonly kernel: string;
   readonly cgroupVersion: string;
   readonly architecture: string;
+  readonly isPodman?: true;
   /** Absent if the engine is in no Swarm. */
   readonly swarmNode?: { readonly id: string; readonly isManager: boolean };
 }
@@ -90,6 +91,7 @@ export class Engine {
         kernel: version.KernelVersion ?? 'unknown',
         cgroupVersion: textOf(info['CgroupVersion']) ?? 'unknown',
         architecture: textOf(info['Architecture']) ?? version.Arch,
+        ...(version.Components?.some(({ Name }) => Name.startsWith('Podman')) && { isPodman: true as const }),
         ...swarmNodeOf(info['Swarm']),
       };
       const isLocal = endpoint.host.kind === 'socket';

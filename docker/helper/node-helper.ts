@@ -10,6 +10,7 @@ import { type NetworkInterface, notOwnNamespace } from '../../harness/network/fi
 import type { Ask, AskOf, Hello } from '../../harness/network/helper/protocol.ts';
 import { ContainerClock } from './container-clock.ts';
 import { ContainerProcesses } from './container-processes.ts';
+import { blockEgress } from './egress.ts';
 import { Prober } from './prober.ts';
 import { Shaper, tryQueues } from './shaper.ts';
 
@@ -49,6 +50,9 @@ export class NodeHelper {
         return this.#inTurn(async () => {
           await Promise.all([tools.firewalls.set(ask), tools.shaper.set(ask.outbound)]);
         });
+      case 'block-egress':
+        await this.#inTurn(() => blockEgress(tools.firewalls.programs, ask.peers));
+        return null;
       case 'counters':
         return this.#inTurn(() => tools.firewalls.counters());
       case 'probe-send':

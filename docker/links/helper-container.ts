@@ -5,7 +5,7 @@ import { createWriteStream } from 'node:fs';
 import type { Address } from '../../harness/core/environment.ts';
 import { EnvironmentError } from '../../harness/core/errors.ts';
 import { HelperConnection } from '../../harness/network/helper/helper-connection.ts';
-import { probePort } from '../../harness/network/helper/protocol.ts';
+import { emptyResolverAddress, probePort } from '../../harness/network/helper/protocol.ts';
 import { createAttachable, startAttached } from '../engine/attach-stream.ts';
 import type { Engine } from '../engine/engine.ts';
 import { toolboxMount } from '../machines/image-machine.ts';
@@ -18,6 +18,8 @@ interface HelperOptions {
   readonly hostname?: string | undefined;
   /** Names that resolve to the node besides its own. */
   readonly aliases?: readonly string[] | undefined;
+  /** Whether names outside the run's network resolve. */
+  readonly hasEgress: boolean;
   readonly image: string;
   readonly network: string;
   /** The ports to publish. */
@@ -77,6 +79,8 @@ export async function startHelper(engine: Engine, options: HelperOptions): Promi
     HostConfig: {
       ...settings.HostConfig,
       NetworkMode: network,
+      // In Podman, this could replace the resolver that knows the nodes' names.
+      ...(!options.hasEgress && !engine.facts.isPodman && { Dns: [emptyResolverAddress] }),
       ...engine.publishing(ports),
       Init: true,
       Mounts: [...volumeMount(volume, dataMount), ...volumeMount(toolboxVolume, toolboxMount)],

@@ -1,8 +1,9 @@
 // The mounts that a node's container has besides the volumes of its image. Each is a volume of the run or a file in the container,
 // so nothing that a node writes reaches the host.
 
-import { basename, dirname } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { Readable } from 'node:stream';
+import { holdsResults } from '../../harness/core/images/mounted-files.ts';
 import type { Mount, NodeContainer } from '../../harness/core/images/node-container.ts';
 import type { Engine } from '../engine/engine.ts';
 
@@ -35,6 +36,7 @@ export async function copyIntoContainer(
   const archive = create(
     {
       cwd: isFile ? dirname(copyOf) : copyOf,
+      filter: (path) => isFile || path === '.' || !holdsResults(join(copyOf, path)),
       onWriteEntry(entry) {
         if (isFile) entry.path = target.slice(1);
       },

@@ -57,6 +57,13 @@ export class ImageMachine extends Machine {
     return this.#image;
   }
 
+  get mountedInData(): readonly string[] {
+    const volume = dataVolumeOf(this.#image.config);
+    if (volume === undefined) return [];
+    const inside = this.#parts.copies.filter(({ target }) => target.startsWith(`${volume}/`));
+    return inside.map(({ target }) => target.slice(volume.length + 1));
+  }
+
   /** Applies when the container is next created. */
   choose(name: string): void {
     const image = this.#parts.images.find((each) => each.name === name);

@@ -108,6 +108,8 @@ export interface EnvironmentProvider {
     /** Default port numbers, for nodes that other tooling started. */
     readonly usualPorts?: Readonly<Record<PortName, number>>;
     readonly fixedPorts?: FixedPorts;
+    /** False if nodes may reach only each other. */
+    readonly egress?: boolean;
     /** The nodes to which clients connect. Default: all. */
     readonly clientNodes?: readonly NodeName[];
     readonly directory: string;

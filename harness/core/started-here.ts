@@ -1,7 +1,7 @@
 // Records which files and plans the current user has run on this machine. The record is kept outside the run directories,
 // because a run directory may come from an untrusted source and could name any code, with a matching digest.
 
-import { createHash, createHmac, randomBytes } from 'node:crypto';
+import { createCipheriv, createDecipheriv, createHash, createHmac, randomBytes } from 'node:crypto';
 import { existsSync, linkSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { isAbsolute, join } from 'node:path';
@@ -27,6 +27,39 @@ export function sealOf(what: unknown): string | undefined {
   } catch {
     return undefined;
   }
+}
+
+const cipherName = 'aes-256-gcm';
+
+/** A text that only the current user can decrypt, on this machine. Undefined if the key cannot be stored. */
+export function encryptForHere(what: object): string | undefined {
+  try {
+    const nonce = randomBytes(12);
+    const cipher = createCipheriv(cipherName, encryptionKey(), nonce);
+    const body = Buffer.concat([cipher.update(JSON.stringify(what)), cipher.final()]);
+    return [nonce, cipher.getAuthTag(), body].map((part) => part.toString('hex')).join('.');
+  } catch {
+    return undefined;
+  }
+}
+
+/** Undefined if the text was encrypted elsewhere, or has been changed. */
+export function decryptFromHere(text: string): unknown {
+  try {
+    const [nonce = '', tag = '', body = ''] = text.split('.');
+    const cipher = createDecipheriv(cipherName, encryptionKey(), Buffer.from(nonce, 'hex'), {
+      authTagLength: 16,
+    });
+    cipher.setAuthTag(Buffer.from(tag, 'hex'));
+    return JSON.parse(cipher.update(body, 'hex', 'utf8') + cipher.final('utf8'));
+  } catch {
+    return undefined;
+  }
+}
+
+/** The label is not JSON, so no seal equals this key. */
+function encryptionKey(): Buffer {
+  return createHmac('sha256', ownKey()).update('encryption').digest();
 }
 
 function ownKey(): Buffer {

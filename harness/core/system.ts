@@ -14,11 +14,17 @@ export interface System {
   /** Default port numbers, used to connect to a cluster that other tooling started. */
   readonly usualPorts?: Readonly<Record<PortName, number>>;
   readonly fixedPorts?: FixedPorts;
+  /** False if nodes may reach only each other. */
+  readonly egress?: boolean;
   /** Set if its nodes are the services of a Compose project. `record` is saved with the run, and `project` is what the simulator needs. */
   readonly compose?: {
     readonly files: readonly string[];
     readonly project: object;
     readonly record?: { readonly variables: Readonly<Record<string, string>> };
+    /** Hides the project's values in a text. */
+    readonly mask?: (text: string) => string;
+    /** Checksums of the variables on which the shards of a campaign must agree. */
+    readonly shardVariables?: Readonly<Record<string, string>>;
   };
   /** Set if the system names its nodes itself, and they need not be alike. Read a node's properties through system-roles.ts. */
   readonly roles?: readonly SystemRole[];

@@ -5,6 +5,7 @@ import type { PlanSummary } from '../run/finished-run.ts';
 import type { TestPlan } from '../run/test-plan.ts';
 import { toSavedConfig } from './config/saved-config.ts';
 import { type TestConfig, withDefaults } from './config/test-config.ts';
+import { egressWarnings } from './egress-warnings.ts';
 import { type FaultRecording, recordedSchedule, recordedScript } from './faults/fault-recording.ts';
 import { otherSystemWarnings, recordedFaults } from './faults/recorded-faults.ts';
 import { toCommand } from './flags/config-command.ts';
@@ -50,6 +51,7 @@ export async function planConfig(asked: TestConfig): Promise<PlannedTest> {
   const warnings = [
     ...ignoredSettingWarnings(config),
     ...(plan.system.definitionWarnings ?? []),
+    ...egressWarnings(plan.system, plan.summary.environment),
     ...unusedImageWarnings(plan, config),
     ...(plan.failFast === true && plan.liveChecker === undefined ? [partialFailFastWarning] : []),
     ...(recorded?.plan === undefined ? [] : otherSystemWarnings(recorded.plan, plan.summary)),

@@ -65,6 +65,7 @@ export async function recordHistory(plan: TestPlan, state: RunState): Promise<Ha
       ports: plan.system.ports,
       ...(usualPorts && { usualPorts }),
       ...(fixedPorts && { fixedPorts }),
+      egress: plan.system.egress !== false,
       clientNodes: clientNodes(plan.summary),
       ...(software !== undefined && { software }),
       ...(directory !== undefined && { folder: directory }),

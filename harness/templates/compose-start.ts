@@ -14,6 +14,8 @@ export function composeMembers(files: readonly string[], services: readonly Serv
   compose: ${paths.length === 1 ? paths.join() : `[${paths.join(', ')}]`},
   // The service that clients connect to, and its port inside the container.
   clients: '${guessClients(services)}',
+  // Services reach only each other, whatever hosts their settings name.
+  egress: false,
 `;
 }
 

@@ -30,6 +30,7 @@ export function joinRoles(roles: readonly SystemRole[]): Joined {
     objects,
     ...(folder !== undefined && { folder }),
     ...(usualFaults && { usualFaults }),
+    ...(front.egress !== undefined && { egress: front.egress }),
     ...(usualPorts && { usualPorts }),
     ports: [...new Set(systems.flatMap(({ ports }) => ports))],
     roles,

@@ -6,6 +6,7 @@ import type { Store, StoreNode } from '../adapter.ts';
 export const systemFields = [
   'name',
   'settings',
+  'egress',
   'usualFaults',
   'connect',
   'disconnect',

@@ -1,5 +1,6 @@
 // The config of a saved run, for commands that run it again. The run directory may come from another machine.
 
+import type { ComposeRecord } from '../../../docker/compose/compose-record.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
 import { UsageError } from '../../core/errors.ts';
 import { refuseForeignPlan } from '../../plan/config/refuse-foreign-plan.ts';
@@ -7,7 +8,12 @@ import { type SavedConfig, without } from '../../plan/config/saved-config.ts';
 import type { TestOfRun } from '../../plan/config/test-of-run.ts';
 import { toArgv } from '../../plan/flags/config-command.ts';
 import { settings } from '../../plan/settings/settings.ts';
-import { adoptComposeVariables } from '../../plan/user-files/compose-file.ts';
+import { systemOfConfig } from '../../plan/system-image.ts';
+import {
+  adoptComposeVariables,
+  describeProjectChanges,
+  readComposeRecord,
+} from '../../plan/user-files/compose-file.ts';
 import { isSystemFile } from '../../plan/user-files/system-file.ts';
 import {
   adoptRun,
@@ -42,7 +48,20 @@ export async function trustedConfig(
   const local = adapter === undefined ? config : withAdapter(config, adapter);
   const note = adoptComposeVariables(directory);
   if (note !== undefined) process.stderr.write(`${note}\n`);
-  return isDeterministic ? adoptRun(directory, config, local) : local;
+  const trusted = isDeterministic ? await adoptRun(directory, config, local) : local;
+  await noteProjectChanges(directory, trusted);
+  return trusted;
+}
+
+/** A run does not save its Compose project, so it is repeated with the current one. */
+async function noteProjectChanges(directory: string, config: SavedConfig): Promise<void> {
+  const recorded = readComposeRecord(directory);
+  if (recorded === undefined) return;
+  // Planning reports a project that cannot be loaded.
+  const system = await systemOfConfig(config).catch(() => undefined);
+  const changes = describeProjectChanges(recorded, system?.compose?.record as ComposeRecord | undefined);
+  if (changes !== undefined)
+    process.stderr.write(`The Compose project has changed since the run: ${changes}\n`);
 }
 
 /** The adapter file that may be loaded; undefined if the run has none, or if its whole test must have run here before. */

@@ -1,6 +1,7 @@
 // Explains why a simulated run and its replay differ, by the inputs that changed between them.
 
 import { readSimulationFacts, type SimulationFacts } from '../../environments/simulator/launch.ts';
+import { describeProjectChanges, readComposeRecord } from '../../plan/user-files/compose-file.ts';
 import { readSavedRun } from '../../run/run-directory/read-run.ts';
 import { changedFiles, changedVariables } from './input-files.ts';
 
@@ -10,10 +11,12 @@ const maxFiles = 8;
 export async function changedInputs(before: string, after: string): Promise<readonly string[]> {
   const [old, now] = await Promise.all([readSimulationFacts(before), readSimulationFacts(after)]);
   const files = await changedFiles(before, after, old?.directory);
+  const ofProject = describeProjectChanges(readComposeRecord(before), readComposeRecord(after));
   return [
     ...files.slice(0, maxFiles),
     ...(files.length > maxFiles ? [`${files.length - maxFiles} more files`] : []),
     ...(await changedVariables(before, after)).map((name) => `the variable ${name}`),
+    ...(ofProject === undefined ? [] : [`the Compose project (${ofProject})`]),
     ...(old && now ? changedFacts(old, now) : []),
     ...(await changedVersions(before, after)),
   ];

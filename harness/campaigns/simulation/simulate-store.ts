@@ -30,6 +30,7 @@ import { makeRunDirectory } from '../../run/run-directory/run-directory.ts';
 import { replaceJson } from '../../run/run-directory/series-directory.ts';
 import type { TestPlan } from '../../run/test-plan.ts';
 import { recordInputs } from './input-files.ts';
+import { maskTrace } from './saved-calls.ts';
 import { unpackStoreImages } from './store-images.ts';
 import { pathFrom, rememberImage, rememberStore, replayedFaultsFile } from './store-of-run.ts';
 import { unsupportedCallsNote, withUnsupportedCalls } from './unsupported-calls.ts';
@@ -63,7 +64,7 @@ export async function simulateStore(simulation: StoreSimulation): Promise<Record
     config.faults && faultFileText((await recordedFaults(resolve(directory, config.faults))).recording);
   const images = await unpackStoreImages(parseSavedConfig(plan.config), { note: onLine, signal });
   await requireSimulator(images.length > 0);
-  const { compose, roles } = (await systemOfConfig(parseSavedConfig(plan.config))) ?? {};
+  const { compose, roles, software } = (await systemOfConfig(parseSavedConfig(plan.config))) ?? {};
   const runDirectory = makeRunDirectory(out, plan.name, new Date());
   saveComposeRecord(runDirectory, compose);
   const files = [
@@ -81,6 +82,7 @@ export async function simulateStore(simulation: StoreSimulation): Promise<Record
     variables: { ...variables, ...(compose && { [projectVariable]: JSON.stringify(compose.project) }) },
     files,
     images,
+    containers: typeof software === 'object' ? software.containers : undefined,
     ...(trace !== undefined && { trace }),
     ...(simulation.inspection !== undefined && { inspection: simulation.inspection }),
     ...(onSpawn && { onSpawn }),
@@ -94,6 +96,7 @@ export async function simulateStore(simulation: StoreSimulation): Promise<Record
       else reason ??= own;
     },
   });
+  if (trace !== undefined && compose?.mask !== undefined) await maskTrace(trace, compose.mask);
   const failure = reason ?? 'the simulator exited without giving a reason';
   const hasFailed = ended.exitCode === simulatorFailure;
   if (!existsSync(join(runDirectory, 'run.json'))) {

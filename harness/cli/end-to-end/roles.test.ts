@@ -76,7 +76,10 @@ await describeDocker('a Compose project', (engine) => {
       );
       expect(await readFile(join(place.path, 'conf/greeting'), 'utf8')).toBe('from the host\n');
       expect(ended.stdout).toContain('app-1 exited with code 3 while the cluster was starting');
-      expect(JSON.parse(await place.read('compose.json')).variables).toEqual({ BASE: variables.BASE });
+      expect(JSON.parse(await place.read('compose.json')).variables).toEqual({
+        BASE: '***',
+        DB_PASSWORD: '***',
+      });
       const found = await execa('grep', ['-r', variables.DB_PASSWORD, 'faultline-runs'], {
         cwd: place.path,
         reject: false,
@@ -96,7 +99,7 @@ await describeDocker('a Compose project', (engine) => {
       );
       expect(found.stdout).toContain('INVALID: duplicated element');
       const replayed = await place.start('replay', 'faultline-runs/latest');
-      expect(replayed.stderr).toContain('RETRY=1');
+      expect(replayed.stderr).toContain('RETRY=***');
       expect(replayed.stdout).toContain('INVALID: duplicated element');
     },
     400_000,

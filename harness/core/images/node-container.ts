@@ -20,6 +20,8 @@ export interface NodeContainer {
   readonly hostname?: string;
   /** Names that resolve to this node besides its own. Several nodes may have the same alias. */
   readonly aliases?: readonly string[];
+  /** Set if it may reach only the other nodes, whatever the adapter's `egress` says. */
+  readonly isInternal?: true;
   /** Outer mounts come before those inside them. */
   readonly mounts?: readonly Mount[];
 }

@@ -5,10 +5,12 @@ import { dirname, join, relative, resolve } from 'node:path';
 import { execa } from 'execa';
 import { EnvironmentError } from '../../core/errors.ts';
 import type { UnpackedImage } from '../../core/images/image-config.ts';
+import type { NodeContainer } from '../../core/images/node-container.ts';
 import { scriptPath } from '../../core/process/script-path.ts';
 import { replaceJson } from '../../run/run-directory/series-directory.ts';
 import { insideVariable, mappingsVariable } from './commands.ts';
 import { imageView } from './images/image-view.ts';
+import { removeUnwrittenCopies } from './images/unwritten-copies.ts';
 import { isolationAdvice, namespaceAdvice } from './isolation-advice.ts';
 import { keptDirectories, refuseLostFile } from './kept-directories.ts';
 import { mapPaths, type ProjectView, projectView, reversed } from './project-view.ts';
@@ -33,6 +35,8 @@ export interface Simulation {
   readonly files: readonly string[];
   /** The container images that nodes run, oldest first. */
   readonly images?: readonly UnpackedImage[];
+  /** By node. The run directory keeps only those of their mounted files that the run wrote. */
+  readonly containers?: Readonly<Record<string, NodeContainer>> | undefined;
   /** The file for a trace of every system call. */
   readonly trace?: string;
   /** The directory of an inspection, with its requests; see native/inspection/inspection.h. Not for warm runs. */
@@ -171,6 +175,7 @@ async function launchIn(root: string, simulation: Simulation): Promise<EndedSimu
   };
   // The mounts of images last as long as the simulator.
   const isWarm = simulation.isWarm === true && simulation.trace === undefined && images.length === 0;
+  const startedAtMs = Date.now();
   const { exitCode, wasWarm } =
     (isWarm &&
       (await runWarm(
@@ -179,6 +184,7 @@ async function launchIn(root: string, simulation: Simulation): Promise<EndedSimu
         request,
       ))) ||
     (await runCold(command, request));
+  removeUnwrittenCopies(join(copied, 'latest'), simulation.containers ?? {}, startedAtMs);
   const measured = await readSimulationFacts(runDirectory);
   if (exitCode === rootIsBusy && measured === undefined) return undefined;
   await takeRunDirectory(copied, runDirectory, { root, view });

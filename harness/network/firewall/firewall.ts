@@ -28,7 +28,7 @@ const here: FirewallPlace = { run: runCommand, backEnds: ['-nft', '-legacy', '']
 
 export class Firewall {
   readonly tried: TriedFirewall;
-  readonly #family: Family;
+  readonly family: Family;
   readonly #program: string;
   readonly #place: FirewallPlace;
   #plan: FirewallPlan;
@@ -36,7 +36,7 @@ export class Firewall {
   #countedBefore = new Map<string, number>();
 
   private constructor(family: Family, tried: TriedFirewall, place: FirewallPlace) {
-    this.#family = family;
+    this.family = family;
     this.#place = place;
     this.tried = tried;
     this.#program = tried.program;
@@ -64,7 +64,7 @@ export class Firewall {
 
   /** Throws with the error message from iptables. */
   async set(rules: Rules): Promise<void> {
-    const plan = firewallPlan(rules, this.#family, this.#place.probePort);
+    const plan = firewallPlan(rules, this.family, this.#place.probePort);
     const counted = await this.counters();
     const restored = await this.#place.run(`${this.#program}-restore`, [...wait, '--noflush'], {
       input: plan.restore,
@@ -96,7 +96,7 @@ export class Firewall {
         `${this.#program}: some Faultline rules remain: ${left.ok ? left.stdout : left.reason}`,
       );
     }
-    this.#plan = firewallPlan(noRules, this.#family);
+    this.#plan = firewallPlan(noRules, this.family);
     this.#countedBefore = new Map();
   }
 

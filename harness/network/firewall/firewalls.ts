@@ -8,10 +8,13 @@ import type { TriedFirewall } from './network-capabilities.ts';
 
 export class Firewalls {
   readonly tried: readonly TriedFirewall[];
+  /** The iptables binary of each family, whether or not it works. */
+  readonly programs: ReadonlyMap<Family, string>;
   readonly #working: readonly Firewall[];
 
   private constructor(found: readonly Firewall[]) {
     this.tried = found.map(({ tried }) => tried);
+    this.programs = new Map(found.map(({ family, tried }) => [family, tried.program]));
     this.#working = found.filter(({ works }) => works);
   }
 

@@ -11,6 +11,9 @@ import type { OwnAddresses } from '../firewall/own-namespace.ts';
  */
 export const probePort = 24_242;
 
+/** The upstream DNS server of a node without egress. Its helper answers there that no name exists. */
+export const emptyResolverAddress = '127.0.0.12';
+
 /** Applied at the receiver, by its firewall. */
 export type InboundRule = Extract<LinkRule, { readonly kind: 'drop' | 'reset' | 'loss' }>;
 
@@ -103,6 +106,8 @@ export interface HelperProtocol {
     };
     reply: Hello;
   };
+  /** From now on, the node can open connections only to these addresses. */
+  'block-egress': { ask: { readonly peers: readonly string[] }; reply: null };
   /** The states of the joined container's processes: a letter for each, as in the process table. */
   processes: { ask: object; reply: { readonly states: string } };
   /** A name or a number, as the engine has it. */

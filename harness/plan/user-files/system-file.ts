@@ -11,6 +11,7 @@ import { validateRoles } from '../../../cluster/adapter/roles/validate-roles.ts'
 import { storeSystem } from '../../../cluster/adapter/store-system.ts';
 import { validateStore } from '../../../cluster/adapter/validate-adapter.ts';
 import { systemNamed } from '../../../cluster/systems/registry.ts';
+import { defined } from '../../core/defined.ts';
 import { UsageError } from '../../core/errors.ts';
 import type { System } from '../../core/system.ts';
 import { isOfRunningNodes } from '../running-cluster.ts';
@@ -102,7 +103,7 @@ async function systemWithRoles(
   );
   if (exported.compose === undefined) return rolesSystem(adapter, { subject, directory, image });
   const files = [exported.compose].flat();
-  const { record, ...project } = await loadProject(files, directory);
+  const { record, mask, shardVariables, ...project } = await loadProject(files, directory);
   if (!isRunning && project.refusals.length > 0)
     throw new UsageError(
       `${files.join(', ')}: ${project.refusals.join('; ')}. Change that in a copy of the file, or start the project yourself and use --env compose`,
@@ -111,7 +112,11 @@ async function systemWithRoles(
   return {
     ...system,
     definitionWarnings: [...(system.definitionWarnings ?? []), ...(isRunning ? [] : project.warnings)],
-    compose: { files: files.map((each) => resolve(directory, each)), project, ...(record && { record }) },
+    compose: {
+      files: files.map((each) => resolve(directory, each)),
+      project,
+      ...defined({ record, mask, shardVariables }),
+    },
   };
 }
 

@@ -63,7 +63,7 @@ export async function storeTarget(
   return {
     system,
     ...prebuiltImage(first.system),
-    ...defined({ variables: first.system.compose?.record?.variables }),
+    ...defined({ variables: first.system.compose?.shardVariables }),
     space: spaceOf(search),
     notes,
     async start(signal, say) {

@@ -10,10 +10,10 @@ const maxPreview = 56;
 const lead = 12;
 
 /** Shows the part of the bytes that names the operation, and of HTTP only the first line and the body. */
-export function previewOf({ bytes, size }: Transfer | FileWrite, operation?: ClientOperation): string {
+export function previewOf({ bytes, size, mask }: Transfer | FileWrite, operation?: ClientOperation): string {
   const [, line, body = ''] = /^([^\r\n]*\bHTTP\/1\.\d[^\r\n]*)\r\n.*?\r\n\r\n(.*)$/s.exec(bytes) ?? [];
   const essence = line === undefined ? bytes : `${line.replace(/ ?HTTP\/1\.\d ?/, '')} ${body}`;
-  const text = essence
+  const text = (mask?.(essence) ?? essence)
     .replace(/[\r\n\t ]+/g, ' ')
     .replace(/[^ -~]+/g, '·')
     .replace(/·[ ·]+/g, '·')

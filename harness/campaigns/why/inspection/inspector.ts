@@ -7,6 +7,7 @@ import { nanosPerMs } from '../../../core/time/clock.ts';
 import { readSimulationFacts } from '../../../environments/simulator/launch.ts';
 import { simulatedEpochMs } from '../../../environments/simulator/simulated-clock.ts';
 import { parseSavedConfig } from '../../../plan/config/saved-config.ts';
+import { systemOfConfig } from '../../../plan/system-image.ts';
 import type { PlanSummary } from '../../../run/finished-run.ts';
 import { readLeaders } from '../../../run/run-directory/read-leaders.ts';
 import { readSavedPlan } from '../../../run/run-directory/read-run.ts';
@@ -90,7 +91,8 @@ export class Inspector implements AsyncDisposable {
     if (facts === undefined || signal.aborted) return undefined;
     const isIdentical = facts.hash === (await readSimulationFacts(directory))?.hash;
     if (isIdentical && requests.savesCalls) await saveCalls(trace, directory);
-    return { journal: await readJournal(inspection, origin, requests.since ?? -Infinity), isIdentical };
+    const mask = (await systemOfConfig(parseSavedConfig(plan.config)))?.compose?.mask;
+    return { journal: await readJournal(inspection, origin, requests.since ?? -Infinity, mask), isIdentical };
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

@@ -36,6 +36,8 @@ interface Payload {
   readonly size: number;
   /** Their beginning, one character per byte. */
   readonly bytes: string;
+  /** Hides the user's secrets. Whatever quotes the bytes must apply it. */
+  readonly mask?: ((text: string) => string) | undefined;
 }
 
 export interface Transfer extends CallEvent, Payload {
@@ -144,7 +146,12 @@ export function taskOf({ node, process, task }: TaskEvent): string {
 type Line = Activity | Program | FunctionEntry | Capture | Mapping;
 
 /** `origin`: the simulator's time at the start of the history. Only payloads from `since` on are kept. */
-export async function readJournal(directory: string, origin: number, since: number): Promise<Journal> {
+export async function readJournal(
+  directory: string,
+  origin: number,
+  since: number,
+  mask?: Payload['mask'],
+): Promise<Journal> {
   const activity: Activity[] = [];
   const programs: Program[] = [];
   const entries: FunctionEntry[] = [];
@@ -161,6 +168,7 @@ export async function readJournal(directory: string, origin: number, since: numb
     else
       activity.push({
         ...event,
+        mask,
         bytes: event.time < since ? '' : Buffer.from(event.bytes, 'hex').toString('latin1'),
       });
   }

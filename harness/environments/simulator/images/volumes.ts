@@ -15,6 +15,7 @@ import {
 } from 'node:fs';
 import { dirname, join, posix } from 'node:path';
 import { dataVolumeOf, type UnpackedImage } from '../../../core/images/image-config.ts';
+import { holdsResults } from '../../../core/images/mounted-files.ts';
 import type { Mount } from '../../../core/images/node-container.ts';
 import { resolveInRoot } from '../../../core/images/resolve-in-root.ts';
 import { copyAttributes, statOf, type WritableLayer } from './writable-layer.ts';
@@ -81,7 +82,12 @@ function sourceOf(
   { directory, dataDirectory, sharedDirectory }: Directories,
 ): string {
   if (sharedAs !== undefined) return join(sharedDirectory, `_${encodeURIComponent(sharedAs)}`);
-  return holdsData ? dataDirectory : join(directory, 'volumes', encodeURIComponent(target.slice(1)));
+  return holdsData ? dataDirectory : volumePath(directory, target);
+}
+
+/** Where a node's directory has the mount at `target`. */
+export function volumePath(directory: string, target: string): string {
+  return join(directory, 'volumes', encodeURIComponent(target.slice(1)));
 }
 
 /** Like Docker, copies what the image has at a volume's path into the volume if that is empty. */
@@ -99,12 +105,14 @@ function createIfMissing(path: string, isFile: boolean): void {
   if (isFile) writeFileSync(path, '');
 }
 
-/** Leaves out sockets, pipes and devices. */
-function copyTree(source: string, target: string): void {
+/** Leaves out sockets, pipes, devices and Faultline's results. */
+function copyTree(source: string, target: string, isTop = true): void {
   const stats = lstatSync(source);
   if (stats.isDirectory()) {
+    if (!isTop && holdsResults(source)) return;
     mkdirSync(target, { recursive: true });
-    for (const name of readdirSync(source).toSorted()) copyTree(join(source, name), join(target, name));
+    for (const name of readdirSync(source).toSorted())
+      copyTree(join(source, name), join(target, name), false);
   } else if (stats.isSymbolicLink()) symlinkSync(readlinkSync(source), target);
   else if (stats.isFile()) copyFileSync(source, target);
   else return;
