@@ -59,9 +59,11 @@ export function registerWorkload(size: WorkloadSize): WorkloadParts {
   );
   const fresh = onKeys('rotating', (n) => `k${n + 1}`, rotating);
   const plan = size.rereadKeys === true ? pipe(fresh, rereading('k', stream.fork('reread'))) : fresh;
+  // After a restart that lost everything, clients may overwrite each key in use before they read it. Nobody overwrites a retired key.
+  const finalKeys = [...LONG_LIVED_KEYS, ...(size.readsRetiredKey === true ? ['k1'] : [])];
   return {
     generator: mix(stream.fork('mix'), { weight: ROTATING_SHARE * longLived.length, plan }, ...longLived),
-    finalGenerator: phases(...LONG_LIVED_KEYS.map((key) => answerOfEachClient({ ...read, key }))),
+    finalGenerator: phases(...finalKeys.map((key) => answerOfEachClient({ ...read, key }))),
     checker: { checker: 'linearizable', model: 'cas-register' },
     required: ['read', 'write', ...(hasCas ? ['cas'] : [])],
     progressCalls: ['write', 'cas'],

@@ -25,6 +25,8 @@ export interface WorkloadSize {
   readonly opsPerKey: number;
   /** Registers that were replaced are read again. */
   readonly rereadKeys?: boolean;
+  /** The final reads include the oldest key. Off for the built-in register, whose seeds give the same runs in every version. */
+  readonly readsRetiredKey?: boolean;
   /** Nodes may disagree for a while, so the final reads must ask each of them. */
   readonly isEventual?: boolean;
   readonly stream: Stream;

@@ -2,6 +2,7 @@
 // verdicts.
 
 import type { Budget, CheckResult } from '../checker.ts';
+import { notShown } from '../checklist.ts';
 import type { History } from '../history/history.ts';
 import type { Model } from '../model.ts';
 import { algorithmNames, currentName } from './check-subhistory.ts';
@@ -22,6 +23,8 @@ export interface CheckOptions {
   readonly nilReads?: 'absent' | 'unknown' | undefined;
   /** Whether to look for an assumption that would make an invalid key valid. Intended for histories from other tools. */
   readonly assumptions?: boolean | undefined;
+  /** Kinds of violations, such as `stale-read`. If the check finds only these, it goes on to look for others behind them. */
+  readonly known?: readonly string[] | undefined;
   /** Receives the linearization of each valid key as operation ids, in the order in which the keys were checked. */
   readonly orders?: ((key: string | undefined, order: Int32Array) => void) | undefined;
 }
@@ -43,7 +46,7 @@ export async function check<State>(
   budget: Budget,
   options: CheckOptions = {},
 ): Promise<CheckResult> {
-  const { orders } = options;
+  const { orders, known = [] } = options;
   const algorithm = options.algorithm && currentName(options.algorithm);
   const names = algorithmNames(model);
   if (algorithm !== undefined && !names.includes(algorithm)) {
@@ -66,18 +69,28 @@ export async function check<State>(
   const counterexamples = verdicts.some(({ decision }) => decision.validity === 'invalid')
     ? await (await import('./explain/explain.ts')).explainWorst(history, verdicts, budget, assumptionModel)
     : [];
-  const result = summarize({
+  const hidden =
+    counterexamples.length > 0 && counterexamples.every(({ shape }) => known.includes(shape))
+      ? await (await import('./explain/behind-known.ts')).violationBehind(known, history, verdicts, budget)
+      : 'nothing';
+  const summarized = summarize({
     ...checked,
     model: model.name,
-    counterexamples,
+    counterexamples: typeof hidden === 'string' ? counterexamples : [hidden, ...counterexamples],
     ms: performance.now() - started,
     budget,
   });
+  const result = hidden === 'undecided' ? { ...summarized, checklist: [unsearched] } : summarized;
   const isSplit = verdicts.some(({ subhistory }) => subhistory.key !== verdicts[0]?.subhistory.key);
   return model.isKeyedByDefault === true && isSplit
     ? { ...result, summary: `${result.summary}; ${splitNote}` }
     : result;
 }
+
+const unsearched = notShown(
+  { kind: 'check', name: 'other violations' },
+  'the budget ran out before the rest of the history was checked for other violations',
+);
 
 const splitNote =
   'the history was split by key (set keyed: false in the model if a call affects other keys, or keyed: true if none does)';

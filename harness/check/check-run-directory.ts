@@ -110,12 +110,14 @@ function requiredChecker(
 /** The run's checker. If it cannot be rebuilt, returns a placeholder that says so, and the run's model. */
 async function checkersOf(
   unavailable: UnavailableChecker | undefined,
-  { model: planned, checker: spec }: PlanSummary,
+  { model: planned, checker: spec, config }: PlanSummary,
   options: CheckFileOptions,
   listener: CheckListener,
 ): Promise<{ readonly checker: Checker; readonly besides?: readonly Checker[] }> {
   const { model: requested, checker: file, algorithm, threads } = options;
-  const search = { algorithm, threads, orders: listener.orders };
+  const { continueAfter } = Object(config) as { readonly continueAfter?: unknown };
+  const known = Array.isArray(continueAfter) ? continueAfter.map(String) : [];
+  const search = { algorithm, threads, known, orders: listener.orders };
   const saved = unavailable === undefined && requested === undefined ? spec : undefined;
   const used = file === undefined ? (options.spec ?? saved) : ({ checker: 'custom', file } as const);
   if (used !== undefined && used.checker !== 'linearizable') {

@@ -3,7 +3,7 @@
 
 import { mutantNamed, mutants } from '../../cluster/mutants/catalogue.ts';
 import { type SystemEntry, systems } from '../../cluster/systems/registry.ts';
-import { allWorkloads, defaultOpsPerKey } from '../../workloads/registry.ts';
+import { allWorkloads, defaultOpsPerKey, type WorkloadSize } from '../../workloads/registry.ts';
 import { defined } from '../core/defined.ts';
 import { traitsOf } from '../core/environment-traits.ts';
 import { UsageError } from '../core/errors.ts';
@@ -88,7 +88,12 @@ function planUnvaried(given: TestConfig, salt: Salt): TestPlan {
       '--system is required for a running cluster: name a system, such as etcd, or an adapter',
     );
   const system = environment.attached === undefined ? own : attachedSystem(own);
-  const workload = workloadOf(config, system, { nodes: served, concurrency, stream });
+  const workload = workloadOf(config, system, {
+    nodes: served,
+    concurrency,
+    stream,
+    readsRetiredKey: program !== undefined || entry?.isBuiltIn !== true,
+  });
   const planned = { config, environment, system, entry, workload, faults, concurrency };
   refuseImpossible({ ...planned, nodes: nodes.length, targets: wanted.targets });
   const allowed = allowing(checkerSpecOf(workload), config.allow);
@@ -131,29 +136,37 @@ function planUnvaried(given: TestConfig, salt: Salt): TestPlan {
     system,
     ...(settings && { settings }),
     workload,
-    checker: checkerOf(workload, spec),
+    checker: checkerOf(workload, spec, config.continueAfter),
     faults,
     faultTargets: {
       ...wanted.targets,
       ...(upgrade && { upgrade: pairsOf(upgrade).map((pair) => ({ ...pair })) }),
     },
-    nemesisIntervalMs: nemesisIntervalMsOf(config),
-    ...(config.shortestWaitMs !== undefined && { shortestWaitMs: config.shortestWaitMs }),
-    warmUpMs: config.warmUpMs ?? Math.min(5 * SECOND, timeLimitMs / 6),
-    calmMs: Math.min(CALM_MS, timeLimitMs / 6),
+    ...timingOf(config),
     recovery: recoveryPlan(workload, config.recoveryTimeoutMs, {
       config,
       system: { syncsLater: unsyncedRoles(system, wanted.targets['power']).length > 0 },
       faults,
       isSimulated: traitsOf(environment.name).hasVirtualTime,
     }),
-    finalMs: config.finalTimeoutMs,
-    setUpMs: config.startTimeoutMs,
     ...(config.failFast &&
       defined({ liveChecker: liveCheckerOf(workload, spec, system, config.continueAfter) })),
     checkMemoryBytes: config.checkMemoryMiB * 1024 * 1024,
     directory: config.out,
   };
+}
+
+function timingOf(config: ResolvedConfig) {
+  const { timeLimitMs } = config;
+  return {
+    isIntervalDefault: config.nemesisIntervalMs === undefined,
+    nemesisIntervalMs: nemesisIntervalMsOf(config),
+    ...(config.shortestWaitMs !== undefined && { shortestWaitMs: config.shortestWaitMs }),
+    warmUpMs: config.warmUpMs ?? Math.min(5 * SECOND, timeLimitMs / 6),
+    calmMs: Math.min(CALM_MS, timeLimitMs / 6),
+    finalMs: config.finalTimeoutMs,
+    setUpMs: config.startTimeoutMs,
+  } satisfies Partial<TestPlan>;
 }
 
 /** The workload, with the system unless that is the default. */
@@ -184,14 +197,13 @@ function withConnections(system: System, { keepConnections }: TestConfig): Syste
 function workloadOf(
   { workload, values, opsPerKey, rereadKeys, consistency, skipCalls = [] }: ResolvedConfig,
   system: System,
-  size: { readonly nodes: number; readonly concurrency: number; readonly stream: Stream },
+  size: Pick<WorkloadSize, 'nodes' | 'concurrency' | 'stream' | 'readsRetiredKey'>,
 ): Workload {
   if (typeof workload !== 'string' && skipCalls.length > 0)
     throw new UsageError('--skip-calls only applies to built-in workloads');
   if (typeof workload === 'object') return workload;
   const sizes = {
-    nodes: size.nodes,
-    concurrency: size.concurrency,
+    ...size,
     values,
     opsPerKey: opsPerKey ?? defaultOpsPerKey,
     ...(consistency === 'eventual' && { isEventual: true }),

@@ -27,6 +27,7 @@ import { parseProcessTarget } from './nemesis/process/named-process-fault.ts';
 import { nodeStates } from './nemesis/process/node-states.ts';
 import { superviseNodes } from './nemesis/process/restart-crashed.ts';
 import { faultNeeds, makeFault, needsOfRunning } from './nemesis/registry.ts';
+import { trackReachedNodes } from './nemesis/roles/reached-roles.ts';
 import { withoutCompleted } from './nemesis/roles/role-context.ts';
 import { hasInternalChecks, InternalsWatch } from './observers/watch-internals.ts';
 import { leaderLines, watchLeaders } from './observers/watch-leaders.ts';
@@ -348,6 +349,8 @@ function makeNemesis(
       () => time.now(),
     ),
     linkRules: linkRules(),
+    reachedNodes: trackReachedNodes({ environment, system: plan.system }),
+    isIntervalDefault: plan.isIntervalDefault === true,
     ...ofRun,
     intervalMs: plan.nemesisIntervalMs,
     faultCount: plan.faults.length,

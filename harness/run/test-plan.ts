@@ -40,6 +40,8 @@ export interface TestPlan {
   readonly nemesisIntervalMs: number;
   /** The interval starts at `nemesisIntervalMs`, and grows with the length of the run so far. */
   readonly intervalGrows?: boolean;
+  /** The user did not choose the interval. */
+  readonly isIntervalDefault?: boolean;
   /** If set, waits are drawn between this and the interval. By default they vary around the interval. */
   readonly shortestWaitMs?: number;
   /** The fault-free period before the first fault. It counts toward the time limit. */

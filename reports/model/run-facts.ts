@@ -108,12 +108,17 @@ export function outcomeAt(history: History, completion: number): Exclude<OpType,
   return type === 'invoke' ? 'info' : type;
 }
 
+/** An adapter's errors often share one code, so messages tell them apart. Ports, keys and IDs do not, but an HTTP status does. */
+function messagePattern(message: string): string {
+  return message.slice(0, 200).replaceAll(/\b(?![45]\d\d\b)\w*\d\w*/g, 'N');
+}
+
 function countError(errors: Map<string, ErrorCount>, history: History, index: number): void {
   const [f, completion] = [history.f(index), history.partner(index)];
   const outcome = outcomeAt(history, completion) === 'fail' ? 'fail' : 'info';
   const error = completion === -1 ? undefined : history.error(completion);
   const code = completion === -1 ? 'no completion recorded' : (error?.code ?? 'no code');
-  const name = `${outcome} ${f} ${code}`;
+  const name = `${outcome} ${f} ${code} ${messagePattern(error?.message ?? '')}`;
   const known = errors.get(name);
   if (known !== undefined) known.count++;
   else errors.set(name, { f, outcome, code, count: 1, ...(error?.message && { example: error.message }) });

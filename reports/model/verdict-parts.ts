@@ -104,7 +104,7 @@ function costLine({ result }: TestRun): string[] {
 function frequentError({ errors: [error], byFunction }: RunFacts): string[] {
   if (error === undefined) return [];
   const { ok = 0, fail = 0, info = 0 } = byFunction.get(error.f) ?? {};
-  if (error.count * 2 <= ok + fail + info) return [];
+  if (fail + info <= ok || error.count * 4 <= ok + fail + info) return [];
   return [
     `Most frequent error of ${safeLine(error.f)}: ${safeLine(shortened(error.example ?? error.code, 300))} (${plural(error.count, 'time')}).`,
   ];

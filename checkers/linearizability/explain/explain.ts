@@ -100,8 +100,8 @@ function compareReads(a: Staleness | undefined, b: Staleness | undefined): numbe
   return (b?.faults ?? 0) - (a?.faults ?? 0) || (b?.age ?? 0) - (a?.age ?? 0);
 }
 
-const lostDataShapes: readonly ViolationShape[] = ['lost-write', 'lost-element', 'lost-append'];
-const staleDataShapes: readonly ViolationShape[] = [
+export const lostDataShapes: readonly ViolationShape[] = ['lost-write', 'lost-element', 'lost-append'];
+export const staleDataShapes: readonly ViolationShape[] = [
   'stale-read',
   'reads-backwards',
   'reads-disagree',

@@ -59,7 +59,11 @@ export function missingVerdict(line: TrialLine): MissingTrialVerdict | undefined
   const conclusion = conclusionOf(items);
   if (conclusion === 'valid' || conclusion === 'violation') return undefined;
   const { note: sentence = openDetails(items)[0] ?? '', cause = sentence } = line;
-  return { reason: stableLine(cause), sentence, isHarnessFailure: conclusion === 'harness-failure' };
+  return {
+    reason: stableLine(cause.replaceAll(/(?<=\d),(?=\d{3})/g, '')),
+    sentence,
+    isHarnessFailure: conclusion === 'harness-failure',
+  };
 }
 
 /** Only a trial with a verdict meets anything. One without leaves open what it tried, until another trial shows that. */

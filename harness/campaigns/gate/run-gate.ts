@@ -1,17 +1,16 @@
 // Runs a planned gate, or the rest of it, and keeps its directory up to date.
 
 import { defined } from '../../core/defined.ts';
-import { configFromArgv, toArgv } from '../../plan/flags/config-command.ts';
 import type { Campaign } from '../fuzz/campaign.ts';
 import { type FindingPictures, findingPictures } from '../fuzz/reports/finding-pictures.ts';
 import { type Attempt } from '../runner/attempt.ts';
-import { acceptedNames, isAbout, today } from '../runner/expected-violations.ts';
+import { today } from '../runner/expected-violations.ts';
 import { defaultJobs, TestRunner } from '../runner/test-runner.ts';
 import { concludeGate, type GateVerdict, shardOf } from './conclude-gate.ts';
-import type { Gate, Policy, TestCase, TestResult } from './gate.ts';
+import type { Gate, TestResult } from './gate.ts';
 import { campaignDirectoryOf, writeGate } from './gate-directory.ts';
 import { runTests, type Schedule } from './run-tests.ts';
-import { type TestOutcome, testOutcome } from './test-outcome.ts';
+import { continuingAfterAccepted, type TestOutcome, testOutcome } from './test-outcome.ts';
 import { writeGateReports } from './write-gate-reports.ts';
 
 export interface GateRun extends Omit<Schedule, 'now' | 'jobsIn'> {
@@ -57,7 +56,8 @@ export async function runGate(planned: Gate, directory: string, run: GateRun): P
       now: () => performance.now() - begun,
     },
     {
-      run: (testCase) => runner.run(continuingAfterAccepted(testCase, planned.policy), directory, run.signal),
+      run: (testCase) =>
+        runner.run(continuingAfterAccepted(testCase, planned.policy, today()), directory, run.signal),
       // One failure is enough.
       isNeedless: ({ finding }) =>
         finding !== undefined &&
@@ -79,18 +79,6 @@ export async function runGate(planned: Gate, directory: string, run: GateRun): P
     ? undefined
     : await run.campaign?.run(run.budgetMs - (performance.now() - begun));
   return await finishGate({ ...gate(), ...defined({ ended, campaign }) }, directory);
-}
-
-/** An accepted violation must not end the test, or keep a node down, because the rest of its checklist still counts. */
-function continuingAfterAccepted(testCase: TestCase, { expectedViolations = [] }: Policy): TestCase {
-  const names = acceptedNames(
-    expectedViolations.filter((entry) => isAbout(entry, testCase)),
-    today(),
-  );
-  if (names.length === 0 || testCase.words[0] !== 'test') return testCase;
-  const config = configFromArgv(testCase.words);
-  const continueAfter = [...new Set([...(config.continueAfter ?? []), ...names])];
-  return { ...testCase, words: toArgv({ ...config, continueAfter }) };
 }
 
 /** Writes the verdict and the reports, with the pictures of the campaign's findings. */

@@ -10,8 +10,14 @@ import {
   violated,
   withViolationsAccepted,
 } from '../../../checkers/checklist.ts';
+import { sentences } from '../../plan/settings/value-types.ts';
 import type { Attempt } from '../runner/attempt.ts';
-import { acceptanceOf, type ExpectedViolation, isAbout } from '../runner/expected-violations.ts';
+import {
+  acceptanceOf,
+  acceptedNames,
+  type ExpectedViolation,
+  isAbout,
+} from '../runner/expected-violations.ts';
 import type { Gate, Policy, TestCase } from './gate.ts';
 
 /** `missed-limit`: valid, but it missed a threshold of the policy. `expected`: valid, apart from violations that the policy accepts. */
@@ -32,7 +38,27 @@ export interface TestOutcome {
   readonly entries?: readonly ExpectedViolation[];
 }
 
-export function testOutcome(testCase: TestCase, { results, policy }: Gate, today: string): TestOutcome {
+/** The test as it runs. An accepted violation must not end it, or keep a node down, because the rest of its checklist still counts. */
+export function continuingAfterAccepted(
+  testCase: TestCase,
+  { expectedViolations = [] }: Policy,
+  today: string,
+): TestCase {
+  const { words, environment } = testCase;
+  const names = acceptedNames(
+    expectedViolations.filter((entry) => isAbout(entry, testCase)),
+    today,
+  );
+  if (names.length === 0 || words[0] !== 'test') return testCase;
+  const flag = 'continue-after';
+  const at = words.indexOf(`--${flag}`);
+  const own = at === -1 ? [] : sentences.parse(words[at + 1] ?? '', { flag, environment });
+  const others = at === -1 ? words : words.toSpliced(at, 2);
+  return { ...testCase, words: [...others, `--${flag}`, JSON.stringify([...new Set([...own, ...names])])] };
+}
+
+export function testOutcome(planned: TestCase, { results, policy }: Gate, today: string): TestOutcome {
+  const testCase = continuingAfterAccepted(planned, policy, today);
   const attempts = results[testCase.name]?.attempts ?? [];
   const outcomes = attempts.map((attempt) => ({
     testCase,

@@ -23,10 +23,14 @@ export function checkerSpecOf({ checker }: Workload): CheckerSpec | undefined {
 }
 
 /** Throws UsageError for a model that does not exist. */
-export function checkerOf({ name, checker }: Workload, spec: CheckerSpec | undefined): Checker {
+export function checkerOf(
+  { name, checker }: Workload,
+  spec: CheckerSpec | undefined,
+  known?: readonly string[],
+): Checker {
   if ('check' in checker) return checker;
   if (spec?.checker === 'custom') return customChecker(spec.file);
-  return (spec && builtInChecker(spec)) ?? refuseModel(`the workload ${name}`, modelOfSpec(spec));
+  return (spec && builtInChecker(spec, { known })) ?? refuseModel(`the workload ${name}`, modelOfSpec(spec));
 }
 
 /** The checker of a workload by name, with what it should allow. Throws UsageError. */

@@ -27,6 +27,10 @@ export interface FaultContext {
   readonly intervalMs: number;
   /** The interval starts at `intervalMs`, and grows with the length of the run so far. */
   readonly intervalGrows?: boolean;
+  /** The user did not choose the interval. */
+  readonly isIntervalDefault?: boolean;
+  /** The nodes of the roles that the workload has reached so far. Absent if all count as reached. */
+  readonly reachedNodes?: (() => readonly NodeName[]) | undefined;
   /** The millisecond in which the current call was invoked, in environments where that repeats exactly; see `callKey`. */
   readonly callTimeMs?: () => number;
   /**

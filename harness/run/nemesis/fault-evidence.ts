@@ -23,6 +23,8 @@ type CommonEvidence = {
   readonly links?: Json;
   /** Why the fault does not count: the system does not use these links. */
   readonly unused?: string;
+  /** It hit only nodes that the workload does not reach, so it counts only if the user named them. */
+  readonly unreached?: boolean;
   /** A heal found that another fault had already healed everything. */
   readonly nothingLeft?: boolean;
   /** The fault was skipped because it has no work left, so it is not retried. */

@@ -1,18 +1,14 @@
 // A fault's schedule, which alternates between injecting and healing it. Each fault has its own independent schedule.
 
 import type { Call, Op } from '../../../checkers/history/operation.ts';
-import type { Json } from '../../../checkers/json.ts';
 import type { Stream } from '../../core/random.ts';
-import type { SystemRole } from '../../core/system.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
 import { type Context, exhausted, type Next, type OpGenerator, pending } from '../generator/generator.ts';
 import { pickWeighted } from '../generator/parallel.ts';
 import { sequence } from '../generator/sources.ts';
+import { aimInjections } from './aim-injections.ts';
 import type { FaultContext } from './fault-context.ts';
-import type { Fault } from './nemesis.ts';
-import { distinctRoles } from './roles/role-context.ts';
-import { acrossRoles, inRole } from './roles/role-injections.ts';
-import { parseRoleTarget } from './roles/role-target.ts';
+import type { Fault, FaultOutcome } from './nemesis.ts';
 
 /** One way to inject a fault, with a relative weight. */
 export interface Injection {
@@ -40,6 +36,13 @@ export interface ScheduleOptions {
    * weight.
    */
   readonly injections: readonly Injection[];
+  /**
+   * The injections that must all take effect before random ones are drawn, such as one for each named target. It is first called
+   * when the first injection is due, so it can rely on the traffic of the warm-up.
+   */
+  readonly firstRound?: () => readonly Injection[];
+  /** The user did not choose the interval, so a long first round may shorten it. */
+  readonly isIntervalDefault?: boolean;
   readonly heal: Call;
   readonly stream: Stream;
   /** The mean time from injection to heal, and from heal to the next injection. Each wait is 0.5 to 1.5 times this. */
@@ -67,18 +70,23 @@ export function scheduled(
   heal: Call,
   minWaitMs = 0,
 ): Pick<Fault, 'generator' | 'recovery'> {
-  const { intervalMs, intervalGrows, shortestWaitMs, minimumFaultMs, targets, faultCount = 1 } = context;
-  const roles = distinctRoles(context);
-  const aimed = targets === undefined ? defaults : aimedAt(targets, defaults, context.system.roles ?? []);
-  const injections = acrossRoles(aimed, roles, stream.fork('roles').source());
+  const {
+    intervalMs,
+    intervalGrows,
+    shortestWaitMs,
+    minimumFaultMs,
+    isIntervalDefault,
+    faultCount = 1,
+  } = context;
   const options = {
-    injections,
+    ...aimInjections(context, defaults, stream.fork('roles')),
     heal,
     stream: stream.fork('schedule'),
     intervalMs,
     minWaitMs,
     gapFactor: faultCount > maxDenseFaults ? faultCount / 2 : 1,
     ...(minimumFaultMs !== undefined && { minimumFaultMs }),
+    ...(isIntervalDefault && { isIntervalDefault }),
     ...(intervalGrows && { intervalGrows }),
     ...(shortestWaitMs !== undefined && { shortestWaitMs }),
   };
@@ -106,6 +114,10 @@ interface State {
   readonly isInjected: boolean;
   /** Nanoseconds since the start of the run; undefined until the generator is first asked. */
   readonly due: number | undefined;
+  /** The latest injection. */
+  readonly current?: Injection;
+  /** What is left of the first round; absent before it begins. */
+  readonly left?: readonly Injection[];
 }
 
 function scheduleFrom(options: ScheduleOptions, state: State): OpGenerator {
@@ -118,9 +130,11 @@ function scheduleFrom(options: ScheduleOptions, state: State): OpGenerator {
       }
       if (!context.free.includes('nemesis')) return pending(self, Infinity);
       if (context.time < state.due) return pending(self, state.due);
-      const isHealed = state.isInjected && !isFollowed(options, state.count);
-      const after = { count: state.count + (state.isInjected ? 1 : 0), isInjected: !isHealed };
-      const call = isHealed ? options.heal : choose(options, after.count).call;
+      const isHealed = state.isInjected && !isFollowed(options, state);
+      const count = state.count + (state.isInjected ? 1 : 0);
+      const injected = isHealed ? undefined : nextInjection(options, { ...state, count });
+      const after = { ...state, ...injected, count, isInjected: !isHealed };
+      const call = injected?.current.call ?? options.heal;
       const rest = scheduleFrom(options, {
         ...after,
         due: context.time + wait(options, after, context.time),
@@ -128,18 +142,41 @@ function scheduleFrom(options: ScheduleOptions, state: State): OpGenerator {
       return { kind: 'op', op: { time: state.due, thread: 'nemesis', call }, rest };
     },
     update(_context: Context, event: Op) {
-      if (state.isInjected && isCompletionOf(options, event) && isSkipped(event)) {
-        const due = event.time + retryDelayNanos(intervalAt(options, event.time));
-        const isInjected = choose(options, state.count).isLasting === true;
-        // The next injection is redrawn, since this one may never be possible.
-        return scheduleFrom(options, { count: state.count + (isInjected ? 0 : 1), isInjected, due });
-      }
-      return state.due === undefined || isCompletionOf(options, event)
-        ? scheduleFrom(options, { ...state, due: event.time + wait(options, state, event.time) })
-        : self;
+      const isCompletion = isCompletionOf(options, event);
+      if (state.due !== undefined && !isCompletion) return self;
+      const due = event.time + wait(options, state, event.time);
+      if (!state.isInjected) return scheduleFrom(options, { ...state, due });
+      const left = roundAfter(state, event);
+      if (!isSkipped(event)) return scheduleFrom(options, { ...state, left, due });
+      const isInjected = state.current?.isLasting === true;
+      const retryAt = event.time + retryDelayNanos(intervalAt(options, event.time));
+      return scheduleFrom(options, {
+        ...state,
+        left,
+        count: state.count + (isInjected ? 0 : 1),
+        isInjected,
+        due: retryAt,
+      });
     },
   };
   return self;
+}
+
+/** An injection that has just missed is not repeated at once, since it may never be possible. */
+function nextInjection(options: ScheduleOptions, state: State): Required<Pick<State, 'current' | 'left'>> {
+  const { left = options.firstRound?.() ?? [], current, count } = state;
+  return { left, current: left.find((each) => each !== current) ?? choose(options, count) };
+}
+
+/** An injection leaves the round once it has hit all of its nodes. Until then it goes to the back. */
+function roundAfter({ left = [], current }: State, { value }: Op): readonly Injection[] {
+  const { status, evidence = {} } = Object(value) as Partial<FaultOutcome>;
+  const sparedNode = Object.values(evidence.nodes ?? {}).some((seen) => Object(seen).status === 'skipped');
+  const hasMissed = status === 'skipped' || evidence.unused !== undefined || sparedNode;
+  return [
+    ...left.filter((each) => each !== current),
+    ...left.filter((each) => each === current && hasMissed),
+  ];
 }
 
 function isCompletionOf({ heal, injections }: ScheduleOptions, event: Op): boolean {
@@ -160,16 +197,23 @@ function intervalAt({ intervalMs, intervalGrows }: ScheduleOptions, time: number
 }
 
 /** Nanoseconds from `time` to the next call. Asking twice gives the same answer. */
-function wait(options: ScheduleOptions, state: Pick<State, 'count' | 'isInjected'>, time: number): number {
+function wait(options: ScheduleOptions, state: State, time: number): number {
   const minMs = state.count === 0 && !state.isInjected ? 0 : (options.minWaitMs ?? 0);
-  return Math.max(minMs * nanosPerMs, drawWait(options, state, time));
+  return Math.max(
+    minMs * nanosPerMs,
+    Math.round((drawWait(options, state, time) * paceOf(options, state)) / nanosPerMs) * nanosPerMs,
+  );
 }
 
-function drawWait(
-  options: ScheduleOptions,
-  { count, isInjected }: Pick<State, 'count' | 'isInjected'>,
-  time: number,
-): number {
+/** A default run has time for about four faults of a kind. The first round must fit into that, with time for retries. */
+const cyclesOfFirstRound = 1.5;
+
+function paceOf({ firstRound, isIntervalDefault }: ScheduleOptions, { left = [] }: State): number {
+  if (left.length === 0 || firstRound === undefined || isIntervalDefault !== true) return 1;
+  return Math.min(1, cyclesOfFirstRound / (firstRound().length - 1));
+}
+
+function drawWait(options: ScheduleOptions, { count, isInjected, current }: State, time: number): number {
   const intervalMs = intervalAt(options, time);
   const { stream, minimumFaultMs = Math.min(2_000, intervalMs), shortestWaitMs } = options;
   const draw = stream.fork(isInjected ? 'hold' : 'gap').draw(count);
@@ -179,37 +223,18 @@ function drawWait(
     return Math.round(shortestWaitMs + (intervalMs - shortestWaitMs) * share) * nanosPerMs;
   }
   if (!isInjected) return Math.round((count === 0 ? draw : draw + 0.5) * intervalMs) * nanosPerMs;
-  const share = choose(options, count).breaksQuorum === true ? 0.5 : 1;
+  const share = current?.breaksQuorum === true ? 0.5 : 1;
   return Math.round(Math.max(minimumFaultMs, (draw + 0.5) * intervalMs * share)) * nanosPerMs;
 }
 
 const FOLLOWED_SHARE = 0.75;
 
-function isFollowed(options: ScheduleOptions, count: number): boolean {
-  return (
-    choose(options, count).isFollowed === true && options.stream.fork('follow').draw(count) < FOLLOWED_SHARE
-  );
+function isFollowed(options: ScheduleOptions, { count, current }: State): boolean {
+  return current?.isFollowed === true && options.stream.fork('follow').draw(count) < FOLLOWED_SHARE;
 }
 
 function choose({ injections, stream }: ScheduleOptions, count: number): Injection {
   const weights = injections.map(({ weight }) => weight);
   const place = count === 0 ? 0 : pickWeighted(weights, stream.fork('choice').draw(count));
   return injections[place] as Injection;
-}
-
-/** The injections of a fault with only these targets. */
-function aimedAt(
-  targets: readonly Json[],
-  injections: readonly Injection[],
-  roles: readonly SystemRole[],
-): readonly Injection[] {
-  return targets.flatMap((value) => {
-    const { role: name, target } = parseRoleTarget(value) ?? {};
-    const role = roles.find((each) => each.name === name);
-    if (role !== undefined && target === undefined) return inRole(injections, role);
-    const same = injections.filter(({ call }) => call.value === value);
-    if (same.length > 0) return same;
-    const fs = [...new Set(injections.map(({ call }) => call.f))];
-    return fs.map((f) => ({ call: { f, value }, weight: 1 }));
-  });
 }

@@ -24,6 +24,7 @@ import { crashVoter } from './process/crash-voter.ts';
 import { crashLoop, kill, pause, terminate } from './process/process-faults.ts';
 import { upgrade } from './process/upgrade.ts';
 import { confinedFault } from './roles/confined-fault.ts';
+import { markingUnreached } from './roles/reached-roles.ts';
 import { rolesForFault, whyNoRole } from './roles/role-of-fault.ts';
 
 /** In healing order: network, paused nodes, CPUs and disks, dead nodes, clocks. */
@@ -148,7 +149,8 @@ export function makeFault(name: string, context: FaultContext): Fault {
   const { description } = faultType(name, context.system);
   // An upgrade has a pair of versions for each role.
   const roles = description.targets === 'versions' ? [] : rolesForFault(description, context.system);
-  return confinedFault(context, roles ?? [], (inner) => faultType(name, inner.system).make(inner));
+  const make = (inner: FaultContext): Fault => faultType(name, inner.system).make(inner);
+  return roles === undefined ? markingUnreached(make(context), context) : confinedFault(context, roles, make);
 }
 
 function faultType(name: string, system: System): FaultType {

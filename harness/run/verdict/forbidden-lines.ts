@@ -27,11 +27,13 @@ export interface LogMark {
 }
 
 const maxOfNode = 20;
+/** Nobody accepts this many signatures one by one, so further ones cannot change a verdict. */
+const maxSignaturesOfNode = 500;
 const before = 3;
 const after = 12;
 const longest = 2_000;
 
-/** Reads the logs line by line, because they may be larger than memory. Only the first lines of each node are kept. */
+/** Reads the logs line by line, because they may be larger than memory. */
 export async function findForbiddenLines(
   directory: string,
   patternsByNode: ReadonlyMap<string, readonly RegExp[]>,
@@ -41,27 +43,38 @@ export async function findForbiddenLines(
   for (const [node, patterns] of patternsByNode) {
     const entries = await readdir(join(directory, 'nodes', node), { withFileTypes: true }).catch(() => []);
     const names = entries.filter((entry) => entry.isFile() && /\.(?:txt|log)$/.test(entry.name));
-    let left = maxOfNode;
+    const isKept = lineLimit();
     for (const { name } of names.toSorted((a, b) => a.name.localeCompare(b.name))) {
       const file = `nodes/${node}/${name}`;
       const mark = marks.get(node);
       const isOutput = name === 'log.txt';
       const isForbidden = (line: string): boolean =>
         matches(line, patterns) &&
-        (isOutput || (mark?.forbiddenLines.includes(line.slice(0, longest)) ?? true));
+        (isOutput || (mark?.forbiddenLines.includes(line.slice(0, longest)) ?? true)) &&
+        isKept(line);
       const maxBytes = (isOutput ? mark?.logBytes : undefined) ?? Number.POSITIVE_INFINITY;
-      const lines = maxBytes === 0 ? [] : await scan(join(directory, file), isForbidden, left, maxBytes);
+      const lines = maxBytes === 0 ? [] : await scan(join(directory, file), isForbidden, maxBytes);
       found.push(...lines.map((line) => ({ node, file, ...line })));
-      left -= lines.length;
     }
   }
   return found;
 }
 
-/** The first few forbidden lines of a log, as a {@link LogMark} holds them. */
+/** Keeps the first few lines, and after them the first of each signature, so that an accepted line cannot crowd out another. */
+function lineLimit(): (line: string) => boolean {
+  const signatures = new Set<string>();
+  let count = 0;
+  return (line) => {
+    const known = signatures.size;
+    if (known < maxSignaturesOfNode) signatures.add(stableLine(line));
+    return ++count <= maxOfNode || signatures.size > known;
+  };
+}
+
+/** The forbidden lines of a log, as a {@link LogMark} holds them. */
 export function matchingLines(log: string, patterns: readonly RegExp[]): readonly string[] {
   const lines = log.split(/\r\n?|\n/).filter((line) => matches(line, patterns));
-  return lines.slice(0, maxOfNode).map((line) => line.slice(0, longest));
+  return lines.filter(lineLimit()).map((line) => line.slice(0, longest));
 }
 
 /** Uses search(), because test() on a global pattern would resume after its last match. */
@@ -72,7 +85,6 @@ function matches(line: string, patterns: readonly RegExp[]): boolean {
 async function scan(
   path: string,
   isForbidden: (line: string) => boolean,
-  max: number,
   maxBytes: number,
 ): Promise<Omit<ForbiddenLine, 'node' | 'file'>[]> {
   const found: { line: number; text: string; context: string[]; missing: number }[] = [];
@@ -85,9 +97,8 @@ async function scan(
   for await (const whole of lines) {
     number++;
     const text = whole.slice(0, longest);
-    for (const each of found) if (each.missing-- > 0) each.context.push(text);
-    if (found.length < max && isForbidden(whole))
-      found.push({ line: number, text, context: [...recent, text], missing: after });
+    for (const each of found.slice(-after)) if (each.missing-- > 0) each.context.push(text);
+    if (isForbidden(whole)) found.push({ line: number, text, context: [...recent, text], missing: after });
     recent.push(text);
     if (recent.length > before) recent.shift();
   }
@@ -111,7 +122,12 @@ export function forbiddenLineChecker(
         };
       return {
         validity: 'invalid',
-        summary: sentenceOf(first, lines.length > 1 ? ` (${lines.length} in total)` : ''),
+        summary: sentenceOf(
+          first,
+          lines.length > 1
+            ? ` (${lines.length >= maxOfNode ? 'at least ' : ''}${lines.length} in total)`
+            : '',
+        ),
         violations: distinctViolations(
           lines.map((each) => ({ name: stableLine(each.text, nodes), sentence: sentenceOf(each) })),
         ),

@@ -15,6 +15,8 @@ export interface Combination {
   readonly isLong: boolean;
   /** The trial opens a block, and may be the only trial of a short campaign. */
   readonly isFirst: boolean;
+  /** For each of the faults, how many earlier trials of the block have it. */
+  readonly turns?: readonly number[];
 }
 
 interface Shape {
@@ -129,7 +131,10 @@ class Block {
       (candidate) => this.#coverage.gainOf(candidate.features) + noise * random.next(),
     );
     this.#coverage.cover(features);
-    return { ...best, isLong: shape.isLong === true, isFirst: index === 0 };
+    const turns = best.faults.map(
+      (fault) => this.#trials.filter(({ faults }) => faults.includes(fault)).length,
+    );
+    return { ...best, turns, isLong: shape.isLong === true, isFirst: index === 0 };
   }
 
   /** The workload that is furthest behind its share. Choosing by new pairs would give all of them the same share. */

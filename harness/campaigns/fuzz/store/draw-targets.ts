@@ -25,10 +25,13 @@ function canAimAtRareCode({ seesCode, targeted, syncsLater }: StoreSearch, fault
 /** The entries of `--nemesis`, such as `kill:leader`. */
 export function drawTargets(
   search: StoreSearch,
-  { faults, nodes, isLong }: Combination,
+  { faults, nodes, isLong, turns = [] }: Combination,
   stream: Stream,
 ): readonly string[] {
-  return faults.map((fault) => {
+  return faults.map((fault, i) => {
+    // A campaign must hit each target that the user named, so these take turns.
+    const named = search.targeted?.[fault] ?? [fault];
+    if (!named.includes(fault)) return named[(turns[i] ?? 0) % named.length] as string;
     if (canAimAtRareCode(search, fault) && stream.fork(`rare ${fault}`).draw(0) < rareCodeShare)
       return `${fault}:${rareCodeTarget}`;
     const isUntargeted =

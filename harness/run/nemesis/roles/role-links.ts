@@ -29,7 +29,11 @@ export function chooseTwoRoles(context: FaultContext, random: Random): Groups {
     roles.slice(i + 1).map((other) => [one.nodes, other.nodes] as const),
   );
   const inUse = context.environment.net.linksInUse?.() ?? [];
-  const talking = pairs.filter(([one, other]) => carriesTraffic(inUse, one, other));
+  const reached = context.reachedNodes?.();
+  const talking = pairs.filter(
+    ([one, other]) =>
+      carriesTraffic(inUse, one, other) && one.some((node) => reached?.includes(node) ?? true),
+  );
   return pairs.length === 0 ? [] : [...random.pick(talking.length > 0 ? talking : pairs)];
 }
 

@@ -1,0 +1,66 @@
+// Looks for violations behind known ones. A check explains one violation on each of a few keys, so a frequent stale read would
+// otherwise hide a rare corrupt value.
+
+import { setImmediate } from 'node:timers/promises';
+import type { Budget } from '../../checker.ts';
+import type { Counterexample } from '../../counterexample.ts';
+import type { History } from '../../history/history.ts';
+import type { Operation } from '../../history/operation.ts';
+import { checkSubhistory } from '../check-subhistory.ts';
+import type { Verdict } from '../key-queue.ts';
+import { shrink } from '../shrink/shrink.ts';
+import { type Subhistory, subhistoryOf } from '../subhistory.ts';
+import { explain, lostDataShapes, staleDataShapes } from './explain.ts';
+import { isRead } from './nil-reads.ts';
+
+type Hidden = Counterexample | 'nothing' | 'undecided';
+
+/** The first violation that is neither of a `known` kind nor a symptom of one. */
+export async function violationBehind<State>(
+  known: readonly string[],
+  history: History,
+  verdicts: readonly Verdict<State>[],
+  budget: Budget,
+): Promise<Hidden> {
+  for (const { subhistory } of verdicts.filter(({ decision }) => decision.validity !== 'valid')) {
+    const hidden = searchKey(known, history, subhistory, budget);
+    if (hidden !== 'nothing') return hidden;
+    await setImmediate();
+  }
+  return 'nothing';
+}
+
+/** Forgetting a result only allows more orders, so whatever is still invalid was invalid in the recorded history too. */
+function searchKey<State>(
+  known: readonly string[],
+  history: History,
+  whole: Subhistory<State>,
+  budget: Budget,
+): Hidden {
+  const { model, key, size } = whole;
+  const all = whole.operations();
+  for (let rest = whole; ; ) {
+    const { decision } = checkSubhistory(rest, { budget, configurations: Infinity });
+    if (decision.validity !== 'invalid') return decision.validity === 'valid' ? 'nothing' : 'undecided';
+    const shrunk = shrink(rest, decision, budget);
+    const found = explain({ history, model, key, all, size, shrunk });
+    if (!known.some((kind) => isSymptomOf(kind, found))) return found;
+    const operations = rest
+      .operations()
+      .flatMap((each) => (each.id === shrunk.culprit.id ? withUnknownOutcome(each) : each));
+    rest = subhistoryOf(model, operations, key);
+  }
+}
+
+function withUnknownOutcome(operation: Operation): readonly Operation[] {
+  const { result: _, ...invoked } = operation;
+  return isRead(operation) ? [] : [{ ...invoked, completedAt: Infinity }];
+}
+
+/** An old value shows in several ways. After a loss, any later result can be wrong, but no value can come from nowhere. */
+function isSymptomOf(kind: string, { shape }: Counterexample): boolean {
+  if (kind === shape) return true;
+  if (lostDataShapes.some((lost) => lost === kind))
+    return shape !== 'never-written' && shape !== 'failed-took-effect';
+  return staleDataShapes.some((stale) => stale === kind) && staleDataShapes.includes(shape);
+}
