@@ -10,6 +10,7 @@
 
 #include "cluster/events.h"
 #include "cluster/trace.h"
+#include "network/dns.h"
 #include "network/interface-calls.h"
 #include "network/links.h"
 #include "support/fail.h"
@@ -52,6 +53,13 @@ static int openSender(void) {
   return sender;
 }
 
+static int openSenderAt(SocketAddress address) {
+  const UnixName source = unixNameOf("u", address);
+  const int sender = openSender();
+  if (bind(sender, (const void *)&source.name, source.size) != 0) failCall("send a datagram");
+  return sender;
+}
+
 /** ICMP's "port unreachable". A datagram without a sender makes the socket ready, and is skipped when it is read. */
 static void reportClosedPort(void *subject, u64 detail) {
   Datagram *datagram = subject;
@@ -74,11 +82,9 @@ static int sendToName(const UnixName *name, void *context) {
 
 static void deliver(void *subject, u64 detail) {
   Datagram *datagram = subject;
-  const UnixName source = unixNameOf("u", datagram->source);
-  CLOSED_AT_END sender = openSender();
+  CLOSED_AT_END sender = openSenderAt(datagram->source);
   Delivery delivery = {sender, datagram};
   (void)detail;
-  if (bind(sender, (const void *)&source.name, source.size) != 0) failCall("send a datagram");
   const u64 choice = (u64)datagram->source.address << 16 | (u64)datagram->source.port;
   const int error = tryBoundSockets(datagram->to, INTERNET_DATAGRAMS, datagram->target, choice, sendToName, &delivery);
   if (error == ECONNREFUSED && datagram->socket->peer.port == datagram->target.port &&
@@ -86,6 +92,16 @@ static void deliver(void *subject, u64 detail) {
     scheduleEvent(arrivalOver(datagram->to, datagram->from, 0), reportClosedPort, datagram, 0);
   else
     free(datagram);
+}
+
+static void deliverToDnsServer(void *subject, u64 detail) {
+  Datagram *query = subject;
+  unsigned char reply[MAX_DNS_REPLY];
+  const size_t size = answerDnsQuery((const unsigned char *)query->bytes, query->size, reply);
+  CLOSED_AT_END sender = openSenderAt(query->target);
+  (void)detail;
+  if (size > 0) sendto(sender, reply, size, MSG_NOSIGNAL, (const void *)&query->replyTo.name, query->replyTo.size);
+  free(query);
 }
 
 /** Returns the size or a negative error. */
@@ -114,7 +130,7 @@ static long transmit(Thread *thread, Socket *socket, int borrowed, const Buffers
   *datagram = (Datagram){from, to, socket, {.size = sizeof datagram->replyTo.name}, source, target, size};
   getsockname(borrowed, (void *)&datagram->replyTo.name, &datagram->replyTo.size);
   memcpy(datagram->bytes, bytes, size);
-  scheduleEvent(at, deliver, datagram, 0);
+  scheduleEvent(at, isDnsServer(target) ? deliverToDnsServer : deliver, datagram, 0);
   return (long)size;
 }
 

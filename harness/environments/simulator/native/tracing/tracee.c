@@ -144,10 +144,22 @@ static void step(const Thread *thread) {
   if (!WIFSTOPPED(status) || WSTOPSIG(status) != SYSCALL_STOP) fail("a process exited during startup");
 }
 
+/** A pending signal, which survives even `exec`, must wait until the thread runs its own code again. */
+static void blockSignals(Injection *injection) {
+  const u64 allSignals = ~0ull;
+  ptrace(PTRACE_GETSIGMASK, injection->thread->tid, sizeof injection->signalMask, &injection->signalMask);
+  ptrace(PTRACE_SETSIGMASK, injection->thread->tid, sizeof allSignals, &allSignals);
+}
+
+static void restoreSignals(const Injection *injection) {
+  ptrace(PTRACE_SETSIGMASK, injection->thread->tid, sizeof injection->signalMask, &injection->signalMask);
+}
+
 Injection beginInjection(Thread *thread) {
   step(thread); // the end of `exec`
   thread->call = readRegisters(thread);
   Injection injection = {.thread = thread, .registers = thread->call};
+  blockSignals(&injection);
   const u64 at = programCounter(&injection.registers);
   if (!readMemory(thread, at, injection.code, CALL_SIZE)) failCall("read a process's code");
   patchMemory(thread, at, CALL_INSTRUCTION, CALL_SIZE);
@@ -166,15 +178,14 @@ long injectCall(const Injection *injection, long number, u64 a, u64 b, u64 c, u6
 }
 
 void endInjection(const Injection *injection) {
+  restoreSignals(injection);
   patchMemory(injection->thread, programCounter(&injection->registers), injection->code, CALL_SIZE);
   writeRegistersInCall(injection->thread, injection->registers, NO_CALL);
 }
 
 Injection beginInjectionInCall(Thread *thread) {
   Injection injection = {.thread = thread, .registers = thread->call};
-  const u64 allSignals = ~0ull;
-  ptrace(PTRACE_GETSIGMASK, thread->tid, sizeof injection.signalMask, &injection.signalMask);
-  ptrace(PTRACE_SETSIGMASK, thread->tid, sizeof allSignals, &allSignals);
+  blockSignals(&injection);
   answerCall(thread, 0);
   step(thread);
   setProgramCounter(&injection.registers, programCounter(&thread->call) - CALL_SIZE);
@@ -182,7 +193,7 @@ Injection beginInjectionInCall(Thread *thread) {
 }
 
 void endInjectionAndRepeat(const Injection *injection) {
-  ptrace(PTRACE_SETSIGMASK, injection->thread->tid, sizeof injection->signalMask, &injection->signalMask);
+  restoreSignals(injection);
   repeatCall(injection->thread);
 }
 

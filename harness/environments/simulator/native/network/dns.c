@@ -1,0 +1,72 @@
+#include "network/dns.h"
+
+#include <arpa/inet.h>
+#include <string.h>
+#include <strings.h>
+
+// The message format is in RFC 1035, section 4.1.
+enum { HEADER_SIZE = 12, TYPE_AND_CLASS_SIZE = 4, MAX_LABEL = 63, MAX_NAME = 255 };
+enum { IS_REPLY = 0x80, OPCODE = 0x78, RECURSION_DESIRED = 0x01, RECURSION_AVAILABLE = 0x80, NO_SUCH_NAME = 3 };
+enum { TYPE_A = 1, CLASS_INTERNET = 1, NAME_POINTER = 0xc0, TTL_SECONDS = 600 };
+
+bool isDnsServer(SocketAddress address) {
+  return address.address == inet_addr("127.0.0.11") && address.port == 53;
+}
+
+/** Returns the offset of the question's end, or 0 if it is malformed. */
+static size_t readQuestion(const unsigned char *query, size_t size, char name[MAX_NAME], int *type) {
+  size_t at = HEADER_SIZE, length = 0;
+  while (at < size && query[at] != 0) {
+    const size_t label = query[at++];
+    if (label > MAX_LABEL || at + label > size || at + label - HEADER_SIZE >= MAX_NAME) return 0;
+    if (length > 0) name[length++] = '.';
+    memcpy(name + length, query + at, label);
+    length += label;
+    at += label;
+  }
+  name[length] = 0;
+  if (++at + TYPE_AND_CLASS_SIZE > size) return 0;
+  *type = query[at] << 8 | query[at + 1];
+  return at + TYPE_AND_CLASS_SIZE;
+}
+
+static bool hasName(const Machine *machine, const char *name) {
+  if (strcasecmp(machine->name, name) == 0 || strcasecmp(machine->hostname, name) == 0) return true;
+  for (const char *alias = machine->aliases; alias != NULL && *alias == ' ';) {
+    const size_t length = strcspn(++alias, " ");
+    if (length == strlen(name) && strncasecmp(alias, name, length) == 0) return true;
+    alias += length;
+  }
+  return false;
+}
+
+static size_t writeAddressRecord(const Machine *machine, unsigned char *to) {
+  const unsigned char start[] = {
+      NAME_POINTER, HEADER_SIZE, 0, TYPE_A, 0, CLASS_INTERNET, 0, 0, TTL_SECONDS >> 8, TTL_SECONDS & 0xff,
+      0, sizeof machine->address,
+  };
+  memcpy(to, start, sizeof start);
+  memcpy(to + sizeof start, &machine->address, sizeof machine->address);
+  return sizeof start + sizeof machine->address;
+}
+
+size_t answerDnsQuery(const unsigned char *query, size_t size, unsigned char reply[MAX_DNS_REPLY]) {
+  char name[MAX_NAME];
+  int type = 0;
+  size_t end = readQuestion(query, size, name, &type);
+  if (end == 0 || (query[2] & (IS_REPLY | OPCODE)) != 0) return 0;
+  memcpy(reply, query, end);
+  unsigned char error = NO_SUCH_NAME, answers = 0;
+  for (const Machine *machine = machines; machine < machines + machineCount; machine++) {
+    if (!hasName(machine, name)) continue;
+    error = 0;
+    if (type != TYPE_A) continue;
+    end += writeAddressRecord(machine, reply + end);
+    answers++;
+  }
+  const unsigned char header[HEADER_SIZE] = {
+      query[0], query[1], IS_REPLY | (query[2] & RECURSION_DESIRED), RECURSION_AVAILABLE | error, 0, 1, 0, answers,
+  };
+  memcpy(reply, header, sizeof header);
+  return end;
+}
