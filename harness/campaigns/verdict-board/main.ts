@@ -1,0 +1,60 @@
+// `npm run bench:verdicts -- [--from 1] [--count 500] [--jobs N] [--against CHECKOUT]`: how often `test`, `fuzz`, `gate` and `merge`
+// give a wrong verdict on a store whose bugs are known. With --against, it measures that built checkout instead of this one.
+
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { parseArgs } from 'node:util';
+import { UsageError } from '../../core/errors.ts';
+import { jobsForAllCores, mapConcurrently } from '../../core/workers/concurrently.ts';
+import { combinationAt, describeCombination } from './combinations.ts';
+import { badGrades, type Grade, goodGrades, gradeOf } from './grade.ts';
+import { compileStore, runCombination } from './run-combination.ts';
+
+const maxUnknownShare = 0.05;
+const print = (text: string): void => void process.stdout.write(`${text}\n`);
+
+const { values } = parseArgs({
+  options: {
+    from: { type: 'string', default: '1' },
+    count: { type: 'string', default: '500' },
+    jobs: { type: 'string', default: String(jobsForAllCores()) },
+    against: { type: 'string' },
+  },
+});
+
+function positiveInteger(flag: 'from' | 'count' | 'jobs'): number {
+  if (/^[1-9]\d*$/.test(values[flag])) return Number(values[flag]);
+  throw new UsageError(`--${flag} must be a positive integer`);
+}
+
+const numbers = Array.from({ length: positiveInteger('count') }, (_, i) => positiveInteger('from') + i);
+const cli = values.against && resolve(values.against, 'dist/harness/cli/main.js');
+const root = await mkdtemp(join(tmpdir(), 'faultline-verdicts-'));
+const server = await compileStore(root);
+const surprises: readonly Grade[] = [...badGrades, 'correct but unknown'];
+
+async function measure(number: number): Promise<Grade> {
+  const combination = combinationAt(number);
+  const directory = join(root, String(number));
+  const observation = await runCombination(combination, server, directory, cli);
+  const grade = gradeOf(combination, observation);
+  print(`${number}: ${grade}: ${describeCombination(combination)}`);
+  if (surprises.includes(grade)) await writeFile(join(directory, 'output.txt'), observation.output);
+  else await rm(directory, { recursive: true });
+  return grade;
+}
+
+const grades: Grade[] = [];
+for await (const grade of mapConcurrently(numbers, positiveInteger('jobs'), measure)) grades.push(grade);
+const count = (...wanted: readonly Grade[]): number =>
+  grades.filter((grade) => wanted.includes(grade)).length;
+const unknownShare =
+  count('correct but unknown') /
+  Math.max(1, count('correct and valid', 'correct but unknown', 'FALSE INVALID'));
+print('');
+for (const grade of [...goodGrades, ...badGrades]) print(`${String(count(grade)).padStart(5)}  ${grade}`);
+print(`${(100 * unknownShare).toFixed(1)}% of the correct stores are unknown`);
+if (count(...surprises) === 0) await rm(root, { recursive: true });
+else print(`The runs of these, and of all wrong verdicts, are in ${root}`);
+process.exitCode = count(...badGrades) > 0 || unknownShare > maxUnknownShare ? 1 : 0;

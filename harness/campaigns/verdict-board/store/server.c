@@ -1,0 +1,183 @@
+// A small register store that survives kills, with switches for bugs and for harmless habits.
+//
+//   server ROLE SWITCHES WITNESS DATA LISTEN [UPSTREAM]
+//
+// `db` keeps the data, `app` forwards to UPSTREAM, `job` empties UPSTREAM and exits, and any other role only listens. A bug that
+// fires creates a file with its name in the directory WITNESS. Requests are lines: `r KEY`, `w KEY VALUE` and `x all`.
+
+#include <arpa/inet.h>
+#include <fcntl.h>
+#include <netinet/tcp.h>
+#include <poll.h>
+#include <signal.h>
+#include <stdbool.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <time.h>
+#include <unistd.h>
+
+enum { MAX_RECORDS = 1 << 16, MAX_SOCKETS = 900, LINE = 128 };
+
+typedef struct {
+  char key[56];
+  long value;
+} Record;
+
+static Record records[MAX_RECORDS];
+static int recordCount, logFile, requests, upstream = -1;
+static const char *role, *switches, *witness, *data, *upstreamAddress;
+static bool isRestart, isHung;
+
+static bool is(const char *name) { return strcmp(role, name) == 0; }
+
+static bool has(const char *name) {
+  char entry[LINE];
+  snprintf(entry, sizeof entry, ",%s,", name);
+  return strstr(switches, entry) != NULL;
+}
+
+static int openIn(const char *directory, const char *name, int flags) {
+  char path[4096];
+  snprintf(path, sizeof path, "%s/%s", directory, name);
+  return open(path, O_RDWR | O_APPEND | flags, 0666);
+}
+
+/** Creates the file. False if it existed. */
+static bool mark(const char *directory, const char *name) {
+  const int file = openIn(directory, name, O_CREAT | O_EXCL);
+  return file >= 0 && close(file) == 0;
+}
+
+static bool fires(const char *bug) {
+  if (has(bug)) mark(witness, bug);
+  return has(bug);
+}
+
+static int openSocket(const char *address, bool listens) {
+  char host[64];
+  unsigned short port;
+  if (sscanf(address, "%63[^:]:%hu", host, &port) != 2) abort();
+  const struct sockaddr_in in = {.sin_family = AF_INET, .sin_port = htons(port), .sin_addr = {inet_addr(host)}};
+  const struct sockaddr *to = (const struct sockaddr *)&in;
+  const int s = socket(AF_INET, SOCK_STREAM, 0);
+  setsockopt(s, SOL_SOCKET, SO_REUSEADDR, &(int){1}, sizeof(int));
+  setsockopt(s, IPPROTO_TCP, TCP_NODELAY, &(int){1}, sizeof(int));
+  if (listens ? bind(s, to, sizeof in) == 0 && listen(s, 128) == 0 : connect(s, to, sizeof in) == 0) return s;
+  close(s);
+  return -1;
+}
+
+/** False at the end of the connection, or after a second of silence. */
+static bool readLine(int s, char *line) {
+  for (int size = 0; size == 0 || line[size - 1] != '\n'; line[size] = 0) {
+    if (poll(&(struct pollfd){.fd = s, .events = POLLIN}, 1, 1000) != 1) return false;
+    const int count = read(s, line + size, LINE - 1 - size);
+    if (count <= 0) return false;
+    size += count;
+  }
+  return true;
+}
+
+static void forward(const char *request, char *reply) {
+  if (upstream < 0) upstream = openSocket(upstreamAddress, false);
+  if (upstream < 0 && is("app") && has("exits-without-db")) {
+    fputs("cannot connect to the database\n", stderr);
+    exit(1);
+  }
+  if (upstream >= 0 && dprintf(upstream, "%s", request) > 0 && readLine(upstream, reply)) return;
+  strcpy(reply, upstream < 0 ? "!refused\n" : "!no reply\n");
+  close(upstream);
+  upstream = -1;
+}
+
+static bool clockJumped(void) {
+  static long lastOffset;
+  struct timespec wall, steady;
+  clock_gettime(CLOCK_REALTIME, &wall);
+  clock_gettime(CLOCK_MONOTONIC, &steady);
+  const long before = lastOffset;
+  lastOffset = (wall.tv_sec - steady.tv_sec) * 1000 + (wall.tv_nsec - steady.tv_nsec) / 1000000;
+  return before != 0 && labs(lastOffset - before) > 500;
+}
+
+static void misbehave(void) {
+  requests++;
+  if (has("noisy-logs") && requests % 5 == 0) fprintf(stderr, "warning: no error in request %d\n", requests);
+  if (requests < 25 && fires("floods-log")) fputs("ERROR metrics are not configured\n", stderr);
+  if (requests == 25 && fires("forbidden-line")) fputs("ERROR checksum mismatch\n", stderr);
+  if (requests == 30 && has("crashes") && mark(data, "crashed") && fires("crashes")) {
+    fputs("panic: the index is damaged\n", stderr);
+    exit(2);
+  }
+  if (isRestart && (fires("hangs") || (requests > 6 && fires("hangs-later")))) isHung = true;
+  if (has("hangs-on-clock") && clockJumped()) isHung = mark(data, "hung") && fires("hangs-on-clock");
+}
+
+static void apply(const char *request, char *reply) {
+  Record record = {0};
+  strcpy(reply, "null\n");
+  if (sscanf(request + 1, "%55s %ld", record.key, &record.value) < 1) abort();
+  if (request[0] == 'x' && ftruncate(logFile, recordCount = 0) != 0) abort();
+  if (request[0] == 'w') {
+    if (recordCount == MAX_RECORDS || write(logFile, &record, sizeof record) != sizeof record) abort();
+    records[recordCount++] = record;
+  }
+  for (int i = recordCount - 1; request[0] == 'r' && i >= 0; i--) {
+    if (strcmp(records[i].key, record.key) != 0) continue;
+    sprintf(reply, "%ld\n", records[i].value);
+    break;
+  }
+}
+
+/** False if the connection has ended. */
+static bool answer(int client) {
+  char request[LINE], reply[LINE];
+  if (!readLine(client, request)) return false;
+  if (is("db") && !isHung) misbehave();
+  if (isHung) return true;
+  (is("db") ? apply : forward)(request, reply);
+  return dprintf(client, "%s", reply) > 0;
+}
+
+static void serve(int listener) {
+  static struct pollfd sockets[MAX_SOCKETS];
+  int count = 0;
+  sockets[count++] = (struct pollfd){.fd = listener, .events = POLLIN};
+  for (;;) {
+    if (poll(sockets, count, -1) <= 0) continue;
+    for (int i = count - 1; i > 0; i--) {
+      if (sockets[i].revents == 0 || answer(sockets[i].fd)) continue;
+      close(sockets[i].fd);
+      sockets[i] = sockets[--count];
+    }
+    const int client = sockets[0].revents != 0 && count < MAX_SOCKETS ? accept(listener, NULL, NULL) : -1;
+    if (client >= 0) sockets[count++] = (struct pollfd){.fd = client, .events = POLLIN};
+  }
+}
+
+static void recover(void) {
+  logFile = openIn(data, "log", O_CREAT);
+  recordCount = pread(logFile, records, sizeof records, 0) / sizeof *records;
+  if (recordCount >= 10 && fires("loses-data")) recordCount = 0;
+  if (ftruncate(logFile, recordCount * sizeof *records) != 0) abort();
+  isHung = openIn(data, "hung", 0) >= 0;
+}
+
+int main(int argc, char **argv) {
+  if (argc < 6) return 64;
+  role = argv[1], switches = argv[2], witness = argv[3], data = argv[4], upstreamAddress = argv[6];
+  signal(SIGPIPE, SIG_IGN);
+  isRestart = !mark(data, "started");
+  if (is("job")) {
+    char reply[LINE];
+    forward("x all\n", reply);
+    return reply[0] == '!';
+  }
+  if (has("slow-start")) usleep(700000);
+  while (is("standby") && isRestart && fires("never-returns")) pause();
+  if (is("db")) recover();
+  const int listener = openSocket(argv[5], true);
+  if (listener < 0) return 1;
+  serve(listener);
+}
