@@ -10,6 +10,7 @@ import { any, during } from './generator/parallel.ts';
 import { none, repeat } from './generator/sources.ts';
 import { onClients, onNemesis } from './generator/threads.ts';
 import { sleep, stagger, timeLimit } from './generator/timing.ts';
+import { backingOff } from './liveness/back-off.ts';
 import { ifStalled } from './liveness/progress-tracker.ts';
 import type { Fault } from './nemesis/nemesis.ts';
 import { withOvertime } from './overtime.ts';
@@ -61,6 +62,7 @@ export function runPhases(options: ScheduleOptions): OpGenerator {
     stagger(1000 / options.rate, options.stream.fork('stagger')),
     onClients,
     options.restraint ?? ((same) => same),
+    recovery === undefined ? (same) => same : backingOff(recovery.writes),
   );
   // The empty phase keeps clients working until the wait has ended.
   const wait = pipe(phases(repeat({ f: awaitRecoveryCall }, 1), none), onNemesis);

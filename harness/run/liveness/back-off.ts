@@ -1,0 +1,34 @@
+// Slows clients down while a healed cluster accepts no write. At the full rate, waiting out a stall would cost more than the test itself.
+
+import { nanosPerMs } from '../../core/time/clock.ts';
+import { pending, type Wrapper, wrapper } from '../generator/generator.ts';
+import { noProgress, quietMs, trackProgress } from './progress-tracker.ts';
+
+/** An ordinary election gets the full load. */
+const fullRateMs = 2_000;
+/** The gap between calls, as a share of the time without progress. Each doubling of the wait then adds about 140 calls. */
+const gapShare = 1 / 200;
+
+/** Needs the events of all threads. */
+export function backingOff(writes: readonly string[]): Wrapper {
+  return wrapper(
+    { progress: noProgress, lastCallAt: 0 },
+    {
+      next(self, context) {
+        const { progress, lastCallAt } = self.state;
+        const ms = quietMs(progress, lastCallAt);
+        const due = lastCallAt + Math.round(ms * gapShare) * nanosPerMs;
+        return ms > fullRateMs && context.time < due
+          ? pending(self, due)
+          : self.pass(self.inner.next(context));
+      },
+      update(self, context, event) {
+        const { progress, lastCallAt } = self.state;
+        return self.around(self.inner.update(context, event), {
+          progress: trackProgress(progress, event, writes),
+          lastCallAt: event.type === 'invoke' ? event.time : lastCallAt,
+        });
+      },
+    },
+  );
+}
