@@ -60,7 +60,7 @@ const heavy = [
   'cluster/simulator/**/{registry,simulated-environment,world}.*',
   'harness/{docs-examples,prepare}.*',
   'harness/campaigns/**/{gate-reports,scorecard,shrink}.*',
-  'harness/campaigns/runner/**',
+  'harness/campaigns/{runner,verdict-board}/**',
   'harness/check/check-files.*',
   'harness/core/clock-skew/**',
   'harness/doctor/doctor.*',

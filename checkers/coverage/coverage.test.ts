@@ -12,6 +12,7 @@ import {
   type ScriptedOp,
   scripted,
 } from '../history/scripted-history.fixture.ts';
+import { type Json } from '../json.ts';
 import { coverage } from './coverage.ts';
 
 const partition: FaultBandLike = { name: 'partition', from: ['cut'], to: ['mend'], colour: '#aa0000' };
@@ -225,5 +226,59 @@ describe('coverage', () => {
     const write = done(1, 'write', 1);
     const result = await check(['read'], [partition], read, cut, read, read, write, failedRead, heal, read);
     expect(result.details).toMatchObject({ ok: { read: { during: 2 }, write: { during: 1 } } });
+  });
+});
+
+describe('targets', () => {
+  const killed = (value: Json, evidence = {}): ScriptedOp[] => {
+    const [start, end] = fault('kill', 'applied') as [ScriptedOp, ScriptedOp];
+    return [
+      { ...start, value },
+      { ...end, value: { status: 'applied', evidence } },
+      ...read,
+      ...fault('start', 'applied'),
+      ...read,
+    ];
+  };
+  const summaryOf = async (named: Record<string, Json>, ...ops: ScriptedOp[][]) => {
+    const targets = Object.entries(named).map(([name, value]) => ({ name, fault: 'kill', value }));
+    const checker = coverage({ required: ['read'], faults: [kill], targets });
+    const { validity, summary } = await checker.check(scripted(...read, ...ops.flat()), {
+      giveUp: () => undefined,
+    });
+    return validity === 'valid' ? validity : summary;
+  };
+  const admin = killed({ role: 'admin', target: 'one' }, { unreached: true });
+  const app = killed({ role: 'app', target: 'one' });
+
+  it('each named one must be hit, even if it is idle', async () => {
+    const named = { 'kill:admin': { role: 'admin' }, 'kill:app': { role: 'app' } };
+    expect(await summaryOf(named, admin, admin)).toBe('kill:app was never attempted in the main phase');
+    expect(await summaryOf(named, admin, app)).toBe('valid');
+  });
+
+  it('each node of a list must be hit', async () => {
+    const targets = ['n1', 'n2'];
+    const half = killed(targets, {
+      targets,
+      nodes: { n1: { status: 'applied' }, n2: { status: 'skipped' } },
+    });
+    expect(await summaryOf({ 'kill:n1+n2': targets }, half)).toBe('kill:n1+n2 never hit n2');
+  });
+
+  it('an idle service does not count unless it was named', async () => {
+    expect(await summaryOf({}, admin)).toBe(
+      'kill had no effect: it only hit services that the workload never reached',
+    );
+    expect(await summaryOf({}, admin, app)).toBe('valid');
+  });
+});
+
+it('names an outage, and a reply after the heal is no success during the fault', async () => {
+  const late = [[invoke(1, 'read')], heal, [ok(1, 'read')]];
+  expect(await check(['read'], [partition], read, cut, failedRead, ...late, read)).toMatchObject({
+    validity: 'valid',
+    summary: 'read succeeded before and after faults, but no read during them; applied: partition (1)',
+    caveat: 'outage: no operation succeeded during partition',
   });
 });

@@ -179,3 +179,24 @@ it('a fault in a run with more than four is active less often, but for as long',
   expect(waits(6).holdMs).toBeCloseTo(waits(1).holdMs);
   expect(waits(6).gapMs / waits(1).gapMs).toBeCloseTo(3, 0);
 });
+
+it('hits each injection of the first round before it draws any, and comes back to one that was skipped', () => {
+  const injections = ['a', 'b', 'c'].map((value) => ({
+    call: { f: 'kill', value },
+    weight: value === 'a' ? 1 : 0,
+  }));
+  const schedule = faultSchedule({
+    injections,
+    firstRound: () => injections,
+    heal: { f: 'start' },
+    stream: Stream.of(1),
+    intervalMs: 1_000,
+  });
+  let replies = 0;
+  const reply = () => ({
+    afterNanos: 1,
+    outcome: { type: 'info', value: { status: ++replies === 3 ? 'skipped' : 'applied' } } as const,
+  });
+  const kills = invocations(simulate(schedule, { maxOps: 11, reply })).filter(({ f }) => f === 'kill');
+  expect(kills.map(({ value }) => value)).toEqual(['a', 'b', 'c', 'b', 'a', 'a']);
+});

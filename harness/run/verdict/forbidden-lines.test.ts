@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { budget } from '../../../checkers/checker.ts';
 import { History } from '../../../checkers/history/history.ts';
-import { findForbiddenLines, forbiddenLineChecker } from './forbidden-lines.ts';
+import { findForbiddenLines, forbiddenLineChecker, matchingLines } from './forbidden-lines.ts';
 
 it('finds lines that must never be logged, with the lines around them', async () => {
   const directory = await mkdtemp(join(tmpdir(), 'faultline-logs-'));
@@ -35,4 +35,10 @@ it('finds lines that must never be logged, with the lines around them', async ()
   } finally {
     await rm(directory, { recursive: true });
   }
+});
+
+it('a flood of one line does not crowd out another', () => {
+  const flood = Array.from({ length: 1_000 }, (_, i) => `ERROR no metrics for request ${i}`);
+  const kept = matchingLines([...flood, 'ERROR bad checksum', ...flood].join('\n'), [/^ERROR/]);
+  expect(kept).toEqual([...flood.slice(0, 20), 'ERROR bad checksum']);
 });

@@ -1,0 +1,32 @@
+import { expect, it } from 'vitest';
+import { addUp, conclusionOf, fillIn, met, notShown, violated, withViolationsAccepted } from './checklist.ts';
+
+const kill = { kind: 'fault', name: 'kill' } as const;
+const crashes = { kind: 'check', name: 'crashes' } as const;
+
+it('a goal that nothing reported on is not shown, and an empty list is not valid', () => {
+  const items = fillIn([kill, crashes], [met(crashes, 'none')], ({ name }) => `no ${name}`);
+  expect(items).toEqual([met(crashes, 'none'), notShown(kill, 'no kill')]);
+  expect(conclusionOf(items)).toBe('unknown');
+  expect(conclusionOf([])).toBe('unknown');
+});
+
+it.each([
+  [met(kill, ''), 'valid'],
+  [notShown(kill, ''), 'unknown'],
+  [notShown(kill, '', 'interrupted'), 'interrupted'],
+  [notShown(kill, '', 'harness-failure'), 'harness-failure'],
+])('accepting a violation leaves %j to decide', (other, conclusion) => {
+  const items = [violated(crashes, 'n1 crashed'), other];
+  expect(conclusionOf(items)).toBe('violation');
+  expect(conclusionOf(withViolationsAccepted(items))).toBe(conclusion);
+});
+
+it.each([
+  [notShown(kill, ''), 'valid'],
+  [notShown(kill, '', 'stall'), 'unknown'],
+  [violated(kill, ''), 'violation'],
+])('a run that met a goal and one with %j add up to %s, in any order', (other, conclusion) => {
+  expect(conclusionOf(addUp([met(kill, ''), other]))).toBe(conclusion);
+  expect(conclusionOf(addUp([other, met(kill, '')]))).toBe(conclusion);
+});

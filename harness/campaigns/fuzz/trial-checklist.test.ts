@@ -1,0 +1,75 @@
+import { expect, it } from 'vitest';
+import { type ChecklistItem, met, notShown, violated } from '../../../checkers/checklist.ts';
+import { recoveryGoal } from '../../../checkers/faults/liveness.ts';
+import { done, fail, fault, invoke, scripted } from '../../../checkers/history/scripted-history.fixture.ts';
+import type { TestRun } from '../../run/finished-run.ts';
+import { campaignOf, invalidTrial, plan, validTrial } from './campaign.fixture.ts';
+import { trialChecklist } from './store/trial-coverage.ts';
+import { Tally } from './tally.ts';
+
+const recovered = met(recoveryGoal, 'it served');
+const undecided = (seed: number, faults: string[], item = notShown(recoveryGoal, 'too slow')) =>
+  validTrial(seed, { faults, isUnknown: true, checklist: [item], run: `runs/seed-${seed}` });
+
+it('a fault that never reached a verdict makes a campaign and a shard unknown, until a trial shows it', () => {
+  const lines = [validTrial(1), undecided(2, ['kill', 'clock'])];
+  expect(campaignOf(lines).verdict.sentence).toBe(
+    'UNKNOWN: no findings in 2 trials; 1 reached no verdict; no trial with clock reached a verdict (see runs/seed-2)',
+  );
+  expect(campaignOf(lines, { plan: { ...plan, shard: { index: 1, count: 2 } } }).verdict.conclusion).toBe(
+    'unknown',
+  );
+  expect(campaignOf([...lines, validTrial(3, { faults: ['clock'] })]).verdict.conclusion).toBe('valid');
+});
+
+it('keeps the run that an open item points to', () => {
+  const tally = new Tally();
+  tally.add(undecided(1, ['kill']));
+  expect(tally.isExample(undecided(2, ['kill']))).toBe(false);
+  expect(tally.isExample(undecided(2, ['clock']))).toBe(true);
+  tally.add(undecided(2, ['clock']));
+  expect([...tally.keptRuns()]).toEqual(['runs/seed-1', 'runs/seed-2']);
+});
+
+it('no valid trial makes up for a stall', () => {
+  const stalled = undecided(1, ['kill'], notShown(recoveryGoal, 'did not recover', 'stall'));
+  const { sentence } = campaignOf([stalled, validTrial(2, { checklist: [recovered] })]).verdict;
+  expect(sentence).toMatch(/^UNKNOWN: .*did not recover \(see runs\/seed-1\)$/);
+});
+
+it('a trial with an accepted crash must still meet its other items', () => {
+  const conclusionWith = (item: ChecklistItem) =>
+    campaignOf([
+      invalidTrial(1, 'crash: x', {
+        violations: [{ signature: 'crash: x', sentence: 'x', accepted: 'ticket' }],
+        checklist: [violated({ kind: 'check', name: 'crashes' }, 'x'), item],
+      }),
+    ]).verdict.conclusion;
+  expect(conclusionWith(recovered)).toBe('valid');
+  expect(conclusionWith(notShown(recoveryGoal, 'nothing was served'))).toBe('unknown');
+});
+
+it('each named target must be hit by some trial', () => {
+  const goals = ['kill:app', 'kill:db'].map((name) => ({ kind: 'target', name }) as const);
+  const lines = goals.map((goal, i) => validTrial(i, { checklist: [recovered, met(goal, '')] }));
+  const named = { plan: { ...plan, goals } };
+  expect(campaignOf(lines, named).verdict.conclusion).toBe('valid');
+  expect(campaignOf(lines.slice(0, 1), named).verdict.sentence).toMatch(
+    /^UNKNOWN: .*kill:db never took effect$/,
+  );
+});
+
+it.each([
+  [
+    20.5,
+    'stalled: the healed store had accepted no write for 20 s when it was stopped at the limit',
+    'stall',
+  ],
+  [1, 'stopped at the limit', undefined],
+])('a trial that is stopped after %d s without progress', (seconds, detail, obstacle) => {
+  const refused = [invoke(0, 'write', 2), { ...fail(0, 'write'), time: seconds * 1e9 }];
+  const history = scripted(...done(0, 'write', 1), ...fault('await-leader', 'skipped'), ...refused);
+  const run = { history, verdict: { checklist: [recovered] } } as unknown as TestRun;
+  const [first] = trialChecklist(run, { timeoutMs: 60_000, writes: ['write'] }, 'stopped at the limit');
+  expect([first?.detail, first?.obstacle]).toEqual([detail, obstacle]);
+});
