@@ -17,6 +17,7 @@ import type {
 import { EnvironmentError } from '../harness/core/errors.ts';
 import { imageCommand } from '../harness/core/images/image-config.ts';
 import { commandError } from '../harness/core/process/command-error.ts';
+import { parseListeningPorts, socketTablesScript } from '../harness/core/process/listening-ports.ts';
 import { parseState, signalScript, stateScript } from '../harness/core/process/process-states.ts';
 import { type SignalLimits, stateAfter } from '../harness/core/process/running-node.ts';
 import type { Shell } from '../harness/core/process/shell.ts';
@@ -142,7 +143,7 @@ export class DockerNode implements Node {
     const shell = this.#onShell();
     // Kill anything that the previous process left behind.
     if (this.argv.length > 0) await shell.run(signalScript('SIGKILL', this.#parts.limits.SIGKILL));
-    if (this.#hasNewSetUp) await this.#parts.lossyDisk?.sync();
+    if (this.#hasNewSetUp) await this.syncDisk();
     this.#hasNewSetUp = false;
     this.argv = argv;
     this.#isUsed = true;
@@ -193,6 +194,15 @@ export class DockerNode implements Node {
     if (this.#isFrozen && (await this.#parts.machine.isFrozen())) return 'paused';
     const { stdout } = await shell.run(stateScript);
     return parseState(stdout);
+  }
+
+  async listeningPorts(): Promise<readonly number[]> {
+    if (this.#shell === undefined || this.#isFrozen) return [];
+    return parseListeningPorts((await this.#shell.run(socketTablesScript)).stdout);
+  }
+
+  async syncDisk(): Promise<void> {
+    await this.#parts.lossyDisk?.sync();
   }
 
   pid(): number | undefined {

@@ -20,6 +20,7 @@ import { systemFaults } from './nodes/store-faults.ts';
 import { actOnProcess } from './nodes/store-processes.ts';
 import { parseStatus } from './nodes/store-status.ts';
 import { ignoredRoleWarnings } from './roles/role-fields.ts';
+import { checkClientPort } from './startup/await-listening.ts';
 import { findApart } from './startup/find-apart.ts';
 import type { Placement } from './startup/placement.ts';
 import { StoreCluster } from './startup/store-cluster.ts';
@@ -98,6 +99,7 @@ export function adapterSystem<Connection = StoreNode>(
     },
     start: (node, _, signal) => cluster.start(node, signal),
     awaitReady: (node, signal, object) => cluster.awaitReady(node, signal, object),
+    checkHealth: checkClientPort,
 
     async warnings([first, ...others], signal) {
       if (first === undefined || others.length === 0) return [];

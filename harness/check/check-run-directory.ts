@@ -53,6 +53,7 @@ export async function checkRunDirectory(
       exits: saved.unexpectedExits,
       ...defined({ forbiddenLines, messageCounts, costLimits: plan.costLimits }),
       statusLines: await readStatusLines(path),
+      nodeReturns: saved.nodeReturns,
       assertions: saved.assertions,
     },
     budgetOf(options, listener),

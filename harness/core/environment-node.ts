@@ -80,6 +80,10 @@ export interface Node {
    */
   signal(signal: Signal): Promise<void>;
   state(): Promise<ProcessState>;
+  /** The TCP ports on which it accepts connections from other machines. Absent if the environment cannot see them. */
+  listeningPorts?(): Promise<readonly number[]>;
+  /** Makes everything that it has written so far survive a power loss. */
+  syncDisk?(): Promise<void>;
   pid(): number | undefined;
   /** Something other than the harness restarts the process when it exits. */
   readonly restartsItself?: boolean;

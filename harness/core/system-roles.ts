@@ -31,3 +31,8 @@ export function forbiddenPatterns(
     }),
   );
 }
+
+/** Whether the node is started again after it exits with an error. */
+export function hasRestartPolicy(system: System, node: NodeName): boolean {
+  return system.restartsAfter?.({ node, code: 1, signal: null, lastWords: '' }) === true;
+}

@@ -37,6 +37,14 @@ export interface System {
   hasCompleted?(node: NodeName): boolean;
   /** Whether the node's restart policy starts it again after this crash. */
   restartsAfter?(exit: UnexpectedExit): boolean;
+  /** Whether the node may be a job that has yet to complete. */
+  mayComplete?(node: NodeName): boolean;
+  /** The nodes that this one is known to use. */
+  dependenciesOf?(node: NodeName): readonly Dependency[];
+  /** Called before the first fault, to learn what `checkHealth` can expect later. */
+  observeHealthy?(): Promise<void>;
+  /** Looks once at whether a running node works as it did before the faults. By default, running is enough. */
+  checkHealth?(node: Node, signal: AbortSignal): Promise<Health>;
   /** For the report: versions, settings, the mutant if there is one. */
   readonly description: { readonly [field: string]: Json };
   /** Software to install on its nodes. Default: what the built-in servers need. */
@@ -133,6 +141,18 @@ export interface System {
   readonly administration?: Administration;
   /** Absent if all data is in one Raft group. */
   readonly shards?: Shards;
+}
+
+export interface Dependency {
+  readonly node: NodeName;
+  /** What its user waits for before it starts. Absent if it does not wait. */
+  readonly condition?: 'started' | 'healthy';
+}
+
+export interface Health {
+  readonly isHealthy: boolean;
+  /** What was seen, as a clause about the node: `it listens on port 5432`. */
+  readonly detail: string;
 }
 
 export interface SystemRole extends Role {

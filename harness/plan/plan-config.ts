@@ -7,6 +7,7 @@ import { toSavedConfig } from './config/saved-config.ts';
 import { type TestConfig, withDefaults } from './config/test-config.ts';
 import { egressWarnings } from './egress-warnings.ts';
 import { type FaultRecording, recordedSchedule, recordedScript } from './faults/fault-recording.ts';
+import { withRecordedStart } from './faults/first-start.ts';
 import { otherSystemWarnings, recordedFaults } from './faults/recorded-faults.ts';
 import { toCommand } from './flags/config-command.ts';
 import { planTest } from './plan-test.ts';
@@ -35,8 +36,9 @@ const partialFailFastWarning =
 /** Throws UsageError. */
 export async function planConfig(asked: TestConfig): Promise<PlannedTest> {
   const system = await loadSystem(asked);
-  const given = withImageEnvironment(asked, system.system ?? asked.system);
-  const recorded = given.faults === undefined ? undefined : await recordedFaults(given.faults);
+  const placed = withImageEnvironment(asked, system.system ?? asked.system);
+  const recorded = placed.faults === undefined ? undefined : await recordedFaults(placed.faults);
+  const given = recorded === undefined ? placed : withRecordedStart(placed, recorded.recording);
   const exact = recorded?.exactConfig?.(given);
   if (exact !== undefined && recorded !== undefined)
     return { ...(await planExact(exact, recorded.plan)), recording: recorded.recording };

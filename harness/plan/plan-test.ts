@@ -12,15 +12,16 @@ import { clientNodes } from '../core/roles.ts';
 import type { System } from '../core/system.ts';
 import { entryNamed } from '../core/unknown-name.ts';
 import { attachedSystem } from '../environments/attach/attached-system.ts';
-import { splitTargets } from '../run/nemesis/fault-targets.ts';
-import { pairsOf } from '../run/nemesis/process/version-pair.ts';
+import { type FaultTargets, splitTargets } from '../run/nemesis/fault-targets.ts';
+import { pairsOf, type Upgrade } from '../run/nemesis/process/version-pair.ts';
 import { faultBands, parseFaultNames } from '../run/nemesis/registry.ts';
 import type { TestPlan } from '../run/test-plan.ts';
 import { checkGoals } from '../run/verdict/check-run.ts';
+import { nodeGoal } from '../run/verdict/node-returns.ts';
 import type { Workload } from '../run/workload.ts';
 import { allowing, isRunKind } from './checks/allow-findings.ts';
 import { costLimitsOf } from './checks/cost-limits.ts';
-import { recoveryPlan } from './checks/recovery-plan.ts';
+import { recoveryPlan, returnPlan } from './checks/recovery-plan.ts';
 import { requireLevel } from './checks/require-level.ts';
 import { checkerOf, checkerSpecOf, liveCheckerOf, modelText } from './checks/workload-checker.ts';
 import {
@@ -33,6 +34,7 @@ import {
 } from './config/test-config.ts';
 import { environmentOf, environments } from './environments.ts';
 import { defaultFaultsOf } from './faults/default-faults.ts';
+import { losesUnsyncedData } from './faults/first-start.ts';
 import { unsyncedRoles } from './faults/power-targets.ts';
 import { simulatedTiming } from './faults/simulated-timing.ts';
 import { withVariations } from './faults/variations.ts';
@@ -100,6 +102,7 @@ function planUnvaried(given: TestConfig, salt: Salt): TestPlan {
   const spec = config.consistency === undefined ? allowed : requireLevel(allowed, config.consistency);
   const mutant = config.mutant === undefined ? undefined : mutantNamed(config.mutant);
   const settings = resolveSettings(system, config.settings);
+  const recovery = recoveryOf(planned, wanted.targets);
   // The memory budget is validated last, as in released versions: scripts pass an invalid one to check a config without running it.
   validateValues(given);
   return {
@@ -123,7 +126,8 @@ function planUnvaried(given: TestConfig, salt: Salt): TestPlan {
       seed,
       faults: faultBands(faults),
       ...(wanted.named.length > 0 && { targets: wanted.named }),
-      goals: checkGoals(system, nodes),
+      goals: [...checkGoals(system, nodes), ...(recovery.returns ? nodes.map(nodeGoal) : [])],
+      ...(losesUnsyncedData(faults) && !config.firstStartLoss && { durableStart: true }),
       ...(upgrade && { upgrade }),
       ...(config.atMost !== undefined && { costLimits: costLimitsOf(config.atMost) }),
       command: '',
@@ -138,17 +142,9 @@ function planUnvaried(given: TestConfig, salt: Salt): TestPlan {
     workload,
     checker: checkerOf(workload, spec, config.continueAfter),
     faults,
-    faultTargets: {
-      ...wanted.targets,
-      ...(upgrade && { upgrade: pairsOf(upgrade).map((pair) => ({ ...pair })) }),
-    },
+    faultTargets: withUpgrade(wanted.targets, upgrade),
     ...timingOf(config),
-    recovery: recoveryPlan(workload, config.recoveryTimeoutMs, {
-      config,
-      system: { syncsLater: unsyncedRoles(system, wanted.targets['power']).length > 0 },
-      faults,
-      isSimulated: traitsOf(environment.name).hasVirtualTime,
-    }),
+    ...recovery,
     ...(config.failFast &&
       defined({ liveChecker: liveCheckerOf(workload, spec, system, config.continueAfter) })),
     checkMemoryBytes: config.checkMemoryMiB * 1024 * 1024,
@@ -167,6 +163,35 @@ function timingOf(config: ResolvedConfig) {
     finalMs: config.finalTimeoutMs,
     setUpMs: config.startTimeoutMs,
   } satisfies Partial<TestPlan>;
+}
+
+function recoveryOf(
+  {
+    config,
+    environment,
+    system,
+    workload,
+    faults,
+  }: Pick<TestPlan, 'environment' | 'system' | 'workload' | 'faults'> & { readonly config: ResolvedConfig },
+  targets: FaultTargets,
+): Pick<TestPlan, 'recovery' | 'returns'> {
+  const test = {
+    config,
+    system: { syncsLater: unsyncedRoles(system, targets['power']).length > 0 },
+    faults,
+    isSimulated: traitsOf(environment.name).hasVirtualTime,
+  };
+  return {
+    recovery: recoveryPlan(workload, config.recoveryTimeoutMs, test),
+    // The built-in register's simulator must replay stored runs event by event, so nothing can be added to their end.
+    ...(environment.epochMs === undefined && { returns: returnPlan(config.recoveryTimeoutMs, test) }),
+  };
+}
+
+function withUpgrade(targets: FaultTargets, upgrade: Upgrade | undefined): FaultTargets {
+  return upgrade === undefined
+    ? targets
+    : { ...targets, upgrade: pairsOf(upgrade).map((pair) => ({ ...pair })) };
 }
 
 /** The workload, with the system unless that is the default. */

@@ -21,6 +21,8 @@ export interface PlanSummary {
   readonly model: string;
   /** The checker, so that the run can be checked again; absent if the checker was passed as an object. */
   readonly checker?: CheckerSpec;
+  /** What nodes wrote before the first operation was synced, so that faults could not destroy it. */
+  readonly durableStart?: true;
   /** What `--allow` accepts besides the checker's anomalies: `liveness`, invariants and assertions. */
   readonly allow?: readonly string[];
   /** The functions that must succeed before and after faults, and be tried during them. */

@@ -6,6 +6,7 @@ import { isRead } from '../../checkers/history/reads.ts';
 import type { Environment, Node, UnexpectedExit } from '../core/environment.ts';
 import { EnvironmentError, ImpossibleFaultError, UsageError } from '../core/errors.ts';
 import { allowedInstead } from '../core/nearest-word.ts';
+import { isOrdinaryExit } from '../core/process/ordinary-exit.ts';
 import { clientNodes } from '../core/roles.ts';
 import type { System } from '../core/system.ts';
 import { forbiddenPatterns, systemOfNode } from '../core/system-roles.ts';
@@ -16,6 +17,7 @@ import { neverServed, startError } from './failures/start-errors.ts';
 import type { HarnessMeasures } from './finished-run.ts';
 import { type InterpreterReport, interpret } from './interpreter/interpreter.ts';
 import { stoppedCalls } from './interpreter/stopped-calls.ts';
+import { NodeLifecycle } from './lifecycle/node-lifecycle.ts';
 import { awaitRecovery } from './liveness/await-recovery.ts';
 import { awaitLeader } from './nemesis/await-leader.ts';
 import { needsRareCode } from './nemesis/await-rare-code.ts';
@@ -25,7 +27,6 @@ import type { Fault, Nemesis } from './nemesis/nemesis.ts';
 import { linkRules } from './nemesis/network/link-rules.ts';
 import { parseProcessTarget } from './nemesis/process/named-process-fault.ts';
 import { nodeStates } from './nemesis/process/node-states.ts';
-import { superviseNodes } from './nemesis/process/restart-crashed.ts';
 import { faultNeeds, makeFault, needsOfRunning } from './nemesis/registry.ts';
 import { trackReachedNodes } from './nemesis/roles/reached-roles.ts';
 import { withoutCompleted } from './nemesis/roles/role-context.ts';
@@ -105,6 +106,8 @@ export async function recordHistory(plan: TestPlan, state: RunState): Promise<Ha
         state.warn(text);
       state.addVersions((await plan.system.versions?.(environment.nodes)) ?? {});
       using _ = await startClients(running);
+      if (plan.summary.durableStart)
+        await Promise.all(environment.nodes.map(async (node) => node.syncDisk?.()));
       const report = await state.stage('operations', () => operate(running));
       const isKept = plan.keep && !state.isCutOff;
       if (!isKept) await state.stage('system down', () => stopAll(running));
@@ -150,6 +153,14 @@ function handleExit(
   const error = startError(exit, plan.system.ports, node);
   const excuse = error === undefined ? plan.system.excuseExit?.(exit, isStarting) : undefined;
   if (excuse !== undefined) return state.observer.note?.(excuse);
+  if (error === undefined && state.applyRestartPolicy?.(exit) === true) return;
+  // All nodes are stopped at once, so one may lose its database just before its own signal arrives.
+  if (
+    state.currentStage === 'system down' &&
+    plan.system.restartsAfter?.(exit) === true &&
+    isOrdinaryExit(exit)
+  )
+    return;
   if (error === undefined) state.unexpectedExit(exit);
   // Fuzz trials use --stop-on-crash. Their drawn settings and timing can crash a store whose command is right.
   const isCrash = error === undefined && plan.stopOnCrash === true && exit.code !== 0;
@@ -212,11 +223,13 @@ async function operate(running: Running): Promise<InterpreterReport> {
   const crashes = { hasCrashed: () => state.hasNewCrash, crashLoopingNode: () => state.crashLoopingNode };
   const recovery =
     plan.recovery && awaitRecovery(plan.recovery, { nodes, served, clock, timer: time, ...crashes });
-  const { faults, nemesis } = makeNemesis(running, recovery, {
+  const { faults, composed, context } = makeNemesis(running, recovery, {
     stream: streams.faults,
     lastWriter: () => lastWriter,
     ...(isHermetic && { callTimeMs: () => callTimeMs }),
   });
+  const lifecycle = new NodeLifecycle({ plan, state, context, nodes, clock }, composed);
+  const { nemesis } = lifecycle;
   const healEarly = () => void restore(nemesis, state);
   state.ending.addEventListener('abort', healEarly);
   const nodeOf = (thread: number) => served[thread % served.length]?.name ?? '';
@@ -267,6 +280,7 @@ async function operate(running: Running): Promise<InterpreterReport> {
         running.assertions.observe(op);
         state.record(op);
         internals?.observe(op);
+        lifecycle.observe(op);
       },
       signal: state.ending,
     });
@@ -276,6 +290,7 @@ async function operate(running: Running): Promise<InterpreterReport> {
     await restore(nemesis, state);
     await unwatched;
     await sampler?.stop();
+    await lifecycle.finish();
   }
 }
 
@@ -340,7 +355,7 @@ function makeNemesis(
   { plan, environment, time, state }: Running,
   recovery: NamedNemesis | undefined,
   ofRun: Pick<FaultContext, 'stream' | 'lastWriter' | 'callTimeMs'>,
-): { faults: Fault[]; nemesis: Nemesis } {
+): { faults: Fault[]; composed: Nemesis; context: FaultContext } {
   const context: FaultContext = {
     environment: withoutCompleted(environment, plan.system),
     system: plan.system,
@@ -369,14 +384,7 @@ function makeNemesis(
   });
   const parts = [...faults, awaitLeader(context, plan.leaderMs), ...(recovery ? [recovery] : [])];
   const timeoutMs = NEMESIS_MS + (environment.maxRestartDelayMs ?? 0);
-  const composed = composeNemesis(parts, { timer: time, timeoutMs });
-  const mayRestart =
-    (plan.continueAfter ?? plan.system.compose) !== undefined ||
-    plan.faults.some((fault) => faultNeeds(fault).includes('disk-full'));
-  if (!mayRestart) return { faults, nemesis: composed };
-  const supervisor = superviseNodes(context, composed);
-  state.restartNode = (node) => supervisor.restart(node);
-  return { faults, nemesis: supervisor.nemesis };
+  return { faults, composed: composeNemesis(parts, { timer: time, timeoutMs }), context };
 }
 
 async function restore(nemesis: Nemesis, state: RunState): Promise<void> {

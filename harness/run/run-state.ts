@@ -22,6 +22,7 @@ import { nodesOf } from './verdict/check-run.ts';
 import { ClientBugs } from './verdict/client-bugs.ts';
 import { conclude } from './verdict/conclude.ts';
 import type { ForbiddenLine } from './verdict/forbidden-lines.ts';
+import type { NodeReturn } from './verdict/node-returns.ts';
 import { overload, overloadNote } from './verdict/overload-note.ts';
 import { isKnownViolation } from './verdict/signatures.ts';
 
@@ -56,6 +57,7 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
     messageCounts?: readonly MessageCount[];
     heldAtEnd?: readonly string[];
     assertions?: readonly Assertion[];
+    nodeReturns?: readonly NodeReturn[];
     commandWords?: readonly string[];
   } = {};
   readonly observer: RunObserver;
@@ -67,6 +69,10 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
   currentStage = 'start';
   /** Set while crashed nodes can be restarted. False if the node stays down. */
   restartNode: ((node: string) => boolean) | undefined;
+  /** Set while restart policies apply. True if it has taken care of the exit. */
+  applyRestartPolicy: ((exit: UnexpectedExit) => boolean) | undefined;
+  /** The nodes whose latest crash is a new violation, or has left them down. */
+  readonly lostNodes = new Set<string>();
   /** A node has crashed in a way that the run does not continue after. */
   hasNewCrash = false;
   /** The node that the latest crash left down, because it kept crashing right after its start. */
@@ -218,8 +224,11 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
     this.observer.note?.(text);
   }
 
-  unexpectedExit(exit: UnexpectedExit): void {
-    this.#exits.push({ ...exit, ...(this.#lastOpTime !== undefined && { time: this.#lastOpTime }) });
+  unexpectedExit(exit: UnexpectedExit, { isRestarted = false } = {}): void {
+    this.#exits.push({
+      ...exit,
+      ...(this.#lastOpTime !== undefined && { time: Math.min(this.#lastOpTime, exit.time ?? Infinity) }),
+    });
     this.observer.note?.(`${exit.node} crashed (${exit.signal ?? `exit code ${exit.code}`})`);
     const isKnown = this.#isKnownCrash(exit);
     this.hasNewCrash ||= !isKnown;
@@ -227,7 +236,9 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
     const { stopOnCrash, system } = this.#plan;
     // A restart policy keeps the run going, but the crash still counts.
     const goesOn = isKnown || (stopOnCrash !== true && system.restartsAfter?.(exit) === true);
-    const isRestarting = goesOn && this.restartNode?.(exit.node) === true;
+    const isRestarting = goesOn && (isRestarted || this.restartNode?.(exit.node) === true);
+    if (isKnown && isRestarting) this.lostNodes.delete(exit.node);
+    else this.lostNodes.add(exit.node);
     this.crashLoopingNode = goesOn && !isRestarting ? exit.node : undefined;
     if (stopOnCrash === true && !isRestarting) this.#crash.abort();
   }

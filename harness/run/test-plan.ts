@@ -54,6 +54,8 @@ export interface TestPlan {
   readonly leaderMs?: number;
   /** Absent: the run does not wait for a stalled cluster. */
   readonly recovery?: RecoveryPlan | undefined;
+  /** Absent: the run does not check that its nodes come back. */
+  readonly returns?: ReturnPlan;
   /** The timeout for all final reads together. */
   readonly finalMs: number;
   /** The timeout for all nodes to become ready. */
@@ -88,6 +90,9 @@ export interface RecoveryPlan {
   /** A correct store may need an operator after this run's faults, or the user allows it, so a stall is not even suspicious. */
   readonly mayStayDown?: true;
 }
+
+/** Every node must be back within the timeout, under the same rules as the cluster. */
+export type ReturnPlan = Omit<RecoveryPlan, 'writes'>;
 
 /** Progress of a run for the user. The run does not depend on it. */
 export interface RunObserver {

@@ -4,6 +4,7 @@
 
 import { liveness } from '../../checkers/faults/liveness.ts';
 import type { Conclusion, TestRun } from '../../harness/run/finished-run.ts';
+import { nodesCheck } from '../../harness/run/verdict/node-returns.ts';
 import { checkItems } from '../../harness/run/verdict/run-checklist.ts';
 import { isImported } from '../model/run-facts.ts';
 import type { Report } from '../report.ts';
@@ -91,7 +92,8 @@ const diagnosisSections = ['checks', 'faults', 'isolation', 'nodes', 'performanc
 /** The sections that are open, in order. The cause of the verdict comes first. */
 function openSections({ verdict, result }: TestRun): readonly string[] {
   const violated = ['invariants', 'assertions'].filter((id) => result.parts?.[id]?.validity === 'invalid');
-  const logs = result.parts?.[liveness] === undefined ? [] : ['logs'];
+  const isNodeDown = (result.parts?.[nodesCheck]?.validity ?? 'valid') !== 'valid';
+  const logs = result.parts?.[liveness] !== undefined || isNodeDown ? ['logs'] : [];
   const details = result.counterexamples === undefined ? overviewSections : evidenceSections;
   const orders: Record<Conclusion, readonly string[]> = {
     valid: overviewSections,

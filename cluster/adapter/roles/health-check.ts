@@ -3,6 +3,7 @@
 import type { Node } from '../../../harness/core/environment.ts';
 import { errorText } from '../../../harness/core/error-text.ts';
 import { EnvironmentError } from '../../../harness/core/errors.ts';
+import type { Health } from '../../../harness/core/system.ts';
 import { realTime } from '../../../harness/core/time/run-time.ts';
 
 /** Only the first success matters, so the check's own interval, 30 s by default, would merely slow down every run. */
@@ -29,6 +30,14 @@ export async function awaitHealthy(node: Node, argv: readonly string[], signal: 
     }
   }
   throw new EnvironmentError(`its healthcheck has not passed: ${errorText(last)}`, { node: node.name });
+}
+
+export function checkOnce(node: Node, argv: readonly string[]): Promise<Health> {
+  return runInContainer(node, argv, checkTimeoutMs).then(
+    () => ({ isHealthy: true, detail: 'it passes its health check' }),
+    // The error would quote the command, which may hold a password.
+    () => ({ isHealthy: false, detail: 'it fails its health check' }),
+  );
 }
 
 export async function runInContainer(node: Node, argv: readonly string[], timeoutMs: number): Promise<void> {

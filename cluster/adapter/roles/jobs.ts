@@ -4,7 +4,7 @@ import type { Service } from '../../../docker/compose/compose-services.ts';
 import { healthCommand } from './health-check.ts';
 
 export function hasJobName(name: string): boolean {
-  return /init|setup|migrat|seed|bootstrap|provision/i.test(name);
+  return /init|setup|migrat|seed|bootstrap|provision|(?:^|[-_])create/i.test(name);
 }
 
 /** A job does not listen, has no health check, and is not always restarted. A service that others need is a server, unless its name says otherwise. */

@@ -5,7 +5,7 @@ import type { Condition, Service } from '../../../docker/compose/compose-service
 import { inferRoles } from '../../../docker/compose/infer-roles.ts';
 import { UsageError } from '../../../harness/core/errors.ts';
 import { allowedInstead } from '../../../harness/core/nearest-word.ts';
-import { mayBeJob } from './jobs.ts';
+import { hasJobName, mayBeJob } from './jobs.ts';
 import type { StoreRole, StoreWithRoles } from './role-fields.ts';
 import { isPort } from './validate-roles.ts';
 
@@ -21,6 +21,7 @@ export interface NodeLayout {
   readonly isOneShot: boolean;
   /** Whether exiting with 0 means that it has done its work. */
   readonly mayComplete: boolean;
+  readonly restart: NonNullable<StoreRole['restart']>;
   /** By node. */
   readonly waitsFor: ReadonlyMap<string, Wait>;
   /** The ports whose numbers are fixed. */
@@ -40,8 +41,13 @@ export function layOut(adapter: StoreWithRoles, services?: readonly Service[]): 
     roles[role]?.oneShot ??
     services?.some(({ dependsOn }) => dependsOn[service?.name ?? ''] === 'completed') ??
     false;
+  const looksLikeJob = ({ name, role, service }: Placed): boolean => {
+    if (service === undefined || clientPorts.has(name) || roles[role]?.oneShot === false) return false;
+    const isReplica = nodes.some((other) => other.role === role && other.name !== name);
+    return (!isReplica || hasJobName(name)) && mayBeJob(service, services ?? []);
+  };
   const laidOut = nodes.map((node): NodeLayout => {
-    const { ports = [], dependsOn = [] } = roles[node.role] ?? {};
+    const { ports = [], dependsOn = [], restart = node.service?.restart ?? 'no' } = roles[node.role] ?? {};
     const ofRoles = dependsOn.flatMap((role) =>
       named(role, nodes, `has an invalid dependsOn in the role ${node.role}`),
     );
@@ -54,9 +60,8 @@ export function layOut(adapter: StoreWithRoles, services?: readonly Service[]): 
       ...node,
       servesClients: clientPorts.has(node.name),
       isOneShot: isOneShot(node),
-      mayComplete:
-        isOneShot(node) ||
-        (node.service !== undefined && !clientPorts.has(node.name) && mayBeJob(node.service, services ?? [])),
+      mayComplete: isOneShot(node) || looksLikeJob(node),
+      restart,
       waitsFor: new Map<string, Wait>([
         ...ofServices,
         ...ofRoles.map((other) => [other.name, isOneShot(other) ? 'completed' : 'ready'] as const),

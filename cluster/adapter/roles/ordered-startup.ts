@@ -3,19 +3,24 @@
 import type { Node, UnexpectedExit } from '../../../harness/core/environment.ts';
 import { errorText } from '../../../harness/core/error-text.ts';
 import { EnvironmentError } from '../../../harness/core/errors.ts';
+import { isOrdinaryExit } from '../../../harness/core/process/ordinary-exit.ts';
 import { errorLine } from '../../../harness/core/process/process-log.ts';
-import type { System } from '../../../harness/core/system.ts';
+import type { Health, System } from '../../../harness/core/system.ts';
 import { realTime, timeoutSignal } from '../../../harness/core/time/run-time.ts';
-import { awaitListening } from '../startup/await-listening.ts';
-import { awaitHealthy, healthCommand, runInContainer } from './health-check.ts';
+import { awaitListening, checkClientPort } from '../startup/await-listening.ts';
+import { awaitHealthy, checkOnce, healthCommand, runInContainer } from './health-check.ts';
 import { hasJobName } from './jobs.ts';
 import type { NodeLayout, Wait } from './layout.ts';
+import { Listeners } from './listeners.ts';
 import { withRunAddresses } from './run-addresses.ts';
 
 const pollMs = 50;
 const defaultTimeoutMs = 60_000;
 /** Compose starts a project whose health checks never pass, or whose jobs never exit, unless a service depends on that. */
 const optionalWaitMs = 30_000;
+/** A service that neither listens nor exits within this time is taken for a worker. */
+const settleMs = 5_000;
+const settlePollMs = 200;
 /** As in Docker, the delay doubles with each restart. */
 const firstRestartMs = 100;
 const maxRestarts = 8;
@@ -27,6 +32,8 @@ interface Progress {
   restarts: number;
   /** Settles once. A restarted node only has to listen again. */
   healthy?: Promise<void>;
+  /** Its health check did not pass even without faults, so it says nothing afterwards. */
+  wasNeverHealthy?: true;
 }
 
 export class OrderedStartup {
@@ -35,6 +42,7 @@ export class OrderedStartup {
   readonly #systemOf: (node: Node) => System;
   readonly #progress = new Map<string, Progress>();
   #nodes: readonly Node[] = [];
+  #listeners = new Listeners([], () => []);
   #jobsAreDone: Promise<void> | undefined;
 
   constructor(layouts: readonly NodeLayout[], systemOf: (node: Node) => System) {
@@ -47,12 +55,14 @@ export class OrderedStartup {
     const layout = this.#layouts.find(({ name }) => name === node.name);
     if (layout !== undefined) this.#progress.set(node.name, { layout, node, state: 'new', restarts: 0 });
     this.#nodes = nodes;
+    this.#listeners = new Listeners(nodes, (each) => this.#declaredPorts(each));
     this.#jobsAreDone = undefined;
     this.warnings.length = 0;
   }
 
   async start(node: Node, signal?: AbortSignal): Promise<void> {
     const progress = this.#progress.get(node.name);
+    if (progress?.state === 'completed') return;
     if (progress?.state !== 'new') return this.#systemOf(node).start(node, this.#nodes, signal);
     progress.state = 'starting';
     const limit = signal ?? timeoutSignal(defaultTimeoutMs);
@@ -78,16 +88,54 @@ export class OrderedStartup {
     await this.#systemOf(node).awaitReady(node, signal, object);
   }
 
-  /** The first calls of clients must not race with a migration. A job that is known only by its name may also never exit. */
+  /** The first calls of clients must not race with a migration, or with a standby that is still copying its data. */
   async #awaitJobs(signal: AbortSignal): Promise<void> {
-    const waits = [...this.#progress.values()].map(async (progress) => {
-      const { layout, node } = progress;
-      if (layout.isOneShot) return this.#await(progress, 'completed', signal);
-      if (!layout.mayComplete || !hasJobName(node.name)) return;
-      const limit = AbortSignal.any([signal, (node.time ?? realTime).timeout(optionalWaitMs)]);
-      await this.#await(progress, 'completed', limit).catch(() => undefined);
-    });
+    const waits = [...this.#progress.values()].map((progress) =>
+      progress.layout.isOneShot
+        ? this.#await(progress, 'completed', signal)
+        : this.#awaitSettled(progress, signal),
+    );
     await Promise.all(waits);
+  }
+
+  /** Waits until a service shows what it is: a server listens, and a job exits. */
+  async #awaitSettled(progress: Progress, signal: AbortSignal): Promise<void> {
+    const { layout, node } = progress;
+    if (layout.service === undefined || layout.servesClients || this.#healthCommand(progress)) return;
+    const time = node.time ?? realTime;
+    const isLikelyJob = () => layout.mayComplete && (hasJobName(node.name) || progress.restarts > 0);
+    for (
+      let ms = 0;
+      ms < (isLikelyJob() ? optionalWaitMs : settleMs) && !signal.aborted;
+      ms += settlePollMs
+    ) {
+      await this.#listeners.observe(node);
+      if (progress.state === 'completed' || this.#listeners.hasListened(node.name)) return;
+      await time.sleep(settlePollMs, signal);
+    }
+  }
+
+  async observeHealthy(): Promise<void> {
+    await Promise.all(this.#nodes.map((node) => this.#listeners.observe(node)));
+  }
+
+  async checkHealth(node: Node, signal: AbortSignal): Promise<Health> {
+    const progress = this.#progress.get(node.name);
+    const check = progress && !progress.wasNeverHealthy && this.#healthCommand(progress);
+    if (check) return checkOnce(node, check);
+    const servesClients = this.#layouts.some((each) => each.name === node.name && each.servesClients);
+    return servesClients ? checkClientPort(node, signal) : this.#listeners.check(node);
+  }
+
+  #declaredPorts(node: Node): readonly number[] {
+    const { service, ports = {} } = this.#progress.get(node.name)?.layout ?? {};
+    return [...Object.values(ports), ...(service?.ports ?? [node.listen('client').port])];
+  }
+
+  /** A service that has listened is a server, unless it is declared as a job. */
+  mayComplete(name: string): boolean {
+    const { isOneShot = false, mayComplete = false } = this.#progress.get(name)?.layout ?? {};
+    return isOneShot || (mayComplete && !this.#listeners.hasListened(name));
   }
 
   hasCompleted(name: string): boolean {
@@ -98,23 +146,22 @@ export class OrderedStartup {
   excuseExit(exit: UnexpectedExit, isStarting: boolean): string | undefined {
     const progress = this.#progress.get(exit.node);
     if (progress === undefined) return undefined;
-    if (exit.code === 0 && progress.layout.mayComplete) {
+    if (exit.code === 0 && this.mayComplete(exit.node)) {
       progress.state = 'completed';
       return `${exit.node} has completed`;
     }
-    // A signal is a crash in any case.
-    if (!isStarting || exit.code === null || !this.restartsAfter(exit) || progress.restarts >= maxRestarts)
+    if (!isStarting || !isOrdinaryExit(exit) || !this.restartsAfter(exit) || progress.restarts >= maxRestarts)
       return undefined;
     const reason = errorLine(exit.lastWords);
-    const text = `${exit.node} exited with code ${exit.code} while the cluster was starting, and its restart policy started it again${reason === '' ? '' : `: ${reason}`}`;
+    const text = `node ${exit.node} exited with code ${exit.code} while the cluster was starting, and its restart policy started it again${reason === '' ? '' : `: ${reason}`}`;
     if (progress.restarts === 0) this.warnings.push(text);
     void this.#restart(progress);
     return `restarting ${exit.node}`;
   }
 
   restartsAfter({ node, code }: UnexpectedExit): boolean {
-    const policy = this.#progress.get(node)?.layout.service?.restart;
-    return policy === 'always' || (policy === 'on-failure' && code !== 0);
+    const policy = this.#progress.get(node)?.layout.restart ?? 'no';
+    return policy === 'on-failure' ? code !== 0 : policy !== 'no';
   }
 
   async #restart(progress: Progress): Promise<void> {
@@ -160,6 +207,7 @@ export class OrderedStartup {
     const limit = AbortSignal.any([signal, (node.time ?? realTime).timeout(optionalWaitMs)]);
     await awaitHealthy(node, check, limit).catch((error: unknown) => {
       if (signal.aborted) throw error;
+      progress.wasNeverHealthy = true;
       this.warnings.push(`${node.name}: ${errorText(error)}`);
     });
   }

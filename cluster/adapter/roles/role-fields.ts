@@ -41,6 +41,8 @@ export const nodeHooks = [
   'version',
 ] as const satisfies readonly (keyof Store)[];
 
+export const restartPolicies = ['no', 'always', 'unless-stopped', 'on-failure'] as const;
+
 /** A group of identical nodes. Its fields replace the adapter's. */
 export interface StoreRole extends Partial<Omit<Store, (typeof systemFields)[number] | 'ports'>> {
   /** The number of nodes. One is named `db`, and several `app-1`, `app-2` and so on. Default: 1. */
@@ -49,10 +51,12 @@ export interface StoreRole extends Partial<Omit<Store, (typeof systemFields)[num
   readonly services?: readonly string[];
   /** Names of extra ports, or the numbers on which the nodes always listen, such as `{ client: 5432 }`. */
   readonly ports?: readonly string[] | Readonly<Record<string, number>>;
-  /** Roles that must be ready, or must have exited if they are `oneShot`, before these nodes first start. */
+  /** Roles that must be ready, or must have exited if they are `oneShot`, before these nodes start. */
   readonly dependsOn?: readonly string[];
   /** Set if the nodes do their work and exit before clients start, as a migration does. */
   readonly oneShot?: boolean;
+  /** When a node that exits is started again, as in a Compose file. Default: the service's policy, or `no`. */
+  readonly restart?: (typeof restartPolicies)[number];
 }
 
 /** An adapter for a whole system, such as application servers with their database. */

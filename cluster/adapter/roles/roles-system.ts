@@ -9,6 +9,7 @@ import { adapterSystem } from '../adapter-system.ts';
 import type { Placement } from '../startup/placement.ts';
 import { unknownFieldWarnings } from '../unknown-fields.ts';
 import { validateStore } from '../validate-adapter.ts';
+import { dependenciesOf } from './dependencies.ts';
 import { joinRoles } from './join-roles.ts';
 import { layOut, type NodeLayout } from './layout.ts';
 import { OrderedStartup } from './ordered-startup.ts';
@@ -36,6 +37,7 @@ export function rolesSystem(
   const replaced = replacedImages(image, layouts);
   let nodes: readonly Node[] = [];
   const startup = new OrderedStartup(layouts, (node) => systemOf(node));
+  const lifecycle = lifecycleOf(startup, layouts);
   const roles = [...groupBy(layouts, ({ role }) => role)].map(([name, members]): SystemRole => {
     const store = roleAdapter(adapter, name, members);
     const problem = validateStore(store);
@@ -53,7 +55,7 @@ export function rolesSystem(
       clientNodes: members.flatMap((node) => (node.servesClients ? node.name : [])),
       ...(members.every(({ isOneShot }) => isOneShot) && { isOneShot: true }),
       ...(members.some(({ mayComplete }) => mayComplete) && { mayComplete: true }),
-      system: adapterSystem(store, { directory, image: ownImage, placement }),
+      system: { ...adapterSystem(store, { directory, image: ownImage, placement }), ...lifecycle },
     };
   });
   const { systemOf, ...joined } = joinRoles(roles);
@@ -77,10 +79,22 @@ export function rolesSystem(
     start: (node, _, signal) => startup.start(node, signal),
     awaitReady: (node, signal, object) => startup.awaitReady(node, signal, object),
     warnings: async (all, signal) => [...startup.warnings, ...((await joined.warnings?.(all, signal)) ?? [])],
+    ...lifecycle,
+  };
+}
+
+/** Each role has these too, for the faults that see only one role. */
+function lifecycleOf(startup: OrderedStartup, layouts: readonly NodeLayout[]) {
+  const dependencies = new Map(layouts.map((layout) => [layout.name, dependenciesOf(layout, layouts)]));
+  return {
     excuseExit: (exit, isStarting) => startup.excuseExit(exit, isStarting),
+    mayComplete: (node) => startup.mayComplete(node),
     hasCompleted: (node) => startup.hasCompleted(node),
     restartsAfter: (exit) => startup.restartsAfter(exit),
-  };
+    dependenciesOf: (node) => dependencies.get(node) ?? [],
+    observeHealthy: () => startup.observeHealthy(),
+    checkHealth: (node, signal) => startup.checkHealth(node, signal),
+  } satisfies Partial<System>;
 }
 
 function placementOf(

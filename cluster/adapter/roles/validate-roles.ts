@@ -2,7 +2,7 @@
 
 import { allowedInstead } from '../../../harness/core/nearest-word.ts';
 import { adapterFields } from '../unknown-fields.ts';
-import { type StoreWithRoles, systemFields } from './role-fields.ts';
+import { restartPolicies, type StoreWithRoles, systemFields } from './role-fields.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -12,6 +12,7 @@ const roleFields = [
   'services',
   'dependsOn',
   'oneShot',
+  'restart',
   ...adapterFields.filter((field) => !systemFields.some((each) => each === field)),
 ];
 /** The Compose file says how its services start. */
@@ -50,10 +51,12 @@ function findRoleError(name: string, role: unknown, hasCompose: boolean): string
   const misplaced = (hasCompose ? startFields : ['services']).find((field) => role[field] !== undefined);
   if (misplaced !== undefined)
     return `with ${misplaced}, which ${hasCompose ? 'the Compose file decides' : 'needs compose'}`;
-  const { count = 1, oneShot = false, ports = [] } = role;
+  const { count = 1, oneShot = false, ports = [], restart = 'no' } = role;
   if (!Number.isInteger(count) || Number(count) < 1 || Number(count) > maxCount)
     return `with an invalid count; expected 1 to ${maxCount}`;
   if (typeof oneShot !== 'boolean') return 'with an invalid oneShot; expected true or false';
+  if (!restartPolicies.some((policy) => policy === restart))
+    return `with an invalid restart; expected one of ${restartPolicies.join(', ')}`;
   const list = ['services', 'dependsOn'].find(
     (field) => role[field] !== undefined && !isStrings(role[field]),
   );

@@ -3,6 +3,7 @@
 import type { Node } from '../../../harness/core/environment.ts';
 import { EnvironmentError } from '../../../harness/core/errors.ts';
 import { acceptsConnections } from '../../../harness/core/process/accepts-connections.ts';
+import type { Health } from '../../../harness/core/system.ts';
 import type { RunTime } from '../../../harness/core/time/run-time.ts';
 import { untilAborted } from '../clients/fresh-signal.ts';
 
@@ -32,4 +33,13 @@ export async function awaitListening(
       : `${host}:${port}, the address passed to start as listen.client${hint}`;
     throw new EnvironmentError(`nothing is listening on ${place}`, { node: node.name, cause: error });
   }
+}
+
+/** Prefers the node's own list of ports, because a container's port proxy accepts connections even if nothing listens behind it. */
+export async function checkClientPort(node: Node, signal: AbortSignal): Promise<Health> {
+  const { port } = node.listen('client');
+  const isHealthy =
+    (await node.listeningPorts?.())?.includes(port) ??
+    (await acceptsConnections(node.endpoint('client'), signal));
+  return { isHealthy, detail: `it ${isHealthy ? 'listens' : 'does not listen'} on port ${port}` };
 }

@@ -103,6 +103,7 @@ export const fuzzOptions = {
     effect: 'search',
   }),
   consistency: needingSystem({ ...settings.consistency, effect: 'test' }),
+  firstStartLoss: needingSystem({ ...settings.firstStartLoss, effect: 'test' }),
   allow: needingSystem({ ...settings.allow, effect: 'test' }),
   jobs: {
     flag: 'jobs',

@@ -191,7 +191,7 @@ export function campaigns(adapter: string): readonly Campaign[] {
     {
       name: 'pysyncobj-0.3.11',
       package: { from: 'debian', name: 'python3-pysyncobj', version: '0.3.11' },
-      system: ['--system', adapter],
+      system: ['--system', adapter, '--first-start-loss'],
       bugs: pysyncobjBugs,
     },
   ];

@@ -40,6 +40,7 @@ export function findingOfRun(
     tries: defaultTries,
     nodes: [...nodes],
     faults: [...faults],
+    ...(run.plan.durableStart && { durableStart: true }),
     lengthMs: Math.round(lengthMs),
     calls: calls.map(({ atMs, tookMs, ...call }) => ({
       atMs: Math.round(atMs),

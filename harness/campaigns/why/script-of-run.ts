@@ -75,6 +75,7 @@ export function scriptOfRun(
   return {
     nodes,
     faults: nemesisValues(plan),
+    ...(plan.durableStart && { durableStart: true }),
     seed,
     lengthMs: healMs,
     calls: [...calls, ...heals],

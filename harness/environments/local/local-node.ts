@@ -136,10 +136,14 @@ export class LocalNode implements Node {
     await this.run({ argv: ['find', this.dataDirectory, '-mindepth', '1', '-delete'] }, diskTimeoutMs);
   }
 
+  async syncDisk(): Promise<void> {
+    if (this.power !== undefined)
+      await this.run({ argv: ['sh', '-c', syncDisk(this.dataDirectory)] }, diskTimeoutMs);
+  }
+
   async start(command: Command): Promise<void> {
     const [logFile = ''] = this.logFiles;
-    if (this.#hasNewSetUp && this.power !== undefined)
-      await this.run({ argv: ['sh', '-c', syncDisk(this.dataDirectory)] }, diskTimeoutMs);
+    if (this.#hasNewSetUp) await this.syncDisk();
     this.#hasNewSetUp = false;
     this.argv = command.argv;
     const launcher = this.#tracer?.launcher ?? [];

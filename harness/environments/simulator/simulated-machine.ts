@@ -195,6 +195,16 @@ export class SimulatedMachine implements Node {
     return Promise.resolve(this.#program === undefined ? 'dead' : stateOf(this.#program.identity));
   }
 
+  listeningPorts(): Promise<readonly number[]> {
+    const ports = (sendCommand('listeners', this.name).match(/\d+/g) ?? []).map(Number);
+    return Promise.resolve(ports.toSorted((a, b) => a - b));
+  }
+
+  syncDisk(): Promise<void> {
+    if (this.#parts.hasDisk) sendCommand('disk', this.name);
+    return Promise.resolve();
+  }
+
   pid(): number | undefined {
     return this.#program?.identity.pid;
   }

@@ -3,7 +3,7 @@
 import { liveness } from '../../../checkers/faults/liveness.ts';
 import type { System } from '../../core/system.ts';
 import { faultNeeds, faultTraits, killsProcess } from '../../run/nemesis/registry.ts';
-import type { RecoveryPlan } from '../../run/test-plan.ts';
+import type { RecoveryPlan, ReturnPlan } from '../../run/test-plan.ts';
 import type { Workload } from '../../run/workload.ts';
 import type { TestConfig } from '../config/test-config.ts';
 
@@ -22,6 +22,10 @@ export function recoveryPlan(
 ): RecoveryPlan | undefined {
   if (progressCalls === undefined) return undefined;
   return { timeoutMs, writes: progressCalls, ...excuseOf(test) };
+}
+
+export function returnPlan(timeoutMs: number, test: Test): ReturnPlan {
+  return { timeoutMs, ...excuseOf(test) };
 }
 
 function excuseOf(test: Test): Pick<RecoveryPlan, 'excuse' | 'mayStayDown'> {

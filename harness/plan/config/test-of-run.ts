@@ -4,6 +4,7 @@ import { traitsOf } from '../../core/environment-traits.ts';
 import { UsageError } from '../../core/errors.ts';
 import type { PlanSummary } from '../../run/finished-run.ts';
 import { readSavedPlan } from '../../run/run-directory/read-run.ts';
+import { withRecordedStart } from '../faults/first-start.ts';
 import { configFromArgv, splitCommand, toArgv } from '../flags/config-command.ts';
 import { settings } from '../settings/settings.ts';
 import { parseSavedConfig, type SavedConfig, without } from './saved-config.ts';
@@ -23,18 +24,20 @@ export function identityOf(config: SavedConfig): readonly string[] {
 /** Throws UsageError for a run whose test was not saved, or is invalid. */
 export function testOfRun(
   directory: string,
-  plan: Pick<PlanSummary, 'config' | 'command' | 'seed'>,
+  plan: Pick<PlanSummary, 'config' | 'command' | 'seed' | 'durableStart'> &
+    Partial<Pick<PlanSummary, 'faults'>>,
 ): TestOfRun {
   const argv = splitCommand(plan.command);
   if (plan.config === undefined) refuseUnsavedTest(directory, argv, plan.seed);
+  const recorded = { ...plan, faults: (plan.faults ?? []).map(({ name }) => name) };
   try {
     if (plan.config !== undefined) {
       const config = parseSavedConfig(plan.config);
-      return { config, identity: identityOf(config) };
+      return { config: withRecordedStart(config, recorded), identity: identityOf(config) };
     }
     // Older versions saved only the command, as it was typed.
     const identity = argv.filter((arg, i) => !/^--seed(?:=|$)/.test(arg) && argv[i - 1] !== '--seed');
-    return { config: configFromArgv(argv), identity };
+    return { config: withRecordedStart(configFromArgv(argv), recorded), identity };
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     throw new UsageError(`${directory}: the test in its run.json is invalid: ${error.message}`, {

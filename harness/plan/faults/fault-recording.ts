@@ -29,6 +29,8 @@ export interface FaultRecording {
    * time.
    */
   readonly isFinding?: true;
+  /** What nodes wrote before the first operation was synced, so that faults could not destroy it. */
+  readonly durableStart?: true;
   /** Scripted client operations that replace the workload's. */
   readonly operations?: readonly RecordedOperation[];
 }
@@ -84,6 +86,7 @@ export function faultRecording(plan: PlanSummary, history: History): FaultRecord
   return {
     nodes: plan.nodes,
     faults: nemesisValues(plan),
+    ...(plan.durableStart && { durableStart: true }),
     seed: plan.seed,
     lengthMs: Math.max(0, end - start) / nanosPerMs,
     calls,

@@ -26,6 +26,7 @@ const fileShape = v.strictObject({
   seed: nonNegativeInteger,
   lengthMs: milliseconds,
   calls: callsShape,
+  durableStart: v.exactOptional(v.literal(true)),
   isFinding: v.exactOptional(v.literal(true)),
   operations: v.exactOptional(
     v.array(

@@ -49,6 +49,8 @@ const shape = v.strictObject({
   ),
   nodes: v.array(text),
   faults: v.array(text),
+  /** What nodes wrote before the first operation was synced, so that faults could not destroy it. */
+  durableStart: v.exactOptional(v.literal(true)),
   /** How long operations run with these faults. */
   lengthMs: milliseconds,
   calls: callsShape,
@@ -84,6 +86,13 @@ function inLine(value: unknown): string {
 }
 
 /** For `--faults`. */
-export function recordingOf({ nodes, faults, seed, lengthMs, calls }: KeptFinding): FaultRecording {
-  return { nodes, faults, seed, lengthMs, calls, isFinding: true };
+export function recordingOf({
+  nodes,
+  faults,
+  seed,
+  lengthMs,
+  calls,
+  durableStart,
+}: KeptFinding): FaultRecording {
+  return { nodes, faults, seed, lengthMs, calls, isFinding: true, ...(durableStart && { durableStart }) };
 }

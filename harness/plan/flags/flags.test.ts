@@ -115,6 +115,10 @@ const flags: Readonly<
   yes: elsewhere,
   keep: ['--env docker --keep', { keep: true, docker: { keep: true } }],
   'wait-for-resume': ['--wait-for-resume', { waitForResume: true }],
+  'first-start-loss': [
+    '--env sim --nemesis power --first-start-loss',
+    { summary: expect.not.objectContaining({ durableStart: true }) },
+  ],
   'cut-clients': ['--env docker --cut-clients', { cutClients: true }],
   image: [
     '--system etcd --image etcd:3.6',

@@ -53,7 +53,6 @@ function traitsOf(config: TestConfig): TestTraits {
       isPrebuilt: typeof workload === 'object',
       usesRegisters: entry && entry.object === 'register',
       replacesKeys: entry && usesOpsPerKey(entry.make),
-      checksLiveness: built && built.progressCalls !== undefined,
       hasFinalReads: built && built.finalGenerator !== undefined,
     },
   };

@@ -13,7 +13,6 @@ export interface TestTraits {
     readonly isPrebuilt: boolean;
     readonly usesRegisters: boolean | undefined;
     readonly replacesKeys: boolean | undefined;
-    readonly checksLiveness: boolean | undefined;
     readonly hasFinalReads: boolean | undefined;
   };
 }
@@ -93,12 +92,6 @@ export const keyedWorkloads: Scope = {
   text: 'workloads that rotate their keys',
   whyIgnored: ({ workload: { name, isPrebuilt, replacesKeys } }) =>
     isPrebuilt ? prebuilt : replacesKeys === false && `the workload ${name} does not rotate its keys`,
-};
-
-export const livenessWorkloads: Scope = {
-  text: 'workloads that check liveness',
-  whyIgnored: ({ workload: { name, checksLiveness } }) =>
-    checksLiveness === false && `the workload ${name} does not check liveness`,
 };
 
 export const finalReadWorkloads: Scope = {

@@ -272,9 +272,9 @@ const clients = {
     flag: 'recovery-timeout',
     type: type.duration,
     default: 60_000,
-    help: 'how soon after the last heal a write must succeed',
+    help: 'how soon after the last heal writes and nodes must be back',
     link: 'verdicts.md#liveness',
-    usedBy: [scope.livenessWorkloads],
+    usedBy: [scope.allTests],
   },
   finalTimeoutMs: {
     flag: 'final-timeout',
@@ -329,6 +329,13 @@ const faults = {
     help: 'partitions also cut clients off from the minority side (docker)',
     usedBy: [scope.rejectedOutside('`--env docker` with `partition`')],
     copyToPlan: true,
+  },
+  firstStartLoss: {
+    flag: 'first-start-loss',
+    type: type.boolean,
+    help: 'power loss also drops unsynced files from the first start',
+    link: 'faults-and-environments.md#power-loss',
+    usedBy: [scope.allTests],
   },
   waitForResume: {
     flag: 'wait-for-resume',

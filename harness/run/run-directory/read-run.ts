@@ -14,6 +14,7 @@ import { UsageError } from '../../core/errors.ts';
 import type { Assertion } from '../assertions/assertions.ts';
 import type { HarnessMeasures, HarnessProblem, PlanSummary, StageTiming } from '../finished-run.ts';
 import type { ForbiddenLine } from '../verdict/forbidden-lines.ts';
+import type { NodeReturn } from '../verdict/node-returns.ts';
 import { reasonOf } from '../verdict/verdict-sentence.ts';
 import { fileInDirectory } from './file-in-directory.ts';
 
@@ -94,6 +95,7 @@ const runSchema = v.object({
   unexpectedExits: v.optional(listOf<UnexpectedExit>(), []),
   /** Absent if the system declares no forbidden log lines. */
   forbiddenLines: v.exactOptional(listOf<ForbiddenLine>()),
+  nodeReturns: v.exactOptional(listOf<NodeReturn>()),
   assertions: v.exactOptional(listOf<Assertion>()),
   messageCounts: v.exactOptional(listOf<MessageCount>()),
   heldAtEnd: v.exactOptional(v.array(v.string())),

@@ -18,6 +18,7 @@ import { type CostLimits, withCosts } from './costs.ts';
 import { isOfCrash } from './crash-lines.ts';
 import { crashChecker } from './crashes.ts';
 import { type ForbiddenLine, forbiddenLineChecker } from './forbidden-lines.ts';
+import { type NodeReturn, nodeReturnChecker, nodesCheck } from './node-returns.ts';
 
 export interface RunChecks extends CoveragePlan {
   readonly checker: Checker;
@@ -35,6 +36,8 @@ export interface RunChecks extends CoveragePlan {
   readonly forbiddenLines?: readonly ForbiddenLine[];
   /** Absent if the system has no `status`. */
   readonly statusLines?: readonly StatusLine[] | undefined;
+  /** Absent if the run ended early, and in runs of earlier versions. */
+  readonly nodeReturns?: readonly NodeReturn[] | undefined;
   /** Absent if the store wrote none. */
   readonly assertions?: readonly Assertion[] | undefined;
   /** Absent if the environment saw no messages. */
@@ -43,7 +46,17 @@ export interface RunChecks extends CoveragePlan {
 }
 
 /** The checks that every run gets. They must not overwrite a user's checker with the same name. */
-const standardParts = ['crashes', liveness, 'logs', invariants, assertionsPart, 'stats', 'coverage', 'costs'];
+const standardParts = [
+  'crashes',
+  liveness,
+  nodesCheck,
+  'logs',
+  invariants,
+  assertionsPart,
+  'stats',
+  'coverage',
+  'costs',
+];
 
 function partName({ name }: Checker): string {
   return standardParts.includes(name) ? `custom ${name}` : name;
@@ -68,6 +81,12 @@ export async function checkRun(history: History, checks: RunChecks, budget: Budg
     ...Object.fromEntries([checker, ...besides].map((each) => [partName(each), each])),
     crashes: crashChecker(exits, nodes),
     ...(stall && { [liveness]: { name: liveness, check: async () => stall } }),
+    ...(checks.nodeReturns && {
+      [nodesCheck]: nodeReturnChecker(checks.nodeReturns, {
+        isAllowed: allow.includes(liveness),
+        stall: stall?.validity,
+      }),
+    }),
     ...(forbiddenLines && { logs: forbiddenLineChecker(forbiddenLines, nodes, exits.length > 0) }),
     ...(statusLines && { [invariants]: invariantChecker(statusLines, allow) }),
     ...(assertions && { [assertionsPart]: assertionChecker(assertions, allow) }),

@@ -14,6 +14,7 @@ import {
 import { coverageGoals } from '../../../checkers/coverage/coverage.ts';
 import { liveness } from '../../../checkers/faults/liveness.ts';
 import type { Ending } from '../finished-run.ts';
+import { nodesCheck } from './node-returns.ts';
 
 export const completionGoal: Goal = { kind: 'run', name: 'completion' };
 /** A run with a mutant is never valid: it must detect the injected bug. */
@@ -24,7 +25,11 @@ export function runChecklist(ending: Ending): Checklist {
   const { plan, result } = ending;
   const goals = plan === undefined ? [] : [...(plan.goals ?? []), ...coverageGoals(plan)];
   const reported = [...checkItems(result), ...endingItems(ending)];
-  return fillIn(goals, reported, ({ kind, name }) => `the run has no result for ${kind} "${name}"`);
+  return fillIn(goals, reported, ({ kind, name }) =>
+    kind === 'node'
+      ? 'the run ended before its nodes were checked'
+      : `the run has no result for ${kind} "${name}"`,
+  );
 }
 
 export function checkItems(result: CheckResult): Checklist {
@@ -39,6 +44,7 @@ export function checkItems(result: CheckResult): Checklist {
 
 /** These checks are nothing but their items. */
 function isItemized(name: string, { validity, checklist = [] }: CheckResult): boolean {
+  if (name === nodesCheck) return checklist.length > 0;
   return (
     ['coverage', liveness].includes(name) &&
     conclusionOf(checklist) === conclusions[validity] &&

@@ -3,11 +3,19 @@
 import { assertionPrefix } from '../assertions/assertions.ts';
 
 /** Each is also the kind of its violations. */
-export const internalChecks: readonly string[] = ['crashes', 'logs', 'liveness', 'invariants', 'assertions'];
+export const internalChecks: readonly string[] = [
+  'crashes',
+  'logs',
+  'liveness',
+  'nodes',
+  'invariants',
+  'assertions',
+];
 
 /** By check. The names of assertions have their own prefix. */
 const prefixes: Readonly<Record<string, string>> = {
   crashes: 'crash: ',
+  nodes: 'down: ',
   logs: 'log: ',
   invariants: 'invariant: ',
 };

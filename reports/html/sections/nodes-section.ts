@@ -1,6 +1,7 @@
 // The state of the nodes over the run, below the probability of the violation if `why` has measured it.
 
 import { certainAt } from '../../model/describe-violation.ts';
+import { withMissingNodes } from '../../model/missing-nodes.ts';
 import { timelinesOf } from '../../model/node-timelines.ts';
 import { withStruckSpans } from '../../model/struck-spans.ts';
 import { type Html, html } from '../escape.ts';
@@ -23,7 +24,7 @@ ${pointOfNoReturnDetails(view, point)}`;
 
 function nodeStates({ run, facts: { end }, spans, missedRecovery }: RunView): Html | undefined {
   const { history, result, watched } = run;
-  const strips = withStruckSpans(timelinesOf(run), run);
+  const strips = withMissingNodes(withStruckSpans(timelinesOf(run), run), run);
   const known = strips.filter((strip) => strip.spans.length + strip.leads.length + strip.versions.length > 0);
   if (known.length === 0 || end === 0) return undefined;
   const marks = (result.counterexamples ?? []).map((counterexample) => ({

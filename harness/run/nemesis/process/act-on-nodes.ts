@@ -3,6 +3,7 @@
 
 import type { Json } from '../../../../checkers/json.ts';
 import type { Node, ProcessState } from '../../../core/environment.ts';
+import { hasRestartPolicy } from '../../../core/system-roles.ts';
 import { elapsedMs } from '../../../core/time/clock.ts';
 import {
   type Details,
@@ -13,6 +14,7 @@ import {
 } from '../fault-context.ts';
 import type { FaultOutcome } from '../nemesis.ts';
 import { Postponed } from './await-replication.ts';
+import { inDependencyOrder } from './dependency-order.ts';
 import { type NodeAction, permission } from './node-states.ts';
 
 export interface Action {
@@ -40,8 +42,12 @@ export async function actOnNodes(
   const act = async (node: Node) => [node.name, await actOnNode(context, node, action, signal)] as const;
   const isBehind = ({ name }: Node) => context.nodeStates.has(name, 'behind');
   const [behind, others] = [nodes.filter(isBehind), nodes.filter((node) => !isBehind(node))];
+  const actOnAll = (some: readonly Node[]) =>
+    startActions.has(action.action)
+      ? inDependencyOrder(context, some, act, signal)
+      : Promise.all(some.map(act));
   // Nodes that are behind wait for the others, which may have to be started first.
-  const outcomes = [...(await Promise.all(others.map(act))), ...(await Promise.all(behind.map(act)))];
+  const outcomes = [...(await actOnAll(others)), ...(await actOnAll(behind))];
   const seen = outcomes.map(([name, { isHealthy: _isHealthy, ...evidence }]) => [name, evidence] as const);
   const nothingLeft = outcomes.length > 0 && outcomes.every(([, { isHealthy }]) => isHealthy === true);
   return {
@@ -52,17 +58,21 @@ export async function actOnNodes(
 }
 
 async function actOnNode(
-  { nodeStates: states, timer }: FaultContext,
+  { nodeStates: states, system, timer }: FaultContext,
   node: Node,
   { action, isLast = false, require, act }: Action,
   signal: AbortSignal,
 ): Promise<NodeOutcome> {
   const startedAt = timer.now();
+  // Whether such an exit is a crash is decided elsewhere. Either way, it is no failure of this action.
+  const mayExit = hasRestartPolicy(system, node.name) || system.mayComplete?.(node.name) === true;
   let was: ProcessState | undefined;
   try {
     was = await node.state();
     const expected = states.observe(node.name, was);
     const mismatch = expected === undefined ? {} : { expected };
+    if (system.hasCompleted?.(node.name) === true)
+      return { status: 'skipped', reason: 'it has completed', isHealthy: true };
     const allowed = permission(was, action, (condition) => states.has(node.name, condition));
     if (!allowed.allowed) {
       const healthy = allowed.isHealthy === true ? { isHealthy: true as const } : {};
@@ -86,7 +96,8 @@ async function actOnNode(
       ...mismatch,
       ...details,
     };
-    if (now !== allowed.to && now !== allowed.or && !cameBack)
+    const hasExited = now === 'dead' && mayExit;
+    if (now !== allowed.to && now !== allowed.or && !cameBack && !hasExited)
       return { status: 'failed', reason: `it is ${now} after ${action}`, ...evidence };
     states.end(node.name, action);
     return { status: 'applied', ...evidence };
@@ -96,7 +107,7 @@ async function actOnNode(
     if (
       now === 'dead' &&
       needsRunning.has(action) &&
-      fatalConditions.some((each) => states.has(node.name, each))
+      (mayExit || fatalConditions.some((each) => states.has(node.name, each)))
     )
       return { status: 'skipped', reason: 'it had already exited', now };
     return {
@@ -107,6 +118,8 @@ async function actOnNode(
     };
   }
 }
+
+const startActions: ReadonlySet<NodeAction> = new Set(['start', 'power-on']);
 
 /** Actions that fail if the process exits between the state check and the action. */
 const needsRunning: ReadonlySet<NodeAction> = new Set(['kill', 'terminate', 'pause', 'freeze']);

@@ -7,7 +7,7 @@ import type { Details, FaultContext } from '../fault-context.ts';
 import { anySystem, startsTooSlowly } from '../fault-traits.ts';
 import { restoreOrder } from '../nemesis.ts';
 import { nodeFault } from './node-fault.ts';
-import { startProcess } from './start-process.ts';
+import { killIfAlive, startProcess } from './start-process.ts';
 import { terminateNode } from './terminate-node.ts';
 
 /** SIGKILL does not lose unsynced writes: they stay in the page cache of the machine. */
@@ -121,7 +121,7 @@ export async function crashDuringStartup(
     await system.start(node, environment.nodes);
     await timer.sleep(random.integer(maxUptimeMs), signal);
     if ((await node.state()) === 'dead') endedByItself++;
-    else await node.signal('SIGKILL');
+    else await killIfAlive(node);
     lives.push(`${elapsedMs(timer, startedAt)} ms`);
   }
   return { crashes: lives.length, lives, ...(endedByItself > 0 ? { endedByItself } : {}) };

@@ -10,12 +10,17 @@ const restartDelayMs = 200;
 /** A node that crashes sooner after its restart has not come back. */
 const minUptimeMs = 1_000;
 const maxFailedRestarts = 3;
+const maxRestartDelayMs = 2_000;
 
 export interface Supervisor {
-  /** Replaces the run's nemesis. Restarts take turns with its calls, and end when it restores the cluster. */
+  /** Replaces the run's nemesis. Restarts take turns with its calls. */
   readonly nemesis: Nemesis;
   /** Restarts the node soon. False if it keeps crashing right after its start, and stays down. */
   restart(name: NodeName): boolean;
+  /** Restarts the node however often it exits. As in Docker, the delay doubles while it does not stay up. */
+  restartByPolicy(name: NodeName): void;
+  /** Resolves when no restart is under way. None begins afterwards. */
+  stop(): Promise<void>;
 }
 
 export function superviseNodes(
@@ -28,7 +33,10 @@ export function superviseNodes(
   nemesis: Nemesis,
 ): Supervisor {
   const crashed = new Set<NodeName>();
-  const restarts = new Map<NodeName, { readonly at: number; readonly failures: number }>();
+  const restarts = new Map<
+    NodeName,
+    { readonly at: number; readonly delayMs: number; readonly failures: number }
+  >();
   const stopped = new AbortController();
   let queue: Promise<unknown> = Promise.resolve();
 
@@ -44,8 +52,31 @@ export function superviseNodes(
     nodeStates.observe(name, await node.state());
     // The heal of a fault starts a node whose disk is broken, or that was removed from the cluster.
     if (!nodeStates.allows(name, 'start') || nodeStates.has(name, 'removed')) return;
+    if (nodeStates.has(name, 'off')) return;
     await system.start(node, environment.nodes);
     nodeStates.observe(name, await node.state());
+  }
+
+  /** How many restarts in a row have failed, if the node exits now. */
+  function failuresOf(name: NodeName): number {
+    const last = restarts.get(name);
+    return last !== undefined && elapsedMs(timer, last.at) < last.delayMs + minUptimeMs
+      ? last.failures + 1
+      : 0;
+  }
+
+  function restartAfter(delayMs: number, name: NodeName): boolean {
+    const node = environment.nodes.find((each) => each.name === name);
+    if (node === undefined) return false;
+    restarts.set(name, { at: timer.now(), delayMs, failures: failuresOf(name) });
+    nodeStates.observe(name, 'dead');
+    crashed.add(name);
+    // A node that cannot be started stays down, as it would without a supervisor.
+    void timer
+      .sleep(delayMs, stopped.signal)
+      .then(() => inTurn(() => start(node)))
+      .catch(() => {});
+    return true;
   }
 
   return {
@@ -60,26 +91,14 @@ export function superviseNodes(
           return outcome;
         });
       },
-      restore() {
-        stopped.abort();
-        return inTurn(() => nemesis.restore());
-      },
+      restore: () => inTurn(() => nemesis.restore()),
     },
-    restart(name) {
-      const node = environment.nodes.find((each) => each.name === name);
-      const last = restarts.get(name);
-      const isFailure = last !== undefined && elapsedMs(timer, last.at) < restartDelayMs + minUptimeMs;
-      const failures = isFailure ? last.failures + 1 : 0;
-      if (node === undefined || failures >= maxFailedRestarts) return false;
-      restarts.set(name, { at: timer.now(), failures });
-      nodeStates.observe(name, 'dead');
-      crashed.add(name);
-      // A node that cannot be started stays down, as it would without a supervisor.
-      void timer
-        .sleep(restartDelayMs, stopped.signal)
-        .then(() => inTurn(() => start(node)))
-        .catch(() => {});
-      return true;
+    restart: (name) => failuresOf(name) < maxFailedRestarts && restartAfter(restartDelayMs, name),
+    restartByPolicy: (name) =>
+      void restartAfter(Math.min(maxRestartDelayMs, restartDelayMs * 2 ** failuresOf(name)), name),
+    async stop() {
+      stopped.abort();
+      await queue;
     },
   };
 }

@@ -23,6 +23,7 @@ async function forward(path, attempts = process.env.RETRY === '1' ? 4 : 1) {
 
 const [host, port] = listen.split(':');
 createServer(async ({ url }, response) => {
+  if (process.env.HANG === '1') return;
   try {
     response.end(role === 'db' ? store(url) : await forward(url));
   } catch (error) {

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "control/command.h"
+#include "network/addresses.h"
 #include "network/tcp.h"
 
 /** Applies the rule to the links listed as `A>B C>D`, starting at word `first`. */
@@ -71,6 +72,15 @@ static int traffic(Command *command) {
   return length;
 }
 
+/** `listeners NODE`. */
+static int listeners(Command *command) {
+  Machine *machine;
+  if (command->count != 1 || !readMachine(command->words[0], &machine)) return INVALID;
+  Text ports = {command->answer, command->size, 0};
+  listListeningPorts(machine->number, &ports);
+  return ports.length;
+}
+
 const CommandType networkCommands[] = {
     {"drop", drop},
     {"reset", reset},
@@ -80,5 +90,6 @@ const CommandType networkCommands[] = {
     {"loss", loss},
     {"heal", heal},
     {"traffic", traffic},
+    {"listeners", listeners},
     {NULL, NULL},
 };

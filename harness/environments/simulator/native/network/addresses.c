@@ -7,6 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "support/fail.h"
 #include "tracing/tracee.h"
 
 static char prefixText[16];
@@ -45,6 +46,23 @@ int numberOfName(const UnixName *name) {
   int number;
   const size_t start = 1 + strlen(prefix()) + 1;
   return addressOfName(name, &place) && sscanf(name->name.sun_path + start, "%d#", &number) == 1 ? number : -1;
+}
+
+void listListeningPorts(int machineNumber, Text *ports) {
+  enum { ACCEPTS_CONNECTIONS = 1 << 16 };
+  char line[512], start[32];
+  FILE *sockets = fopen("/proc/net/unix", "re");
+  if (sockets == NULL) failCall("/proc/net/unix");
+  snprintf(start, sizeof start, "@%sT%d.", prefix(), machineNumber);
+  while (fgets(line, sizeof line, sockets) != NULL) {
+    const char *name = strstr(line, start);
+    unsigned flags;
+    SocketAddress place;
+    if (name == NULL || sscanf(line, "%*s %*s %*s %x", &flags) != 1 || (flags & ACCEPTS_CONNECTIONS) == 0) continue;
+    if (sscanf(name, "%*[^#]#%u#%d", &place.address, &place.port) == 2 && ntohl(place.address) >> 24 != IN_LOOPBACKNET)
+      appendText(ports, "%d\n", place.port);
+  }
+  fclose(sockets);
 }
 
 static const unsigned char mappedPrefix[12] = {[10] = 0xff, 0xff};

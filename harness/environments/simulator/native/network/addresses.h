@@ -6,6 +6,7 @@
 #include <sys/un.h>
 
 #include "cluster/thread.h"
+#include "support/text.h"
 
 typedef struct {
   uint32_t address; // in network byte order
@@ -28,6 +29,8 @@ UnixName unixNameOf(const char *kind, SocketAddress place);
 bool addressOfName(const UnixName *name, SocketAddress *place);
 /** The number in the kind of a name, such as 12 in `s12`; -1: it has none. */
 int numberOfName(const UnixName *name);
+/** The TCP ports on which other machines can reach this one, one per line, in no particular order. */
+void listListeningPorts(int machineNumber, Text *ports);
 /**
  * Writes it where a call like `getsockname` returns an address and its size. An IPv6 socket shows IPv4 addresses as
  * `::ffff:a.b.c.d`.

@@ -1,0 +1,15 @@
+// Reads the listening sockets of a network namespace from the kernel's tables. Pure.
+
+/** A kernel without IPv6 has no second table. */
+export const socketTablesScript = 'cat /proc/net/tcp /proc/net/tcp6 2>/dev/null';
+
+const listener = /^ *\d+: ([\dA-F]+):([\dA-F]{4}) \S+ 0A /gm;
+/** 127.0.0.0/8, the same mapped to IPv6, and ::1, in little-endian words. */
+const loopback = /^(?:(?:0{16}FFFF0000)?.{6}7F|0{24}01000000)$/;
+
+/** The TCP ports that other machines can reach. */
+export function parseListeningPorts(tables: string): readonly number[] {
+  return [...tables.matchAll(listener)]
+    .filter(([, address = '']) => !loopback.test(address))
+    .map(([, , port = '']) => Number.parseInt(port, 16));
+}
