@@ -4,7 +4,7 @@ import { exitCodes } from '../../run/exit-codes.ts';
 import { type Combination, victimOf } from './combinations.ts';
 
 export interface Observation {
-  readonly exitCode: number | undefined;
+  readonly exitCode: number;
   /** The bugs that the store says have fired. */
   readonly fired: readonly string[];
   readonly output: string;

@@ -44,7 +44,7 @@ export async function runCombination(
   const command = commandOf(combination);
   for (const shard of isSharded ? [1, 2] : [])
     await run(`${command} --shard ${shard}/2 --out shards/${shard}`);
-  const { exitCode, all } = await run(isSharded ? 'merge shards' : command);
+  const { exitCode = -1, all } = await run(isSharded ? 'merge shards' : command);
   return { exitCode, output: all, fired: await readdir(join(directory, 'fired')) };
 }
 

@@ -58,12 +58,8 @@ export default {
   async connect({ host, port }, signal) {
     const socket = connect({ host, port, noDelay: true }).on('error', () => {});
     await once(socket, 'connect', { signal });
-    return {
-      socket,
-      lines: createInterface(socket)
-        .on('error', () => {})
-        [Symbol.asyncIterator](),
-    };
+    const reader = createInterface(socket).on('error', () => {});
+    return { socket, lines: reader[Symbol.asyncIterator]() };
   },
   disconnect: ({ socket }) => socket.destroy(),
   read: (connection, key) => ask(connection, `r ${key}`),
