@@ -14,6 +14,7 @@ export interface ClientBuild {
   readonly context: string;
   readonly buildArguments: Readonly<Record<string, string>>;
   readonly target?: string | undefined;
+  readonly network?: string | undefined;
   readonly labels: Readonly<Record<string, string>>;
   readonly signal: AbortSignal;
 }
@@ -38,7 +39,7 @@ export async function buildWithClient(engine: Engine, build: ClientBuild): Promi
     'build',
     `--file=${dockerfile}`,
     `--iidfile=${idFile}`,
-    '--network=host',
+    `--network=${build.network ?? 'host'}`,
     ...pairs('--build-arg', buildArguments),
     ...(target === undefined ? [] : [`--target=${target}`]),
     ...pairs('--label', labels),

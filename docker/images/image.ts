@@ -68,7 +68,7 @@ export async function ensureToolbox(
 /** Builds a user's Dockerfile. With `ARG BASE=…`, it is built on the same base as the other images. */
 export async function buildDockerfile(
   engine: Engine,
-  { dockerfile, context = dirname(dockerfile), args = {}, target }: ImageBuild,
+  { dockerfile, context = dirname(dockerfile), args = {}, target, network }: ImageBuild,
   { base: asked, note, signal }: Omit<ImageOptions, 'software'>,
 ): Promise<BaseImage> {
   const inputs = await ownInputs(dockerfile);
@@ -77,14 +77,16 @@ export async function buildDockerfile(
     defaultBase === undefined
       ? undefined
       : await ensureBase(engine, { asked, byDefault: defaultBase, note, signal });
-  if (!needsClient(inputs.dockerfile) && Object.keys(args).length === 0 && target === undefined)
-    return ensureBuilt(engine, { name: 'own', inputs, base, note, signal });
+  if (!needsClient(inputs.dockerfile) && Object.keys(args).length === 0 && (target ?? network) === undefined)
+    // The digest does not cover the images in FROM. The engine's build cache knows whether they have changed.
+    return ensureBuilt(engine, { name: 'own', inputs, base, note, signal }, { mayBeStale: true });
   note(`building ${dockerfile}`);
   const id = await buildWithClient(engine, {
     dockerfile,
     context,
     buildArguments: { ...engine.buildProxies(), ...(base && { BASE: base.name }), ...args },
     target,
+    network,
     labels: { [inputsLabel]: 'dockerfile' },
     signal,
   });
@@ -96,13 +98,19 @@ export async function buildDockerfile(
 async function ensureBuilt(
   engine: Engine,
   { name: software, ...options }: Omit<BuildOptions, 'digestOfInputs'>,
+  { mayBeStale = false } = {},
 ): Promise<Image> {
   const { inputs, base, note } = options;
   const digestOfInputs = inputsDigest(inputs, base?.id ?? '');
   const name = `faultline/${software}:${digestOfInputs.slice(0, 12)}`;
   const image = { name, digestOfInputs, ...(base && { base }) };
   const present = await imageOnEngine(engine, name);
-  if (present !== undefined) return { ...image, id: present.id };
+  if (present !== undefined && !mayBeStale) return { ...image, id: present.id };
+  if (present !== undefined) {
+    const id = await build(engine, { ...options, name, digestOfInputs, note: () => {} });
+    if (id !== present.id) note(`rebuilt the image ${name}`);
+    return { ...image, id };
+  }
   note(`building the image ${name}${base === undefined ? '' : ` on ${base.name}`}`);
   return { ...image, id: await build(engine, { ...options, name, digestOfInputs }) };
 }

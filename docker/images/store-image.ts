@@ -43,7 +43,7 @@ export async function ensureStoreImage(
   options: Options,
 ): Promise<StoreImage> {
   const isLastBuilt = dockerfile !== undefined && containers === undefined && name === images.at(-1);
-  const build = isLastBuilt ? { dockerfile, context } : builds[name];
+  const build = isLastBuilt ? { dockerfile, context } : new Map(Object.entries(builds)).get(name);
   const digest = !build && isImageArchive(name) ? await archiveDigest(name, options.signal) : undefined;
   const id = build
     ? (await buildDockerfile(engine, build, options)).id

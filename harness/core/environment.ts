@@ -51,6 +51,8 @@ export interface ImageBuild {
   readonly args?: Readonly<Record<string, string>>;
   /** The stage to build. Default: the last. */
   readonly target?: string;
+  /** Default: the host's. */
+  readonly network?: 'none';
 }
 
 /** The numbers of the ports on which a node listens whatever it is told, by node. */
