@@ -143,6 +143,7 @@ export class DockerNode implements Node {
     const shell = this.#onShell();
     // Kill anything that the previous process left behind.
     if (this.argv.length > 0) await shell.run(signalScript('SIGKILL', this.#parts.limits.SIGKILL));
+    if (this.argv.length > 0 && machine instanceof ImageMachine) await machine.emptyTmpfs();
     if (this.#hasNewSetUp) await this.syncDisk();
     this.#hasNewSetUp = false;
     this.argv = argv;
@@ -295,7 +296,6 @@ export class DockerNode implements Node {
     return {
       command: (args) => imageCommand(machine.image.config, args),
       exec: (argv) => ({ argv, workingDirectory: machine.image.config.workingDirectory }),
-      mountedInData: () => machine.mountedInData,
       get config() {
         return machine.image.config;
       },

@@ -175,9 +175,9 @@ function softwareOf(wanted: string | NodeSoftware | undefined): Software {
 
 function validateNodes(nodes: readonly string[]): void {
   for (const [index, name] of nodes.entries()) {
-    if (!/^[A-Za-z0-9][\w.-]{0,40}$/.test(name)) {
+    if (!/^\w[\w.-]{0,46}$/.test(name)) {
       throw new EnvironmentError(
-        `invalid container name "${name}"; use up to 41 letters, digits, ".", "_" and "-"`,
+        `invalid container name "${name}"; use up to 47 letters, digits, ".", "_" and "-"`,
       );
     }
     if (nodes.indexOf(name) !== index) throw new EnvironmentError(`duplicate node name "${name}"`);

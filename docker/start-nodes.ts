@@ -16,7 +16,12 @@ import { directoryOnEngine } from './engine/own-container.ts';
 import { type RunImages } from './images/run-images.ts';
 import { type Helper, startHelper } from './links/helper-container.ts';
 import { clockRequest } from './machines/clock/clock-request.ts';
-import { mountsToFill } from './machines/container-mounts.ts';
+import {
+  type BoundFiles,
+  mountsOfNodes,
+  mountsToFill,
+  prepareBoundFiles,
+} from './machines/container-mounts.ts';
 import { ImageMachine } from './machines/image-machine.ts';
 import { type LossyDisk, startLossyDisk } from './machines/lossy-disk.ts';
 import { Machine } from './machines/machine.ts';
@@ -66,6 +71,12 @@ const limitsDisk = ({ wanted }: Parts) => wanted.needs?.includes('disk-full') ==
 const hasEgress = ({ wanted, containers }: Parts, node: string): boolean =>
   wanted.egress !== false && containers?.[node]?.isInternal !== true;
 
+/** The name of a container that serves the node. The helper of `db` must not take that of a node named `db-net`. */
+function companionOf({ prefix, wanted }: Parts, node: string, job: string): string {
+  const name = `${node}-${job}`;
+  return `${prefix}${wanted.nodes.includes(name) ? '.' : '-'}${name}`;
+}
+
 interface NodeDisks {
   /** The disks that lose unsynced writes. Empty unless power loss is requested and supported. */
   readonly disks: readonly LossyDisk[];
@@ -74,12 +85,12 @@ interface NodeDisks {
 
 /** Creates the nodes' volumes. */
 export async function makeDisks(parts: Parts): Promise<NodeDisks> {
-  const { wanted, engineOf, labelled, prefix, images } = parts;
+  const { wanted, engineOf, labelled, images } = parts;
   const isLimited = limitsDisk(parts);
   const started = await Promise.allSettled(
     (wanted.needs?.includes('power') === true ? wanted.nodes : []).map((name) =>
       startLossyDisk(engineOf(name), {
-        container: `${prefix}-${name}-disk`,
+        container: companionOf(parts, name, 'disk'),
         image: images.helper,
         labels: labelled('disk', name),
         sizeMiB: isLimited ? limitedMiB : undefined,
@@ -111,7 +122,7 @@ export async function startHelpers(
   hasDisks: boolean,
   onLost: (reason: string) => void,
 ): Promise<readonly Helper[]> {
-  const { wanted, engineOf, labelled, prefix, directory, images, containers } = parts;
+  const { wanted, engineOf, labelled, directory, images, containers } = parts;
   const needsToolbox = images.own.length > 0;
   await Promise.all(
     (needsToolbox ? wanted.nodes : []).map((name) =>
@@ -125,11 +136,10 @@ export async function startHelpers(
   const helpers = await Promise.all(
     wanted.nodes.map((name) =>
       startHelper(engineOf(name), {
-        container: `${prefix}-${name}-net`,
+        container: companionOf(parts, name, 'net'),
         node: name,
         image: images.helper,
-        hostname: containers?.[name]?.hostname,
-        aliases: containers?.[name]?.aliases,
+        own: containers?.[name],
         hasEgress: hasEgress(parts, name),
         network,
         ports: [...portsOf(parts, name).values()],
@@ -160,13 +170,19 @@ interface NodeParts {
   readonly namesHosts: boolean;
 }
 
-export function startNodes(
+export async function startNodes(
   parts: Parts,
   { helpers, disks, mount, namesHosts }: NodeParts,
 ): Promise<DockerNode[]> {
   const { wanted, options, engineOf, labelled, prefix, directory, images, containers } = parts;
   const { nodes, needs } = wanted;
   const helperOf = new Map(nodes.map((name, index) => [name, helpers[index] as Helper]));
+  const mounts = mountsOfNodes(images.own, containers);
+  const boundFiles = new Map<Engine, BoundFiles>();
+  for (const engine of new Set(nodes.map(engineOf))) {
+    const volume = { name: `${prefix}.files`, image: images.helper, labels: labelled('data') };
+    boundFiles.set(engine, await prepareBoundFiles(engine, mounts, volume));
+  }
   return Promise.all(
     [...helperOf].map(([name, helper], index) => {
       const clock = clockRequest(needs, engineOf(name));
@@ -194,7 +210,8 @@ export function startNodes(
                 lossyDisk: disks[index],
                 prefix,
                 own: containers?.[name],
-                copies: mountsToFill(containers ?? {}, name),
+                boundFiles: boundFiles.get(engineOf(name))?.get(name) ?? [],
+                copies: mountsToFill(mounts, name),
               }),
         ports: publishedPorts(portsOf(parts, name), helper),
         addressOf: (other, port) => ({

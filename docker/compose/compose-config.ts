@@ -1,5 +1,7 @@
 // The output of `docker compose config --format json`, in which short forms, anchors and variables are already resolved.
 
+import { createHash } from 'node:crypto';
+
 export interface ComposeConfig {
   readonly services?: Readonly<Record<string, ServiceConfig>>;
   readonly volumes?: Readonly<Record<string, ResourceConfig | null>>;
@@ -24,7 +26,9 @@ export interface ServiceConfig {
     readonly dockerfile?: string;
     readonly args?: Readonly<Record<string, string | null>>;
     readonly target?: string;
+    readonly network?: string;
   };
+  readonly pull_policy?: string;
   readonly command?: readonly string[] | null;
   readonly entrypoint?: readonly string[] | null;
   /** A variable is null if it is passed through from a shell that does not have it. */
@@ -36,6 +40,11 @@ export interface ServiceConfig {
   readonly hostname?: string;
   readonly container_name?: string;
   readonly links?: readonly string[];
+  /** `NAME=ADDRESS`. Older versions of Compose print `NAME:ADDRESS`, or an object. */
+  readonly extra_hosts?: readonly string[] | Readonly<Record<string, string>>;
+  readonly dns_search?: readonly string[];
+  /** `PATH` or `PATH:OPTIONS`. */
+  readonly tmpfs?: readonly string[];
   readonly network_mode?: string;
   readonly networks?: Readonly<
     Record<string, { readonly aliases?: readonly string[]; readonly ipv4_address?: string } | null>
@@ -43,13 +52,15 @@ export interface ServiceConfig {
   readonly volumes?: readonly VolumeConfig[];
   readonly secrets?: readonly FileReference[];
   readonly configs?: readonly FileReference[];
-  readonly depends_on?: Readonly<Record<string, { readonly condition?: string }>>;
+  readonly depends_on?: Readonly<
+    Record<string, { readonly condition?: string; readonly required?: boolean }>
+  >;
   readonly healthcheck?: { readonly test?: readonly string[]; readonly disable?: boolean };
   readonly restart?: string;
   readonly post_start?: readonly { readonly command: readonly string[] }[];
   readonly scale?: number;
   readonly deploy?: { readonly replicas?: number; readonly restart_policy?: { readonly condition?: string } };
-  readonly ports?: readonly { readonly target: number }[];
+  readonly ports?: readonly { readonly target: number; readonly protocol?: string }[];
   readonly expose?: readonly string[];
 }
 
@@ -59,6 +70,7 @@ export interface VolumeConfig {
   readonly source?: string;
   readonly target: string;
   readonly read_only?: boolean;
+  readonly tmpfs?: { readonly size?: string | number; readonly mode?: number };
   readonly volume?: { readonly nocopy?: boolean; readonly subpath?: string };
 }
 
@@ -76,7 +88,18 @@ export function parseComposeConfig(json: string): ComposeConfig {
 
 /** The names of a service's nodes. They match those of a running project's containers. */
 export function nodesOfService(name: string, { deploy, scale }: ServiceConfig): readonly string[] {
-  return numberedNodes(name, deploy?.replicas ?? scale ?? 1);
+  return numberedNodes(name, deploy?.replicas ?? scale ?? 1).map(usableNodeName);
+}
+
+/**
+ * Compose allows names that a node cannot have: those that stand for Faultline's clients, those that every object has as a member,
+ * and those that do not fit a directory or a simulated machine. The service's name still resolves, and still names its role.
+ */
+export function usableNodeName(name: string): string {
+  if (['clients', 'controller'].includes(name) || name in Object.prototype) return `${name}-service`;
+  if (/^\w[\w.-]{0,46}$/.test(name)) return name;
+  const hash = createHash('sha256').update(name).digest('hex').slice(0, 6);
+  return `${name.replace(/^\W+/, '').slice(0, 40) || 'service'}-${hash}`;
 }
 
 /** `db` alone, or `app-1`, `app-2` and so on. */

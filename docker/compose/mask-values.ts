@@ -33,7 +33,7 @@ export function maskOf(values: readonly string[], names: readonly string[]): (te
 
 /** The values and their parts, each also as a URL or JSON would spell it. */
 function partsOf(values: readonly string[]): readonly string[] {
-  let parts = values;
+  let parts = values.map((value) => value.trim());
   for (const separator of separators) {
     const pieces = parts.flatMap((part) => [part, ...part.split(separator)]);
     parts = [...new Set(pieces)].filter(({ length }) => length >= minLength);

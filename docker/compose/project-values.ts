@@ -5,7 +5,7 @@ import { dirname, join, relative } from 'node:path';
 import { parseEnv } from 'node:util';
 import type { ComposeConfig } from './compose-config.ts';
 import type { ResolvedProject, Variables } from './compose-record.ts';
-import { bindPaths } from './compose-services.ts';
+import { bindPaths } from './service-mounts.ts';
 
 /** A larger file holds data, not settings. */
 const maxFileBytes = 2 ** 20;
@@ -38,9 +38,7 @@ export function resolvedProject(
 ): ResolvedProject {
   const directory = dirname(files[0] ?? '');
   const used = usedVariables(files.map(readSettings).join('\n'), config);
-  const mounted = [...bindPaths(config).keys()].map(
-    (path) => [relative(directory, path), readSettings(path)] as const,
-  );
+  const mounted = bindPaths(config).map((path) => [relative(directory, path), readSettings(path)] as const);
   return {
     config,
     directory,

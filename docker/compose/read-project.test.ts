@@ -5,6 +5,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { lacksCompose } from './compose.fixture.ts';
 import { inferRoles } from './infer-roles.ts';
 import { readProject } from './read-project.ts';
+import { describeRefusals } from './refusals.ts';
 
 const directory = await mkdtemp(join(tmpdir(), 'faultline-compose-'));
 afterAll(() => rm(directory, { recursive: true }));
@@ -38,25 +39,68 @@ describe.skipIf(await lacksCompose('reading Compose files'))('readProject', () =
     ["devices: ['/dev/sda:/dev/sda']", '', 'services.a.devices is refused'],
     ["volumes: ['/var/run/docker.sock:/s']", '', 'the Docker socket controls the host'],
     ["volumes: ['/proc:/host']", '', "part of the host's kernel"],
-    ["volumes: ['data:/d']", 'volumes: { data: { external: true } }', 'volumes.data.external is refused'],
-    [
-      "volumes: ['data:/d']",
-      'volumes: { data: { driver_opts: { device: /srv } } }',
-      'volumes.data.driver_opts is refused',
-    ],
-    ['networks: [net]', 'networks: { net: { external: true } }', 'networks.net.external is refused'],
+    ['build: { context: ., ssh: [default] }', '', 'services.a.build.ssh is not supported'],
+    ['secrets: [s]', 'secrets: { s: { external: true } }', 'secrets.s is not supported without file'],
     ['sysctls: { net.core.somaxconn: 1 }', '', 'services.a.sysctls is not supported'],
     ['post_start: [{ command: id, user: root }]', '', 'services.a.post_start.user is not supported'],
   ])('refuses %s %s', async (keys, rest, refusal) => {
-    expect((await read(service(keys, rest))).refusals).toEqual([expect.stringContaining(refusal)]);
+    expect((await read(service(keys, rest))).refusals).toMatchObject([
+      { reason: expect.stringContaining(refusal) },
+    ]);
+  });
+
+  it('shows an override file that avoids every refusal, and changes nothing else', async () => {
+    const keys = `pid: host, build: { context: ., ssh: [default] }, post_start: [{ command: id, user: root }], secrets: [s],
+      volumes: ['/proc:/p', '/sys:/with space', '/kept']`;
+    const rest = `  '7': { image: b, network_mode: host, volumes: ['/proc:/p'] }\nsecrets: { s: { external: true } }`;
+    const { refusals } = await read(service(keys, rest));
+    expect(refusals).toHaveLength(8);
+    const [, override = ''] = describeRefusals(['./compose.yaml'], refusals).split(
+      'this in compose.faultline.yaml: ',
+    );
+    await writeFile(join(directory, 'override.yaml'), override);
+    const project = await readProject(['compose.yaml', 'override.yaml'].map((file) => join(directory, file)));
+    expect(project.refusals).toEqual([]);
+    expect(project.services.at(-1)?.container.mounts).toContainEqual({ target: '/kept', kind: 'volume' });
+  });
+
+  it('replaces volumes and networks that lead outside, and names the keys that it ignores', async () => {
+    const { refusals, warnings, services } = await read(`services:
+  a: { image: a, platform: linux/arm64, pull_policy: always, volumes: ['real:/r', 'nfs:/n'], networks: [edge] }
+  b: { build: { context: ., network: edge }, depends_on: { a: { condition: service_started, required: false } } }
+  c: { build: { context: ., network: none }, pull_policy: build }
+volumes: { real: { external: true }, nfs: { driver_opts: { device: /srv } } }
+networks: { edge: { external: true } }`);
+    expect(refusals).toEqual([]);
+    expect(warnings.map((text) => text.replace(/.* ignored: /, ''))).toEqual([
+      'a.platform',
+      'a.pull_policy',
+      'b.build.network',
+      'b.depends_on.required',
+      'the volume nfs is replaced with an empty, private one',
+      'the volume real is replaced with an empty, private one',
+      "the network edge is replaced with the run's private one",
+    ]);
+    expect(services[0]?.container.mounts).toEqual([
+      { target: '/r', kind: 'volume' },
+      { target: '/n', kind: 'volume' },
+    ]);
+    expect(services[2]?.build?.network).toBe('none');
+  });
+
+  it("warns if a service mounts a part of another's directory", async () => {
+    const { warnings } = await read(
+      service("volumes: ['./x:/x']", "  b: { image: b, volumes: ['./x/y:/y'] }"),
+    );
+    expect(warnings).toEqual([expect.stringContaining('separate copies: b:/y and a:/x;')]);
   });
 
   it('refuses a bind mount that is too large to copy', async () => {
     await mkdir(join(directory, 'big'));
     await writeFile(join(directory, 'big/file'), '');
     await truncate(join(directory, 'big/file'), 300 * 2 ** 20);
-    expect((await read(service("volumes: ['./big:/big']"))).refusals).toEqual([
-      expect.stringContaining('more than 256 MiB'),
+    expect((await read(service("volumes: ['./big:/big']"))).refusals).toMatchObject([
+      { reason: expect.stringContaining('more than 256 MiB') },
     ]);
   });
 

@@ -7,15 +7,17 @@ import { inspectBindSource } from './bind-sources.ts';
 import { runCompose } from './compose-command.ts';
 import { type ComposeConfig, parseComposeConfig } from './compose-config.ts';
 import { type ComposeRecord, composeRecord, shardVariables, type Variables } from './compose-record.ts';
-import { bindPaths, composeServices, type Service } from './compose-services.ts';
+import { composeServices, type Service } from './compose-services.ts';
 import { maskOf } from './mask-values.ts';
 import { knownValues, resolvedProject } from './project-values.ts';
-import { droppedKeysWarning, refusedKeys } from './service-keys.ts';
+import { findRefusals, type Refusal } from './refusals.ts';
+import { ignoredKeysWarnings, replacedResourcesWarnings } from './service-keys.ts';
+import { bindPaths, nestedMountsWarning } from './service-mounts.ts';
 
 export interface Project {
   readonly services: readonly Service[];
-  /** Why Faultline must not start the project, one clause each. It can still test a running one. */
-  readonly refusals: readonly string[];
+  /** Why Faultline must not start the project. It can still test a running one. */
+  readonly refusals: readonly Refusal[];
   readonly warnings: readonly string[];
 }
 
@@ -37,25 +39,18 @@ export async function readProject(
   if (missing !== undefined) throw new UsageError(`compose: there is no file ${missing}`);
   const env = { ...defaults, ...(process.env as Variables) };
   const { config, unset } = await resolveConfig(files, env);
-  const paths = [...bindPaths(config)].map(([path, service]) => ({
-    path,
-    service,
-    bind: inspectBindSource(path),
-  }));
-  const services = composeServices(config, new Map(paths.map(({ path, bind }) => [path, bind])));
+  const binds = new Map(bindPaths(config).map((path) => [path, inspectBindSource(path)]));
+  const services = composeServices(config, binds);
   if (services.length === 0) throw new UsageError(`compose: ${files.join(', ')} has no services to start`);
   const resolved = resolvedProject(files, config, env);
   const addresses = services.flatMap(({ staticAddresses }) => staticAddresses);
   return {
     services,
-    refusals: [
-      ...refusedKeys(config),
-      ...paths.flatMap(({ path, service, bind }) =>
-        bind.kind === 'refused' ? `services.${service}.volumes: ${path} is refused: ${bind.reason}` : [],
-      ),
-    ],
+    refusals: findRefusals(config, binds),
     warnings: [
-      droppedKeysWarning(config) ?? [],
+      ignoredKeysWarnings(config),
+      replacedResourcesWarnings(config),
+      nestedMountsWarning(config, binds) ?? [],
       unset.length === 0
         ? []
         : `the Compose file uses variables that are not set, and are therefore empty: ${unset.join(', ')}`,

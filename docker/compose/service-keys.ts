@@ -6,14 +6,14 @@ const wordSet = (text: string): ReadonlySet<string> => new Set(text.split(/\s+/)
 
 const supported =
   wordSet(`image command entrypoint environment env_file user group_add working_dir stop_signal hostname
-  container_name links networks volumes secrets configs depends_on healthcheck restart profiles scale
+  container_name links networks volumes secrets configs depends_on healthcheck restart profiles scale tmpfs extra_hosts dns_search
   build.context build.dockerfile build.args build.target deploy.replicas deploy.restart_policy post_start.command`);
 
 /** These cannot change what a test shows. Every node has an init process, and its ports are reached without publishing them. */
 const irrelevant =
-  wordSet(`ports expose init labels label_file annotations logging platform tty stdin_open attach develop
-  pull_policy stop_grace_period ulimits build.cache_from build.cache_to build.labels build.network build.no_cache build.platforms
-  build.pull build.tags deploy.mode deploy.labels deploy.placement deploy.update_config deploy.rollback_config`);
+  wordSet(`ports expose init labels label_file annotations logging tty stdin_open attach develop
+  stop_grace_period ulimits build.cache_from build.cache_to build.labels
+  build.tags deploy.mode deploy.labels deploy.placement deploy.update_config deploy.rollback_config`);
 
 /** Resource limits and rights. Nodes run with Docker's defaults instead, and `cap_add: NET_ADMIN` could undo a partition. */
 const dropped =
@@ -22,61 +22,53 @@ const dropped =
 
 const hasKeysOfItsOwn = wordSet('build deploy post_start');
 
-const sharesHost = 'faults could reach the host or other containers';
-const dangers: Readonly<Record<string, string>> = {
-  privileged: sharesHost,
-  network_mode: sharesHost,
-  pid: sharesHost,
-  ipc: sharesHost,
-  uts: sharesHost,
-  userns_mode: sharesHost,
-  cgroup: sharesHost,
-  devices: "it gives the service the host's devices",
-  device_cgroup_rules: "it gives the service the host's devices",
-  use_api_socket: 'the Docker socket controls the host',
-  provider: 'it runs a command on the host',
-  external_links: 'it reaches containers outside the test',
+/** The keys that are ignored with a warning, by what happens instead. */
+const ignored: Readonly<Record<string, ReadonlySet<string>>> = {
+  'nodes run with default limits and rights': dropped,
+  "images are pulled and built for the engine's own platform": wordSet('platform build.platforms'),
+  'an image is pulled if, and only if, the engine lacks it': wordSet('pull_policy build.pull'),
+  "builds use the host's network and the build cache": wordSet('build.network build.no_cache'),
+  'a dependency that is part of the run has to start': wordSet('depends_on.required'),
 };
 
-/** Why the project cannot be started safely and faithfully, one clause for each key. */
-export function refusedKeys(config: ComposeConfig): readonly string[] {
-  const ofServices = Object.entries(config.services ?? {}).flatMap(([name, service]) => [
-    ...keysOf(service)
-      .filter((key) => !supported.has(key) && !irrelevant.has(key) && !dropped.has(key))
-      .map(
-        (key) =>
-          `services.${name}.${key} ${Object.hasOwn(dangers, key) ? `is refused: ${dangers[key]}` : 'is not supported'}`,
-      ),
-    ...(service.volumes ?? []).flatMap(({ type, target, volume }) => {
-      const feature =
-        volume?.subpath === undefined
-          ? ['bind', 'volume'].includes(type)
-            ? []
-            : [`type ${type}`]
-          : ['subpath'];
-      return feature.map((each) => `services.${name}.volumes: ${each} at ${target} is not supported`);
-    }),
-  ]);
-  return [
-    ...ofServices,
-    ...refusedResources('volumes', config.volumes, 'local'),
-    ...refusedResources('networks', config.networks, 'bridge'),
-    ...(['secrets', 'configs'] as const).flatMap((kind) =>
-      Object.entries(config[kind] ?? {}).flatMap(([name, { file }]) =>
-        file === undefined ? `${kind}.${name} is not supported without file` : [],
-      ),
-    ),
-  ];
+/** The keys that Faultline neither supports nor ignores. */
+export function unsupportedKeys(service: ServiceConfig): readonly string[] {
+  const known = [supported, irrelevant, ...Object.values(ignored)];
+  return keysOf(service).filter((key) => !known.some((keys) => keys.has(key)));
 }
 
-/** A warning that names the limits and rights that do not apply; undefined if there are none. */
-export function droppedKeysWarning({ services = {} }: ComposeConfig): string | undefined {
-  const keys = Object.entries(services).flatMap(([name, service]) =>
-    keysOf(service).flatMap((key) => (dropped.has(key) ? `${name}.${key}` : [])),
-  );
-  return keys.length === 0
-    ? undefined
-    : `nodes run with default limits and rights, so these keys are ignored: ${keys.join(', ')}`;
+export function ignoredKeysWarnings({ services = {} }: ComposeConfig): readonly string[] {
+  const asked = Object.entries(services).flatMap(([name, service]) => {
+    const hasOptional = Object.entries(service.depends_on ?? {}).some(
+      ([other, { required }]) => required === false && Object.hasOwn(services, other),
+    );
+    const keys = [...keysOf(service), ...(hasOptional ? ['depends_on.required'] : [])];
+    return keys.filter((key) => !isHonored(key, service)).map((key) => ({ name, key }));
+  });
+  return Object.entries(ignored).flatMap(([instead, keys]) => {
+    const names = asked.filter(({ key }) => keys.has(key)).map(({ name, key }) => `${name}.${key}`);
+    return names.length === 0 ? [] : `${instead}, so these keys are ignored: ${names.join(', ')}`;
+  });
+}
+
+/** Whether a key that is otherwise ignored has a value that Faultline follows. */
+function isHonored(key: string, { pull_policy: policy = '', build }: ServiceConfig): boolean {
+  if (key === 'pull_policy') return ['missing', 'if_not_present', 'build'].includes(policy);
+  return key === 'build.network' && ['host', 'none'].includes(build?.network ?? '');
+}
+
+/** Names the volumes and networks that would lead to real data or services under Compose. A run has only its own. */
+export function replacedResourcesWarnings({ volumes = {}, networks = {} }: ComposeConfig): readonly string[] {
+  const isOutside = (resource: ResourceConfig | null, plainDriver: string): boolean =>
+    Boolean(resource?.external) || (resource?.driver ?? plainDriver) !== plainDriver;
+  return [
+    ...Object.entries(volumes)
+      .filter(([, volume]) => isOutside(volume, 'local') || volume?.driver_opts !== undefined)
+      .map(([name]) => `the volume ${name} is replaced with an empty, private one`),
+    ...Object.entries(networks)
+      .filter(([, network]) => isOutside(network, 'bridge'))
+      .map(([name]) => `the network ${name} is replaced with the run's private one`),
+  ];
 }
 
 /** The keys that ask for something, such as `user` and `build.args`. */
@@ -98,24 +90,4 @@ function usedKeys(members: object): readonly [string, unknown][] {
     value === false ||
     (typeof value === 'object' && Object.keys(value).length === 0);
   return Object.entries(members).filter(([key, value]) => !key.startsWith('x-') && !isEmpty(value));
-}
-
-function refusedResources(
-  kind: 'volumes' | 'networks',
-  resources: Readonly<Record<string, ResourceConfig | null>> = {},
-  plainDriver: string,
-): readonly string[] {
-  return Object.entries(resources).flatMap(([name, resource]) => {
-    const { external = false, driver = plainDriver, driver_opts: options } = resource ?? {};
-    const key =
-      external !== false
-        ? 'external'
-        : driver !== plainDriver
-          ? 'driver'
-          : kind === 'volumes' && options
-            ? 'driver_opts'
-            : undefined;
-    const reached = kind === 'volumes' ? 'real data' : 'real services';
-    return key === undefined ? [] : `${kind}.${name}.${key} is refused: the test could reach ${reached}`;
-  });
 }

@@ -4,6 +4,7 @@
 import { createWriteStream } from 'node:fs';
 import type { Address } from '../../harness/core/environment.ts';
 import { EnvironmentError } from '../../harness/core/errors.ts';
+import type { NodeContainer } from '../../harness/core/images/node-container.ts';
 import { HelperConnection } from '../../harness/network/helper/helper-connection.ts';
 import { emptyResolverAddress, probePort } from '../../harness/network/helper/protocol.ts';
 import { createAttachable, startAttached } from '../engine/attach-stream.ts';
@@ -14,10 +15,8 @@ import { dataMount } from '../machines/machine.ts';
 interface HelperOptions {
   readonly container: string;
   readonly node: string;
-  /** Default: the node's name. */
-  readonly hostname?: string | undefined;
-  /** Names that resolve to the node besides its own. */
-  readonly aliases?: readonly string[] | undefined;
+  /** The node's container gets its host name and its resolver from the helper. */
+  readonly own: NodeContainer | undefined;
   /** Whether names outside the run's network resolve. */
   readonly hasEgress: boolean;
   readonly image: string;
@@ -66,19 +65,22 @@ function volumeMount(Source: string | undefined, Target: string) {
 
 export async function startHelper(engine: Engine, options: HelperOptions): Promise<Helper> {
   const { container, network, volume, toolboxVolume } = options;
+  const { hostname = options.node, aliases = [], extraHosts = [], dnsSearch = [] } = options.own ?? {};
   const ports = [...options.ports, probePort];
   const settings = helperSettings(options.image, options.labels);
   await createAttachable(engine, {
     ...settings,
     name: container,
-    Hostname: options.hostname ?? options.node,
+    Hostname: hostname,
     NetworkingConfig: {
-      EndpointsConfig: { [network]: { Aliases: [options.node, ...(options.aliases ?? [])] } },
+      EndpointsConfig: { [network]: { Aliases: [options.node, ...aliases] } },
     },
     ExposedPorts: Object.fromEntries(ports.map((port) => [`${port}/tcp`, {}])),
     HostConfig: {
       ...settings.HostConfig,
       NetworkMode: network,
+      ExtraHosts: extraHosts.map(({ name, address }) => `${name}:${address}`),
+      DnsSearch: [...dnsSearch],
       // In Podman, this could replace the resolver that knows the nodes' names.
       ...(!options.hasEgress && !engine.facts.isPodman && { Dns: [emptyResolverAddress] }),
       ...engine.publishing(ports),

@@ -1,21 +1,37 @@
 // The mounts that a node's container has besides the volumes of its image. Each is a volume of the run or a file in the container,
 // so nothing that a node writes reaches the host.
 
-import { basename, dirname, join } from 'node:path';
+import { basename, dirname, join, posix } from 'node:path';
 import { Readable } from 'node:stream';
+import type Dockerode from 'dockerode';
 import { holdsResults } from '../../harness/core/images/mounted-files.ts';
-import type { Mount, NodeContainer } from '../../harness/core/images/node-container.ts';
+import { imagesOfNode, type Mount, type NodeContainer } from '../../harness/core/images/node-container.ts';
 import type { Engine } from '../engine/engine.ts';
+import { makeVolume } from '../engine/make-volume.ts';
+import type { StoreImage } from '../images/store-image.ts';
 
 const copyTimeoutMs = 5 * 60_000;
 
+type MountsByNode = ReadonlyMap<string, readonly Mount[]>;
+
+/** Includes the volumes of each node's images. */
+export function mountsOfNodes(
+  images: readonly StoreImage[],
+  containers: Readonly<Record<string, NodeContainer>> = {},
+): MountsByNode {
+  const volumesOf = (node: string): readonly Mount[] =>
+    imagesOfNode(images, containers, node).flatMap(({ config }) =>
+      config.volumes.map((target): Mount => ({ target, kind: 'volume' })),
+    );
+  return new Map(
+    Object.entries(containers).map(([node, { mounts = [] }]) => [node, [...volumesOf(node), ...mounts]]),
+  );
+}
+
 /** The mounts whose files the node copies in. Of the nodes that share a directory, only the first does. */
-export function mountsToFill(
-  containers: Readonly<Record<string, NodeContainer>>,
-  node: string,
-): readonly Mount[] {
-  const all = Object.entries(containers).flatMap(([owner, { mounts = [] }]) =>
-    mounts.map((mount) => ({ owner, mount })),
+export function mountsToFill(mountsByNode: MountsByNode, node: string): readonly Mount[] {
+  const all = [...mountsByNode].flatMap(([owner, mounts]) =>
+    mounts.filter((mount) => !isBoundFile(mount, mounts)).map((mount) => ({ owner, mount })),
   );
   return all
     .filter(
@@ -25,18 +41,71 @@ export function mountsToFill(
     .flatMap(({ owner, mount }) => (owner === node && mount.copyOf !== undefined ? mount : []));
 }
 
-/** The container does not have to be running. Owners and modes are kept, as in a bind mount. */
+/** A copy in the container will not do for a file that nodes share, that a tmpfs would hide, or that would be saved with a volume. */
+function isBoundFile({ kind, sharedAs, target }: Mount, mounts: readonly Mount[]): boolean {
+  const isInside = mounts.some(
+    (outer) => outer.kind !== 'directory' && target.startsWith(`${outer.target}/`),
+  );
+  return kind === 'file' && (sharedAs !== undefined || isInside);
+}
+
+/** By node. */
+export type BoundFiles = ReadonlyMap<string, readonly Dockerode.MountSettings[]>;
+
+interface FilesVolume {
+  readonly name: string;
+  /** Any image on the engine. Files reach a volume only through a container, which is never started. */
+  readonly image: string;
+  readonly labels: Readonly<Record<string, string>>;
+}
+
+/** Copies such files into one volume of the run. Before version 26, Docker can mount a part of a volume only by its path. */
+export async function prepareBoundFiles(
+  engine: Engine,
+  mountsByNode: MountsByNode,
+  { name, image, labels }: FilesVolume,
+): Promise<BoundFiles> {
+  const files = [...mountsByNode]
+    .flatMap(([node, mounts]) =>
+      mounts.filter((mount) => isBoundFile(mount, mounts)).map((mount) => ({ node, mount })),
+    )
+    .map((file, index) => ({ ...file, key: file.mount.sharedAs ?? `own-${index}` }));
+  if (files.length === 0) return new Map();
+  await makeVolume(engine, { name, labels, isLimited: false });
+  const { Mountpoint } = await engine.attempt(`prepare the volume ${name}`, async (docker) => {
+    await docker.createContainer({
+      name,
+      Image: image,
+      Labels: { ...labels },
+      Entrypoint: ['true'],
+      HostConfig: { NetworkMode: 'none', Mounts: [{ Type: 'volume', Source: name, Target: '/files' }] },
+    });
+    return docker.getVolume(name).inspect();
+  });
+  for (const [key, mount] of new Map(files.map((file) => [file.key, file.mount])))
+    await copyIntoContainer(engine, name, { ...mount, target: `/files/${key}` });
+  const bindsOf = (owner: string): readonly Dockerode.MountSettings[] =>
+    files
+      .filter(({ node }) => node === owner)
+      .map(({ key, mount }) => ({ Type: 'bind', Source: `${Mountpoint}/${key}`, Target: mount.target }));
+  return new Map([...mountsByNode.keys()].map((node) => [node, bindsOf(node)]));
+}
+
+/** The container does not have to be running. Owners and modes are kept, as in a bind mount. `busy` are mount points to leave out. */
 export async function copyIntoContainer(
   engine: Engine,
   container: string,
   { kind, copyOf = '', target }: Mount,
+  busy: readonly string[] = [],
 ): Promise<void> {
+  const isLeftOut = (path: string): boolean =>
+    holdsResults(join(copyOf, path)) || busy.includes(posix.join(target, path));
   const { create } = await import('tar');
   const isFile = kind === 'file';
   const archive = create(
     {
       cwd: isFile ? dirname(copyOf) : copyOf,
-      filter: (path) => isFile || path === '.' || !holdsResults(join(copyOf, path)),
+      filter: (path) => isFile || path === '.' || !isLeftOut(path),
       onWriteEntry(entry) {
         if (isFile) entry.path = target.slice(1);
       },

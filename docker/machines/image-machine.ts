@@ -2,6 +2,7 @@
 // volume with a static BusyBox (see toolbox.Dockerfile), and runs with the image's user and environment.
 
 import { createHash } from 'node:crypto';
+import { posix } from 'node:path';
 import type Dockerode from 'dockerode';
 import type { Command } from '../../harness/core/environment.ts';
 import { EnvironmentError } from '../../harness/core/errors.ts';
@@ -33,6 +34,7 @@ export interface ImageMachineParts extends Omit<MachineParts, 'image' | 'mount'>
   readonly own?: NodeContainer | undefined;
   /** The mounts that get a copy of the host's files. */
   readonly copies: readonly Mount[];
+  readonly boundFiles: readonly Dockerode.MountSettings[];
 }
 
 export class ImageMachine extends Machine {
@@ -57,13 +59,6 @@ export class ImageMachine extends Machine {
     return this.#image;
   }
 
-  get mountedInData(): readonly string[] {
-    const volume = dataVolumeOf(this.#image.config);
-    if (volume === undefined) return [];
-    const inside = this.#parts.copies.filter(({ target }) => target.startsWith(`${volume}/`));
-    return inside.map(({ target }) => target.slice(volume.length + 1));
-  }
-
   /** Applies when the container is next created. */
   choose(name: string): void {
     const image = this.#parts.images.find((each) => each.name === name);
@@ -72,7 +67,7 @@ export class ImageMachine extends Machine {
   }
 
   override async create(): Promise<void> {
-    const { engine, container, labels, copies, lossyDisk } = this.#parts;
+    const { engine, container, labels, copies, boundFiles, lossyDisk } = this.#parts;
     for (const { Source: name } of this.#otherVolumes())
       await makeVolume(engine, { name, labels, isLimited: false, device: await lossyDisk?.deviceFor(name) });
     for (const { Source: name } of this.#sharedVolumes())
@@ -80,7 +75,12 @@ export class ImageMachine extends Machine {
     await super.create();
     // Volumes keep their files when the container is replaced.
     for (const mount of copies.filter(({ kind }) => kind === 'file' || !this.#isCreated))
-      await copyIntoContainer(engine, container, mount);
+      await copyIntoContainer(
+        engine,
+        container,
+        mount,
+        boundFiles.map(({ Target }) => Target),
+      );
     this.#isCreated = true;
   }
 
@@ -101,6 +101,20 @@ elif [ ! -O ${data} ]; then echo "$(id -u):$(id -g)"; fi`,
       );
   }
 
+  /** Under Compose, a process restarts with its container, which gets a new tmpfs. */
+  async emptyTmpfs(): Promise<void> {
+    const { engine, container } = this.#parts;
+    const paths = this.#tmpfs().map(({ target }) => target);
+    if (paths.length === 0) return;
+    const asRoot = execShell(engine, { id: container, container }, '0', `${tools}/sh`);
+    const { status, stdout } = await asRoot.run(this.#emptyScript(paths));
+    if (status !== 0) throw new EnvironmentError(`${container}: cannot empty its tmpfs: ${stdout.trim()}`);
+  }
+
+  #tmpfs(): readonly Mount[] {
+    return (this.#parts.own?.mounts ?? []).filter(({ kind }) => kind === 'tmpfs');
+  }
+
   override get directories(): NodeDirectories {
     return {
       data: [data, dataVolumeOf(this.#image.config) ?? []].flat(),
@@ -111,11 +125,23 @@ elif [ ! -O ${data} ]; then echo "$(id -u):$(id -g)"; fi`,
 
   override get wipeScript(): string {
     const isCopy = (path: string) => this.#parts.copies.some(({ target }) => target === path);
-    const directories = [
-      data,
+    return this.#emptyScript([
+      dataVolumeOf(this.#image.config) ?? data,
       ...this.#otherVolumes().flatMap(({ Target }) => (isCopy(Target) ? [] : Target)),
-    ];
-    return `find ${directories.map(quoted).join(' ')} -mindepth 1 -delete`;
+    ]);
+  }
+
+  /** Spares mount points, the working directory and the directories above them. Debian builds BusyBox without `-delete`. */
+  #emptyScript(directories: readonly string[]): string {
+    const mounts = this.#parts.own?.mounts ?? [];
+    const { volumes, workingDirectory } = this.#image.config;
+    const kept = [...mounts.map(({ target }) => target), ...volumes, workingDirectory].flatMap(withParents);
+    const finds = directories.map((directory) => {
+      const inside = kept.filter((path) => path.startsWith(`${directory}/`));
+      const spared = inside.map((path) => `! -path ${quoted(`.${path.slice(directory.length)}`)}`).join(' ');
+      return `(cd ${quoted(directory)} && find . -xdev -mindepth 1 ${spared} -prune -print0 | xargs -0 -r rm -rf)`;
+    });
+    return finds.join(' && ');
   }
 
   /** BusyBox's shell prefers its own applets to the image's executables, so the path is resolved first. */
@@ -154,6 +180,7 @@ exec ${tools}/env ${variables.map(quoted).join(' ')} "$file" ${argv.slice(1).map
         // The clock tracer has to follow a process that switches to another user.
         CapAdd: hasClockBinary === true ? ['SYS_PTRACE'] : [],
         GroupAdd: [...(own?.groups ?? [])],
+        Tmpfs: Object.fromEntries(this.#tmpfs().map(({ target, options = '' }) => [target, options])),
         Mounts: [
           { Type: 'volume', Source: toolboxVolume, Target: toolboxMount },
           ...dataMounts.map((Target) => ({
@@ -164,6 +191,7 @@ exec ${tools}/env ${variables.map(quoted).join(' ')} "$file" ${argv.slice(1).map
           })),
           ...this.#otherVolumes(),
           ...this.#sharedVolumes(),
+          ...this.#parts.boundFiles,
         ],
       },
     };
@@ -185,7 +213,9 @@ exec ${tools}/env ${variables.map(quoted).join(' ')} "$file" ${argv.slice(1).map
   #sharedVolumes(): readonly Dockerode.MountSettings[] {
     const { prefix, own } = this.#parts;
     return (own?.mounts ?? []).flatMap((mount) =>
-      mount.sharedAs === undefined ? [] : volumeMount(`${prefix}-${mount.sharedAs}`, mount),
+      mount.sharedAs === undefined || mount.kind === 'file'
+        ? []
+        : volumeMount(`${prefix}-${mount.sharedAs}`, mount),
     );
   }
 }
@@ -195,6 +225,10 @@ function volumeMount(Source: string, { target, kind }: Mount): Dockerode.MountSe
     Dockerode.MountSettings['VolumeOptions']
   >;
   return { Type: 'volume', Source, Target: target, VolumeOptions };
+}
+
+function withParents(path: string): readonly string[] {
+  return path === '/' ? [] : [path, ...withParents(posix.dirname(path))];
 }
 
 function withoutDataVolume(config: ImageConfig): readonly string[] {

@@ -4,22 +4,20 @@ import { existsSync } from 'node:fs';
 import { appendFile, mkdir, readFile, writeFile } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import { systems } from '../../cluster/systems/registry.ts';
-import type { Service } from '../../docker/compose/compose-services.ts';
-import { readProject } from '../../docker/compose/read-project.ts';
 import { localImageConfig } from '../../docker/images/store-image.ts';
 import { configIn } from '../campaigns/gate/load-config.ts';
-import { EnvironmentError, UsageError } from '../core/errors.ts';
+import { UsageError } from '../core/errors.ts';
 import { isImageArchive, isImageName } from '../core/images/image-name.ts';
 import { scriptPath } from '../core/process/script-path.ts';
 import { unknownName } from '../core/unknown-name.ts';
 import type { ArgumentsOf } from '../plan/flags/parse-args.ts';
+import { imagesOf, systemOfConfig } from '../plan/system-image.ts';
 import { whyNoTypeScript } from '../plan/user-files/load-typescript.ts';
 import { adapterHere } from '../plan/user-files/system-file.ts';
 import { exitCodes } from '../run/exit-codes.ts';
 import { adapterFile } from '../templates/adapter-file.ts';
 import { type CiServer, packageVariable, type Toolchain, workflowFile } from '../templates/ci-files.ts';
 import { type ClientLanguage, type ClientProcess, clientProcesses } from '../templates/clients.ts';
-import { composeFileNames, composeMembers } from '../templates/compose-start.ts';
 import { configFile } from '../templates/config-file.ts';
 import { type CourseLab, courseLabs, labFiles } from '../templates/course-labs.ts';
 import { goExample, goExampleFiles } from '../templates/go-example.ts';
@@ -29,6 +27,7 @@ import { inspectProject } from '../templates/project.ts';
 import { canPrompt, choose } from '../terminal/prompt.ts';
 import { errorText } from '../terminal/terminal.ts';
 import type { initSyntax } from './commands.ts';
+import { composeFilesHere, describeComposeProject } from './init/compose-project.ts';
 
 const aboutObjects = Object.fromEntries(
   Object.entries(firstObjects).map(([name, { about }]) => [name, about]),
@@ -89,12 +88,11 @@ async function initAdapter(args: InitArguments): Promise<void> {
   const { object, language } = await choicesOf(args);
   const client: ClientProcess | undefined = clientProcesses[language];
   const { image } = args;
-  const compose = image === undefined ? await findComposeProject() : undefined;
+  const compose = image === undefined ? await describeComposeProject(note) : undefined;
   const adapter = compose
-    ? adapterFile(language, object, composeMembers(compose.files, compose.services), 'StoreWithRoles')
+    ? adapterFile(language, object, compose.members, 'StoreWithRoles')
     : adapterFile(language, object, image && imageMembers(image, await localImageConfig(image)));
   const isExample = (image ?? compose) === undefined;
-  const composeNodes = compose?.services.flatMap(({ nodes }) => nodes).length;
   const project = inspectProject(client === undefined ? [] : [language as Toolchain]);
   const buildsImage = image !== undefined && !isImageArchive(image) && existsSync('Dockerfile');
   const build = buildsImage ? `docker build --tag ${image} .` : project.build;
@@ -104,9 +102,9 @@ async function initAdapter(args: InitArguments): Promise<void> {
     ...(client === undefined ? [] : [client]),
     {
       path: 'faultline.config.mjs',
-      text: configFile(`./${adapter.path}`, isExample ? 'local' : 'docker', composeNodes),
+      text: configFile(`./${adapter.path}`, isExample ? 'local' : 'docker', compose?.nodes),
     },
-    ...(args.ci === undefined ? [] : [workflowFile(args.ci, { ...project, build })]),
+    ...(args.ci === undefined ? [] : [workflowFile(args.ci, { ...project, build, needsDocker: !isExample })]),
   ];
   const existing = files.filter(({ path }) => existsSync(path)).map(({ path }) => path);
   if (existing.length > 0 && !args.force)
@@ -125,24 +123,6 @@ async function initAdapter(args: InitArguments): Promise<void> {
   process.stdout.write(
     `Next: npx faultline test ${object} --system ./${adapter.path}${compose ? '' : ' --nodes 3'}\n`,
   );
-}
-
-/** The files that `docker compose` would use here, and their services. Undefined if there is no such file. */
-async function findComposeProject(): Promise<
-  { files: readonly string[]; services: readonly Service[] } | undefined
-> {
-  const file = composeFileNames.find((name) => existsSync(name));
-  if (file === undefined) return undefined;
-  const files = [file, file.replace('.', '.override.')].filter((name) => existsSync(name));
-  try {
-    const { services, refusals } = await readProject(files);
-    if (refusals.length > 0) note(`${file} cannot be started as it is: ${refusals.join('; ')}`);
-    return { files, services };
-  } catch (error) {
-    if (!(error instanceof UsageError || error instanceof EnvironmentError)) throw error;
-    note(error.message);
-    return { files, services: [] };
-  }
 }
 
 /** Asks only on a terminal, and only if neither flag was given. */
@@ -184,7 +164,9 @@ async function initGate(ci: CiServer, system: string | undefined, force: boolean
   // A workflow runs at the root of its repository, so a config file further up would not be checked out.
   const config = configIn('.');
   const lacksFuzzEntry = config !== undefined && !/\bfuzz["']?\s*:/.test(await readFile(config, 'utf8'));
-  const { path, text } = workflowFile(ci, { ...project, lacksFuzzEntry });
+  const adapter = system ?? adapterHere();
+  const { needsDocker, nodes } = await inspectAdapter(adapter);
+  const { path, text } = workflowFile(ci, { ...project, lacksFuzzEntry, needsDocker });
   if (existsSync(path) && !force) {
     process.stdout.write(text);
     throw new UsageError(
@@ -193,13 +175,30 @@ async function initGate(ci: CiServer, system: string | undefined, force: boolean
   }
   if (system !== undefined && !existsSync(system)) throw new UsageError(`--system ${system}: does not exist`);
   const files: GeneratedFile[] = [{ path, text }];
-  const adapter = system ?? adapterHere();
-  if (config === undefined) files.push({ path: 'faultline.config.mjs', text: configFile(adapter) });
+  if (config === undefined)
+    files.push({
+      path: 'faultline.config.mjs',
+      text: configFile(adapter, needsDocker ? 'docker' : 'local', nodes),
+    });
   else if (system !== undefined) note(`--system has no effect: the workflow runs the tests in ${config}`);
   await writeFiles(files);
   await ignore(['node_modules/', ...results]);
   if (!project.listsFaultline) adviseInstallation();
   process.stdout.write('Next: npx faultline gate\n');
+}
+
+/** `nodes` is set if the adapter decides their number. Without an adapter that loads, a Compose file suggests Docker. */
+async function inspectAdapter(
+  adapter: string | undefined,
+): Promise<{ needsDocker: boolean; nodes: number | undefined }> {
+  const system =
+    adapter === undefined ? undefined : await systemOfConfig({ system: adapter }).catch(() => undefined);
+  if (system === undefined) {
+    const needsDocker = composeFilesHere().length > 0;
+    return { needsDocker, nodes: needsDocker ? 0 : undefined };
+  }
+  const servers = system.roles?.flatMap(({ nodes, isOneShot }) => (isOneShot ? [] : nodes));
+  return { needsDocker: imagesOf(system).length > 0, nodes: servers?.length };
 }
 
 async function writeFiles(files: readonly GeneratedFile[]): Promise<void> {

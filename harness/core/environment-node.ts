@@ -37,8 +37,6 @@ export interface NodeImage {
   /** The command that `docker exec` would run: in the image, with its user, variables and working directory. */
   exec(argv: readonly string[]): Command;
   readonly config: ImageConfig;
-  /** The user's files that were copied into the data directory, relative to it. */
-  mountedInData?(): readonly string[];
 }
 
 /** A machine of the cluster. */

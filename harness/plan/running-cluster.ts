@@ -3,6 +3,7 @@
 import { type ComposeProject, composeContainers } from '../../docker/attach/compose-project.ts';
 import { labelledContainers } from '../../docker/attach/labelled-containers.ts';
 import { attachedContainers } from '../../docker/attach/provider.ts';
+import { usableNodeName } from '../../docker/compose/compose-config.ts';
 import { defined } from '../core/defined.ts';
 import type { EnvironmentProvider } from '../core/environment.ts';
 import { EnvironmentError, UsageError } from '../core/errors.ts';
@@ -70,7 +71,9 @@ export async function withRunningNodes(
   if (environment === 'ssh') refuseUnnamedHosts(config);
   if (environment === 'compose') {
     const file = typeof system === 'object' ? system.compose?.files : undefined;
-    const services = await composeContainers({ ...defined({ file }), ...projectOf(running) });
+    const found = await composeContainers({ ...defined({ file }), ...projectOf(running) });
+    const services =
+      file === undefined ? found : new Map([...found].map(([name, id]) => [usableNodeName(name), id]));
     const provider = runningContainers(environment, config, services);
     return { ...config, environment: provider, nodes: nodes ?? [...services.keys()] };
   }

@@ -14,6 +14,8 @@ export interface Project {
   readonly build: string | undefined;
   /** The project's own config file has no `fuzz` entry. */
   readonly lacksFuzzEntry?: boolean;
+  /** Its nodes run images. GitHub's runners have Docker and Compose anyway. */
+  readonly needsDocker?: boolean;
 }
 
 const noBuild = "echo 'Replace this with the command that builds your store.'";
@@ -60,6 +62,20 @@ const gitlabSetup: Readonly<Record<Toolchain, readonly string[]>> = {
     'export PATH="$HOME/.cargo/bin:$PATH"',
   ],
   java: ['apt-get update && apt-get install -y default-jdk-headless maven'],
+};
+
+const gitlabDocker = {
+  service: `  # Docker-in-Docker and the simulator need a privileged runner, such as those of GitLab.com.
+  services:
+    - docker:28-dind
+  variables:
+    DOCKER_HOST: tcp://docker:2376
+    DOCKER_TLS_CERTDIR: /certs
+    DOCKER_CERT_PATH: /certs/client
+    DOCKER_TLS_VERIFY: '1'
+`,
+  setup:
+    'apt-get update && apt-get install -y --no-install-recommends docker-cli docker-buildx docker-compose',
 };
 
 /** `-e` ignores a kernel without this parameter. */
@@ -156,14 +172,17 @@ function gitlabPipeline(project: Project): string {
   const { toolchains, locksFaultline, build = noBuild } = project;
   const { push, nightly } = gateCommands(project);
   const setup = indented(
-    toolchains.flatMap((name) => gitlabSetup[name]).map((command) => `- ${command}`),
+    [
+      ...(project.needsDocker ? [gitlabDocker.setup] : []),
+      ...toolchains.flatMap((name) => gitlabSetup[name]),
+    ].map((command) => `- ${command}`),
     4,
   );
   const install = locksFaultline ? '    - npm ci\n' : `    - |\n${indented(installScript, 6)}`;
   return `faultline:
   image: node:24-trixie
   timeout: 60m
-  before_script:
+${project.needsDocker ? gitlabDocker.service : ''}  before_script:
 ${setup}${install}    # Builds the store.
     - ${build}
   script:

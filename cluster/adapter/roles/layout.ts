@@ -52,7 +52,7 @@ export function layOut(adapter: StoreWithRoles, services?: readonly Service[]): 
       named(role, nodes, `has an invalid dependsOn in the role ${node.role}`),
     );
     const ofServices = nodes.flatMap(({ name, service }) => {
-      const condition = node.service?.dependsOn[service?.name ?? ''];
+      const condition = new Map(Object.entries(node.service?.dependsOn ?? {})).get(service?.name ?? '');
       return condition === undefined ? [] : [[name, condition] as const];
     });
     const client = clientPorts.get(node.name);

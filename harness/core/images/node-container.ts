@@ -20,6 +20,9 @@ export interface NodeContainer {
   readonly hostname?: string;
   /** Names that resolve to this node besides its own. Several nodes may have the same alias. */
   readonly aliases?: readonly string[];
+  /** Lines of its /etc/hosts. The address `host-gateway` stands for the Docker host. */
+  readonly extraHosts?: readonly { readonly name: string; readonly address: string }[];
+  readonly dnsSearch?: readonly string[];
   /** Set if it may reach only the other nodes, whatever the adapter's `egress` says. */
   readonly isInternal?: true;
   /** Outer mounts come before those inside them. */
@@ -31,11 +34,14 @@ export interface Mount {
   readonly target: string;
   /**
    * `volume`: a directory that starts with the image's files at `target`. `directory`: one that hides them. `file`: a single file.
+   * `tmpfs`: a directory in memory, which is empty whenever the node's process starts.
    */
-  readonly kind: 'volume' | 'directory' | 'file';
+  readonly kind: 'volume' | 'directory' | 'file' | 'tmpfs';
+  /** The mount options of a `tmpfs`, such as `size=64m,mode=1777`. */
+  readonly options?: string;
   /** A path on this machine, which is copied into the mount before the first start and is never written. */
   readonly copyOf?: string;
-  /** Mounts with the same key are one directory, which several nodes share. */
+  /** Mounts with the same key are one directory or file, which several nodes share. */
   readonly sharedAs?: string;
 }
 

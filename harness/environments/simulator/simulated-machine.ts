@@ -2,6 +2,7 @@
 
 import { statSync } from 'node:fs';
 import { readdir, rm } from 'node:fs/promises';
+import { isIP } from 'node:net';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { defined } from '../../core/defined.ts';
@@ -89,6 +90,9 @@ export class SimulatedMachine implements Node {
     const { images, name, directory, container } = parts;
     if (container !== undefined)
       sendCommand('hostname', name, container.hostname ?? name, ...(container.aliases ?? []));
+    // A simulated network has no `host-gateway`.
+    for (const host of container?.extraHosts ?? [])
+      if (isIP(host.address) !== 0) sendCommand('extra-host', name, host.address, host.name);
     this.image =
       images && new SimulatedImage(images, { name, directory, dataDirectory: this.dataDirectory, container });
     this.syscallFaults = new SimulatedSyscallFaults(parts.name);
@@ -124,6 +128,7 @@ export class SimulatedMachine implements Node {
   async start(command: Command): Promise<void> {
     if (this.#program !== undefined) throw this.#error('its process is already running');
     if (this.#isOff) await this.power.on();
+    this.image?.emptyTmpfs();
     const [logFile = ''] = this.logFiles;
     const logStart = statSync(logFile, { throwIfNoEntry: false })?.size ?? 0;
     rejectLostProcess(command.argv[0]);

@@ -77,7 +77,7 @@ function withExactFaults(given: TestConfig, plan: PlanSummary, history: History)
   // A run with `--faults` has the timing of its recording, which its config does not hold.
   if (recorded.faults !== undefined) return undefined;
   const timing = defined({
-    nemesis: recorded.nemesis ?? defaultFaultsOf(recorded),
+    nemesis: recorded.nemesis ?? defaultFaultsOf(recorded, plan.roles),
     nemesisIntervalMs: recorded.nemesisIntervalMs,
     shortestWaitMs: recorded.shortestWaitMs,
     warmUpMs: simulatedWarmUpMs(recorded),

@@ -11,6 +11,7 @@ import { validateRoles } from '../../../cluster/adapter/roles/validate-roles.ts'
 import { storeSystem } from '../../../cluster/adapter/store-system.ts';
 import { validateStore } from '../../../cluster/adapter/validate-adapter.ts';
 import { systemNamed } from '../../../cluster/systems/registry.ts';
+import { describeRefusals } from '../../../docker/compose/refusals.ts';
 import { defined } from '../../core/defined.ts';
 import { UsageError } from '../../core/errors.ts';
 import type { System } from '../../core/system.ts';
@@ -105,9 +106,7 @@ async function systemWithRoles(
   const files = [exported.compose].flat();
   const { record, mask, shardVariables, ...project } = await loadProject(files, directory);
   if (!isRunning && project.refusals.length > 0)
-    throw new UsageError(
-      `${files.join(', ')}: ${project.refusals.join('; ')}. Change that in a copy of the file, or start the project yourself and use --env compose`,
-    );
+    throw new UsageError(describeRefusals(files, project.refusals));
   const system = rolesSystem(adapter, { subject, directory, image, services: project.services });
   return {
     ...system,

@@ -43,7 +43,7 @@ function ownName(file: string, files: readonly string[]): string {
 
 const maxMebibytes = 256;
 const pack = `cd "$1" && size=$(du -sm . | cut -f1) && [ "$size" -le ${maxMebibytes} ] || { echo "it has $size MiB"; exit 1; }
-shift; tar -cz "$@" . | base64`;
+tar -cz . | base64`;
 const packMs = 60_000;
 
 /** Includes core dumps. Needed in environments that delete node data. */
@@ -51,12 +51,8 @@ export async function keepCrashedData(nodes: readonly Node[], directory: string,
   for (const node of nodes) {
     const { name, dataDirectory } = node;
     if (node.run === undefined || resolve(dataDirectory).startsWith(resolve(directory))) continue;
-    const exclusions = (node.image?.mountedInData?.() ?? []).map((file) => `--exclude=./${file}`);
     const packed = async (run: Run) =>
-      Buffer.from(
-        await run({ argv: ['sh', '-c', pack, 'sh', dataDirectory, ...exclusions] }, packMs),
-        'base64',
-      );
+      Buffer.from(await run({ argv: ['sh', '-c', pack, 'sh', dataDirectory] }, packMs), 'base64');
     await keep(node, 'its data directory', packed, resolve(directory, 'nodes', name, 'data.tar.gz'), note);
   }
 }

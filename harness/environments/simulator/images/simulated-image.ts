@@ -15,7 +15,7 @@ import { resolveInRoot } from '../../../core/images/resolve-in-root.ts';
 import { sendCommand } from '../commands.ts';
 import { type ImageUser, resolveUser } from './image-user.ts';
 import type { ShownImages } from './image-view.ts';
-import { type Bind, prepareVolumes, rebase, removeVolumes } from './volumes.ts';
+import { type Bind, emptyTmpfs, prepareVolumes, rebase, removeVolumes } from './volumes.ts';
 import { statOf, WritableLayer } from './writable-layer.ts';
 
 interface ImageNode {
@@ -93,6 +93,10 @@ export class SimulatedImage implements NodeImage {
     if (this.#container !== undefined) sendCommand('image', this.#image.root, this.#container.layer);
   }
 
+  emptyTmpfs(): void {
+    emptyTmpfs(this.#container?.volumes ?? [], [...this.#samePaths, this.config.workingDirectory]);
+  }
+
   /** Whether the command runs in the image, rather than with this machine's tools. */
   contains({ argv }: Command): boolean {
     return argv[0] === this.#shown.launcher;
@@ -145,6 +149,11 @@ export class SimulatedImage implements NodeImage {
     return paths.some((path) => statOf(resolveInRoot(root, path))?.isFile() === true);
   }
 
+  /** The directories that the container sees under their own paths. */
+  get #samePaths(): readonly string[] {
+    return [join(this.#shown.root, '.machines'), this.#node.directory];
+  }
+
   get #hostname(): string {
     return this.#node.container?.hostname ?? this.#node.name;
   }
@@ -159,15 +168,22 @@ export class SimulatedImage implements NodeImage {
     // An entrypoint that runs as root may switch to any user.
     chmodSync(directory, 0o777);
     if (readdirSync(dataDirectory).length === 0) chmodSync(dataDirectory, user.uid === 0 ? 0o777 : 0o755);
-    const samePaths = [join(this.#shown.root, '.machines'), directory];
+    const samePaths = this.#samePaths;
     for (const path of ['/proc', '/sys', '/dev', ...samePaths]) upper.addDirectory(path);
     // The simulator answers reads of these files, but they have to exist.
     for (const file of ['hostname', 'hosts', 'resolv.conf']) upper.addFile(`/etc/${file}`);
-    const volumes = prepareVolumes(this.#image, container?.mounts ?? [], upper, {
-      directory,
-      dataDirectory,
-      sharedDirectory: join(containers, 'shared'),
-    });
+    const volumes = prepareVolumes(
+      this.#image,
+      container?.mounts ?? [],
+      upper,
+      {
+        directory,
+        dataDirectory,
+        sharedDirectory: join(containers, 'shared'),
+        tmpfsDirectory: join(containers, 'tmpfs', name),
+      },
+      samePaths,
+    );
     const binds = [...volumes, ...samePaths.map((path) => ({ source: path, target: path }))];
     writeFileSync(join(layer, 'binds'), binds.map(({ source, target }) => `${source}\0${target}\0`).join(''));
     this.#container = { layer, user, volumes };

@@ -29,6 +29,7 @@ function mountProject() {
     directory: at('nodes/a'),
     dataDirectory: at('nodes/a/data'),
     sharedDirectory: at('shared'),
+    tmpfsDirectory: at('tmpfs'),
   });
   return {
     at,

@@ -24,6 +24,7 @@ import { copyAttributes, statOf, type WritableLayer } from './writable-layer.ts'
 export interface Bind {
   readonly source: string;
   readonly target: string;
+  readonly isTmpfs?: boolean;
 }
 
 interface Directories {
@@ -32,6 +33,8 @@ interface Directories {
   readonly dataDirectory: string;
   /** Holds the mounts that several nodes share. */
   readonly sharedDirectory: string;
+  /** Holds the node's tmpfs mounts, which no disk fault reaches. */
+  readonly tmpfsDirectory: string;
 }
 
 /** Fills the image's volumes and the container's mounts, and creates their mount points and the working directory. Outer ones come first. */
@@ -40,6 +43,7 @@ export function prepareVolumes(
   mounts: readonly Mount[],
   upper: WritableLayer,
   directories: Directories,
+  otherMountPoints: readonly string[] = [],
 ): readonly Bind[] {
   const inImage = (path: string): string => posix.resolve('/', resolveInRoot(root, path).slice(root.length));
   const ofImage = config.volumes.map((target): Mount => ({ target, kind: 'volume' }));
@@ -60,8 +64,9 @@ export function prepareVolumes(
   for (const [target, mount] of [...byTarget].toSorted(([a], [b]) => a.length - b.length)) {
     const source = sourceOf(mount, mount.target === dataVolumeOf(config), directories);
     fill(source, mount, join(root, target));
-    binds.push({ source, target: create(target, mount.kind === 'file') });
+    binds.push({ source, target: create(target, mount.kind === 'file'), isTmpfs: mount.kind === 'tmpfs' });
   }
+  for (const path of otherMountPoints) create(path, false);
   create(inImage(config.workingDirectory), false);
   return binds;
 }
@@ -71,16 +76,31 @@ export function removeVolumes(directory: string): void {
   rmSync(join(directory, 'volumes'), { recursive: true, force: true });
 }
 
+/** Empties each tmpfs, except for the paths in `kept` and the mount points inside it. */
+export function emptyTmpfs(binds: readonly Bind[], kept: readonly string[]): void {
+  const needed = [...kept, ...binds.map(({ target }) => target)];
+  const empty = ({ source, target }: Bind): void => {
+    for (const entry of readdirSync(source, { withFileTypes: true })) {
+      const inner = { source: join(source, entry.name), target: join(target, entry.name) };
+      if (needed.every((path) => rebase(path, inner.target, '/') === undefined))
+        rmSync(inner.source, { recursive: true });
+      else if (entry.isDirectory()) empty(inner);
+    }
+  };
+  for (const bind of binds) if (bind.isTmpfs) empty(bind);
+}
+
 /** Moves a path from one directory to another. Undefined if it is not in the first. */
 export function rebase(path: string, from: string, to: string): string | undefined {
   return path === from || path.startsWith(`${from}/`) ? join(to, path.slice(from.length)) : undefined;
 }
 
 function sourceOf(
-  { target, sharedAs }: Mount,
+  { target, kind, sharedAs }: Mount,
   holdsData: boolean,
-  { directory, dataDirectory, sharedDirectory }: Directories,
+  { directory, dataDirectory, sharedDirectory, tmpfsDirectory }: Directories,
 ): string {
+  if (kind === 'tmpfs') return join(tmpfsDirectory, encodeURIComponent(target));
   if (sharedAs !== undefined) return join(sharedDirectory, `_${encodeURIComponent(sharedAs)}`);
   return holdsData ? dataDirectory : volumePath(directory, target);
 }
@@ -91,12 +111,19 @@ export function volumePath(directory: string, target: string): string {
 }
 
 /** Like Docker, copies what the image has at a volume's path into the volume if that is empty. */
-function fill(source: string, { kind, copyOf }: Mount, inImage: string): void {
+function fill(source: string, { kind, copyOf, options = '' }: Mount, inImage: string): void {
   const isNew = statOf(source) === undefined;
   createIfMissing(source, kind === 'file');
+  if (kind === 'tmpfs') return copyAttributes(tmpfsAttributes(options), source);
   if (kind === 'file' ? !isNew : readdirSync(source).length > 0) return;
   if (copyOf !== undefined && existsSync(copyOf)) copyTree(realpathSync(copyOf), source);
   else if (kind === 'volume' && statOf(inImage)?.isDirectory() === true) copyTree(inImage, source);
+}
+
+function tmpfsAttributes(options: string): { uid: number; gid: number; mode: number } {
+  const pairs = options.split(',').map((option) => option.split('=') as [string, string?]);
+  const { uid = '0', gid = '0', mode = '1777' } = Object.fromEntries(pairs);
+  return { uid: Number(uid), gid: Number(gid), mode: Number.parseInt(mode, 8) };
 }
 
 function createIfMissing(path: string, isFile: boolean): void {

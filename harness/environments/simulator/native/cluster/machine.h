@@ -17,7 +17,9 @@ typedef struct Machine {
   int number;
   char name[48], hostname[65];
   char *aliases; // each preceded by a space; NULL: none
+  char *extraHosts; // lines that only its own /etc/hosts has; NULL: none
   uint32_t address; // in network byte order
+  bool isNameTaken; // its name resolves to another machine
   bool isFrozen;
   Stream entropy, scheduling, pauses, diskStream;
   int processCount; // including those that have exited

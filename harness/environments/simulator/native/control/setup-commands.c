@@ -49,7 +49,20 @@ static int setHostname(Command *command) {
   snprintf(machine->hostname, sizeof machine->hostname, "%s", command->words[1]);
   Text aliases = {command->answer, command->size, 0};
   for (int i = 2; i < command->count; i++) appendText(&aliases, " %s", command->words[i]);
+  // A Compose service may be named `controller`.
+  for (int i = 1; i < command->count; i++) machines[0].isNameTaken |= strcmp(command->words[i], machines[0].name) == 0;
   machine->aliases = strndup(aliases.to, (size_t)aliases.length);
+  return DONE;
+}
+
+/** `extra-host NODE ADDRESS NAME` adds a line to the node's /etc/hosts. */
+static int addExtraHost(Command *command) {
+  Machine *machine;
+  if (command->count != 3 || !readMachine(command->words[0], &machine)) return INVALID;
+  Text lines = {command->answer, command->size, 0};
+  appendText(&lines, "%s%s %s\n", machine->extraHosts == NULL ? "" : machine->extraHosts, command->words[1],
+             command->words[2]);
+  machine->extraHosts = strndup(lines.to, (size_t)lines.length);
   return DONE;
 }
 
@@ -83,6 +96,7 @@ const CommandType setupCommands[] = {
     {"spawn", spawn},
     {"image", mountImage},
     {"hostname", setHostname},
+    {"extra-host", addExtraHost},
     {"random", drawNumber},
     {"reseed", reseed},
     {"start-run", startRun},

@@ -10,6 +10,7 @@
 #include "disk/failed-writeback.h"
 #include "disk/names.h"
 #include "support/fail.h"
+#include "support/posix.h"
 
 // Linux's defaults: vm.dirty_writeback_centisecs, which is also ext4's commit interval, and vm.dirty_expire_centisecs.
 #define WRITEBACK_INTERVAL (5 * SECONDS)
@@ -43,6 +44,7 @@ bool isAssertionPath(const char *path) {
 bool isDiskPath(const char *path) {
   if (isAssertionPath(path)) return false;
   if (strncmp(path, root, strlen(root)) != 0) return false;
+  if (startsWith(path + strlen(root), "/.images/tmpfs/")) return false;
   return path[strlen(root)] == '/' && strncmp(path + strlen(root), "/host/", 6) != 0; // the user's own files
 }
 

@@ -31,6 +31,7 @@ static size_t readQuestion(const unsigned char *query, size_t size, char name[MA
 }
 
 static bool hasName(const Machine *machine, const char *name) {
+  if (machine->isNameTaken) return false;
   if (strcasecmp(machine->name, name) == 0 || strcasecmp(machine->hostname, name) == 0) return true;
   for (const char *alias = machine->aliases; alias != NULL && *alias == ' ';) {
     const size_t length = strcspn(++alias, " ");

@@ -13,9 +13,10 @@
 PER_RUN int cpuCount = 1;
 
 static void writeHosts(Thread *thread, Text *text) {
-  (void)thread;
-  appendText(text, "127.0.0.1 localhost\n");
+  const char *extraHosts = thread->process->machine->extraHosts;
+  appendText(text, "127.0.0.1 localhost\n%s", extraHosts == NULL ? "" : extraHosts);
   for (const Machine *machine = machines; machine < machines + machineCount; machine++) {
+    if (machine->isNameTaken) continue;
     appendText(text, "%s ", addressText(machine));
     if (strcmp(machine->hostname, machine->name) != 0) appendText(text, "%s ", machine->hostname);
     appendText(text, "%s%s\n", machine->name, machine->aliases == NULL ? "" : machine->aliases);
