@@ -13,6 +13,8 @@ import type { RecoveryPlan } from '../test-plan.ts';
 import { isServing, isStalled, noProgress, quietMs, trackProgress } from './progress-tracker.ts';
 
 const pollMs = 100;
+/** A poll may fall between two calls. Clients that are idle for longer have run out of work. */
+const maxIdleMs = 2_000;
 const quotedLines = 3;
 const maxLineLength = 300;
 
@@ -52,6 +54,7 @@ export function awaitRecovery(
     const { servedAt, attempts } = progress;
     // The clients of a store that had recovered may have run out of work, so only new attempts count against it.
     const earlierAttempts = servedAt === undefined ? 0 : attempts;
+    let idleMs = 0;
     for (;;) {
       const now = clock.now();
       if (progress.servedAt !== servedAt || isServing(progress, now))
@@ -62,7 +65,8 @@ export function awaitRecovery(
       if (signal.aborted) return skipped('interrupted');
       if (hasCrashed()) return skipped('a node crashed', { crashed: true });
       const ms = quietMs(progress, now);
-      if (!isStalled(progress, now) || (ms >= timeoutMs && progress.attempts === earlierAttempts))
+      idleMs = isStalled(progress, now) ? 0 : idleMs + pollMs;
+      if (idleMs > maxIdleMs || (ms >= timeoutMs && progress.attempts === earlierAttempts))
         return skipped('the clients attempted no writes');
       if (ms >= timeoutMs) return failed(`no write succeeded within ${timeoutMs} ms`, { ...evidence() });
       await timer.sleep(pollMs, signal);
