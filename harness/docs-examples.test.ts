@@ -8,8 +8,8 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { beginsAs, readPages, root, sessionsOf } from './documents.fixture.ts';
 import { installPackage, installTimeoutMs } from './package.fixture.ts';
 
-// The tutorial has its own files, and its own test: cli/end-to-end/tutorial.test.ts.
-const pages = readPages().filter(({ path }) => path !== 'docs/tutorial.md');
+// These pages change their files as they go, and have their own tests in cli/end-to-end/.
+const pages = readPages().filter(({ path }) => !['docs/tutorial.md', 'docs/compose.md'].includes(path));
 const sessions = pages.flatMap(sessionsOf);
 const requests = sessions.filter(({ command }) => command.startsWith('curl '));
 const programs = sessions.filter(({ command }) => !command.startsWith('curl '));
