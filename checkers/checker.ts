@@ -46,6 +46,8 @@ export type UnknownReason =
   | { readonly of: 'final-polls' }
   /** The cluster accepted no write after all faults were healed. */
   | { readonly of: 'recovery' }
+  /** A property did not hold by its deadline. */
+  | { readonly of: 'deadline' }
   /** A fault that never took effect in `tries` attempts. `wasUnused`: it was active, but the store did not run into it. */
   | { readonly of: 'fault'; readonly name: string; readonly tries: number; readonly wasUnused?: true }
   /** A disk fault that cannot reach files in which the store keeps data. */
@@ -62,6 +64,8 @@ export interface NamedViolation {
   /** Its name in an earlier release, if that differs. */
   readonly formerName?: string;
   readonly sentence: string;
+  /** When the history shows it, in nanoseconds. */
+  readonly time?: number;
 }
 
 export interface CheckResult {
@@ -72,6 +76,8 @@ export interface CheckResult {
   readonly caveat?: string;
   /** The parts of the history that the check did not use. The verdict names them. */
   readonly ignored?: readonly Ignored[];
+  /** A custom checker sets this for a violation that no later operation could undo, so that it counts in a partial history. */
+  readonly conclusive?: boolean;
   readonly details?: Json;
   /** Why the result is unknown, if a larger limit or a longer run would help. */
   readonly lacks?: readonly UnknownReason[];
@@ -88,7 +94,12 @@ export interface CheckResult {
 
 export interface Checker {
   readonly name: string;
-  check(history: History, budget: Budget): Promise<CheckResult>;
+  check(history: History, budget: Budget, recording?: RecordingFacts): Promise<CheckResult>;
+}
+
+export interface RecordingFacts {
+  /** The history ends before the planned end of its run. */
+  readonly isPartial: boolean;
 }
 
 export const gravity: Record<Validity, number> = { valid: 0, unknown: 1, invalid: 2 };
@@ -116,21 +127,26 @@ export function worst(validities: Iterable<Validity>): Validity {
 export function compose(checkers: Readonly<Record<string, Checker>>): Checker {
   return {
     name: 'compose',
-    async check(history, budget) {
+    async check(history, budget, recording) {
       const parts: Record<string, CheckResult> = {};
       for (const [name, checker] of Object.entries(checkers)) {
-        parts[name] = await checkSafely(checker, history, budget);
+        parts[name] = await checkSafely(checker, history, budget, recording);
       }
       return join(parts);
     },
   };
 }
 
-async function checkSafely(checker: Checker, history: History, budget: Budget): Promise<CheckResult> {
+async function checkSafely(
+  checker: Checker,
+  history: History,
+  budget: Budget,
+  recording?: RecordingFacts,
+): Promise<CheckResult> {
   try {
     // Custom checkers are not always type-checked.
     const { validity, summary, ...more } = Object(
-      await checker.check(history, budget),
+      await checker.check(history, budget, recording),
     ) as Partial<CheckResult>;
     if (validity !== undefined && Object.hasOwn(gravity, validity)) {
       return { validity, summary: summary ?? `the ${checker.name} checker returned ${validity}`, ...more };

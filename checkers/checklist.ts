@@ -3,6 +3,10 @@
 export const goalKinds = [
   /** A checker accepts what was recorded. */
   'check',
+  /** A property of the adapter holds. */
+  'property',
+  /** An action of the adapter succeeds, and none of its assertions fails. */
+  'action',
   /** A fault takes effect on something that the workload uses. */
   'fault',
   /** A fault takes effect on a target that the user named, such as `kill:db`. */

@@ -1,5 +1,7 @@
 // Checkers as data. run.json stores the specification, so that a later check can build the same checker again.
 
+import { actionsChecker } from './actions/actions-checker.ts';
+import { type ActionsChecker } from './actions/steps.ts';
 import type { Checker } from './checker.ts';
 import type { RequiredGuarantee } from './consistency/guarantees.ts';
 import { inTurn } from './in-turn.ts';
@@ -22,7 +24,15 @@ import { setElements } from './objects/set/set-elements.ts';
 import type { Level } from './transactions/levels.ts';
 
 export type CheckerSpec = BuiltInChecker | CustomChecker;
-export type BuiltInChecker = LinearizableChecker | ObjectChecker | TransactionChecker | ConsistencyChecker;
+export type BuiltInChecker =
+  | LinearizableChecker
+  | ObjectChecker
+  | TransactionChecker
+  | ConsistencyChecker
+  | ActionsChecker;
+
+/** A checker that needs nothing but a history. */
+export type HistoryChecker = Exclude<BuiltInChecker, ActionsChecker>;
 
 /** Checks that the history is linearizable with the model of this name (see `faultline list`). */
 export interface LinearizableChecker {
@@ -99,7 +109,7 @@ export function refusalsOf(spec: BuiltInChecker): Refuses | undefined {
 
 /** Undefined if the model does not exist. */
 export function builtInChecker(
-  spec: ObjectChecker | TransactionChecker | ConsistencyChecker,
+  spec: ObjectChecker | TransactionChecker | ConsistencyChecker | ActionsChecker,
   options?: CheckOptions,
 ): Checker;
 export function builtInChecker(spec: BuiltInChecker, options?: CheckOptions): Checker | undefined;
@@ -116,6 +126,7 @@ export function builtInChecker(spec: BuiltInChecker, options: CheckOptions = {})
       return keepsConsistency(spec.model, spec.level);
     });
   }
+  if (spec.checker === 'actions') return actionsChecker(spec);
   if (spec.checker === 'kv') return kvChecker(spec.allow);
   const model = modelNamed(spec.model ?? '')?.make();
   const orderChecker = model && linearizable({ ...options, model });

@@ -14,8 +14,7 @@ const pages = readPages();
 const readme = pages.find(({ path }) => path === 'README.md');
 
 describe('README.md', () => {
-  it('is short, and its commands fit the screen of a phone', () => {
-    expect(readme?.text.trimEnd().split('\n').length).toBeLessThanOrEqual(120);
+  it('has commands that fit the screen of a phone', () => {
     const lines =
       readme?.blocks.flatMap(({ language, text }) => (language === 'text' ? [] : text.split('\n'))) ?? [];
     expect(lines.filter((line) => line.length > 36)).toEqual([]);

@@ -3,6 +3,7 @@
 // oxlint-disable-next-line import/no-unassigned-import -- it has to be evaluated before everything else
 import './core/require-node.ts';
 
+export { type ActionContext, type Adapter, defineAdapter } from '../cluster/adapter/actions/action-fields.ts';
 export type {
   NodeLike as StoreNode,
   Store,

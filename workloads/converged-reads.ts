@@ -27,18 +27,22 @@ interface State {
 /** The checker counts a read as final only if it starts at least a second after the last add. */
 const firstPauseNanos = 1.1e9;
 const pauseNanos = 0.5e9;
-const maxRounds = 40;
+const minRounds = 40;
+/** The part of the final timeout that is left for the reads themselves. */
+const readingMs = 10_000;
 
 /** Thread t reads from node t. */
-export function convergedReads(nodes: number, key: string, amounts: Amounts): OpGenerator {
+export function convergedReads(nodes: number, key: string, amounts: Amounts, maxDelayMs = 0): OpGenerator {
+  const maxRounds = Math.max(minRounds, ((maxDelayMs - readingMs) * 1e6) / pauseNanos);
   const start = { added: 0, unknown: 0, round: 1, asked: [], results: new Map() };
-  return readsFrom(start, { nodes, key, amounts });
+  return readsFrom(start, { nodes, key, amounts, maxRounds });
 }
 
 interface Plan {
   readonly nodes: number;
   readonly key: string;
   readonly amounts: Amounts;
+  readonly maxRounds: number;
 }
 
 function readsFrom(state: State, plan: Plan): OpGenerator {
@@ -49,7 +53,8 @@ function readsFrom(state: State, plan: Plan): OpGenerator {
         const first = context.time + firstPauseNanos;
         return pending(readsFrom({ ...state, startsAt: first }, plan), first);
       }
-      if (results.size === plan.nodes && (isConverged(state, plan) || round >= maxRounds)) return exhausted;
+      if (results.size === plan.nodes && (isConverged(state, plan) || round >= plan.maxRounds))
+        return exhausted;
       if (results.size === plan.nodes) {
         const startsAt = context.time + pauseNanos;
         const next = readsFrom({ ...state, round: round + 1, startsAt, asked: [], results: new Map() }, plan);

@@ -1,7 +1,9 @@
 // Registry of workloads by name.
 
+import { actions, type Step } from '../checkers/actions/steps.ts';
 import { Stream } from '../harness/core/random.ts';
 import type { Workload } from '../harness/run/workload.ts';
+import { actionsWorkload } from './actions.ts';
 import { bankWorkload } from './bank.ts';
 import { counterWorkload } from './counter.ts';
 import { echoWorkload } from './echo.ts';
@@ -29,6 +31,13 @@ export interface WorkloadSize {
   readonly readsRetiredKey?: boolean;
   /** Nodes may disagree for a while, so the final reads must ask each of them. */
   readonly isEventual?: boolean;
+  /** Stale reads are not violations. */
+  readonly allowsStale?: boolean;
+  /** How long the final reads wait for acknowledged elements that are missing. By default, they do not wait. */
+  readonly maxDelayMs?: number;
+  /** For `actions`: the adapter's actions and properties, and the number after which their IDs begin. */
+  readonly steps?: readonly Step[];
+  readonly idOffset?: number;
   readonly stream: Stream;
   /** The calls that the system supports; all by default. */
   readonly calls?: readonly string[];
@@ -179,6 +188,11 @@ const otherNames: Readonly<Record<string, string>> = {
 /** Includes Maelstrom's workloads, which other systems can run too. */
 export const allWorkloads: readonly WorkloadEntry[] = [
   ...workloads,
+  entry(
+    actions,
+    "runs the adapter's own actions; checks their assertions and its properties",
+    actionsWorkload,
+  ),
   entry('g-set', 'a grow-only set; checks that all nodes converge and lose nothing', sharedSet, {
     object: 'set',
   }),

@@ -1,7 +1,9 @@
 // Adds new elements to sets and reads whole sets. A few threads share each set for a while, then continue with the next one. At
 // the end all sets are read again, so that an element that a failover lost is noticed.
 
-import type { Call } from '../checkers/history/operation.ts';
+import type { Call, Op } from '../checkers/history/operation.ts';
+import { elementsRead } from '../checkers/objects/set/elements-read.ts';
+import { groupBy } from '../harness/core/group-by.ts';
 import { type OpGenerator, pipe, type Wrapper } from '../harness/run/generator/generator.ts';
 import { concurrentKeys } from '../harness/run/generator/keys.ts';
 import { limit, phases } from '../harness/run/generator/order.ts';
@@ -9,10 +11,11 @@ import { mix } from '../harness/run/generator/parallel.ts';
 import { fromFunction, repeat, sequence } from '../harness/run/generator/sources.ts';
 import { eachThread, onThreads } from '../harness/run/generator/threads.ts';
 import { sleep } from '../harness/run/generator/timing.ts';
+import { furtherRounds } from './further-rounds.ts';
 import type { WorkloadParts, WorkloadSize } from './registry.ts';
 
 const read = { f: 'read' };
-/** A replica that serves reads from its own state may lag. Anything still missing after this long is lost. */
+/** A replica that serves reads from its own state may lag. */
 const catchUpMs = 1_000;
 
 export function setWorkload({
@@ -21,12 +24,25 @@ export function setWorkload({
   opsPerKey,
   stream,
   isEventual,
+  allowsStale,
+  maxDelayMs,
 }: WorkloadSize): WorkloadParts {
   const onEachNode: Wrapper = (calls) =>
     pipe(
       eachThread(calls),
       onThreads((thread) => thread !== 'nemesis' && thread < nodes),
     );
+  const spread: Wrapper = isEventual === true ? onEachNode : (calls) => calls;
+  const finalReads = onUsedKeys(read, spread);
+  // Otherwise a read that misses an element is a violation, whatever later reads return.
+  const waits = maxDelayMs !== undefined && (isEventual === true || allowsStale === true);
+  const untilComplete = furtherRounds({
+    needs: ({ type, f }) => type === 'ok' && f === 'add',
+    next(reads, adds) {
+      const keys = incompleteKeys(reads, adds, isEventual === true);
+      return keys.length === 0 ? undefined : spread(sequence(keys.map((key) => ({ ...read, key }))));
+    },
+  });
   return {
     calls: ['add', 'read'],
     generator: concurrentKeys({
@@ -38,12 +54,28 @@ export function setWorkload({
         return pipe(mix(random, adds, repeat(read)), limit(opsPerKey));
       },
     }),
-    finalGenerator: onUsedKeys(read, isEventual === true ? onEachNode : (calls) => calls),
+    finalGenerator: waits ? untilComplete(finalReads) : finalReads,
     finalSeesAll: true,
     checker: { checker: 'set', model: 'set' },
     required: ['add', 'read'],
     progressCalls: ['add'],
   };
+}
+
+/** The sets whose last read, on any one node if `isPerNode`, lacks an element that was acknowledged or read. */
+function incompleteKeys(reads: readonly Op[], adds: readonly Op[], isPerNode: boolean): readonly string[] {
+  const addsByKey = groupBy(adds, ({ key }) => key);
+  const readsByKey = groupBy(
+    reads.filter(({ type }) => type === 'ok'),
+    ({ key = '' }) => key,
+  );
+  return [...readsByKey].flatMap(([key, its]) => {
+    const lastReads = [...new Map(its.map(({ node, value }) => [isPerNode && node, value])).values()];
+    const sets = lastReads.map((value) => new Set(elementsRead(value)));
+    const added = (addsByKey.get(key) ?? []).map(({ value = null }) => value);
+    const owed = [...added, ...sets.flatMap((set) => [...set])];
+    return sets.every((set) => owed.every((element) => set.has(element))) ? [] : [key];
+  });
 }
 
 /** Makes the call on every key that was used, twice; `spread` assigns the second round to threads. Needs the events of the earlier phases. */

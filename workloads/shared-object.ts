@@ -24,14 +24,14 @@ export const sharedSet = shared('set', 's1', (n) => n + 1, {
 });
 
 function shared(model: 'set' | 'counter', key: string, valueOf: Values, amounts: Amounts) {
-  return ({ nodes, concurrency, stream }: WorkloadSize): WorkloadParts => ({
+  return ({ nodes, concurrency, stream, maxDelayMs }: WorkloadSize): WorkloadParts => ({
     calls: ['add', 'read'],
     generator: mix(
       stream,
       fromFunction((n) => ({ f: 'add', key, value: valueOf(n, stream) })),
       repeat({ f: 'read', key }),
     ),
-    finalGenerator: convergedReads(Math.min(nodes, concurrency), key, amounts),
+    finalGenerator: convergedReads(Math.min(nodes, concurrency), key, amounts, maxDelayMs),
     finalSeesAll: true,
     checker: { checker: 'consistency', model, level: 'eventual' },
     required: ['add', 'read'],

@@ -1,11 +1,14 @@
 // Builds a `System` from the functions of an adapter whose nodes are all alike.
 
 import { dirname } from 'node:path';
+import { actions } from '../../checkers/actions/steps.ts';
 import type { Node } from '../../harness/core/environment.ts';
 import { UsageError } from '../../harness/core/errors.ts';
 import type { System } from '../../harness/core/system.ts';
 import { realTime } from '../../harness/core/time/run-time.ts';
 import { readAssertionOutput } from '../../harness/run/assertions/assertion-files.ts';
+import { type ActionSystem, openActionClient } from './actions/action-client.ts';
+import { declaredSteps, declaresActions, findActionError } from './actions/declared-steps.ts';
 import type { Store, StoreNode } from './adapter.ts';
 import { adapterSoftware } from './adapter-images.ts';
 import { openStoreClient } from './clients/adapter-client.ts';
@@ -54,7 +57,7 @@ export function adapterSystem<Connection = StoreNode>(
   const viewOf = (node: Node): StoreNode => cluster.viewOf(node);
   const seen = observations(store, cluster);
 
-  return {
+  const system: System = {
     name: store.name,
     ports,
     description: {},
@@ -123,6 +126,31 @@ export function adapterSystem<Connection = StoreNode>(
     async stop(node) {
       await node.signal('SIGTERM');
     },
+  };
+  return withActions(system, { adapter: given, cluster, placement, directory });
+}
+
+/** Adds the object `actions` if the adapter has any. */
+function withActions<Connection>(system: System, parts: ActionSystem<Connection>): System {
+  const { adapter } = parts;
+  if (!('actions' in adapter)) return system;
+  const steps = declaredSteps(adapter).map(({ step }) => step);
+  const adapterSteps = {
+    steps,
+    runsByDefault: declaresActions(adapter),
+    problem: findActionError(Object(adapter)),
+  };
+  if (steps.length === 0) return { ...system, adapterSteps };
+  const opener =
+    (other: System['openClient']): System['openClient'] =>
+    (node, signal, object) =>
+      object === actions ? openActionClient(parts, node, signal) : other(node, signal, object);
+  return {
+    ...system,
+    adapterSteps,
+    objects: { ...system.objects, [actions]: steps.map(({ name }) => name) },
+    openClient: opener(system.openClient.bind(system)),
+    ...(system.openKeptClient && { openKeptClient: opener(system.openKeptClient) }),
   };
 }
 

@@ -1,6 +1,7 @@
 // Warns about misspelled adapter fields. Other unknown members are allowed, because adapters may keep their own state and helpers.
 
 import { nearestWord } from '../../harness/core/nearest-word.ts';
+import { actionFields, ignoredPropertyWarnings } from './actions/declared-steps.ts';
 import type { Store } from './adapter.ts';
 
 /** An object, so that the compiler notices a field that is missing here. */
@@ -54,7 +55,7 @@ const knownFields: Readonly<Record<keyof Store, true>> = {
   objects: true,
 };
 export const adapterFields: readonly string[] = Object.keys(knownFields);
-const fields = [...adapterFields, 'roles', 'compose', 'clients'];
+const commonFields = [...adapterFields, 'roles', 'compose', 'clients'];
 
 /** Names that other tools use for an adapter's fields. */
 const synonyms: Readonly<Record<string, keyof Store>> = {
@@ -67,8 +68,9 @@ const synonyms: Readonly<Record<string, keyof Store>> = {
 };
 
 export function unknownFieldWarnings(store: Pick<Store, 'name'>): readonly string[] {
+  const fields = 'actions' in store ? [...commonFields, ...actionFields] : commonFields;
   const unset = fields.filter((field) => !(field in store));
-  const warnings: string[] = [];
+  const warnings = [...ignoredPropertyWarnings(store)];
   // Includes inherited members, since the runtime wraps an adapter by inheriting from it.
   for (const name in store) {
     if (fields.includes(name) || name.length < 4) continue;

@@ -1,6 +1,7 @@
 // Validates an adapter before any of its functions is called.
 
 import { isImageName } from '../../harness/core/images/image-name.ts';
+import { declaresActions, findActionError } from './actions/declared-steps.ts';
 import { isImageVersion } from './adapter-images.ts';
 import { findFaultError } from './nodes/store-faults.ts';
 
@@ -28,7 +29,8 @@ export function validateStore(exported: unknown): string | undefined {
   const store = exported as Fields;
   if (typeof store['name'] !== 'string' || store['name'] === '')
     return `must have a name that is a string; ${expected}`;
-  const servesOthers = store['objects'] !== undefined || store['client'] !== undefined;
+  const servesOthers =
+    store['objects'] !== undefined || store['client'] !== undefined || declaresActions(store);
   const servesRegister = store['read'] !== undefined || store['write'] !== undefined;
   const required = ['start', ...(servesOthers && !servesRegister ? [] : ['read', 'write'])];
   const missing = required.find((name) => typeof store[name] !== 'function');
@@ -46,6 +48,7 @@ export function validateStore(exported: unknown): string | undefined {
     findVersionError(store['versions']) ??
     findSettingError(store['settings']) ??
     findObjectError(store) ??
+    (declaresActions(store) ? findActionError(store) : undefined) ??
     findFaultError(store['faults'])
   );
 }

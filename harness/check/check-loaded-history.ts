@@ -34,7 +34,9 @@ export async function checkLoadedHistory(
     listener.note('the last line is truncated and was ignored', truncated.line);
   }
   const budget = budgetOf(options, listener);
-  const checked = await compose({ [checker.name]: checker, stats: stats() }).check(history, budget);
+  const checked = await compose({ [checker.name]: checker, stats: stats() }).check(history, budget, {
+    isPartial: partial,
+  });
   const { initial, nilReads } = options;
   const settings = { initial, nilReads, areClientsUnknown };
   const objects = { ...settings, model, isPartial: partial, isTimeless: timeless };

@@ -1,5 +1,6 @@
 // Extracts source locations from an error's stack trace.
 
+import { sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 export interface SourceLine {
@@ -21,4 +22,8 @@ function parseFrame(frame: string): SourceLine | undefined {
   const [, file = '', line = ''] = /^((?:file:|\/|[A-Za-z]:\\).*):(\d+):\d+$/.exec(location) ?? [];
   if (file === '') return undefined;
   return { file: file.startsWith('file:') ? fileURLToPath(file) : file, line: Number(line) };
+}
+
+export function isInPackage({ file }: SourceLine): boolean {
+  return file.split(sep).includes('node_modules');
 }

@@ -21,7 +21,7 @@ function messageOf(thrown: unknown): string {
 }
 
 /** The error and all of its causes. */
-function causes(error: unknown): readonly object[] {
+export function causes(error: unknown): readonly object[] {
   const found: object[] = [];
   for (const queue = [error]; queue.length > 0 && found.length < 10; ) {
     const next = queue.shift();

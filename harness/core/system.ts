@@ -1,5 +1,6 @@
 // The system under test, as the harness drives it on the nodes of any environment.
 
+import { type Step } from '../../checkers/actions/steps.ts';
 import type { Call, Outcome } from '../../checkers/history/operation.ts';
 import type { Json } from '../../checkers/json.ts';
 import type { FixedPorts, Node, NodeName, NodeSoftware, PortName, UnexpectedExit } from './environment.ts';
@@ -58,6 +59,14 @@ export interface System {
    * Absent: only a register, with `calls`.
    */
   readonly objects?: { readonly [object: string]: readonly string[] };
+  /** The actions and properties of its adapter. */
+  readonly adapterSteps?: {
+    readonly steps: readonly Step[];
+    /** Whether gates and campaigns that name no workload run them. */
+    readonly runsByDefault: boolean;
+    /** Why there are none, as a clause about the adapter. */
+    readonly problem?: string | undefined;
+  };
   /** The calls that its register supports. Default: every call that a workload makes. */
   readonly calls?: readonly string[];
   /** Wipes the node and prepares it. */
@@ -290,7 +299,7 @@ export interface Client {
   invoke(call: Call, signal: AbortSignal): Promise<Outcome>;
   /** True once the connection may be broken, whatever the outcome was. The client is then closed, and the next call opens a new one. */
   readonly isSpent?: boolean;
-  /** The total time that this client has waited for its processes to start. It does not count against a call's timeout. */
+  /** The total time that this client has waited for its processes to start, or for test programs. It does not count against a call's timeout. */
   readonly startupMs?: (() => number) | undefined;
   close(): Promise<void>;
 }

@@ -116,20 +116,30 @@ it.each(['lock', 'fencing'])('%s refuses a single client, whom every store would
   expect(() => planTest({ workload, nodes: 1, concurrency: 1, nemesis: [] })).toThrow('at least 2 clients');
 });
 
-describe.each(allWorkloads)('the workload $name', ({ name, make }) => {
-  const workload = make({ nodes: 1, concurrency: 3, values: 'unique', opsPerKey: 200, stream: Stream.of(1) });
+// The calls of `actions` come from an adapter; see cluster/adapter/actions/.
+describe.each(allWorkloads.filter(({ name }) => name !== 'actions'))(
+  'the workload $name',
+  ({ name, make }) => {
+    const workload = make({
+      nodes: 1,
+      concurrency: 3,
+      values: 'unique',
+      opsPerKey: 200,
+      stream: Stream.of(1),
+    });
 
-  it('accepts a correct store', async () => {
-    const { verdict } = await verdictOf(
-      name,
-      changing(workload, (_, outcome) => outcome),
-    );
-    expect(verdict.conclusion, verdict.sentence).toBe('valid');
-  });
+    it('accepts a correct store', async () => {
+      const { verdict } = await verdictOf(
+        name,
+        changing(workload, (_, outcome) => outcome),
+      );
+      expect(verdict.conclusion, verdict.sentence).toBe('valid');
+    });
 
-  it.each(Object.entries(stores))('with a store that %s', async (behavior, storeFor) => {
-    const { verdict, history } = await verdictOf(name, storeFor(workload));
-    expect([...history].some(({ type, process }) => type !== 'invoke' && process !== 'nemesis')).toBe(true);
-    expect(verdict.conclusion === 'valid', verdict.sentence).toBe(legal.has(`${name}: ${behavior}`));
-  });
-});
+    it.each(Object.entries(stores))('with a store that %s', async (behavior, storeFor) => {
+      const { verdict, history } = await verdictOf(name, storeFor(workload));
+      expect([...history].some(({ type, process }) => type !== 'invoke' && process !== 'nemesis')).toBe(true);
+      expect(verdict.conclusion === 'valid', verdict.sentence).toBe(legal.has(`${name}: ${behavior}`));
+    });
+  },
+);

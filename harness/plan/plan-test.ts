@@ -1,6 +1,7 @@
 // Turns a config into a plan. This is the only place that combines workload, system, environment and faults, so the
 // compiler can check that they fit. Errors are detected here, before any side effects.
 
+import { actions } from '../../checkers/actions/steps.ts';
 import { mutantNamed, mutants } from '../../cluster/mutants/catalogue.ts';
 import { type SystemEntry, systems } from '../../cluster/systems/registry.ts';
 import { allWorkloads, defaultOpsPerKey, type WorkloadSize } from '../../workloads/registry.ts';
@@ -41,6 +42,7 @@ import { withVariations } from './faults/variations.ts';
 import { versionPair } from './faults/version-pair.ts';
 import { concurrencyOf } from './flags/concurrency.ts';
 import { mutantAdvice } from './mutant-advice.ts';
+import { actionsOf, stepGoals, withActionDefaults, withLivenessRule } from './plan-actions.ts';
 import { planNodes } from './plan-nodes.ts';
 import { refuseImpossible, servedObjects } from './refuse-impossible.ts';
 import { withoutCalls } from './skip-calls.ts';
@@ -54,7 +56,7 @@ const CALM_MS = 5 * SECOND;
 /** Throws UsageError for a config that cannot be run. `planConfig` also accepts paths, and saves the config in the plan. */
 export function planTest(config: TestConfig): TestPlan {
   const salt = new Salt();
-  const plan = planUnvaried(config, salt);
+  const plan = planUnvaried(withActionDefaults(config), salt);
   const timing = plan.environment.simulatesController === true && simulatedTiming(config);
   return withVariations({ ...plan, ...timing, salt }, config);
 }
@@ -90,7 +92,7 @@ function planUnvaried(given: TestConfig, salt: Salt): TestPlan {
       '--system is required for a running cluster: name a system, such as etcd, or an adapter',
     );
   const system = environment.attached === undefined ? own : attachedSystem(own);
-  const workload = workloadOf(config, system, {
+  const workload = workloadOf(config, system, environment, {
     nodes: served,
     concurrency,
     stream,
@@ -98,11 +100,11 @@ function planUnvaried(given: TestConfig, salt: Salt): TestPlan {
   });
   const planned = { config, environment, system, entry, workload, faults, concurrency };
   refuseImpossible({ ...planned, nodes: nodes.length, targets: wanted.targets });
-  const allowed = allowing(checkerSpecOf(workload), config.allow);
+  const recovery = recoveryOf(planned, wanted.targets);
+  const allowed = allowing(withLivenessRule(checkerSpecOf(workload), recovery.recovery), config.allow);
   const spec = config.consistency === undefined ? allowed : requireLevel(allowed, config.consistency);
   const mutant = config.mutant === undefined ? undefined : mutantNamed(config.mutant);
   const settings = resolveSettings(system, config.settings);
-  const recovery = recoveryOf(planned, wanted.targets);
   // The memory budget is validated last, as in released versions: scripts pass an invalid one to check a config without running it.
   validateValues(given);
   return {
@@ -126,7 +128,11 @@ function planUnvaried(given: TestConfig, salt: Salt): TestPlan {
       seed,
       faults: faultBands(faults),
       ...(wanted.named.length > 0 && { targets: wanted.named }),
-      goals: [...checkGoals(system, nodes), ...(recovery.returns ? nodes.map(nodeGoal) : [])],
+      goals: [
+        ...stepGoals(spec),
+        ...checkGoals(system, nodes),
+        ...(recovery.returns ? nodes.map(nodeGoal) : []),
+      ],
       ...(losesUnsyncedData(faults) && !config.firstStartLoss && { durableStart: true }),
       ...(upgrade && { upgrade }),
       ...(config.atMost !== undefined && { costLimits: costLimitsOf(config.atMost) }),
@@ -220,8 +226,18 @@ function withConnections(system: System, { keepConnections }: TestConfig): Syste
 }
 
 function workloadOf(
-  { workload, values, opsPerKey, rereadKeys, consistency, skipCalls = [] }: ResolvedConfig,
+  {
+    workload,
+    values,
+    opsPerKey,
+    rereadKeys,
+    consistency,
+    allow = [],
+    finalTimeoutMs,
+    skipCalls = [],
+  }: ResolvedConfig,
   system: System,
+  { attached }: TestPlan['environment'],
   size: Pick<WorkloadSize, 'nodes' | 'concurrency' | 'stream' | 'readsRetiredKey'>,
 ): Workload {
   if (typeof workload !== 'string' && skipCalls.length > 0)
@@ -233,6 +249,10 @@ function workloadOf(
     opsPerKey: opsPerKey ?? defaultOpsPerKey,
     ...(consistency === 'eventual' && { isEventual: true }),
     ...(rereadKeys && { rereadKeys }),
+    ...(allow.includes('stale') && { allowsStale: true }),
+    // The built-in register applies nothing late.
+    ...(system.isBuiltIn !== true && !allow.includes('lost') && { maxDelayMs: finalTimeoutMs }),
+    ...(workload === actions && actionsOf(system, attached !== undefined)),
     stream: size.stream.fork('workload'),
   };
   if (typeof workload === 'function') return workload(sizes);

@@ -1,5 +1,6 @@
 // The state of a run: its history as it grows, stages, problems and exits, kept in run.json from the start.
 
+import { actions } from '../../checkers/actions/steps.ts';
 import type { CheckResult } from '../../checkers/checker.ts';
 import { type History, HistoryBuilder } from '../../checkers/history/history.ts';
 import type { Op } from '../../checkers/history/operation.ts';
@@ -107,6 +108,9 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
     this.#failFast = plan.failFast === true ? failFast(plan.liveChecker, note) : undefined;
     this.#uncaught = uncaught;
     if (uncaught !== undefined) uncaught.onNote = note;
+    if (uncaught !== undefined && plan.summary.checker?.checker === actions)
+      uncaught.onFailedAssertion = (text) =>
+        this.problem('operations', `an assertion failed, but no action or property awaited it: ${text}`);
     const ends = [signal, this.#loss.signal, this.#crash.signal, this.#failFast?.signal, uncaught?.bug];
     this.ending = AbortSignal.any(ends.filter((end) => end !== undefined));
     this.directory = makeKeeper(this.#madeAt, (error) => this.abort(error));

@@ -14,6 +14,7 @@ import { type KeeperMaker, type RunOptions, RunState } from './run-state.ts';
 import { readStatusLines } from './status/status-file.ts';
 import type { TestPlan } from './test-plan.ts';
 import { checkRun } from './verdict/check-run.ts';
+import { hiddenReadProblems } from './verdict/client-bugs.ts';
 import { faultProblems } from './verdict/fault-problems.ts';
 import { findForbiddenLines } from './verdict/forbidden-lines.ts';
 import { leaderNote } from './verdict/leader-note.ts';
@@ -71,6 +72,7 @@ export async function runAndKeep<Keeper extends RunKeeper>(
     state.seen.forbiddenLines = await findForbiddenLines(path, never, logMarks(history));
   }
   for (const problem of faultProblems(history)) state.problems.push(problem);
+  state.problems.push(...hiddenReadProblems(history, plan.summary));
   const { summary, checkTimeoutMs, checkMemoryBytes: memoryBytes } = plan;
   const decision = {
     ...summary,

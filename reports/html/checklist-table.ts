@@ -14,6 +14,8 @@ const looks: Readonly<Record<ChecklistItem['status'], Look>> = {
 
 const labels: Readonly<Record<ChecklistItem['kind'], string>> = {
   check: 'Check:',
+  property: 'Property:',
+  action: 'Action:',
   fault: 'Fault:',
   target: 'Fault:',
   call: 'Call:',

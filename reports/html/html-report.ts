@@ -31,6 +31,7 @@ import { messages } from './sections/messages-section.ts';
 import { nodes } from './sections/nodes-section.ts';
 import { operationTables } from './sections/operation-tables.ts';
 import { performance } from './sections/performance-charts.ts';
+import { propertiesSection } from './sections/properties-section.ts';
 import { statusSection } from './sections/status-section.ts';
 import { timeline } from './sections/timeline.ts';
 import { violation } from './sections/violation.ts';
@@ -52,6 +53,7 @@ function allSections(view: RunView): readonly Section[] {
   return [
     { id: 'cause', title: 'Cause', body: () => causeSection(view) },
     { id: 'steps', title: 'Step by step', body: () => stepsSection(view) },
+    { id: 'properties', title: 'Properties', body: () => propertiesSection(view) },
     { id: 'violation', title: 'Violation', body: () => violation(view) },
     { id: 'isolation', title: 'Isolation levels', body: () => isolationSection(run.result) },
     {
@@ -96,9 +98,10 @@ function openSections({ verdict, result }: TestRun): readonly string[] {
   const logs = result.parts?.[liveness] !== undefined || isNodeDown ? ['logs'] : [];
   const details = result.counterexamples === undefined ? overviewSections : evidenceSections;
   const orders: Record<Conclusion, readonly string[]> = {
-    valid: overviewSections,
+    valid: ['properties', ...overviewSections],
     violation: [
       'cause',
+      'properties',
       'steps',
       'violation',
       ...violated,
@@ -106,7 +109,7 @@ function openSections({ verdict, result }: TestRun): readonly string[] {
       ...logs,
       ...details.slice(2),
     ],
-    unknown: [...diagnosisSections, ...logs],
+    unknown: ['properties', ...diagnosisSections, ...logs],
     'harness-failure': ['harness', ...overviewSections],
     interrupted: overviewSections,
   };

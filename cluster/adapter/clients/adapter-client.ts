@@ -1,16 +1,20 @@
 // One process's client for an adapter. It converts the adapter's results and errors to outcomes.
 
+import { failureText } from '../../../checkers/actions/steps.ts';
 import type { Call, Outcome } from '../../../checkers/history/operation.ts';
 import { errorText } from '../../../harness/core/error-text.ts';
+import { failedAssertionCode } from '../../../harness/core/failed-assertion.ts';
 import { acceptsConnections } from '../../../harness/core/process/accepts-connections.ts';
 import type { Client } from '../../../harness/core/system.ts';
 import type { RunTime } from '../../../harness/core/time/run-time.ts';
 import { withoutStack } from '../../../harness/core/without-stack.ts';
 import { failedOutcome, failure } from '../../client/exchange.ts';
+import { failureOf } from '../actions/thrown-errors.ts';
 import type { Store, StoreFunction, StoreNode } from '../adapter.ts';
 import { placeOfCall } from '../label-calls.ts';
 import { describeUserBug } from '../startup/until-done.ts';
 import {
+  customReply,
   describeResult,
   kindOf,
   NoError,
@@ -57,13 +61,7 @@ export async function openStoreClient<Connection>(
   const watch = object === 'kv' && functions['poll'] === undefined ? functions['watch'] : undefined;
   const stream = watch && new WatchStream(watch, time);
   const calls: typeof functions = { ...functions, ...(stream && { watch: stream.watch, poll: stream.poll }) };
-  let connection: Connection;
-  try {
-    connection = await withFreshSignal(signal, (fresh) => openConnection(store, at, fresh));
-  } catch (error) {
-    await time.sleep(afterFailureMs, signal).catch(() => {});
-    throw withoutStack(() => new Error(errorText(error), { cause: error }));
-  }
+  const connection = await connectOrPause(store, at, time, signal);
   const written = writtenKinds.get(store) ?? new Set();
   writtenKinds.set(store, written);
   const signals = new CallSignals();
@@ -107,6 +105,21 @@ export async function openStoreClient<Connection>(
   };
 }
 
+/** Throws after a pause if the node cannot be reached. */
+export async function connectOrPause<Connection>(
+  store: Store<Connection>,
+  at: StoreNode,
+  time: Pick<RunTime, 'sleep'>,
+  signal: AbortSignal,
+): Promise<Connection> {
+  try {
+    return await withFreshSignal(signal, (fresh) => openConnection(store, at, fresh));
+  } catch (error) {
+    await time.sleep(afterFailureMs, signal).catch(() => {});
+    throw withoutStack(() => new Error(errorText(error), { cause: error }));
+  }
+}
+
 function startupFromNow(program: ClientProcess): () => number {
   const before = program.startupMs;
   return () => program.startupMs - before;
@@ -143,7 +156,8 @@ async function invokeStore<Connection>(
     if (answer === false) return failure(call, 'cas-mismatch');
     throw new ResultError(`cas returned ${describeResult(answer)}; expected true or false`);
   }
-  return { type: 'ok', ...(value === undefined ? valueOf(answer, f) : await valueOfReply(answer, f)) };
+  if (value === undefined) return { type: 'ok', ...valueOf(answer, f) };
+  return { type: 'ok', ...(await valueOfReply(answer, f)), ...customReply(answer, object, f) };
 }
 
 /** Whether the adapter's `definite` list matches the error's status, code or message. */
@@ -177,6 +191,14 @@ function outcomeOfError(
   const userError = definite ? undefined : describeUserBug(call.f, error, place);
   if (userError !== undefined) return failedOutcome(call, 'client-mistake', userError, isRead);
   if (gaveUp && !definite) return failure(call, 'gave-up', message);
+  const assertion = definite ? undefined : failureOf(error);
+  if (assertion !== undefined)
+    return failedOutcome(
+      call,
+      failedAssertionCode,
+      `${call.f} failed an assertion: ${failureText(assertion)}`,
+      isRead,
+    );
   const code = definite ? 'refused' : error instanceof RefusedError ? 'not-acknowledged' : 'store-error';
   return failedOutcome(call, code, message, definite || isRead);
 }

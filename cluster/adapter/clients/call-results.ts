@@ -101,6 +101,26 @@ export async function valueOfReply(answer: unknown, f: string): Promise<{ readon
   return isNumber ? valueOf(answer, f) : {};
 }
 
+/** The calls of built-in workloads that have a value. Their checkers need no more of a reply than `valueOfReply` keeps. */
+const builtInCalls = new Map([
+  ['register', ['write']],
+  ['set', ['add']],
+  ['counter', ['add']],
+  ['queue', ['enqueue']],
+  ['lock', ['acquire', 'release']],
+  ['fencing', ['acquire', 'release', 'put']],
+  ['bank', ['open', 'transfer', 'read']],
+  ['log', ['send', 'poll', 'commit', 'committed']],
+  ['append', ['txn']],
+  ['wr', ['txn']],
+]);
+
+/** The whole reply to a call of a custom workload, if JSON can express it. */
+export function customReply(answer: unknown, object: string, f: string): { readonly value?: Json } {
+  if (builtInCalls.get(object)?.includes(f) === true) return {};
+  return isResponse(answer) || isNoNumber(answer) || jsonOf(answer) === undefined ? {} : valueOf(answer, f);
+}
+
 /** Whether a client library's reply has a flag such as `success: false`. */
 function hasNegativeFlag(answer: unknown, f: string): boolean {
   // Opening accounts that already exist has no effect, and does not count as a failure.
@@ -117,7 +137,7 @@ export function describeResult(answer: unknown): string {
 }
 
 /** Accepts a response of Node's `fetch`, and of packages such as undici that have their own class. */
-function isResponse(answer: unknown): answer is Response {
+export function isResponse(answer: unknown): answer is Response {
   return Object.prototype.toString.call(answer) === '[object Response]';
 }
 
@@ -128,8 +148,15 @@ function isNoNumber(answer: unknown): boolean {
 
 function jsonOf(answer: unknown): string | undefined {
   try {
-    return JSON.stringify(answer);
+    const text: string | undefined = JSON.stringify(answer);
+    // A replacer is slow, and a Map or a Set always leaves this trace.
+    return text?.includes('{}') ? JSON.stringify(answer, withPlainCollections) : text;
   } catch {
     return undefined;
   }
+}
+
+function withPlainCollections(_name: string, value: unknown): unknown {
+  if (value instanceof Map) return Object.fromEntries(value);
+  return value instanceof Set ? [...value] : value;
 }

@@ -28,6 +28,7 @@ export function joinRoles(roles: readonly SystemRole[]): Joined {
     name,
     description,
     objects,
+    ...(front.adapterSteps && { adapterSteps: front.adapterSteps }),
     ...(folder !== undefined && { folder }),
     ...(usualFaults && { usualFaults }),
     ...(front.egress !== undefined && { egress: front.egress }),

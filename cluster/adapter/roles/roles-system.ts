@@ -66,7 +66,9 @@ export function rolesSystem(
     ...joined,
     definitionWarnings: unknownFieldWarnings(adapter),
     ...(software && { software }),
-    fixedPorts: Object.fromEntries(layouts.map(({ name, ports }) => [name, ports])),
+    fixedPorts: Object.fromEntries(
+      layouts.map((node) => [node.name, joined.adapterSteps ? reachablePorts(node) : node.ports]),
+    ),
     setUp(node, all) {
       nodes = all;
       startup.reset(node, all);
@@ -115,8 +117,16 @@ function placementOf(
       return servesClients || ports['client'] !== undefined || (service === undefined && isNeeded);
     },
     hasFixedPort: (node) => layoutOf(node).ports['client'] !== undefined,
+    hasKnownPort: (node) =>
+      layoutOf(node).service === undefined || 'client' in reachablePorts(layoutOf(node)),
     command: (node, command) => commandWithRunAddresses(command, node, layouts),
   };
+}
+
+/** Actions and properties may also connect to a service's only port. Nothing waits for the service to listen there. */
+function reachablePorts({ ports, service }: NodeLayout): NodeLayout['ports'] {
+  const [client, ...others] = new Set(service?.ports);
+  return client === undefined || others.length > 0 ? ports : { client, ...ports };
 }
 
 function withSubject<T>(subject: string, work: () => T): T {

@@ -11,6 +11,8 @@ export interface Placement {
   listens(node: Node): boolean;
   /** Whether the adapter names the number of that port. */
   hasFixedPort(node: Node): boolean;
+  /** Whether the run chooses that port, or the adapter or its Compose file tells it. */
+  hasKnownPort(node: Node): boolean;
   /** The command with which the node starts. */
   command(node: Node, command: Command): Command;
 }

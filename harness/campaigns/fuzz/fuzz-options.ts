@@ -105,6 +105,8 @@ export const fuzzOptions = {
   consistency: needingSystem({ ...settings.consistency, effect: 'test' }),
   firstStartLoss: needingSystem({ ...settings.firstStartLoss, effect: 'test' }),
   allow: needingSystem({ ...settings.allow, effect: 'test' }),
+  opTimeoutMs: needingSystem({ ...settings.opTimeoutMs, defaultText: 'fitted to the store', effect: 'test' }),
+  finalTimeoutMs: needingSystem({ ...settings.finalTimeoutMs, effect: 'test' }),
   jobs: {
     flag: 'jobs',
     alias: 'j',

@@ -1,6 +1,7 @@
 // Expands matrices into tests. Each is planned as `faultline test` would plan it, so configuration errors surface before
 // any test starts.
 
+import { actions } from '../../../checkers/actions/steps.ts';
 import { workloads } from '../../../workloads/registry.ts';
 import { UsageError } from '../../core/errors.ts';
 import { defaultFaultsOf } from '../../plan/faults/default-faults.ts';
@@ -35,7 +36,8 @@ export async function planTests(matrices: readonly Matrix[], rounds: number): Pr
 export async function servedWorkloads(matrix: Matrix): Promise<readonly string[]> {
   const served: string[] = [];
   let refusal: unknown;
-  for (const { name } of workloads) {
+  const names = workloads.map(({ name }) => name);
+  for (const name of (await runsActions(matrix)) ? [actions, ...names] : names) {
     try {
       for (const combination of combinationsOf({ ...matrix, workloads: [name], seeds: [1] }, 1))
         for (const each of await withFaults(combination)) await planTestCase(each);
@@ -47,6 +49,13 @@ export async function servedWorkloads(matrix: Matrix): Promise<readonly string[]
   }
   if (served.length === 0) throw refusal;
   return served;
+}
+
+async function runsActions(matrix: Matrix): Promise<boolean> {
+  const [first] = combinationsOf({ ...matrix, workloads: [actions], seeds: [1] }, 1);
+  const { system = '', env } = first?.flags ?? {};
+  if (!isSystemFile(String(system))) return false;
+  return (await systemFromFile(String(system), String(env))).adapterSteps?.runsByDefault === true;
 }
 
 /** Fills in the system's default faults if none are given. */

@@ -5,8 +5,9 @@ import { type Checklist } from '../../../checkers/checklist.ts';
 import type { WatchEvidence, WatchRow } from '../../../checkers/counterexample.ts';
 import { defined } from '../../core/defined.ts';
 import { groupBy } from '../../core/group-by.ts';
+import { stableLine } from '../../core/process/crash-site.ts';
 import type { Conclusion, VerdictSentence } from '../../run/finished-run.ts';
-import { internalChecks, signatureIn } from '../../run/verdict/signatures.ts';
+import { namesWrongResult, signatureIn } from '../../run/verdict/signatures.ts';
 import { verdictSentence } from '../../run/verdict/verdict-sentence.ts';
 
 /** One run of a test. A gate makes another attempt after a harness failure. */
@@ -109,7 +110,7 @@ export function hasSignature(violation: ViolationName, signature: string): boole
 }
 
 export function isWrongResult({ shape = 'other' }: ViolationName): boolean {
-  return !internalChecks.includes(shape);
+  return namesWrongResult(shape);
 }
 
 /**
@@ -148,13 +149,20 @@ export function violationsOf(
     ...Object.entries(parts).flatMap(([part, result]) => violationsOf(result, part)),
   ];
   if (found.length > 0 || validity !== 'invalid') return found;
-  if (violations.length === 0) return [{ shape: name, sentence: summary }];
+  if (violations.length === 0)
+    return [{ shape: name, ...(name === 'custom' && customName(summary)), sentence: summary }];
   return violations.map((each) => ({
     shape: name,
     signature: signatureIn(name, each.name),
     ...(each.formerName !== undefined && { formerSignature: signatureIn(name, each.formerName) }),
     sentence: each.sentence,
   }));
+}
+
+/** Names a custom checker's violation after its summary, without the values that differ between runs. */
+function customName(summary: string): ViolationName {
+  const words = summary.replaceAll(/\[.*\]|\{.*\}|[\w-]*\d[\w-]*(?:[,.] ?[\w-]*\d[\w-]*)*/g, '0');
+  return { signature: `custom: ${stableLine(words)}`, formerSignature: 'custom' };
 }
 
 function wrongEvent({ delivered, written }: WatchEvidence): Violation['event'] {

@@ -1,5 +1,6 @@
 // Builds a finding to save from an invalid run.
 
+import { actions } from '../../../checkers/actions/steps.ts';
 import { phases } from '../../../checkers/faults/fault-spans.ts';
 import type { History } from '../../../checkers/history/history.ts';
 import { resultsJson } from '../../../reports/files/results-json.ts';
@@ -12,7 +13,7 @@ import { findingFormat, type KeptFinding } from '../../plan/faults/saved-finding
 import { recordedUntil } from '../../plan/faults/shorter-recording.ts';
 import { toCommand } from '../../plan/flags/config-command.ts';
 import type { TestRun } from '../../run/finished-run.ts';
-import { attemptOf } from '../runner/attempt.ts';
+import { attemptOf, signatureOf } from '../runner/attempt.ts';
 import { today } from '../runner/expected-violations.ts';
 import type { Span } from './shrink-faults.ts';
 
@@ -58,15 +59,21 @@ export function violationSentence(run: TestRun, isShrunk: boolean): string {
   );
 }
 
-/** The kinds of its violations, as a gate names them. */
+/** The kinds of its violations, as a gate names them. Each action and property is a kind of its own. */
 export function kindsOfRun(run: TestRun): string[] {
-  return [...new Set(attemptOf(resultsJson(run), '', 0).violations.map(({ shape = 'other' }) => shape))];
+  const { violations } = attemptOf(resultsJson(run), '', 0);
+  return [
+    ...new Set(
+      violations.map((each) => (each.shape === actions ? signatureOf(each) : (each.shape ?? 'other'))),
+    ),
+  ];
 }
 
 /** Relative to the start of the fault phase. */
 export function spanOfViolation({ history, result }: TestRun): Span {
   const main = mainPhase(history);
-  const { from, to } = result.counterexamples?.[0] ?? { from: main, to: history.time(history.length - 1) };
+  const end = result.parts?.[actions]?.violations?.[0]?.time ?? history.time(history.length - 1);
+  const { from, to } = result.counterexamples?.[0] ?? { from: main, to: Math.max(main, end) };
   return { fromMs: (from - main) / 1e6, toMs: (to - main) / 1e6 };
 }
 

@@ -5,7 +5,7 @@ import { bare, findJsonError, quoted } from '../../../checkers/json-errors.ts';
 import { currentName } from '../../../checkers/linearizability/check-subhistory.ts';
 import { MAX_THREADS } from '../../../checkers/linearizability/threads/thread-pool.ts';
 import { everyAlgorithm } from '../../../checkers/objects/registry.ts';
-import type { BuiltInChecker, LinearizableChecker, TransactionChecker } from '../../../checkers/registry.ts';
+import type { HistoryChecker, LinearizableChecker, TransactionChecker } from '../../../checkers/registry.ts';
 import { singleLine } from '../../../reports/text/safe-text.ts';
 import type { CheckFileOptions, OnOrder } from '../../check/check-file-options.ts';
 import { checkRecording } from '../../check/check-recording.ts';
@@ -93,13 +93,13 @@ export async function checkOptionsOf(args: CheckerFlags): Promise<CheckFileOptio
   });
 }
 
-async function specOf(workload: string, allow: string | undefined): Promise<BuiltInChecker> {
+async function specOf(workload: string, allow: string | undefined): Promise<HistoryChecker> {
   const { workloadSpec } = await import('../../plan/checks/workload-checker.ts');
   return workloadSpec(workload, allow);
 }
 
 /** Whether the options name it without the workload: by a model, or as transactions, which need none. */
-function isGeneral(spec: BuiltInChecker): spec is LinearizableChecker | TransactionChecker {
+function isGeneral(spec: HistoryChecker): spec is LinearizableChecker | TransactionChecker {
   return spec.checker === 'linearizable' || spec.checker === 'transactions';
 }
 

@@ -23,6 +23,10 @@ export function allowing(
   const kinds = (allowed ?? []).filter((kind) => !isRunKind(kind));
   const otherNames = [...runKinds, `${assertionPrefix}MESSAGE`];
   if (kinds.length === 0) return spec;
+  if (spec?.checker === 'actions')
+    throw new UsageError(
+      `--allow: cannot accept "${kinds[0]}"; list a property's known violation in the gate's expectedViolations`,
+    );
   if (
     spec === undefined ||
     spec.checker === 'linearizable' ||

@@ -8,7 +8,7 @@ import {
   requiredGuarantees,
 } from '../../../checkers/consistency/guarantees.ts';
 import { supportedModels } from '../../../checkers/consistency/object-kind.ts';
-import type { BuiltInChecker, CheckerSpec } from '../../../checkers/registry.ts';
+import type { CheckerSpec, HistoryChecker } from '../../../checkers/registry.ts';
 import { type Level, levels } from '../../../checkers/transactions/levels.ts';
 import { UsageError } from '../../core/errors.ts';
 import { unknownName } from '../../core/unknown-name.ts';
@@ -17,7 +17,7 @@ export type RequiredLevel = Level | RequiredGuarantee;
 export const requiredLevels: readonly RequiredLevel[] = [...new Set([...levels, ...requiredGuarantees])];
 
 /** Throws UsageError for an unknown level, and for one that the objects of the checker do not have. */
-export function requireLevel(spec: CheckerSpec | undefined, level: RequiredLevel): BuiltInChecker {
+export function requireLevel(spec: CheckerSpec | undefined, level: RequiredLevel): HistoryChecker {
   if (!requiredLevels.includes(level)) throw unknownName('--consistency', level, requiredLevels);
   if (spec?.checker === 'transactions') {
     if (isIn(levels, level)) return { ...spec, level };

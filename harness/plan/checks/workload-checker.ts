@@ -4,7 +4,7 @@ import type { Checker } from '../../../checkers/checker.ts';
 import { models } from '../../../checkers/objects/registry.ts';
 import type { LiveChecker } from '../../../checkers/online/live-checker.ts';
 import { makeLiveChecker } from '../../../checkers/online/make-live-checker.ts';
-import { type BuiltInChecker, builtInChecker, type CheckerSpec } from '../../../checkers/registry.ts';
+import { builtInChecker, type CheckerSpec, type HistoryChecker } from '../../../checkers/registry.ts';
 import { allWorkloads, smallestSize } from '../../../workloads/registry.ts';
 import { UsageError } from '../../core/errors.ts';
 import type { System } from '../../core/system.ts';
@@ -15,6 +15,7 @@ import type { Workload } from '../../run/workload.ts';
 import { separated } from '../flags/flag-values.ts';
 import { customChecker, pinned } from '../user-files/custom-checker.ts';
 import { allowing } from './allow-findings.ts';
+import { guardPartialHistory } from './partial-history.ts';
 
 /** Undefined if the checker is an object, which only the code that created it can rebuild. Throws UsageError. */
 export function checkerSpecOf({ checker }: Workload): CheckerSpec | undefined {
@@ -24,19 +25,23 @@ export function checkerSpecOf({ checker }: Workload): CheckerSpec | undefined {
 
 /** Throws UsageError for a model that does not exist. */
 export function checkerOf(
-  { name, checker }: Workload,
+  { name, checker, finalGenerator }: Workload,
   spec: CheckerSpec | undefined,
   known?: readonly string[],
 ): Checker {
-  if ('check' in checker) return checker;
+  if ('check' in checker) return guardPartialHistory(checker, finalGenerator !== undefined);
   if (spec?.checker === 'custom') return customChecker(spec.file);
   return (spec && builtInChecker(spec, { known })) ?? refuseModel(`the workload ${name}`, modelOfSpec(spec));
 }
 
 /** The checker of a workload by name, with what it should allow. Throws UsageError. */
-export function workloadSpec(name: string, allow: string | undefined): BuiltInChecker {
+export function workloadSpec(name: string, allow: string | undefined): HistoryChecker {
   const spec = checkerSpecOf(entryNamed('--workload', name, allWorkloads).make(smallestSize));
-  return allowing(spec, allow === undefined ? undefined : separated(allow)) as BuiltInChecker;
+  if (spec?.checker === 'actions')
+    throw new UsageError(
+      '--workload actions: a history does not list its properties; check the run directory, without --workload',
+    );
+  return allowing(spec, allow === undefined ? undefined : separated(allow)) as HistoryChecker;
 }
 
 /**
@@ -51,7 +56,7 @@ export function liveCheckerOf(
 ): LiveChecker | undefined {
   // A live checker sees nothing after its first violation.
   if (known.some(namesWrongResult)) return undefined;
-  const found = makeLiveChecker(spec ?? { checker: 'linearizable', model });
+  const found = makeLiveChecker(spec ?? { checker: 'linearizable', model }, known);
   if (found !== undefined || hasInternalChecks(system)) return found;
   if (spec === undefined || spec.checker === 'linearizable')
     return refuseModel(`--fail-fast: the workload ${name}`, modelOfSpec(spec) ?? model);

@@ -21,7 +21,9 @@ type FlagsOf<Table extends OptionTable> = {
 
 /** The default as the help and the manual show it. */
 export function defaultText(setting: Option): string | undefined {
-  return setting.default === undefined ? setting.defaultText : setting.type.format(setting.default);
+  return (
+    setting.defaultText ?? (setting.default === undefined ? undefined : setting.type.format(setting.default))
+  );
 }
 
 /** The flag has no default value, so that a config holds only what the user chose. */

@@ -280,7 +280,8 @@ const clients = {
     flag: 'final-timeout',
     type: type.duration,
     default: 30_000,
-    help: 'timeout for the final reads',
+    defaultText: '30s, or 2m for the workload actions',
+    help: 'timeout for the final reads, and the deadline of `eventually` properties',
     usedBy: [scope.finalReadWorkloads],
   },
   seed: {
@@ -319,6 +320,7 @@ const faults = {
     flag: 'overtime',
     type: type.durationOrZero,
     default: 0,
+    defaultText: '0s, or 30s for the workload actions',
     help: 'extend each phase by up to this, until calls have succeeded in it',
     usedBy: [scope.allTests],
     copyToPlan: true,

@@ -7,14 +7,17 @@ import type { Checker } from '../../../checkers/checker.ts';
 import type { CustomChecker } from '../../../checkers/registry.ts';
 import { UsageError } from '../../core/errors.ts';
 import { rememberStart, wasStartedHere } from '../../core/started-here.ts';
+import { guardPartialHistory } from '../checks/partial-history.ts';
 import { defaultExportOf } from './user-file.ts';
 import { checkerInFile, isWorkload } from './workload-file.ts';
 
 /** Throws UsageError for a file that has none. */
 export async function loadChecker(file: string): Promise<Checker> {
   const exported = await defaultExportOf(file, '--checker');
-  const checker = (isWorkload(exported) ? checkerInFile(exported) : exported) as Partial<Checker> | undefined;
-  if (typeof checker?.check === 'function') return { name: 'custom', check: checker.check.bind(checker) };
+  const found = isWorkload(exported) ? checkerInFile(exported) : { checker: exported, hasFinalCalls: false };
+  const checker = found.checker as Partial<Checker> | undefined;
+  if (typeof checker?.check === 'function')
+    return guardPartialHistory({ name: 'custom', check: checker.check.bind(checker) }, found.hasFinalCalls);
   throw new UsageError(
     `--checker ${file}: its default export must be an object with a function check(history, budget)`,
   );
@@ -24,7 +27,7 @@ export async function loadChecker(file: string): Promise<Checker> {
 export function customChecker(file: string): Checker {
   return {
     name: 'custom',
-    check: async (history, budget) => (await loadChecker(file)).check(history, budget),
+    check: async (...given) => (await loadChecker(file)).check(...given),
   };
 }
 

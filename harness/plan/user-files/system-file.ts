@@ -30,7 +30,7 @@ export function adapterHere(): string | undefined {
 }
 
 /** Even an unfinished adapter has one of these. */
-const adapterMarks = ['start', 'image', 'compose', 'roles', 'objects', 'openClient'];
+const adapterMarks = ['start', 'image', 'compose', 'roles', 'objects', 'always', 'eventually', 'openClient'];
 
 /**
  * Whether the file is application code that only has an adapter's name. A file without a default export is not run. One that

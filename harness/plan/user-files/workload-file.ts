@@ -46,7 +46,13 @@ export function isWorkload(exported: unknown): exported is WorkloadFunction {
 }
 
 /** The checker that is written in the file of a workload. */
-export function checkerInFile(workload: WorkloadFunction): unknown {
-  const { checker } = workload({ ...parts, ...smallestSize });
-  return typeof checker === 'function' ? { check: checker } : checker;
+export function checkerInFile(workload: WorkloadFunction): {
+  readonly checker: unknown;
+  readonly hasFinalCalls: boolean;
+} {
+  const { checker, finalGenerator } = workload({ ...parts, ...smallestSize });
+  return {
+    checker: typeof checker === 'function' ? { check: checker } : checker,
+    hasFinalCalls: finalGenerator !== undefined,
+  };
 }

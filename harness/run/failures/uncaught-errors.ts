@@ -5,8 +5,9 @@
 import { relative, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { clientCode } from '../../core/client-code.ts';
-import { placesOf, type SourceLine } from '../../core/error-place.ts';
+import { isInPackage, placesOf, type SourceLine } from '../../core/error-place.ts';
 import { errorText } from '../../core/error-text.ts';
+import { isFailedAssertion } from '../../core/failed-assertion.ts';
 
 /** The time limit for healing, checking and reporting after an error in Faultline's own code. */
 const cleanUpMs = 60_000;
@@ -55,6 +56,8 @@ export async function survivingErrors<T>(
 export class UncaughtErrors implements Disposable {
   /** Called for each new kind of error in user code. */
   onNote: (note: string) => void = () => {};
+  /** Also called if that error is a failed assertion in the user's own files. */
+  onFailedAssertion: (note: string) => void = () => {};
   readonly #counts = new Map<string, { readonly text: string; count: number }>();
   readonly #bug = new AbortController();
   /** Whether user code takes part in the run. */
@@ -112,6 +115,7 @@ export class UncaughtErrors implements Disposable {
     const text = `uncaught error in client code${where}: ${message.split('\n')[0]}${awaitHint(event, origin)}`;
     this.#counts.set(key, { text, count: 1 });
     if (this.#counts.size <= shownPlaces) this.onNote(text);
+    if (isFailedAssertion(error) && !places.every(isInPackage)) this.onFailedAssertion(text);
   }
 
   [Symbol.dispose](): void {
@@ -159,8 +163,4 @@ function whereInClientCode(places: readonly SourceLine[], origin: string | undef
 function isIn(directories: readonly string[], { file }: SourceLine): boolean {
   const [directory = '', ...rest] = relative(root, file).split(sep);
   return rest.length > 0 && directories.includes(directory) && !rest.includes('testdata');
-}
-
-function isInPackage({ file }: SourceLine): boolean {
-  return file.split(sep).includes('node_modules');
 }

@@ -1,6 +1,7 @@
 // Decides how a call is recorded: as ok, fail or info. Everything uncertain is `info`, except for pure reads, which have no
 // effect and are recorded as `fail`.
 
+import { testBugCode } from '../../../checkers/actions/steps.ts';
 import type { Call, Op, OpError, Outcome } from '../../../checkers/history/operation.ts';
 import { type Json, sameValue } from '../../../checkers/json.ts';
 import { isJson, shown } from '../generator/validate.ts';
@@ -68,6 +69,7 @@ function ofOutcome(call: Call, { answers, findReplyMismatch }: ReplyRules, given
   return {
     completion: outcome.node === undefined ? completion : { ...completion, node: outcome.node },
     clientIsSpent,
+    ...(completion.error?.code === testBugCode && { problem: new Error(completion.error.message) }),
   };
 }
 

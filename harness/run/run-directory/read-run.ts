@@ -62,6 +62,18 @@ const planSchema = v.looseObject({
         level: v.picklist(requiredGuarantees),
       }),
       v.object({ checker: v.literal('transactions'), level: v.exactOptional(v.picklist(levels)) }),
+      v.object({
+        checker: v.literal('actions'),
+        steps: v.array(
+          v.object({
+            name: v.string(),
+            kind: v.picklist(['action', 'always', 'eventually']),
+            isCommand: v.exactOptional(v.literal(true)),
+          }),
+        ),
+        excuse: v.exactOptional(v.string()),
+        mayStayDown: v.exactOptional(v.literal(true)),
+      }),
       v.object({ checker: v.literal('custom'), file: v.string(), sha256: v.optional(v.string()) }),
     ]),
   ),

@@ -53,6 +53,8 @@ function adviceOn(
         : 'use a longer --final-timeout, or accept undelivered records with --allow unseen';
     case 'recovery':
       return 'check the node logs (nodes/ in the run directory); if the store needs more time, raise --recovery-timeout';
+    case 'deadline':
+      return 'raise --final-timeout if the system needs more time; a missed deadline is a violation with --env sim, after faults that a system must recover from';
     case 'files':
       return [
         'make the store keep these files in `data` or in a volume, or list them in `logFiles` if they are logs',

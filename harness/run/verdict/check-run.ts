@@ -92,7 +92,7 @@ export async function checkRun(history: History, checks: RunChecks, budget: Budg
     ...(assertions && { [assertionsPart]: assertionChecker(assertions, allow) }),
     stats: stats(),
     coverage: coverage(checks),
-  }).check(history, budget);
+  }).check(history, budget, { isPartial: checks.isPartial });
   const result = withCosts(checked, history, checks);
   return checks.verdictOnly === true ? result : withConsistency(result, history, checks, budget);
 }

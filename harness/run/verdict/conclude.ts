@@ -41,6 +41,9 @@ function reasonOf(conclusion: Conclusion, checklist: Checklist, ending: Ending):
     case 'violation':
       return [
         result.summary,
+        ...Object.values(result.parts ?? {}).flatMap(
+          ({ validity, caveat }) => (partial && validity === 'invalid' && caveat) || [],
+        ),
         ...assumptionAdvice(result.counterexamples ?? []),
         ...(endedEarly === undefined ? [] : ['the run stopped at its first violation']),
       ].join('; ');

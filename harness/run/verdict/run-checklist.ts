@@ -1,5 +1,6 @@
 // Fills in a run's checklist: the goals of its plan, with what the checks found and how the run ended. Pure.
 
+import { actions } from '../../../checkers/actions/steps.ts';
 import type { CheckResult } from '../../../checkers/checker.ts';
 import {
   type Checklist,
@@ -46,7 +47,7 @@ export function checkItems(result: CheckResult): Checklist {
 function isItemized(name: string, { validity, checklist = [] }: CheckResult): boolean {
   if (name === nodesCheck) return checklist.length > 0;
   return (
-    ['coverage', liveness].includes(name) &&
+    ['coverage', actions, liveness].includes(name) &&
     conclusionOf(checklist) === conclusions[validity] &&
     checklist.length > 0
   );

@@ -1,5 +1,6 @@
 // The signatures of violations that a run's own checks find, as opposed to the wrong results that a workload's checker finds. Pure.
 
+import { actions, stepPrefixes } from '../../../checkers/actions/steps.ts';
 import { assertionPrefix } from '../assertions/assertions.ts';
 
 /** Each is also the kind of its violations. */
@@ -10,9 +11,10 @@ export const internalChecks: readonly string[] = [
   'nodes',
   'invariants',
   'assertions',
+  actions,
 ];
 
-/** By check. The names of assertions have their own prefix. */
+/** By check. The names of assertions, actions and properties have their own prefix. */
 const prefixes: Readonly<Record<string, string>> = {
   crashes: 'crash: ',
   nodes: 'down: ',
@@ -33,6 +35,8 @@ export function isKnownViolation(known: readonly string[], check: string, name: 
 export function namesWrongResult(signatureOrKind: string): boolean {
   return (
     !internalChecks.includes(signatureOrKind) &&
-    ![...Object.values(prefixes), assertionPrefix].some((prefix) => signatureOrKind.startsWith(prefix))
+    ![...Object.values(prefixes), assertionPrefix, ...stepPrefixes].some((prefix) =>
+      signatureOrKind.startsWith(prefix),
+    )
   );
 }

@@ -31,8 +31,11 @@ function nodeStates({ run, facts: { end }, spans, missedRecovery }: RunView): Ht
     x: certainAt(history, counterexample),
     sentence: counterexample.sentence,
   }));
+  const failures = Object.values(result.parts ?? {})
+    .flatMap(({ violations = [] }) => violations)
+    .flatMap(({ time, sentence }) => (time === undefined ? [] : [{ x: time, sentence }]));
   const shown = strips.length <= maxNodes ? strips : known.slice(0, maxNodes);
-  return html`${nodesPicture(shown, spans, marks, end, missedRecovery)}
+  return html`${nodesPicture(shown, spans, [...marks, ...failures], end, missedRecovery)}
 <p class="quiet">${shown.length < strips.length ? `${shown.length} of ${strips.length} nodes. ` : ''}Each fault is drawn from its injection until it was healed. ${
     watched?.leaders.some(({ node }) => node !== undefined) === true
       ? 'Leadership is as each node reported it, up to half a second late; if two nodes claim it, the one with the lower term has been deposed.'

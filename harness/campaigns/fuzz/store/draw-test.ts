@@ -1,7 +1,10 @@
 // Derives a store's test from a `faultline fuzz` seed. Pure.
 
+import { actions } from '../../../../checkers/actions/steps.ts';
+import { defaultDeadlineMs, defaultOvertimeMs } from '../../../../workloads/actions.ts';
 import { Stream } from '../../../core/random.ts';
 import type { SavedConfig } from '../../../plan/config/saved-config.ts';
+import { settings as allSettings } from '../../../plan/settings/settings.ts';
 import { type Combination, drawCombination } from './draw-combination.ts';
 import { drawLoad, drawShape } from './draw-load.ts';
 import { drawTargets } from './draw-targets.ts';
@@ -93,10 +96,24 @@ export function trialConfig(
   return {
     workload: workload.name,
     ...drawn,
+    ...(workload.name === actions && actionTimeouts(drawn)),
     ...(skipped.length > 0 && { skipCalls: skipped }),
     ...search.fixed,
     stopOnCrash: true,
     ...(workload.endsEarly === true && { failFast: true }),
     seed,
+  };
+}
+
+/** An action that times out never reaches its assertions, so a trial gives it at least as much time as a test does. */
+function actionTimeouts({
+  opTimeoutMs = 0,
+  finalTimeoutMs = 0,
+  overtimeMs = 0,
+}: DrawnSettings): DrawnSettings {
+  return {
+    opTimeoutMs: Math.max(opTimeoutMs, allSettings.opTimeoutMs.default),
+    finalTimeoutMs: Math.max(finalTimeoutMs, defaultDeadlineMs),
+    overtimeMs: Math.max(overtimeMs, defaultOvertimeMs),
   };
 }

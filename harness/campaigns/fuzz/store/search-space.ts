@@ -7,6 +7,8 @@ import type { SystemTiming } from '../system-timing.ts';
 export type SearchOptions = FuzzOptions & { readonly system: string; readonly environment: string };
 
 export interface SearchedWorkload {
+  /** For a workload file, whose `name` is its path. */
+  readonly nameInRuns?: string;
   readonly name: string;
   /** The directory of its runs in a corpus. */
   readonly series?: string;

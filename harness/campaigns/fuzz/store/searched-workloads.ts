@@ -1,5 +1,6 @@
 // The workloads that a store's fuzz campaign draws from.
 
+import { actions } from '../../../../checkers/actions/steps.ts';
 import { makeLiveChecker } from '../../../../checkers/online/make-live-checker.ts';
 import { allWorkloads, workloads } from '../../../../workloads/registry.ts';
 import { UsageError } from '../../../core/errors.ts';
@@ -46,6 +47,7 @@ export async function searchedWorkloads(
 function servedWorkloads(system: System): readonly string[] {
   const served = servedObjects(system);
   const names = workloads.filter(({ object }) => Object.hasOwn(served, object)).map(({ name }) => name);
+  if (system.adapterSteps?.runsByDefault === true) return [actions, ...names];
   return names.length === 0 ? ['register'] : names;
 }
 
@@ -64,6 +66,7 @@ async function inspectWorkload(
   if (skippedCalls.length > 0) await planConfig({ ...config, skipCalls: skippedCalls });
   return {
     name,
+    ...(entry === undefined && { nameInRuns: summary.workload }),
     series: summary.name,
     calls: calls.length,
     skippableCalls: skippable,

@@ -111,7 +111,7 @@ function prebuiltImage({ software }: System): Pick<FuzzTarget, 'image'> {
 function spaceOf({ faults, workloads, settings = {} }: StoreSearch): FuzzTarget['space'] {
   return {
     faults,
-    workloads: workloads.map(({ name }) => name),
+    workloads: workloads.map(({ name, nameInRuns = name }) => nameInRuns),
     settings: Object.entries(settings).flatMap(([name, values]) => values.map((value) => `${name}=${value}`)),
   };
 }

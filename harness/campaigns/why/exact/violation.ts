@@ -34,7 +34,10 @@ export function violationsIn(run: TestRun): readonly RunViolation[] {
     if ((part.counterexamples ?? []).length > 0) return [];
     return violationsOf(part, check).map((violation, index) => {
       const detail = detailOf(run, check, part.violations?.[index]?.name);
-      const time: unknown = check === liveness ? missedRecovery(run.history)?.deadline : Object(detail).time;
+      const time: unknown =
+        check === liveness
+          ? missedRecovery(run.history)?.deadline
+          : Object(detail ?? part.violations?.[index]).time;
       return {
         ...violation,
         ...defined({ detail, atMs: typeof time === 'number' ? time / nanosPerMs : undefined }),

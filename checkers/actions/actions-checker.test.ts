@@ -1,0 +1,76 @@
+import { expect, it } from 'vitest';
+import { budget } from '../checker.ts';
+import { conclusionOf, withViolationsAccepted } from '../checklist.ts';
+import { History } from '../history/history.ts';
+import type { Op } from '../history/operation.ts';
+import { actionsChecker } from './actions-checker.ts';
+import type { ActionsChecker } from './steps.ts';
+
+const steps = [
+  { name: 'act', kind: 'action' },
+  { name: 'safe', kind: 'always' },
+  { name: 'live', kind: 'eventually' },
+] as const;
+
+/** The stored form of a completion: passed, failed an assertion, or ended with an error. */
+const completions: Record<string, Pick<Op, 'type' | 'value' | 'error'>> = {
+  '+': { type: 'ok' },
+  '-': { type: 'ok', value: { failure: { summary: 'expected 1, got 2', location: 'a.mjs:3' } } },
+  '?': { type: 'info', error: { code: 'timeout' } },
+};
+
+/** Each word is a phase, or a step with its outcome, and takes a second. */
+function check(script: string, more: Partial<ActionsChecker> = {}) {
+  const ops = script.split(' ').flatMap((word, i): Omit<Op, 'index'>[] => {
+    const completion = completions[word.slice(-1)];
+    const call = completion
+      ? { process: i, f: word.slice(0, -1) }
+      : ({ process: 'nemesis', f: 'phase', value: word } as const);
+    return [
+      { ...call, time: i * 1e9, type: 'invoke' },
+      { ...call, time: i * 1e9, type: 'info', ...completion },
+    ];
+  });
+  return actionsChecker({ checker: 'actions', steps, ...more }).check(History.of(ops), budget({}));
+}
+
+it.each([
+  [
+    'act+ act? safe? final live- live? live+ safe+',
+    'valid',
+    '2 properties held in 2 checks, and 1 action succeeded',
+  ],
+  [
+    'act+ safe- final live+ safe+',
+    'invalid',
+    'the property "safe" failed at 1.0 s: expected 1, got 2 (a.mjs:3)',
+  ],
+  ['act+ act-', 'invalid', 'the action "act" failed at 1.0 s'],
+  [
+    'act+ final live- safe+ live- final-timeout',
+    'invalid',
+    '"live" still failed 3.0 s after the last action',
+  ],
+  ['act? final live+ safe+', 'unknown', '"act" never succeeded (last error: timeout)'],
+  ['act+ safe+ final live+ safe? final-timeout', 'unknown', '"safe" did not complete at the end'],
+  ['act+ final live? safe+ final-timeout', 'unknown', '"live" never completed'],
+  ['act+ final live- safe+', 'unknown', 'the run ended before the property "live" held'],
+  [
+    'act+ final live- safe+ live? live? live? final-timeout',
+    'unknown',
+    '"live" did not complete at its deadline',
+  ],
+])('%s is %s', async (script, validity, summary) => {
+  expect(await check(script)).toMatchObject({ validity, summary: expect.stringContaining(summary) });
+});
+
+it('treats an excused deadline as a stall, and excuses nothing else', async () => {
+  const { checklist } = await check('act+ final live- safe- final-timeout', { excuse: 'time is real' });
+  expect(checklist?.map(({ status, obstacle }) => obstacle ?? status)).toEqual(['met', 'violated', 'stall']);
+});
+
+it('names each violation, and keeps the other items open when they are accepted', async () => {
+  const { violations, checklist = [] } = await check('safe- act- final live? final-timeout');
+  expect(violations?.map(({ name }) => name)).toEqual(['property: safe', 'action: act']);
+  expect(conclusionOf(withViolationsAccepted(checklist))).toBe('unknown');
+});

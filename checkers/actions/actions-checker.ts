@@ -1,0 +1,187 @@
+// Turns the recorded calls of each action and property into one item of the checklist.
+
+import type { Checker, CheckResult, NamedViolation, UnknownReason } from '../checker.ts';
+import { type ChecklistItem, met, notShown, violated } from '../checklist.ts';
+import { phases } from '../faults/fault-spans.ts';
+import { timedOutFinalPhase } from '../faults/final-timeout.ts';
+import type { History } from '../history/history.ts';
+import type { Op } from '../history/operation.ts';
+import { plural } from '../plural.ts';
+import { pushTo } from '../push-to.ts';
+import {
+  type ActionsChecker,
+  actions,
+  type Failure,
+  failureText,
+  goalOf,
+  hasPassed,
+  resultOf,
+  type Step,
+  stepSignature,
+  stepText,
+} from './steps.ts';
+
+/** The check's `details` have one for each step. */
+export type StepReport = Step & {
+  readonly status: ChecklistItem['status'];
+  readonly passed: number;
+  readonly failed: number;
+  /** Calls that ended with an error or a timeout. */
+  readonly incomplete: number;
+  /** The failure that decided the status, and the index of its completion. */
+  readonly failure?: Failure & { readonly index: number };
+  readonly lastError?: string;
+  /** What a test program printed in that failure, or else in a call that passed. */
+  readonly output?: string;
+};
+
+interface Decision {
+  readonly item: ChecklistItem;
+  readonly failedCall?: Op;
+  readonly lacks?: UnknownReason;
+}
+
+interface FinalPhase extends Pick<ActionsChecker, 'excuse' | 'mayStayDown'> {
+  /** Infinity if the run did not get that far. */
+  readonly index: number;
+  readonly time: number;
+  readonly hasTimedOut: boolean;
+}
+
+/** A failure shows the state at the deadline only if it is one of this many last tries. */
+const lastTries = 3;
+
+export function actionsChecker(spec: ActionsChecker): Checker {
+  return { name: actions, check: async (history) => checkSteps(history, spec) };
+}
+
+function checkSteps(history: History, spec: ActionsChecker): CheckResult {
+  const completions = new Map<string, Op[]>();
+  for (const op of history)
+    if (op.process !== 'nemesis' && op.type !== 'invoke') pushTo(completions, op.f, op);
+  const { index = Infinity, time = 0 } = phases(history).find(({ name }) => name === 'final') ?? {};
+  const final = { ...spec, index, time, hasTimedOut: timedOutFinalPhase(history) !== undefined };
+  const decided = spec.steps.map((step) => {
+    const calls = completions.get(step.name) ?? [];
+    const decision = decide(step, calls, final);
+    return { ...decision, report: reportOf(step, calls, decision) };
+  });
+  const checklist = decided.map(({ item }) => item);
+  const details = decided.map(({ report }) => report);
+  const violations = decided
+    .filter(({ item }) => item.status === 'violated')
+    .map(
+      ({ report, item, failedCall }) =>
+        ({
+          name: stepSignature(report),
+          sentence: item.detail,
+          time: failedCall?.time ?? 0,
+        }) satisfies NamedViolation,
+    )
+    .sort((a, b) => a.time - b.time);
+  if (violations.length > 0) {
+    const summary = violations.map(({ sentence }) => sentence).join('; ');
+    return { validity: 'invalid', summary, violations, checklist, details };
+  }
+  const open = checklist.filter(({ status }) => status !== 'met');
+  if (open.length === 0) return { validity: 'valid', summary: validSummary(details), checklist, details };
+  const lacks = decided.flatMap((each) => each.lacks ?? []);
+  return {
+    validity: 'unknown',
+    summary: open.map(({ detail }) => detail).join('; '),
+    lacks,
+    checklist,
+    details,
+  };
+}
+
+function decide(step: Step, calls: readonly Op[], final: FinalPhase): Decision {
+  if (step.kind === 'eventually') return decideEventually(step, calls, final);
+  const goal = goalOf(step);
+  const failedCall = calls.find((call) => resultOf(call).failure !== undefined);
+  if (failedCall !== undefined)
+    return { item: violated(goal, failureSentence(step, failedCall)), failedCall };
+  const passed = calls.filter(hasPassed);
+  if (passed.length === 0)
+    return incomplete(step, step.kind === 'action' ? 'never succeeded' : 'never completed', calls);
+  if (step.kind === 'action') return { item: met(goal, `succeeded ${plural(passed.length, 'time')}`) };
+  const atEnd = calls.filter(({ index }) => index > final.index);
+  if (!atEnd.some(hasPassed)) return incomplete(step, 'did not complete at the end of the run', atEnd);
+  return { item: met(goal, `held in ${plural(passed.length, 'check')}`) };
+}
+
+function decideEventually(step: Step, calls: readonly Op[], final: FinalPhase): Decision {
+  const goal = goalOf(step);
+  const when = ({ time }: Op): string => `${secondsText(time - final.time)} after the last action`;
+  const passed = calls.find(hasPassed);
+  if (passed !== undefined) return { item: met(goal, `held ${when(passed)}`) };
+  if (!calls.some(({ type }) => type === 'ok')) return incomplete(step, 'never completed', calls);
+  if (!final.hasTimedOut)
+    return { item: notShown(goal, `the run ended before ${stepText(step)} held or reached its deadline`) };
+  const failedCall = calls.slice(-lastTries).findLast(({ type }) => type === 'ok');
+  if (failedCall === undefined) return incomplete(step, 'did not complete at its deadline', calls);
+  const missed = `${stepText(step)} still failed ${when(failedCall)}: ${reasonOf(failedCall)}`;
+  if (final.excuse === undefined) return { item: violated(goal, missed), failedCall };
+  const detail = `${missed} (not a violation, because ${final.excuse})`;
+  return {
+    item: notShown(goal, detail, final.mayStayDown ? undefined : 'stall'),
+    failedCall,
+    lacks: { of: 'deadline' },
+  };
+}
+
+function incomplete(step: Step, what: string, calls: readonly Op[]): Decision {
+  const error = lastErrorOf(calls)?.split('\n')[0];
+  const detail = `${stepText(step)} ${what}${error === undefined ? '' : ` (last error: ${error})`}`;
+  return { item: notShown(goalOf(step), detail), ...(error !== undefined && { lacks: { of: 'success' } }) };
+}
+
+export function failureSentence(step: Step, call: Op): string {
+  return `${stepText(step)} failed at ${secondsText(call.time)}: ${reasonOf(call)}`;
+}
+
+function reasonOf(call: Op): string {
+  return failureText(resultOf(call).failure as Failure);
+}
+
+/** Prefers an error of the step itself to a failure to connect. */
+function lastErrorOf(calls: readonly Op[]): string | undefined {
+  const errors = calls.flatMap(({ error }) => error ?? []);
+  const last = errors.findLast(({ code }) => code !== 'no-client') ?? errors.at(-1);
+  return last?.message ?? last?.code;
+}
+
+function reportOf(step: Step, calls: readonly Op[], { item, failedCall }: Decision): StepReport {
+  const answered = calls.filter(({ type }) => type === 'ok');
+  const passed = answered.filter(hasPassed);
+  const shown = failedCall ?? passed[0];
+  const { failure, output } = shown === undefined ? {} : resultOf(shown);
+  const lastError = lastErrorOf(calls);
+  return {
+    ...step,
+    status: item.status,
+    passed: passed.length,
+    failed: answered.length - passed.length,
+    incomplete: calls.length - answered.length,
+    ...(failure && failedCall && { failure: { ...failure, index: failedCall.index } }),
+    ...(lastError !== undefined && { lastError }),
+    ...(output !== undefined && { output }),
+  };
+}
+
+function validSummary(reports: readonly StepReport[]): string {
+  const sum = (some: readonly StepReport[], count: 'passed' | 'incomplete'): number =>
+    some.reduce((total, report) => total + report[count], 0);
+  const properties = reports.filter(({ kind }) => kind !== 'action');
+  const acted = plural(sum(reports, 'passed') - sum(properties, 'passed'), 'action');
+  const held =
+    properties.length === 0
+      ? 'no assertion failed'
+      : `${properties.length} ${properties.length === 1 ? 'property' : 'properties'} held in ${plural(sum(properties, 'passed'), 'check')}`;
+  const errors = sum(reports, 'incomplete');
+  return `${held}, and ${acted} succeeded${errors === 0 ? '' : `; ${plural(errors, 'call')} did not complete`}`;
+}
+
+function secondsText(nanos: number): string {
+  return `${(nanos / 1e9).toFixed(1)} s`;
+}

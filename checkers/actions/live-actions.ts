@@ -1,0 +1,22 @@
+// Stops a run at the first failed assertion of an action or of an `always` property.
+
+import type { LiveChecker, OnlineVerdict } from '../online/live-checker.ts';
+import { failureSentence } from './actions-checker.ts';
+import { type ActionsChecker, actions, resultOf, stepSignature } from './steps.ts';
+
+/** `known` has the signatures and kinds of the violations after which the run goes on. */
+export function liveActions({ steps }: ActionsChecker, known: readonly string[]): LiveChecker {
+  const watched = steps.filter(
+    (step) => step.kind !== 'eventually' && !known.includes(actions) && !known.includes(stepSignature(step)),
+  );
+  let verdict: OnlineVerdict = { validity: 'valid so far', sentence: 'no assertion has failed' };
+  return {
+    append(op) {
+      if (verdict.validity === 'invalid' || resultOf(op).failure === undefined) return;
+      const step = watched.find(({ name }) => name === op.f);
+      if (step !== undefined) verdict = { validity: 'invalid', sentence: failureSentence(step, op) };
+    },
+    verdict: () => verdict,
+    finish: () => verdict,
+  };
+}

@@ -1,0 +1,105 @@
+// Reads and validates the actions and properties of an adapter.
+
+import type { Step } from '../../../checkers/actions/steps.ts';
+import { allowedInstead } from '../../../harness/core/nearest-word.ts';
+import type { ActionCommand, ActionFields, ActionFunction } from './action-fields.ts';
+
+type Fields = Readonly<Record<string, unknown>>;
+
+export interface DeclaredStep {
+  readonly step: Step;
+  readonly body: ActionFunction<unknown> | ActionCommand;
+}
+
+const groups = [
+  ['actions', 'action'],
+  ['always', 'always'],
+  ['eventually', 'eventually'],
+] as const;
+export const actionFields: readonly string[] = ['state', ...groups.map(([field]) => field)];
+const commandFields = ['command', 'violation', 'env', 'timeoutMs'];
+
+/** Older adapters may keep helpers in `actions`. It is surely a test if there are properties too, or no other calls. */
+export function declaresActions(adapter: object): boolean {
+  const has = (field: string): boolean => (adapter as Fields)[field] !== undefined;
+  const hasProperties = has('always') || has('eventually');
+  const hasOtherCalls = ['read', 'write', 'objects', 'client'].some(has);
+  return hasOtherCalls ? has('actions') && hasProperties : has('actions') || hasProperties;
+}
+
+/** Empty unless the adapter has valid actions. */
+export function declaredSteps(adapter: object): readonly DeclaredStep[] {
+  if (findActionError(adapter as Fields) !== undefined) return [];
+  return groups.flatMap(([field, kind]) =>
+    Object.entries((adapter as ActionFields<unknown>)[field] ?? {}).map(([name, body]) => ({
+      step: { name, kind, ...(typeof body !== 'function' && { isCommand: true as const }) },
+      body,
+    })),
+  );
+}
+
+export function ignoredPropertyWarnings(adapter: { readonly name: string }): readonly string[] {
+  if (declaresActions(adapter)) return [];
+  return ['always', 'eventually']
+    .filter((field) => isRecord((adapter as Fields)[field]))
+    .map((field) => `the adapter ${adapter.name} has no actions, so its field '${field}' is ignored`);
+}
+
+/** A clause without its subject, or undefined if the actions and properties are valid. */
+export function findActionError(adapter: Fields): string | undefined {
+  const names = new Set<string>();
+  for (const [field] of groups) {
+    const { [field]: steps = {} } = adapter;
+    if (!isRecord(steps))
+      return `has an invalid ${field}; expected named functions, such as ${field}: { async 'a name'(app, context, signal) { … } }`;
+    for (const [name, body] of Object.entries(steps)) {
+      const problem = findNameError(name, names) ?? findBodyError(body);
+      if (problem !== undefined) return `has an entry ${JSON.stringify(name)} in ${field} ${problem}`;
+      names.add(name);
+    }
+  }
+  if (Object.keys(adapter['actions'] ?? {}).length === 0)
+    return 'has no actions; add at least one, such as actions: { async order(app, { id }, signal) { … } }';
+  if (!['undefined', 'function'].includes(typeof adapter['state']))
+    return 'has a state that is not a function; each run needs its own, as in state: () => ({ accepted: [] })';
+  return undefined;
+}
+
+function findNameError(name: string, taken: ReadonlySet<string>): string | undefined {
+  if (taken.has(name)) return 'whose name another action or property has; rename one of them';
+  return /^\S(?:.*\S)?$/.test(name)
+    ? undefined
+    : 'whose name must be one line of text, without spaces around it';
+}
+
+function findBodyError(body: unknown): string | undefined {
+  if (typeof body === 'function') return undefined;
+  if (!isRecord(body)) return 'that is neither a function nor a test program, such as { command, violation }';
+  const unknown = Object.keys(body).find((field) => !commandFields.includes(field));
+  if (unknown !== undefined)
+    return `with the unknown field '${unknown}'; ${allowedInstead(unknown, commandFields)}`;
+  const { command, violation, env, timeoutMs = 1 } = body;
+  if (!isListOf(command, (word) => typeof word === 'string'))
+    return "whose command is not a list of strings, such as ['node', 'orders.test.mjs']";
+  if (!isListOf([violation].flat(), isFailurePattern))
+    return 'that must say which of its failures are violations, with a pattern of its output or an exit code, as in violation: /AssertionError/';
+  if (env !== undefined && typeof env !== 'function')
+    return 'whose env is not a function, such as ({ node }) => ({ BASE_URL: node.url })';
+  return isPositiveInteger(timeoutMs) ? undefined : 'whose timeoutMs is not a positive integer';
+}
+
+function isFailurePattern(value: unknown): boolean {
+  return value instanceof RegExp || (typeof value === 'string' && value !== '') || isPositiveInteger(value);
+}
+
+function isPositiveInteger(value: unknown): boolean {
+  return Number.isInteger(value) && Number(value) > 0;
+}
+
+function isListOf(value: unknown, isValid: (item: unknown) => boolean): boolean {
+  return Array.isArray(value) && value.length > 0 && value.every(isValid);
+}
+
+function isRecord(value: unknown): value is Fields {
+  return Object.prototype.toString.call(value) === '[object Object]';
+}

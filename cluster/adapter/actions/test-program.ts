@@ -1,0 +1,96 @@
+// Runs an existing test program as an action or a property.
+
+import { spawn } from 'node:child_process';
+import { stripVTControlCharacters } from 'node:util';
+import type { StepResult } from '../../../checkers/actions/steps.ts';
+import { ResultError } from '../clients/call-results.ts';
+import type { ActionCommand, ActionContext } from './action-fields.ts';
+import { addressVariables } from './node-addresses.ts';
+import { oneLine } from './thrown-errors.ts';
+
+export const defaultProgramTimeoutMs = 60_000;
+const maxSearchedLength = 16_000_000;
+const maxSavedLength = 6_000;
+
+interface Exit {
+  /** The exit code, or the signal that ended the program. */
+  readonly status: number | string;
+  readonly output: string;
+}
+
+/** Throws for a failure that is not a violation. After the first line, the message has the program's output. */
+export async function runTestProgram(
+  { command, violation, env }: ActionCommand,
+  context: ActionContext,
+  directory: string | undefined,
+  signal: AbortSignal,
+): Promise<StepResult> {
+  const own = Object.entries(env?.(context) ?? {}).map(([name, value]) => [name, String(value)] as const);
+  const variables = {
+    ...process.env,
+    // If Faultline itself runs under `node --test`, this would make a `node:test` file print binary data.
+    NODE_TEST_CONTEXT: undefined,
+    ...addressVariables(context),
+    FAULTLINE_ID: String(context.id),
+    ...Object.fromEntries(own),
+  };
+  const { status, output } = await runToExit(command, { cwd: directory, env: variables }, signal);
+  if (status === 0) return { output: excerpt(output) };
+  const ending = `the program ${signal.aborted ? 'timed out' : `exited with ${status}`}`;
+  const patterns = [violation].flat();
+  const at = patterns.map((pattern) => search(output, pattern)).find((index) => index >= 0);
+  if (at !== undefined)
+    return {
+      failure: { summary: `${ending} and printed "${lineAt(output, at)}"` },
+      output: excerpt(output, at),
+    };
+  if (typeof status === 'number' && patterns.includes(status))
+    return { failure: { summary: ending }, output: excerpt(output) };
+  throw new Error(`${ending}\n${excerpt(output)}`);
+}
+
+function runToExit(
+  [file = '', ...args]: readonly string[],
+  options: { readonly cwd: string | undefined; readonly env: NodeJS.ProcessEnv },
+  signal: AbortSignal,
+): Promise<Exit> {
+  signal.throwIfAborted();
+  return new Promise((resolve, reject) => {
+    // In a process group, so that a test runner's workers end with it. The shell ends the group when Faultline's pipe closes.
+    const child = spawn('/bin/sh', ['-c', guard, 'faultline', file, ...args], { ...options, detached: true });
+    const stop = (): void => void child.stdin.destroy();
+    let output = '';
+    for (const stream of [child.stdout, child.stderr])
+      stream.setEncoding('utf8').on('data', (text: string) => {
+        output = (output + text).slice(-maxSearchedLength);
+      });
+    signal.addEventListener('abort', stop);
+    child.on('error', reject).on('exit', stop);
+    child.on('close', (code, killedBy) => {
+      signal.removeEventListener('abort', stop);
+      if (code !== null && cannotStartCodes.includes(code))
+        reject(new ResultError(`cannot run ${file}: ${oneLine(output.trimEnd().split(': ').at(-1) ?? '')}`));
+      else resolve({ status: code ?? String(killedBy), output: stripVTControlCharacters(output) });
+    });
+  });
+}
+
+const guard = 'exec 3<&0; ({ read -r _ <&3; kill -9 0; } >/dev/null 2>&1 &); exec "$@" 3<&- </dev/null 2>&1';
+/** A shell's exit codes for a file that is not executable, and for one that does not exist. */
+const cannotStartCodes = [126, 127];
+
+function search(output: string, pattern: number | string | RegExp): number {
+  if (typeof pattern === 'number') return -1;
+  return typeof pattern === 'string' ? output.indexOf(pattern) : output.search(pattern);
+}
+
+function lineAt(output: string, index: number): string {
+  return oneLine(output.slice(output.lastIndexOf('\n', index) + 1).split('\n', 1)[0] ?? '');
+}
+
+/** The part around `index`, by default the end. */
+function excerpt(output: string, index = output.length): string {
+  const start = Math.max(0, Math.min(index - maxSavedLength / 2, output.length - maxSavedLength));
+  const end = start + maxSavedLength;
+  return `${start > 0 ? '…' : ''}${output.slice(start, end).trimEnd()}${end < output.length ? '…' : ''}`;
+}

@@ -1,0 +1,262 @@
+// Runs adapters whose systems are in memory, in simulated time.
+
+import assert from 'node:assert/strict';
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { assert as chai, describe, expect, expectTypeOf, it, onTestFinished } from 'vitest';
+import { budget, type Checker } from '../../checkers/checker.ts';
+import { History } from '../../checkers/history/history.ts';
+import { type Adapter, defineAdapter } from '../../cluster/adapter/actions/action-fields.ts';
+import type { StoreCall } from '../../cluster/adapter/adapter.ts';
+import { storeSystem } from '../../cluster/adapter/store-system.ts';
+import { simEnvironment } from '../../cluster/simulator/simulated-environment.ts';
+import { htmlReport } from '../../reports/html/html-report.ts';
+import { hasSignature, reproduces, signatureOf, violationsOf } from '../campaigns/runner/attempt.ts';
+import { acceptanceOf } from '../campaigns/runner/expected-violations.ts';
+import { kindsOfRun } from '../campaigns/why/finding-of-run.ts';
+import type { System } from '../core/system.ts';
+import { repeat } from '../run/generator/sources.ts';
+import { readSavedRun } from '../run/run-directory/read-run.ts';
+import { runTest } from '../run/run-test.ts';
+import { guardPartialHistory } from './checks/partial-history.ts';
+import type { TestConfig } from './config/test-config.ts';
+import { planTest } from './plan-test.ts';
+
+const base = { name: 'memory', start: () => ['true'], connect: async () => ({ isOpen: true }) };
+const nothing = async () => {};
+const actions = { act: nothing };
+
+function systemOf<State>(fields: Partial<Adapter<{ isOpen: boolean }, State>>): System {
+  return {
+    ...storeSystem({ ...base, ...fields }),
+    start: nothing,
+    awaitReady: nothing,
+    warnings: async () => [],
+  };
+}
+
+async function test(system: System, more: Partial<TestConfig> = {}) {
+  const out = await mkdtemp(join(tmpdir(), 'faultline-actions-'));
+  onTestFinished(() => rm(out, { recursive: true, force: true }));
+  const size = { nodes: 1, concurrency: 3, rate: 40, timeLimitMs: 1_000, overtimeMs: 0, seed: 1, out };
+  const plan = planTest({
+    workload: 'actions',
+    system,
+    environment: simEnvironment({ seed: 1 }),
+    nemesis: ['none'],
+    ...size,
+    ...more,
+  });
+  const { run, directory } = await runTest(plan);
+  return { ...run, sentence: run.verdict.sentence, path: directory.path };
+}
+
+const throwing = (thrown: Error) => () => Promise.reject(thrown);
+const refused = new TypeError('fetch failed', { cause: { code: 'ECONNREFUSED' } });
+
+describe('the workload actions', () => {
+  it('gives each run fresh state, unique IDs and the random numbers of its seed', async () => {
+    const runs: [number, number][][] = [];
+    const adapter = defineAdapter({
+      ...base,
+      state: () => ({ calls: [] as [number, number][] }),
+      actions: {
+        read: (_, { state, id, random }) => state.calls.push([id, random()]),
+        cas: (_, { state, id, random }) => state.calls.push([id, random()]),
+      },
+      eventually: {
+        done(connection, { state, id }) {
+          expectTypeOf(connection).toEqualTypeOf<{ isOpen: boolean }>();
+          expectTypeOf(state).toEqualTypeOf<{ calls: [number, number][] }>();
+          runs.push([...state.calls, [id, 0]]);
+        },
+      },
+    });
+    const system = systemOf(adapter);
+    for (const seed of [1, 1, 2])
+      expect((await test(system, { seed })).sentence).toMatch(/^VALID: 1 property held/);
+    const [first = [], second, third] = runs;
+    expect(first.map(([id]) => id)).toEqual(first.map((_, i) => i + 1));
+    expect(second).toEqual(first);
+    expect(third?.[0]).not.toEqual(first[0]);
+  });
+
+  const ofJest = { matcherResult: { name: 'toEqual', pass: false, expected: [], actual: [4] } };
+  it.each<[string, () => unknown, RegExp]>([
+    [
+      'node:assert',
+      () => assert.deepEqual([4], []),
+      /^INVALID: .*: expected \[\], got \[ 4 \] \(plan-actions\.test\.ts:\d+\)/,
+    ],
+    ['Chai', () => chai.isAbove(1, 2), /^INVALID: .*expected 1 to be above 2/],
+    ['Vitest', () => expect(1).toBe(2), /^INVALID: .*expected 1 to be 2/],
+    [
+      'Jest',
+      throwing(Object.assign(new Error('expect(received)'), ofJest)),
+      /^INVALID: .*expected \[\], got \[ 4 \]/,
+    ],
+    ['false', () => false, /^INVALID: .*it returned false/],
+    ['a connection error', throwing(refused), /^UNKNOWN: .*never completed .*ECONNREFUSED/],
+    ['an assertion about one', () => assert.ifError(refused), /^UNKNOWN/],
+    ['a cut-off reply', () => JSON.parse('{') as unknown, /^UNKNOWN/],
+    ['an HTTP error', () => new Response('', { status: 500 }), /^UNKNOWN: .*HTTP 500/],
+    ['a timeout', () => new Promise(() => {}), /^UNKNOWN: .*timeout/],
+    [
+      'a bug',
+      () => Object({}).rows.length as unknown,
+      /^HARNESS FAILURE: .*bug in the property "p": .*\(plan-actions\.test\.ts:\d+\)/,
+    ],
+  ])('tells what a property means by %s', async (_, p, sentence) => {
+    expect((await test(systemOf({ actions, always: { p } }), { finalTimeoutMs: 3_000 })).sentence).toMatch(
+      sentence,
+    );
+  });
+
+  it('waits more than a minute for a property, and then checks the others again', async () => {
+    let tries = 0;
+    const { result } = await test(
+      systemOf({ actions, eventually: { late: () => ++tries > 90 }, always: { calm: () => tries <= 90 } }),
+    );
+    expect(violationsOf(result).map(signatureOf)).toEqual(['property: calm']);
+  });
+
+  it('keeps violations apart in gates, findings and reports', async () => {
+    const system = systemOf({
+      actions,
+      always: { a: () => false },
+      eventually: { '<b>': () => assert.equal('<i>', '') },
+    });
+    const run = await test(system, { failFast: true, continueAfter: ['property: a'] });
+    const violations = violationsOf(run.result);
+    const known = { signature: 'property: a', reason: 'known', until: '2100-01-01' };
+    expect(acceptanceOf({ violations }, [known], '2030-01-01').entries).toEqual([
+      { ...known, signature: 'property: <b>' },
+    ]);
+    expect(kindsOfRun(run)).toEqual(['property: a', 'property: <b>']);
+    expect(violations.map((found) => reproduces({ shape: 'property: a' }, found))).toEqual([true, false]);
+    expect(JSON.stringify(htmlReport.render(run))).toMatch(/&lt;b&gt;.*Expected.*Actual.*&lt;i&gt;/);
+    expect((await readSavedRun(run.path)).plan.checker).toEqual({
+      checker: 'actions',
+      steps: [
+        { name: 'act', kind: 'action' },
+        { name: 'a', kind: 'always' },
+        { name: '<b>', kind: 'eventually' },
+      ],
+    });
+    expect((await test(system, { failFast: true })).sentence).toContain('stopped at its first violation');
+  });
+
+  it.each<[object, string]>([
+    [{ always: { p: nothing } }, 'has no actions'],
+    [{ actions, eventually: nothing }, 'has an invalid eventually'],
+    [{ actions, state: {} }, 'has a state that is not a function'],
+    [{ actions, always: actions }, 'whose name another action or property has'],
+    [{ actions: { suite: { command: ['true'] } } }, 'must say which of its failures are violations'],
+  ])('rejects %o', (fields, message) => {
+    expect(() => systemOf(fields)).toThrow(message);
+  });
+
+  it("leaves a store's own members alone, and warns about a misspelled field", () => {
+    const store = { read: nothing, write: nothing, actions };
+    expect(systemOf(store).adapterSteps?.runsByDefault).toBe(false);
+    expect(systemOf({ ...store, state: new Map() } as object).objects).toEqual({
+      register: ['read', 'write'],
+    });
+    expect(systemOf({ actions, eventualy: {} } as object).definitionWarnings?.join()).toContain(
+      "did you mean 'eventually'",
+    );
+  });
+});
+
+describe('custom workloads', () => {
+  const checker: Checker = {
+    name: 'own',
+    check: async () => ({ validity: 'invalid', summary: 'a job is missing' }),
+  };
+
+  it('record the whole reply to a call that has a value', async () => {
+    const system = systemOf({ objects: { cart: { buy: () => new Map([['items', new Set(['a'])]]) } } });
+    const generator = repeat({ f: 'buy', value: 1 }, 1);
+    const { history } = await test(system, {
+      workload: { name: 'w', object: 'cart', required: [], answers: ['buy'], generator, checker },
+    });
+    expect([...history].find(({ type }) => type === 'ok')?.value).toEqual({ items: ['a'] });
+  });
+
+  it('are not invalid for lack of their final calls', async () => {
+    const check = (given: Checker, hasFinalCalls: boolean, isPartial: boolean) =>
+      guardPartialHistory(given, hasFinalCalls).check(History.of([]), budget({}), { isPartial });
+    const aware: Checker = {
+      name: 'own',
+      check: async (_history, _budget, facts) => ({
+        validity: 'invalid',
+        summary: `${facts?.isPartial}`,
+        conclusive: true,
+      }),
+    };
+    expect((await check(checker, true, true)).validity).toBe('unknown');
+    expect((await check(checker, true, false)).validity).toBe('invalid');
+    expect(await check(checker, false, true)).toMatchObject({
+      validity: 'invalid',
+      caveat: expect.stringContaining('partial'),
+    });
+    expect(await check(aware, true, true)).toMatchObject({ validity: 'invalid', summary: 'true' });
+  });
+
+  it('have a finding for each kind of summary, which `custom` still names', () => {
+    const found = ['lost 1, 22 on n1', 'lost 3 on n2', 'two owners'].flatMap((summary) =>
+      violationsOf({ validity: 'invalid', summary }, 'custom'),
+    );
+    expect(new Set(found.map(signatureOf)).size).toBe(2);
+    expect(found.every((each) => hasSignature(each, 'custom'))).toBe(true);
+  });
+});
+
+describe('built-in workloads', () => {
+  /** The element 1 appears only after its key has been read `reads` times since the last write. */
+  function delaying(reads: number): System {
+    const lists: Record<string, unknown[]> = {};
+    let quietReads: Record<string, number> = {};
+    const add = (_: unknown, { key, value }: StoreCall): void => {
+      quietReads = {};
+      if (value !== 1) (lists[key] ??= []).push(value);
+    };
+    const read = (_: unknown, { key }: StoreCall): unknown[] => {
+      quietReads[key] = (quietReads[key] ?? 0) + 1;
+      const list = (lists[key] ??= []);
+      if (quietReads[key] === reads) list.push(1);
+      return list;
+    };
+    return systemOf({
+      objects: { set: { add, read }, queue: { enqueue: add, dequeue: (_, call) => read(_, call).shift() } },
+    });
+  }
+
+  it.each<Partial<TestConfig>>([
+    { workload: 'queue' },
+    { workload: 'set', consistency: 'eventual' },
+    { workload: 'set', allow: ['stale'] },
+    { workload: 'g-set' },
+  ])('wait for a delayed element until the final timeout: %o', async (config) => {
+    expect((await test(delaying(60), { ...config, finalTimeoutMs: 120_000 })).sentence).toMatch(/^VALID/);
+    expect((await test(delaying(60), { ...config, finalTimeoutMs: 5_000 })).sentence).toMatch(
+      /^INVALID: lost element/,
+    );
+  });
+
+  it('do not swallow an assertion that fails in a read', async () => {
+    const sums: Record<string, number> = {};
+    let reads = 0;
+    const counter = {
+      add: (_: unknown, { key, value }: StoreCall) => void (sums[key] = (sums[key] ?? 0) + value),
+      read(_: unknown, { key }: StoreCall) {
+        assert.ok(++reads !== 5, 'the sum is fresh');
+        return sums[key] ?? 0;
+      },
+    };
+    expect((await test(systemOf({ objects: { counter } }), { workload: 'counter' })).sentence).toMatch(
+      /^HARNESS FAILURE: .*read failed an assertion: the sum is fresh \(plan-actions\.test\.ts:\d+\)/,
+    );
+  });
+});

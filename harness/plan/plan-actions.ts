@@ -1,0 +1,45 @@
+// What a plan needs for the workload `actions`, whose calls come from the adapter.
+
+import { actions, goalOf } from '../../checkers/actions/steps.ts';
+import type { Goal } from '../../checkers/checklist.ts';
+import type { CheckerSpec } from '../../checkers/registry.ts';
+import { defaultDeadlineMs, defaultOvertimeMs } from '../../workloads/actions.ts';
+import type { WorkloadSize } from '../../workloads/registry.ts';
+import { defined } from '../core/defined.ts';
+import { UsageError } from '../core/errors.ts';
+import type { System } from '../core/system.ts';
+import { ownKeys } from '../environments/attach/own-keys.ts';
+import type { RecoveryPlan } from '../run/test-plan.ts';
+import type { TestConfig } from './config/test-config.ts';
+
+export function withActionDefaults(config: TestConfig): TestConfig {
+  if (config.workload !== actions) return config;
+  const { finalTimeoutMs = defaultDeadlineMs, overtimeMs = defaultOvertimeMs } = config;
+  return { ...config, finalTimeoutMs, overtimeMs };
+}
+
+/** A running cluster keeps the data of earlier runs, so its IDs must be new. Throws UsageError. */
+export function actionsOf(
+  { name, adapterSteps }: System,
+  isAttached: boolean,
+): Pick<WorkloadSize, 'steps' | 'idOffset'> {
+  const { steps = [], problem = 'has no actions' } = adapterSteps ?? {};
+  if (steps.length === 0)
+    throw new UsageError(
+      `the workload actions needs an adapter with actions (--system FILE), but ${name} ${problem}`,
+    );
+  return { steps, idOffset: isAttached ? ownKeys().offset : 0 };
+}
+
+/** A missed deadline is a violation exactly when a failure to recover would be one. */
+export function withLivenessRule(
+  spec: CheckerSpec | undefined,
+  recovery: RecoveryPlan | undefined,
+): CheckerSpec | undefined {
+  if (spec?.checker !== actions) return spec;
+  return { ...spec, ...defined({ excuse: recovery?.excuse, mayStayDown: recovery?.mayStayDown }) };
+}
+
+export function stepGoals(spec: CheckerSpec | undefined): readonly Goal[] {
+  return spec?.checker === actions ? spec.steps.map(goalOf) : [];
+}

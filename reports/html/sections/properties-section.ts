@@ -1,0 +1,94 @@
+// The actions and properties of the workload `actions`: each failure with its evidence, and how often each of them ran.
+
+import type { StepReport } from '../../../checkers/actions/actions-checker.ts';
+import { actions, stepText } from '../../../checkers/actions/steps.ts';
+import { plural } from '../../../checkers/plural.ts';
+import { capitalized } from '../../model/describe-violation.ts';
+import { countText, shortened } from '../../text/safe-text.ts';
+import { momentText } from '../../text/time-text.ts';
+import { code, type Html, html, prose } from '../escape.ts';
+import { folded } from '../folded.ts';
+import { operationAddress } from '../operation-links.ts';
+import type { RunView } from '../run-view.ts';
+import { numbers, table } from '../table.ts';
+
+const maxFaults = 8;
+
+/** Undefined for other workloads. */
+export function propertiesSection(view: RunView): Html | undefined {
+  const { plan, result } = view.run;
+  const details = result.parts?.[actions]?.details;
+  if (plan.checker?.checker !== actions || !Array.isArray(details)) return undefined;
+  const reports = details as readonly StepReport[];
+  const byFailure = reports.toSorted((a, b) => (a.failure?.index ?? 0) - (b.failure?.index ?? 0));
+  return html`${table(
+    'Properties and actions',
+    ['Name', 'Kind', 'Result', ...numbers('Passed', 'Failed', 'Incomplete'), 'Last error'],
+    reports.map((report) => [
+      prose(shortened(report.name, 200)),
+      report.kind,
+      resultOf(report),
+      ...[report.passed, report.failed, report.incomplete].map((count) => countText(count)),
+      prose(shortened(report.lastError?.split('\n')[0] ?? '', 120)),
+    ]),
+    { captioned: false, stacked: true },
+  )}
+${byFailure.map((report) => failureArticle(report, view))}
+${reports.filter(({ isCommand }) => isCommand).map(otherOutput)}`;
+}
+
+function resultOf({ status, kind }: StepReport): Html {
+  if (status === 'violated') return html`<strong class="bad-text">violated</strong>`;
+  if (status === 'not-shown') return html`<strong>unknown</strong>`;
+  return html`${kind === 'action' ? 'succeeded' : 'held'}`;
+}
+
+function failureArticle(report: StepReport, view: RunView): Html | undefined {
+  if (report.failure === undefined) return undefined;
+  const { index, summary, message, expected, actual, location, source } = report.failure;
+  const { history } = view.run;
+  const invocation = history.partner(index);
+  const { id } = Object(history.value(invocation)) as { readonly id?: number };
+  const which = report.kind === 'eventually' ? 'Last try' : 'First failure';
+  return html`<article class="violation">
+<h3>${prose(capitalized(shortened(stepText(report), 250)))}</h3>
+<p>${which} at ${momentText(history.time(index), 2)}, on a client of ${prose(history.node(index) ?? '')}, with ID ${id}: ${prose(summary)}<span class="scripted inline"> · <a href="${operationAddress(history, invocation)}">Show in the timeline</a></span></p>
+${location === undefined ? undefined : labeled(html`Assertion at ${code(location)}`, source ?? '')}
+${labeled(html`Expected`, expected)}
+${labeled(html`Actual`, actual)}
+${labeled(html`Output`, report.output)}
+${message === undefined ? undefined : folded('The whole message', preformatted(message))}
+${faultsBefore(history.time(index), view)}
+</article>`;
+}
+
+function faultsBefore(time: number, view: RunView): Html {
+  const applied = view.actions.filter(
+    ({ kind, status, from }) => kind !== undefined && status === 'applied' && from <= time,
+  );
+  if (applied.length === 0) return html`<p>No fault took effect before it.</p>`;
+  const omitted = applied.length - maxFaults;
+  return html`${table(
+    'Faults and heals before it',
+    [...numbers('Time'), 'Step', 'Target'],
+    applied.slice(-maxFaults).map(({ from, f, target }) => [momentText(from, 2), prose(f), prose(target)]),
+    { narrow: true },
+  )}
+${omitted > 0 ? html`<p class="quiet">See <a href="#faults">Faults</a> for ${plural(omitted, 'earlier step')}.</p>` : undefined}`;
+}
+
+/** What a test program printed in calls that were not violations. */
+function otherOutput({ name, failure, output, lastError }: StepReport): Html {
+  const shown = (when: string, text: string | undefined): Html | undefined =>
+    text ? folded(html`Output of ${prose(shortened(name, 200))} ${when}`, preformatted(text)) : undefined;
+  return html`${failure === undefined ? shown('when it passed', output) : undefined}
+${shown('in its last incomplete call', lastError?.split('\n').slice(1).join('\n'))}`;
+}
+
+function labeled(label: Html, text: string | undefined): Html | undefined {
+  return text === undefined ? undefined : html`<p><strong>${label}</strong></p>${preformatted(text)}`;
+}
+
+function preformatted(text: string): Html {
+  return html`<pre tabindex="0"><bdi>${text}</bdi></pre>`;
+}

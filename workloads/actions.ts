@@ -1,0 +1,79 @@
+// Runs an adapter's actions concurrently, and its `always` properties in between. At the end, it checks all properties until the
+// `eventually` ones hold.
+
+import { actions, hasPassed, type Step, type StepInput } from '../checkers/actions/steps.ts';
+import type { Op } from '../checkers/history/operation.ts';
+import type { Stream } from '../harness/core/random.ts';
+import { concurrencyLimit } from '../harness/run/generator/feedback.ts';
+import { type OpGenerator, pipe, type Wrapper, wrapper } from '../harness/run/generator/generator.ts';
+import { flipFlop, phases } from '../harness/run/generator/order.ts';
+import { any, mix } from '../harness/run/generator/parallel.ts';
+import { repeat, sequence } from '../harness/run/generator/sources.ts';
+import { delay } from '../harness/run/generator/timing.ts';
+import { furtherRounds } from './further-rounds.ts';
+import type { WorkloadParts, WorkloadSize } from './registry.ts';
+
+const checkIntervalMs = 100;
+/** A process is expensive to start, and takes no simulated time to do so. */
+const commandIntervalMs = 500;
+/** Job queues commonly need a minute to notice that a worker has died. */
+export const defaultDeadlineMs = 120_000;
+/** An action may take much longer than a store's read or write, so short phases wait for it. */
+export const defaultOvertimeMs = 30_000;
+
+export function actionsWorkload({ steps = [], idOffset = 0, stream }: WorkloadSize): WorkloadParts {
+  const callsOf = (kind: Step['kind']): OpGenerator[] =>
+    namesOf(
+      steps.filter(({ isCommand }) => !isCommand),
+      kind,
+    ).map((f) => repeat({ f }));
+  // Few test programs can run beside a copy of themselves.
+  const commands = steps
+    .filter(({ kind, isCommand }) => isCommand && kind !== 'eventually')
+    .map(({ name }) => pipe(repeat({ f: name }), delay(commandIntervalMs), concurrencyLimit(1)));
+  const checks = pipe(flipFlop(...callsOf('always')), delay(checkIntervalMs));
+  const inputs = withInputs(idOffset, stream.fork('inputs'));
+  const [always, eventually] = [namesOf(steps, 'always'), namesOf(steps, 'eventually')];
+  const names = steps.map(({ name }) => name);
+  return {
+    calls: names,
+    answers: names,
+    reads: [...always, ...eventually],
+    generator: pipe(any(mix(stream, ...callsOf('action')), checks, ...commands), inputs),
+    finalGenerator: pipe(finalChecks(always, eventually), inputs),
+    finalSeesAll: true,
+    checker: { checker: actions, steps },
+    required: namesOf(steps, 'action'),
+    progressCalls: namesOf(steps, 'action'),
+  };
+}
+
+function namesOf(steps: readonly Step[], kind: Step['kind']): readonly string[] {
+  return steps.filter((step) => step.kind === kind).map(({ name }) => name);
+}
+
+/** Each round ends with the `always` properties, so that they see the state in which the others came to hold. */
+function finalChecks(always: readonly string[], eventually: readonly string[]): OpGenerator {
+  const once = (names: readonly string[]): OpGenerator => sequence(names.map((f) => ({ f })));
+  const next = (final: readonly Op[]): OpGenerator | undefined => {
+    const waiting = eventually.filter((f) => !final.some((op) => op.f === f && hasPassed(op)));
+    if (waiting.length > 0) return phases(once(waiting), once(always));
+    const unanswered = always.filter((f) => final.findLast((op) => op.f === f)?.type !== 'ok');
+    return unanswered.length > 0 ? once(unanswered) : undefined;
+  };
+  return pipe(phases(once(eventually), once(always)), furtherRounds({ next }));
+}
+
+/** Gives each call the next ID, and the seed of its random numbers. */
+function withInputs(idOffset: number, stream: Stream): Wrapper {
+  return wrapper(0, {
+    next(self, context) {
+      const next = self.inner.next(context);
+      if (next.kind !== 'op') return self.pass(next);
+      const value: StepInput = { id: idOffset + self.state + 1, seed: stream.integer(self.state, 2 ** 31) };
+      return self.pass(next, self.state, { ...next.op, call: { ...next.op.call, value } });
+    },
+    update: (self, context, event) =>
+      self.around(self.inner.update(context, event), self.state + Number(event.type === 'invoke')),
+  });
+}

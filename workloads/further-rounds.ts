@@ -1,0 +1,60 @@
+// Repeats a workload's final calls for as long as something is missing. The final timeout ends the wait.
+
+import type { Op } from '../checkers/history/operation.ts';
+import {
+  exhausted,
+  type OpGenerator,
+  pending,
+  type Wrapper,
+  wrapper,
+} from '../harness/run/generator/generator.ts';
+import { phases } from '../harness/run/generator/order.ts';
+import { sleep } from '../harness/run/generator/timing.ts';
+
+interface Rounds {
+  /** Selects the completions from before the final phase that `next` needs. */
+  readonly needs?: (completion: Op) => boolean;
+  /** The calls of the next round, or undefined if nothing is missing. Both lists have completions, oldest first. */
+  readonly next: (final: readonly Op[], earlier: readonly Op[]) => OpGenerator | undefined;
+}
+
+/** Newest first, so that adding to it copies nothing. */
+type OpList = { readonly op: Op; readonly rest: OpList } | undefined;
+
+interface State {
+  readonly hasBegun: boolean;
+  readonly earlier?: OpList;
+  readonly final?: OpList;
+}
+
+const pauseMs = 1_000;
+
+/** Wraps the first round. The workload must set `finalSeesAll`. */
+export function furtherRounds(rounds: Rounds): Wrapper {
+  return wrapper<State>(
+    { hasBegun: false },
+    {
+      next(self, context) {
+        const next = self.inner.next(context);
+        if (next.kind !== 'exhausted') return self.pass(next, { ...self.state, hasBegun: true });
+        if (context.free.length < context.threads.length) return pending(self, Infinity);
+        const round = rounds.next(toArray(self.state.final), toArray(self.state.earlier));
+        return round === undefined ? exhausted : self.around(phases(sleep(pauseMs), round)).next(context);
+      },
+      update: (self, context, event) =>
+        self.around(self.inner.update(context, event), remember(self.state, event, rounds)),
+    },
+  );
+}
+
+function remember(state: State, op: Op, { needs }: Rounds): State {
+  if (op.type === 'invoke') return state;
+  if (state.hasBegun) return { ...state, final: { op, rest: state.final } };
+  return needs?.(op) === true ? { ...state, earlier: { op, rest: state.earlier } } : state;
+}
+
+function toArray(list: OpList): readonly Op[] {
+  const ops: Op[] = [];
+  for (let at = list; at !== undefined; at = at.rest) ops.push(at.op);
+  return ops.reverse();
+}
