@@ -5,7 +5,7 @@ import type { Syntax } from '../plan/flags/parse-args.ts';
 import { runningOptions, testOptions, testSyntax } from '../plan/flags/test-options.ts';
 import { ciServers } from '../templates/ci-files.ts';
 import { type ClientLanguage, clientProcesses } from '../templates/clients.ts';
-import { type FirstObjectName, firstObjects } from '../templates/objects.ts';
+import { firstTests } from '../templates/objects.ts';
 import { checkSyntax, convertSyntax } from './arguments/check-arguments.ts';
 import { clusterSyntax } from './arguments/cluster-arguments.ts';
 import { fuzzSyntax, replaySyntax, shrinkSyntax } from './arguments/fuzz-arguments.ts';
@@ -57,7 +57,7 @@ export const initSyntax = {
   },
   flags: {
     object: showingDefault(
-      choice('data type to test', Object.keys(firstObjects) as FirstObjectName[]),
+      choice('data type to test, or actions for your own assertions', firstTests),
       'register',
     ),
     language: showingDefault(

@@ -15,14 +15,14 @@ import { imagesOf, systemOfConfig } from '../plan/system-image.ts';
 import { whyNoTypeScript } from '../plan/user-files/load-typescript.ts';
 import { adapterHere } from '../plan/user-files/system-file.ts';
 import { exitCodes } from '../run/exit-codes.ts';
-import { adapterFile } from '../templates/adapter-file.ts';
+import { actionsFile, adapterFile } from '../templates/adapter-file.ts';
 import { type CiServer, packageVariable, type Toolchain, workflowFile } from '../templates/ci-files.ts';
 import { type ClientLanguage, type ClientProcess, clientProcesses } from '../templates/clients.ts';
 import { configFile } from '../templates/config-file.ts';
 import { type CourseLab, courseLabs, labFiles } from '../templates/course-labs.ts';
 import { goExample, goExampleFiles } from '../templates/go-example.ts';
 import { imageMembers } from '../templates/image-start.ts';
-import { exampleNode, type FirstObjectName, firstObjects } from '../templates/objects.ts';
+import { exampleNode, type FirstObjectName, type FirstTest, firstObjects } from '../templates/objects.ts';
 import { inspectProject } from '../templates/project.ts';
 import { canPrompt, choose } from '../terminal/prompt.ts';
 import { errorText } from '../terminal/terminal.ts';
@@ -85,20 +85,28 @@ async function initNamed(name: string, force: boolean): Promise<void> {
 
 /** Writes an adapter, its client and a config file. Without `--image` or a Compose file, it also writes an example node, so that it runs as is. */
 async function initAdapter(args: InitArguments): Promise<void> {
-  const { object, language } = await choicesOf(args);
-  const client: ClientProcess | undefined = clientProcesses[language];
   const { image } = args;
   const compose = image === undefined ? await describeComposeProject(note) : undefined;
-  const adapter = compose
-    ? adapterFile(language, object, compose.members, 'StoreWithRoles')
-    : adapterFile(language, object, image && imageMembers(image, await localImageConfig(image)));
+  const { object, language } = await choicesOf(args, compose?.isApplication === true);
+  const client: ClientProcess | undefined = clientProcesses[language];
+  if (object === 'actions' && client !== undefined)
+    throw new UsageError(
+      `init: actions are written in JavaScript or TypeScript, so remove --language ${language}; an action can run a test program in any language`,
+    );
+  const members = compose?.members ?? (image && imageMembers(image, await localImageConfig(image)));
+  const adapter =
+    object === 'actions'
+      ? actionsFile(language === 'typescript', members)
+      : adapterFile(language, object, members, compose && 'StoreWithRoles');
   const isExample = (image ?? compose) === undefined;
   const project = inspectProject(client === undefined ? [] : [language as Toolchain]);
   const buildsImage = image !== undefined && !isImageArchive(image) && existsSync('Dockerfile');
   const build = buildsImage ? `docker build --tag ${image} .` : project.build;
   const files: GeneratedFile[] = [
     adapter,
-    ...(isExample ? [{ path: 'example-node.mjs', text: exampleNode(object) }] : []),
+    ...(isExample
+      ? [{ path: 'example-node.mjs', text: exampleNode(object === 'actions' ? 'set' : object) }]
+      : []),
     ...(client === undefined ? [] : [client]),
     {
       path: 'faultline.config.mjs',
@@ -128,18 +136,30 @@ async function initAdapter(args: InitArguments): Promise<void> {
 /** Asks only on a terminal, and only if neither flag was given. */
 async function choicesOf(
   args: InitArguments,
-): Promise<{ object: FirstObjectName; language: ClientLanguage }> {
+  isApplication: boolean,
+): Promise<{ object: FirstTest; language: ClientLanguage }> {
   const { object = 'register', language = 'javascript' } = args;
-  if ((args.object ?? args.language) !== undefined) return { object, language };
-  if (!canPrompt()) {
-    note(`No terminal to ask on; using --object ${object} --language ${language}`);
+  const isChosen = (args.object ?? args.language) !== undefined;
+  if (isChosen || !canPrompt()) {
+    if (!isChosen) note(`No terminal to ask on; using --object ${object} --language ${language}`);
+    if (isApplication && args.object === undefined)
+      note(
+        'This project does not look like a store. To test its own guarantees with assertions, run: faultline init --object actions --force',
+      );
     return { object, language };
   }
-  const chosenObject = await choose('Which data type do you want to test?', aboutObjects);
-  const chosenLanguage = chosenObject && (await choose('Which language is your client in?', aboutLanguages));
+  const actions = 'your own guarantees, as assertions: a service, a job queue, an app';
+  const chosenObject = await choose(
+    'What do you want to test?',
+    isApplication ? { actions, ...aboutObjects } : { ...aboutObjects, actions },
+  );
+  const { javascript, typescript } = aboutLanguages;
+  const languages: Record<string, string> =
+    chosenObject === 'actions' ? { javascript, typescript } : aboutLanguages;
+  const chosenLanguage = chosenObject && (await choose('Which language is your client in?', languages));
   if (chosenObject === undefined || chosenLanguage === undefined)
     throw new UsageError('init: canceled; nothing was written');
-  return { object: chosenObject, language: chosenLanguage };
+  return { object: chosenObject, language: chosenLanguage as ClientLanguage };
 }
 
 interface ExampleDirectory {

@@ -93,3 +93,50 @@ async function request${signature} {
 }
 `;
 }
+
+/** The adapter for `--object actions`. As written, it tests the example node of a set. */
+export function actionsFile(
+  isTyped: boolean,
+  startMembers?: string,
+): { readonly path: string; readonly text: string } {
+  const typed = (code: string): string => (isTyped ? code : '');
+  const path = isTyped ? 'store.mts' : 'store.mjs';
+  const list = `await request${typed('<number[]>')}(url, { f: 'read', key: 'orders' }, signal)`;
+  const text = `// ${path}
+import assert from 'node:assert/strict';
+${typed("import { defineAdapter } from 'faultline';\n")}
+export default ${typed('defineAdapter(')}{
+  name: 'my-service',
+
+${startMembers ?? start.replace('nodes[0]', `nodes[0]${typed('!')}`)}
+  // What the test remembers. Each run gets its own.
+  state: () => ({ accepted: []${typed(' as number[]')} }),
+
+  // What clients do, concurrently and under faults. A failed assertion is a
+  // violation. After any other error, the outcome is unknown.
+  actions: {
+    async order({ url }, { id, state }, signal) {
+      await request(url, { f: 'add', key: 'orders', value: id }, signal);
+      state.accepted.push(id);
+    },
+  },
+
+  // Checked throughout the run, and at its end.
+  always: {
+    async 'no order is listed twice'({ url }, _context, signal) {
+      const orders = ${list};
+      assert.equal(orders.length, new Set(orders).size);
+    },
+  },
+
+  // Retried after the last heal, for up to two minutes.
+  eventually: {
+    async 'every accepted order is listed'({ url }, { state }, signal) {
+      const orders = ${list};
+      assert.deepEqual(state.accepted.filter((id) => !orders.includes(id)), []);
+    },
+  },
+}${typed(')')};
+${requestFunction(isTyped)}`;
+  return { path, text };
+}

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { ServiceConfig } from '../../docker/compose/compose-config.ts';
 import { composeServices } from '../../docker/compose/compose-services.ts';
-import { clientCandidates, isObvious } from './client-candidates.ts';
+import { clientCandidates, isObvious, isStore } from './client-candidates.ts';
 
 function service(image: string, ports: readonly number[] = [], ...needs: readonly string[]): ServiceConfig {
   return {
@@ -43,4 +43,14 @@ it.each<[string, Record<string, ServiceConfig>, readonly string[], boolean]>([
   const candidates = clientCandidates(composeServices({ services }, new Map()));
   expect(candidates.map(({ clients }) => clients.join(' '))).toEqual(expected);
   expect(isObvious(candidates)).toBe(obvious);
+});
+
+it.each<[Record<string, ServiceConfig>, boolean]>([
+  [{ db: service('postgres'), api: service('shop', [3000], 'db') }, false],
+  [{ db: service('postgres', [5432]) }, true],
+  [{ n1: service('n', [1]), n2: service('n', [1]) }, true],
+])('tells a store from an application (%#)', (config, expected) => {
+  const services = composeServices({ services: config }, new Map());
+  const [first] = clientCandidates(services);
+  expect(first && isStore(first, services)).toBe(expected);
 });

@@ -70,6 +70,16 @@ export function isObvious([first, ...others]: readonly ClientCandidate[]): boole
   );
 }
 
+/** Whether clients connect to a common store, or the project consists of the replicas of one server. */
+export function isStore({ clients: [entry = ''] }: ClientCandidate, services: readonly Service[]): boolean {
+  const { nginx: _, ...storePorts } = clientPorts;
+  if (Object.values(storePorts).some((port) => entry.endsWith(`:${port}`))) return true;
+  const servers = services.filter((each) => !isJob(each, services) && !toolWords.test(each.name));
+  return (
+    servers.flatMap(({ nodes }) => nodes).length > 1 && inferRoles(servers.map(({ name }) => name)).size === 1
+  );
+}
+
 export function isJob({ name, ports }: Service, services: readonly Service[]): boolean {
   return (
     services.some(({ dependsOn }) => dependsOn[name] === 'completed') ||

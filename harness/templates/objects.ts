@@ -48,6 +48,10 @@ export const firstObjects = {
 
 export type FirstObjectName = keyof typeof firstObjects;
 
+/** What `init --object` accepts. */
+export type FirstTest = FirstObjectName | 'actions';
+export const firstTests = [...Object.keys(firstObjects), 'actions'] as readonly FirstTest[];
+
 /** A toy store: the first node is the primary and holds all data, and the others forward requests to it. */
 export function exampleNode(object: FirstObjectName): string {
   const calls = Object.entries(firstObjects[object].calls).map(([f, does]) => `  ${f}: ${does},`);

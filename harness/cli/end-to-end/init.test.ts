@@ -90,7 +90,17 @@ it.each(['javascript', 'typescript', 'python', 'go'])(
   },
 );
 
-it.each(['register', 'queue'])(
+it('writes actions and properties that hold for the example node', { timeout: 300_000 }, async () => {
+  expect((await place.start('init', '--object', 'actions')).stdout).toContain(
+    'Next: npx faultline test actions',
+  );
+  const flags = '--system ./store.mjs --nodes 1 --nemesis none --time-limit 1s --rate 30';
+  expect((await place.start('test', 'actions', ...flags.split(' '))).stdout).toMatch(
+    /^VALID: 2 properties held/,
+  );
+});
+
+it.each(['register', 'queue', 'actions'])(
   'the TypeScript adapter for a %s compiles in strict mode',
   { timeout: 300_000 },
   async (object) => {

@@ -10,6 +10,7 @@ import {
   clientCandidates,
   isJob,
   isObvious,
+  isStore,
 } from '../../templates/client-candidates.ts';
 import { clientsLine, composeMembers } from '../../templates/compose-start.ts';
 import { canPrompt, choose } from '../../terminal/prompt.ts';
@@ -34,12 +35,16 @@ export function composeFilesHere(): readonly string[] {
 /** The adapter's members, and how many nodes keep running. Undefined if there is no Compose file. Throws UsageError. */
 export async function describeComposeProject(
   note: Note,
-): Promise<{ readonly members: string; readonly nodes: number } | undefined> {
+): Promise<
+  { readonly members: string; readonly nodes: number; readonly isApplication: boolean } | undefined
+> {
   const files = composeFilesHere();
   if (files.length === 0) return undefined;
   const services = await readServices(files, note);
+  const candidates = await narrowDown(clientCandidates(services), note);
   return {
-    members: composeMembers(files, await narrowDown(clientCandidates(services), note)),
+    members: composeMembers(files, candidates),
+    isApplication: candidates[0] !== undefined && !isStore(candidates[0], services),
     nodes: services.flatMap((service) => (isJob(service, services) ? [] : service.nodes)).length,
   };
 }
