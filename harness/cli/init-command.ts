@@ -211,6 +211,10 @@ async function initGate(ci: CiServer, system: string | undefined, force: boolean
 async function inspectAdapter(
   adapter: string | undefined,
 ): Promise<{ needsDocker: boolean; nodes: number | undefined }> {
+  const source = adapter === undefined ? undefined : await readFile(adapter, 'utf8').catch(() => '');
+  // Loading runs the file, which may be the project's own module of that name.
+  if (source !== undefined && !/\b(?:compose|image|roles)["']?\s*[:,]/.test(source))
+    return { needsDocker: false, nodes: undefined };
   const system =
     adapter === undefined ? undefined : await systemOfConfig({ system: adapter }).catch(() => undefined);
   if (system === undefined) {

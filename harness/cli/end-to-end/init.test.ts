@@ -139,6 +139,12 @@ describe('the workflow', () => {
     expect(await readFile(join(place.path, path), 'utf8')).toMatch(steps);
   });
 
+  it('is written without running an unrelated store.mjs', async () => {
+    await using place = await workplace();
+    await writeFile(join(place.path, 'store.mjs'), 'process.exit(7);');
+    expect((await place.start('init', '--ci', 'gitlab')).exitCode).toBe(0);
+  });
+
   it('gets its own config file if the parent directory has one', async () => {
     await runIn(place.path, ['init']);
     const project = join(place.path, 'project');
