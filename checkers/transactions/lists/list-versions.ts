@@ -210,13 +210,30 @@ class VersionNumbers implements ListVersions {
     }
   }
 
+  /** Whether a read is its transaction's previous read of the key, or any list if there is none, followed by its appends since. */
+  #followsOwnOps(read: number, t: number): boolean {
+    const { firstOp, isWrite, opKey, opValue } = this.#table;
+    const list = this.#table.listRead(read);
+    let length = list.length;
+    for (let op = read - 1; op >= firstOp[t]!; op--) {
+      if (opKey[op] !== opKey[read]) continue;
+      if (isWrite[op] === 0) {
+        const earlier = this.#table.listRead(op);
+        return earlier.length === length && earlier.every((value, i) => value === list[i]);
+      }
+      if (list[--length] !== opValue[op]) return false;
+    }
+    return true;
+  }
+
   /** Adds the anomalies of a read that is not a prefix of the longest one. */
   #addDivergentRead(read: number, t: number, before: number): void {
     const { anomalies } = this;
     const { opKey, longest, status } = this.#table;
     const key = opKey[read]!;
     const list = this.#table.listRead(read);
-    if (before >= 0) anomalies.add({ name: 'internal', key, value: list.at(-1) ?? -1, read, other: before });
+    if (before >= 0 && !this.#followsOwnOps(read, t))
+      anomalies.add({ name: 'internal', key, value: list.at(-1) ?? -1, read, other: before });
     const index = list.findIndex((value, i) => value !== longest[key]![i]);
     anomalies.add({ name: 'incompatible order', key, value: list[index] ?? -1, read });
     const seen = new Set<number>();
