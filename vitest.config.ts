@@ -61,11 +61,11 @@ const heavy = [
   'harness/{docs-examples,prepare}.*',
   'harness/campaigns/**/{gate-reports,scorecard,shrink}.*',
   'harness/campaigns/{runner,verdict-board}/**',
-  'harness/check/check-files.*',
+  'harness/check/{check-files,degenerate-stores}.*',
   'harness/core/clock-skew/**',
   'harness/doctor/doctor.*',
   'harness/environments/*/{hosts,native}/**',
-  'harness/plan/{degenerate-stores,explanation-facts,kv-workload,workloads}.*',
+  'harness/plan/{explanation-facts,kv-workload,workloads}.*',
   'harness/run/liveness/liveness.*',
   'reports/html/html-report.*',
 ];

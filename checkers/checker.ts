@@ -2,8 +2,8 @@
 
 import { HeapGuard, heapLimitBytes } from './budget/heap-limit.ts';
 import { MemoryMonitor } from './budget/measure-memory.ts';
-import { type Checklist } from './checklist.ts';
-import type { ConsistencyReport } from './consistency/consistency-report.ts';
+import type { Checklist } from './checklist.ts';
+import type { ConsistencyReport } from './consistency-report.ts';
 import type { Counterexample } from './counterexample.ts';
 import { ModelError } from './custom-model/model-error.ts';
 import type { History } from './history/history.ts';
@@ -114,6 +114,10 @@ export function distinctViolations(violations: readonly NamedViolation[]): reado
   return [...byName.values()];
 }
 
+export function isOutOfBudget({ validity, lacks = [] }: CheckResult): boolean {
+  return validity === 'unknown' && lacks.some(({ of }) => of === 'time' || of === 'memory' || of === 'heap');
+}
+
 /** The most severe validity, or unknown if there are none: an unchecked history is not valid. */
 export function worst(validities: Iterable<Validity>): Validity {
   let result: Validity | undefined;
@@ -137,7 +141,8 @@ export function compose(checkers: Readonly<Record<string, Checker>>): Checker {
   };
 }
 
-async function checkSafely(
+/** If the checker throws, the result is unknown. */
+export async function checkSafely(
   checker: Checker,
   history: History,
   budget: Budget,

@@ -13,10 +13,13 @@ export interface Ignored {
 }
 
 const kinds: readonly Ignored['kind'][] = ['record', 'field', 'member', 'error'];
-const maxNames = 10;
+/** Leaves room for the rest of a verdict line. */
+const maxTextLength = 110;
+
+const numbers = /\b0x[\da-f]+|\b(?=[a-f]*\d)[\da-f]{8,}(?:-[\da-f]{4,})*\b|\d+(?:[.:]\d+)*/gi;
 
 export class IgnoredCounts {
-  readonly #counts = new Map<Ignored['kind'], Map<string, number>>(kinds.map((kind) => [kind, new Map()]));
+  readonly #counts = new Map<Ignored['kind'], Map<string, Ignored>>(kinds.map((kind) => [kind, new Map()]));
 
   constructor(earlier: readonly Ignored[] = []) {
     for (const { kind, name, count } of earlier) this.add(kind, name, count);
@@ -24,22 +27,44 @@ export class IgnoredCounts {
 
   add(kind: Ignored['kind'], name: string, count = 1): void {
     const counts = this.#counts.get(kind);
-    if (count > 0) counts?.set(name, (counts.get(name) ?? 0) + count);
+    // Errors that differ only in numbers, such as ports, are one error. A status code alone is not grouped.
+    const group = kind === 'error' && !/^(?:http\W?)?\d+$/i.test(name) ? name.replaceAll(numbers, 'N') : name;
+    const before = counts?.get(group) ?? { name, count: 0 };
+    if (count > 0)
+      counts?.set(group, { kind, name: before.name === name ? name : group, count: before.count + count });
   }
 
   /** By kind, the most frequent first. */
   list(): Ignored[] {
-    return [...this.#counts].flatMap(([kind, counts]) =>
-      Array.from(counts, ([name, count]) => ({ kind, name, count })).sort((a, b) => b.count - a.count),
+    return [...this.#counts.values()].flatMap((counts) =>
+      [...counts.values()].sort((a, b) => b.count - a.count),
     );
   }
 }
 
-/** `field zone (2 times), error SlowDown (1 time)`. */
-export function ignoredText(ignored: readonly Ignored[]): string {
-  const names = ignored
-    .slice(0, maxNames)
-    .map(({ kind, name, count }) => `${kind} ${bare(name)} (${plural(count, 'time')})`);
+/** `field zone (2 times)`. */
+export function ignoredLine({ kind, name, count }: Ignored): string {
+  return `${kind} ${name} (${plural(count, 'time')})`;
+}
+
+/** `field zone (2 times), error SlowDown (1 time) and 3 more`. */
+export function ignoredText(ignored: readonly Ignored[], maxLength = maxTextLength): string {
+  const names: string[] = [];
+  for (const each of ignored) {
+    const name = ignoredLine({ ...each, name: bare(each.name) });
+    if (names.length > 0 && [...names, name].join(', ').length > maxLength) break;
+    names.push(name);
+  }
   const more = ignored.length - names.length;
   return `${names.join(', ')}${more > 0 ? ` and ${groupedDigits(more)} more` : ''}`;
+}
+
+interface WithIgnored {
+  readonly ignored?: readonly Ignored[];
+  readonly parts?: Readonly<Record<string, WithIgnored>>;
+}
+
+/** What a check result and all of its parts left out. */
+export function ignoredIn({ ignored = [], parts = {} }: WithIgnored): readonly Ignored[] {
+  return [...ignored, ...Object.values(parts).flatMap(ignoredIn)];
 }

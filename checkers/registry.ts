@@ -3,7 +3,7 @@
 import { actionsChecker } from './actions/actions-checker.ts';
 import { type ActionsChecker } from './actions/steps.ts';
 import type { Checker } from './checker.ts';
-import type { RequiredGuarantee } from './consistency/guarantees.ts';
+import type { RequiredGuarantee } from './guarantees.ts';
 import { inTurn } from './in-turn.ts';
 import type { CheckOptions } from './linearizability/check.ts';
 import { linearizable } from './linearizability/linearizable.ts';
@@ -61,6 +61,8 @@ export interface ConsistencyChecker {
   readonly checker: 'consistency';
   readonly model: string;
   readonly level: RequiredGuarantee;
+  /** For `eventual`: kinds of findings that are counted, but are not violations. */
+  readonly allow?: readonly string[];
 }
 
 /** A checker loaded from a JavaScript file, whose default export has a `check` function like a {@link Checker}'s. */
@@ -123,7 +125,7 @@ export function builtInChecker(spec: BuiltInChecker, options: CheckOptions = {})
   if (spec.checker === 'consistency') {
     return lazyChecker(spec.checker, async () => {
       const { keepsConsistency } = await import('./consistency/keeps-level.ts');
-      return keepsConsistency(spec.model, spec.level);
+      return keepsConsistency(spec.model, spec.level, {}, spec.allow);
     });
   }
   if (spec.checker === 'actions') return actionsChecker(spec);

@@ -27,7 +27,8 @@ const adapter = 'cluster/adapter/adapter.ts';
 
 it.each([
   ['docs/adapter-reference.md', 'Store', adapter],
-  ['docs/adapter-reference.md', 'StoreNode', adapter],
+  ['docs/adapter-reference.md', 'NodeLike', adapter],
+  ['docs/adapter-reference.md', 'NodeInRole', adapter],
   ['docs/configuration.md', 'GateConfig', 'harness/campaigns/gate/gate-config.ts'],
   ['docs/configuration.md', 'GateTest', 'harness/campaigns/gate/gate-config.ts'],
   ['docs/configuration.md', 'Policy', 'harness/campaigns/gate/gate.ts'],

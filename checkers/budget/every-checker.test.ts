@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { simulatedBacklog } from '../bench/simulated-backlog.ts';
 import type { Budget, CheckResult } from '../checker.ts';
-import { requiredGuarantees } from '../consistency/guarantees.ts';
+import { requiredGuarantees } from '../guarantees.ts';
 import { History, type NewOp } from '../history/history.ts';
 import type { Json } from '../json.ts';
 import { models } from '../objects/registry.ts';

@@ -1,34 +1,11 @@
 // Distributions of the age of stale reads, by node and by fault.
 
+import type { AgeStatistics, Ages, Distribution } from '../consistency-report.ts';
 import type { FaultOfNode } from '../faults/node-faults.ts';
 import type { History } from '../history/history.ts';
 import { pushTo } from '../push-to.ts';
 import { quantiles } from '../quantiles.ts';
 import type { StaleRead } from './stale-reads.ts';
-
-interface Distribution {
-  readonly p50: number;
-  readonly p95: number;
-  readonly max: number;
-}
-
-export interface Ages {
-  /** The number of stale reads. */
-  readonly count: number;
-  /** Absent if the history has no times. */
-  readonly ms?: Distribution;
-  readonly versions: Distribution;
-}
-
-export interface AgeStatistics extends Ages {
-  /** The invocation index of the stalest read. */
-  readonly oldest?: number;
-  /** The stale reads at nodes that were cut off from the majority during the read. */
-  readonly atIsolatedNodes: number;
-  readonly byNode: readonly (Ages & { readonly node: string })[];
-  /** By the faults on the reading node since the newer write; `none` for reads on nodes without a fault. */
-  readonly byFault: readonly (Ages & { readonly fault: string })[];
-}
 
 export function ageStatistics(
   history: History,

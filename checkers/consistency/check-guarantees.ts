@@ -8,7 +8,7 @@ import {
   guarantees,
   type SessionGuarantee,
   sessionGuarantees,
-} from './guarantees.ts';
+} from '../guarantees.ts';
 import { keepsGuarantees } from './keeps-guarantees.ts';
 import type { Objects } from './objects.ts';
 import { decideSequential } from './sequential.ts';

@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { budget } from '../checker.ts';
+import type { ConsistencyReport } from '../consistency-report.ts';
 import { History, type NewOp } from '../history/history.ts';
 import type { Json } from '../json.ts';
-import { type ConsistencyReport, consistencyReport, type ReportInput } from './consistency-report.ts';
+import { consistencyReport, type ReportInput } from './consistency-report.ts';
 import { keepsLevel } from './keeps-level.ts';
 
 /** Operations one after the other, 10 ms apart: `n1 write 1`, `n2 read 1`. The word after the node may name the process. */

@@ -2,30 +2,18 @@
 // reads, and whether the nodes converged.
 
 import type { Budget } from '../checker.ts';
-import type { FaultBandLike } from '../faults/fault-spans.ts';
-import { faultSpans } from '../faults/fault-spans.ts';
+import type { ConsistencyReport } from '../consistency-report.ts';
+import { type FaultBandLike, faultSpans } from '../faults/fault-spans.ts';
 import { nodeFaults } from '../faults/node-faults.ts';
 import type { History } from '../history/history.ts';
-import { type AgeStatistics, ageStatistics } from './age-statistics.ts';
+import { ageStatistics } from './age-statistics.ts';
 import { certainWrites } from './certain-writes.ts';
 import { checkGuarantees } from './check-guarantees.ts';
-import { type Convergence, convergence } from './convergence.ts';
-import type { GuaranteeVerdicts } from './guarantees.ts';
+import { convergence } from './convergence.ts';
 import { objectKind } from './object-kind.ts';
 import { objectsOf, type RecordingSettings } from './objects.ts';
 import { staleReads } from './stale-reads.ts';
 import { summarySentences } from './summary-sentences.ts';
-
-export interface ConsistencyReport {
-  /** Such as "Not linearizable: the results differ from those of a single copy of the data. Still holds: monotonic reads." */
-  readonly summary: string;
-  /** Absent if nothing could be checked. */
-  readonly guarantees?: GuaranteeVerdicts;
-  /** Absent if no read was stale. */
-  readonly staleReads?: AgeStatistics;
-  /** Absent if no object was read by two nodes after the last write and the last fault. */
-  readonly convergence?: Convergence;
-}
 
 export interface ReportInput extends RecordingSettings {
   /** The name of the objects' model. */

@@ -1,16 +1,10 @@
 // Checks whether all nodes returned the same value some time after an object's last write and the last fault.
 
+import type { Convergence } from '../consistency-report.ts';
 import type { History } from '../history/history.ts';
 import type { RegisterReads } from '../transactions/registers/register-reads.ts';
 import { NEVER, type TransactionTable } from '../transactions/transaction-table.ts';
 import type { CertainWrites } from './certain-writes.ts';
-
-export interface Convergence {
-  /** The objects that several nodes read at the end. */
-  readonly judged: number;
-  /** The keys on which two nodes' last reads differ, with those reads. */
-  readonly apart: readonly { readonly key: string | undefined; readonly reads: readonly [number, number] }[];
-}
 
 /** The time that nodes get to catch up. */
 const settlingNanos = 1e9;

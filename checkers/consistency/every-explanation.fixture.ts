@@ -1,8 +1,8 @@
 // Random histories of a few operations, and the definitions of the guarantees, decided by trying every order.
 
+import type { SessionGuarantee } from '../guarantees.ts';
 import { History, type NewOp } from '../history/history.ts';
 import { randomNumbers } from '../random-numbers.ts';
-import type { SessionGuarantee } from './guarantees.ts';
 import type { ObjectKind } from './object-kind.ts';
 
 export interface SmallOperation {

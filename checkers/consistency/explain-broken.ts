@@ -1,6 +1,7 @@
 // Explains a violated guarantee with a few operations that are enough to violate it.
 
 import type { Counterexample } from '../counterexample.ts';
+import { type Guarantee, guaranteeNames } from '../guarantees.ts';
 import type { History } from '../history/history.ts';
 import type { Operation } from '../history/operation.ts';
 import { sameValue } from '../json.ts';
@@ -8,7 +9,6 @@ import { did, list, observation } from '../linearizability/explain/describe-oper
 import { operationRef } from '../operation-reference.ts';
 import { keyText } from '../transactions/explain/value-text.ts';
 import { NEVER } from '../transactions/transaction-table.ts';
-import { type Guarantee, guaranteeNames } from './guarantees.ts';
 import type { Objects } from './objects.ts';
 import type { Reading } from './unknown-start.ts';
 

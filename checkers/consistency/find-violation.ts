@@ -1,6 +1,7 @@
 // Finds a few operations that are enough to violate a guarantee.
 
 import type { CycleStep } from '../counterexample.ts';
+import { type Guarantee, type SessionGuarantee, sessionGuarantees } from '../guarantees.ts';
 import { operationRef } from '../operation-reference.ts';
 import { keyText } from '../transactions/explain/value-text.ts';
 import { PROCESS, RW, WR, WW } from '../transactions/graph/graph.ts';
@@ -10,7 +11,6 @@ import { INITIAL, registerReads } from '../transactions/registers/register-reads
 import { selectTransactions } from '../transactions/registers/select-transactions.ts';
 import { shrinkViolation } from '../transactions/registers/shrink-violation.ts';
 import type { ElementTable } from './element-table.ts';
-import { type Guarantee, type SessionGuarantee, sessionGuarantees } from './guarantees.ts';
 import { keepsGuarantees } from './keeps-guarantees.ts';
 import type { Objects } from './objects.ts';
 import { isNeverSequential } from './sequential.ts';

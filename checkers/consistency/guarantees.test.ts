@@ -2,9 +2,9 @@
 
 import { describe, expect, it } from 'vitest';
 import { budget } from '../checker.ts';
+import { sessionGuarantees } from '../guarantees.ts';
 import { checkGuarantees } from './check-guarantees.ts';
 import { historyOf, isSequential, keepsByDefinition, randomOperations } from './every-explanation.fixture.ts';
-import { sessionGuarantees } from './guarantees.ts';
 import { keepsGuarantees } from './keeps-guarantees.ts';
 import { laggingReplicas } from './lagging-replicas.fixture.ts';
 import type { ObjectKind } from './object-kind.ts';

@@ -4,11 +4,11 @@
 // - monotonic writes: with a write, the earlier writes of the same client
 // - writes follow reads: with a write, all that its client had seen before
 
+import type { SessionGuarantee } from '../guarantees.ts';
 import { keepsVisibility, type Visibility } from '../transactions/registers/keeps-visibility.ts';
 import type { RegisterReads } from '../transactions/registers/register-reads.ts';
 import { sessionPredecessors } from '../transactions/session-order.ts';
 import type { TransactionTable } from '../transactions/transaction-table.ts';
-import type { SessionGuarantee } from './guarantees.ts';
 
 /**
  * `shown` holds pairs of writes whose order a read revealed, which matters only where writes have an order.

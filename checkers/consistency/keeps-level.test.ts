@@ -2,8 +2,8 @@
 
 import { expect, it } from 'vitest';
 import { budget, type CheckResult } from '../checker.ts';
+import type { Guarantee } from '../guarantees.ts';
 import { done, info, invoke, type ScriptedOp, scripted } from '../history/scripted-history.fixture.ts';
-import type { Guarantee } from './guarantees.ts';
 import { keepsLevel } from './keeps-level.ts';
 import type { RecordingSettings } from './objects.ts';
 

@@ -1,6 +1,7 @@
 // The checker for systems that guarantee less than linearizability.
 
 import type { Budget, Checker, CheckResult } from '../checker.ts';
+import { type Guarantee, guaranteeNames, type RequiredGuarantee } from '../guarantees.ts';
 import type { History } from '../history/history.ts';
 import type { Json } from '../json.ts';
 import { isLinearizable } from '../linearizability/check.ts';
@@ -11,7 +12,6 @@ import { checkGuarantees } from './check-guarantees.ts';
 import { convergedObjects } from './converged-objects.ts';
 import { explainBroken } from './explain-broken.ts';
 import { findViolation, type Violation } from './find-violation.ts';
-import { type Guarantee, guaranteeNames, type RequiredGuarantee } from './guarantees.ts';
 import { objectKind } from './object-kind.ts';
 import { type Objects, objectsOf, type RecordingSettings } from './objects.ts';
 import { checkReadings } from './unknown-start.ts';
@@ -23,11 +23,12 @@ export function keepsConsistency(
   model: string,
   level: RequiredGuarantee,
   settings: RecordingSettings = {},
+  allow: readonly string[] = [],
 ): Checker {
   if (level !== 'eventual') return keepsLevel(model, level, settings);
   const analysis = Object.hasOwn(convergedObjects, model) ? convergedObjects[model] : undefined;
   if (analysis === undefined) throw new TypeError(`a ${model} cannot be checked for eventual consistency`);
-  return objectChecker(analysis);
+  return objectChecker(analysis, { allow });
 }
 
 export function keepsLevel(model: string, level: Guarantee, settings: RecordingSettings = {}): Checker {

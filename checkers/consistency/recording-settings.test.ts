@@ -2,12 +2,12 @@
 
 import { expect, it } from 'vitest';
 import { budget } from '../checker.ts';
+import { guarantees } from '../guarantees.ts';
 import { History, type NewOp } from '../history/history.ts';
 import { isLinearizable } from '../linearizability/check.ts';
 import { modelNamed } from '../objects/registry.ts';
 import { randomNumbers } from '../random-numbers.ts';
 import { historyOf, randomOperations, type SmallOperation } from './every-explanation.fixture.ts';
-import { guarantees } from './guarantees.ts';
 import { keepsLevel } from './keeps-level.ts';
 import type { ObjectKind } from './object-kind.ts';
 import type { RecordingSettings } from './objects.ts';

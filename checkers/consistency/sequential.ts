@@ -2,12 +2,12 @@
 // because the order of writes to a register may be undetermined. Usually the reads determine enough of it, and the rest is
 // guessed from completion order.
 
+import type { GuaranteeVerdict } from '../guarantees.ts';
 import type { LevelVerdict } from '../transactions/levels.ts';
 import { decideLevel } from '../transactions/registers/decide-level.ts';
 import { INITIAL, type RegisterReads, SKIP } from '../transactions/registers/register-reads.ts';
 import type { TransactionTable } from '../transactions/transaction-table.ts';
 import type { ElementTable } from './element-table.ts';
-import type { GuaranteeVerdict } from './guarantees.ts';
 import { SessionOrder } from './session-order.ts';
 
 /** Up to this many operations, all orders of the writes are tried. */

@@ -1,14 +1,14 @@
 // The consistency of a history in a few short sentences.
 
-import { list } from '../linearizability/explain/describe-operation.ts';
-import type { ConsistencyReport } from './consistency-report.ts';
+import type { ConsistencyReport } from '../consistency-report.ts';
 import {
   type Guarantee,
   type GuaranteeVerdicts,
   guaranteeNames,
   guarantees,
   sessionGuarantees,
-} from './guarantees.ts';
+} from '../guarantees.ts';
+import { list } from '../linearizability/explain/describe-operation.ts';
 import { maxVersions } from './stale-reads.ts';
 
 export function summarySentences(report: Omit<ConsistencyReport, 'summary'>): string[] {

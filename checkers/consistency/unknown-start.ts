@@ -1,10 +1,10 @@
 // Handles registers whose initial value is unknown.
 
+import type { GuaranteeVerdict } from '../guarantees.ts';
 import { registerReads } from '../transactions/registers/register-reads.ts';
 import { NEVER, NIL, type TransactionTable } from '../transactions/transaction-table.ts';
 import { Writers } from '../transactions/writers.ts';
 import type { Violation } from './find-violation.ts';
-import type { GuaranteeVerdict } from './guarantees.ts';
 import type { Objects } from './objects.ts';
 import { REMOVED } from './register-table.ts';
 

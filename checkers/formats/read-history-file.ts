@@ -3,6 +3,7 @@
 import { Buffer } from 'node:buffer';
 import { type FileHandle, open } from 'node:fs/promises';
 import { isTooLarge, requireHeapSpace, requireSystemMemory } from '../budget/heap-limit.ts';
+import { groupedDigits } from '../grouped-digits.ts';
 import { FormatError, HistoryFileError } from '../history/history-file-error.ts';
 import type { LoadedHistory, ReadOptions } from '../history/history-reader.ts';
 import { bare } from '../json-errors.ts';
@@ -14,6 +15,8 @@ import { LogLines } from './lines/log-lines.ts';
 import { type LineFormat, OperationLines } from './lines/operation-lines.ts';
 import { readJsonItems } from './readers/read-json-items.ts';
 import { textOfBytes } from './readers/text-of-bytes.ts';
+import { Mapping } from './records/map-records.ts';
+import { formatToMap, readMappedLines, readMappedTable } from './records/map-text.ts';
 import { type FormatName, formatOf, maxDetectionBytes, titleOf } from './registry.ts';
 import { ImportedHistory } from './rules/imported-history.ts';
 import type { CodeStyle } from './rules/imported-value.ts';
@@ -107,9 +110,19 @@ export async function readForConversion(
     return decoder.isTruncated ? finishTruncated(source) : source.end();
   } catch (error) {
     if (!isTooLarge(error)) throw error;
-    const message = `is too large for the available memory: ${(error as Error).message}`;
+    const message = `is too large for the available memory: ${describeLimit(error as Error)}`;
     throw new HistoryFileError(name, undefined, message, { cause: error });
   }
+}
+
+/** V8's own messages do not name its limits. */
+function describeLimit({ message }: Error): string {
+  if (message.includes('maximum size exceeded'))
+    return 'Node.js allows 16,777,216 entries in a table, and the file has more distinct values or extra fields; split it by key';
+  if (message.includes('string length'))
+    return 'Node.js allows 512 MB in one string; write one JSON or EDN op per line';
+  if (message.includes(' MB ')) return message;
+  return `${message} (this machine has ${groupedDigits(Math.round(process.availableMemory() / 2 ** 20))} MB of memory left)`;
 }
 
 /** The history in the readable part of truncated compressed data. */
@@ -156,7 +169,9 @@ const readers: Readonly<
   Record<Exclude<FormatName, LineFormatName>, (file: { bytes: Buffer }, history: ImportedHistory) => void>
 > = {
   json: ({ bytes }, history) => readJsonItems(textOfBytes(bytes), 1, history),
-  csv: readTable,
+  csv: (file, history) =>
+    history.mapping === undefined ? readTable(file, history) : readMappedTable(file.bytes, history),
+  text: ({ bytes }, history) => readMappedLines(bytes, history),
   sessions: ({ bytes }, history) => readSessions(bytes, history),
 };
 
@@ -262,7 +277,7 @@ class Source {
   #open(format: FormatName): ImportedHistory {
     this.#history = new ImportedHistory(this.#name, styles[format] ?? 'string', this.#keyed);
     this.#history.keepsFields = this.#keepsFields;
-    this.#history.map = this.#map;
+    this.#history.mapping = this.#map && new Mapping(this.#map, this.#history.ignored);
     return this.#history;
   }
 
@@ -285,8 +300,7 @@ class Source {
   #detectFormat(isWholeFile: boolean): FormatName | undefined {
     const beginning = this.#buffer.toString('utf8', 0, Math.min(this.#bufferedBytes, maxDetectionBytes));
     const format = formatOf(beginning, isWholeFile);
-    // A table that needs mapping may have any header.
-    return this.#map !== undefined && format === 'jsonl' && /^\s*[^\s{]/.test(beginning) ? 'csv' : format;
+    return this.#map === undefined || format === undefined ? format : formatToMap(beginning, format);
   }
 }
 

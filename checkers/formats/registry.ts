@@ -4,7 +4,7 @@ import { isJsonLog, logLineOf } from './lines/log-line.ts';
 import { hasSessions } from './sessions/read-sessions.ts';
 import { layoutOf } from './table/table-layout.ts';
 
-export const formatNames = ['jsonl', 'edn', 'json', 'jepsen-log', 'csv', 'sessions'] as const;
+export const formatNames = ['jsonl', 'edn', 'json', 'jepsen-log', 'csv', 'sessions', 'text'] as const;
 export type FormatName = (typeof formatNames)[number];
 
 export interface FormatEntry {
@@ -41,6 +41,11 @@ export const formats: readonly FormatEntry[] = [
     name: 'sessions',
     title: 'sessions of transactions',
     description: 'r(key,value,session,transaction) from PolySI, Plume and IsoVista, or dbcop JSON',
+  },
+  {
+    name: 'text',
+    title: 'lines of text',
+    description: 'any log, whose lines the function of --map converts',
   },
 ];
 

@@ -46,3 +46,27 @@ export function meaningOf(error: OpError | undefined): ErrorMeaning | undefined 
 export function errorName({ code, message }: OpError): string {
   return code === 'error' ? (message ?? code) : code;
 }
+
+/** Whether the error says that a queue or a stack had no element. */
+export function meansEmpty({ code }: OpError): boolean {
+  return /^(?:err)?(?:(?:queue|stack)(?:is)?empty|empty(?:queue|stack)?|nosuchelement)(?:exception|error)?$/.test(
+    code.toLowerCase().replaceAll(/[^a-z]/g, ''),
+  );
+}
+
+const absence =
+  /not ?found|no ?such|n[o ]?t exist|non ?existent|unknown key|missing|absent|empty|\bno (?:rows?|documents?|values?|data|items?|messages?|elements?|records?|results?|entry|key)\b|\b(?:enoent|404|nil)\b|key error|^exhausted\b/;
+const infrastructure =
+  /\b(?:host|leader|primary|route|peer|server|session|connection|quorum|pointer|reply)\b/;
+
+/** Whether the error can be read as "nothing is there", unlike "no such host". */
+export function mayMeanNothing(error: OpError): boolean {
+  const meaning = meaningOf(error);
+  if (meaning !== undefined) return meaning === 'absent';
+  return `${error.code}:${error.message ?? ''}`
+    .replaceAll(/([a-z])([A-Z])/g, '$1 $2')
+    .toLowerCase()
+    .replaceAll(/[^a-z\d:]+/g, ' ')
+    .split(':')
+    .some((part) => absence.test(part) && !infrastructure.test(part));
+}

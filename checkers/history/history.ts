@@ -113,6 +113,19 @@ export class History implements Iterable<Op> {
     return this.withColumns({ value });
   }
 
+  /** A copy in which these completions have another type and value, and no error. */
+  withOutcomes(completions: readonly number[], outcome: 'ok' | 'info', result?: Json): History {
+    if (completions.length === 0) return this;
+    const [type, value] = [this.#columns.type.slice(), this.#columns.value.slice()];
+    const error = new Map(this.#rare.error);
+    for (const index of completions) {
+      type[index] = types.indexOf(outcome);
+      value[index] = this.#dictionary.intern(result);
+      error.delete(index);
+    }
+    return new History(this.#dictionary, { ...this.#columns, type, value }, { ...this.#rare, error });
+  }
+
   /** A copy with functions renamed according to `names`. */
   withFunctions(names: Readonly<Record<string, string>>): History {
     const numbers = new Map(

@@ -5,6 +5,7 @@ import { groupedDigits } from '../grouped-digits.ts';
 import type { History } from '../history/history.ts';
 import type { Json } from '../json.ts';
 import { list } from '../linearizability/explain/describe-operation.ts';
+import { requireCommittedWrite } from './committed-writes.ts';
 import { counterexamplesOf, withReaders } from './explain/counterexamples.ts';
 import { witnessesOf } from './explain/explain-edge.ts';
 import { transactionOf } from './explain/transaction-of.ts';
@@ -42,7 +43,8 @@ export function transactional(options: TransactionOptions = {}): Checker {
 function checkHistory(history: History, options: TransactionOptions, budget: Budget): CheckResult {
   try {
     const table = tableOfHistory(history, options.initial);
-    return resultOf(history, checkTransactions(table, options.consistency, budget), options);
+    const result = resultOf(history, checkTransactions(table, options.consistency, budget), options);
+    return requireCommittedWrite(result, table, history, options.initial);
   } catch (error) {
     if (!(error instanceof TransactionError)) throw error;
     return { validity: 'unknown', summary: cannotBeChecked(history, error) };

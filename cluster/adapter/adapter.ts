@@ -26,7 +26,7 @@ export type StoreNode = NodeInRole | NodeLike;
 
 type NodesByRole = Readonly<Record<string, readonly (StorePorts & { readonly name: string })[]>>;
 
-interface NodeInRole extends NodeLike {
+export interface NodeInRole extends NodeLike {
   /** The node's role; empty if the adapter has none. `number`, `peers` and `nodes` count only the nodes of this role. */
   readonly role: string;
   /** The nodes of each role, such as `roles.db[0].client`. */

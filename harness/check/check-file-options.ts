@@ -4,6 +4,7 @@
 import { type Budget, budget } from '../../checkers/checker.ts';
 import type { ReadOptions } from '../../checkers/formats/read-history-file.ts';
 import type { Json } from '../../checkers/json.ts';
+import type { Answers } from '../../checkers/readings/questions.ts';
 import type { ConsistencyChecker, ObjectChecker } from '../../checkers/registry.ts';
 import type { RequiredLevel } from '../plan/checks/require-level.ts';
 import type { Repetition } from '../run/finished-run.ts';
@@ -25,6 +26,8 @@ export interface CheckFileOptions {
   readonly initial?: { readonly value: Json } | 'unknown';
   /** The meaning of a read that returned nothing. */
   readonly nilReads?: 'absent' | 'unknown';
+  /** The user's answers to questions that the file leaves open. */
+  readonly assume?: Answers;
   readonly algorithm?: string;
   /** The maximum number of worker threads; 0 means none. */
   readonly threads?: number;

@@ -4,6 +4,8 @@ import { type Checker, compose } from '../../checkers/checker.ts';
 import { withConsistency } from '../../checkers/consistency/with-consistency.ts';
 import type { History } from '../../checkers/history/history.ts';
 import type { LoadedHistory } from '../../checkers/history/history-reader.ts';
+import { ignoredIn } from '../../checkers/ignored.ts';
+import { answerWords } from '../../checkers/readings/questions.ts';
 import type { TransactionChecker } from '../../checkers/registry.ts';
 import { stats } from '../../checkers/stats.ts';
 import { shellWords } from '../core/process/shell-words.ts';
@@ -13,6 +15,7 @@ import type { PlanSummary, TestRun } from '../run/finished-run.ts';
 import { countInvocations } from '../run/run-state.ts';
 import { conclude } from '../run/verdict/conclude.ts';
 import { budgetOf, type CheckFileOptions, type CheckListener, repetitionOf } from './check-file-options.ts';
+import { shortenVerdict } from './shorten-verdict.ts';
 
 const transactionChecker: TransactionChecker['checker'] = 'transactions';
 
@@ -24,6 +27,7 @@ export async function checkLoadedHistory(
   model: string,
   options: CheckFileOptions,
   listener: CheckListener,
+  budget = budgetOf(options, listener),
 ): Promise<TestRun> {
   const history = recorded.withTimes();
   const timeless = history !== recorded;
@@ -33,7 +37,6 @@ export async function checkLoadedHistory(
   if (truncated !== undefined) {
     listener.note('the last line is truncated and was ignored', truncated.line);
   }
-  const budget = budgetOf(options, listener);
   const checked = await compose({ [checker.name]: checker, stats: stats() }).check(history, budget, {
     isPartial: partial,
   });
@@ -51,7 +54,10 @@ export async function checkLoadedHistory(
     plan: { ...plan, ...(timeless && { timeless }) },
     history,
     result,
-    verdict: conclude({ result, problems: [], interrupted: false, partial, operations, repetition }),
+    ...shortenVerdict(
+      conclude({ result, problems: [], interrupted: false, partial, operations, repetition }),
+      ignoredIn(result),
+    ),
     problems: [],
     stages: [],
     startedAt: '',
@@ -87,16 +93,17 @@ function foreignPlan(path: string, model: string, options: CheckFileOptions, his
 
 /** The command with every option that the verdict depends on. */
 function repeatCommand(path: string, model: string, options: CheckFileOptions): string {
-  const { initial, nilReads, read, map } = options;
+  const { initial, nilReads, read, map, assume } = options;
   const { format, keyed, versioned } = read;
   return shellWords([
     'faultline',
     'check',
     path === standardStream ? '-' : path,
-    ...checkerFlags(model, options),
+    ...checkerFlags(options.model && model, options),
     ...valuesToArgv({
       initial: typeof initial === 'object' ? JSON.stringify(initial.value) : initial,
       'nil-reads': nilReads,
+      assume: assume && answerWords(assume).join(','),
       map,
       format,
       keyed,
@@ -111,7 +118,12 @@ export function checkerFlags(
   { checker, spec, consistency, allow }: CheckFileOptions,
 ): readonly string[] {
   if (checker !== undefined) return valuesToArgv({ checker });
-  if (spec?.checker === 'consistency') return valuesToArgv({ model: spec.model, consistency: spec.level });
+  if (spec?.checker === 'consistency')
+    return valuesToArgv({
+      model: spec.model,
+      consistency: spec.level,
+      allow: (spec.allow ?? allow)?.join(','),
+    });
   // Each of these checkers belongs to the workload of the same name.
   if (spec !== undefined) return valuesToArgv({ workload: spec.checker, allow: spec.allow?.join(',') });
   const named = model === transactionChecker ? undefined : model;

@@ -28,9 +28,10 @@ async function checkPath(path: string, options: CheckFileOptions, listener: Chec
     if (file?.endsWith('.jepsen') === false) listener.note(`is a Jepsen store directory; checking ${file}`);
     return checkHistoryFile(file ?? path, options, listener);
   }
-  const { read, initial, nilReads, map } = options;
+  const { read, initial, nilReads, map, assume } = options;
   const flag =
     (['format', 'keyed', 'versioned'] as const).find((name) => read[name] !== undefined) ??
+    (assume && 'assume') ??
     (map && 'map') ??
     (initial && 'initial') ??
     (nilReads && 'nil-reads');

@@ -5,6 +5,7 @@ import { readTransactionLines } from '../../checkers/formats/read-transaction-li
 import { HistoryFileError } from '../../checkers/history/history-file-error.ts';
 import type { LoadedHistory } from '../../checkers/history/history-reader.ts';
 import { type Json, sameValue } from '../../checkers/json.ts';
+import { requireCommittedWrite } from '../../checkers/transactions/committed-writes.ts';
 import type { IsolationAnalysis } from '../../checkers/transactions/isolation-analysis.ts';
 import { type Level, levels } from '../../checkers/transactions/levels.ts';
 import { TransactionError } from '../../checkers/transactions/micro-operation.ts';
@@ -43,7 +44,7 @@ export async function checkTransactionLines(
   const history = historyOfEvents(events, table, violatingTransactions(analysis));
   const truncated = cutLine === undefined ? {} : { truncated: { line: cutLine, text: '' } };
   const loaded: LoadedHistory = { history, format: 'jsonl', notes: [], ...truncated };
-  return report(path, loaded, analysis, options, listener);
+  return report(path, loaded, table, analysis, options, listener);
 }
 
 export function checkLoadedTransactions(
@@ -56,12 +57,13 @@ export function checkLoadedTransactions(
   rejectInitialList(table, options);
   const runCheck = loaded.areClientsUnknown === true ? checkWithoutClients : checkTransactions;
   const analysis = runCheck(table, isolationLevel(options), budgetOf(options, listener));
-  return report(path, loaded, analysis, options, listener);
+  return report(path, loaded, table, analysis, options, listener);
 }
 
 async function report(
   path: string,
   loaded: LoadedHistory,
+  table: TransactionTable,
   analysis: IsolationAnalysis,
   options: CheckFileOptions,
   listener: CheckListener,
@@ -69,7 +71,10 @@ async function report(
   const consistency = isolationLevel(options);
   const checker: Checker = {
     name: transactionChecker,
-    check: async (history) => resultOf(history, analysis, { consistency }),
+    async check(history) {
+      const result = resultOf(history, analysis, { consistency });
+      return requireCommittedWrite(result, table, history, initialOf(options, listener));
+    },
   };
   return checkLoadedHistory(path, loaded, checker, transactionChecker, options, listener);
 }
@@ -85,10 +90,10 @@ function isolationLevel({ consistency }: CheckFileOptions): Level | undefined {
 
 /** Throws a UsageError for options that only models have. */
 function initialOf(
-  { initial, nilReads, algorithm, threads }: CheckFileOptions,
+  { initial, nilReads, algorithm, threads, assume }: CheckFileOptions,
   { orders }: CheckListener,
 ): Json {
-  const unused = Object.entries({ 'nil-reads': nilReads, algorithm, threads, orders }).find(
+  const unused = Object.entries({ 'nil-reads': nilReads, algorithm, threads, orders, assume }).find(
     ([, value]) => value !== undefined,
   );
   if (unused !== undefined)

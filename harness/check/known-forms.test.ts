@@ -68,7 +68,11 @@ describe('Kafka, as Jepsen and Maelstrom record it', () => {
     ],
     [
       'a send with an unknown outcome',
-      ['0 send [[:send 7 1]] => info [[:send 7 1]]', poll('[0 1]')],
+      [
+        '0 send [[:send 7 1]] => info [[:send 7 1]]',
+        '2 send [[:send 7 2]] => [[:send 7 [1 2]]]',
+        poll('[0 1] [1 2]'),
+      ],
       'valid',
     ],
     ['a record that no consumer got', [...sends, poll('[0 1]'), poll('[4 3]')], 'invalid: lost record'],

@@ -77,7 +77,7 @@ describe.each(forms)('in %s', (_, write) => {
         const completion = pick(events.filter(({ type }) => type !== 'invoke'));
         Object.assign(completion, { type: pick(['ok', 'fail', 'info']), error: 'zebra' });
       } else pick(seed % 5 === 1 ? events : values)['zebra'] = pick<Json>([7, 0, false, 'text', { a: 1 }]);
-      const [verdict] = (await checkText(write(events), '--model kv')).split('\n');
+      const verdict = await checkText(write(events), '--model kv');
       expect(verdict, `seed ${seed}`).toMatch(/^refused: h:\d+.*zebra|not checked: .*zebra.* \(1 time\)/);
     }
   });
@@ -113,13 +113,13 @@ it.each([
 
 it('results.json counts what was left out, for a register too', async () => {
   const text =
-    'f,key,value,type,error,zone,latency,start_ms,end_ms\nput,k,1,ok,,a,1,0,1\nget,k,,fail,NoSuchKey,b,1,2,3\nget,k,1,ok,,,1,4,5\n';
+    'f,key,value,type,error,zone,latency,start_ms,end_ms\nput,k,1,ok,,a,1,0,1\nget,k,,fail,SlowDown,b,1,2,3\nget,k,1,ok,,,1,4,5\n';
   const options = { read: {}, timeMs: 60_000, memoryBytes: 2 ** 30 };
   const run = await checkRecording(await temporaryFile('h.csv', text), options, { note() {} });
   expect(JSON.parse(resultsJson(run)).result.ignored).toEqual([
     { kind: 'field', name: 'latency', count: 3 },
     { kind: 'field', name: 'zone', count: 2 },
-    { kind: 'error', name: 'NoSuchKey', count: 1 },
+    { kind: 'error', name: 'SlowDown', count: 1 },
   ]);
 });
 
@@ -127,7 +127,8 @@ interface Convention {
   readonly shape: Partial<KvShape>;
   /** Rewrites the argument or the result of a successful call. */
   readonly rewrite: (value: Fields, event: Fields) => Json | undefined;
-  readonly assumption: string;
+  /** The value of `--assume` that describes it. */
+  readonly answer: string;
 }
 
 const isResult = ({ type, f }: Fields, ...functions: string[]): boolean =>
@@ -139,13 +140,13 @@ const conventions: Readonly<Record<string, Convention>> = {
   'counters that writes do not return': {
     shape: { versions: 'both' },
     rewrite: (value, event) => (isResult(event, ...writes) ? { revision: value['revision'] ?? null } : value),
-    assumption: 'version counts the writes',
+    answer: 'version-is-counter',
   },
   "gets that return their key's revision": {
     shape: { hidesReadRevisions: true },
     rewrite: (value, event) =>
       isResult(event, 'get') ? { value: value['value'] ?? null, revision: value['version'] ?? null } : value,
-    assumption: "that of its key's last write",
+    answer: 'key-revisions',
   },
   'counters from 0 that only updates return': {
     shape: { versions: 'counters', calls: ['create', 'update', 'update', 'delete', 'get'] },
@@ -153,17 +154,17 @@ const conventions: Readonly<Record<string, Convention>> = {
       if (ifVersion !== undefined) return { value, ifVersion: Number(ifVersion) - 1 };
       return isResult(event, 'update') ? { version: Number(version) - 1 } : value;
     },
-    assumption: 'version 0 names a version',
+    answer: 'zero-is-version',
   },
   'gets without values': {
     shape: { versions: 'etags' },
     rewrite: (value, event) => (isResult(event, 'get') ? { etag: value['version'] ?? null } : value),
-    assumption: 'found the key',
+    answer: 'gets-omit-values',
   },
 };
 
 describe('a correct store is never invalid', () => {
-  it.each(Object.entries(conventions))('with %s', async (_, { shape, rewrite, assumption }) => {
+  it.each(Object.entries(conventions))('with %s', async (_, { shape, rewrite, answer }) => {
     let assumed = 0;
     for (const seed of seeds(12)) {
       const events = eventsOf(seed, { ...shape, operations: 20 + 3 * (seed % 12), crashed: 0.05 }).map(
@@ -171,9 +172,14 @@ describe('a correct store is never invalid', () => {
           isJsonObject(event['value']) ? { ...event, value: rewrite(event['value'], event) } : event,
       );
       const verdict = await checkText(lines(events));
-      expect(verdict, `seed ${seed}`).toMatch(/^VALID/);
-      assumed += Number(verdict.includes(assumption));
-      expect(await checkText(lines(withStaleRead(events))), `seed ${seed}`).toMatch(/^INVALID: stale read/);
+      const flag = `--assume ${answer}`;
+      expect(verdict, `seed ${seed}`).toMatch(new RegExp(`^VALID|^UNKNOWN.* valid with ${flag}`));
+      assumed += Number(verdict.includes(flag) || verdict.includes('the results show'));
+      expect(await checkText(lines(events), flag), `seed ${seed}`).toMatch(/^VALID/);
+      expect(await checkText(lines(withStaleRead(events))), `seed ${seed}`).toMatch(/^INVALID/);
+      expect(await checkText(lines(withStaleRead(events)), flag), `seed ${seed}`).toMatch(
+        /^INVALID: stale read.* z /,
+      );
     }
     expect(assumed).toBeGreaterThan(5);
   });
@@ -182,7 +188,10 @@ describe('a correct store is never invalid', () => {
     for (const seed of seeds(12)) {
       const text = lines(eventsOf(seed, { lists: 'paged', operations: 40 }));
       const renamed = text.replaceAll(/"0\/(\d)"/g, (_, n: string) => `"0/${'aBc'[Number(n)]}"`);
-      expect(await checkText(renamed), `seed ${seed}`).toMatch(/^VALID/);
+      expect(await checkText(renamed), `seed ${seed}`).toMatch(
+        /^VALID|^UNKNOWN.* valid with --assume unsorted-pages/,
+      );
+      expect(await checkText(renamed, '--assume unsorted-pages'), `seed ${seed}`).toMatch(/^VALID/);
     }
   });
 

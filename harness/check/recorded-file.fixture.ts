@@ -4,6 +4,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
+import { uncheckedLines } from '../../reports/model/verdict-parts.ts';
 import { checkOptionsOf } from '../cli/arguments/check-argument.ts';
 import { checkSyntax } from '../cli/arguments/check-arguments.ts';
 import { parseArgs } from '../plan/flags/parse-args.ts';
@@ -22,10 +23,15 @@ export async function checkPath(path: string, flags = ''): Promise<string> {
   const notes: string[] = [];
   try {
     const args = parseArgs(checkSyntax, [path, ...flags.split(' ').filter((word) => word !== '')]);
-    const { verdict } = await checkRecording(path, await checkOptionsOf(args), {
+    const run = await checkRecording(path, await checkOptionsOf(args), {
       note: (text) => void notes.push(text),
     });
-    return [verdict.sentence, ...notes].join('\n');
+    return [
+      run.verdict.sentence,
+      ...notes,
+      ...(run.notes ?? []),
+      ...uncheckedLines(run).map((line) => `not checked: ${line}`),
+    ].join('\n');
   } catch (error) {
     return `refused: ${(error as Error).message.replace(path, 'h')}`;
   }

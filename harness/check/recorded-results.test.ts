@@ -201,12 +201,12 @@ describe('a deleted key', () => {
   });
 });
 
-it.each<[string, Line]>([
-  ['register', ['get', _, null]],
-  ['queue', ['dequeue', _, null]],
-  ['stack', ['pop', _, null]],
-  ['list', read(null)],
-  ['set', read(null)],
-])('an empty %s may return null', async (model, line) => {
-  expect(await checkText(jsonLines(line), `--model ${model}`)).toMatch(/^VALID/);
+it.each<[string, Line, string]>([
+  ['register', ['get', _, null], 'put'],
+  ['queue', ['dequeue', _, null], 'enqueue'],
+  ['stack', ['pop', _, null], 'push'],
+  ['list', read(null), 'append'],
+  ['set', read(null), 'add'],
+])('an empty %s may return null', async (model, line, write) => {
+  expect(await checkText(jsonLines(line, [write, 1]), `--model ${model}`)).toMatch(/^VALID/);
 });

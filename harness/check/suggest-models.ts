@@ -12,7 +12,13 @@ import { hasCondition } from '../../checkers/objects/kv/reading/read-request.ts'
 import { hasMicroOps } from '../../checkers/objects/log/log-calls.ts';
 import { refusedOperation } from '../../checkers/objects/refused-operation.ts';
 import { modelNamed, models } from '../../checkers/objects/registry.ts';
-import { type BuiltInChecker, objectCheckers, refusalsOf } from '../../checkers/registry.ts';
+import { Reading } from '../../checkers/readings/reading.ts';
+import {
+  type BuiltInChecker,
+  type ObjectCheckerName,
+  objectCheckers,
+  refusalsOf,
+} from '../../checkers/registry.ts';
 import { operationNumber } from '../../reports/model/operation-numbers.ts';
 import { inputName } from '../plan/flags/input-name.ts';
 
@@ -31,20 +37,30 @@ export function rejectUnknownCalls(path: string, loaded: LoadedHistory, spec: Bu
 }
 
 /**
- * The simplest register model that supports every call, since most histories are of registers. Otherwise, the only checker
- * that does.
+ * The simplest register model that supports every call, since most histories are of registers. Otherwise, a stack for
+ * push and pop, or the only model that does.
  */
 export function defaultModel(loaded: LoadedHistory): string | undefined {
-  const register = ['register', 'cas-register'].find((model) =>
+  const preferred = ['register', 'cas-register', 'stack'].find((model) =>
     supportsCalls(loaded, { checker: 'linearizable', model }),
   );
-  const [only, ...others] = register === undefined ? fittingCheckers(loaded) : [register];
+  const [only, ...others] = preferred === undefined ? fittingCheckers(loaded) : [preferred];
   return others.length === 0 && modelNamed(only ?? '') !== undefined ? only : undefined;
+}
+
+/** The workload whose checker supports every call, if no other checker does. */
+export function onlyWorkload(loaded: LoadedHistory): ObjectCheckerName | undefined {
+  const fitting = fittingCheckers(loaded);
+  return fitting.length === 1
+    ? objectCheckers.find((name) => fitting[0] === `--workload ${name}`)
+    : undefined;
 }
 
 /** Whether the history has calls or versions that only the kv checker understands. Plain gets, puts and deletes are a register's. */
 export function isKeyValueHistory(loaded: LoadedHistory): boolean {
-  const { history } = withKnownCalls(loaded, '', 'kv', { skipResults: true });
+  // Only the kv checker asks what a version field means.
+  const reading = new Reading([], { softwareVersion: false });
+  const { history } = withKnownCalls(loaded, '', 'kv', { skipResults: true, reading });
   let [isKeyValue, getsEnvelopes, putsObjects] = [false, false, false];
   for (let id = 0; id < history.length; id++) {
     if (history.type(id) !== 'invoke' || history.isNemesis(id)) continue;

@@ -42,3 +42,9 @@ export function reportReadOptions(
     : 'remove the flag';
   throw new UsageError(`--initial: the ${checker} checker always starts from an empty object; ${fix}`);
 }
+
+/** Throws UsageError. Without a workload's checker, only a set has a kind of finding to allow. */
+export function refuseAllow({ allow }: CheckFileOptions, object: string): void {
+  if (allow === undefined || (object === 'set' && allow.join() === 'duplicated')) return;
+  throw new UsageError('--allow needs --workload or a run directory');
+}

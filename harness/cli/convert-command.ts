@@ -68,7 +68,7 @@ function notesOn(
   if (ambiguity !== undefined && to === 'jsonl') throw ambiguity;
   return [
     ...notes.map((note) => `${from}: ${note}`),
-    ...(ignored === undefined ? [] : [`${from}: not converted: ${ignoredText(ignored)}`]),
+    ...(ignored === undefined ? [] : [`${from}: not converted: ${ignoredText(ignored, 1000)}`]),
     ...(ambiguity === undefined ? [] : [ambiguity.message]),
     ...(truncated === undefined
       ? []

@@ -2,6 +2,7 @@
 // compiler can check that they fit. Errors are detected here, before any side effects.
 
 import { actions } from '../../checkers/actions/steps.ts';
+import type { CheckerSpec } from '../../checkers/registry.ts';
 import { mutantNamed, mutants } from '../../cluster/mutants/catalogue.ts';
 import { type SystemEntry, systems } from '../../cluster/systems/registry.ts';
 import { allWorkloads, defaultOpsPerKey, type WorkloadSize } from '../../workloads/registry.ts';
@@ -101,8 +102,7 @@ function planUnvaried(given: TestConfig, salt: Salt): TestPlan {
   const planned = { config, environment, system, entry, workload, faults, concurrency };
   refuseImpossible({ ...planned, nodes: nodes.length, targets: wanted.targets });
   const recovery = recoveryOf(planned, wanted.targets);
-  const allowed = allowing(withLivenessRule(checkerSpecOf(workload), recovery.recovery), config.allow);
-  const spec = config.consistency === undefined ? allowed : requireLevel(allowed, config.consistency);
+  const spec = requiredChecker(withLivenessRule(checkerSpecOf(workload), recovery.recovery), config);
   const mutant = config.mutant === undefined ? undefined : mutantNamed(config.mutant);
   const settings = resolveSettings(system, config.settings);
   // The memory budget is validated last, as in released versions: scripts pass an invalid one to check a config without running it.
@@ -264,4 +264,11 @@ function workloadOf(
 
 function safeName(name: string): string {
   return name.replaceAll(/[^A-Za-z0-9._-]+/g, '-').replace(/^[.-]+/, '') || 'run';
+}
+
+function requiredChecker(
+  spec: CheckerSpec | undefined,
+  { consistency, allow }: TestConfig,
+): CheckerSpec | undefined {
+  return allowing(consistency === undefined ? spec : requireLevel(spec, consistency), allow);
 }

@@ -387,6 +387,21 @@ export const kvHeadlines: readonly Form[] = [
       shown.filter((call) => shows(call, change) && resultOf(call)[name] === Number(number)).length === 2,
   ),
   sentence(
+    'watch started in the future: the watch of @ claims to start at revision (\\d+), which the store had not reached: a later write got revision (\\d+)',
+    (evidence, [actor, started, written]) =>
+      isCulprit(evidence, actor) &&
+      Number(written) <= Number(started) &&
+      resultOf(evidence.culprit).responses.some(
+        (each: { started?: number }) => each.started === Number(started),
+      ) &&
+      evidence.all.some(
+        (call) =>
+          isWrite(call) &&
+          precedes(evidence.culprit, call) &&
+          Number(resultOf(call).revision ?? written) === Number(written),
+      ),
+  ),
+  sentence(
     `revision (reused|decreased): @ returned revision (\\d+) for the \\w+ of \\S*, though @ had returned revision (\\d+)${earlier}`,
     (evidence, [title, actor, low, other, high]) =>
       isCulprit(evidence, actor) &&

@@ -10,6 +10,7 @@ import { wrappedText } from '../text/wrap-text.ts';
 import { asSentence, violationSections } from './describe-violation.ts';
 import { isImported } from './run-facts.ts';
 import { sentenceParts } from './sentence-parts.ts';
+import { uncheckedLines } from './verdict-parts.ts';
 import { diagramOf } from './verdict-text.ts';
 
 export interface TerminalInput {
@@ -33,6 +34,7 @@ const colorOf: Readonly<Record<Conclusion, 'green' | 'red' | 'yellow'>> = {
 /** A taller diagram would push the verdict out of view. */
 const maxDiagramLines = 9;
 const maxProblems = 2;
+const maxUnchecked = 8;
 const maxAdvice = 3;
 
 /** Several lines without a final newline. */
@@ -55,6 +57,7 @@ export function terminalSummary(
     ...(run.result.consistency === undefined ? [] : wrap(safeLine(run.result.consistency.summary))),
     ...wrap(safeLine(circumstances).replace(/^\((.*)\)$/, '$1')),
     ...contextOf(run).flatMap(wrap),
+    ...omittedFromVerdict(run).flatMap(wrap),
     '',
     ...(directory === undefined ? [] : [`Report:  ${singleLine(directory)}/report.html`]),
     `Next:    ${nextCommand(run, directory, isLatest)}`,
@@ -87,6 +90,14 @@ function contextOf(run: TestRun): string[] {
       .slice(1, 1 + maxProblems)
       .map(({ stage, message }) => safeLine(`${stage}: ${shortened(message, 160)}`)),
     ...advice.slice(0, maxAdvice).map((line) => `- ${asSentence(safeLine(shortened(line, 300)))}`),
+  ];
+}
+
+function omittedFromVerdict(run: TestRun): string[] {
+  const notes = isImported(run) ? (run.notes ?? []) : [];
+  return [
+    ...notes.map((note) => safeLine(shortened(note, 600))),
+    ...uncheckedLines(run, maxUnchecked).map((line) => `Not checked: ${line}`),
   ];
 }
 

@@ -1,6 +1,7 @@
 // The parts of a verdict in words. The terminal, junit.xml and summary.md show them with their own markup.
 
 import type { Counterexample } from '../../checkers/counterexample.ts';
+import { ignoredIn, ignoredLine } from '../../checkers/ignored.ts';
 import { plural } from '../../checkers/plural.ts';
 import type { TestRun } from '../../harness/run/finished-run.ts';
 import { countText, safeLine, shortened } from '../text/safe-text.ts';
@@ -15,12 +16,24 @@ import { uncheckedText } from './unchecked-operations.ts';
 export type Part = string | { readonly title: string; readonly lines: readonly string[] };
 
 /** What qualifies the verdict. */
-export function verdictParts({ verdict: { partial, advice = [] }, result }: TestRun): Part[] {
+export function verdictParts(run: TestRun): Part[] {
+  const { result } = run;
+  const { partial, advice = [] } = run.verdict;
+  const unchecked = uncheckedLines(run);
   return [
     ...(result.consistency === undefined ? [] : [safeLine(result.consistency.summary)]),
     ...(partial ? ['The history is partial: it ends before the planned end of the run.'] : []),
     ...list('To get a verdict, try', advice),
+    ...(unchecked.length === 0 ? [] : [{ title: 'Not checked', lines: unchecked }]),
   ];
+}
+
+/** What the check left out, unless the verdict names all of it. */
+export function uncheckedLines({ verdict, result }: TestRun, maxLines = 200): string[] {
+  const lines = ignoredIn(result).map(ignoredLine);
+  if (lines.every((line) => verdict.sentence.includes(line))) return [];
+  const more = lines.length > maxLines ? [`and ${lines.length - maxLines} more, which --json lists`] : [];
+  return [...lines.slice(0, maxLines).map((line) => safeLine(shortened(line, 300))), ...more];
 }
 
 /** The sentence is omitted if the verdict already contains it. `omitted` names sections to leave out. */

@@ -14,5 +14,8 @@ export function functionNames(names: Readonly<Record<string, string>>): CallRead
 function hasFunction(history: History, name: string): boolean {
   const { columns, dictionary } = history.raw;
   const number = dictionary.intern(name);
-  return columns.f.some((f, index) => f === number && !history.isNemesis(index));
+  // The native scan is much faster, and most names do not occur.
+  return (
+    columns.f.includes(number) && columns.f.some((f, index) => f === number && !history.isNemesis(index))
+  );
 }

@@ -1,11 +1,15 @@
 // Other tools name an object's calls differently, or write their values in another form. This module converts
 // them to the calls that the models and checkers know, which reject any that remain unknown.
 
+import { meaningOf, meansEmpty } from '../../history/error-meanings.ts';
 import { HistoryError } from '../../history/history.ts';
 import { HistoryFileError } from '../../history/history-file-error.ts';
 import type { LoadedHistory } from '../../history/history-reader.ts';
+import type { OpError } from '../../history/operation.ts';
 import type { Json } from '../../json.ts';
 import { isInteger } from '../../objects/counter/amount.ts';
+import { Reading } from '../../readings/reading.ts';
+import { answeringErrors } from './answering-errors.ts';
 import { booleanLockResults, containsResults } from './boolean-results.ts';
 import { counterAmounts } from './counter-amounts.ts';
 import { echoReplies } from './echo-replies.ts';
@@ -14,16 +18,22 @@ import { functionNames } from './function-names.ts';
 import { kvTokens } from './kv-tokens.ts';
 import { lockOwners } from './lock-owners.ts';
 import { nullKeys } from './null-keys.ts';
+import { softwareVersions } from './software-versions.ts';
 import { storedValues } from './stored-values.ts';
+import { unrecordedPolls } from './unrecorded-polls.ts';
 import { unusedErrors } from './unused-errors.ts';
 import { type UpdateRule, updateResults } from './update-results.ts';
 import { wrappedValues } from './wrapped-values.ts';
+import { zeroCounts } from './zero-counts.ts';
 
 interface CallSettings {
   /** What a read of nil saw: an absent key, or a value that the client did not record. */
   readonly nilReads?: 'absent' | 'unknown' | undefined;
   /** Leaves the results of updates unchecked, to find the models that know the calls. */
   readonly skipResults?: boolean;
+  /** Even a clear "not found" or "empty" may not be an answer that this check can use. */
+  readonly doubtsErrors?: boolean;
+  readonly reading: Reading;
 }
 
 /** Returns its input if there is nothing to convert. Throws a HistoryError for an ambiguous call. */
@@ -34,16 +44,19 @@ const write: UpdateRule = { hint: 'record a write that returns the previous valu
 const returnsCount: UpdateRule = { isModeled: isInteger };
 const returnsBoolean: UpdateRule = { isModeled: (result) => typeof result === 'boolean' };
 
+const meansAbsent = (error: OpError): boolean => meaningOf(error) === 'absent';
+
 const register = [
   functionNames({ get: 'read', put: 'write', set: 'write', del: 'delete', remove: 'delete' }),
   storedValues,
   wrappedValues({ hasEnvelopes: false }),
-  unusedErrors,
+  answeringErrors({ f: 'read', isClear: meansAbsent }),
   updateResults({ write, cas: conditional, delete: {} }),
   nullKeys,
 ];
 
 const versionedRegister = [
+  answeringErrors({ f: 'read' }),
   updateResults({ write: { isModeled: Array.isArray }, cas: { ...conditional, isModeled: Array.isArray } }),
 ];
 
@@ -67,7 +80,7 @@ const readers: Readonly<Record<string, readonly CallReader[]>> = {
   'strict-cas-register': register,
   'versioned-register': versionedRegister,
   'revision-register': versionedRegister,
-  'kv-append': [updateResults({ put: {}, append: {} })],
+  'kv-append': [answeringErrors({ f: 'get', nothing: '' }), updateResults({ put: {}, append: {} })],
   // A mutex has no use for tokens, but 0 may mean that the lock was taken.
   mutex: lock((result) => isInteger(result) && result > 0),
   'fenced-lock': lock(isInteger),
@@ -75,20 +88,35 @@ const readers: Readonly<Record<string, readonly CallReader[]>> = {
   counter: [
     functionNames({ inc: 'increment', incr: 'increment', dec: 'decrement', decr: 'decrement' }),
     counterAmounts,
+    answeringErrors({ f: 'read' }),
     updateResults({ add: returnsCount, increment: returnsCount, decrement: returnsCount }),
   ],
   set: [
     functionNames({ broadcast: 'add', insert: 'add' }),
     updateResults({ add: returnsBoolean, remove: returnsBoolean }),
     containsResults,
+    answeringErrors({ f: 'read', nothing: [] }),
   ],
-  queue: [updateResults({ enqueue: conditional }), emptyQueue],
-  stack: [updateResults({ push: conditional })],
-  list: [updateResults({ append: {} })],
-  map: [updateResults({ write: {}, cas: conditional })],
+  queue: [
+    functionNames({ push: 'enqueue', pop: 'dequeue' }),
+    answeringErrors({ f: 'dequeue', isClear: meansEmpty }),
+    updateResults({ enqueue: conditional }),
+    emptyQueue,
+  ],
+  stack: [answeringErrors({ f: 'pop', isClear: meansEmpty }), updateResults({ push: conditional })],
+  list: [answeringErrors({ f: 'read', nothing: [] }), updateResults({ append: {} })],
+  map: [answeringErrors({ f: 'read', nothing: {} }), updateResults({ write: {}, cas: conditional })],
   bank: [updateResults({ open: {}, transfer: conditional })],
+  log: [unrecordedPolls],
+  ids: [],
   echo: [echoReplies],
-  kv: [functionNames({ del: 'delete', range: 'list' }), kvTokens, wrappedValues({ hasEnvelopes: true })],
+  kv: [
+    functionNames({ del: 'delete', range: 'list' }),
+    softwareVersions,
+    kvTokens,
+    answeringErrors({ f: 'get', isClear: meansAbsent }),
+    wrappedValues({ hasEnvelopes: true }),
+  ],
 };
 
 /**
@@ -98,10 +126,15 @@ export function withKnownCalls(
   loaded: LoadedHistory,
   name: string,
   object: string,
-  settings: CallSettings = {},
+  given: Partial<CallSettings> = {},
 ): LoadedHistory {
+  const own = readers[object];
+  if (own === undefined) return loaded;
+  const settings = { reading: new Reading(), ...given };
+  // The kv checker counts its unused errors itself.
+  const common = object === 'kv' ? [zeroCounts] : [zeroCounts, unusedErrors];
   try {
-    return (readers[object] ?? []).reduce((read, reader) => reader(read, settings), loaded);
+    return [...own, ...common].reduce((read, reader) => reader(read, settings), loaded);
   } catch (error) {
     if (!(error instanceof HistoryError)) throw error;
     throw new HistoryFileError(name, loaded.lineOf?.(error.index), error.message);

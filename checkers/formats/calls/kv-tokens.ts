@@ -56,8 +56,9 @@ function withTokens(op: Op, history: History): Op {
 
 /** `moved`: the history with the tokens in its results. Throws a HistoryError for a version that no result has taken. */
 function ignoredAfterTokens({ history, ignored = [], hasWholeOperations }: LoadedHistory, moved: History) {
-  const fields = extraFields(history).filter(
-    ({ name }) => isVersionName(name) || [...resultFields.values()].flat().includes(roleOf(name)),
+  const fields = extraFields(
+    history,
+    (name) => isVersionName(name) || [...resultFields.values()].flat().includes(roleOf(name)),
   );
   const counts = new IgnoredCounts(
     ignored.filter((each) => each.kind !== 'field' || fields.every(({ name }) => name !== each.name)),
@@ -72,7 +73,9 @@ function ignoredAfterTokens({ history, ignored = [], hasWholeOperations }: Loade
       const isToken = tokensOf(history.op(index)).some(([token]) => token === name);
       if (isToken && sameValue(Object(moved.value(index))[name], value)) continue;
       const isOfAnswer = end !== -1 && history.type(end) === 'ok';
-      if (isVersionName(name) && isOfAnswer && value !== 0)
+      // The specification gives no version to a deleted key, a list or a watch.
+      const mayMatter = isInvocation || resultFields.get(history.f(index)) === versions;
+      if (isVersionName(name) && isOfAnswer && mayMatter && value !== 0)
         throw new HistoryError(
           index,
           `the ${history.f(index)} has ${bare(name)} ${textOf(value)}, which the kv checker cannot use there; record a condition as ifVersion in the argument, and a returned version as version in the result, ${mapAdvice}`,

@@ -61,11 +61,14 @@ function readsAbsent(history: History): boolean {
 function someCall(history: History, f: string, test: (value: Op['value']) => boolean): boolean {
   const { columns, dictionary } = history.raw;
   const number = dictionary.intern(f);
-  return columns.f.some(
-    (name, index) =>
-      name === number &&
-      history.type(index) === 'invoke' &&
-      !history.isNemesis(index) &&
-      test(history.value(index)),
+  return (
+    columns.f.includes(number) &&
+    columns.f.some(
+      (name, index) =>
+        name === number &&
+        history.type(index) === 'invoke' &&
+        !history.isNemesis(index) &&
+        test(history.value(index)),
+    )
   );
 }

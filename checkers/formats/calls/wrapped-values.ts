@@ -2,6 +2,7 @@
 // look like a value that nobody wrote, and a wrapped condition would not be checked. Such files are rejected.
 
 import { type History, HistoryError } from '../../history/history.ts';
+import { IgnoredCounts } from '../../ignored.ts';
 import { canonicalJson, isJsonObject, type Json } from '../../json.ts';
 import { bare } from '../../json-errors.ts';
 import { isEnvelope } from '../../objects/kv/reading/read-reply.ts';
@@ -22,10 +23,12 @@ const reads = ['read', 'get', 'list', 'watch', 'poll'];
 export function wrappedValues({ hasEnvelopes }: { readonly hasEnvelopes: boolean }): CallReader {
   const isBare = (value: Json): boolean =>
     hasEnvelopes && isJsonObject(value) ? !isEnvelope(value) : namesOf(value).length > 0;
-  return (loaded, { skipResults }) => {
-    if (skipResults === true) return loaded;
-    const { history } = loaded;
-    rejectWrappedArguments(history);
+  return (recorded, { skipResults }) => {
+    if (skipResults === true) return recorded;
+    const { history } = recorded;
+    const ignored = new IgnoredCounts(recorded.ignored);
+    rejectWrappedArguments(history, ignored);
+    const loaded = { ...recorded, ignored: ignored.list() };
     rejectWrappedResults(history, eventsOf(history, 'ok', ['read', 'get'], isBare), hasEnvelopes);
     if (!hasEnvelopes) return loaded;
     const results = eventsOf(history, 'ok', reads, (result) => innerValues(result).length > 0);
@@ -65,7 +68,7 @@ function rejectWrappedResults(history: History, results: Events, isStrict: boole
   }
 }
 
-function rejectWrappedArguments(history: History): void {
+function rejectWrappedArguments(history: History, ignored: IgnoredCounts): void {
   const isSuspect = (value: Json): boolean =>
     namesOf(value).some((name) => roleOf(name) === 'data' || plainName(name).startsWith('if_'));
   const suspects = eventsOf(history, 'invoke', plainWrites, isSuspect);
@@ -80,7 +83,11 @@ function rejectWrappedArguments(history: History): void {
     const [condition] = members.find(([name]) => roleOf(name) === 'modifier' || isVersionName(name)) ?? [];
     const [data] =
       members.find(([name, each]) => roleOf(name) === 'data' && seen.has(canonicalJson(each))) ?? [];
-    if (condition === undefined && data === undefined) continue;
+    // A document may have a version of its own.
+    if (data === undefined && members.every(([name]) => roleOf(name) !== 'modifier')) {
+      if (condition !== undefined) ignored.add('member', condition);
+      continue;
+    }
     const problem =
       condition === undefined
         ? `but a read returned only its ${bare(data ?? '')}; record the value itself`

@@ -11,13 +11,15 @@ export interface ExtraField {
   readonly values: ReadonlyMap<number, Json>;
 }
 
-export function extraFields(history: History): ExtraField[] {
+export function extraFields(history: History, isWanted = (_name: string) => true): ExtraField[] {
+  const wanted = new Map<string, boolean>();
   const fields = new Map<string, Map<number, Json>>();
   for (const [index, ext] of history.raw.ext) {
     if (history.isNemesis(index)) continue;
     for (const [recorded, value] of Object.entries(ext)) {
       const name = recorded === marks.otherFound ? 'found' : recorded;
-      if (name.startsWith('faultline/')) continue;
+      if (!wanted.has(name)) wanted.set(name, !name.startsWith('faultline/') && isWanted(name));
+      if (wanted.get(name) === false) continue;
       fields.set(name, (fields.get(name) ?? new Map<number, Json>()).set(index, value));
     }
   }

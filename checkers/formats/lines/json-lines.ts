@@ -21,7 +21,7 @@ export class JsonLines implements LineFormat {
   }
 
   readLine(text: string, line: number): boolean {
-    const json = /^[ \t]*\{/.test(text) ? toLosslessJson(text) : undefined;
+    const json = /^[ \t]*\{/.test(text) ? toLosslessJson(text, this.#history) : undefined;
     if (json !== undefined) addJson(json, { line, column: 1 }, this.#history);
     return json !== undefined;
   }

@@ -1,10 +1,12 @@
 // Reads an op from a JSON object, as written by Faultline or another tool.
 
 import { requireHeapSpaceForJson } from '../../budget/heap-limit.ts';
+import { isKeptByDouble } from '../../exact-number.ts';
 import { FormatError, type Place } from '../../history/history-file-error.ts';
 import { isOpField } from '../../history/operation.ts';
 import { type Json, maxNesting } from '../../json.ts';
 import { bare, findJsonError } from '../../json-errors.ts';
+import { roleOf } from '../fields/field-roles.ts';
 import type { ImportedHistory } from '../rules/imported-history.ts';
 import { type Fields, marks } from '../rules/imported-operation.ts';
 import { namedMicroOps } from '../rules/micro-operations.ts';
@@ -15,17 +17,41 @@ const largeNumber = /"(\w{1,50})"(\s*:\s*)(\d{16,25})(?=\s*[,}])/g;
 
 type Members = { readonly [name: string]: Json };
 
-/** Quotes the times that are too large for a double. Returns undefined if the text has any other problem. */
-export function toLosslessJson(text: string): string | undefined {
+/** A string, or else a number. */
+const literal = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?/g;
+
+/**
+ * Quotes the numbers that a double would round, if no checker compares them or the function of `--map` gets them first. Returns
+ * undefined if the text has any other problem.
+ */
+export function toLosslessJson(text: string, { mapping }: ImportedHistory): string | undefined {
   if (findJsonError(text, maxNesting + 2, isOpField) === undefined) return text;
-  const withQuotedTimes = text.replaceAll(
-    largeNumber,
-    (field: string, name: string, colon: string, digits: string) =>
-      isTimeName(name) ? `"${name}"${colon}"${digits}"` : field,
-  );
-  return withQuotedTimes === text || findJsonError(withQuotedTimes, maxNesting + 2, isOpField) !== undefined
+  const quoted = mapping === undefined ? quoteLargeFields(text) : quoteLargeIntegers(text);
+  return quoted === text || findJsonError(quoted, maxNesting + 2, isOpField) !== undefined
     ? undefined
-    : withQuotedTimes;
+    : quoted;
+}
+
+function quoteLargeFields(text: string): string {
+  return text.replaceAll(
+    largeNumber,
+    (field: string, name: string, colon: string, digits: string, at: number) => {
+      const isUnused = (): boolean =>
+        !isKeptByDouble(digits) && !isOpField(name) && roleOf(name) === undefined && depthAt(text, at) === 1;
+      return isTimeName(name) || isUnused() ? `"${name}"${colon}"${digits}"` : field;
+    },
+  );
+}
+
+function depthAt(text: string, at: number): number {
+  const structure = text.slice(0, at).replaceAll(literal, '');
+  return structure.split('{').length - structure.split('}').length;
+}
+
+function quoteLargeIntegers(text: string): string {
+  return text.replaceAll(literal, (token) =>
+    /^-?\d+$/.test(token) && !isKeptByDouble(token) ? `"${token}"` : token,
+  );
 }
 
 /** `text` must be valid JSON. */

@@ -30,7 +30,7 @@ export function readJsonItems(text: string, line: number, history: ImportedHisto
     const end = endOfItem(text, at);
     if (end === undefined) return handleTruncation(text, at, line, history);
     const item = text.slice(at, end);
-    const json = toLosslessJson(item);
+    const json = toLosslessJson(item, history);
     if (json === undefined) throw syntaxError(text, at, item, line, history);
     addJson(json, places.of(at), history);
     at = nextItem(text, end, true);

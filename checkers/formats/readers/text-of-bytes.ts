@@ -8,8 +8,7 @@ import { FormatError, type Place } from '../../history/history-file-error.ts';
  * `line`.
  */
 export function textOfBytes(bytes: Buffer, line = 1): string {
-  if (bytes.length > constants.MAX_STRING_LENGTH)
-    throw new FormatError('larger than 512 MB; a file this large must have one JSON or EDN op per line');
+  requireStringSize(bytes);
   // A byte order mark can only be at the beginning.
   if (line > 1 && isUtf8(bytes)) return bytes.toString();
   try {
@@ -19,6 +18,12 @@ export function textOfBytes(bytes: Buffer, line = 1): string {
     const place = { line: line + countValidUtf8Lines(bytes), column: 1 };
     throw new FormatError('invalid UTF-8; save the file as UTF-8', place);
   }
+}
+
+/** Throws a FormatError if the bytes do not fit in a string. */
+export function requireStringSize(bytes: Buffer): void {
+  if (bytes.length > constants.MAX_STRING_LENGTH)
+    throw new FormatError('larger than 512 MB; a file this large must have one JSON or EDN op per line');
 }
 
 export function countValidUtf8Lines(bytes: Buffer): number {

@@ -2,6 +2,7 @@
 
 import { FormatError, type Place } from '../../history/history-file-error.ts';
 import type { RecordMapper } from '../../history/history-reader.ts';
+import type { IgnoredCounts } from '../../ignored.ts';
 import { isJsonObject, type Json } from '../../json.ts';
 import { bare } from '../../json-errors.ts';
 import type { Fields } from '../rules/imported-operation.ts';
@@ -9,9 +10,58 @@ import type { Fields } from '../rules/imported-operation.ts';
 /** Ends the advice of a message about a record that is not understood. */
 export const mapAdvice = 'or convert the records with --map FILE';
 
-/** Throws a FormatError. */
-export function mappedRecords(map: RecordMapper, fields: Fields, place: Place): Fields[] {
-  const record = Object.fromEntries(Array.from(fields.keys(), (name) => [name, fields.get(name) ?? null]));
+export class Mapping {
+  readonly #map: RecordMapper;
+  readonly #ignored: IgnoredCounts;
+  readonly #read = new Set<string>();
+  /** By field: the number of records that had a value in it, until the function read it. */
+  readonly #filled = new Map<string, number>();
+
+  constructor(map: RecordMapper, ignored: IgnoredCounts) {
+    this.#map = map;
+    this.#ignored = ignored;
+  }
+
+  /** `line` is the text of a row, for a function that parses it by itself. Throws a FormatError. */
+  apply(fields: Fields, place: Place, line?: string): Map<string, Json>[] {
+    const names = [...fields.keys()];
+    const record = Object.fromEntries(names.map((name) => [name, fields.get(name) ?? null]));
+    for (const name of names) if (!this.#read.has(name)) this.#watch(record, name);
+    if (line !== undefined) {
+      const get = (): string => {
+        for (const name of names) this.#read.add(name);
+        return line;
+      };
+      Object.defineProperty(record, 'line', { get });
+    }
+    const records = mappedRecords(this.#map, record, place);
+    if (records.length === 0) this.#ignored.add('record', 'that --map left out');
+    return records;
+  }
+
+  /** Lists the fields that the function never read as unchecked. */
+  end(): void {
+    for (const [name, count] of this.#filled)
+      if (!this.#read.has(name)) this.#ignored.add('field', name, count);
+  }
+
+  /** Unlike a proxy, a record with accessors can be cloned. */
+  #watch(record: Record<string, Json>, name: string): void {
+    let value = record[name];
+    if (value !== null && value !== '') this.#filled.set(name, (this.#filled.get(name) ?? 0) + 1);
+    Object.defineProperty(record, name, {
+      get: () => {
+        this.#read.add(name);
+        return value;
+      },
+      set(changed: Json) {
+        value = changed;
+      },
+    });
+  }
+}
+
+function mappedRecords(map: RecordMapper, record: Record<string, Json>, place: Place): Map<string, Json>[] {
   let result: unknown;
   let text: string | undefined;
   try {

@@ -5,7 +5,7 @@
 import { INVOKE, NEMESIS } from '../../history/columns.ts';
 import { type History, HistoryBuilder, HistoryError, type NewOp } from '../../history/history.ts';
 import { FormatError, HistoryFileError, type Place } from '../../history/history-file-error.ts';
-import type { LoadedHistory, RecordMapper } from '../../history/history-reader.ts';
+import type { LoadedHistory } from '../../history/history-reader.ts';
 import { splitKeys } from '../../history/keys.ts';
 import { ProcessRenumbering } from '../../history/process-lives.ts';
 import { NO_PAIR } from '../../history/value-dictionary.ts';
@@ -13,7 +13,7 @@ import { IgnoredCounts } from '../../ignored.ts';
 import type { Json } from '../../json.ts';
 import { bare, quoted } from '../../json-errors.ts';
 import { OperationPlaces } from '../readers/operation-places.ts';
-import { mappedRecords } from '../records/map-records.ts';
+import type { Mapping } from '../records/map-records.ts';
 import { formOf, type RecordForm } from '../records/record-form.ts';
 import type { FormatName } from '../registry.ts';
 import { Timestamps } from '../table/timestamps.ts';
@@ -27,7 +27,7 @@ export class ImportedHistory {
   readonly notes: string[] = [];
   readonly ignored = new IgnoredCounts();
   /** See `ReadOptions.map`. */
-  map: RecordMapper | undefined;
+  mapping: Mapping | undefined;
   readonly renumbering = new ProcessRenumbering();
   readonly #times = new Timestamps();
   readonly #places = new OperationPlaces();
@@ -58,13 +58,12 @@ export class ImportedHistory {
 
   /** Adds a record of the file. Throws a HistoryFileError. */
   add(fields: Fields, place: Place): void {
-    if (this.map === undefined) return this.#addRecord(fields, place);
-    const records = mappedRecords(this.map, fields, place);
-    if (records.length === 0) this.ignored.add('record', 'that --map left out');
-    for (const record of records) this.#addRecord(record, place);
+    if (this.mapping === undefined) return this.addRecord(fields, place);
+    for (const record of this.mapping.apply(fields, place)) this.addRecord(record, place);
   }
 
-  #addRecord(fields: Fields, place: Place): void {
+  /** Like {@link add}, for a record that needs no mapping. */
+  addRecord(fields: Fields, place: Place): void {
     try {
       if (this.#form === undefined) this.#form = (this.builder.length === 0 && formOf(fields)) || null;
     } catch (error) {
@@ -122,7 +121,7 @@ export class ImportedHistory {
     const { builder } = this;
     const before = builder.lastTime;
     const offset = index === -1 ? this.#indexOffset - 1 : index - builder.length;
-    if (this.map !== undefined) return false;
+    if (this.mapping !== undefined) return false;
     if (this.#form || (index !== -1 && builder.length > 0 && offset < this.#indexOffset)) return false;
     const now = time < before ? before : time;
     const brokenRule = builder.appendNumbers(type, process, now, f, key, node, value, error, found);
@@ -167,7 +166,8 @@ export class ImportedHistory {
     const form = this.#form;
     // From here on, the form adds plain events.
     this.#form = null;
-    this.map = undefined;
+    this.mapping?.end();
+    this.mapping = undefined;
     form?.end?.(this);
     if (this.builder.length === 0) {
       throw new HistoryFileError(this.#name, undefined, 'contains no operations');

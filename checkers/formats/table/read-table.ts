@@ -9,7 +9,7 @@ import { keyText } from '../../history/key-text.ts';
 import { ABSENT } from '../../history/value-dictionary.ts';
 import type { Json } from '../../json.ts';
 import { bare } from '../../json-errors.ts';
-import { countValidUtf8Lines } from '../readers/text-of-bytes.ts';
+import { countValidUtf8Lines, requireStringSize } from '../readers/text-of-bytes.ts';
 import { mapAdvice } from '../records/map-records.ts';
 import type { ImportedHistory } from '../rules/imported-history.ts';
 import { importValue } from '../rules/imported-value.ts';
@@ -39,7 +39,6 @@ const bytesPerRow = 300;
  */
 export function readTable(file: { bytes: Buffer }, history: ImportedHistory): void {
   const { notes } = history;
-  if (history.map !== undefined) return addRecords(textOf(file.bytes, notes), history);
   const scanned = history.keepsFields ? undefined : scanCalls(file.bytes, history);
   if (scanned !== undefined) {
     file.bytes = Buffer.alloc(0);
@@ -62,15 +61,7 @@ export function readTable(file: { bytes: Buffer }, history: ImportedHistory): vo
   else addWholeCalls(calls, values, { start, end }, hasCommas === true, history);
 }
 
-/** Adds each row as a record of strings, under the names in the first row. */
-function addRecords(text: string, history: ImportedHistory): void {
-  const separator = firstSeparator(text);
-  const [header = { line: 1, cells: [] }] = rowsOf(text, separator);
-  for (const { line, cells } of dataRows(text, { separator, header }))
-    history.add(new Map(header.cells.map((name, at) => [name, cells[at] ?? ''])), { line, column: 1 });
-}
-
-function firstSeparator(text: string): string {
+export function firstSeparator(text: string): string {
   return /[,;\t|]/.exec(text)?.[0] ?? ',';
 }
 
@@ -93,7 +84,8 @@ export function addWholeCalls(
 }
 
 /** Spreadsheets save text in UTF-8 or in the code page of their system. */
-function textOf(bytes: Buffer, notes: string[]): string {
+export function textOf(bytes: Buffer, notes: string[]): string {
+  requireStringSize(bytes);
   const text = new TextDecoder().decode(bytes);
   if (isUtf8(bytes)) return text;
   const line = countValidUtf8Lines(bytes) + 1;
@@ -117,7 +109,7 @@ function missingHeaderError(text: string): FormatError {
 }
 
 /** The rows below the header, without a database client's footer. */
-function dataRows(text: string, { separator, header }: Omit<TableLayout, 'columns'>): Row[] {
+export function dataRows(text: string, { separator, header }: Omit<TableLayout, 'columns'>): Row[] {
   const columns = header.cells.length;
   requireHeapSpace(linesIn(text) * bytesPerRow);
   const rows = [...rowsOf(text, separator)].filter((row) => row.line > header.line && !isFooter(row));

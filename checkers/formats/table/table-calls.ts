@@ -118,9 +118,11 @@ export function callsOf(layout: TableLayout, rows: readonly Row[], readCell: Cel
   });
 }
 
+export type ValueCell = Pick<TableCall, 'line' | 'client' | 'f' | 'type' | 'value'>;
+
 /** The value of each call. Throws a FormatError if a cell is ambiguous. `notes` receive the assumptions that were made. */
 export function valuesOf(
-  calls: readonly TableCall[],
+  calls: readonly ValueCell[],
   mayHaveCommas: boolean,
   hasCommas: boolean | undefined,
   notes: string[],
@@ -131,10 +133,10 @@ export function valuesOf(
     ),
   );
   /** A placeholder such as NULL is not an argument either, if the function never has one. */
-  const isAbsent = ({ f, value }: TableCall): boolean =>
+  const isAbsent = ({ f, value }: ValueCell): boolean =>
     value === '' || (isPlaceholder(value) && !withArguments.has(f));
   /** A failed read may have an error in place of its result. */
-  const isUnanswered = ({ f, type }: TableCall): boolean =>
+  const isUnanswered = ({ f, type }: ValueCell): boolean =>
     (type === 'fail' || type === 'info') && queryFunctions.has(f);
   const answered = calls.filter((call) => call.client !== 'nemesis' && !isUnanswered(call));
   const given = answered.filter((call) => !isAbsent(call));
@@ -150,7 +152,7 @@ export function valuesOf(
 }
 
 /** A read of a placeholder such as NULL is a read of an absent key. If the same text was also written, its meaning is ambiguous. */
-function checkPlaceholders(marked: readonly TableCall[], given: readonly TableCall[], notes: string[]): void {
+function checkPlaceholders(marked: readonly ValueCell[], given: readonly ValueCell[], notes: string[]): void {
   const [first] = marked;
   if (first === undefined) return;
   const texts = new Set(marked.map(({ value }) => value.toLowerCase()));

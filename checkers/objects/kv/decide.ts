@@ -1,5 +1,6 @@
 // Decides a key-value history. Valid: the verifier accepted a witness. Invalid: a rule or an exhaustive search proved that none exists.
 
+import { checkpointOf } from '../../budget/checkpoint.ts';
 import type { Budget, GaveUp } from '../../checker.ts';
 import { timedOutFinalPhase } from '../../faults/final-timeout.ts';
 import { withOutsideWrites, withoutRevisions, withSkippedWrites, withWeakerReads } from './allow.ts';
@@ -8,6 +9,7 @@ import { Facts } from './facts/facts.ts';
 import type { Recording } from './reading/read-kv-history.ts';
 import { applyRules } from './rules/apply-rules.ts';
 import { type Finding, Findings, kvKinds } from './rules/findings.ts';
+import { findFutureStarts } from './rules/future-starts.ts';
 import { asEarlyGet, doubtfulEntries, impossibleState } from './rules/stale-reads.ts';
 import { type SearchResult, WitnessSearch } from './search/witness-search.ts';
 import type { KvHistory, Witness } from './specification/kv-history.ts';
@@ -19,8 +21,10 @@ export type Decision = { readonly found: Findings } & (
   | { readonly validity: 'unknown'; readonly cause: GaveUp | { readonly rejected: string } }
 );
 
+/** Throws a BudgetError if the budget runs out outside the search. */
 export function decide(recording: Recording, allow: readonly string[], budget: Budget): Decision {
   const { history, scale } = recording;
+  const checkpoint = checkpointOf(budget);
   const found = new Findings(history, scale);
   const invalid = (findings: Findings): Decision | undefined => {
     const violations = kvKinds.flatMap((kind) =>
@@ -38,11 +42,11 @@ export function decide(recording: Recording, allow: readonly string[], budget: B
         };
   let kv: KvHistory = allow.includes('unexpected') ? withOutsideWrites(recording, found) : recording;
   if (allow.includes('unchanged')) kv = withSkippedWrites(kv, found);
-  let facts = new Facts(kv);
+  let facts = new Facts(kv, checkpoint);
   const applyAllRules = (findings: Findings): boolean => {
     // Such writes would also be reported as two writes at one revision.
     const skipped = allow.includes('unchanged') ? kv : withSkippedWrites(kv, findings, facts.writes);
-    return applyRules(skipped === kv ? facts : new Facts(skipped), allow, findings, budget);
+    return applyRules(skipped === kv ? facts : new Facts(skipped, checkpoint), allow, findings, budget);
   };
   // A verified witness makes the rules needless, except to count what is allowed and to check that watches caught up.
   let needsRules =
@@ -54,11 +58,11 @@ export function decide(recording: Recording, allow: readonly string[], budget: B
     const weaker = withWeakerReads(kv, allow);
     const checked = isOrdered ? weaker : withoutRevisions(weaker, facts);
     needsRules = checked !== kv;
-    if (needsRules) facts = new Facts((kv = checked));
+    if (needsRules) facts = new Facts((kv = checked), checkpoint);
   }
   const search = new WitnessSearch(facts, allow, budget);
   let witness = search.quickly();
-  let rejected = witness && verifyKvWitness(kv, witness, allow);
+  let rejected = witness && verifyKvWitness(kv, witness, allow, checkpoint);
   if (witness === undefined || rejected !== undefined) {
     const findings = allow.length === 0 ? found : new Findings(history, scale);
     if (needsRules) applyAllRules(findings);
@@ -69,7 +73,7 @@ export function decide(recording: Recording, allow: readonly string[], budget: B
     const result = search.thoroughly();
     if (result.kind !== 'found') return withoutWitness(result, facts);
     witness = result.witness;
-    rejected = verifyKvWitness(kv, witness, allow);
+    rejected = verifyKvWitness(kv, witness, allow, checkpoint);
   }
   const doubtful = rejected === undefined ? [] : doubtfulEntries(facts, budget);
   if (doubtful.length > 0) {
@@ -80,9 +84,9 @@ export function decide(recording: Recording, allow: readonly string[], budget: B
     const result = new WitnessSearch(stricter, allow, budget).thoroughly();
     if (result.kind !== 'found') return withoutWitness(result, stricter);
     witness = result.witness.filter(({ call }) => call < kv.calls.length);
-    rejected = verifyKvWitness(kv, witness, allow);
+    rejected = verifyKvWitness(kv, witness, allow, checkpoint);
   }
-  return rejected === undefined
-    ? { validity: 'valid', found, checked: kv, witness }
-    : { validity: 'unknown', found, cause: { rejected } };
+  if (rejected !== undefined) return { validity: 'unknown', found, cause: { rejected } };
+  findFutureStarts(facts, found);
+  return invalid(found) ?? { validity: 'valid', found, checked: kv, witness };
 }

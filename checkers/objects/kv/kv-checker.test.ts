@@ -254,7 +254,7 @@ it.each<[string, Call[], RegExp]>([
   [
     'a condition on a counter that no result shows',
     [x1, update(2, 1, { revision: 12 }), get('x', 2)],
-    /^valid.*version counts/,
+    /^unknown.* valid with --assume version-is-counter/,
   ],
   ['writes alone', [x1, x2], /^unknown: nothing to check/],
   [
@@ -314,9 +314,62 @@ it("does not reinterpret an adapter's results, and does not expect its watch to 
     return (await kvChecker().check(History.of([mark, ...ops]), budget({}))).validity;
   };
   const lostValue = [x1, get('x', { version: 11 })];
-  expect(await verdict(lostValue)).toMatch(/^valid/);
+  expect(await verdict(lostValue)).toMatch(/^unknown.* valid with --assume gets-omit-values/);
   expect(await inRun(lostValue)).toBe('invalid');
   expect(await inRun([watch(null), x1, x2, poll(e2)])).toBe('valid');
+});
+
+it('reads pages as one snapshot only if they have one revision', async () => {
+  const first = list({ entries: [{ key: 'a', value: 0 }], revision: 11, more: true }, { limit: 1 });
+  const withSecond = (value: number, revision: number) =>
+    verdict([
+      put('a', 0, 10),
+      x1,
+      first,
+      x2,
+      x3,
+      list({ entries: [{ key: 'x', value }], revision, more: false }, { limit: 1, after: 'a' }),
+    ]);
+  expect(await withSecond(1, 11)).toMatch(/^valid/);
+  expect(await withSecond(3, 13)).toMatch(/^valid/);
+  expect(await withSecond(2, 12)).toMatch(/^invalid: revision decreased/);
+  // Together, these pages are not the state at either revision.
+  const second = list({ entries: ['x'], revision: 12, more: false }, { after: 'a' });
+  expect(
+    await verdict([
+      put('a', 0, 10),
+      x1,
+      first,
+      ['delete', 'a', undefined, { deleted: true, revision: 12 }],
+      second,
+    ]),
+  ).toMatch(/^valid/);
+});
+
+it('lets a watch start only at a revision that the store has reached', async () => {
+  const from = (started: number, ...events: (typeof e1)[]) => [
+    x1,
+    watch(null, { started }),
+    x2,
+    x3,
+    poll(...events),
+  ];
+  expect(await verdict(from(11, e2, e3))).toMatch(/^valid/);
+  expect(await verdict(from(12, e3))).toMatch(
+    /^invalid: watch started in the future: .* revision 12, .* got revision 12/,
+  );
+  expect(await verdict(from(12, e3), 'decreased')).toMatch(/^valid: only allowed anomalies \(1 decreased/);
+  expect(await verdict([x1, watch(13), x2, x3, poll(e3)])).toMatch(/^valid/);
+});
+
+it.each(['time', 'memory'] as const)('stops before the search if its %s has run out', async (cause) => {
+  const history = historyOf(Array.from({ length: 5000 }, (_, n) => put('x', n, n + 1)));
+  const search = vi.spyOn(WitnessSearch.prototype, 'quickly');
+  let polls = 0;
+  const { lacks } = await kvChecker().check(history, { giveUp: () => (++polls === 2 ? cause : undefined) });
+  expect(lacks).toEqual([{ of: cause }]);
+  expect(search).not.toHaveBeenCalled();
+  search.mockRestore();
 });
 
 describe('the result', () => {

@@ -1,60 +1,63 @@
 // The checker of key-value stores: reads the history, decides it, and reports the result.
 
+import { BudgetError, checkpointOf } from '../../budget/checkpoint.ts';
 import type { Budget, Checker, CheckResult } from '../../checker.ts';
 import type { Counterexample } from '../../counterexample.ts';
+import { phases } from '../../faults/fault-spans.ts';
 import type { Json } from '../../json.ts';
 import { list, seconds } from '../../linearizability/explain/describe-operation.ts';
 import { spanOf } from '../../linearizability/explain/explanation.ts';
 import { operationRef } from '../../operation-reference.ts';
-import type { Decision } from './decide.ts';
-import { type DecidedReading, decideReadings } from './decide-readings.ts';
+import { decideReadings } from '../../readings/decide-readings.ts';
+import { type Answers, questionNames } from '../../readings/questions.ts';
+import { type Decision, decide } from './decide.ts';
 import { countedKinds, countsOf, validSummary, whyInconclusive } from './kv-summary.ts';
 import { kvClause, operationAt } from './kv-text.ts';
 import { FormError } from './reading/members.ts';
-import type { Recording } from './reading/read-kv-history.ts';
+import { type Recording, readRecording } from './reading/read-kv-history.ts';
+import { weighAnswers } from './reading/weigh-answers.ts';
 import { type Finding, kvKinds } from './rules/findings.ts';
 import type { KvCall } from './specification/kv-history.ts';
 
 const maxOperations = 8;
 
 /** `allow`: the guarantees that are waived. Their violations are counted, and everything else is still checked. */
-export function kvChecker(allow: readonly string[] = []): Checker {
+export function kvChecker(allow: readonly string[] = [], answers: Answers = {}): Checker {
   return {
     name: 'kv',
     async check(history, budget) {
-      const started = performance.now();
       const stopped = budget.giveUp(0);
       if (stopped !== undefined) return gaveUp(stopped, budget);
-      let decided: DecidedReading;
+      const settled = { ...(phases(history).length > 0 && adapterAnswers), ...answers };
       try {
-        decided = decideReadings(history, allow, budget);
+        const { result } = await decideReadings<{ readonly result: CheckResult }>(async (reading) => {
+          const recording = readRecording(history, reading, checkpointOf(budget));
+          return weighAnswers(recording) ?? { result: checkRecording(recording, allow, budget) };
+        }, settled);
+        return result;
       } catch (error) {
+        if (error instanceof BudgetError) return gaveUp(error.reason, budget);
         if (error instanceof FormError)
           return { validity: 'unknown', summary: `cannot be checked: ${error.message}` };
         throw error;
       }
-      const { recording, decision } = decided;
-      const result = withReading(resultOf(recording, decision, allow, budget), recording);
-      if (decision.validity !== 'valid' || result.validity !== 'valid') return result;
-      const details = { ...Object(result.details), ...keyDetails(decision, performance.now() - started) };
-      return { ...result, details: { ...details, kv: result.details } };
     },
   };
 }
 
-/** Adds what the reader assumed, and what it left out. */
-function withReading(result: CheckResult, { reading: { assumptions }, ignored }: Recording): CheckResult {
-  const assumed = `assuming that ${assumptions.join(', and that ')}`;
-  const clause =
-    result.validity === 'invalid' ? `${assumed}; the history is invalid without that too` : assumed;
-  return {
-    ...result,
-    ...(assumptions.length > 0 && {
-      summary: `${result.summary}, ${clause}`,
-      details: { ...Object(result.details), assumptions },
-    }),
-    ...(ignored.length > 0 && { ignored }),
-  };
+/** The results of an adapter have documented meanings, except for its versions. */
+const adapterAnswers: Answers = Object.fromEntries(
+  questionNames.filter((name) => name !== 'counters').map((name) => [name, false]),
+);
+
+function checkRecording(recording: Recording, allow: readonly string[], budget: Budget): CheckResult {
+  const started = performance.now();
+  const { ignored } = recording;
+  const decision = decide(recording, allow, budget);
+  const result = { ...resultOf(recording, decision, allow, budget), ...(ignored.length > 0 && { ignored }) };
+  if (decision.validity !== 'valid' || result.validity !== 'valid') return result;
+  const details = { ...Object(result.details), ...keyDetails(decision, performance.now() - started) };
+  return { ...result, details: { ...details, kv: result.details } };
 }
 
 function resultOf(
@@ -101,7 +104,11 @@ function gaveUp(cause: NonNullable<ReturnType<Budget['giveUp']>>, budget: Budget
     return { validity: 'unknown', summary: 'the check of the kv was interrupted', lacks: [] };
   const limit = budget.allowance?.(cause);
   const summary = `the check of the kv ran out of ${cause}${limit === undefined ? '' : ` (${limit})`}`;
-  return { validity: 'unknown', summary, lacks: [{ of: cause }] };
+  return {
+    validity: 'unknown',
+    summary,
+    lacks: [{ of: cause === 'memory' && budget.wasHeapFull?.() === true ? 'heap' : cause }],
+  };
 }
 
 /** The members that every linearizability check has, from which reports list the keys. All keys are searched together. */

@@ -1,5 +1,6 @@
 // What a history without violations has shown, and what it has not.
 
+import { maxFailures } from '../../acknowledged-writes.ts';
 import type { UnknownReason } from '../../checker.ts';
 import { faultCalls } from '../../faults/fault-spans.ts';
 import { timedOutFinalPhase } from '../../faults/final-timeout.ts';
@@ -16,9 +17,6 @@ export interface Counts {
   readonly watches: number;
   readonly events: number;
 }
-
-/** A call that fails this often and never succeeds was not tested. */
-const maxFailures = 10;
 
 export function countsOf({ tally, watches }: Recording): Counts {
   let events = 0;

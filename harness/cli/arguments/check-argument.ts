@@ -5,6 +5,7 @@ import { bare, findJsonError, quoted } from '../../../checkers/json-errors.ts';
 import { currentName } from '../../../checkers/linearizability/check-subhistory.ts';
 import { MAX_THREADS } from '../../../checkers/linearizability/threads/thread-pool.ts';
 import { everyAlgorithm } from '../../../checkers/objects/registry.ts';
+import { type Answers, questionNames, questions } from '../../../checkers/readings/questions.ts';
 import type { HistoryChecker, LinearizableChecker, TransactionChecker } from '../../../checkers/registry.ts';
 import { singleLine } from '../../../reports/text/safe-text.ts';
 import type { CheckFileOptions, OnOrder } from '../../check/check-file-options.ts';
@@ -87,6 +88,7 @@ export async function checkOptionsOf(args: CheckerFlags): Promise<CheckFileOptio
     algorithm: args.algorithm,
     threads: args.threads === undefined ? undefined : threadsOf(args.threads),
     allow: args.allow === undefined || spec !== undefined ? undefined : separated(args.allow),
+    assume: args.assume === undefined ? undefined : answersOf(args.assume),
     map: args.map,
     read: defined({ format: args.format, keyed: args.keyed, versioned: args.versioned }),
     ...budgets,
@@ -101,6 +103,27 @@ async function specOf(workload: string, allow: string | undefined): Promise<Hist
 /** Whether the options name it without the workload: by a model, or as transactions, which need none. */
 function isGeneral(spec: HistoryChecker): spec is LinearizableChecker | TransactionChecker {
   return spec.checker === 'linearizable' || spec.checker === 'transactions';
+}
+
+function answersOf(text: string): Answers {
+  const names = questionNames.filter((name) => questions[name].flag === undefined);
+  const answers = new Map<string, boolean>();
+  for (const word of text.split(',').map((each) => each.trim())) {
+    const name = names.find((each) => questions[each].answers.includes(word));
+    if (name === undefined)
+      throw unknownName(
+        '--assume',
+        word,
+        names.flatMap((each) => questions[each].answers),
+      );
+    const isAlternative = word === questions[name].answers[1];
+    if (answers.get(name) === !isAlternative)
+      throw new UsageError(
+        `--assume: ${questions[name].answers.join(' and ')} contradict each other; choose one`,
+      );
+    answers.set(name, isAlternative);
+  }
+  return Object.fromEntries(answers);
 }
 
 function threadsOf(text: string): number {

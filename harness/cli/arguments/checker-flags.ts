@@ -10,7 +10,7 @@ const form = (describe: string): Flag<boolean | undefined> => ({ ...toggle(descr
 
 export const readFlags = {
   format: showingDefault(choice('input format', formatNames), 'detected'),
-  map: text('a JavaScript file that exports a function to convert each object or row of the input'),
+  map: text('a JavaScript file that exports a function to convert each object, row or line of the input'),
   keyed: form(
     'values are [key value] tuples, as in jepsen.independent; --no-keyed if they are not [default: detected]',
   ),
@@ -44,6 +44,9 @@ export const checkerFlags = {
   'nil-reads': choice(
     'whether a nil read means that the key was absent (the default) or that its value is unknown, as in Knossos',
     ['absent', 'unknown'],
+  ),
+  assume: text(
+    'how to read an ambiguous history: the answers that an unknown verdict offers, separated by commas',
   ),
   ...readFlags,
   algorithm: text(

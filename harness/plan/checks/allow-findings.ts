@@ -27,6 +27,11 @@ export function allowing(
     throw new UsageError(
       `--allow: cannot accept "${kinds[0]}"; list a property's known violation in the gate's expectedViolations`,
     );
+  if (spec?.checker === 'consistency' && spec.model === 'set' && spec.level === 'eventual') {
+    const other = kinds.find((kind) => kind !== 'duplicated');
+    if (other !== undefined) throw unknownName('--allow', other, ['duplicated', ...otherNames]);
+    return { ...spec, allow: kinds };
+  }
   if (
     spec === undefined ||
     spec.checker === 'linearizable' ||

@@ -2,12 +2,8 @@
 // for registers, sets and lists.
 
 import { convergedObjects } from '../../../checkers/consistency/converged-objects.ts';
-import {
-  guarantees,
-  type RequiredGuarantee,
-  requiredGuarantees,
-} from '../../../checkers/consistency/guarantees.ts';
 import { supportedModels } from '../../../checkers/consistency/object-kind.ts';
+import { guarantees, type RequiredGuarantee, requiredGuarantees } from '../../../checkers/guarantees.ts';
 import type { CheckerSpec, HistoryChecker } from '../../../checkers/registry.ts';
 import { type Level, levels } from '../../../checkers/transactions/levels.ts';
 import { UsageError } from '../../core/errors.ts';

@@ -3,9 +3,9 @@
 import { existsSync } from 'node:fs';
 import { readFile, stat } from 'node:fs/promises';
 import * as v from 'valibot';
-import { type ChecklistItem } from '../../../checkers/checklist.ts';
-import { requiredGuarantees } from '../../../checkers/consistency/guarantees.ts';
+import type { ChecklistItem } from '../../../checkers/checklist.ts';
 import { type LoadedHistory, readHistoryFile } from '../../../checkers/formats/read-history-file.ts';
+import { requiredGuarantees } from '../../../checkers/guarantees.ts';
 import { History } from '../../../checkers/history/history.ts';
 import { objectCheckers } from '../../../checkers/registry.ts';
 import { levels } from '../../../checkers/transactions/levels.ts';

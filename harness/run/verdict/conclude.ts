@@ -3,7 +3,7 @@
 import type { CheckResult } from '../../../checkers/checker.ts';
 import { type Checklist, conclusionOf, openDetails } from '../../../checkers/checklist.ts';
 import { liveness } from '../../../checkers/faults/liveness.ts';
-import { type Ignored, ignoredText } from '../../../checkers/ignored.ts';
+import { ignoredIn, ignoredText } from '../../../checkers/ignored.ts';
 import { plural } from '../../../checkers/plural.ts';
 import type { Conclusion, Ending, Verdict, VerdictSentence } from '../finished-run.ts';
 import { faultsText } from '../nemesis/process/version-pair.ts';
@@ -78,10 +78,6 @@ function workloadSummary(result: CheckResult): string {
 
 function caveatsOf({ caveat, parts = {} }: CheckResult): readonly string[] {
   return [...(caveat === undefined ? [] : [caveat]), ...Object.values(parts).flatMap(caveatsOf)];
-}
-
-function ignoredIn({ ignored = [], parts = {} }: CheckResult): readonly Ignored[] {
-  return [...ignored, ...Object.values(parts).flatMap(ignoredIn)];
 }
 
 function circumstances({ operations, plan }: Ending): string {

@@ -6,6 +6,7 @@ import { asSentence, capitalized } from '../../model/describe-violation.ts';
 import { type FaultAction, faultTotals } from '../../model/fault-history.ts';
 import { isImported, isSimulated, operationTotals } from '../../model/run-facts.ts';
 import { uncheckedText } from '../../model/unchecked-operations.ts';
+import { uncheckedLines } from '../../model/verdict-parts.ts';
 import { withNpx } from '../../text/npx-commands.ts';
 import { countText, shortened } from '../../text/safe-text.ts';
 import { durationText, momentOfDay } from '../../text/time-text.ts';
@@ -60,12 +61,14 @@ function warnings({ run, actions, facts }: RunView): Html | undefined {
   // A minimized run lists its fault calls, and leaves out the other faults on purpose.
   const requested = 'faultCalls' in (plan.config ?? {}) ? [] : faultTotals(actions, plan.faults);
   const unapplied = requested.filter(({ applied }) => applied === 0);
+  const unchecked = uncheckedLines(run, 20);
   const lines = [
     verdict.conclusion === 'valid' &&
       facts.outcomes.ok * 2 < facts.operations &&
       html`<strong>Only ${operationTotals(facts).okShare} of the operations succeeded</strong>: the verdict says little about the others. See <a href="#operations">Operations</a> for the errors.`,
     unapplied.length > 0 &&
       html`<strong>Requested but never applied</strong>: ${prose(unapplied.map(({ name }) => shortened(name, 60)).join(', '))}. See <a href="#faults">Faults</a>.`,
+    unchecked.length > 0 && html`<strong>Not checked</strong>: ${prose(unchecked.join(', '))}.`,
     advice !== undefined &&
       html`<strong>To get a verdict</strong>: ${withCommand(advice)}${
         otherAdvice.length === 0

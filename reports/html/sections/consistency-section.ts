@@ -2,14 +2,13 @@
 // nodes converged.
 
 import type { CheckResult } from '../../../checkers/checker.ts';
-import type { AgeStatistics, Ages } from '../../../checkers/consistency/age-statistics.ts';
-import type { Convergence } from '../../../checkers/consistency/convergence.ts';
+import type { AgeStatistics, Ages, Convergence } from '../../../checkers/consistency-report.ts';
 import {
   type GuaranteeVerdicts,
   guaranteeMeanings,
   guaranteeNames,
   guarantees,
-} from '../../../checkers/consistency/guarantees.ts';
+} from '../../../checkers/guarantees.ts';
 import type { History } from '../../../checkers/history/history.ts';
 import { operationRef } from '../../../checkers/operation-reference.ts';
 import { plural } from '../../../checkers/plural.ts';

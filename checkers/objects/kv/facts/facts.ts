@@ -1,6 +1,7 @@
 // What follows from the results without a search: which write has which revision, and by when each write had taken effect. Both the
 // search and the rules start from these facts.
 
+import type { Checkpoint } from '../../../budget/checkpoint.ts';
 import { sameValue } from '../../../json.ts';
 import type { KvCall, KvHistory } from '../specification/kv-history.ts';
 import { omittedKeys } from './omitted-keys.ts';
@@ -47,20 +48,24 @@ export class Facts {
   #sorted: readonly KnownRevision[] | undefined;
   #omitted: ReadonlyMap<KvCall, readonly string[]> | undefined;
 
-  constructor(kv: KvHistory) {
+  constructor(kv: KvHistory, checkpoint?: Checkpoint) {
     const { calls } = kv;
     this.kv = kv;
-    this.writes = new Writes(calls);
+    this.writes = new Writes(calls, checkpoint);
     this.deadlines = new Float64Array(calls.length);
     this.provedBy = new Int32Array(calls.length);
     this.revisions = new Float64Array(calls.length);
     calls.forEach((call, index) => {
+      checkpoint?.();
       this.deadlines[index] = call.completedAt;
       this.provedBy[index] = call.id;
       this.revisions[index] = call.revision ?? Number.NaN;
       if (call.revision !== undefined && hasWritten(call)) this.#assign(call.revision, index, call.id);
     });
-    forEachSighting(kv, (seen, by, completedAt) => this.#see(seen, by, completedAt));
+    forEachSighting(kv, (seen, by, completedAt) => {
+      checkpoint?.();
+      this.#see(seen, by, completedAt);
+    });
     for (const known of this.byRevision.values()) this.#settle(known);
   }
 

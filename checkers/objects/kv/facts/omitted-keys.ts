@@ -62,6 +62,8 @@ export function isCovered(key: string, page: Page | undefined): boolean {
 }
 
 export function isOnPage(key: string, page: Page | undefined): boolean {
+  // In any order, a key does not come after itself.
+  if (page?.hasUnknownRange === true) return key !== page.after;
   if (page?.after !== undefined && key <= page.after) return false;
   return key >= (page?.first ?? key) && key <= (page?.last ?? key);
 }

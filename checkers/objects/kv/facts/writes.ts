@@ -1,5 +1,6 @@
 // Indexes the writes that may have taken effect, by key and value. A delete counts as a write of no value.
 
+import type { Checkpoint } from '../../../budget/checkpoint.ts';
 import { firstIndex } from '../../../first-index.ts';
 import type { Json } from '../../../json.ts';
 import { registerKey } from '../../register/register-model.ts';
@@ -32,12 +33,13 @@ export class Writes {
   readonly #batches = new Map<number, ReadonlyMap<string, Write>>();
   #sortedKeys: readonly string[] | undefined;
 
-  constructor(calls: readonly KvCall[]) {
-    this.byCall = calls.map((call, index) =>
-      mayWrite(call)
+  constructor(calls: readonly KvCall[], checkpoint?: Checkpoint) {
+    this.byCall = calls.map((call, index) => {
+      checkpoint?.();
+      return mayWrite(call)
         ? call.changes.map((change, position) => this.#add(change, call, index, position))
-        : undefined,
-    );
+        : undefined;
+    });
   }
 
   /** The first write that may have given the key this value. */

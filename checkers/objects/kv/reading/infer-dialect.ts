@@ -1,9 +1,9 @@
 // Infers a store's conventions from its results, and rewrites versions and conditions so that they mean one thing.
 
-import { type Revision } from '../kv-calls.ts';
+import type { Reading } from '../../../readings/reading.ts';
+import type { Revision } from '../kv-calls.ts';
 import type { Dialect, Entry, KvCall, KvWatch, Version, WatchEvent } from '../specification/kv-history.ts';
 import { isRevision } from './member-values.ts';
-import type { Reading } from './readings.ts';
 
 type Writable<T> = { -readonly [Member in keyof T]: T[Member] };
 type Versioned = Writable<Pick<Entry, 'version' | 'modRevision'>>;

@@ -80,6 +80,13 @@ export function roleOf(name: string): Role | undefined {
   return role;
 }
 
+/** Whether a member of this name only says where, when or how fast a request was served. */
+function describesRequest(name: string): boolean {
+  return /^(?:x?(?:request|req|trace|span|correlation)id|(?:node|server|host|leader|client|replica)(?:id|name)?|servedby|endpoint|region|zone|term|(?:latency|duration|elapsed|took)(?:[mun]?s)?|attempts?|retries|content(?:type|length)|(?:created|updated)at)$/.test(
+    name.toLowerCase().replaceAll(/[_-]/g, ''),
+  );
+}
+
 /** The members that an object may have. */
 export class Shape {
   readonly #roles: ReadonlySet<Role | undefined>;
@@ -110,7 +117,7 @@ export class Shape {
       if (member === null || member === undefined) continue;
       if (role === 'nested' && isJsonObject(member)) this.#translate(member, members, onUnchecked);
       else if (role === undefined || !this.#roles.has(role))
-        onUnchecked(name, role === 'metadata' ? role : 'unknown');
+        onUnchecked(name, role === 'metadata' || describesRequest(name) ? 'metadata' : 'unknown');
       else if (members[role] === undefined || JSON.stringify(members[role]) === JSON.stringify(member))
         members[role] = member;
       else throw new FormError(`its member ${name} contradicts another member with the same meaning`);

@@ -1,12 +1,15 @@
 // Reads a recorded history into the form of the specification.
 
+import type { Checkpoint } from '../../../budget/checkpoint.ts';
 import { phases } from '../../../faults/fault-spans.ts';
 import { type ErrorMeaning, errorName, meaningOf } from '../../../history/error-meanings.ts';
 import type { History } from '../../../history/history.ts';
 import type { Call } from '../../../history/operation.ts';
 import { type Ignored, IgnoredCounts } from '../../../ignored.ts';
 import { canonicalJson, isJsonObject } from '../../../json.ts';
-import { type Reply, type Request } from '../kv-calls.ts';
+import type { QuestionName } from '../../../readings/questions.ts';
+import { Reading } from '../../../readings/reading.ts';
+import type { Reply, Request } from '../kv-calls.ts';
 import type { Condition, Entry, KvCall, KvHistory } from '../specification/kv-history.ts';
 import { inferDialect } from './infer-dialect.ts';
 import { FormError } from './members.ts';
@@ -14,7 +17,6 @@ import { PageReader } from './read-pages.ts';
 import { isEcho, isEnvelope, readReply, refusesKvCall } from './read-reply.ts';
 import { changesOf, readRequest } from './read-request.ts';
 import { WatchReader } from './read-watches.ts';
-import { type AlternativeName, Reading } from './readings.ts';
 import { RevisionScale } from './revision-scale.ts';
 
 export interface Recording extends KvHistory {
@@ -44,9 +46,14 @@ const none: readonly never[] = [];
 const noReply: Reply = {};
 
 /** Throws a FormError, whose message names the operation, for an argument or result in an unknown form. */
-export function readKvHistory(history: History, assumed: readonly AlternativeName[] = []): Recording {
+export function readKvHistory(history: History, assumed: readonly QuestionName[] = []): Recording {
+  return readRecording(history, new Reading(assumed));
+}
+
+/** Like {@link readKvHistory}, under the given reading. */
+export function readRecording(history: History, reading: Reading, checkpoint?: Checkpoint): Recording {
   const scale = new RevisionScale();
-  const read = (): Recording => new Reader(history, scale, new Reading(assumed)).read();
+  const read = (): Recording => new Reader(history, scale, reading).read(checkpoint);
   const recording = read();
   return scale.complete(history.length + 2) ? read() : recording;
 }
@@ -80,10 +87,11 @@ class Reader {
     this.#pages = new PageReader(reading);
   }
 
-  read(): Recording {
+  read(checkpoint?: Checkpoint): Recording {
     const history = this.#history;
     for (let id = 0; id < history.length; id++) {
       if (history.type(id) !== 'invoke' || history.isNemesis(id)) continue;
+      checkpoint?.();
       try {
         this.#add(id);
       } catch (error) {
@@ -185,7 +193,8 @@ class Reader {
     const [type, f] = [this.#history.type(end), this.#history.f(end)];
     if (type !== 'fail') return type === 'ok' && f === 'get' && reply.value === undefined ? ['absent'] : none;
     // An adapter returns nothing for an absent key, so its errors mean something else.
-    const needsKey = !this.#isFromRun && (f === 'get' || f === 'update' || f === 'delete');
+    const mayAnswer = !this.#isFromRun && this.#reading.settled.errorsAreAnswers !== false;
+    const needsKey = mayAnswer && (f === 'get' || f === 'update' || f === 'delete');
     return [
       ...(condition === undefined ? [] : ['rejected' as const]),
       ...(needsKey ? ['absent' as const] : []),
@@ -199,7 +208,7 @@ class Reader {
     if (error === undefined && !answers.includes('rejected')) return undefined;
     const meaning = meaningOf(error);
     if (meaning !== undefined && answers.includes(meaning)) return meaning;
-    const code = error?.code ?? 'no code';
+    const code = error?.code ?? 'no error code';
     if (answers.includes('rejected')) this.#failures.set(code, (this.#failures.get(code) ?? 0) + 1);
     // An adapter has turned its errors into outcomes, but may have missed a rejection.
     if (this.#isFromRun && !answers.includes('rejected')) return undefined;

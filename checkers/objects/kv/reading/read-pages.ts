@@ -1,9 +1,9 @@
 // Finds the keys that each page of a list covers, and joins consecutive pages, so that no key can be lost between them.
 
 import { canonicalJson, type Json } from '../../../json.ts';
+import type { Reading } from '../../../readings/reading.ts';
 import type { Reply, Request } from '../kv-calls.ts';
 import type { Entry, KvCall, Page } from '../specification/kv-history.ts';
-import type { Reading } from './readings.ts';
 
 interface RecordedPage {
   readonly list: KvCall;
@@ -91,7 +91,7 @@ export class PageReader {
     if (!isCut && !continues && after === undefined) return undefined;
     // An empty page does not say where it begins or ends.
     if ((entries.length === 0 && (isCut || continues)) || this.#reading.assumes('unsortedPages'))
-      return { hasUnknownRange: true };
+      return { hasUnknownRange: true, after };
     const keys = entries.map(({ key }) => key).sort();
     return { after, first: continues ? keys[0] : undefined, last: isCut ? keys.at(-1) : undefined };
   }

@@ -13,6 +13,7 @@ interface OpenStretch {
 interface OpenWatch extends KvWatch {
   from: number | undefined;
   lastPoll: number | undefined;
+  startedBy?: NonNullable<KvWatch['startedBy']>;
   readonly stretches: OpenStretch[];
 }
 
@@ -63,6 +64,7 @@ export class WatchReader {
         if (!isFirst) continue;
         watch.from = stretch.start = this.#numberOf(started) + 1;
         stretch.openedAt = undefined;
+        watch.startedBy = { id, completedAt };
       } else {
         const message = {
           id,

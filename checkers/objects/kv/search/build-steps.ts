@@ -1,5 +1,6 @@
 // Turns calls into the steps of the search, and splits them into independent components.
 
+import type { Checkpoint } from '../../../budget/checkpoint.ts';
 import type { Json } from '../../../json.ts';
 import { pushTo } from '../../../push-to.ts';
 import { registerKey } from '../../register/register-model.ts';
@@ -34,12 +35,18 @@ export class Steps {
   /** By the index of a call that writes. */
   readonly #writeSteps: (Step | undefined)[];
 
-  constructor(facts: Facts) {
+  constructor(facts: Facts, checkpoint?: Checkpoint) {
     this.#facts = facts;
     const { calls, dialect } = facts.kv;
-    this.#writeSteps = facts.writes.byCall.map((writes, index) => writes && this.#writeStep(writes, index));
+    this.#writeSteps = facts.writes.byCall.map((writes, index) => {
+      checkpoint?.();
+      return writes && this.#writeStep(writes, index);
+    });
     for (const known of facts.knownRevisions) if (known.writer === undefined) this.#addOpenRevision(known);
-    calls.forEach((call, index) => this.#add(call, index));
+    calls.forEach((call, index) => {
+      checkpoint?.();
+      this.#add(call, index);
+    });
     if (dialect.versions === 'opaque') this.#findReusedVersions();
     const steps = sortedBy(this.#required, ({ invokedAt }) => invokedAt);
     const keys = [...this.#keys.values()];

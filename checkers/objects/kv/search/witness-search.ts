@@ -4,6 +4,7 @@
 // result needs them. A valid history therefore needs almost no backtracking. If the quick search fails, all take turns with growing
 // effort: the guided ones, a lenient one that refutes quickly, and a complete one.
 
+import { BudgetError, checkpointOf } from '../../../budget/checkpoint.ts';
 import type { Budget, GaveUp } from '../../../checker.ts';
 import type { Facts } from '../facts/facts.ts';
 import { coveredRanges, WatchCoverage } from '../facts/watch-coverage.ts';
@@ -39,7 +40,7 @@ export class WitnessSearch {
 
   constructor(facts: Facts, allow: readonly string[], budget: Budget) {
     this.#facts = facts;
-    this.#steps = new Steps(facts);
+    this.#steps = new Steps(facts, checkpointOf(budget));
     this.#coverage = new WatchCoverage(coveredRanges(facts.kv.watches, allow));
     this.#mayKeepVersion = allow.includes('unchanged');
     this.#exact = new KeyTransitions(facts.kv.dialect, this.#mayKeepVersion);
@@ -75,6 +76,9 @@ export class WitnessSearch {
       return false;
     };
     while (!at.isComplete) {
+      // The search of one window may be too short to poll the budget.
+      const reason = marks.length > 1 ? this.#budget.giveUp(0) : undefined;
+      if (reason !== undefined) throw new BudgetError(reason);
       if (!reaches(at.urgent + windowSteps)) {
         at.undo(start);
         return false;

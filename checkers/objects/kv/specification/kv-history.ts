@@ -107,6 +107,8 @@ export interface KvWatch {
   readonly prefix: string;
   /** The first revision that it may deliver; undefined if that is unknown. */
   readonly from: number | undefined;
+  /** The response in which the store said that the watch begins after its current revision, `from - 1`. */
+  readonly startedBy?: Pick<WatchMessage, 'id' | 'completedAt'>;
   readonly stretches: readonly Stretch[];
   /** The invocation of the last poll, if the watch was still open at the end of the history. */
   readonly lastPoll?: number | undefined;

@@ -207,6 +207,7 @@ export function matches(seen: Omit<Entry, 'key'>, actual: LogEntry | undefined):
 
 function isOnPage(key: string, page: Page | undefined): boolean {
   if (page === undefined) return true;
+  if (page.hasUnknownRange === true) return key !== page.after;
   const { after, first = key, last = key } = page;
   return (after === undefined || key > after) && key >= first && key <= last;
 }

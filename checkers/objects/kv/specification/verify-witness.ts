@@ -15,6 +15,7 @@ export function verifyKvWitness(
   { dialect, calls, watches }: KvHistory,
   witness: Witness,
   allow: readonly string[] = [],
+  onPoint?: () => void,
 ): string | undefined {
   const prefixes = new Set(watches.map(({ prefix }) => prefix));
   for (const { f, key } of calls) if (f === 'list') prefixes.add(key);
@@ -23,6 +24,7 @@ export function verifyKvWitness(
   const lists = new Map<KvCall, OpenList>();
   let now = -1;
   for (const point of witness) {
+    onPoint?.();
     const call = calls[point.call];
     if (call === undefined) return `there is no call ${point.call}`;
     if (isDone[point.call] === 1) return `operation ${call.id} takes effect twice`;

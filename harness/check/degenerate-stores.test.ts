@@ -4,6 +4,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import type { History } from '../../checkers/history/history.ts';
 import type { Call, Outcome } from '../../checkers/history/operation.ts';
 import { storeSystem } from '../../cluster/adapter/store-system.ts';
 import { simEnvironment } from '../../cluster/simulator/simulated-environment.ts';
@@ -11,9 +12,10 @@ import { registerSystem } from '../../cluster/systems/register/register-system.t
 import { allWorkloads } from '../../workloads/registry.ts';
 import { Stream } from '../core/random.ts';
 import type { System } from '../core/system.ts';
+import { planTest } from '../plan/plan-test.ts';
 import { runTest } from '../run/run-test.ts';
 import type { Workload } from '../run/workload.ts';
-import { planTest } from './plan-test.ts';
+import { checkText } from './recorded-file.fixture.ts';
 
 /** An adapter whose functions all return `reply(call)`. It skips the smoke check, which a store could pass before it degenerates. */
 function replying(
@@ -79,9 +81,31 @@ function forgetful(workload: Workload, from: number): System {
   );
 }
 
+const queries = ['read', 'get', 'list', 'watch', 'poll', 'dequeue', 'committed', 'open'];
+
+/** A correct store that no write reaches. */
+function readOnly(workload: Workload, type: 'fail' | 'info'): System {
+  const store = changing(workload, (_, outcome) => outcome);
+  const isQuery = ({ f, value }: Call): boolean =>
+    f === 'txn' ? !/"(?:w|append)"/.test(JSON.stringify(value)) : queries.includes(f);
+  return {
+    ...store,
+    async openClient(...args) {
+      const client = await store.openClient(...args);
+      return {
+        ...client,
+        invoke: async (call, signal) =>
+          isQuery(call) ? client.invoke(call, signal) : { type, error: { code: 'unavailable' } },
+      };
+    },
+  };
+}
+
 const stores: Record<string, (workload: Workload) => System> = {
   'acknowledges and stores nothing': (workload) => forgetful(workload, 0),
   'loses everything during the test': (workload) => forgetful(workload, 30),
+  'rejects every write': (workload) => readOnly(workload, 'fail'),
+  'answers no write': (workload) => readOnly(workload, 'info'),
   'returns its request': (workload) => replying(workload, ({ value }) => value),
   'returns nothing': (workload) => replying(workload, () => undefined),
   'returns an empty list': (workload) => replying(workload, () => []),
@@ -112,6 +136,12 @@ async function verdictOf(workload: string, system: System) {
   return (await runTest(plan)).run;
 }
 
+/** The verdict of the clients' operations alone, as another tool would have recorded them. */
+function recordedVerdict(workload: string, history: History): Promise<string> {
+  const ops = history.opsWhere(() => true).map((op) => `${JSON.stringify({ ...op, ext: undefined })}\n`);
+  return checkText(ops.join(''), `--workload ${workload}`);
+}
+
 it.each(['lock', 'fencing'])('%s refuses a single client, whom every store would satisfy', (workload) => {
   expect(() => planTest({ workload, nodes: 1, concurrency: 1, nemesis: [] })).toThrow('at least 2 clients');
 });
@@ -129,17 +159,22 @@ describe.each(allWorkloads.filter(({ name }) => name !== 'actions'))(
     });
 
     it('accepts a correct store', async () => {
-      const { verdict } = await verdictOf(
+      const { verdict, history } = await verdictOf(
         name,
         changing(workload, (_, outcome) => outcome),
       );
       expect(verdict.conclusion, verdict.sentence).toBe('valid');
+      expect(await recordedVerdict(name, history)).toMatch(/^VALID/);
     });
 
     it.each(Object.entries(stores))('with a store that %s', async (behavior, storeFor) => {
       const { verdict, history } = await verdictOf(name, storeFor(workload));
       expect([...history].some(({ type, process }) => type !== 'invoke' && process !== 'nemesis')).toBe(true);
       expect(verdict.conclusion === 'valid', verdict.sentence).toBe(legal.has(`${name}: ${behavior}`));
+      // A reply to another transaction is recorded as no reply, so such a file has one correct transaction and no trace of the bug.
+      const isFileCorrect = workload.required.includes('txn') && behavior.startsWith('repeats');
+      const recorded = await recordedVerdict(name, history);
+      expect(recorded.startsWith('VALID'), recorded).toBe(isFileCorrect || legal.has(`${name}: ${behavior}`));
     });
   },
 );

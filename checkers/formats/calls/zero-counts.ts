@@ -1,0 +1,86 @@
+// Databases acknowledge an update that matched nothing, and say so only in a count such as `matchedCount: 0`.
+
+import type { History } from '../../history/history.ts';
+import type { Json } from '../../json.ts';
+import { bare } from '../../json-errors.ts';
+import { membersOf } from '../../objects/map/map-members.ts';
+import { conditionalCalls, isFalse } from '../fields/field-roles.ts';
+import { plainName } from '../table/table-columns.ts';
+import { withFailedCalls } from './failed-calls.ts';
+import type { CallReader } from './known-calls.ts';
+
+const updates = [...conditionalCalls, 'write', 'put', 'add', 'append', 'increment', 'decrement'];
+
+/** Counts whose meaning is the same in every driver. */
+const matchCounts = /^(?:matched_count|n_matched|rows_(?:affected|matched)|affected(?:_rows)?|row_?count)$/;
+const changeCounts =
+  /^(?:(?:n|num|rows)_)?(?:modified|changed|updated?|replaced)(?:_(?:count|rows))?$|^(?:n|rows|count|changes)$/;
+/** An upsert that creates its record matches nothing. */
+const creations = /upserted|inserted|created|unchanged/;
+
+type CountKind = 'match' | 'change' | 'creation' | 'none';
+
+function kindOf(name: string): CountKind {
+  const plain = plainName(name);
+  if (matchCounts.test(plain)) return 'match';
+  if (changeCounts.test(plain)) return 'change';
+  return creations.test(plain) && !plain.endsWith('_at') ? 'creation' : 'none';
+}
+
+interface ZeroCount {
+  readonly index: number;
+  readonly name: string;
+  /** A conditional call that matched nothing has failed. */
+  readonly isClear: boolean;
+}
+
+export const zeroCounts: CallReader = (loaded, { reading, skipResults }) => {
+  if (skipResults === true || reading.settled.zeroCountFailed === false) return loaded;
+  const { history, notes, ignored = [] } = loaded;
+  const found = findZeroCounts(history);
+  const unclear = found.find(({ isClear }) => !isClear);
+  const haveAllFailed =
+    unclear !== undefined && reading.assumes('zeroCountFailed', `${bare(unclear.name)} 0`);
+  const failed = found.filter(({ isClear }) => isClear || haveAllFailed);
+  if (failed.length === 0) return loaded;
+  const names = [...new Set(failed.map(({ name }) => name))];
+  return {
+    ...loaded,
+    history: withFailedCalls(
+      history,
+      failed.map(({ index }) => index),
+    ),
+    ignored: ignored.filter(({ name }) => !names.includes(name)),
+    notes: [...notes, ...names.map((name) => `a call with ${bare(name)} 0 is treated as failed`)],
+  };
+};
+
+/** The successful updates whose counts are all zero. */
+function findZeroCounts(history: History): readonly ZeroCount[] {
+  const { columns, dictionary, ext } = history.raw;
+  const functions = new Set(updates.map((f) => dictionary.intern(f)));
+  const kinds = new Map<string, CountKind>();
+  const isCount = ([name, value]: readonly [string, Json]): boolean => {
+    if (!kinds.has(name)) kinds.set(name, kindOf(name));
+    return value !== null && kinds.get(name) !== 'none';
+  };
+  const found: ZeroCount[] = [];
+  for (let index = 0; index < history.length; index++) {
+    const hasResult =
+      columns.value[index]! >= 0 && columns.value[index] !== columns.value[history.partner(index)];
+    if ((!hasResult && ext.size === 0) || history.type(index) !== 'ok') continue;
+    if (!functions.has(columns.f[index]!) || history.isNemesis(index)) continue;
+    const members = (hasResult && membersOf(history.value(index))) || [];
+    // Beside an operation, `n` or `count` more often numbers it.
+    const fields = Object.entries(ext.get(index) ?? {}).filter(([name]) => name !== 'n' && name !== 'count');
+    const counts = [...members, ...fields].filter(isCount);
+    if (counts.length === 0 || !counts.every(([, value]) => isFalse(value))) continue;
+    const [match, change] = ['match', 'change'].map(
+      (kind) => counts.find(([name]) => kinds.get(name) === kind)?.[0],
+    );
+    const name = match ?? change;
+    if (name !== undefined)
+      found.push({ index, name, isClear: match !== undefined && conditionalCalls.has(history.f(index)) });
+  }
+  return found;
+}

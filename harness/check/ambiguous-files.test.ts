@@ -1,0 +1,181 @@
+// What a history file leaves open makes its verdict unknown, and what it settles does not.
+
+import { expect, it } from 'vitest';
+import { checkText, jsonLines, type Line } from './recorded-file.fixture.ts';
+
+const _ = undefined;
+const read = (value?: unknown): Line => ['read', _, value];
+const failing = (f: string, error: string, type = 'fail'): Line => [f, _, _, { type, error }];
+const on = (key: string, f: string, argument?: unknown, result?: unknown, after = {}): Line => [
+  f,
+  argument,
+  result,
+  after,
+  { key },
+];
+const unanswered = (f: string, value: unknown): Line => [f, value, _, { type: 'info' }];
+
+it.each<[name: string, flags: string, lines: Line[]]>([
+  ['a vague error', '', [['write', 4], read(4), failing('read', 'sql: no rows in result set')]],
+  ['an indeterminate error', '', [['write', 4], read(4), failing('read', 'NoNode', 'info')]],
+  ['an error of a set', '--workload set', [['add', 4], read([4]), failing('read', 'not found')]],
+  [
+    'an error of a kv',
+    '--model kv',
+    [
+      on('k', 'put', 4),
+      on('k', 'get', _, 4),
+      on('k', 'get', _, _, { type: 'fail', error: 'k does not exist' }),
+    ],
+  ],
+  ['a count in a result', '', [['write', 4], ['write', 5, { rowCount: 0 }], read(4)]],
+  ['a count in a field', '', [['write', 4], ['write', 5, _, { rows_affected: 0 }], read(5)]],
+  [
+    'push and pop',
+    '',
+    [
+      ['push', 4],
+      ['push', 5],
+      ['pop', _, 4],
+    ],
+  ],
+  [
+    'a constant version',
+    '',
+    [
+      on('k', 'put', 4, _, { version: 2 }),
+      on('k', 'put', 5, _, { version: 2 }),
+      on('k', 'get', _, 5, { version: 2 }),
+    ],
+  ],
+  [
+    'a poll without a result',
+    '--workload kafka',
+    [
+      ['send', [['send', 'k', 4]], [['send', 'k', [0, 4]]]],
+      ['poll', [['poll']], [['poll', { k: [[0, 4]] }]]],
+      ['send', [['send', 'k', 5]], [['send', 'k', [1, 5]]]],
+      ['assign', ['k'], ['k'], {}, { process: 9, 'seek-to-beginning?': true }],
+      ['poll', [['poll']], [['poll']], {}, { process: 9 }],
+    ],
+  ],
+])('%s is unknown, and each flag gives the verdict that it promises', async (_name, flags, lines) => {
+  const text = jsonLines(...lines);
+  const [verdict = ''] = (await checkText(text, flags)).split('\n');
+  expect(verdict).toMatch(/^UNKNOWN: .*\?/);
+  const offers = [...verdict.matchAll(/(\w+) with (--\w+ [\w-]+)/g)];
+  expect(new Set(offers.map(([, validity]) => validity))).toEqual(new Set(['invalid', 'valid']));
+  for (const [, validity = '', flag] of offers)
+    expect(await checkText(text, `${flags} ${flag}`)).toMatch(new RegExp(`^${validity.toUpperCase()}`));
+});
+
+const repeatedKey = [
+  on('a9', 'put', 1),
+  on('a10', 'put', 1),
+  on('', 'list', { after: 'a10' }, ['a10', 'a9']),
+];
+const txn = (...ops: unknown[]): Line => ['txn', ops, ops];
+
+it.each<[name: string, flags: string, lines: Line[], expected: RegExp]>([
+  ['a clear error', '', [['write', 4], failing('read', 'NoNode')], /^INVALID: stale read/],
+  [
+    'an overruled error',
+    '--assume errors-are-failures',
+    [['write', 4], failing('read', 'NoNode')],
+    /^VALID.*error NoNode/,
+  ],
+  ['an empty stack', '', [['push', 4], failing('pop', 'EmptyStackException')], /^INVALID/],
+  ['a harmless error', '', [failing('read', 'no rows'), ['write', 4], read(4)], /^VALID/],
+  [
+    'a network error',
+    '',
+    [['write', 4], failing('read', 'dial: no such host')],
+    /^VALID.*not checked: error/,
+  ],
+  ['a cas that matched nothing', '', [['write', 4], ['cas', [5, 6], { affectedRows: 0 }], read(4)], /^VALID/],
+  ['an upsert', '', [['write', 4, { matchedCount: 0, upsertedCount: 1 }], read(4)], /^VALID/],
+  [
+    'a correct stack',
+    '',
+    [
+      ['push', 4],
+      ['push', 5],
+      ['pop', _, 5],
+    ],
+    /^VALID/,
+  ],
+  [
+    'a lost value',
+    '',
+    [on('k', 'put', 4, { etag: 'e' }), on('k', 'get', _, { value: 4 }), on('k', 'get', _, { etag: 'e' })],
+    /^INVALID/,
+  ],
+  ['a repeated key', '', repeatedKey, /^INVALID: unexpected key/],
+  ['a repeated key in any order', '--assume unsorted-pages', repeatedKey, /^INVALID: unexpected key/],
+  [
+    'a request ID',
+    '',
+    [on('k', 'put', 4, { revision: 1, requestId: 'r' }), on('k', 'get', _, 4)],
+    /^VALID.*member requestId/,
+  ],
+  [
+    'the version of a delete',
+    '--model kv',
+    [on('k', 'put', 4), on('k', 'delete', _, _, { version: 7 }), on('k', 'get')],
+    /^VALID.*field version/,
+  ],
+  ['a lost document', '', [['write', { body: 4, rev: 1 }], read()], /^INVALID/],
+  ['no acknowledged write', '', [unanswered('write', 4), read()], /^UNKNOWN: nothing to check/],
+  ['a write that only a read confirms', '', [unanswered('write', 4), read(4)], /^VALID/],
+  [
+    'no committed write',
+    '',
+    [unanswered('txn', [['append', 1, 4]]), txn(['r', 1, []])],
+    /^UNKNOWN: nothing to check/,
+  ],
+  [
+    'one fitting workload',
+    '',
+    [
+      ['generate', _, 4],
+      ['generate', _, 4],
+    ],
+    /^INVALID[^]*--workload ids/,
+  ],
+  ['an unknown answer', '--assume sorted-page', [read()], /^refused: --assume: .*sorted-pages/],
+  ['both answers', '--assume sorted-pages,unsorted-pages', [read()], /^refused: .*contradict/],
+])('%s', async (_name, flags, lines, expected) => {
+  expect(await checkText(jsonLines(...lines), flags)).toMatch(expected);
+});
+
+it.each([
+  '--workload set',
+  '--workload g-set',
+  '--model set',
+  '--model set --consistency eventual',
+  '--model set --consistency causal',
+])('--allow duplicated waives only duplicates with %s', async (flags) => {
+  const check = (elements: number[]) =>
+    checkText(jsonLines(['add', 4], read(elements)), `${flags} --allow duplicated`);
+  expect(await check([4, 4])).toMatch(/^VALID/);
+  expect(await check([4, 4, 5])).toMatch(/^INVALID/);
+});
+
+it('a verdict stays short, and the lines below it have the rest', async () => {
+  const errors = Array.from({ length: 36 }, (_each, n) =>
+    failing('read', `shard ${'ghijklmnopqr'[n % 12]} moved to port ${7000 + n}`),
+  );
+  const key = 'k'.repeat(250);
+  const [verdict = '', ...below] = (
+    await checkText(jsonLines(...errors, on(key, 'write', 4), on(key, 'read')))
+  ).split('\n');
+  expect(verdict).toMatch(/^INVALID: stale read.*not checked/);
+  expect(verdict.length).toBeLessThan(300);
+  expect(below.filter((line) => line.endsWith('moved to port N (3 times)'))).toHaveLength(12);
+  expect(below.join('\n')).toMatch(/In full: .*missed the write of 4/);
+});
+
+it('a long integer in an unused field is only named', async () => {
+  const text = jsonLines(['write', 4, _, { span: 77 }], read(4)).replace('77', '9007199254740993');
+  expect(await checkText(text)).toMatch(/^VALID.*field span/);
+});

@@ -1,0 +1,185 @@
+// Checks a recorded history with the chosen model or checker, under each of its plausible readings.
+
+import {
+  hasAcknowledgedWrite,
+  hasAttemptedWrite,
+  hasChangingReads,
+  hasObservedWrite,
+  hasOnlyBlindWrites,
+  noAcknowledgedWrite,
+  nothingToCheck,
+} from '../../checkers/acknowledged-writes.ts';
+import { type Budget, type Checker, type CheckResult, checkSafely } from '../../checkers/checker.ts';
+import type { RecordingSettings } from '../../checkers/consistency/objects.ts';
+import { withKnownCalls } from '../../checkers/formats/calls/known-calls.ts';
+import { withoutRepeatedElements } from '../../checkers/formats/calls/repeated-elements.ts';
+import { checkable, type LoadedHistory, type ReadOptions } from '../../checkers/formats/read-history-file.ts';
+import { nameTransactions } from '../../checkers/formats/records/name-transactions.ts';
+import type { History } from '../../checkers/history/history.ts';
+import type { CheckOptions } from '../../checkers/linearizability/check.ts';
+import { withoutNilReads } from '../../checkers/linearizability/explain/nil-reads.ts';
+import { linearizable } from '../../checkers/linearizability/linearizable.ts';
+import { kvChecker } from '../../checkers/objects/kv/kv-checker.ts';
+import { objectChecker } from '../../checkers/objects/object-checker.ts';
+import type { ModelEntry } from '../../checkers/objects/registry.ts';
+import { decideReadings } from '../../checkers/readings/decide-readings.ts';
+import type { Reading } from '../../checkers/readings/reading.ts';
+import {
+  type BuiltInChecker,
+  builtInChecker,
+  type ConsistencyChecker,
+  type ObjectChecker,
+} from '../../checkers/registry.ts';
+import { inputName } from '../plan/flags/input-name.ts';
+import type { TestRun } from '../run/finished-run.ts';
+import { budgetOf, type CheckFileOptions, type CheckListener } from './check-file-options.ts';
+import { checkLoadedHistory } from './check-loaded-history.ts';
+import { bankFrom, hasVersions, isModelFile, modelOf, requestedModel, startOf } from './requested-model.ts';
+import { rejectUnknownCalls } from './suggest-models.ts';
+import { suggestingWeakerCheck } from './suggest-weaker-check.ts';
+import { refuseAllow, reportReadOptions, reportSearchOptions } from './unused-options.ts';
+
+/** `mayBeQueue`: the model was inferred from push and pop. */
+export async function checkRecorded(
+  path: string,
+  recorded: LoadedHistory,
+  requested: CheckFileOptions,
+  listener: CheckListener,
+  mayBeQueue = false,
+): Promise<TestRun> {
+  const { spec, initial } = requested;
+  const model = requested.model === undefined ? undefined : await requestedModel(requested.model);
+  const read: ReadOptions = {
+    ...(model !== undefined && hasVersions(model) ? { versioned: 'detect' } : {}),
+    ...requested.read,
+    nullIsValue:
+      (typeof initial === 'object' && initial.value === null) || isModelFile(requested.model ?? ''),
+  };
+  const clean = checkable(recorded, inputName(path), read);
+  const named = { ...clean, history: nameTransactions(clean.history) };
+  const checkedBy = model === undefined ? spec : ({ checker: 'linearizable', model: model.name } as const);
+  const used = checkedBy ?? { checker: 'custom', file: requested.checker ?? '' };
+  refuseAllow(requested, checkedBy === undefined ? 'custom' : objectOf(checkedBy));
+  reportSearchOptions(used, requested, listener);
+  reportReadOptions(used, requested, hasReads(named.history), listener);
+  if (checkedBy === undefined) {
+    const checker = (await import('../plan/user-files/custom-checker.ts')).customChecker(
+      requested.checker ?? '',
+    );
+    return checkLoadedHistory(path, named, checker, checker.name, requested, listener);
+  }
+  let budget: Budget | undefined;
+  const decided = await decideReadings<Prepared & { readonly result: CheckResult }>(async (reading) => {
+    const entry = mayBeQueue && reading.assumes('queue') ? modelOf('queue') : model;
+    const orders = reading.assumed.length === 0 ? listener.orders : undefined;
+    const prepared = await prepare(inputName(path), named, { model: entry, reading, orders }, requested);
+    // The budget starts once the file is read, and covers all readings.
+    budget ??= budgetOf(requested, listener);
+    const result = await checkSafely(prepared.checker, prepared.loaded.history.withTimes(), budget, {
+      isPartial: named.truncated !== undefined,
+    });
+    const reason = result.validity === 'valid' ? whyVacuous(prepared.loaded.history, requested) : undefined;
+    return { ...prepared, result: reason === undefined ? result : nothingToCheck(result, reason) };
+  }, requested.assume);
+  const { loaded, result } = decided;
+  // The command that repeats the check must not answer the question.
+  const { model: _, ...withoutModel } = decided.options;
+  const options = mayBeQueue ? withoutModel : decided.options;
+  const checker = { name: decided.checker.name, check: async () => result };
+  const run = await checkLoadedHistory(path, loaded, checker, decided.name, options, listener, budget);
+  // In a valid history, every result was understood. The kv reader has already rejected the others.
+  if (run.result.validity !== 'valid' && decided.spec.checker !== 'kv')
+    rejectUnknownCalls(path, loaded, decided.spec);
+  return run;
+}
+
+interface Choice {
+  /** Undefined if the options name a checker instead. */
+  readonly model: ModelEntry | undefined;
+  readonly reading: Reading;
+  readonly orders: CheckListener['orders'];
+}
+
+/** A history under one reading, with its checker. */
+interface Prepared {
+  readonly loaded: LoadedHistory;
+  readonly spec: BuiltInChecker;
+  readonly checker: Checker;
+  /** The name of the model or checker. */
+  readonly name: string;
+  readonly options: CheckFileOptions;
+}
+
+async function prepare(
+  file: string,
+  recorded: LoadedHistory,
+  { model, reading, orders }: Choice,
+  requested: CheckFileOptions,
+): Promise<Prepared> {
+  const { algorithm, threads, nilReads, initial, allow } = requested;
+  const given = requested.spec as ObjectChecker | ConsistencyChecker;
+  const spec: BuiltInChecker = model === undefined ? given : { checker: 'linearizable', model: model.name };
+  const object = objectOf(spec);
+  // An initial value may stand for an absent key, and a broker may say "empty" while messages are in flight.
+  const doubtsErrors = typeof initial === 'object' || spec.checker === 'queue';
+  const known = withKnownCalls(recorded, file, object, { nilReads, reading, doubtsErrors });
+  const loaded = allow === undefined ? known : withoutRepeatedElements(known);
+  const options = { ...(loaded.initial && { initial: loaded.initial }), ...requested };
+  const search = { algorithm, threads, nilReads, orders };
+  const exact =
+    model === undefined
+      ? await checkerOf(given, { ...options, areClientsUnknown: loaded.areClientsUnknown }, search)
+      : linearizable({ ...search, model: startOf(model, options.initial), assumptions: true });
+  // The weaker checks start from empty objects.
+  const checker =
+    spec.checker === 'consistency' || initial !== undefined ? exact : suggestingWeakerCheck(exact, object);
+  return { loaded, spec, checker, name: model?.name ?? checker.name, options };
+}
+
+/** Why a history without a violation still shows nothing. */
+function whyVacuous(history: History, { model = '', spec, initial }: CheckFileOptions): string | undefined {
+  // Only a custom model knows which of its calls write.
+  if (isModelFile(model)) return undefined;
+  // Reads of data that was loaded beforehand need no writes.
+  const isReadOnly = typeof initial === 'object' && !hasAttemptedWrite(history);
+  if (!isReadOnly && !hasWrites(history, spec)) return noAcknowledgedWrite;
+  return spec?.checker !== 'kv' && hasOnlyBlindWrites(history) ? 'no read succeeded' : undefined;
+}
+
+/** The workloads' checkers follow acknowledged writes, but a model also checks a write that only a read confirms. */
+function hasWrites(history: History, spec: CheckFileOptions['spec']): boolean {
+  if (hasAcknowledgedWrite(history)) return true;
+  if (spec?.checker === 'bank') return hasChangingReads(history);
+  return (spec === undefined || spec.checker === 'kv') && hasObservedWrite(history);
+}
+
+function hasReads(history: History): boolean {
+  const { columns, dictionary } = history.raw;
+  return ['read', 'get'].some((f) => columns.f.includes(dictionary.intern(f)));
+}
+
+/** The name of the model, or of the object that the checker is for. */
+function objectOf(spec: BuiltInChecker): string {
+  return spec.checker === 'linearizable' || spec.checker === 'consistency' ? spec.model : spec.checker;
+}
+
+/** Throws UsageError for an initial value that the checker cannot start from. */
+async function checkerOf(
+  spec: ObjectChecker | ConsistencyChecker,
+  settings: RecordingSettings & Pick<CheckFileOptions, 'assume'>,
+  search: CheckOptions,
+): Promise<Checker> {
+  const { initial, nilReads } = settings;
+  if (spec.checker === 'consistency' && spec.level !== 'eventual') {
+    const { keepsLevel } = await import('../../checkers/consistency/keeps-level.ts');
+    return keepsLevel(spec.model, spec.level, settings);
+  }
+  let checker = builtInChecker(spec, search);
+  if (spec.checker === 'kv') checker = kvChecker(spec.allow, settings.assume);
+  if (spec.checker === 'bank' && initial !== undefined) checker = objectChecker(bankFrom(initial), spec);
+  if (nilReads !== 'unknown') return checker;
+  return {
+    name: checker.name,
+    check: (history, budget) => checker.check(hasReads(history) ? withoutNilReads(history) : history, budget),
+  };
+}

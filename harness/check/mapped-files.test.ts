@@ -1,0 +1,60 @@
+// `--map` loses nothing.
+
+import { expect, it } from 'vitest';
+import { checkText, temporaryFile } from './recorded-file.fixture.ts';
+
+const whole = '({ f, value, start_ms: at, end_ms: +at + 1 })';
+const byName = `({ what: f, data: value, when: at }) => ${whole}`;
+const byLine = `({ line }) => { const [, at, f, value] = /(\\d+)\\W+(read|write) ?(\\w*)/.exec(line) ?? []; return f ? ${whole} : []; }`;
+
+it.each<[name: string, text: string, code: string, expected: RegExp]>([
+  [
+    'the first row without a header',
+    'write,8,3\nwrite,7,1\nread,7,5\n',
+    `({ 0: f, 1: value, 2: at }) => ${whole}`,
+    /^INVALID: stale read/,
+  ],
+  [
+    'empty cells and numbers',
+    'what,data,when\nread,,1\nread,NULL,3\nwrite,7.0,5\nread,7,7\n',
+    byName,
+    /^VALID/,
+  ],
+  ['amounts', 'what;data;when\nadd;7;1\nread;7;3\n', byName, /^VALID[^]*checked as a counter/],
+  ['a title', 'My export\nwhat,data,when\nwrite,7,1\n', byName, /^VALID.*record above the header/],
+  [
+    'an unread column',
+    'what,data,when,guard\nwrite,7,1,\nwrite,8,3,x\n',
+    byName,
+    /not checked: field guard \(1 time\)/,
+  ],
+  [
+    'a repeated column name',
+    'what,data,data,when\nwrite,6,7,1\n',
+    byName,
+    /not checked: field data \(column 2\)/,
+  ],
+  [
+    'strings in a pair',
+    'f,a,b,at\nwrite,7,,1\ncas,7,8,3\nread,8,,5\n',
+    `(row) => { const { f, a, b, at } = structuredClone(row); const value = b ? [a, b] : a; return ${whole}; }`,
+    /^VALID/,
+  ],
+  [
+    'long integers',
+    '{"what":"write","data":9007199254740993,"when":1}\n{"what":"read","data":9007199254740992,"when":3}\n',
+    byName,
+    /^INVALID/,
+  ],
+  ['a log', 'starting, please wait\n[1] write 7\n[3] read\n', byLine, /^INVALID.*not checked/],
+  ['a log with brackets', '[1] write 7\n[3] read 7', byLine, /^VALID(?!.*not checked)/],
+  ['a log with commas', '10:00:00,001 write 7\n10:00:00,003 read 7\n', byLine, /^VALID(?!.*not checked)/],
+])('%s', async (_, text, code, expected) => {
+  expect(await checkText(text, `--map ${await temporaryFile('map.mjs', `export default ${code}`)}`)).toMatch(
+    expected,
+  );
+});
+
+it('lines of text need a function', async () => {
+  expect(await checkText('write 7\n', '--format text')).toMatch(/^refused: .*needs --map/);
+});

@@ -1,0 +1,28 @@
+// Keeps the verdict of a history file to one readable line, however long the file's values and errors are. Pure.
+
+import { type Ignored, ignoredText } from '../../checkers/ignored.ts';
+import { plural } from '../../checkers/plural.ts';
+import type { TestRun, Verdict } from '../run/finished-run.ts';
+import { reasonOf } from '../run/verdict/verdict-sentence.ts';
+
+const maxLength = 299;
+
+/** First counts the unchecked parts instead of naming them. A claim that is still too long is cut, and repeated in a note. */
+export function shortenVerdict(
+  verdict: Verdict,
+  ignored: readonly Ignored[],
+): Pick<TestRun, 'verdict' | 'notes'> {
+  const excess = verdict.sentence.length - maxLength;
+  if (excess <= 0) return { verdict };
+  const whole = reasonOf(verdict);
+  const claim = whole.replace(`; not checked: ${ignoredText(ignored)}`, '');
+  const unchecked = ignored.length === 0 ? '' : `; not checked: ${plural(ignored.length, 'item')}`;
+  const room = whole.length - excess - unchecked.length;
+  const isCut = claim.length > room;
+  const reason =
+    (isCut ? `${claim.slice(0, room - 1).replace(/ \S{0,20}$|\p{Cs}$/u, '')}…` : claim) + unchecked;
+  return {
+    verdict: { ...verdict, reason, sentence: verdict.sentence.replace(whole, () => reason) },
+    ...(isCut && { notes: [`In full: ${claim}`] }),
+  };
+}
