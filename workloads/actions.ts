@@ -19,7 +19,7 @@ const commandIntervalMs = 500;
 /** Job queues commonly need a minute to notice that a worker has died. */
 export const defaultDeadlineMs = 120_000;
 /** An action may take much longer than a store's read or write, so short phases wait for it. */
-export const defaultOvertimeMs = 30_000;
+const firstSuccessTimeoutsMs = { function: 15_000, command: 60_000 };
 
 export function actionsWorkload({ steps = [], idOffset = 0, stream }: WorkloadSize): WorkloadParts {
   const callsOf = (kind: Step['kind']): OpGenerator[] =>
@@ -42,6 +42,7 @@ export function actionsWorkload({ steps = [], idOffset = 0, stream }: WorkloadSi
     generator: pipe(any(mix(stream, ...callsOf('action')), checks, ...commands), inputs),
     finalGenerator: pipe(finalChecks(always, eventually), inputs),
     finalSeesAll: true,
+    firstSuccessTimeoutMs: firstSuccessTimeoutsMs[commands.length === 0 ? 'function' : 'command'],
     checker: { checker: actions, steps },
     required: namesOf(steps, 'action'),
     progressCalls: namesOf(steps, 'action'),

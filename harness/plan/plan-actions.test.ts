@@ -39,7 +39,7 @@ function systemOf<State>(fields: Partial<Adapter<{ isOpen: boolean }, State>>): 
 async function test(system: System, more: Partial<TestConfig> = {}) {
   const out = await mkdtemp(join(tmpdir(), 'faultline-actions-'));
   onTestFinished(() => rm(out, { recursive: true, force: true }));
-  const size = { nodes: 1, concurrency: 3, rate: 40, timeLimitMs: 1_000, overtimeMs: 0, seed: 1, out };
+  const size = { nodes: 1, concurrency: 3, rate: 40, timeLimitMs: 1_000, seed: 1, out };
   const plan = planTest({
     workload: 'actions',
     system,
@@ -119,6 +119,14 @@ describe('the workload actions', () => {
       systemOf({ actions, eventually: { late: () => ++tries > 90 }, always: { calm: () => tries <= 90 } }),
     );
     expect(violationsOf(result).map(signatureOf)).toEqual(['property: calm']);
+  });
+
+  it('waits for the first success of a slow action, but not forever', async () => {
+    let tries = 0;
+    expect((await test(systemOf({ actions: { slow: () => ++tries > 200 } }))).sentence).toMatch(/^VALID/);
+    expect((await test(systemOf({ actions: { never: () => false } }))).sentence).toMatch(
+      /^UNKNOWN: the action "never" never succeeded/,
+    );
   });
 
   it('keeps violations apart in gates, findings and reports', async () => {

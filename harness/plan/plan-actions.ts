@@ -3,7 +3,7 @@
 import { actions, goalOf } from '../../checkers/actions/steps.ts';
 import type { Goal } from '../../checkers/checklist.ts';
 import type { CheckerSpec } from '../../checkers/registry.ts';
-import { defaultDeadlineMs, defaultOvertimeMs } from '../../workloads/actions.ts';
+import { defaultDeadlineMs } from '../../workloads/actions.ts';
 import type { WorkloadSize } from '../../workloads/registry.ts';
 import { defined } from '../core/defined.ts';
 import { UsageError } from '../core/errors.ts';
@@ -14,8 +14,8 @@ import type { TestConfig } from './config/test-config.ts';
 
 export function withActionDefaults(config: TestConfig): TestConfig {
   if (config.workload !== actions) return config;
-  const { finalTimeoutMs = defaultDeadlineMs, overtimeMs = defaultOvertimeMs } = config;
-  return { ...config, finalTimeoutMs, overtimeMs };
+  const { finalTimeoutMs = defaultDeadlineMs } = config;
+  return { ...config, finalTimeoutMs };
 }
 
 /** A running cluster keeps the data of earlier runs, so its IDs must be new. Throws UsageError. */

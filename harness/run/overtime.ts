@@ -10,6 +10,8 @@ import { type Next, pending, type Wrapper, wrapper } from './generator/generator
 export interface Overtime {
   /** For each phase. */
   readonly maxMs: number;
+  /** Replaces `maxMs` if it is longer, but keeps no fault in force. */
+  readonly firstSuccessTimeoutMs?: number;
   /** The functions that must succeed before the first fault, and again after the last heal. */
   readonly required: readonly string[];
   /** The functions that change the store. The last faults stay in force until one has succeeded since the first fault. */
@@ -34,7 +36,7 @@ export function withOvertime(overtime: Overtime): Wrapper {
     next(self, context) {
       const next = self.inner.next(context);
       if (!endsPhase(next) || self.state.missing.length === 0) return self.pass(next);
-      const { deadline = context.time + overtime.maxMs * nanosPerMs } = self.state;
+      const { deadline = context.time + timeoutOf(self.state, overtime) * nanosPerMs } = self.state;
       if (context.time >= deadline) return self.pass(next);
       const state = deadline === self.state.deadline ? self.state : { ...self.state, deadline };
       return pending(self.around(self.inner, state), deadline);
@@ -44,6 +46,10 @@ export function withOvertime(overtime: Overtime): Wrapper {
       return self.around(self.inner.update(context, event), track(self.state, event, overtime));
     },
   });
+}
+
+function timeoutOf({ awaits }: State, { maxMs, firstSuccessTimeoutMs = 0 }: Overtime): number {
+  return awaits === 'each' ? Math.max(maxMs, firstSuccessTimeoutMs) : maxMs;
 }
 
 function endsPhase(next: Next): boolean {

@@ -80,9 +80,10 @@ export function runPhases(options: ScheduleOptions): OpGenerator {
 
 function overtimeOf({
   overtimeMs: maxMs = 0,
-  workload: { required, progressCalls },
+  workload: { required, progressCalls, firstSuccessTimeoutMs = 0 },
 }: ScheduleOptions): Wrapper {
-  return maxMs === 0 ? (same) => same : withOvertime({ maxMs, required, writes: progressCalls ?? required });
+  if (maxMs === 0 && firstSuccessTimeoutMs === 0) return (same) => same;
+  return withOvertime({ maxMs, firstSuccessTimeoutMs, required, writes: progressCalls ?? required });
 }
 
 function mark(phase: Phase | typeof finalTimeoutMark): OpGenerator {

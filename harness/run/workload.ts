@@ -27,6 +27,8 @@ export interface Workload {
   readonly checker: Checker | CheckerSpec;
   /** Functions that need a successful operation before and after faults, and an attempt during them; without one the verdict is unknown. */
   readonly required: readonly string[];
+  /** How long the warm-up and the recovery wait for each required function to succeed, even without `--overtime`. */
+  readonly firstSuccessTimeoutMs?: number;
   /** With fewer clients, no store could fail this workload. */
   readonly minClients?: number;
   /** At least one of these functions must succeed after all faults are healed. If absent, liveness is not checked. */

@@ -1,10 +1,12 @@
 // Smoke-tests an adapter on a healthy cluster, so that a bug in it gives a clear error instead of a violation later.
 
+import { actions } from '../../../checkers/actions/steps.ts';
 import type { Call } from '../../../checkers/history/operation.ts';
 import type { Json } from '../../../checkers/json.ts';
 import { AdapterError } from '../../../harness/core/errors.ts';
 import type { RunTime } from '../../../harness/core/time/run-time.ts';
 import type { Store, StoreNode } from '../adapter.ts';
+import { connectOrPause } from '../clients/adapter-client.ts';
 import { describeResult, valueOf, valueOfReply } from '../clients/call-results.ts';
 import { detectUnawaited, type WatchedCall } from '../clients/detect-unawaited.ts';
 import { untilAborted } from '../clients/fresh-signal.ts';
@@ -57,6 +59,8 @@ export async function smokeCheck<Connection>(
     connection = (
       store.connect === undefined ? at : await within('connect', (fresh) => store.connect?.(at, fresh))
     ) as Connection;
+    // Actions cannot be tried without an effect, and a container's port proxy accepts connections before its server does.
+    if (object === actions && store.connect === undefined) await connectOrPause(store, at, time, signal);
     // A key-value store may have any subset of the calls.
     if (first === undefined || [first.change, first.look].some((one) => one && !(one.f in calls))) return;
     const { change, expected, shows, undo } = first;

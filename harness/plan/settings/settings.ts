@@ -320,7 +320,6 @@ const faults = {
     flag: 'overtime',
     type: type.durationOrZero,
     default: 0,
-    defaultText: '0s, or 30s for the workload actions',
     help: 'extend each phase by up to this, until calls have succeeded in it',
     usedBy: [scope.allTests],
     copyToPlan: true,

@@ -52,7 +52,7 @@ function failureArticle(report: StepReport, view: RunView): Html | undefined {
   const which = report.kind === 'eventually' ? 'Last try' : 'First failure';
   return html`<article class="violation">
 <h3>${prose(capitalized(shortened(stepText(report), 250)))}</h3>
-<p>${which} at ${momentText(history.time(index), 2)}, on a client of ${prose(history.node(index) ?? '')}, with ID ${id}: ${prose(summary)}<span class="scripted inline"> · <a href="${operationAddress(history, invocation)}">Show in the timeline</a></span></p>
+<p>${which} at ${momentText(history.time(index), 2)}, on a client of ${prose(history.node(index) ?? '')}${report.kind === 'action' ? `, with ID ${id}` : undefined}: ${prose(summary)}<span class="scripted inline"> · <a href="${operationAddress(history, invocation)}">Show in the timeline</a></span></p>
 ${location === undefined ? undefined : labeled(html`Assertion at ${code(location)}`, source ?? '')}
 ${labeled(html`Expected`, expected)}
 ${labeled(html`Actual`, actual)}
@@ -63,18 +63,25 @@ ${faultsBefore(history.time(index), view)}
 }
 
 function faultsBefore(time: number, view: RunView): Html {
-  const applied = view.actions.filter(
-    ({ kind, status, from }) => kind !== undefined && status === 'applied' && from <= time,
-  );
+  const applied = view.spans
+    .flatMap(({ name, stages, ...span }) => (stages ?? [span]).map((stage) => ({ ...stage, name })))
+    .filter(({ from }) => from <= time)
+    .sort((a, b) => a.from - b.from);
   if (applied.length === 0) return html`<p>No fault took effect before it.</p>`;
   const omitted = applied.length - maxFaults;
   return html`${table(
-    'Faults and heals before it',
-    [...numbers('Time'), 'Step', 'Target'],
-    applied.slice(-maxFaults).map(({ from, f, target }) => [momentText(from, 2), prose(f), prose(target)]),
+    'Faults before it',
+    ['Fault', ...numbers('From', 'Until')],
+    applied
+      .slice(-maxFaults)
+      .map(({ name, targets, from, to }) => [
+        prose(`${name} ${targets.join(', ')}`),
+        momentText(from, 2),
+        momentText(to, 2),
+      ]),
     { narrow: true },
   )}
-${omitted > 0 ? html`<p class="quiet">See <a href="#faults">Faults</a> for ${plural(omitted, 'earlier step')}.</p>` : undefined}`;
+${omitted > 0 ? html`<p class="quiet">See <a href="#faults">Faults</a> for ${plural(omitted, 'earlier fault')}.</p>` : undefined}`;
 }
 
 /** What a test program printed in calls that were not violations. */

@@ -1,7 +1,7 @@
 // Derives a store's test from a `faultline fuzz` seed. Pure.
 
 import { actions } from '../../../../checkers/actions/steps.ts';
-import { defaultDeadlineMs, defaultOvertimeMs } from '../../../../workloads/actions.ts';
+import { defaultDeadlineMs } from '../../../../workloads/actions.ts';
 import { Stream } from '../../../core/random.ts';
 import type { SavedConfig } from '../../../plan/config/saved-config.ts';
 import { settings as allSettings } from '../../../plan/settings/settings.ts';
@@ -106,14 +106,9 @@ export function trialConfig(
 }
 
 /** An action that times out never reaches its assertions, so a trial gives it at least as much time as a test does. */
-function actionTimeouts({
-  opTimeoutMs = 0,
-  finalTimeoutMs = 0,
-  overtimeMs = 0,
-}: DrawnSettings): DrawnSettings {
+function actionTimeouts({ opTimeoutMs = 0, finalTimeoutMs = 0 }: DrawnSettings): DrawnSettings {
   return {
     opTimeoutMs: Math.max(opTimeoutMs, allSettings.opTimeoutMs.default),
     finalTimeoutMs: Math.max(finalTimeoutMs, defaultDeadlineMs),
-    overtimeMs: Math.max(overtimeMs, defaultOvertimeMs),
   };
 }
