@@ -21,6 +21,7 @@ import { parseListeningPorts, socketTablesScript } from '../harness/core/process
 import { parseState, signalScript, stateScript } from '../harness/core/process/process-states.ts';
 import { type SignalLimits, stateAfter } from '../harness/core/process/running-node.ts';
 import type { Shell } from '../harness/core/process/shell.ts';
+import { probePort } from '../harness/network/helper/protocol.ts';
 import { cpuShare } from './machines/cgroup.ts';
 import type { ClockRequest } from './machines/clock/clock-request.ts';
 import { type ContainerClock, chooseClock } from './machines/clock/node-clock.ts';
@@ -199,7 +200,9 @@ export class DockerNode implements Node {
 
   async listeningPorts(): Promise<readonly number[]> {
     if (this.#shell === undefined || this.#isFrozen) return [];
-    return parseListeningPorts((await this.#shell.run(socketTablesScript)).stdout);
+    const { stdout } = await this.#shell.run(socketTablesScript);
+    // The node shares its network namespace with its helper.
+    return parseListeningPorts(stdout).filter((port) => port !== probePort);
   }
 
   async syncDisk(): Promise<void> {

@@ -152,7 +152,7 @@ function handleExit(
 ): void {
   const error = startError(exit, plan.system.ports, node);
   const excuse = error === undefined ? plan.system.excuseExit?.(exit, isStarting) : undefined;
-  if (excuse !== undefined) return state.observer.note?.(excuse);
+  if (excuse !== undefined) return isStarting ? state.observer.note?.(excuse) : state.warn(excuse);
   if (error === undefined && state.applyRestartPolicy?.(exit) === true) return;
   // All nodes are stopped at once, so one may lose its database just before its own signal arrives.
   if (

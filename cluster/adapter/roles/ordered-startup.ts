@@ -148,7 +148,8 @@ export class OrderedStartup {
     if (progress === undefined) return undefined;
     if (exit.code === 0 && this.mayComplete(exit.node)) {
       progress.state = 'completed';
-      return `${exit.node} has completed`;
+      if (isStarting) return `${exit.node} has completed`;
+      return `node ${exit.node} exited with code 0 while clients ran, and was taken for a job; set oneShot on its role to true if it is one, or to false if not`;
     }
     if (!isStarting || !isOrdinaryExit(exit) || !this.restartsAfter(exit) || progress.restarts >= maxRestarts)
       return undefined;

@@ -30,6 +30,12 @@ describe.skipIf(!canSimulate)('the nodes of a simulated system', () => {
       /^VALID[^]*worker exited \d+ times after kill on db/,
     ],
     [
+      'may exit when their database crashes',
+      'none',
+      { DB_FIRST: '{ (sleep 3; kill -ABRT $$) & }' },
+      /^INVALID: db crashed[^]*worker exited .* after a crash on db/,
+    ],
+    [
       'may not die from a signal',
       'kill:db',
       { WORKER_LAST: 'kill -ABRT $$' },

@@ -53,6 +53,7 @@ export class NodeLifecycle {
       bands: plan.summary.faults,
       clock,
       history: () => state.history(),
+      crashes: () => state.findings,
       signal: state.ending,
       restart: (node) => supervisor.restartByPolicy(node),
       onCrash: (exit) => state.unexpectedExit(exit, { isRestarted: true }),

@@ -25,6 +25,7 @@ export interface PolicyRun extends Pick<FaultContext, 'environment' | 'system' |
   /** The clock of the history. */
   readonly clock: Clock;
   readonly history: () => History;
+  readonly crashes: () => readonly UnexpectedExit[];
   readonly signal: AbortSignal;
   readonly restart: (node: NodeName) => void;
   /** The node has already been restarted. */
@@ -117,9 +118,15 @@ export class PolicyExits {
 
   /** Such as `kill on db`. */
   async #faultBehind({ node: user, time }: TimedExit): Promise<string | undefined> {
-    const { environment, system, bands, history, clock, signal } = this.#run;
+    const { environment, system, bands, history, crashes, clock, signal } = this.#run;
     const used = usedNodes(system, user, [...this.#traffic.values()]);
-    const earlier = disruptions(history(), bands, user, used).filter(({ from }) => from <= time);
+    // The crash of a used node is reported by itself, and may be accepted.
+    const crashed = crashes()
+      .filter(({ node }) => used.includes(node))
+      .map(({ node, time: at = 0 }) => ({ fault: 'a crash', node, from: at, to: at }));
+    const earlier = [...disruptions(history(), bands, user, used), ...crashed].filter(
+      ({ from }) => from <= time,
+    );
     const isActive = earlier.some(({ to }) => to === Infinity);
     // A database may replay its log for much longer than the grace period.
     const healed = environment.nodes.filter(

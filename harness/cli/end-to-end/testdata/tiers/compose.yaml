@@ -9,7 +9,7 @@ services:
     volumes: [shared:/shared, ./conf:/conf]
   seed:
     <<: *base
-    command: ['true']
+    command: ['sleep 4']
   db:
     <<: *base
     command: ['sleep 1; touch /tmp/up; exec node /server.mjs db 0.0.0.0:5000 /var/db']
