@@ -5,6 +5,10 @@ import { planConfig } from '../plan-config.ts';
 import { configFromArgv, splitCommand, toArgv, toCommand } from './config-command.ts';
 
 describe('the command of a config', () => {
+  it('can name the only service of a project', () => {
+    expect(configFromArgv(toArgv({ workload: 'set', nodes: ['cache'] })).nodes).toEqual(['cache']);
+  });
+
   it('parses back to the config', () => {
     const config: SavedConfig = {
       workload: './my workload.mjs',

@@ -5,6 +5,7 @@ import { shellWords } from '../../core/process/shell-words.ts';
 import { type SavedConfig, toSavedConfig } from '../config/saved-config.ts';
 import { isOfRunningNodes } from '../running-cluster.ts';
 import { configFromFlags, flagsFromConfig } from '../settings/config-flags.ts';
+import { looksLikeMistypedCount } from '../settings/value-types.ts';
 import { flagsToArgv } from './flag-values.ts';
 import { parseArgs } from './parse-args.ts';
 import { testSyntax } from './test-options.ts';
@@ -12,10 +13,13 @@ import { testSyntax } from './test-options.ts';
 /** The arguments after `faultline`. Equal configs have equal arguments, with the seed last. */
 export function toArgv(config: SavedConfig): readonly string[] {
   const { seed, ...others } = flagsFromConfig(config);
+  const names =
+    typeof config.nodes === 'object' && !isOfRunningNodes(config.environment) && config.nodes.join();
+  const onlyNode = names !== false && looksLikeMistypedCount(names) && { nodes: `${names},` };
   return [
     testSyntax.name,
     config.workload,
-    ...flagsToArgv({ ...others, ...(seed !== undefined && { seed }) }),
+    ...flagsToArgv({ ...others, ...onlyNode, ...(seed !== undefined && { seed }) }),
   ];
 }
 

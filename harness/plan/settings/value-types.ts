@@ -171,10 +171,14 @@ export const seed: ValueType<number, 'text'> = {
 export function parseNodes(text: string, environment = ''): number | readonly string[] {
   if (runningEnvironments.includes(environment)) return separated(text);
   if (/^\d+$/.test(text)) return Number(text);
-  // A single word without a trailing number is a mistyped number rather than the name of the only node.
-  if (!text.includes(',') && !/^[A-Za-z].*\d$/.test(text))
+  if (looksLikeMistypedCount(text))
     throw new UsageError(`--nodes: "${text}" is not a number; allowed: 1 to 15, or names such as n1,n2,n3`);
-  return separated(text);
+  return separated(text.replace(/^([^,]+),$/, '$1'));
+}
+
+/** A single word without a trailing number, such as `five`. The only node can have such a name if a comma follows it. */
+export function looksLikeMistypedCount(text: string): boolean {
+  return !text.includes(',') && !/^[A-Za-z].*\d$/.test(text);
 }
 
 /** Throws UsageError. */
