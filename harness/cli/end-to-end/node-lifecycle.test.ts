@@ -36,6 +36,18 @@ describe.skipIf(!canSimulate)('the nodes of a simulated system', () => {
       /^INVALID: db crashed[^]*worker exited .* after a crash on db/,
     ],
     [
+      'may notice a broken connection late',
+      'kill:db+spare',
+      { SPARE_FIRST: '$isNew || sleep 17', WORKER_LAST: 'sleep 12; echo write: broken pipe; exit 1' },
+      /^VALID[^]*worker exited once/,
+    ],
+    [
+      'may not exit late for another reason',
+      'kill:db+spare',
+      { SPARE_FIRST: '$isNew || sleep 17', WORKER_LAST: 'sleep 12; exit 4' },
+      /^INVALID: worker crashed with exit code 4/,
+    ],
+    [
       'may not die from a signal',
       'kill:db',
       { WORKER_LAST: 'kill -ABRT $$' },
@@ -72,7 +84,7 @@ describe.skipIf(!canSimulate)('the nodes of a simulated system', () => {
   it('must listen again, as a later check and the report agree', async () => {
     const verdict =
       /^INVALID: spare did not come back: 20 s after the last heal, it does not listen on port 7000/;
-    expect(await test('kill:spare,kill:db', { SPARE_FIRST: '$isNew || sleep 9999' })).toMatch(verdict);
+    expect(await test('kill:db+spare', { SPARE_FIRST: '$isNew || sleep 9999' })).toMatch(verdict);
     expect((await place.start('check', 'faultline-runs/latest')).stdout).toMatch(verdict);
     const read = (file: string) => readFile(join(place.path, 'faultline-runs/latest', file), 'utf8');
     expect(await read('report.html')).toContain('not seen working again');

@@ -19,6 +19,8 @@ import { healthOf } from './node-health.ts';
 const graceNanos = 5_000 * nanosPerMs;
 /** As in Docker, a restart has succeeded once the node has been up this long. */
 const stableNanos = 10_000 * nanosPerMs;
+const brokenConnection =
+  /ECONNRESET|EPIPE|ETIMEDOUT|broken pipe|connection (?:reset|closed|lost|terminated|timed out)|(?:lost|closed) (?:the )?connection/i;
 
 export interface PolicyRun extends Pick<FaultContext, 'environment' | 'system' | 'timer'> {
   readonly bands: readonly FaultBandLike[];
@@ -117,7 +119,7 @@ export class PolicyExits {
   }
 
   /** Such as `kill on db`. */
-  async #faultBehind({ node: user, time }: TimedExit): Promise<string | undefined> {
+  async #faultBehind({ node: user, time, lastWords }: TimedExit): Promise<string | undefined> {
     const { environment, system, bands, history, crashes, clock, signal } = this.#run;
     const used = usedNodes(system, user, [...this.#traffic.values()]);
     // The crash of a used node is reported by itself, and may be accepted.
@@ -138,6 +140,13 @@ export class PolicyExits {
     const recent = earlier.findLast(
       ({ node, to }) => time <= Math.max(to, this.#lastSeenDown.get(node) ?? 0) + graceNanos,
     );
-    return recent && `${recent.fault} on ${recent.node}`;
+    // An idle connection fails only when it is next used, however long after the fault. That explains one exit.
+    const previousExit = this.#excused.findLast(({ node }) => node === user)?.time ?? -Infinity;
+    const unnoticed = earlier.findLast(
+      ({ fault, from }) =>
+        from > previousExit && (fault === 'power' || brokenConnection.test(errorLine(lastWords))),
+    );
+    const cause = recent ?? unnoticed;
+    return cause && `${cause.fault} on ${cause.node}`;
   }
 }
