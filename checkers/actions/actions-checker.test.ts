@@ -74,3 +74,12 @@ it('names each violation, and keeps the other items open when they are accepted'
   expect(violations?.map(({ name }) => name)).toEqual(['property: safe', 'action: act']);
   expect(conclusionOf(withViolationsAccepted(checklist))).toBe('unknown');
 });
+
+it.each([
+  ['act+ final safe+ live- live- live- live-', {}, 'stall'],
+  ['act+ final safe+ live? final-timeout', {}, 'stall'],
+  ['act+ final safe+ live-', {}, undefined],
+  ['act+ final safe+ live? final-timeout', { mayStayDown: true }, undefined],
+] as const)('%s with %o has the obstacle %s', async (script, spec, obstacle) => {
+  expect((await check(script, spec)).checklist?.at(-1)?.obstacle).toBe(obstacle);
+});

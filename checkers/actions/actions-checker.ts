@@ -50,6 +50,8 @@ interface FinalPhase extends Pick<ActionsChecker, 'excuse' | 'mayStayDown'> {
 
 /** A failure shows the state at the deadline only if it is one of this many last tries. */
 const lastTries = 3;
+/** A shorter wait may be ordinary lag. */
+const minStallNanos = 5e9;
 
 export function actionsChecker(spec: ActionsChecker): Checker {
   return { name: actions, check: async (history) => checkSteps(history, spec) };
@@ -63,7 +65,7 @@ function checkSteps(history: History, spec: ActionsChecker): CheckResult {
   const final = { ...spec, index, time, hasTimedOut: timedOutFinalPhase(history) !== undefined };
   const decided = spec.steps.map((step) => {
     const calls = completions.get(step.name) ?? [];
-    const decision = decide(step, calls, final);
+    const decision = withStall(decide(step, calls, final), calls, final);
     return { ...decision, report: reportOf(step, calls, decision) };
   });
   const checklist = decided.map(({ item }) => item);
@@ -95,6 +97,14 @@ function checkSteps(history: History, spec: ActionsChecker): CheckResult {
   };
 }
 
+/** A property that the run waited for in vain is a stall, so that a campaign's other trials cannot make up for it. */
+function withStall(decision: Decision, calls: readonly Op[], final: FinalPhase): Decision {
+  const last = calls.findLast(({ index }) => index > final.index);
+  if (decision.item.status !== 'not-shown' || last === undefined || final.mayStayDown) return decision;
+  const hasWaited = final.hasTimedOut || last.time - final.time >= minStallNanos;
+  return hasWaited ? { ...decision, item: { ...decision.item, obstacle: 'stall' } } : decision;
+}
+
 function decide(step: Step, calls: readonly Op[], final: FinalPhase): Decision {
   if (step.kind === 'eventually') return decideEventually(step, calls, final);
   const goal = goalOf(step);
@@ -124,7 +134,7 @@ function decideEventually(step: Step, calls: readonly Op[], final: FinalPhase): 
   if (final.excuse === undefined) return { item: violated(goal, missed), failedCall };
   const detail = `${missed} (not a violation, because ${final.excuse})`;
   return {
-    item: notShown(goal, detail, final.mayStayDown ? undefined : 'stall'),
+    item: notShown(goal, detail),
     failedCall,
     lacks: { of: 'deadline' },
   };

@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { assert as chai, describe, expect, expectTypeOf, it, onTestFinished } from 'vitest';
 import { budget, type Checker } from '../../checkers/checker.ts';
 import { History } from '../../checkers/history/history.ts';
+import { type BuiltInChecker, builtInChecker } from '../../checkers/registry.ts';
 import { type Adapter, defineAdapter } from '../../cluster/adapter/actions/action-fields.ts';
 import type { StoreCall } from '../../cluster/adapter/adapter.ts';
 import { storeSystem } from '../../cluster/adapter/store-system.ts';
@@ -127,6 +128,13 @@ describe('the workload actions', () => {
     expect((await test(systemOf({ actions: { never: () => false } }))).sentence).toMatch(
       /^UNKNOWN: the action "never" never succeeded/,
     );
+  });
+
+  it('checks a stored run without its adapter', async () => {
+    const { plan, history } = await readSavedRun(join(import.meta.dirname, 'testdata/actions-run'));
+    const result = await builtInChecker(plan.checker as BuiltInChecker)?.check(history, budget({}));
+    expect(result?.checklist?.map(({ status }) => status)).toEqual(['met', 'violated', 'met']);
+    expect(result?.summary).toContain('expected 2, got 1 (kept.mjs:2)');
   });
 
   it('keeps violations apart in gates, findings and reports', async () => {
