@@ -106,6 +106,7 @@ export const fuzzOptions = {
   firstStartLoss: needingSystem({ ...settings.firstStartLoss, effect: 'test' }),
   allow: needingSystem({ ...settings.allow, effect: 'test' }),
   opTimeoutMs: needingSystem({ ...settings.opTimeoutMs, defaultText: 'fitted to the store', effect: 'test' }),
+  recoveryTimeoutMs: needingSystem({ ...settings.recoveryTimeoutMs, effect: 'test' }),
   finalTimeoutMs: needingSystem({ ...settings.finalTimeoutMs, effect: 'test' }),
   jobs: {
     flag: 'jobs',

@@ -16,6 +16,7 @@ export interface GateVerdict {
   readonly part?: string;
   readonly sentence: string;
   readonly reason: string;
+  readonly checklist: Checklist;
   readonly tests: readonly TestOutcome[];
   /** Absent if the gate has no fuzz campaign, or if it did not run. */
   readonly campaign?: Campaign;
@@ -45,7 +46,8 @@ export function concludeGate(gate: Gate, today: string): GateVerdict {
     ...missingImage(policy.image, tests, campaign),
   ];
   const part = shard && `part ${shard.index} of ${shard.count}`;
-  const conclusion = conclusionOf(gateChecklist(tests, missing, gate));
+  const checklist = gateChecklist(tests, missing, gate);
+  const conclusion = conclusionOf(checklist);
   const clauses = [
     ...(tests.length === 0 && gate.fuzz !== undefined ? [] : [testsClause(tests, checked.length, gate)]),
     ...(gate.fuzz === undefined
@@ -55,6 +57,7 @@ export function concludeGate(gate: Gate, today: string): GateVerdict {
   ];
   return {
     conclusion,
+    checklist,
     ...(part !== undefined && { part }),
     ...verdictSentence(conclusion, `${part === undefined ? '' : `${part}: `}${clauses.join('; ')}`, {
       circumstances: systemsText(tests, campaign),
@@ -103,11 +106,18 @@ function gateChecklist(
     checklist = [itemFor(fuzzing, conclusion, sentence)],
   } = campaign?.verdict ?? {};
   return [
-    ...(ended === undefined || ran.length === 0 ? tests : ran).flatMap((test) => test.checklist),
+    ...(ended === undefined || ran.length === 0 ? tests : ran).flatMap(itemsOfTest),
     ...((fuzz ?? campaign) === undefined ? [] : checklist),
     ...missing.map((name) => notShown({ kind: 'run', name }, `missing: ${name}`)),
     ...(ended === 'interrupted' ? [notShown({ kind: 'run', name: 'gate' }, 'stopped early', ended)] : []),
   ];
+}
+
+/** A test that passed takes one line. Its own report has the whole list. */
+function itemsOfTest({ testCase: { name }, checklist }: TestOutcome): Checklist {
+  const open = checklist.filter(({ status }) => status !== 'met');
+  if (open.length > 0) return open.map((item) => ({ ...item, detail: `${name}: ${item.detail}` }));
+  return [itemFor({ kind: 'run', name }, conclusionOf(checklist), `${plural(checklist.length, 'item')} met`)];
 }
 
 /** Such as `etcd, the built-in register`. */

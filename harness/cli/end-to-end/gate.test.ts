@@ -70,14 +70,14 @@ describe('a gate', { timeout: 300_000 }, () => {
     });
     running.kill('SIGINT');
     const { exitCode, stdout } = await running;
-    expect(stdout).toMatch(/^INTERRUPTED: part 1 of 2: 3 tests: .*not run$/m);
+    expect(stdout).toMatch(/^INTERRUPTED: part 1 of 2: 3 tests: .*not run\s\(system/m);
     expect(exitCode).toBe(exitCodes.interrupted);
     const resumed = await place.start('gate', '--resume', '--out', 'one');
     expect(resumed.stdout).toMatch(/ 3 tests: /);
     expect(resumed.stderr).not.toMatch(/^1\/3/m);
     await place.start('gate', ...flags, '--shard', '2/2', '--out', 'two');
     const alone = await place.start('merge', 'two', '--out', 'merged');
-    expect(alone.stdout).toMatch(/^UNKNOWN: 5 tests: .*3 not run$/m);
+    expect(alone.stdout).toMatch(/^UNKNOWN: 5 tests: .*3 not run\s\(system/m);
     const merged = await place.start('merge', 'one', 'two', '--out', 'merged');
     expect(merged.stdout).toMatch(/ 5 tests: /);
     expect(merged.stdout).not.toContain('not run');

@@ -69,6 +69,8 @@ function adviceOn(
         ? 'use a longer --time-limit, or a shorter --nemesis-interval'
         : 'use fewer faults in --nemesis, or a longer --time-limit';
     case 'links':
+      if (plan?.roles !== undefined)
+        return `aim the fault at services that talk to each other, or leave out ${lack.name}`;
       return [
         'make the nodes connect to each other only at the addresses in `peers`: `start` must pass them to the process',
         ...(plan?.environment === 'local' ? [announcedAddressAdvice] : []),

@@ -145,15 +145,21 @@ export function notesOf({
   startupCrashes,
   steeredTrials,
   ineffectiveFaults = [],
+  plan,
+  verdict: { conclusion, checklist = [] },
 }: Campaign): readonly string[] {
+  const open = checklist.filter(({ kind, status }) => kind === 'fault' && status === 'not-shown');
+  const flag = plan.flags?.['nemesis'] === undefined ? 'with --except' : 'of --nemesis';
+  const openAdvice = `to get a verdict on ${open.map(({ name }) => name).join(', ')}, run more trials; if the store is not meant to recover from a fault by itself, leave it out ${flag}`;
   const neverStarted = "the store crashed during startup in every trial; check the adapter's start command";
-  const steered = `${plural(steeredTrials, 'trial')} got another seed, to avoid tests that keep hitting a finding or reach no verdict`;
+  const steered = `${plural(steeredTrials, 'trial')} got another seed, to avoid tests that keep hitting a finding`;
   return [
     ...notes,
     ...(trials > 0 && startupCrashes === trials ? [neverStarted] : []),
     ...(ineffectiveFaults.length > 0
       ? [`drawn, but never took effect: ${ineffectiveFaults.join(', ')}`]
       : []),
+    ...(conclusion === 'unknown' && open.length > 0 ? [openAdvice] : []),
     ...(steeredTrials > 0 ? [steered] : []),
   ];
 }

@@ -1,5 +1,6 @@
 // A gate's report.html: the verdict, the failures, the requirements, and a table of all tests with links to their reports.
 
+import { checklistTable } from '../../../../reports/html/checklist-table.ts';
 import { code, commandBlock, type Html, html, prose } from '../../../../reports/html/escape.ts';
 import { factList } from '../../../../reports/html/fact-list.ts';
 import { badge, conclusionLooks, type Look } from '../../../../reports/html/icons.ts';
@@ -66,6 +67,7 @@ export function gatePage(
       title: 'Found by fuzzing',
       body: () => campaign && findingList(newFindings(campaign), campaign, place),
     },
+    { id: 'checklist', title: 'Checklist', body: () => checklistTable(verdict.checklist) },
     { id: 'requirements', title: 'Requirements', body: () => requirementTable(gate, tests) },
     {
       id: 'expected',
