@@ -1,7 +1,7 @@
 // Fills in a run's checklist: the goals of its plan, with what the checks found and how the run ended. Pure.
 
 import { actions } from '../../../checkers/actions/steps.ts';
-import type { CheckResult } from '../../../checkers/checker.ts';
+import { type CheckResult, worst } from '../../../checkers/checker.ts';
 import {
   type Checklist,
   type ChecklistItem,
@@ -34,13 +34,16 @@ export function runChecklist(ending: Ending): Checklist {
 }
 
 export function checkItems(result: CheckResult): Checklist {
-  if (result.parts?.['crashes'] === undefined) return itemsOf('history', result);
+  if (result.parts === undefined) return itemsOf('history', result);
   const items = Object.entries(result.parts).flatMap(([name, part]) =>
     isItemized(name, part) ? (part.checklist ?? []) : itemsOf(name, part),
   );
   // Coverage accepts any success as recovery. If the run waited in vain for a write, liveness has reported that before.
   const recovery = items.find(({ kind }) => kind === 'recovery');
-  return items.filter((item) => item.kind !== 'recovery' || item === recovery);
+  const listed = items.filter((item) => item.kind !== 'recovery' || item === recovery);
+  // A custom checker's result need not follow from its parts.
+  const isSumOfParts = worst(Object.values(result.parts).map(({ validity }) => validity)) === result.validity;
+  return isSumOfParts ? listed : itemsOf('history', result);
 }
 
 /** These checks are nothing but their items. */
