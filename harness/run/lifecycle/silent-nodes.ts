@@ -1,4 +1,4 @@
-// Finds nodes that listen, but have let every call time out since the last heal. A node that refuses calls does answer.
+// Finds nodes that listen, but let calls time out at the end of a run. A node that refuses calls does answer.
 
 import type { Call, Op } from '../../../checkers/history/operation.ts';
 import { isRead } from '../../../checkers/history/reads.ts';
@@ -39,6 +39,8 @@ export class SilentNodes {
     const isTimeout = op.type !== 'ok' && op.time - invocation.time >= 0.9 * summary.opTimeoutMs * nanosPerMs;
     if (isTimeout) this.#timedOut.add(node);
     else this.#timedOut.delete(node);
+    // A node may answer a few calls after its restart, and then hang.
+    if (isTimeout) this.#answered.delete(node);
     if (op.type !== 'ok') return;
     this.#answered.add(node);
     if (!this.#samples.has(node) || isRead(invocation, workload.reads)) this.#samples.set(node, invocation);

@@ -11,6 +11,7 @@ import {
   itemFor,
   met,
   notShown,
+  violated,
 } from '../../../checkers/checklist.ts';
 import { coverageGoals } from '../../../checkers/coverage/coverage.ts';
 import { liveness } from '../../../checkers/faults/liveness.ts';
@@ -40,10 +41,22 @@ export function checkItems(result: CheckResult): Checklist {
   );
   // Coverage accepts any success as recovery. If the run waited in vain for a write, liveness has reported that before.
   const recovery = items.find(({ kind }) => kind === 'recovery');
-  const listed = items.filter((item) => item.kind !== 'recovery' || item === recovery);
+  const listed = items
+    .filter((item) => item.kind !== 'recovery' || item === recovery)
+    .map((item) =>
+      recovery?.status === 'violated' && onlyLacksRecovery(item, result) ? violated(item, item.detail) : item,
+    );
   // A custom checker's result need not follow from its parts.
   const isSumOfParts = worst(Object.values(result.parts).map(({ validity }) => validity)) === result.validity;
   return isSumOfParts ? listed : itemsOf('history', result);
+}
+
+/** A call that never succeeded again is part of the stall, so accepting the stall covers it. */
+function onlyLacksRecovery({ kind, name }: ChecklistItem, { parts }: CheckResult): boolean {
+  const periods = (parts?.['coverage']?.lacks ?? []).flatMap((lack) =>
+    lack.of === 'function' && lack.f === name ? lack.when : [],
+  );
+  return kind === 'call' && periods.join() === 'after';
 }
 
 /** These checks are nothing but their items. */
