@@ -79,7 +79,7 @@ describeInBrowser('the page in a browser', ({ open, emptyPage }) => {
       'Faults and availability',
       'Keys',
       'Operations',
-      'Checks',
+      'Checklist',
       'Node logs',
       'Harness',
       'Environment',

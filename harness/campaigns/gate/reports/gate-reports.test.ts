@@ -108,6 +108,7 @@ it('failures come first, then each requirement with its status', () => {
   const page = gatePage(strict, concluded);
   expect([...page.matchAll(/<section id="(\w+)"/g)].map(([, id]) => id)).toEqual([
     'failures',
+    'checklist',
     'requirements',
     'tests',
   ]);
