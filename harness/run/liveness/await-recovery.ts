@@ -15,6 +15,8 @@ import { isServing, isStalled, noProgress, quietMs, trackProgress } from './prog
 const pollMs = 100;
 /** A poll may fall between two calls. Clients that are idle for longer have run out of work. */
 const maxIdleMs = 2_000;
+/** During a long wait, clients slow down. After its first write, the other kinds of calls need time to succeed too. */
+const [longWaitMs, settleMs] = [2_000, 1_000];
 const quotedLines = 3;
 const maxLineLength = 300;
 
@@ -54,14 +56,17 @@ export function awaitRecovery(
     const { servedAt, attempts } = progress;
     // The clients of a store that had recovered may have run out of work, so only new attempts count against it.
     const earlierAttempts = servedAt === undefined ? 0 : attempts;
+    const startedAt = clock.now();
     let idleMs = 0;
     for (;;) {
       const now = clock.now();
-      if (progress.servedAt !== servedAt || isServing(progress, now))
+      if (progress.servedAt !== servedAt || isServing(progress, now)) {
+        if (now - startedAt > longWaitMs * nanosPerMs) await timer.sleep(settleMs, signal);
         return {
           status: 'applied',
           evidence: { ms: Math.round((now - (progress.healedAt ?? 0)) / nanosPerMs) },
         };
+      }
       if (signal.aborted) return skipped('interrupted');
       if (hasCrashed()) return skipped('a node crashed', { crashed: true });
       const ms = quietMs(progress, now);
