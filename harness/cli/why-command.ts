@@ -7,6 +7,7 @@ import { safeLine, singleLine } from '../../reports/text/safe-text.ts';
 import { wrappedText } from '../../reports/text/wrap-text.ts';
 import { trialFileOf } from '../campaigns/fuzz/corpus.ts';
 import { trustedConfig } from '../campaigns/replay/trusted-config.ts';
+import { readCheckedRun } from '../campaigns/runner/read-checked-run.ts';
 import { changedInputs } from '../campaigns/simulation/changed-inputs.ts';
 import { otherArchitecture } from '../campaigns/simulation/other-architecture.ts';
 import { bisectRun } from '../campaigns/why/exact/bisect-run.ts';
@@ -14,7 +15,6 @@ import { explainRun, type MinimalRun } from '../campaigns/why/exact/explain-run.
 import { Rerunner } from '../campaigns/why/exact/rerunner.ts';
 import { type Cause, findCause } from '../campaigns/why/find-cause.ts';
 import { kindsOfRun, violationSentence } from '../campaigns/why/finding-of-run.ts';
-import { readCheckedRun } from '../campaigns/why/read-checked-run.ts';
 import { type Answer, addEvidence, saveCause } from '../campaigns/why/save-cause.ts';
 import { TrialRuns } from '../campaigns/why/trial-runs.ts';
 import { traitsOf } from '../core/environment-traits.ts';

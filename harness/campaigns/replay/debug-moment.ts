@@ -6,10 +6,10 @@ import { nanosPerMs } from '../../core/time/clock.ts';
 import { durationMs } from '../../plan/flags/duration.ts';
 import type { TestRun } from '../../run/finished-run.ts';
 import { countInvocations } from '../../run/run-state.ts';
-import { replyOf } from '../why/evidence/key-moments.ts';
-import { Tracker } from '../why/evidence/trail.ts';
-import { violationsIn } from '../why/exact/violation.ts';
-import { type Activity, clientMachine } from '../why/inspection/journal.ts';
+import { replyOf } from '../evidence/key-moments.ts';
+import { Tracker } from '../evidence/trail.ts';
+import { type Activity, clientMachine } from '../inspection/journal.ts';
+import { violationsIn } from '../runner/run-violation.ts';
 
 /** `time` is in nanoseconds in the history. */
 export interface Moment {

@@ -12,11 +12,11 @@ import { exitCodes } from '../../run/exit-codes.ts';
 import { createSeriesDirectory } from '../../run/run-directory/series-directory.ts';
 import type { TestPlan } from '../../run/test-plan.ts';
 import { onInterrupt } from '../../terminal/interrupt.ts';
-import { Inspector } from '../why/inspection/inspector.ts';
-import { copyName, coreName, hasCopy, type Journal, type Program } from '../why/inspection/journal.ts';
-import { readCheckedRun } from '../why/read-checked-run.ts';
-import { gdbSettings, symbolCommands } from '../why/stacks/gdb.ts';
-import { resolveStacks, symbolsFor, withSources } from '../why/stacks/resolve-stacks.ts';
+import { Inspector } from '../inspection/inspector.ts';
+import { copyName, coreName, hasCopy, type Journal, type Program } from '../inspection/journal.ts';
+import { readCheckedRun } from '../runner/read-checked-run.ts';
+import { gdbSettings, symbolCommands } from '../stacks/gdb.ts';
+import { resolveStacks, symbolsFor, withSources } from '../stacks/resolve-stacks.ts';
 import { parseMoment } from './debug-moment.ts';
 
 const say = (text: string): void => void process.stdout.write(`${safeLine(text)}\n`);

@@ -15,13 +15,13 @@ import {
   noEvidence,
 } from '../../run/observers/explanation.ts';
 import { openRunDirectory } from '../../run/run-directory/run-directory.ts';
+import { collectEvidence } from '../evidence/collect-evidence.ts';
+import { Inspector, savedPlanFromHere } from '../inspection/inspector.ts';
+import { readCheckedRun } from '../runner/read-checked-run.ts';
+import { type RunViolation, violationsIn } from '../runner/run-violation.ts';
 import { changeRun } from '../simulation/simulate-store.ts';
-import { collectEvidence } from './evidence/collect-evidence.ts';
-import { type RunViolation, violationsIn } from './exact/violation.ts';
 import type { Cause } from './find-cause.ts';
 import { findingOfRun, violationSentence } from './finding-of-run.ts';
-import { Inspector, savedPlanFromHere } from './inspection/inspector.ts';
-import { readCheckedRun } from './read-checked-run.ts';
 
 export const causeFile = 'cause.json';
 

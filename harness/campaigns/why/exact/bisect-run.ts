@@ -7,6 +7,7 @@ import { momentText } from '../../../../reports/text/time-text.ts';
 import { nanosPerMs } from '../../../core/time/clock.ts';
 import { pointOfNoReturnFile, type Reruns } from '../../../run/observers/point-of-no-return.ts';
 import { reproduces } from '../../runner/attempt.ts';
+import { violationsIn } from '../../runner/run-violation.ts';
 import { defaultJobs } from '../../runner/test-runner.ts';
 import { hasSavedCalls } from '../../simulation/saved-calls.ts';
 import { writeReportsOf } from '../save-cause.ts';
@@ -14,7 +15,6 @@ import type { ExplainOptions, MinimalRun } from './explain-run.ts';
 import { outcomeText } from './rerunner.ts';
 import { sampleReruns } from './sample-reruns.ts';
 import { configOf, pinnedConfig } from './schedule.ts';
-import { violationsIn } from './violation.ts';
 import { windowEvents } from './window-events.ts';
 
 /** The CPU time of the bisection, in trials. */

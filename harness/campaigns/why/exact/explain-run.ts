@@ -15,12 +15,12 @@ import type { TestRun } from '../../../run/finished-run.ts';
 import { countInvocations } from '../../../run/run-state.ts';
 import type { TestPlan } from '../../../run/test-plan.ts';
 import { signatureOf, type ViolationName } from '../../runner/attempt.ts';
+import { bystandersOf, firstOfKind, type RunViolation, violationsIn } from '../../runner/run-violation.ts';
 import { faultsOfViolation, findingOfRun } from '../finding-of-run.ts';
 import { type Answer, saveAnswer } from '../save-cause.ts';
 import { earlyEnds, type Failure, minimizeRun, type Stage } from './minimize-run.ts';
 import { outcomeText, type Rerun, type Rerunner } from './rerunner.ts';
 import { configOf, cutAt, pinnedConfig, type Schedule, scheduleOf } from './schedule.ts';
-import { bystandersOf, firstOfKind, type RunViolation, violationsIn } from './violation.ts';
 
 /** The CPU time, in trials, that may have been used when each stage ends. The evidence takes two more runs. */
 const maxTrials: Readonly<Record<Stage, number>> = { cut: 5, faults: 11, load: 14 };

@@ -5,8 +5,8 @@ import { plural } from '../../../../checkers/plural.ts';
 import { momentText } from '../../../../reports/text/time-text.ts';
 import { nanosPerMs } from '../../../core/time/clock.ts';
 import { fromTime } from '../../../plan/faults/variations.ts';
+import type { Bystanders } from '../../runner/run-violation.ts';
 import { cutAt, type Injection, reseededAt, type Schedule, slackMs, startOf } from './schedule.ts';
-import type { Bystanders } from './violation.ts';
 
 /** A run with the violation. */
 export interface Failure {

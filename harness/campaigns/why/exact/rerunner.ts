@@ -12,9 +12,9 @@ import { toArgv } from '../../../plan/flags/config-command.ts';
 import { exitCodes } from '../../../run/exit-codes.ts';
 import type { TestRun } from '../../../run/finished-run.ts';
 import type { TestPlan } from '../../../run/test-plan.ts';
+import { readCheckedRun } from '../../runner/read-checked-run.ts';
 import { TestRunner } from '../../runner/test-runner.ts';
 import { simulateStore } from '../../simulation/simulate-store.ts';
-import { readCheckedRun } from '../read-checked-run.ts';
 
 export type Rerun =
   | { readonly outcome: 'violation'; readonly directory: string; readonly run: TestRun }

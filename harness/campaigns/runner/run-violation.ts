@@ -1,16 +1,16 @@
 // Identifies a violation across reruns, and tells when it happened and which clients and keys it involves. Pure.
 
-import type { Counterexample } from '../../../../checkers/counterexample.ts';
-import { liveness } from '../../../../checkers/faults/liveness.ts';
-import { certainAt } from '../../../../reports/model/describe-violation.ts';
-import { missedRecovery } from '../../../../reports/model/missed-recovery.ts';
-import { writersOf } from '../../../../reports/model/open-writers.ts';
-import { defined } from '../../../core/defined.ts';
-import { stableLine } from '../../../core/process/crash-site.ts';
-import { nanosPerMs } from '../../../core/time/clock.ts';
-import { assertionName, assertionsPart } from '../../../run/assertions/assertions.ts';
-import type { TestRun } from '../../../run/finished-run.ts';
-import { signatureOf, type Violation, type ViolationName, violationsOf } from '../../runner/attempt.ts';
+import type { Counterexample } from '../../../checkers/counterexample.ts';
+import { liveness } from '../../../checkers/faults/liveness.ts';
+import { certainAt } from '../../../reports/model/describe-violation.ts';
+import { missedRecovery } from '../../../reports/model/missed-recovery.ts';
+import { writersOf } from '../../../reports/model/open-writers.ts';
+import { defined } from '../../core/defined.ts';
+import { stableLine } from '../../core/process/crash-site.ts';
+import { nanosPerMs } from '../../core/time/clock.ts';
+import { assertionName, assertionsPart } from '../../run/assertions/assertions.ts';
+import type { TestRun } from '../../run/finished-run.ts';
+import { signatureOf, type Violation, type ViolationName, violationsOf } from './attempt.ts';
 
 export interface RunViolation extends Violation {
   /** The time from which the history proves it. Absent if the check records none, as for an assertion. */

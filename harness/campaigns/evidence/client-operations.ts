@@ -1,8 +1,8 @@
 // The operations of a history as the nodes saw them: their periods, and the text by which their bytes can be recognized. Pure.
 
-import type { History } from '../../../../checkers/history/history.ts';
-import { isRead } from '../../../../checkers/history/reads.ts';
-import { isJsonObject, type Json } from '../../../../checkers/json.ts';
+import type { History } from '../../../checkers/history/history.ts';
+import { isRead } from '../../../checkers/history/reads.ts';
+import { isJsonObject, type Json } from '../../../checkers/json.ts';
 
 export interface ClientOperation {
   readonly id: number;

@@ -1,7 +1,7 @@
 // Go's table of functions and lines (pclntab), which even stripped executables have. The layouts follow
 // runtime/symtab.go. Pure.
 
-import { firstIndex } from '../../../../checkers/first-index.ts';
+import { firstIndex } from '../../../checkers/first-index.ts';
 import type { ElfFile } from './elf-file.ts';
 
 export interface GoFunction {

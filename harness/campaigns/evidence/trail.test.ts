@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import type { Counterexample } from '../../../../checkers/counterexample.ts';
-import { History, type NewOp } from '../../../../checkers/history/history.ts';
-import { runOf } from '../../../../reports/testdata/synthetic-run.ts';
+import type { Counterexample } from '../../../checkers/counterexample.ts';
+import { History, type NewOp } from '../../../checkers/history/history.ts';
+import { runOf } from '../../../reports/testdata/synthetic-run.ts';
 import type { Activity } from '../inspection/journal.ts';
 import { stepsOf } from './steps.ts';
 import { Tracker } from './trail.ts';

@@ -1,8 +1,8 @@
 // Chooses the calls that explain a violation best, and says what is remarkable about each. Every sentence states only what the
 // journal shows. Pure.
 
-import type { Counterexample, ViolationShape } from '../../../../checkers/counterexample.ts';
-import { durationText } from '../../../../reports/text/time-text.ts';
+import type { Counterexample, ViolationShape } from '../../../checkers/counterexample.ts';
+import { durationText } from '../../../reports/text/time-text.ts';
 import { type Call, clientMachine, type FileWrite, type Transfer } from '../inspection/journal.ts';
 import { failureText, fileText, rangeText } from './call-text.ts';
 import { mentionAt } from './client-operations.ts';

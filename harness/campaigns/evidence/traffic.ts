@@ -1,7 +1,7 @@
 // Matches the sends in a journal with the receives that read their bytes. Pure.
 
-import { firstIndex } from '../../../../checkers/first-index.ts';
-import { pushTo } from '../../../../checkers/push-to.ts';
+import { firstIndex } from '../../../checkers/first-index.ts';
+import { pushTo } from '../../../checkers/push-to.ts';
 import type { Activity, Transfer } from '../inspection/journal.ts';
 
 export class Traffic {

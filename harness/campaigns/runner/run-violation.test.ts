@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { staleCounterexample, staleRun } from '../../../../reports/testdata/synthetic-run.ts';
-import type { TestRun } from '../../../run/finished-run.ts';
-import { firstOfKind } from './violation.ts';
+import { staleCounterexample, staleRun } from '../../../reports/testdata/synthetic-run.ts';
+import type { TestRun } from '../../run/finished-run.ts';
+import { firstOfKind } from './run-violation.ts';
 
 const stale = staleRun();
 const crashes = {

@@ -3,17 +3,17 @@
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { nanosPerMs } from '../../../core/time/clock.ts';
-import { readSimulationFacts } from '../../../environments/simulator/launch.ts';
-import { simulatedEpochMs } from '../../../environments/simulator/simulated-clock.ts';
-import { parseSavedConfig } from '../../../plan/config/saved-config.ts';
-import { systemOfConfig } from '../../../plan/system-image.ts';
-import type { PlanSummary } from '../../../run/finished-run.ts';
-import { readLeaders } from '../../../run/run-directory/read-leaders.ts';
-import { readSavedPlan } from '../../../run/run-directory/read-run.ts';
-import { configFromHere } from '../../gate/system-from-here.ts';
-import { saveCalls } from '../../simulation/saved-calls.ts';
-import { simulateStore } from '../../simulation/simulate-store.ts';
+import { nanosPerMs } from '../../core/time/clock.ts';
+import { readSimulationFacts } from '../../environments/simulator/launch.ts';
+import { simulatedEpochMs } from '../../environments/simulator/simulated-clock.ts';
+import { parseSavedConfig } from '../../plan/config/saved-config.ts';
+import { systemOfConfig } from '../../plan/system-image.ts';
+import type { PlanSummary } from '../../run/finished-run.ts';
+import { readLeaders } from '../../run/run-directory/read-leaders.ts';
+import { readSavedPlan } from '../../run/run-directory/read-run.ts';
+import { configFromHere } from '../gate/system-from-here.ts';
+import { saveCalls } from '../simulation/saved-calls.ts';
+import { simulateStore } from '../simulation/simulate-store.ts';
 import { type Journal, readJournal } from './journal.ts';
 
 /** Times are nanoseconds in the history. */

@@ -1,15 +1,15 @@
 // Collects the evidence for a simulated store's violation in two replays: the first shows which calls matter, and the second
 // captures the code behind them.
 
-import { plural } from '../../../../checkers/plural.ts';
-import { capitalized } from '../../../../reports/model/describe-violation.ts';
-import { groupBy } from '../../../core/group-by.ts';
-import { nanosPerMs } from '../../../core/time/clock.ts';
-import type { TestRun } from '../../../run/finished-run.ts';
-import { type Evidence, type Frame, noEvidence, type Step } from '../../../run/observers/explanation.ts';
-import type { RunViolation } from '../exact/violation.ts';
+import { plural } from '../../../checkers/plural.ts';
+import { capitalized } from '../../../reports/model/describe-violation.ts';
+import { groupBy } from '../../core/group-by.ts';
+import { nanosPerMs } from '../../core/time/clock.ts';
+import type { TestRun } from '../../run/finished-run.ts';
+import { type Evidence, type Frame, noEvidence, type Step } from '../../run/observers/explanation.ts';
 import type { Inspector, Watch } from '../inspection/inspector.ts';
 import { type Call, clientMachine, type Journal } from '../inspection/journal.ts';
+import type { RunViolation } from '../runner/run-violation.ts';
 import { type ResolvedStacks, resolveStacks, symbolsFor, withSources } from '../stacks/resolve-stacks.ts';
 import type { Symbols } from '../stacks/symbols.ts';
 import { codeOfCall } from './code-of-call.ts';

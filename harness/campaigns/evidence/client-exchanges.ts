@@ -1,7 +1,7 @@
 // Finds the requests and replies of an operation among the clients' traffic. Clients take no simulated time, so an operation
 // completes at the very moment at which its reply is read. Pure.
 
-import { groupBy } from '../../../core/group-by.ts';
+import { groupBy } from '../../core/group-by.ts';
 import { clientMachine, type Transfer } from '../inspection/journal.ts';
 import { type ClientOperation, hasValue, mentionAt } from './client-operations.ts';
 import type { Traffic } from './traffic.ts';

@@ -1,17 +1,18 @@
 // Finds the call at which a node crashed, logged a forbidden line or reported a failed assertion. Pure.
 
 import { constants } from 'node:os';
-import type { UnexpectedExit } from '../../../core/environment.ts';
-import { nanosPerMs } from '../../../core/time/clock.ts';
-import { type Assertion, assertionsPart, collectAssertions } from '../../../run/assertions/assertions.ts';
-import type { ForbiddenLine } from '../../../run/verdict/forbidden-lines.ts';
-import { slackMs } from '../exact/schedule.ts';
-import type { RunViolation } from '../exact/violation.ts';
+import type { UnexpectedExit } from '../../core/environment.ts';
+import { nanosPerMs } from '../../core/time/clock.ts';
+import { type Assertion, assertionsPart, collectAssertions } from '../../run/assertions/assertions.ts';
+import type { ForbiddenLine } from '../../run/verdict/forbidden-lines.ts';
 import type { Activity, Crash, FileWrite } from '../inspection/journal.ts';
+import type { RunViolation } from '../runner/run-violation.ts';
 import { crashText } from './call-text.ts';
 import { isOutput } from './follow-operation.ts';
 import type { KeyMoment } from './key-moments.ts';
 
+/** How long after a process has ended the run may record its exit. */
+const maxNoticeMs = 1_000;
 /** A handler may log a report and raise the signal again. Earlier signals were survived. */
 const maxHandlerNanos = 100 * nanosPerMs;
 /** A logger may write a long line in parts. */
@@ -25,7 +26,7 @@ export function internalMoment(
   if (shape === 'crashes') {
     const call = crashOn(
       (detail as UnexpectedExit).node,
-      ((atMs ?? -Infinity) - slackMs) * nanosPerMs,
+      ((atMs ?? -Infinity) - maxNoticeMs) * nanosPerMs,
       activity,
     );
     return call && { text: `${call.node} ${crashText(call)}`, call };

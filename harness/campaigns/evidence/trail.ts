@@ -1,14 +1,14 @@
 // What a journal shows about a violation: its operations, followed through the nodes, and the calls that matter most. Pure.
 
-import type { Counterexample } from '../../../../checkers/counterexample.ts';
-import { drawnOperations, operationAt } from '../../../../reports/model/mentioned-operations.ts';
-import { operationNumber } from '../../../../reports/model/operation-numbers.ts';
-import { keyText, operationText } from '../../../../reports/text/operation-text.ts';
-import { momentText } from '../../../../reports/text/time-text.ts';
-import { nanosPerMs } from '../../../core/time/clock.ts';
-import type { TestRun } from '../../../run/finished-run.ts';
-import type { RunViolation } from '../exact/violation.ts';
+import type { Counterexample } from '../../../checkers/counterexample.ts';
+import { drawnOperations, operationAt } from '../../../reports/model/mentioned-operations.ts';
+import { operationNumber } from '../../../reports/model/operation-numbers.ts';
+import { keyText, operationText } from '../../../reports/text/operation-text.ts';
+import { momentText } from '../../../reports/text/time-text.ts';
+import { nanosPerMs } from '../../core/time/clock.ts';
+import type { TestRun } from '../../run/finished-run.ts';
 import { type Activity, type Call, clientMachine, type Transfer, taskOf } from '../inspection/journal.ts';
+import type { RunViolation } from '../runner/run-violation.ts';
 import { previewOf } from './call-text.ts';
 import { ClientExchanges } from './client-exchanges.ts';
 import { type ClientOperation, clientOperations } from './client-operations.ts';

@@ -1,7 +1,7 @@
 // Reads stacks from the simulator's core files with gdb, and finds the source lines of addresses.
 
 import { execa } from 'execa';
-import { defined } from '../../../core/defined.ts';
+import { defined } from '../../core/defined.ts';
 import { copyName, coreName, hasCopy, type Mapping, type Program } from '../inspection/journal.ts';
 
 export interface NativeFrame {

@@ -1,7 +1,7 @@
 // Short descriptions of what a node sent, wrote and synced. Pure.
 
 import { constants } from 'node:os';
-import { plural } from '../../../../checkers/plural.ts';
+import { plural } from '../../../checkers/plural.ts';
 import type { Crash, FileWrite, Sync, Transfer } from '../inspection/journal.ts';
 import { type ClientOperation, mentionAt } from './client-operations.ts';
 
