@@ -19,6 +19,9 @@ const LONG_LIVED_KEYS = ['long-1', 'long-2'];
 /** Operations on rotating keys per operation on a long-lived key. */
 const ROTATING_SHARE = 4;
 const PROCESSES_PER_KEY = 20;
+/** After a restart that lost everything, clients may overwrite each key in use before they read it. This one retires early, and is read at the end. */
+const WITNESS_KEY = 'k1';
+const WITNESS_OPS_PER_THREAD = 4;
 
 interface Bounds {
   readonly ops: number;
@@ -44,13 +47,18 @@ export function registerWorkload(size: WorkloadSize): WorkloadParts {
       keys,
       threadsPerKey,
       stream: stream.fork(name),
-      plan(_key, own) {
+      plan(key, own) {
         const writes = registerWrites(values, own.fork('writes'), hasCas);
         const plan =
           readers === 0 ? mix(own.fork('mix'), reads, writes) : reserve([[readers, reads]], writes);
         // Up to a tenth less, so that key changes do not coincide with faults.
         const max = Math.max(1, Math.round(ops * (1 - own.fork('limit').draw(0) / 10)));
-        return pipe(plan, limit(max), processLimit(processes));
+        const isWitness = size.readsRetiredKey === true && key === WITNESS_KEY;
+        return pipe(
+          plan,
+          limit(isWitness ? Math.min(max, WITNESS_OPS_PER_THREAD * threadsPerKey) : max),
+          processLimit(processes),
+        );
       },
     });
   const rotating = { ops: opsPerKey, processes: PROCESSES_PER_KEY, values: size.values };
@@ -59,8 +67,7 @@ export function registerWorkload(size: WorkloadSize): WorkloadParts {
   );
   const fresh = onKeys('rotating', (n) => `k${n + 1}`, rotating);
   const plan = size.rereadKeys === true ? pipe(fresh, rereading('k', stream.fork('reread'))) : fresh;
-  // After a restart that lost everything, clients may overwrite each key in use before they read it. Nobody overwrites a retired key.
-  const finalKeys = [...LONG_LIVED_KEYS, ...(size.readsRetiredKey === true ? ['k1'] : [])];
+  const finalKeys = [...LONG_LIVED_KEYS, ...(size.readsRetiredKey === true ? [WITNESS_KEY] : [])];
   return {
     generator: mix(stream.fork('mix'), { weight: ROTATING_SHARE * longLived.length, plan }, ...longLived),
     finalGenerator: phases(...finalKeys.map((key) => answerOfEachClient({ ...read, key }))),
