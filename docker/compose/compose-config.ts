@@ -59,7 +59,10 @@ export interface ServiceConfig {
   readonly restart?: string;
   readonly post_start?: readonly { readonly command: readonly string[] }[];
   readonly scale?: number;
-  readonly deploy?: { readonly replicas?: number; readonly restart_policy?: { readonly condition?: string } };
+  readonly deploy?: {
+    readonly replicas?: number;
+    readonly restart_policy?: { readonly condition?: string; readonly max_attempts?: number };
+  };
   readonly ports?: readonly { readonly target: number; readonly protocol?: string }[];
   readonly expose?: readonly string[];
 }

@@ -22,6 +22,8 @@ export interface Service {
   readonly healthcheck?: readonly string[];
   readonly postStart: readonly (readonly string[])[];
   readonly restart: 'no' | 'always' | 'on-failure';
+  /** The limit of an `on-failure` policy. */
+  readonly maxRestarts?: number;
   /** The ports that it publishes or exposes. */
   readonly ports: readonly number[];
   /** Its `ipv4_address`. The run has a subnet of its own. */
@@ -55,7 +57,7 @@ export function composeServices(config: ComposeConfig, binds: Binds): readonly S
         dependencies.map(([other, { condition = '' }]) => [other, conditions[condition] ?? 'started']),
       ),
       postStart: (service.post_start ?? []).map(({ command }) => command),
-      restart: restartOf(service),
+      ...restartOf(service),
       ports: portsOf(service),
       staticAddresses: staticAddressesOf(service),
     };
@@ -116,8 +118,10 @@ function withoutNulls(variables: Readonly<Record<string, string | null>> = {}): 
   );
 }
 
-function restartOf({ restart = 'no', deploy }: ServiceConfig): Service['restart'] {
+function restartOf({ restart = 'no', deploy }: ServiceConfig): Pick<Service, 'restart' | 'maxRestarts'> {
   const policy = deploy?.restart_policy === undefined ? restart : (deploy.restart_policy.condition ?? 'any');
-  if (policy.startsWith('on-failure')) return 'on-failure';
-  return ['no', 'none'].includes(policy) ? 'no' : 'always';
+  if (['no', 'none'].includes(policy)) return { restart: 'no' };
+  if (!policy.startsWith('on-failure')) return { restart: 'always' };
+  const maxRestarts = deploy?.restart_policy?.max_attempts ?? Number(policy.split(':')[1]);
+  return { restart: 'on-failure', ...(maxRestarts > 0 && { maxRestarts }) };
 }

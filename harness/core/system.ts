@@ -38,6 +38,8 @@ export interface System {
   hasCompleted?(node: NodeName): boolean;
   /** Whether the node's restart policy starts it again after this crash. */
   restartsAfter?(exit: UnexpectedExit): boolean;
+  /** The limit in a policy such as `on-failure:5`. */
+  maxRestarts?(node: NodeName): number | undefined;
   /** Whether the node may be a job that has yet to complete. */
   mayComplete?(node: NodeName): boolean;
   /** The nodes that this one is known to use. */

@@ -72,6 +72,8 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
   restartNode: ((node: string) => boolean) | undefined;
   /** Set while restart policies apply. True if it has taken care of the exit. */
   applyRestartPolicy: ((exit: UnexpectedExit) => boolean) | undefined;
+  /** Called for a node that exits with 0 while clients run, and is taken for a job. */
+  onPresumedJob: ((node: string) => void) | undefined;
   /** The nodes whose latest crash is a new violation, or has left them down. */
   readonly lostNodes = new Set<string>();
   /** A node has crashed in a way that the run does not continue after. */

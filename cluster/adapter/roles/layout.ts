@@ -22,6 +22,7 @@ export interface NodeLayout {
   /** Whether exiting with 0 means that it has done its work. */
   readonly mayComplete: boolean;
   readonly restart: NonNullable<StoreRole['restart']>;
+  readonly maxRestarts?: number | undefined;
   /** By node. */
   readonly waitsFor: ReadonlyMap<string, Wait>;
   /** The ports whose numbers are fixed. */
@@ -62,6 +63,7 @@ export function layOut(adapter: StoreWithRoles, services?: readonly Service[]): 
       isOneShot: isOneShot(node),
       mayComplete: isOneShot(node) || looksLikeJob(node),
       restart,
+      maxRestarts: roles[node.role]?.restart === undefined ? node.service?.maxRestarts : undefined,
       waitsFor: new Map<string, Wait>([
         ...ofServices,
         ...ofRoles.map((other) => [other.name, isOneShot(other) ? 'completed' : 'ready'] as const),

@@ -12,7 +12,10 @@ function project(services: Record<string, ServiceConfig>) {
   const layouts = layOut(adapter, composeServices({ services: { web: {}, ...services } }, new Map()));
   const ports: Record<string, number[]> = {};
   const started: string[] = [];
-  const system = { start: async ({ name }: Node) => void started.push(name) } as unknown as System;
+  const system = {
+    start: async ({ name }: Node) => void started.push(name),
+    awaitReady: async () => {},
+  } as unknown as System;
   const nodes = layouts.map(
     ({ name }) => ({ name, listeningPorts: async () => ports[name] ?? [] }) as unknown as Node,
   );
@@ -104,4 +107,23 @@ it('finds the services that a service names, but not in paths', () => {
     { node: 'cache' },
     { node: 'queue', condition: 'healthy' },
   ]);
+});
+
+it.each([
+  [{ restart: 'on-failure:3' }, 3],
+  [{ restart: 'on-failure' }, undefined],
+  [{ deploy: { restart_policy: { condition: 'on-failure', max_attempts: 2 } } }, 2],
+])('reads the limit of %j', (web, limit) => {
+  expect(project({ web }).layouts[0]?.maxRestarts).toBe(limit);
+});
+
+it('waits for a slow service that declares a port, and then expects it to listen again', async () => {
+  const { startup, ports, node } = project({ standby: { ports: [{ target: 5432 }] } });
+  let elapsedMs = 0;
+  const sleep = async (ms: number) => void (ports['standby'] = (elapsedMs += ms) > 12_000 ? [5432] : []);
+  Object.assign(node('standby'), { time: { sleep } });
+  const { signal } = new AbortController();
+  await startup.awaitReady(node('web'), signal);
+  ports['standby'] = [];
+  expect(await startup.checkHealth(node('standby'), signal)).toMatchObject({ isHealthy: false });
 });

@@ -18,7 +18,7 @@ const pollMs = 50;
 const defaultTimeoutMs = 60_000;
 /** Compose starts a project whose health checks never pass, or whose jobs never exit, unless a service depends on that. */
 const optionalWaitMs = 30_000;
-/** A service that neither listens nor exits within this time is taken for a worker. */
+/** A service without declared ports that neither listens nor exits within this time is taken for a worker. */
 const settleMs = 5_000;
 const settlePollMs = 200;
 /** As in Docker, the delay doubles with each restart. */
@@ -104,15 +104,20 @@ export class OrderedStartup {
     if (layout.service === undefined || layout.servesClients || this.#healthCommand(progress)) return;
     const time = node.time ?? realTime;
     const isLikelyJob = () => layout.mayComplete && (hasJobName(node.name) || progress.restarts > 0);
+    const [port] = layout.service.ports;
     for (
       let ms = 0;
-      ms < (isLikelyJob() ? optionalWaitMs : settleMs) && !signal.aborted;
+      ms < (port !== undefined || isLikelyJob() ? optionalWaitMs : settleMs) && !signal.aborted;
       ms += settlePollMs
     ) {
       await this.#listeners.observe(node);
       if (progress.state === 'completed' || this.#listeners.hasListened(node.name)) return;
       await time.sleep(settlePollMs, signal);
     }
+    if (port !== undefined)
+      this.warnings.push(
+        `${node.name} declares port ${port}, but did not listen within ${optionalWaitMs / 1000} s; give it a healthcheck, or it only has to keep running`,
+      );
   }
 
   async observeHealthy(): Promise<void> {

@@ -92,6 +92,7 @@ function lifecycleOf(startup: OrderedStartup, layouts: readonly NodeLayout[]) {
     excuseExit: (exit, isStarting) => startup.excuseExit(exit, isStarting),
     mayComplete: (node) => startup.mayComplete(node),
     hasCompleted: (node) => startup.hasCompleted(node),
+    maxRestarts: (node) => layouts.find(({ name }) => name === node)?.maxRestarts,
     restartsAfter: (exit) => startup.restartsAfter(exit),
     dependenciesOf: (node) => dependencies.get(node) ?? [],
     observeHealthy: () => startup.observeHealthy(),

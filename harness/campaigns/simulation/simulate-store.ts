@@ -30,6 +30,7 @@ import { makeRunDirectory } from '../../run/run-directory/run-directory.ts';
 import { replaceJson } from '../../run/run-directory/series-directory.ts';
 import type { TestPlan } from '../../run/test-plan.ts';
 import { recordInputs } from './input-files.ts';
+import { variablesNamedIn } from './named-variables.ts';
 import { maskTrace } from './saved-calls.ts';
 import { unpackStoreImages } from './store-images.ts';
 import { pathFrom, rememberImage, rememberStore, replayedFaultsFile } from './store-of-run.ts';
@@ -59,7 +60,8 @@ export async function simulateStore(simulation: StoreSimulation): Promise<Record
   if (adapter !== undefined) rememberStore(adapter);
   if (config.image !== undefined) rememberImage(config.image);
   if (isSystemFile(config.workload)) rememberStart(['plan', identityOf(config)]);
-  const variables = adapter === undefined ? {} : variablesNamedIn(adapter);
+  const modules = [config.system, config.workload].filter((file) => isSystemFile(file));
+  const variables = variablesNamedIn(modules.map((file) => resolve(directory, file)));
   const faults =
     config.faults && faultFileText((await recordedFaults(resolve(directory, config.faults))).recording);
   const images = await unpackStoreImages(parseSavedConfig(plan.config), { note: onLine, signal });
@@ -167,19 +169,6 @@ export function checkSimulation(
 ): Promise<TestRun> {
   const note = (text: string): void => void process.stderr.write(`${directory}: ${text}\n`);
   return checkRecording(directory, { read: {}, timeMs, memoryBytes }, { note });
-}
-
-/** The simulation sets these itself, or has no use for them. */
-const fixedVariables = ['HOME', 'LANG', 'PATH', 'PWD', 'OLDPWD'];
-
-/** The environment variables that the adapter mentions. Others would change the run needlessly. */
-function variablesNamedIn(file: string): Readonly<Record<string, string>> {
-  const names = new Set(readFileSync(file, 'utf8').match(/\b[A-Z][A-Z0-9_]{2,}\b/g));
-  return Object.fromEntries(
-    Object.entries(process.env).flatMap(([name, value = '']) =>
-      names.has(name) && !fixedVariables.includes(name) ? [[name, value]] : [],
-    ),
-  );
 }
 
 type SavedMembers = Pick<TestRun, 'versions' | 'notes'> & Partial<Pick<TestRun, 'problems'>>;

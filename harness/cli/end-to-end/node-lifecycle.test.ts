@@ -75,7 +75,7 @@ describe.skipIf(!canSimulate)('the nodes of a simulated system', () => {
       'must answer again',
       'kill:spare',
       { CLIENTS: 'db,spare', SPARE_FIRST: '$isNew || export HANG=1' },
-      /^INVALID: spare did not come back: .* every call to it times out/,
+      /^INVALID: spare did not come back: .* its \w+ time out/,
     ],
   ])('%s', async (_, nemesis, env, verdict) => {
     expect(await test(nemesis, env)).toMatch(verdict);

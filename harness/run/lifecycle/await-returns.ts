@@ -15,6 +15,8 @@ export interface HealedCluster extends HealthObserver, Pick<FaultContext, 'nodeS
   readonly healedAt: number;
   /** Whether a crash has left the node down, or has already failed the run. */
   readonly isLost: (node: NodeName) => boolean;
+  /** For a node that was taken for a job: a fault on a service that it uses, if one was active when it exited. */
+  readonly faultAtCompletion: (node: NodeName) => string | undefined;
   readonly hasExitedRecently: (node: NodeName) => boolean;
 }
 
@@ -43,6 +45,14 @@ async function awaitReturn(
     (health) => isOver() || (health.isHealthy && !hasExitedRecently(name)),
   );
   const seen = { node: name, role: rolesOf(system, [name])[0]?.name ?? name };
+  const fault = cluster.faultAtCompletion(name);
+  if (fault !== undefined)
+    return {
+      ...seen,
+      state: 'down',
+      detail: `it exited with code 0 during ${fault}`,
+      excuse: 'it may be a job; set oneShot on its role to true or false',
+    };
   if (isHealthy) return { ...seen, state: 'back', detail };
   if (exemption !== undefined) return { ...seen, state: 'exempt', detail: exemption };
   if (isLost(name)) return { ...seen, state: 'crashed', detail };

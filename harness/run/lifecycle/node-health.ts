@@ -13,12 +13,12 @@ const maxPauseMs = 3_000;
 export interface HealthObserver {
   readonly system: System;
   readonly timer: Timer;
-  readonly isSilent?: (node: Node, signal: AbortSignal) => Promise<boolean>;
+  readonly findOutage?: (node: Node, signal: AbortSignal) => Promise<string | undefined>;
 }
 
 export async function healthOf(
   node: Node,
-  { system, timer, isSilent }: HealthObserver,
+  { system, timer, findOutage }: HealthObserver,
   signal: AbortSignal,
 ): Promise<Health> {
   const look = async (late: AbortSignal): Promise<Health> => {
@@ -31,8 +31,8 @@ export async function healthOf(
     isHealthy: false,
     detail: errorText(error),
   }));
-  if (health?.isHealthy === true && (await isSilent?.(node, signal)) === true)
-    return { isHealthy: false, detail: 'every call to it times out' };
+  const outage = health?.isHealthy === true ? await findOutage?.(node, signal) : undefined;
+  if (outage !== undefined) return { isHealthy: false, detail: outage };
   return health ?? { isHealthy: false, detail: 'its health check does not return' };
 }
 

@@ -12,8 +12,9 @@ import { faultNeeds } from '../nemesis/registry.ts';
 import type { RunState } from '../run-state.ts';
 import type { TestPlan } from '../test-plan.ts';
 import { awaitReturns } from './await-returns.ts';
+import { disruptions, usedNodes } from './exit-causes.ts';
+import { NodeService } from './node-service.ts';
 import { PolicyExits } from './policy-exits.ts';
-import { SilentNodes } from './silent-nodes.ts';
 
 interface Run {
   readonly plan: TestPlan;
@@ -31,13 +32,15 @@ export class NodeLifecycle {
   readonly #run: Run;
   readonly #supervisor: Supervisor | undefined;
   readonly #exits: PolicyExits | undefined;
-  readonly #silent: SilentNodes;
+  readonly #service: NodeService;
+  readonly #completedAt = new Map<string, number>();
   #healedAt: number | undefined;
 
   constructor(run: Run, faults: Nemesis) {
     const { plan, state, context, nodes, clock } = run;
     this.#run = run;
-    this.#silent = new SilentNodes(plan, context.timer);
+    this.#service = new NodeService(plan, context.timer);
+    state.onPresumedJob = (node) => void this.#completedAt.set(node, clock.now());
     this.nemesis = observingFirst(faults, context);
     const hasPolicies = nodes.some(({ name }) => hasRestartPolicy(plan.system, name));
     const mayFillDisk = plan.faults.some((fault) => faultNeeds(fault).includes('disk-full'));
@@ -55,6 +58,7 @@ export class NodeLifecycle {
       history: () => state.history(),
       crashes: () => state.findings,
       signal: state.ending,
+      warn: (text) => state.warn(text),
       restart: (node) => supervisor.restartByPolicy(node),
       onCrash: (exit) => state.unexpectedExit(exit, { isRestarted: true }),
     });
@@ -66,9 +70,9 @@ export class NodeLifecycle {
   observe(op: Op): void {
     if (op.f === awaitLeaderCall && op.type === 'invoke') {
       this.#healedAt = this.#run.context.timer.now();
-      this.#silent.markHealed();
+      this.#service.markHealed();
     }
-    if (this.#run.plan.returns !== undefined) this.#silent.observe(op);
+    if (this.#run.plan.returns !== undefined) this.#service.observe(op);
     this.#exits?.observe(op);
   }
 
@@ -81,12 +85,24 @@ export class NodeLifecycle {
       ...context,
       nodes,
       healedAt: this.#healedAt ?? context.timer.now(),
-      isSilent: (node: Node, signal: AbortSignal) => this.#silent.isSilent(node, signal),
+      findOutage: (node: Node, signal: AbortSignal) => this.#service.findOutage(node, signal),
+      faultAtCompletion: (node: string) => this.#faultAtCompletion(node),
       isLost: (node: string) => state.lostNodes.has(node),
       hasExitedRecently: (node: string) => this.#exits?.hasExitedRecently(node) === true,
     };
     const returns = await awaitReturns(plan.returns, cluster, state.ending);
     if (!isCutShort()) state.seen.nodeReturns = returns;
+  }
+
+  #faultAtCompletion(node: string): string | undefined {
+    const { plan, state, context } = this.#run;
+    const time = this.#completedAt.get(node);
+    if (time === undefined) return undefined;
+    const used = usedNodes(plan.system, node, context.environment.net.linksInUse?.() ?? []);
+    const active = disruptions(state.history(), plan.summary.faults, node, used).find(
+      ({ from, to }) => from <= time && time <= to,
+    );
+    return active && `${active.fault} on ${active.node}`;
   }
 
   /** Call this once all faults are healed. */

@@ -14,6 +14,7 @@ import type { FaultContext } from '../nemesis/fault-context.ts';
 import { isWait } from '../nemesis/waits.ts';
 import { disruptions, usedNodes } from './exit-causes.ts';
 import { healthOf } from './node-health.ts';
+import { countedExits } from './restart-count.ts';
 
 /** A node may notice a fault this long after the service that it uses is back. */
 const graceNanos = 5_000 * nanosPerMs;
@@ -29,6 +30,7 @@ export interface PolicyRun extends Pick<FaultContext, 'environment' | 'system' |
   readonly history: () => History;
   readonly crashes: () => readonly UnexpectedExit[];
   readonly signal: AbortSignal;
+  readonly warn: (text: string) => void;
   readonly restart: (node: NodeName) => void;
   /** The node has already been restarted. */
   readonly onCrash: (exit: UnexpectedExit) => void;
@@ -44,7 +46,7 @@ export class PolicyExits {
   readonly #excused: (TimedExit & { readonly cause: string })[] = [];
   /** These are retries if the node completes, and crashes if it does not. */
   readonly #failedJobs: TimedExit[] = [];
-  readonly #lastExits = new Map<NodeName, number>();
+  readonly #exitTimes = new Map<NodeName, readonly number[]>();
   readonly #lastSeenDown = new Map<NodeName, number>();
   /** The nodes whose latest exit was a crash. */
   readonly #crashed = new Set<NodeName>();
@@ -66,11 +68,18 @@ export class PolicyExits {
 
   /** Restarts the node, and decides later. Returns false for an exit that is a crash in any case. */
   handle(exit: UnexpectedExit): boolean {
-    const { system, clock, restart } = this.#run;
+    const { system, clock, restart, warn } = this.#run;
     if (system.restartsAfter?.(exit) !== true || !isOrdinaryExit(exit)) return false;
     if (this.#crashed.has(exit.node) && this.hasExitedRecently(exit.node)) return false;
     this.#crashed.delete(exit.node);
-    this.#lastExits.set(exit.node, clock.now());
+    const times = [...(this.#exitTimes.get(exit.node) ?? []), clock.now()];
+    this.#exitTimes.set(exit.node, times);
+    const limit = system.maxRestarts?.(exit.node) ?? Infinity;
+    if (countedExits(times.map((time) => time / nanosPerMs)) > limit) {
+      this.#crashed.add(exit.node);
+      warn(`node ${exit.node} has used up its restart policy, which allows ${plural(limit, 'restart')}`);
+      return false;
+    }
     this.#undecided.push({ ...exit, time: clock.now() });
     restart(exit.node);
     if (!this.#isFaultChanging) this.#decideAll();
@@ -80,7 +89,7 @@ export class PolicyExits {
   /** A node in a crash loop can look healthy between two exits. */
   hasExitedRecently(node: NodeName): boolean {
     const { system, clock } = this.#run;
-    const exitedAt = this.#lastExits.get(node) ?? -Infinity;
+    const exitedAt = this.#exitTimes.get(node)?.at(-1) ?? -Infinity;
     return system.hasCompleted?.(node) !== true && clock.now() - exitedAt < stableNanos;
   }
 

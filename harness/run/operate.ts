@@ -1,0 +1,232 @@
+// Runs the clients, the nemesis and the observers on a cluster that is up.
+
+import { rarePlacesIn } from '../../checkers/faults/rare-places.ts';
+import { isRead } from '../../checkers/history/reads.ts';
+import type { Environment, Node } from '../core/environment.ts';
+import { clientNodes } from '../core/roles.ts';
+import type { System } from '../core/system.ts';
+import { forbiddenPatterns, systemOfNode } from '../core/system-roles.ts';
+import { type Clock, nanosPerMs } from '../core/time/clock.ts';
+import { clockFromNow, type RunTime } from '../core/time/run-time.ts';
+import type { AssertionCollector } from './assertions/assertion-collector.ts';
+import { type InterpreterReport, interpret } from './interpreter/interpreter.ts';
+import { stoppedCalls } from './interpreter/stopped-calls.ts';
+import { NodeLifecycle } from './lifecycle/node-lifecycle.ts';
+import { awaitRecovery } from './liveness/await-recovery.ts';
+import { awaitLeader } from './nemesis/await-leader.ts';
+import { needsRareCode } from './nemesis/await-rare-code.ts';
+import { composeNemesis, type NamedNemesis } from './nemesis/compose.ts';
+import type { FaultContext } from './nemesis/fault-context.ts';
+import type { Fault, Nemesis } from './nemesis/nemesis.ts';
+import { linkRules } from './nemesis/network/link-rules.ts';
+import { nodeStates } from './nemesis/process/node-states.ts';
+import { makeFault } from './nemesis/registry.ts';
+import { trackReachedNodes } from './nemesis/roles/reached-roles.ts';
+import { withoutCompleted } from './nemesis/roles/role-context.ts';
+import { hasInternalChecks, InternalsWatch } from './observers/watch-internals.ts';
+import { leaderLines, watchLeaders } from './observers/watch-leaders.ts';
+import { runPhases } from './phases.ts';
+import type { RunState } from './run-state.ts';
+import { runStreams } from './run-streams.ts';
+import { type StatusSampler, sampleStatus } from './status/sample-status.ts';
+import { statusWriter } from './status/status-file.ts';
+import type { TestPlan } from './test-plan.ts';
+import { clientsWaitForResume, resumingLate } from './wait-for-resume.ts';
+
+/** The timeout of one call of the nemesis. */
+const NEMESIS_MS = 30_000;
+/** Longer than any fault's own timeout, so that the fault can report what it observed. */
+const INTERPRETER_MS = 120_000;
+
+export interface Running {
+  readonly plan: TestPlan;
+  readonly environment: Environment;
+  readonly time: RunTime;
+  readonly state: RunState;
+  readonly assertions: AssertionCollector;
+}
+
+export function servingNodes({ plan, environment }: Running): readonly Node[] {
+  const names = clientNodes(plan.summary);
+  return environment.nodes.filter(({ name }) => names.includes(name));
+}
+
+/** Runs the phases. Every fault is healed before this returns or throws. */
+export async function operate(running: Running): Promise<InterpreterReport> {
+  const { plan, environment, time, state } = running;
+  using streams = runStreams(plan, time);
+  const stream = streams.operations;
+  const isHermetic = plan.environment.simulatesController === true;
+  let callTimeMs = 0;
+  let lastWriter: string | undefined;
+  const { nodes } = environment;
+  const served = servingNodes(running);
+  const clock = clockFromNow(time);
+  const crashes = { hasCrashed: () => state.hasNewCrash, crashLoopingNode: () => state.crashLoopingNode };
+  const recovery =
+    plan.recovery && awaitRecovery(plan.recovery, { nodes, served, clock, timer: time, ...crashes });
+  const { faults, composed, context } = makeNemesis(running, recovery, {
+    stream: streams.faults,
+    lastWriter: () => lastWriter,
+    ...(isHermetic && { callTimeMs: () => callTimeMs }),
+  });
+  const lifecycle = new NodeLifecycle({ plan, state, context, nodes, clock }, composed);
+  const { nemesis } = lifecycle;
+  const healEarly = () => void restore(nemesis, state);
+  state.ending.addEventListener('abort', healEarly);
+  const nodeOf = (thread: number) => served[thread % served.length]?.name ?? '';
+  const restrained = plan.waitForResume && { restraint: clientsWaitForResume(nodeOf) };
+  const nodesByName = new Map(nodes.map((node) => [node.name, node]));
+  const { path } = state.directory;
+  const { watchClaims } = environment;
+  const watch =
+    path === undefined
+      ? undefined
+      : watchLeaders({
+          system: knownLeaders(plan.system, environment),
+          nodes,
+          clock,
+          timer: time,
+          wallMs: () => time.wallMs(),
+          write: leaderLines(path, (reason) => state.observer.note?.(reason)),
+          ...(watchClaims && { watchClaims }),
+        });
+  const internals = watchInternals(running);
+  const sampler = startSampler(running, clock, internals);
+  try {
+    return await interpret({
+      generator: plan.script ?? runPhases({ ...plan.summary, ...plan, faults, stream, ...restrained }),
+      threads: plan.summary.concurrency,
+      ...(isHermetic && { stream: stream.fork('threads'), hasThreadStreams: true }),
+      ...(plan.stopped && { isLeftOut: stoppedCalls(plan.stopped) }),
+      nodeOf,
+      openClient: (thread, _process, signal) => {
+        const node = nodesByName.get(nodeOf(thread));
+        if (node === undefined) throw new Error(`thread ${thread} has no node`);
+        return plan.system.openClient(node, signal, plan.workload.object);
+      },
+      nemesis: plan.waitForResume ? resumingLate(nemesis, time) : nemesis,
+      nemesisTimeoutMs:
+        INTERPRETER_MS + (plan.recovery?.timeoutMs ?? 0) + (environment.maxRestartDelayMs ?? 0),
+      clock,
+      timers: time.timers,
+      measureLag: () => time.measureLag(),
+      opTimeoutMs: plan.summary.opTimeoutMs,
+      ...(plan.workload.answers === undefined ? {} : { answers: plan.workload.answers }),
+      findReplyMismatch: plan.workload.findReplyMismatch,
+      record(op) {
+        if (op.type === 'ok' && !isRead(op, plan.workload.reads)) lastWriter = op.node;
+        if (op.process === 'nemesis' && op.type === 'invoke') callTimeMs = Math.floor(op.time / nanosPerMs);
+        recovery?.observe(op);
+        sampler?.observe(op);
+        running.assertions.observe(op);
+        state.record(op);
+        internals?.observe(op);
+        lifecycle.observe(op);
+      },
+      signal: state.ending,
+    });
+  } finally {
+    state.ending.removeEventListener('abort', healEarly);
+    const unwatched = watch?.stop();
+    await restore(nemesis, state);
+    await unwatched;
+    await sampler?.stop();
+    await lifecycle.finish();
+  }
+}
+
+function watchInternals({ plan, environment, state, assertions }: Running): InternalsWatch | undefined {
+  if (plan.failFast !== true || !hasInternalChecks(plan.system)) return undefined;
+  return new InternalsWatch({
+    nodes: environment.nodes,
+    neverLogged: forbiddenPatterns(plan.system, plan.summary.nodes),
+    allow: plan.summary.allow ?? [],
+    known: plan.continueAfter ?? [],
+    history: () => state.history(),
+    exits: () => state.findings,
+    assertions: () => assertions.peek(),
+    onViolation: (sentence) => state.endForViolation(sentence),
+  });
+}
+
+function startSampler(
+  { plan, environment, time, state }: Running,
+  clock: Clock,
+  internals: InternalsWatch | undefined,
+): StatusSampler | undefined {
+  const { status } = plan.system;
+  if (status === undefined || state.directory.path === undefined) return undefined;
+  const report = (error: Error): void => state.problem('status', error);
+  const write = statusWriter(state.directory.path, report);
+  return sampleStatus({
+    status,
+    nodes: environment.nodes.filter(({ name }) => systemOfNode(plan.system, name).status !== undefined),
+    clock,
+    timer: time,
+    write(line) {
+      write(line);
+      internals?.addSample(line);
+    },
+    onAdapterError: report,
+  });
+}
+
+/** Falls back on inferring the leader from traffic if the system cannot report it. */
+function knownLeaders(system: System, environment: Environment): Pick<System, 'leaders'> {
+  if (system.leaderless || system.leaders !== undefined || environment.likelyLeaders === undefined)
+    return system;
+  return {
+    async leaders(asked) {
+      const likely = (await environment.likelyLeaders?.()) ?? [];
+      return likely
+        .filter((node) => asked.some(({ name }) => name === node))
+        .map((node) => ({ node, term: 0 }));
+    },
+  };
+}
+
+function makeNemesis(
+  { plan, environment, time, state }: Running,
+  recovery: NamedNemesis | undefined,
+  ofRun: Pick<FaultContext, 'stream' | 'lastWriter' | 'callTimeMs'>,
+): { faults: Fault[]; composed: Nemesis; context: FaultContext } {
+  const context: FaultContext = {
+    environment: withoutCompleted(environment, plan.system),
+    system: plan.system,
+    nodeStates: nodeStates(
+      environment.nodes.map((node) => node.name),
+      () => time.now(),
+    ),
+    linkRules: linkRules(),
+    reachedNodes: trackReachedNodes({ environment, system: plan.system }),
+    isIntervalDefault: plan.isIntervalDefault === true,
+    ...ofRun,
+    intervalMs: plan.nemesisIntervalMs,
+    faultCount: plan.faults.length,
+    ...(plan.intervalGrows && { intervalGrows: true }),
+    ...(plan.shortestWaitMs !== undefined && { shortestWaitMs: plan.shortestWaitMs }),
+    timer: time,
+    hostClockMs: () => time.wallMs(),
+    ...(environment.rareCode && { rareCode: environment.rareCode }),
+    cutClients: plan.cutClients,
+    intend: async (intent) => state.directory.intend(intent),
+  };
+  if (needsRareCode(plan)) environment.rareCode?.watch();
+  const faults = plan.faults.map((name) => {
+    const targets = plan.faultTargets?.[name];
+    return makeFault(name, { ...context, ...(targets && { targets }) });
+  });
+  const parts = [...faults, awaitLeader(context, plan.leaderMs), ...(recovery ? [recovery] : [])];
+  const timeoutMs = NEMESIS_MS + (environment.maxRestartDelayMs ?? 0);
+  return { faults, composed: composeNemesis(parts, { timer: time, timeoutMs }), context };
+}
+
+async function restore(nemesis: Nemesis, state: RunState): Promise<void> {
+  const outcome = await nemesis.restore();
+  const heldIn = Object.values(outcome.evidence).flatMap((each) => rarePlacesIn(Object(each).evidence));
+  if (heldIn.length > 0) state.seen.heldAtEnd = heldIn;
+  // The reason of an aborted run has been reported already.
+  if (outcome.status === 'failed' && !state.isAborted)
+    state.problem('heal', outcome.reason ?? 'a fault could not be verified as healed');
+}
