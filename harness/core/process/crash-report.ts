@@ -1,5 +1,7 @@
 // Recognizes the reports that runtimes print when a process crashes, and extracts the reason. Pure.
 
+import { type FatalException, pythonFrames } from './fatal-exception.ts';
+
 export interface CrashReport {
   /** The index of the report's first line. */
   readonly start: number;
@@ -39,7 +41,7 @@ const formats: readonly Format[] = [
   { marker: /^# A fatal error has been detected/, reason: jvmReason },
   {
     marker: /^Fatal Python error: /,
-    reason: (line, rest) => withFrames(line, pythonFrames(rest).slice(0, 1)),
+    reason: (line, rest) => withFrames(line, pythonPlaces(rest).slice(0, 1)),
   },
   { marker: /crashed by signal/, reason: (line, rest) => withFrames(line, nativeFrames(rest)) },
 ];
@@ -69,7 +71,17 @@ function pythonTraceback(lines: readonly string[]): CrashReport | undefined {
   const at = rest.findIndex((line) => !line.startsWith(' '));
   const exception = rest[at];
   if (exception === undefined || at < rest.length - 1) return undefined;
-  return { start, reason: withFrames(exception, pythonFrames(rest).slice(-1)) };
+  return { start, reason: withFrames(exception, pythonPlaces(rest).slice(-1)) };
+}
+
+/** The reason has the same form as in a crash report of that runtime. */
+export function exceptionReason(
+  { runtime, start, message }: FatalException,
+  lines: readonly string[],
+): string {
+  const rest = lines.slice(start + 1);
+  if (runtime === 'java') return javaReason(message, rest);
+  return runtime === 'python' ? withFrames(message, pythonPlaces(rest).slice(-1)) : message;
 }
 
 function cppReason(line: string, rest: readonly string[]): string {
@@ -112,11 +124,10 @@ function goFrames(lines: readonly string[]): readonly string[] {
   return names.slice(0, 1).map((name) => name.slice(name.lastIndexOf('/') + 1));
 }
 
-function pythonFrames(lines: readonly string[]): readonly string[] {
-  return lines.flatMap((line) => {
-    const [, file, number, name] = /^ +File "(?:.*\/)?(.*)", line (\d+),? in (.+)/.exec(line) ?? [];
-    return name === undefined ? [] : `${name} (${file}:${number})`;
-  });
+function pythonPlaces(lines: readonly string[]): readonly string[] {
+  return pythonFrames(lines).map(
+    ({ function: name, file, line }) => `${name} (${file.split('/').at(-1)}:${line})`,
+  );
 }
 
 /** The first functions of a glibc backtrace, whose lines look like `server(function+0x1f)[0x55d0]`. */

@@ -1,8 +1,9 @@
 // Explains a crash with the decisive line of its log, and names it so that crashes from the same bug can be grouped. Pure.
 
 import type { UnexpectedExit } from '../environment.ts';
-import { findCrashReport } from './crash-report.ts';
-import { errorLine, significantLines } from './process-log.ts';
+import { exceptionReason, findCrashReport } from './crash-report.ts';
+import { type FatalException, findFatalException } from './fatal-exception.ts';
+import { errorLine, excerptParts, significantLines } from './process-log.ts';
 
 type Exit = Pick<UnexpectedExit, 'code' | 'signal' | 'lastWords'>;
 
@@ -23,7 +24,7 @@ export function crashSite(exit: Exit, nodes: readonly string[] = []): string {
 
 /** The name that version 0.2.0 gave this crash, if it differs. Users have stored it in `expectedViolations`. */
 export function formerCrashSite(exit: Exit, nodes: readonly string[] = []): string | undefined {
-  const site = stableLine(explain(exit, formerLevels).reason ?? '', nodes) || howOf(exit);
+  const site = stableLine(explainByLines(exit, formerLevels).reason ?? '', nodes) || howOf(exit);
   return site === crashSite(exit, nodes) ? undefined : site;
 }
 
@@ -47,10 +48,29 @@ const formerLevels = {
     /\b(?:INFO|DEBUG|TRACE|LOG|DETAIL|HINT)\b|\bExiting JVM\b|\b(?:exiting|shut(?:ting)? down|bye)\W*$/,
 };
 
-function explain(
-  { code, signal, lastWords }: Exit,
-  { fatal, routine } = levels,
-): { reason?: string; lastLine?: string } {
+/** Shells report a signal as 128 plus its number. */
+function isSignal({ code, signal }: Exit): boolean {
+  return signal !== null || (code !== null && code > 128 && code < 160);
+}
+
+/** The exception that ended the process, if its log has one. */
+export function exceptionOf(exit: Exit): FatalException | undefined {
+  return isSignal(exit) ? undefined : findFatalException(excerptParts(exit.lastWords).lines);
+}
+
+interface Quote {
+  readonly reason?: string;
+  readonly lastLine?: string;
+}
+
+function explain(exit: Exit): Quote {
+  const exception = exceptionOf(exit);
+  if (exception === undefined) return explainByLines(exit, levels);
+  return { reason: withoutPrefix(exceptionReason(exception, excerptParts(exit.lastWords).lines)) };
+}
+
+function explainByLines(exit: Exit, { fatal, routine }: typeof levels): Quote {
+  const lastWords = excerptParts(exit.lastWords).end;
   const report = findCrashReport(lastWords.split(/\r?\n/));
   if (report !== undefined) return { reason: withoutPrefix(report.reason) };
   const lines = significantLines(lastWords).filter((line) => !/^\s/.test(line));
@@ -58,9 +78,8 @@ function explain(
   if (last === undefined) return {};
   const fatalAt = lines.findLastIndex((line) => fatal.test(line));
   if (fatalAt !== -1) return { reason: withoutPrefix(errorLine(lines.slice(fatalAt).join('\n'))) };
-  // A signal strikes without warning, so earlier errors are unrelated. Shells report it as 128 plus its number.
-  const isSignal = signal !== null || (code !== null && code > 128 && code < 160);
-  if (isSignal) return { lastLine: withoutPrefix(last) };
+  // A signal strikes without warning, so earlier errors are unrelated.
+  if (isSignal(exit)) return { lastLine: withoutPrefix(last) };
   const recent = lines.filter((line) => !routine.test(line)).slice(-3);
   const latest = recent.at(-1);
   if (latest === undefined) return { lastLine: withoutPrefix(last) };

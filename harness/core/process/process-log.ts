@@ -2,6 +2,7 @@
 
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
 import { findCrashReport, maxReportGap } from './crash-report.ts';
+import { findFatalException } from './fatal-exception.ts';
 
 const startBytes = 64 * 1024;
 const tailBytes = 2_000;
@@ -24,8 +25,30 @@ export function crashLog(file: string, start: number): string {
   return crashExcerpt(logTail(file, start, crashReportBytes));
 }
 
-/** The end of a log. A long crash report has its reason at the top, so that is kept too. */
+const exceptionSeparator = '\n⋮\n';
+const maxExceptionLines = 200;
+/** Includes the source line that Node.js quotes. */
+const linesAboveException = 2;
+
+/** The end of a log. If that lacks a part of the fatal exception, the whole exception comes before it. */
 export function crashExcerpt(log: string): string {
+  const end = reportAndTail(log);
+  const lines = log.trimEnd().split(/\r?\n/);
+  const start = findFatalException(lines)?.start;
+  if (start === undefined || lines.slice(start).join('\r\n').length <= tailBytes) return end;
+  const exception = lines.slice(Math.max(0, start - linesAboveException)).map((line) => line.slice(0, 500));
+  exception.splice(maxExceptionLines / 2, Math.max(0, exception.length - maxExceptionLines));
+  return exception.join('\n') + exceptionSeparator + end;
+}
+
+/** The lines of a {@link crashExcerpt} in which to look for the exception, and the end of the log. */
+export function excerptParts(excerpt: string): { readonly lines: readonly string[]; readonly end: string } {
+  const [first = '', end = first] = excerpt.split(exceptionSeparator);
+  return { lines: first.split(/\r?\n/), end };
+}
+
+/** A long crash report has its reason at the top, so that is kept too. */
+function reportAndTail(log: string): string {
   const lines = log.trimEnd().split('\n');
   const tail = log.trimEnd().slice(-tailBytes);
   const first = findCrashReport(lines)?.start;
@@ -75,10 +98,12 @@ const errorPatterns = [
   /\b(?:error|cannot|can't|can not|could not|couldn't|unable to|failed|failure|denied|refused|no such|not found|not permitted|not allowed|invalid|unknown|unrecogni[sz]ed|unexpected|illegal|missing|required|usage)\b/i,
 ];
 
-/** The reason in a crash report, else the first line that reports an error, else the last line with text. */
+/** The reason in a crash report or a fatal exception, else the first line that reports an error, else the last line with text. */
 export function errorLine(log: string): string {
   const report = findCrashReport(log.split('\n'));
   if (report !== undefined) return report.reason;
+  const exception = findFatalException(excerptParts(log).lines);
+  if (exception !== undefined && exception.runtime !== 'java') return exception.message;
   const { lines, first } = findError(log);
   const line = (lines[first] ?? '').trim();
   const next = lines.slice(first + 1).find((other) => /[a-z]/i.test(other));

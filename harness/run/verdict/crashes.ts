@@ -4,17 +4,23 @@ import { type Checker, distinctViolations } from '../../../checkers/checker.ts';
 import { defined } from '../../core/defined.ts';
 import type { UnexpectedExit } from '../../core/environment.ts';
 import { crashSite, describeCrash, formerCrashSite } from '../../core/process/crash-site.ts';
+import { withPowerDamage } from './power-damage.ts';
 
 /** A crash is a violation, named after its crash site. */
 export function crashChecker(exits: readonly UnexpectedExit[], nodes: readonly string[]): Checker {
   return {
     name: 'crashes',
-    async check() {
+    async check(history) {
       const violations = distinctViolations(
         exits.map((exit) => ({
           name: crashSite(exit, nodes),
           ...defined({ formerName: formerCrashSite(exit, nodes) }),
-          sentence: `${exit.node} ${describeCrash(exit)}`,
+          sentence: withPowerDamage(
+            `${exit.node} ${describeCrash(exit)}`,
+            history,
+            exit.node,
+            exit.time ?? -Infinity,
+          ),
         })),
       );
       const [first] = violations;

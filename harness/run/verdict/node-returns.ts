@@ -3,6 +3,8 @@
 import { type Checker, type CheckResult, distinctViolations } from '../../../checkers/checker.ts';
 import { type ChecklistItem, type Goal, met, notShown, violated } from '../../../checkers/checklist.ts';
 import { liveness } from '../../../checkers/faults/liveness.ts';
+import { type History } from '../../../checkers/history/history.ts';
+import { withPowerDamage } from './power-damage.ts';
 
 /** The name of this check, and of its kind of violation. */
 export const nodesCheck = 'nodes';
@@ -33,7 +35,18 @@ interface Circumstances {
 }
 
 export function nodeReturnChecker(returns: readonly NodeReturn[], circumstances: Circumstances): Checker {
-  return { name: nodesCheck, check: async () => resultOf(returns, circumstances) };
+  return {
+    name: nodesCheck,
+    check: async (history) =>
+      resultOf(
+        returns.map((each) => withDamage(each, history)),
+        circumstances,
+      ),
+  };
+}
+
+function withDamage(seen: NodeReturn, history: History): NodeReturn {
+  return seen.state === 'down' ? { ...seen, detail: withPowerDamage(seen.detail, history, seen.node) } : seen;
 }
 
 function resultOf(returns: readonly NodeReturn[], { isAllowed, stall }: Circumstances): CheckResult {
