@@ -59,7 +59,7 @@ const heavy = [
   'cluster/server/storage/log-damage.*',
   'cluster/simulator/**/{registry,simulated-environment,world}.*',
   'harness/{docs-examples,prepare}.*',
-  'harness/campaigns/**/{gate-reports,scorecard,shrink}.*',
+  'harness/campaigns/**/{gate-reports,go-table,scorecard,shrink}.*',
   'harness/campaigns/{runner,verdict-board}/**',
   'harness/check/{check-files,degenerate-stores}.*',
   'harness/core/clock-skew/**',

@@ -23,11 +23,8 @@ interface Layout {
   readonly isRelative: boolean;
   /** Whether the table is in parts, to which the module points. */
   readonly hasParts: boolean;
-  /**
-   * `base`: the word of the module that inline trees are relative to. `tables`: where a function's variable part begins. The others
-   * describe one inlined call.
-   */
-  readonly inlining?: { base: number; tables: number; size: number; name: number; parent: number };
+  /** `tables`: where a function's variable part begins. The others describe one inlined call. */
+  readonly inlining?: { tables: number; size: number; name: number; parent: number };
 }
 
 /** Go 1.20 and later, 1.18, 1.16 and 1.2. */
@@ -36,13 +33,13 @@ const layouts: readonly Layout[] = [
     magic: 0xf1,
     isRelative: true,
     hasParts: true,
-    inlining: { base: 40, tables: 40, size: 16, name: 4, parent: 8 },
+    inlining: { tables: 40, size: 16, name: 4, parent: 8 },
   },
   {
     magic: 0xf0,
     isRelative: true,
     hasParts: true,
-    inlining: { base: 38, tables: 36, size: 20, name: 12, parent: 16 },
+    inlining: { tables: 36, size: 20, name: 12, parent: 16 },
   },
   { magic: 0xfa, isRelative: false, hasParts: true },
   { magic: 0xfb, isRelative: false, hasParts: false },
@@ -58,22 +55,26 @@ interface Parts {
   readonly index: number;
   readonly functions: number;
   readonly code: number;
-  readonly inlineTrees: number;
+  /** The words of the module, one of which (`gofunc`) inline trees are relative to. Go versions move it without a new magic number. */
+  readonly treeBases: readonly number[];
 }
 
 const wordSize = 8;
 /** Words of the module (`moduledata`) that point to the table's parts, and to the code. */
-const moduleWords = { names: 1, units: 4, files: 7, values: 10, functions: 13, code: 22 };
+const moduleWords = { names: 1, units: 4, files: 7, values: 10, functions: 13, firstFunction: 20, code: 22 };
 const functionFields = { name: 0, files: 16, lines: 20, tableCount: 24, unit: 28 };
 const inlineIndexTable = 2;
 const inlineTreeData = 3;
 const maxInlineDepth = 50;
+const maxModuleWords = 64;
+const sampledTrees = 64;
 
 export class GoTable {
   readonly functions: readonly GoFunction[];
   readonly #elf: ElfFile;
   readonly #layout: Layout;
   readonly #parts: Parts;
+  readonly #treeBase: number | undefined;
 
   /** Undefined if the file has no table in a known layout. */
   static find(elf: ElfFile): GoTable | undefined {
@@ -100,18 +101,24 @@ export class GoTable {
       const name = elf.text(names + this.#number(fields + functionFields.name));
       return { name, address: code + read(table + 2 * index * size), fields };
     });
+    this.#treeBase = this.#findTreeBase();
   }
 
-  /** The calls at this address, innermost first: more than one if functions were inlined. */
+  get lacksInlinedCalls(): boolean {
+    return this.#layout.inlining !== undefined && this.#treeBase === undefined;
+  }
+
+  /** The calls at this address, innermost first: more than one if functions were inlined. Empty if they are unknown. */
   positionsAt(address: number): readonly GoPosition[] {
     const outer = this.#functionAt(address);
     if (outer === undefined) return [];
     const positions: GoPosition[] = [];
     let at = address;
-    for (let call = this.#inlinedCall(outer, at); call && positions.length < maxInlineDepth; ) {
+    for (let index = this.#inlineIndexAt(outer, at); index >= 0; index = this.#inlineIndexAt(outer, at)) {
+      const call = this.#inlinedCall(outer, index, this.#treeBase);
+      if (call === undefined || positions.length === maxInlineDepth) return [];
       positions.push({ function: call.name, ...this.#lineAt(outer, at) });
       at = call.parent;
-      call = this.#inlinedCall(outer, at);
     }
     const position = { function: outer.name, ...this.#lineAt(outer, at) };
     return position.line < 0 ? [] : [...positions, position];
@@ -134,23 +141,51 @@ export class GoTable {
     return { file: name < 0 ? '' : this.#elf.text(this.#parts.files + name), line };
   }
 
-  #inlinedCall({ address: entry, fields }: GoFunction, address: number) {
+  /** The base with which the first inlined call of every sampled function makes sense. */
+  #findTreeBase(): number | undefined {
+    const sample = this.functions
+      .filter((each) => this.#inlineTables(each) !== undefined)
+      .slice(-sampledTrees);
+    return this.#parts.treeBases.find((base) => {
+      const names = sample.map((each) => this.#inlinedCall(each, 0, base)?.name);
+      // Zeroed memory would name the same function every time.
+      return !names.includes(undefined) && new Set(names).size > 1;
+    });
+  }
+
+  /** Undefined if nothing was inlined into the function. */
+  #inlineTables({ fields }: GoFunction): { indexes: number; tree: number } | undefined {
     const { inlining } = this.#layout;
     const tableCount = this.#number(fields + functionFields.tableCount);
     if (inlining === undefined || tableCount <= inlineIndexTable) return undefined;
     const tables = fields + inlining.tables;
-    const index = this.#valueAt(this.#number(tables + 4 * inlineIndexTable), address - entry);
-    if (index < 0) return undefined;
-    const tree = this.#number(tables + 4 * (tableCount + inlineTreeData));
-    const call = this.#elf.offsetOf(this.#parts.inlineTrees + tree + index * inlining.size);
-    if (call === undefined) return undefined;
-    const parent = entry + this.#number(call + inlining.parent);
-    // A later version of Go may have moved the base.
-    if (this.#functionAt(parent)?.address !== entry) return undefined;
-    return {
-      name: this.#elf.text(this.#parts.names + this.#number(call + inlining.name)),
-      parent,
-    };
+    const indexes = this.#number(tables + 4 * inlineIndexTable);
+    return indexes === 0
+      ? undefined
+      : { indexes, tree: this.#number(tables + 4 * (tableCount + inlineTreeData)) };
+  }
+
+  /** -1 if the code at this address was not inlined. */
+  #inlineIndexAt(outer: GoFunction, address: number): number {
+    return this.#valueAt(this.#inlineTables(outer)?.indexes ?? 0, address - outer.address);
+  }
+
+  /** Undefined unless the record has the start of a name, and a caller that precedes it in the same tree. */
+  #inlinedCall(
+    outer: GoFunction,
+    index: number,
+    base: number | undefined,
+  ): { name: string; parent: number } | undefined {
+    const [{ inlining }, tables] = [this.#layout, this.#inlineTables(outer)];
+    if (inlining === undefined || tables === undefined || base === undefined) return undefined;
+    const call = this.#elf.offsetOf(base + tables.tree + index * inlining.size);
+    if (call === undefined || call + inlining.size > this.#elf.bytes.length) return undefined;
+    const { names, units } = this.#parts;
+    const name = names + this.#number(call + inlining.name);
+    const parent = outer.address + this.#number(call + inlining.parent);
+    const isName = name === names || (name > names && name < units && this.#elf.bytes[name - 1] === 0);
+    const isCaller = this.#functionAt(parent) === outer && this.#inlineIndexAt(outer, parent) < index;
+    return isName && isCaller ? { name: this.#elf.text(name), parent } : undefined;
   }
 
   /** Decodes a table of (change of value, length of code) pairs. -1 if it does not cover the offset. */
@@ -179,7 +214,7 @@ export class GoTable {
 }
 
 /** The module begins with pointers to the table's header and to its names. */
-function partsOf(elf: ElfFile, { isRelative, inlining }: Layout, header: number): Parts | undefined {
+function partsOf(elf: ElfFile, { isRelative }: Layout, header: number): Parts | undefined {
   const address = elf.addressOf(header);
   if (address === undefined) return undefined;
   const namesOffset = elf.word(header + wordSize * (isRelative ? 4 : 3));
@@ -189,15 +224,20 @@ function partsOf(elf: ElfFile, { isRelative, inlining }: Layout, header: number)
   if (module === -1) return undefined;
   const pointer = (word: number): number => elf.word(module + wordSize * word);
   const part = (word: number): number => elf.offsetOf(pointer(word)) ?? -1;
+  const index = part(moduleWords.functions);
+  if (index === -1) return undefined;
+  const first = isRelative ? pointer(moduleWords.code) + elf.bytes.readUInt32LE(index) : elf.word(index);
+  // The runtime checks this too. It fails if these words have moved.
+  if (first !== pointer(moduleWords.firstFunction)) return undefined;
   return {
     names: part(moduleWords.names),
     units: part(moduleWords.units),
     files: part(moduleWords.files),
     values: part(moduleWords.values),
-    index: part(moduleWords.functions),
-    functions: part(moduleWords.functions),
+    index,
+    functions: index,
     code: isRelative ? pointer(moduleWords.code) : 0,
-    inlineTrees: inlining === undefined ? 0 : pointer(inlining.base),
+    treeBases: Array.from({ length: maxModuleWords }, (_, word) => pointer(word)),
   };
 }
 
@@ -215,6 +255,6 @@ function partsOfOldTable(elf: ElfFile, header: number): Parts | undefined {
     index,
     functions: header,
     code: 0,
-    inlineTrees: 0,
+    treeBases: [],
   };
 }

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { testsNeed } from '../../../../cluster/scenarios/process-node.fixture.ts';
+import { goCompilers } from '../go-versions.fixture.ts';
 import type { SimulationFacts } from '../launch.ts';
 import {
   buildTimeoutMs,
@@ -59,6 +60,7 @@ describe.runIf(canSimulate() && testsNeed(['go'], 'golang-go'))(
       scratch = await compileTestBinary('faults');
       await writeFile(join(scratch.directory, 'store.c'), cSource);
       await writeFile(join(scratch.directory, 'store.go'), goSource);
+      await writeFile(join(scratch.directory, 'cgo.go'), 'package main\nimport "C"');
     }, buildTimeoutMs);
     afterAll(() => scratch[Symbol.asyncDispose]());
 
@@ -110,13 +112,17 @@ describe.runIf(canSimulate() && testsNeed(['go'], 'golang-go'))(
       ['cc -static -pthread -o store store.c', 'symbols', ofC],
       ['cc -s -rdynamic -pthread -o store store.c', 'exports', ['0 neverCalled', '1 inChild', '1 main']],
       ['cc -s -pthread -o store store.c', 'none', []],
-      ['go build -ldflags=-s -o store store.go', 'go', ofGo],
+      ...goCompilers().flatMap((go) =>
+        ['store.go', 'store.go cgo.go'].map(
+          (files) => [`${go} build -ldflags=-s -o store ${files}`, 'go', ofGo] as const,
+        ),
+      ),
       ...(process.env['FAULTLINE_LONG'] === '1'
         ? [['go build -buildmode=pie -o store store.go', 'go', ofGo] as const]
         : []),
     ])('%s', async (command, source, expected) => {
       const [compiler = '', ...args] = command.split(' ');
-      await execa(compiler, args, { cwd: scratch.directory });
+      await execa(compiler, args, { cwd: scratch.directory, env: { CGO_ENABLED: '1', CC: 'cc' } });
       const { out, hash } = await simulate(['--coverage']);
       const [header, ...lines] = (await readFile(`${out}.json.coverage`, 'utf8')).trimEnd().split('\n');
       expect(header).toMatch(new RegExp(`^executable\tstore\t${source}\t[1-9]`));

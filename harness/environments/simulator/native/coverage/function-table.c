@@ -10,6 +10,8 @@
 
 // The magic numbers of Go's function table, by the first version that has each; see runtime/symtab.go.
 enum { GO_1_2 = 0xfb, GO_1_16 = 0xfa, GO_1_18 = 0xf0, GO_1_20 = 0xf1, GO_TEXT_START = 24 };
+// Positions in Go's module data, and that of the function list's offset in the table's header.
+enum { MODULE_MIN_PC = 160, MODULE_TEXT = 176, GO_FUNCTIONS = 64 };
 
 /** The top-level packages of Go's standard library, and the prefixes of generated functions. */
 static const char goRuntime[] =
@@ -37,13 +39,27 @@ static bool isGoRuntime(const char *name) {
   return !isDomain && length < sizeof root - 2 && strstr(goRuntime, root) != NULL;
 }
 
-/** The address to which the table's offsets are relative; 0 if it is unknown. */
-static u64 findGoTextStart(const ElfFile *file, const Elf64_Shdr *section) {
-  const u64 stored = numberAt(bytesOf(file, section), GO_TEXT_START, 8);
+/** A pointer in a section, which in a position-independent executable may be only in a relocation. */
+static u64 pointerAt(const ElfFile *file, const Elf64_Shdr *section, u64 offset) {
+  const u64 stored = numberAt(bytesOf(file, section), offset, 8);
   if (stored != 0) return stored;
   const Bytes relocations = bytesOf(file, sectionNamed(file, ".rela.dyn"));
   for (u64 at = 0; at < relocations.size; at += sizeof(Elf64_Rela))
-    if (numberAt(relocations, at, 8) == section->sh_addr + GO_TEXT_START) return numberAt(relocations, at + 16, 8);
+    if (numberAt(relocations, at, 8) == section->sh_addr + offset) return numberAt(relocations, at + 16, 8);
+  return 0;
+}
+
+/** The address to which the table's offsets are relative; 0 if it is unknown. */
+static u64 findGoTextStart(const ElfFile *file, const Elf64_Shdr *section) {
+  const u64 stored = pointerAt(file, section, GO_TEXT_START);
+  if (stored != 0) return stored;
+  // Since Go 1.26, only the module data has it. The first function's address confirms the layout.
+  const Elf64_Shdr *module = sectionNamed(file, ".go.module");
+  if (module != NULL) {
+    const Bytes table = bytesOf(file, section);
+    const u64 start = pointerAt(file, module, MODULE_TEXT), first = numberAt(table, numberAt(table, GO_FUNCTIONS, 8), 4);
+    if (isCode(file, start) && start + first == pointerAt(file, module, MODULE_MIN_PC)) return start;
+  }
   // An external linker, which adds .init, puts C code before Go's.
   const Elf64_Shdr *text = sectionNamed(file, ".text");
   return text == NULL || sectionNamed(file, ".init") != NULL ? 0 : text->sh_addr;
@@ -60,7 +76,7 @@ static bool readGoFunctions(const ElfFile *file, FunctionTable *table) {
   const u64 size = hasOffsets ? 4 : 8, base = hasOffsets ? findGoTextStart(file, section) : 0;
   if (hasOffsets && base == 0) return false;
   const u64 names = version == GO_1_2 ? 0 : numberAt(bytes, hasOffsets ? 32 : 24, 8);
-  const u64 records = version == GO_1_2 ? 0 : numberAt(bytes, hasOffsets ? 64 : 56, 8);
+  const u64 records = version == GO_1_2 ? 0 : numberAt(bytes, hasOffsets ? GO_FUNCTIONS : 56, 8);
   for (u64 i = 0, entry = version == GO_1_2 ? 16 : records; i < count; i++, entry += 2 * size) {
     const u64 record = records + numberAt(bytes, entry + size, size);
     const char *name = stringAt(bytes, names + numberAt(bytes, record + size, 4));
