@@ -3,6 +3,7 @@
 import type { NodeFaultKind } from '../../../checkers/faults/node-faults.ts';
 import type { ShadedSpan } from '../../model/fault-history.ts';
 import type { MissedRecovery } from '../../model/missed-recovery.ts';
+import { type NodeEvent } from '../../model/node-events.ts';
 import type { NodeStrip } from '../../model/node-timelines.ts';
 import { momentText } from '../../text/time-text.ts';
 import { type Html, html, svgProse } from '../escape.ts';
@@ -45,6 +46,18 @@ export const stateLooks: Readonly<Record<NodeFaultKind | 'leader' | 'version', B
   other: { lane: 'other', fill: 'pinkTint', stroke: 'pink', meaning: 'other fault' },
 };
 
+/** `outline` is a path that starts at the mark's center. */
+const eventLooks: Readonly<Record<NodeEvent['kind'], { outline: string; fill: Color; meaning: string }>> = {
+  crash: {
+    outline: 'm0 -3l4 -4l3 3l-4 4l4 4l-3 3l-4 -4l-4 4l-3 -3l4 -4l-4 -4l3 -3z',
+    fill: 'bad',
+    meaning: 'crash',
+  },
+  removed: { outline: 'm-6 -6h12l-6 12z', fill: 'violet', meaning: 'removed from the cluster' },
+  added: { outline: 'm-6 6h12l-6 -12z', fill: 'violet', meaning: 'added to the cluster' },
+  unconfirmed: { outline: 'm0 -6l6 6l-6 6l-6 -6z', fill: 'muted', meaning: 'unconfirmed membership change' },
+};
+
 interface Bar {
   readonly kind: keyof typeof stateLooks;
   readonly text: string;
@@ -56,14 +69,19 @@ interface Bar {
 
 /** `marks`: when each violation became certain, in nanoseconds like `end`. */
 export function nodesPicture(
-  strips: readonly NodeStrip[],
+  strips: readonly (NodeStrip & { readonly events: readonly NodeEvent[] })[],
   spans: readonly ShadedSpan[],
   marks: readonly Mark[],
   end: number,
   missed?: MissedRecovery,
 ): Html {
   const axis = timeAxis(0, end);
-  const rows = strips.map(({ node, heading, ...strip }) => ({ node, heading, bars: barsOf(strip) }));
+  const rows = strips.map(({ node, heading, events, ...strip }) => ({
+    node,
+    heading,
+    events,
+    bars: barsOf(strip),
+  }));
   const kinds = new Set(rows.flatMap(({ bars }) => bars.map(({ kind }) => kind)));
   const drawn = lanes.filter(
     (lane) => lane === 'process' || [...kinds].some((kind) => stateLooks[kind].lane === lane),
@@ -71,6 +89,7 @@ export function nodesPicture(
   const used = Object.entries(stateLooks).flatMap(([kind, look]) =>
     kinds.has(kind as Bar['kind']) ? look : [],
   );
+  const marked = [...new Set(rows.flatMap(({ events }) => events.map(({ kind }) => kind)))];
   const top = 28 + lanesHeight(spans);
   // A name that does not fit beside the lanes gets a line of its own.
   const nameHeight = rows.some(({ node }) => node.length > maxNameLength) ? laneHeight : 0;
@@ -82,19 +101,22 @@ export function nodesPicture(
   const bottom = endOf(rows.length);
   const content = html`${timeGrid(axis, top, bottom)}
 ${faultBands(spans, { left: frame.left, right: frame.right, top: 18, bottom, x: axis.x }, false)}
-${rows.map(({ node, heading, bars }, row) => {
+${rows.map(({ node, heading, bars, events }, row) => {
   const y = endOf(row + 1) - stride + nameHeight + gap / 2;
   return html`${heading && html`<text x="0" y="${endOf(row) + 15}" font-size="11" ${paint({ fill: 'muted' })}>${svgProse(heading)}</text>`}<path d="M0 ${endOf(row + 1)}H${frame.right}" fill="none" ${paint({ stroke: 'grid' })}/><text x="8" y="${y - nameHeight + 10}" font-size="12.5" font-weight="600" ${paint({ fill: 'text' })}>${svgProse(fitting(node, 64))}</text>
 ${drawn.map((lane, i) => html`<text x="${frame.left - 8}" y="${y + i * laneHeight + 10}" text-anchor="end" font-size="10" ${paint({ fill: 'muted' })}>${lane}</text>`)}
 <path d="M${frame.left} ${y + barHeight / 2}H${frame.right}" fill="none" stroke-width="2" ${paint({ stroke: 'edge' })}/>
-${bars.map((bar) => barPicture(bar, axis, y + drawn.indexOf(stateLooks[bar.kind].lane) * laneHeight))}`;
+${bars.map((bar) => barPicture(bar, axis, y + drawn.indexOf(stateLooks[bar.kind].lane) * laneHeight))}${events.map(({ kind, time, text }) => html`<g><title>${text}, at about ${momentText(time, 2)}</title>${eventMark(kind, place(axis.x(time)), y + barHeight / 2)}</g>`)}`;
 })}
 ${violationMarks(
   marks.map((mark) => ({ ...mark, x: axis.x(mark.x) })),
   bottom,
 )}${missed && deadlineMark({ x: axis.x(missed.deadline), sentence: missed.sentence }, bottom)}`;
   return html`${picture(`${rows.length} nodes over the run: ${drawn.join(', ')}`, frame.width, bottom + 24, content)}
-${legend(used.map((look) => [box(look, 1, 3, 28), look.meaning]))}`;
+${legend([
+  ...used.map((look) => [box(look, 1, 3, 28), look.meaning] as const),
+  ...marked.map((kind) => [eventMark(kind, 15, 9), eventLooks[kind].meaning] as const),
+])}`;
 }
 
 function barsOf({ spans, leads, versions }: Omit<NodeStrip, 'node'>): readonly Bar[] {
@@ -120,4 +142,9 @@ function barPicture({ kind, text, short = text, from, to }: Bar, axis: TimeAxis,
 
 function box({ fill, stroke, dash }: BarLook, x: number, y: number, width: number): Html {
   return html`<rect x="${x}" y="${y}" width="${width}" height="${barHeight}" rx="2"${dash && html` stroke-dasharray="${dash}"`} ${paint({ fill, stroke })}/>`;
+}
+
+function eventMark(kind: NodeEvent['kind'], x: number, y: number): Html {
+  const { outline, fill } = eventLooks[kind];
+  return html`<path d="M${x} ${y}${outline}" ${paint({ fill })}/>`;
 }

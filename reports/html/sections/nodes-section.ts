@@ -2,6 +2,7 @@
 
 import { certainAt } from '../../model/describe-violation.ts';
 import { withMissingNodes } from '../../model/missing-nodes.ts';
+import { nodeEvents } from '../../model/node-events.ts';
 import { timelinesOf } from '../../model/node-timelines.ts';
 import { withStruckSpans } from '../../model/struck-spans.ts';
 import { type Html, html } from '../escape.ts';
@@ -24,8 +25,14 @@ ${pointOfNoReturnDetails(view, point)}`;
 
 function nodeStates({ run, facts: { end }, spans, missedRecovery }: RunView): Html | undefined {
   const { history, result, watched } = run;
-  const strips = withMissingNodes(withStruckSpans(timelinesOf(run), run), run);
-  const known = strips.filter((strip) => strip.spans.length + strip.leads.length + strip.versions.length > 0);
+  const events = nodeEvents(run);
+  const strips = withMissingNodes(withStruckSpans(timelinesOf(run), run), run).map((strip) => ({
+    ...strip,
+    events: events.filter(({ node }) => node === strip.node),
+  }));
+  const known = strips.filter(
+    (strip) => strip.spans.length + strip.leads.length + strip.versions.length + strip.events.length > 0,
+  );
   if (known.length === 0 || end === 0) return undefined;
   const marks = (result.counterexamples ?? []).map((counterexample) => ({
     x: certainAt(history, counterexample),

@@ -1,0 +1,50 @@
+// The moments at which nodes crashed, left the cluster and joined it. Pure.
+
+import { faultCalls } from '../../checkers/faults/fault-spans.ts';
+import type { History } from '../../checkers/history/history.ts';
+import { isJsonObject } from '../../checkers/json.ts';
+import type { TestRun } from '../../harness/run/finished-run.ts';
+
+export interface NodeEvent {
+  readonly kind: 'crash' | 'removed' | 'added' | 'unconfirmed';
+  readonly node: string;
+  /** Nanoseconds since the start of the history. */
+  readonly time: number;
+  readonly text: string;
+}
+
+const changes = new Map<string, 'removed' | 'added'>([
+  ['shrink', 'removed'],
+  ['shrink-twice', 'removed'],
+  ['grow', 'added'],
+]);
+
+export function nodeEvents({ history, result }: Pick<TestRun, 'history' | 'result'>): readonly NodeEvent[] {
+  const exits = [result.parts?.['crashes']?.details].flat().filter(isJsonObject);
+  const crashes = exits.flatMap(({ node, time, site }): NodeEvent[] => {
+    if (typeof node !== 'string' || typeof time !== 'number') return [];
+    return [
+      { kind: 'crash', node, time, text: `${node} crashed${typeof site === 'string' ? ` (${site})` : ''}` },
+    ];
+  });
+  return [...crashes, ...membershipChanges(history)];
+}
+
+function membershipChanges(history: History): readonly NodeEvent[] {
+  return faultCalls(history).flatMap(({ f, completion, outcome: { status, evidence } }) => {
+    const [change, targets] = [changes.get(f), evidence['targets']];
+    if (change === undefined || !Array.isArray(targets)) return [];
+    const time = history.time(completion);
+    return targets.map(String).map(
+      (node): NodeEvent =>
+        status === 'applied'
+          ? { kind: change, node, time, text: `${node} was ${change}` }
+          : {
+              kind: 'unconfirmed',
+              node,
+              time,
+              text: `${node} was to be ${change}, which was not confirmed`,
+            },
+    );
+  });
+}
