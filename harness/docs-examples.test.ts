@@ -9,7 +9,9 @@ import { beginsAs, readPages, root, sessionsOf } from './documents.fixture.ts';
 import { installPackage, installTimeoutMs } from './package.fixture.ts';
 
 // These pages change their files as they go, and have their own tests in cli/end-to-end/.
-const pages = readPages().filter(({ path }) => !['docs/tutorial.md', 'docs/compose.md'].includes(path));
+const pages = readPages().filter(
+  ({ path }) => !['docs/tutorial.md', 'docs/causes-and-findings.md', 'docs/compose.md'].includes(path),
+);
 const sessions = pages.flatMap(sessionsOf);
 const requests = sessions.filter(({ command }) => command.startsWith('curl '));
 const programs = sessions.filter(({ command }) => !command.startsWith('curl '));

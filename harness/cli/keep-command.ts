@@ -16,6 +16,7 @@ import { configFromHere } from '../campaigns/gate/system-from-here.ts';
 import { trustedConfig } from '../campaigns/replay/trusted-config.ts';
 import { reproducesKinds } from '../campaigns/runner/attempt.ts';
 import { today } from '../campaigns/runner/expected-violations.ts';
+import { focused } from '../campaigns/runner/main-violation.ts';
 import { readCheckedRun } from '../campaigns/runner/read-checked-run.ts';
 import { faultsOfViolation, findingOfRun } from '../campaigns/why/finding-of-run.ts';
 import { causeFile } from '../campaigns/why/save-cause.ts';
@@ -58,8 +59,10 @@ export async function keepCommand(args: KeepArguments): Promise<number> {
     throw new UsageError(
       '--tries: a trial of the built-in register replays exactly, so the gate runs it once',
     );
+  if (trial !== undefined && args.signature !== undefined)
+    throw new UsageError('--signature: a trial of the built-in register is kept whole; remove --signature');
   const finding =
-    trial === undefined ? await findingToMeasure(run, directory, args.system, tries) : await trialIn(trial);
+    trial === undefined ? await findingToMeasure(run, directory, args, tries) : await trialIn(trial);
   await mkdir(directory, { recursive: true });
   using status = new StatusLine();
   const remove = (): void => rmSync(path, { force: true });
@@ -131,10 +134,10 @@ async function trialIn(file: string): Promise<SavedTrial> {
 async function findingToMeasure(
   run: string,
   directory: string,
-  system: string | undefined,
+  args: KeepArguments,
   tries = maxMeasuredRuns,
 ): Promise<KeptFinding> {
-  const found = await findingIn(run, system);
+  const found = await findingIn(run, args);
   return {
     ...found,
     tries,
@@ -143,7 +146,7 @@ async function findingToMeasure(
 }
 
 /** The minimized finding from "faultline why" if there is one, or else the run's own. */
-async function findingIn(run: string, system: string | undefined): Promise<KeptFinding> {
+async function findingIn(run: string, { system, signature }: KeepArguments): Promise<KeptFinding> {
   const checked = await readCheckedRun(run);
   if (checked.verdict.conclusion !== 'violation') throw new UsageError(`${run}: has no violation to keep`);
   const config = withoutSchedule(await trustedConfig(run, testOfRun(run, checked.plan), system));
@@ -152,7 +155,10 @@ async function findingIn(run: string, system: string | undefined): Promise<KeptF
       `${run}: ran against an existing cluster, and a gate must not inject faults there unattended; reproduce it with --env local, docker or sim to keep it`,
     );
   const file = join(run, causeFile);
-  if (!existsSync(file)) return findingOfRun(checked, faultsOfViolation(checked), config);
+  const chosen = focused(checked, signature);
+  const isMinimized =
+    existsSync(file) && (signature === undefined || signature === checked.watched?.explanation?.signature);
+  if (!isMinimized) return findingOfRun(chosen, faultsOfViolation(chosen), config);
   const cause = parseFinding(await readFile(file, 'utf8'), file);
   // Only the run's config was checked for foreign code. The cause's test differs from it in the load and the warm-up, which `why` chose.
   const { concurrency, rate, warmUpMs } = configOfFinding(cause);

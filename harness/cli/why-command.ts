@@ -7,6 +7,8 @@ import { safeLine, singleLine } from '../../reports/text/safe-text.ts';
 import { wrappedText } from '../../reports/text/wrap-text.ts';
 import { trialFileOf } from '../campaigns/fuzz/corpus.ts';
 import { trustedConfig } from '../campaigns/replay/trusted-config.ts';
+import { signatureOf } from '../campaigns/runner/attempt.ts';
+import { type FocusedRun, focused, mainViolation, signaturesIn } from '../campaigns/runner/main-violation.ts';
 import { readCheckedRun } from '../campaigns/runner/read-checked-run.ts';
 import { changedInputs } from '../campaigns/simulation/changed-inputs.ts';
 import { otherArchitecture } from '../campaigns/simulation/other-architecture.ts';
@@ -44,6 +46,7 @@ const tries = 3;
 
 export async function whyCommand(
   args: Pick<WhyArguments, 'run' | 'out' | 'time-budget' | 'repeat' | 'system' | 'yes'> & {
+    readonly signature?: string | undefined;
     readonly bisect?: boolean | undefined;
   },
 ): Promise<number> {
@@ -51,15 +54,14 @@ export async function whyCommand(
   const counted = integerInRange('repeat', args.repeat, 1, 1000);
   const path = await chosenRun(args);
   const trial = trialFileOf(path);
-  if (trial !== undefined && args.bisect)
+  const unsupported = (['bisect', 'signature'] as const).find((flag) => args[flag]);
+  if (trial !== undefined && unsupported !== undefined)
     throw new UsageError(
-      `--bisect: ${path} is a trial of the built-in register, which is minimized to a trace; remove --bisect`,
+      `--${unsupported}: ${path} is a trial of the built-in register, which is minimized to a trace; remove --${unsupported}`,
     );
   if (trial !== undefined)
     return (await import('./shrink-command.ts')).shrinkCommand({ trial, 'time-budget': args['time-budget'] });
-  const run = await readCheckedRun(path);
-  if (run.verdict.conclusion !== 'violation')
-    throw new UsageError(`${path}: has no violation to minimize: ${singleLine(run.verdict.sentence)}`);
+  const run = await readInvalidRun(path, args.signature);
   const config = await trustedConfig(path, testOfRun(path, run.plan), args.system);
   const { plan } = await planConfig(config);
   const isExact = traitsOf(run.plan.environment).isDeterministic;
@@ -78,6 +80,7 @@ export async function whyCommand(
   const clock = (): string => `${((performance.now() - begun) / 1000).toFixed(0).padStart(4)} s`;
   const onStep = (text: string): void => status.print(`${clock()}  ${text}`);
   status.print(`Minimizing the violation, in ${directory}`);
+  for (const line of choiceLines(run)) status.print(safeLine(line));
   if (isExact) {
     if (counted !== whySyntax.flags.repeat.default)
       status.print('--repeat has no effect on a run that replays exactly');
@@ -114,14 +117,32 @@ export async function whyCommand(
     counted,
     isExact,
     signal,
-    readRun: readCheckedRun,
+    readRun: async (rerun) => ({ ...(await readCheckedRun(rerun)), focus: run.focus }),
     onStep,
   });
   // The exact rerun counts too.
   if (cause === undefined)
     return notSeenAgain(run, trials.runs + Number(isExact), interruption.by() !== undefined);
-  await printCause(cause, trials, interruption.signal, isExact);
+  await printCause(cause, trials, interruption.signal, { isExact, focus: run.focus });
   return exitCodes.violation;
+}
+
+async function readInvalidRun(path: string, signature: string | undefined): Promise<FocusedRun> {
+  const run = await readCheckedRun(path);
+  if (run.verdict.conclusion !== 'violation')
+    throw new UsageError(`${path}: has no violation to minimize: ${singleLine(run.verdict.sentence)}`);
+  return focused(run, signature);
+}
+
+/** Says which violation is minimized, if the run has several. */
+function choiceLines(run: FocusedRun): readonly string[] {
+  const chosen = signatureOf(mainViolation(run) ?? {});
+  const others = signaturesIn(run).filter((signature) => signature !== chosen);
+  if (others.length === 0) return [];
+  return [
+    `Following "${chosen}". For another violation of this run, add:`,
+    ...others.map((other) => shellWords(['--signature', other])),
+  ];
 }
 
 /** Until its first rerun has ended, the best result is the run itself. */
@@ -161,10 +182,10 @@ async function printCause(
   cause: Cause,
   trials: TrialRuns,
   interruption: AbortSignal,
-  isExact: boolean,
+  { isExact, focus }: Pick<FocusedRun, 'focus'> & { readonly isExact: boolean },
 ): Promise<void> {
   const { shown, smallest, tries: all } = cause;
-  const answer = await saveCause(cause, trials.configOf(cause.workloadVariant));
+  const answer = await saveCause(cause, trials.configOf(cause.workloadVariant), focus);
   printParagraph(answer.sentence);
   if (all === 0) printParagraph('The time budget ran out before these steps could be confirmed.');
   await printEvidence(answer, interruption);

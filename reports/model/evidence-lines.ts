@@ -1,11 +1,15 @@
 // Describes the code behind the steps that `why` highlights, for the terminal and for the report.
 
 import { shellWords } from '../../harness/core/process/shell-words.ts';
-import type { Evidence, Frame, StepCode } from '../../harness/run/observers/explanation.ts';
+import type { Evidence, Frame, Step, StepCode } from '../../harness/run/observers/explanation.ts';
 import { safeLine, shortened } from '../text/safe-text.ts';
 import { wrappedText } from '../text/wrap-text.ts';
 
-const maxOwnFrames = 3;
+const maxOwnFrames = 6;
+const maxLogLineLength = 240;
+/** The end of the name of a function that only reports a failure, such as `raftAssertFailed` or `(*Logger).Panicf`. */
+const failureHelper =
+  /(?:^|_)(?:(?:assert(?:ion)?|abort|panic|fatal|die|unreachable|invariant)(?:f|ln)?(?:_(?:fail(?:ed|ure)?|error|handler|impl|internal|with_[a-z]+|msg|true|that|equals?))*|check_(?:failed|state|argument))_*$|^(?:must|fail|check|require)$/;
 const maxPathParts = 2;
 const maxNameLength = 120;
 
@@ -32,9 +36,30 @@ export function frameText(frame: Frame): string {
   return location === '' ? functionText(frame) : `${functionText(frame)} at ${location}`;
 }
 
-/** The innermost frames of the store's own code. */
-export function ownFrames({ stack }: StepCode): readonly Frame[] {
-  return stack.filter(({ isOwn }) => isOwn).slice(0, maxOwnFrames);
+function isFailureHelper({ function: name }: Frame): boolean {
+  const unqualified = name.split(/[.:]/).at(-1) ?? '';
+  return failureHelper.test(unqualified.replace(/(?<=[a-z\d])(?=[A-Z])/g, '_').toLowerCase());
+}
+
+/** The innermost frames of the store's own code. Those of a failure begin after the `helpers` that only report it. */
+export function ownFrames({ kind, code }: Step): { frames: readonly Frame[]; helpers: readonly Frame[] } {
+  const own = code?.stack.filter(({ isOwn }) => isOwn) ?? [];
+  const mayReportFailure = kind === 'failure' || kind === 'log';
+  const first = mayReportFailure
+    ? Math.max(
+        0,
+        own.findIndex((frame) => !isFailureHelper(frame)),
+      )
+    : 0;
+  return { frames: own.slice(first, first + maxOwnFrames), helpers: own.slice(0, first) };
+}
+
+export function helpersText(helpers: readonly Frame[]): string {
+  return `reported through ${helpers.toReversed().map(functionText).join(', ')}`;
+}
+
+export function logLineText(line: string): string {
+  return shortened(safeLine(line), maxLogLineLength);
 }
 
 /** The functions that ran and are not on the stack, in groups that are not empty. */
@@ -54,29 +79,33 @@ export function debugCommand(directory: string, moment: string): string {
 
 /** Each paragraph begins with an empty line. */
 export function evidenceLines(
-  { highlights, gaps }: Evidence,
+  { highlights, logs = [], gaps }: Evidence,
   directory: string,
   width: number,
 ): readonly string[] {
   const paragraph = (text: string): string[] => ['', wrappedText(safeLine(text), width)];
   const moment = highlights.find(({ step }) => step.code !== undefined)?.step.moment;
   return [
-    ...highlights.flatMap(({ text, step: { code } }) => [
-      ...paragraph(`${text}.`),
-      ...(code ? codeLines(code) : []),
+    ...highlights.flatMap(({ text, step }) => [...paragraph(`${text}.`), ...codeLines(step)]),
+    ...logs.flatMap(({ title, lines }) => [
+      ...paragraph(`${title}:`),
+      ...lines.map((line) => `  ${logLineText(line)}`),
     ]),
     ...gaps.flatMap(paragraph),
     ...(moment === undefined ? [] : ['', `Debug:   ${debugCommand(directory, moment)}`]),
   ];
 }
 
-function codeLines(code: StepCode): readonly string[] {
+function codeLines(step: Step): readonly string[] {
+  if (step.code === undefined) return [];
+  const { frames: own, helpers } = ownFrames(step);
   return [
-    ...ownFrames(code).flatMap((frame, index) => [
+    ...own.flatMap((frame, index) => [
       `  ${index === 0 ? 'in' : 'from'} ${frameText(withShortPath(frame))}`,
       ...(frame.source === undefined ? [] : [`      ${safeLine(frame.source)}`]),
     ]),
-    ...otherFunctions(code).flatMap(({ label, frames }) =>
+    ...(helpers.length === 0 ? [] : [`  ${helpersText(helpers)}`]),
+    ...otherFunctions(step.code).flatMap(({ label, frames }) =>
       frames.map(
         (frame, index) =>
           `  ${index === 0 ? label : ' '.repeat(label.length)} ${frameText(withShortPath(frame))}`,

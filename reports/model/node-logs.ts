@@ -23,6 +23,8 @@ export interface LogWindow {
   /** Nanoseconds since the start of the history. */
   readonly from: number;
   readonly to: number;
+  /** How many earlier lines to show, however old they are. */
+  readonly linesBefore?: number;
 }
 
 /** The periods whose logs are shown, sorted by start. Overlapping windows are merged. */
@@ -105,11 +107,10 @@ export class LogParts {
     const { hasArrived: _, ...aligned } = this.#latest;
     const { time } = aligned;
     const line = { ...aligned, text: text.slice(0, maxLineLength) };
-    if (this.#windows.some(({ from, to }) => time >= from && time <= to)) this.#keep(line);
-    else {
-      this.#before.push(line);
-      if (this.#before.length > contextLines) this.#before.shift();
-    }
+    const next = this.#windows.find(({ to }) => time <= to);
+    if (next === undefined) return;
+    if (time >= next.from) this.#keep(line);
+    else this.#before = [...this.#before, line].slice(-(next.linesBefore ?? contextLines));
   }
 
   #keep(line: LogLine): void {

@@ -38,7 +38,7 @@ export async function collectEvidence(
       ],
     };
   const { journal } = replay;
-  const trail = new Tracker(run, journal.activity).trailOf(violation);
+  const trail = new Tracker(run, journal).trailOf(violation);
   const { traffic, moments, operations } = trail;
   const diagrams = operations.map((followed) => ({ followed, ...shownSteps(followed, trail) }));
   const calls = [

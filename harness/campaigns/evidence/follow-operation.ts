@@ -237,6 +237,6 @@ function endOf({ connection, side }: Transfer): string {
   return `${connection} ${side}`;
 }
 
-export function targetOf(call: Transfer | FileWrite): string {
+function targetOf(call: Transfer | FileWrite): string {
   return `${call.node} ${call.kind === 'write' ? call.path : call.peer}`;
 }

@@ -1,12 +1,15 @@
 // Finds the call at which a node crashed, logged a forbidden line or reported a failed assertion. Pure.
 
 import { constants } from 'node:os';
+import { firstIndex } from '../../../checkers/first-index.ts';
+import { type History } from '../../../checkers/history/history.ts';
 import type { UnexpectedExit } from '../../core/environment.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
 import { type Assertion, assertionsPart, collectAssertions } from '../../run/assertions/assertions.ts';
 import type { ForbiddenLine } from '../../run/verdict/forbidden-lines.ts';
-import type { Activity, Crash, FileWrite } from '../inspection/journal.ts';
+import type { Crash, FileWrite, ProcessEnd, Recorded } from '../inspection/journal.ts';
 import type { RunViolation } from '../runner/run-violation.ts';
+import { isSystemTool } from '../stacks/own-code.ts';
 import { crashText } from './call-text.ts';
 import { isOutput } from './follow-operation.ts';
 import type { KeyMoment } from './key-moments.ts';
@@ -19,19 +22,18 @@ const maxHandlerNanos = 100 * nanosPerMs;
 const comparedLength = 80;
 
 export function internalMoment(
-  { shape, detail, atMs }: RunViolation,
-  activity: readonly Activity[],
+  { shape, detail }: RunViolation,
+  journal: Recorded,
+  history: History,
 ): KeyMoment | undefined {
   if (detail === undefined) return undefined;
   if (shape === 'crashes') {
-    const call = crashOn(
-      (detail as UnexpectedExit).node,
-      ((atMs ?? -Infinity) - maxNoticeMs) * nanosPerMs,
-      activity,
-    );
+    const call = crashBehind(detail as UnexpectedExit, journal, history);
     return call && { text: `${call.node} ${crashText(call)}`, call };
   }
-  const outputs = activity.filter((event): event is FileWrite => event.kind === 'write' && isOutput(event));
+  const outputs = journal.activity.filter(
+    (event): event is FileWrite => event.kind === 'write' && isOutput(event),
+  );
   if (shape === 'logs') {
     const { node, text } = detail as ForbiddenLine;
     const start = Buffer.from(text.slice(0, comparedLength)).toString('latin1');
@@ -48,21 +50,33 @@ export function internalMoment(
   return call && { text: `${call.node} fails the assertion "${message}"`, call };
 }
 
-/** The node's first crash that ended its process at or after `since`. */
-function crashOn(node: string, since: number, activity: readonly Activity[]): Crash | undefined {
+/** Other processes may fail at about the same time: a start script's commands, or the node's previous process. */
+function crashBehind(
+  exit: UnexpectedExit,
+  { activity, programs }: Recorded,
+  history: History,
+): Crash | undefined {
+  const { node, time: since = -Infinity } = exit;
+  const nextOp = firstIndex(history.length, (index) => history.time(index) > since);
+  const until = nextOp < history.length ? history.time(nextOp) : Infinity;
   const crashes = activity.filter((event) => event.kind === 'crash').filter((crash) => crash.node === node);
-  for (const end of activity) {
-    if (
-      end.kind !== 'end' ||
-      end.node !== node ||
-      end.time < since ||
-      end.signal === constants.signals.SIGKILL
-    )
-      continue;
+  const candidates = activity.flatMap((end) => {
+    if (end.kind !== 'end' || end.node !== node || end.signal === constants.signals.SIGKILL) return [];
+    if (end.time < since - maxNoticeMs * nanosPerMs || end.time > until) return [];
     const crash = crashes.find(
-      ({ process, time }) => process === end.process && end.time - time <= maxHandlerNanos,
+      ({ process, time }) =>
+        process === end.process && time <= end.time && end.time - time <= maxHandlerNanos,
     );
-    if (crash !== undefined) return crash;
-  }
-  return undefined;
+    const path = programs.find(({ number }) => number === crash?.program)?.path ?? '';
+    return crash === undefined || isSystemTool(path) ? [] : { crash, end };
+  });
+  const matching = candidates.filter(({ end }) => hasStatusOf(exit, end));
+  const best = matching.length > 0 ? matching : candidates;
+  return (best.find(({ end }) => end.time >= since) ?? best.at(-1))?.crash;
+}
+
+/** A supervisor reports its child's fatal signal with an exit code of its own. */
+function hasStatusOf({ code, signal }: UnexpectedExit, end: ProcessEnd): boolean {
+  if (signal !== null) return end.signal === constants.signals[signal as NodeJS.Signals];
+  return end.signal !== 0 || end.code === code;
 }

@@ -2,12 +2,14 @@
 // journal shows. Pure.
 
 import type { Counterexample, ViolationShape } from '../../../checkers/counterexample.ts';
+import { pushTo } from '../../../checkers/push-to.ts';
 import { durationText } from '../../../reports/text/time-text.ts';
 import { type Call, clientMachine, type FileWrite, type Transfer } from '../inspection/journal.ts';
 import { failureText, fileText, rangeText } from './call-text.ts';
 import { mentionAt } from './client-operations.ts';
 import { fateOf } from './dropped-bytes.ts';
-import { type FollowedOperation, isDataWrite, isReply, targetOf } from './follow-operation.ts';
+import { type FollowedOperation, isDataWrite, isReply } from './follow-operation.ts';
+import { isResend } from './resends.ts';
 import type { Traffic } from './traffic.ts';
 
 export interface KeyMoment {
@@ -73,7 +75,7 @@ function writerMoment(followed: FollowedOperation, reply: Call, { traffic }: Sce
   if ([...followed.calls.keys()].some((call) => isDataWrite(call) && call.node === reply.node))
     return undefined;
   const call = traffic
-    .between(-Infinity, followed.operation.from)
+    .between(-Infinity, reply.time)
     .filter(isDataWrite)
     .findLast(({ node }) => node === reply.node);
   return (
@@ -132,20 +134,20 @@ function wasCompleted({ node, path, time, offset, size }: FileWrite, writes: rea
 
 /** The same request, apart from numbers such as its ID, was sent to one node twice and read twice. */
 function repeatMoment(followed: FollowedOperation, { traffic, nameOf }: Scene): KeyMoment | undefined {
-  const seen = new Set<string>();
+  const seen = new Map<string, Transfer[]>();
   for (const [call, certainty] of followed.calls) {
     if (call.kind !== 'send' || certainty !== 'certain' || call.peer === clientMachine) continue;
     const receive = traffic.receiveOf(call);
     if (receive === undefined || mentionAt(followed.operation, call.bytes) < 0) continue;
-    const content = `${targetOf(call)} ${call.bytes.replace(/\d+/g, '0')}`;
+    const link = `${call.node} ${receive.node}`;
     const sender = call.node === clientMachine ? 'The client' : call.node;
-    if (seen.has(content))
+    if (seen.get(link)?.some((first) => isResend(first, call, followed.operation, traffic)))
       return {
         text: `${sender} sent ${nameOf(followed)} to ${receive.node} a second time, and ${receive.node} received both`,
         call,
         followed,
       };
-    seen.add(content);
+    pushTo(seen, link, call);
   }
   return undefined;
 }

@@ -2,9 +2,10 @@ import { expect, it } from 'vitest';
 import type { Counterexample } from '../../../checkers/counterexample.ts';
 import { History, type NewOp } from '../../../checkers/history/history.ts';
 import { runOf } from '../../../reports/testdata/synthetic-run.ts';
-import type { Activity } from '../inspection/journal.ts';
+import type { Activity, Program } from '../inspection/journal.ts';
+import { falseClaims } from './check-claims.fixture.ts';
 import { stepsOf } from './steps.ts';
-import { Tracker } from './trail.ts';
+import { Tracker, type Trail } from './trail.ts';
 
 const path = '/run/nodes/db/data/log';
 
@@ -37,6 +38,8 @@ const power = (time: number, sizeBefore: number, sizeAfter: number) =>
   event(time, 'power', {
     losses: `${JSON.stringify({ kind: 'content', path, sizeBefore, sizeAfter, ranges: [[sizeAfter, sizeBefore]] })}\n`,
   });
+
+const claimsOf = ({ moments }: Trail) => moments.map(({ text, call }) => ({ text, time: call.time }));
 
 /** Two concurrent writes, of which the one of 7 is lost, and a later read. */
 function follow(between: readonly Activity[], connectionOfOther = 2) {
@@ -77,9 +80,15 @@ function follow(between: readonly Activity[], connectionOfOther = 2) {
     culprit: 4,
   } as unknown as Counterexample;
   const run = runOf(history, { plan: { nodes: ['db'] } });
-  const trail = new Tracker(run, activity).trailOf({ sentence: '', counterexample, atMs: 1 });
+  const trail = new Tracker(run, { activity, programs: [] }).trailOf({
+    sentence: '',
+    counterexample,
+    atMs: 1,
+  });
   const steps = trail.operations.slice(0, 1).flatMap((lost) => stepsOf(lost, trail.traffic, trail.until));
+  expect(falseClaims(claimsOf(trail), activity)).toEqual([]);
   return {
+    trail,
     moments: trail.moments.map(({ text }) => text.replace(/ \(k: .*?\)/, '')),
     steps: steps.map(({ step }) => `${step.isUncertain ? '? ' : ''}${step.text}`),
   };
@@ -174,9 +183,10 @@ it('follows a retry after the client has given up, and doubts what another call 
     operations,
     culprit: 2,
   } as unknown as Counterexample;
-  const trail = new Tracker(runOf(history, { plan: { nodes: ['db', 'ledger', 'cache'] } }), activity).trailOf(
-    { sentence: '', counterexample, atMs: 1 },
-  );
+  const trail = new Tracker(runOf(history, { plan: { nodes: ['db', 'ledger', 'cache'] } }), {
+    activity,
+    programs: [],
+  }).trailOf({ sentence: '', counterexample, atMs: 1 });
   const steps = trail.operations.slice(0, 1).flatMap((write) => stepsOf(write, trail.traffic, trail.until));
   expect(steps.map(({ step }) => `${step.isUncertain ? '? ' : ''}${step.text}`)).toEqual([
     'put k 7',
@@ -184,4 +194,89 @@ it('follows a retry after the client has given up, and doubts what another call 
     'insert k 7 again',
     '? lookup k 7',
   ]);
+});
+
+it('makes only true claims, for every order of two writes, a sync and the reply', () => {
+  const times = [5, 24, 32, 40, 54];
+  const orders = times.flatMap((a) => times.flatMap((b) => times.map((c) => [a, b + 1, c + 2] as const)));
+  const claims = orders.flatMap(([own, other, sync]) =>
+    [0, -5].flatMap(
+      (result) =>
+        follow([
+          write(own, 'k=7;', 0),
+          write(other, 'k=77;', 4),
+          event(sync, 'sync', { path, task: 2 }),
+          event(sync + 1, 'synced', { path, task: 2, result }),
+          power(70, 9, sync > own && result === 0 ? 4 : 0),
+        ]).moments,
+    ),
+  );
+  expect(new Set(claims.map((text) => text.replace(/\d+/g, ''))).size).toBeGreaterThan(7);
+});
+
+it('the check of claims rejects those of another journal', () => {
+  const { trail } = follow([write(30, 'k=7;', 0), power(70, 4, 0)]);
+  const synced = [
+    ...trail.traffic.activity,
+    event(35, 'sync', { path }),
+    event(36, 'synced', { path, result: 0 }),
+  ];
+  expect(falseClaims(claimsOf(trail), synced)).toHaveLength(2);
+});
+
+it.each([
+  ['another step', 'push k2 8', 1, true, false],
+  ['another step, pipelined', 'push k2 8', 1, false, false],
+  ['another step on another connection', 'push k2 8', 2, false, false],
+  ['the same command after its reply', 'push k1 7', 1, true, false],
+  ['the same command after a lost reply', 'push k1 7', 2, false, true],
+])('tells a resend in a transaction: %s', (_, second, connection, isAnswered, expected) => {
+  const call = {
+    process: 0,
+    node: 'db',
+    f: 'txn',
+    value: [
+      ['append', 'k1', 7],
+      ['append', 'k2', 8],
+    ],
+  };
+  const history = History.of([
+    { ...call, type: 'invoke', time: 10 },
+    { ...call, type: 'ok', time: 90 },
+  ]);
+  const activity = [
+    ...transfer(10, 20, 1, 'push k1 7', true),
+    ...(isAnswered ? transfer(30, 40, 1, 'ok', false) : []),
+    ...transfer(50, 60, connection, second, true),
+    ...transfer(80, 90, connection, 'ok', false),
+  ];
+  const counterexample = {
+    sentence: '',
+    observed: [],
+    because: [],
+    operations: [history.operation(0)],
+    culprit: 0,
+  } as unknown as Counterexample;
+  const tracker = new Tracker(runOf(history, { plan: { nodes: ['db'] } }), { activity, programs: [] });
+  const claims = claimsOf(tracker.trailOf({ sentence: '', counterexample, atMs: 1 }));
+  expect(falseClaims(claims, activity)).toEqual([]);
+  expect(claims.some(({ text }) => text.includes('a second time'))).toBe(expected);
+});
+
+it("finds the store's crash after an earlier one, and among a start script's failures", () => {
+  const fails = (time: number, program: number) => [
+    event(time, 'crash', { process: time, program, signal: 0 }),
+    event(time + 1, 'end', { process: time, signal: 0, code: 1 }),
+  ];
+  const programs = ['/srv/store', '/bin/grep', '/bin/sh'].map(
+    (file, number) => ({ path: file, number }) as Program,
+  );
+  const activity = [...fails(10, 0), ...fails(30, 1), ...fails(40, 0), ...fails(50, 2)];
+  const detail = { node: 'db', code: 1, signal: null, time: 20 };
+  const trail = new Tracker(runOf(History.of([])), { activity, programs }).trailOf({
+    shape: 'crashes',
+    sentence: '',
+    detail,
+  });
+  expect(claimsOf(trail)).toEqual([{ text: 'db exits with an error', time: 40 }]);
 });

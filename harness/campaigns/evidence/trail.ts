@@ -7,7 +7,7 @@ import { keyText, operationText } from '../../../reports/text/operation-text.ts'
 import { momentText } from '../../../reports/text/time-text.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
 import type { TestRun } from '../../run/finished-run.ts';
-import { type Activity, type Call, clientMachine, type Transfer, taskOf } from '../inspection/journal.ts';
+import { type Call, clientMachine, type Recorded, type Transfer, taskOf } from '../inspection/journal.ts';
 import type { RunViolation } from '../runner/run-violation.ts';
 import { previewOf } from './call-text.ts';
 import { ClientExchanges } from './client-exchanges.ts';
@@ -29,13 +29,15 @@ const maxSearched = 200;
 
 export class Tracker {
   readonly #run: TestRun;
+  readonly #journal: Recorded;
   readonly #traffic: Traffic;
   readonly #operations: readonly ClientOperation[];
   readonly #exchanges: ClientExchanges;
 
-  constructor(run: TestRun, activity: readonly Activity[]) {
+  constructor(run: TestRun, journal: Recorded) {
+    this.#journal = journal;
     this.#run = run;
-    this.#traffic = new Traffic(activity);
+    this.#traffic = new Traffic(journal.activity);
     this.#operations = clientOperations(run.history, run.plan.reads);
     this.#exchanges = new ClientExchanges(this.#traffic, this.#operations);
   }
@@ -87,7 +89,7 @@ export class Tracker {
 
   /** Shows the operation that the thread was serving, if there was one. */
   #ofInternal(violation: RunViolation): Pick<Trail, 'operations' | 'moments'> {
-    const moment = internalMoment(violation, this.#traffic.activity);
+    const moment = internalMoment(violation, this.#journal, this.#run.history);
     if (moment === undefined) return { operations: [], moments: [] };
     const { call, text } = moment;
     const followed = this.#operations

@@ -146,6 +146,13 @@ describe('its reports', () => {
     },
   );
 
+  it('names the finding in its commands if its run has another one', () => {
+    const violations = ['stale-read', 'lost-write'].map((signature) => ({ signature, sentence: signature }));
+    const text = campaignText(campaignOf([invalidTrial(1, 'stale-read', { violations })]), 'out');
+    for (const { signature } of violations)
+      expect(text).toContain(`why out/runs/seed-1 --signature ${signature}`);
+  });
+
   it.each(reports)("%o keeps a store's text as text", (report) => {
     const text = report(campaignOf([invalidTrial(1, 'crash: <img src=x>\n::error::\u001b[2J')]), 'out');
     expect(text).not.toContain('\u001b');

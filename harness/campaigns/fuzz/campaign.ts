@@ -30,6 +30,8 @@ const exampleShape = v.object({
   sentence: v.string(),
   /** Relative to the campaign's directory, which it cannot leave. Absent if the run was not saved. */
   run: optional(v.pipe(v.string(), v.regex(/^runs\/\w[\w-]*$/))),
+  /** The run also has a violation with another signature. */
+  hasOtherFindings: optional(v.boolean()),
   operations: optional(v.number()),
   workload: optional(v.string()),
   faults: v.array(v.string()),

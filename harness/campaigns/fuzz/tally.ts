@@ -159,7 +159,8 @@ export class Tally {
     const { signature, shape: kind, sentence, accepted, expired } = violation;
     const { faults = [], unusedFaults = [] } = line;
     const applied = faults.filter((fault) => !unusedFaults.includes(fault));
-    const example = exampleOf(line, sentence);
+    const hasOtherFindings = violationsOf(line).some((other) => other.signature !== signature);
+    const example = { ...exampleOf(line, sentence), ...(hasOtherFindings && { hasOtherFindings }) };
     const before = this.#findings.get(keyOf(violation));
     // The shards of a merged campaign arrive one after the other.
     const isFirst = before === undefined || (line.atMs ?? Infinity) < (before.firstMs ?? 0);

@@ -131,6 +131,9 @@ export interface Journal {
   readonly mappings: readonly Mapping[];
 }
 
+/** What every replay records. */
+export type Recorded = Pick<Journal, 'activity' | 'programs'>;
+
 export const copyName = (file: number): string => `file-${file}`;
 export const coreName = (capture: number): string => `core-${capture}`;
 

@@ -8,8 +8,8 @@ import type { TestRun } from '../../run/finished-run.ts';
 import { countInvocations } from '../../run/run-state.ts';
 import { replyOf } from '../evidence/key-moments.ts';
 import { Tracker } from '../evidence/trail.ts';
-import { type Activity, clientMachine } from '../inspection/journal.ts';
-import { violationsIn } from '../runner/run-violation.ts';
+import { clientMachine, type Recorded } from '../inspection/journal.ts';
+import { focused, mainViolation } from '../runner/main-violation.ts';
 
 /** `time` is in nanoseconds in the history. */
 export interface Moment {
@@ -20,7 +20,7 @@ export interface Moment {
 }
 
 /** A moment that only a replay's journal can tell. Throws UsageError if the journal does not have it. */
-export type MomentFinder = (activity: readonly Activity[]) => Moment;
+export type MomentFinder = (journal: Recorded) => Moment;
 
 /** Throws UsageError. */
 export function parseMoment(text: string, run: TestRun): Moment | MomentFinder {
@@ -42,10 +42,10 @@ export function parseMoment(text: string, run: TestRun): Moment | MomentFinder {
 }
 
 function violationFinder(run: TestRun, refuse: (reason: string) => UsageError): MomentFinder {
-  const [violation] = violationsIn(run);
+  const violation = mainViolation(focused(run));
   if (violation === undefined) throw refuse('the run has no violation');
-  return (activity) => {
-    const [moment] = new Tracker(run, activity).trailOf(violation).moments;
+  return (journal) => {
+    const [moment] = new Tracker(run, journal).trailOf(violation).moments;
     if (moment !== undefined) return { node: moment.call.node, time: moment.call.time, text: moment.text };
     const example = `${run.plan.nodes[0]}@${Math.floor(violation.atMs ?? 0)}ms`;
     throw refuse(`no call of a node shows this violation; name a node and a time, such as ${example}`);
@@ -55,8 +55,8 @@ function violationFinder(run: TestRun, refuse: (reason: string) => UsageError): 
 function operationFinder(number: number, run: TestRun, refuse: (reason: string) => UsageError): MomentFinder {
   const count = countInvocations(run.history);
   if (number < 1 || number > count) throw refuse(`the run has operations 1 to ${count}`);
-  return (activity) => {
-    const followed = new Tracker(run, activity).followNumbered(number);
+  return (journal) => {
+    const followed = new Tracker(run, journal).followNumbered(number);
     const reply = followed && replyOf(followed);
     const call = reply ?? [...(followed?.calls.keys() ?? [])].findLast(({ node }) => node !== clientMachine);
     if (call === undefined) throw refuse('no node received this operation');

@@ -65,7 +65,7 @@ async function saveCore({ recorded, plan, wanted, out }: Session): Promise<Saved
   const differs = `differs from the recorded run; "faultline replay ${recorded}" tells what has changed`;
   const search = typeof given === 'function' ? await inspector.replay({}) : undefined;
   if (search?.isIdentical === false) throw new UsageError(`--debug ${wanted}: the replay ${differs}`);
-  const moment = typeof given === 'function' ? search && given(search.journal.activity) : given;
+  const moment = typeof given === 'function' ? search && given(search.journal) : given;
   const replay = moment && (await inspector.replay({ core: moment, since: Infinity }));
   if (signal.aborted) return undefined;
   if (moment === undefined || replay === undefined)

@@ -6,6 +6,7 @@ import { certainAt } from '../../../reports/model/describe-violation.ts';
 import { missedRecovery } from '../../../reports/model/missed-recovery.ts';
 import { writersOf } from '../../../reports/model/open-writers.ts';
 import { defined } from '../../core/defined.ts';
+import { type UnexpectedExit } from '../../core/environment.ts';
 import { stableLine } from '../../core/process/crash-site.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
 import { assertionName, assertionsPart } from '../../run/assertions/assertions.ts';
@@ -45,6 +46,11 @@ export function violationsIn(run: TestRun): readonly RunViolation[] {
     });
   });
   return [...wrongResults, ...others];
+}
+
+/** Undefined unless the violation is a crash. */
+export function exitOf({ shape, detail }: RunViolation): UnexpectedExit | undefined {
+  return shape === 'crashes' ? (detail as UnexpectedExit | undefined) : undefined;
 }
 
 /** The run's first violation with the same signature. A missed write that may be lost can turn out to be lost. */

@@ -1,6 +1,8 @@
 // Reads what symbolization needs from a 64-bit little-endian ELF file. Its methods throw RangeError if it is damaged. Pure.
 
 interface Section {
+  /** Its position among the names of the sections. */
+  readonly name: number;
   readonly type: number;
   readonly address: number;
   readonly offset: number;
@@ -8,7 +10,7 @@ interface Section {
   readonly link: number;
 }
 
-const header = { machine: 18, entryPoint: 24, sections: 40, sectionCount: 60 };
+const header = { machine: 18, entryPoint: 24, sections: 40, sectionCount: 60, sectionNames: 62 };
 const sectionHeader = { bytes: 64, type: 4, address: 16, offset: 24, size: 32, link: 40 };
 const symbol = { bytes: 24, info: 4, section: 6, value: 8, size: 16 };
 const relocation = { bytes: 24, type: 8, addend: 16 };
@@ -36,6 +38,7 @@ export class ElfFile {
     this.#sections = Array.from({ length: bytes.readUInt16LE(header.sectionCount) }, (_, index) => {
       const at = headerAt(index);
       return {
+        name: bytes.readUInt32LE(at),
         type: bytes.readUInt32LE(at + sectionHeader.type),
         address: this.word(at + sectionHeader.address),
         offset: this.word(at + sectionHeader.offset),
@@ -51,6 +54,13 @@ export class ElfFile {
 
   text(offset: number): string {
     return this.bytes.toString('utf8', offset, this.bytes.indexOf(0, offset));
+  }
+
+  hasSection(wanted: string): boolean {
+    const names = this.#sections[this.bytes.readUInt16LE(header.sectionNames)];
+    return (
+      names !== undefined && this.#sections.some(({ name }) => this.text(names.offset + name) === wanted)
+    );
   }
 
   /** The position in the file of what is loaded at this address. */

@@ -8,7 +8,7 @@ import type { Capture, FunctionEntry, Journal, Program } from '../inspection/jou
 import type { ElfFile } from './elf-file.ts';
 import { type NativeFrame, queryGdb } from './gdb.ts';
 import { inlinedFunctions } from './inlined-functions.ts';
-import { isOwnNativeCode, isRuntimeFunction } from './own-code.ts';
+import { isOwnNativeCode, isRuntimeFunction, missingLinesText } from './own-code.ts';
 import type { Resolved, Symbols } from './symbols.ts';
 
 export async function nativeSymbols(
@@ -24,10 +24,11 @@ export async function nativeSymbols(
   );
   // A function that begins with inlined code keeps its own name.
   for (const address of functions) inlined.delete(address);
+  const debugInfo = elf.hasSection('.debug_line');
   return {
     hasStacks: true,
     watched: [...functions, ...inlined.keys()].map((address) => address + bias),
-    resolve: (journal) => resolveWithGdb(journal, program, bias, inlined),
+    resolve: (journal) => resolveWithGdb(journal, program, bias, inlined, debugInfo),
   };
 }
 
@@ -36,6 +37,7 @@ async function resolveWithGdb(
   program: Program,
   bias: number,
   inlined: ReadonlyMap<number, NativeFrame>,
+  debugInfo: boolean,
 ): Promise<Resolved> {
   const name = basename(program.path);
   const stacks = new Map<Capture | FunctionEntry, readonly Frame[]>();
@@ -81,10 +83,8 @@ async function resolveWithGdb(
     entries = [];
   }
   const own = [...stacks.values()].flat().filter(({ isOwn }) => isOwn);
-  if (!own.some(({ line }) => line !== undefined)) {
-    const lack = own.length === 0 ? 'no symbols' : 'no line numbers';
-    return { stacks, gap: `${name} has ${lack}. Compile it with -g, and do not strip it.` };
-  }
+  if (!own.some(({ line }) => line !== undefined))
+    return { stacks, gap: missingLinesText(program.path, { debugInfo, names: own.length > 0 }) };
   // With debug information, the functions that lack it are from static libraries.
   const withLines = ({ isOwn, ...frame }: Frame): Frame => ({
     ...frame,

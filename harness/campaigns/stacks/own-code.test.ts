@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { isOwnGoCode, isOwnNativeCode } from './own-code.ts';
+import { isOwnGoCode, isOwnNativeCode, missingLinesText } from './own-code.ts';
 
 const trimmed = 'github.com/me/kv/cmd/kv/main.go';
 
@@ -24,4 +24,16 @@ it.each([
   ['<std::fs::File as std::io::Write>::write', '/rustc/1a2b/library/std/src/fs.rs', '/bin/store', false],
 ])('%s in %s of %s: %s', (name, file, library, expected) => {
   expect(isOwnNativeCode({ function: name, file }, library)).toBe(expected);
+});
+
+it.each([
+  ['/home/me/bin/store', false, true],
+  ['/usr/local/bin/store', false, true],
+  ['/home/me/bin/store', true, false],
+  ['/image/bin/grep', false, false],
+  ['/usr/bin/redis-server', false, false],
+  ['/image/lib/ld-musl-x86_64.so.1', false, false],
+  ['/image/lib/libc.so.6', false, false],
+])('%s, with debug information: %s, gets the advice to use -g: %s', (path, debugInfo, expected) => {
+  expect(missingLinesText(path, { debugInfo, names: false }).includes('with -g')).toBe(expected);
 });

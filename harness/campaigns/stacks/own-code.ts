@@ -51,3 +51,28 @@ export function isInterpreter(path: string): boolean {
     basename(path),
   );
 }
+
+const systemTools = new Set(
+  `ash awk basename bash busybox cat chmod chown cmp coreutils cp curl cut dash date diff dirname dumb-init egrep env expr false find flock
+  gawk getent gosu grep head hostname id ln ls mawk mkdir mv nc pgrep ps readlink rm sed sh sleep sort stat su-exec tail tee test
+  timeout tini touch tr wc wget which xargs`.split(/\s+/),
+);
+
+/** Whether the executable is a shell or one of the commands that start scripts use. */
+export function isSystemTool(path: string): boolean {
+  return systemTools.has(basename(path));
+}
+
+/** Why no frame of an executable has a line. It advises compiling only what the user may have built. */
+export function missingLinesText(
+  path: string,
+  has: { readonly debugInfo: boolean; readonly names: boolean },
+): string {
+  const name = basename(path);
+  if (has.debugInfo)
+    return `The stacks do not reach the code of ${name}, although it has debug information. gdb cannot unwind through a library without unwind tables, such as musl; a build with glibc has them.`;
+  const lack = `${name} has ${has.names ? 'no line numbers' : 'no symbols'}.`;
+  const isOfSystem =
+    isSystemTool(path) || runtimeLibrary.test(name) || /(?:^|\/usr)\/(?:s?bin|lib\w*)\//.test(path);
+  return isOfSystem ? lack : `${lack} Compile it with -g, and do not strip it.`;
+}

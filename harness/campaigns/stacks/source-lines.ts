@@ -4,7 +4,7 @@ import { readFileSync, realpathSync, statSync } from 'node:fs';
 import { relative } from 'node:path';
 import type { Frame } from '../../run/observers/explanation.ts';
 
-const sourceFile = /\.(?:go|rs|zig|[ch](?:c|h|pp|xx)?)$/;
+const sourceFile = /\.(?:go|rs|zig|py|[cm]?[jt]s|[ch](?:c|h|pp|xx)?)$/;
 const maxLineLength = 200;
 
 /**

@@ -39,20 +39,23 @@ export const goHandOffs = {
     /^(?:net\/http\.\(\*Transport\)\.roundTrip|net\/rpc\.\(\*Client\)\.send|google\.golang\.org\/grpc\.\(\*clientStream\)\.SendMsg)$/,
 };
 
+const unknownGo = 'was built by a Go version whose tables Faultline cannot read';
+
 /** `directory` has the program's copy. */
 export async function loadSymbols(directory: string, program: Program): Promise<Symbols> {
   const name = basename(program.path);
   if (isInterpreter(program.path))
     return withoutSymbols(
-      `There are no stacks, because ${name} is an interpreter or a virtual machine. Stacks need Go, C, C++ or Rust.`,
+      `${name} is an interpreter or a virtual machine, so a stack is shown only if a crash prints one in the log.`,
     );
   if (!hasCopy(program)) return withoutSymbols(`There are no stacks, because ${name} cannot be read.`);
   try {
     const elf = new ElfFile(await readFile(join(directory, copyName(program.file))));
-    const table = program.isGo ? GoTable.find(elf) : undefined;
     const bias = program.entryPoint - elf.entryPoint;
+    if (!program.isGo) return await nativeSymbols(directory, program, elf, bias);
+    const table = GoTable.find(elf);
     return table === undefined
-      ? await nativeSymbols(directory, program, elf, bias)
+      ? withoutSymbols(`There are no stacks, because ${name} ${unknownGo}.`)
       : goSymbols(program, table, bias);
   } catch (error) {
     if (!(error instanceof RangeError)) throw error;
@@ -64,7 +67,7 @@ function withoutSymbols(gap: string): Symbols {
   return { hasStacks: false, watched: [], resolve: async () => ({ stacks: new Map(), gap }) };
 }
 
-function goSymbols({ number }: Program, table: GoTable, bias: number): Symbols {
+function goSymbols({ number, path }: Program, table: GoTable, bias: number): Symbols {
   const main = table.functions.find(({ name }) => name === 'main.main');
   const mainFile = main === undefined ? '' : table.fileOf(main);
   const isWatched = (each: (typeof table.functions)[number]): boolean =>
@@ -82,7 +85,12 @@ function goSymbols({ number }: Program, table: GoTable, bias: number): Symbols {
     watched: table.functions.filter(isWatched).map(({ address }) => address + bias),
     async resolve({ captures, entries }) {
       const own = [...captures, ...entries].filter(({ program }) => program === number);
-      return { stacks: new Map(own.map((event) => [event, framesOf(event)])) };
+      return {
+        stacks: new Map(own.map((event) => [event, framesOf(event)])),
+        ...(table.lacksInlinedCalls && {
+          gap: `The stacks omit inlined code, because ${basename(path)} ${unknownGo}.`,
+        }),
+      };
     },
   };
 }

@@ -3,7 +3,7 @@
 
 import { plural } from '../../../checkers/plural.ts';
 import { shortened } from '../../../reports/text/safe-text.ts';
-import type { TestRun } from '../../run/finished-run.ts';
+import { type FocusedRun, mainViolation } from '../runner/main-violation.ts';
 import { faultsOfViolation, spanOfViolation, violationSentence } from './finding-of-run.ts';
 import { scriptOfRun } from './script-of-run.ts';
 import { shrinkFaults } from './shrink-faults.ts';
@@ -50,12 +50,12 @@ export interface CauseOptions {
   readonly signal: AbortSignal;
   /** Called with a progress line after each step. */
   readonly onStep: (text: string) => void;
-  readonly readRun: (directory: string) => Promise<TestRun>;
+  readonly readRun: (directory: string) => Promise<FocusedRun>;
 }
 
 /** Returns undefined if the violation does not reproduce. */
 export async function findCause(
-  run: TestRun,
+  run: FocusedRun,
   trials: TrialRuns,
   options: CauseOptions,
 ): Promise<Cause | undefined> {
@@ -132,7 +132,7 @@ async function singleCalls(
   const { signal, isExact, onStep, readRun } = options;
   if (signal.aborted) return undefined;
   const run = await readRun(withWorkload.shown.directory);
-  const [violation] = run.result.counterexamples ?? [];
+  const violation = mainViolation(run)?.counterexample;
   if (violation === undefined) return undefined;
   // In real time, the last operation rarely lands at the same moment, so always repeat it.
   for (const isRepeated of isExact ? [false, true] : [true]) {

@@ -12,9 +12,10 @@ import { aimedAtRoles } from '../../plan/faults/fault-roles.ts';
 import { findingFormat, type KeptFinding } from '../../plan/faults/saved-finding.ts';
 import { recordedUntil } from '../../plan/faults/shorter-recording.ts';
 import { toCommand } from '../../plan/flags/config-command.ts';
-import type { TestRun } from '../../run/finished-run.ts';
-import { attemptOf, signatureOf } from '../runner/attempt.ts';
+import { namesWrongResult } from '../../run/verdict/signatures.ts';
+import { attemptOf, isWrongResult, signatureOf } from '../runner/attempt.ts';
 import { today } from '../runner/expected-violations.ts';
+import { type FocusedRun, mainViolation } from '../runner/main-violation.ts';
 import type { Span } from './shrink-faults.ts';
 
 /** Enough tries to reproduce the violation for as long as the bug exists. */
@@ -25,7 +26,7 @@ const maxDelayNanos = 1e9;
 
 /** `config`: the test without its faults and seed. */
 export function findingOfRun(
-  run: TestRun,
+  run: FocusedRun,
   recording: FaultRecording,
   config: SavedConfig,
   isShrunk = false,
@@ -52,15 +53,19 @@ export function findingOfRun(
 }
 
 /** The steps to reproduce the violation. `isShrunk`: the run contains only the faults that the violation needs. */
-export function violationSentence(run: TestRun, isShrunk: boolean): string {
-  const [found] = run.result.counterexamples ?? [];
-  return singleLine(
-    found === undefined ? run.verdict.sentence : causeSentence(run, found, isShrunk ? 0 : undefined),
-  );
+export function violationSentence(run: FocusedRun, isShrunk: boolean): string {
+  const { counterexample, sentence = run.verdict.sentence } = mainViolation(run) ?? {};
+  if (counterexample !== undefined)
+    return singleLine(causeSentence(run, counterexample, isShrunk ? 0 : undefined));
+  return singleLine(run.focus === undefined ? run.verdict.sentence : sentence);
 }
 
 /** The kinds of its violations, as a gate names them. Each action and property is a kind of its own. */
-export function kindsOfRun(run: TestRun): string[] {
+export function kindsOfRun(run: FocusedRun): string[] {
+  const { focus } = run;
+  // A kind such as `crashes` would also match the run's other crashes.
+  if (focus !== undefined && !isWrongResult(focus))
+    return [namesWrongResult(signatureOf(focus)) ? (focus.shape ?? 'other') : signatureOf(focus)];
   const { violations } = attemptOf(resultsJson(run), '', 0);
   return [
     ...new Set(
@@ -70,10 +75,12 @@ export function kindsOfRun(run: TestRun): string[] {
 }
 
 /** Relative to the start of the fault phase. */
-export function spanOfViolation({ history, result }: TestRun): Span {
+export function spanOfViolation(run: FocusedRun): Span {
+  const { history } = run;
+  const { shape, atMs, counterexample } = mainViolation(run) ?? {};
   const main = mainPhase(history);
-  const end = result.parts?.[actions]?.violations?.[0]?.time ?? history.time(history.length - 1);
-  const { from, to } = result.counterexamples?.[0] ?? { from: main, to: Math.max(main, end) };
+  const end = shape === actions && atMs !== undefined ? atMs * 1e6 : history.time(history.length - 1);
+  const { from, to } = counterexample ?? { from: main, to: Math.max(main, end) };
   return { fromMs: (from - main) / 1e6, toMs: (to - main) / 1e6 };
 }
 
@@ -82,7 +89,7 @@ function mainPhase(history: History): number {
 }
 
 /** The faults up to the violation. Where the leader is known, they target roles instead of node names. */
-export function faultsOfViolation(run: TestRun): FaultRecording {
+export function faultsOfViolation(run: FocusedRun): FaultRecording {
   const { plan, history, watched } = run;
   const main = mainPhase(history);
   const claims = (watched?.leaders ?? []).filter(({ node }) => node !== undefined);

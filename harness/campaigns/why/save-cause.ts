@@ -16,9 +16,12 @@ import {
 } from '../../run/observers/explanation.ts';
 import { openRunDirectory } from '../../run/run-directory/run-directory.ts';
 import { collectEvidence } from '../evidence/collect-evidence.ts';
+import { withLogEvidence } from '../evidence/log-evidence.ts';
 import { Inspector, savedPlanFromHere } from '../inspection/inspector.ts';
+import { signatureOf } from '../runner/attempt.ts';
+import { type FocusedRun, mainViolation } from '../runner/main-violation.ts';
 import { readCheckedRun } from '../runner/read-checked-run.ts';
-import { type RunViolation, violationsIn } from '../runner/run-violation.ts';
+import { type RunViolation } from '../runner/run-violation.ts';
 import { changeRun } from '../simulation/simulate-store.ts';
 import type { Cause } from './find-cause.ts';
 import { findingOfRun, violationSentence } from './finding-of-run.ts';
@@ -35,12 +38,16 @@ export interface Answer {
 }
 
 /** `config`: the test with the workload's clients, without its faults and seed. */
-export async function saveCause(cause: Cause, config: SavedConfig): Promise<Answer> {
+export async function saveCause(
+  cause: Cause,
+  config: SavedConfig,
+  focus: FocusedRun['focus'],
+): Promise<Answer> {
   const { shown, times, tries, workloadVariant } = cause;
-  const run = await readCheckedRun(shown.directory);
+  const run = { ...(await readCheckedRun(shown.directory)), focus };
   const what = violationSentence(run, true);
   const sentence = tries === 0 ? what : `${what} in ${times} of ${plural(tries, 'run')}`;
-  const answer = { directory: shown.directory, run, violation: violationsIn(run)[0], sentence };
+  const answer = { directory: shown.directory, run, violation: mainViolation(run), sentence };
   await saveAnswer(answer, findingOfRun(run, workloadVariant.recording, config, true));
   return answer;
 }
@@ -51,19 +58,35 @@ export async function saveAnswer(answer: Answer, finding: KeptFinding): Promise<
   await saveExplanation(answer, noEvidence);
 }
 
-/** Only simulated stores have evidence. */
+/** Only simulated stores have steps. Other runs have their logs. */
 export async function addEvidence(answer: Answer, signal: AbortSignal): Promise<Evidence> {
   const { directory, run, violation } = answer;
-  if (violation === undefined || (await readSimulationFacts(directory)) === undefined) return noEvidence;
-  await using inspector = new Inspector({ directory, plan: await savedPlanFromHere(directory), signal });
-  const evidence = await collectEvidence(run, violation, inspector);
+  if (violation === undefined) return noEvidence;
+  const steps = await inspect(answer, violation, signal);
+  const evidence = await withLogEvidence(steps, run, violation, directory);
   await saveExplanation(answer, evidence);
   return evidence;
 }
 
+async function inspect(
+  { directory, run }: Answer,
+  violation: RunViolation,
+  signal: AbortSignal,
+): Promise<Evidence> {
+  if ((await readSimulationFacts(directory)) === undefined) return noEvidence;
+  await using inspector = new Inspector({ directory, plan: await savedPlanFromHere(directory), signal });
+  return await collectEvidence(run, violation, inspector);
+}
+
 async function saveExplanation(answer: Answer, evidence: Evidence): Promise<void> {
-  const { directory, sentence } = answer;
-  const explanation: Explanation = { format: 1, sentence, directory, ...evidence };
+  const { directory, sentence, violation } = answer;
+  const explanation: Explanation = {
+    format: 1,
+    sentence,
+    ...(violation && { signature: signatureOf(violation) }),
+    directory,
+    ...evidence,
+  };
   await writeFile(join(directory, explanationFile), `${JSON.stringify(explanation)}\n`);
   await writeReportsOf(answer);
 }

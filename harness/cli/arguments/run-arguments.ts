@@ -33,6 +33,10 @@ export const reportSyntax = { ...explainSyntax, name: 'report', about: 'regenera
 export type OpenArguments = ArgumentsOf<typeof openSyntax>;
 export type CheckedRunArguments = ArgumentsOf<typeof explainSyntax>;
 
+const signature = text(
+  'the violation to follow, if the run has several [default: the first that was not already known]',
+);
+
 export const whySyntax = {
   name: 'why',
   about: 'rerun a violation to find the faults and operations it needs',
@@ -42,6 +46,7 @@ export const whySyntax = {
     'time-budget': text('time limit; the smallest reproduction found by then is reported', '10m'),
     repeat: number('in real time: runs of the final reproduction, to measure how often it fails', 5),
     bisect: toggle('in simulated time: also search for the moment from which the violation is certain'),
+    signature,
     system,
     yes: testOptions.yes,
   },
@@ -59,6 +64,7 @@ export const keepSyntax = {
     tries: number(
       'how many seeds a gate tries [default: enough that the unfixed bug passes less than 1% of the time]',
     ),
+    signature,
     system,
   },
 };

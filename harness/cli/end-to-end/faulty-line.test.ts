@@ -4,9 +4,12 @@ import { cp, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { falseClaims } from '../../campaigns/evidence/check-claims.fixture.ts';
+import { Inspector, savedPlanFromHere } from '../../campaigns/inspection/inspector.ts';
 import { isSupported } from '../../environments/simulator/simulator-binary.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
+import { readExplanation } from '../../run/observers/explanation.ts';
 import { isInstalled, type Workplace, workplace } from './compiled-tool.fixture.ts';
 
 const canRun = isSupported(process) && ['go', 'gcc', 'gdb'].every(isInstalled);
@@ -57,6 +60,25 @@ const bugs = [
 
 const maxSeeds = 10;
 
+/** Checks what `why` has saved in a run directory against the journal of another replay. */
+async function expectTrueClaims(project: string, directory: string, bug: string): Promise<void> {
+  const before = process.cwd();
+  onTestFinished(() => {
+    process.chdir(before);
+    vi.unstubAllEnvs();
+  });
+  process.chdir(project);
+  vi.stubEnv('STORE_BUG', bug);
+  const { signal } = new AbortController();
+  await using inspector = new Inspector({ directory, plan: await savedPlanFromHere(directory), signal });
+  const replay = await inspector.replay({});
+  expect(replay?.isIdentical).toBe(true);
+  const { highlights = [] } = (await readExplanation(directory, () => {})) ?? {};
+  const claims = highlights.map(({ text, step: { time } }) => ({ text, time }));
+  expect(claims).not.toEqual([]);
+  expect(falseClaims(claims, replay?.journal.activity ?? [])).toEqual([]);
+}
+
 describe.skipIf(!canRun)('a store with an injected bug', { timeout: 900_000 }, () => {
   let place: Workplace;
   beforeAll(async () => {
@@ -88,6 +110,7 @@ describe.skipIf(!canRun)('a store with an injected bug', { timeout: 900_000 }, (
     const report = await readFile(join(place.path, /^Report: +(\S+)/m.exec(stdout)?.[1] ?? ''), 'utf8');
     expect(/<section id="\w+".*?<\/section>/s.exec(report)?.[0]).toContain(line);
     expect(report).not.toContain('Possible causes');
+    await expectTrueClaims(place.path, /^Report: +(\S+)\/report/m.exec(stdout)?.[1] ?? '', bug);
 
     const debugged = await start(/^Debug: +(?:npx )?faultline (.*)/m.exec(stdout)?.[1] ?? '');
     // Go's HTTP server sends a reply after the handler has returned.

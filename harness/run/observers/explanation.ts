@@ -48,10 +48,14 @@ const diagramSchema = v.object({
   notes: v.array(v.string()),
 });
 
+const logSchema = v.object({ title: v.string(), lines: v.array(v.string()) });
+
 const evidenceSchema = v.object({
   /** The steps that matter most, the most telling first. */
   highlights: v.array(v.object({ text: v.string(), step: stepSchema })),
   diagrams: v.array(diagramSchema),
+  /** The nodes' logs around a violation that has no steps. */
+  logs: v.exactOptional(v.array(logSchema)),
   /** What could not be shown, and why. */
   gaps: v.array(v.string()),
 });
@@ -60,6 +64,8 @@ const explanationSchema = v.object({
   format: v.literal(1),
   /** The faults and operations that reproduce the violation. */
   sentence: v.string(),
+  /** Which of the run's violations it explains. */
+  signature: v.exactOptional(v.string()),
   /** The run directory, as `why` printed it. */
   directory: v.string(),
   ...evidenceSchema.entries,
@@ -69,6 +75,7 @@ export type Frame = v.InferOutput<typeof frameSchema>;
 export type StepCode = v.InferOutput<typeof codeSchema>;
 export type Step = v.InferOutput<typeof stepSchema>;
 export type Diagram = v.InferOutput<typeof diagramSchema>;
+export type LogExcerpt = v.InferOutput<typeof logSchema>;
 export type Evidence = v.InferOutput<typeof evidenceSchema>;
 export type Explanation = v.InferOutput<typeof explanationSchema>;
 

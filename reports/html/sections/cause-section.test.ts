@@ -41,6 +41,15 @@ it('a stored explanation leads the report, in place of a note and of guesses', a
   expect(pageOf({})).toContain('Possible causes');
 });
 
+it('shows the logs of a stored explanation as text', async () => {
+  const explanation =
+    await read(`{"format":1,"sentence":"kill db","signature":"down: db","directory":"1","highlights":[],
+"diagrams":[],"gaps":[],"logs":[{"title":"db's log around 2.000 s","lines":["[1.900 s] <waiting>"]}]}`);
+  expect(explanation?.signature).toBe('down: db');
+  const watched = { leaders: [], logs: [], ...(explanation && { explanation }) };
+  expect(htmlReport.render({ ...staleRun(), watched })[0]?.content).toContain('[1.900 s] &lt;waiting&gt;');
+});
+
 it('a damaged explanation is left out, with a warning', async () => {
   const warnings: string[] = [];
   expect(await read(stored.slice(0, 100), warnings)).toBeUndefined();

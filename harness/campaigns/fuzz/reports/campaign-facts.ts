@@ -59,8 +59,10 @@ export function findingCommands(
   { plan }: Campaign,
   directory: string,
 ): readonly (readonly [label: string, command: string])[] {
-  const { run } = shownTrial(finding);
+  const { run, hasOtherFindings } = shownTrial(finding);
   if (run === undefined) return [];
+  // A trial of the built-in register is minimized as a whole.
+  const choice = hasOtherFindings && plan.system !== 'register' ? ['--signature', finding.signature] : [];
   const command = (name: string, ...flags: readonly string[]): string =>
     shellWords(['faultline', name, join(directory, run), ...flags]);
   const name =
@@ -71,9 +73,9 @@ export function findingCommands(
       .join('-')
       .slice(0, 60) ?? 'finding';
   return [
-    ['Minimize', command('why')],
+    ['Minimize', command('why', ...choice)],
     ...(traitsOf(plan.environment).isDeterministic ? [['Replay', command('replay')] as const] : []),
-    ['Keep', command('keep', '--name', name)],
+    ['Keep', command('keep', '--name', name, ...choice)],
   ];
 }
 

@@ -15,6 +15,7 @@ import type { TestRun } from '../../../run/finished-run.ts';
 import { countInvocations } from '../../../run/run-state.ts';
 import type { TestPlan } from '../../../run/test-plan.ts';
 import { signatureOf, type ViolationName } from '../../runner/attempt.ts';
+import { type FocusedRun, mainViolation } from '../../runner/main-violation.ts';
 import { bystandersOf, firstOfKind, type RunViolation, violationsIn } from '../../runner/run-violation.ts';
 import { faultsOfViolation, findingOfRun } from '../finding-of-run.ts';
 import { type Answer, saveAnswer } from '../save-cause.ts';
@@ -49,11 +50,11 @@ export interface MinimalRun extends FailingRun, Pick<Answer, 'sentence'> {
 type NotReproduced = Exclude<Rerun, { outcome: 'violation' }>;
 
 export async function explainRun(
-  original: TestRun,
+  original: FocusedRun,
   options: ExplainOptions,
 ): Promise<MinimalRun | NotReproduced> {
   const { config, plan, rerunner, onStep } = options;
-  const [wanted] = violationsIn(original);
+  const wanted = mainViolation(original);
   const pinned = pinnedConfig(config, plan);
   const attempt = async (schedule: Schedule, step: string): Promise<FailingRun | undefined> => {
     const rerun = await rerunner.run(configOf(pinned, schedule));
@@ -84,14 +85,14 @@ export async function explainRun(
   const sentence = sentenceOf(smallest);
   await saveAnswer(
     { ...smallest, sentence },
-    { ...findingOf(withFullLoad.run, config, plan), violation: sentence },
+    { ...findingOf({ ...withFullLoad.run, focus: original.focus }, config, plan), violation: sentence },
   );
   const reduction = `${reductionText(original, smallest.run)} in ${plural(rerunner.runs, 'rerun')}.`;
   return { outcome: 'explained', ...smallest, sentence, reduction };
 }
 
 /** The finding for `keep`, whose tries have other seeds. */
-function findingOf(run: TestRun, config: SavedConfig, original: TestPlan): KeptFinding {
+function findingOf(run: FocusedRun, config: SavedConfig, original: TestPlan): KeptFinding {
   const recording = faultsOfViolation(run);
   // Recorded faults count from the end of the warm-up, so its length is a part of their timing.
   const warmUpMs = Math.floor(parseSavedConfig(run.plan.config).warmUpMs ?? original.warmUpMs);

@@ -1,0 +1,99 @@
+// Adds what the nodes' logs show of a violation, in any environment: a crash's stack, or else the lines around it.
+
+import { momentText } from '../../../reports/text/time-text.ts';
+import { readLogs } from '../../check/read-watched-nodes.ts';
+import type { UnexpectedExit } from '../../core/environment.ts';
+import { nanosPerMs } from '../../core/time/clock.ts';
+import type { TestRun } from '../../run/finished-run.ts';
+import type { Evidence, LogExcerpt, Step } from '../../run/observers/explanation.ts';
+import { powerDamage } from '../../run/verdict/power-damage.ts';
+import { exitOf, type RunViolation } from '../runner/run-violation.ts';
+import { loggedStack } from '../stacks/logged-stack.ts';
+
+const maxNodes = 5;
+const linesBefore = 6;
+const linesAfter = 3;
+const maxNanosAfter = 1_000 * nanosPerMs;
+
+export async function withLogEvidence(
+  evidence: Evidence,
+  run: TestRun,
+  violation: RunViolation,
+  directory: string,
+): Promise<Evidence> {
+  const exit = exitOf(violation);
+  const known = exit === undefined || showsOwnCode(evidence) ? evidence : withLoggedStack(evidence, exit);
+  const hasSteps =
+    exit === undefined && known.highlights.length > 0 && known.diagrams.some(({ steps }) => steps.length > 0);
+  if (hasSteps || showsOwnCode(known)) return known;
+  const logs = exit === undefined ? await logsAround(run, violation, directory) : [logBefore(exit)];
+  return { ...known, logs: logs.filter(({ lines }) => lines.length > 0) };
+}
+
+function showsOwnCode({ highlights }: Evidence): boolean {
+  return highlights.some(({ step }) => step.code?.stack.some(({ isOwn }) => isOwn));
+}
+
+function withLoggedStack(evidence: Evidence, exit: UnexpectedExit): Evidence {
+  const stack = loggedStack(exit);
+  if (stack.length === 0) return evidence;
+  const [crash] = evidence.highlights;
+  // A core file would show only the interpreter, so the step has no moment to debug.
+  const step: Step = {
+    time: crash?.step.time ?? exit.time ?? 0,
+    kind: 'failure',
+    from: exit.node,
+    text: crash?.step.text ?? 'crashes',
+  };
+  const text = `${crash?.text ?? `${exit.node} crashes`}. Its log has the stack`;
+  return {
+    ...evidence,
+    highlights: [{ text, step: { ...step, code: { stack, returned: [], elsewhere: [] } } }],
+    gaps: [],
+  };
+}
+
+function logBefore({ node, lastWords }: UnexpectedExit): LogExcerpt {
+  const lines = lastWords.split(/\r?\n/).filter((line) => line.trim() !== '');
+  return { title: `${node}'s log before the crash`, lines: lines.slice(-2 * linesBefore) };
+}
+
+async function logsAround(
+  run: TestRun,
+  violation: RunViolation,
+  directory: string,
+): Promise<readonly LogExcerpt[]> {
+  const { history, plan, watched } = run;
+  const end = history.length === 0 ? 0 : history.time(history.length - 1);
+  const at = violation.atMs === undefined ? end : violation.atMs * nanosPerMs;
+  const nodes = involvedNodes(plan.nodes, violation);
+  const window = { from: at, to: at + maxNanosAfter, linesBefore };
+  const logs = await readLogs({ ...run, plan: { ...plan, nodes } }, watched?.leaders ?? [], directory, [
+    window,
+  ]);
+  const when = violation.atMs === undefined ? 'at the end of the run' : `around ${momentText(at)}`;
+  return nodes.map((node) => {
+    const all = logs.flatMap((log) => (log.node === node ? log.lines : [])).sort((a, b) => a.time - b.time);
+    const shown = [
+      ...all.filter(({ time }) => time < at).slice(-linesBefore),
+      ...all.filter(({ time }) => time >= at).slice(0, linesAfter),
+    ];
+    const damage = powerDamage(history, node, at);
+    return {
+      title: `${node}'s log ${when}${damage === undefined ? '' : ` (${damage})`}`,
+      lines: shown.map(({ time, text }) => `[${time < 0 ? 'startup' : momentText(time)}] ${text}`),
+    };
+  });
+}
+
+/** The nodes that served its operations. Any other violation, such as a stall, may involve every node. */
+function involvedNodes(
+  nodes: readonly string[],
+  { counterexample, detail }: RunViolation,
+): readonly string[] {
+  const serving = nodes.filter((name) => counterexample?.operations.some(({ node }) => node === name));
+  const isNamed = (name: string): boolean => name === Object(detail).node;
+  return serving.length > 0
+    ? serving.slice(0, maxNodes)
+    : nodes.toSorted((a, b) => Number(isNamed(b)) - Number(isNamed(a)));
+}

@@ -1,0 +1,78 @@
+import { expect, it } from 'vitest';
+import { budget, compose } from '../../../checkers/checker.ts';
+import { History, type NewOp } from '../../../checkers/history/history.ts';
+import { htmlReport } from '../../../reports/html/html-report.ts';
+import { evidenceLines } from '../../../reports/model/evidence-lines.ts';
+import { runOf } from '../../../reports/testdata/synthetic-run.ts';
+import type { TestRun } from '../../run/finished-run.ts';
+import { noEvidence } from '../../run/observers/explanation.ts';
+import { crashChecker } from '../../run/verdict/crashes.ts';
+import { withLogEvidence } from '../evidence/log-evidence.ts';
+import { focused, mainViolation } from '../runner/main-violation.ts';
+import { violationsIn } from '../runner/run-violation.ts';
+import { kindsOfRun, violationSentence } from './finding-of-run.ts';
+
+const fault = (f: string, seconds: number, evidence: object) =>
+  [
+    { process: 'nemesis', type: 'invoke', f, time: seconds * 1e9 },
+    { process: 'nemesis', type: 'info', f, time: seconds * 1e9, value: { status: 'applied', evidence } },
+  ] as NewOp[];
+
+/** n1 crashes at its restart after a power loss, and again after it has served a read. */
+async function crashedTwice(continueAfter?: string[]): Promise<TestRun> {
+  const history = History.of([
+    ...fault('power-off', 1, { nodes: { n1: { lost: ['bytes 0–9 of data/log'] } } }),
+    { process: 0, node: 'n1', type: 'invoke', f: 'read', time: 3e9 },
+    { process: 0, node: 'n1', type: 'ok', f: 'read', time: 3e9 },
+    ...fault('shrink', 5, { targets: ['n2'] }),
+    ...fault('grow', 6, { targets: ['n2'] }),
+  ]);
+  const exits = [
+    { node: 'n1', code: 2, signal: null, time: 2e9, lastWords: 'loading\npanic: torn' },
+    { node: 'n1', code: 1, signal: null, time: 4e9, lastWords: 'Error: <new>\n    at apply (/srv/a.js:3:1)' },
+  ];
+  const result = await compose({ crashes: crashChecker(exits, ['n1']) }).check(history, budget({}));
+  const config = { workload: 'register', ...(continueAfter && { continueAfter }) };
+  return { ...runOf(history, { plan: { nodes: ['n1', 'n2'], config } }), result };
+}
+
+it('follows the new crash, and not the accepted one before it', async () => {
+  const run = focused(await crashedTwice(['crash: panic: torn']));
+  expect(violationSentence(run, false)).toContain('<new>');
+  expect(kindsOfRun(run)).toEqual(['crash: Error: <new>']);
+});
+
+it('follows the violation that is named, and lists the others for a wrong name', async () => {
+  const run = await crashedTwice(['crashes']);
+  for (const signature of ['crash: panic: torn', 'crash: Error: <new>'])
+    expect(mainViolation(focused(run, signature))?.signature).toBe(signature);
+  expect(() => focused(run, 'crash')).toThrow(/no violation "crash"; it has .*torn.*<new>/);
+});
+
+it('names the damaged files only if the node has not served since the power loss', async () => {
+  expect(violationsIn(await crashedTwice()).map(({ sentence }) => sentence)).toEqual([
+    'n1 crashed with exit code 2: panic: torn; the power loss at 1.0 s had dropped bytes 0–9 of data/log',
+    'n1 crashed with exit code 1: Error: <new>',
+  ]);
+});
+
+it("shows each crash's own stack, or else its log", async () => {
+  const run = await crashedTwice();
+  const evidence = await Promise.all(
+    violationsIn(run).map((each) => withLogEvidence(noEvidence, run, each, 'run')),
+  );
+  expect(evidence.map((each) => evidenceLines(each, 'run', 100))).toEqual([
+    ['', "n1's log before the crash:", '  loading', '  panic: torn'],
+    ['', 'n1 crashes. Its log has the stack.', '  in apply at /srv/a.js:3'],
+  ]);
+});
+
+it('marks both crashes and the membership changes in the chart', async () => {
+  const page = String(htmlReport.render(await crashedTwice())[0]?.content);
+  expect(page.match(/(?<=<title>)[^<]*, at about \d/g)).toEqual([
+    'n1 crashed (panic: torn), at about 2',
+    'n1 crashed (Error: &lt;new&gt;), at about 4',
+    'n2 was removed, at about 5',
+    'n2 was added, at about 6',
+  ]);
+});
