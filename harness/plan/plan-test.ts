@@ -97,7 +97,7 @@ function planUnvaried(given: TestConfig, salt: Salt): TestPlan {
     nodes: served,
     concurrency,
     stream,
-    readsRetiredKey: program !== undefined || entry?.isBuiltIn !== true,
+    readsRetiredKey: (entry ?? own).isBuiltIn !== true,
   });
   const planned = { config, environment, system, entry, workload, faults, concurrency };
   refuseImpossible({ ...planned, nodes: nodes.length, targets: wanted.targets });
