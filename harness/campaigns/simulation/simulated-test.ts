@@ -20,9 +20,6 @@ import { isLive } from '../../terminal/terminal.ts';
 import { saveCalls } from './saved-calls.ts';
 import { changeRun, checkSimulation, type RecordedSimulation, simulateStore } from './simulate-store.ts';
 
-/** How many times a violation is rerun before it is called reproducible. */
-const repetitions = 3;
-
 export async function simulatedTest(
   args: TestArguments,
   { plan }: PlannedTest,
@@ -63,15 +60,10 @@ export async function simulatedTest(
       facts !== undefined &&
       !interruption.signal.aborted
     ) {
-      status.wait(`found a violation; repeating the run ${repetitions} times …`);
-      const equal = await countEqual(facts, async (out, round) => {
-        const trace = join(out, 'calls.txt');
-        const again = await simulate(out, () => {}, round === 1 ? trace : undefined);
-        if (round === 1 && again.facts?.hash === facts.hash) await saveCalls(trace, directory);
-        return again.facts;
-      });
+      status.wait('found a violation; repeating the run …');
+      const note = await repeatRun(facts, directory, (out, trace) => simulate(out, () => {}, trace));
       status.clear();
-      const notes = [...(run.notes ?? []), repetitionNote(equal)];
+      const notes = [...(run.notes ?? []), note];
       changeRun(directory, () => ({ notes }));
       run = { ...run, notes };
     }
@@ -83,27 +75,23 @@ export async function simulatedTest(
   }
 }
 
-/** How many reruns were identical, system call by system call. They run concurrently, since each uses one CPU. */
-async function countEqual(
+/** Reruns a violation, as a campaign does, and saves its system calls if they are the same. Returns a note for the verdict. */
+async function repeatRun(
   { hash }: SimulationFacts,
-  repeat: (out: string, round: number) => Promise<SimulationFacts | undefined>,
-): Promise<number> {
+  directory: string,
+  simulate: (out: string, trace: string) => Promise<RecordedSimulation>,
+): Promise<string> {
   const out = await mkdtemp(join(tmpdir(), 'faultline-repeat-'));
   try {
-    const rounds = Array.from({ length: repetitions }, (_, i) => repeat(join(out, String(i)), i + 1));
-    // The directory stays until all have ended.
-    await Promise.allSettled(rounds);
-    return (await Promise.all(rounds)).filter((facts) => facts?.hash === hash).length;
+    const trace = join(out, 'calls.txt');
+    const { facts } = await simulate(out, trace);
+    if (facts?.hash !== hash)
+      return 'repeats: 0 of 1. The rerun differed; "faultline replay" shows the first difference';
+    await saveCalls(trace, directory);
+    return 'repeats: 1 of 1. The same seed produced an identical run, down to each system call';
   } finally {
     await rm(out, { recursive: true, force: true });
   }
-}
-
-function repetitionNote(equal: number): string {
-  const counted = `repeats: ${equal} of ${repetitions}`;
-  if (equal === repetitions)
-    return `${counted}. The same seed produced an identical run, down to each system call`;
-  return `${counted}. The other runs differed; "faultline replay" shows the first difference`;
 }
 
 function print(run: TestRun, directory: string, { json, out, verbose }: TestArguments): void {
