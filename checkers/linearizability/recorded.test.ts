@@ -1,16 +1,15 @@
-// Compares the verdicts on histories recorded by others with the known verdicts. The histories are not part of the
-// project and are only read if they are available next to it.
+// Compares the verdicts on histories recorded by others with the known verdicts.
 
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { budget } from '../checker.ts';
 import { History, HistoryBuilder } from '../history/history.ts';
 import type { Json } from '../json.ts';
+import { knownHistories } from '../known-histories.fixture.ts';
 import { casRegister, strictCasRegister } from '../objects/register/cas-register-model.ts';
 import { check } from './check.ts';
 
-const directory = new URL('../../../shared/histories/porcupine/', import.meta.url);
-const present = existsSync(new URL('expected.csv', directory));
+const { directory, present, skipNote } = knownHistories('porcupine');
 
 /**
  * Parses lines `INFO  jepsen.util - PROCESS :TYPE :F VALUE` of Jepsen logs. A failed cas does not report the value it
@@ -42,9 +41,8 @@ function parseLog(text: string): History {
 }
 
 const title = 'recorded etcd registers get the verdicts that are known for them';
-const skipped = `${title} (SKIPPED: ../shared/histories is not here)`;
 
-it.skipIf(!present)(present ? title : skipped, { timeout: 60_000 }, async () => {
+it.skipIf(!present)(title + skipNote, { timeout: 60_000 }, async () => {
   const rows = readFileSync(new URL('expected.csv', directory), 'utf8').trim().split('\n').slice(1);
   const expected = new Map(
     rows.map((row) => row.split(',')).map((cells) => [cells[0] as string, cells.at(-1) as string]),

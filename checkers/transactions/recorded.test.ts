@@ -1,17 +1,16 @@
-// Compares the verdicts on histories of simulated stores and published examples with the known verdicts. The histories are not
-// part of the project and are only read if they are available next to it.
+// Compares the verdicts on histories of simulated stores and published examples with the known verdicts.
 
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
 import { readFileForConversion } from '../formats/read-history-file.ts';
+import { knownHistories } from '../known-histories.fixture.ts';
 import type { Level } from './levels.ts';
 import { tableOfHistory } from './table-of-history.ts';
 import { checkTransactions } from './transactional.ts';
 
-const directory = new URL('../../../shared/histories/transactions/', import.meta.url);
-const present = existsSync(new URL('expected.csv', directory));
-const title = `has the known verdicts${present ? '' : ' (SKIPPED: ../shared/histories is not here)'}`;
+const { directory, present, skipNote } = knownHistories('transactions');
+const title = `has the known verdicts${skipNote}`;
 
 /** The fields of a line, without the quotes around those that contain commas. */
 function fieldsOf(line: string): string[] {

@@ -1,6 +1,5 @@
 // The simulator and the clock tracer of the packed package, on emulated arm64. The test's programs are cross-compiled here.
 
-import { existsSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
@@ -21,8 +20,7 @@ const programs = {
   clocks: 'core/clock-skew/testdata/clocks.c',
 };
 
-/** A quorum register in Go whose reads can go backwards. */
-const quorum = scriptPath('../../shared/cases/quorum');
+const buggyStores = join(import.meta.dirname, 'testdata/buggy-stores');
 
 describeGuest('on arm64, as an ordinary user', () => {
   let guest: Guest;
@@ -82,20 +80,21 @@ describeGuest('on arm64, as an ordinary user', () => {
     expect(waitsMs.map((ms) => ms > 190 && ms < hourMs / 2)).toEqual([true, true, true, true]);
   });
 
-  describe.runIf(hasQuorumStore())('a quorum store in Go', () => {
-    const store = '--system ./store.mjs --nodes 3';
+  describe('a store in Go that does not sync its log', () => {
+    const faultline = 'STORE_BUG=unsynced faultline';
+    const store = '--system ./store.mjs';
     beforeAll(async () => {
       const env = { GOARCH: 'arm64', CGO_ENABLED: '0' };
-      await execa('go', ['build', '-buildvcs=false', '-o', join(guest.share, 'abd'), '.'], {
-        cwd: quorum,
+      await execa('go', ['build', '-o', join(guest.share, 'go-store'), 'store.go'], {
+        cwd: buggyStores,
         env,
       });
-      await writeFile(join(guest.share, 'store.mjs'), await readFile(join(quorum, 'store.mjs')));
-      await guest.check('cp /mnt/abd /mnt/store.mjs .');
+      await writeFile(join(guest.share, 'store.mjs'), await readFile(join(buggyStores, 'go-store.mjs')));
+      await guest.check('cp /mnt/go-store /mnt/store.mjs .');
     }, guestTimeoutMs);
 
     it('runs identically twice from one seed', async () => {
-      const test = `faultline test register ${store} --env sim --nemesis partition,kill,power,clock --rate 10 --time-limit 5 --seed 1`;
+      const test = `${faultline} test register ${store} --nodes 2 --env sim --nemesis partition,kill,power,clock --rate 10 --time-limit 5 --seed 1`;
       const run = async () => {
         expect((await guest.run(test)).stdout).toMatch(/^(?:IN)?VALID: .*power applied [1-9]/s);
         return factsIn('faultline-runs/latest/simulation.json');
@@ -107,25 +106,19 @@ describeGuest('on arm64, as an ordinary user', () => {
 
     it('has a finding that fuzz finds, with coverage, and that replays', async () => {
       const { stdout, exitCode } = await guest.run(
-        `faultline fuzz ${store} --seeds 1..3 --jobs 1 --trial-cpu 10m`,
+        `${faultline} fuzz ${store} --nodes 1 --nemesis power --seeds 1..3 --jobs 1 --trial-cpu 10m`,
       );
-      expect(stdout).toMatch(/^functions: [1-9]\d* of \d+ entered in abd/m);
+      expect(stdout).toMatch(/^functions: [1-9]\d* of \d+ entered in go-store/m);
       expect(exitCode).toBe(exitCodes.violation);
-      const replay = await guest.run(/faultline replay \S+/.exec(stdout)?.[0] ?? 'false');
+      const replay = await guest.run(`${faultline} replay ${/faultline replay (\S+)/.exec(stdout)?.[1]}`);
       expect(replay.stdout).toMatch(/^INVALID: .*\nThe replay is identical to the recorded run/);
     });
 
     it('has its clocks skewed in real time', async () => {
       const { stdout } = await guest.run(
-        `faultline test register ${store} --nemesis clock --rate 10 --time-limit 5 --nemesis-interval 1s`,
+        `${faultline} test register ${store} --nodes 1 --nemesis clock --rate 10 --time-limit 5 --nemesis-interval 1s`,
       );
       expect(stdout).toMatch(/^(?:IN)?VALID: .*clock applied [1-9]/s);
     });
   });
 });
-
-function hasQuorumStore(): boolean {
-  if (existsSync(quorum)) return true;
-  process.stderr.write(`skipped: the quorum store on arm64: ${quorum} does not exist\n`);
-  return false;
-}
