@@ -5,19 +5,33 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import { isInstalled } from './cli/end-to-end/compiled-tool.fixture.ts';
 import { beginsAs, readPages, root, sessionsOf } from './documents.fixture.ts';
 import { installPackage, installTimeoutMs } from './package.fixture.ts';
 
-// These pages change their files as they go, and have their own tests in cli/end-to-end/.
-const pages = readPages().filter(
-  ({ path }) => !['docs/tutorial.md', 'docs/causes-and-findings.md', 'docs/compose.md'].includes(path),
-);
+// These pages need Docker or change their files as they go, and have their own tests in cli/end-to-end/.
+const testedElsewhere = [
+  'docs/tutorial.md',
+  'docs/causes-and-findings.md',
+  'docs/compose.md',
+  'docs/docker.md',
+];
+const pages = readPages().filter(({ path }) => !testedElsewhere.includes(path));
 const sessions = pages.flatMap(sessionsOf);
 const requests = sessions.filter(({ command }) => command.startsWith('curl '));
 const programs = sessions.filter(({ command }) => !command.startsWith('curl '));
 const files = pages.flatMap(({ blocks }) =>
   blocks.flatMap(({ file, text }) => (file === undefined ? [] : [{ file, text }])),
 );
+
+/** The tools that a command needs, by a part of its text. */
+const toolsByExample = {
+  './redis-': 'redis-server',
+  'redis-python.mjs': 'python3',
+  'redis-tls.mjs': 'openssl',
+  'etcd-status.mjs': 'etcd',
+  'status samples': 'etcd',
+};
 
 let directory = '';
 let bin = '';
@@ -33,10 +47,13 @@ beforeAll(async () => {
 }, installTimeoutMs);
 afterAll(() => rm(directory, { recursive: true, force: true }));
 
-it.each(programs)('$command', async ({ command, output }) => {
-  const [program, ...args] = command.replace('npx ', '').split(/\s+/);
-  const argv = program === 'node' ? args : [bin, ...args];
-  expectOutput((await execa('node', argv, { cwd: directory, reject: false })).stdout, output);
+it.for(programs)('$command', async ({ command, output }, { skip }) => {
+  for (const [part, tool] of Object.entries(toolsByExample))
+    if (command.includes(part) && !isInstalled(tool)) skip(`${tool} is not installed`);
+  const [program = '', ...args] = wordsOf(command.replace('npx ', ''));
+  const run = execa({ cwd: directory, reject: false });
+  const { stdout } = await (program === 'faultline' ? run('node', [bin, ...args]) : run(program, args));
+  expectOutput(stdout, output);
 });
 
 it('programs and stores have the types of the package', async () => {
@@ -79,10 +96,14 @@ function expectOutput(output: string, expected: string): void {
   if (!beginsAs(output, expected)) expect(output).toBe(expected);
 }
 
+function wordsOf(command: string): string[] {
+  const parts = command.matchAll(/'([^']*)'|"([^"]*)"|(\S+)/g);
+  return [...parts].map(([, single, double, plain]) => single ?? double ?? plain ?? '');
+}
+
 /** Does what curl would do, which not every machine has. */
 async function curl(command: string, url: string): Promise<string> {
-  const parts = command.replace('$N1', url).matchAll(/'([^']*)'|"([^"]*)"|(\S+)/g);
-  const words = [...parts].map(([, single, double, plain]) => single ?? double ?? plain ?? '');
+  const words = wordsOf(command.replace('$N1', url));
   const valueOf = (flag: string) => (words.includes(flag) ? words[words.indexOf(flag) + 1] : undefined);
   const body = valueOf('-d');
   const method = valueOf('-X') ?? (body === undefined ? 'GET' : 'POST');

@@ -29,7 +29,7 @@ export interface Session {
   readonly output: string;
 }
 
-const fence = /^```(\w*)\n(.*?)^```$/gms;
+const fence = /^ *```(\w*)\n(.*?)^ *```$/gms;
 
 export function readPages(): readonly Page[] {
   const names = readdirSync(join(root, 'docs')).filter((name) => name.endsWith('.md'));
@@ -40,7 +40,8 @@ function readPage(path: string): Page {
   const text = readFileSync(join(root, path), 'utf8');
   const blocks = [...text.matchAll(fence)].map(({ index, 1: language = '', 2: content = '' }): Block => {
     const before = text.slice(0, index).trimEnd().split('\n').at(-1) ?? '';
-    const file = /`([\w.-]+\.\w+)`:$/.exec(before)?.[1] ?? /^\/\/ ([\w.-]+\.\w+)\n/.exec(content)?.[1];
+    const file =
+      /`([\w.-]+\.\w+|Dockerfile)`:$/.exec(before)?.[1] ?? /^\/\/ ([\w.-]+\.\w+)\n/.exec(content)?.[1];
     return { language, text: content, ...(file === undefined ? {} : { file }) };
   });
   return { path, text, blocks, prose: text.replaceAll(fence, '') };

@@ -1,10 +1,12 @@
-// Follows docs/tutorial.md: writes its files, runs its commands and applies its fix.
+// Follows docs/tutorial.md with the installed package: writes its files, runs its commands and applies its fix.
 
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { execa } from 'execa';
 import { expect, it } from 'vitest';
 import { type Page, readPages, sessionsOf } from '../../documents.fixture.ts';
 import { isSupported } from '../../environments/simulator/simulator-binary.ts';
+import { installPackage } from '../../package.fixture.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
 import { isInstalled, workplace } from './compiled-tool.fixture.ts';
 
@@ -29,6 +31,7 @@ const landmarks = (output: string): readonly string[] =>
 
 it.skipIf(!canRun)('leads from a red gate to a green one', { timeout: 1_800_000 }, async () => {
   await using place = await workplace();
+  const { bin } = await installPackage(place.path);
   const sessions = sessionsOf(page);
   expect(sessions).toHaveLength(steps.length);
   let minimized = '';
@@ -47,7 +50,10 @@ it.skipIf(!canRun)('leads from a red gate to a green one', { timeout: 1_800_000 
     const { command = '', output = '' } = sessions[step] ?? {};
     const [exitCode, cheaper = ''] = steps[step++] ?? [];
     const line = `${command.replace('RUN', minimized)} ${process.env['FAULTLINE_LONG'] ? '' : cheaper}`;
-    const ran = await place.start(...line.trim().split(' ').slice(2));
+    const ran = await execa('node', [bin, ...line.trim().split(' ').slice(2)], {
+      cwd: place.path,
+      reject: false,
+    });
     expect(ran.exitCode, `${line}\n${ran.stdout}\n${ran.stderr}`).toBe(exitCode);
     expect(landmarks(ran.stdout)).toEqual(expect.arrayContaining([...landmarks(output)]));
     minimized = /faultline keep (\S+)/.exec(ran.stdout)?.[1] ?? minimized;

@@ -1,0 +1,76 @@
+// Follows the guides that need Docker with the installed package: writes their files, runs their commands and applies their fixes.
+
+import { randomUUID } from 'node:crypto';
+import { mkdir, readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { execa } from 'execa';
+import { beforeAll, expect, it, onTestFinished } from 'vitest';
+import { lacksCompose } from '../../../docker/compose/compose.fixture.ts';
+import { describeDocker } from '../../../docker/engine.fixture.ts';
+import { ensureToolbox } from '../../../docker/images/image.ts';
+import { beginsAs, type Page, readPages, sessionsOf } from '../../documents.fixture.ts';
+import { installPackage, installTimeoutMs } from '../../package.fixture.ts';
+import { workplace } from './compiled-tool.fixture.ts';
+
+const isSkipped = await lacksCompose('the Compose guide');
+
+await describeDocker('the guides', (engine) => {
+  const tag = `faultline-guide-${randomUUID()}:1.4`;
+  let project = '';
+  let bin = '';
+  let nodeImage = '';
+
+  beforeAll(async () => {
+    const place = await workplace();
+    project = place.path;
+    ({ bin } = await installPackage(project));
+    // It has Node.js, and needs no registry.
+    nodeImage = (await ensureToolbox(engine, { note: () => {}, signal: new AbortController().signal })).name;
+    return () => place[Symbol.asyncDispose]();
+  }, installTimeoutMs);
+
+  const withTestImages = (text: string) =>
+    text.replaceAll('node:22', nodeImage).replaceAll('my-store:1.4', tag);
+
+  /** Returns the exit code of each command. */
+  async function follow(name: string): Promise<unknown[]> {
+    const page = readPages().find(({ path }) => path === `docs/${name}.md`) as Page;
+    const cwd = join(project, name);
+    await mkdir(cwd);
+    const run = execa({ cwd, reject: false });
+    const exitCodes: unknown[] = [];
+    for (const block of page.blocks) {
+      if (block.file !== undefined) await writeFile(join(cwd, block.file), withTestImages(block.text));
+      if (block.language === 'diff') await removeLines(join(cwd, 'server.mjs'), block.text);
+      for (const { command, output } of sessionsOf({ ...page, blocks: [block] })) {
+        const [program = '', ...args] = withTestImages(command).split(' ');
+        const isFaultline = program === 'faultline';
+        const ran = await (isFaultline ? run('node', [bin, ...args]) : run(program, args));
+        const printed = `${ran.stderr}\n${ran.stdout}`;
+        expect(beginsAs(isFaultline ? printed : ran.stdout, output), printed).toBe(true);
+        exitCodes.push(ran.exitCode);
+      }
+    }
+    return exitCodes;
+  }
+
+  it.skipIf(isSkipped)(
+    'the Compose project has its bug, and passes with its fix',
+    { timeout: 900_000 },
+    async () => {
+      expect(await follow('compose')).toEqual([1, 0]);
+    },
+  );
+
+  it('the image builds and passes', { timeout: 900_000 }, async () => {
+    onTestFinished(async () => {
+      await execa('docker', ['image', 'rm', tag], { reject: false });
+    });
+    expect(await follow('docker')).toEqual([0, 0]);
+  });
+});
+
+async function removeLines(file: string, diff: string): Promise<void> {
+  const [before, after] = [diff.replaceAll(/^[- ]/gm, ''), diff.replaceAll(/^-.*\n|^ /gm, '')];
+  await writeFile(file, (await readFile(file, 'utf8')).replace(before, after));
+}
