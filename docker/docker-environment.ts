@@ -117,7 +117,7 @@ export class DockerEnvironment implements Environment {
   }
 }
 
-/** Capabilities of a node's container, as opposed to those of the network. */
+/** Capabilities of a node's container, as opposed to network capabilities. */
 function isOfMachines(capability: Capability): boolean {
   const all = ['power', 'freeze', 'cpu', 'disk-full', 'disk-read-only', 'clock', 'clock-monotonic'];
   return all.includes(capability);

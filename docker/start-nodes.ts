@@ -71,7 +71,7 @@ const limitsDisk = ({ wanted }: Parts) => wanted.needs?.includes('disk-full') ==
 const hasEgress = ({ wanted, containers }: Parts, node: string): boolean =>
   wanted.egress !== false && containers?.[node]?.isInternal !== true;
 
-/** The name of a container that serves the node. The helper of `db` must not take that of a node named `db-net`. */
+/** The name of a container that serves the node. The helper of `db` must not take the name of a node named `db-net`. */
 function companionOf({ prefix, wanted }: Parts, node: string, job: string): string {
   const name = `${node}-${job}`;
   return `${prefix}${wanted.nodes.includes(name) ? '.' : '-'}${name}`;

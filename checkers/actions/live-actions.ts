@@ -4,7 +4,7 @@ import type { LiveChecker, OnlineVerdict } from '../online/live-checker.ts';
 import { failureSentence } from './actions-checker.ts';
 import { type ActionsChecker, actions, resultOf, stepSignature } from './steps.ts';
 
-/** `known` has the signatures and kinds of the violations after which the run goes on. */
+/** `known` has the signatures and kinds of the violations after which the run continues. */
 export function liveActions({ steps }: ActionsChecker, known: readonly string[]): LiveChecker {
   const watched = steps.filter(
     (step) => step.kind !== 'eventually' && !known.includes(actions) && !known.includes(stepSignature(step)),

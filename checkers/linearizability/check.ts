@@ -23,7 +23,7 @@ export interface CheckOptions {
   readonly nilReads?: 'absent' | 'unknown' | undefined;
   /** Whether to look for an assumption that would make an invalid key valid. Intended for histories from other tools. */
   readonly assumptions?: boolean | undefined;
-  /** Kinds of violations, such as `stale-read`. If the check finds only these, it goes on to look for others behind them. */
+  /** Kinds of violations, such as `stale-read`. If the check finds only these, it also looks for others behind them. */
   readonly known?: readonly string[] | undefined;
   /** Receives the linearization of each valid key as operation ids, in the order in which the keys were checked. */
   readonly orders?: ((key: string | undefined, order: Int32Array) => void) | undefined;

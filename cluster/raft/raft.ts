@@ -107,7 +107,7 @@ export class Raft {
 
   /**
    * `now` is in ms on a monotonic clock, and `leaseNow` on the clock for leases. The effects of a step, or of consecutive
-   * steps merged by `mergeEffects`, must be carried out in order and before those of later steps.
+   * steps merged by `mergeEffects`, must be carried out in order and before the effects of later steps.
    */
   step(now: number, input: Input, leaseNow = now): Effects {
     const node = this.#node;

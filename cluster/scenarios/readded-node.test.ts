@@ -4,7 +4,7 @@
 import { expect, test } from 'vitest';
 import { AdministeredCluster } from './administered-cluster.fixture.ts';
 
-/** Delays the other nodes' frames behind those of the node that does not know about the addition. */
+/** Delays the other nodes' frames behind the frames from the node that does not know about the addition. */
 const slowUs = 100_000;
 
 test('a node that was added again takes part, even if a peer still refuses it', async () => {

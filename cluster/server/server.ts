@@ -101,7 +101,7 @@ export class Server {
 
   /**
    * Resolves when the node is ready. The addresses are bound before the log is opened, so that a second copy started by
-   * mistake ends before it touches the data.
+   * accident exits before it touches the data.
    */
   static async start(host: Host, options: ServerOptions): Promise<Server> {
     const server = new Server(host, options);

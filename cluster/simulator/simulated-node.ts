@@ -1,4 +1,4 @@
-// A simulated machine as a node of the harness.
+// Adapts a simulated host to the harness's node interface.
 
 import type {
   Address,

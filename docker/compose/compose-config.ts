@@ -89,14 +89,14 @@ export function parseComposeConfig(json: string): ComposeConfig {
   return JSON.parse(json, unescape) as ComposeConfig;
 }
 
-/** The names of a service's nodes. They match those of a running project's containers. */
+/** The names of a service's nodes. They match a running project's container names. */
 export function nodesOfService(name: string, { deploy, scale }: ServiceConfig): readonly string[] {
   return numberedNodes(name, deploy?.replicas ?? scale ?? 1).map(usableNodeName);
 }
 
 /**
  * Compose allows names that a node cannot have: those that stand for Faultline's clients, those that every object has as a member,
- * and those that do not fit a directory or a simulated machine. The service's name still resolves, and still names its role.
+ * and those that do not fit a directory or a simulated host. The service's name still resolves, and still names its role.
  */
 export function usableNodeName(name: string): string {
   if (['clients', 'controller'].includes(name) || name in Object.prototype) return `${name}-service`;

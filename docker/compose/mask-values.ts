@@ -9,7 +9,7 @@ const minLength = 4;
 /** A password travels without the line, flag, URL or connection string that it is part of. Each pattern splits further. */
 const separators = [/[\r\n]+/, /["']/, /\s+/, /^-[a-z](.*)/i, /[;&,]/, /=(.*)/, /[:@]/, /[=/?(){}[\]]/];
 
-/** `names` are public, as those of services are. The texts to mask have one character per byte, and may be cut off. */
+/** `names` are public, like service names. The texts to mask have one character per byte, and may be cut off. */
 export function maskOf(values: readonly string[], names: readonly string[]): (text: string) => string {
   let hidden: readonly string[] | undefined;
   return (text) => {

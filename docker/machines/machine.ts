@@ -42,7 +42,7 @@ export interface MachineLayout {
 export interface NodeDirectories {
   /** The mount points of the data volume. */
   readonly data: readonly string[];
-  /** Those of the other volumes that belong to this node alone. */
+  /** The other volumes that belong to this node alone. */
   readonly volumes: readonly string[];
   readonly readOnly: readonly string[];
 }

@@ -20,7 +20,7 @@ export interface ImageArchive {
   readonly config: ImageConfig;
   /** Such as `linux/amd64`. */
   readonly platform: string;
-  /** Lowest first. `digest` is that of the uncompressed layer. */
+  /** Lowest first. `digest` identifies the uncompressed layer. */
   readonly layers: readonly { readonly file: string; readonly digest: string }[];
 }
 

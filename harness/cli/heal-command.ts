@@ -1,4 +1,4 @@
-// `faultline heal`: heals faults in running clusters, including those of tests in progress, and undoes what crashed tests
+// `faultline heal`: heals faults in running clusters, even while tests are in progress, and undoes what crashed tests
 // left behind.
 
 import { errorText } from '../core/error-text.ts';

@@ -65,7 +65,7 @@ const gitlabSetup: Readonly<Record<Toolchain, readonly string[]>> = {
 };
 
 const gitlabDocker = {
-  service: `  # Docker-in-Docker and the simulator need a privileged runner, such as those of GitLab.com.
+  service: `  # Docker-in-Docker and the simulator need a privileged runner, such as GitLab.com's hosted runners.
   services:
     - docker:28-dind
   variables:

@@ -41,7 +41,7 @@ function isFailureHelper({ function: name }: Frame): boolean {
   return failureHelper.test(unqualified.replace(/(?<=[a-z\d])(?=[A-Z])/g, '_').toLowerCase());
 }
 
-/** The innermost frames of the store's own code. Those of a failure begin after the `helpers` that only report it. */
+/** The innermost frames of the store's own code. A failure's frames begin after the `helpers` that only report it. */
 export function ownFrames({ kind, code }: Step): { frames: readonly Frame[]; helpers: readonly Frame[] } {
   const own = code?.stack.filter(({ isOwn }) => isOwn) ?? [];
   const mayReportFailure = kind === 'failure' || kind === 'log';

@@ -1,5 +1,5 @@
 // A recorder may wrap a value in an object, together with a version or a condition. Taken for the value itself, a wrapped result would
-// look like a value that nobody wrote, and a wrapped condition would not be checked. Such files are rejected.
+// look like a value that no client wrote, and a wrapped condition would not be checked. Such files are rejected.
 
 import { type History, HistoryError } from '../../history/history.ts';
 import { IgnoredCounts } from '../../ignored.ts';

@@ -62,7 +62,7 @@ function versionOf({ version, modRevision }: Reply): Version | undefined {
   return modRevision ?? version;
 }
 
-/** Undefined if it depends on a version that nobody has seen. */
+/** Undefined if it depends on a version that no client has seen. */
 function conditionHolds({ value, version }: KeyState, call: Call): boolean | undefined {
   const { ifVersion, ifRevision } = readRequest(call);
   const expected = ifVersion ?? ifRevision;

@@ -32,7 +32,7 @@ export interface PureClusterOptions {
   readonly leaseDriftBound?: number;
   /** The terms of the initial log entries of each node, written as in figure 7: `{ a: [1, 1, 4] }`. */
   readonly logs?: Readonly<Record<NodeId, readonly Term[]>>;
-  /** The initial term of every node; by default that of its last entry. */
+  /** The initial term of every node; by default the term of its last entry. */
   readonly term?: Term;
   /** Called for every batch of inputs, before its effects are carried out. */
   readonly onStep?: (id: NodeId, inputs: readonly Input[], effects: Effects) => void;

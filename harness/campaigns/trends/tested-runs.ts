@@ -32,7 +32,7 @@ export interface TestedRun extends RunListing, Pick<Results, 'plan' | 'versions'
   readonly latencyMs: Results['latencyMs'] | undefined;
 }
 
-/** All runs that reached a verdict, including those of gates, newest first. */
+/** All runs that reached a verdict, including runs in gates, newest first. */
 export async function listTestedRuns(root: string): Promise<RunListing[]> {
   const runs = [...(await listRuns(root)), ...(await listGateRuns(root))];
   return runs

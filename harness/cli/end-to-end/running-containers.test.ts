@@ -159,7 +159,7 @@ await describeDocker('containers that run already', (engine) => {
         return (await look()).State.Status === 'exited';
       };
       const power = ['inject', 'power', nameOf('db1'), ...place, '--yes', '--out', 'first'];
-      // Its processes end together, as those of a machine do, and are invisible from outside.
+      // Its processes end together, as in a machine failure, and are invisible from outside.
       const machine = ['--pid', '--fork', '--kill-child', '--mount-proc', process.execPath];
       const running = execa('unshare', [...machine, scriptPath('harness/cli/main.ts'), ...power], {
         reject: false,

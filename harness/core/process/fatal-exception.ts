@@ -11,7 +11,7 @@ export interface FatalException {
   /** The index of its first line. */
   readonly start: number;
   readonly message: string;
-  /** Innermost first. In Node.js and Java, those of the root cause. */
+  /** Innermost first. In Node.js and Java, the root cause's frames. */
   readonly frames: readonly LoggedFrame[];
 }
 

@@ -35,7 +35,7 @@ export interface Simulation {
   readonly files: readonly string[];
   /** The container images that nodes run, oldest first. */
   readonly images?: readonly UnpackedImage[];
-  /** By node. The run directory keeps only those of their mounted files that the run wrote. */
+  /** By node. The run directory keeps only the mounted files that the run wrote. */
   readonly containers?: Readonly<Record<string, NodeContainer>> | undefined;
   /** The file for a trace of every system call. */
   readonly trace?: string;

@@ -1,4 +1,4 @@
-// A simulated machine. Its processes are ordinary child processes, assigned to it by an environment variable.
+// A node's host in the simulator. Its processes are ordinary child processes, assigned to it by an environment variable.
 
 import { statSync } from 'node:fs';
 import { readdir, rm } from 'node:fs/promises';

@@ -1,4 +1,4 @@
-// Turns a fault's default injections into those of one run: aimed at the user's targets, or spread over the system's roles.
+// Turns a fault's default injections into one run's injections: aimed at the user's targets, or spread over the system's roles.
 
 import type { Json } from '../../../checkers/json.ts';
 import type { Stream } from '../../core/random.ts';

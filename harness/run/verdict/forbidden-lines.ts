@@ -27,7 +27,7 @@ export interface LogMark {
 }
 
 const maxOfNode = 20;
-/** Nobody accepts this many signatures one by one, so further ones cannot change a verdict. */
+/** No user accepts this many signatures one by one, so further ones cannot change a verdict. */
 const maxSignaturesOfNode = 500;
 const before = 3;
 const after = 12;

@@ -18,7 +18,7 @@ interface Row {
   readonly what: Content;
 }
 
-/** Undefined if there is no violation or no log. */
+/** Undefined unless the run has both a violation and a log. */
 export function nodeLogs({ run, actions }: RunView): Html | undefined {
   const { history, result, watched } = run;
   const { logs = [], messages = [] } = watched ?? {};

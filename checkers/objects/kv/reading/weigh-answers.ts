@@ -124,7 +124,7 @@ function getsOmitValues({ calls }: KvHistory): Support {
     : 'contradicted';
 }
 
-/** An object that a client wrote cannot be the wrapper of a value that nobody wrote. */
+/** An object that a client wrote cannot be the wrapper of a value that no client wrote. */
 function storesEnvelopes({ calls }: KvHistory): Support {
   const values = calls.flatMap(({ changes }) => changes.map(({ value }) => value ?? null));
   const written = new Set(values.map(canonicalJson));

@@ -1,4 +1,4 @@
-// Explains results that contradict each other whatever the order: values that nobody wrote, stray keys, and revisions or versions about
+// Explains results that contradict each other whatever the order: values that no client wrote, stray keys, and revisions or versions about
 // which two operations disagree.
 
 import type { History } from '../../../history/history.ts';

@@ -4,7 +4,7 @@ import { firstIndex } from '../../../first-index.ts';
 import type { Facts } from '../facts/facts.ts';
 import type { Findings } from './findings.ts';
 
-/** Reports each watch whose start revision is not below that of every write which began afterwards. */
+/** Reports each watch whose start revision is not below the revision of every write which began afterwards. */
 export function findFutureStarts({ kv, knownRevisions }: Facts, found: Findings): void {
   if (kv.watches.length === 0) return;
   /** By revision: the writes that began later than all writes with a lower one. */

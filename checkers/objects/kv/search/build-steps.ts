@@ -141,7 +141,7 @@ export class Steps {
 
   #addOptional(step: Step): void {
     const writes = this.#facts.writes.byCall[step.call] as readonly Write[];
-    // Nobody saw a unique value of an optional write, so any other such value would do as well.
+    // No client saw a unique value of an optional write, so any other such value would do as well.
     const name = step.accesses
       .map(({ key, need, version, modRevision, writes: value }, i) =>
         [

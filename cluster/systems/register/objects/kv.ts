@@ -1,4 +1,4 @@
-// Keys with versions. The register has no order over all keys that clients can see, so there are no lists and no watches.
+// Keys with versions. The register has no order over all keys that clients can see, so it supports neither lists nor watches.
 
 import type { Call } from '../../../../checkers/history/operation.ts';
 import { conditionFailed } from '../../../../checkers/objects/kv/kv-calls.ts';

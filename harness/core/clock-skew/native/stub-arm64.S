@@ -1,4 +1,4 @@
-// Replacements for the vDSO's clock_gettime and gettimeofday, which work like those of stub-x86-64.S. They change only registers
+// Replacements for the vDSO's clock_gettime and gettimeofday, which work like the stubs in stub-x86-64.S. They change only registers
 // that a caller must save.
 
 #ifdef __aarch64__

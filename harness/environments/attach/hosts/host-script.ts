@@ -57,7 +57,7 @@ with_descendants() {
   echo "$found"
 }
 
-# Sets pids and letters to those of the program.
+# Sets pids and letters for the server's processes.
 find_program() {
   set --
   if [ -n "$service" ]; then

@@ -44,7 +44,7 @@ describe.skipIf(!canSimulate()).each(builds)('system call faults in the simulato
     );
   });
 
-  // The file starts as `aa`, one letter for each page. The outcomes are those of ext4 in Rebello et al., section 3.3.
+  // The file starts as `aa`, one letter for each page. The outcomes match ext4 in Rebello et al., section 3.3.
   it.each([
     ['a failed write changes nothing', 'write-errors 1:01s', 'EIO synced ab', 'ab'],
     ['a retried sync succeeds without writing', 'sync-errors 9:0ss', 'EIO synced ba', 'aa'],

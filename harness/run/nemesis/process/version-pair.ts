@@ -9,7 +9,7 @@ export interface VersionPair {
   readonly role?: string;
 }
 
-/** What a run upgrades. With several roles, `from` and `to` are those of the first. */
+/** What a run upgrades. With several roles, `from` and `to` are the first role's versions. */
 export interface Upgrade extends VersionPair {
   readonly roles?: readonly VersionPair[];
 }

@@ -7,7 +7,7 @@ import { makeFault } from '../registry.ts';
 import { FakeCluster, never } from '../testdata/fake-cluster.ts';
 import { acrossRoles } from './role-injections.ts';
 
-/** n1 and n2 are application servers, n3 to n5 a database with the leader n4, and n6 is a cache that nobody uses. */
+/** n1 and n2 are application servers, n3 to n5 a database with the leader n4, and n6 is a cache that no node uses. */
 function shop(seed = 1) {
   const cluster = new FakeCluster(6);
   cluster.claims = [[{ node: 'n4', term: 1 }]];

@@ -173,7 +173,7 @@ function scenarioTrial(trial: Trial, { nodes, concurrency, seed, world, calls }:
 }
 
 /**
- * Creates the node program. The simulated machine handles power loss, with torn writes, so the program's own handling is off.
+ * Creates the node program. The simulator handles power loss, with torn writes, so the program's own handling is off.
  * A control runs with the settings of its mutant but without the bug.
  */
 function nodeOf({ isControl = false, keepEntries, chunkLength, mutant }: Trial): ProcessFactory {

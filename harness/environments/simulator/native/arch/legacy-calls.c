@@ -16,7 +16,7 @@ SystemCall modernForm(SystemCall call) {
     case SYS_unlink: return (SystemCall){SYS_unlinkat, {{here, first}}};
     case SYS_rmdir: return (SystemCall){SYS_unlinkat, {{here, first, AT_REMOVEDIR}}};
     case SYS_rename: return (SystemCall){SYS_renameat, {{here, first, here, second}}};
-    // Their times are in other units than those of `utimensat`, and are never read.
+    // Their times use different units from `utimensat`, and are never read.
     case SYS_utime:
     case SYS_utimes: return (SystemCall){SYS_futimesat, {{here, first, second}}};
   }

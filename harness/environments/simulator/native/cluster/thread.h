@@ -1,4 +1,4 @@
-// The simulated machines' processes and threads.
+// The simulated nodes' processes and threads.
 #ifndef CLUSTER_THREAD_H
 #define CLUSTER_THREAD_H
 
@@ -135,7 +135,7 @@ static inline bool isTool(const Thread *thread) {
   return thread->process->tool != NULL && thread->process->tool->isAlive;
 }
 
-/** A container's processes see only those of their own machine. */
+/** A container's processes see only the processes on their own machine. */
 static inline bool canSee(const Process *process, const Process *other) {
   return process->container == NULL || process->machine == other->machine;
 }

@@ -10,7 +10,7 @@
 
 // The magic numbers of Go's function table, by the first version that has each; see runtime/symtab.go.
 enum { GO_1_2 = 0xfb, GO_1_16 = 0xfa, GO_1_18 = 0xf0, GO_1_20 = 0xf1, GO_TEXT_START = 24 };
-// Positions in Go's module data, and that of the function list's offset in the table's header.
+// Positions in Go's module data, and the position of the function list's offset in the table's header.
 enum { MODULE_MIN_PC = 160, MODULE_TEXT = 176, GO_FUNCTIONS = 64 };
 
 /** The top-level packages of Go's standard library, and the prefixes of generated functions. */

@@ -20,7 +20,7 @@ typedef struct {
   const char *source;
   u64 entryPoint;      // before relocation
   ElfFile file;        // only if there are functions
-  Function *functions; // sorted by address, without those of the language's runtime
+  Function *functions; // sorted by address, without the language runtime's functions
   int count;
 } FunctionTable;
 

@@ -1,10 +1,10 @@
-// Tells the shared libraries and modules that belong to a store from those of the system and of its language.
+// Tells the shared libraries and modules that belong to a store from system and language libraries.
 #ifndef COVERAGE_OWN_LIBRARIES_H
 #define COVERAGE_OWN_LIBRARIES_H
 
 #include <stdbool.h>
 
-/** `path` is canonical. An interpreter's own libraries may be anywhere, so only those of the user's project count there. */
+/** `path` is canonical. An interpreter's own libraries may be anywhere, so only libraries in the user's project count there. */
 bool isOwnLibrary(const char *path, bool isInInterpreter);
 
 #endif

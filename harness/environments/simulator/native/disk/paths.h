@@ -17,7 +17,7 @@ typedef struct {
   bool isOnDisk; // and the thread has a disk
 } Path;
 
-/** The disk that tracks the thread's changes. NULL if they are durable at once, as those of the adapter's commands are. */
+/** The disk that tracks the thread's changes. NULL if they are durable at once, as for the adapter's commands. */
 static inline Disk *diskOf(const Thread *thread) {
   return isTool(thread) ? NULL : thread->process->machine->disk;
 }

@@ -17,7 +17,7 @@ void renewSocketNames(void) {
   snprintf(prefixText, sizeof prefixText, "sim%06x%02x.", (unsigned)getpid() & 0xffffff, count++ & 0xff);
 }
 
-/** Keeps the names apart from those of earlier runs and, without namespaces, of other simulators. */
+/** Keeps the names from colliding with earlier runs and, without namespaces, with other simulators. */
 static const char *prefix(void) {
   if (prefixText[0] == 0) renewSocketNames();
   return prefixText;

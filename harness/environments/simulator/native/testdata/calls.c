@@ -376,7 +376,7 @@ static void systemFiles(void) {
   say("wrong texts", (long)wrong + (long)wrongOfOther);
 }
 
-/** Each way in which the number of a descriptor that never waits becomes that of one that does. */
+/** Each way in which the number of a descriptor that never waits is reused for one that does. */
 static void changedDescriptors(void) {
   for (int way = 0; way < 5; way++) {
     int ends[2], other[2], off = 0;
@@ -967,7 +967,7 @@ static void loop(void) {
   say("done", isDone);
 }
 
-/** Goes on for longer than the simulator lets a thread without a call. */
+/** Runs for longer than the simulator lets a thread run without a call. */
 static void calculation(void) {
   pthread_t other;
   unsigned long count = 0;

@@ -1,5 +1,5 @@
 // Probes that print what system calls do, one line each: `conformance`. The same binary runs on the real kernel and, as
-// `conformance simulated`, on a simulated machine with a disk. No line may depend on how fast the machine is.
+// `conformance simulated`, on a simulated node with a disk. No line may depend on how fast the machine is.
 
 #include <arpa/inet.h>
 #include <errno.h>
