@@ -23,7 +23,7 @@ export async function fuzzCommand(args: FuzzArguments): Promise<number> {
   const given = fuzzOptionsFromFlags(args);
   const options = withDrawnSeed({ ...configuredOptions(given, loaded), ...given }, status.print);
   await using prepared = await prepareCampaign(options, loaded?.config.expectedViolations ?? []);
-  if (args.steer) status.print('--steer has no effect: a campaign steers away from known findings by itself');
+  if (args.steer) status.print('--steer has no effect; remove it');
   const directory = await createSeriesDirectory(args.out, campaignKind, new Date());
   using interruption = onInterrupt(
     status.print,

@@ -94,7 +94,7 @@ export const campaignShape = v.object({
   startupCrashes: v.number(),
   /** Other trials with a violation in which no operation succeeded. */
   unservedTrials: optional(v.number()),
-  /** Trials that replaced one likely to hit a known finding. */
+  /** Trials that replaced one likely to hit a known finding. Only earlier versions did that. */
   steeredTrials: v.number(),
   /** Valid trials in which none of the drawn faults took effect. */
   faultFreeTrials: optional(v.number()),

@@ -102,28 +102,12 @@ describe('the fuzz loop', () => {
     expect((await campaign(only([1, 2, 3, 4, 6, 7, 8], crashed))).ended).toBe('finished');
   });
 
-  it('steers away from the fault that hits a known finding, without dropping it', async () => {
-    const kills = async (accepted: { accepted?: string }) => {
-      const violations = [{ signature: 'crash: x', sentence: 'x', ...accepted }];
-      const lineOf = (seed: number) =>
-        faultOf(seed) === 'kill' ? invalidTrial(seed, 'x', { violations }) : validTrial(seed);
-      const { seeds } = await campaign(lineOf, { lastSeed: 300, untilFailure: 'accepted' in accepted });
-      expect(new Set(seeds).size).toBe(300);
-      return seeds.slice(50).filter((seed) => faultOf(seed) === 'kill').length;
-    };
-    expect(await kills({})).toBeGreaterThan(60);
-    expect(await kills({ accepted: 'ticket 1' })).toBeGreaterThan(0);
-    expect(await kills({ accepted: 'ticket 1' })).toBeLessThan(25);
-  });
-
-  it('keeps drawing a fault under which trials reach no verdict', async () => {
+  it('runs every seed, whatever earlier trials have found', async () => {
+    const violations = [{ signature: 'crash: x', sentence: 'x', accepted: 'ticket 1' }];
     const lineOf = (seed: number) =>
-      validTrial(seed, faultOf(seed) === 'kill' ? { isUnknown: true, note: 'did not recover' } : {});
-    const unknown = async (options: Options) =>
-      (await campaign(lineOf, options)).lines.slice(50).filter(({ isUnknown }) => isUnknown).length;
-    expect(await unknown({ lastSeed: 300 })).toBeGreaterThan(60);
-    const interruptAt = [300, 301, 302, 303, 304].find((seed) => faultOf(seed) !== 'kill') ?? 0;
-    expect(await unknown({ lastSeed: Infinity, interruptAt })).toBeGreaterThan(60);
+      faultOf(seed) === 'kill' ? invalidTrial(seed, 'x', { violations }) : validTrial(seed);
+    const { seeds } = await campaign(lineOf, { lastSeed: 100, untilFailure: true });
+    expect(seeds).toEqual(Array.from({ length: 100 }, (_, i) => i + 1));
   });
 });
 

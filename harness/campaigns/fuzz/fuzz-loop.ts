@@ -5,7 +5,6 @@ import { mapConcurrently } from '../../core/workers/concurrently.ts';
 import type { Campaign } from './campaign.ts';
 import type { FuzzPlan } from './fuzz-plan.ts';
 import type { FinishedTrial, PlannedTrial, TrialSource } from './fuzz-target.ts';
-import { Steering } from './steering.ts';
 import { type TrialLine, violationsOf } from './trial-line.ts';
 
 export interface LoopHooks {
@@ -23,7 +22,6 @@ type LoopPlan = Pick<FuzzPlan, 'firstSeed' | 'lastSeed' | 'shard' | 'jobs' | 'ti
 interface Scheduled {
   readonly trial: PlannedTrial;
   readonly isFromCorpus: boolean;
-  readonly replaces?: number;
 }
 
 /** If this many first trials all fail in the harness, the rest would too. */
@@ -63,12 +61,11 @@ async function runTrials(
   const deadline = performance.now() + plan.timeLimitMs;
   const enough = new AbortController();
   const stop = AbortSignal.any([signal, enough.signal]);
-  const steering = new Steering();
   const counts = { started: 0, recorded: 0, failures: 0, startupCrashes: 0, working: 0 };
   let isExhausted = false;
   let ended: Campaign['ended'];
   function* remaining(): Generator<Scheduled> {
-    for (const scheduled of schedule(source, plan, steering)) {
+    for (const scheduled of schedule(source, plan)) {
       if (stop.aborted) return;
       if (performance.now() > deadline) break;
       counts.started++;
@@ -82,16 +79,15 @@ async function runTrials(
   };
   try {
     for await (const ran of mapConcurrently(remaining(), plan.jobs, run)) {
-      const { trial, isFromCorpus, replaces, wasCut } = ran;
+      const { isFromCorpus, wasCut } = ran;
       await using finished = ran.finished;
-      const line = withAcceptance({ ...finished.line, ...(replaces !== undefined && { replaces }) });
+      const line = withAcceptance(finished.line);
       const violations = violationsOf(line);
       // A violation counts even if its trial was interrupted.
       if (ended !== undefined || (wasCut && violations.length === 0)) continue;
       counts.recorded++;
       const isLast = isExhausted && !wasCut && counts.recorded === counts.started;
       await record(finished, isLast ? { ...line, totalTrials: counts.recorded } : line, isFromCorpus);
-      steering.observe(trial.features, outcomesToAvoid(line, plan.lastSeed === Infinity));
       const isFailure = line.finding?.kind === 'harness';
       if (isFailure) counts.failures++;
       else if (line.crashedAtStartup !== true) counts.working++;
@@ -107,25 +103,18 @@ async function runTrials(
   return ended ?? (isExhausted && counts.recorded === counts.started ? 'finished' : 'interrupted');
 }
 
-/** A fixed range of seeds is run as it is, unless the user has declared a finding as known. */
-function outcomesToAvoid(line: TrialLine, isOpenEnded: boolean): readonly string[] {
-  const known = violationsOf(line).filter(({ accepted }) => accepted !== undefined || isOpenEnded);
-  return known.map(({ signature }) => signature);
-}
-
 /** This shard's share of the corpus, and then of the seeds. */
 function* schedule(
   source: TrialSource,
   { firstSeed, lastSeed, shard: { index, count } }: LoopPlan,
-  steering: Steering,
 ): Generator<Scheduled> {
   const keyOf = ({ seed, features }: PlannedTrial): string => JSON.stringify([seed, features.toSorted()]);
   const saved = source.corpus.filter((_, i) => i % count === index - 1);
   const tried = new Set(saved.map(keyOf));
   for (const trial of saved) yield { trial, isFromCorpus: true };
   for (let seed = firstSeed + index - 1; seed <= lastSeed; seed += count) {
-    const trial = steering.choose(seed, (each) => source.draw(each));
+    const trial = source.draw(seed);
     if (!tried.has(keyOf(trial)))
-      yield { trial, isFromCorpus: false, ...(trial.seed !== seed && { replaces: seed }) };
+      yield { trial, isFromCorpus: false };
   }
 }

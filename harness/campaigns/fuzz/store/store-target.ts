@@ -51,7 +51,7 @@ export async function storeTarget(
   };
   const planned = (test: TrialConfig): PlannedTrial => ({
     seed: test.seed,
-    features: featuresOf(search, test),
+    features: featuresOf(test),
     async run(signal) {
       const trial = await run(test, signal);
       // A fixed range of seeds draws the same trials whatever it finds.
@@ -116,15 +116,7 @@ function spaceOf({ faults, workloads, settings = {} }: StoreSearch): FuzzTarget[
   };
 }
 
-/** Each value of each flag, whatever the flags are, and each optional call that the test makes. `kill:leader` also counts as `kill`. */
-function featuresOf({ workloads }: StoreSearch, config: TrialConfig): readonly string[] {
-  const { seed: _, ...flags } = flagsFromConfig(config);
-  const optional = workloads.find(({ name }) => name === config.workload)?.skippableCalls ?? [];
-  const calls = optional.filter((f) => !config.skipCalls?.includes(f)).map((f) => `call=${f}`);
-  const values = Object.entries(flags).flatMap(([flag, value]) =>
-    String(value)
-      .split(',')
-      .flatMap((each) => [`${flag}=${each}`, `${flag}=${each.split(':')[0]}`]),
-  );
-  return [...new Set([`workload=${config.workload}`, ...calls, ...values])];
+function featuresOf(config: TrialConfig): readonly string[] {
+  const flags = { workload: config.workload, ...flagsFromConfig(config) };
+  return Object.entries(flags).map(([flag, value]) => `${flag}=${value}`);
 }
