@@ -6,6 +6,7 @@ import type { ReadOptions } from '../../checkers/formats/read-history-file.ts';
 import type { Json } from '../../checkers/json.ts';
 import type { Answers } from '../../checkers/readings/questions.ts';
 import type { ConsistencyChecker, ObjectChecker } from '../../checkers/registry.ts';
+import { defined } from '../core/defined.ts';
 import type { RequiredLevel } from '../plan/checks/require-level.ts';
 import type { Repetition } from '../run/finished-run.ts';
 
@@ -36,6 +37,8 @@ export interface CheckFileOptions {
   readonly read: Omit<ReadOptions, 'map'>;
   readonly timeMs: number;
   readonly memoryBytes: number;
+  /** Like `threads`, but checkers that use no threads do not report it as unused. */
+  readonly maxThreads?: number;
 }
 
 /** Receives the notes and linearizations that a check produces besides its verdict. */
@@ -49,8 +52,11 @@ export interface CheckListener {
 /** Receives each key's linearization as operation IDs. */
 export type OnOrder = (key: string | undefined, order: Int32Array) => void;
 
-export function budgetOf({ timeMs, memoryBytes }: CheckFileOptions, { interrupted }: CheckListener): Budget {
-  return budget({ timeMs, memoryBytes, ...(interrupted === undefined ? {} : { interrupted }) });
+export function budgetOf(
+  { timeMs, memoryBytes, maxThreads }: CheckFileOptions,
+  { interrupted }: CheckListener,
+): Budget {
+  return { ...budget({ timeMs, memoryBytes, ...defined({ interrupted }) }), ...defined({ maxThreads }) };
 }
 
 export function repetitionOf(command: string, { timeMs, memoryBytes }: CheckFileOptions): Repetition {

@@ -1,6 +1,6 @@
 // Checks a run directory again, with all of the run's checkers.
 
-import type { Checker } from '../../checkers/checker.ts';
+import type { Checker, CheckResult } from '../../checkers/checker.ts';
 import { linearizable } from '../../checkers/linearizability/linearizable.ts';
 import { modelNamed } from '../../checkers/objects/registry.ts';
 import { builtInChecker, type CheckerSpec } from '../../checkers/registry.ts';
@@ -29,35 +29,39 @@ import { checkerFlags } from './check-loaded-history.ts';
 import { modelOf, requestedModel } from './requested-model.ts';
 import { reportSearchOptions } from './unused-options.ts';
 
+/** `known`: the result for another copy of the run, which saves checking this one. */
 export async function checkRunDirectory(
   path: string,
   options: CheckFileOptions,
   listener: CheckListener,
+  known?: CheckResult,
 ): Promise<TestRun> {
   const saved = await readSavedRun(path);
   const { history, forbiddenLines, messageCounts, notes, measures } = saved;
   const checker = requiredChecker(saved.plan, options);
   const plan: PlanSummary = { ...saved.plan, ...(checker === undefined ? {} : { checker }) };
   const unavailable = options.checker === undefined ? await unavailableCheckerOf(path, saved) : undefined;
-  const result = await checkRun(
-    history,
-    {
-      ...(await checkersOf(unavailable, plan, options, listener)),
-      model: options.model ?? plan.model,
-      isPartial: saved.partial,
-      allow: [...(plan.allow ?? []), ...(options.allow ?? [])],
-      required: plan.required,
-      isOnceEnough: plan.isOnceEnough,
-      faults: plan.faults,
-      targets: plan.targets,
-      exits: saved.unexpectedExits,
-      ...defined({ forbiddenLines, messageCounts, costLimits: plan.costLimits }),
-      statusLines: await readStatusLines(path),
-      nodeReturns: saved.nodeReturns,
-      assertions: saved.assertions,
-    },
-    budgetOf(options, listener),
-  );
+  const result =
+    known ??
+    (await checkRun(
+      history,
+      {
+        ...(await checkersOf(unavailable, plan, options, listener)),
+        model: options.model ?? plan.model,
+        isPartial: saved.partial,
+        allow: [...(plan.allow ?? []), ...(options.allow ?? [])],
+        required: plan.required,
+        isOnceEnough: plan.isOnceEnough,
+        faults: plan.faults,
+        targets: plan.targets,
+        exits: saved.unexpectedExits,
+        ...defined({ forbiddenLines, messageCounts, costLimits: plan.costLimits }),
+        statusLines: await readStatusLines(path),
+        nodeReturns: saved.nodeReturns,
+        assertions: saved.assertions,
+      },
+      budgetOf(options, listener),
+    ));
   const problems = problemsOf(saved);
   const flags = checkerFlags(options.model, options);
   const operations = countInvocations(history);

@@ -165,6 +165,8 @@ export interface Environment extends AsyncDisposable {
   readonly watchClaims?: (onClaim: (node: NodeName, term: number | undefined) => void) => () => void;
   /** Inferred from the messages between nodes; empty if they are inconclusive. Only in environments that observe messages. */
   likelyLeaders?(): Promise<readonly NodeName[]>;
+  /** The time left in each wait for which a node has set a timeout. Only in environments that see system calls. */
+  readonly pendingTimeoutsMs?: () => readonly number[];
   /** Only in environments that see which code runs. */
   readonly rareCode?: RareCode;
   /** The messages that nodes have sent to each other and to services. Absent if the environment cannot see messages. */

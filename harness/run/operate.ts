@@ -19,6 +19,7 @@ import { composeNemesis, type NamedNemesis } from './nemesis/compose.ts';
 import type { FaultContext } from './nemesis/fault-context.ts';
 import type { Fault, Nemesis } from './nemesis/nemesis.ts';
 import { linkRules } from './nemesis/network/link-rules.ts';
+import { outagesOf } from './nemesis/outages.ts';
 import { nodeStates } from './nemesis/process/node-states.ts';
 import { makeFault } from './nemesis/registry.ts';
 import { trackReachedNodes } from './nemesis/roles/reached-roles.ts';
@@ -76,6 +77,7 @@ export async function operate(running: Running): Promise<InterpreterReport> {
   state.ending.addEventListener('abort', healEarly);
   const nodeOf = (thread: number) => served[thread % served.length]?.name ?? '';
   const restrained = plan.waitForResume && { restraint: clientsWaitForResume(nodeOf) };
+  const outages = outagesOf(plan, environment, streams.faults);
   const nodesByName = new Map(nodes.map((node) => [node.name, node]));
   const { path } = state.directory;
   const { watchClaims } = environment;
@@ -95,7 +97,8 @@ export async function operate(running: Running): Promise<InterpreterReport> {
   const sampler = startSampler(running, clock, internals);
   try {
     return await interpret({
-      generator: plan.script ?? runPhases({ ...plan.summary, ...plan, faults, stream, ...restrained }),
+      generator:
+        plan.script ?? runPhases({ ...plan.summary, ...plan, faults, stream, outages, ...restrained }),
       threads: plan.summary.concurrency,
       ...(isHermetic && { stream: stream.fork('threads'), hasThreadStreams: true }),
       ...(plan.stopped && { isLeftOut: stoppedCalls(plan.stopped) }),

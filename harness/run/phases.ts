@@ -13,6 +13,7 @@ import { sleep, stagger, timeLimit } from './generator/timing.ts';
 import { backingOff } from './liveness/back-off.ts';
 import { ifStalled } from './liveness/progress-tracker.ts';
 import type { Fault } from './nemesis/nemesis.ts';
+import { type OutageOptions, outageSchedule, quietDuringOutages } from './nemesis/outages.ts';
 import { withOvertime } from './overtime.ts';
 import type { RecoveryPlan } from './test-plan.ts';
 import type { Workload } from './workload.ts';
@@ -30,6 +31,8 @@ export interface ScheduleOptions {
   readonly schedule?: OpGenerator;
   /** The nemesis's calls in place of the faults' random schedules. The main phase still ends at the time limit. */
   readonly faultCalls?: OpGenerator;
+  /** If set, faults take turns, and clients slow down during each. */
+  readonly outages?: OutageOptions | undefined;
   /** Operations per second of all clients together. */
   readonly rate: number;
   /** The length of the warm-up and the faults together. The other phases come after it. */
@@ -45,8 +48,8 @@ export interface ScheduleOptions {
 }
 
 export function runPhases(options: ScheduleOptions): OpGenerator {
-  const { workload, faults, timeLimitMs, warmUpMs, calmMs, finalMs, recovery } = options;
-  const calls = options.faultCalls ?? any(...faults.map((fault) => fault.generator));
+  const { workload, faults, timeLimitMs, warmUpMs, calmMs, finalMs, recovery, outages } = options;
+  const calls = options.faultCalls ?? randomCalls(options);
   const script = phases(
     mark('warm-up'),
     sleep(warmUpMs),
@@ -61,6 +64,7 @@ export function runPhases(options: ScheduleOptions): OpGenerator {
     workload.generator,
     stagger(1000 / options.rate, options.stream.fork('stagger')),
     onClients,
+    outages === undefined ? (same) => same : quietDuringOutages(faults.map(({ band }) => band)),
     options.restraint ?? ((same) => same),
     recovery === undefined ? (same) => same : backingOff(recovery.writes),
   );
@@ -76,6 +80,12 @@ export function runPhases(options: ScheduleOptions): OpGenerator {
   const timedOut = pipe(mark(finalTimeoutMark), onNemesis);
   const last = pipe(workload.finalGenerator ?? none, onClients, timeLimit(finalMs, timedOut));
   return workload.finalSeesAll === true ? informed(work, last) : phases(work, last);
+}
+
+function randomCalls({ faults, outages }: ScheduleOptions): OpGenerator {
+  return outages === undefined
+    ? any(...faults.map((fault) => fault.generator))
+    : outageSchedule(faults, outages);
 }
 
 function overtimeOf({

@@ -44,6 +44,8 @@ export interface TestPlan {
   readonly isIntervalDefault?: boolean;
   /** If set, waits are drawn between this and the interval. By default they vary around the interval. */
   readonly shortestWaitMs?: number;
+  /** If set, faults take turns, and each is extended to a random length of up to this. */
+  readonly maxOutageMs?: number;
   /** The fault-free period before the first fault. It counts toward the time limit. */
   readonly warmUpMs: number;
   /** The fault-free period after the last heal, in which damage becomes visible. It comes after the time limit. */

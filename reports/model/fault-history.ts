@@ -113,7 +113,8 @@ const subjects: ReadonlyMap<string, string> = new Map([
   ['clients', 'cut off from clients'],
   ['left to', 'left to other faults'],
   ['clock-offsets', 'clock offsets (s)'],
-  ['waitedMs', 'waited for rare code (ms)'],
+  ['waitedMs', 'waited before striking (ms)'],
+  ['replyInFlight', 'reply in flight'],
   ['host-moved-ms', 'host clock change (ms)'],
 ]);
 

@@ -114,7 +114,6 @@ function* schedule(
   for (const trial of saved) yield { trial, isFromCorpus: true };
   for (let seed = firstSeed + index - 1; seed <= lastSeed; seed += count) {
     const trial = source.draw(seed);
-    if (!tried.has(keyOf(trial)))
-      yield { trial, isFromCorpus: false };
+    if (!tried.has(keyOf(trial))) yield { trial, isFromCorpus: false };
   }
 }

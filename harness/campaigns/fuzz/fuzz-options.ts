@@ -1,9 +1,17 @@
 // The options of a fuzz campaign. The flags of `faultline fuzz`, the `fuzz` entry of the config file, what a gate passes on to
 // its campaign, and the identity that shards must share are all derived from this table.
 
+import { defined } from '../../core/defined.ts';
+import { UsageError } from '../../core/errors.ts';
 import { MAX_JOBS } from '../../core/workers/concurrently.ts';
+import type { TestConfig } from '../../plan/config/test-config.ts';
 import { flagsToArgv } from '../../plan/flags/flag-values.ts';
-import { type FlagValues, parseTable } from '../../plan/settings/config-flags.ts';
+import {
+  type FlagValues,
+  flagsFromConfig,
+  parseInterval,
+  parseTable,
+} from '../../plan/settings/config-flags.ts';
 import type { ConfigOf, Option } from '../../plan/settings/setting.ts';
 import { settings } from '../../plan/settings/settings.ts';
 import * as type from '../../plan/settings/value-types.ts';
@@ -23,6 +31,15 @@ export const defaultCorpus = 'faultline-corpus';
 
 function needingSystem<const Row extends FuzzOption>(option: Row) {
   return { ...option, help: `with --system: ${option.help}`, needsSystem: true as const };
+}
+
+/** A test setting that each trial draws, unless it is given. */
+function fitted<const Row extends Option>(setting: Row) {
+  const changes: { readonly defaultText: string; readonly effect: 'test' } = {
+    defaultText: 'fitted to the store',
+    effect: 'test',
+  };
+  return needingSystem({ ...setting, ...changes });
 }
 
 export const fuzzOptions = {
@@ -99,13 +116,26 @@ export const fuzzOptions = {
     flag: 'trial-cpu',
     type: type.keyword('DURATION'),
     defaultText: '2m, then five times the median, at least 30s',
-    help: 'CPU time limit per trial',
+    help: 'CPU time limit per trial, including its check',
     effect: 'search',
   }),
   consistency: needingSystem({ ...settings.consistency, effect: 'test' }),
   firstStartLoss: needingSystem({ ...settings.firstStartLoss, effect: 'test' }),
   allow: needingSystem({ ...settings.allow, effect: 'test' }),
-  opTimeoutMs: needingSystem({ ...settings.opTimeoutMs, defaultText: 'fitted to the store', effect: 'test' }),
+  timeLimitMs: fitted({ ...settings.timeLimitMs, help: 'how long each trial runs its workload (see --for)' }),
+  rate: fitted(settings.rate),
+  nemesisIntervalMs: fitted(settings.nemesisIntervalMs),
+  maxOutageMs: needingSystem({
+    flag: settings.maxOutageMs.flag,
+    type: type.durationOrZero,
+    defaultText: '150s; 0 in real time or with --nemesis-interval',
+    help: 'limit for the trials with long outages, or 0 for no such trials',
+    effect: 'search',
+  }),
+  warmUpMs: fitted(settings.warmUpMs),
+  overtimeMs: fitted(settings.overtimeMs),
+  startTimeoutMs: fitted(settings.startTimeoutMs),
+  opTimeoutMs: fitted(settings.opTimeoutMs),
   recoveryTimeoutMs: needingSystem({ ...settings.recoveryTimeoutMs, effect: 'test' }),
   finalTimeoutMs: needingSystem({ ...settings.finalTimeoutMs, effect: 'test' }),
   jobs: {
@@ -140,7 +170,9 @@ export const fuzzOptions = {
 
 type Table = typeof fuzzOptions;
 
-export type FuzzOptions = ConfigOf<Table>;
+export type FuzzOptions = ConfigOf<Table> & Pick<TestConfig, 'shortestWaitMs'>;
+
+const intervalFlag = fuzzOptions.nemesisIntervalMs.flag;
 
 /** The options by flag, as a gate stores them. */
 export type FuzzFlags = Readonly<Record<string, string | number | boolean>>;
@@ -151,7 +183,11 @@ type TestSettingName = {
 
 /** Ignores other flags. Throws UsageError. */
 export function fuzzOptionsFromFlags(flags: FlagValues): FuzzOptions {
-  return parseTable(fuzzOptions, flags);
+  const { [intervalFlag]: interval, ...others } = flags;
+  return {
+    ...parseTable(fuzzOptions, others),
+    ...(interval !== undefined && parseInterval(String(interval))),
+  };
 }
 
 /** The inverse of `fuzzOptionsFromFlags`. */
@@ -161,7 +197,11 @@ export function flagsFromFuzzOptions(options: FuzzOptions): FuzzFlags {
     // Numbers and booleans keep their JSON type, unless the flag spells them differently.
     return [option.flag, text === JSON.stringify(value) ? value : text];
   });
-  return Object.fromEntries(entries.filter(([, value]) => value !== ''));
+  const { shortestWaitMs, nemesisIntervalMs } = options;
+  return {
+    ...Object.fromEntries(entries.filter(([, value]) => value !== '')),
+    ...flagsFromConfig(defined({ shortestWaitMs, nemesisIntervalMs })),
+  };
 }
 
 /** The command that runs the campaign, without `faultline`. */
@@ -173,6 +213,9 @@ export function fuzzArgv(options: FuzzOptions): readonly string[] {
 /** Throws UsageError for a value that is out of range. */
 export function validateFuzzOptions(options: FuzzOptions): void {
   for (const { option, value } of givenOptions(options)) option.type.validate?.(value, option.flag);
+  const { shortestWaitMs, nemesisIntervalMs = 0 } = options;
+  if (shortestWaitMs !== undefined && shortestWaitMs >= nemesisIntervalMs)
+    throw new UsageError('fuzz: shortestWaitMs needs a longer nemesisIntervalMs');
 }
 
 export function selectOptions(
@@ -180,11 +223,15 @@ export function selectOptions(
   isWanted: (option: FuzzOption, name: keyof FuzzOptions) => boolean,
 ): FuzzOptions {
   const wanted = givenOptions(options).filter(({ option, name }) => isWanted(option, name));
-  return Object.fromEntries(wanted.map(({ name, value }) => [name, value]));
+  const selected: FuzzOptions = Object.fromEntries(wanted.map(({ name, value }) => [name, value]));
+  // Both bounds of the interval share one flag.
+  return selected.nemesisIntervalMs === undefined
+    ? selected
+    : { ...selected, ...defined({ shortestWaitMs: options.shortestWaitMs }) };
 }
 
 /** The settings that every trial gets. */
-export function testSettingsOf(options: FuzzOptions): Pick<FuzzOptions, TestSettingName> {
+export function testSettingsOf(options: FuzzOptions): Pick<FuzzOptions, TestSettingName | 'shortestWaitMs'> {
   return selectOptions(options, ({ effect }) => effect === 'test');
 }
 
@@ -194,7 +241,7 @@ export function flagNeedingSystem(options: FuzzOptions): string | undefined {
 }
 
 function givenOptions(options: FuzzOptions) {
-  return (Object.keys(fuzzOptions) as (keyof FuzzOptions)[])
+  return (Object.keys(fuzzOptions) as (keyof Table)[])
     .map((name) => ({ name, option: fuzzOptions[name] as FuzzOption, value: options[name] as unknown }))
     .filter(({ value }) => value !== undefined);
 }

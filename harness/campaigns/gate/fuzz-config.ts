@@ -3,7 +3,7 @@
 import { dirname, relative, resolve } from 'node:path';
 import { defined } from '../../core/defined.ts';
 import { UsageError } from '../../core/errors.ts';
-import { shapeOf } from '../../plan/config/config-shape.ts';
+import { shapeOf, testConfigShape } from '../../plan/config/config-shape.ts';
 import { defaultCorpus, type FuzzOptions, fuzzOptions } from '../fuzz/fuzz-options.ts';
 import type { GateConfig } from './gate-config.ts';
 import { systemFromHere } from './system-from-here.ts';
@@ -13,7 +13,7 @@ export type FuzzConfig = Omit<FuzzOptions, 'shard'>;
 
 const { shard: _shard, ...configurable } = fuzzOptions;
 
-export const fuzzShape = shapeOf(configurable);
+export const fuzzShape = { ...shapeOf(configurable), shortestWaitMs: testConfigShape.shortestWaitMs };
 
 /**
  * The options with paths relative to the working directory. `system` overrides the configured one. Throws UsageError if the

@@ -61,13 +61,24 @@ async function withAdapterHere(
 }
 
 /** As flags of a gate, these describe its tests. Its campaign takes them from the `fuzz` entry of the configuration. */
-const testTimeouts = ['op-timeout', 'recovery-timeout', 'final-timeout'];
+const timingFlags = [
+  'time-limit',
+  'rate',
+  'nemesis-interval',
+  'max-outage',
+  'warm-up',
+  'overtime',
+  'start-timeout',
+  'op-timeout',
+  'recovery-timeout',
+  'final-timeout',
+];
 
 /** The given flags that describe the gate's tests, and that its campaign does not follow. */
 export function testOnlyFlags(args: GateArguments): readonly string[] {
   const shared: readonly string[] = Object.values(fuzzOptions)
     .map(({ flag }) => flag)
-    .filter((flag) => !testTimeouts.includes(flag));
+    .filter((flag) => !timingFlags.includes(flag));
   return givenTestFlags(args).filter((flag) =>
     flag === 'env' ? fuzzEnvironmentOf(args) === undefined : !shared.includes(flag),
   );
@@ -80,7 +91,7 @@ function optionsOfFlags(args: GateArguments): FuzzOptions {
   const given = seeds === undefined ? undefined : parseSeeds(seeds);
   return fuzzOptionsFromFlags({
     ...args,
-    ...Object.fromEntries(testTimeouts.map((flag) => [flag, undefined])),
+    ...Object.fromEntries(timingFlags.map((flag) => [flag, undefined])),
     // Not an image ID, which is a requirement of the gate.
     image: givenFlags(args)['image'],
     for: args.fuzz,

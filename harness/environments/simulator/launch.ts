@@ -76,6 +76,8 @@ export interface SimulationFacts {
   readonly checkpoints: readonly { readonly ms: number; readonly calls: number; readonly hash: string }[];
   /** False if something outside the simulation interrupted a process. */
   readonly repeatable: boolean;
+  /** Disks were simulated, and no node wrote to its own. */
+  readonly disksUnused?: true;
   /** The machine on which a loop without calls was interrupted first. */
   readonly loopOn?: string;
   /** False if ASLR was on, which is the default in containers. Absent in runs from earlier versions. */

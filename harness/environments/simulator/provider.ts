@@ -101,6 +101,7 @@ async function up({
     net: simulatedLinks(names),
     lacks: missingInSimulation,
     likelyLeaders: async () => leadersByTraffic(names),
+    pendingTimeoutsMs: () => sendCommand('timeouts').split('\n').slice(0, -1).map(Number),
     rareCode: simulatedRareCode(moment),
     abandon,
     [Symbol.asyncDispose]: () => Promise.resolve(abandon()),

@@ -80,6 +80,7 @@ const flags: Readonly<
       },
     },
   ],
+  'max-outage': ['--max-outage 40s', { maxOutageMs: 40_000 }],
   'nemesis-interval': ['--nemesis-interval 1500ms', { nemesisIntervalMs: 1_500 }],
   'time-limit': ['--time-limit 2m', { summary: { timeLimitMs: 120_000 }, nemesisIntervalMs: 10_000 }],
   'warm-up': ['--warm-up 3s', { warmUpMs: 3_000 }],

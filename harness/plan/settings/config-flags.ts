@@ -56,7 +56,7 @@ export function parseTable<Table extends OptionTable>(table: Table, args: FlagVa
 }
 
 /** A mean such as `2s`, or a range such as `20ms..2s`. Throws UsageError. */
-function parseInterval(text: string): Pick<TestConfig, 'nemesisIntervalMs' | 'shortestWaitMs'> {
+export function parseInterval(text: string): Pick<TestConfig, 'nemesisIntervalMs' | 'shortestWaitMs'> {
   const [, min, max] = /^(.+)\.\.(.+)$/.exec(text) ?? [];
   if (min === undefined || max === undefined) return { nemesisIntervalMs: durationMs(intervalFlag, text) };
   const [shortestWaitMs, nemesisIntervalMs] = [durationMs(intervalFlag, min), durationMs(intervalFlag, max)];

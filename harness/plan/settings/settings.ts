@@ -309,6 +309,14 @@ const faults = {
     help: 'mean time between faults of one kind, or a range such as 20ms..2s',
     usedBy: [scope.testsWithFaults],
   },
+  maxOutageMs: {
+    flag: 'max-outage',
+    type: type.duration,
+    help: 'inject one fault at a time, and extend each to a random length of up to this',
+    link: 'simulator-and-fuzzing.md#long-outages',
+    usedBy: [scope.testsWithFaults],
+    copyToPlan: true,
+  },
   warmUpMs: {
     flag: 'warm-up',
     type: type.durationOrZero,

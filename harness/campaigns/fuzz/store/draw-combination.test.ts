@@ -39,10 +39,10 @@ function missingPairs(drawn: readonly Combination[]): readonly string[] {
 }
 
 describe('the combinations of consecutive seeds', () => {
-  it.each([1, 85, 84_001])(
+  it.each([1, 133, 132_001])(
     'from seed %i pair each fault with every other fault, workload and small setting',
     (firstSeed) => {
-      expect(missingPairs(trials(49, firstSeed))).toEqual([]);
+      expect(missingPairs(trials(77, firstSeed))).toEqual([]);
     },
   );
 

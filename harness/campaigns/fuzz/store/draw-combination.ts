@@ -5,6 +5,7 @@ import { type Random, Stream } from '../../../core/random.ts';
 import { faultNames, faultTraits } from '../../../run/nemesis/registry.ts';
 import { type Feature, PairCoverage } from './pair-coverage.ts';
 import { largeClusterSize, type SearchedWorkload, type StoreSearch } from './search-space.ts';
+import { canHaveTheme, faultsOfTheme, type Theme } from './trial-themes.ts';
 
 export interface Combination {
   readonly workload: SearchedWorkload;
@@ -13,6 +14,8 @@ export interface Combination {
   readonly nodes: NonNullable<StoreSearch['nodes']>;
   /** The trial has many faults, and needs more time. */
   readonly isLong: boolean;
+  /** `turn`: how many earlier trials of the block have this theme. */
+  readonly theme?: { readonly name: Theme; readonly turn: number };
   /** The trial opens a block, and may be the only trial of a short campaign. */
   readonly isFirst: boolean;
   /** For each of the faults, how many earlier trials of the block have it. */
@@ -26,6 +29,8 @@ interface Shape {
   /** The share of these trials that have five nodes instead of three, which costs more. */
   readonly largeShare?: number;
   readonly isLong?: true;
+  /** It chooses the faults instead, if the campaign can have it. */
+  readonly theme?: Theme;
 }
 
 /**
@@ -34,10 +39,14 @@ interface Shape {
  */
 const shapes: readonly Shape[] = [
   { faults: 3, maxDisruptive: 2 },
-  { faults: 2, maxDisruptive: 2, largeShare: 1 / 4 },
+  { faults: 2, maxDisruptive: 2, theme: 'outages' },
+  { faults: 1, maxDisruptive: 1, theme: 'churn' },
+  { faults: 2, maxDisruptive: 2, largeShare: 1 / 4, theme: 'retries' },
   { faults: 1, maxDisruptive: 1 },
   { faults: 6, maxDisruptive: 5, largeShare: 1 / 4, isLong: true },
+  { faults: 3, maxDisruptive: 2, theme: 'outages' },
   { faults: 3, maxDisruptive: 3, largeShare: 1 },
+  { faults: 2, maxDisruptive: 2, theme: 'churn' },
   { faults: 4, maxDisruptive: 3 },
   { faults: 1, maxDisruptive: 1 },
 ];
@@ -115,7 +124,8 @@ class Block {
     const choices = Object.entries(settings).map(
       ([name, values]) => [name, this.#valuesAt(index, name, values)] as const,
     );
-    const candidates = Array.from({ length: candidatesPerTrial }, () => {
+    const theme = shape.theme && canHaveTheme(this.#search, shape.theme) ? shape.theme : undefined;
+    const candidates = Array.from({ length: theme === undefined ? candidatesPerTrial : 1 }, () => {
       const setup = {
         workload,
         settings: choices.map(([name, values]) => [name, random.pick(values)] as const),
@@ -123,18 +133,29 @@ class Block {
       };
       // Trials with one fault go through the faults by weight. Chasing the last pairs would spend them on the least productive ones.
       const others = shape.faults === 1 ? [alone] : featuresOf(setup, settings);
-      const faults = this.#chooseFaults(shape, others, random);
+      const faults =
+        theme === undefined
+          ? this.#chooseFaults(shape, others, random)
+          : faultsOfTheme(theme, this.#search, random);
       return { ...setup, faults, features: [...others, ...faults.map(faultFeature)] };
     });
     const { features, ...best } = maxBy(
       candidates,
       (candidate) => this.#coverage.gainOf(candidate.features) + noise * random.next(),
     );
-    this.#coverage.cover(features);
+    // The pairs of a trial with a theme still need an ordinary trial, in which they overlap under load.
+    if (theme === undefined) this.#coverage.cover(features);
     const turns = best.faults.map(
       (fault) => this.#trials.filter(({ faults }) => faults.includes(fault)).length,
     );
-    return { ...best, turns, isLong: shape.isLong === true, isFirst: index === 0 };
+    const turn = this.#trials.filter((trial) => trial.theme?.name === theme).length;
+    return {
+      ...best,
+      turns,
+      ...(theme && { theme: { name: theme, turn } }),
+      isLong: shape.isLong === true,
+      isFirst: index === 0,
+    };
   }
 
   /** The workload that is furthest behind its share. Choosing by new pairs would give all of them the same share. */

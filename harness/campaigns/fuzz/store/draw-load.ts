@@ -1,18 +1,19 @@
 // Chooses the length, rate, clients, timeouts and pace of faults of a trial, as multiples of the store's own timing. Pure.
 
+import { defined } from '../../../core/defined.ts';
 import type { Stream } from '../../../core/random.ts';
 import type { SavedConfig } from '../../../plan/config/saved-config.ts';
 import { settings } from '../../../plan/settings/settings.ts';
 import { faultTraits } from '../../../run/nemesis/registry.ts';
 import type { SystemTiming } from '../system-timing.ts';
 import type { Combination } from './draw-combination.ts';
-import { isTransactional, nodeCount } from './search-space.ts';
+import { isTransactional, nodeCount, type StoreSearch } from './search-space.ts';
 
 /** For a store that could not be measured. Common Raft libraries are about this fast. */
 const assumedTiming: SystemTiming = { startMs: 2_000, latencyMs: 10, failoverMs: 1_500, recoveryMs: 1_000 };
 
 interface Shape {
-  /** The longest fault, in outages. */
+  /** The longest fault, in multiples of the time that the store needs to get over one. */
   readonly interval: readonly number[];
   readonly minIntervalMs: number;
   /** The length of the trial, in intervals. */
@@ -30,7 +31,18 @@ const shapes = {
   sparse: { interval: [2, 3], minIntervalMs: 3_000, length: 6, minLengthMs: 20_000, operations: 700 },
   /** Leaves time for many kinds of faults. */
   long: { interval: [1.5], minIntervalMs: 2_000, length: 10, minLengthMs: 30_000, operations: 1_400 },
+  /** Spends its CPU time on elections and restarts instead of operations. */
+  churn: { interval: [1.5], minIntervalMs: 500, length: 20, minLengthMs: 20_000, operations: 600 },
+  /** The interval is the time between outages. Their limit decides the length of the trial. */
+  outages: { interval: [1], minIntervalMs: 1_000, length: 4, minLengthMs: 40_000, operations: 600 },
+  /** Faults are so short that a retry succeeds before the client gives up. */
+  retries: { interval: [0.5], minIntervalMs: 300, length: 20, minLengthMs: 8_000, operations: 800 },
 } satisfies Record<string, Shape>;
+
+/** Trials take these limits in turn: for sessions and retries, for leases and locks, and for the slowest common timers. */
+const outageLimitsMs = [45_000, 10_000, 45_000, 150_000];
+/** In multiples of the limit. An outage lasts a third of it on average. */
+const outageTrialLength = 2;
 
 export type LoadShape = keyof typeof shapes;
 
@@ -39,7 +51,11 @@ const rates = { min: 10, max: 600 };
 /** A slow store gets fewer faults instead of a trial that is longer than this. */
 const maxLengthMs = 60_000;
 
-export function drawShape({ workload, faults, isLong, isFirst }: Combination, stream: Stream): LoadShape {
+export function drawShape(
+  { workload, faults, isLong, isFirst, theme }: Combination,
+  stream: Stream,
+): LoadShape {
+  if (theme !== undefined) return theme.name;
   if (isLong) return 'long';
   if (isFirst) return 'dense';
   // A burst is too short for many faults.
@@ -51,26 +67,35 @@ export function drawShape({ workload, faults, isLong, isFirst }: Combination, st
 /** `stretch` lengthens the trials of a store whose start is expensive. */
 export function drawLoad(
   name: LoadShape,
-  { faults, nodes }: Combination,
-  { timing = assumedTiming, stretch = 1 }: { readonly timing?: SystemTiming; readonly stretch?: number },
+  { faults, nodes, theme }: Combination,
+  { timing = assumedTiming, stretch = 1, fixed, maxOutageMs, backends = [] }: StoreSearch,
   stream: Stream,
 ) {
   const oneOf = <const T>(what: string, choices: readonly T[]): T => stream.fork(what).source().pick(choices);
   const shape: Shape = shapes[name];
-  const outageMs = outageOf(timing, faults);
-  const intervalMs = Math.round(Math.max(shape.minIntervalMs, oneOf('interval', shape.interval) * outageMs));
-  const wantedMs = stretch * Math.max(shape.minLengthMs, shape.length * intervalMs);
+  const disruptionMs = disruptionOf(timing, faults);
+  const intervalMs =
+    fixed.nemesisIntervalMs ??
+    Math.round(Math.max(shape.minIntervalMs, oneOf('interval', shape.interval) * disruptionMs));
+  const factor = theme === undefined ? stretch : 1;
+  const wantedMs = factor * Math.max(shape.minLengthMs, shape.length * intervalMs);
   const lengthMs = Math.round(Math.min(wantedMs, Math.max(maxLengthMs, 2 * intervalMs)));
   const rate = Math.round(
-    Math.min(rates.max, Math.max(rates.min, (stretch * shape.operations * 1_000) / lengthMs)),
+    Math.min(rates.max, Math.max(rates.min, (factor * shape.operations * 1_000) / lengthMs)),
   );
   const warmUpMs = Math.max(300, 5 * timing.latencyMs);
   // Clients that wait on a stale leader neither write to the new one nor read stale data. Longer timeouts expose what the
   // store does with requests that it retries.
   const opTimeoutMs = oneOf('timeout', [300, Math.max(500, intervalMs / 4), Math.max(1_000, intervalMs)]);
+  const limitMs = theme?.name === 'outages' ? outageLimitMs(theme.turn, maxOutageMs) : 0;
+  // Services and their backends each need their own outages.
+  const rounds = name === 'outages' && backends.length > 0 ? 2.5 : 1;
+  // These clients wait out most faults. Each call that timed out would make the history more ambiguous, and its check slower.
+  const minOpTimeoutMs = name === 'retries' ? settings.opTimeoutMs.default : limitMs / 3;
   return {
     warmUpMs,
-    timeLimitMs: warmUpMs + lengthMs,
+    timeLimitMs: warmUpMs + Math.round(rounds * Math.max(lengthMs, outageTrialLength * limitMs)),
+    ...(limitMs > 0 && { maxOutageMs: limitMs }),
     shortestWaitMs: 10,
     nemesisIntervalMs: intervalMs,
     rate,
@@ -79,13 +104,20 @@ export function drawLoad(
       name === 'burst'
         ? manyClients
         : oneOf('concurrency', [manyClients, manyClients, '2n', nodeCount(nodes) + 1]),
-    opTimeoutMs: Math.round(Math.max(opTimeoutMs, 8 * timing.latencyMs)),
-    ...timeoutsFor(timing),
+    opTimeoutMs: Math.round(Math.max(opTimeoutMs, minOpTimeoutMs, 8 * timing.latencyMs)),
+    ...timeoutsFor(timing, limitMs),
   } satisfies Partial<SavedConfig>;
 }
 
+/** The user's limit replaces the longest one, and caps the others. */
+function outageLimitMs(turn: number, maxMs: number | undefined): number {
+  const limitMs = outageLimitsMs[turn % outageLimitsMs.length] as number;
+  if (maxMs === undefined) return limitMs;
+  return limitMs === Math.max(...outageLimitsMs) ? maxMs : Math.min(limitMs, maxMs);
+}
+
 /** How long the store needs to get over one of these faults. */
-function outageOf(
+function disruptionOf(
   { startMs, latencyMs, failoverMs, recoveryMs = startMs }: SystemTiming,
   faults: readonly string[],
 ): number {
@@ -98,14 +130,23 @@ function outageOf(
   );
 }
 
-/** Timeouts are only raised, for a store that is too slow for their defaults. */
-function timeoutsFor({ startMs, latencyMs, failoverMs = 0, recoveryMs = 0 }: SystemTiming) {
+/** Timeouts are only raised, for a store that is too slow for their defaults, or after a long outage. */
+function timeoutsFor(
+  { startMs, latencyMs, failoverMs = 0, recoveryMs = 0 }: SystemTiming,
+  maxOutageMs: number,
+) {
   const comebackMs = Math.max(startMs, recoveryMs) + failoverMs + 10 * latencyMs;
   const patientMs = 5 * comebackMs;
+  // A client that doubles its delay after each attempt may stay away for as long again as the outage, and jitter adds to that.
+  const backOffMs = 2 * maxOutageMs;
+  const raised = (defaultMs: number, extraMs: number): number | undefined =>
+    patientMs > defaultMs || extraMs > 0 ? Math.max(patientMs, defaultMs) + extraMs : undefined;
   return {
-    overtimeMs: Math.max(5_000, 3 * comebackMs),
-    ...(patientMs > settings.startTimeoutMs.default && { startTimeoutMs: patientMs }),
-    ...(patientMs > settings.recoveryTimeoutMs.default && { recoveryTimeoutMs: patientMs }),
-    ...(patientMs > settings.finalTimeoutMs.default && { finalTimeoutMs: patientMs }),
+    overtimeMs: Math.max(5_000, 3 * comebackMs) + backOffMs,
+    ...defined({
+      startTimeoutMs: raised(settings.startTimeoutMs.default, 0),
+      recoveryTimeoutMs: raised(settings.recoveryTimeoutMs.default, backOffMs),
+      finalTimeoutMs: raised(settings.finalTimeoutMs.default, backOffMs),
+    }),
   };
 }

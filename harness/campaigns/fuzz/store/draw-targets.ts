@@ -2,6 +2,7 @@
 
 import type { Stream } from '../../../core/random.ts';
 import { rareCodeTarget } from '../../../core/rare-code.ts';
+import { killsProcess } from '../../../run/nemesis/registry.ts';
 import type { Combination } from './draw-combination.ts';
 import { faultOf, nodeCount, type StoreSearch } from './search-space.ts';
 
@@ -25,13 +26,18 @@ function canAimAtRareCode({ seesCode, targeted, syncsLater }: StoreSearch, fault
 /** The entries of `--nemesis`, such as `kill:leader`. */
 export function drawTargets(
   search: StoreSearch,
-  { faults, nodes, isLong, turns = [] }: Combination,
+  { faults, nodes, isLong, theme, turns = [] }: Combination,
   stream: Stream,
 ): readonly string[] {
   return faults.map((fault, i) => {
     // A campaign must hit each target that the user named, so these take turns.
     const named = search.targeted?.[fault] ?? [fault];
     if (!named.includes(fault)) return named[(turns[i] ?? 0) % named.length] as string;
+    if (theme !== undefined)
+      return stream
+        .fork(`aim ${fault}`)
+        .source()
+        .pick(entriesInTheme(search, fault, theme));
     if (canAimAtRareCode(search, fault) && stream.fork(`rare ${fault}`).draw(0) < rareCodeShare)
       return `${fault}:${rareCodeTarget}`;
     const isUntargeted =
@@ -40,6 +46,22 @@ export function drawTargets(
     const entries = search.targeted?.[fault] ?? [...targets.map((target) => `${fault}:${target}`), fault];
     return stream.fork(`aim ${fault}`).source().pick(entries);
   });
+}
+
+/**
+ * Without a target, a fault moves between all roles and prefers leaders. But a restart would cure a service that an earlier outage
+ * has left stuck, so every other trial with outages crashes only one backend.
+ */
+function entriesInTheme(
+  { backends = [], targeted }: StoreSearch,
+  fault: string,
+  { name, turn }: NonNullable<Combination['theme']>,
+): readonly string[] {
+  const sparesServices = name === 'outages' && turn % 2 === 0 && killsProcess(fault);
+  const aimed = backends
+    .map((role) => `${fault}:${role}`)
+    .filter((entry) => targeted?.[fault]?.includes(entry));
+  return sparesServices && aimed.length > 0 ? aimed : [fault];
 }
 
 /** Whether the campaign allows this entry of `--nemesis`. */

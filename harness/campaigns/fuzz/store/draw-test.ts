@@ -22,6 +22,7 @@ export const drawnSettings = [
   'faultCalls',
   'nemesisIntervalMs',
   'shortestWaitMs',
+  'maxOutageMs',
   'timeLimitMs',
   'warmUpMs',
   'rate',
@@ -60,7 +61,7 @@ export function drawTest(search: StoreSearch, seed: number): TrialConfig {
   // A stale leader is exposed only if requests from clients that stay with it are waiting when it resumes.
   const waits = faults.includes('pause') && chance('wait for resume', 3 / 4);
   // When most writes are the last one of their key, a lost one stays visible.
-  const rereads = workload.name === 'register' && !waits && (load === 'sparse' || load === 'long');
+  const rereads = workload.name === 'register' && !waits && load !== 'burst' && load !== 'dense';
   return trialConfig(search, workload, seed, {
     nodes,
     nemesis: nemesis.length === 0 ? ['none'] : nemesis,
@@ -79,6 +80,7 @@ export function drawTest(search: StoreSearch, seed: number): TrialConfig {
 /** Delays expose races in the code that the other faults reach, and hardly disturb those faults. */
 function withSlowThreads(combination: Combination, search: StoreSearch, stream: Stream): Combination {
   const isAdded =
+    combination.theme === undefined &&
     search.faults.includes(slowThread) &&
     !combination.faults.includes(slowThread) &&
     stream.fork(slowThread).draw(0) < slowThreadShare;
@@ -95,7 +97,7 @@ export function trialConfig(
   const skipped = [...new Set([...(workload.skippedCalls ?? []), ...skipCalls])];
   return {
     workload: workload.name,
-    ...drawn,
+    ...fittedTo(search.fixed, drawn),
     ...(workload.name === actions && actionTimeouts(drawn)),
     ...(skipped.length > 0 && { skipCalls: skipped }),
     ...search.fixed,
@@ -105,10 +107,27 @@ export function trialConfig(
   };
 }
 
+/** Adjusts the drawn settings that depend on one which the user has fixed. */
+function fittedTo(fixed: StoreSearch['fixed'], drawn: DrawnSettings): DrawnSettings {
+  const { shortestWaitMs: _, ...withoutRange } = drawn;
+  const { warmUpMs = 0, timeLimitMs = allSettings.timeLimitMs.default } = drawn;
+  return {
+    ...(fixed.nemesisIntervalMs === undefined ? drawn : withoutRange),
+    ...(fixed.warmUpMs !== undefined && { timeLimitMs: timeLimitMs - warmUpMs + fixed.warmUpMs }),
+    ...(fixed.timeLimitMs !== undefined && {
+      warmUpMs: Math.min(warmUpMs, Math.floor(fixed.timeLimitMs / 2)),
+    }),
+  };
+}
+
 /** An action that times out never reaches its assertions, so a trial gives it at least as much time as a test does. */
-function actionTimeouts({ opTimeoutMs = 0, finalTimeoutMs = 0 }: DrawnSettings): DrawnSettings {
+function actionTimeouts({
+  opTimeoutMs = 0,
+  finalTimeoutMs = 0,
+  maxOutageMs = 0,
+}: DrawnSettings): DrawnSettings {
   return {
     opTimeoutMs: Math.max(opTimeoutMs, allSettings.opTimeoutMs.default),
-    finalTimeoutMs: Math.max(finalTimeoutMs, defaultDeadlineMs),
+    finalTimeoutMs: Math.max(finalTimeoutMs, defaultDeadlineMs + maxOutageMs),
   };
 }

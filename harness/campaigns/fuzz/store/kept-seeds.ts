@@ -48,6 +48,7 @@ function isWithin(search: StoreSearch, workload: SearchedWorkload, drawn: DrawnS
   return (
     nemesis?.every((entry) => entry === 'none' || allowsTarget(search, entry)) === true &&
     (search.nodes === undefined || String(drawn.nodes) === String(search.nodes)) &&
+    (drawn.maxOutageMs ?? 0) <= (search.maxOutageMs ?? Infinity) &&
     (drawn.followLeader !== true || search.canFollowLeader === true) &&
     (drawn.keepConnections !== true || mayKeepConnections(search, workload)) &&
     skipCalls.every((f) => workload.skippableCalls?.includes(f)) &&

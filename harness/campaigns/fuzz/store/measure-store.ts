@@ -1,12 +1,13 @@
 // Runs the probe that a campaign scales a store's trials to.
 
+import { median } from '../../../../checkers/median.ts';
 import { defined } from '../../../core/defined.ts';
 import { traitsOf } from '../../../core/environment-traits.ts';
 import type { System } from '../../../core/system.ts';
 import { planConfig } from '../../../plan/plan-config.ts';
 import type { TestRun } from '../../../run/finished-run.ts';
 import { hasTimeouts, measureTiming } from './measure-timing.ts';
-import { patientProbe, probeTest, withProbeCalls } from './probe.ts';
+import { patientProbe, probeSeeds, probeTest, withProbeCalls } from './probe.ts';
 import type { StoreSearch, TrialConfig } from './search-space.ts';
 import type { StoreTrial } from './store-trial.ts';
 
@@ -19,6 +20,8 @@ export interface Measurement extends Pick<StoreSearch, 'timing' | 'stretch'> {
   readonly failed?: StoreTrial;
   /** Why figures may be missing, if the harness failed. */
   readonly problem?: string;
+  /** The store acknowledged writes, and no node wrote to its disk. */
+  readonly isDiskless?: boolean;
 }
 
 export async function measureStore(
@@ -28,10 +31,28 @@ export async function measureStore(
 ): Promise<Measurement> {
   const test = probeTest(search, system.roles);
   const probe = withProbeCalls(test, (await planConfig(test)).plan);
-  const { isTooSlow, ...first } = await measure(await run(probe), system);
-  return isTooSlow && first.failed === undefined
-    ? measure(await run({ ...probe, ...patientProbe }), system)
-    : first;
+  const quick = await measure(await run(probe), system);
+  const isPatient = quick.isTooSlow && quick.failed === undefined;
+  const measureWith = async (seed: number): Promise<Measurement> =>
+    measure(await run({ ...probe, ...(isPatient && patientProbe), seed }), system);
+  return withMedianFailover(isPatient ? await measureWith(probe.seed) : quick, measureWith);
+}
+
+/** One election can take several rounds, so the failover is the median of three. Two equal figures already decide that. */
+export async function withMedianFailover(
+  first: Measurement,
+  measureWith: (seed: number) => Promise<Measurement>,
+): Promise<Measurement> {
+  const { timing } = first;
+  if (timing?.failoverMs === undefined || first.failed !== undefined) return first;
+  const failovers = [timing.failoverMs];
+  for (const seed of probeSeeds.slice(1)) {
+    const { timing: next, failed } = await measureWith(seed);
+    if (failed !== undefined) return { ...first, failed };
+    if (next === undefined || next.failoverMs === timing.failoverMs) return first;
+    if (next.failoverMs !== undefined) failovers.push(next.failoverMs);
+  }
+  return { ...first, timing: { ...timing, failoverMs: median(failovers) } };
 }
 
 async function measure(
@@ -44,6 +65,7 @@ async function measure(
   return {
     ...defined({ timing, problem: trial.problem?.message }),
     stretch: stretchOf(trial, run),
+    isDiskless: timing !== undefined && trial.disksUnused === true,
     ...(trial.hasNewViolation === true && { failed: trial }),
     isTooSlow: run !== undefined && timing === undefined && !run.verdict.partial && hasTimeouts(run.history),
   };

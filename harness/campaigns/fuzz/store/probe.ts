@@ -1,6 +1,7 @@
 // The short test with which a campaign measures a store before it draws trials: it takes the leader away until the others serve
 // again. Every shard runs the same one. Pure.
 
+import { defined } from '../../../core/defined.ts';
 import { traitsOf } from '../../../core/environment-traits.ts';
 import type { Role } from '../../../core/roles.ts';
 import { faultBands } from '../../../run/nemesis/registry.ts';
@@ -12,7 +13,8 @@ import { nodeCount, type StoreSearch, type TrialConfig } from './search-space.ts
 /** In order of preference. A node that goes silent takes longest to detect, and a power loss also shows a restart. */
 const probingFaults = ['power', 'pause', 'freeze', 'kill', 'terminate', 'partition'];
 
-export const probeSeed = 0;
+/** The others repeat a failover. They lie outside the ranges that campaigns commonly run. */
+export const probeSeeds = [0, 2 ** 32 - 1, 2 ** 32 - 2] as const;
 /** Long enough for the traffic to show who leads. */
 const warmUpMs = 1_000;
 /** Waiting costs little in virtual time. */
@@ -24,11 +26,13 @@ export const patientProbe = { opTimeoutMs: 10_000, rate: 5 };
 
 /** Its fault calls come from {@link withProbeCalls}. */
 export function probeTest(search: StoreSearch, roles: readonly Role[] | undefined): TrialConfig {
-  const { workloads, nodes = 3, settings = {}, fixed } = search;
+  const { workloads, nodes = 3, settings = {} } = search;
+  // The probe keeps its own pace, but a store that needs a warm-up gets it.
+  const { timeLimitMs: _limit, rate: _rate, ...fixed } = search.fixed;
   const { name = 'register', skippedCalls = [] } =
     workloads.find((each) => each.name === 'register') ?? workloads[0] ?? {};
   const firstValues = Object.entries(settings).map(([name, [value]]) => `${name}=${value}`);
-  const config = trialConfig(search, { name, skippedCalls }, probeSeed, {
+  const config = trialConfig({ ...search, fixed }, { name, skippedCalls }, probeSeeds[0], {
     nodes,
     nemesis: [probingEntry(search, nodeCount(nodes), roles)],
     warmUpMs,
@@ -41,6 +45,7 @@ export function probeTest(search: StoreSearch, roles: readonly Role[] | undefine
   return {
     ...config,
     ...(traitsOf(fixed.environment ?? 'sim').hasVirtualTime ? simulatedTimeouts : realTimeouts),
+    ...defined({ startTimeoutMs: fixed.startTimeoutMs }),
   };
 }
 
@@ -73,7 +78,7 @@ export function withProbeCalls(config: TrialConfig, { faults, faultTargets }: Te
   // The main phase must outlast the injection, or the heal would not be reached.
   return {
     ...config,
-    timeLimitMs: warmUpMs + 2_000,
+    timeLimitMs: (config.warmUpMs ?? warmUpMs) + 2_000,
     faultCalls: JSON.stringify([injection, [0, band.to[0]]]),
   };
 }

@@ -31,6 +31,8 @@ export interface StoreSearch {
   readonly faults: readonly string[];
   /** By fault, the entries of `--nemesis` to draw from, such as `kill:n1`. Absent if neither the user nor roles give it targets. */
   readonly targeted?: Readonly<Record<string, readonly string[]>>;
+  /** The roles that keep running, and that clients reach only through other roles. */
+  readonly backends?: readonly string[];
   /** If absent, the cluster size is random. */
   readonly nodes?: NonNullable<SavedConfig['nodes']>;
   /** Its nodes must not all lose power at once. */
@@ -47,6 +49,8 @@ export interface StoreSearch {
   readonly seesCode?: boolean;
   /** Absent until the store has been measured, and if that failed. */
   readonly timing?: SystemTiming;
+  /** The user's limit for long outages; 0 if there are to be none. */
+  readonly maxOutageMs?: number;
   /** Multiplies the length of trials. */
   readonly stretch?: number;
 }

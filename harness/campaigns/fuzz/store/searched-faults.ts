@@ -1,6 +1,6 @@
 // The faults that a store's fuzz campaign draws from.
 
-import type { EnvironmentProvider } from '../../../core/environment.ts';
+import type { Capability, EnvironmentProvider } from '../../../core/environment.ts';
 import { groupBy } from '../../../core/group-by.ts';
 import type { System } from '../../../core/system.ts';
 import { entryNamed } from '../../../core/unknown-name.ts';
@@ -17,6 +17,8 @@ import {
 } from '../../../run/nemesis/registry.ts';
 import { roleTargets } from './role-targets.ts';
 import { faultOf, type SearchOptions, type StoreSearch } from './search-space.ts';
+
+const diskCallNeeds: readonly Capability[] = ['slow-disk', 'disk-full', 'disk-error'];
 
 /** Throws UsageError for an unknown fault. */
 export function searchedFaults(
@@ -44,6 +46,12 @@ export function searchedFaults(
   );
   const faults = parse('--nemesis', entries.map(faultOf));
   return { faults, targeted: { ...roleTargets(system, faults), ...Object.fromEntries(targeted) } };
+}
+
+/** The faults to leave out for a store that wrote no file when it was measured. Another setting may make it write some. */
+export function pointlessWithoutDisk({ faults, settings = {} }: StoreSearch): readonly string[] {
+  if (Object.values(settings).some((values) => values.length > 1)) return [];
+  return faults.filter((fault) => faultNeeds(fault).some((need) => diskCallNeeds.includes(need)));
 }
 
 export function environmentOf({ environment, system }: SearchOptions): EnvironmentProvider {

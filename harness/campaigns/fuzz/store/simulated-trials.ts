@@ -10,12 +10,16 @@ import { saveCalls } from '../../simulation/saved-calls.ts';
 import { simulateStore } from '../../simulation/simulate-store.ts';
 import { WarmRuns } from '../../simulation/warm-runs.ts';
 import { parseCoverage } from '../coverage/function-coverage.ts';
-import { probeSeed } from './probe.ts';
+import { probeSeeds } from './probe.ts';
 import type { TrialConfig } from './search-space.ts';
 import type { Execution, TrialExecutor } from './store-trial.ts';
 
 /** Until a trial needs a cold rerun anyway, this many may go without one. */
 const maxUncheckedTrials = 20;
+/** The default CPU limit follows the median trial, which is short. A longer one gets a multiple of it. */
+const [ordinaryLengthMs, maxLengthFactor] = [25_000, 4];
+/** By default, a check may take as long as its run, or this. A search that needs more rarely ends, and other trials find more. */
+const minCheckMs = 30_000;
 
 export class SimulatedTrials implements TrialExecutor {
   readonly #maxCpuMs: number | undefined;
@@ -30,7 +34,10 @@ export class SimulatedTrials implements TrialExecutor {
   }
 
   async run({ seed }: TrialConfig, plan: TestPlan, scratch: string, signal: AbortSignal): Promise<Execution> {
-    const maxCpuMs = this.#maxCpuMs ?? defaultCpuTimeoutMs(this.#finishedCpuMs);
+    const isProbe = probeSeeds.some((each) => each === seed);
+    const lengthFactor = Math.max(1, Math.round(plan.summary.timeLimitMs / ordinaryLengthMs));
+    const maxCpuMs =
+      this.#maxCpuMs ?? Math.min(maxLengthFactor, lengthFactor) * defaultCpuTimeoutMs(this.#finishedCpuMs);
     let lastLine = '';
     const simulation = {
       plan: plan.summary,
@@ -54,7 +61,9 @@ export class SimulatedTrials implements TrialExecutor {
       onSpawn: limit.watch,
     });
     const isOverLimit = limit.signal.aborted;
-    if (!isOverLimit) this.#finishedCpuMs.push(limit.usedMs());
+    const usedMs = limit.usedMs();
+    const isRepeatedProbe = isProbe && this.#finishedCpuMs.length > 0;
+    if (!isOverLimit && !isRepeatedProbe) this.#finishedCpuMs.push(usedMs);
     const stopped = `stopped at the CPU limit of ${formatDurationMs(maxCpuMs)}; raise it with --trial-cpu`;
     if (directory === undefined)
       throw new EnvironmentError(
@@ -79,7 +88,7 @@ export class SimulatedTrials implements TrialExecutor {
       }
       await saveCalls(trace, directory);
       // A drawn trial takes the probe's place in the report.
-      if (seed !== probeSeed) for (const signature of signatures) this.#repeated.add(signature);
+      if (!isProbe) for (const signature of signatures) this.#repeated.add(signature);
       return true;
     };
     return {
@@ -88,6 +97,8 @@ export class SimulatedTrials implements TrialExecutor {
       digest: facts?.hash ?? '',
       simulatedMs: facts?.simulatedMs ?? 0,
       events: facts?.calls ?? 0,
+      cpuLeftMs: Math.min(maxCpuMs - usedMs, this.#maxCpuMs ?? Math.max(minCheckMs, usedMs)),
+      ...(facts?.disksUnused && { disksUnused: true }),
       ...(isOverLimit && { stopped }),
       ...(coverage !== undefined && { functions: parseCoverage(coverage) }),
       repeat,

@@ -43,8 +43,11 @@ async function plannedSearch(options: SearchOptions, defaultNodes?: number): Pro
     fixed: testSettingsOf(options),
     workloads: [],
     ...searchedFaults(system, options, nodeCount(nodes ?? 3)),
-    ...defined({ nodes }),
+    ...defined({ nodes, maxOutageMs: options.maxOutageMs }),
     ...(serverRoles(system).every((role) => role.system.syncsLater === true) && { syncsLater: true }),
+    backends: (system.roles ?? [])
+      .filter(({ clientNodes, isOneShot }) => clientNodes.length === 0 && isOneShot !== true)
+      .map(({ name }) => name),
     canFollowLeader: options.consistency === undefined && (await isStoreFile(options.system)),
     seesCode: environmentOf(options).simulatesController === true,
     canKeepConnections: system.openKeptClient !== undefined,

@@ -25,12 +25,12 @@ import {
   type Violation,
   violationsOf,
 } from '../../runner/attempt.ts';
-import { checkSimulation } from '../../simulation/simulate-store.ts';
 import { copyRun } from '../campaign-directory.ts';
 import type { FunctionCoverage } from '../coverage/function-coverage.ts';
 import type { FinishedTrial } from '../fuzz-target.ts';
 import { ownItems } from '../trial-checklist.ts';
 import { missingVerdictOf, type TrialLine } from '../trial-line.ts';
+import { checkTrial } from './check-trial.ts';
 import type { TrialConfig } from './search-space.ts';
 import { trialChecklist, unusedFaultsOf } from './trial-coverage.ts';
 
@@ -45,13 +45,17 @@ export interface Execution extends Pick<TrialLine, 'digest' | 'simulatedMs' | 'e
   readonly directory: string;
   readonly isValid: boolean;
   readonly functions?: FunctionCoverage;
+  /** What its CPU limit leaves for the check. Absent if there is no limit. */
+  readonly cpuLeftMs?: number;
+  /** It is known that no node wrote to its disk. */
+  readonly disksUnused?: true;
   /** Why the executor stopped the test. */
   readonly stopped?: string;
   /** Reruns a test with these new violations. Resolves to whether the rerun was identical, or to undefined if there was none. */
   readonly repeat?: (signatures: readonly string[]) => Promise<boolean | undefined>;
 }
 
-export interface StoreTrial extends FinishedTrial {
+export interface StoreTrial extends FinishedTrial, Pick<Execution, 'disksUnused'> {
   /** Why the trial is a harness failure, if it left a run. */
   readonly problem?: HarnessProblem;
   /** It has a violation that its config does not continue after. */
@@ -90,18 +94,18 @@ export async function runStoreTrial(
       ...(await coverageOf(directory)),
       ...defined({ image: await imageOf(directory) }),
     };
-    const functions = defined({ functions: execution.functions });
-    const readRun = () => checkSimulation(directory, plan);
+    const observed = defined({ functions: execution.functions, disksUnused: execution.disksUnused });
+    const check = () => checkTrial(directory, plan, execution.cpuLeftMs ?? Infinity, signal);
+    const readRun = async () => (await check()).run;
     if (execution.isValid)
-      return { line: { ...line, ...(await validOutcome(directory)) }, readRun, ...functions, ...removal };
-    const run = await readRun();
+      return { line: { ...line, ...(await validOutcome(directory)) }, readRun, ...observed, ...removal };
+    const { run, inCopy } = await check();
     const newSignatures = violationsOf(run.result)
       .filter((each) => !isKnown(each, config))
       .map(signatureOf);
     const saveRun = async (to: string): Promise<void> => {
       await copyRun(directory, to);
-      // Checked again, so that the reports name files in the new directory.
-      await writeReports(await checkSimulation(to, plan), openRunDirectory(to), () => {});
+      await writeReports(await inCopy(to), openRunDirectory(to), () => {});
     };
     const addToCorpus = async (): Promise<string> => {
       const to = makeRunDirectory(corpus, plan.summary.name, new Date());
@@ -115,7 +119,7 @@ export async function runStoreTrial(
       ...(run.verdict.conclusion === 'harness-failure' && defined({ problem: run.problems[0] })),
       saveRun,
       addToCorpus,
-      ...functions,
+      ...observed,
       ...removal,
     };
   } catch (error) {

@@ -20,6 +20,7 @@ import { type Fault, type FaultDescription, type FaultOutcome, restoreOrder } fr
 import { chooseTwoRoles, type Groups, twoRoleInjections } from '../roles/role-links.ts';
 import { twoRoles } from '../roles/role-target.ts';
 import { parseTargets, type TargetSpec, type Targets, targetSchema } from '../targets.ts';
+import { sometimesAwaitReply } from './await-reply.ts';
 import { changeNet } from './change-net.ts';
 import { components } from './grudges.ts';
 
@@ -82,11 +83,12 @@ export function linkFault(
     const intent = { f: start, targets: isFallback ? free.map(linkName) : targets.nodes };
     const refused = await recordIntent(context, intent);
     if (refused !== undefined) return refused;
+    const moment = rule.kind === 'reset' ? await sometimesAwaitReply(context, free, random) : {};
     if (signal.aborted) return skipped('interrupted', chosen);
     // Set before the change, so that a half-done one is removed as well.
     rules.set({ fault: name, rule, links: free });
     const shape = () => environment.net.shape(free, rule);
-    return changeNet(timer, shape, 'the rule could not be verified on every link', chosen);
+    return changeNet(timer, shape, 'the rule could not be verified on every link', { ...chosen, ...moment });
   }
 
   async function heal(): Promise<FaultOutcome> {

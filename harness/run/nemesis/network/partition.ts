@@ -2,6 +2,7 @@
 
 import { defined } from '../../../core/defined.ts';
 import type { NodeName } from '../../../core/environment.ts';
+import { refusedLinks } from '../../../core/links.ts';
 import type { Random } from '../../../core/random.ts';
 import { rareCodeTarget } from '../../../core/rare-code.ts';
 import { clientNodes } from '../../../core/roles.ts';
@@ -26,6 +27,7 @@ import { distinctRoles, withinRole } from '../roles/role-context.ts';
 import { chooseTwoRoles, extendToOtherRoles, twoRoleInjections, withoutQuorum } from '../roles/role-links.ts';
 import { parseRoleTarget, twoRoles } from '../roles/role-target.ts';
 import type { namedOnly, Targets } from '../targets.ts';
+import { sometimesAwaitReply } from './await-reply.ts';
 import { changeNet } from './change-net.ts';
 import { cutLinks } from './cut-links.ts';
 import { describeGrudge, grudgeJson } from './grudges.ts';
@@ -116,13 +118,16 @@ function make(context: FaultContext): Fault {
     const targets = clients.length === 0 ? chosen.grudge : { grudge: chosen.grudge, clients };
     const refused = await recordIntent(context, { f: 'start-partition', targets });
     if (refused !== undefined) return refused;
+    // These partitions have already waited for their moment: rare code, or a new leader.
+    const isTimed = shape === rareCodeTarget || isReplacing;
+    const moment = isTimed ? {} : await sometimesAwaitReply(context, refusedLinks(grudge), random);
     if (signal.aborted) return skipped('interrupted', chosen);
     minority = isolated;
     return changeNet(
       timer,
       () => links.cut(grudge, clients),
       'the partition could not be verified on every link',
-      chosen,
+      { ...chosen, ...moment },
     );
   }
 

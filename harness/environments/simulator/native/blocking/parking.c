@@ -46,8 +46,16 @@ bool canAnyNodeRun(void) {
   return false;
 }
 
+static bool isParked(const Thread *thread) {
+  return thread->state >= ON_FUTEX && thread->state <= ON_SIGNAL;
+}
+
+bool hasPendingTimeout(const Thread *thread) {
+  return isParked(thread) && thread->state != ON_DISK && thread->deadline > now() && thread->deadline < FOREVER / 2;
+}
+
 static bool isWaiting(const Thread *thread) {
-  return thread->state >= ON_FUTEX && thread->state <= ON_SIGNAL && !isHeld(thread);
+  return isParked(thread) && !isHeld(thread);
 }
 
 u64 nextDeadline(Party party) {

@@ -23,5 +23,7 @@ bool canAnyNodeRun(void);
 u64 nextDeadline(Party party);
 /** Wakes the party's threads whose timeouts have passed. */
 void wakeDueThreads(Party party);
+/** Whether it waits until a time that its process chose. The process may be paused. */
+bool hasPendingTimeout(const Thread *thread);
 
 #endif

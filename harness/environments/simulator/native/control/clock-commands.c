@@ -2,8 +2,10 @@
 
 #include <stdio.h>
 
+#include "blocking/parking.h"
 #include "blocking/waits.h"
 #include "control/command.h"
+#include "support/text.h"
 #include "syscalls/timers.h"
 
 static void followClocks(const Machine *machine, const MachineClock *before) {
@@ -42,7 +44,19 @@ static int monotonicRate(Command *command) {
   return setClockRate(command, false);
 }
 
+/** For each thread of the store that waits with a timeout, a line with the milliseconds that are left. */
+static int timeouts(Command *command) {
+  Text text = {command->answer, command->size, 0};
+  for (int i = 0; i < threadCount; i++) {
+    const Thread *thread = threads[i];
+    if (isOnController(thread) || isTool(thread) || !hasPendingTimeout(thread)) continue;
+    appendText(&text, "%llu\n", (unsigned long long)((thread->deadline - now() + MILLISECONDS - 1) / MILLISECONDS));
+  }
+  return text.length;
+}
+
 const CommandType clockCommands[] = {
+    {"timeouts", timeouts},
     {"clock", clockCommand},
     {"rate", rate},
     {"monotonic-rate", monotonicRate},

@@ -5,17 +5,23 @@
 
 #include "control/command.h"
 #include "network/addresses.h"
+#include "network/replies.h"
 #include "network/tcp.h"
+
+/** Parses `A>B`. */
+static bool readLink(char *word, Machine **from, Machine **to) {
+  char *separator = strchr(word, '>');
+  if (separator == NULL) return false;
+  *separator = 0;
+  return readMachine(word, from) && readMachine(separator + 1, to);
+}
 
 /** Applies the rule to the links listed as `A>B C>D`, starting at word `first`. */
 static int setRules(const Command *command, int first, Rule rule) {
   if (command->count <= first) return INVALID;
   for (int i = first; i < command->count; i++) {
-    char *to = strchr(command->words[i], '>');
     Machine *a, *b;
-    if (to == NULL) return INVALID;
-    *to++ = 0;
-    if (!readMachine(command->words[i], &a) || !readMachine(to, &b)) return INVALID;
+    if (!readLink(command->words[i], &a, &b)) return INVALID;
     linkBetween(a, b)->rule = rule;
     if (rule.resets) resetConnections(a, b);
   }
@@ -56,6 +62,23 @@ static int heal(Command *command) {
   return DONE;
 }
 
+/** `catch-replies A>B…` replaces the links on which replies are caught. */
+static int catchCommand(Command *command) {
+  stopCatchingReplies();
+  for (int i = 0; i < command->count; i++) {
+    Machine *from, *to;
+    if (!readLink(command->words[i], &from, &to)) return INVALID;
+    catchReplies(from, to);
+  }
+  return DONE;
+}
+
+static int caughtReply(Command *command) {
+  Text text = {command->answer, command->size, 0};
+  describeCaughtReply(&text);
+  return text.length;
+}
+
 static int traffic(Command *command) {
   int length = 0;
   for (int i = 0; i < machineCount; i++) {
@@ -89,6 +112,8 @@ const CommandType networkCommands[] = {
     {"limit", limit},
     {"loss", loss},
     {"heal", heal},
+    {"catch-replies", catchCommand},
+    {"caught-reply", caughtReply},
     {"traffic", traffic},
     {"listeners", listeners},
     {NULL, NULL},

@@ -6,6 +6,7 @@
 #include "arch/arch.h"
 #include "cluster/trace.h"
 #include "coverage/coverage.h"
+#include "disk/disk-calls.h"
 #include "sandbox/sandbox.h"
 #include "scheduler/program-start.h"
 #include "scheduler/scheduler.h"
@@ -16,7 +17,7 @@
 #include "tracing/unsupported.h"
 
 /** Increase this whenever a change makes a seed produce another run. A replay then says why it differs. */
-enum { MODEL_VERSION = 4 };
+enum { MODEL_VERSION = 5 };
 
 /** Returns the rest of a line in /proc/cpuinfo. It matters because binaries choose code paths by CPU features. */
 static const char *processorLine(char *information, const char *name) {
@@ -25,6 +26,13 @@ static const char *processorLine(char *information, const char *name) {
   line += 2;
   line[strcspn(line, "\n\"\\")] = 0;
   return line;
+}
+
+/** Only a run that simulates disks knows which files are on them. */
+static bool areDisksUnused(void) {
+  for (int i = 1; i < machineCount; i++)
+    if (machines[i].disk == NULL || diskCallCount(&machines[i]) > 0) return false;
+  return true;
 }
 
 void writeSummary(const char *path, const char *seed, int exitCode) {
@@ -42,6 +50,7 @@ void writeSummary(const char *path, const char *seed, int exitCode) {
   fprintf(file, "\"repeatable\":%s,\"interrupted\":%d,\"fixedAddresses\":%s,", isRepeatable ? "true" : "false",
           interruptions, hasFixedAddresses ? "true" : "false");
   fprintf(file, "\"fixedProcessNumbers\":%s,", hasFixedProcessNumbers() ? "true" : "false");
+  if (areDisksUnused()) fputs("\"disksUnused\":true,", file);
   if (firstInterrupted != NULL) fprintf(file, "\"loopOn\":\"%s\",", firstInterrupted->name);
   fprintf(file, "\"processor\":\"%s\",\"processorFeatures\":\"%016llx\",\"checkpoints\":",
           processorLine(model, "\n" CPU_MODEL_FIELD), (unsigned long long)hashOf(features, strlen(features)));

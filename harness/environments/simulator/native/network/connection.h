@@ -37,6 +37,7 @@ typedef struct End {
   bool isFull; // the process has to read before more is delivered
   bool hasGap; // a message will never arrive
   bool hasResetArrived;
+  bool hasUnansweredData; // it has received bytes since it last sent any
 
   bool isSending; // the proxy is read
   bool hasReceivedFin, hasSentReset;

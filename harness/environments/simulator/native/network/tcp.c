@@ -14,6 +14,7 @@
 #include "disk/disk.h"
 #include "disk/sync-calls.h"
 #include "network/connection.h"
+#include "network/replies.h"
 #include "support/fail.h"
 #include "support/per-run.h"
 #include "support/posix.h"
@@ -194,6 +195,7 @@ static bool deliverBytes(End *end, Message *message) {
   if (size > 0) {
     message->delivered += (size_t)size;
     end->peer->stalledSince = 0;
+    end->hasUnansweredData = true;
   }
   return message->delivered == message->size;
 }
@@ -374,7 +376,7 @@ static void collectFrom(End *end) {
     trace("connection %d: %s sends %zd bytes %016llx", number, from->name, size,
           (unsigned long long)hashOf(bytes, (size_t)size));
     traceText(bytes, (size_t)size);
-    enqueue(arrivalInStream(from, to, (size_t)size), end->peer, BYTES, bytes, (size_t)size);
+    enqueue(arrivalInStream(from, to, (size_t)size) + delayIfCaught(end), end->peer, BYTES, bytes, (size_t)size);
     expectAck(end, false);
     noticeSend(from, to);
   }

@@ -1,0 +1,18 @@
+import { expect, it } from 'vitest';
+import { defined } from '../../../core/defined.ts';
+import { withMedianFailover } from './measure-store.ts';
+
+it.each([
+  [[5_000, 1_000, 1_500], 1_500],
+  [[1_000, 5_000, 1_000], 1_000],
+  [[1_000, 1_000], 1_000],
+  [[undefined], undefined],
+])('probes with the failovers %j give %s', async (failovers, expected) => {
+  const seeds = new Set<number>();
+  const measure = async (seed: number) => ({
+    timing: { startMs: 1, latencyMs: 1, ...defined({ failoverMs: failovers[seeds.add(seed).size - 1] }) },
+  });
+  const { timing } = await withMedianFailover(await measure(0), measure);
+  expect(timing?.failoverMs).toBe(expected);
+  expect(seeds.size).toBe(failovers.length);
+});
