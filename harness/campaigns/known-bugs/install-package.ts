@@ -1,9 +1,10 @@
 // Installs the version of a system that a campaign tests.
 
 import { existsSync } from 'node:fs';
+import { cp } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import type { Package } from './known-bugs.ts';
+import type { Campaign, Directories, Package } from './known-bugs.ts';
 
 /** Resolves to the variables with which programs find it. Throws if that version cannot be installed. */
 export async function installPackage(
@@ -24,6 +25,19 @@ export async function installPackage(
       `${name} is at version ${installed}, not ${version}; Debian 12 ships the required version`,
     );
   return {};
+}
+
+/** Creates the campaign's project, if it tests npm packages. Throws if they cannot be installed. */
+export async function installLibraries(
+  { name, libraries }: Campaign,
+  { sources, cache }: Directories,
+): Promise<void> {
+  if (libraries === undefined) return;
+  const project = join(cache, name);
+  await cp(join(sources, 'redis-clients'), project, { recursive: true });
+  if (existsSync(join(project, 'package-lock.json'))) return;
+  const flags = ['--prefix', project, '--ignore-scripts', '--legacy-peer-deps', '--no-audit'];
+  await execa('npm', ['install', ...flags, ...libraries]);
 }
 
 async function debianVersion(name: string): Promise<string> {

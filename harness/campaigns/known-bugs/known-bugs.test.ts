@@ -22,7 +22,7 @@ function issuesOf(steps: readonly Step[], finding: Partial<ObservedFinding>): re
     compactions: compactionsOf(ops),
     ...finding,
   };
-  const bugs = campaigns('').flatMap(({ name, bugs, isFixed }) =>
+  const bugs = campaigns({ sources: '', cache: '' }).flatMap(({ name, bugs, isFixed }) =>
     name.startsWith('etcd') && !isFixed ? bugs : [],
   );
   return bugs.filter(({ matches }) => matches(observed)).map(({ about }) => about.split(':')[0] ?? '');

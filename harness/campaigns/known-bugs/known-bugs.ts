@@ -1,5 +1,6 @@
 // Published bugs in versions that can be installed, and how to tell their findings from others. `faultline fuzz` knows nothing of this list.
 
+import { join } from 'node:path';
 import { assertionName } from '../../run/assertions/assertions.ts';
 import { killsProcess } from '../../run/nemesis/registry.ts';
 import type { TrialViolation } from '../fuzz/trial-line.ts';
@@ -33,6 +34,8 @@ export interface Package {
 export interface Campaign {
   readonly name: string;
   readonly package: Package;
+  /** The npm packages, with exact versions, that an adapter in redis-clients/ needs. */
+  readonly libraries?: readonly string[];
   /** The arguments of `faultline fuzz` that say which system is tested. */
   readonly system: readonly string[];
   readonly bugs: readonly KnownBug[];
@@ -56,7 +59,7 @@ const had = ({ faults }: ObservedFinding, ...names: string[]): boolean =>
   names.some((name) => faults.includes(name));
 const hadCrash = ({ faults }: ObservedFinding): boolean => faults.some(killsProcess);
 const wrongAnswers = ({ failedChecks }: ObservedFinding): boolean =>
-  failedChecks.some((name) => ['linearizable', 'set'].includes(name));
+  failedChecks.some((name) => ['linearizable', 'set', 'counter'].includes(name));
 
 const lostRevision = (found: ObservedFinding): boolean =>
   hadCrash(found) && (has(found, 'decreased') || has(found, 'conflicting'));
@@ -163,8 +166,72 @@ const pysyncobjBugs: readonly KnownBug[] = [
   },
 ];
 
-/** `adapter`: the path of the adapter for PySyncObj. */
-export function campaigns(adapter: string): readonly Campaign[] {
+const failedProperty = ({ violations }: ObservedFinding, name: string): boolean =>
+  violations.some(({ signature }) => signature.includes(name));
+
+const stuckWorker: KnownBug = {
+  number: 15,
+  about: '#4585: a worker takes no more jobs after Redis was unreachable',
+  matches: (found) => failedProperty(found, 'every accepted job runs'),
+};
+
+const retakenLock: KnownBug = {
+  number: 16,
+  about: '#175: a refresh takes an expired lock again',
+  matches: (found) => failedProperty(found, 'one holder at a time'),
+};
+
+const resentCommand: KnownBug = {
+  number: 17,
+  about: 'a command whose reply was lost is applied twice',
+  matches: (found) => (hadCrash(found) || had(found, 'reset')) && wrongAnswers(found),
+};
+
+/** Each has a project in `cache`, with a copy of the adapters and its own libraries. */
+function redisClientCampaigns(cache: string): readonly Campaign[] {
+  const campaign = (
+    name: string,
+    bug: KnownBug,
+    libraries: readonly string[],
+    adapter: string,
+    ...flags: string[]
+  ): Campaign => ({
+    name,
+    package: { from: 'debian', name: 'redis-server', version: '5:7.0' },
+    libraries,
+    system: ['--system', join(cache, name, adapter), ...flags],
+    bugs: [bug],
+  });
+  // ioredis 6 hides BullMQ's bug.
+  const jobs = (version: string) =>
+    campaign(`bullmq-${version}`, stuckWorker, [`bullmq@${version}`, 'ioredis@5.11.1'], 'jobs.mjs');
+  const mutex = (version: string) =>
+    campaign(
+      `redis-semaphore-${version}`,
+      retakenLock,
+      [`redis-semaphore@${version}`, 'ioredis@6.2.0'],
+      'mutex.mjs',
+    );
+  const counter = (name: string, resend: boolean) =>
+    campaign(name, resentCommand, ['ioredis@6.2.0'], 'counter.mjs', '--settings', `resend=${resend}`);
+  return [
+    jobs('6.1.2'),
+    { ...jobs('6.9.0'), isFixed: true },
+    mutex('5.3.0'),
+    { ...mutex('5.8.0'), isFixed: true },
+    counter('ioredis-6.2.0', true),
+    { ...counter('ioredis-6.2.0-no-resend', false), isFixed: true },
+  ];
+}
+
+export interface Directories {
+  /** This directory in the checkout, which has the adapters. */
+  readonly sources: string;
+  /** Where packages are installed. */
+  readonly cache: string;
+}
+
+export function campaigns({ sources, cache }: Directories): readonly Campaign[] {
   const etcd = { from: 'debian', name: 'etcd-server', version: '3.4.23' } as const;
   const singleEtcd = { system: ['--system', 'etcd', '--nodes', '1'], bugs: [lostWrite] };
   // Standbys answer reads late by design, so one server is tested.
@@ -191,8 +258,9 @@ export function campaigns(adapter: string): readonly Campaign[] {
     {
       name: 'pysyncobj-0.3.11',
       package: { from: 'debian', name: 'python3-pysyncobj', version: '0.3.11' },
-      system: ['--system', adapter, '--first-start-loss'],
+      system: ['--system', join(sources, 'pysyncobj/store.mjs'), '--first-start-loss'],
       bugs: pysyncobjBugs,
     },
+    ...redisClientCampaigns(cache),
   ];
 }

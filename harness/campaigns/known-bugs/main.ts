@@ -1,8 +1,8 @@
-// `npm run bench:known-bugs -- [--system NAME] [--cpu 10m] [--seeds 1,1001,2001] [--against CHECKOUT]`:
+// `npm run bench:known-bugs -- [--system NAME] [--cpu 10m] [--seeds 1,1001,2001] [--against CHECKOUT] [--cache DIR] [--out DIR]`:
 // which published bugs `faultline fuzz` finds, and after how much CPU time.
 
 import { existsSync } from 'node:fs';
-import { chmod, mkdtemp } from 'node:fs/promises';
+import { chmod, mkdir, mkdtemp } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -16,21 +16,24 @@ import { separated } from '../../plan/flags/flag-values.ts';
 import { parseSeed } from '../../plan/settings/value-types.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
 import type { TrialLine } from '../fuzz/trial-line.ts';
-import { installPackage } from './install-package.ts';
-import { type Campaign, campaigns } from './known-bugs.ts';
+import { installLibraries, installPackage } from './install-package.ts';
+import { type Campaign, campaigns, type Directories } from './known-bugs.ts';
 import { type CampaignResult, runCampaign } from './run-campaign.ts';
 import { type Comparison, campaignRows, seconds, totalRows } from './summarize.ts';
 
 /** This module runs from dist/. Simulated programs can see the checkout, wherever it is. */
 const checkout = fileURLToPath(new URL('../../../../', import.meta.url));
-const cache = join(checkout, 'faultline-runs', 'known-bugs-packages');
-const adapter = join(checkout, 'harness/campaigns/known-bugs/pysyncobj/store.mjs');
+const defaultCache = join(checkout, 'faultline-runs', 'known-bugs-packages');
+const sources = join(checkout, 'harness/campaigns/known-bugs');
 
 const print = (text: string): void => void process.stdout.write(`${text}\n`);
 const note = (text: string): void => void process.stderr.write(`${text}\n`);
 
 interface Options {
   readonly chosen: readonly Campaign[];
+  readonly directories: Directories;
+  /** The campaigns go into a new directory in this one. */
+  readonly out: string;
   readonly budgetMs: number;
   readonly firstSeeds: readonly number[];
   /** The command line of the reference build. */
@@ -44,10 +47,13 @@ function readOptions(): Options {
       cpu: { type: 'string', default: '10m' },
       seeds: { type: 'string', default: '1,1001,2001' },
       against: { type: 'string' },
+      cache: { type: 'string', default: defaultCache },
+      out: { type: 'string', default: tmpdir() },
     },
   });
   const { system, against } = values;
-  const all = campaigns(adapter);
+  const directories = { sources, cache: resolve(values.cache) };
+  const all = campaigns(directories);
   const exact = all.filter(({ name }) => name === system);
   const chosen = exact.length > 0 ? exact : all.filter(({ name }) => name.startsWith(system));
   const names = all.map(({ name }) => name);
@@ -56,21 +62,29 @@ function readOptions(): Options {
   if (reference !== undefined && !existsSync(reference))
     throw new UsageError(`--against: ${against} is not a built checkout; run "npm ci" there`);
   const firstSeeds = separated(values.seeds).map((seed) => parseSeed(seed, 'seeds'));
-  return { chosen, budgetMs: durationMs('cpu', values.cpu), firstSeeds, reference };
+  return {
+    chosen,
+    directories,
+    out: resolve(values.out),
+    budgetMs: durationMs('cpu', values.cpu),
+    firstSeeds,
+    reference,
+  };
 }
 
 /** The builds take turns, so that a change in the machine's load affects both. */
 async function compare(
   campaign: Campaign,
-  { budgetMs, firstSeeds, reference }: Options,
+  { directories, budgetMs, firstSeeds, reference }: Options,
   root: string,
 ): Promise<Comparison> {
-  const env = await installPackage(campaign.package, cache);
+  const env = await installPackage(campaign.package, directories.cache);
+  await installLibraries(campaign, directories);
   const run = (build: string, tool: string, firstSeed: number) => {
     const name = `${campaign.name}-${build}-${firstSeed}`;
-    const onTrial = ({ seed, workload, isUnknown, finding }: TrialLine, cpuMs: number): void =>
+    const onTrial = ({ seed, workload, faults = [], isUnknown, finding }: TrialLine, cpuMs: number): void =>
       note(
-        `${name} ${seconds(cpuMs)}, seed ${seed}, ${workload}: ${finding?.summary.slice(0, 120) ?? (isUnknown ? 'unknown' : 'valid')}`,
+        `${name} ${seconds(cpuMs)}, seed ${seed}, ${workload} under ${faults.join(',')}: ${finding?.summary.slice(0, 120) ?? (isUnknown ? 'unknown' : 'valid')}`,
       );
     return runCampaign(campaign, { tool, firstSeed, directory: join(root, name), env, budgetMs, onTrial });
   };
@@ -84,7 +98,8 @@ async function compare(
 }
 
 async function main(options: Options): Promise<number> {
-  const root = await mkdtemp(join(tmpdir(), 'faultline-known-bugs-'));
+  await mkdir(options.out, { recursive: true });
+  const root = await mkdtemp(join(options.out, 'faultline-known-bugs-'));
   await chmod(root, 0o755);
   let exitCode: number = exitCodes.valid;
   const comparisons: Comparison[] = [];
