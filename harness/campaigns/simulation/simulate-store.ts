@@ -23,6 +23,7 @@ import { toArgv } from '../../plan/flags/config-command.ts';
 import { systemOfConfig } from '../../plan/system-image.ts';
 import { projectVariable } from '../../plan/user-files/compose-file.ts';
 import { isSystemFile } from '../../plan/user-files/system-file.ts';
+import { exitCodes } from '../../run/exit-codes.ts';
 import type { PlanSummary, TestRun } from '../../run/finished-run.ts';
 import { saveComposeRecord } from '../../run/run-directory/compose-record.ts';
 import { provenance } from '../../run/run-directory/provenance.ts';
@@ -106,7 +107,11 @@ export async function simulateStore(simulation: StoreSimulation): Promise<Record
     return ended;
   }
   // What is not known inside: the real date and machine, and why the simulator ended the run.
-  const problem = { stage: 'simulation', message: failure };
+  const hasBug = ended.exitCode === exitCodes.bug;
+  const problem = {
+    stage: 'simulation',
+    message: hasBug ? 'a bug in Faultline ended the run; please report it' : failure,
+  };
   const loopOn = ended.facts?.loopOn;
   const unsupported = ended.facts?.unsupportedCalls ?? [];
   const added = [
@@ -119,7 +124,8 @@ export async function simulateStore(simulation: StoreSimulation): Promise<Record
     madeAt: new Date().toISOString(),
     versions: { ...real, ...versions, ...(images.length > 0 && imageVersions(images, roles !== undefined)) },
     ...(added.length > 0 && { notes: [...notes, ...added] }),
-    problems: hasFailed ? [problem] : problems?.map((each) => withUnsupportedCalls(each, unsupported)),
+    problems:
+      hasFailed || hasBug ? [problem] : problems?.map((each) => withUnsupportedCalls(each, unsupported)),
   }));
   const { commandWords = [] } = JSON.parse(readFileSync(join(runDirectory, 'run.json'), 'utf8')) as {
     readonly commandWords?: readonly string[];

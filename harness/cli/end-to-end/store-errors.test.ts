@@ -61,6 +61,15 @@ describe("a user's store", { timeout: 120_000 }, () => {
     expect(again.stdout).toContain('a bug of mine');
   });
 
+  it('that does not handle the reason of its signal gets a note, not an internal error', async () => {
+    const ours = pathToFileURL(scriptPath('bundle/command-line.ts')).href;
+    const reason = `Object.assign(new Error('aborted'), { name: 'AbortError', stack: 'AbortError: aborted\\n    at abort (${ours}:1:1)' })`;
+    const { stdout } = await run(
+      `${storeText({})}\nconst timer = setInterval(() => { if (data.size > 1) { clearInterval(timer); throw ${reason}; } }, 50);`,
+    );
+    expect(stdout).toContain('Uncaught error in client code: aborted');
+  });
+
   it('whose function returns a non-value gets a note with the line', async () => {
     const { exitCode, stdout } = await run(
       storeText({ read: "read: (at, key) => (++calls % 9 === 0 ? { error: 'no leader' } : data.get(key))," }),

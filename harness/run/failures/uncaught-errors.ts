@@ -101,10 +101,15 @@ export class UncaughtErrors implements Disposable {
     const origin = clientCode.getStore();
     // Within a client call, an error from the bundle is an abort reason that the client did not handle.
     const directories = origin === undefined ? [...ownDirectories, 'bundle'] : ownDirectories;
-    if (isHarnessError(places, directories, this.#hasUserCode || origin !== undefined))
+    // Its stack shows who aborted the signal, not who failed to handle that.
+    const isAbortReason = this.#hasUserCode && error instanceof Error && error.name === 'AbortError';
+    if (!isAbortReason && isHarnessError(places, directories, this.#hasUserCode || origin !== undefined))
       return this.#bug.abort(error);
     const message = errorText(error);
-    const where = whereInClientCode(places, origin);
+    const where = whereInClientCode(
+      places.filter((place) => !isAbortReason || !isIn([...ownDirectories, 'bundle'], place)),
+      origin,
+    );
     // Numbers in messages may differ each time.
     const key = places.length > 0 ? where : `${where} ${message.replace(/\d+/g, '')}`;
     const known = this.#counts.get(key);
