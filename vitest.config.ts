@@ -6,10 +6,14 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
 /** Files that wait for clusters and containers most of the time, the longest first. They start first, beside each other. */
 const slow = [
+  'end-to-end/store-images',
+  'end-to-end/running-containers',
   'end-to-end/docker-systems',
   'end-to-end/docker-job',
   'end-to-end/',
   'docker/',
+  'harness/docs-examples',
+  'verdict-board',
   'harness/cli/',
   'harness/plan/workloads',
   'scorecard/scorecard.test',
@@ -120,7 +124,7 @@ export default defineConfig({
       {
         extends: true,
         plugins,
-        test: { name: 'clusters', include: clusters, maxWorkers: 3, sequence: { groupOrder: 0 } },
+        test: { name: 'clusters', include: clusters, maxWorkers: 4, sequence: { groupOrder: 0 } },
       },
       {
         extends: true,

@@ -10,6 +10,7 @@ it.each([
   ['a"b\\c', '{"p":"a\\"b\\\\c"}', '{"p":"***"}'],
   ['pfläume', Buffer.from('<pfläume>').toString('latin1'), '<***>'],
   ['a-long-token', 'cut off: a-long-t', 'cut off: ***'],
+  ['mysql -uroot -pplum42 shop', 'login plum42.', 'login ***.'],
   ['1', 'PUT /k1 1', 'PUT /k1 1'],
 ])('masks %s', (value, text, expected) => {
   expect(maskOf([value], ['store'])(text)).toBe(expected);

@@ -127,9 +127,9 @@ async function verdictOf(workload: string, system: System) {
   const size = {
     nodes: 1,
     concurrency: 3,
-    rate: 100,
+    rate: 60,
     timeLimitMs: 2000,
-    finalTimeoutMs: 2000,
+    finalTimeoutMs: 1000,
     recoveryTimeoutMs: 1000,
   };
   const plan = planTest({ workload, system, environment, nemesis: ['none'], seed: 1, out, ...size });

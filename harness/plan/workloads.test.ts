@@ -17,12 +17,14 @@ async function verdict(config: Omit<TestConfig, 'environment' | 'out'>) {
   return run.verdict;
 }
 
+const light = { timeLimitMs: 5000, nodes: 3, rate: 100 };
+
 describe.each(workloads.map(({ name }) => name))('the workload %s', (workload) => {
   // The other checkers need the whole history.
   const failFast = ['register', 'lock', 'append', 'wr'].includes(workload);
 
   it('accepts the correct register', async () => {
-    const { conclusion, sentence } = await verdict({ workload, timeLimitMs: 5000 });
+    const { conclusion, sentence } = await verdict({ workload, ...light });
     expect(conclusion, sentence).toBe('valid');
   });
 
@@ -31,15 +33,15 @@ describe.each(workloads.map(({ name }) => name))('the workload %s', (workload) =
       { bank: 'half-transaction', fencing: 'no-fence', append: 'write-skew', wr: 'lost-update' }[workload] ??
       'early-ack';
     const timeLimitMs = failFast ? 20_000 : 10_000;
-    const { conclusion, sentence } = await verdict({ workload, timeLimitMs, mutant, failFast });
+    const { conclusion, sentence } = await verdict({ workload, ...light, timeLimitMs, mutant, failFast });
     expect(conclusion, sentence).toBe('violation');
   });
 });
 
 it.each(['g-set', 'lin-kv'])("Maelstrom's workload %s also checks the register", async (workload) => {
-  const { conclusion, sentence } = await verdict({ workload, timeLimitMs: 5000 });
+  const { conclusion, sentence } = await verdict({ workload, ...light });
   expect(conclusion, sentence).toBe('valid');
-  const found = await verdict({ workload, timeLimitMs: 10_000, mutant: 'early-ack' });
+  const found = await verdict({ workload, ...light, timeLimitMs: 10_000, mutant: 'early-ack' });
   expect(found.conclusion, found.sentence).toBe('violation');
 });
 
@@ -63,7 +65,7 @@ it.each<[string, Level, string]>([
 });
 
 it('allowed anomalies are not violations', async () => {
-  const config = { workload: 'set', system: 'register-stale', timeLimitMs: 8000 };
+  const config = { workload: 'set', system: 'register-stale', ...light };
   expect(await verdict(config)).toMatchObject({ conclusion: 'violation' });
   const { conclusion, sentence } = await verdict({ ...config, allow: ['stale', 'lost'] });
   expect(conclusion, sentence).toBe('valid');

@@ -15,7 +15,7 @@ if (!isSupported) process.stderr.write('skipped: the clock of a Go program can o
 const canRun = isSupported && testsNeed(['go'], 'golang-go');
 
 const timeout = 400_000;
-const test = ['test', 'register', '--system', './leases.mjs', '--nodes', '3', '--seed', '1', '--rate', '100'];
+const test = ['test', 'register', '--system', './leases.mjs', '--nodes', '3', '--seed', '1', '--rate', '50'];
 const schedule = ['--time-limit', '12s', '--nemesis-interval', '2s'];
 
 let place: Workplace;

@@ -44,11 +44,14 @@ export function isInstalled(program: string): boolean {
   return isFound || process.env['CI'] !== undefined;
 }
 
+/** For a run whose subject is not real time: where stores can be simulated, it has the same result on a busy machine. */
+export const repeatable = process.platform === 'linux' ? ['--env', 'sim', '--seed', '1'] : [];
+
 type Ended = Awaited<ReturnType<typeof startTool>>;
 
 /**
  * Repeats a run up to three times while its verdict is unknown. That is a legitimate result on a busy machine, where a fault
- * can heal too late for an operation to succeed after it.
+ * can heal too late for an operation to succeed after it. Only tests of real processes, containers and hosts need this.
  */
 export async function decided<T extends Pick<Ended, 'exitCode'>>(run: () => PromiseLike<T>): Promise<T> {
   let ended = await run();

@@ -9,7 +9,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { freePort } from '../../core/process/free-port.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
 import { courseLabs } from '../../templates/course-labs.ts';
-import { decided, eventually, type Workplace, workplace } from './compiled-tool.fixture.ts';
+import { eventually, repeatable, type Workplace, workplace } from './compiled-tool.fixture.ts';
 
 const hasGo = spawnSync('go', ['version']).status === 0;
 if (!hasGo) process.stderr.write('skipped: the servers of the labs need Go to be built\n');
@@ -67,7 +67,7 @@ describe.skipIf(!hasGo)('a solution', { timeout: 400_000 }, () => {
       '--nemesis',
       'none',
     ];
-    const { stdout } = await decided(() => place.start(...test, '--time-limit', '2s'));
+    const { stdout } = await place.start(...test, ...repeatable, '--time-limit', '2s', '--rate', '30');
     expect(stdout).toMatch(/^VALID/);
 
     const [client, peer] = [await freePort(), await freePort()];

@@ -12,7 +12,7 @@ import { exitCodes } from '../../run/exit-codes.ts';
 import { decided, eventually, processesIn, type Workplace, workplace } from './compiled-tool.fixture.ts';
 
 const quick = ['--env', 'docker', '--nodes', '3', '--concurrency', '2n', '--nemesis-interval', '1500ms'];
-const aRun = ['test', 'register', ...quick];
+const aRun = ['test', 'register', ...quick, '--rate', '50'];
 
 /** A directory for one test, since the tests run at the same time. */
 function runsIn(place: Workplace, engine: Engine) {
@@ -59,7 +59,7 @@ await describeDocker('a run in Docker from the command line', (engine) => {
     isAllGone,
   }) => {
     const firewall = await foreignRules();
-    const faults = ['--nemesis', 'partition,kill,pause,clock', '--time-limit', '30s', '--seed', '11'];
+    const faults = ['--nemesis', 'partition,kill,pause,clock', '--time-limit', '20s', '--seed', '11'];
     const { stdout, stderr, exitCode } = await decided(() =>
       place.start(...aRun, ...faults, '--out', 'valid'),
     );

@@ -276,7 +276,9 @@ await describeDocker('real systems in Docker', (engine) => {
   const run = ({ system, workload = 'register', nodes, nemesis, code, flags }: Expected) => {
     // The run of an incorrect system ends at its first violation, so that a long limit costs nothing.
     const end =
-      code === exitCodes.violation ? ['--time-limit', '120s', '--fail-fast'] : ['--time-limit', '30s'];
+      code === exitCodes.violation
+        ? ['--time-limit', '120s', '--warm-up', '2s', '--fail-fast']
+        : ['--time-limit', '30s', '--rate', '60'];
     const argv = ['--system', system, '--nodes', nodes, '--nemesis', nemesis];
     return place.start('test', workload, '--env', 'docker', ...argv, ...(flags ?? end));
   };

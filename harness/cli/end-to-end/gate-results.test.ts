@@ -7,7 +7,18 @@ import { exitCodes } from '../../run/exit-codes.ts';
 import { serveRuns } from '../../serve/run-server.ts';
 import { workplace } from './compiled-tool.fixture.ts';
 
-const quick = ['--env', 'sim', '--nodes', '3', '--nemesis', 'partition', '--time-limit', '3s'];
+const quick = [
+  '--env',
+  'sim',
+  '--nodes',
+  '3',
+  '--nemesis',
+  'partition',
+  '--time-limit',
+  '3s',
+  '--rate',
+  '60',
+];
 
 async function afterValidRun() {
   const place = await workplace();

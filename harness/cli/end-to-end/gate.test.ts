@@ -62,7 +62,7 @@ describe('a gate', { timeout: 300_000 }, () => {
         },
       }),
     );
-    const flags = ['--config', 'shards.json', '--time-limit', '4s'];
+    const flags = ['--config', 'shards.json', '--time-limit', '4s', '--rate', '100'];
     const running = place.start('gate', ...flags, '--shard', '1/2', '--jobs', '1', '--out', 'one');
     await eventually(120_000, async () => {
       const gate = JSON.parse(await latest('one', 'gate.json').catch(() => '{"results":{}}')) as Gate;
@@ -109,7 +109,7 @@ describe('a gate', { timeout: 300_000 }, () => {
     const drawn = await execa('bash', ['-e', '-c', `${nightly} --env sim --dry-run`], inProject);
     expect(drawn.stderr).toMatch(/^Random seeds: \d+\.\.\d+/m);
     // The default tests would take a minute.
-    const quick = `${command} --env sim --seeds 1 --time-limit 3s --fuzz none`;
+    const quick = `${command} --env sim --seeds 1 --time-limit 3s --rate 50 --fuzz none`;
     const { stdout, exitCode } = await execa('bash', ['-e', '-c', quick], inProject);
     expect(stdout).toMatch(/^[A-Z]+: 1 test: 1 (valid|unknown)/m);
     expect([exitCodes.valid, exitCodes.unknown]).toContain(exitCode);

@@ -8,7 +8,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { systemFromFile } from '../../plan/user-files/system-file.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
 import { firstObjects } from '../../templates/objects.ts';
-import { decided, type Workplace, workplace } from './compiled-tool.fixture.ts';
+import { repeatable, type Workplace, workplace } from './compiled-tool.fixture.ts';
 import { runIn } from './tool-in-process.fixture.ts';
 
 let place: Workplace;
@@ -42,7 +42,14 @@ it('a test of the new store passes', { timeout: 300_000 }, async () => {
     expect.arrayContaining(['.gitignore', 'example-node.mjs', 'faultline.config.mjs', 'store.mjs']),
   );
   const test = ['test', 'set', '--system', './store.mjs', '--nodes', '2', '--nemesis', 'none'];
-  const { exitCode, stdout } = await decided(() => place.start(...test, '--time-limit', '2s'));
+  const { exitCode, stdout } = await place.start(
+    ...test,
+    ...repeatable,
+    '--time-limit',
+    '2s',
+    '--rate',
+    '30',
+  );
   expect(stdout).toMatch(/^VALID/);
   expect(exitCode).toBe(exitCodes.valid);
 });

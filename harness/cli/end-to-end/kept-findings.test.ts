@@ -18,7 +18,7 @@ it('a violation is explained, saved, and rerun by the gate until it is fixed', {
   timeout: 600_000,
 }, async () => {
   const test = ['test', 'register', '--env', 'sim', '--nodes', '3', '--mutant', 'stale-read', '--seed', '3'];
-  const found = await place.start(...test, '--nemesis', 'partition', '--time-limit', '10s');
+  const found = await place.start(...test, '--nemesis', 'partition', '--time-limit', '10s', '--rate', '80');
   expect(found.exitCode).toBe(exitCodes.violation);
 
   const why = await place.start('why', '--bisect');

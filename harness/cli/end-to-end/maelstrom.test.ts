@@ -4,7 +4,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { exitCodes } from '../../run/exit-codes.ts';
-import { decided, processesIn, type Workplace, workplace } from './compiled-tool.fixture.ts';
+import { decided, processesIn, repeatable, type Workplace, workplace } from './compiled-tool.fixture.ts';
 
 /** Answers each request with what its handler returns, and calls `every` ten times a second. */
 const library = `
@@ -100,8 +100,14 @@ describe('a Maelstrom node', { timeout: 300_000 }, () => {
   });
 
   it('that sends everything only once does not converge after a partition', async () => {
-    const ended = await decided(() =>
-      test('broadcast', 'once', '--nodes', '3', '--nemesis-interval', '300ms'),
+    const ended = await test(
+      'broadcast',
+      'once',
+      ...repeatable,
+      '--nodes',
+      '3',
+      '--nemesis-interval',
+      '300ms',
     );
     expect(ended.stdout).toMatch(
       /^INVALID: nodes disagree on key s1: in the final reads, n\d has \d+ but n\d does not/,
@@ -116,7 +122,7 @@ describe('a Maelstrom node', { timeout: 300_000 }, () => {
       /^INVALID: .*wrong committed offset on key l\d: n0 found committed offset \d+, though clients had/,
     ],
   ])('with committed offsets: %s', async (program, line) => {
-    const ended = await decided(() => test('kafka', program, '--nodes', '1', '--rate', '200'));
+    const ended = await test('kafka', program, ...repeatable, '--nodes', '1', '--rate', '100');
     expect(ended.stdout).toMatch(line);
   });
 

@@ -13,7 +13,18 @@ beforeAll(async () => {
 });
 afterAll(() => place[Symbol.asyncDispose]());
 
-const quick = ['--nodes', '3', '--concurrency', '2n', '--nemesis-interval', '1500ms', '--warm-up', '1s'];
+const quick = [
+  '--rate',
+  '50',
+  '--nodes',
+  '3',
+  '--concurrency',
+  '2n',
+  '--nemesis-interval',
+  '1500ms',
+  '--warm-up',
+  '1s',
+];
 
 async function files(directory: string): Promise<string[]> {
   return (await readdir(directory, { recursive: true })).sort();
@@ -58,6 +69,8 @@ describe('a run from the command line', { timeout: 400_000 }, () => {
       '--mutant',
       'local-read',
       '--fail-fast',
+      '--rate',
+      '200',
       '--time-limit',
       '10m',
       '--seed',

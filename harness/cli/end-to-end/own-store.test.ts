@@ -34,7 +34,7 @@ async function changed(from: string, to: string) {
 describe("a user's store", { timeout: 400_000 }, () => {
   it('passes under partitions, kills and pauses, without any cas, and leaves nothing running', async () => {
     const { exitCode, stdout, stderr } = await decided(() =>
-      place.start('test', 'register', ...flags, '--time-limit', '15s'),
+      place.start('test', 'register', ...flags, '--time-limit', '15s', '--rate', '40'),
     );
     expect(stdout).toMatch(/^VALID: linearizable/);
     expect(exitCode).toBe(exitCodes.valid);
@@ -99,7 +99,7 @@ describe("a user's store", { timeout: 400_000 }, () => {
 
 await describeDocker("a user's store in containers", () => {
   const where = ['--system', 'my-store.mjs', '--env', 'docker', '--nodes', '3'];
-  const words = ['test', 'register', ...where, '--nemesis', 'none', '--time-limit', '3s'];
+  const words = ['test', 'register', ...where, '--nemesis', 'none', '--time-limit', '3s', '--rate', '40'];
 
   it("runs from the adapter's directory", { timeout: 400_000 }, async () => {
     // Nodes run as another user.

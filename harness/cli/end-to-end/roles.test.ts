@@ -8,7 +8,7 @@ import { lacksCompose } from '../../../docker/compose/compose.fixture.ts';
 import { describeDocker } from '../../../docker/engine.fixture.ts';
 import { ensureToolbox } from '../../../docker/images/image.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
-import { decided, workplace } from './compiled-tool.fixture.ts';
+import { decided, repeatable, workplace } from './compiled-tool.fixture.ts';
 
 async function project() {
   const place = await workplace();
@@ -43,7 +43,7 @@ describe('roles in an adapter', () => {
     await using place = await project();
     const { exitCode, stdout } = await place.test(
       { SETUP: 'echo still migrating; sleep 99' },
-      '--system ./roles.mjs --start-timeout 15s',
+      `--system ./roles.mjs --start-timeout 15s ${repeatable.join(' ')}`,
     );
     expect(exitCode).toBe(exitCodes.harnessFailure);
     expect(stdout).toMatch(/setup was not ready within 15 s: it has not exited[\s\S]*still migrating/);

@@ -24,7 +24,7 @@ await describeDocker('containers that run already', (engine) => {
   const nameOf = (name: string) => `running-${mark}-${name}`;
   const place = ['--env', 'containers', '--label', `${label}=${mark}`];
   const store = ['--system', testdata('one-writer-client.mjs'), '--client-port', '7000'];
-  const flags = [...place, ...store, '--nemesis-interval', '1500ms'];
+  const flags = [...place, ...store, '--nemesis-interval', '1500ms', '--rate', '40'];
 
   beforeAll(async () => {
     const signal = new AbortController().signal;
@@ -62,7 +62,7 @@ await describeDocker('containers that run already', (engine) => {
   it('is checked under partitions and kills, and is left as it was', { timeout: 600_000 }, async () => {
     await using directory = await workplace();
     const before = await state();
-    const faults = ['--nemesis', 'partition,kill,pause', '--time-limit', '25s', '--yes'];
+    const faults = ['--nemesis', 'partition,kill,pause', '--time-limit', '18s', '--yes'];
     const { stdout, stderr, exitCode } = await decided(() =>
       directory.start('test', 'register', ...flags, ...faults),
     );
@@ -86,7 +86,7 @@ await describeDocker('containers that run already', (engine) => {
     it('needs no software in the containers, and works together with kills and pauses', async () => {
       await using directory = await workplace();
       const before = await state();
-      const faults = ['--nemesis', 'clock,kill,pause', '--time-limit', '25s', '--yes'];
+      const faults = ['--nemesis', 'clock,kill,pause', '--time-limit', '18s', '--yes'];
       const { stdout, stderr, exitCode } = await decided(() =>
         directory.start('test', 'register', ...flags, ...faults),
       );

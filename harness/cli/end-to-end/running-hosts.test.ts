@@ -13,7 +13,7 @@ const testdata = (name: string) => fileURLToPath(new URL(`testdata/${name}`, imp
 const namespaces = ['--net', '--mount', '--pid', '--fork', '--kill-child', '--mount-proc'];
 const tool = [process.execPath, scriptPath('harness/cli/main.ts')];
 const store = ['--system', testdata('one-writer-client.mjs'), '--client-port', '7000', '--yes'];
-const run = ['--time-limit', '12s', '--nemesis-interval', '1500ms'];
+const run = ['--time-limit', '12s', '--nemesis-interval', '1500ms', '--rate', '40'];
 
 const isPossible = process.getuid?.() === 0 && existsSync('/usr/sbin/sshd');
 if (!isPossible && process.env['CI'] === 'true')

@@ -66,7 +66,7 @@ await describeDocker("a store's own image", (engine) => {
 
   it('builds a Dockerfile with its context, and shows why a build fails', async () => {
     await writeFile(join(images.path, 'Good'), scratchDockerfile(3));
-    await test('built', `dockerfile: 'Good', ${withData}`, '--nemesis none');
+    await test('built', `dockerfile: 'Good', ${withData}`, '--nemesis none --time-limit 2s');
     expect(await images.read('built', 'nodes/n1/log.txt')).toContain('release=3');
     await writeFile(join(images.path, 'Bad'), 'FROM scratch\nCOPY no-such-file /\n');
     const { stdout } = await test(

@@ -42,7 +42,18 @@ export default {
   },
 };`;
 
-const flags = ['--nodes', '3', '--warm-up', '1s', '--nemesis-interval', '1500ms', '--seed', '1'];
+const flags = [
+  '--nodes',
+  '3',
+  '--warm-up',
+  '1s',
+  '--nemesis-interval',
+  '1500ms',
+  '--seed',
+  '1',
+  '--rate',
+  '40',
+];
 const run = (file: string, faults: string, ...more: readonly string[]) =>
   place.start('test', 'register', '--system', file, ...flags, '--nemesis', faults, ...more);
 

@@ -2,6 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
+import { openDetails, withViolationsAccepted } from '../../../checkers/checklist.ts';
 import type { Call } from '../../../checkers/history/operation.ts';
 import { simEnvironment } from '../../../cluster/simulator/simulated-environment.ts';
 import { registerSystem } from '../../../cluster/systems/register/register-system.ts';
@@ -14,6 +15,7 @@ import type { System } from '../../core/system.ts';
 import type { TestConfig } from '../../plan/config/test-config.ts';
 import { planTest } from '../../plan/plan-test.ts';
 import { runTest } from '../run-test.ts';
+import { runChecklist } from '../verdict/run-checklist.ts';
 
 /** The built-in register, which refuses some calls from its 100th on, for `outageMs`. */
 function stalling(refuses: (call: Call, node: string) => boolean, outageMs = Infinity): System {
@@ -107,4 +109,15 @@ it('one node that accepts writes is enough, and the verdict names the others', a
   const { run } = await runOn(stalling((_, node) => node !== 'n2'));
   expect(run.verdict.conclusion, run.verdict.sentence).toBe('valid');
   expect(run.verdict.sentence.match(/n\d(?= never served again)/g)?.sort()).toEqual(['n1', 'n3']);
+});
+
+it('accepting a stall covers the calls that it kept from succeeding', async () => {
+  const { run } = await runOn(
+    stalling(() => true),
+    { nemesis: ['kill'], timeLimitMs: 8000 },
+  );
+  expect(kindsOfRun(run)).toEqual(['liveness']);
+  const checklist = runChecklist({ ...run, operations: 1 });
+  expect(checklist).toContainEqual(expect.objectContaining({ kind: 'call', status: 'violated' }));
+  expect(openDetails(withViolationsAccepted(checklist))).toEqual([]);
 });
