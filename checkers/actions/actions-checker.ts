@@ -15,6 +15,7 @@ import {
   failureText,
   goalOf,
   hasPassed,
+  type LateFailure,
   resultOf,
   type Step,
   stepSignature,
@@ -63,9 +64,10 @@ function checkSteps(history: History, spec: ActionsChecker): CheckResult {
     if (op.process !== 'nemesis' && op.type !== 'invoke') pushTo(completions, op.f, op);
   const { index = Infinity, time = 0 } = phases(history).find(({ name }) => name === 'final') ?? {};
   const final = { ...spec, index, time, hasTimedOut: timedOutFinalPhase(history) !== undefined };
+  const late = [...completions.values()].flat().flatMap((call) => resultOf(call).lateFailures ?? []);
   const decided = spec.steps.map((step) => {
     const calls = completions.get(step.name) ?? [];
-    const decision = withStall(decide(step, calls, final), calls, final);
+    const decision = withLateFailure(withStall(decide(step, calls, final), calls, final), step, late);
     return { ...decision, report: reportOf(step, calls, decision) };
   });
   const checklist = decided.map(({ item }) => item);
@@ -103,6 +105,14 @@ function withStall(decision: Decision, calls: readonly Op[], final: FinalPhase):
   if (decision.item.status !== 'not-shown' || last === undefined || final.mayStayDown) return decision;
   const hasWaited = final.hasTimedOut || last.time - final.time >= minStallNanos;
   return hasWaited ? { ...decision, item: { ...decision.item, obstacle: 'stall' } } : decision;
+}
+
+/** A call that timed out has lost its connection, so its failed assertion is not a proof. It is not a pass either. */
+function withLateFailure(decision: Decision, step: Step, late: readonly LateFailure[]): Decision {
+  const failure = late.find((each) => each.step === step.name)?.failure;
+  if (failure === undefined || step.kind === 'eventually' || decision.item.status !== 'met') return decision;
+  const detail = `${stepText(step)} failed after its call had timed out: ${failureText(failure)}; raise --op-timeout, or stop when the signal aborts`;
+  return { item: notShown(goalOf(step), detail, 'stall') };
 }
 
 function decide(step: Step, calls: readonly Op[], final: FinalPhase): Decision {

@@ -40,7 +40,14 @@ export type Failure = {
 };
 
 /** The value of an `ok` completion. `output` is a test program's. */
-export type StepResult = { readonly failure?: Failure; readonly output?: string };
+export type StepResult = {
+  readonly failure?: Failure;
+  readonly output?: string;
+  /** The assertions that other calls have failed since they timed out, and so could not record themselves. */
+  readonly lateFailures?: readonly LateFailure[];
+};
+
+export type LateFailure = { readonly step: string; readonly failure: Failure };
 
 /** The error code of a call that found a bug in the test itself. It ends the run. */
 export const testBugCode = 'test-bug';

@@ -83,6 +83,10 @@ describe('the workload actions', () => {
     expect(third?.[0]).not.toEqual(first[0]);
   });
 
+  const rejectedInJest = (error: string) => {
+    const message = `Received promise rejected instead of resolved\nRejected to value: [${error}]`;
+    return throwing(Object.assign(new Error(message), { matcherResult: undefined }));
+  };
   const ofJest = { matcherResult: { name: 'toEqual', pass: false, expected: [], actual: [4] } };
   it.each<[string, () => unknown, RegExp]>([
     [
@@ -100,6 +104,9 @@ describe('the workload actions', () => {
     ['false', () => false, /^INVALID: .*it returned false/],
     ['a connection error', throwing(refused), /^UNKNOWN: .*never completed .*ECONNREFUSED/],
     ['an assertion about one', () => assert.ifError(refused), /^UNKNOWN/],
+    ['one in resolves', async () => await expect(Promise.reject(refused)).resolves.toBe(1), /^UNKNOWN/],
+    ["one in Jest's resolves", rejectedInJest('TypeError: fetch failed'), /^UNKNOWN/],
+    ["another error in Jest's resolves", rejectedInJest('Error: no such order'), /^INVALID/],
     ['a cut-off reply', () => JSON.parse('{') as unknown, /^UNKNOWN/],
     ['an HTTP error', () => new Response('', { status: 500 }), /^UNKNOWN: .*HTTP 500/],
     ['a timeout', () => new Promise(() => {}), /^UNKNOWN: .*timeout/],
@@ -111,6 +118,31 @@ describe('the workload actions', () => {
   ])('tells what a property means by %s', async (_, p, sentence) => {
     expect((await test(systemOf({ actions, always: { p } }), { finalTimeoutMs: 3_000 })).sentence).toMatch(
       sentence,
+    );
+  });
+
+  it('does not pass a property that failed after its call had timed out', async () => {
+    let [calls, resume] = [0, () => {}];
+    async function slow(): Promise<void> {
+      if (++calls === 8) resume();
+      if (calls > 1) return;
+      await new Promise<void>((resolve) => {
+        resume = resolve;
+      });
+      assert.equal(2, 1);
+    }
+    const { sentence } = await test(systemOf({ actions, always: { slow } }), {
+      opTimeoutMs: 50,
+      timeLimitMs: 3_000,
+    });
+    expect(sentence).toMatch(
+      /^UNKNOWN: the property "slow" failed after its call had timed out: expected 1, got 2/,
+    );
+  });
+
+  it.each(['eventualy', 'allways', 'invariants'])('rejects properties in %s', async (field) => {
+    await expect(async () => test(systemOf({ actions, [field]: { p: () => false } }))).rejects.toThrow(
+      `'${field}', which would never run`,
     );
   });
 

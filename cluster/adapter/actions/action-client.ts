@@ -1,6 +1,7 @@
 // The client of the workload `actions`. Each call runs one of the adapter's actions or properties.
 
 import {
+  type LateFailure,
   type Step,
   type StepInput,
   type StepResult,
@@ -43,6 +44,8 @@ export interface ActionSystem<Connection> {
 
 /** By the first node of a run. Each run has new nodes, and the clients of all roles agree on which is the first. */
 const states = new WeakMap<Node, Promise<unknown>>();
+/** Also by the first node: the failures that the run's next completed call will record. */
+const lateFailures = new WeakMap<Node, LateFailure[]>();
 
 /** Throws if the node cannot be reached. */
 export async function openActionClient<Connection>(
@@ -56,7 +59,17 @@ export async function openActionClient<Connection>(
   const [firstNode = node] = placement === undefined ? cluster.nodes : [...placement.roles().values()].flat();
   const connection = await connectOrPause(adapter, cluster.viewOf(node), time, opening);
   const programTime = new Stopwatch(time);
+  const late = lateFailures.get(firstNode) ?? [];
+  lateFailures.set(firstNode, late);
   let isSpent = false;
+
+  function withLateFailures(outcome: Outcome, step: string, hasTimedOut: boolean): Outcome {
+    if (outcome.type !== 'ok') return outcome;
+    const result = (outcome.value ?? {}) as StepResult;
+    if (hasTimedOut && result.failure !== undefined) late.push({ step, failure: result.failure });
+    if (hasTimedOut || late.length === 0) return outcome;
+    return { type: 'ok', value: { ...result, lateFailures: late.splice(0) } };
+  }
 
   async function run(
     { step, body }: DeclaredStep,
@@ -90,14 +103,16 @@ export async function openActionClient<Connection>(
     },
     async invoke({ f, value }, signal) {
       const declared = steps.get(f) as DeclaredStep;
+      let outcome: Outcome;
       try {
         const result = await withFreshSignal(signal, (fresh) => run(declared, value as StepInput, fresh));
-        return Object.keys(result).length === 0 ? { type: 'ok' } : { type: 'ok', value: result };
+        outcome = Object.keys(result).length === 0 ? { type: 'ok' } : { type: 'ok', value: result };
       } catch (error) {
         // Even a failed assertion may have left a transaction open.
         isSpent = !(error instanceof RefusedError);
-        return outcomeOfError(declared.step, error, adapter.definite);
+        outcome = outcomeOfError(declared.step, error, adapter.definite);
       }
+      return withLateFailures(outcome, f, signal.aborted);
     },
     close: async () => void (await adapter.disconnect?.(connection)),
   };

@@ -1,7 +1,7 @@
 // Reads and validates the actions and properties of an adapter.
 
 import type { Step } from '../../../checkers/actions/steps.ts';
-import { allowedInstead } from '../../../harness/core/nearest-word.ts';
+import { allowedInstead, nearestWord } from '../../../harness/core/nearest-word.ts';
 import type { ActionCommand, ActionFields, ActionFunction } from './action-fields.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -62,6 +62,19 @@ export function findActionError(adapter: Fields): string | undefined {
     return 'has no actions; add at least one, such as actions: { async order(app, { id }, signal) { … } }';
   if (!['undefined', 'function'].includes(typeof adapter['state']))
     return 'has a state that is not a function; each run needs its own, as in state: () => ({ accepted: [] })';
+  return findMisplacedProperties(adapter);
+}
+
+/** A test whose properties are under another name would pass without them. */
+function findMisplacedProperties(adapter: Fields): string | undefined {
+  const names = ['always', 'eventually', 'invariants', 'properties'];
+  // Includes inherited members, since the runtime wraps an adapter by inheriting from it.
+  for (const field in adapter) {
+    if (actionFields.includes(field) || field.length < 5 || nearestWord(field, names) === undefined) continue;
+    const members = adapter[field];
+    if (isRecord(members) && isListOf(Object.values(members), (body) => findBodyError(body) === undefined))
+      return `has functions in '${field}', which would never run; put properties in always or eventually, and rename the field if it holds helpers`;
+  }
   return undefined;
 }
 

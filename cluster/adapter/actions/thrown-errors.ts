@@ -27,6 +27,10 @@ const maxSummaryLength = 240;
 const maxDetailLength = 2_000;
 const equalities = ['==', 'strictEqual', 'deepEqual', 'deepStrictEqual', 'toBe', 'toEqual', 'toStrictEqual'];
 const connectionErrors = /^(?:ECONN|EPIPE|ETIMEDOUT|E\w+UNREACH|UND_ERR_|AbortError|TimeoutError)/;
+/** For `resolves` and `rejects`, Jest and Vitest keep the promise's error only as text, after these words. */
+const quotedRejection = /^(?:promise rejected|Rejected to value:|Received message:) (.*)/m;
+const connectionMessages =
+  /ECONN|EPIPE|ETIMEDOUT|UNREACH|AbortError|fetch failed|terminated|socket|connection|time(?:d )?out|operation was aborted/i;
 
 /** Undefined unless an assertion failed. Helpers for retries and transactions may have wrapped it in another error. */
 export function failureOf(error: unknown): Failure | undefined {
@@ -36,6 +40,7 @@ export function failureOf(error: unknown): Failure | undefined {
   // `assert.rejects` and `assert.ifError` also fail for an error that says nothing about the system.
   if (assertion === undefined || isConnectionError(assertion.actual)) return undefined;
   const message = stripVTControlCharacters(assertion.message ?? '').trim();
+  if (quotesConnectionError(assertion, message)) return undefined;
   const { expected, actual } = assertion.matcherResult ?? assertion;
   const place = placeInTest(assertion);
   const source = place && sourceAt(place);
@@ -67,6 +72,11 @@ function hasValues(assertion: AssertionError): boolean {
   const { expected, actual } = assertion.matcherResult ?? assertion;
   if (assertion.operator === '==' && expected === true) return false;
   return expected !== undefined || actual !== undefined;
+}
+
+function quotesConnectionError(assertion: AssertionError, message: string): boolean {
+  const rejection = quotedRejection.exec(message)?.[1];
+  return rejection !== undefined && (connectionMessages.test(rejection) || isConnectionError(assertion));
 }
 
 function isConnectionError(error: unknown): boolean {
