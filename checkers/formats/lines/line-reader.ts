@@ -13,6 +13,7 @@ import { findJsonError } from '../../json-errors.ts';
 import { readEdn } from '../edn/read-edn.ts';
 import type { ImportedHistory } from '../rules/imported-history.ts';
 import { importError } from '../rules/imported-value.ts';
+import { canonicalFlatObject } from './flat-object.ts';
 import { KnownWords } from './known-words.ts';
 import { maxFunctionLength } from './log-line.ts';
 import { TextNumbers } from './text-numbers.ts';
@@ -362,6 +363,8 @@ export class LineReader {
     if (convert === identity) {
       const list = this.#isEdn ? text.replaceAll(' ', ',') : text;
       if (integers.test(list)) return this.#dictionary.internCanonical(list);
+      const object = this.#isEdn ? undefined : canonicalFlatObject(text);
+      if (object !== undefined) return this.#dictionary.internCanonical(object);
     }
     if (!this.#isEdn) {
       if (findJsonError(text, maxNesting) !== undefined) return FALLBACK;
