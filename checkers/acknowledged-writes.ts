@@ -38,9 +38,12 @@ export function hasAttemptedWrite(history: History): boolean {
   return history.raw.columns.f.some((_, index) => writes.has(history.f(index)) && !history.isNemesis(index));
 }
 
-export function hasAcknowledgedWrite(history: History): boolean {
+/** `object` names the model or checker. */
+export function hasAcknowledgedWrite(history: History, object?: string): boolean {
   for (let index = 0; index < history.length; index++) {
-    if (history.type(index) === 'ok' && !history.isNemesis(index) && isWrite(history, index)) return true;
+    if (history.type(index) !== 'ok' || history.isNemesis(index)) continue;
+    const addsNothing = object === 'counter' && history.value(history.partner(index)) === 0;
+    if (!addsNothing && isWrite(history, index)) return true;
   }
   return false;
 }

@@ -55,9 +55,9 @@ export function meansEmpty({ code }: OpError): boolean {
 }
 
 const absence =
-  /not ?found|no ?such|n[o ]?t exist|non ?existent|unknown key|missing|absent|empty|\bno (?:rows?|documents?|values?|data|items?|messages?|elements?|records?|results?|entry|key)\b|\b(?:enoent|404|nil)\b|key error|^exhausted\b/;
+  /not ?found|no ?such|n[o ]?t (?:exist|present|set\b|find|be found)|non ?existent|unknown key|missing|\bmiss\b|absent|empty|nothing|\bno node for\b|\bno (?:jobs?|tasks?|objects?|match(?:es|ing)?|rows?|documents?|values?|data|items?|messages?|elements?|records?|results?|entry|key)\b|\b(?:enoent|404|nil)\b|key error|^exhausted\b/;
 const infrastructure =
-  /\b(?:host|leader|primary|route|peer|server|session|connection|quorum|pointer|reply)\b/;
+  /\b(?:host|leader|primary|route|peer|server|session|connection|quorum|pointer|reply|getaddrinfo|enotfound|404 m?s)\b/;
 
 /** Whether the error can be read as "nothing is there", unlike "no such host". */
 export function mayMeanNothing(error: OpError): boolean {

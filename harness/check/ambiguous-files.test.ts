@@ -18,6 +18,13 @@ const unanswered = (f: string, value: unknown): Line => [f, value, _, { type: 'i
 it.each<[name: string, flags: string, lines: Line[]]>([
   ['a vague error', '', [['write', 4], read(4), failing('read', 'sql: no rows in result set')]],
   ['an indeterminate error', '', [['write', 4], read(4), failing('read', 'NoNode', 'info')]],
+  ['a miss', '', [['write', 4], read(4), failing('read', 'memcache: cache miss')]],
+  ['an error in a field', '', [['write', 4], read(4), ['read', _, _, { type: 'fail', httpStatus: 404 }]]],
+  ['an error in a result', '', [['write', 4], read(4), ['read', _, { err: 'NoSuchKey' }, { type: 'fail' }]]],
+  ['an error of a cas', '', [['write', 4], read(4), ['cas', [4, 5], _, { type: 'fail', error: 'NoNode' }]]],
+  ['an error of a delete', '', [['write', 4], read(4), failing('delete', 'NoNode')]],
+  ['a nested count', '', [['write', 4], ['write', 5, { meta: { changes: 0 } }], read(4)]],
+  ['a count of insertions', '--workload set', [['add', 4], ['add', 5, { nInserted: 0 }], read([4])]],
   ['an error of a set', '--workload set', [['add', 4], read([4]), failing('read', 'not found')]],
   [
     'an error of a kv',
@@ -93,6 +100,18 @@ it.each<[name: string, flags: string, lines: Line[], expected: RegExp]>([
     /^VALID.*not checked: error/,
   ],
   ['a cas that matched nothing', '', [['write', 4], ['cas', [5, 6], { affectedRows: 0 }], read(4)], /^VALID/],
+  ['a DNS error', '', [['write', 4], read(4), failing('read', 'getaddrinfo ENOTFOUND n1')], /^VALID/],
+  ['a delete of an absent key', '', [failing('delete', 'NoNode'), ['write', 4], read(4)], /^VALID/],
+  ['only additions of zero', '--workload g-counter', [['add', 0], read(0)], /^UNKNOWN: nothing to check/],
+  ['zero as an element', '--workload g-set', [['add', 0], read([0])], /^VALID/],
+  [
+    'a slow broadcast',
+    '',
+    [['broadcast', 4], ['read', _, [], {}, { process: 2 }], read([4])],
+    /^VALID[^]*--workload broadcast/,
+  ],
+  ['a broadcast without final reads', '', [['broadcast', 4], read([4]), ['broadcast', 5]], /^VALID/],
+  ['an invented broadcast', '', [['broadcast', 4], read([4, 5])], /^INVALID/],
   ['an upsert', '', [['write', 4, { matchedCount: 0, upsertedCount: 1 }], read(4)], /^VALID/],
   [
     'a correct stack',
@@ -178,4 +197,19 @@ it('a verdict stays short, and the lines below it have the rest', async () => {
 it('a long integer in an unused field is only named', async () => {
   const text = jsonLines(['write', 4, _, { span: 77 }], read(4)).replace('77', '9007199254740993');
   expect(await checkText(text)).toMatch(/^VALID.*field span/);
+});
+
+it.each([
+  ['no rows', /^UNKNOWN: the error "no rows"/],
+  ['timeout', /^VALID/],
+  ['nil', /^VALID/],
+])('a table has %s in place of the result of a failed read', async (cell, expected) => {
+  const rows = [
+    'f,value,type,start_ms,end_ms',
+    'write,x,ok,0,1',
+    'read,x,ok,2,3',
+    `read,${cell},fail,4,5`,
+    '',
+  ];
+  expect(await checkText(rows.join('\n'))).toMatch(expected);
 });

@@ -98,10 +98,22 @@ async function inferModelAndCheck(
     return checkAs(workload, `checked with --workload ${workload}, the only one that fits its calls`);
   }
   listener.note(`checked as a ${model}; use --model to override`);
-  if (consistency === undefined)
-    return checkRecorded(path, recorded, { ...options, model }, listener, model === 'stack');
-  const spec = requireLevel({ checker: 'linearizable', model }, consistency) as ConsistencyChecker;
-  return checkRecorded(path, recorded, { ...options, spec }, listener);
+  if (consistency === undefined) {
+    const run = await checkRecorded(path, recorded, { ...options, model }, listener, model === 'stack');
+    const mayLag = options.initial === undefined && hasBroadcasts(loaded);
+    if (run.result.validity !== 'invalid' || !mayLag) return run;
+    listener.note('a broadcast need not be linearizable, so the verdict is that of --workload broadcast');
+  }
+  const spec = requireLevel({ checker: 'linearizable', model }, 'eventual') as ConsistencyChecker;
+  // After a first check, the notes on the file have been shown.
+  const remaining = consistency === undefined ? { ...listener, note: () => {} } : listener;
+  return checkRecorded(path, recorded, { ...options, spec }, remaining);
+}
+
+function hasBroadcasts({ history }: LoadedHistory): boolean {
+  const { columns, dictionary } = history.raw;
+  const first = columns.f.indexOf(dictionary.intern('broadcast'));
+  return first !== -1 && !history.isNemesis(first);
 }
 
 function modelRequiredError(

@@ -142,13 +142,13 @@ function whyVacuous(history: History, { model = '', spec, initial }: CheckFileOp
   if (isModelFile(model)) return undefined;
   // Reads of data that was loaded beforehand need no writes.
   const isReadOnly = typeof initial === 'object' && !hasAttemptedWrite(history);
-  if (!isReadOnly && !hasWrites(history, spec)) return noAcknowledgedWrite;
+  if (!isReadOnly && !hasWrites(history, spec, model)) return noAcknowledgedWrite;
   return spec?.checker !== 'kv' && hasOnlyBlindWrites(history) ? 'no read succeeded' : undefined;
 }
 
 /** The workloads' checkers follow acknowledged writes, but a model also checks a write that only a read confirms. */
-function hasWrites(history: History, spec: CheckFileOptions['spec']): boolean {
-  if (hasAcknowledgedWrite(history)) return true;
+function hasWrites(history: History, spec: CheckFileOptions['spec'], model: string): boolean {
+  if (hasAcknowledgedWrite(history, spec === undefined ? model : objectOf(spec))) return true;
   if (spec?.checker === 'bank') return hasChangingReads(history);
   return (spec === undefined || spec.checker === 'kv') && hasObservedWrite(history);
 }

@@ -9,7 +9,7 @@ import type { OpError } from '../../history/operation.ts';
 import type { Json } from '../../json.ts';
 import { isInteger } from '../../objects/counter/amount.ts';
 import { Reading } from '../../readings/reading.ts';
-import { answeringErrors } from './answering-errors.ts';
+import { absentUpdates, answeringErrors } from './answering-errors.ts';
 import { booleanLockResults, containsResults } from './boolean-results.ts';
 import { counterAmounts } from './counter-amounts.ts';
 import { echoReplies } from './echo-replies.ts';
@@ -50,6 +50,7 @@ const register = [
   functionNames({ get: 'read', put: 'write', set: 'write', del: 'delete', remove: 'delete' }),
   storedValues,
   wrappedValues({ hasEnvelopes: false }),
+  absentUpdates,
   answeringErrors({ f: 'read', isClear: meansAbsent }),
   updateResults({ write, cas: conditional, delete: {} }),
   nullKeys,

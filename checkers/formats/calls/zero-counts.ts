@@ -14,7 +14,7 @@ const updates = [...conditionalCalls, 'write', 'put', 'add', 'append', 'incremen
 /** Counts whose meaning is the same in every driver. */
 const matchCounts = /^(?:matched_count|n_matched|rows_(?:affected|matched)|affected(?:_rows)?|row_?count)$/;
 const changeCounts =
-  /^(?:(?:n|num|rows)_)?(?:modified|changed|updated?|replaced)(?:_(?:count|rows))?$|^(?:n|rows|count|changes)$/;
+  /^(?:(?:n|num|rows|did|was)_)?(?:modified|changed|updated?|replaced|swap)(?:_(?:count|rows))?$|^(?:n|rows|count|changes)$/;
 /** An upsert that creates its record matches nothing. */
 const creations = /upserted|inserted|created|unchanged/;
 
@@ -55,6 +55,18 @@ export const zeroCounts: CallReader = (loaded, { reading, skipResults }) => {
   };
 };
 
+/** Some drivers nest their counts, as in `{ result: { nModified: 0 } }`. */
+function unwrapped(member: readonly [string, Json]): readonly (readonly [string, Json])[] {
+  const [name, value] = member;
+  const isWrapper = typeof value === 'object' && /^:?(?:result|response|meta|raw)$/i.test(name);
+  return (isWrapper && membersOf(value)) || [member];
+}
+
+/** A write that inserts nothing may have replaced its record, but these calls can only insert. */
+function isInsertion(f: string, countName = ''): boolean {
+  return ['add', 'enqueue', 'push'].includes(f) && /inserted(?:_count|_rows)?$/.test(plainName(countName));
+}
+
 /** The successful updates whose counts are all zero. */
 function findZeroCounts(history: History): readonly ZeroCount[] {
   const { columns, dictionary, ext } = history.raw;
@@ -73,12 +85,12 @@ function findZeroCounts(history: History): readonly ZeroCount[] {
     const members = (hasResult && membersOf(history.value(index))) || [];
     // Beside an operation, `n` or `count` more often numbers it.
     const fields = Object.entries(ext.get(index) ?? {}).filter(([name]) => name !== 'n' && name !== 'count');
-    const counts = [...members, ...fields].filter(isCount);
+    const counts = [...members, ...fields].flatMap(unwrapped).filter(isCount);
     if (counts.length === 0 || !counts.every(([, value]) => isFalse(value))) continue;
-    const [match, change] = ['match', 'change'].map(
+    const [match, change, creation] = ['match', 'change', 'creation'].map(
       (kind) => counts.find(([name]) => kinds.get(name) === kind)?.[0],
     );
-    const name = match ?? change;
+    const name = match ?? change ?? (isInsertion(history.f(index), creation) ? creation : undefined);
     if (name !== undefined)
       found.push({ index, name, isClear: match !== undefined && conditionalCalls.has(history.f(index)) });
   }

@@ -2,7 +2,7 @@
 
 import type { Place } from '../../history/history-file-error.ts';
 import { FormatError } from '../../history/history-file-error.ts';
-import type { Json } from '../../json.ts';
+import { isJsonObject, type Json } from '../../json.ts';
 import type { ImportedHistory } from '../rules/imported-history.ts';
 import type { Fields } from '../rules/imported-operation.ts';
 import { addWholeCalls } from '../table/read-table.ts';
@@ -26,7 +26,9 @@ export function hasCallTimes(fields: Fields): boolean {
   const { start, end } = columnsOf(names);
   return [start, end].every((column) => {
     const time = column === undefined ? undefined : fields.get(names[column.at] ?? '');
-    return time === null || typeof time === 'number' || typeof time === 'string';
+    return (
+      time === null || typeof time === 'number' || typeof time === 'string' || digitsOf(time) !== undefined
+    );
   });
 }
 
@@ -90,5 +92,11 @@ export class CallRecords implements RecordForm {
 
 function textOf(value: Json): string {
   if (value === null) return '';
-  return typeof value === 'object' ? JSON.stringify(value) : String(value);
+  return typeof value === 'object' ? (digitsOf(value) ?? JSON.stringify(value)) : String(value);
+}
+
+/** The digits of an EDN integer that a double would round, such as nanoseconds since 1970. */
+function digitsOf(value: Json | undefined): string | undefined {
+  const digits = isJsonObject(value) ? value['edn/integer'] : undefined;
+  return typeof digits === 'string' ? digits : undefined;
 }

@@ -15,24 +15,33 @@ export class Mapping {
   readonly #ignored: IgnoredCounts;
   readonly #read = new Set<string>();
   /** By field: the number of records that had a value in it, until the function read it. */
-  readonly #filled = new Map<string, number>();
+  readonly #filled = new Map<string, { readonly count: number; readonly parent: string | undefined }>();
+  #firstNames: readonly string[] | undefined;
 
   constructor(map: RecordMapper, ignored: IgnoredCounts) {
     this.#map = map;
     this.#ignored = ignored;
   }
 
-  /** `line` is the text of a row, for a function that parses it by itself. Throws a FormatError. */
+  /** `line` is the text of a row without a header, for a function that parses it by itself. Throws a FormatError. */
   apply(fields: Fields, place: Place, line?: string): Map<string, Json>[] {
     const names = [...fields.keys()];
-    const record = Object.fromEntries(names.map((name) => [name, fields.get(name) ?? null]));
-    for (const name of names) if (!this.#read.has(name)) this.#watch(record, name);
+    const record = this.#watched(
+      names.map((name) => [name, fields.get(name) ?? null]),
+      undefined,
+    );
+    this.#firstNames ??= names;
     if (line !== undefined) {
       const get = (): string => {
         for (const name of names) this.#read.add(name);
         return line;
       };
       Object.defineProperty(record, 'line', { get });
+      Object.defineProperty(record, Symbol.iterator, {
+        *value() {
+          for (const name of names) yield record[name];
+        },
+      });
     }
     const records = mappedRecords(this.#map, record, place);
     if (records.length === 0) this.#ignored.add('record', 'that --map left out');
@@ -41,17 +50,39 @@ export class Mapping {
 
   /** Lists the fields that the function never read as unchecked. */
   end(): void {
-    for (const [name, count] of this.#filled)
-      if (!this.#read.has(name)) this.#ignored.add('field', name, count);
+    for (const [path, { count, parent }] of this.#filled) {
+      const isOutermost = parent === undefined || this.#read.has(parent);
+      if (isOutermost && !this.#read.has(path)) this.#ignored.add('field', path, count);
+    }
+  }
+
+  /** Explains a history without operations. Undefined if the file had no records. */
+  get whyEmpty(): string | undefined {
+    if (this.#firstNames === undefined) return undefined;
+    const advice = this.#firstNames.includes('line') ? '' : '; to get { line } instead, add --format text';
+    return `the function of --map left out every record; it was called with { ${bare(this.#firstNames.join(', '))} }${advice}`;
+  }
+
+  /** An object that notes which of its members are read, at any depth. `parent` is its own path. */
+  #watched(members: readonly (readonly [string, Json])[], parent: string | undefined): Record<string, Json> {
+    const record = Object.fromEntries(members);
+    for (const [name, value] of members) {
+      const path = parent === undefined ? name : `${parent}.${name}`;
+      if (isJsonObject(value)) record[name] = this.#watched(Object.entries(value), path);
+      if (this.#read.has(path)) continue;
+      if (value !== null && value !== '')
+        this.#filled.set(path, { count: (this.#filled.get(path)?.count ?? 0) + 1, parent });
+      this.#watch(record, name, path);
+    }
+    return record;
   }
 
   /** Unlike a proxy, a record with accessors can be cloned. */
-  #watch(record: Record<string, Json>, name: string): void {
+  #watch(record: Record<string, Json>, name: string, path: string): void {
     let value = record[name];
-    if (value !== null && value !== '') this.#filled.set(name, (this.#filled.get(name) ?? 0) + 1);
     Object.defineProperty(record, name, {
       get: () => {
-        this.#read.add(name);
+        this.#read.add(path);
         return value;
       },
       set(changed: Json) {

@@ -3,7 +3,7 @@
 import { isJsonObject, type Json } from '../../json.ts';
 import { isAcknowledgement } from '../calls/classify-result.ts';
 import { roleOf } from '../fields/field-roles.ts';
-import { outcomes, queryFunctions, type ValueCell, valuesOf } from '../table/table-calls.ts';
+import { isErrorCell, outcomes, queryFunctions, type ValueCell, valuesOf } from '../table/table-calls.ts';
 import { columnsOf, type Role } from '../table/table-columns.ts';
 import { fieldValue, isPlaceholder } from '../table/table-values.ts';
 
@@ -48,8 +48,10 @@ export function applyTableRules(
     }
   }
   const read = valuesOf(values, mayHaveCommas, undefined, notes);
-  for (const [at, { fields, name, value }] of values.entries()) {
+  for (const [at, { fields, name, f, value }] of values.entries()) {
     const typed = read[at];
+    const error = nameOf('error') || 'error';
+    if (typed === undefined && !fields.has(error) && isErrorCell(f, value)) fields.set(error, value);
     fields.set(name, typed !== undefined && isText ? value : (typed ?? null));
   }
 }

@@ -166,11 +166,12 @@ export class ImportedHistory {
     const form = this.#form;
     // From here on, the form adds plain events.
     this.#form = null;
-    this.mapping?.end();
+    const { mapping } = this;
+    mapping?.end();
     this.mapping = undefined;
     form?.end?.(this);
     if (this.builder.length === 0) {
-      throw new HistoryFileError(this.#name, undefined, 'contains no operations');
+      throw new HistoryFileError(this.#name, undefined, mapping?.whyEmpty ?? 'contains no operations');
     }
     const notes = [...this.notes, ...this.#notes()];
     let history = this.builder.build();

@@ -11,7 +11,7 @@ import type { ImportedHistory } from '../rules/imported-history.ts';
 import { importValue } from '../rules/imported-value.ts';
 import { indeterminateCallsNote, makeTimesRelative } from './add-calls.ts';
 import { type CallColumns, callColumns, cellNumber, firstCalls } from './call-columns.ts';
-import { noteOfPlaceholders, outcomes, queryFunctions } from './table-calls.ts';
+import { isErrorCell, noteOfPlaceholders, outcomes, queryFunctions } from './table-calls.ts';
 import { digitsOf, isResultColumn, type Role, type TimeColumn } from './table-columns.ts';
 import { countDropped, isMetadata } from './table-extras.ts';
 import type { TableLayout } from './table-layout.ts';
@@ -350,12 +350,15 @@ class TableScanner {
     const queries = new Set([...queryFunctions].map((name) => dictionary.intern(name)));
     const isText = (cell: number): boolean => cell >= 0 && dictionary.member(cell, 0) === NO_PAIR;
     const placeholder = memo((cell) => (isPlaceholder(this.#text(cell)) ? 1 : 0));
+    const errorCell = memo((cell) => (isErrorCell('read', this.#text(cell)) ? 1 : 0));
     const placeholders = { count: 0, line: 0, text: '' };
     const given = new Map<number, number>();
     for (let call = 0; call < value.length; call++) {
       const cell = value[call]!;
       const isQuery = queries.has(f[call]!);
-      if (isQuery && type[call]! >= typeCode.fail) value[call] = ABSENT;
+      const isUnanswered = isQuery && type[call]! >= typeCode.fail;
+      if (isUnanswered && isText(cell) && errorCell(cell) === 1) throw new UnsupportedTable();
+      if (isUnanswered) value[call] = ABSENT;
       else if (!isText(cell)) continue;
       else if (placeholder(cell) === 1) {
         // Whether a placeholder is an argument depends on the other calls.

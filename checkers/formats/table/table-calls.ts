@@ -1,5 +1,6 @@
 // Interprets a table's cells.
 
+import { mayMeanNothing } from '../../history/error-meanings.ts';
 import { FormatError } from '../../history/history-file-error.ts';
 import { isOpField, type Op } from '../../history/operation.ts';
 import type { Json } from '../../json.ts';
@@ -100,6 +101,7 @@ export function callsOf(layout: TableLayout, rows: readonly Row[], readCell: Cel
       /^(?:true|false)$/.test(outcome) &&
       (conditionalCalls.has(f) || f === 'contains');
     if (isResult) fields.push([typeName, outcome === 'true']);
+    const value = isValue ? result : cell('value');
     // No object spread here: it takes several times the time and memory.
     return {
       line,
@@ -108,14 +110,20 @@ export function callsOf(layout: TableLayout, rows: readonly Row[], readCell: Cel
       f,
       key: known('key'),
       node: known('node'),
-      error,
-      value: isValue ? result : cell('value'),
+      error: error === '' && type !== undefined && type !== 'ok' && isErrorCell(f, value) ? value : error,
+      value,
       output: isOutput ? readCell(result, resultColumn?.name ?? '', row) : undefined,
       ext: fields.length === 0 ? undefined : Object.fromEntries(fields),
       type: isResult ? 'ok' : (type ?? (error === '' ? undefined : 'info')),
       isIndeterminate: outcome === '' || outcome === 'false',
     };
   });
+}
+
+/** Whether the value of a call that did not succeed is an error such as "not found", which may be an answer. */
+export function isErrorCell(f: string, text: string): boolean {
+  const isWords = /[a-z]/i.test(text) && !isPlaceholder(text);
+  return isWords && ['read', 'get', 'dequeue', 'pop'].includes(f) && mayMeanNothing({ code: text });
 }
 
 export type ValueCell = Pick<TableCall, 'line' | 'client' | 'f' | 'type' | 'value'>;
