@@ -1,6 +1,7 @@
 // Installs the package as a user gets it, without a registry.
 
-import { mkdir, readFile, symlink } from 'node:fs/promises';
+import { existsSync } from 'node:fs';
+import { mkdir, readFile, rename, stat, symlink } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { execa } from 'execa';
 import { root } from './documents.fixture.ts';
@@ -23,17 +24,34 @@ interface Manifest {
 
 /** Packs the checkout, and unpacks it into `directory/node_modules`, beside links to the packages that it declares. */
 export async function installPackage(directory: string): Promise<InstalledPackage> {
-  const pack = ['pack', '--json', '--ignore-scripts', '--pack-destination', directory];
-  const { stdout } = await execa('npm', pack, { cwd: root });
-  const [{ filename, files }] = JSON.parse(stdout) as [{ filename: string; files: { path: string }[] }];
+  const tarball = await packOnce(directory);
   const installed = join(directory, 'node_modules/faultline');
   await mkdir(installed, { recursive: true });
-  await execa('tar', ['-xzf', filename, '-C', installed, '--strip-components=1'], { cwd: directory });
+  const { stdout } = await execa('tar', ['-tzf', tarball], { lines: true });
+  await execa('tar', ['-xzf', tarball, '-C', installed, '--strip-components=1']);
   const manifest = JSON.parse(await readFile(join(installed, 'package.json'), 'utf8')) as Manifest;
   for (const name of Object.keys({ ...manifest.dependencies, ...manifest.optionalDependencies })) {
     const link = join(directory, 'node_modules', name);
     await mkdir(dirname(link), { recursive: true });
     await symlink(join(root, 'node_modules', name), link);
   }
-  return { paths: files.map(({ path }) => path), bin: join(installed, manifest.bin.faultline) };
+  return {
+    paths: stdout.map((path) => path.replace('package/', '')),
+    bin: join(installed, manifest.bin.faultline),
+  };
+}
+
+/** The files of one test run share the tarball of a build. Each run has a state directory of its own. */
+async function packOnce(directory: string): Promise<string> {
+  const shared = process.env['XDG_STATE_HOME'] ?? directory;
+  const { mtimeMs } = await stat(join(root, 'dist/.npmignore'));
+  const tarball = join(shared, `package-${mtimeMs}.tgz`);
+  if (existsSync(tarball)) return tarball;
+  const pack = ['pack', '--json', '--ignore-scripts', '--pack-destination', directory];
+  const [{ filename }] = JSON.parse((await execa('npm', pack, { cwd: root })).stdout) as [
+    { filename: string },
+  ];
+  await mkdir(shared, { recursive: true });
+  await rename(join(directory, filename), tarball);
+  return tarball;
 }
