@@ -8,7 +8,7 @@ import { writeReports } from '../../check/write-reports.ts';
 import type { SimulationFacts } from '../../environments/simulator/launch.ts';
 import { defaults, type TestArguments } from '../../plan/flags/test-options.ts';
 import type { PlannedTest } from '../../plan/plan-config.ts';
-import { exitCodeOf } from '../../run/exit-codes.ts';
+import { exitCodeOf, exitCodes } from '../../run/exit-codes.ts';
 import type { TestRun } from '../../run/finished-run.ts';
 import { withLeaders } from '../../run/run-directory/read-leaders.ts';
 import { openRunDirectory } from '../../run/run-directory/run-directory.ts';
@@ -48,9 +48,11 @@ export async function simulatedTest(
       folder: directory,
       facts,
       exitCode,
-    } = await simulate(plan.directory, (text) => status.show(text));
+    } = await simulate(plan.directory, (text) =>
+      text.startsWith('faultline: ') ? status.print(text) : status.show(text),
+    );
     status.clear();
-    if (directory === undefined) return exitCode;
+    if (directory === undefined || exitCode === exitCodes.usage) return exitCode;
     let run = await checkSimulation(directory, plan);
     // With --verbose, the simulation has logged its faults itself.
     if (!args.verbose && !isLive(process.stderr)) logSimulatedFaults(run, status.print);

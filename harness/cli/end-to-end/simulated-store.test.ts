@@ -183,6 +183,22 @@ describe.skipIf(!canSimulate)("a user's store in simulated time", { timeout: 400
     );
   });
 
+  it('rejects an adapter whose read does not match its write, as in real time', async () => {
+    await writeFile(
+      join(place.path, 'wrong.mjs'),
+      store('').replace('Number(await reply.text())', '{ a: 1 }'),
+    );
+    const { stdout, stderr, exitCode } = await place.start(
+      'test',
+      'register',
+      '--system',
+      'wrong.mjs',
+      ...flags,
+    );
+    expect(stderr.split('\n').at(-1)).toMatch(/^faultline: .* but read returns/);
+    expect([stdout, exitCode]).toEqual(['', exitCodes.usage]);
+  });
+
   it('reports that a violation reproduces', async () => {
     const words = ['--nemesis', 'none', '--seed', '1'];
     const { stdout, exitCode } = await place.start(
