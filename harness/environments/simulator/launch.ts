@@ -76,7 +76,7 @@ export interface SimulationFacts {
   readonly checkpoints: readonly { readonly ms: number; readonly calls: number; readonly hash: string }[];
   /** False if something outside the simulation interrupted a process. */
   readonly repeatable: boolean;
-  /** Disks were simulated, and no node wrote to its own. */
+  /** No node wrote to its disk. */
   readonly disksUnused?: true;
   /** The machine on which a loop without calls was interrupted first. */
   readonly loopOn?: string;

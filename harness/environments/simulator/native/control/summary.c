@@ -28,10 +28,9 @@ static const char *processorLine(char *information, const char *name) {
   return line;
 }
 
-/** Only a run that simulates disks knows which files are on them. */
 static bool areDisksUnused(void) {
   for (int i = 1; i < machineCount; i++)
-    if (machines[i].disk == NULL || diskCallCount(&machines[i]) > 0) return false;
+    if (diskCallCount(&machines[i]) > 0) return false;
   return true;
 }
 
