@@ -197,3 +197,16 @@ describe('the register workload', () => {
     expect(ops.at(-1)?.time).toBeLessThan((seconds + 0.5) * 1e9);
   });
 });
+
+it.each([1, 2, 3])('leaves one early write for the final reads, with seed %i', (seed) => {
+  const { generator, finalGenerator } = registerWorkload(
+    size({ nodes: 1, concurrency: 12, hasWitnessKey: true, stream: Stream.of(seed) }),
+  );
+  const keysOf = (plan = generator) =>
+    invocations(simulate(pipe(plan, onClients), { threads: 12, maxOps: 400 })).map(
+      ({ f, key }) => `${f} ${key}`,
+    );
+  expect(keysOf().slice(0, 40)).toContain('write k0');
+  expect(keysOf().slice(40)).not.toContain('write k0');
+  expect(keysOf(finalGenerator)).toContain('read k0');
+});

@@ -3,12 +3,12 @@
 // history. Each node has a read-only client: a client that also writes would block on its first write at an isolated node and
 // never read the node's stale state.
 
-import { processLimit } from '../harness/run/generator/feedback.ts';
+import { processLimit, untilOk } from '../harness/run/generator/feedback.ts';
 import { pipe } from '../harness/run/generator/generator.ts';
 import { concurrentKeys } from '../harness/run/generator/keys.ts';
 import { limit, phases } from '../harness/run/generator/order.ts';
 import { mix } from '../harness/run/generator/parallel.ts';
-import { repeat } from '../harness/run/generator/sources.ts';
+import { fromFunction, repeat } from '../harness/run/generator/sources.ts';
 import { reserve } from '../harness/run/generator/threads.ts';
 import { answerOfEachClient } from './final-answers.ts';
 import { registerWrites, type ValueMode } from './register-writes.ts';
@@ -19,9 +19,9 @@ const LONG_LIVED_KEYS = ['long-1', 'long-2'];
 /** Operations on rotating keys per operation on a long-lived key. */
 const ROTATING_SHARE = 4;
 const PROCESSES_PER_KEY = 20;
-/** After a restart that lost everything, clients may overwrite each key in use before they read it. This one retires early, and is read at the end. */
-const WITNESS_KEY = 'k1';
-const WITNESS_OPS_PER_THREAD = 4;
+/** After a restart that lost everything, clients may overwrite each key in use before they read it. This key is written first, and read last. */
+const WITNESS_KEY = 'k0';
+const MAX_WITNESS_WRITES = 50;
 
 interface Bounds {
   readonly ops: number;
@@ -34,6 +34,11 @@ const LONG_LIVED: Bounds = { ops: 5000, processes: 100, values: 'unique' };
 
 const read = { f: 'read' };
 const reads = repeat(read);
+const witnessWrites = pipe(
+  fromFunction((n) => ({ f: 'write', key: WITNESS_KEY, value: n + 1 })),
+  limit(MAX_WITNESS_WRITES),
+  untilOk,
+);
 
 export function registerWorkload(size: WorkloadSize): WorkloadParts {
   const { nodes, concurrency, opsPerKey, stream, calls } = size;
@@ -47,18 +52,13 @@ export function registerWorkload(size: WorkloadSize): WorkloadParts {
       keys,
       threadsPerKey,
       stream: stream.fork(name),
-      plan(key, own) {
+      plan(_key, own) {
         const writes = registerWrites(values, own.fork('writes'), hasCas);
         const plan =
           readers === 0 ? mix(own.fork('mix'), reads, writes) : reserve([[readers, reads]], writes);
         // Up to a tenth less, so that key changes do not coincide with faults.
         const max = Math.max(1, Math.round(ops * (1 - own.fork('limit').draw(0) / 10)));
-        const isWitness = size.readsRetiredKey === true && key === WITNESS_KEY;
-        return pipe(
-          plan,
-          limit(isWitness ? Math.min(max, WITNESS_OPS_PER_THREAD * threadsPerKey) : max),
-          processLimit(processes),
-        );
+        return pipe(plan, limit(max), processLimit(processes));
       },
     });
   const rotating = { ops: opsPerKey, processes: PROCESSES_PER_KEY, values: size.values };
@@ -67,9 +67,12 @@ export function registerWorkload(size: WorkloadSize): WorkloadParts {
   );
   const fresh = onKeys('rotating', (n) => `k${n + 1}`, rotating);
   const plan = size.rereadKeys === true ? pipe(fresh, rereading('k', stream.fork('reread'))) : fresh;
-  const finalKeys = [...LONG_LIVED_KEYS, ...(size.readsRetiredKey === true ? [WITNESS_KEY] : [])];
+  const hasWitness = size.hasWitnessKey === true;
+  const finalKeys = [...LONG_LIVED_KEYS, ...(hasWitness ? [WITNESS_KEY] : [])];
+  const weight = ROTATING_SHARE * longLived.length;
+  const witness = hasWitness ? [{ weight: weight / 2, plan: witnessWrites }] : [];
   return {
-    generator: mix(stream.fork('mix'), { weight: ROTATING_SHARE * longLived.length, plan }, ...longLived),
+    generator: mix(stream.fork('mix'), { weight, plan }, ...longLived, ...witness),
     finalGenerator: phases(...finalKeys.map((key) => answerOfEachClient({ ...read, key }))),
     checker: { checker: 'linearizable', model: 'cas-register' },
     required: ['read', 'write', ...(hasCas ? ['cas'] : [])],

@@ -97,7 +97,7 @@ function planUnvaried(given: TestConfig, salt: Salt): TestPlan {
     nodes: served,
     concurrency,
     stream,
-    readsRetiredKey: (entry ?? own).isBuiltIn !== true,
+    hasWitnessKey: (entry ?? own).isBuiltIn !== true,
   });
   const planned = { config, environment, system, entry, workload, faults, concurrency };
   refuseImpossible({ ...planned, nodes: nodes.length, targets: wanted.targets });
@@ -238,7 +238,7 @@ function workloadOf(
   }: ResolvedConfig,
   system: System,
   { attached }: TestPlan['environment'],
-  size: Pick<WorkloadSize, 'nodes' | 'concurrency' | 'stream' | 'readsRetiredKey'>,
+  size: Pick<WorkloadSize, 'nodes' | 'concurrency' | 'stream' | 'hasWitnessKey'>,
 ): Workload {
   if (typeof workload !== 'string' && skipCalls.length > 0)
     throw new UsageError('--skip-calls only applies to built-in workloads');
