@@ -130,7 +130,9 @@ export async function whyCommand(
 async function readInvalidRun(path: string, signature: string | undefined): Promise<FocusedRun> {
   const run = await readCheckedRun(path);
   if (run.verdict.conclusion !== 'violation')
-    throw new UsageError(`${path}: has no violation to minimize: ${singleLine(run.verdict.sentence)}`);
+    throw new UsageError(
+      `${path}: has no violation to minimize: ${singleLine([run.verdict.sentence, ...(run.verdict.advice ?? [])].join('; '))}`,
+    );
   return focused(run, signature);
 }
 

@@ -48,12 +48,15 @@ export function concludeGate(gate: Gate, today: string): GateVerdict {
   const part = shard && `part ${shard.index} of ${shard.count}`;
   const checklist = gateChecklist(tests, missing, gate);
   const conclusion = conclusionOf(checklist);
+  const hasUndecided = tests.some(({ state }) => state === 'unknown' || state === 'harness-failure');
   const clauses = [
     ...(tests.length === 0 && gate.fuzz !== undefined ? [] : [testsClause(tests, checked.length, gate)]),
     ...(gate.fuzz === undefined
       ? []
       : [`fuzzing: ${campaign === undefined ? 'not run' : campaignClaim(campaign)}`]),
-    ...(missing.length === 0 ? [] : [`missing: ${missing.join(', ')}`]),
+    ...(missing.length === 0
+      ? []
+      : [`missing: ${missing.join(', ')}${hasUndecided ? ', since only runs with a verdict count' : ''}`]),
   ];
   return {
     conclusion,
