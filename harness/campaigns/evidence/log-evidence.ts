@@ -3,6 +3,7 @@
 import { momentText } from '../../../reports/text/time-text.ts';
 import { readLogs } from '../../check/read-watched-nodes.ts';
 import type { UnexpectedExit } from '../../core/environment.ts';
+import { groupBy } from '../../core/group-by.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
 import type { TestRun } from '../../run/finished-run.ts';
 import type { Evidence, LogExcerpt, Step } from '../../run/observers/explanation.ts';
@@ -12,6 +13,7 @@ import { loggedStack } from '../stacks/logged-stack.ts';
 
 const maxNodes = 5;
 const linesBefore = 6;
+const searchedLines = 500;
 const linesAfter = 3;
 const maxNanosAfter = 1_000 * nanosPerMs;
 
@@ -67,7 +69,12 @@ async function logsAround(
   const end = history.length === 0 ? 0 : history.time(history.length - 1);
   const at = violation.atMs === undefined ? end : violation.atMs * nanosPerMs;
   const nodes = involvedNodes(plan.nodes, violation);
-  const window = { from: at, to: at + maxNanosAfter, linesBefore };
+  // What nodes log after the history has ended is about their shutdown.
+  const window = {
+    from: at,
+    to: Math.max(at, Math.min(end, at + maxNanosAfter)),
+    linesBefore: searchedLines,
+  };
   const logs = await readLogs({ ...run, plan: { ...plan, nodes } }, watched?.leaders ?? [], directory, [
     window,
   ]);
@@ -75,7 +82,7 @@ async function logsAround(
   return nodes.map((node) => {
     const all = logs.flatMap((log) => (log.node === node ? log.lines : [])).sort((a, b) => a.time - b.time);
     const shown = [
-      ...all.filter(({ time }) => time < at).slice(-linesBefore),
+      ...withoutRepeats(all.filter(({ time }) => time < at)).slice(-linesBefore),
       ...all.filter(({ time }) => time >= at).slice(0, linesAfter),
     ];
     const damage = powerDamage(history, node, at);
@@ -84,6 +91,19 @@ async function logsAround(
       lines: shown.map(({ time, text }) => `[${time < 0 ? 'startup' : momentText(time)}] ${text}`),
     };
   });
+}
+
+/** Keeps the last of the lines that differ only in numbers, so that a retry loop does not push out the line that matters. */
+export function withoutRepeats<Line extends { readonly text: string }>(
+  lines: readonly Line[],
+): readonly Line[] {
+  const groups = groupBy(lines, ({ text }) => text.replaceAll(/\d[\d,. ]*/g, ''));
+  return [...groups.values()]
+    .flatMap((group) => group.slice(-1).map((last) => ({ last, count: group.length })))
+    .sort((a, b) => lines.indexOf(a.last) - lines.indexOf(b.last))
+    .map(({ last, count }) =>
+      count === 1 ? last : { ...last, text: `${last.text} (the last of ${count} such lines)` },
+    );
 }
 
 /** The nodes that served its operations. Any other violation, such as a stall, may involve every node. */

@@ -7,7 +7,7 @@ it.each([
   ['symbols', 'rdbSave.isra.0', 'rdbSave'],
   ['exports', '_ZN5braft8NodeImpl9step_downEl', 'braft::NodeImpl::step_down'],
   ['symbols', '_ZNSt6vectorIiE9push_backEOi', '_ZNSt6vectorIiE9push_backEOi'],
-  ['log', 'entering candidate state', 'the log line "entering candidate state"'],
+  ['log', 'entering candidate state', 'a log line with the words "entering candidate state"'],
 ])('names a place of the kind %s: %s', (kind, name, place) => {
   expect(placeOf({ kind, name })).toBe(place);
 });

@@ -19,7 +19,7 @@ interface RawHold {
 const pollIntervalMs = 8;
 
 export function placeOf({ kind, name: symbol }: Omit<RawHold, 'node'>): string {
-  if (kind === 'log') return `the log line "${symbol}"`;
+  if (kind === 'log') return `a log line with the words "${symbol}"`;
   const { group, name } = (kind === 'go' ? goFunctionName : nativeFunctionName)(symbol) ?? { name: symbol };
   if (group === undefined) return name;
   return kind === 'go'

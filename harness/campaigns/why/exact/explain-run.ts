@@ -87,7 +87,8 @@ export async function explainRun(
     { ...smallest, sentence },
     { ...findingOf({ ...withFullLoad.run, focus: original.focus }, config, plan), violation: sentence },
   );
-  const reduction = `${reductionText(original, smallest.run)} in ${plural(rerunner.runs, 'rerun')}.`;
+  const advice = rerunner.runsLeft(Infinity) < 1 ? ' A longer --time-budget allows more.' : '';
+  const reduction = `${reductionText(original, smallest.run)} in ${plural(rerunner.runs, 'rerun')}.${advice}`;
   return { outcome: 'explained', ...smallest, sentence, reduction };
 }
 
