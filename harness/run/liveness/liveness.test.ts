@@ -117,7 +117,7 @@ it('accepting a stall covers the calls that it kept from succeeding', async () =
     { nemesis: ['kill'], timeLimitMs: 8000 },
   );
   expect(kindsOfRun(run)).toEqual(['liveness']);
-  const checklist = runChecklist({ ...run, operations: 1 });
+  const checklist = runChecklist({ ...run, operations: 1, interrupted: false, partial: false });
   expect(checklist).toContainEqual(expect.objectContaining({ kind: 'call', status: 'violated' }));
   expect(openDetails(withViolationsAccepted(checklist))).toEqual([]);
 });

@@ -2,9 +2,11 @@
 
 import type { UnexpectedExit } from '../../core/environment.ts';
 import { findCrashReport } from '../../core/process/crash-report.ts';
+import { errorLine } from '../../core/process/process-log.ts';
 
 /** Loggers often print the reason just before the runtime does. */
 const maxLinesBeforeReport = 3;
+const fatalWord = /panic|fatal|crit|emerg|assert|abort|crash/i;
 
 export function isOfCrash(
   { node, text }: { readonly node: string; readonly text: string },
@@ -13,11 +15,14 @@ export function isOfCrash(
   return exits.some((exit) => exit.node === node && crashLines(exit).some((line) => isSameLine(line, text)));
 }
 
-/** Without a report that a runtime printed, the end of the log. */
+/** The runtime's report, and the lines before it that announce the crash. In a quiet log, other lines there may be long past. */
 function crashLines({ lastWords }: UnexpectedExit): readonly string[] {
   const lines = lastWords.split(/\r?\n/).filter((line) => line.trim() !== '');
   const start = findCrashReport(lines)?.start ?? lines.length;
-  return lines.slice(Math.max(0, start - maxLinesBeforeReport));
+  const reason = errorLine(lastWords);
+  const announces = (line: string): boolean =>
+    fatalWord.test(line) || (reason !== '' && (line.includes(reason) || reason.includes(line.trim())));
+  return [...lines.slice(0, start).slice(-maxLinesBeforeReport).filter(announces), ...lines.slice(start)];
 }
 
 /** Either may have been shortened. */
