@@ -172,3 +172,16 @@ it.each([
   const run = runOf(history, { plan: { faults: faultBands(['membership']) } });
   expect(faultsSentence(run, Infinity, 'n1 crashed')).toBe(expected);
 });
+
+it('says when a fault struck a reply, and how long a long one lasted', () => {
+  const wait = Array.from({ length: 199 }, () => ['phase', {}] as const);
+  const steps = [
+    ['start-partition', { ...alone, replyInFlight: 'n1>n2' }],
+    ...wait,
+    ['stop-partition', {}],
+    ['read', 'n1'],
+  ] as const;
+  expect(sentence(steps)).toBe(
+    'cut n1 from n2 and n3 between a request and its reply, heal the network after 20 s, read at n1: a stale read',
+  );
+});

@@ -32,6 +32,8 @@ interface Step {
 const maxOperations = 6;
 const maxFaults = 4;
 const maxPlaces = 3;
+/** A fault of this length may matter because it outlasts a timer. */
+const minNotableSeconds = 10;
 
 /**
  * Describes the faults and operations that led to the violation, in chronological order, and then the violation itself.
@@ -103,7 +105,7 @@ function faultSteps(
     if (replacedBy(span) !== undefined) return [injected];
     const heals = [...healsOf(span, nodes, calls)].map(([index, healed]) => ({
       at: history.time(index),
-      text: safeLine(heal(healed)),
+      text: safeLine(heal(healed)) + lengthText(history.time(index) - span.from),
     }));
     return [injected, ...heals.filter(({ at }) => at < until)];
   });
@@ -112,8 +114,14 @@ function faultSteps(
   return [...others, ...steps, ...unconfirmedSteps(run, calls, since, until)];
 }
 
-/** Where in rare code the fault hit, as a clause with a leading space; empty if it did not. */
+function lengthText(nanos: number): string {
+  const seconds = nanos / 1e9;
+  return seconds < minNotableSeconds ? '' : ` after ${Math.round(seconds)} s`;
+}
+
+/** The moment that the fault was timed for, as a clause with a leading space; empty if there was none. */
 function placeText(span: FaultSpan, calls: readonly FaultCall[], { heldAtEnd = [] }: TestRun): string {
+  if (span.outcome.evidence['replyInFlight'] !== undefined) return ' between a request and its reply';
   const [reached] = rarePlacesIn(span.outcome.evidence);
   if (reached !== undefined) return ` as it reaches ${reached}`;
   const heal = calls.find(({ index }) => index === span.healIndex);
