@@ -41,6 +41,8 @@ export function fuzzPlan(options: FuzzOptions): FuzzPlan {
   const { hasVirtualTime, runsLocally } = traitsOf(env);
   if (maxCpu !== undefined && !hasVirtualTime)
     throw new UsageError(`--trial-cpu limits simulated trials; remove it for --env ${env}`);
+  const maxCpuMs = maxCpu === undefined ? undefined : durationMs('trial-cpu', maxCpu);
+  if (maxCpuMs === 0) throw new UsageError('--trial-cpu must be more than 0');
   const [firstSeed, lastSeed] = seedsOf(options.seeds ?? '1..');
   const defaultLimit =
     defaultTimeLimits[options.system === undefined && hasVirtualTime ? 'builtIn' : 'store'];
@@ -57,7 +59,7 @@ export function fuzzPlan(options: FuzzOptions): FuzzPlan {
     untilFailure: options.untilFailure === true,
     mutant: mutant && (mutantNamed(mutant) ?? entryNamed('--mutant', mutant, mutants)).name,
     corpus,
-    maxCpuMs: maxCpu === undefined ? undefined : durationMs('trial-cpu', maxCpu),
+    maxCpuMs,
   };
 }
 

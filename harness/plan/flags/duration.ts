@@ -20,7 +20,7 @@ export function durationMs(flag: string, text: string): number {
   const ms = parsed(text);
   if (ms !== undefined) return ms;
   const number = /^\d+(?:\.\d+)?$/.exec(text.trim())?.[0];
-  const meant = number === undefined ? '' : `; did you mean ${number}s?`;
+  const meant = number === undefined || Number(number) === 0 ? '' : `; did you mean ${number}s?`;
   throw new UsageError(
     `--${flag}: "${text}" is not a duration; use a number with a unit, such as 500ms, 30s, 2m or 1h${meant}`,
   );
