@@ -76,8 +76,8 @@ export interface SimulationFacts {
   readonly checkpoints: readonly { readonly ms: number; readonly calls: number; readonly hash: string }[];
   /** False if something outside the simulation interrupted a process. */
   readonly repeatable: boolean;
-  /** No node wrote to its disk. */
-  readonly disksUnused?: true;
+  /** By node, how many calls changed its disk. */
+  readonly diskCalls?: Readonly<Record<string, number>>;
   /** The machine on which a loop without calls was interrupted first. */
   readonly loopOn?: string;
   /** False if ASLR was on, which is the default in containers. Absent in runs from earlier versions. */

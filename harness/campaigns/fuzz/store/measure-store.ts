@@ -20,8 +20,8 @@ export interface Measurement extends Pick<StoreSearch, 'timing' | 'stretch'> {
   readonly failed?: StoreTrial;
   /** Why figures may be missing, if the harness failed. */
   readonly problem?: string;
-  /** The store acknowledged writes, and no node wrote to its disk. */
-  readonly isDiskless?: boolean;
+  /** By node. Absent unless the store acknowledged writes. */
+  readonly diskCalls?: Readonly<Record<string, number>>;
 }
 
 export async function measureStore(
@@ -63,9 +63,8 @@ async function measure(
   const timing = run && measureTiming(run, leaderless === true);
   if (trial.hasNewViolation !== true) await trial[Symbol.asyncDispose]();
   return {
-    ...defined({ timing, problem: trial.problem?.message }),
+    ...defined({ timing, diskCalls: timing && trial.diskCalls, problem: trial.problem?.message }),
     stretch: stretchOf(trial, run),
-    isDiskless: timing !== undefined && trial.disksUnused === true,
     ...(trial.hasNewViolation === true && { failed: trial }),
     isTooSlow: run !== undefined && timing === undefined && !run.verdict.partial && hasTimeouts(run.history),
   };

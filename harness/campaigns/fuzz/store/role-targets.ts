@@ -4,15 +4,39 @@ import type { System, SystemRole } from '../../../core/system.ts';
 import { faultTraits } from '../../../run/nemesis/registry.ts';
 import { rolesForFault } from '../../../run/nemesis/roles/role-of-fault.ts';
 
+type Targets = Readonly<Record<string, readonly string[]>>;
+
+const storageFaults = ['power', 'slow-disk', 'disk-full', 'disk-error'];
+/** Fewer are only a PID file or a configuration. */
+const minDiskCalls = 20;
+const storageOdds = 4;
+
 /** Entries of `--nemesis` by fault, such as `pause:db`. An entry is repeated to make it more likely. */
-export function roleTargets(
-  system: System,
-  faults: readonly string[],
-): Readonly<Record<string, readonly string[]>> {
+export function roleTargets(system: System, faults: readonly string[]): Targets {
   const roles = (system.roles ?? []).filter(({ isOneShot }) => isOneShot !== true);
   return roles.length < 2
     ? {}
     : Object.fromEntries(faults.map((fault) => [fault, entriesOf(fault, system, roles)]));
+}
+
+/** For a stateless service, a power loss is only a kill. So faults of the disk mostly hit the roles that were seen to store data. */
+export function aimedAtStorage(
+  targets: Targets,
+  roles: readonly Pick<SystemRole, 'name' | 'nodes'>[],
+  diskCalls: Readonly<Record<string, number>>,
+): Targets {
+  const storing = roles.filter(({ nodes }) => nodes.some((node) => (diskCalls[node] ?? 0) >= minDiskCalls));
+  const weighted = (fault: string, entries: readonly string[]): readonly string[] => {
+    // Targets that the user named take turns.
+    if (!storageFaults.includes(fault) || !entries.includes(fault)) return entries;
+    const aimed = entries.filter((entry) => storing.some(({ name }) => entry.split(':')[1] === name));
+    const copies =
+      aimed.length === 0 ? 0 : Math.floor((storageOdds * (entries.length - aimed.length)) / aimed.length);
+    return [...entries, ...Array.from({ length: copies }, () => aimed).flat()];
+  };
+  return Object.fromEntries(
+    Object.entries(targets).map(([fault, entries]) => [fault, weighted(fault, entries)]),
+  );
 }
 
 function entriesOf(fault: string, system: System, roles: readonly SystemRole[]): readonly string[] {

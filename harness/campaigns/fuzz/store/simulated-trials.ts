@@ -98,7 +98,7 @@ export class SimulatedTrials implements TrialExecutor {
       simulatedMs: facts?.simulatedMs ?? 0,
       events: facts?.calls ?? 0,
       cpuLeftMs: Math.min(maxCpuMs - usedMs, this.#maxCpuMs ?? Math.max(minCheckMs, usedMs)),
-      ...(facts?.disksUnused && { disksUnused: true }),
+      ...(facts?.diskCalls && { diskCalls: facts.diskCalls }),
       ...(isOverLimit && { stopped }),
       ...(coverage !== undefined && { functions: parseCoverage(coverage) }),
       repeat,

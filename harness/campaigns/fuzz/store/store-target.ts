@@ -13,6 +13,7 @@ import type { FinishedTrial, FuzzTarget, PlannedTrial } from '../fuzz-target.ts'
 import { drawTest } from './draw-test.ts';
 import { keptTests } from './kept-seeds.ts';
 import { measureStore } from './measure-store.ts';
+import { aimedAtStorage } from './role-targets.ts';
 import { faultOf, type SearchOptions, type StoreSearch, type TrialConfig } from './search-space.ts';
 import { pointlessWithoutDisk } from './searched-faults.ts';
 import { SimulatedTrials } from './simulated-trials.ts';
@@ -69,18 +70,21 @@ export async function storeTarget(
     notes,
     async start(signal, say) {
       say('measuring the store with a short run');
-      const { timing, stretch, failed, problem, isDiskless } = await measureStore(
+      const { timing, stretch, failed, problem, diskCalls } = await measureStore(
         search,
         first.system,
         (test) => run(test, signal),
       );
+      const isDiskless = diskCalls !== undefined && Object.values(diskCalls).every((count) => count === 0);
+      const targeted =
+        search.targeted && aimedAtStorage(search.targeted, first.system.roles ?? [], diskCalls ?? {});
       const skipped = isDiskless && options.nemesis === undefined ? pointlessWithoutDisk(search) : [];
       if (skipped.length > 0)
         notes.push(
           `skipped the faults ${skipped.join(', ')}: no node wrote to its disk when the store was measured; --nemesis can name them`,
         );
       const faults = search.faults.filter((fault) => !skipped.includes(fault));
-      search = { ...search, faults, ...defined({ timing, stretch }) };
+      search = { ...search, faults, ...defined({ timing, stretch, targeted }) };
       if (problem !== undefined) notes.push(`measuring the store failed: ${problem}`);
       else if (timing === undefined && !signal.aborted)
         notes.push('no write succeeded when the store was measured, so trials have a default timing');

@@ -47,15 +47,15 @@ export interface Execution extends Pick<TrialLine, 'digest' | 'simulatedMs' | 'e
   readonly functions?: FunctionCoverage;
   /** What its CPU limit leaves for the check. Absent if there is no limit. */
   readonly cpuLeftMs?: number;
-  /** It is known that no node wrote to its disk. */
-  readonly disksUnused?: true;
+  /** By node, how many calls changed its disk. Only the simulator knows. */
+  readonly diskCalls?: Readonly<Record<string, number>>;
   /** Why the executor stopped the test. */
   readonly stopped?: string;
   /** Reruns a test with these new violations. Resolves to whether the rerun was identical, or to undefined if there was none. */
   readonly repeat?: (signatures: readonly string[]) => Promise<boolean | undefined>;
 }
 
-export interface StoreTrial extends FinishedTrial, Pick<Execution, 'disksUnused'> {
+export interface StoreTrial extends FinishedTrial, Pick<Execution, 'diskCalls'> {
   /** Why the trial is a harness failure, if it left a run. */
   readonly problem?: HarnessProblem;
   /** It has a violation that its config does not continue after. */
@@ -94,7 +94,7 @@ export async function runStoreTrial(
       ...(await coverageOf(directory)),
       ...defined({ image: await imageOf(directory) }),
     };
-    const observed = defined({ functions: execution.functions, disksUnused: execution.disksUnused });
+    const observed = defined({ functions: execution.functions, diskCalls: execution.diskCalls });
     const check = () => checkTrial(directory, plan, execution.cpuLeftMs ?? Infinity, signal);
     const readRun = async () => (await check()).run;
     if (execution.isValid)

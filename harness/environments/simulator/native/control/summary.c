@@ -28,10 +28,11 @@ static const char *processorLine(char *information, const char *name) {
   return line;
 }
 
-static bool areDisksUnused(void) {
+static void writeDiskCalls(FILE *file) {
+  fputs("\"diskCalls\":{", file);
   for (int i = 1; i < machineCount; i++)
-    if (diskCallCount(&machines[i]) > 0) return false;
-  return true;
+    fprintf(file, "%s\"%s\":%llu", i > 1 ? "," : "", machines[i].name, (unsigned long long)diskCallCount(&machines[i]));
+  fputs("},", file);
 }
 
 void writeSummary(const char *path, const char *seed, int exitCode) {
@@ -49,7 +50,7 @@ void writeSummary(const char *path, const char *seed, int exitCode) {
   fprintf(file, "\"repeatable\":%s,\"interrupted\":%d,\"fixedAddresses\":%s,", isRepeatable ? "true" : "false",
           interruptions, hasFixedAddresses ? "true" : "false");
   fprintf(file, "\"fixedProcessNumbers\":%s,", hasFixedProcessNumbers() ? "true" : "false");
-  if (areDisksUnused()) fputs("\"disksUnused\":true,", file);
+  writeDiskCalls(file);
   if (firstInterrupted != NULL) fprintf(file, "\"loopOn\":\"%s\",", firstInterrupted->name);
   fprintf(file, "\"processor\":\"%s\",\"processorFeatures\":\"%016llx\",\"checkpoints\":",
           processorLine(model, "\n" CPU_MODEL_FIELD), (unsigned long long)hashOf(features, strlen(features)));
