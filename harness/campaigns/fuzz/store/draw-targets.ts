@@ -1,5 +1,6 @@
 // Chooses the target of each fault in a trial. Pure.
 
+import { traitsOf } from '../../../core/environment-traits.ts';
 import type { Stream } from '../../../core/random.ts';
 import { rareCodeTarget } from '../../../core/rare-code.ts';
 import { killsProcess } from '../../../run/nemesis/registry.ts';
@@ -13,15 +14,6 @@ const bestTargets: Readonly<Record<string, readonly string[]>> = {
   pause: ['leader', 'leader', 'leader'],
   kill: ['leader', 'all'],
 };
-
-/** These act at once, so they hit a node while it is still in the rare code. */
-const instantFaults = ['kill', 'power', 'pause', 'partition'];
-const rareCodeShare = 1 / 4;
-
-function canAimAtRareCode({ seesCode, targeted, syncsLater }: StoreSearch, fault: string): boolean {
-  if (seesCode !== true || (fault === 'power' && syncsLater === true)) return false;
-  return instantFaults.includes(fault) && (targeted?.[fault]?.includes(fault) ?? true);
-}
 
 /** The entries of `--nemesis`, such as `kill:leader`. */
 export function drawTargets(
@@ -38,8 +30,6 @@ export function drawTargets(
         .fork(`aim ${fault}`)
         .source()
         .pick(entriesInTheme(search, fault, theme));
-    if (canAimAtRareCode(search, fault) && stream.fork(`rare ${fault}`).draw(0) < rareCodeShare)
-      return `${fault}:${rareCodeTarget}`;
     const isUntargeted =
       nodeCount(nodes) === 1 || isLong || (fault === 'power' && search.syncsLater === true);
     const targets = isUntargeted ? [] : (bestTargets[fault] ?? []);
@@ -66,9 +56,12 @@ function entriesInTheme(
 
 /** Whether the campaign allows this entry of `--nemesis`. */
 export function allowsTarget(search: StoreSearch, entry: string): boolean {
-  const { faults, targeted, syncsLater } = search;
+  const { faults, fixed, targeted, syncsLater } = search;
   const fault = faultOf(entry);
   if (!faults.includes(fault)) return false;
-  if (entry === `${fault}:${rareCodeTarget}` && canAimAtRareCode(search, fault)) return true;
+  // Corpora from earlier versions have this target.
+  const isRareCode = entry === `${fault}:${rareCodeTarget}`;
+  if (isRareCode && !traitsOf(fixed.environment ?? 'sim').hasVirtualTime) return false;
+  if (isRareCode && allowsTarget(search, fault)) return true;
   return targeted?.[fault]?.includes(entry) ?? !(syncsLater === true && entry === 'power:all');
 }

@@ -31,7 +31,7 @@ describe('the test of a seed', () => {
     expect(drawTest(search, 1).failFast).toBeUndefined();
   });
 
-  it('aims at rare code in some tests, if the environment sees it and the user has named no target', () => {
+  it('aims at rare code only if the user has named that target', () => {
     const aimed = (more: object) =>
       [
         ...new Set(
@@ -39,8 +39,7 @@ describe('the test of a seed', () => {
         ),
       ].toSorted();
     expect(aimed({})).toEqual([]);
-    expect(aimed({ seesCode: true })).toEqual(['kill', 'partition', 'pause']);
-    expect(aimed({ seesCode: true, targeted: { kill: ['kill:n1'] } })).toEqual(['partition', 'pause']);
+    expect(aimed({ targeted: { kill: ['kill:rare-code'] } })).toEqual(['kill']);
   });
 
   it('has tests in which some nodes get no writes', () => {

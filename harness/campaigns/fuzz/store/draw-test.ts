@@ -5,7 +5,7 @@ import { defaultDeadlineMs } from '../../../../workloads/actions.ts';
 import { Stream } from '../../../core/random.ts';
 import type { SavedConfig } from '../../../plan/config/saved-config.ts';
 import { settings as allSettings } from '../../../plan/settings/settings.ts';
-import { type Combination, drawCombination } from './draw-combination.ts';
+import { drawCombination } from './draw-combination.ts';
 import { drawLoad, drawShape } from './draw-load.ts';
 import { drawTargets } from './draw-targets.ts';
 import {
@@ -44,13 +44,10 @@ export const drawnSettings = [
 
 export type DrawnSettings = Pick<SavedConfig, (typeof drawnSettings)[number]>;
 
-const slowThread = 'slow-thread';
-const slowThreadShare = 1 / 4;
-
 /** Each choice has a stream, so that a new choice does not change the others. */
 export function drawTest(search: StoreSearch, seed: number): TrialConfig {
   const stream = Stream.of(seed).fork('store test');
-  const combination = withSlowThreads(drawCombination(search, seed), search, stream);
+  const combination = drawCombination(search, seed);
   const { workload, faults, nodes, settings } = combination;
   const oneOf = <const T>(what: string, choices: readonly T[]): T => stream.fork(what).source().pick(choices);
   const chance = (what: string, share: number): boolean => stream.fork(what).draw(0) < share;
@@ -75,16 +72,6 @@ export function drawTest(search: StoreSearch, seed: number): TrialConfig {
     ...(mayKeepConnections(search, workload) &&
       chance('keep connections', 1 / 3) && { keepConnections: true }),
   });
-}
-
-/** Delays expose races in the code that the other faults reach, and hardly disturb those faults. */
-function withSlowThreads(combination: Combination, search: StoreSearch, stream: Stream): Combination {
-  const isAdded =
-    combination.theme === undefined &&
-    search.faults.includes(slowThread) &&
-    !combination.faults.includes(slowThread) &&
-    stream.fork(slowThread).draw(0) < slowThreadShare;
-  return isAdded ? { ...combination, faults: [...combination.faults, slowThread] } : combination;
 }
 
 /** Adds what all tests of the campaign have in common. */

@@ -44,9 +44,10 @@ async function readDrawnTest(directory: string): Promise<{ seed: number; drawn: 
 /** Whether this campaign could have drawn the test. */
 function isWithin(search: StoreSearch, workload: SearchedWorkload, drawn: DrawnSettings): boolean {
   const { nemesis, skipCalls = [], settings } = drawn;
+  const allowed = { ...search, faults: [...search.faults, ...(search.undrawnFaults ?? [])] };
   const hasValue = ([name = '', value = '']: string[]) => search.settings?.[name]?.includes(value) === true;
   return (
-    nemesis?.every((entry) => entry === 'none' || allowsTarget(search, entry)) === true &&
+    nemesis?.every((entry) => entry === 'none' || allowsTarget(allowed, entry)) === true &&
     (search.nodes === undefined || String(drawn.nodes) === String(search.nodes)) &&
     (drawn.maxOutageMs ?? 0) <= (search.maxOutageMs ?? Infinity) &&
     (drawn.followLeader !== true || search.canFollowLeader === true) &&

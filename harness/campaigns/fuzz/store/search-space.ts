@@ -29,6 +29,8 @@ export interface StoreSearch {
   /** Workloads that the store serves but that cannot run, each with its reason. */
   readonly leftOut?: readonly string[];
   readonly faults: readonly string[];
+  /** Faults that no trial draws, but that trials in the corpus may have. */
+  readonly undrawnFaults?: readonly string[];
   /** By fault, the entries of `--nemesis` to draw from, such as `kill:n1`. Absent if neither the user nor roles give it targets. */
   readonly targeted?: Readonly<Record<string, readonly string[]>>;
   /** The roles that keep running, and that clients reach only through other roles. */
@@ -45,8 +47,6 @@ export interface StoreSearch {
   readonly canKeepConnections?: boolean;
   /** Its clients leave no transaction open after an error. */
   readonly rollsBack?: boolean;
-  /** The environment can aim faults at rare code. */
-  readonly seesCode?: boolean;
   /** Absent until the store has been measured, and if that failed. */
   readonly timing?: SystemTiming;
   /** The user's limit for long outages; 0 if there are to be none. */

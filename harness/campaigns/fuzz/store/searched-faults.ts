@@ -18,6 +18,8 @@ import {
 import { roleTargets } from './role-targets.ts';
 import { faultOf, type SearchOptions, type StoreSearch } from './search-space.ts';
 
+/** These find too little for the CPU time that they cost. */
+const onRequest = ['slow-thread'];
 const diskCallNeeds: readonly Capability[] = ['slow-disk', 'disk-full', 'disk-error'];
 
 /** Throws UsageError for an unknown fault. */
@@ -25,7 +27,7 @@ export function searchedFaults(
   system: System,
   options: SearchOptions,
   nodes: number,
-): Pick<StoreSearch, 'faults' | 'targeted'> {
+): Pick<StoreSearch, 'faults' | 'undrawnFaults' | 'targeted'> {
   const { nemesis, except = [] } = options;
   const own = Object.keys(system.faults ?? {});
   const parse = (flag: string, names: readonly string[]) =>
@@ -34,7 +36,11 @@ export function searchedFaults(
   if (nemesis === undefined) {
     const all = [...supportedFaults(system, options, nodes), ...own];
     const faults = all.filter((fault) => !excepted.includes(fault));
-    return { faults, ...(system.roles && { targeted: roleTargets(system, faults) }) };
+    return {
+      faults: faults.filter((fault) => !onRequest.includes(fault)),
+      undrawnFaults: faults.filter((fault) => onRequest.includes(fault)),
+      ...(system.roles && { targeted: roleTargets(system, faults) }),
+    };
   }
   const entries = nemesis.flatMap((entry) =>
     entry === `upgrade:${everyPair}`
@@ -54,7 +60,7 @@ export function pointlessWithoutDisk({ faults, settings = {} }: StoreSearch): re
   return faults.filter((fault) => faultNeeds(fault).some((need) => diskCallNeeds.includes(need)));
 }
 
-export function environmentOf({ environment, system }: SearchOptions): EnvironmentProvider {
+function environmentOf({ environment, system }: SearchOptions): EnvironmentProvider {
   return entryNamed('--env', environment, environments).make({ workload: 'register', system }, 1);
 }
 

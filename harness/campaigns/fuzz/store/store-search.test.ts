@@ -48,3 +48,11 @@ it.each<[FuzzOptions, RegExp]>([
 ])('rejects %j', async (options, message) => {
   await expect(searchWith(options)).rejects.toThrow(message);
 });
+
+it('draws slow-thread only if it is named', async () => {
+  const redis = { system: 'redis', environment: 'sim' };
+  const { faults, undrawnFaults } = await storeSearch(redis);
+  expect(faults).not.toContain('slow-thread');
+  expect(undrawnFaults).toEqual(['slow-thread']);
+  expect((await storeSearch({ ...redis, nemesis: ['slow-thread'] })).faults).toEqual(['slow-thread']);
+});

@@ -18,7 +18,7 @@ import {
   type SearchOptions,
   type StoreSearch,
 } from './search-space.ts';
-import { environmentOf, searchedFaults } from './searched-faults.ts';
+import { searchedFaults } from './searched-faults.ts';
 import { searchedWorkloads } from './searched-workloads.ts';
 
 /** Throws UsageError if no test of the store can be planned. */
@@ -49,7 +49,6 @@ async function plannedSearch(options: SearchOptions, defaultNodes?: number): Pro
       .filter(({ clientNodes, isOneShot }) => clientNodes.length === 0 && isOneShot !== true)
       .map(({ name }) => name),
     canFollowLeader: options.consistency === undefined && (await isStoreFile(options.system)),
-    seesCode: environmentOf(options).simulatesController === true,
     canKeepConnections: system.openKeptClient !== undefined,
     ...(system.rollsBack === true && { rollsBack: true }),
     settings: settingChoices(system, options.settings),
