@@ -19,6 +19,7 @@ import { pointlessWithoutDisk } from './searched-faults.ts';
 import { SimulatedTrials } from './simulated-trials.ts';
 import { storeSearch } from './store-search.ts';
 import { runStoreTrial, type StoreTrial } from './store-trial.ts';
+import { withNamedTargets } from './trial-coverage.ts';
 import { WorkerTrials } from './worker-trials.ts';
 
 /** Throws UsageError if no test of the store can be planned, and EnvironmentError if it cannot be simulated here. */
@@ -59,7 +60,7 @@ export async function storeTarget(
       // A fixed range of seeds draws the same trials whatever it finds.
       const violations = plan.lastSeed === Infinity ? (trial.line.violations ?? []) : [];
       for (const violation of violations) if (!isWrongResult(violation)) found.add(violation.signature);
-      return withoutImpossibleFault(trial);
+      return withoutImpossibleFault({ ...trial, line: withNamedTargets(trial.line, options.nemesis ?? []) });
     },
   });
   return {

@@ -8,6 +8,8 @@ import type { TestRun } from '../../../run/finished-run.ts';
 import { isStalled, noProgress, quietMs, trackProgress } from '../../../run/liveness/progress-tracker.ts';
 import { type RecoveryPlan } from '../../../run/test-plan.ts';
 import { completionGoal } from '../../../run/verdict/run-checklist.ts';
+import type { TrialLine } from '../trial-line.ts';
+import { faultOf } from './search-space.ts';
 
 /** `stopped` says why the campaign stopped the trial. That neither interrupts the campaign nor counts as a harness failure. */
 export function trialChecklist(
@@ -49,4 +51,14 @@ export function unusedFaultsOf({ plan, history }: Pick<TestRun, 'plan' | 'histor
   return faultCoverage(history, plan.faults).flatMap(({ name, counts }) =>
     counts.applied === 0 ? name : [],
   );
+}
+
+/** A fault on a target that the user named counts even if the workload does not use that target, as with a standby. */
+export function withNamedTargets(line: TrialLine, nemesis: readonly string[]): TrialLine {
+  const { unusedFaults = [], ...rest } = line;
+  const hit = (line.checklist ?? [])
+    .filter(({ kind, name, status }) => kind === 'target' && status === 'met' && nemesis.includes(name))
+    .map(({ name }) => faultOf(name));
+  const unused = unusedFaults.filter((fault) => !hit.includes(fault));
+  return unused.length === 0 ? rest : { ...rest, unusedFaults: unused };
 }
