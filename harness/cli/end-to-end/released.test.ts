@@ -141,6 +141,31 @@ describe('results with the members that 0.2.0 did not have', () => {
   });
 });
 
+describe('the results of version 0.3.0', () => {
+  const archive = fileURLToPath(new URL('testdata/results-0.3.0.tar.gz', import.meta.url));
+
+  beforeAll(() => {
+    execFileSync('tar', ['-xzf', archive, '-C', place.path]);
+  });
+
+  it('a run gets the same checklist again, with its targets and its nodes', async () => {
+    const run = 'checklists/gate/fuzz/runs/seed-1';
+    const stored = JSON.parse(await readFile(join(place.path, run, 'results.json'), 'utf8'));
+    const { checklist } = JSON.parse((await place.start('check', run, '--json')).stdout);
+    expect(checklist).toMatchObject(
+      stored.checklist.map(({ detail: _, ...item }: { detail: string }) => item),
+    );
+    expect(checklist).toContainEqual(expect.objectContaining({ name: 'standby', status: 'violated' }));
+  });
+
+  it('a gate keeps its accepted crash apart from its new finding', async () => {
+    const { stdout, exitCode } = await place.start('merge', 'checklists/gate');
+    expect(stdout).toContain('1 invalid as expected; fuzzing: 1 new finding');
+    expect(stdout).toContain("--signature 'down: standby'");
+    expect(exitCode).toBe(exitCodes.violation);
+  });
+});
+
 /** All field paths below a value, with the elements of an array merged: `keys[].name`. */
 function pathsOf(value: unknown, path = ''): string[] {
   if (Array.isArray(value)) return [...new Set(value.flatMap((element) => pathsOf(element, `${path}[]`)))];
