@@ -153,7 +153,7 @@ describe('the results of version 0.3.0', () => {
     const stored = JSON.parse(await readFile(join(place.path, run, 'results.json'), 'utf8'));
     const { checklist } = JSON.parse((await place.start('check', run, '--json')).stdout);
     expect(checklist).toMatchObject(
-      stored.checklist.map(({ detail: _, ...item }: { detail: string }) => item),
+      stored.checklist.map(({ kind, name, status }: Record<string, string>) => ({ kind, name, status })),
     );
     expect(checklist).toContainEqual(expect.objectContaining({ name: 'standby', status: 'violated' }));
   });
