@@ -61,7 +61,16 @@ function featuresOf({ trial, scenario }: TrialTask): readonly string[] {
 }
 
 function lineOf(trial: Trial, summary: TrialSummary): TrialLine {
-  const { digest, simulatedMs, events, findings, isValid, missingVerdict, operations } = summary;
+  const {
+    digest,
+    simulatedMs,
+    events,
+    findings,
+    isValid,
+    missingVerdict,
+    operations,
+    unusedFaults = [],
+  } = summary;
   const [finding] = findings;
   const isUnknown = finding === undefined && !isValid;
   const violations = violationsOf(summary);
@@ -74,6 +83,7 @@ function lineOf(trial: Trial, summary: TrialSummary): TrialLine {
     ...defined({ finding, operations }),
     ...(isUnknown && missingVerdict),
     ...(violations.length > 0 && { violations }),
+    ...(finding === undefined && unusedFaults.length > 0 && { unusedFaults }),
     workload: trial.workload ?? 'register',
     faults: [...trial.nemesis, ...(trial.events ?? [])],
   };

@@ -20,6 +20,7 @@ export interface TrialTask {
 
 export interface TrialSummary extends Pick<TrialResult, 'digest' | 'simulatedMs' | 'events' | 'findings'> {
   readonly isValid: boolean;
+  readonly unusedFaults?: readonly string[];
   readonly violations?: readonly Violation[];
   /** Applies if the trial found nothing and is not valid. */
   readonly missingVerdict?: Pick<TrialLine, 'note' | 'cause'>;

@@ -1,0 +1,14 @@
+import { expect, it } from 'vitest';
+import type { CheckResult } from '../../../../../checkers/checker.ts';
+import { isValidTrial } from './trial-validity.ts';
+
+it.each([
+  ['cas', ['before'], 'valid', true],
+  ['cas', ['before', 'after'], 'valid', false],
+  ['write', ['before'], 'valid', false],
+  ['cas', ['before'], 'unknown', false],
+])('no %s succeeded %j the faults, and the history is %s', (f, periods, validity, expected) => {
+  const lacks = periods.map((when) => ({ of: 'function', f, when }));
+  const parts = { linearizable: { validity }, coverage: { validity: 'unknown', lacks } };
+  expect(isValidTrial({ validity: 'unknown', parts } as unknown as CheckResult)).toBe(expected);
+});
