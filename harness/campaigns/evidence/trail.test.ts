@@ -214,7 +214,7 @@ it('makes only true claims, for every order of two writes, a sync and the reply'
   expect(new Set(claims.map((text) => text.replace(/\d+/g, ''))).size).toBeGreaterThan(7);
 });
 
-it('the check of claims rejects those of another journal', () => {
+it('the claim checker rejects claims from another journal', () => {
   const { trail } = follow([write(30, 'k=7;', 0), power(70, 4, 0)]);
   const synced = [
     ...trail.traffic.activity,

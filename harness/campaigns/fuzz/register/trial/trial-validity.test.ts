@@ -12,3 +12,12 @@ it.each([
   const parts = { linearizable: { validity }, coverage: { validity: 'unknown', lacks } };
   expect(isValidTrial({ validity: 'unknown', parts } as unknown as CheckResult)).toBe(expected);
 });
+
+it.each(['valid', 'unknown'])(
+  'a fault without an effect leaves a history that is %s as it is',
+  (validity) => {
+    const lacks = [{ of: 'fault', name: 'partition', tries: 0 }];
+    const parts = { linearizable: { validity }, coverage: { validity: 'unknown', lacks } };
+    expect(isValidTrial({ validity: 'unknown', parts } as unknown as CheckResult)).toBe(validity === 'valid');
+  },
+);
