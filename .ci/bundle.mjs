@@ -5,8 +5,8 @@ import { readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import { build } from 'rolldown';
 import { writePackageFilter } from './package-files.mjs';
+import { dist } from './project.mjs';
 
-const dist = join(import.meta.dirname, '../dist');
 const out = join(dist, 'bundle');
 
 /** Modules locate other files relative to `import.meta.url`, so it must keep pointing to the unbundled module. */
@@ -124,7 +124,11 @@ function removeOthers(directory, files, before) {
 removeOthers(out, output, Date.now() - 3_600_000);
 
 /** The processes that make up a cluster. Node images contain these bundles, and no npm packages. */
-const programs = ['cluster/server/main', 'docker/helper/main', 'harness/environments/local/agent/main'];
+const programs = [
+  'cluster/built-in/server/main',
+  'docker/helper/main',
+  'harness/environments/local/agent/main',
+];
 const programsDirectory = join(dist, 'programs');
 const programBundles = await build({
   input: Object.fromEntries(programs.map((program) => [program, join(dist, `${program}.js`)])),
@@ -138,4 +142,4 @@ removeOthers(programsDirectory, programBundles.output, Date.now());
 
 const chunksIn = (directory, files) =>
   files.map(({ fileName, moduleIds = [] }) => ({ path: join(directory, fileName), moduleIds }));
-writePackageFilter(dist, [...chunksIn(out, output), ...chunksIn(programsDirectory, programBundles.output)]);
+writePackageFilter([...chunksIn(out, output), ...chunksIn(programsDirectory, programBundles.output)]);

@@ -1,39 +1,36 @@
 // Chooses the compiled files that go into the package. Commands run from the bundles, so an unbundled module is needed only if it is
-// loaded by path, as a worker thread, a script or an adapter that `init` copies, and a declaration file only if the types of an entry point refer to it.
+// loaded by path, as a worker thread, a script or an adapter that `init` copies.
 
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
 import { systems } from '../dist/cluster/systems/registry.js';
+import { releasedPaths } from './compile.mjs';
+import { dist, importPattern, manifest, relativeImports, root } from './project.mjs';
 
-const imports = /(?:\bfrom|\bimport)\s*\(?\s*["'](\.[^"']+)["']/g;
 const bundledScripts = /\bbundledScriptPath\([^)]*\)/g;
 const paths = /["']([\w./-]+)\.[jt]s["']/g;
 
 /** Writes `dist/.npmignore`. `chunks` are the output files of the bundler, by absolute path, with the modules that they contain. */
-export function writePackageFilter(dist, chunks) {
-  const root = dirname(dist);
-  const { bin, exports } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+export function writePackageFilter(chunks) {
   const bundled = new Set(
     chunks.flatMap(({ moduleIds }) => moduleIds.filter((id) => id.startsWith(dist + sep))),
   );
   const adapters = systems.flatMap(({ file }) => (file ? [join(dist, file.replace(/ts$/, 'js'))] : []));
-  const modules = closure(
-    [join(root, bin.faultline), ...adapters, ...[...bundled].flatMap((id) => loadedByPath(id, dist))],
-    '.js',
-  );
-  const types = closure(
-    Object.values(exports).map((entry) => join(root, entry.types)),
-    '.d.ts',
-  );
-  const shipped = [...chunks.map(({ path }) => path), ...modules, ...types, join(dist, 'reports/client.js')];
+  const modules = closure([
+    join(root, manifest.bin.faultline),
+    ...Object.keys(releasedPaths).map((path) => join(dist, path)),
+    ...adapters,
+    ...[...bundled].flatMap(loadedByPath),
+  ]);
+  const shipped = [...chunks.map(({ path }) => path), ...modules, join(dist, 'reports/client.js')];
   const exceptions = shipped.map((file) => `!/${relative(dist, file).replaceAll(sep, '/')}`);
-  const lines = ['*.js', '*.d.ts', '*.tsbuildinfo', '*-sanitized', ...new Set(exceptions)];
+  const lines = ['*.js', '*.stamp', '*.tsbuildinfo', '*-sanitized', ...new Set(exceptions)];
   writeFileSync(join(dist, '.npmignore'), `${lines.join('\n')}\n`);
 }
 
 /** The compiled modules whose path is a string in this module. A model passes its own URL to the checker's threads. */
-function loadedByPath(module, dist) {
-  const code = readFileSync(module, 'utf8').replaceAll(imports, '').replaceAll(bundledScripts, '');
+function loadedByPath(module) {
+  const code = readFileSync(module, 'utf8').replaceAll(importPattern, '').replaceAll(bundledScripts, '');
   const named = [...code.matchAll(paths)].flatMap(([, path]) =>
     [dirname(module), dist].map((base) => join(base, `${path}.js`)),
   );
@@ -43,11 +40,11 @@ function loadedByPath(module, dist) {
 }
 
 /** The files and everything that they import. */
-function closure(files, extension) {
+function closure(files) {
   const found = new Set(files);
   for (const file of found) {
-    for (const [, specifier] of readFileSync(file, 'utf8').matchAll(imports)) {
-      const imported = join(dirname(file), specifier.replace(/\.[jt]s$/, extension));
+    for (const specifier of relativeImports(readFileSync(file, 'utf8'))) {
+      const imported = join(dirname(file), specifier);
       if (existsSync(imported)) found.add(imported);
     }
   }

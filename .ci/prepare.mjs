@@ -1,25 +1,20 @@
-// npm runs this after `npm ci` and before packing. It also runs it for `npx faultline` in this directory. In that case an existing
-// build is reused, because another run may be using it and the command should start immediately.
+// npm runs this after `npm ci`, before packing, for an installation from git, and for `npx faultline` in this directory.
 
 import { spawnSync } from 'node:child_process';
-import { existsSync, readdirSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync } from 'node:fs';
 
-/** The build writes this file after all TypeScript has compiled. */
-const lastBuilt = join('dist', 'reports', 'client.js');
+const { npm_command: command, INIT_CWD: startedIn = '' } = process.env;
 
-if (process.env.npm_command !== 'exec' || !existsSync(lastBuilt)) {
-  removeOutputsWithoutSource();
-  const { status } = spawnSync('npm run build', { shell: true, stdio: 'inherit' });
-  process.exitCode = status ?? 1;
+function buildFlags() {
+  if (command === 'pack' || command === 'publish') return ['--cross'];
+  // An installation from git starts in the user's project, which may be deployed without a compiler.
+  return startedIn.startsWith(process.cwd()) ? ['--lazy'] : [];
 }
 
-/** Removes only stale files, because emptying `dist` would break runs in progress. */
-function removeOutputsWithoutSource() {
-  if (!existsSync('dist')) return;
-  for (const file of readdirSync('dist', { recursive: true })) {
-    const source = file.replace(/(?:\.d\.ts|\.js)$/, '.ts');
-    const path = join('dist', file);
-    if (source !== file && path !== lastBuilt && !existsSync(source)) rmSync(path);
-  }
+// Another run may be using the build, and the command should start immediately.
+if (command !== 'exec' || !existsSync('dist/modules.stamp')) {
+  const { status } = spawnSync(process.execPath, ['.ci/build.mjs', '--types', ...buildFlags()], {
+    stdio: 'inherit',
+  });
+  process.exitCode = status ?? 1;
 }

@@ -3,7 +3,7 @@
 import { existsSync } from 'node:fs';
 import { dirname, join, posix } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
-import { parseNodeOptions } from '../cluster/server/options.ts';
+import { parseNodeOptions } from '../cluster/built-in/server/options.ts';
 import { commandNames } from './cli/commands.ts';
 import { parse } from './cli/parse.ts';
 import { whyNoSyscallFault } from './core/syscall-faults.ts';
@@ -25,7 +25,7 @@ it('the index of the manual links to every page', () => {
   const index = pages.find(({ path }) => path === 'docs/README.md');
   const targets = (index === undefined ? [] : linksOf(index)).map((link) => `docs/${link}`);
   const unlinked = pages.map(({ path }) => path).filter((path) => !targets.includes(path));
-  expect(unlinked).toEqual(['README.md', 'docs/README.md', 'cluster/server/API.md']);
+  expect(unlinked).toEqual(['README.md', 'docs/README.md', 'cluster/built-in/server/API.md']);
 });
 
 describe('the documents', () => {

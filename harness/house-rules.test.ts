@@ -12,7 +12,7 @@ const directories = ['harness', 'cluster', 'checkers', 'workloads', 'reports', '
 
 /** From below. Imports go down; directories on one floor do not know each other. */
 const floors = [
-  ['cluster/raft/'],
+  ['cluster/built-in/raft/'],
   ['checkers/'],
   ['harness/core/'],
   ['harness/run/'],
@@ -92,8 +92,8 @@ describe('house rules', () => {
 
   it.each([
     ['checkers/x.ts', 'harness/core/time/clock.ts'],
-    ['workloads/x.ts', 'cluster/systems/register/register-system.ts'],
-    ['cluster/raft/x.ts', 'cluster/register/register.ts'],
+    ['workloads/x.ts', 'cluster/built-in/system/register-system.ts'],
+    ['cluster/built-in/raft/x.ts', 'cluster/built-in/state-machine/register.ts'],
     ['harness/run/x.ts', 'harness/cli/main.ts'],
     ['harness/plan/x.ts', 'harness/cli/command-line.ts'],
     ['reports/x.ts', 'harness/plan/plan-test.ts'],

@@ -22,18 +22,21 @@ interface PureDirectory {
 }
 
 const pureDirectories: readonly PureDirectory[] = [
-  { directory: 'cluster/raft', forbidden: [timeAndChance, anyEffect] },
-  { directory: 'cluster/register', forbidden: [timeAndChance, anyEffect] },
+  { directory: 'cluster/built-in/raft', forbidden: [timeAndChance, anyEffect] },
+  { directory: 'cluster/built-in/state-machine', forbidden: [timeAndChance, anyEffect] },
   {
-    directory: 'cluster/server',
+    directory: 'cluster/built-in/server',
     forbidden: [timeAndChance],
-    except: ['cluster/server/real-host/', 'cluster/server/main.ts'],
+    except: ['cluster/built-in/server/real-host/', 'cluster/built-in/server/main.ts'],
   },
   {
-    directory: 'cluster/simulator',
+    directory: 'cluster/built-in/simulator',
     forbidden: [timeAndChance, inexactMath],
     // They take turns with the real event loop, and do not read its time.
-    except: ['cluster/simulator/world/event-loop.ts', 'cluster/simulator/simulated-time.ts'],
+    except: [
+      'cluster/built-in/simulator/world/event-loop.ts',
+      'cluster/built-in/simulator/simulated-time.ts',
+    ],
     mayUseFiles: ['simulated-environment.ts'],
   },
 ];
@@ -63,11 +66,12 @@ describe.each(pureDirectories)('$directory', ({ directory, forbidden, except = [
 });
 
 it('nodes read the wall clock for their status only', () => {
-  const reads = readdirSync(join(root, 'cluster/server'), { recursive: true, encoding: 'utf8' })
+  const reads = readdirSync(join(root, 'cluster/built-in/server'), { recursive: true, encoding: 'utf8' })
     .filter((name) => /(?<!\.test|\.fixture)\.ts$/.test(name))
     .flatMap(
       (name) =>
-        codeOf(readFileSync(join(root, 'cluster/server', name), 'utf8')).match(/^.*\.wall\b.*$/gm) ?? [],
+        codeOf(readFileSync(join(root, 'cluster/built-in/server', name), 'utf8')).match(/^.*\.wall\b.*$/gm) ??
+        [],
     );
   expect(reads.map((line) => line.trim())).toEqual(['wallMs: this.#host.wall(),']);
 });

@@ -2,7 +2,6 @@
 // about 100 MB. The index gives the order. Objects for ops are created only when they are read.
 
 import type { Json } from '../json.ts';
-import type { Model } from '../model.ts';
 import { type Columns, FAIL, INVOKE, NEMESIS, types } from './columns.ts';
 import { ColumnsBuilder, type NewOp, type RareFields } from './columns-builder.ts';
 import type { Call, Op, OpError, Operation, OpType, Process, Result } from './operation.ts';
@@ -64,7 +63,7 @@ export class History implements Iterable<Op> {
    * A copy in which failed calls without a `found` value also count as operations if the model can use them.
    * Returns this history if there are none.
    */
-  readingFailures(model: Pick<Model<unknown>, 'readsFailure'>): History {
+  readingFailures(model: { readsFailure?(call: Call, error: OpError | undefined): boolean }): History {
     if (model.readsFailure === undefined) return this;
     const untold = new Set<number>();
     const { type, partner } = this.#columns;

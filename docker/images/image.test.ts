@@ -36,7 +36,7 @@ describe('the digest of the inputs', () => {
   it('includes the programs', async () => {
     const { files, defaultBase } = await imageInputs('register');
     const paths = files.map(({ path }) => path);
-    expect(paths).toContain('program/dist/cluster/server/main.js');
+    expect(paths).toContain('program/dist/cluster/built-in/server/main.js');
     expect(paths).toContain('program/dist/docker/helper/main.js');
     expect(defaultBase).toMatch(/^node:/);
   });
@@ -142,7 +142,7 @@ await describeDocker('an image on a real engine', (engine) => {
     const said = await runIn(
       id,
       `id -un; touch /data/x /run/faultline/x; ! touch /opt/faultline/x 2>/dev/null
-       node /opt/faultline/dist/cluster/server/main.js 2>&1 || true
+       node /opt/faultline/dist/cluster/built-in/server/main.js 2>&1 || true
        command -v iptables tc >/dev/null; ls /usr/lib/*/faketime/libfaketime.so.1 >/dev/null; echo complete`,
     );
     expect(said).toMatch(/^faultline\s+--id is missing\s+complete\s*$/);

@@ -1,7 +1,7 @@
 // `faultline demo`: short scenarios about consensus, with the real node program in the simulator.
 
-import type { Demo } from '../../cluster/demos/demo.ts';
-import { demos } from '../../cluster/demos/registry.ts';
+import type { Demo } from '../../cluster/built-in/demos/demo.ts';
+import { demos } from '../../cluster/built-in/demos/registry.ts';
 import { wrappedText } from '../../reports/text/wrap-text.ts';
 import { entryNamed } from '../core/unknown-name.ts';
 import { print } from '../terminal/runnable-commands.ts';

@@ -3,7 +3,7 @@
 
 import { join } from 'node:path';
 import { plural } from '../../checkers/plural.ts';
-import { mutantNamed } from '../../cluster/mutants/catalogue.ts';
+import { mutantNamed } from '../../cluster/built-in/mutants/catalogue.ts';
 import { systemNamed } from '../../cluster/systems/registry.ts';
 import { wrappedText } from '../../reports/text/wrap-text.ts';
 import { isRunPath, readTrial, saveScenario, trialFileOf } from '../campaigns/fuzz/corpus.ts';

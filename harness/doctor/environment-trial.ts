@@ -196,7 +196,7 @@ async function tryClock(node: Node): Promise<void> {
 
 async function startProcess(node: Node): Promise<void> {
   if ((await node.state()) !== 'dead') return;
-  const [interpreter] = node.argvOf('cluster/server/main.ts');
+  const [interpreter] = node.argvOf('cluster/built-in/server/main.ts');
   if (interpreter === undefined) throw new Error('the environment names no interpreter');
   const { host, port } = node.listen('peer');
   await node.start({ argv: [interpreter, '-e', program(host, port)] });

@@ -1,6 +1,6 @@
 // The environments by name.
 
-import { simEnvironment } from '../../cluster/simulator/simulated-environment.ts';
+import { simEnvironment } from '../../cluster/built-in/simulator/simulated-environment.ts';
 import { systemNamed } from '../../cluster/systems/registry.ts';
 import { dockerEnvironment } from '../../docker/provider.ts';
 import type { DockerOptions } from '../../docker/start-nodes.ts';

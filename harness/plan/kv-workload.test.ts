@@ -4,7 +4,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { simEnvironment } from '../../cluster/simulator/simulated-environment.ts';
+import { simEnvironment } from '../../cluster/built-in/simulator/simulated-environment.ts';
 import type { System } from '../core/system.ts';
 import { attachedSystem } from '../environments/attach/attached-system.ts';
 import { runTest } from '../run/run-test.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { mutantNamed, mutants } from '../../cluster/mutants/catalogue.ts';
+import { mutantNamed, mutants } from '../../cluster/built-in/mutants/catalogue.ts';
 import { parseFaultNames } from '../run/nemesis/registry.ts';
 import { mutantAdvice } from './mutant-advice.ts';
 

@@ -1,6 +1,6 @@
 // Advice on how to expose a mutant that a run missed.
 
-import type { Condition, Mutant } from '../../cluster/mutants/mutant.ts';
+import type { Condition, Mutant } from '../../cluster/built-in/mutants/mutant.ts';
 import { traitsOf } from '../core/environment-traits.ts';
 
 /** Faults of `faultline test` that cause a condition; the register's workload has readers on each node already. */

@@ -11,7 +11,7 @@ import { type BuiltInChecker, builtInChecker } from '../../checkers/registry.ts'
 import { type Adapter, defineAdapter } from '../../cluster/adapter/actions/action-fields.ts';
 import type { StoreCall } from '../../cluster/adapter/adapter.ts';
 import { storeSystem } from '../../cluster/adapter/store-system.ts';
-import { simEnvironment } from '../../cluster/simulator/simulated-environment.ts';
+import { simEnvironment } from '../../cluster/built-in/simulator/simulated-environment.ts';
 import { htmlReport } from '../../reports/html/html-report.ts';
 import { hasSignature, reproduces, signatureOf, violationsOf } from '../campaigns/runner/attempt.ts';
 import { acceptanceOf } from '../campaigns/runner/expected-violations.ts';

@@ -1,6 +1,6 @@
 // Decides the nodes of a test: from `--nodes`, or from the system's roles.
 
-import { clientsName } from '../../cluster/simulator/world/network/virtual-network.ts';
+import { clientsName } from '../../cluster/built-in/simulator/world/network/virtual-network.ts';
 import { UsageError } from '../core/errors.ts';
 import { clientNodes, describeRoles, type Role, rolesAmong } from '../core/roles.ts';
 import type { TestConfig } from './config/test-config.ts';

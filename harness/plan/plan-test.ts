@@ -3,7 +3,7 @@
 
 import { actions } from '../../checkers/actions/steps.ts';
 import type { CheckerSpec } from '../../checkers/registry.ts';
-import { mutantNamed, mutants } from '../../cluster/mutants/catalogue.ts';
+import { mutantNamed, mutants } from '../../cluster/built-in/mutants/catalogue.ts';
 import { type SystemEntry, systems } from '../../cluster/systems/registry.ts';
 import { allWorkloads, defaultOpsPerKey, type WorkloadSize } from '../../workloads/registry.ts';
 import { defined } from '../core/defined.ts';

@@ -8,7 +8,7 @@ import { acceptsConnections } from '../../../harness/core/process/accepts-connec
 import type { Client } from '../../../harness/core/system.ts';
 import type { RunTime } from '../../../harness/core/time/run-time.ts';
 import { withoutStack } from '../../../harness/core/without-stack.ts';
-import { failedOutcome, failure } from '../../client/exchange.ts';
+import { failedOutcome, failure } from '../../built-in/client/exchange.ts';
 import { failureOf } from '../actions/thrown-errors.ts';
 import type { Store, StoreFunction, StoreNode } from '../adapter.ts';
 import { placeOfCall } from '../label-calls.ts';

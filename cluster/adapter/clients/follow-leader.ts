@@ -3,7 +3,7 @@
 import type { Call, Outcome } from '../../../checkers/history/operation.ts';
 import { errorText } from '../../../harness/core/error-text.ts';
 import type { Client } from '../../../harness/core/system.ts';
-import { failedOutcome } from '../../client/exchange.ts';
+import { failedOutcome } from '../../built-in/client/exchange.ts';
 import type { StoreNode } from '../adapter.ts';
 import { findNode } from './answering-node.ts';
 

@@ -4,7 +4,7 @@ import type { Call, Outcome } from '../../../checkers/history/operation.ts';
 import type { Json } from '../../../checkers/json.ts';
 import { conditionFailed } from '../../../checkers/objects/kv/kv-calls.ts';
 import { refusesKvCall } from '../../../checkers/objects/kv/reading/read-reply.ts';
-import { failedOutcome } from '../../client/exchange.ts';
+import { failedOutcome } from '../../built-in/client/exchange.ts';
 import { ResultError, valueOf, valueOfReply } from './call-results.ts';
 
 /** These calls change nothing. */

@@ -7,7 +7,7 @@ import {
   type ProcessNodes,
   processNodes,
   testsNeed,
-} from '../../scenarios/process-node.fixture.ts';
+} from '../../built-in/scenarios/process-node.fixture.ts';
 import { etcdSystem } from './etcd-system.ts';
 
 const within = (ms: number): AbortSignal => AbortSignal.timeout(ms);

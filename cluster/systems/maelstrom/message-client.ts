@@ -4,7 +4,7 @@ import type { Call, Outcome } from '../../../checkers/history/operation.ts';
 import type { Json } from '../../../checkers/json.ts';
 import type { Client } from '../../../harness/core/system.ts';
 import type { MessageBody, MessageNetwork } from '../../../harness/environments/messages/message-network.ts';
-import { failedOutcome, failure } from '../../client/exchange.ts';
+import { failedOutcome, failure } from '../../built-in/client/exchange.ts';
 import { errorCode, keyDoesNotExist, preconditionFailed } from './maelstrom-errors.ts';
 import type { MessageCall, MessageCalls } from './message-calls.ts';
 

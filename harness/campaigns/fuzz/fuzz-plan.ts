@@ -1,7 +1,7 @@
 // Which trials a fuzz campaign runs, for how long, and how many at once.
 
 import { randomInt } from 'node:crypto';
-import { mutantNamed, mutants } from '../../../cluster/mutants/catalogue.ts';
+import { mutantNamed, mutants } from '../../../cluster/built-in/mutants/catalogue.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
 import { UsageError } from '../../core/errors.ts';
 import { entryNamed, unknownName } from '../../core/unknown-name.ts';

@@ -2,8 +2,8 @@
 
 import { readFile, writeFile } from 'node:fs/promises';
 import * as v from 'valibot';
-import { mutants } from '../../../cluster/mutants/catalogue.ts';
-import type { Mutant } from '../../../cluster/mutants/mutant.ts';
+import { mutants } from '../../../cluster/built-in/mutants/catalogue.ts';
+import type { Mutant } from '../../../cluster/built-in/mutants/mutant.ts';
 import { UsageError } from '../../core/errors.ts';
 import { parseScriptFlags, wholeFlag } from '../../core/process/script-flags.ts';
 import { unknownName } from '../../core/unknown-name.ts';

@@ -1,7 +1,7 @@
 // Tests the simulated register with random fault schedules, as `faultline fuzz` does.
 
-import { mutantNamed } from '../../../cluster/mutants/catalogue.ts';
-import type { Mutant } from '../../../cluster/mutants/mutant.ts';
+import { mutantNamed } from '../../../cluster/built-in/mutants/catalogue.ts';
+import type { Mutant } from '../../../cluster/built-in/mutants/mutant.ts';
 import { findingsOfMutant } from '../fuzz/register/trial/findings-of-mutant.ts';
 import { type Finding, type FindingKind, runTrial } from '../fuzz/register/trial/run-trial.ts';
 import { drawTrial } from '../fuzz/register/trial/trial.ts';

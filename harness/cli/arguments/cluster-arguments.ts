@@ -1,6 +1,6 @@
 // The arguments of `faultline cluster`.
 
-import { shardCount } from '../../../cluster/sharding/shards.ts';
+import { shardCount } from '../../../cluster/built-in/sharding/shards.ts';
 import { UsageError } from '../../core/errors.ts';
 import { unknownName } from '../../core/unknown-name.ts';
 import { needed, number, text, toggle } from '../../plan/flags/flag.ts';

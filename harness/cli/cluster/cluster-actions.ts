@@ -1,6 +1,6 @@
 // What `faultline cluster up` does for the other `cluster` commands. Each action resolves to the text that the command prints.
 
-import { askNode } from '../../../cluster/client/ask-node.ts';
+import { askNode } from '../../../cluster/built-in/client/ask-node.ts';
 import { textTable } from '../../../reports/text/text-table.ts';
 import type { Environment, Node } from '../../core/environment.ts';
 import { EnvironmentError, UsageError } from '../../core/errors.ts';

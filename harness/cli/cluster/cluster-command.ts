@@ -2,7 +2,7 @@
 // that process through a file in its directory and send it their action.
 
 import { resolve } from 'node:path';
-import { socketTransport } from '../../../cluster/client/http-connection.ts';
+import { socketTransport } from '../../../cluster/built-in/client/http-connection.ts';
 import { EnvironmentError, UsageError } from '../../core/errors.ts';
 import { eventually, send, stateOf } from '../../core/process/os-process.ts';
 import { exitCodes } from '../../run/exit-codes.ts';

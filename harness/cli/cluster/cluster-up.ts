@@ -7,7 +7,7 @@ import { createServer, type IncomingMessage, type ServerResponse } from 'node:ht
 import type { AddressInfo } from 'node:net';
 import { resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { registerSystem } from '../../../cluster/systems/register/register-system.ts';
+import { registerSystem } from '../../../cluster/built-in/system/register-system.ts';
 import type { Environment, Node } from '../../core/environment.ts';
 import { EnvironmentError, UsageError } from '../../core/errors.ts';
 import { identityOf, type ProcessIdentity } from '../../core/process/os-process.ts';

@@ -4,7 +4,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, it } from 'vitest';
-import { testsNeed } from '../../../cluster/scenarios/process-node.fixture.ts';
+import { testsNeed } from '../../../cluster/built-in/scenarios/process-node.fixture.ts';
 import { beginsAs, readPages, sessionsOf } from '../../documents.fixture.ts';
 import { isSupported } from '../../environments/simulator/simulator-binary.ts';
 import { installPackage } from '../../package.fixture.ts';

@@ -3,7 +3,7 @@
 import { chmod } from 'node:fs/promises';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { testsNeed } from '../../../cluster/scenarios/process-node.fixture.ts';
+import { testsNeed } from '../../../cluster/built-in/scenarios/process-node.fixture.ts';
 import { describeDocker } from '../../../docker/engine.fixture.ts';
 import { scriptPath } from '../../core/process/script-path.ts';
 import { exitCodes } from '../../run/exit-codes.ts';

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import type { Call, Outcome } from '../../../checkers/history/operation.ts';
-import { registerSystem } from '../../../cluster/systems/register/register-system.ts';
+import { registerSystem } from '../../../cluster/built-in/system/register-system.ts';
 import { describeDocker } from '../../../docker/engine.fixture.ts';
 import { dockerEnvironment } from '../../../docker/provider.ts';
 import type { Node } from '../../core/environment.ts';

@@ -2,8 +2,8 @@
 // FAULTLINE_LONG=1 runs all pairs; otherwise only some whose faults compete for the same nodes.
 
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { testsNeed } from '../../../cluster/scenarios/process-node.fixture.ts';
-import { simEnvironment } from '../../../cluster/simulator/simulated-environment.ts';
+import { testsNeed } from '../../../cluster/built-in/scenarios/process-node.fixture.ts';
+import { simEnvironment } from '../../../cluster/built-in/simulator/simulated-environment.ts';
 import type { EnvironmentProvider } from '../../core/environment.ts';
 import { linuxSimulator } from '../../environments/simulator/provider.ts';
 import type { TestConfig } from '../../plan/config/test-config.ts';

@@ -154,7 +154,7 @@ describe('a run from the command line', { timeout: 400_000 }, () => {
     );
     // Without answers, the run waits for its open operations.
     for (const found of await processesIn(place.path)) {
-      if (found.includes('cluster/server/main')) process.kill(Number.parseInt(found, 10), 'SIGSTOP');
+      if (found.includes('cluster/built-in/server/main')) process.kill(Number.parseInt(found, 10), 'SIGSTOP');
     }
     // Signals within a second after the first one count as the same key press.
     const pressing = setInterval(() => running.kill('SIGINT'), 200);

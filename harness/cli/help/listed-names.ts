@@ -1,7 +1,7 @@
 // Everything that is chosen by name on the command line, with descriptions.
 
 import { models } from '../../../checkers/objects/registry.ts';
-import { mutants } from '../../../cluster/mutants/catalogue.ts';
+import { mutants } from '../../../cluster/built-in/mutants/catalogue.ts';
 import { systems } from '../../../cluster/systems/registry.ts';
 import { allWorkloads } from '../../../workloads/registry.ts';
 import { environments } from '../../plan/environments.ts';

@@ -26,8 +26,9 @@ export function whyNotBuilt(name: string = process.arch): string | undefined {
   const architecture = architectureNamed(name);
   if (architecture === undefined) return `faultline-clock needs x86-64 or arm64, not ${name}`;
   if (existsSync(clockBinaryFor(architecture))) return undefined;
-  const compiler = architecture === local ? 'gcc' : `${targetTriple(architecture)}-gcc`;
-  return `faultline-clock is not built (install ${compiler}, then run \`npm run build:clock\` in Faultline’s directory)`;
+  const [compiler, flag] =
+    architecture === local ? ['gcc', ''] : [`${targetTriple(architecture)}-gcc`, ' -- --cross'];
+  return `faultline-clock is not built (install ${compiler}, then run \`npm run build:clock${flag}\` in Faultline’s directory)`;
 }
 
 let localCheck: { readonly problem: string | undefined } | undefined;

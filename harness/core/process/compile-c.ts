@@ -1,9 +1,15 @@
 // Compiles C sources into a Linux binary, with the first compiler that succeeds.
 
-import { mkdirSync, renameSync, rmSync, statSync } from 'node:fs';
+import { existsSync, mkdirSync, renameSync, rmSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { execa } from 'execa';
-import { type Architecture, architectureOf, architectureText, targetTriple } from './architectures.ts';
+import {
+  type Architecture,
+  architectureOf,
+  architectures,
+  architectureText,
+  targetTriple,
+} from './architectures.ts';
 
 /** A compiler's command and its flags. */
 export type Compiler = readonly string[];
@@ -74,21 +80,30 @@ export async function compile(compilation: Compilation): Promise<CompileFailure 
   return failure;
 }
 
+/** This machine's architecture, or with `--cross` all of them. */
+export function architecturesToBuild(argv: readonly string[]): readonly Architecture[] {
+  return architectures.filter((each) => argv.includes('--cross') || each === architectureOf(process));
+}
+
+/** Removes the binary if a source has changed since it was compiled. */
+export function removeIfOutdated({ directory, files, target }: Compilation): void {
+  const builtAt = statSync(target, { throwIfNoEntry: false })?.mtimeMs ?? Infinity;
+  if (files.some((file) => statSync(join(directory, file)).mtimeMs >= builtAt)) rmSync(target);
+}
+
 /**
- * For the package's build: compiles without warnings if a source has changed, and reports a failure, which is fatal in CI.
- * A missing cross compiler is no failure. An outdated binary never stays.
+ * For the package's build: compiles a missing binary without warnings, and reports a failure, which is fatal in CI.
+ * A missing cross compiler is no failure.
  */
 export async function buildBinary(
   architecture: Architecture,
   compilation: Compilation,
   consequence: string,
 ): Promise<void> {
-  const { directory, files, flags, target } = compilation;
-  const builtAt = statSync(target, { throwIfNoEntry: false })?.mtimeMs ?? 0;
-  if (files.every((file) => statSync(join(directory, file)).mtimeMs < builtAt)) return;
+  const { flags, target } = compilation;
+  if (existsSync(target)) return;
   const failure = await compile({ ...compilation, flags: [...flags, '-Werror'] });
   if (failure === undefined) return;
-  rmSync(target, { force: true });
   if (!failure.hasCompiler && architecture !== architectureOf(process)) return;
   process.stderr.write(
     `${basename(target)} is not built for ${architectureText(architecture)}, so ${consequence}: ${failure.message}\n`,

@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 
 /**
  * `relative` is the script's source path, relative to the repository root, e.g.
- * `cluster/server/main.ts`.
+ * `cluster/built-in/server/main.ts`.
  */
 export function scriptPath(relative: string): string {
   const compiled = relative.replace(/\.ts$/, '.js');

@@ -1,7 +1,7 @@
 // The settings of a test. The flags of `faultline test` and `faultline gate`, the `TestConfig` type, the schema of the config file
 // and the reference in the manual are derived from this table. CONTRIBUTING.md explains how to add a row.
 
-import { shardCount } from '../../../cluster/sharding/shards.ts';
+import { shardCount } from '../../../cluster/built-in/sharding/shards.ts';
 import type { EnvironmentProvider } from '../../core/environment.ts';
 import type { System } from '../../core/system.ts';
 import { requiredLevels } from '../checks/require-level.ts';

@@ -1,6 +1,6 @@
 // Fuzzes the built-in register in its own simulator. Trials run in memory, and the corpus holds each as a small file.
 
-import { mutantNamed } from '../../../../cluster/mutants/catalogue.ts';
+import { mutantNamed } from '../../../../cluster/built-in/mutants/catalogue.ts';
 import { defined } from '../../../core/defined.ts';
 import { readMany } from '../../../core/read-many.ts';
 import { onePerSignature, type Violation } from '../../runner/attempt.ts';

@@ -2,7 +2,7 @@
 // what they give up and gain.
 
 import { plural } from '../../../../checkers/plural.ts';
-import { simEnvironment } from '../../../../cluster/simulator/simulated-environment.ts';
+import { simEnvironment } from '../../../../cluster/built-in/simulator/simulated-environment.ts';
 import { systemNamed } from '../../../../cluster/systems/registry.ts';
 import { traitsOf } from '../../../core/environment-traits.ts';
 import { roundsOf } from '../fault-rounds.ts';

@@ -1,8 +1,8 @@
 // Scalability: throughput grows with the number of clients, up to a limit that holds under further load. Also measures
 // clusters of 1 to 7 nodes, and reads from one node versus all.
 
-import { simEnvironment } from '../../../../cluster/simulator/simulated-environment.ts';
-import { calmProfile } from '../../../../cluster/simulator/world/profile.ts';
+import { simEnvironment } from '../../../../cluster/built-in/simulator/simulated-environment.ts';
+import { calmProfile } from '../../../../cluster/built-in/simulator/world/profile.ts';
 import { traitsOf } from '../../../core/environment-traits.ts';
 import { figuresOf } from '../figures.ts';
 import type { LoadPhase, LoadResult } from '../load.ts';

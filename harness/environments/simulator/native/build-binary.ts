@@ -1,12 +1,12 @@
 // Copies the sources of `faultline-simulator` into dist/ and compiles them. Where that is not possible, the rest of Faultline works
 // without it. With --cross: also for other architectures that have a compiler. With --sanitize: a second binary beside it, which reports
-// invalid memory accesses and undefined behavior.
+// invalid memory accesses and undefined behavior. With --lazy: the binary is left to be compiled on first use.
 
 import { cpSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { type Architecture, architectureOf, architectures } from '../../../core/process/architectures.ts';
-import { buildBinary } from '../../../core/process/compile-c.ts';
+import { type Architecture, architectures } from '../../../core/process/architectures.ts';
+import { architecturesToBuild, buildBinary, removeIfOutdated } from '../../../core/process/compile-c.ts';
 import { simulatorCompilation, sourceFiles } from '../compile-simulator.ts';
 import { packagedSources, simulatorFor } from '../simulator-binary.ts';
 
@@ -22,14 +22,14 @@ function copySources(): void {
   for (const file of sourceFiles(sources)) cpSync(join(sources, file), join(packagedSources(), file));
 }
 
-function build(architecture: Architecture): Promise<void> {
-  const usual = simulatorCompilation(architecture, sources, simulatorFor(architecture));
-  const sanitized = { ...usual, compilers: [sanitizingCompiler], target: `${usual.target}-sanitized` };
-  return buildBinary(architecture, sanitize ? sanitized : usual, '--env sim cannot run your own store');
+async function build(architecture: Architecture): Promise<void> {
+  const plain = simulatorCompilation(architecture, sources, simulatorFor(architecture));
+  const sanitized = { ...plain, compilers: [sanitizingCompiler], target: `${plain.target}-sanitized` };
+  const compilation = sanitize ? sanitized : plain;
+  removeIfOutdated(compilation);
+  if (!process.argv.includes('--lazy') && architecturesToBuild(process.argv).includes(architecture))
+    await buildBinary(architecture, compilation, '--env sim cannot run your own store');
 }
 
 if (!sanitize) copySources();
-const wanted = architectures.filter(
-  (each) => process.argv.includes('--cross') || each === architectureOf(process),
-);
-await Promise.all(wanted.map(build));
+await Promise.all(architectures.map(build));

@@ -4,7 +4,7 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { testsNeed } from '../../../../cluster/scenarios/process-node.fixture.ts';
+import { testsNeed } from '../../../../cluster/built-in/scenarios/process-node.fixture.ts';
 import { goCompilers } from '../go-versions.fixture.ts';
 import type { SimulationFacts } from '../launch.ts';
 import {

@@ -1,8 +1,8 @@
 // One attempt of the shrinker: a run that ends as soon as the wanted finding appears.
 
 import type { Json } from '../../../../../checkers/json.ts';
-import { watchCuts } from '../../../../../cluster/simulator/trace/watch-cuts.ts';
-import type { World } from '../../../../../cluster/simulator/world/world.ts';
+import { watchCuts } from '../../../../../cluster/built-in/simulator/trace/watch-cuts.ts';
+import type { World } from '../../../../../cluster/built-in/simulator/world/world.ts';
 import { type Finding, runTrial, type TrialResult } from '../trial/run-trial.ts';
 import type { Scenario, ScenarioCall } from '../trial/scenario.ts';
 import type { Trial } from '../trial/trial.ts';

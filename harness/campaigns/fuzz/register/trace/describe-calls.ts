@@ -2,7 +2,7 @@
 
 import type { Op } from '../../../../../checkers/history/operation.ts';
 import type { Json } from '../../../../../checkers/json.ts';
-import type { Command } from '../../../../../cluster/register/command.ts';
+import type { Command } from '../../../../../cluster/built-in/state-machine/command.ts';
 
 /** Describes an invocation or completion, for the column of the client's node. */
 export function describeOperation({ process, type, f, key = '', value, error, found }: Op): string {

@@ -1,6 +1,6 @@
 // Explains each rule of Raft and the consequences of breaking it.
 
-import type { RaftRule } from '../../../../../cluster/simulator/oracles/raft-oracle.ts';
+import type { RaftRule } from '../../../../../cluster/built-in/simulator/oracles/raft-oracle.ts';
 
 export interface RuleDescription {
   readonly should: string;

@@ -3,11 +3,11 @@
 import type { Counterexample } from '../../../../../checkers/counterexample.ts';
 import type { Op } from '../../../../../checkers/history/operation.ts';
 import { operationRef, referencedIds } from '../../../../../checkers/operation-reference.ts';
-import type { BrokenRule } from '../../../../../cluster/simulator/oracles/raft-oracle.ts';
-import { unbroken } from '../../../../../cluster/simulator/trace/column-layout.ts';
-import { ColumnTrace, type Row } from '../../../../../cluster/simulator/trace/column-trace.ts';
-import { watchCuts } from '../../../../../cluster/simulator/trace/watch-cuts.ts';
-import type { World } from '../../../../../cluster/simulator/world/world.ts';
+import type { BrokenRule } from '../../../../../cluster/built-in/simulator/oracles/raft-oracle.ts';
+import { unbroken } from '../../../../../cluster/built-in/simulator/trace/column-layout.ts';
+import { ColumnTrace, type Row } from '../../../../../cluster/built-in/simulator/trace/column-trace.ts';
+import { watchCuts } from '../../../../../cluster/built-in/simulator/trace/watch-cuts.ts';
+import type { World } from '../../../../../cluster/built-in/simulator/world/world.ts';
 import { wrappedText } from '../../../../../reports/text/wrap-text.ts';
 import { errorLine } from '../../../../core/process/process-log.ts';
 import type { Shrunk } from '../shrink/shrink.ts';

@@ -1,11 +1,11 @@
 // Traces how log entries are appended, committed, truncated or replaced. Clients cannot observe this, and most bugs are here.
 
-import type { Effects, Entry, Index } from '../../../../../cluster/raft/messages.ts';
-import type { Raft } from '../../../../../cluster/raft/raft.ts';
-import { decodeCommand } from '../../../../../cluster/register/command.ts';
-import type { ColumnTrace, Row } from '../../../../../cluster/simulator/trace/column-trace.ts';
-import type { Machine } from '../../../../../cluster/simulator/world/machine.ts';
-import type { World } from '../../../../../cluster/simulator/world/world.ts';
+import type { Effects, Entry, Index } from '../../../../../cluster/built-in/raft/messages.ts';
+import type { Raft } from '../../../../../cluster/built-in/raft/raft.ts';
+import type { ColumnTrace, Row } from '../../../../../cluster/built-in/simulator/trace/column-trace.ts';
+import type { Machine } from '../../../../../cluster/built-in/simulator/world/machine.ts';
+import type { World } from '../../../../../cluster/built-in/simulator/world/world.ts';
+import { decodeCommand } from '../../../../../cluster/built-in/state-machine/command.ts';
 import { describeCommand, describeRange } from './describe-calls.ts';
 
 /** An entry that is committed within this time gets one row instead of two. */

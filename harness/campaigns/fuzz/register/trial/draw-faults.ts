@@ -1,8 +1,11 @@
 // Draws the faults of a trial. Only one to four at a time, because the cluster recovers in between, so that effects become visible,
 // and because one fault can hide a bug that another reveals (swarm testing, Groce et al., ISSTA 2012).
 
-import type { Condition, Mutant } from '../../../../../cluster/mutants/mutant.ts';
-import { type EventFaultName, eventFaultNames } from '../../../../../cluster/simulator/faults/registry.ts';
+import type { Condition, Mutant } from '../../../../../cluster/built-in/mutants/mutant.ts';
+import {
+  type EventFaultName,
+  eventFaultNames,
+} from '../../../../../cluster/built-in/simulator/faults/registry.ts';
 
 /**
  * No mutant needs these faults. With `monotonic`, lease reads of some mutants would be stale without their bug, and with `corrupt`,

@@ -1,7 +1,7 @@
 // Failures of the harness and endless events. The other kinds are covered by the kept mutants (harness/campaigns/mutant-board).
 
 import { describe, expect, it } from 'vitest';
-import { mutantNamed } from '../../../../../cluster/mutants/catalogue.ts';
+import { mutantNamed } from '../../../../../cluster/built-in/mutants/catalogue.ts';
 import { findingsOfMutant } from './findings-of-mutant.ts';
 import { runTrial } from './run-trial.ts';
 import { drawTrial } from './trial.ts';

@@ -4,8 +4,13 @@
 // once.
 
 import type { Call, Outcome } from '../../../../../checkers/history/operation.ts';
-import { askNode } from '../../../../../cluster/client/ask-node.ts';
-import { failedOutcome, failure, outcomeOf, requestOf } from '../../../../../cluster/client/exchange.ts';
+import { askNode } from '../../../../../cluster/built-in/client/ask-node.ts';
+import {
+  failedOutcome,
+  failure,
+  outcomeOf,
+  requestOf,
+} from '../../../../../cluster/built-in/client/exchange.ts';
 import type { Node } from '../../../../core/environment.ts';
 import type { Stream } from '../../../../core/random.ts';
 import type { System } from '../../../../core/system.ts';

@@ -1,15 +1,27 @@
 // Runs a trial and collects its findings. It uses the plan, workload, nemesis and checkers of `faultline test --env sim`, and
 // also checks the rules of Raft inside the nodes.
 
-import { mutantNamed } from '../../../../../cluster/mutants/catalogue.ts';
-import { runMutant } from '../../../../../cluster/mutants/run-mutant.ts';
-import { restart } from '../../../../../cluster/simulator/faults/actions.ts';
-import { breakMinority, handOverTo } from '../../../../../cluster/simulator/faults/broken-minority.ts';
-import { latestLeader } from '../../../../../cluster/simulator/faults/links.ts';
-import { type FaultContext, installEventFaults } from '../../../../../cluster/simulator/faults/registry.ts';
-import { type BrokenRule, watchRules } from '../../../../../cluster/simulator/oracles/raft-oracle.ts';
-import { type SimOptions, simEnvironment } from '../../../../../cluster/simulator/simulated-environment.ts';
-import type { ProcessFactory } from '../../../../../cluster/simulator/simulated-node.ts';
+import { mutantNamed } from '../../../../../cluster/built-in/mutants/catalogue.ts';
+import { runMutant } from '../../../../../cluster/built-in/mutants/run-mutant.ts';
+import { restart } from '../../../../../cluster/built-in/simulator/faults/actions.ts';
+import {
+  breakMinority,
+  handOverTo,
+} from '../../../../../cluster/built-in/simulator/faults/broken-minority.ts';
+import { latestLeader } from '../../../../../cluster/built-in/simulator/faults/links.ts';
+import {
+  type FaultContext,
+  installEventFaults,
+} from '../../../../../cluster/built-in/simulator/faults/registry.ts';
+import {
+  type BrokenRule,
+  watchRules,
+} from '../../../../../cluster/built-in/simulator/oracles/raft-oracle.ts';
+import {
+  type SimOptions,
+  simEnvironment,
+} from '../../../../../cluster/built-in/simulator/simulated-environment.ts';
+import type { ProcessFactory } from '../../../../../cluster/built-in/simulator/simulated-node.ts';
 import {
   calmProfile,
   lateNetwork,
@@ -17,9 +29,9 @@ import {
   type Profile,
   roughProfile,
   stallingDisk,
-} from '../../../../../cluster/simulator/world/profile.ts';
-import type { World } from '../../../../../cluster/simulator/world/world.ts';
-import { registerSystem } from '../../../../../cluster/systems/register/register-system.ts';
+} from '../../../../../cluster/built-in/simulator/world/profile.ts';
+import type { World } from '../../../../../cluster/built-in/simulator/world/world.ts';
+import { registerSystem } from '../../../../../cluster/built-in/system/register-system.ts';
 import { Stream } from '../../../../core/random.ts';
 import type { System } from '../../../../core/system.ts';
 import { planTest } from '../../../../plan/plan-test.ts';
@@ -105,7 +117,7 @@ export function planTrial(drawn: Trial, options: TrialOptions = {}): WatchedPlan
     maxEventsPerSecond,
     profile,
     ...(decisions && { decisions }),
-    programs: { 'cluster/server/main.ts': nodeOf(trial) },
+    programs: { 'cluster/built-in/server/main.ts': nodeOf(trial) },
     onWorld(made) {
       world = made;
       options.onWorld?.(made);

@@ -7,7 +7,10 @@
 
 import * as v from 'valibot';
 import type { Json } from '../../../../../checkers/json.ts';
-import { type Decisions, listedDecisions } from '../../../../../cluster/simulator/world/decisions.ts';
+import {
+  type Decisions,
+  listedDecisions,
+} from '../../../../../cluster/built-in/simulator/world/decisions.ts';
 import { nanosPerMs } from '../../../../core/time/clock.ts';
 import type { OpGenerator } from '../../../../run/generator/generator.ts';
 import { any } from '../../../../run/generator/parallel.ts';
@@ -37,7 +40,7 @@ export const scenarioShape = v.strictObject({
   /** The seed of the random choices that the scenario does not list. */
   seed: count,
   world: v.picklist(['calm', 'rough']),
-  /** Random choices by place, see cluster/simulator/world/decisions.ts. Without it, the seed decides them all. */
+  /** Random choices by place, see cluster/built-in/simulator/world/decisions.ts. Without it, the seed decides them all. */
   decisions: v.exactOptional(
     v.record(v.string(), v.array(v.tuple([count, v.union([v.literal(true), v.number()])]))),
   ),

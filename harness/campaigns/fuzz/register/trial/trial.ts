@@ -1,9 +1,12 @@
 // One trial of the fuzzer: everything that is decided before the run, drawn from a seed and small enough to save.
 
 import * as v from 'valibot';
-import type { Mutant } from '../../../../../cluster/mutants/mutant.ts';
-import type { Minority } from '../../../../../cluster/simulator/faults/broken-minority.ts';
-import { type EventFaultName, eventFaultNames } from '../../../../../cluster/simulator/faults/registry.ts';
+import type { Mutant } from '../../../../../cluster/built-in/mutants/mutant.ts';
+import type { Minority } from '../../../../../cluster/built-in/simulator/faults/broken-minority.ts';
+import {
+  type EventFaultName,
+  eventFaultNames,
+} from '../../../../../cluster/built-in/simulator/faults/registry.ts';
 import { Stream } from '../../../../core/random.ts';
 import { drawFaults } from './draw-faults.ts';
 

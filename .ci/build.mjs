@@ -1,0 +1,44 @@
+// Builds what is out of date in `dist`.
+//
+//   --types  also writes the type declarations
+//   --cross  also compiles the native binaries for other architectures
+//   --lazy   leaves the simulator to be compiled on first use
+
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { compileModules, sources } from './compile.mjs';
+import { dist, modifiedAt, root, writeFile } from './project.mjs';
+
+const scripts = readdirSync(import.meta.dirname).map((file) => `.ci/${file}`);
+const inputs = [...sources, ...scripts, 'package.json', 'package-lock.json'];
+const changedAt = Math.max(...inputs.map((file) => modifiedAt(join(root, file))));
+
+/** Runs a step unless it has finished since the last change. */
+async function step(name, run) {
+  const stamp = join(dist, `${name}.stamp`);
+  if (modifiedAt(stamp) > changedAt) return;
+  await run();
+  writeFile(stamp, '');
+}
+
+async function bundleReportScript() {
+  const { build } = await import('esbuild');
+  await build({
+    entryPoints: [join(root, 'reports/client/main.ts')],
+    outfile: join(dist, 'reports/client.js'),
+    bundle: true,
+    minify: true,
+    format: 'iife',
+    charset: 'ascii',
+    target: ['chrome109', 'firefox115', 'safari16.4'],
+    logLevel: 'warning',
+  });
+}
+
+await step('modules', async () => {
+  compileModules();
+  await Promise.all([import('./bundle.mjs'), bundleReportScript()]);
+});
+if (process.argv.includes('--types')) await step('types', () => import('./declarations.mjs'));
+await import('../dist/harness/core/clock-skew/build-binary.js');
+await import('../dist/harness/environments/simulator/native/build-binary.js');

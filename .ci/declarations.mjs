@@ -1,0 +1,48 @@
+// Writes the type declarations of the package's entry points, and of the modules that they refer to.
+//
+// Loading the whole project into TypeScript takes longer than the rest of the build. Most modules annotate their exports, so their
+// declarations need no type checker. TypeScript infers the others, and sees only the declarations of the modules that they import.
+
+import { readFileSync } from 'node:fs';
+import { dirname, join, relative } from 'node:path';
+import { isolatedDeclarationSync } from 'rolldown/experimental';
+import ts from 'typescript';
+import { dist, manifest, relativeImports, root, writeFile } from './project.mjs';
+
+const { config } = ts.readConfigFile(join(root, 'tsconfig.json'), ts.sys.readFile);
+const options = {
+  ...ts.convertCompilerOptionsFromJson(config.compilerOptions, root).options,
+  noCheck: true,
+  noEmit: false,
+  declaration: true,
+  emitDeclarationOnly: true,
+};
+
+/** Undefined if an exported type must be inferred. */
+function annotatedDeclarations(source) {
+  const { code, errors } = isolatedDeclarationSync(source, readFileSync(source, 'utf8'));
+  return errors.length === 0 ? code : undefined;
+}
+
+const entryPoints = Object.values(manifest.exports).map(({ types }) =>
+  join(root, relative(dist, join(root, types))).replace(/\.d\.ts$/, '.ts'),
+);
+const host = ts.createCompilerHost(options);
+host.jsDocParsingMode = ts.JSDocParsingMode.ParseNone;
+host.readFile = (path) =>
+  (/(?<!\.d)\.ts$/.test(path) && annotatedDeclarations(path)) || ts.sys.readFile(path);
+const program = ts.createProgram(entryPoints, options, host);
+
+function inferredDeclarations(source) {
+  let code;
+  const { diagnostics } = program.emit(program.getSourceFile(source), (_, text) => (code = text));
+  if (diagnostics.length > 0) throw new Error(ts.formatDiagnostics(diagnostics, host));
+  return code;
+}
+
+const sources = new Set(entryPoints);
+for (const source of sources) {
+  const code = annotatedDeclarations(source) ?? inferredDeclarations(source);
+  writeFile(join(dist, relative(root, source).replace(/ts$/, 'd.ts')), code);
+  for (const specifier of relativeImports(code)) sources.add(join(dirname(source), specifier));
+}

@@ -1,0 +1,26 @@
+// What the build scripts share.
+
+import { mkdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+
+export const root = dirname(import.meta.dirname);
+export const dist = join(root, 'dist');
+export const manifest = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+
+export const importPattern = /(?:\bfrom|\bimport)\s*\(?\s*["'](\.[^"']+)["']/g;
+
+export function relativeImports(code) {
+  return [...code.matchAll(importPattern)].map(([, specifier]) => specifier);
+}
+
+/** Replaces the file in one step, because a running command may be loading it. */
+export function writeFile(path, text) {
+  mkdirSync(dirname(path), { recursive: true });
+  writeFileSync(`${path}.new`, text);
+  renameSync(`${path}.new`, path);
+}
+
+/** 0 if the file does not exist. */
+export function modifiedAt(path) {
+  return statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0;
+}
