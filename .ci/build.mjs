@@ -4,13 +4,15 @@
 //   --cross  also compiles the native binaries for other architectures
 //   --lazy   leaves the simulator to be compiled on first use
 
-import { readdirSync } from 'node:fs';
+import { copyFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import esbuild from 'esbuild';
 import { compileModules, sources } from './compile.mjs';
 import { dist, modifiedAt, root, writeFile } from './project.mjs';
 
 const scripts = readdirSync(import.meta.dirname).map((file) => `.ci/${file}`);
-const inputs = [...sources, ...scripts, 'package.json', 'package-lock.json'];
+const schema = 'reports/results.schema.json';
+const inputs = [...sources, ...scripts, schema, 'package.json', 'package-lock.json'];
 const changedAt = Math.max(...inputs.map((file) => modifiedAt(join(root, file))));
 
 /** Runs a step unless it has finished since the last change. */
@@ -21,9 +23,8 @@ async function step(name, run) {
   writeFile(stamp, '');
 }
 
-async function bundleReportScript() {
-  const { build } = await import('esbuild');
-  await build({
+function bundleReportScript() {
+  return esbuild.build({
     entryPoints: [join(root, 'reports/client/main.ts')],
     outfile: join(dist, 'reports/client.js'),
     bundle: true,
@@ -37,6 +38,7 @@ async function bundleReportScript() {
 
 await step('modules', async () => {
   compileModules();
+  copyFileSync(join(root, schema), join(dist, schema));
   await Promise.all([import('./bundle.mjs'), bundleReportScript()]);
 });
 if (process.argv.includes('--types')) await step('types', () => import('./declarations.mjs'));

@@ -2,6 +2,7 @@
 
 import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join, sep } from 'node:path';
+import esbuild from 'esbuild';
 import { transformSync } from 'rolldown/utils';
 import { dist, modifiedAt, root, writeFile } from './project.mjs';
 
@@ -48,10 +49,11 @@ export function compileModules() {
 function compile(source) {
   const { code, errors } = transformSync(source, readFileSync(join(root, source), 'utf8'), {
     tsconfig: false,
-    target: 'node20.19',
+    target: 'esnext',
     sourceType: 'module',
     typescript: { onlyRemoveTypeImports: true, rewriteImportExtensions: 'rewrite' },
   });
   if (errors.length > 0) throw new Error(errors.map(({ message }) => message).join('\n'));
-  return code;
+  // Node.js 20 lacks `using`. Unlike Rolldown, esbuild inlines its helpers, so the module needs no package.
+  return /\busing \w+ =/.test(code) ? esbuild.transformSync(code, { target: 'node20.19' }).code : code;
 }

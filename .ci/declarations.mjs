@@ -9,7 +9,7 @@ import { isolatedDeclarationSync } from 'rolldown/experimental';
 import ts from 'typescript';
 import { dist, manifest, relativeImports, root, writeFile } from './project.mjs';
 
-const { config } = ts.readConfigFile(join(root, 'tsconfig.json'), ts.sys.readFile);
+const { config } = ts.readConfigFile(join(root, 'tsconfig.json'), (path) => ts.sys.readFile(path));
 const options = {
   ...ts.convertCompilerOptionsFromJson(config.compilerOptions, root).options,
   noCheck: true,
@@ -21,7 +21,8 @@ const options = {
 /** Undefined if an exported type must be inferred. */
 function annotatedDeclarations(source) {
   const { code, errors } = isolatedDeclarationSync(source, readFileSync(source, 'utf8'));
-  return errors.length === 0 ? code : undefined;
+  // Without an export, `declare module` would replace a package's types instead of extending them.
+  return errors.length === 0 ? `${code}export {};\n` : undefined;
 }
 
 const entryPoints = Object.values(manifest.exports).map(({ types }) =>

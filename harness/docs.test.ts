@@ -1,4 +1,4 @@
-// The documents for users name what there is: links, commands, flags, faults. Their examples: docs-examples.test.ts.
+// The documents for users name what there is: links, commands, flags, faults. Their examples: docs-examples.e2e.test.ts.
 
 import { existsSync } from 'node:fs';
 import { dirname, join, posix } from 'node:path';

@@ -114,6 +114,13 @@ describe('house rules', () => {
     expect(onCycles([...edges, ['runner', 'why']])).toEqual(expect.arrayContaining(['runner', 'why']));
   });
 
+  it('nothing that the checker interface imports refers back to it', () => {
+    const reached = new Set(importsOf('checkers/checker.ts'));
+    for (const file of reached) for (const target of importsOf(file)) reached.add(target);
+    expect(reached).toContain('checkers/history/columns.ts');
+    expect(reached).not.toContain('checkers/checker.ts');
+  });
+
   it("the simulator's C files follow the layers in its README", () => {
     const native = join(root, 'harness/environments/simulator/native');
     const captures = (file: string, pattern: RegExp) =>
@@ -141,7 +148,10 @@ describe('house rules', () => {
     const bags = /^(utils?|helpers?|common|types|manager|base|misc|index)\./;
     expect(
       all.filter(
-        (file) => !/^[a-z0-9]+(-[a-z0-9]+)*(\.(test|contract|fixture|property))*\.ts$/.test(basename(file)),
+        (file) =>
+          !/^[a-z0-9]+(-[a-z0-9]+)*(\.(test|contract|fixture|property|slow|e2e|mocking))*\.ts$/.test(
+            basename(file),
+          ),
       ),
     ).toEqual([]);
     expect(all.filter((file) => bags.test(basename(file)))).toEqual([]);

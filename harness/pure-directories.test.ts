@@ -2,7 +2,7 @@
 // them and repeat a run.
 
 import { readdirSync, readFileSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 
@@ -64,6 +64,38 @@ describe.each(pureDirectories)('$directory', ({ directory, forbidden, except = [
     expect(impure).toEqual([]);
   });
 });
+
+it('a file that calls itself pure uses no clock, randomness, promise or module with effects', () => {
+  const marked = ['harness', 'cluster', 'checkers', 'workloads', 'reports', 'docker']
+    .flatMap((directory) =>
+      readdirSync(join(root, directory), { recursive: true, encoding: 'utf8' }).map(
+        (name) => `${directory}/${name}`,
+      ),
+    )
+    .filter((path) => /(?<!\.test)\.ts$/.test(path))
+    .map((path) => ({ path, text: readFileSync(join(root, path), 'utf8') }))
+    .filter(({ text }) => /\bPure[.:]/.test(text));
+  expect(marked.length).toBeGreaterThan(50);
+  const effects =
+    /\b(?:setTimeout|setInterval|performance|crypto|Promise|async|await)\b|\bprocess\.\w|\bnew Date\(\)|\bDate\.now\b|Math\.random/;
+  const impure = marked.filter(({ path, text }) => effects.test(codeOf(text)) || usesModuleWithEffects(path));
+  expect(impure.map(({ path }) => path)).toEqual([]);
+});
+
+/** Whether the file imports a value from such a module, or from a file that does. */
+function usesModuleWithEffects(file: string): boolean {
+  const importsOf = (path: string) =>
+    [...readFileSync(join(root, path), 'utf8').matchAll(/^import (?!type )([^;]*?) from '([^']+)'/gm)]
+      .filter(([, names = '']) => !/^\{(?:\s*type [^,}]+,?)+\s*\}$/.test(names))
+      .map(([, , module = '']) => module);
+  const reached = new Set([file]);
+  for (const path of reached)
+    for (const module of importsOf(path)) {
+      if (module.startsWith('.')) reached.add(join(dirname(path), module));
+      else if (!pureModules.has(module) && module !== 'valibot') return true;
+    }
+  return false;
+}
 
 it('nodes read the wall clock for their status only', () => {
   const reads = readdirSync(join(root, 'cluster/built-in/server'), { recursive: true, encoding: 'utf8' })

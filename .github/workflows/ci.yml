@@ -45,4 +45,4 @@ jobs:
           node-version: "24"
       - run: npm ci
       # With CI set, a test fails if its tool is missing.
-      - run: env -u CI npm run test:quick
+      - run: env -u CI npm test

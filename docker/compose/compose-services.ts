@@ -1,4 +1,4 @@
-// Turns the services of a Compose file into nodes, each with its container and what it waits for. Pure.
+// Turns the services of a Compose file into nodes, each with its container and what it waits for.
 
 import { resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';

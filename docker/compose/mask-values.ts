@@ -1,4 +1,4 @@
-// Hides a project's values in what Faultline quotes of its messages and files. Any value may be a secret. Pure.
+// Hides a project's values in what Faultline quotes of its messages and files. Any value may be a secret.
 
 import querystring from 'node:querystring';
 

@@ -1,4 +1,4 @@
-// What the services of a Compose file mount, and which of those mounts they share. Pure.
+// What the services of a Compose file mount, and which of those mounts they share.
 
 import { posix, sep } from 'node:path';
 import type { Mount } from '../../harness/core/images/node-container.ts';

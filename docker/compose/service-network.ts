@@ -1,4 +1,4 @@
-// The names of a service on the run's one network, and the names that it can resolve. Pure.
+// The names of a service on the run's one network, and the names that it can resolve.
 
 import type { NodeContainer } from '../../harness/core/images/node-container.ts';
 import { type ComposeConfig, nodesOfService, type ServiceConfig } from './compose-config.ts';

@@ -1,5 +1,5 @@
 // The packet of a probe: the nonce of the probe, the number of the token, and the time when it was sent. Helpers of one engine share the
-// monotonic clock of the kernel, so the receiver knows the latency. Pure.
+// monotonic clock of the kernel, so the receiver knows the latency.
 
 interface Token {
   readonly nonce: string;

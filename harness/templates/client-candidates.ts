@@ -1,4 +1,4 @@
-// The services of a Compose project that clients may connect to, for `faultline init`. Pure.
+// The services of a Compose project that clients may connect to, for `faultline init`.
 
 import { hasJobName } from '../../cluster/adapter/roles/jobs.ts';
 import type { Service } from '../../docker/compose/compose-services.ts';

@@ -7,7 +7,6 @@ import { runAvailability } from '../model/availability.ts';
 import { latenciesOf, quantiles } from '../model/performance.ts';
 import { type RunFacts, runFacts } from '../model/run-facts.ts';
 import type { Report } from '../report.ts';
-// The schema is published with the package. This import makes the compiler copy it next to this file.
 import type schema from '../results.schema.json';
 
 /** Increased when a member changes its meaning or is removed. New members may appear without an increase. */

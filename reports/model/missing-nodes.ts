@@ -1,4 +1,4 @@
-// Marks the nodes that did not come back, so that a chart does not draw them as running. Pure.
+// Marks the nodes that did not come back, so that a chart does not draw them as running.
 
 import type { NodeSpan } from '../../checkers/faults/node-faults.ts';
 import type { History } from '../../checkers/history/history.ts';

@@ -1,4 +1,4 @@
-// Recognizes the services of a Compose file that may be setup jobs, since few files mark them. Pure.
+// Recognizes the services of a Compose file that may be setup jobs, since few files mark them.
 
 import type { Service } from '../../../docker/compose/compose-services.ts';
 import { healthCommand } from './health-check.ts';

@@ -1,4 +1,4 @@
-// The nodes of a system with roles: what each runs, what it waits for, and whether it serves clients. Pure.
+// The nodes of a system with roles: what each runs, what it waits for, and whether it serves clients.
 
 import { numberedNodes } from '../../../docker/compose/compose-config.ts';
 import type { Condition, Service } from '../../../docker/compose/compose-services.ts';

@@ -1,4 +1,4 @@
-// Turns what an adapter's `start` returns into the command for a node. Pure.
+// Turns what an adapter's `start` returns into the command for a node.
 
 import type { Command, NodeImage } from '../../../harness/core/environment.ts';
 import { AdapterError, UsageError } from '../../../harness/core/errors.ts';

@@ -1,4 +1,4 @@
-// Short descriptions of what a node sent, wrote and synced. Pure.
+// Short descriptions of what a node sent, wrote and synced.
 
 import { constants } from 'node:os';
 import { plural } from '../../../checkers/plural.ts';

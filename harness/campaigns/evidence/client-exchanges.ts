@@ -1,5 +1,5 @@
 // Finds the requests and replies of an operation among the clients' traffic. Clients take no simulated time, so an operation
-// completes at the very moment at which its reply is read. Pure.
+// completes at the very moment at which its reply is read.
 
 import { groupBy } from '../../core/group-by.ts';
 import { clientMachine, type Transfer } from '../inspection/journal.ts';

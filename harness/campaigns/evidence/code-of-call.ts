@@ -1,4 +1,4 @@
-// Names the store's code behind a call: its stack, and the functions that had run for the operation and returned. Pure.
+// Names the store's code behind a call: its stack, and the functions that had run for the operation and returned.
 
 import type { Frame, StepCode } from '../../run/observers/explanation.ts';
 import { type Call, type Capture, type FunctionEntry, taskOf } from '../inspection/journal.ts';

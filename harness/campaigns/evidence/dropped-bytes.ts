@@ -1,4 +1,4 @@
-// Tells what became of a write to a file: whether it was synced, and what a power loss dropped. Pure.
+// Tells what became of a write to a file: whether it was synced, and what a power loss dropped.
 
 import { parseLosses } from '../../environments/simulator/power-losses.ts';
 import { type FileWrite, type PowerLoss, type Sync, taskOf } from '../inspection/journal.ts';

@@ -1,5 +1,5 @@
 // Follows an operation through the nodes. A call belongs to it if the thread that read its request makes the call next, if the
-// call's bytes name its key and value, or if the call answers or syncs another of its calls. Pure.
+// call's bytes name its key and value, or if the call answers or syncs another of its calls.
 
 import { nanosPerMs } from '../../core/time/clock.ts';
 import {

@@ -1,4 +1,4 @@
-// Finds the call at which a node crashed, logged a forbidden line or reported a failed assertion. Pure.
+// Finds the call at which a node crashed, logged a forbidden line or reported a failed assertion.
 
 import { constants } from 'node:os';
 import { firstIndex } from '../../../checkers/first-index.ts';

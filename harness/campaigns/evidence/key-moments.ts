@@ -1,5 +1,5 @@
 // Chooses the calls that explain a violation best, and says what is remarkable about each. Every sentence states only what the
-// journal shows. Pure.
+// journal shows.
 
 import type { Counterexample, ViolationShape } from '../../../checkers/counterexample.ts';
 import { pushTo } from '../../../checkers/push-to.ts';

@@ -1,4 +1,4 @@
-// Tells a request that was sent again from another command of the same operation. Pure.
+// Tells a request that was sent again from another command of the same operation.
 
 import { nanosPerMs } from '../../core/time/clock.ts';
 import type { Transfer } from '../inspection/journal.ts';

@@ -1,4 +1,4 @@
-// Turns an operation's calls into the steps of a sequence diagram. Pure.
+// Turns an operation's calls into the steps of a sequence diagram.
 
 import { constants } from 'node:os';
 import { defined } from '../../core/defined.ts';

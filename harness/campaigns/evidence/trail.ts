@@ -1,4 +1,4 @@
-// What a journal shows about a violation: its operations, followed through the nodes, and the calls that matter most. Pure.
+// What a journal shows about a violation: its operations, followed through the nodes, and the calls that matter most.
 
 import type { Counterexample } from '../../../checkers/counterexample.ts';
 import { drawnOperations, operationAt } from '../../../reports/model/mentioned-operations.ts';

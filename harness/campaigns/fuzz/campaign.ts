@@ -1,4 +1,4 @@
-// The result of a fuzz campaign, as stored in campaign.json, and its verdict. Pure.
+// The result of a fuzz campaign, as stored in campaign.json, and its verdict.
 
 import * as v from 'valibot';
 import {

@@ -1,4 +1,4 @@
-// Groups the findings that are probably one bug. Pure.
+// Groups the findings that are probably one bug.
 
 import { isWrongResult } from '../runner/attempt.ts';
 import type { CampaignFinding } from './campaign.ts';

@@ -1,5 +1,5 @@
 // Adds to a trial line of versions up to 0.2.0 what they wrote only in sentences. The patterns are their wording, so they never
-// change. Pure.
+// change.
 
 import { stableLine } from '../../core/process/crash-site.ts';
 import { reasonOf } from '../../run/verdict/verdict-sentence.ts';

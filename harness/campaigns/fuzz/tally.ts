@@ -1,5 +1,5 @@
 // Sums trials up to the totals of a campaign: findings by signature, trials without a verdict by reason, and what was
-// exercised. Pure.
+// exercised.
 
 import { addUp, type Checklist, type ChecklistItem } from '../../../checkers/checklist.ts';
 import { defined } from '../../core/defined.ts';

@@ -1,4 +1,4 @@
-// What a trial must show by itself, and what it adds to the checklist of its campaign. Pure.
+// What a trial must show by itself, and what it adds to the checklist of its campaign.
 
 import {
   type Checklist,

@@ -1,4 +1,4 @@
-// The verdict of a gate, from the checklists of its tests and its campaign, and the requirements of its policy. Pure.
+// The verdict of a gate, from the checklists of its tests and its campaign, and the requirements of its policy.
 
 import { type Checklist, conclusionOf, itemFor, notShown } from '../../../checkers/checklist.ts';
 import { plural } from '../../../checkers/plural.ts';

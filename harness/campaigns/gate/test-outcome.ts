@@ -1,4 +1,4 @@
-// Applies a gate's policy to the checklist of one test. Pure.
+// Applies a gate's policy to the checklist of one test.
 
 import {
   type Checklist,

@@ -1,4 +1,4 @@
-// Sums up the campaigns of several seed ranges: the median CPU time to each bug, here and in a reference build. Pure.
+// Sums up the campaigns of several seed ranges: the median CPU time to each bug, here and in a reference build.
 
 import { groupBy } from '../../core/group-by.ts';
 import { violationsOf } from '../fuzz/trial-line.ts';

@@ -1,4 +1,4 @@
-// Chooses the violation that a command is about, in a run that has several. Pure.
+// Chooses the violation that a command is about, in a run that has several.
 
 import { singleLine } from '../../../reports/text/safe-text.ts';
 import { UsageError } from '../../core/errors.ts';

@@ -1,4 +1,4 @@
-// Identifies a violation across reruns, and tells when it happened and which clients and keys it involves. Pure.
+// Identifies a violation across reruns, and tells when it happened and which clients and keys it involves.
 
 import type { Counterexample } from '../../../checkers/counterexample.ts';
 import { liveness } from '../../../checkers/faults/liveness.ts';

@@ -1,4 +1,4 @@
-// Compares scorecards, with one row per guarantee and one column per system. Pure.
+// Compares scorecards, with one row per guarantee and one column per system.
 
 import { basename } from 'node:path';
 import { shortened } from '../../../reports/text/safe-text.ts';

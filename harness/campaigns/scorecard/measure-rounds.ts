@@ -1,4 +1,4 @@
-// Measures the impact of each fault on clients: success, rate and latency before, during and after it. Pure.
+// Measures the impact of each fault on clients: success, rate and latency before, during and after it.
 
 import { type FaultSpan, faultSpans } from '../../../checkers/faults/fault-spans.ts';
 import type { NodeFaultKind } from '../../../checkers/faults/node-faults.ts';

@@ -1,4 +1,4 @@
-// Estimates the range in which another run's median would fall, from the number and spread of the values. Pure.
+// Estimates the range in which another run's median would fall, from the number and spread of the values.
 
 import { medianOf, type Unit } from './measured-values.ts';
 

@@ -1,4 +1,4 @@
-// The runs of one test by commit or version, and what changed from one to the next. Pure.
+// The runs of one test by commit or version, and what changed from one to the next.
 
 import { plural } from '../../../checkers/plural.ts';
 import { firstClauseOf } from '../../../reports/model/sentence-parts.ts';

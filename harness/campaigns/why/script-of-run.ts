@@ -1,4 +1,4 @@
-// Turns a violation into a timed script of just the faults and operations that it needs. Pure.
+// Turns a violation into a timed script of just the faults and operations that it needs.
 
 import type { Counterexample } from '../../../checkers/counterexample.ts';
 import type { History } from '../../../checkers/history/history.ts';

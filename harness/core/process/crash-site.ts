@@ -1,4 +1,4 @@
-// Explains a crash with the decisive line of its log, and names it so that crashes from the same bug can be grouped. Pure.
+// Explains a crash with the decisive line of its log, and names it so that crashes from the same bug can be grouped.
 
 import type { UnexpectedExit } from '../environment.ts';
 import { exceptionReason, findCrashReport } from './crash-report.ts';

@@ -1,4 +1,4 @@
-// Finds the exception that ended a Node.js, Python or Java process in its log, with its stack. Pure.
+// Finds the exception that ended a Node.js, Python or Java process in its log, with its stack.
 
 export interface LoggedFrame {
   readonly function: string;

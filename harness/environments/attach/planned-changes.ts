@@ -1,4 +1,4 @@
-// What faults would change in a running cluster, in words. Pure.
+// What faults would change in a running cluster, in words.
 
 import type { NodeName } from '../../core/environment.ts';
 import { faultTraits } from '../../run/nemesis/registry.ts';

@@ -1,5 +1,5 @@
 // The firewall rules of a node as input for `iptables-restore --noflush`. The kernel applies it as a whole or not at all. It
-// replaces the content of Faultline's chain and changes no other. Pure.
+// replaces the content of Faultline's chain and changes no other.
 
 import { type InboundRule, probePort, type Rules } from '../helper/protocol.ts';
 import { type Family, ofFamily } from './address-family.ts';

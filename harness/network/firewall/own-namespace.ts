@@ -1,4 +1,4 @@
-// Checks that the helper is in a node's network namespace, since it must never change the host's. Pure.
+// Checks that the helper is in a node's network namespace, since it must never change the host's.
 
 import { canonical } from './address-family.ts';
 

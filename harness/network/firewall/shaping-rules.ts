@@ -1,5 +1,5 @@
 // The rules for the outgoing packets of a node as input for `tc -batch`: a class for each affected destination, with a queue that applies
-// the rule. Packets to other destinations bypass the classes. Pure.
+// the rule. Packets to other destinations bypass the classes.
 
 import type { OutboundRule, Rules } from '../helper/protocol.ts';
 import { ofFamily } from './address-family.ts';

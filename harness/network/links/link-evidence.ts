@@ -1,4 +1,4 @@
-// Decides whether the probe of a link between containers confirms a rule, and describes what it saw. Pure.
+// Decides whether the probe of a link between containers confirms a rule, and describes what it saw.
 
 import type { LinkRule } from '../../core/environment.ts';
 import type { Family } from '../firewall/address-family.ts';

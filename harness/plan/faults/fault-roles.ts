@@ -1,4 +1,4 @@
-// Names the nodes of recorded faults by their role, because another run may have another leader. Pure.
+// Names the nodes of recorded faults by their role, because another run may have another leader.
 
 import type { Json } from '../../../checkers/json.ts';
 import { isJsonObject } from '../../../checkers/json.ts';

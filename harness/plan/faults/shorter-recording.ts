@@ -1,4 +1,4 @@
-// Compresses a fault recording, by removing idle time or by shortening each fault. Pure.
+// Compresses a fault recording, by removing idle time or by shortening each fault.
 
 import type { FaultRecording, RecordedCall } from './fault-recording.ts';
 import { recordedInjections, withInjections } from './fault-recording.ts';

@@ -1,4 +1,4 @@
-// Assertions inside a store, from JSON lines in the format of the Antithesis SDKs. Pure.
+// Assertions inside a store, from JSON lines in the format of the Antithesis SDKs.
 
 import { type Checker, type CheckResult, distinctViolations } from '../../../checkers/checker.ts';
 import { plural } from '../../../checkers/plural.ts';

@@ -1,4 +1,4 @@
-// Targets that users give to a fault: `kill:leader`, `partition:n1+n2`, `kill:db:majority`, `delay:app..db`. Pure.
+// Targets that users give to a fault: `kill:leader`, `partition:n1+n2`, `kill:db:majority`, `delay:app..db`.
 
 import { type NamedTarget } from '../../../checkers/coverage/named-targets.ts';
 import type { Json } from '../../../checkers/json.ts';

@@ -1,4 +1,4 @@
-// The invariants of the internal state that nodes report, such as one leader per term. Pure.
+// The invariants of the internal state that nodes report, such as one leader per term.
 
 import { nanosPerSecond } from '../../core/time/clock.ts';
 import type { StatusSample } from './status-file.ts';

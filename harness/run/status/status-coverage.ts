@@ -1,4 +1,4 @@
-// Determines which invariants the status samples of a run could have shown to be broken. Pure.
+// Determines which invariants the status samples of a run could have shown to be broken.
 
 import { list } from '../../../checkers/linearizability/explain/describe-operation.ts';
 import {

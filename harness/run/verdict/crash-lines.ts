@@ -1,4 +1,4 @@
-// Tells which log lines belong to a crash, so that a crash is one violation even if `neverLogged` matches its report. Pure.
+// Tells which log lines belong to a crash, so that a crash is one violation even if `neverLogged` matches its report.
 
 import type { UnexpectedExit } from '../../core/environment.ts';
 import { findCrashReport } from '../../core/process/crash-report.ts';

@@ -1,4 +1,4 @@
-// Checks that every node came back after the last heal. Pure.
+// Checks that every node came back after the last heal.
 
 import { type Checker, type CheckResult, distinctViolations } from '../../../checkers/checker.ts';
 import { type ChecklistItem, type Goal, met, notShown, violated } from '../../../checkers/checklist.ts';

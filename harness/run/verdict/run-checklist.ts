@@ -1,4 +1,4 @@
-// Fills in a run's checklist: the goals of its plan, with what the checks found and how the run ended. Pure.
+// Fills in a run's checklist: the goals of its plan, with what the checks found and how the run ended.
 
 import { actions } from '../../../checkers/actions/steps.ts';
 import { type CheckResult, worst } from '../../../checkers/checker.ts';

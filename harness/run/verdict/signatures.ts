@@ -1,4 +1,4 @@
-// The signatures of violations that a run's own checks find, as opposed to the wrong results that a workload's checker finds. Pure.
+// The signatures of violations that a run's own checks find, as opposed to the wrong results that a workload's checker finds.
 
 import { actions, stepPrefixes } from '../../../checkers/actions/steps.ts';
 import { assertionPrefix } from '../assertions/assertions.ts';

@@ -1,4 +1,4 @@
-// Chooses the length, rate, clients, timeouts and pace of faults of a trial, as multiples of the store's own timing. Pure.
+// Chooses the length, rate, clients, timeouts and pace of faults of a trial, as multiples of the store's own timing.
 
 import { defined } from '../../../core/defined.ts';
 import type { Stream } from '../../../core/random.ts';

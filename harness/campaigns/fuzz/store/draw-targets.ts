@@ -1,4 +1,4 @@
-// Chooses the target of each fault in a trial. Pure.
+// Chooses the target of each fault in a trial.
 
 import { traitsOf } from '../../../core/environment-traits.ts';
 import type { Stream } from '../../../core/random.ts';

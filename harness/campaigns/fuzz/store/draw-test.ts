@@ -1,4 +1,4 @@
-// Derives a store's test from a `faultline fuzz` seed. Pure.
+// Derives a store's test from a `faultline fuzz` seed.
 
 import { actions } from '../../../../checkers/actions/steps.ts';
 import { defaultDeadlineMs } from '../../../../workloads/actions.ts';

@@ -1,5 +1,5 @@
 // The short test with which a campaign measures a store before it draws trials: it takes the leader away until the others serve
-// again. Every shard runs the same one. Pure.
+// again. Every shard runs the same one.
 
 import { defined } from '../../../core/defined.ts';
 import { traitsOf } from '../../../core/environment-traits.ts';

@@ -1,4 +1,4 @@
-// The targets that a campaign draws for each fault in a system with several roles. Pure.
+// The targets that a campaign draws for each fault in a system with several roles.
 
 import type { System, SystemRole } from '../../../core/system.ts';
 import { faultTraits } from '../../../run/nemesis/registry.ts';

@@ -1,4 +1,4 @@
-// What a trial's line records of its run's checklist. Pure.
+// What a trial's line records of its run's checklist.
 
 import { type Checklist, type ChecklistItem, notShown } from '../../../../checkers/checklist.ts';
 import { faultCoverage } from '../../../../checkers/coverage/fault-coverage.ts';

@@ -1,4 +1,4 @@
-// The parts of a deterministic run that `why` varies, and the test config for each variation. Pure.
+// The parts of a deterministic run that `why` varies, and the test config for each variation.
 
 import { phases } from '../../../../checkers/faults/fault-spans.ts';
 import { nanosPerMs } from '../../../core/time/clock.ts';

@@ -1,4 +1,4 @@
-// Parses the facts that a host reports before a run changes anything, and rejects unsuitable hosts. Pure.
+// Parses the facts that a host reports before a run changes anything, and rejects unsuitable hosts.
 
 import type { Address, NodeName } from '../../../core/environment.ts';
 import { EnvironmentError } from '../../../core/errors.ts';
