@@ -109,7 +109,6 @@ export async function chooseClockMethods(engine: Engine, targets: readonly Targe
   return { methods, problem: undefined };
 }
 
-/** */
 export function missingVariable(variables: Target['variables']): string | undefined {
   const missing = variables['LD_PRELOAD']?.includes('libfaketime')
     ? Object.entries(neededVariables)
