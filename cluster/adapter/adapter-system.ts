@@ -18,10 +18,12 @@ import { ClientPool, withClientProcess } from './clients/client-pool.ts';
 import { followingClient } from './clients/follow-leader.ts';
 import { untilAborted } from './clients/fresh-signal.ts';
 import { callsOf } from './clients/store-calls.ts';
+import { misshapenFieldWarnings } from './later-fields.ts';
 import { storeAdministration } from './nodes/store-administration.ts';
 import { systemFaults } from './nodes/store-faults.ts';
 import { actOnProcess } from './nodes/store-processes.ts';
 import { parseStatus } from './nodes/store-status.ts';
+import { withRecognizedFields } from './recognized-fields.ts';
 import { ignoredRoleWarnings } from './roles/role-fields.ts';
 import { checkClientPort } from './startup/await-listening.ts';
 import { findApart } from './startup/find-apart.ts';
@@ -38,9 +40,10 @@ interface AdapterOptions {
 
 /** The adapter must have passed `validateStore`. See `storeSystem` for the options. */
 export function adapterSystem<Connection = StoreNode>(
-  given: Store<Connection>,
+  written: Store<Connection>,
   { directory, image, placement }: AdapterOptions,
 ): System {
+  const given = withRecognizedFields(written);
   const pool = given.client && new ClientPool(given as unknown as Store);
   const store: Store<Connection> = withNodeNames(
     (pool === undefined ? given : withClientProcess(given as unknown as Store, pool)) as Store<Connection>,
@@ -63,8 +66,10 @@ export function adapterSystem<Connection = StoreNode>(
     description: {},
     ...(store.egress !== undefined && { egress: store.egress }),
     ...seen,
-    definitionWarnings:
-      placement === undefined ? [...unknownFieldWarnings(given), ...ignoredRoleWarnings(given)] : [],
+    definitionWarnings: [
+      ...misshapenFieldWarnings(`the adapter ${store.name}`, written),
+      ...(placement === undefined ? [...unknownFieldWarnings(written), ...ignoredRoleWarnings(written)] : []),
+    ],
     ...(store.versions && {
       releases: {
         versions: releases.versions,
@@ -127,12 +132,11 @@ export function adapterSystem<Connection = StoreNode>(
       await node.signal('SIGTERM');
     },
   };
-  return withActions(system, { adapter: given, cluster, placement, directory });
+  return withActions(system, written, { adapter: given, cluster, placement, directory });
 }
 
-/** Adds the object `actions` if the adapter has any. */
-function withActions<Connection>(system: System, parts: ActionSystem<Connection>): System {
-  const { adapter } = parts;
+/** Adds the object `actions` if the adapter has any. `adapter` includes the ignored fields, since the workload must not run without one. */
+function withActions<Connection>(system: System, adapter: object, parts: ActionSystem<Connection>): System {
   if (!('actions' in adapter)) return system;
   const steps = declaredSteps(adapter).map(({ step }) => step);
   const adapterSteps = {

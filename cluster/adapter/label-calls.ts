@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { clientCode } from '../../harness/core/client-code.ts';
 import type { Store } from './adapter.ts';
+import { hasField } from './later-fields.ts';
 
 const functions = [
   'connect',
@@ -32,6 +33,10 @@ export function placeOfCall(store: object, object: string, f: string): string {
   return places.get(Object(objects?.[object]?.[f] ?? own)) ?? '';
 }
 
+export function isLabelled(call: object): boolean {
+  return places.has(call);
+}
+
 export function labelCalls(store: Store, file: string): Store {
   const source = readFileSync(file, 'utf8');
   const labelled = (name: string, call: AnyFunction): AnyFunction => {
@@ -45,9 +50,10 @@ export function labelCalls(store: Store, file: string): Store {
   };
   const own = functions.flatMap((name) => {
     const call = store[name] as AnyFunction | undefined;
-    return call === undefined ? [] : [[name, labelled(name, call)]];
+    return typeof call === 'function' ? [[name, labelled(name, call)]] : [];
   });
-  const objects = Object.entries(store.objects ?? {}).map(([object, calls]) => [
+  const declared = hasField(store, 'objects') ? store.objects : undefined;
+  const objects = Object.entries(declared ?? {}).map(([object, calls]) => [
     object,
     Array.isArray(calls)
       ? calls
@@ -57,6 +63,6 @@ export function labelCalls(store: Store, file: string): Store {
   ]);
   // Inherits from the store, which may be an instance of a class with further members.
   return Object.assign(Object.create(store) as Store, Object.fromEntries(own), {
-    ...(store.objects && { objects: Object.fromEntries(objects) }),
+    ...(declared && { objects: Object.fromEntries(objects) }),
   });
 }

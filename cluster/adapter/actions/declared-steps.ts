@@ -2,6 +2,7 @@
 
 import type { Step } from '../../../checkers/actions/steps.ts';
 import { allowedInstead, nearestWord } from '../../../harness/core/nearest-word.ts';
+import { hasField, isRecord } from '../later-fields.ts';
 import type { ActionCommand, ActionFields, ActionFunction } from './action-fields.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -21,10 +22,13 @@ const commandFields = ['command', 'violation', 'env', 'timeoutMs'];
 
 /** Older adapters may keep helpers in `actions`. It is surely a test if there are properties too, or no other calls. */
 export function declaresActions(adapter: object): boolean {
-  const has = (field: string): boolean => (adapter as Fields)[field] !== undefined;
-  const hasProperties = has('always') || has('eventually');
-  const hasOtherCalls = ['read', 'write', 'objects', 'client'].some(has);
-  return hasOtherCalls ? has('actions') && hasProperties : has('actions') || hasProperties;
+  const has = (field: string): boolean => hasField(adapter, field);
+  const fields = adapter as Fields;
+  if (!['read', 'write', 'objects', 'client'].some(has))
+    return groups.some(([field]) => fields[field] !== undefined);
+  return (
+    has('actions') && Object.keys(fields['actions'] ?? {}).length > 0 && (has('always') || has('eventually'))
+  );
 }
 
 /** Empty unless the adapter has valid actions. */
@@ -41,7 +45,7 @@ export function declaredSteps(adapter: object): readonly DeclaredStep[] {
 export function ignoredPropertyWarnings(adapter: { readonly name: string }): readonly string[] {
   if (declaresActions(adapter)) return [];
   return ['always', 'eventually']
-    .filter((field) => isRecord((adapter as Fields)[field]))
+    .filter((field) => hasField(adapter, field))
     .map((field) => `the adapter ${adapter.name} has no actions, so its field '${field}' is ignored`);
 }
 
@@ -111,8 +115,4 @@ function isPositiveInteger(value: unknown): boolean {
 
 function isListOf(value: unknown, isValid: (item: unknown) => boolean): boolean {
   return Array.isArray(value) && value.length > 0 && value.every(isValid);
-}
-
-function isRecord(value: unknown): value is Fields {
-  return Object.prototype.toString.call(value) === '[object Object]';
 }

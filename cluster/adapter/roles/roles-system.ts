@@ -6,6 +6,8 @@ import { UsageError } from '../../../harness/core/errors.ts';
 import { groupBy } from '../../../harness/core/group-by.ts';
 import type { System, SystemRole } from '../../../harness/core/system.ts';
 import { adapterSystem } from '../adapter-system.ts';
+import { laterRoleFields, misshapenFieldWarnings } from '../later-fields.ts';
+import { withRecognizedRoleFields } from '../recognized-fields.ts';
 import type { Placement } from '../startup/placement.ts';
 import { unknownFieldWarnings } from '../unknown-fields.ts';
 import { validateStore } from '../validate-adapter.ts';
@@ -30,9 +32,10 @@ interface RolesOptions {
 
 /** The adapter must have passed `validateRoles`. Throws UsageError. */
 export function rolesSystem(
-  adapter: StoreWithRoles,
+  written: StoreWithRoles,
   { subject, directory, image, services }: RolesOptions,
 ): System {
+  const adapter = withRecognizedRoleFields(written);
   const layouts = withSubject(subject, () => layOut(adapter, services));
   const replaced = replacedImages(image, layouts);
   let nodes: readonly Node[] = [];
@@ -64,7 +67,13 @@ export function rolesSystem(
   const software = softwareOfRoles(layouts, ofRole, replaced);
   return {
     ...joined,
-    definitionWarnings: unknownFieldWarnings(adapter),
+    definitionWarnings: [
+      ...new Set(roles.flatMap(({ system }) => system.definitionWarnings ?? [])),
+      ...Object.entries(written.roles ?? {}).flatMap(([name, role]) =>
+        misshapenFieldWarnings(`the role ${name}`, role, laterRoleFields),
+      ),
+      ...unknownFieldWarnings(adapter),
+    ],
     ...(software && { software }),
     fixedPorts: Object.fromEntries(
       layouts.map((node) => [node.name, joined.adapterSteps ? reachablePorts(node) : node.ports]),

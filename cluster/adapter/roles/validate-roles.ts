@@ -1,6 +1,7 @@
 // Validates the fields of an adapter with roles. Each role's other fields are validated like any adapter's. Pure.
 
 import { allowedInstead } from '../../../harness/core/nearest-word.ts';
+import { recognizedRole } from '../recognized-fields.ts';
 import { adapterFields } from '../unknown-fields.ts';
 import { restartPolicies, type StoreWithRoles, systemFields } from './role-fields.ts';
 
@@ -51,7 +52,7 @@ function findRoleError(name: string, role: unknown, hasCompose: boolean): string
   const misplaced = (hasCompose ? startFields : ['services']).find((field) => role[field] !== undefined);
   if (misplaced !== undefined)
     return `with ${misplaced}, which ${hasCompose ? 'the Compose file decides' : 'needs compose'}`;
-  const { count = 1, oneShot = false, ports = [], restart = 'no' } = role;
+  const { count = 1, oneShot = false, ports = [], restart = 'no' } = recognizedRole(role);
   if (!Number.isInteger(count) || Number(count) < 1 || Number(count) > maxCount)
     return `with an invalid count; expected 1 to ${maxCount}`;
   if (typeof oneShot !== 'boolean') return 'with an invalid oneShot; expected true or false';

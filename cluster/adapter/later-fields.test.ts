@@ -1,0 +1,66 @@
+import { expect, it } from 'vitest';
+import { actionsOf } from '../../harness/plan/plan-actions.ts';
+import type { Store } from './adapter.ts';
+import { labelCalls } from './label-calls.ts';
+import { laterFields } from './later-fields.ts';
+import { withRecognizedFields } from './recognized-fields.ts';
+import { storeSystem } from './store-system.ts';
+
+const nothing = (): void => {};
+const bare = { name: 'own', start: () => ['true'] };
+const plain = { ...bare, read: nothing, write: nothing };
+const systemOf = (adapter: object) => storeSystem(labelCalls(adapter as Store, import.meta.filename));
+
+it.each(Object.entries(laterFields))(
+  'ignores an own member named %s, with a warning',
+  (field, { expected }) => {
+    for (const member of [7, null, new Map(), { counts: { bytes: 0 } }, [{}]]) {
+      const system = systemOf({ ...plain, [field]: member });
+      expect(system.definitionWarnings).toEqual([
+        `the adapter own has a field '${field}' of another shape, which is ignored; expected ${expected}`,
+      ]);
+      expect(system.objects).toEqual({ register: ['read', 'write'] });
+      expect(Object.keys(system).filter((key) => key !== 'adapterSteps')).toEqual(
+        Object.keys(systemOf(plain)),
+      );
+    }
+  },
+);
+
+it("leaves an ignored member to the adapter's functions", () => {
+  const adapter = Object.freeze({
+    settings: { port: 7 },
+    start() {
+      return this.settings.port;
+    },
+  });
+  const recognized = withRecognizedFields(adapter);
+  expect([recognized.settings, recognized.start()]).toEqual([undefined, 7]);
+});
+
+it('refuses the workload actions if a part of it was ignored', () => {
+  const system = systemOf({ ...plain, actions: { act: nothing }, eventually: nothing });
+  expect(system.adapterSteps?.runsByDefault).toBe(false);
+  expect(() => actionsOf(system, false)).toThrow('has an invalid eventually');
+});
+
+it.each<[object, string]>([
+  [{ ...bare, actions: [nothing] }, 'has an invalid actions'],
+  [{ ...bare, objects: { set: ['add'] } }, 'has an invalid objects'],
+  [{ ...bare, client: 'client.py' }, 'has an invalid client'],
+  [{ ...plain, actions: { act: nothing }, always: { p: { command: ['true'] } } }, 'which of its failures'],
+])('refuses an adapter that plainly needs a malformed field: %#', (adapter, message) => {
+  expect(() => systemOf(adapter)).toThrow(message);
+});
+
+it('applies the rule to roles, and warns once', () => {
+  const roles = { db: { restart: true, syncsLater: 'yes' }, app: {} };
+  const system = systemOf({ ...plain, egress: {}, roles, clients: 'app' });
+  expect(system.egress).toBeUndefined();
+  expect(system.restartsAfter?.({ node: 'db', code: 1, signal: null, lastWords: '' })).toBe(false);
+  expect(system.definitionWarnings?.map((warning) => warning.split(' of another')[0])).toEqual([
+    "the adapter own has a field 'egress'",
+    "the role db has a field 'syncsLater'",
+    "the role db has a field 'restart'",
+  ]);
+});

@@ -1,0 +1,154 @@
+// The fields that the first adapters did not have. An adapter may use any such name for a member of its own, so there is one rule:
+// the field counts only if it has the documented shape, and is otherwise ignored with a warning.
+// A shape is about types. A wrong value of the right type, such as a reserved port name, is an error in validate-adapter.ts.
+
+import type { Store } from './adapter.ts';
+
+type Fields = Readonly<Record<string, unknown>>;
+
+interface Shape {
+  /** Completes the words "expected …". */
+  readonly expected: string;
+  readonly matches: (value: unknown, owner: Fields) => boolean;
+}
+type Shapes = Readonly<Record<string, Shape>>;
+
+/** These have always been reserved, so a wrong shape is an error. */
+export const firstFunctions = ['start', 'connect', 'disconnect', 'read', 'write', 'cas', 'leads'] as const;
+type LaterField =
+  | Exclude<keyof Store, 'name' | (typeof firstFunctions)[number]>
+  | 'actions'
+  | 'always'
+  | 'eventually';
+
+const isString = (value: unknown): boolean => typeof value === 'string';
+const isFunction = (value: unknown): boolean => typeof value === 'function';
+const isPattern = (value: unknown): boolean => value instanceof RegExp || isString(value);
+const isListOf = (value: unknown, matches: (item: unknown) => boolean): boolean =>
+  Array.isArray(value) && value.every(matches);
+const isRecordOf = (value: unknown, matches: (member: unknown) => boolean): boolean =>
+  typeof value === 'object' &&
+  value !== null &&
+  !(Symbol.iterator in value) &&
+  Object.values(value).every(matches);
+
+const aFunction: Shape = { expected: 'a function', matches: isFunction };
+const aBoolean: Shape = { expected: 'true or false', matches: (value) => typeof value === 'boolean' };
+const aString = (example: string): Shape => ({
+  expected: `a string, such as '${example}'`,
+  matches: isString,
+});
+const strings = (example: string): Shape => ({
+  expected: `a list of strings, such as ['${example}']`,
+  matches: (value) => isListOf(value, isString),
+});
+const steps: Shape = {
+  expected: "named functions or test programs, such as { async 'a name'(app, context, signal) { … } }",
+  matches: (value) =>
+    isRecordOf(
+      value,
+      (body) => isFunction(body) || (isRecord(body) && ('command' in body || 'violation' in body)),
+    ),
+};
+
+/** The compiler notices a field of `Store` that is missing here. */
+export const laterFields: Readonly<Record<LaterField, Shape>> = {
+  ports: strings('admin'),
+  usualPorts: {
+    expected: 'port numbers by name, such as { client: 6379 }',
+    matches: (value) =>
+      isRecordOf(value, (port) => typeof port === 'number' || isString(port) || port === undefined),
+  },
+  packages: strings('redis-server'),
+  image: aString('my-store:1.4'),
+  dockerfile: aString('./Dockerfile'),
+  context: aString('..'),
+  egress: aBoolean,
+  versions: strings('1.4'),
+  canDowngrade: aBoolean,
+  settings: {
+    expected: 'lists of values by name, such as { snapshotEntries: [1000, 10] }',
+    matches: (value) => isRecordOf(value, Array.isArray),
+  },
+  version: strings("redis-server', '--version"),
+  dataFiles: strings('*.wal'),
+  syncsLater: aBoolean,
+  leaderless: aBoolean,
+  usualFaults: strings('kill:all'),
+  neverLogged: {
+    expected: "a list of strings and regular expressions, such as ['panic:', /assertion .* failed/]",
+    matches: (value) => isListOf(value, isPattern),
+  },
+  logFiles: aFunction,
+  files: aFunction,
+  setUp: aFunction,
+  join: aFunction,
+  prepare: aFunction,
+  finishJoin: aFunction,
+  prepareLeader: aFunction,
+  isComplete: aFunction,
+  status: aFunction,
+  leave: aFunction,
+  rejoin: aFunction,
+  finishRejoin: aFunction,
+  members: aFunction,
+  transferLeadership: aFunction,
+  takeSnapshot: aFunction,
+  logEnd: aFunction,
+  answeredBy: aFunction,
+  client: aFunction,
+  faults: {
+    expected: "faults by name, such as { failover: { about: '…', start(node) {…}, stop(node) {…} } }",
+    matches: (value) => isRecordOf(value, (fault) => isFunction(Reflect.get(Object(fault), 'start'))),
+  },
+  alwaysReconnect: aBoolean,
+  clientsFollowLeader: aBoolean,
+  definite: {
+    expected: "a list of strings, numbers and regular expressions, such as ['READONLY', 503]",
+    matches: (value) => isListOf(value, (one) => isPattern(one) || typeof one === 'number'),
+  },
+  objects: {
+    expected:
+      "functions by object, such as { set: { add, read } }, or with client their names, such as { set: ['add', 'read'] }",
+    matches: (value, { client }) =>
+      isRecordOf(value, (calls) =>
+        isFunction(client) ? isListOf(calls, isString) : isRecordOf(calls, isFunction),
+      ),
+  },
+  actions: steps,
+  always: steps,
+  eventually: steps,
+};
+
+const { ports: _, ...inheritedFields } = laterFields;
+/** The fields that the first roles did not have, and those that a role shares with its adapter. */
+export const laterRoleFields: Shapes = { ...inheritedFields, restart: aString('unless-stopped') };
+
+/** The fields that are set, but do not have their shape. */
+export function misshapenFields(owner: object, shapes: Shapes = laterFields): readonly string[] {
+  const fields = owner as Fields;
+  return Object.entries(shapes)
+    .filter(([field, { matches }]) => fields[field] !== undefined && !matches(fields[field], fields))
+    .map(([field]) => field);
+}
+
+/** Whether the field is set, and is not ignored for its shape. */
+export function hasField(adapter: object, field: string): boolean {
+  return (adapter as Fields)[field] !== undefined && !misshapenFields(adapter).includes(field);
+}
+
+/** `subject` names the owner, such as `the adapter redis`. */
+export function misshapenFieldWarnings(
+  subject: string,
+  owner: object,
+  shapes: Shapes = laterFields,
+): readonly string[] {
+  return misshapenFields(owner, shapes).map(
+    (field) =>
+      `${subject} has a field '${field}' of another shape, which is ignored; expected ${shapes[field]?.expected}`,
+  );
+}
+
+export function isRecord(value: unknown): value is Fields {
+  return Object.prototype.toString.call(value) === '[object Object]';
+}
