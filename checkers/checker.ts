@@ -61,7 +61,9 @@ export type UnknownReason =
 export interface NamedViolation {
   /** Identifies the bug across runs, so it has no times, addresses or node names. */
   readonly name: string;
-  /** Its name in an earlier release, if that differs. */
+  /** Its other names in earlier releases. */
+  readonly formerNames?: readonly string[];
+  /** The first of `formerNames`. Results of earlier releases have only this one. */
   readonly formerName?: string;
   readonly sentence: string;
   /** When the history shows it, in nanoseconds. */
@@ -108,7 +110,7 @@ export const gravity: Record<Validity, number> = { valid: 0, unknown: 1, invalid
 export function distinctViolations(violations: readonly NamedViolation[]): readonly NamedViolation[] {
   const byName = new Map<string, NamedViolation>();
   for (const violation of violations) {
-    const names = `${violation.name}\n${violation.formerName ?? ''}`;
+    const names = [violation.name, ...(violation.formerNames ?? [violation.formerName])].join('\n');
     if (!byName.has(names)) byName.set(names, violation);
   }
   return [...byName.values()];

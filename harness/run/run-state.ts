@@ -7,7 +7,7 @@ import type { Op } from '../../checkers/history/operation.ts';
 import type { Environment, MessageCount, UnexpectedExit } from '../core/environment.ts';
 import { traitsOf } from '../core/environment-traits.ts';
 import { EnvironmentError, ImpossibleFaultError } from '../core/errors.ts';
-import { crashSite, formerCrashSite } from '../core/process/crash-site.ts';
+import { crashSite, formerCrashSites } from '../core/process/crash-site.ts';
 import { errorLine } from '../core/process/process-log.ts';
 import { shellWords } from '../core/process/shell-words.ts';
 import { nanosPerMs } from '../core/time/clock.ts';
@@ -253,8 +253,8 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
     const { continueAfter: known } = this.#plan;
     if (known === undefined) return false;
     const nodes = nodesOf(this.history(), { exits: this.#exits });
-    return [crashSite(exit, nodes), formerCrashSite(exit, nodes)].some(
-      (site) => site !== undefined && isKnownViolation(known, 'crashes', site),
+    return [crashSite(exit, nodes), ...formerCrashSites(exit, nodes)].some((site) =>
+      isKnownViolation(known, 'crashes', site),
     );
   }
 

@@ -32,7 +32,9 @@ export type CampaignPlan = Readonly<v.InferOutput<typeof campaignPlanShape>>;
 
 const violationShape = v.object({
   signature: v.string(),
-  /** Its signature in an earlier release, if that differs. */
+  /** Its other signatures in earlier releases. */
+  formerSignatures: optional(v.pipe(v.array(v.string()), v.readonly())),
+  /** The first of `formerSignatures`. It may be present without them. */
   formerSignature: optional(v.string()),
   /** The kind, for `expectedViolations`. */
   shape: optional(v.string()),

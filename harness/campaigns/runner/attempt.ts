@@ -35,14 +35,16 @@ export interface Violation {
   readonly shape?: string;
   /** Present if it says more than `shape`; see {@link signatureOf}. */
   readonly signature?: string;
-  /** Its signature in an earlier release, if that differs. */
+  /** Its other signatures in earlier releases. */
+  readonly formerSignatures?: readonly string[];
+  /** The first of `formerSignatures`. It may be present without them. */
   readonly formerSignature?: string;
   /** For a watch: what it missed, or should not have delivered. */
   readonly event?: Pick<WatchRow, 'type' | 'revision'>;
   readonly sentence: string;
 }
 
-export type ViolationName = Pick<Violation, 'shape' | 'signature' | 'formerSignature'>;
+export type ViolationName = Pick<Violation, 'shape' | 'signature' | 'formerSignature' | 'formerSignatures'>;
 
 interface CheckedPart {
   readonly validity?: Validity;
@@ -106,7 +108,13 @@ export function signatureOf({ signature, shape = 'other' }: ViolationName): stri
 
 /** Whether a stored signature, from any release, names this violation. */
 export function hasSignature(violation: ViolationName, signature: string): boolean {
-  return signature === signatureOf(violation) || signature === violation.formerSignature;
+  return allSignatures(violation).includes(signature);
+}
+
+function allSignatures(violation: ViolationName): readonly string[] {
+  const { formerSignature, formerSignatures = formerSignature === undefined ? [] : [formerSignature] } =
+    violation;
+  return [signatureOf(violation), ...formerSignatures];
 }
 
 export function isWrongResult({ shape = 'other' }: ViolationName): boolean {
@@ -155,6 +163,7 @@ export function violationsOf(
     shape: name,
     signature: signatureIn(name, each.name),
     ...(each.formerName !== undefined && { formerSignature: signatureIn(name, each.formerName) }),
+    ...defined({ formerSignatures: each.formerNames?.map((former) => signatureIn(name, former)) }),
     sentence: each.sentence,
   }));
 }
@@ -174,7 +183,7 @@ function wrongEvent({ delivered, written }: WatchEvidence): Violation['event'] {
 export function onePerSignature(
   violations: readonly Violation[],
 ): readonly (Omit<Violation, 'key'> & { readonly signature: string })[] {
-  const groups = groupBy(violations, (each) => `${signatureOf(each)}\n${each.formerSignature ?? ''}`);
+  const groups = groupBy(violations, (each) => allSignatures(each).join('\n'));
   return [...groups.values()]
     .flatMap((group) => group.slice(0, 1))
     .map((first) => {

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { crashSite, formerCrashSite } from '../../core/process/crash-site.ts';
+import { crashSite, formerCrashSites } from '../../core/process/crash-site.ts';
 import { crashExcerpt } from '../../core/process/process-log.ts';
 import { loggedStack } from './logged-stack.ts';
 
@@ -50,14 +50,14 @@ it.each([
   ['node-type', 'Error: FATAL: nN is unreachable'],
   ['python-atexit', 'CRITICAL: nN is unreachable'],
 ])('keeps the signature that %s had in 0.2.0', (name, former) => {
-  expect(formerCrashSite(exit(recorded(name)))).toBe(former);
+  expect(formerCrashSites(exit(recorded(name)))).toContain(former);
 });
 
 it('finds an error above a long list of its properties, and keeps its former signature', () => {
   const log = recorded('node-assert').replace('  actual: 3,\n', '            a: 3,\n'.repeat(900));
   expect(crashSite(exit(log))).toMatch(/^AssertionError/);
   expect(ownFrame(log)).toBe('Object.commit store.mjs:10');
-  expect(formerCrashSite(exit(log))).toBe(
+  expect(formerCrashSites(exit(log))).toContain(
     crashSite({ ...exit(log), lastWords: log.trimEnd().slice(-2_000) }),
   );
 });

@@ -1,6 +1,6 @@
 // Recognizes the reports that runtimes print when a process crashes, and extracts the reason. Pure.
 
-import { type FatalException, pythonFrames } from './fatal-exception.ts';
+import { type FatalException, type LoggedFrame, pythonFrames } from './fatal-exception.ts';
 
 export interface CrashReport {
   /** The index of the report's first line. */
@@ -47,7 +47,7 @@ const formats: readonly Format[] = [
 ];
 
 /** Markers that are at most this many lines apart belong to one report, as when a failed assertion raises a signal. */
-export const maxReportGap = 30;
+const maxReportGap = 30;
 
 /** The last crash report among the lines of a log. */
 export function findCrashReport(lines: readonly string[]): CrashReport | undefined {
@@ -76,12 +76,11 @@ function pythonTraceback(lines: readonly string[]): CrashReport | undefined {
 
 /** The reason has the same form as in a crash report of that runtime. */
 export function exceptionReason(
-  { runtime, start, message }: FatalException,
+  { runtime, start, message, frames }: FatalException,
   lines: readonly string[],
 ): string {
-  const rest = lines.slice(start + 1);
-  if (runtime === 'java') return javaReason(message, rest);
-  return runtime === 'python' ? withFrames(message, pythonPlaces(rest).slice(-1)) : message;
+  if (runtime === 'java') return javaReason(message, lines.slice(start + 1));
+  return runtime === 'python' ? withFrames(message, frames.slice(0, 1).map(pythonPlace)) : message;
 }
 
 function cppReason(line: string, rest: readonly string[]): string {
@@ -125,9 +124,11 @@ function goFrames(lines: readonly string[]): readonly string[] {
 }
 
 function pythonPlaces(lines: readonly string[]): readonly string[] {
-  return pythonFrames(lines).map(
-    ({ function: name, file, line }) => `${name} (${file.split('/').at(-1)}:${line})`,
-  );
+  return pythonFrames(lines).map(pythonPlace);
+}
+
+function pythonPlace({ function: name, file = '', line }: LoggedFrame): string {
+  return `${name} (${file.split('/').at(-1)}:${line})`;
 }
 
 /** The first functions of a glibc backtrace, whose lines look like `server(function+0x1f)[0x55d0]`. */

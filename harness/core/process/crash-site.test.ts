@@ -1,6 +1,6 @@
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { crashSite, describeCrash } from './crash-site.ts';
+import { crashSite, describeCrash, exceptionOf } from './crash-site.ts';
 import { crashExcerpt } from './process-log.ts';
 
 /** Real output of small programs and of Redis 7.0. Most of them log an unrelated error before they crash. */
@@ -105,4 +105,21 @@ it('quotes the fatal line, and not the routine ones that other threads log after
   expect(describeCrash(exit('cannot open the log\n[info] 0 already expired'))).toMatch(
     /: cannot open the log$/,
   );
+});
+
+it.each([
+  ['python-group', "KeyError: 'exporter'; in metrics (store.py:3)"],
+  ['python-group-nested', 'ValueError: bad checksum; in ledger (store.py:8)'],
+  ['python-group-unraised', 'OSError: no journal; in <module> (store.py:19)'],
+])('names %s after its first leaf exception', (name, site) => {
+  const deep = recorded(name).replaceAll(/^ +\| +File .*\n/gm, (frame) => frame.repeat(40));
+  for (const log of [recorded(name), deep, `${recorded(name)}shutting down\n`.replaceAll('\n', '\r\n')])
+    expect(crashSite(exit(crashExcerpt(log)))).toBe(site);
+  expect(exceptionOf(exit(`${recorded(name)}wal: bad magic\n`))).toBeUndefined();
+});
+
+it('keeps the naming of releases independent of all other code', () => {
+  const directory = new URL('released/', import.meta.url);
+  const sources = readdirSync(directory).map((file) => readFileSync(new URL(file, directory), 'utf8'));
+  expect(sources.join('\n').match(/ from '(?!\.\/[\w-]+\.ts').*/g)).toBeNull();
 });

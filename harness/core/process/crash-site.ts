@@ -4,6 +4,7 @@ import type { UnexpectedExit } from '../environment.ts';
 import { exceptionReason, findCrashReport } from './crash-report.ts';
 import { type FatalException, findFatalException } from './fatal-exception.ts';
 import { errorLine, excerptParts, significantLines } from './process-log.ts';
+import { releasedNames } from './released/names.ts';
 
 type Exit = Pick<UnexpectedExit, 'code' | 'signal' | 'lastWords'>;
 
@@ -22,10 +23,20 @@ export function crashSite(exit: Exit, nodes: readonly string[] = []): string {
   return stableLine(explain(exit).reason ?? '', nodes) || howOf(exit);
 }
 
-/** The name that version 0.2.0 gave this crash, if it differs. Users have stored it in `expectedViolations`. */
-export function formerCrashSite(exit: Exit, nodes: readonly string[] = []): string | undefined {
-  const site = stableLine(explainByLines(exit, formerLevels).reason ?? '', nodes) || howOf(exit);
-  return site === crashSite(exit, nodes) ? undefined : site;
+/** The other names that releases gave this crash. Users have stored them in `expectedViolations`. */
+export function formerCrashSites(exit: Exit, nodes: readonly string[] = []): readonly string[] {
+  const site = crashSite(exit, nodes);
+  return releasedNames(exit, nodes).filter((name) => name !== site);
+}
+
+/** {@link formerCrashSites} as the members of a named violation. */
+export function formerCrashNames(
+  exit: Exit,
+  nodes: readonly string[],
+): { readonly formerName?: string; readonly formerNames?: readonly string[] } {
+  const formerNames = formerCrashSites(exit, nodes);
+  const [formerName] = formerNames;
+  return formerName === undefined ? {} : { formerName, formerNames };
 }
 
 function howOf({ code, signal }: Exit): string {
@@ -35,17 +46,11 @@ function howOf({ code, signal }: Exit): string {
 const logPrefix =
   /^(?:\d+:[A-Z] \d+ \w+ \d{4} [\d:.]+ [#*.-] |\[?\d{4}[-/]\d\d[-/]\d\d[T ][\d:.,]+(?:Z| ?[+-][\d:]{4,5}| UTC)?\]? +|[IWEF]\d{4} [\d:.]+ +\d+ )/;
 
-/** Changing these patterns renames crashes, and every released name must keep matching. */
 const levels = {
   fatal:
     /\b(?:FATAL|CRITICAL|EMERG)\b|\bfatal(?: error)?:|"(?:fatal|panic)"|level=(?:fatal|panic)|\[(?:fatal|crit(?:ical)?|emerg)\]|\b[Uu]nrecoverable\b|\b[Aa]borting\b/,
   routine:
     /\b(?:INFO|DEBUG|TRACE|LOG|DETAIL|HINT)\b|(?:\[|level=|"level":")(?:info|debug|trace|notice)\b|\bExiting JVM\b|\b(?:exiting|shut(?:ting)? down|bye)\W*$/,
-};
-const formerLevels = {
-  fatal: /\b(?:FATAL|CRITICAL|EMERG)\b|\bfatal(?: error)?:|"(?:fatal|panic)"|level=(?:fatal|panic)/,
-  routine:
-    /\b(?:INFO|DEBUG|TRACE|LOG|DETAIL|HINT)\b|\bExiting JVM\b|\b(?:exiting|shut(?:ting)? down|bye)\W*$/,
 };
 
 /** Shells report a signal as 128 plus its number. */
@@ -65,11 +70,12 @@ interface Quote {
 
 function explain(exit: Exit): Quote {
   const exception = exceptionOf(exit);
-  if (exception === undefined) return explainByLines(exit, levels);
+  if (exception === undefined) return explainByLines(exit);
   return { reason: withoutPrefix(exceptionReason(exception, excerptParts(exit.lastWords).lines)) };
 }
 
-function explainByLines(exit: Exit, { fatal, routine }: typeof levels): Quote {
+function explainByLines(exit: Exit): Quote {
+  const { fatal, routine } = levels;
   const lastWords = excerptParts(exit.lastWords).end;
   const report = findCrashReport(lastWords.split(/\r?\n/));
   if (report !== undefined) return { reason: withoutPrefix(report.reason) };

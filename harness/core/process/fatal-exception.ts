@@ -10,6 +10,7 @@ export interface FatalException {
   readonly runtime: 'node' | 'python' | 'java';
   /** The index of its first line. */
   readonly start: number;
+  /** For a Python exception group, the message and frames are those of its first leaf exception. */
   readonly message: string;
   /** Innermost first. In Node.js and Java, the root cause's frames. */
   readonly frames: readonly LoggedFrame[];
@@ -25,6 +26,8 @@ const shutdownLine =
   /\b(?:clos(?:ing|ed)|stopp(?:ing|ed)|exit(?:ing|ed)|shut(?:ting)? ?down|clean(?:ing)? ?up|bye)\b/i;
 const errorWord = /\b(?:error|fatal|critical|panic|cannot|failed)\b/i;
 const tracebackStart = /^Traceback \(most recent call last\):/;
+const groupStart = /^ {2}\+ Exception Group Traceback \(most recent call last\):/;
+const groupEnd = /^ +\+-{8,}$/;
 const frameLine = /^\s+at \S.*(?:\)|:\d+|\])(?: \{|,)?$/;
 const causeLine = /^(?:Caused by|\s+\[cause\]): /;
 const continuation = /^(?:\s|$|[}\]]|Caused by: |Emitted 'error' event)/;
@@ -37,6 +40,8 @@ export function findFatalException(lines: readonly string[]): FatalException | u
     return uncaughtInNode(lines.slice(0, trailer));
   const traceback = lines.findLastIndex((line) => tracebackStart.test(line));
   const lastFrame = lines.findLastIndex((line) => frameLine.test(line));
+  const group = lines.findLastIndex((line) => groupStart.test(line));
+  if (group > Math.max(traceback, lastFrame)) return pythonGroup(lines, group);
   if (traceback > lastFrame) return pythonException(lines, traceback);
   if (lastFrame === -1 || !isShutdown(lines.slice(lastFrame))) return undefined;
   return exceptionAt(lines, headerAbove(lines, lastFrame));
@@ -111,6 +116,39 @@ function pythonException(lines: readonly string[], start: number): FatalExceptio
   const message = lines[end];
   if (message === undefined || !isShutdown(lines.slice(end + 1))) return undefined;
   return { runtime: 'python', start, message, frames: pythonFrames(lines.slice(start, end)).toReversed() };
+}
+
+function pythonGroup(lines: readonly string[], start: number): FatalException | undefined {
+  const end = lines.findLastIndex((line) => groupEnd.test(line));
+  if (end < start || !isShutdown(lines.slice(end + 1))) return undefined;
+  const leaf = firstLeaf(lines.slice(start, end), '  ');
+  return leaf && { runtime: 'python', start, ...leaf };
+}
+
+/** Python prints an exception of a group behind `indent` and a bar, and its members two columns further right. */
+function firstLeaf(
+  lines: readonly string[],
+  indent: string,
+): Pick<FatalException, 'message' | 'frames'> | undefined {
+  const isOwn = (line: string): boolean => line.startsWith(`${indent}|`);
+  const chain = lines.filter(isOwn).map((line) => line.slice(indent.length + 2));
+  // The last exception of a chain is the one that was raised.
+  const own = chain.slice(chain.findLastIndex((line) => /^(?:Exception Group )?Traceback \(/.test(line)) + 1);
+  const frames = pythonFrames(own).toReversed();
+  const members = lines.findLastIndex((line) => line.startsWith(`${indent}+-+`));
+  if (members <= lines.findLastIndex(isOwn)) {
+    const message = own.find((line) => /^\S/.test(line));
+    return message === undefined ? undefined : { message, frames };
+  }
+  const next = lines.findIndex((line, i) => i > members && line.startsWith(`${indent}  +--`));
+  const leaf = firstLeaf(lines.slice(members + 1, next === -1 ? undefined : next), `${indent}  `);
+  // A member that was never raised has no frames of its own.
+  return leaf?.frames.length === 0 ? { ...leaf, frames } : leaf;
+}
+
+/** Whether this line of a Python exception group is a separator, a heading or a message, and not part of a frame. */
+export function isGroupOutline(line: string): boolean {
+  return /^ +(?:\+-[-+]-|\| \S)/.test(line);
 }
 
 /** In the order of the lines. */

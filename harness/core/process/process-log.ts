@@ -1,8 +1,9 @@
 // Reads a process's log: the head, the tail, and the line that explains why it exited.
 
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
-import { findCrashReport, maxReportGap } from './crash-report.ts';
-import { findFatalException } from './fatal-exception.ts';
+import { findCrashReport } from './crash-report.ts';
+import { findFatalException, isGroupOutline } from './fatal-exception.ts';
+import { releasedExcerpt, releasedExcerptMark } from './released/excerpt.ts';
 
 const startBytes = 64 * 1024;
 const tailBytes = 2_000;
@@ -25,36 +26,42 @@ export function crashLog(file: string, start: number): string {
   return crashExcerpt(logTail(file, start, crashReportBytes));
 }
 
-const exceptionSeparator = '\n⋮\n';
-const maxExceptionLines = 200;
+const partSeparator = /\n⋮+\n/;
+/** How many lines are kept at each end of a long exception. */
+const linesAtEachEnd = 100;
 /** Includes the source line that Node.js quotes. */
 const linesAboveException = 2;
+/** Includes the innermost frame above a message in a Python exception group. */
+const linesAboveOutline = 8;
 
-/** The end of a log. If that lacks a part of the fatal exception, the whole exception comes before it. */
+/**
+ * The end of a log, after the top of a long crash report. If that lacks a part of the fatal exception, the exception comes before it.
+ * It always ends with the excerpt that releases took, because their signatures depend on it.
+ */
 export function crashExcerpt(log: string): string {
-  const end = reportAndTail(log);
+  const released = releasedExcerpt(log);
   const lines = log.trimEnd().split(/\r?\n/);
   const start = findFatalException(lines)?.start;
-  if (start === undefined || lines.slice(start).join('\r\n').length <= tailBytes) return end;
-  const exception = lines.slice(Math.max(0, start - linesAboveException)).map((line) => line.slice(0, 500));
-  exception.splice(maxExceptionLines / 2, Math.max(0, exception.length - maxExceptionLines));
-  return exception.join('\n') + exceptionSeparator + end;
+  if (start === undefined || lines.slice(start).join('\r\n').length <= tailBytes) return released;
+  const exception = lines
+    .slice(Math.max(0, start - linesAboveException))
+    .filter(
+      (_, i, all) =>
+        i < linesAtEachEnd ||
+        i >= all.length - linesAtEachEnd ||
+        all.slice(i, i + linesAboveOutline + 1).some(isGroupOutline),
+    )
+    .map((line) => line.slice(0, 500))
+    .join('\n');
+  return released.split(partSeparator)[0] === exception
+    ? released
+    : exception + releasedExcerptMark + released;
 }
 
 /** The lines of a {@link crashExcerpt} in which to look for the exception, and the end of the log. */
 export function excerptParts(excerpt: string): { readonly lines: readonly string[]; readonly end: string } {
-  const [first = '', end = first] = excerpt.split(exceptionSeparator);
-  return { lines: first.split(/\r?\n/), end };
-}
-
-/** A long crash report has its reason at the top, so that is kept too. */
-function reportAndTail(log: string): string {
-  const lines = log.trimEnd().split('\n');
-  const tail = log.trimEnd().slice(-tailBytes);
-  const first = findCrashReport(lines)?.start;
-  if (first === undefined || lines.slice(first).join('\n').length <= tail.length) return tail;
-  const head = lines.slice(first, first + 2 * maxReportGap).map((line) => line.slice(0, 300));
-  return [...head, '…', tail].join('\n');
+  const [first = '', ...others] = excerpt.split(partSeparator);
+  return { lines: first.split(/\r?\n/), end: others.at(-1) ?? first };
 }
 
 function read(file: string, range: (size: number) => readonly [from: number, to: number]): string {

@@ -1,9 +1,8 @@
 // Reports the processes that exited although no fault ended them.
 
 import { type Checker, distinctViolations } from '../../../checkers/checker.ts';
-import { defined } from '../../core/defined.ts';
 import type { UnexpectedExit } from '../../core/environment.ts';
-import { crashSite, describeCrash, formerCrashSite } from '../../core/process/crash-site.ts';
+import { crashSite, describeCrash, formerCrashNames } from '../../core/process/crash-site.ts';
 import { withPowerDamage } from './power-damage.ts';
 
 /** A crash is a violation, named after its crash site. */
@@ -14,7 +13,7 @@ export function crashChecker(exits: readonly UnexpectedExit[], nodes: readonly s
       const violations = distinctViolations(
         exits.map((exit) => ({
           name: crashSite(exit, nodes),
-          ...defined({ formerName: formerCrashSite(exit, nodes) }),
+          ...formerCrashNames(exit, nodes),
           sentence: withPowerDamage(
             `${exit.node} ${describeCrash(exit)}`,
             history,
