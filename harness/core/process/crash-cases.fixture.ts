@@ -12,26 +12,31 @@ const plainLogs = {
   routine: 'level=info msg="ready"\n[info] closing\n',
   stamped: '2026-03-01 10:00:00 ERROR no quorum\n2026-03-01 10:00:01 FATAL: term 7 is behind\n',
   'python-relevelled':
-    '[critical] the disk is slow\nTraceback (most recent call last):\n  File "/srv/a.py", line 3, in load\n    state["term"]\nKeyError: \'term\'\nclosing\n',
+    '[crit] the disk is slow\nERROR: no quorum\nretrying\nTraceback (most recent call last):\n  File "/srv/a.py", line 3, in load\n    state["term"]\nKeyError: \'term\'\nclosing\n',
 };
 
+interface CrashCase {
+  readonly signal: string | null;
+  readonly log: string;
+}
+
 /** By title. Each log ends with exit code 1 and with a signal, and also in forms that are longer than an excerpt. */
-export function crashCases(): ReadonlyMap<string, { readonly signal: string | null; readonly log: string }> {
+export function crashCases(): ReadonlyMap<string, CrashCase> {
   const recorded = readdirSync(directory).map(
     (file) => [file.replace('.txt', ''), readFileSync(new URL(file, directory), 'utf8')] as const,
   );
   return new Map(
-    [...recorded, ...Object.entries(plainLogs)].flatMap(([name, log]) => [
-      [name, { signal: null, log }] as const,
-      [`${name}, signal`, { signal: 'SIGABRT', log }] as const,
+    [...recorded, ...Object.entries(plainLogs)].flatMap(([name, log]): [string, CrashCase][] => [
+      [name, { signal: null, log }],
+      [`${name}, signal`, { signal: 'SIGABRT', log }],
       [
         `${name}, deep stack`,
         { signal: null, log: log.replaceAll(/^[ \t].*\n/gm, (line) => line.repeat(30)) },
-      ] as const,
+      ],
       [
         `${name}, long shutdown`,
         { signal: null, log: log + `closing ${'segment '.repeat(30)}\n`.repeat(10) },
-      ] as const,
+      ],
     ]),
   );
 }
