@@ -78,3 +78,64 @@ it('clients slow down during an outage, and return to their rate at its heal', (
   expect(count(50_000, 99_999)).toBeCloseTo(17, -0.5);
   expect(count(100_000, 102_000)).toBe(20);
 });
+
+it('the gap after an outage is the interval and up to a quarter of the outage', () => {
+  const calls = faultCalls();
+  const lengths = lengthsOf(calls);
+  const shares = lengthsOf(calls.slice(1)).map((gap, i) => (gap - 1_000) / (lengths[i] ?? 0));
+  expect(Math.min(...shares)).toBeGreaterThanOrEqual(0);
+  expect(Math.max(...shares)).toBeGreaterThan(0.2);
+  expect(Math.max(...shares)).toBeLessThanOrEqual(0.25);
+});
+
+it('a skipped fault is followed by just the interval', () => {
+  const calls = faultCalls({}, 'kill');
+  const gaps = calls.flatMap((call, i) =>
+    calls[i - 1]?.f === 'kill' ? msOf(call) - msOf(calls[i - 1] as Op) : [],
+  );
+  expect(new Set(gaps)).toEqual(new Set([1_000]));
+});
+
+it('half of the outages are in the top quarter of the logarithmic range', () => {
+  const long = lengthsOf(faultCalls()).filter((ms) => ms > 100_000 / 1_000 ** (1 / 4));
+  expect(long.length).toBeCloseTo(10, -0.5);
+});
+
+/** The original lengths of the outages that a single pending timeout extends. */
+function extendedBy(timeoutMs: (lengthMs: number) => number): readonly number[] {
+  const plain = lengthsOf(faultCalls());
+  return plain.filter(
+    (ms, i) => lengthsOf(faultCalls({ pendingTimeoutsMs: () => [timeoutMs(ms)] }))[i] !== ms,
+  );
+}
+
+it('a timeout extends some outages, if it is at least 100 ms away', () => {
+  expect(extendedBy(() => 99)).toEqual([]);
+  expect(extendedBy(() => 100).length).toBeGreaterThan(5);
+  expect(extendedBy(() => 100).length).toBeLessThan(15);
+});
+
+it('a timeout at most doubles an outage', () => {
+  expect(extendedBy((ms) => ms)).not.toEqual([]);
+  expect(extendedBy((ms) => ms + 1)).toEqual([]);
+});
+
+it('a timeout never extends an outage beyond the limit', () => {
+  expect(extendedBy((ms) => 100_000 - ms - 20)).not.toEqual([]);
+  expect(extendedBy((ms) => 100_000 - ms - 19)).toEqual([]);
+});
+
+it('the other faults go on when the schedule of one ends', () => {
+  const faults = bands.map((band, i) => {
+    const [inject = '', heal = ''] = [...band.from, ...band.to];
+    const calls = i === 0 ? [inject, heal] : [inject, heal, inject, heal, inject, heal];
+    return { band, generator: script(calls.map((f) => ({ time: 0, thread: 'nemesis', call: { f } }))) };
+  });
+  expect(callsOf(outageSchedule(faults, { maxMs: 1_000, intervalMs: 10, stream }), 40)).toHaveLength(8);
+});
+
+it('clients keep their rate if the fault was skipped', () => {
+  const faults = script([{ time: 0, thread: 'nemesis', call: { f: 'kill' } }]);
+  const clients = pipe(repeat({ f: 'read' }), delay(100), onClients, quietDuringOutages(bands));
+  expect(Math.max(...callsOf(any(faults, clients), 100, 'kill').map(msOf))).toBeLessThanOrEqual(10_000);
+});
