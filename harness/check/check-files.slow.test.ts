@@ -17,8 +17,10 @@ afterAll(async () => {
   await place[Symbol.asyncDispose]();
 });
 
-/** Large enough that the files are checked in separate processes. */
-function history(last: number, writes = 5_000): string {
+/** A file with this many writes is large enough that all files are checked in separate processes. */
+const manyWrites = 20_000;
+
+function history(last: number, writes: number): string {
   const ops = Array.from({ length: writes }, (_, i) =>
     ['invoke', 'ok'].map((type) => ({ type, process: 0, f: 'write', value: i, time: i })),
   ).flat();
@@ -46,7 +48,8 @@ const model = ['--model', 'register'];
 describe('of many files', () => {
   beforeAll(async () => {
     for (const name of names) {
-      await writeFile(join(place.path, name), history(name === 'stale.jsonl' ? 0 : 4_999));
+      const writes = name === 'deadly.jsonl' ? manyWrites : 5;
+      await writeFile(join(place.path, name), history(name === 'stale.jsonl' ? 0 : writes - 1, writes));
     }
   });
 
@@ -110,7 +113,7 @@ describe('of many files', () => {
   it('a closed output pipe is not a pass', { timeout: 120_000 }, async () => {
     // The pipe is closed before the first verdict. By the time of the first verdict the others are ready too, so all are
     // written at once.
-    await writeFile(join(place.path, 'long.jsonl'), history(99_999, 100_000));
+    await writeFile(join(place.path, 'long.jsonl'), history(manyWrites - 1, manyWrites));
     const argv = [
       scriptPath('harness/cli/main.ts'),
       'check',

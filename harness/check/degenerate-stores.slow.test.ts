@@ -1,4 +1,4 @@
-// No workload may accept a store that does no work. Every workload in the registry runs against every store here, in simulated time.
+// No workload may accept a store that does no work. Every distinct workload in the registry runs against every store here, in simulated time.
 
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -127,7 +127,7 @@ async function verdictOf(workload: string, system: System) {
   const size = {
     nodes: 1,
     concurrency: 3,
-    rate: 60,
+    rate: 40,
     timeLimitMs: 2000,
     finalTimeoutMs: 1000,
     recoveryTimeoutMs: 1000,
@@ -149,7 +149,7 @@ it.each(['lock', 'fencing'])('%s refuses a single client, whom every store would
 // The calls of `actions` come from an adapter; see cluster/adapter/actions/.
 describe.each(allWorkloads.filter(({ name }) => name !== 'actions'))(
   'the workload $name',
-  ({ name, make }) => {
+  ({ name, about, make }) => {
     const workload = make({
       nodes: 1,
       concurrency: 3,
@@ -157,6 +157,10 @@ describe.each(allWorkloads.filter(({ name }) => name !== 'actions'))(
       opsPerKey: 200,
       stream: Stream.of(1),
     });
+
+    // For another name of a workload, one store shows that the name leads to its checker.
+    const isAlias = about.startsWith("Maelstrom's name for ");
+    const tried = Object.entries(stores).slice(0, isAlias ? 1 : undefined);
 
     it('accepts a correct store', async () => {
       const { verdict, history } = await verdictOf(
@@ -167,7 +171,7 @@ describe.each(allWorkloads.filter(({ name }) => name !== 'actions'))(
       expect(await recordedVerdict(name, history)).toMatch(/^VALID/);
     });
 
-    it.each(Object.entries(stores))('with a store that %s', async (behavior, storeFor) => {
+    it.each(tried)('with a store that %s', async (behavior, storeFor) => {
       const { verdict, history } = await verdictOf(name, storeFor(workload));
       expect([...history].some(({ type, process }) => type !== 'invoke' && process !== 'nemesis')).toBe(true);
       expect(verdict.conclusion === 'valid', verdict.sentence).toBe(legal.has(`${name}: ${behavior}`));

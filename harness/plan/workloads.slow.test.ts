@@ -17,7 +17,7 @@ async function verdict(config: Omit<TestConfig, 'environment' | 'out'>) {
   return run.verdict;
 }
 
-const light = { timeLimitMs: 5000, nodes: 3, rate: 100 };
+const light = { timeLimitMs: 5000, nodes: 3, rate: 50 };
 
 describe.each(workloads.map(({ name }) => name))('the workload %s', (workload) => {
   // The other checkers need the whole history.

@@ -51,13 +51,13 @@ async function resultOf(
 
 describe('a guarantee', { timeout: 300_000 }, () => {
   it.each([
-    ['availability-kill', [0, -1]],
-    ['recovery-power', [0, 1]],
-    ['slow-minority-delay', [0, 1, 2]],
+    ['availability-kill', [0, -1], {}],
+    ['recovery-power', [0, 1], {}],
+    ['slow-minority-delay', [0, 1, 2], { nodes: 3 }],
     // With reads at all nodes and at each one.
-    ['scaling-clients', [0, 4, 6, 8, 9, 10, 11, 12]],
-  ] as const)('is held by the register: %s', async (experiment, places) => {
-    expect(await checked(experiment, places)).toMatchObject({ standing: 'held' });
+    ['scaling-clients', [0, 4, 6, 8, 9, 10, 11, 12], {}],
+  ] as const)('is held by the register: %s', async (experiment, places, cluster) => {
+    expect(await checked(experiment, places, cluster)).toMatchObject({ standing: 'held' });
   });
 
   it.each([
@@ -66,7 +66,7 @@ describe('a guarantee', { timeout: 300_000 }, () => {
     ['safety-locks', [], { mutant: 'no-fence' }],
     ['safety-random-schedules', [], { mutant: 'figure-8' }],
     ['availability-random-schedules', [], { mutant: 'never-asks-again', seed: 5 }],
-    ['availability-kill', [0], { mutant: 'vote-for-ever' }],
+    ['availability-kill', [0], { mutant: 'vote-for-ever', nodes: 3 }],
     // The slow one of two nodes is needed for a majority.
     ['slow-minority-slow', [0, 1, 2], { nodes: 2 }],
     ['slow-minority-slow', [0, 1, 2], { nodes: 2, seed: 2 }],
@@ -76,7 +76,7 @@ describe('a guarantee', { timeout: 300_000 }, () => {
 
   it.each([
     ['availability-partition', [0], { system: 'register-stale' }, 'not-shown'],
-    ['recovery-power', [0, 1], { mutant: 'no-sync' }, 'not-shown'],
+    ['recovery-power', [0, 1], { mutant: 'no-sync', nodes: 3 }, 'not-shown'],
     ['timing-clock', [], { mutant: 'wall-clock-lease' }, 'not-shown'],
     ['reads-usual', [0], { system: 'register-stale' }, 'not-shown'],
   ] as const)(
@@ -89,7 +89,7 @@ describe('a guarantee', { timeout: 300_000 }, () => {
   );
 
   it('has the speed of weaker variants from one simulated run', async () => {
-    const { loads = [] } = await resultOf('reads-speed', [0]);
+    const { loads = [] } = await resultOf('reads-speed', [0], { nodes: 3 });
     expect(loads.map(({ perSecond }) => perSecond > 0)).toEqual([true, true, true]);
   });
 
