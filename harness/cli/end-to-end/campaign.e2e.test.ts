@@ -91,5 +91,5 @@ it('merges a stored campaign with the coverage of a Go binary', async () => {
   await cp(new URL('testdata/campaign-with-functions', import.meta.url), join(place.path, 'stored'), {
     recursive: true,
   });
-  expect((await place.start('merge', 'stored')).stdout).toContain('functions: 6 of 12 entered in etcd');
+  expect((await inProcess('merge stored')).stdout).toContain('functions: 6 of 12 entered in etcd');
 });

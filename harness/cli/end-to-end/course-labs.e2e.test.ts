@@ -10,6 +10,7 @@ import { freePort } from '../../core/process/free-port.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
 import { courseLabs } from '../../templates/course-labs.ts';
 import { eventually, repeatable, type Workplace, workplace } from './compiled-tool.fixture.ts';
+import { runIn } from './tool-in-process.fixture.ts';
 
 const hasGo = spawnSync('go', ['version']).status === 0;
 if (!hasGo) process.stderr.write('skipped: the servers of the labs need Go to be built\n');
@@ -27,7 +28,7 @@ describe.each([
   it.each(courseLabs)('init %s writes files for the module of the solution', async (lab) => {
     await mkdir(join(place.path, lab.replace('mit-', '') + suffix));
     await writeFile(join(place.path, 'go.mod'), 'module my.labs/raft\n\ngo 1.22\n');
-    const { exitCode, stdout } = await place.start('init', lab);
+    const { exitCode, stdout } = await runIn(place.path, ['init', lab]);
     expect(exitCode).toBe(exitCodes.valid);
     expect(stdout).toContain(`Next: npx faultline test register --system ./${lab}/store.mjs --nodes 3`);
     const written = stdout.match(/(?<=^Written: ).*\.go$/gm) ?? [];
@@ -45,7 +46,7 @@ describe.each([
 it('outside the labs, init says where to run it', async () => {
   await mkdir(join(place.path, 'src'));
   await writeFile(join(place.path, 'src/go.mod'), 'module 6.5840\n');
-  const { exitCode, stderr } = await place.start('init', 'mit-raft');
+  const { exitCode, stderr } = await runIn(place.path, ['init', 'mit-raft']);
   expect(exitCode).toBe(exitCodes.usage);
   expect(stderr).toContain('run it in the directory that contains go.mod and raft1 or raft: cd src');
 });
@@ -53,7 +54,7 @@ it('outside the labs, init says where to run it', async () => {
 describe.skipIf(!hasGo)('a solution', { timeout: 400_000 }, () => {
   beforeEach(async () => {
     await cp(fileURLToPath(new URL('testdata/raft-lab', import.meta.url)), place.path, { recursive: true });
-    expect((await place.start('init', 'mit-raft')).exitCode).toBe(exitCodes.valid);
+    expect((await runIn(place.path, ['init', 'mit-raft'])).exitCode).toBe(exitCodes.valid);
   });
 
   it('passes a test, and keeps what it has persisted when it is killed', async () => {

@@ -6,6 +6,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { exitCodes } from '../../run/exit-codes.ts';
 import { serveRuns } from '../../serve/run-server.ts';
 import { workplace } from './compiled-tool.fixture.ts';
+import { runIn } from './tool-in-process.fixture.ts';
 
 const quick = [
   '--env',
@@ -23,7 +24,7 @@ const quick = [
 async function afterValidRun() {
   const place = await workplace();
   onTestFinished(async () => place[Symbol.asyncDispose]());
-  const test = () => place.start('test', 'register', ...quick, '--seed', '1');
+  const test = () => runIn(place.path, ['test', 'register', ...quick, '--seed', '1']);
   expect((await test()).exitCode).toBe(exitCodes.valid);
   const opened = async () => (await place.startWith({ BROWSER: 'true' }, 'open')).stdout;
   return { place, test, opened };
@@ -33,11 +34,11 @@ it('a failed gate resolves to its first failing run', { timeout: 300_000 }, asyn
   const { place, test, opened } = await afterValidRun();
   await place.start('gate', 'register', ...quick, '--system', 'register,register-stale');
   expect(await opened()).toMatch(/gate\/[^/]+\/register-register-stale-[^/]+\/[^/]+\/report\.html$/);
-  const explained = await place.start('explain');
+  const explained = await runIn(place.path, ['explain']);
   expect(explained.stdout).toMatch(/^INVALID: stale read/);
   expect(explained.stderr).toContain('Gate: INVALID: 2 tests: 1 invalid, 1 valid');
 
-  const [gate, run] = JSON.parse((await place.start('runs', '--json')).stdout);
+  const [gate, run] = JSON.parse((await runIn(place.path, ['runs', '--json'])).stdout);
   expect(gate).toMatchObject({ kind: 'gate', conclusion: 'violation', system: 'register,register-stale' });
   expect(run).toMatchObject({ conclusion: 'valid' });
   const server = await serveRuns(join(place.path, 'faultline-runs'), 0);
@@ -49,13 +50,13 @@ it('a failed gate resolves to its first failing run', { timeout: 300_000 }, asyn
 
   expect((await place.start('keep', '--name', 'stale', '--tries', '5')).stdout).toMatch(/^Kept as /);
   const planned = async (...flags: string[]) =>
-    (await place.start('gate', '--dry-run', ...flags)).stdout.split('\n');
+    (await runIn(place.path, ['gate', '--dry-run', ...flags])).stdout.split('\n');
   expect(await planned()).toEqual(Array(5).fill(expect.stringContaining('faultline-findings/stale.json')));
   expect(await planned('set')).toHaveLength(6);
 
   await test();
-  expect((await place.start('explain')).stdout).toMatch(/^VALID/);
-  expect((await place.start('explain', gate.id)).stdout).toMatch(/^INVALID/);
+  expect((await runIn(place.path, ['explain'])).stdout).toMatch(/^VALID/);
+  expect((await runIn(place.path, ['explain', gate.id])).stdout).toMatch(/^INVALID/);
 });
 
 it('a gate that fails although its runs are valid is never explained as valid', async () => {
@@ -64,7 +65,7 @@ it('a gate that fails although its runs are valid is never explained as valid', 
   await writeFile(join(place.path, 'faultline.config.json'), JSON.stringify(config));
   expect((await place.start('gate', ...quick)).exitCode).toBe(exitCodes.unknown);
   expect(await readFile(await opened(), 'utf8')).toContain('the required fault kill');
-  const { exitCode, stderr } = await place.start('explain');
+  const { exitCode, stderr } = await runIn(place.path, ['explain']);
   expect(stderr).toContain(
     'no single run explains this gate (UNKNOWN: 1 test: 1 valid; missing: the required',
   );
@@ -73,7 +74,8 @@ it('a gate that fails although its runs are valid is never explained as valid', 
 
 it('a gate draws fresh seeds, and prints how to repeat them', async () => {
   await using place = await workplace();
-  const plan = (...flags: string[]) => place.start('gate', 'register', '--dry-run', '--seeds', ...flags);
+  const plan = (...flags: string[]) =>
+    runIn(place.path, ['gate', 'register', '--dry-run', '--seeds', ...flags]);
   const drawn = await plan('random:3');
   const [, seeds = ''] = /repeat them with --seeds (\d+\.\.\d+)/.exec(drawn.stderr) ?? [];
   expect(drawn.stdout.split('\n')).toHaveLength(3);

@@ -9,6 +9,7 @@ import { scriptPath } from '../../core/process/script-path.ts';
 import { root } from '../../documents.fixture.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
 import { eventually, type Workplace, workplace } from './compiled-tool.fixture.ts';
+import { runIn } from './tool-in-process.fixture.ts';
 
 let place: Workplace;
 beforeAll(async () => {
@@ -76,9 +77,9 @@ describe('a gate', { timeout: 300_000 }, () => {
     expect(resumed.stdout).toMatch(/ 3 tests: /);
     expect(resumed.stderr).not.toMatch(/^1\/3/m);
     await place.start('gate', ...flags, '--shard', '2/2', '--out', 'two');
-    const alone = await place.start('merge', 'two', '--out', 'merged');
+    const alone = await runIn(place.path, ['merge', 'two', '--out', 'merged']);
     expect(alone.stdout).toMatch(/^UNKNOWN: 5 tests: .*3 not run\s\(system/m);
-    const merged = await place.start('merge', 'one', 'two', '--out', 'merged');
+    const merged = await runIn(place.path, ['merge', 'one', 'two', '--out', 'merged']);
     expect(merged.stdout).toMatch(/ 5 tests: /);
     expect(merged.stdout).not.toContain('not run');
     const { results } = JSON.parse(await latest('merged', 'gate.json')) as Gate;

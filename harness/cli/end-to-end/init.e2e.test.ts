@@ -9,6 +9,7 @@ import { systemFromFile } from '../../plan/user-files/system-file.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
 import { firstObjects } from '../../templates/objects.ts';
 import { repeatable, type Workplace, workplace } from './compiled-tool.fixture.ts';
+import { patient } from './real-time.fixture.ts';
 import { runIn } from './tool-in-process.fixture.ts';
 
 let place: Workplace;
@@ -37,7 +38,7 @@ describe.each(Object.keys(firstObjects))('a new store of a %s', (object) => {
 });
 
 it('a test of the new store passes', { timeout: 300_000 }, async () => {
-  expect((await place.start('init', '--object', 'set')).exitCode).toBe(0);
+  expect((await runIn(place.path, ['init', '--object', 'set'])).exitCode).toBe(0);
   expect(await readdir(place.path)).toEqual(
     expect.arrayContaining(['.gitignore', 'example-node.mjs', 'faultline.config.mjs', 'store.mjs']),
   );
@@ -55,8 +56,7 @@ it('a test of the new store passes', { timeout: 300_000 }, async () => {
 });
 
 it('writes the adapter that the manual shows first', async () => {
-  await using place = await workplace();
-  await place.start('init');
+  await runIn(place.path, ['init']);
   const page = await readFile(new URL('../../../docs/adapters.md', import.meta.url), 'utf8');
   const [, example = 'none'] = /```js\n\/\/ store\.mjs\n(.*?)```/s.exec(page) ?? [];
   expect(await readFile(join(place.path, 'store.mjs'), 'utf8')).toContain(example);
@@ -72,7 +72,7 @@ it('without a terminal it takes the defaults, and writes no workflow', async () 
     'faultline.config.mjs',
     'store.mjs',
   ]);
-  expect((await place.start('init')).exitCode).toBe(exitCodes.usage);
+  expect((await runIn(place.path, ['init'])).exitCode).toBe(exitCodes.usage);
 });
 
 it.each(['javascript', 'typescript', 'python', 'go'])(
@@ -80,7 +80,7 @@ it.each(['javascript', 'typescript', 'python', 'go'])(
   { timeout: 300_000 },
   async (language) => {
     await linkPackages();
-    const { stdout } = await place.start('init', '--language', language);
+    const { stdout } = await runIn(place.path, ['init', '--language', language]);
     const next = /^Next: npx faultline (.*) --nodes 3$/m.exec(stdout)?.[1]?.split(' ') ?? [];
     // The node refuses every second write, so that no fault has to come at the right moment.
     const node = join(place.path, 'example-node.mjs');
@@ -89,39 +89,39 @@ it.each(['javascript', 'typescript', 'python', 'go'])(
       node,
       `let writes = 0;\n${(await readFile(node, 'utf8')).replace('if (!primary)', `${refusal} $&`)}`,
     );
-    const flags = '--nodes 1 --nemesis none --time-limit 2s --rate 100';
-    const { exitCode } = await place.start(...next, ...flags.split(' '));
-    expect([exitCodes.valid, exitCodes.unknown]).toContain(exitCode);
+    const flags = '--nodes 1 --nemesis none --time-limit 1s --rate 50';
+    const { exitCode } = await place.start(...next, ...flags.split(' '), ...patient);
+    expect(exitCode).toBe(exitCodes.valid);
     const history = await readFile(join(place.path, 'faultline-runs/latest/history.jsonl'), 'utf8');
     expect(history).toMatch(/"type":"fail".*"f":"write".*"code":"refused"/);
   },
 );
 
 it('writes actions and properties that hold for the example node', { timeout: 300_000 }, async () => {
-  expect((await place.start('init', '--object', 'actions')).stdout).toContain(
+  expect((await runIn(place.path, ['init', '--object', 'actions'])).stdout).toContain(
     'Next: npx faultline test actions',
   );
   const flags = '--system ./store.mjs --nodes 1 --nemesis none --time-limit 1s --rate 30';
-  expect((await place.start('test', 'actions', ...flags.split(' '))).stdout).toMatch(
+  expect((await place.start('test', 'actions', ...flags.split(' '), ...patient)).stdout).toMatch(
     /^VALID: 2 properties held/,
   );
 });
 
-it.each(['register', 'queue', 'actions'])(
-  'the TypeScript adapter for a %s compiles in strict mode',
-  { timeout: 300_000 },
-  async (object) => {
-    await linkPackages();
-    await runIn(place.path, ['init', '--language', 'typescript', '--object', object]);
-    const flags =
-      '--noEmit --strict --noUncheckedIndexedAccess --skipLibCheck --module nodenext --types node store.mts';
-    const tsc = await execa('node', ['node_modules/typescript/bin/tsc', ...flags.split(' ')], {
-      cwd: place.path,
-      reject: false,
-    });
-    expect([tsc.stdout, tsc.exitCode]).toEqual(['', 0]);
-  },
-);
+it('the TypeScript adapters compile in strict mode', { timeout: 300_000 }, async () => {
+  await linkPackages();
+  const objects = ['register', 'queue', 'actions'];
+  for (const object of objects) {
+    await mkdir(join(place.path, object));
+    await runIn(join(place.path, object), ['init', '--language', 'typescript', '--object', object]);
+  }
+  const flags = '--noEmit --strict --noUncheckedIndexedAccess --skipLibCheck --module nodenext --types node';
+  const files = objects.map((object) => `${object}/store.mts`);
+  const tsc = await execa('node', ['node_modules/typescript/bin/tsc', ...flags.split(' '), ...files], {
+    cwd: place.path,
+    reject: false,
+  });
+  expect([tsc.stdout, tsc.exitCode]).toEqual(['', 0]);
+});
 
 describe('the workflow', () => {
   it.each([

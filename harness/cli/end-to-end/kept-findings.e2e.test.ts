@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { exitCodes } from '../../run/exit-codes.ts';
 import { type Workplace, workplace } from './compiled-tool.fixture.ts';
+import { runIn } from './tool-in-process.fixture.ts';
 
 let place: Workplace;
 beforeAll(async () => {
@@ -57,10 +58,20 @@ it('a violation is explained, saved, and rerun by the gate until it is fixed', {
 
 it('a run without a violation has no cause, and nothing to keep', { timeout: 120_000 }, async () => {
   const out = ['--out', 'valid-runs'];
-  await place.start('test', 'register', '--env', 'sim', '--nemesis', 'none', '--time-limit', '2s', ...out);
-  const why = await place.start('why', ...out);
+  await runIn(place.path, [
+    'test',
+    'register',
+    '--env',
+    'sim',
+    '--nemesis',
+    'none',
+    '--time-limit',
+    '2s',
+    ...out,
+  ]);
+  const why = await runIn(place.path, ['why', ...out]);
   expect(why.stderr).toMatch(/has no violation to minimize/);
   expect(why.exitCode).toBe(exitCodes.usage);
-  const kept = await place.start('keep', ...out, '--name', 'nothing');
+  const kept = await runIn(place.path, ['keep', ...out, '--name', 'nothing']);
   expect(kept.stderr).toMatch(/has no violation to keep/);
 });

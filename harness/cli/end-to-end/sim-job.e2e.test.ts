@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { exitCodes } from '../../run/exit-codes.ts';
 import { type Workplace, workplace } from './compiled-tool.fixture.ts';
+import { runIn } from './tool-in-process.fixture.ts';
 
 let places: [Workplace, Workplace];
 
@@ -37,9 +38,9 @@ describe('a simulated run from the command line', { timeout: 120_000 }, () => {
     expect(await report(places[0])).toBe(await report(places[1]));
     const results = JSON.parse(await latest(places[0], 'results.json')) as { startedAt: string };
     expect(results.startedAt).toBe('2030-01-01T00:00:00.000Z');
-    const again = await places[0].start('check', 'faultline-runs/latest');
+    const again = await runIn(places[0].path, ['check', 'faultline-runs/latest']);
     expect(again.stdout).toContain('VALID');
-    expect((await places[0].start('runs', '--json')).stdout).not.toContain('"startedAt": "2030');
+    expect((await runIn(places[0].path, ['runs', '--json'])).stdout).not.toContain('"startedAt": "2030');
   });
 
   it('of a mutant leaves out the faults that the violation does not need', { timeout: 300_000 }, async () => {
@@ -104,7 +105,7 @@ describe('a simulated run from the command line', { timeout: 120_000 }, () => {
     ],
     [['--nodes', 'n1,clients'], '--nodes: "clients" is not a valid node name'],
   ])('%j is rejected in one line', async (argv, line) => {
-    const { stderr, exitCode } = await places[0].start('test', 'register', '--env', 'sim', ...argv);
+    const { stderr, exitCode } = await runIn(places[0].path, ['test', 'register', '--env', 'sim', ...argv]);
     expect(stderr).toContain(line);
     expect(stderr.trim().split('\n')).toHaveLength(1);
     expect(exitCode).toBe(exitCodes.usage);

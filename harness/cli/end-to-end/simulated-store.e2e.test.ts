@@ -61,11 +61,21 @@ describe.skipIf(!canSimulate)("a user's store in simulated time", { timeout: 400
   });
   afterAll(() => place[Symbol.asyncDispose]());
 
-  const flags = ['--env', 'sim', '--nodes', '2', '--time-limit', '4s', '--warm-up', '500ms', '--rate', '25'];
+  const flags = ['--env', 'sim', '--nodes', '1', '--time-limit', '3s', '--warm-up', '500ms', '--rate', '25'];
+  const withFollower = [...flags, '--nodes', '2'];
+
+  const path = `${dirname(process.execPath)}:/usr/bin:/bin`;
+  let first: Awaited<ReturnType<Workplace['start']>>;
+  /** The directory of that run, which the tests only read. */
+  let sound = '';
+  beforeAll(async () => {
+    const faults = ['--nemesis', 'pause,freeze', '--nemesis-interval', '300ms', '--seed', '7'];
+    const test = ['test', 'register', '--system', 'sound.mjs', ...withFollower, ...faults];
+    first = await place.startWith({ PATH: `${path}:/usr/sbin` }, ...test);
+    sound = await realpath(join(place.path, 'faultline-runs/latest'));
+  }, 400_000);
 
   it('passes under faults, and the same seed repeats every call', async () => {
-    const faults = ['--nemesis', 'pause,freeze', '--nemesis-interval', '300ms', '--seed', '7'];
-    const first = await place.start('test', 'register', '--system', 'sound.mjs', ...flags, ...faults);
     expect(first.stdout).toMatch(/^VALID: linearizable/);
     expect(first.exitCode).toBe(exitCodes.valid);
     // The run notes the commit, and does not depend on it.
@@ -81,7 +91,7 @@ describe.skipIf(!canSimulate)("a user's store in simulated time", { timeout: 400
       '-m',
       'later',
     );
-    const again = await place.start('replay', 'faultline-runs/latest');
+    const again = await place.start('replay', sound);
     expect(again.stdout).toMatch(
       /^VALID: [^\n]*\nThe replay is identical to the recorded run: all \d+ system calls match\./,
     );
@@ -91,12 +101,9 @@ describe.skipIf(!canSimulate)("a user's store in simulated time", { timeout: 400
   });
 
   it('replays a run from another machine with consent, and names the file that changed', async () => {
-    const test = ['test', 'register', '--system', 'sound.mjs', ...flags, '--nemesis', 'none', '--out', 'ci'];
-    const path = `${dirname(process.execPath)}:/usr/bin:/bin`;
-    await place.startWith({ PATH: `${path}:/usr/sbin` }, ...test);
     await using other = await workplace();
     const at = (path: string): string => join(other.path, path);
-    await cp(await realpath(join(place.path, 'ci/latest')), at('artifact'), { recursive: true });
+    await cp(sound, at('artifact'), { recursive: true });
     for (const file of ['sound.mjs', 'program.cjs'])
       await cp(join(place.path, file), at(`a/checkout/${file}`));
     const machine = { XDG_STATE_HOME: at('state'), PATH: `${at('a')}:${path}` };
@@ -112,9 +119,8 @@ describe.skipIf(!canSimulate)("a user's store in simulated time", { timeout: 400
   });
 
   it('reruns a run from another architecture by its faults, and says that it is not exact', async () => {
-    const faults = ['--nemesis', 'pause', '--nemesis-interval', '500ms', '--seed', '7', '--out', 'foreign'];
-    await place.start('test', 'register', '--system', 'sound.mjs', ...flags, ...faults);
-    const recorded = await realpath(join(place.path, 'foreign/latest'));
+    const recorded = join(place.path, 'recorded-elsewhere');
+    await cp(sound, recorded, { recursive: true });
     const file = join(recorded, 'simulation.json');
     const architecture = process.arch === 'x64' ? 'aarch64' : 'x86_64';
     await writeFile(file, JSON.stringify({ ...JSON.parse(await readFile(file, 'utf8')), architecture }));
@@ -133,7 +139,7 @@ describe.skipIf(!canSimulate)("a user's store in simulated time", { timeout: 400
   });
 
   it("loses writes after a downgrade to a version that ignores the newer one's log", async () => {
-    const words = [...flags, '--nemesis', 'upgrade', '--seed', '1'];
+    const words = [...withFollower, '--time-limit', '4s', '--nemesis', 'upgrade', '--seed', '1'];
     const { stdout, exitCode } = await place.start('test', 'register', '--system', 'upgraded.mjs', ...words);
     expect(stdout).toMatch(/^INVALID: [^\n]* faults: upgrade from 1\.4 to 2\.0, /);
     expect(exitCode).toBe(exitCodes.violation);
@@ -194,6 +200,8 @@ describe.skipIf(!canSimulate)("a user's store in simulated time", { timeout: 400
       '--system',
       'wrong.mjs',
       ...flags,
+      '--nemesis',
+      'none',
     );
     expect(stderr.split('\n').at(-1)).toMatch(/^faultline: .* but read returns/);
     expect([stdout, exitCode]).toEqual(['', exitCodes.usage]);
@@ -206,7 +214,7 @@ describe.skipIf(!canSimulate)("a user's store in simulated time", { timeout: 400
       'register',
       '--system',
       'stale.mjs',
-      ...flags,
+      ...withFollower,
       ...words,
     );
     expect(stdout).toMatch(/^INVALID: stale read/);

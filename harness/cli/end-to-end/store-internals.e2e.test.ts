@@ -5,6 +5,7 @@ import { join, resolve } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { exitCodes } from '../../run/exit-codes.ts';
 import { type Workplace, workplace } from './compiled-tool.fixture.ts';
+import { runIn } from './tool-in-process.fixture.ts';
 
 const canSimulate = process.platform === 'linux';
 if (!canSimulate) process.stderr.write('skipped: stores are simulated on Linux only\n');
@@ -65,7 +66,7 @@ describe.skipIf(!canSimulate)('the internals of a store', { timeout: 600_000 }, 
       '--settings',
       'mode=broken',
     );
-    const again = await place.start('check', 'faultline-runs/latest');
+    const again = await runIn(place.path, ['check', 'faultline-runs/latest']);
     for (const { stdout, exitCode } of [run, again]) {
       expect(stdout.replaceAll(/\s+/g, ' ')).toMatch(
         /n1's commit index decreased without a restart.*n1 failed the assertion "the log is whole"/,
