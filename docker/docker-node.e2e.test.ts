@@ -16,7 +16,7 @@ import { ensureImage } from './images/image.ts';
 import { Machine } from './machines/machine.ts';
 
 const limits = { SIGKILL: 5_000, SIGTERM: 5_000, SIGINT: 5_000, SIGSTOP: 5_000, SIGCONT: 5_000 };
-const soon = { timeout: 10_000, interval: 50 };
+const soon = { timeout: 60_000, interval: 50 };
 const idle = { argv: ['node', '-e', 'setInterval(() => undefined, 1000)'] };
 
 await describeDocker('a node in a container', (engine) => {
@@ -215,7 +215,7 @@ await describeDocker('a node in a container', (engine) => {
 
   it('reports a process that exceeded its memory limit', async () => {
     await fresh('node', '-e', 'const all = []; for (;;) all.push(Buffer.alloc(1e7, 1))');
-    await vi.waitFor(() => expect(exits).toHaveLength(1), { timeout: 30_000, interval: 100 });
+    await vi.waitFor(() => expect(exits).toHaveLength(1), soon);
     expect(exits[0]).toMatchObject({ node: 'n1', signal: 'SIGKILL' });
     expect(exits[0]?.lastWords).toMatch(/out of memory/);
   });

@@ -1,4 +1,3 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, expect, test } from 'vitest';
 import { execShell } from '../engine/exec-shell.ts';
 import { describeDocker } from '../engine.fixture.ts';
@@ -54,20 +53,18 @@ await describeDocker('the clock of a running container', (engine) => {
     const target = targetOf('db1', facts);
     expect((await chooseClockMethods(engine, [target])).methods.get('db1')).toBe('libfaketime');
     const shell = execShell(engine, target);
-    const aheadMs = async (read: string): Promise<number> => {
-      await sleep(500);
-      return Number((await shell.run(read)).stdout) * 1000 - Date.now();
-    };
+    const aheadMs = async (read: string): Promise<number> =>
+      Number((await shell.run(read)).stdout) * 1000 - Date.now();
     const clock = new TargetClock(faketimeClock(engine, target), () => false);
     await clock.prepare();
     const near = (ms: number) => expect.closeTo(ms, -5);
     await clock.bump(-3_600_000);
-    expect(await aheadMs('cat /tmp/seen')).toEqual(near(-3_600_000));
+    await expect.poll(() => aheadMs('cat /tmp/seen'), { interval: 500 }).toEqual(near(-3_600_000));
     expect(await clock.offsetMs()).toEqual(near(-3_600_000));
     expect(await aheadMs('date +%s')).toEqual(near(0));
     await clock.setRate(2);
     expect(await removeClock(shell, clockDirectory)).toBe(true);
-    expect(await aheadMs('cat /tmp/seen')).toEqual(near(0));
+    await expect.poll(() => aheadMs('cat /tmp/seen'), { interval: 500 }).toEqual(near(0));
     expect((await shell.run('ls /dev/shm; grep -l perl /proc/[0-9]*/comm')).stdout).not.toMatch(
       /faultline|comm[^]*comm/,
     );

@@ -12,7 +12,7 @@ import { describeDocker } from '../engine.fixture.ts';
 import { runIn, type TestMachine, type TestNet, testNet } from './net-in-docker.fixture.ts';
 
 const root = fileURLToPath(new URL('../../', import.meta.url));
-const soon = { timeout: 15_000, interval: 20 };
+const soon = { timeout: 60_000, interval: 20 };
 /** Longer than a packet and its retransmission need. */
 const silenceMs = 500;
 
@@ -195,12 +195,15 @@ await describeDocker('the container network', (engine) => {
     expect(await inForce()).toMatch(/-A FAULTLINE -s .*qdisc htb fa17: root.*qdisc tbf/s);
     await connection.keep();
     attached.stdin.end();
+    await vi.waitFor(async () => expect(await inForce()).not.toMatch(/FAULTLINE|fa17:/), {
+      ...soon,
+      interval: 500,
+    });
     await sleep(silenceMs);
     const facts = await engine.attempt('inspect a helper', (docker) =>
       docker.getContainer(container).inspect(),
     );
     expect(facts.State.Running).toBe(true);
-    expect(await inForce()).not.toMatch(/FAULTLINE|fa17:/);
     expect(lost).toEqual([]);
   });
 

@@ -7,8 +7,9 @@ import { testsNeed } from '../../../cluster/built-in/scenarios/process-node.fixt
 import { describeDocker } from '../../../docker/engine.fixture.ts';
 import { scriptPath } from '../../core/process/script-path.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
-import { decided, processesIn, type Workplace } from './compiled-tool.fixture.ts';
+import { processesIn, type Workplace } from './compiled-tool.fixture.ts';
 import { leaseStore } from './lease-store.fixture.ts';
+import { eachFaultOnce, patient, threeNodes } from './real-time.fixture.ts';
 
 const isSupported = process.platform === 'linux';
 if (!isSupported) process.stderr.write('skipped: the clock of a Go program can only be skewed on Linux\n');
@@ -16,7 +17,8 @@ const canRun = isSupported && testsNeed(['go'], 'golang-go');
 
 const timeout = 400_000;
 const test = ['test', 'register', '--system', './leases.mjs', '--nodes', '3', '--seed', '1', '--rate', '50'];
-const schedule = ['--time-limit', '12s', '--nemesis-interval', '2s'];
+
+const untilViolation = '--nemesis clock --nemesis-interval 1s --warm-up 1s --time-limit 4m --fail-fast';
 
 let place: Workplace;
 beforeAll(async () => {
@@ -25,17 +27,18 @@ beforeAll(async () => {
 afterAll(() => place?.[Symbol.asyncDispose]());
 
 function leaseTests(environment: string): void {
-  const run = (faults: string) =>
-    decided(() => place.start(...test, ...schedule, '--env', environment, '--nemesis', faults));
+  const run = (...flags: readonly string[]) => place.start(...test, '--env', environment, ...flags);
 
   it.runIf(canRun)('is linearizable while the clocks agree', { timeout }, async () => {
-    const { stdout, exitCode } = await run('kill:follower');
+    const { stdout, exitCode } = await run(
+      ...(await eachFaultOnce(place.path, threeNodes, { kill: 'follower' })),
+    );
     expect(stdout).toMatch(/^VALID: linearizable/);
     expect(exitCode).toBe(exitCodes.valid);
   });
 
   it.runIf(canRun)('serves stale reads under clock skew', { timeout }, async () => {
-    const { stdout, exitCode } = await run('clock');
+    const { stdout, exitCode } = await run(...untilViolation.split(' '), ...patient);
     expect(stdout).toMatch(/^INVALID: /);
     expect(exitCode).toBe(exitCodes.violation);
     expect(await processesIn(place.path)).toEqual([]);
@@ -56,16 +59,16 @@ describe('a Go store with a wall-clock lease, in local processes', () => {
       // Root switches to another user, if that user can read this checkout.
       const canSwitch =
         process.getuid?.() === 0 && !(await execa(process.execPath, [main, '--version'], nobody)).failed;
-      const flags = [
-        '--system',
-        './no-leases.mjs',
-        '--nemesis',
-        'clock,pause:one/db,kill:one',
-        '--out',
-        'unprivileged',
-      ];
-      const { stdout, exitCode } = await decided(() =>
-        execa(process.execPath, [main, ...test, ...schedule, ...flags], canSwitch ? nobody : options),
+      const faults = await eachFaultOnce(place.path, threeNodes, {
+        clock: 'one',
+        pause: { targets: 'one', program: 'db' },
+        kill: 'one',
+      });
+      const flags = ['--system', './no-leases.mjs', ...faults, '--out', 'unprivileged'];
+      const { stdout, exitCode } = await execa(
+        process.execPath,
+        [main, ...test, ...flags],
+        canSwitch ? nobody : options,
       );
       expect(stdout).toMatch(/^VALID: linearizable[^]*clock applied/);
       expect(exitCode).toBe(exitCodes.valid);

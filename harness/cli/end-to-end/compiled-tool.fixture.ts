@@ -6,7 +6,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { scriptPath } from '../../core/process/script-path.ts';
-import { exitCodes } from '../../run/exit-codes.ts';
 
 export interface Workplace extends AsyncDisposable {
   readonly path: string;
@@ -46,22 +45,6 @@ export function isInstalled(program: string): boolean {
 
 /** For a run whose subject is not real time: where stores can be simulated, it has the same result on a busy machine. */
 export const repeatable = process.platform === 'linux' ? ['--env', 'sim', '--seed', '1'] : [];
-
-type Ended = Awaited<ReturnType<typeof startTool>>;
-
-/**
- * Repeats a run up to three times while its verdict is unknown. That is a legitimate result on a busy machine, where a fault
- * can heal too late for an operation to succeed after it. Only tests of real processes, containers and hosts need this.
- */
-export async function decided<T extends Pick<Ended, 'exitCode'>>(run: () => PromiseLike<T>): Promise<T> {
-  let ended = await run();
-  for (let attempt = 1; attempt < 3 && isUndecided(ended); attempt++) ended = await run();
-  return ended;
-}
-
-export function isUndecided({ exitCode }: Pick<Ended, 'exitCode'>): boolean {
-  return exitCode === exitCodes.unknown;
-}
 
 /** Command lines and working directories of running processes that refer to a directory. Linux only. */
 export async function processesIn(directory: string): Promise<string[]> {

@@ -8,7 +8,9 @@ import { lacksCompose } from '../../../docker/compose/compose.fixture.ts';
 import { describeDocker } from '../../../docker/engine.fixture.ts';
 import { ensureToolbox } from '../../../docker/images/image.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
-import { decided, workplace } from './compiled-tool.fixture.ts';
+import { workplace } from './compiled-tool.fixture.ts';
+import { patient } from './real-time.fixture.ts';
+import { runIn } from './tool-in-process.fixture.ts';
 
 const isSkipped = await lacksCompose('Compose keys');
 
@@ -26,8 +28,8 @@ await describeDocker('the keys of a Compose file', (engine) => {
     async (environment, fault) => {
       await using place = await workplace();
       await cp(join(import.meta.dirname, 'testdata/tiers'), place.path, { recursive: true });
-      const line = `test set --system ./keys.mjs --env ${environment} --nemesis ${fault}:constructor --rate 10 --seed 1 --time-limit 6s --nemesis-interval 1s --start-timeout 3m`;
-      const ended = await decided(() => place.startWith({ BASE }, ...line.split(' ')));
+      const line = `test set --system ./keys.mjs --env ${environment} --nemesis ${fault}:constructor --rate 10 --seed 1 --time-limit 4s --nemesis-interval 1s`;
+      const ended = await place.startWith({ BASE }, ...line.split(' '), ...patient);
       expect(ended.exitCode, ended.stdout + ended.stderr).toBe(exitCodes.valid);
       const log = await readFile(
         join(place.path, 'faultline-runs/latest/nodes/constructor-service/log.txt'),
@@ -50,7 +52,7 @@ it.skipIf(isSkipped)(
     const read = (file: string) => readFile(join(place.path, file), 'utf8');
     await writeFile(join(place.path, 'docker-compose.yaml'), 'services: { kv: { image: kv } }');
     await writeFile(join(place.path, 'compose.override.yml'), 'services: { kv: { expose: [1, 2] } }');
-    const { stderr } = await place.start('init', '--object', 'register', '--ci', 'gitlab');
+    const { stderr } = await runIn(place.path, ['init', '--object', 'register', '--ci', 'gitlab']);
     expect(stderr).toContain("check it:\n  clients: 'kv:1',\n  clients: 'kv:2',");
     expect(await read('store.mjs')).toContain(
       "compose: ['./docker-compose.yaml', './compose.override.yml'],",
@@ -63,7 +65,7 @@ it.skipIf(isSkipped)(
     for (const file of files) await rm(join(place.path, file));
     const planned = await place.start('gate', 'register', '--system', './store.mjs', '--dry-run');
     expect(planned.stdout, planned.stderr).toContain('kill,pause');
-    await place.start('init', '--ci', 'gitlab');
+    await runIn(place.path, ['init', '--ci', 'gitlab']);
     expect(await Promise.all(files.map(read))).toEqual(written);
   },
 );

@@ -8,11 +8,13 @@ import type { Engine } from '../../../docker/engine/engine.ts';
 import { runLabel } from '../../../docker/engine/labels.ts';
 import { describeDocker } from '../../../docker/engine.fixture.ts';
 import { ensureImage } from '../../../docker/images/image.ts';
+import { scriptPath } from '../../core/process/script-path.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
-import { decided, eventually, processesIn, type Workplace, workplace } from './compiled-tool.fixture.ts';
+import { eventually, processesIn, type Workplace, workplace } from './compiled-tool.fixture.ts';
+import { eachFaultOnce, patient, threeNodes } from './real-time.fixture.ts';
 
-const quick = ['--env', 'docker', '--nodes', '3', '--concurrency', '2n', '--nemesis-interval', '1500ms'];
-const aRun = ['test', 'register', ...quick, '--rate', '50'];
+const quick = ['--env', 'docker', '--nodes', '2', '--warm-up', '1s', '--nemesis-interval', '1500ms'];
+const aRun = ['test', 'register', ...quick, '--rate', '50', ...patient];
 
 /** A directory for one test, since the tests run at the same time. */
 function runsIn(place: Workplace, engine: Engine) {
@@ -28,7 +30,7 @@ function runsIn(place: Workplace, engine: Engine) {
     isAllGone: async (out: string) => expect(await thingsOf(engine, await runOf(out))).toEqual([]),
     /** Waits until the run has recorded operations under a fault. */
     whileOperating: (out: string) =>
-      eventually(120_000, async () => {
+      eventually(300_000, async () => {
         const history = join(place.path, out, 'latest', 'history.jsonl');
         if ((await stat(history).catch(() => undefined)) === undefined) return undefined;
         return /"evidence":\{"[^\n]*"status":"applied"/.test(await readFile(history, 'utf8'))
@@ -51,17 +53,24 @@ await describeDocker('a run in Docker from the command line', (engine) => {
   };
   /** Most of a run is waiting, and runs must not interfere, so several run at the same time. */
   const test = (title: string, body: Body) => it.concurrent(title, { timeout: 600_000 }, inWorkplace(body));
-  /** For leftovers, which the next run of any test would remove. */
-  const testAlone = (title: string, body: Body) => it(title, { timeout: 600_000 }, inWorkplace(body));
 
   test('exits 0 on a correct cluster under every classic fault, removes everything, and prints its timings', async ({
     place,
     isAllGone,
   }) => {
     const firewall = await foreignRules();
-    const faults = ['--nemesis', 'partition,kill,pause,clock', '--time-limit', '20s', '--seed', '11'];
-    const { stdout, stderr, exitCode } = await decided(() =>
-      place.start(...aRun, ...faults, '--out', 'valid'),
+    const targets = { partition: 'one', kill: 'one', pause: 'one', clock: 'one' };
+    const faults = [...(await eachFaultOnce(place.path, threeNodes, targets)), '--seed', '11'];
+    const { stdout, stderr, exitCode } = await place.start(
+      'test',
+      'register',
+      '--env',
+      'docker',
+      '--rate',
+      '50',
+      ...faults,
+      '--out',
+      'valid',
     );
     expect(exitCode, `${stderr}\n${stdout}`).toBe(exitCodes.valid);
     expect(stdout).toMatch(/^VALID: .*faults: partition, pause, kill, clock, seed 11/);
@@ -83,7 +92,7 @@ await describeDocker('a run in Docker from the command line', (engine) => {
     const running = place.start(
       ...aRun,
       '--time-limit',
-      '60s',
+      '10m',
       '--nemesis',
       'partition,pause',
       '--out',
@@ -105,7 +114,7 @@ await describeDocker('a run in Docker from the command line', (engine) => {
     const running = place.start(
       ...aRun,
       '--time-limit',
-      '60s',
+      '10m',
       '--nemesis',
       'partition,freeze',
       '--out',
@@ -114,7 +123,7 @@ await describeDocker('a run in Docker from the command line', (engine) => {
     await whileOperating('killed');
     running.kill('SIGKILL');
     await running;
-    await eventually(20_000, async () =>
+    await eventually(180_000, async () =>
       (await thingsOf(engine, await runOf('killed'))).length === 0 ? true : undefined,
     );
     const { stdout, exitCode } = await place.start('check', join('killed', 'latest'));
@@ -123,29 +132,31 @@ await describeDocker('a run in Docker from the command line', (engine) => {
     expect((await place.start('clean', '--out', 'killed')).exitCode).toBe(0);
   });
 
-  testAlone(
-    'after the reaper is killed too, clean removes the leftovers and lists them',
-    async ({ place, isAllGone, whileOperating }) => {
-      const cleanAfterCrash = async (out: string) => {
-        const running = place.start(...aRun, '--time-limit', '60s', '--nemesis', 'pause', '--out', out);
-        await whileOperating(out);
-        const reaper = (await processesIn(join(place.path, out))).find((found) => found.includes('reaper'));
-        process.kill(Number.parseInt(reaper ?? '', 10), 'SIGKILL');
-        running.kill('SIGKILL');
-        await running;
-        const { stdout, exitCode } = await place.start('clean', '--out', out);
-        await isAllGone(out);
-        return `exit code ${exitCode}: ${stdout}`;
-      };
-      const expected = /exit code 0: .*removed 6 containers, 1 network, 3 volumes/;
-      let cleaned = await cleanAfterCrash('orphaned');
-      // Any run that starts on this machine meanwhile removes the leftovers too, also one of another test.
-      for (let attempt = 2; attempt <= 5 && !expected.test(cleaned); attempt++) {
-        cleaned = await cleanAfterCrash(`orphaned-${attempt}`);
-      }
-      expect(cleaned).toMatch(expected);
-    },
-  );
+  test('after the reaper is killed too, clean removes the leftovers and lists them', async ({
+    place,
+    isAllGone,
+    whileOperating,
+  }) => {
+    // Runs outside this PID namespace cannot tell that the controller is dead, so they do not remove the leftovers first.
+    const user = process.getuid?.() === 0 ? [] : ['--map-root-user'];
+    const script = 'node=$1 tool=$2; shift 2; "$node" "$tool" "$@"; "$node" "$tool" clean --out orphaned';
+    const run = [...aRun, '--nodes', '1', '--time-limit', '10m', '--nemesis', 'pause', '--out', 'orphaned'];
+    const tool = [process.execPath, scriptPath('harness/cli/main.ts')];
+    const running = execa(
+      'unshare',
+      [...user, '--pid', '--fork', '--kill-child', '--mount-proc', 'sh', '-c', script, 'sh', ...tool, ...run],
+      { cwd: place.path, reject: false },
+    );
+    await whileOperating('orphaned');
+    const processes = await processesIn(place.path);
+    const reaper = processes.find((found) => found.includes('reaper'));
+    const controller = processes.find((found) => found.includes(`: ${tool.join(' ')} test`));
+    for (const found of [reaper, controller]) process.kill(Number.parseInt(found ?? '', 10), 'SIGKILL');
+    const { stdout, exitCode } = await running;
+    expect(stdout).toContain('removed 2 containers, 1 network, 1 volume');
+    expect(exitCode).toBe(0);
+    await isAllGone('orphaned');
+  });
 
   test('keeps the cluster with --keep until clean removes it', async ({ place, isAllGone }) => {
     const { stderr, exitCode } = await place.start(
@@ -153,7 +164,7 @@ await describeDocker('a run in Docker from the command line', (engine) => {
       '--nemesis',
       'none',
       '--time-limit',
-      '3s',
+      '1s',
       '--keep',
       '--out',
       'kept',
@@ -166,7 +177,7 @@ await describeDocker('a run in Docker from the command line', (engine) => {
     expect((await place.start('clean', '--out', 'kept')).exitCode).toBe(0);
     await engine.attempt('look at a kept node', (docker) => docker.getContainer(container).inspect());
     const cleaned = await place.start('clean', '--out', 'kept', '--kept');
-    expect(cleaned.stdout).toMatch(/removed 6 containers, 1 network, 3 volumes of the kept run/);
+    expect(cleaned.stdout).toMatch(/removed 4 containers, 1 network, 2 volumes of the kept run/);
     await isAllGone('kept');
   });
 

@@ -5,7 +5,8 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { describeDocker } from '../../../docker/engine.fixture.ts';
 import { ensureImage } from '../../../docker/images/image.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
-import { decided, type Workplace, workplace } from './compiled-tool.fixture.ts';
+import { type Workplace, workplace } from './compiled-tool.fixture.ts';
+import { eachFaultOnce, patient, threeNodes } from './real-time.fixture.ts';
 
 interface Expected {
   readonly system: string;
@@ -273,21 +274,25 @@ await describeDocker('real systems in Docker', (engine) => {
   }, 600_000);
   afterAll(() => place[Symbol.asyncDispose]());
 
-  const run = ({ system, workload = 'register', nodes, nemesis, code, flags }: Expected) => {
+  const run = async ({ system, workload = 'register', nodes, nemesis, code, flags, isNightly }: Expected) => {
+    const test = ['test', workload, '--env', 'docker', '--system', system, '--nodes', nodes];
+    if (code === exitCodes.valid && !isNightly) {
+      const targets = Object.fromEntries(nemesis.split(',').map((fault) => [fault, 'one']));
+      return place.start(...test, '--rate', '60', ...(await eachFaultOnce(place.path, threeNodes, targets)));
+    }
     // The run of an incorrect system ends at its first violation, so that a long limit costs nothing.
     const end =
       code === exitCodes.violation
-        ? ['--time-limit', '120s', '--warm-up', '2s', '--fail-fast']
+        ? ['--time-limit', '8m', '--warm-up', '2s', '--fail-fast']
         : ['--time-limit', '30s', '--rate', '60'];
-    const argv = ['--system', system, '--nodes', nodes, '--nemesis', nemesis];
-    return place.start('test', workload, '--env', 'docker', ...argv, ...(flags ?? end));
+    return place.start(...test, '--nemesis', nemesis, ...patient, ...(flags ?? end));
   };
 
   for (const row of expected) {
     const { system, workload = 'register', nodes, nemesis, code, sentence, isNightly = false } = row;
     const title = `${workload} on ${system} with ${nodes} nodes under ${nemesis} exits ${code}`;
     it.skipIf(isNightly && process.env['FAULTLINE_LONG'] !== '1')(title, { timeout: 900_000 }, async () => {
-      const { exitCode, stdout, stderr } = await decided(() => run(row));
+      const { exitCode, stdout, stderr } = await run(row);
       expect({ exitCode, stdout, stderr: exitCode === code ? '' : stderr }).toMatchObject({ exitCode: code });
       expect(stdout).toMatch(sentence);
     });

@@ -4,7 +4,8 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { exitCodes } from '../../run/exit-codes.ts';
-import { decided, processesIn, repeatable, type Workplace, workplace } from './compiled-tool.fixture.ts';
+import { processesIn, repeatable, type Workplace, workplace } from './compiled-tool.fixture.ts';
+import { patient } from './real-time.fixture.ts';
 
 /** Answers each request with what its handler returns, and calls `every` ten times a second. */
 const library = `
@@ -93,7 +94,17 @@ describe('a Maelstrom node', { timeout: 300_000 }, () => {
     );
 
   it('that retransmits lost messages converges', async () => {
-    const ended = await decided(() => test('broadcast', 'gossip', '--nodes', '3', '--latency', '20ms'));
+    const ended = await test(
+      'broadcast',
+      'gossip',
+      '--nodes',
+      '3',
+      '--latency',
+      '20ms',
+      '--final-timeout',
+      '2m',
+      ...patient,
+    );
     expect(ended.stdout).toMatch(/^VALID: all nodes converged/);
     expect(ended.exitCode).toBe(exitCodes.valid);
     expect(await processesIn(place.path)).toEqual([]);
@@ -134,7 +145,7 @@ describe('a Maelstrom node', { timeout: 300_000 }, () => {
       /\(n0\): replied to echo with \{"type":"echo_ok","text":"hello".*expected echo_ok with a value "echo"/,
     ],
   ])('that violates the protocol gets a one-line error: %s', async (program, line) => {
-    const { exitCode, stdout } = await test('echo', program, '--nodes', '1');
+    const { exitCode, stdout } = await test('echo', program, '--nodes', '1', ...patient);
     expect(stdout.split('\n')[0]).toMatch(line);
     expect(exitCode).toBe(exitCodes.harnessFailure);
   });

@@ -1,10 +1,13 @@
-// End-to-end tests of runs with real processes: every exit code of a run, and what remains after each way of ending.
+// End-to-end tests of runs with real processes: the exit codes of a run, and what remains after each way of ending.
+// The valid run is in smoke.test.ts.
 
 import { readdir, readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { exitCodes } from '../../run/exit-codes.ts';
-import { decided, eventually, processesIn, type Workplace, workplace } from './compiled-tool.fixture.ts';
+import { eventually, processesIn, type Workplace, workplace } from './compiled-tool.fixture.ts';
+import { patient } from './real-time.fixture.ts';
+import { runIn } from './tool-in-process.fixture.ts';
 
 let place: Workplace;
 
@@ -24,6 +27,7 @@ const quick = [
   '1500ms',
   '--warm-up',
   '1s',
+  ...patient,
 ];
 
 async function files(directory: string): Promise<string[]> {
@@ -35,30 +39,6 @@ async function latest(): Promise<string> {
 }
 
 describe('a run from the command line', { timeout: 400_000 }, () => {
-  it('exits 0 on a correct cluster with a complete run directory that check confirms', async () => {
-    const faults = ['--nemesis', 'partition,kill,pause', '--time-limit', '15s', '--seed', '11'];
-    const { stdout, stderr, exitCode } = await decided(() =>
-      place.start('test', 'register', ...quick, ...faults),
-    );
-    expect(exitCode, `${stderr}\n${stdout}`).toBe(exitCodes.valid);
-    expect(stdout).toContain('VALID');
-    expect(stdout).toContain('seed 11');
-    expect(await files(await latest())).toEqual(
-      expect.arrayContaining([
-        'history.jsonl',
-        'junit.xml',
-        'report.html',
-        'results.json',
-        'run.json',
-        'summary.md',
-      ]),
-    );
-    expect(await processesIn(place.path)).toEqual([]);
-    const again = await place.start('check', await latest());
-    expect(again.stdout).toContain('VALID');
-    expect(again.exitCode).toBe(exitCodes.valid);
-  });
-
   it('exits 1 at the first violation with --fail-fast, with complete reports, a counterexample and no processes left', async () => {
     const { stdout, exitCode } = await place.start(
       'test',
@@ -87,24 +67,13 @@ describe('a run from the command line', { timeout: 400_000 }, () => {
     );
     expect(await processesIn(place.path)).toEqual([]);
     const counterexample = join(await latest(), 'counterexample.jsonl');
-    const again = await place.start('check', counterexample, '--model', 'cas-register');
+    const again = await runIn(place.path, ['check', counterexample, '--model', 'cas-register']);
     expect(again.exitCode).toBe(exitCodes.violation);
   });
 
   it('exits 2 if a requested fault never occurred', async () => {
-    const { stdout, exitCode } = await place.start(
-      'test',
-      'register',
-      ...quick,
-      '--nemesis',
-      'kill',
-      '--warm-up',
-      '1900ms',
-      '--nemesis-interval',
-      '1h',
-      '--time-limit',
-      '2s',
-    );
+    const flags = '--env sim --seed 1 --nemesis kill --warm-up 1900ms --nemesis-interval 1h --time-limit 2s';
+    const { stdout, exitCode } = await runIn(place.path, ['test', 'register', ...quick, ...flags.split(' ')]);
     expect(stdout).toContain('UNKNOWN');
     expect(stdout).toContain('kill');
     expect(exitCode).toBe(exitCodes.unknown);
@@ -130,7 +99,7 @@ describe('a run from the command line', { timeout: 400_000 }, () => {
         '--nemesis',
         'partition,pause',
         '--time-limit',
-        '60s',
+        '10m',
         '--out',
         signal,
       );
@@ -146,10 +115,10 @@ describe('a run from the command line', { timeout: 400_000 }, () => {
   );
 
   it('after a second SIGINT exits at once and leaves no process', async () => {
-    const patient = ['--time-limit', '60s', '--op-timeout', '30s', '--nemesis', 'none', '--out', 'twice'];
-    const running = place.start('test', 'register', ...quick, ...patient);
+    const waiting = ['--time-limit', '10m', '--op-timeout', '5m', '--nemesis', 'none', '--out', 'twice'];
+    const running = place.start('test', 'register', ...quick, ...waiting);
     const history = join(place.path, 'twice', 'latest', 'history.jsonl');
-    await eventually(40_000, async () =>
+    await eventually(240_000, async () =>
       (await readFile(history, 'utf8').catch(() => '')).includes('"ok"') ? true : undefined,
     );
     // Without answers, the run waits for its open operations.
@@ -161,7 +130,7 @@ describe('a run from the command line', { timeout: 400_000 }, () => {
     const { exitCode, stderr } = await running.finally(() => clearInterval(pressing));
     expect(exitCode).toBe(exitCodes.interrupted);
     expect(stderr).toContain('Quitting immediately.');
-    await eventually(5000, async () => ((await processesIn(place.path)).length === 0 ? true : undefined));
+    await eventually(60_000, async () => ((await processesIn(place.path)).length === 0 ? true : undefined));
   });
 
   it('after kill -9 during a run leaves no process, and check reports the history as partial', async () => {
@@ -172,7 +141,7 @@ describe('a run from the command line', { timeout: 400_000 }, () => {
       '--nemesis',
       'partition,pause,kill',
       '--time-limit',
-      '60s',
+      '10m',
       '--out',
       'killed',
     );
@@ -180,8 +149,8 @@ describe('a run from the command line', { timeout: 400_000 }, () => {
     expect((await processesIn(place.path)).length).toBeGreaterThan(2);
     running.kill('SIGKILL');
     await running;
-    await eventually(10_000, async () => ((await processesIn(place.path)).length === 0 ? true : undefined));
-    const { stdout, exitCode } = await place.start('check', join('killed', 'latest'));
+    await eventually(60_000, async () => ((await processesIn(place.path)).length === 0 ? true : undefined));
+    const { stdout, exitCode } = await runIn(place.path, ['check', join('killed', 'latest')]);
     expect(stdout).toContain('partial');
     expect(exitCode).toBe(exitCodes.unknown);
     const cleaned = await place.start('clean', '--out', 'killed');
@@ -192,10 +161,10 @@ describe('a run from the command line', { timeout: 400_000 }, () => {
 /** Resolves when a run has recorded operations and at least one fault. */
 async function whileOperating(out: string): Promise<void> {
   const history = join(place.path, out, 'latest', 'history.jsonl');
-  await eventually(40_000, async () => {
+  await eventually(240_000, async () => {
     if ((await stat(history).catch(() => undefined)) === undefined) return undefined;
     const text = await readFile(history, 'utf8');
     const hasFault = /"evidence":\{"[^\n]*"status":"applied"/.test(text);
-    return hasFault || (out === 'twice' && text.length > 50_000) ? true : undefined;
+    return hasFault ? true : undefined;
   });
 }

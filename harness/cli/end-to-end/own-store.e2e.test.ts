@@ -6,7 +6,8 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { describeDocker } from '../../../docker/engine.fixture.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
-import { decided, processesIn, type Workplace, workplace } from './compiled-tool.fixture.ts';
+import { processesIn, type Workplace, workplace } from './compiled-tool.fixture.ts';
+import { eachFaultOnce, patient, threeNodes } from './real-time.fixture.ts';
 
 let place: Workplace;
 let example = '';
@@ -22,7 +23,7 @@ beforeAll(async () => {
 });
 afterAll(() => place[Symbol.asyncDispose]());
 
-const flags = ['--system', 'my-store.mjs', '--nodes', '3', '--warm-up', '1s', '--nemesis-interval', '1500ms'];
+const flags = ['--system', 'my-store.mjs', '--nodes', '3'];
 
 /** Runs the example after replacing `from` in its text. */
 async function changed(from: string, to: string) {
@@ -33,8 +34,18 @@ async function changed(from: string, to: string) {
 
 describe("a user's store", { timeout: 400_000 }, () => {
   it('passes under partitions, kills and pauses, without any cas, and leaves nothing running', async () => {
-    const { exitCode, stdout, stderr } = await decided(() =>
-      place.start('test', 'register', ...flags, '--time-limit', '15s', '--rate', '40'),
+    const faults = await eachFaultOnce(place.path, threeNodes, {
+      partition: 'one',
+      kill: ['n1'],
+      pause: 'one',
+    });
+    const { exitCode, stdout, stderr } = await place.start(
+      'test',
+      'register',
+      ...flags,
+      ...faults,
+      '--rate',
+      '40',
     );
     expect(stdout).toMatch(/^VALID: linearizable/);
     expect(exitCode).toBe(exitCodes.valid);
@@ -43,7 +54,7 @@ describe("a user's store", { timeout: 400_000 }, () => {
   });
 
   it('is invalid if its followers serve reads from their own copy', async () => {
-    const words = ['test', 'register', ...flags, '--nemesis', 'none', '--time-limit', '60s', '--fail-fast'];
+    const words = ['test', 'register', ...flags, '--nemesis', 'none', '--time-limit', '5m', '--fail-fast'];
     const { exitCode, stdout } = await place.startWith({ STALE: '1' }, ...words);
     expect(stdout).toMatch(/^INVALID: .* on key \S+: /);
     expect(exitCode).toBe(exitCodes.violation);
@@ -99,7 +110,18 @@ describe("a user's store", { timeout: 400_000 }, () => {
 
 await describeDocker("a user's store in containers", () => {
   const where = ['--system', 'my-store.mjs', '--env', 'docker', '--nodes', '3'];
-  const words = ['test', 'register', ...where, '--nemesis', 'none', '--time-limit', '3s', '--rate', '40'];
+  const words = [
+    'test',
+    'register',
+    ...where,
+    '--nemesis',
+    'none',
+    '--time-limit',
+    '1s',
+    '--rate',
+    '40',
+    ...patient,
+  ];
 
   it("runs from the adapter's directory", { timeout: 400_000 }, async () => {
     // Nodes run as another user.

@@ -8,7 +8,9 @@ import { lacksCompose } from '../../../docker/compose/compose.fixture.ts';
 import { describeDocker } from '../../../docker/engine.fixture.ts';
 import { ensureToolbox } from '../../../docker/images/image.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
-import { decided, repeatable, workplace } from './compiled-tool.fixture.ts';
+import { repeatable, workplace } from './compiled-tool.fixture.ts';
+import { patient } from './real-time.fixture.ts';
+import { runIn } from './tool-in-process.fixture.ts';
 
 async function project() {
   const place = await workplace();
@@ -27,7 +29,10 @@ async function project() {
 describe('roles in an adapter', () => {
   it('sends clients only to their role, and accepts an outage of the only database', async () => {
     await using place = await project();
-    const ended = await decided(() => place.test({}, '--system ./roles.mjs --nemesis kill:db'));
+    const ended = await place.test(
+      {},
+      `--system ./roles.mjs --nemesis kill:db --time-limit 3s ${patient.join(' ')}`,
+    );
     expect(ended.exitCode, ended.stdout + ended.stderr).toBe(exitCodes.valid);
     expect(ended.stderr).toContain('Roles: app (app-1, app-2; serves clients), db, setup (runs once)');
     const ops = (await place.read('history.jsonl'))
@@ -64,11 +69,9 @@ await describeDocker('a Compose project', (engine) => {
     'runs in %s as under Compose, and leaves its files alone',
     async (environment) => {
       await using place = await project();
-      const ended = await decided(() =>
-        place.test(
-          variables,
-          `--env ${environment} --system ./store.mjs --nemesis partition:app..db --start-timeout 3m`,
-        ),
+      const ended = await place.test(
+        variables,
+        `--env ${environment} --system ./store.mjs --nemesis partition:app..db ${patient.join(' ')}`,
       );
       expect(ended.exitCode, ended.stdout + ended.stderr).toBe(exitCodes.valid);
       expect(await place.read('nodes/app-2/log.txt')).toContain(
@@ -110,7 +113,7 @@ await describeDocker('a Compose project', (engine) => {
     const file = (more: string) =>
       `services:\n  db: { image: db, expose: [5432] }\n  web1: { image: web, ports: ['80:8080'], depends_on: [db]${more} }\n  web2: { image: web }\n`;
     await writeFile(join(place.path, 'compose.yaml'), file(''));
-    await place.start('init');
+    await runIn(place.path, ['init']);
     expect(await readFile(join(place.path, 'store.mjs'), 'utf8')).toMatch(
       /compose: '.\/compose.yaml',\n.*\n {2}clients: 'web:8080',/,
     );

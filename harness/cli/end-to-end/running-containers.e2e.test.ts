@@ -12,7 +12,8 @@ import { ensureImage } from '../../../docker/images/image.ts';
 import { whyNoClockBinary } from '../../../docker/machines/clock/clock-in-container.ts';
 import { scriptPath } from '../../core/process/script-path.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
-import { decided, eventually, processesIn, workplace } from './compiled-tool.fixture.ts';
+import { eventually, processesIn, workplace } from './compiled-tool.fixture.ts';
+import { eachFaultOnce } from './real-time.fixture.ts';
 
 const testdata = (name: string) => fileURLToPath(new URL(`testdata/${name}`, import.meta.url));
 const program = readFileSync(testdata('one-writer.mjs'), 'utf8');
@@ -24,7 +25,7 @@ await describeDocker('containers that run already', (engine) => {
   const nameOf = (name: string) => `running-${mark}-${name}`;
   const place = ['--env', 'containers', '--label', `${label}=${mark}`];
   const store = ['--system', testdata('one-writer-client.mjs'), '--client-port', '7000'];
-  const flags = [...place, ...store, '--nemesis-interval', '1500ms', '--rate', '40'];
+  const flags = [...place, ...store, '--rate', '40'];
 
   beforeAll(async () => {
     const signal = new AbortController().signal;
@@ -58,13 +59,24 @@ await describeDocker('containers that run already', (engine) => {
   });
 
   const state = () => Promise.all(names.map((name) => stateOf(engine, nameOf(name))));
+  let before: Awaited<ReturnType<typeof state>>;
+  beforeAll(async () => {
+    before = await state();
+  });
 
   it('is checked under partitions and kills, and is left as it was', { timeout: 600_000 }, async () => {
     await using directory = await workplace();
-    const before = await state();
-    const faults = ['--nemesis', 'partition,kill,pause', '--time-limit', '18s', '--yes'];
-    const { stdout, stderr, exitCode } = await decided(() =>
-      directory.start('test', 'register', ...flags, ...faults),
+    const faults = await eachFaultOnce(directory.path, names.map(nameOf), {
+      partition: 'one',
+      kill: [nameOf('db2')],
+      pause: 'one',
+    });
+    const { stdout, stderr, exitCode } = await directory.start(
+      'test',
+      'register',
+      ...flags,
+      ...faults,
+      '--yes',
     );
     expect(exitCode, `${stderr}\n${stdout}`).toBe(exitCodes.valid);
     expect(stdout).toMatch(/^VALID: .*faults: partition, pause, kill/);
@@ -85,10 +97,17 @@ await describeDocker('containers that run already', (engine) => {
 
     it('needs no software in the containers, and works together with kills and pauses', async () => {
       await using directory = await workplace();
-      const before = await state();
-      const faults = ['--nemesis', 'clock,kill,pause', '--time-limit', '18s', '--yes'];
-      const { stdout, stderr, exitCode } = await decided(() =>
-        directory.start('test', 'register', ...flags, ...faults),
+      const faults = await eachFaultOnce(directory.path, names.map(nameOf), {
+        clock: 'all',
+        kill: [nameOf('db1')],
+        pause: 'one',
+      });
+      const { stdout, stderr, exitCode } = await directory.start(
+        'test',
+        'register',
+        ...flags,
+        ...faults,
+        '--yes',
       );
       expect(exitCode, `${stderr}\n${stdout}`).toBe(exitCodes.valid);
       expect(await state()).toEqual(before);
@@ -118,7 +137,6 @@ await describeDocker('containers that run already', (engine) => {
 
   it('is held by one run, whose faults end when it is killed', { timeout: 600_000 }, async () => {
     await using directory = await workplace();
-    const before = await state();
     const first = directory.start('inject', 'partition', nameOf('db1'), ...place, '--yes');
     let said = '';
     first.stdout.on('data', (text: Buffer) => {
@@ -138,9 +156,9 @@ await describeDocker('containers that run already', (engine) => {
 
   it('can be healed right after kill -9, while the reaper is running', { timeout: 600_000 }, async () => {
     await using directory = await workplace();
-    const before = await state();
     const injection = directory.start('inject', 'partition', nameOf('db1'), ...place, '--yes');
-    await expect.poll(async () => JSON.stringify(await state()), { timeout: 120_000 }).toContain('DROP');
+    const rules = async () => (await stateOf(engine, nameOf('db1'))).rules;
+    await expect.poll(rules, { timeout: 120_000, interval: 1_000 }).toContain('DROP');
     injection.kill('SIGKILL');
     await injection;
     const { stdout, stderr, exitCode } = await directory.start('heal', ...place);
@@ -153,7 +171,6 @@ await describeDocker('containers that run already', (engine) => {
     { timeout: 600_000 },
     async () => {
       await using directory = await workplace();
-      const before = await state();
       const isOff = async () => {
         const look = () => engine.attempt('look', (docker) => docker.getContainer(nameOf('db1')).inspect());
         return (await look()).State.Status === 'exited';

@@ -7,13 +7,15 @@ import { execa } from 'execa';
 import { describe, expect, it } from 'vitest';
 import { scriptPath } from '../../core/process/script-path.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
-import { decided, workplace } from './compiled-tool.fixture.ts';
+import { workplace } from './compiled-tool.fixture.ts';
+import { eachFaultOnce } from './real-time.fixture.ts';
 
 const testdata = (name: string) => fileURLToPath(new URL(`testdata/${name}`, import.meta.url));
 const namespaces = ['--net', '--mount', '--pid', '--fork', '--kill-child', '--mount-proc'];
 const tool = [process.execPath, scriptPath('harness/cli/main.ts')];
 const store = ['--system', testdata('one-writer-client.mjs'), '--client-port', '7000', '--yes'];
-const run = ['--time-limit', '12s', '--nemesis-interval', '1500ms', '--rate', '40'];
+const run = ['--rate', '40'];
+const nodes = ['db1', 'db2', 'db3'];
 
 const isPossible = process.getuid?.() === 0 && existsSync('/usr/sbin/sshd');
 if (!isPossible && process.env['CI'] === 'true')
@@ -31,20 +33,22 @@ describe.skipIf(!isPossible)('existing machines', () => {
     await using directory = await workplace();
     const hosts = ['--env', 'ssh', '--nodes', 'db1,db2,db3', '--ssh-config', '/run/lab/ssh_config'];
     const program = ['--process', 'keeper', '--start-command', '/run/lab/keeper /run/lab/start'];
-    const faults = ['--nemesis', 'partition,kill,pause'];
-    const { stdout, stderr, exitCode } = await decided(() =>
-      beside(
-        'on-hosts.sh',
-        directory.path,
-        ...tool,
-        'test',
-        'register',
-        ...hosts,
-        ...program,
-        ...store,
-        ...run,
-        ...faults,
-      ),
+    const faults = await eachFaultOnce(directory.path, nodes, {
+      partition: 'one',
+      kill: 'one',
+      pause: 'one',
+    });
+    const { stdout, stderr, exitCode } = await beside(
+      'on-hosts.sh',
+      directory.path,
+      ...tool,
+      'test',
+      'register',
+      ...hosts,
+      ...program,
+      ...store,
+      ...run,
+      ...faults,
     );
     expect(exitCode, `${stderr}\n${stdout}`).toBe(exitCodes.valid);
     expect(stdout).toMatch(/^VALID: .*faults: partition, pause, kill/);
@@ -66,9 +70,17 @@ describe.skipIf(!isPossible)('existing machines', () => {
 
   it('pods are checked under faults, and are rescheduled elsewhere', { timeout: 600_000 }, async () => {
     await using directory = await workplace();
-    const pods = ['--env', 'kubernetes', '--selector', 'app=db', '--nemesis', 'partition,power'];
-    const { stdout, stderr, exitCode } = await decided(() =>
-      beside('on-pods.sh', directory.path, ...tool, 'test', 'register', ...pods, ...store, ...run),
+    const faults = await eachFaultOnce(directory.path, nodes, { partition: 'one', power: 'one' });
+    const pods = ['--env', 'kubernetes', '--selector', 'app=db', ...faults];
+    const { stdout, stderr, exitCode } = await beside(
+      'on-pods.sh',
+      directory.path,
+      ...tool,
+      'test',
+      'register',
+      ...pods,
+      ...store,
+      ...run,
     );
     expect(exitCode, `${stderr}\n${stdout}`).toBe(exitCodes.valid);
     expect(stdout).toMatch(/^VALID: .*faults: partition, power/);

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import type { Op } from '../../../checkers/history/operation.ts';
 import { processesIn, workplace } from './compiled-tool.fixture.ts';
+import { patient } from './real-time.fixture.ts';
 
 const startupMs = 3_000;
 
@@ -31,7 +32,7 @@ it('starting a client process counts against neither the warm-up nor the timeout
   await writeFile(join(place.path, 'client.cjs'), client);
   await writeFile(join(place.path, 'store.mjs'), adapter);
   const flags = '--nodes 1 --concurrency 1 --nemesis none --rate 20 --time-limit 6s --op-timeout 2s --seed 1';
-  await place.start('test', 'register', '--system', './store.mjs', ...flags.split(' '));
+  await place.start('test', 'register', '--system', './store.mjs', ...flags.split(' '), ...patient);
   const history = await readFile(join(place.path, 'faultline-runs/latest/history.jsonl'), 'utf8');
   const ops = history
     .trim()

@@ -1,11 +1,12 @@
 // The main paths through the compiled command line, so that `npm test` notices broken wiring.
 
-import { readFile } from 'node:fs/promises';
+import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { canSimulate } from '../../environments/simulator/native/simulator.fixture.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
 import { processesIn, type Workplace, workplace } from './compiled-tool.fixture.ts';
+import { eachFaultOnce, threeNodes } from './real-time.fixture.ts';
 
 async function run(place: Workplace, line: string) {
   const { exitCode, stdout, stderr } = await place.start(...line.split(' '));
@@ -13,15 +14,33 @@ async function run(place: Workplace, line: string) {
 }
 
 describe('the command line', { timeout: 300_000 }, () => {
-  it('tests local processes under faults, writes a report, and leaves nothing running', async () => {
+  it('tests local processes under faults, writes reports that check confirms, and leaves nothing running', async () => {
     await using place = await workplace();
-    const { exitCode, output } = await run(
-      place,
-      'test register --nodes 3 --rate 50 --nemesis partition,kill --time-limit 6s --nemesis-interval 1s --warm-up 1s --overtime 60s --seed 1',
+    const faults = await eachFaultOnce(place.path, threeNodes, {
+      partition: 'one',
+      kill: 'one',
+      pause: 'one',
+    });
+    const { exitCode, stdout, stderr } = await place.start(
+      'test',
+      'register',
+      '--rate',
+      '50',
+      '--seed',
+      '11',
+      ...faults,
     );
-    expect(exitCode, output).toBe(exitCodes.valid);
-    expect(await readFile(join(place.path, 'faultline-runs/latest/report.html'), 'utf8')).toContain('VALID');
+    expect(exitCode, stdout + stderr).toBe(exitCodes.valid);
+    expect(stdout).toMatch(/^VALID.*seed 11/);
+    const directory = join(place.path, 'faultline-runs/latest');
+    expect(await readdir(directory)).toEqual(
+      expect.arrayContaining(['history.jsonl', 'junit.xml', 'results.json', 'run.json', 'summary.md']),
+    );
+    expect(await readFile(join(directory, 'report.html'), 'utf8')).toContain('VALID');
     expect(await processesIn(place.path)).toEqual([]);
+    const again = await place.start('check', directory);
+    expect(again.stdout).toMatch(/^VALID/);
+    expect(again.exitCode).toBe(exitCodes.valid);
   });
 
   it('has a gate that finds an injected bug', async () => {

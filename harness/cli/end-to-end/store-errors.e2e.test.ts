@@ -8,6 +8,8 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { scriptPath } from '../../core/process/script-path.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
 import { processesIn, type Workplace, workplace } from './compiled-tool.fixture.ts';
+import { patient } from './real-time.fixture.ts';
+import { runIn } from './tool-in-process.fixture.ts';
 
 let place: Workplace;
 beforeAll(async () => {
@@ -37,7 +39,18 @@ ${changes.more ?? ''}
 
 async function run(text: string, ...more: readonly string[]) {
   await writeFile(join(place.path, 'store.mjs'), text);
-  const flags = ['--nodes', '1', '--nemesis', 'none', '--time-limit', '3s', '--seed', '1', ...more];
+  const flags = [
+    '--nodes',
+    '1',
+    '--nemesis',
+    'none',
+    '--time-limit',
+    '3s',
+    '--seed',
+    '1',
+    ...patient,
+    ...more,
+  ];
   return place.start('test', 'register', '--system', './store.mjs', ...flags);
 }
 
@@ -57,7 +70,7 @@ describe("a user's store", { timeout: 120_000 }, () => {
     const directory = join(place.path, 'faultline-runs', 'latest');
     for (const report of ['results.json', 'report.html', 'summary.md', 'junit.xml'])
       expect(await readFile(join(directory, report), 'utf8')).toContain('a bug of mine');
-    const again = await place.start('check', directory);
+    const again = await runIn(place.path, ['check', directory]);
     expect(again.stdout).toContain('a bug of mine');
   });
 
@@ -104,10 +117,13 @@ describe("a user's store", { timeout: 120_000 }, () => {
   });
 
   it('whose port is already in use causes no violation', async () => {
-    const program =
-      'setTimeout(() => { throw new Error("listen EADDRINUSE: address already in use") }, 2500)';
+    // It fails once the run is under way.
+    const program = `setInterval(() => { if (require("fs").existsSync("${join(place.path, 'busy')}")) throw new Error("listen EADDRINUSE: address already in use") }, 50)`;
+    const read = `async read(at, key) { if (++calls === 20) (await import('node:fs')).writeFileSync('busy', ''); return data.get(key); },`;
     const { exitCode, stdout } = await run(
-      storeText({ start: parts.start.replace('`require', `\`${program}; require`) }),
+      storeText({ start: parts.start.replace('`require', `\`${program}; require`), read }),
+      '--time-limit',
+      '90s',
     );
     expect(stdout).toMatch(/^HARNESS FAILURE: environment \(n1\): its process exited because .*EADDRINUSE/);
     expect(exitCode).toBe(exitCodes.harnessFailure);
@@ -143,7 +159,7 @@ describe("a user's store", { timeout: 120_000 }, () => {
 import store from './store.mjs';
 const mine = () => {};
 process.on('uncaughtException', mine);
-const { run: { verdict, notes } } = await run({ workload: 'register', system: storeSystem(store), nodes: 1, nemesis: ['none'], timeLimitMs: 2000 });
+const { run: { verdict, notes } } = await run({ workload: 'register', system: storeSystem(store), nodes: 1, nemesis: ['none'], timeLimitMs: 2000, overtimeMs: 60000 });
 console.log(verdict.conclusion, notes, process.listeners('uncaughtException').includes(mine), process.listenerCount('unhandledRejection'));`;
     const text = storeText({
       read: `read(at, key) { if (++calls === 5) Promise.reject(new Error('lost')); return data.get(key); },`,

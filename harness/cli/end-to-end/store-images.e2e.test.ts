@@ -6,7 +6,7 @@ import { execa } from 'execa';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { describeDocker } from '../../../docker/engine.fixture.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
-import { decided } from './compiled-tool.fixture.ts';
+import { eachFaultOnce, patient } from './real-time.fixture.ts';
 import { type StoreImages, scratchDockerfile, storeImages } from './store-images.fixture.ts';
 import { commandDirectory } from './tool-in-process.fixture.ts';
 
@@ -33,9 +33,18 @@ await describeDocker("a store's own image", (engine) => {
   /** Runs one node, with the run directory under `name`. */
   async function test(name: string, fields: string, flags: string, exitCode: number = exitCodes.valid) {
     const system = await images.adapter(name, fields);
-    const size = '--nodes 1 --concurrency 2 --rate 20 --time-limit 8s --nemesis-interval 1s';
-    const argv = ['test', 'register', '--system', system, '--out', name, ...`${size} ${flags}`.split(' ')];
-    const ended = await decided(() => images.start(...argv));
+    const size = `--nodes 1 --concurrency 2 --rate 20 ${patient.join(' ')}`;
+    const schedule = flags.startsWith('--faults') ? '' : ' --time-limit 8s --nemesis-interval 1s';
+    const argv = [
+      'test',
+      'register',
+      '--system',
+      system,
+      '--out',
+      name,
+      ...`${size}${schedule} ${flags}`.split(' '),
+    ];
+    const ended = await images.start(...argv);
     expect(ended.exitCode, `${ended.stderr}\n${ended.stdout}`).toBe(exitCode);
     return ended;
   }
@@ -52,13 +61,14 @@ await describeDocker("a store's own image", (engine) => {
 
   it('kills, pauses and skews a musl binary whose entrypoint switches users', async () => {
     const fields = `image: '${images.repository}:musl', start: ({ listen, data }) => ['NOTE=hi', listen.client, data]`;
-    await test('musl', fields, '--nemesis kill,pause,clock');
+    const faults = await eachFaultOnce(images.path, ['n1'], { kill: 'one', pause: 'one', clock: 'one' });
+    await test('musl', fields, faults.join(' '));
     expect(await images.read('musl', 'nodes/n1/log.txt')).toContain('uid=77 cwd=/ release= note=hi sh=1');
   });
 
   it("applies the image's user, directory and entrypoint, and shares `data` with its VOLUME", async () => {
     const fields = `image: '${images.repository}:debian', files: () => ({ note: 'from-data' }), start: ({ listen }) => ['file-store', listen.client]`;
-    await test('debian', fields, '--nemesis power');
+    await test('debian', fields, (await eachFaultOnce(images.path, ['n1'], { power: 'one' })).join(' '));
     expect(await images.read('debian', 'nodes/n1/log.txt')).toContain(
       'uid=4321 cwd=/srv/store release= note=from-data',
     );
@@ -145,6 +155,7 @@ await describeDocker("a store's own image", (engine) => {
       '--out',
       name,
       ...flags.split(' '),
+      ...patient,
     );
     expect(ended.stdout).toContain(sentence);
     expect(ended.exitCode).toBe(exitCode);

@@ -6,6 +6,8 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { exitCodes } from '../../run/exit-codes.ts';
 import { type Workplace, workplace } from './compiled-tool.fixture.ts';
+import { eachFaultOnce, threeNodes } from './real-time.fixture.ts';
+import { runIn } from './tool-in-process.fixture.ts';
 
 let place: Workplace;
 
@@ -42,20 +44,10 @@ export default {
   },
 };`;
 
-const flags = [
-  '--nodes',
-  '3',
-  '--warm-up',
-  '1s',
-  '--nemesis-interval',
-  '1500ms',
-  '--seed',
-  '1',
-  '--rate',
-  '40',
-];
-const run = (file: string, faults: string, ...more: readonly string[]) =>
-  place.start('test', 'register', '--system', file, ...flags, '--nemesis', faults, ...more);
+async function run(file: string, targets: Readonly<Record<string, string>>) {
+  const faults = await eachFaultOnce(place.path, threeNodes, targets);
+  return place.start('test', 'register', '--system', file, '--rate', '40', ...faults);
+}
 
 beforeAll(async () => {
   place = await workplace();
@@ -72,20 +64,20 @@ const unused = /^UNKNOWN: .*\bpartition had no effect: n1, n2 and n3 were not us
 
 describe('network faults', { timeout: 300_000 }, () => {
   it('have no effect on nodes that never communicate, and the verdict says so', async () => {
-    const { exitCode, stdout } = await run('silent.mjs', 'partition,slow', '--time-limit', '8s');
+    const { exitCode, stdout } = await run('silent.mjs', { partition: 'one', slow: 'all' });
     expect(stdout).toMatch(unused);
     expect(stdout).toContain('slow had no effect: ');
     expect(stdout).toMatch(/connect to each other only at the addresses in `peers`/);
     expect(stdout).toContain('partition never applied');
     expect(exitCode).toBe(exitCodes.unknown);
     const directory = /^Check: +faultline check (\S+)$/m.exec(stdout)?.[1] ?? '';
-    const again = await place.start('check', directory);
+    const again = await runIn(place.path, ['check', directory]);
     expect(again.stdout.split('\n')[0]).toBe(stdout.split('\n')[0]);
     expect(again.exitCode).toBe(exitCodes.unknown);
   });
 
   it('have no effect on nodes that bypass them, and the verdict names the connection', async () => {
-    const { exitCode, stdout } = await run('direct.mjs', 'partition', '--time-limit', '8s');
+    const { exitCode, stdout } = await run('direct.mjs', { partition: 'one' });
     const connection =
       process.platform === 'linux'
         ? /partition had no effect: n[23] is connected to n1 directly at 127\.0\.0\.1:\d+, bypassing the proxy/
