@@ -22,7 +22,10 @@ const untilViolation = '--nemesis clock --nemesis-interval 1s --warm-up 1s --tim
 
 let place: Workplace;
 beforeAll(async () => {
-  if (canRun) place = await leaseStore();
+  if (!canRun) return;
+  place = await leaseStore();
+  // Nodes in containers and the unprivileged run belong to other users.
+  await chmod(place.path, 0o777);
 }, timeout);
 afterAll(() => place?.[Symbol.asyncDispose]());
 
@@ -52,7 +55,6 @@ describe('a Go store with a wall-clock lease, in local processes', () => {
     'without leases survives skew, pauses and kills, and needs no privileges',
     { timeout },
     async () => {
-      await chmod(place.path, 0o777);
       const main = scriptPath('harness/cli/main.ts');
       const options = { cwd: place.path, reject: false };
       const nobody = { ...options, uid: 65_534, gid: 65_534 };
