@@ -28,8 +28,12 @@ await describeDocker('the keys of a Compose file', (engine) => {
     async (environment, fault) => {
       await using place = await workplace();
       await cp(join(import.meta.dirname, 'testdata/tiers'), place.path, { recursive: true });
-      const line = `test set --system ./keys.mjs --env ${environment} --nemesis ${fault}:constructor --rate 10 --seed 1 --time-limit 4s --nemesis-interval 1s`;
-      const ended = await place.startWith({ BASE }, ...line.split(' '), ...patient);
+      const line = `test set --system ./keys.mjs --env ${environment} --nemesis ${fault}:constructor --rate 10 --seed 1 --time-limit 6s --nemesis-interval 1s --start-timeout 3m`;
+      const ended = await place.startWith(
+        { BASE },
+        ...line.split(' '),
+        ...(environment === 'sim' ? [] : patient),
+      );
       expect(ended.exitCode, ended.stdout + ended.stderr).toBe(exitCodes.valid);
       const log = await readFile(
         join(place.path, 'faultline-runs/latest/nodes/constructor-service/log.txt'),

@@ -5,8 +5,11 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Json } from '../../../checkers/json.ts';
 
-/** Each phase lasts until its calls have succeeded, so a run can be short. */
-export const patient = ['--overtime', '2m', '--start-timeout', '3m', '--recovery-timeout', '3m'];
+/**
+ * Each phase lasts until its calls have succeeded, so a run can be short. A run uses up the overtime if its time limit comes
+ * while the first fault blocks all writes.
+ */
+export const patient = ['--overtime', '30s', '--start-timeout', '3m', '--recovery-timeout', '3m'];
 
 export const threeNodes = ['n1', 'n2', 'n3'];
 

@@ -26,13 +26,10 @@ async function project() {
   return { ...place, read, test };
 }
 
-describe('roles in an adapter', () => {
+describe('roles in an adapter', { timeout: 400_000 }, () => {
   it('sends clients only to their role, and accepts an outage of the only database', async () => {
     await using place = await project();
-    const ended = await place.test(
-      {},
-      `--system ./roles.mjs --nemesis kill:db --time-limit 3s ${patient.join(' ')}`,
-    );
+    const ended = await place.test({}, `--system ./roles.mjs --nemesis kill:db ${patient.join(' ')}`);
     expect(ended.exitCode, ended.stdout + ended.stderr).toBe(exitCodes.valid);
     expect(ended.stderr).toContain('Roles: app (app-1, app-2; serves clients), db, setup (runs once)');
     const ops = (await place.read('history.jsonl'))
@@ -71,7 +68,7 @@ await describeDocker('a Compose project', (engine) => {
       await using place = await project();
       const ended = await place.test(
         variables,
-        `--env ${environment} --system ./store.mjs --nemesis partition:app..db ${patient.join(' ')}`,
+        `--env ${environment} --system ./store.mjs --nemesis partition:app..db ${environment === 'sim' ? '--start-timeout 3m' : patient.join(' ')}`,
       );
       expect(ended.exitCode, ended.stdout + ended.stderr).toBe(exitCodes.valid);
       expect(await place.read('nodes/app-2/log.txt')).toContain(

@@ -54,7 +54,7 @@ async function run(text: string, ...more: readonly string[]) {
   return place.start('test', 'register', '--system', './store.mjs', ...flags);
 }
 
-describe("a user's store", { timeout: 120_000 }, () => {
+describe("a user's store", { timeout: 400_000 }, () => {
   it('with an uncaught error in its client code is still checked, with one note', async () => {
     const { exitCode, stdout } = await run(
       storeText({

@@ -3,12 +3,14 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { describeDocker } from '../../../docker/engine.fixture.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
 import { eachFaultOnce, patient } from './real-time.fixture.ts';
 import { type StoreImages, scratchDockerfile, storeImages } from './store-images.fixture.ts';
 import { commandDirectory } from './tool-in-process.fixture.ts';
+
+vi.setConfig({ testTimeout: 600_000 });
 
 const withData = 'start: ({ listen, data }) => [listen.client, data]';
 
@@ -33,7 +35,7 @@ await describeDocker("a store's own image", (engine) => {
   /** Runs one node, with the run directory under `name`. */
   async function test(name: string, fields: string, flags: string, exitCode: number = exitCodes.valid) {
     const system = await images.adapter(name, fields);
-    const size = `--nodes 1 --concurrency 2 --rate 20 ${patient.join(' ')}`;
+    const size = '--nodes 1 --concurrency 2 --rate 20';
     const schedule = flags.startsWith('--faults') ? '' : ' --time-limit 8s --nemesis-interval 1s';
     const argv = [
       'test',
@@ -44,7 +46,7 @@ await describeDocker("a store's own image", (engine) => {
       name,
       ...`${size}${schedule} ${flags}`.split(' '),
     ];
-    const ended = await images.start(...argv);
+    const ended = await images.start(...argv, ...(flags.includes('--env sim') ? [] : patient));
     expect(ended.exitCode, `${ended.stderr}\n${ended.stdout}`).toBe(exitCode);
     return ended;
   }
@@ -155,7 +157,7 @@ await describeDocker("a store's own image", (engine) => {
       '--out',
       name,
       ...flags.split(' '),
-      ...patient,
+      ...(env === 'sim' ? [] : patient),
     );
     expect(ended.stdout).toContain(sentence);
     expect(ended.exitCode).toBe(exitCode);
