@@ -6,6 +6,7 @@ import type { Checklist } from './checklist.ts';
 import type { ConsistencyReport } from './consistency-report.ts';
 import type { Counterexample } from './counterexample.ts';
 import { ModelError } from './custom-model/model-error.ts';
+import type { ExcusedEvent } from './excused-event.ts';
 import type { History } from './history/history.ts';
 import type { Ignored } from './ignored.ts';
 import type { Json } from './json.ts';
@@ -46,8 +47,8 @@ export type UnknownReason =
   | { readonly of: 'final-polls' }
   /** The cluster accepted no write after all faults were healed. */
   | { readonly of: 'recovery' }
-  /** A property did not hold by its deadline. */
-  | { readonly of: 'deadline' }
+  /** Something, such as a property, missed its deadline, which `deadlineExcuse` excused. */
+  | { readonly of: 'deadline'; readonly subject?: string; readonly sentence?: string }
   /** A fault that never took effect in `tries` attempts. `wasUnused`: it was active, but the store did not run into it. */
   | { readonly of: 'fault'; readonly name: string; readonly tries: number; readonly wasUnused?: true }
   /** A disk fault that cannot reach files in which the store keeps data. */
@@ -85,6 +86,8 @@ export interface CheckResult {
   readonly lacks?: readonly UnknownReason[];
   /** The goals that this check reports on separately. They join the run's checklist. */
   readonly checklist?: Checklist;
+  /** In the result of a whole run: what went wrong without being a violation. */
+  readonly excused?: readonly ExcusedEvent[];
   readonly parts?: Readonly<Record<string, CheckResult>>;
   /** The violations, worst first. */
   readonly counterexamples?: readonly Counterexample[];
@@ -102,6 +105,15 @@ export interface Checker {
 export interface RecordingFacts {
   /** The history ends before the planned end of its run. */
   readonly isPartial: boolean;
+  /** Set if work that is still not done at the end of the run proves no bug. */
+  readonly deadlineExcuse?: DeadlineExcuse | undefined;
+}
+
+export interface DeadlineExcuse {
+  /** A clause that fits after "because". */
+  readonly reason: string;
+  /** The delay is suspicious nonetheless, so other trials of a campaign cannot make up for it. */
+  readonly isStall: boolean;
 }
 
 export const gravity: Record<Validity, number> = { valid: 0, unknown: 1, invalid: 2 };

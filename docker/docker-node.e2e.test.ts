@@ -220,14 +220,8 @@ await describeDocker('a node in a container', (engine) => {
     expect(exits[0]?.lastWords).toMatch(/out of memory/);
   });
 
-  it('does not report exits that a fault has caused', async () => {
-    node.excuseExits(true);
-    await fresh('sh', '-c', 'exit 3');
-    await vi.waitFor(async () => expect(await node.state()).toBe('dead'), soon);
-    await new Promise((resolve) => setTimeout(resolve, 300));
-    expect(exits).toEqual([]);
-    node.excuseExits(false);
-    await node.start({ argv: ['sh', '-c', 'echo it is over; exit 3'] });
+  it('reports an exit with the end of its log', async () => {
+    await fresh('sh', '-c', 'echo it is over; exit 3');
     await vi.waitFor(() => expect(exits).toHaveLength(1), soon);
     expect(exits[0]).toMatchObject({
       code: 3,

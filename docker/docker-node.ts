@@ -125,6 +125,7 @@ export class DockerNode implements Node {
     if ((await this.state()) !== 'dead') {
       throw this.#error('cannot wipe its data while its process is running');
     }
+    await this.#monitor.reported;
     // A new volume holds what the image has at its mount point, which the store may need.
     if (this.image !== undefined && !this.#isUsed) return;
     const { stdout, status } = await this.#onShell().run(this.#parts.machine.wipeScript);
@@ -211,10 +212,6 @@ export class DockerNode implements Node {
 
   pid(): number | undefined {
     return this.#monitor.process?.pid;
-  }
-
-  excuseExits(excused: boolean): void {
-    this.#monitor.areExitsExcused = excused;
   }
 
   readonly power = {

@@ -3,6 +3,7 @@
 import { createWriteStream, type WriteStream } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { NodeName, UnexpectedExit } from '../harness/core/environment.ts';
+import { isPlainStop } from '../harness/core/process/exit-kind.ts';
 import { crashExcerpt, crashReportBytes } from '../harness/core/process/process-log.ts';
 import type { Shell } from '../harness/core/process/shell.ts';
 import { outOfMemoryKills } from './machines/cgroup.ts';
@@ -36,7 +37,8 @@ const logDelayMs = 100;
 const networkLossMs = 2_000;
 
 export class ProcessMonitor {
-  areExitsExcused = false;
+  /** Resolves when the latest exit has been reported, which takes a moment. */
+  reported: Promise<void> = Promise.resolve();
   readonly #parts: MonitorParts;
   readonly #log: WriteStream;
   #logTail = '';
@@ -79,21 +81,29 @@ export class ProcessMonitor {
     this.#logTail = (this.#logTail + chunk.toString('utf8')).slice(-crashReportBytes);
   }
 
-  async onProcessExit({ pid, code, signal }: ProcessExit): Promise<void> {
-    const crashed = this.#process?.pid === pid ? this.#takeCrashed() : undefined;
-    if (crashed === undefined) return;
+  onProcessExit({ pid, code, signal }: ProcessExit): Promise<void> {
+    const exited = this.#process?.pid === pid ? this.#takeExited() : undefined;
+    if (exited === undefined || (exited.isExitExpected && isPlainStop({ code, signal })))
+      return Promise.resolve();
+    return (this.reported = this.#reportExit(exited, { code, signal }));
+  }
+
+  async #reportExit(
+    crashed: MonitoredProcess,
+    { code, signal }: Pick<ProcessExit, 'code' | 'signal'>,
+  ): Promise<void> {
     await sleep(logDelayMs);
     const kills = signal === 'SIGKILL' ? await outOfMemoryKills(crashed.shell).catch(() => 0) : 0;
     const isOutOfMemory = kills > crashed.earlierOutOfMemoryKills;
     this.#report(
-      { code, signal },
+      { code, signal, ...(crashed.isExitExpected && { isRequested: true }) },
       isOutOfMemory ? 'the kernel killed it because its container ran out of memory' : '',
     );
   }
 
   /** The process has ended with its container. */
   async onContainerExit(): Promise<void> {
-    if (this.#takeCrashed() === undefined) return;
+    if (this.#takeExited()?.isExitExpected !== false) return;
     for (let waitedMs = 0; waitedMs < networkLossMs; waitedMs += 100) {
       if (this.#parts.networkIsGone()) return;
       await sleep(100);
@@ -102,15 +112,15 @@ export class ProcessMonitor {
     this.#report({ code: null, signal: null }, `its container exited: ${JSON.stringify(how)}`);
   }
 
-  /** Forgets the process, which has exited. Returns it if that was unexpected. */
-  #takeCrashed(): MonitoredProcess | undefined {
+  /** Forgets the process, which has exited. */
+  #takeExited(): MonitoredProcess | undefined {
     const exited = this.#process;
     this.#process = undefined;
     exited?.resolveExited();
-    return exited?.isExitExpected === true || this.areExitsExcused ? undefined : exited;
+    return exited;
   }
 
-  #report(status: Pick<UnexpectedExit, 'code' | 'signal'>, cause: string): void {
+  #report(status: Omit<UnexpectedExit, 'node' | 'lastWords'>, cause: string): void {
     const lastWords = `${crashExcerpt(this.#logTail)}\n${cause}`.trim();
     this.#parts.onUnexpectedExit({ node: this.#parts.name, ...status, lastWords });
   }

@@ -46,7 +46,7 @@ export * from './checker.ts';
 export type { Environment, EnvironmentProvider, Evidence, Grudge, Net, Node } from './core/environment.ts';
 export { EnvironmentError, UsageError } from './core/errors.ts';
 export { Stream } from './core/random.ts';
-export type { Client, LeaderClaim, System } from './core/system.ts';
+export type { Client, LeaderClaim, SystemDefinition as System } from './core/system.ts';
 export { localEnvironment } from './environments/local/provider.ts';
 export type { TestConfig } from './plan/config/test-config.ts';
 export type { TestRun, Verdict } from './run/finished-run.ts';

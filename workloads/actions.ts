@@ -9,6 +9,7 @@ import { type OpGenerator, pipe, type Wrapper, wrapper } from '../harness/run/ge
 import { flipFlop, phases } from '../harness/run/generator/order.ts';
 import { any, mix } from '../harness/run/generator/parallel.ts';
 import { repeat, sequence } from '../harness/run/generator/sources.ts';
+import { onThreads } from '../harness/run/generator/threads.ts';
 import { delay } from '../harness/run/generator/timing.ts';
 import { furtherRounds } from './further-rounds.ts';
 import type { WorkloadParts, WorkloadSize } from './registry.ts';
@@ -21,7 +22,13 @@ export const defaultDeadlineMs = 120_000;
 /** An action may take much longer than a store's read or write, so short phases wait for it. */
 const firstSuccessTimeoutsMs = { function: 15_000, command: 60_000 };
 
-export function actionsWorkload({ steps = [], idOffset = 0, stream }: WorkloadSize): WorkloadParts {
+export function actionsWorkload({
+  steps = [],
+  idOffset = 0,
+  stream,
+  nodes,
+  concurrency,
+}: WorkloadSize): WorkloadParts {
   const callsOf = (kind: Step['kind']): OpGenerator[] =>
     namesOf(
       steps.filter(({ isCommand }) => !isCommand),
@@ -40,10 +47,10 @@ export function actionsWorkload({ steps = [], idOffset = 0, stream }: WorkloadSi
     answers: names,
     reads: [...always, ...eventually],
     generator: pipe(any(mix(stream, ...callsOf('action')), checks, ...commands), inputs),
-    finalGenerator: pipe(finalChecks(always, eventually), inputs),
+    finalGenerator: pipe(finalChecks(always, eventually, { nodes, concurrency }), inputs),
     finalSeesAll: true,
     firstSuccessTimeoutMs: firstSuccessTimeoutsMs[commands.length === 0 ? 'function' : 'command'],
-    checker: { checker: actions, steps },
+    checker: { checker: actions, steps, onEveryNode: true },
     required: namesOf(steps, 'action'),
     progressCalls: namesOf(steps, 'action'),
   };
@@ -53,16 +60,43 @@ function namesOf(steps: readonly Step[], kind: Step['kind']): readonly string[] 
   return steps.filter((step) => step.kind === kind).map(({ name }) => name);
 }
 
-/** Each round ends with the `always` properties, so that they see the state in which the others came to hold. */
-function finalChecks(always: readonly string[], eventually: readonly string[]): OpGenerator {
+/** A node that has never answered a property gets this many tries, once the property holds elsewhere. It may be a standby. */
+const maxTriesOfSilentNode = 2;
+
+/**
+ * Tries each `eventually` property on one node after the other, since few test programs can run beside a copy of themselves. Each
+ * round ends with the `always` properties, so that they see the state in which the others came to hold.
+ */
+function finalChecks(
+  always: readonly string[],
+  eventually: readonly string[],
+  { nodes, concurrency }: Pick<WorkloadSize, 'nodes' | 'concurrency'>,
+): OpGenerator {
   const once = (names: readonly string[]): OpGenerator => sequence(names.map((f) => ({ f })));
+  const nodeOf = (process: Op['process']): number => (Number(process) % concurrency) % nodes;
+  const isOpen = (f: string, node: number, final: readonly Op[]): boolean => {
+    const calls = final.filter((op) => op.f === f);
+    const own = calls.filter(({ process }) => nodeOf(process) === node);
+    if (own.some(({ type }) => type === 'ok')) return !own.some(hasPassed);
+    return own.length < maxTriesOfSilentNode || !calls.some(hasPassed);
+  };
+  const round = (final: readonly Op[]): readonly OpGenerator[] =>
+    Array.from({ length: Math.min(nodes, concurrency) }, (_, node) => {
+      const open = eventually.filter((f) => isOpen(f, node, final));
+      return open.length === 0
+        ? []
+        : pipe(
+            once(open),
+            onThreads((thread) => nodeOf(thread) === node),
+          );
+    }).flat();
   const next = (final: readonly Op[]): OpGenerator | undefined => {
-    const waiting = eventually.filter((f) => !final.some((op) => op.f === f && hasPassed(op)));
-    if (waiting.length > 0) return phases(once(waiting), once(always));
+    const waiting = round(final);
+    if (waiting.length > 0) return phases(...waiting, once(always));
     const unanswered = always.filter((f) => final.findLast((op) => op.f === f)?.type !== 'ok');
     return unanswered.length > 0 ? once(unanswered) : undefined;
   };
-  return pipe(phases(once(eventually), once(always)), furtherRounds({ next }));
+  return pipe(phases(...round([]), once(always)), furtherRounds({ next }));
 }
 
 /** Gives each call the next ID, and the seed of its random numbers. */

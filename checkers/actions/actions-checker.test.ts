@@ -1,10 +1,9 @@
 import { expect, it } from 'vitest';
-import { budget } from '../checker.ts';
+import { budget, type DeadlineExcuse } from '../checker.ts';
 import { conclusionOf, withViolationsAccepted } from '../checklist.ts';
 import { History } from '../history/history.ts';
 import type { Op } from '../history/operation.ts';
 import { actionsChecker } from './actions-checker.ts';
-import type { ActionsChecker } from './steps.ts';
 
 const steps = [
   { name: 'act', kind: 'action' },
@@ -19,19 +18,22 @@ const completions: Record<string, Pick<Op, 'type' | 'value' | 'error'>> = {
   '?': { type: 'info', error: { code: 'timeout' } },
 };
 
-/** Each word is a phase, or a step with its outcome, and takes a second. */
-function check(script: string, more: Partial<ActionsChecker> = {}) {
+/** Each word is a phase, or a step with its node and outcome, and takes a second. */
+function check(script: string, deadlineExcuse?: DeadlineExcuse) {
   const ops = script.split(' ').flatMap((word, i): Omit<Op, 'index'>[] => {
     const completion = completions[word.slice(-1)];
     const call = completion
-      ? { process: i, f: word.slice(0, -1) }
+      ? { process: i, f: word.replace(/(?:@\w+)?.$/, ''), node: /@(\w+)/.exec(word)?.[1] ?? 'n1' }
       : ({ process: 'nemesis', f: 'phase', value: word } as const);
     return [
       { ...call, time: i * 1e9, type: 'invoke' },
       { ...call, time: i * 1e9, type: 'info', ...completion },
     ];
   });
-  return actionsChecker({ checker: 'actions', steps, ...more }).check(History.of(ops), budget({}));
+  return actionsChecker({ checker: 'actions', steps, onEveryNode: true }).check(History.of(ops), budget({}), {
+    isPartial: false,
+    deadlineExcuse,
+  });
 }
 
 it.each([
@@ -51,6 +53,9 @@ it.each([
     'invalid',
     '"live" still failed 3.0 s after the last action',
   ],
+  ['act+ final live@n2- live+ safe+ live@n2- final-timeout', 'invalid', '"live" on n2 still failed'],
+  ['act+ final live@n2? live+ safe+ live@n2?', 'valid', '2 properties held'],
+  ['act+ final live@n2- live+ safe+ live@n2+', 'valid', '2 properties held'],
   ['act? final live+ safe+', 'unknown', '"act" never succeeded (last error: timeout)'],
   ['act+ safe+ final live+ safe? final-timeout', 'unknown', '"safe" did not complete at the end'],
   ['act+ final live? safe+ final-timeout', 'unknown', '"live" never completed'],
@@ -65,7 +70,10 @@ it.each([
 });
 
 it('treats an excused deadline as a stall, and excuses nothing else', async () => {
-  const { checklist } = await check('act+ final live- safe- final-timeout', { excuse: 'time is real' });
+  const { checklist } = await check('act+ final live- safe- final-timeout', {
+    reason: 'time is real',
+    isStall: true,
+  });
   expect(checklist?.map(({ status, obstacle }) => obstacle ?? status)).toEqual(['met', 'violated', 'stall']);
 });
 
@@ -76,10 +84,10 @@ it('names each violation, and keeps the other items open when they are accepted'
 });
 
 it.each([
-  ['act+ final safe+ live- live- live- live-', {}, 'stall'],
-  ['act+ final safe+ live? final-timeout', {}, 'stall'],
-  ['act+ final safe+ live-', {}, undefined],
-  ['act+ final safe+ live? final-timeout', { mayStayDown: true }, undefined],
+  ['act+ final safe+ live- live- live- live-', undefined, 'stall'],
+  ['act+ final safe+ live? final-timeout', undefined, 'stall'],
+  ['act+ final safe+ live-', undefined, undefined],
+  ['act+ final safe+ live? final-timeout', { reason: 'it needs an operator', isStall: false }, undefined],
 ] as const)('%s with %o has the obstacle %s', async (script, spec, obstacle) => {
   expect((await check(script, spec)).checklist?.at(-1)?.obstacle).toBe(obstacle);
 });

@@ -1,6 +1,6 @@
 // Turns the recorded calls of each action and property into one item of the checklist.
 
-import type { Checker, CheckResult, NamedViolation, UnknownReason } from '../checker.ts';
+import type { Checker, CheckResult, DeadlineExcuse, NamedViolation, UnknownReason } from '../checker.ts';
 import { type ChecklistItem, met, notShown, violated } from '../checklist.ts';
 import { phases } from '../faults/fault-spans.ts';
 import { timedOutFinalPhase } from '../faults/final-timeout.ts';
@@ -42,7 +42,8 @@ interface Decision {
   readonly lacks?: UnknownReason;
 }
 
-interface FinalPhase extends Pick<ActionsChecker, 'excuse' | 'mayStayDown'> {
+interface FinalPhase extends Pick<ActionsChecker, 'onEveryNode'> {
+  readonly excuse: DeadlineExcuse | undefined;
   /** Infinity if the run did not get that far. */
   readonly index: number;
   readonly time: number;
@@ -55,15 +56,18 @@ const lastTries = 3;
 const minStallNanos = 5e9;
 
 export function actionsChecker(spec: ActionsChecker): Checker {
-  return { name: actions, check: async (history) => checkSteps(history, spec) };
+  return {
+    name: actions,
+    check: async (history, _budget, recording) => checkSteps(history, spec, recording?.deadlineExcuse),
+  };
 }
 
-function checkSteps(history: History, spec: ActionsChecker): CheckResult {
+function checkSteps(history: History, spec: ActionsChecker, excuse: DeadlineExcuse | undefined): CheckResult {
   const completions = new Map<string, Op[]>();
   for (const op of history)
     if (op.process !== 'nemesis' && op.type !== 'invoke') pushTo(completions, op.f, op);
   const { index = Infinity, time = 0 } = phases(history).find(({ name }) => name === 'final') ?? {};
-  const final = { ...spec, index, time, hasTimedOut: timedOutFinalPhase(history) !== undefined };
+  const final = { ...spec, excuse, index, time, hasTimedOut: timedOutFinalPhase(history) !== undefined };
   const late = [...completions.values()].flat().flatMap((call) => resultOf(call).lateFailures ?? []);
   const decided = spec.steps.map((step) => {
     const calls = completions.get(step.name) ?? [];
@@ -83,13 +87,13 @@ function checkSteps(history: History, spec: ActionsChecker): CheckResult {
         }) satisfies NamedViolation,
     )
     .sort((a, b) => a.time - b.time);
+  const lacks = decided.flatMap((each) => each.lacks ?? []);
   if (violations.length > 0) {
     const summary = violations.map(({ sentence }) => sentence).join('; ');
-    return { validity: 'invalid', summary, violations, checklist, details };
+    return { validity: 'invalid', summary, violations, lacks, checklist, details };
   }
   const open = checklist.filter(({ status }) => status !== 'met');
   if (open.length === 0) return { validity: 'valid', summary: validSummary(details), checklist, details };
-  const lacks = decided.flatMap((each) => each.lacks ?? []);
   return {
     validity: 'unknown',
     summary: open.map(({ detail }) => detail).join('; '),
@@ -102,7 +106,8 @@ function checkSteps(history: History, spec: ActionsChecker): CheckResult {
 /** A property that the run waited for in vain is a stall, so that a campaign's other trials cannot make up for it. */
 function withStall(decision: Decision, calls: readonly Op[], final: FinalPhase): Decision {
   const last = calls.findLast(({ index }) => index > final.index);
-  if (decision.item.status !== 'not-shown' || last === undefined || final.mayStayDown) return decision;
+  if (decision.item.status !== 'not-shown' || last === undefined || final.excuse?.isStall === false)
+    return decision;
   const hasWaited = final.hasTimedOut || last.time - final.time >= minStallNanos;
   return hasWaited ? { ...decision, item: { ...decision.item, obstacle: 'stall' } } : decision;
 }
@@ -130,23 +135,36 @@ function decide(step: Step, calls: readonly Op[], final: FinalPhase): Decision {
   return { item: met(goal, `held in ${plural(passed.length, 'check')}`) };
 }
 
+/** The worst outcome among the nodes that answered. */
 function decideEventually(step: Step, calls: readonly Op[], final: FinalPhase): Decision {
+  const byNode = new Map<string | undefined, Op[]>();
+  for (const call of calls) pushTo(byNode, final.onEveryNode && call.node, call);
+  const decisions = [...byNode]
+    .filter(([, its]) => its.some(({ type }) => type === 'ok'))
+    .map(([node, its]) => decideOnNode(step, its, final, byNode.size > 1 ? ` on ${node}` : ''));
+  const [worst] = ['violated', 'not-shown'].flatMap((status) =>
+    decisions.filter(({ item }) => item.status === status),
+  );
+  return worst ?? decisions.at(-1) ?? incomplete(step, 'never completed', calls);
+}
+
+function decideOnNode(step: Step, calls: readonly Op[], final: FinalPhase, where: string): Decision {
   const goal = goalOf(step);
   const when = ({ time }: Op): string => `${secondsText(time - final.time)} after the last action`;
   const passed = calls.find(hasPassed);
   if (passed !== undefined) return { item: met(goal, `held ${when(passed)}`) };
-  if (!calls.some(({ type }) => type === 'ok')) return incomplete(step, 'never completed', calls);
   if (!final.hasTimedOut)
-    return { item: notShown(goal, `the run ended before ${stepText(step)} held or reached its deadline`) };
+    return {
+      item: notShown(goal, `the run ended before ${stepText(step)} held${where} or reached its deadline`),
+    };
   const failedCall = calls.slice(-lastTries).findLast(({ type }) => type === 'ok');
-  if (failedCall === undefined) return incomplete(step, 'did not complete at its deadline', calls);
-  const missed = `${stepText(step)} still failed ${when(failedCall)}: ${reasonOf(failedCall)}`;
-  if (final.excuse === undefined) return { item: violated(goal, missed), failedCall };
-  const detail = `${missed} (not a violation, because ${final.excuse})`;
+  if (failedCall === undefined) return incomplete(step, `did not complete${where} at its deadline`, calls);
+  const sentence = `${stepText(step)}${where} still failed ${when(failedCall)}: ${reasonOf(failedCall)}`;
+  if (final.excuse === undefined) return { item: violated(goal, sentence), failedCall };
   return {
-    item: notShown(goal, detail),
+    item: notShown(goal, `${sentence} (not a violation, because ${final.excuse.reason})`),
     failedCall,
-    lacks: { of: 'deadline' },
+    lacks: { of: 'deadline', subject: stepText(step), sentence },
   };
 }
 

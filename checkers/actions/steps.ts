@@ -18,10 +18,8 @@ export type Step = {
 export interface ActionsChecker {
   readonly checker: typeof actions;
   readonly steps: readonly Step[];
-  /** Why an `eventually` property that misses its deadline is not a violation in this run. */
-  readonly excuse?: string;
-  /** A correct system may miss it in this run. */
-  readonly mayStayDown?: true;
+  /** An `eventually` property must hold on every node that answers it. Versions up to 0.3.0 tried it only until it held on one. */
+  readonly onEveryNode?: true;
 }
 
 /** The value of an invocation. */

@@ -65,15 +65,19 @@ function periodsOf(spans: readonly FaultSpan[]): (index: number) => Period | und
   };
 }
 
-/** Without `needsPeriods`, one success at any time is enough. */
-export function callItem(f: string, successes: Successes, needsPeriods: boolean): CoverageItem {
+/** Without `periods`, one success at any time is enough. */
+export function callItem(
+  f: string,
+  successes: Successes,
+  periods: readonly (keyof typeof clauses)[],
+): CoverageItem {
   const goal = { kind: 'call', name: f } as const;
   const counts = successes.get(f);
   if (counts === undefined)
     return { ...notShown(goal, `no ${f} succeeded`), lacks: [{ of: 'function', f, when: 'ever' }] };
-  if (!needsPeriods) return met(goal, `${f} succeeded`);
-  const missing = (['before', 'after'] as const).filter((period) => counts[period] === 0);
-  if (missing.length === 0) return met(goal, `${f} succeeded before and after faults`);
+  if (periods.length === 0) return met(goal, `${f} succeeded`);
+  const missing = periods.filter((period) => counts[period] === 0);
+  if (missing.length === 0) return met(goal, `${f} succeeded ${periods.join(' and ')} faults`);
   return {
     ...notShown(goal, missing.map((when) => `no ${f} succeeded ${clauses[when]}`).join('; ')),
     lacks: missing.map((when) => ({ of: 'function', f, when })),

@@ -1,7 +1,15 @@
 // Reports which faults and calls a run exercised, as items of its checklist. This checker finds no violations.
 
 import type { Checker } from '../checker.ts';
-import { conclusionOf, type Goal, met, notShown } from '../checklist.ts';
+import {
+  type Checklist,
+  type ChecklistItem,
+  conclusionOf,
+  type Goal,
+  met,
+  notShown,
+  violated,
+} from '../checklist.ts';
 import { keptUnsyncedData } from '../faults/fault-effects.ts';
 import { type FaultBandLike, faultCalls, faultSpans } from '../faults/fault-spans.ts';
 import { recoveryGoal } from '../faults/liveness.ts';
@@ -15,6 +23,8 @@ import { recoveryItem } from './recovery-coverage.ts';
 export interface CoveragePlan {
   /** Functions that must succeed. */
   readonly required: readonly string[];
+  /** Those of them that need not succeed before the faults. */
+  readonly requiredOnlyAfter?: readonly string[] | undefined;
   /** Whether one success at any time is enough for each required function. */
   readonly isOnceEnough?: boolean | undefined;
   /** The faults that were requested. */
@@ -42,8 +52,8 @@ function hasPeriods({ faults, isOnceEnough }: CoveragePlan): boolean {
   return faults.length > 0 && isOnceEnough !== true;
 }
 
-/** Returns valid or unknown. */
-export function coverage(plan: CoveragePlan): Checker {
+/** Returns valid or unknown. `stall` is the item of a system that did not recover. It replaces this checker's own. */
+export function coverage(plan: CoveragePlan, stall?: ChecklistItem): Checker {
   const { required } = plan;
   return {
     name: 'coverage',
@@ -54,7 +64,7 @@ export function coverage(plan: CoveragePlan): Checker {
       const items = [
         ...faults.flatMap((fault) => fault.items),
         ...(required.length === 0 ? [anyCallItem(ok)] : []),
-        ...required.map((f) => callItem(f, ok, hasPeriods(plan) && spans.length > 0)),
+        ...required.map((f) => callItem(f, ok, spans.length === 0 ? [] : periodsOf(f, plan))),
         ...(hasPeriods(plan)
           ? [...overlapItems(history, required, spans, ok), recoveryItem(history, spans)]
           : []),
@@ -76,11 +86,24 @@ export function coverage(plan: CoveragePlan): Checker {
           ok: Object.fromEntries(ok),
           missing,
         },
-        checklist: items.map(({ lacks: _lacks, ...item }) => item),
+        checklist: items.flatMap((item) => listed(item, stall)),
         ...(!isCovered && { lacks: causes.flatMap(({ lacks = [] }) => lacks) }),
       };
     },
   };
+}
+
+function periodsOf(f: string, plan: CoveragePlan): readonly ('before' | 'after')[] {
+  if (!hasPeriods(plan)) return [];
+  return plan.requiredOnlyAfter?.includes(f) === true ? ['after'] : ['before', 'after'];
+}
+
+/** A call that never succeeded again is part of a stall, so accepting the stall covers it. */
+function listed({ lacks = [], ...item }: CoverageItem, stall: ChecklistItem | undefined): Checklist {
+  if (stall !== undefined && item.kind === 'recovery') return [];
+  const isPartOfStall =
+    lacks.length > 0 && lacks.every((lack) => lack.of === 'function' && lack.when === 'after');
+  return [stall?.status === 'violated' && isPartOfStall ? violated(item, item.detail) : item];
 }
 
 function anyCallItem(ok: Successes): CoverageItem {

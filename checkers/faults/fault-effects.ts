@@ -28,6 +28,13 @@ export function faultsOnNodes(calls: readonly FaultCall[], band: Band): readonly
     );
 }
 
+/** The nodes on which one of the band's injections had an effect, or may have had one. */
+export function affectedNodes(calls: readonly FaultCall[], band: Band): readonly string[] {
+  return faultsOnNodes(calls, band).flatMap((fault) =>
+    whyUnaffected(fault) === undefined ? fault.node : [],
+  );
+}
+
 /** For each applied injection that had no effect on any node, the reason. */
 export function ineffectiveCalls(calls: readonly FaultCall[], band: Band): ReadonlyMap<FaultCall, string> {
   const faults = faultsOnNodes(calls, band);

@@ -1,9 +1,7 @@
-// Reports a cluster that accepted no write after all faults were healed. The run waits for one, and records the outcome in its history.
+// What a run records in its history when its system does not serve as before after all faults were healed.
 
-import type { CheckResult } from '../checker.ts';
-import { type Goal, notShown, violated } from '../checklist.ts';
+import type { Goal } from '../checklist.ts';
 import type { History } from '../history/history.ts';
-import { plural } from '../plural.ts';
 import { faultCalls } from './fault-spans.ts';
 
 /** The name of this check, and of its kind of violation in `--allow` and in gates. */
@@ -14,34 +12,36 @@ export const awaitRecoveryCall = 'await-recovery';
 
 export const recoveryGoal: Goal = { kind: 'recovery', name: 'after the last heal' };
 
+/** No node accepted a write. */
 export type StallEvidence = {
   readonly timeoutMs: number;
   /** The number of writes that were invoked after the heal. */
   readonly attempts: number;
   /** The end of each node's log. */
   readonly lastLines: { readonly [node: string]: readonly string[] };
-  /** Why the store is not blamed. */
-  readonly excuse?: string;
-  /** A correct store may stay down in this run, so the stall is not even suspicious. */
-  readonly mayStayDown?: boolean;
+  /** The nodes that serve clients, and that no writer called. */
+  readonly untried?: readonly string[];
   /** Writes had succeeded after the heal. The timeout and the attempts count from the last of them. */
   readonly isRelapse?: boolean;
 };
 
-/** Undefined unless the run ended while it waited for its cluster. An allowed or excused stall is unknown, because the test could not finish. */
-export function livenessResult(history: History, isAllowed: boolean): CheckResult | undefined {
-  const { outcome } = faultCalls(history).find(({ f }) => f === awaitRecoveryCall) ?? {};
-  const details = (outcome?.evidence ?? {}) as Partial<StallEvidence>;
-  const { timeoutMs, attempts = 0, mayStayDown = false, isRelapse = false } = details;
-  if (timeoutMs === undefined) return undefined;
-  const since = isRelapse
-    ? 'after the last successful one, with all faults healed'
-    : 'after all faults were healed';
-  const stall = `did not recover: ${plural(attempts, 'write')} attempted in the ${timeoutMs / 1000} s ${since}, and none succeeded`;
-  const excuse = isAllowed ? `--allow ${liveness} accepts it` : details.excuse;
-  if (excuse === undefined)
-    return { validity: 'invalid', summary: stall, details, checklist: [violated(recoveryGoal, stall)] };
-  const summary = `${stall} (not a violation, because ${excuse})`;
-  const item = notShown(recoveryGoal, summary, isAllowed || mayStayDown ? undefined : 'stall');
-  return { validity: 'unknown', summary, details, lacks: [{ of: 'recovery' }], checklist: [item] };
+/** A node that served a kind of call before the faults and no longer does, while no other node has taken its place. */
+export type LostService = {
+  readonly node: string;
+  readonly f: string;
+  /** Its latest error. Absent if its calls time out. */
+  readonly error?: string;
+};
+
+export function stallOf(history: History): StallEvidence | undefined {
+  const evidence = evidenceOf(history) as Partial<StallEvidence>;
+  return evidence.timeoutMs === undefined ? undefined : ({ attempts: 0, ...evidence } as StallEvidence);
+}
+
+export function lostServicesOf(history: History): readonly LostService[] {
+  return (evidenceOf(history) as { readonly lostServices?: readonly LostService[] }).lostServices ?? [];
+}
+
+function evidenceOf(history: History): object {
+  return faultCalls(history).find(({ f }) => f === awaitRecoveryCall)?.outcome.evidence ?? {};
 }

@@ -2,7 +2,7 @@
 // analysis. This file splits the history by key, runs the analysis on each key, and merges the results.
 
 import { setImmediate } from 'node:timers/promises';
-import type { Budget, Checker, CheckResult, GaveUp, UnknownReason } from '../checker.ts';
+import type { Budget, Checker, CheckResult, GaveUp, RecordingFacts, UnknownReason } from '../checker.ts';
 import type { Counterexample, ElementFault, ViolationEvidence, ViolationShape } from '../counterexample.ts';
 import { groupedDigits } from '../grouped-digits.ts';
 import type { History } from '../history/history.ts';
@@ -95,7 +95,10 @@ export interface ObjectAnalysis<Operations extends ObjectOperations = ObjectOper
   /** Whether operations on different keys belong to one object. */
   readonly isWhole?: boolean;
   /** Splits a history whose calls may use several objects. By default, each call uses the object named by its key. */
-  readonly split?: (history: History) => ReadonlyMap<string | undefined, Operations>;
+  readonly split?: (
+    history: History,
+    recording?: RecordingFacts,
+  ) => ReadonlyMap<string | undefined, Operations>;
 }
 
 interface Analysed {
@@ -115,14 +118,14 @@ export function objectChecker(
   const allow = (options.allow ?? []).flatMap((kind) => [kind, ...(analysis.implies?.[kind] ?? [])]);
   return {
     name: analysis.name,
-    async check(history, budget) {
+    async check(history, budget, recording) {
       const refused = refusedOperation(history, analysis.refuses);
       if (refused !== undefined) {
         const { id, f, why } = refused;
         return { validity: 'unknown', summary: `cannot be checked: operation ${id} is ${f}, but ${why}` };
       }
       const all: Analysed[] = [];
-      for (const [key, object] of analysis.split?.(history) ??
+      for (const [key, object] of analysis.split?.(history, recording) ??
         objectsOf(history, analysis.isWhole === true)) {
         const stopped = budget.giveUp(0);
         if (stopped !== undefined) return resultOf(analysis, all, allow, { stopped, budget });

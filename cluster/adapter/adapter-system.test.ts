@@ -30,7 +30,6 @@ function cluster(names: readonly string[]) {
         endpoint: at,
         peer: at,
         wipe: async () => undefined,
-        excuseExits: () => undefined,
         run: async ({ argv }: { argv: readonly string[] }) => {
           done.push(
             `${name} runs ${argv[0] === 'sh' ? `writes ${argv.slice(-2).join(' ')}` : argv.join(' ')}`,

@@ -4,7 +4,7 @@ import { dirname } from 'node:path';
 import { actions } from '../../checkers/actions/steps.ts';
 import type { Node } from '../../harness/core/environment.ts';
 import { UsageError } from '../../harness/core/errors.ts';
-import type { System } from '../../harness/core/system.ts';
+import type { RoleSystem } from '../../harness/core/system.ts';
 import { realTime } from '../../harness/core/time/run-time.ts';
 import { readAssertionOutput } from '../../harness/run/assertions/assertion-files.ts';
 import { type ActionSystem, openActionClient } from './actions/action-client.ts';
@@ -42,7 +42,7 @@ interface AdapterOptions {
 export function adapterSystem<Connection = StoreNode>(
   written: Store<Connection>,
   { directory, image, placement }: AdapterOptions,
-): System {
+): RoleSystem {
   const given = withRecognizedFields(written);
   const pool = given.client && new ClientPool(given as unknown as Store);
   const store: Store<Connection> = withNodeNames(
@@ -60,7 +60,7 @@ export function adapterSystem<Connection = StoreNode>(
   const viewOf = (node: Node): StoreNode => cluster.viewOf(node);
   const seen = observations(store, cluster);
 
-  const system: System = {
+  const system: RoleSystem = {
     name: store.name,
     ports,
     description: {},
@@ -136,7 +136,11 @@ export function adapterSystem<Connection = StoreNode>(
 }
 
 /** Adds the object `actions` if the adapter has any. `adapter` includes the ignored fields, since the workload must not run without one. */
-function withActions<Connection>(system: System, adapter: object, parts: ActionSystem<Connection>): System {
+function withActions<Connection>(
+  system: RoleSystem,
+  adapter: object,
+  parts: ActionSystem<Connection>,
+): RoleSystem {
   if (!('actions' in adapter)) return system;
   const steps = declaredSteps(adapter).map(({ step }) => step);
   const adapterSteps = {
@@ -146,7 +150,7 @@ function withActions<Connection>(system: System, adapter: object, parts: ActionS
   };
   if (steps.length === 0) return { ...system, adapterSteps };
   const opener =
-    (other: System['openClient']): System['openClient'] =>
+    (other: RoleSystem['openClient']): RoleSystem['openClient'] =>
     (node, signal, object) =>
       object === actions ? openActionClient(parts, node, signal) : other(node, signal, object);
   return {
@@ -162,7 +166,7 @@ function clientOpener<Connection>(
   store: Store<Connection>,
   cluster: StoreCluster<Connection>,
   keepsConnection: boolean,
-): System['openClient'] {
+): RoleSystem['openClient'] {
   return async (node, signal, object) => {
     const open = (at: StoreNode, late: AbortSignal) =>
       openStoreClient(store, at, node.time ?? realTime, late, object, keepsConnection);
@@ -179,7 +183,7 @@ function clientOpener<Connection>(
 function observations<Connection>(
   store: Store<Connection>,
   cluster: StoreCluster<Connection>,
-): Pick<System, 'versions' | 'logs' | 'faults' | 'leaders' | 'status' | 'logEnds'> {
+): Pick<RoleSystem, 'versions' | 'logs' | 'faults' | 'leaders' | 'status' | 'logEnds'> {
   const viewOf = (node: Node) => cluster.viewOf(node);
   return {
     versions: async ([first]) => {

@@ -1,7 +1,7 @@
 // Turns any adapter into a `System`.
 
 import { UsageError } from '../../harness/core/errors.ts';
-import type { System } from '../../harness/core/system.ts';
+import type { SystemDefinition } from '../../harness/core/system.ts';
 import type { Store, StoreNode } from './adapter.ts';
 import { adapterSystem } from './adapter-system.ts';
 import { hasRoles, type StoreWithRoles } from './roles/role-fields.ts';
@@ -14,7 +14,7 @@ export function storeSystem<Connection = StoreNode>(
   adapter: Store<Connection> | StoreWithRoles<Connection>,
   directory?: string,
   image?: string,
-): System {
+): SystemDefinition {
   const given: unknown = adapter;
   const problem = hasRoles(given) ? validateRoles(given) : validateStore(given);
   if (problem !== undefined) throw new UsageError(`the adapter ${problem}`);

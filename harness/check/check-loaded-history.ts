@@ -1,6 +1,6 @@
 // Checks a history from another tool, without coverage checks, and wraps the result as a run for the reports.
 
-import { type Checker, compose } from '../../checkers/checker.ts';
+import { type Checker, checkSafely } from '../../checkers/checker.ts';
 import { withConsistency } from '../../checkers/consistency/with-consistency.ts';
 import type { History } from '../../checkers/history/history.ts';
 import type { LoadedHistory } from '../../checkers/history/history-reader.ts';
@@ -14,6 +14,7 @@ import { standardStream } from '../plan/flags/input-name.ts';
 import type { PlanSummary, TestRun } from '../run/finished-run.ts';
 import { countInvocations } from '../run/run-state.ts';
 import { conclude } from '../run/verdict/conclude.ts';
+import { addUpJudgements, asOneCheck } from '../run/verdict/judgement.ts';
 import { budgetOf, type CheckFileOptions, type CheckListener, repetitionOf } from './check-file-options.ts';
 import { shortenVerdict } from './shorten-verdict.ts';
 
@@ -37,9 +38,9 @@ export async function checkLoadedHistory(
   if (truncated !== undefined) {
     listener.note('the last line is truncated and was ignored', truncated.line);
   }
-  const checked = await compose({ [checker.name]: checker, stats: stats() }).check(history, budget, {
-    isPartial: partial,
-  });
+  const judge = async (each: Checker) =>
+    asOneCheck(each.name, await checkSafely(each, history, budget, { isPartial: partial }));
+  const checked = addUpJudgements([await judge(checker), await judge(stats())]);
   const { initial, nilReads } = options;
   const settings = { initial, nilReads, areClientsUnknown };
   const objects = { ...settings, model, isPartial: partial, isTimeless: timeless };

@@ -37,7 +37,7 @@ export async function checkRunDirectory(
   known?: CheckResult,
 ): Promise<TestRun> {
   const saved = await readSavedRun(path);
-  const { history, forbiddenLines, messageCounts, notes, measures } = saved;
+  const { history, messageCounts, notes, measures } = saved;
   const checker = requiredChecker(saved.plan, options);
   const plan: PlanSummary = { ...saved.plan, ...(checker === undefined ? {} : { checker }) };
   const unavailable = options.checker === undefined ? await unavailableCheckerOf(path, saved) : undefined;
@@ -46,19 +46,15 @@ export async function checkRunDirectory(
     (await checkRun(
       history,
       {
+        ...saved,
         ...(await checkersOf(unavailable, plan, options, listener)),
-        model: options.model ?? plan.model,
+        plan: {
+          ...plan,
+          model: options.model ?? plan.model,
+          allow: [...(plan.allow ?? []), ...(options.allow ?? [])],
+        },
         isPartial: saved.partial,
-        allow: [...(plan.allow ?? []), ...(options.allow ?? [])],
-        required: plan.required,
-        isOnceEnough: plan.isOnceEnough,
-        faults: plan.faults,
-        targets: plan.targets,
-        exits: saved.unexpectedExits,
-        ...defined({ forbiddenLines, messageCounts, costLimits: plan.costLimits }),
         statusLines: await readStatusLines(path),
-        nodeReturns: saved.nodeReturns,
-        assertions: saved.assertions,
       },
       budgetOf(options, listener),
     ));

@@ -2,7 +2,6 @@
 
 import { join } from 'node:path';
 import { isRunPath, readTrial, trialFile, trialFileOf, writeTrial } from '../campaigns/fuzz/corpus.ts';
-import { checkedByRules } from '../campaigns/fuzz/register/trial/checked-rules.ts';
 import { planTrial, resultOf } from '../campaigns/fuzz/register/trial/run-trial.ts';
 import { cannotDebug, replayRun } from '../campaigns/replay/replay-run.ts';
 import { writeReports } from '../check/write-reports.ts';
@@ -19,12 +18,10 @@ export async function replayCommand({ trial: given, out, system, debug }: Replay
     throw new UsageError(`--system ${system}: ${given} is a trial of the built-in register; remove --system`);
   const kept = await readTrial(path);
   const watched = planTrial(kept.trial, { out, scenario: kept.scenario });
-  const { plan, broken } = watched;
-  const isSeenInside = kept.finding.kind === 'invariant';
+  const { plan } = watched;
   const { run, directory } = await runTest({
     ...plan,
     summary: { ...plan.summary, command: `faultline replay ${path}` },
-    checker: isSeenInside ? checkedByRules(plan.checker, broken) : plan.checker,
   });
   const { findings, digest } = resultOf(kept.trial, watched, run);
   // So that `why` and `keep` take this run too.

@@ -89,11 +89,6 @@ export interface Node {
   readonly argv?: readonly string[];
   /** Log files on the controller's disk. */
   readonly logFiles: readonly string[];
-  /**
-   * While true, exits are attributed to an active fault and are not reported as crashes. With `cause`, an environment that
-   * sees system calls does so only once one has failed.
-   */
-  excuseExits(excused: boolean, cause?: 'disk-errors'): void;
   /** Controls the whole machine. Unsynced data is lost, except in clusters that other tooling started. */
   readonly power?: {
     /** Also kills the process. `lost` describes what the disk lost, if the environment knows. */

@@ -124,10 +124,8 @@ export interface EnvironmentProvider {
     readonly needs?: readonly Capability[];
     /** Reports stages and progress to the user. */
     readonly note?: (text: string) => void;
-    /** Called as soon as a process exits without a signal from the harness. */
+    /** Called as soon as a process exits, unless it has plainly obeyed a signal from the harness. */
     readonly onUnexpectedExit: (exit: UnexpectedExit) => void;
-    /** Called when a process exits because of a disk error, which may be some time after the fault was healed. */
-    readonly onExcusedExit?: (node: NodeName) => void;
     /** Called once when the whole environment is gone, which ends the run. */
     readonly onLost?: (reason: string) => void;
     /** Called when a process violates the environment's protocol, which also ends the run. */
@@ -141,6 +139,12 @@ export interface UnexpectedExit {
   readonly signal: string | null;
   /** The tail of the process's log. */
   readonly lastWords: string;
+  /** The harness had told the process to stop. */
+  readonly isRequested?: true;
+  /** The restart policy under which other tooling starts it again. */
+  readonly restartedBy?: string;
+  /** How many disk calls have failed since the process started, and on its node in all. Absent if the environment cannot see them. */
+  readonly failedDiskCalls?: { readonly ofProcess: number; readonly ofNode: number };
   /** The run adds the time of the history's last op before it, in nanoseconds. Absent if there was none. */
   readonly time?: number;
 }

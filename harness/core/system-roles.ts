@@ -2,7 +2,7 @@
 
 import type { NodeName } from './environment.ts';
 import { rolesAmong } from './roles.ts';
-import type { System, SystemRole } from './system.ts';
+import type { RoleSystem, RoleTraits, System, SystemRole } from './system.ts';
 
 /** The roles of these nodes. A system that declares none is a single role. */
 export function rolesOf(system: System, nodes: readonly NodeName[]): readonly SystemRole[] {
@@ -10,8 +10,13 @@ export function rolesOf(system: System, nodes: readonly NodeName[]): readonly Sy
 }
 
 /** The node's role, as a system of identical nodes. */
-export function systemOfNode(system: System, node: NodeName): System {
+export function systemOfNode(system: System, node: NodeName): RoleSystem {
   return rolesOf(system, [node])[0]?.system ?? system;
+}
+
+/** The traits of a system without roles, or of one role as a fault sees it. A system with roles has none as a whole. */
+export function roleTraitsOf(system: System): RoleTraits {
+  return system.roles === undefined ? (system as RoleSystem) : {};
 }
 
 /** The roles that keep running, for decisions that are made before the nodes are known. */

@@ -6,17 +6,8 @@ import type { Json } from '../../checkers/json.ts';
 import type { FixedPorts, Node, NodeName, NodeSoftware, PortName, UnexpectedExit } from './environment.ts';
 import type { Role } from './roles.ts';
 
-export interface System {
-  /** A label only: it selects no behavior. */
-  readonly name: string;
-  /** The system's nodes run the built-in server, which has its own simulator. */
-  readonly isBuiltIn?: true;
-  readonly ports: readonly PortName[];
-  /** Default port numbers, used to connect to a cluster that other tooling started. */
-  readonly usualPorts?: Readonly<Record<PortName, number>>;
-  readonly fixedPorts?: FixedPorts;
-  /** False if nodes may reach only each other. */
-  readonly egress?: boolean;
+/** A whole system. It has no {@link RoleTraits}, so that what holds for one of its roles cannot be taken to hold for all. */
+export interface System extends RunnableNodes {
   /** Set if its nodes are the services of a Compose project. `record` is saved with the run, and `project` is what the simulator needs. */
   readonly compose?: {
     readonly files: readonly string[];
@@ -29,13 +20,44 @@ export interface System {
   };
   /** Set if the system names its nodes itself, and they need not be alike. Read a node's properties through system-roles.ts. */
   readonly roles?: readonly SystemRole[];
+}
+
+/** Identical nodes: one role of a system, or all of a system that declares no roles. */
+export interface RoleSystem extends RunnableNodes, RoleTraits {}
+
+/** What a user or an adapter provides. It is read as one of the two. */
+export interface SystemDefinition extends System, RoleSystem {}
+
+/** What makes sense only among identical nodes. */
+export interface RoleTraits {
   /**
-   * Called when a process exits although no fault ended it. Returns what to tell the user if the exit is no crash: the node has
-   * done its work, or will be started again because the cluster is still starting.
+   * Patterns for the files in a node's data directory that hold client data, such as `wal/*.log`, for faults that damage them.
+   * `**` matches any directories. Absent if unknown.
    */
-  excuseExit?(exit: UnexpectedExit, isStarting: boolean): string | undefined;
+  readonly dataFiles?: readonly string[];
+  /**
+   * The end position of each log on the node's disk. A node whose position is at least as high as another's has all of that
+   * node's data. Absent if unknown.
+   */
+  logEnds?(node: Node, signal: AbortSignal): Promise<readonly number[]>;
+  /** Nodes acknowledge writes before syncing them, and rely on replication for durability. */
+  readonly syncsLater?: boolean;
+  /** Absent if the system has only one version. */
+  readonly releases?: Releases;
+  /** Administrative commands for the running cluster, if it has any. */
+  readonly administration?: Administration;
+  /** Absent if all data is in one Raft group. */
+  readonly shards?: Shards;
+}
+
+/** How nodes exit, restart and depend on each other. */
+export interface Supervision {
   /** Whether the node has done its work and exited. */
   hasCompleted?(node: NodeName): boolean;
+  /** Called when a node that may be a job has exited with code 0. It is not started again. */
+  markCompleted?(node: NodeName): void;
+  /** @deprecated Any text counts as if `mayComplete` had returned true. */
+  excuseExit?(exit: UnexpectedExit, isStarting: boolean): string | undefined;
   /** Whether the node's restart policy starts it again after this crash. */
   restartsAfter?(exit: UnexpectedExit): boolean;
   /** The limit in a policy such as `on-failure:5`. */
@@ -48,6 +70,20 @@ export interface System {
   observeHealthy?(): Promise<void>;
   /** Looks once at whether a running node works as it did before the faults. By default, running is enough. */
   checkHealth?(node: Node, signal: AbortSignal): Promise<Health>;
+}
+
+/** How to start, call and observe some nodes. */
+interface RunnableNodes extends Supervision {
+  /** A label only: it selects no behavior. */
+  readonly name: string;
+  /** The system's nodes run the built-in server, which has its own simulator. */
+  readonly isBuiltIn?: true;
+  readonly ports: readonly PortName[];
+  /** Default port numbers, used to connect to a cluster that other tooling started. */
+  readonly usualPorts?: Readonly<Record<PortName, number>>;
+  readonly fixedPorts?: FixedPorts;
+  /** False if nodes may reach only each other. */
+  readonly egress?: boolean;
   /** For the report: versions, settings, the mutant if there is one. */
   readonly description: { readonly [field: string]: Json };
   /** Software to install on its nodes. Default: what the built-in servers need. */
@@ -98,7 +134,7 @@ export interface System {
    */
   openClient(node: Node, signal: AbortSignal, object?: string): Promise<Client>;
   /** Like `openClient`, but the connection survives a few definite errors in a row. Absent if the system cannot do that. */
-  readonly openKeptClient?: System['openClient'];
+  readonly openKeptClient?: RunnableNodes['openClient'];
   /** Its clients leave no transaction open after an error. */
   readonly rollsBack?: boolean;
   /** The nodes that claim to be the leader, with their terms. Several or none is a valid result, not an error. */
@@ -126,32 +162,14 @@ export interface System {
     /** Log files that its processes write on a node, to be saved in the run directory. */
     readonly files?: (node: Node) => readonly string[];
   };
-  /**
-   * Patterns for the files in a node's data directory that hold client data, such as `wal/*.log`, for faults that damage them.
-   * `**` matches any directories. Absent if unknown.
-   */
-  readonly dataFiles?: readonly string[];
-  /**
-   * The end position of each log on the node's disk. A node whose position is at least as high as another's has all of that
-   * node's data. Absent if unknown.
-   */
-  logEnds?(node: Node, signal: AbortSignal): Promise<readonly number[]>;
-  /** Nodes acknowledge writes before syncing them, and rely on replication for durability. */
-  readonly syncsLater?: boolean;
   /** The default faults, in `--nemesis` syntax. */
   readonly usualFaults?: readonly string[];
   /** System-specific faults, by name. */
   readonly faults?: Readonly<Record<string, SystemFault>>;
   /** Configuration values that tests may vary. Absent: none. */
   readonly settings?: Settings;
-  /** Absent if the system has only one version. */
-  readonly releases?: Releases;
   /** Absent if each node runs one process. */
   readonly programs?: NodeProcesses;
-  /** Administrative commands for the running cluster, if it has any. */
-  readonly administration?: Administration;
-  /** Absent if all data is in one Raft group. */
-  readonly shards?: Shards;
 }
 
 export interface Dependency {
@@ -170,7 +188,7 @@ export interface SystemRole extends Role {
   /** Its nodes may turn out to be jobs that exit when they are done. */
   readonly mayComplete?: true;
   /** The role alone, as a system of identical nodes. */
-  readonly system: System;
+  readonly system: RoleSystem;
 }
 
 export type SettingValue = string | number | boolean;

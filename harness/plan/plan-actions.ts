@@ -5,11 +5,9 @@ import type { Goal } from '../../checkers/checklist.ts';
 import type { CheckerSpec } from '../../checkers/registry.ts';
 import { defaultDeadlineMs } from '../../workloads/actions.ts';
 import type { WorkloadSize } from '../../workloads/registry.ts';
-import { defined } from '../core/defined.ts';
 import { UsageError } from '../core/errors.ts';
 import type { System } from '../core/system.ts';
 import { ownKeys } from '../environments/attach/own-keys.ts';
-import type { RecoveryPlan } from '../run/test-plan.ts';
 import type { TestConfig } from './config/test-config.ts';
 
 export function withActionDefaults(config: TestConfig): TestConfig {
@@ -29,15 +27,6 @@ export function actionsOf(
       `the workload actions needs an adapter with actions (--system FILE), but ${name} ${problem}`,
     );
   return { steps, idOffset: isAttached ? ownKeys().offset : 0 };
-}
-
-/** A missed deadline is a violation exactly when a failure to recover would be one. */
-export function withLivenessRule(
-  spec: CheckerSpec | undefined,
-  recovery: RecoveryPlan | undefined,
-): CheckerSpec | undefined {
-  if (spec?.checker !== actions) return spec;
-  return { ...spec, ...defined({ excuse: recovery?.excuse, mayStayDown: recovery?.mayStayDown }) };
 }
 
 export function stepGoals(spec: CheckerSpec | undefined): readonly Goal[] {

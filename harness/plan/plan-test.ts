@@ -7,7 +7,6 @@ import { mutantNamed, mutants } from '../../cluster/built-in/mutants/catalogue.t
 import { type SystemEntry, systems } from '../../cluster/systems/registry.ts';
 import { allWorkloads, defaultOpsPerKey, type WorkloadSize } from '../../workloads/registry.ts';
 import { defined } from '../core/defined.ts';
-import { traitsOf } from '../core/environment-traits.ts';
 import { UsageError } from '../core/errors.ts';
 import { Salt, Stream } from '../core/random.ts';
 import { clientNodes } from '../core/roles.ts';
@@ -19,11 +18,10 @@ import { pairsOf, type Upgrade } from '../run/nemesis/process/version-pair.ts';
 import { faultBands, parseFaultNames } from '../run/nemesis/registry.ts';
 import type { TestPlan } from '../run/test-plan.ts';
 import { checkGoals } from '../run/verdict/check-run.ts';
-import { nodeGoal } from '../run/verdict/node-returns.ts';
+import { nodeGoal } from '../run/verdict/recovery.ts';
 import type { Workload } from '../run/workload.ts';
 import { allowing, isRunKind } from './checks/allow-findings.ts';
 import { costLimitsOf } from './checks/cost-limits.ts';
-import { recoveryPlan, returnPlan } from './checks/recovery-plan.ts';
 import { requireLevel } from './checks/require-level.ts';
 import { checkerOf, checkerSpecOf, liveCheckerOf, modelText } from './checks/workload-checker.ts';
 import {
@@ -37,13 +35,13 @@ import {
 import { environmentOf, environments } from './environments.ts';
 import { defaultFaultsOf } from './faults/default-faults.ts';
 import { losesUnsyncedData } from './faults/first-start.ts';
-import { unsyncedRoles } from './faults/power-targets.ts';
 import { simulatedTiming } from './faults/simulated-timing.ts';
+import { stateLossesOf } from './faults/state-losses.ts';
 import { withVariations } from './faults/variations.ts';
 import { versionPair } from './faults/version-pair.ts';
 import { concurrencyOf } from './flags/concurrency.ts';
 import { mutantAdvice } from './mutant-advice.ts';
-import { actionsOf, stepGoals, withActionDefaults, withLivenessRule } from './plan-actions.ts';
+import { actionsOf, stepGoals, withActionDefaults } from './plan-actions.ts';
 import { planNodes } from './plan-nodes.ts';
 import { refuseImpossible, servedObjects } from './refuse-impossible.ts';
 import { withoutCalls } from './skip-calls.ts';
@@ -101,8 +99,8 @@ function planUnvaried(given: TestConfig, salt: Salt): TestPlan {
   });
   const planned = { config, environment, system, entry, workload, faults, concurrency };
   refuseImpossible({ ...planned, nodes: nodes.length, targets: wanted.targets });
-  const recovery = recoveryOf(planned, wanted.targets);
-  const spec = requiredChecker(withLivenessRule(checkerSpecOf(workload), recovery.recovery), config);
+  const recovery = recoveryOf(planned);
+  const spec = requiredChecker(checkerSpecOf(workload), config);
   const mutant = config.mutant === undefined ? undefined : mutantNamed(config.mutant);
   const settings = resolveSettings(system, config.settings);
   // The memory budget is validated last, as in released versions: scripts pass an invalid one to check a config without running it.
@@ -115,6 +113,8 @@ function planUnvaried(given: TestConfig, salt: Salt): TestPlan {
       model: modelText(workload, spec),
       ...(spec && { checker: spec }),
       ...(config.allow?.some(isRunKind) && { allow: config.allow.filter(isRunKind) }),
+      ...(config.strictExits && { strictExits: true }),
+      ...stateLossesOf({ system, nodes, faults, keepsNoState: bin !== undefined }),
       required: workload.required,
       ...(workload.reads && { reads: workload.reads }),
       environment: environment.name,
@@ -131,7 +131,7 @@ function planUnvaried(given: TestConfig, salt: Salt): TestPlan {
       goals: [
         ...stepGoals(spec),
         ...checkGoals(system, nodes),
-        ...(recovery.returns ? nodes.map(nodeGoal) : []),
+        ...(recovery.returnTimeoutMs === undefined ? [] : nodes.map(nodeGoal)),
       ],
       ...(losesUnsyncedData(faults) && !config.firstStartLoss && { durableStart: true }),
       ...(upgrade && { upgrade }),
@@ -171,26 +171,18 @@ function timingOf(config: ResolvedConfig) {
   } satisfies Partial<TestPlan>;
 }
 
-function recoveryOf(
-  {
-    config,
-    environment,
-    system,
-    workload,
-    faults,
-  }: Pick<TestPlan, 'environment' | 'system' | 'workload' | 'faults'> & { readonly config: ResolvedConfig },
-  targets: FaultTargets,
-): Pick<TestPlan, 'recovery' | 'returns'> {
-  const test = {
-    config,
-    system: { syncsLater: unsyncedRoles(system, targets['power']).length > 0 },
-    faults,
-    isSimulated: traitsOf(environment.name).hasVirtualTime,
-  };
+function recoveryOf({
+  config: { recoveryTimeoutMs: timeoutMs },
+  environment,
+  workload: { progressCalls: writes },
+}: Pick<TestPlan, 'environment' | 'workload'> & { readonly config: ResolvedConfig }): Pick<
+  TestPlan,
+  'recovery' | 'returnTimeoutMs'
+> {
   return {
-    recovery: recoveryPlan(workload, config.recoveryTimeoutMs, test),
+    recovery: writes && { timeoutMs, writes },
     // The built-in register's simulator must replay stored runs event by event, so nothing can be added to their end.
-    ...(environment.epochMs === undefined && { returns: returnPlan(config.recoveryTimeoutMs, test) }),
+    ...(environment.epochMs === undefined && { returnTimeoutMs: timeoutMs }),
   };
 }
 

@@ -3,6 +3,7 @@
 import type { CheckResult } from '../../checkers/checker.ts';
 import { type Checklist, type Conclusion, type Goal } from '../../checkers/checklist.ts';
 import { type NamedTarget } from '../../checkers/coverage/named-targets.ts';
+import type { ExcusedEvent } from '../../checkers/excused-event.ts';
 import type { History } from '../../checkers/history/history.ts';
 import type { Json } from '../../checkers/json.ts';
 import type { CheckerSpec } from '../../checkers/registry.ts';
@@ -25,6 +26,12 @@ export interface PlanSummary {
   readonly durableStart?: true;
   /** What `--allow` accepts besides the checker's anomalies: `liveness`, invariants and assertions. */
   readonly allow?: readonly string[];
+  /** No exit is excused. */
+  readonly strictExits?: true;
+  /** The nodes that do not claim to keep their state under these faults. */
+  readonly stateLosses?: readonly { readonly faults: readonly string[]; readonly nodes: readonly string[] }[];
+  /** The required functions that need not succeed before the faults. */
+  readonly requiredOnlyAfter?: readonly string[];
   /** The functions that must succeed before and after faults, and be tried during them. */
   readonly required: readonly string[];
   /** The functions that do not change the store; absent if the workload does not say. */
@@ -80,6 +87,8 @@ export interface Verdict extends VerdictSentence {
   readonly partial: boolean;
   /** What the run had to show, and whether it did. The conclusion follows from it. Earlier versions did not store it. */
   readonly checklist?: Checklist;
+  /** What went wrong without being a violation, each distinct event once. Absent if nothing did. */
+  readonly excused?: readonly ExcusedEvent[];
   /** For an unknown verdict: what to change to get a definite one, one short line per entry. */
   readonly advice?: readonly string[];
 }

@@ -1,18 +1,21 @@
 // Runs the clients, the nemesis and the observers on a cluster that is up.
 
+import { clockErrorMs, maxClockErrorMs } from '../../checkers/faults/clock-error.ts';
 import { rarePlacesIn } from '../../checkers/faults/rare-places.ts';
 import { isRead } from '../../checkers/history/reads.ts';
 import type { Environment, Node } from '../core/environment.ts';
 import { clientNodes } from '../core/roles.ts';
 import type { System } from '../core/system.ts';
-import { forbiddenPatterns, systemOfNode } from '../core/system-roles.ts';
+import { forbiddenPatterns, rolesOf, systemOfNode } from '../core/system-roles.ts';
 import { type Clock, nanosPerMs } from '../core/time/clock.ts';
 import { clockFromNow, type RunTime } from '../core/time/run-time.ts';
 import type { AssertionCollector } from './assertions/assertion-collector.ts';
 import { type InterpreterReport, interpret } from './interpreter/interpreter.ts';
 import { stoppedCalls } from './interpreter/stopped-calls.ts';
+import type { ExitWatch } from './lifecycle/exit-watch.ts';
 import { NodeLifecycle } from './lifecycle/node-lifecycle.ts';
 import { awaitRecovery } from './liveness/await-recovery.ts';
+import { ServiceTracker } from './liveness/service-tracker.ts';
 import { awaitLeader } from './nemesis/await-leader.ts';
 import { needsRareCode } from './nemesis/await-rare-code.ts';
 import { composeNemesis, type NamedNemesis } from './nemesis/compose.ts';
@@ -44,6 +47,7 @@ export interface Running {
   readonly environment: Environment;
   readonly time: RunTime;
   readonly state: RunState;
+  readonly exits: ExitWatch;
   readonly assertions: AssertionCollector;
 }
 
@@ -54,7 +58,7 @@ export function servingNodes({ plan, environment }: Running): readonly Node[] {
 
 /** Runs the phases. Every fault is healed before this returns or throws. */
 export async function operate(running: Running): Promise<InterpreterReport> {
-  const { plan, environment, time, state } = running;
+  const { plan, environment, time, state, exits } = running;
   using streams = runStreams(plan, time);
   const stream = streams.operations;
   const isHermetic = plan.environment.simulatesController === true;
@@ -63,15 +67,13 @@ export async function operate(running: Running): Promise<InterpreterReport> {
   const { nodes } = environment;
   const served = servingNodes(running);
   const clock = clockFromNow(time);
-  const crashes = { hasCrashed: () => state.hasNewCrash, crashLoopingNode: () => state.crashLoopingNode };
-  const recovery =
-    plan.recovery && awaitRecovery(plan.recovery, { nodes, served, clock, timer: time, ...crashes });
+  const { recovery, ...deadlines } = watchRecovery(running, clock, (node): boolean => lifecycle.isGone(node));
   const { faults, composed, context } = makeNemesis(running, recovery, {
     stream: streams.faults,
     lastWriter: () => lastWriter,
     ...(isHermetic && { callTimeMs: () => callTimeMs }),
   });
-  const lifecycle = new NodeLifecycle({ plan, state, context, nodes, clock }, composed);
+  const lifecycle = new NodeLifecycle({ plan, state, exits, context, clock, ...deadlines }, composed);
   const { nemesis } = lifecycle;
   const healEarly = () => void restore(nemesis, state);
   state.ending.addEventListener('abort', healEarly);
@@ -98,7 +100,8 @@ export async function operate(running: Running): Promise<InterpreterReport> {
   try {
     return await interpret({
       generator:
-        plan.script ?? runPhases({ ...plan.summary, ...plan, faults, stream, outages, ...restrained }),
+        plan.script ??
+        runPhases({ ...plan.summary, ...plan, faults, stream, outages, ...deadlines, ...restrained }),
       threads: plan.summary.concurrency,
       ...(isHermetic && { stream: stream.fork('threads'), hasThreadStreams: true }),
       ...(plan.stopped && { isLeftOut: stoppedCalls(plan.stopped) }),
@@ -110,7 +113,7 @@ export async function operate(running: Running): Promise<InterpreterReport> {
       },
       nemesis: plan.waitForResume ? resumingLate(nemesis, time) : nemesis,
       nemesisTimeoutMs:
-        INTERPRETER_MS + (plan.recovery?.timeoutMs ?? 0) + (environment.maxRestartDelayMs ?? 0),
+        INTERPRETER_MS + (recovery?.nemesis.timeoutMs ?? 0) + (environment.maxRestartDelayMs ?? 0),
       clock,
       timers: time.timers,
       measureLag: () => time.measureLag(),
@@ -139,6 +142,34 @@ export async function operate(running: Running): Promise<InterpreterReport> {
   }
 }
 
+function watchRecovery(running: Running, clock: Clock, isGone: (node: string) => boolean) {
+  const { plan, environment, time: timer, state, exits } = running;
+  const roles = rolesOf(plan.system, plan.summary.nodes).map((role) => role.clientNodes);
+  const isEachNodeChecked = plan.returnTimeoutMs !== undefined;
+  const services = isEachNodeChecked ? new ServiceTracker(plan.workload.required, roles, isGone) : undefined;
+  // A trial of the built-in register has no recovery plan, and fixed deadlines.
+  const extraMs = () =>
+    (plan.recovery ?? plan.returnTimeoutMs) === undefined
+      ? 0
+      : Math.min(maxClockErrorMs, clockErrorMs(state.history()));
+  const { opTimeoutMs } = plan.summary;
+  const cluster = {
+    nodes: environment.nodes,
+    served: servingNodes(running),
+    clock,
+    timer,
+    opTimeoutMs,
+    services,
+    extraMs,
+  };
+  return {
+    recovery:
+      plan.recovery && awaitRecovery(plan.recovery, { ...cluster, hasCrashed: () => exits.hasNewCrash }),
+    fallsShort: () => services?.shortfall() !== undefined,
+    extraMs,
+  };
+}
+
 function watchInternals({ plan, environment, state, assertions }: Running): InternalsWatch | undefined {
   if (plan.failFast !== true || !hasInternalChecks(plan.system)) return undefined;
   return new InternalsWatch({
@@ -147,7 +178,7 @@ function watchInternals({ plan, environment, state, assertions }: Running): Inte
     allow: plan.summary.allow ?? [],
     known: plan.continueAfter ?? [],
     history: () => state.history(),
-    exits: () => state.findings,
+    exits: () => state.crashes,
     assertions: () => assertions.peek(),
     onViolation: (sentence) => state.endForViolation(sentence),
   });

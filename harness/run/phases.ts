@@ -42,6 +42,10 @@ export interface ScheduleOptions {
   readonly finalMs: number;
   readonly overtimeMs?: number;
   readonly recovery?: Pick<RecoveryPlan, 'writes'> | undefined;
+  /** Whether fewer nodes serve than before the faults. */
+  readonly fallsShort?: () => boolean;
+  /** How much longer than `finalMs` the final phase may take. Known once all faults are healed. */
+  readonly extraMs?: () => number;
   readonly stream: Stream;
   /** Holds back client calls. It receives all events. */
   readonly restraint?: Wrapper;
@@ -74,11 +78,15 @@ export function runPhases(options: ScheduleOptions): OpGenerator {
     script,
     onNemesis,
     overtimeOf(options),
-    recovery === undefined ? (same) => same : ifStalled(recovery.writes, wait),
+    recovery === undefined ? (same) => same : ifStalled(recovery.writes, wait, options.fallsShort),
   );
   const work = phases(during(main, traffic), pipe(mark('final'), onNemesis));
   const timedOut = pipe(mark(finalTimeoutMark), onNemesis);
-  const last = pipe(workload.finalGenerator ?? none, onClients, timeLimit(finalMs, timedOut));
+  const last = pipe(
+    workload.finalGenerator ?? none,
+    onClients,
+    timeLimit(() => finalMs + (options.extraMs?.() ?? 0), timedOut),
+  );
   return workload.finalSeesAll === true ? informed(work, last) : phases(work, last);
 }
 

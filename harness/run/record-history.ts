@@ -8,7 +8,7 @@ import { clientNodes } from '../core/roles.ts';
 import { realTime } from '../core/time/run-time.ts';
 import { AssertionCollector } from './assertions/assertion-collector.ts';
 import type { HarnessMeasures } from './finished-run.ts';
-import { handleExit } from './lifecycle/handle-exit.ts';
+import { ExitWatch } from './lifecycle/exit-watch.ts';
 import { parseProcessTarget } from './nemesis/process/named-process-fault.ts';
 import { faultNeeds, needsOfRunning } from './nemesis/registry.ts';
 import { watchLogs } from './observers/watch-logs.ts';
@@ -20,9 +20,7 @@ import type { TestPlan } from './test-plan.ts';
 
 export async function recordHistory(plan: TestPlan, state: RunState): Promise<HarnessMeasures> {
   const { usualPorts, fixedPorts, software, folder: directory } = plan.system;
-  /** Nodes that have not served yet. */
-  const starting = new Set(plan.summary.nodes);
-  let up: Environment | undefined;
+  const exits = new ExitWatch(plan, state);
   const environment = await state.stage('environment up', () =>
     plan.environment.up({
       nodes: plan.summary.nodes,
@@ -37,23 +35,18 @@ export async function recordHistory(plan: TestPlan, state: RunState): Promise<Ha
       note: (text) => state.observer.note?.(text),
       directory: state.directory.path ?? '',
       signal: state.signal,
-      onUnexpectedExit: (exit) =>
-        handleExit(plan, state, exit, {
-          node: up?.nodes.find(({ name }) => name === exit.node),
-          isStarting: starting.has(exit.node),
-        }),
-      onExcusedExit: (node) => void state.restartNode?.(node),
+      onUnexpectedExit: (exit) => exits.onExit(exit),
       onLost: (reason) => state.abort(new EnvironmentError(`lost contact with the cluster: ${reason}`)),
       onMisuse: (error) => state.abort(error),
     }),
   );
-  up = environment;
+  exits.nodes = environment.nodes;
   state.onEnvironment(environment);
   state.addVersions(environment.versions ?? {});
   const { time = realTime } = environment;
   state.timeBy(time);
   const assertions = new AssertionCollector(plan.system, environment.nodes);
-  const running = { plan, environment, time, state, assertions };
+  const running = { plan, environment, time, state, exits, assertions };
   // The built-in simulator's log lines already have timestamps.
   const hasOwnTimes = plan.environment.epochMs !== undefined;
   const watch = hasOwnTimes ? undefined : watchLogs(environment.nodes.flatMap((node) => node.logFiles));
@@ -61,7 +54,12 @@ export async function recordHistory(plan: TestPlan, state: RunState): Promise<Ha
     return await time.drive(async () => {
       await state.stage('faults', async () => refuseMissingCapabilities(plan, environment));
       await state.stage('system up', () =>
-        startCluster(plan, { nodes: environment.nodes, time, ending: state.ending, starting }),
+        startCluster(plan, {
+          nodes: environment.nodes,
+          time,
+          ending: state.ending,
+          starting: exits.starting,
+        }),
       );
       rejectUnknownProcesses(plan);
       for (const text of (await plan.system.warnings?.(environment.nodes, state.ending)) ?? [])
@@ -91,9 +89,8 @@ export async function recordHistory(plan: TestPlan, state: RunState): Promise<Ha
     if (state.directory.path !== undefined && !state.isAborted) {
       await readAssertions(running);
       await keepLogs(plan.system, environment.nodes, state.directory.path, note);
-      const crashed = environment.nodes.filter(({ name }) =>
-        state.findings.some(({ node }) => node === name),
-      );
+      const { crashes } = state;
+      const crashed = environment.nodes.filter(({ name }) => crashes.some(({ node }) => node === name));
       await keepCrashedData(crashed, state.directory.path, note);
     }
     await state.stage('environment down', async () => {

@@ -4,10 +4,9 @@ import { actions } from '../../checkers/actions/steps.ts';
 import type { CheckResult } from '../../checkers/checker.ts';
 import { type History, HistoryBuilder } from '../../checkers/history/history.ts';
 import type { Op } from '../../checkers/history/operation.ts';
-import type { Environment, MessageCount, UnexpectedExit } from '../core/environment.ts';
+import type { Environment, MessageCount } from '../core/environment.ts';
 import { traitsOf } from '../core/environment-traits.ts';
 import { EnvironmentError, ImpossibleFaultError } from '../core/errors.ts';
-import { crashSite, formerCrashSites } from '../core/process/crash-site.ts';
 import { errorLine } from '../core/process/process-log.ts';
 import { shellWords } from '../core/process/shell-words.ts';
 import { nanosPerMs } from '../core/time/clock.ts';
@@ -19,13 +18,13 @@ import { type FailFast, failFast } from './observers/fail-fast.ts';
 import { provenance } from './run-directory/provenance.ts';
 import type { RunKeeper } from './run-directory/run-directory.ts';
 import type { RunObserver, TestPlan } from './test-plan.ts';
-import { nodesOf } from './verdict/check-run.ts';
+import { judgedRun } from './verdict/check-run.ts';
 import { ClientBugs } from './verdict/client-bugs.ts';
 import { conclude } from './verdict/conclude.ts';
-import type { ForbiddenLine } from './verdict/forbidden-lines.ts';
-import type { NodeReturn } from './verdict/node-returns.ts';
+import { crashesOf, plainExit } from './verdict/crashes.ts';
+import type { JudgedRun } from './verdict/excuses.ts';
 import { overload, overloadNote } from './verdict/overload-note.ts';
-import { isKnownViolation } from './verdict/signatures.ts';
+import type { RecordedExit, RecordedFacts } from './verdict/recorded-facts.ts';
 
 /** A stage that failed sooner than this did not time out, so the machine's load is not the cause. */
 const minSlowStageMs = 3_000;
@@ -53,14 +52,13 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
   readonly directory: Keeper;
   readonly problems: HarnessProblem[] = [];
   /** Observations besides the history, for run.json. Each is absent where the system or the environment does not provide it. */
-  readonly seen: {
-    forbiddenLines?: readonly ForbiddenLine[];
+  readonly seen: { -readonly [Fact in Exclude<keyof RecordedFacts, 'exits'>]?: RecordedFacts[Fact] } & {
     messageCounts?: readonly MessageCount[];
     heldAtEnd?: readonly string[];
     assertions?: readonly Assertion[];
-    nodeReturns?: readonly NodeReturn[];
     commandWords?: readonly string[];
   } = {};
+  readonly exits: RecordedExit[] = [];
   readonly observer: RunObserver;
   /** Aborted by the user. */
   readonly signal: AbortSignal;
@@ -68,24 +66,12 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
   readonly ending: AbortSignal;
   readonly onEnvironment: (environment: Environment) => void;
   currentStage = 'start';
-  /** Set while crashed nodes can be restarted. False if the node stays down. */
-  restartNode: ((node: string) => boolean) | undefined;
-  /** Set while restart policies apply. True if it has taken care of the exit. */
-  applyRestartPolicy: ((exit: UnexpectedExit) => boolean) | undefined;
-  /** Called for a node that exits with 0 while clients run, and is taken for a job. */
-  onPresumedJob: ((node: string) => void) | undefined;
-  /** The nodes whose latest crash is a new violation, or has left them down. */
-  readonly lostNodes = new Set<string>();
-  /** A node has crashed in a way that the run does not continue after. */
-  hasNewCrash = false;
-  /** The node that the latest crash left down, because it kept crashing right after its start. */
-  crashLoopingNode: string | undefined;
+  lastOpTime: number | undefined;
   /** The first stage that threw. */
   failedStage: string | undefined;
-  readonly #exits: UnexpectedExit[] = [];
   readonly #warnings: string[] = [];
-  #exitsAreFindings = true;
-  #lastOpTime: number | undefined;
+  #isEnvironmentLost = false;
+  #isComplete = false;
   readonly #plan: TestPlan;
   readonly #history = new HistoryBuilder();
   readonly #loss = new AbortController();
@@ -132,7 +118,7 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
     this.#history.append(op);
     const userError = op.error && this.#clientBugs.add(op.error);
     if (userError !== undefined) this.observer.note?.(userError);
-    this.#lastOpTime = op.time;
+    this.lastOpTime = op.time;
     this.directory.record?.(op);
     this.observer.op?.(op);
     this.#failFast?.watch(op);
@@ -191,23 +177,33 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
   /** Ends the run because its whole environment is gone, which may be why processes exited. */
   abort(error: EnvironmentError): void {
     if (this.isAborted) return;
-    this.#exitsAreFindings = false;
+    const { crashes } = this;
+    this.#isEnvironmentLost = true;
     this.endFor(error);
-    for (const { node, lastWords } of this.#exits) {
+    for (const { node, lastWords } of crashes) {
       if (node === error.node) continue;
       const message = `${node} crashed: ${errorLine(lastWords)}`;
       this.problems.push({ stage: 'environment', node, message });
     }
   }
 
-  /** Ends the run for a crash that keeps the cluster from starting, and that counts as a violation. */
-  endForStartupCrash(): void {
+  /** Ends the run for a crash, with --stop-on-crash. */
+  endForCrash(): void {
     this.#crash.abort();
   }
 
-  /** Exits that count as violations: none if the environment was lost. */
-  get findings(): readonly UnexpectedExit[] {
-    return this.#exitsAreFindings ? this.#exits : [];
+  /** It has no exits if the environment was lost. Those are listed as problems. */
+  get facts(): RecordedFacts & RunState['seen'] {
+    return { ...this.seen, exits: this.#isEnvironmentLost ? [] : this.exits };
+  }
+
+  judgedSoFar(): JudgedRun {
+    return judgedRun(this.#plan.summary, this.history(), this.facts, !this.#isComplete);
+  }
+
+  /** The exits that nothing excuses. */
+  get crashes(): readonly RecordedExit[] {
+    return this.facts.exits.length === 0 ? [] : crashesOf(this.judgedSoFar());
   }
 
   get isAborted(): boolean {
@@ -230,34 +226,6 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
     this.observer.note?.(text);
   }
 
-  unexpectedExit(exit: UnexpectedExit, { isRestarted = false } = {}): void {
-    this.#exits.push({
-      ...exit,
-      ...(this.#lastOpTime !== undefined && { time: Math.min(this.#lastOpTime, exit.time ?? Infinity) }),
-    });
-    this.observer.note?.(`${exit.node} crashed (${exit.signal ?? `exit code ${exit.code}`})`);
-    const isKnown = this.#isKnownCrash(exit);
-    this.hasNewCrash ||= !isKnown;
-    if (this.currentStage !== 'operations') return;
-    const { stopOnCrash, system } = this.#plan;
-    // A restart policy keeps the run going, but the crash still counts.
-    const goesOn = isKnown || (stopOnCrash !== true && system.restartsAfter?.(exit) === true);
-    const isRestarting = goesOn && (isRestarted || this.restartNode?.(exit.node) === true);
-    if (isKnown && isRestarting) this.lostNodes.delete(exit.node);
-    else this.lostNodes.add(exit.node);
-    this.crashLoopingNode = goesOn && !isRestarting ? exit.node : undefined;
-    if (stopOnCrash === true && !isRestarting) this.#crash.abort();
-  }
-
-  #isKnownCrash(exit: UnexpectedExit): boolean {
-    const { continueAfter: known } = this.#plan;
-    if (known === undefined) return false;
-    const nodes = nodesOf(this.history(), { exits: this.#exits });
-    return [crashSite(exit, nodes), ...formerCrashSites(exit, nodes)].some((site) =>
-      isKnownViolation(known, 'crashes', site),
-    );
-  }
-
   /** With --fail-fast, ends operations because of a violation that the history does not show. */
   endForViolation(sentence: string): void {
     if (!this.ending.aborted) this.#failFast?.stop(sentence);
@@ -274,6 +242,7 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
     const { messageCounts, heldAtEnd } = this.seen;
     const interrupted = this.signal.aborted;
     const partial = this.ending.aborted || measures === undefined;
+    this.#isComplete = !partial;
     const endedEarly = this.#failFast?.found();
     const verdict = conclude({
       result,
@@ -345,8 +314,8 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
         checker: this.#plan.checker.name,
         ...this.#dates,
         versions: this.#versions,
-        unexpectedExits: this.findings,
-        ...this.seen,
+        unexpectedExits: this.crashes.map(plainExit),
+        ...this.facts,
         ...more,
       });
     } catch (cause) {

@@ -16,7 +16,7 @@ import type { TestPlan } from './test-plan.ts';
 import { checkRun } from './verdict/check-run.ts';
 import { hiddenReadProblems } from './verdict/client-bugs.ts';
 import { faultProblems } from './verdict/fault-problems.ts';
-import { findForbiddenLines } from './verdict/forbidden-lines.ts';
+import { findAllForbiddenLines } from './verdict/forbidden-lines.ts';
 import { leaderNote } from './verdict/leader-note.ts';
 import { withoutTimings } from './verdict/without-timings.ts';
 
@@ -69,21 +69,21 @@ export async function runAndKeep<Keeper extends RunKeeper>(
   const never = forbiddenPatterns(plan.system, plan.summary.nodes);
   if (never.size > 0 && state.directory.path !== undefined) {
     const { path } = state.directory;
-    state.seen.forbiddenLines = await findForbiddenLines(path, never, logMarks(history));
+    Object.assign(state.seen, await findAllForbiddenLines(path, never, logMarks(history)));
   }
+  const brokenChecks = plan.findBrokenChecks?.(history) ?? [];
+  if (brokenChecks.length > 0) state.seen.brokenChecks = brokenChecks;
   for (const problem of faultProblems(history)) state.problems.push(problem);
   state.problems.push(...hiddenReadProblems(history, plan.summary));
   const { summary, checkTimeoutMs, checkMemoryBytes: memoryBytes } = plan;
   const decision = {
-    ...summary,
-    ...state.seen,
+    plan: { ...summary, required: plan.workload.required },
+    ...state.facts,
     statusLines: state.directory.path === undefined ? undefined : await readStatusLines(state.directory.path),
     checker: plan.checker,
     isPartial: measures === undefined || state.ending.aborted,
     // In-memory runs are fuzz trials, and the fuzzer reruns failing ones many times.
     verdictOnly: state.directory.path === undefined || plan.environment.simulatesController === true,
-    required: plan.workload.required,
-    exits: state.findings,
   };
   // After Ctrl-C the user is waiting.
   const timeMs = state.signal.aborted ? Math.min(INTERRUPTED_CHECK_MS, checkTimeoutMs) : checkTimeoutMs;

@@ -1,6 +1,7 @@
 // All decisions about a run, made before it has any effect.
 
 import type { Checker } from '../../checkers/checker.ts';
+import type { History } from '../../checkers/history/history.ts';
 import type { Op } from '../../checkers/history/operation.ts';
 import type { LiveChecker } from '../../checkers/online/live-checker.ts';
 import type { EnvironmentProvider } from '../core/environment.ts';
@@ -10,6 +11,7 @@ import type { PlanSummary } from './finished-run.ts';
 import type { OpGenerator } from './generator/generator.ts';
 import type { Stopped } from './interpreter/stopped-calls.ts';
 import type { FaultTargets } from './nemesis/fault-targets.ts';
+import type { BrokenCheck } from './verdict/recorded-facts.ts';
 import type { Workload } from './workload.ts';
 
 export interface TestPlan {
@@ -56,8 +58,10 @@ export interface TestPlan {
   readonly leaderMs?: number;
   /** Absent: the run does not wait for a stalled cluster. */
   readonly recovery?: RecoveryPlan | undefined;
-  /** Absent: the run does not check that its nodes come back. */
-  readonly returns?: ReturnPlan;
+  /** How soon after the last heal every node must be back, and each call be served as before. Absent: neither is checked. */
+  readonly returnTimeoutMs?: number;
+  /** The rules that the run broke, among those that only its environment can check. Called at the end. */
+  readonly findBrokenChecks?: (history: History) => readonly BrokenCheck[];
   /** The timeout for all final reads together. */
   readonly finalMs: number;
   /** The timeout for all nodes to become ready. */
@@ -87,14 +91,7 @@ export interface RecoveryPlan {
   readonly timeoutMs: number;
   /** The functions whose success counts as progress. */
   readonly writes: readonly string[];
-  /** Why a cluster that does not recover is not a violation in this run. */
-  readonly excuse?: string;
-  /** A correct store may need an operator after this run's faults, or the user allows it, so a stall is not even suspicious. */
-  readonly mayStayDown?: true;
 }
-
-/** Every node must be back within the timeout, under the same rules as the cluster. */
-export type ReturnPlan = Omit<RecoveryPlan, 'writes'>;
 
 /** Progress of a run for the user. The run does not depend on it. */
 export interface RunObserver {

@@ -33,6 +33,7 @@ function results(run: TestRun): object {
     partial: run.verdict.partial,
     advice: run.verdict.advice,
     checklist: run.verdict.checklist,
+    excused: run.verdict.excused,
     startedAt: run.startedAt,
     operations: { total: operations, ...outcomes },
     availability: runAvailability(run.history, facts, run.plan.faults),

@@ -4,13 +4,13 @@
 
 import { liveness } from '../../checkers/faults/liveness.ts';
 import type { Conclusion, TestRun } from '../../harness/run/finished-run.ts';
-import { nodesCheck } from '../../harness/run/verdict/node-returns.ts';
-import { checkItems } from '../../harness/run/verdict/run-checklist.ts';
+import { nodesCheck } from '../../harness/run/verdict/recovery.ts';
 import { isImported } from '../model/run-facts.ts';
 import type { Report } from '../report.ts';
 import { shortened } from '../text/safe-text.ts';
 import { checklistTable } from './checklist-table.ts';
 import { html } from './escape.ts';
+import { excusedSection } from './excused-section.ts';
 import { conclusionLooks } from './icons.ts';
 import { wholePage } from './page.ts';
 import { pageScript } from './page-script.ts';
@@ -55,6 +55,7 @@ function allSections(view: RunView): readonly Section[] {
     { id: 'steps', title: 'Step by step', body: () => stepsSection(view) },
     { id: 'properties', title: 'Properties', body: () => propertiesSection(view) },
     { id: 'violation', title: 'Violation', body: () => violation(view) },
+    excusedSection(run.verdict.excused ?? []),
     { id: 'isolation', title: 'Isolation levels', body: () => isolationSection(run.result) },
     {
       id: 'consistency',
@@ -79,7 +80,7 @@ ${guarded(() => availability(view))}`,
     {
       id: 'checks',
       title: 'Checklist',
-      body: () => checklistTable(run.verdict.checklist ?? checkItems(run.result)),
+      body: () => checklistTable(run.verdict.checklist ?? run.result.checklist),
     },
     { id: 'logs', title: 'Node logs', body: () => nodeLogs(view) },
     { id: 'harness', title: 'Harness', body: () => harnessSection(view) },
@@ -98,18 +99,19 @@ function openSections({ verdict, result }: TestRun): readonly string[] {
   const logs = result.parts?.[liveness] !== undefined || isNodeDown ? ['logs'] : [];
   const details = result.counterexamples === undefined ? overviewSections : evidenceSections;
   const orders: Record<Conclusion, readonly string[]> = {
-    valid: ['properties', ...overviewSections],
+    valid: ['excused', 'properties', ...overviewSections],
     violation: [
       'cause',
       'properties',
       'steps',
       'violation',
       ...violated,
+      'excused',
       ...details.slice(0, 2),
       ...logs,
       ...details.slice(2),
     ],
-    unknown: ['properties', ...diagnosisSections, ...logs],
+    unknown: ['excused', 'properties', ...diagnosisSections, ...logs],
     'harness-failure': ['harness', ...overviewSections],
     interrupted: overviewSections,
   };

@@ -4,7 +4,7 @@ import type { NodeSpan } from '../../checkers/faults/node-faults.ts';
 import type { History } from '../../checkers/history/history.ts';
 import { isJsonObject } from '../../checkers/json.ts';
 import type { TestRun } from '../../harness/run/finished-run.ts';
-import { nodesCheck } from '../../harness/run/verdict/node-returns.ts';
+import { nodesCheck } from '../../harness/run/verdict/recovery.ts';
 import type { NodeStrip } from './node-timelines.ts';
 
 export function withMissingNodes(strips: readonly NodeStrip[], { history, result }: TestRun): NodeStrip[] {

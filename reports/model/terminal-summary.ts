@@ -8,6 +8,7 @@ import { safeLine, shortened, singleLine } from '../text/safe-text.ts';
 import { splitTrailingCommand } from '../text/trailing-command.ts';
 import { wrappedText } from '../text/wrap-text.ts';
 import { asSentence, violationSections } from './describe-violation.ts';
+import { excusedLine } from './excused-events.ts';
 import { isImported } from './run-facts.ts';
 import { sentenceParts } from './sentence-parts.ts';
 import { uncheckedLines } from './verdict-parts.ts';
@@ -35,6 +36,7 @@ const colorOf: Readonly<Record<Conclusion, 'green' | 'red' | 'yellow'>> = {
 const maxDiagramLines = 9;
 const maxProblems = 2;
 const maxUnchecked = 8;
+const maxExcused = 4;
 const maxAdvice = 3;
 
 /** Several lines without a final newline. */
@@ -94,9 +96,12 @@ function contextOf(run: TestRun): string[] {
 }
 
 function omittedFromVerdict(run: TestRun): string[] {
+  const { excused = [] } = run.verdict;
   const notes = isImported(run) ? (run.notes ?? []) : [];
   return [
     ...notes.map((note) => safeLine(shortened(note, 600))),
+    ...excused.slice(0, maxExcused).map(excusedLine),
+    ...(excused.length > maxExcused ? [`${excused.length - maxExcused} more excused in the report.`] : []),
     ...uncheckedLines(run, maxUnchecked).map((line) => `Not checked: ${line}`),
   ];
 }

@@ -6,6 +6,7 @@ import { plural } from '../../checkers/plural.ts';
 import type { TestRun } from '../../harness/run/finished-run.ts';
 import { countText, safeLine, shortened } from '../text/safe-text.ts';
 import { asSentence, reductionText, type ViolationSection, violationSections } from './describe-violation.ts';
+import { excusedLine, excusedTitle } from './excused-events.ts';
 import { faultActions, faultTotals } from './fault-history.ts';
 import { forbiddenLogExcerpts } from './forbidden-lines.ts';
 import { isImported, operationTotals, type RunFacts, runFacts } from './run-facts.ts';
@@ -54,8 +55,8 @@ export function repeatedSections({ evidence, because }: Counterexample): Violati
   return evidence === undefined && because.length > 0 ? ['mentioned', 'details'] : [];
 }
 
-/** Problems, notes and log lines that must never appear. */
-export function incidentParts({ problems, notes = [], result }: TestRun): Part[] {
+/** Problems, excused events, notes and log lines that must never appear. */
+export function incidentParts({ problems, notes = [], result, verdict: { excused = [] } }: TestRun): Part[] {
   return [
     ...forbiddenLogExcerpts(result).flatMap(({ place, lines }) => excerptOf(safeLine(place), lines)),
     ...list(
@@ -69,6 +70,7 @@ export function incidentParts({ problems, notes = [], result }: TestRun): Part[]
       ),
     ),
     ...problems.flatMap(({ node, log = [] }) => excerptOf(safeLine(node ?? ''), log)),
+    ...(excused.length === 0 ? [] : [{ title: excusedTitle, lines: excused.map(excusedLine) }]),
     ...list('Notes', notes),
   ];
 }

@@ -1,6 +1,6 @@
 // Splits a history by log, and follows where consumers are. A call with several micro-operations becomes an operation for each.
 
-import { faultCalls } from '../../faults/fault-spans.ts';
+import type { RecordingFacts } from '../../checker.ts';
 import { timedOutFinalPhase } from '../../faults/final-timeout.ts';
 import type { History } from '../../history/history.ts';
 import type { Operation, Process } from '../../history/operation.ts';
@@ -32,28 +32,18 @@ export interface LogOperations extends ObjectOperations {
   readonly emptyPolls: EmptyPoll[];
   /** Whether the run's final polls ended at their timeout. */
   readonly timedOut: boolean;
-  /** Whether they did so after a fault that may delay delivery for any length of time. */
+  /** Whether a record that they did not deliver may only be late. */
   readonly mayBeDelayed: boolean;
 }
 
-/** A correct store need not recover from these faults on its own: a record with a future timestamp, for example, has to wait. */
-const delayingFaults: ReadonlySet<string> = new Set([
-  'bump-clock',
-  'strobe-clock',
-  'rate-clock',
-  'rate-monotonic',
-  'fill-disk',
-  'break-disk',
-  'make-read-only',
-]);
-
-export function splitLogs(history: History): Map<string | undefined, LogOperations> {
+export function splitLogs(
+  history: History,
+  recording?: RecordingFacts,
+): Map<string | undefined, LogOperations> {
   const logs = new Map<string | undefined, LogOperations>();
   const finalFrom = timedOutFinalPhase(history) ?? Infinity;
   const timedOut = finalFrom !== Infinity;
-  const mayBeDelayed =
-    timedOut &&
-    faultCalls(history).some(({ f, outcome }) => delayingFaults.has(f) && outcome.status === 'applied');
+  const mayBeDelayed = timedOut && recording?.deadlineExcuse !== undefined;
   const logOf = (name: string | undefined): LogOperations => {
     const log = logs.get(name) ?? {
       history,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { budget } from '../../checker.ts';
+import { budget, type RecordingFacts } from '../../checker.ts';
 import { History, type NewOp } from '../../history/history.ts';
 import type { Json } from '../../json.ts';
 import { builtInChecker } from '../../registry.ts';
@@ -23,9 +23,9 @@ const phase = (value: string): Event[] => [
   { process: 'nemesis', f: 'phase', type: 'info', value: { status: 'applied' } },
 ];
 
-function check(calls: Event[][], allow: string[] = []) {
+function check(calls: Event[][], allow: string[] = [], recording?: RecordingFacts) {
   const history = History.of(calls.flat().map((event, i) => ({ ...event, time: i * 1e6 })));
-  return builtInChecker({ checker: 'log', allow }).check(history, budget({}));
+  return builtInChecker({ checker: 'log', allow }).check(history, budget({}), recording);
 }
 
 const firstDelivered = [send('a', 0), send('b', 1), poll(0, [[0, 'a']])];
@@ -47,16 +47,15 @@ describe('in a run', () => {
     });
   });
 
-  it.each([
-    ['bump-clock', 'applied', 'unknown'],
-    ['bump-clock', 'skipped', 'invalid'],
-    ['kill', 'applied', 'invalid'],
-  ])('after a %s that was %s, it is %s', async (f, status, validity) => {
+  it('a clock fault does not excuse it, but the excuse of a run from an earlier version does', async () => {
     const fault: Event[] = [
-      { process: 'nemesis', f, type: 'invoke' },
-      { process: 'nemesis', f, type: 'info', value: { status, evidence: {} } },
+      { process: 'nemesis', f: 'bump-clock', type: 'invoke' },
+      { process: 'nemesis', f: 'bump-clock', type: 'info', value: { status: 'applied', evidence: {} } },
     ];
-    expect((await check([fault, ...timedOut(poll(1, []))])).validity).toBe(validity);
+    const calls = [fault, ...timedOut(poll(1, []))];
+    expect((await check(calls)).validity).toBe('invalid');
+    const recording = { isPartial: false, deadlineExcuse: { reason: 'clock', isStall: false } };
+    expect((await check(calls, [], recording)).validity).toBe('unknown');
   });
 
   it('a record whose send returned no offset is a violation too, also if a poll without a result missed it', async () => {

@@ -7,6 +7,7 @@ import type { Failure } from '../../../checkers/actions/steps.ts';
 import { isInPackage, placesOf, type SourceLine } from '../../../harness/core/error-place.ts';
 import { causes, errorText } from '../../../harness/core/error-text.ts';
 import { isFailedAssertion } from '../../../harness/core/failed-assertion.ts';
+import { isOutageError, isOutageText } from '../../../harness/core/outage-errors.ts';
 import { ResultError } from '../clients/call-results.ts';
 
 interface Comparison {
@@ -26,11 +27,8 @@ interface AssertionError extends Comparison {
 const maxSummaryLength = 240;
 const maxDetailLength = 2_000;
 const equalities = ['==', 'strictEqual', 'deepEqual', 'deepStrictEqual', 'toBe', 'toEqual', 'toStrictEqual'];
-const connectionErrors = /^(?:ECONN|EPIPE|ETIMEDOUT|E\w+UNREACH|UND_ERR_|AbortError|TimeoutError)/;
 /** For `resolves` and `rejects`, Jest and Vitest keep the promise's error only as text, after these words. */
 const quotedRejection = /^(?:promise rejected|Rejected to value:|Received message:) (.*)/m;
-const connectionMessages =
-  /ECONN|EPIPE|ETIMEDOUT|UNREACH|AbortError|fetch failed|terminated|socket|connection|time(?:d )?out|operation was aborted/i;
 
 /** Undefined unless an assertion failed. Helpers for retries and transactions may have wrapped it in another error. */
 export function failureOf(error: unknown): Failure | undefined {
@@ -38,9 +36,10 @@ export function failureOf(error: unknown): Failure | undefined {
     (each) => isFailedAssertion(each) && (each === error || placeInTest(each) !== undefined),
   );
   // `assert.rejects` and `assert.ifError` also fail for an error that says nothing about the system.
-  if (assertion === undefined || isConnectionError(assertion.actual)) return undefined;
+  if (assertion === undefined || (assertion.actual instanceof Error && isOutageError(assertion.actual)))
+    return undefined;
   const message = stripVTControlCharacters(assertion.message ?? '').trim();
-  if (quotesConnectionError(assertion, message)) return undefined;
+  if (quotesOutage(assertion, message)) return undefined;
   const { expected, actual } = assertion.matcherResult ?? assertion;
   const place = placeInTest(assertion);
   const source = place && sourceAt(place);
@@ -74,14 +73,9 @@ function hasValues(assertion: AssertionError): boolean {
   return expected !== undefined || actual !== undefined;
 }
 
-function quotesConnectionError(assertion: AssertionError, message: string): boolean {
+function quotesOutage(assertion: AssertionError, message: string): boolean {
   const rejection = quotedRejection.exec(message)?.[1];
-  return rejection !== undefined && (connectionMessages.test(rejection) || isConnectionError(assertion));
-}
-
-function isConnectionError(error: unknown): boolean {
-  const names = causes(error).flatMap((each) => [Object(each).code, Object(each).name]);
-  return error instanceof Error && names.some((name) => connectionErrors.test(String(name)));
+  return rejection !== undefined && (isOutageText(rejection) || isOutageError(Object(assertion).cause));
 }
 
 /** The error with its line, if it is a bug in the test. */

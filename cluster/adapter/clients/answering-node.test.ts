@@ -62,8 +62,8 @@ describe('answeredBy', () => {
     expect(outcome).toMatchObject({ type: 'info', error: { code: 'client-mistake', message } });
   });
 
-  it('must be a function', async () => {
-    await expect(invoke({ ...reporting('n2'), answeredBy: 'n2' })).rejects.toThrow('answeredBy');
+  it('is ignored unless it is a function', async () => {
+    expect(await invoke({ ...reporting('n2'), answeredBy: 'n2' })).toEqual({ type: 'ok', value: 4 });
   });
 });
 

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Node } from '../../../harness/core/environment.ts';
+import { roleTraitsOf } from '../../../harness/core/system-roles.ts';
 import type { FaultContext } from '../../../harness/run/nemesis/fault-context.ts';
 import { makeFault } from '../../../harness/run/nemesis/registry.ts';
 import { FakeCluster, never } from '../../../harness/run/nemesis/testdata/fake-cluster.ts';
@@ -130,7 +131,7 @@ describe('the administration of a store', () => {
       members: ({ name }) => (name === 'n3' && leaves < 3 ? ['n1', 'n2', 'n3'] : ['n1', 'n3']),
     });
     const { nodes } = own.environment;
-    await own.system.administration?.remove?.(nodes[1] as Node, nodes, never);
+    await roleTraitsOf(own.system).administration?.remove?.(nodes[1] as Node, nodes, never);
     expect(leaves).toBe(3);
   });
 

@@ -88,8 +88,6 @@ function membership<Connection>(store: Store<Connection>, cluster: Cluster): Mem
     joinTimeoutMs,
     async remove(node, nodes, signal) {
       if (absences.get(node) === 'left') return undefined;
-      // Some stores exit when their node is removed from the cluster.
-      node.excuseExits(true);
       const others = nodes.filter((other) => other !== node);
       // `members` may omit a node whose join was abandoned, as a learner or a member without a name.
       const mayBeUnlisted = absences.get(node) === 'rejoining';
@@ -128,7 +126,6 @@ function membership<Connection>(store: Store<Connection>, cluster: Cluster): Mem
         result = 'unlisted';
       });
       requested.delete(node);
-      if (result === 'declined') node.excuseExits(absences.has(node));
       if (result === undefined) absences.set(node, 'left');
       return result;
     },
@@ -142,7 +139,6 @@ function membership<Connection>(store: Store<Connection>, cluster: Cluster): Mem
         });
       }
       absences.delete(node);
-      node.excuseExits(false);
     },
   };
 }

@@ -1,7 +1,7 @@
 // Joins the systems of several roles into one, which hands each call to the role of its node.
 
 import type { Node } from '../../../harness/core/environment.ts';
-import type { System, SystemRole } from '../../../harness/core/system.ts';
+import type { RoleSystem, System, SystemRole } from '../../../harness/core/system.ts';
 
 type Joined = Omit<System, 'start' | 'awaitReady'> & { readonly systemOf: (node: Node) => System };
 
@@ -21,7 +21,7 @@ export function joinRoles(roles: readonly SystemRole[]): Joined {
         .filter((role) => own(role, nodes).length > 0)
         .map(async (role) => call(role.system, own(role, nodes), role.name)),
     );
-  const has = (member: keyof System): boolean => systems.some((system) => system[member] !== undefined);
+  const has = (member: keyof RoleSystem): boolean => systems.some((system) => system[member] !== undefined);
   const { system: front } = roles.find(({ clientNodes }) => clientNodes.length > 0) as SystemRole;
   const { name, description, objects = {}, folder, usualFaults, usualPorts } = front;
   return {

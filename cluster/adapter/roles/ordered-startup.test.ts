@@ -30,40 +30,10 @@ function project(services: Record<string, ServiceConfig>) {
   };
 }
 
-const exit = (node: string, code: number | null, lastWords = '') => ({
-  node,
-  code,
-  signal: code === null ? 'SIGSEGV' : null,
-  lastWords,
-});
-
-it.each([
-  ['always', 1, 'connection refused', true, true],
-  ['always', 1, 'Exception in thread "main" java.net.ConnectException', true, true],
-  ['always', 1, 'connection refused', false, false],
-  ['always', null, '', true, false],
-  ['always', 139, '', true, false],
-  ['always', 2, 'panic: index out of range', true, false],
-  ['always', 1, 'AssertionError [ERR_ASSERTION]: negative balance', true, false],
-  ['on-failure', 0, '', true, false],
-  ['no', 1, '', true, false],
-])(
-  'restart: %s, exit code %s after "%s", starting: %s, excused: %s',
-  (restart, code, log, isStarting, isExcused) => {
-    const { startup } = project({ web: { restart } });
-    expect(startup.excuseExit(exit('web', code, log), isStarting) !== undefined).toBe(isExcused);
-  },
-);
-
-it('gives up on a service that keeps exiting during startup', () => {
-  const { startup } = project({ web: { restart: 'always' } });
-  expect(Array.from({ length: 20 }, () => startup.excuseExit(exit('web', 1), true)).at(-1)).toBeUndefined();
-});
-
 it('never starts a completed job again', async () => {
   const { startup, started, node } = project({ fixtures: {} });
   await startup.start(node('fixtures'));
-  startup.excuseExit(exit('fixtures', 0), false);
+  startup.markCompleted('fixtures');
   await startup.start(node('fixtures'));
   expect(started).toEqual(['fixtures']);
 });
@@ -72,9 +42,7 @@ it('takes neither a replica nor a listening service for a job', async () => {
   const { startup, ports } = project({ kv1: {}, kv2: {}, mirror: {}, fixtures: {} });
   ports['mirror'] = [6379];
   await startup.observeHealthy();
-  expect(['kv2', 'mirror', 'fixtures'].filter((name) => startup.excuseExit(exit(name, 0), false))).toEqual([
-    'fixtures',
-  ]);
+  expect(['kv2', 'mirror', 'fixtures'].filter((name) => startup.mayComplete(name))).toEqual(['fixtures']);
 });
 
 it.each([

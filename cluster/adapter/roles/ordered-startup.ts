@@ -1,10 +1,8 @@
-// Starts the nodes of a system with roles in the order of their dependencies, and knows which exits are part of starting.
+// Starts the nodes of a system with roles in the order of their dependencies, and knows which of them are jobs.
 
 import type { Node, UnexpectedExit } from '../../../harness/core/environment.ts';
 import { errorText } from '../../../harness/core/error-text.ts';
 import { EnvironmentError } from '../../../harness/core/errors.ts';
-import { isOrdinaryExit } from '../../../harness/core/process/ordinary-exit.ts';
-import { errorLine } from '../../../harness/core/process/process-log.ts';
 import type { Health, System } from '../../../harness/core/system.ts';
 import { realTime, timeoutSignal } from '../../../harness/core/time/run-time.ts';
 import { awaitListening, checkClientPort } from '../startup/await-listening.ts';
@@ -21,15 +19,12 @@ const optionalWaitMs = 30_000;
 /** A service without declared ports that neither listens nor exits within this time is taken for a worker. */
 const settleMs = 5_000;
 const settlePollMs = 200;
-/** As in Docker, the delay doubles with each restart. */
-const firstRestartMs = 100;
-const maxRestarts = 8;
 
 interface Progress {
   readonly layout: NodeLayout;
   readonly node: Node;
   state: 'new' | 'starting' | 'started' | 'completed';
-  restarts: number;
+  wasRestarted?: true;
   /** Settles once. A restarted node only has to listen again. */
   healthy?: Promise<void>;
   /** Its health check did not pass even without faults, so it says nothing afterwards. */
@@ -53,7 +48,7 @@ export class OrderedStartup {
   /** Begins a run in which Faultline starts the node. */
   reset(node: Node, nodes: readonly Node[]): void {
     const layout = this.#layouts.find(({ name }) => name === node.name);
-    if (layout !== undefined) this.#progress.set(node.name, { layout, node, state: 'new', restarts: 0 });
+    if (layout !== undefined) this.#progress.set(node.name, { layout, node, state: 'new' });
     this.#nodes = nodes;
     this.#listeners = new Listeners(nodes, (each) => this.#declaredPorts(each));
     this.#jobsAreDone = undefined;
@@ -63,6 +58,7 @@ export class OrderedStartup {
   async start(node: Node, signal?: AbortSignal): Promise<void> {
     const progress = this.#progress.get(node.name);
     if (progress?.state === 'completed') return;
+    if (progress !== undefined && progress.state !== 'new') progress.wasRestarted = true;
     if (progress?.state !== 'new') return this.#systemOf(node).start(node, this.#nodes, signal);
     progress.state = 'starting';
     const limit = signal ?? timeoutSignal(defaultTimeoutMs);
@@ -103,7 +99,7 @@ export class OrderedStartup {
     const { layout, node } = progress;
     if (layout.service === undefined || layout.servesClients || this.#healthCommand(progress)) return;
     const time = node.time ?? realTime;
-    const isLikelyJob = () => layout.mayComplete && (hasJobName(node.name) || progress.restarts > 0);
+    const isLikelyJob = () => layout.mayComplete && (hasJobName(node.name) || progress.wasRestarted === true);
     const [port] = layout.service.ports;
     for (
       let ms = 0;
@@ -147,36 +143,14 @@ export class OrderedStartup {
     return this.#progress.get(name)?.state === 'completed';
   }
 
-  /** See `System.excuseExit`. */
-  excuseExit(exit: UnexpectedExit, isStarting: boolean): string | undefined {
-    const progress = this.#progress.get(exit.node);
-    if (progress === undefined) return undefined;
-    if (exit.code === 0 && this.mayComplete(exit.node)) {
-      progress.state = 'completed';
-      if (isStarting) return `${exit.node} has completed`;
-      return `node ${exit.node} exited with code 0 while clients ran, and was taken for a job; set oneShot on its role to true if it is one, or to false if not`;
-    }
-    if (!isStarting || !isOrdinaryExit(exit) || !this.restartsAfter(exit) || progress.restarts >= maxRestarts)
-      return undefined;
-    const reason = errorLine(exit.lastWords);
-    const text = `node ${exit.node} exited with code ${exit.code} while the cluster was starting, and its restart policy started it again${reason === '' ? '' : `: ${reason}`}`;
-    if (progress.restarts === 0) this.warnings.push(text);
-    void this.#restart(progress);
-    return `restarting ${exit.node}`;
+  markCompleted(name: string): void {
+    const progress = this.#progress.get(name);
+    if (progress !== undefined) progress.state = 'completed';
   }
 
   restartsAfter({ node, code }: UnexpectedExit): boolean {
     const policy = this.#progress.get(node)?.layout.restart ?? 'no';
     return policy === 'on-failure' ? code !== 0 : policy !== 'no';
-  }
-
-  async #restart(progress: Progress): Promise<void> {
-    const { node } = progress;
-    await (node.time ?? realTime).sleep(firstRestartMs * 2 ** progress.restarts++);
-    // It fails if the run has ended meanwhile. Otherwise the wait for the node reports that it is not ready.
-    await this.#systemOf(node)
-      .start(node, this.#nodes)
-      .catch(() => undefined);
   }
 
   /** Throws EnvironmentError, for the awaited node, when the signal aborts. */

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Node } from '../../../harness/core/environment.ts';
 import { forbiddenPatterns } from '../../../harness/core/system-roles.ts';
 import { nemesisValues } from '../../../harness/plan/faults/fault-recording.ts';
-import { unsyncedRoles, whyNoPowerTarget } from '../../../harness/plan/faults/power-targets.ts';
+import { whyNoPowerTarget } from '../../../harness/plan/faults/power-targets.ts';
 import { planTest } from '../../../harness/plan/plan-test.ts';
 import { storeSystem } from '../store-system.ts';
 
@@ -112,7 +112,6 @@ describe('the properties of a role', () => {
     expect(whyNoPowerTarget(system, [{ role: 'sql' }, ['web-1'], { role: 'memo' }])).toBeUndefined();
     expect(whyNoPowerTarget(system, [{ role: 'memo', target: 'all' }])).toContain('use power:memo');
     expect(whyNoPowerTarget(system, [['sql', 'memo-2']])).toContain('use power:memo');
-    expect([unsyncedRoles(system), unsyncedRoles(system, [{ role: 'sql' }])]).toEqual([['memo'], []]);
   });
 
   it.each([

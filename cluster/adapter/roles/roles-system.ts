@@ -98,7 +98,7 @@ export function rolesSystem(
 function lifecycleOf(startup: OrderedStartup, layouts: readonly NodeLayout[]) {
   const dependencies = new Map(layouts.map((layout) => [layout.name, dependenciesOf(layout, layouts)]));
   return {
-    excuseExit: (exit, isStarting) => startup.excuseExit(exit, isStarting),
+    markCompleted: (node) => startup.markCompleted(node),
     mayComplete: (node) => startup.mayComplete(node),
     hasCompleted: (node) => startup.hasCompleted(node),
     maxRestarts: (node) => layouts.find(({ name }) => name === node)?.maxRestarts,

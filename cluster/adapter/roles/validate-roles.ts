@@ -1,4 +1,4 @@
-// Validates the fields of an adapter with roles. Each role's other fields are validated like any adapter's. Pure.
+// Validates the fields of an adapter with roles. Each role's other fields are validated like any adapter's.
 
 import { allowedInstead } from '../../../harness/core/nearest-word.ts';
 import { recognizedRole } from '../recognized-fields.ts';

@@ -45,8 +45,6 @@ export class LoopbackNode implements Node {
     all.set(name, this);
   }
 
-  excuseExits(): void {}
-
   argvOf(source: string): readonly string[] {
     return [process.execPath, bundledScriptPath(source)];
   }

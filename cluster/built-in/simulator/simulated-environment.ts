@@ -92,9 +92,7 @@ class SimEnvironment implements Environment {
     this.nodes = world.machines.map((machine) => {
       const logFiles = directory === '' ? [] : [logFileOf(machine, directory)];
       const node = new SimNode({ world, machine, time: this.time, http, programs, logFiles });
-      machine.onUnexpectedExit = (exit) => {
-        if (!node.exitsAreExcused) onUnexpectedExit({ node: node.name, signal: null, ...exit });
-      };
+      machine.onUnexpectedExit = (exit) => onUnexpectedExit({ node: node.name, signal: null, ...exit });
       return node;
     });
     this.net = new SimNet(nodes, world.network, this.time);

@@ -50,7 +50,6 @@ export class SimNode implements Node {
   readonly freezer: NonNullable<Node['freezer']>;
   readonly disk: NonNullable<Node['disk']>;
   readonly files: NonNullable<Node['files']>;
-  exitsAreExcused = false;
   readonly #parts: SimNodeParts;
   readonly #machine: Machine;
 
@@ -145,10 +144,6 @@ export class SimNode implements Node {
 
   pid(): number | undefined {
     return this.#machine.pid();
-  }
-
-  excuseExits(excused: boolean): void {
-    this.exitsAreExcused = excused;
   }
 
   async #terminate(signal: Signal): Promise<void> {

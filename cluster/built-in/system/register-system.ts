@@ -3,7 +3,7 @@
 import * as v from 'valibot';
 import type { Node } from '../../../harness/core/environment.ts';
 import { EnvironmentError, UsageError } from '../../../harness/core/errors.ts';
-import type { LeaderClaim, System } from '../../../harness/core/system.ts';
+import type { LeaderClaim, RoleSystem } from '../../../harness/core/system.ts';
 import { realTime } from '../../../harness/core/time/run-time.ts';
 import { askNode } from '../client/ask-node.ts';
 import { openRegisterClient } from '../client/register-client.ts';
@@ -56,7 +56,7 @@ const statusTimeoutMs = 500;
 const readyPollMs = 50;
 
 /** Throws UsageError if the mutant does not exist. */
-export function registerSystem(options: RegisterSystemOptions = {}): System {
+export function registerSystem(options: RegisterSystemOptions = {}): RoleSystem {
   const { heartbeatMs = defaultHeartbeatMs, electionMs = defaultElectionMs } = options;
   const {
     snapshotEvery,
@@ -74,7 +74,7 @@ export function registerSystem(options: RegisterSystemOptions = {}): System {
   const haveData = new WeakSet<Node>();
   /** Nodes that were added later: they are not initial voters. */
   const joined = new Set<string>();
-  const system: System = {
+  const system: RoleSystem = {
     ...commonMembers,
     name: reads !== undefined ? `register-${reads}` : groups > 1 ? 'register-sharded' : 'register',
     ports: ['client', 'peer'],
@@ -172,7 +172,7 @@ async function logEndsOf(node: Node, groups: number, signal: AbortSignal): Promi
 }
 
 /** The members that do not depend on any option. */
-const commonMembers: Pick<System, 'isBuiltIn' | 'leaders' | 'wallClockMs' | 'stop'> = {
+const commonMembers: Pick<RoleSystem, 'isBuiltIn' | 'leaders' | 'wallClockMs' | 'stop'> = {
   isBuiltIn: true,
 
   async leaders(nodes, signal) {

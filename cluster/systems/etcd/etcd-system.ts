@@ -1,8 +1,8 @@
-import type { System } from '../../../harness/core/system.ts';
+import type { SystemDefinition } from '../../../harness/core/system.ts';
 import { storeSystem } from '../../adapter/store-system.ts';
 import { type EtcdOptions, etcd } from './etcd.ts';
 
-export function etcdSystem(options: EtcdOptions = {}, image?: string): System {
+export function etcdSystem(options: EtcdOptions = {}, image?: string): SystemDefinition {
   return {
     ...storeSystem(etcd(options), undefined, image),
     async stop(node) {

@@ -6,7 +6,7 @@ import { type History } from '../../../checkers/history/history.ts';
 import type { UnexpectedExit } from '../../core/environment.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
 import { type Assertion, assertionsPart, collectAssertions } from '../../run/assertions/assertions.ts';
-import type { ForbiddenLine } from '../../run/verdict/forbidden-lines.ts';
+import type { ForbiddenLine } from '../../run/verdict/recorded-facts.ts';
 import type { Crash, FileWrite, ProcessEnd, Recorded } from '../inspection/journal.ts';
 import type { RunViolation } from '../runner/run-violation.ts';
 import { isSystemTool } from '../stacks/own-code.ts';

@@ -12,9 +12,10 @@ import {
   openDetails,
 } from '../../../checkers/checklist.ts';
 import { plural } from '../../../checkers/plural.ts';
+import type { ListedEvent } from '../../../reports/model/excused-events.ts';
 import { conclusions } from '../../run/exit-codes.ts';
 import { reasonOf, verdictSentence } from '../../run/verdict/verdict-sentence.ts';
-import { checklistShape } from '../runner/checklist-shape.ts';
+import { checklistShape, excusedMembers } from '../runner/checklist-shape.ts';
 import { functionCoverageShape } from './coverage/function-coverage.ts';
 import { groupFindings } from './finding-groups.ts';
 import { systemTimingShape } from './system-timing.ts';
@@ -68,6 +69,9 @@ const missingVerdictShape = v.object({
   example: exampleShape,
 });
 
+/** All excused events with one excuse and signature. */
+const excusedTotalShape = v.object({ ...excusedMembers, trials: v.number(), example: exampleShape });
+
 export const campaignShape = v.object({
   format: v.literal(campaignFormat),
   /** ISO 8601. */
@@ -103,6 +107,8 @@ export const campaignShape = v.object({
   /** New findings first, each group in order of discovery. */
   findings: v.array(findingShape),
   withoutVerdict: v.array(missingVerdictShape),
+  /** Versions up to 0.3.0 did not write it. */
+  excused: optional(v.array(excusedTotalShape)),
   /** By dimension and name: the number of trials with a verdict that exercised it. */
   exercised: v.record(v.string(), v.record(v.string(), v.number())),
   /** What its trials were scaled to. Absent for the built-in register, and if the measurement failed. */
@@ -114,6 +120,7 @@ export const campaignShape = v.object({
 export type Campaign = Readonly<v.InferOutput<typeof campaignShape>>;
 export type CampaignFinding = v.InferOutput<typeof findingShape>;
 export type MissingVerdict = v.InferOutput<typeof missingVerdictShape>;
+export type ExcusedTotal = v.InferOutput<typeof excusedTotalShape>;
 export type ExampleTrial = v.InferOutput<typeof exampleShape>;
 
 type Counted = Omit<Campaign, 'verdict'>;
@@ -223,6 +230,18 @@ function shortcomings(campaign: Counted, checklist: Checklist): readonly string[
 
 export function newFindings({ findings }: Pick<Campaign, 'findings'>): readonly CampaignFinding[] {
   return findings.filter(({ accepted }) => accepted === undefined);
+}
+
+/** `prefix` leads to the campaign's directory. */
+export function excusedOf({ excused = [] }: Campaign, prefix = ''): readonly ListedEvent[] {
+  return excused.map(({ excuse, signature, sentence, reason, count, example: { run } }) => ({
+    excuse,
+    signature,
+    sentence,
+    reason,
+    count,
+    ...(run !== undefined && { run: prefix + run }),
+  }));
 }
 
 export function decidedTrials({ trials, withoutVerdict }: Counted): number {

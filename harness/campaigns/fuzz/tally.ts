@@ -2,11 +2,13 @@
 // exercised.
 
 import { addUp, type Checklist, type ChecklistItem } from '../../../checkers/checklist.ts';
+import { eventKey } from '../../../checkers/excused-event.ts';
 import { defined } from '../../core/defined.ts';
 import {
   type Campaign,
   type CampaignFinding,
   type ExampleTrial,
+  type ExcusedTotal,
   examplesOf,
   type MissingVerdict,
 } from './campaign.ts';
@@ -24,6 +26,7 @@ type Totals = Pick<
   | 'ineffectiveFaults'
   | 'findings'
   | 'withoutVerdict'
+  | 'excused'
   | 'exercised'
 > & { readonly shown: Checklist };
 
@@ -53,13 +56,15 @@ export class Tally {
   readonly #unusedFaults = new Set<string>();
   readonly #findings = new Map<string, CampaignFinding>();
   readonly #withoutVerdict = new Map<string, MissingVerdict>();
+  readonly #excused = new Map<string, ExcusedTotal>();
   readonly #exercised = new Map<string, Map<string, number>>();
   #shown: Checklist = [];
   /** The runs that open items of the checklist point to. */
   readonly #citedRuns = new WeakMap<ChecklistItem, string>();
 
-  /** Whether the trial would be the first or the shortest of a finding, or the first to leave something open for its reason. */
+  /** Whether the trial would be the first or the shortest of a finding, or the first with an excused event or with something left open for its reason. */
   isExample(line: TrialLine): boolean {
+    if (line.excused?.some((event) => !this.#excused.has(eventKey(event))) === true) return true;
     const missing = missingVerdict(line);
     if (missing !== undefined && (!this.#withoutVerdict.has(missing.reason) || this.#opensItem(line)))
       return true;
@@ -82,6 +87,7 @@ export class Tally {
     });
     return new Set([
       ...examples.flatMap(({ run }) => run ?? []),
+      ...[...this.#excused.values()].flatMap(({ example }) => example.run ?? []),
       ...this.#shown.flatMap((item) => this.#citedRuns.get(item) ?? []),
     ]);
   }
@@ -99,6 +105,7 @@ export class Tally {
     if (missing !== undefined) this.#addWithoutVerdict(missing, line);
     else if (violations.every(({ accepted }) => accepted !== undefined)) this.#addPassed(line);
     this.#addToChecklist(line);
+    this.#addExcused(line);
     for (const [dimension, entries] of Object.entries(exercisedBy(line))) {
       const counts = this.#exercised.get(dimension) ?? new Map<string, number>();
       this.#exercised.set(dimension, counts);
@@ -125,6 +132,7 @@ export class Tally {
           (a.firstMs ?? 0) - (b.firstMs ?? 0),
       ),
       withoutVerdict: [...this.#withoutVerdict.values()].sort((a, b) => b.trials - a.trials),
+      excused: [...this.#excused.values()].sort((a, b) => b.trials - a.trials),
       exercised: Object.fromEntries(dimensions.filter(([, counts]) => Object.keys(counts).length > 0)),
     };
   }
@@ -134,6 +142,18 @@ export class Tally {
     this.#shown = addUp([...this.#shown, ...added]);
     for (const item of added)
       if (item.status !== 'met' && line.run !== undefined) this.#citedRuns.set(item, line.run);
+  }
+
+  #addExcused(line: TrialLine): void {
+    for (const event of line.excused ?? []) {
+      const before = this.#excused.get(eventKey(event));
+      const first = before?.example.run === undefined && line.run !== undefined ? undefined : before;
+      this.#excused.set(eventKey(event), {
+        ...(first ?? { ...event, example: exampleOf(line, event.sentence) }),
+        count: (before?.count ?? 0) + event.count,
+        trials: (before?.trials ?? 0) + 1,
+      });
+    }
   }
 
   #addPassed({ faults = [], unusedFaults = [], violations = [] }: TrialLine): void {

@@ -49,6 +49,31 @@ it('a trial with an accepted crash must still meet its other items', () => {
   expect(conclusionWith(notShown(recoveryGoal, 'nothing was served'))).toBe('unknown');
 });
 
+it('a check that one trial violated is violated in the campaign', () => {
+  const goal = { kind: 'check', name: 'linearizable' } as const;
+  const lost = invalidTrial(2, 'lost-write', { checklist: [violated(goal, 'a write was lost')] });
+  const { checklist } = campaignOf([validTrial(1, { checklist: [met(goal, '')] }), lost]).verdict;
+  expect(checklist).toContainEqual(expect.objectContaining({ ...goal, status: 'violated' }));
+});
+
+it('adds up each distinct excused event, and keeps a run of it', () => {
+  const event = {
+    excuse: 'service-down',
+    signature: 'app exited',
+    sentence: 'app-1 exited',
+    reason: 'why',
+    count: 2,
+  };
+  const trial = (seed: number) => validTrial(seed, { excused: [event], run: `runs/seed-${seed}` });
+  const tally = new Tally();
+  expect(tally.isExample(trial(1))).toBe(true);
+  tally.add(trial(1));
+  expect(tally.isExample(trial(2))).toBe(false);
+  tally.add(trial(2));
+  expect(tally.totals({}).excused).toMatchObject([{ count: 4, trials: 2, example: { run: 'runs/seed-1' } }]);
+  expect([...tally.keptRuns()]).toEqual(['runs/seed-1']);
+});
+
 it('each named target must be hit by some trial', () => {
   const goals = ['kill:app', 'kill:db'].map((name) => ({ kind: 'target', name }) as const);
   const lines = goals.map((goal, i) => validTrial(i, { checklist: [recovered, met(goal, '')] }));
@@ -69,7 +94,11 @@ it.each([
 ])('a trial that is stopped after %d s without progress', (seconds, detail, obstacle) => {
   const refused = [invoke(0, 'write', 2), { ...fail(0, 'write'), time: seconds * 1e9 }];
   const history = scripted(...done(0, 'write', 1), ...fault('await-leader', 'skipped'), ...refused);
-  const run = { history, verdict: { checklist: [recovered] } } as unknown as TestRun;
+  const run = {
+    history,
+    plan: { nodes: ['n1'], faults: [], environment: 'sim' },
+    verdict: { checklist: [recovered] },
+  } as unknown as TestRun;
   const [first] = trialChecklist(run, { timeoutMs: 60_000, writes: ['write'] }, 'stopped at the limit');
   expect([first?.detail, first?.obstacle]).toEqual([detail, obstacle]);
 });

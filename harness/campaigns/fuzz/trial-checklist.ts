@@ -12,16 +12,12 @@ import {
   withViolationsAccepted,
 } from '../../../checkers/checklist.ts';
 import { stableLine } from '../../core/process/crash-site.ts';
-import { completionGoal, harnessGoal, mutantGoal } from '../../run/verdict/run-checklist.ts';
+import { completionGoal, harnessGoal, withoutMutantGoal } from '../../run/verdict/run-checklist.ts';
 import { type TrialLine, violationsOf } from './trial-line.ts';
 
 /** Unlike a test, a trial need not see each of its faults take effect, or a mutant's bug. Other trials can show these. */
 export function ownItems(checklist: Checklist): Checklist {
-  return checklist.filter(
-    ({ kind, name }) =>
-      !['fault', 'target', 'overlap'].includes(kind) &&
-      !(kind === mutantGoal.kind && name === mutantGoal.name),
-  );
+  return withoutMutantGoal(checklist).filter(({ kind }) => !['fault', 'target', 'overlap'].includes(kind));
 }
 
 /** What decides the trial, without its accepted violations. */
@@ -29,9 +25,7 @@ function decidingItems(line: TrialLine): Checklist {
   const items = ownItems(line.checklist ?? [summaryItem(line)]);
   const unaccepted = violationsOf(line).filter(({ accepted }) => accepted === undefined);
   return [
-    ...(unaccepted.length > 0
-      ? items.filter(({ status }) => status !== 'violated')
-      : withViolationsAccepted(items)),
+    ...(unaccepted.length > 0 ? items : withViolationsAccepted(items)),
     ...unaccepted.map(({ signature: name, sentence }) => violated({ kind: 'check', name }, sentence)),
   ];
 }

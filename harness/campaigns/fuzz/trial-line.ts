@@ -3,7 +3,7 @@
 import * as v from 'valibot';
 import type { TestRun } from '../../run/finished-run.ts';
 import { reasonOf } from '../../run/verdict/verdict-sentence.ts';
-import { checklistShape, goalsShape } from '../runner/checklist-shape.ts';
+import { checklistShape, excusedShape, goalsShape } from '../runner/checklist-shape.ts';
 import { findingShape } from './corpus.ts';
 
 const optional = v.exactOptional;
@@ -61,8 +61,10 @@ export const trialLineShape = v.object({
   finding: optional(findingShape),
   /** One for each signature. */
   violations: optional(v.pipe(v.array(violationShape), v.readonly())),
-  /** Its run's checklist. Absent for the built-in register, if it left no run, and in lines of earlier versions. */
+  /** Its run's checklist. Absent if it left no run, and in lines of earlier versions. */
   checklist: optional(checklistShape),
+  /** What went wrong without being a violation. */
+  excused: optional(excusedShape),
   /** Why the trial has no verdict. */
   note: optional(v.string()),
   /** Equal, but for its numbers, in trials that have no verdict for the same reason. Defaults to `note`. */
@@ -119,6 +121,9 @@ export function missingVerdictOf({ verdict, result, problems }: TestRun): Pick<T
   const [lack] = part?.lacks ?? [];
   return {
     note,
-    cause: lack === undefined ? (part?.summary ?? note) : `lacks ${Object.values(lack).join(' ')}`,
+    cause:
+      lack === undefined
+        ? (part?.summary ?? note)
+        : `lacks ${lack.of === 'deadline' ? lack.of : Object.values(lack).join(' ')}`,
   };
 }

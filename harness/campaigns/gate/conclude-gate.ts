@@ -1,10 +1,14 @@
 // The verdict of a gate, from the checklists of its tests and its campaign, and the requirements of its policy.
 
 import { type Checklist, conclusionOf, itemFor, notShown } from '../../../checkers/checklist.ts';
+import { distinctEvents } from '../../../checkers/excused-event.ts';
 import { plural } from '../../../checkers/plural.ts';
+import type { ListedEvent } from '../../../reports/model/excused-events.ts';
+import { defined } from '../../core/defined.ts';
 import type { Conclusion } from '../../run/finished-run.ts';
 import { verdictSentence } from '../../run/verdict/verdict-sentence.ts';
-import { type Campaign, campaignClaim } from '../fuzz/campaign.ts';
+import { type Campaign, campaignClaim, excusedOf } from '../fuzz/campaign.ts';
+import { campaignKind } from '../fuzz/campaign-directory.ts';
 import { acceptanceNote, type ExpectedViolation, isAbout } from '../runner/expected-violations.ts';
 import { findingLines } from './findings/finding-lines.ts';
 import type { Gate, Policy, TestCase } from './gate.ts';
@@ -17,6 +21,8 @@ export interface GateVerdict {
   readonly sentence: string;
   readonly reason: string;
   readonly checklist: Checklist;
+  /** The excused events of all attempts and trials. */
+  readonly excused: readonly ListedEvent[];
   readonly tests: readonly TestOutcome[];
   /** Absent if the gate has no fuzz campaign, or if it did not run. */
   readonly campaign?: Campaign;
@@ -61,6 +67,7 @@ export function concludeGate(gate: Gate, today: string): GateVerdict {
   return {
     conclusion,
     checklist,
+    excused: excusedIn(gate),
     ...(part !== undefined && { part }),
     ...verdictSentence(conclusion, `${part === undefined ? '' : `${part}: `}${clauses.join('; ')}`, {
       circumstances: systemsText(tests, campaign),
@@ -72,6 +79,16 @@ export function concludeGate(gate: Gate, today: string): GateVerdict {
     findings: findingLines(tests, today),
     notes: [...(gate.notes ?? []), ...unexpectedPasses(tests, gate, today)],
   };
+}
+
+function excusedIn({ results, campaign }: Gate): readonly ListedEvent[] {
+  const attempts = Object.values(results).flatMap((result) => result.attempts);
+  return distinctEvents([
+    ...attempts.flatMap(({ excused = [], folder }) =>
+      excused.map((event) => ({ ...event, ...defined({ run: folder }) })),
+    ),
+    ...(campaign === undefined ? [] : excusedOf(campaign, `${campaignKind}/`)),
+  ]);
 }
 
 /** `planned` includes the runs that a finding's failure made unnecessary. */

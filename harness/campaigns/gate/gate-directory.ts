@@ -9,7 +9,7 @@ import { conclusions } from '../../run/exit-codes.ts';
 import { replaceJson } from '../../run/run-directory/series-directory.ts';
 import { campaignShape } from '../fuzz/campaign.ts';
 import { campaignKind } from '../fuzz/campaign-directory.ts';
-import { checklistShape } from '../runner/checklist-shape.ts';
+import { checklistShape, excusedShape } from '../runner/checklist-shape.ts';
 import { type Gate, gateFormat } from './gate.ts';
 
 export const gateFile = 'gate.json';
@@ -46,6 +46,7 @@ const gateSchema = v.looseObject({
           reason: v.exactOptional(v.string()),
           ms: v.number(),
           checklist: v.exactOptional(checklistShape),
+          excused: v.exactOptional(excusedShape),
           folder: v.exactOptional(v.string()),
           violations: v.array(v.looseObject({ sentence: v.string() })),
         }),

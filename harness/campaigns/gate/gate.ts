@@ -1,5 +1,6 @@
 // A gate runs many tests and a fuzz campaign, and gives one verdict. These types describe gate.json.
 
+import type { ListedEvent } from '../../../reports/model/excused-events.ts';
 import type { Conclusion, VerdictSentence } from '../../run/finished-run.ts';
 import type { Upgrade } from '../../run/nemesis/process/version-pair.ts';
 import type { Campaign } from '../fuzz/campaign.ts';
@@ -31,7 +32,10 @@ export interface Gate {
   /** Why some tests have no result. Absent while the gate is running, or if every test has one. */
   readonly ended?: 'budget' | 'failure' | 'interrupted';
   /** Absent while the gate runs. */
-  readonly verdict?: VerdictSentence & { readonly conclusion: Conclusion };
+  readonly verdict?: VerdictSentence & {
+    readonly conclusion: Conclusion;
+    readonly excused?: readonly ListedEvent[];
+  };
   /** Keyed by test name. */
   readonly results: Readonly<Record<string, TestResult>>;
 }

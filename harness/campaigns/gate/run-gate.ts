@@ -89,8 +89,8 @@ export async function finishGate(gate: Gate, directory: string): Promise<GateVer
 /** Synchronous, so that it also works after a second signal. */
 function closeGate(gate: Gate, directory: string, pictures?: FindingPictures): GateVerdict {
   const verdict = concludeGate(gate, today());
-  const { conclusion, sentence, reason } = verdict;
-  writeGate(directory, { ...gate, verdict: { conclusion, sentence, reason } });
+  const { conclusion, sentence, reason, excused } = verdict;
+  writeGate(directory, { ...gate, verdict: { conclusion, sentence, reason, excused } });
   writeGateReports(gate, verdict, directory, pictures);
   return verdict;
 }

@@ -3,6 +3,7 @@
 import type { NamedViolation, Validity } from '../../../checkers/checker.ts';
 import { type Checklist } from '../../../checkers/checklist.ts';
 import type { WatchEvidence, WatchRow } from '../../../checkers/counterexample.ts';
+import type { ExcusedEvent } from '../../../checkers/excused-event.ts';
 import { defined } from '../../core/defined.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { stableLine } from '../../core/process/crash-site.ts';
@@ -19,6 +20,7 @@ export interface Attempt extends VerdictSentence {
   readonly violations: readonly Violation[];
   /** Absent if the run did not begin, and in gates of earlier versions. */
   readonly checklist?: Checklist;
+  readonly excused?: readonly ExcusedEvent[];
   /** What to change for a definite verdict. */
   readonly advice?: string;
   /** The share of operations that were answered, from 0 to 1. */
@@ -64,6 +66,7 @@ interface Results extends VerdictSentence {
   readonly verdict: Conclusion;
   readonly advice?: readonly string[];
   readonly checklist?: Checklist;
+  readonly excused?: readonly ExcusedEvent[];
   readonly result: CheckedPart;
   readonly versions: { readonly image?: string; readonly 'base image'?: string };
   readonly availability?: { readonly answered?: number; readonly longestRecoveryMs?: number };
@@ -71,9 +74,8 @@ interface Results extends VerdictSentence {
 
 /** `directory` is the run directory, relative to the campaign's directory. */
 export function attemptOf(resultsJson: string, directory: string, ms: number): Attempt {
-  const { verdict, sentence, reason, advice, checklist, result, versions, availability } = JSON.parse(
-    resultsJson,
-  ) as Results;
+  const { verdict, sentence, reason, advice, checklist, excused, result, versions, availability } =
+    JSON.parse(resultsJson) as Results;
   return {
     conclusion: verdict,
     sentence,
@@ -83,6 +85,7 @@ export function attemptOf(resultsJson: string, directory: string, ms: number): A
     ...defined({
       reason,
       checklist,
+      excused,
       advice: advice?.[0],
       availability: availability?.answered,
       recoveryMs: availability?.longestRecoveryMs,

@@ -1,7 +1,8 @@
 // Summarizes a scorecard as a sentence and an exit code.
 
+import { conclusionOf, itemFor } from '../../../checkers/checklist.ts';
 import { plural } from '../../../checkers/plural.ts';
-import { exitCodes } from '../../run/exit-codes.ts';
+import { exitCodeOf } from '../../run/exit-codes.ts';
 import { guarantees } from './guarantees/registry.ts';
 import type { Scorecard, Standing } from './scorecard.ts';
 
@@ -21,9 +22,21 @@ export function summaryOf({ rows, setting }: Scorecard): string {
   return `${setting.system}${mutant}: ${counts.join(', ')}`;
 }
 
+const conclusions = { held: 'valid', broken: 'violation', 'not-shown': 'unknown' } as const;
+
+/** Each guarantee is an item of a checklist, unless the system or the environment supports none of its experiments. */
 export function scorecardCode({ rows }: Scorecard): number {
-  if (rows.some(({ standing }) => standing === 'broken')) return exitCodes.violation;
-  return rows.some(({ standing }) => standing === 'held') ? exitCodes.valid : exitCodes.unknown;
+  const tested = rows.filter(
+    ({ standing, results }) =>
+      standing !== 'not-shown' || results.some(({ conclusion }) => conclusion !== 'refused'),
+  );
+  return exitCodeOf(
+    conclusionOf(
+      tested.map(({ name, standing, sentence }) =>
+        itemFor({ kind: 'check', name }, conclusions[standing], sentence),
+      ),
+    ),
+  );
 }
 
 /** What `--short` left out. */

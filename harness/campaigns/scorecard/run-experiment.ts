@@ -1,5 +1,6 @@
 // Runs an experiment and measures it.
 
+import { conclusionOf } from '../../../checkers/checklist.ts';
 import { readWatchedNodes } from '../../check/read-watched-nodes.ts';
 import { writeReports } from '../../check/write-reports.ts';
 import { defined } from '../../core/defined.ts';
@@ -13,6 +14,7 @@ import type { TestRun } from '../../run/finished-run.ts';
 import { runTest } from '../../run/run-test.ts';
 import type { TestPlan } from '../../run/test-plan.ts';
 import { overload } from '../../run/verdict/overload-note.ts';
+import { withoutMutantGoal } from '../../run/verdict/run-checklist.ts';
 import { watchCpuUsage } from './cpu-usage.ts';
 import { faultRounds, totalDurationMs } from './fault-rounds.ts';
 import { loadScript, loadWorkload, measureLoad, threadsOf } from './load.ts';
@@ -76,7 +78,7 @@ export async function runExperiment(
   const load = experiment.load?.(nodes.length);
   return {
     name: experiment.name,
-    ...conclusionOf(run),
+    ...verdictOf(run),
     ...(run.result.consistency === undefined ? {} : { consistency: run.result.consistency.summary }),
     folder: directory.path.slice(directory.path.lastIndexOf(`/${experiment.name}/`) + 1),
     rounds: measureRounds(run.history, { nodes, bands, leaders, concurrency: run.plan.concurrency }),
@@ -105,16 +107,12 @@ export function withoutFlags(message: string): string {
 }
 
 /** A mutant breaks only some guarantees, so a run that does not expose its bug counts as valid here. */
-function conclusionOf({
-  verdict,
-  result,
-  plan,
-}: TestRun): Pick<ExperimentResult, 'conclusion' | 'sentence' | 'reason'> {
-  const { conclusion, sentence, reason, partial } = verdict;
-  const isMutantHarmless = plan.mutant !== undefined && result.validity === 'valid';
-  return conclusion === 'unknown' && !partial && isMutantHarmless
-    ? { conclusion: 'valid', sentence: 'the injected bug has no effect in this experiment' }
-    : { conclusion, sentence, reason };
+function verdictOf({ verdict }: TestRun): Pick<ExperimentResult, 'conclusion' | 'sentence' | 'reason'> {
+  const { sentence, reason, checklist = [] } = verdict;
+  const conclusion = conclusionOf(withoutMutantGoal(checklist));
+  return conclusion === verdict.conclusion
+    ? { conclusion, sentence, reason }
+    : { conclusion, sentence: 'the injected bug has no effect in this experiment' };
 }
 
 /** Throws UsageError. */

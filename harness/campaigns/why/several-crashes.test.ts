@@ -6,7 +6,7 @@ import { evidenceLines } from '../../../reports/model/evidence-lines.ts';
 import { runOf } from '../../../reports/testdata/synthetic-run.ts';
 import type { TestRun } from '../../run/finished-run.ts';
 import { noEvidence } from '../../run/observers/explanation.ts';
-import { crashChecker } from '../../run/verdict/crashes.ts';
+import { crashChecker } from '../../run/verdict/crash-checker.fixture.ts';
 import { withLogEvidence } from '../evidence/log-evidence.ts';
 import { focused, mainViolation } from '../runner/main-violation.ts';
 import { violationsIn } from '../runner/run-violation.ts';

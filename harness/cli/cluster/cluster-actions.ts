@@ -5,7 +5,7 @@ import { textTable } from '../../../reports/text/text-table.ts';
 import type { Environment, Node } from '../../core/environment.ts';
 import { EnvironmentError, UsageError } from '../../core/errors.ts';
 import { linksOf } from '../../core/links.ts';
-import type { Administration, System } from '../../core/system.ts';
+import type { Administration, RoleSystem } from '../../core/system.ts';
 import { isolateOne } from '../../run/nemesis/network/grudges.ts';
 import type { ClusterAction } from '../arguments/cluster-arguments.ts';
 
@@ -20,7 +20,7 @@ type Status = Readonly<Record<string, unknown>> & {
 /** Actions throw UsageError where the state of the cluster does not allow them. */
 export function clusterActions(
   { nodes, net }: Environment,
-  system: System,
+  system: RoleSystem,
 ): Readonly<Record<Action, (node: Node) => Promise<string>>> {
   const administration = () => administrationOf(system);
   const names = nodes.map(({ name }) => name);
@@ -118,7 +118,7 @@ export function clusterActions(
   };
 }
 
-function administrationOf({ administration }: System): Required<Administration> {
+function administrationOf({ administration }: RoleSystem): Required<Administration> {
   if (administration !== undefined) return administration as Required<Administration>;
   throw new UsageError('not possible with --groups');
 }

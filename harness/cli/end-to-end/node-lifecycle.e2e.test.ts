@@ -27,25 +27,19 @@ describe.skipIf(!canSimulate)('the nodes of a simulated system', () => {
       'may exit until a slow database is back',
       'kill:db',
       { DB_FIRST: '$isNew || sleep 14', WORKER_LAST: 'sleep 3; exit 1' },
-      /^VALID[^]*worker exited \d+ times after kill on db/,
+      /^VALID[^]*worker exited with code 1 \(\d+ times\)\. Excused because it gave up during kill on db/,
     ],
     [
       'may exit when their database crashes',
       'none',
       { DB_FIRST: '{ (sleep 3; kill -ABRT $$) & }' },
-      /^INVALID: db crashed[^]*worker exited .* after a crash on db/,
+      /^INVALID: db crashed[^]*worker exited .* during an exit on db/,
     ],
     [
       'may notice a broken connection late',
       'kill:db+spare',
       { SPARE_FIRST: '$isNew || sleep 17', WORKER_LAST: 'sleep 12; echo write: broken pipe; exit 1' },
-      /^VALID[^]*worker exited once/,
-    ],
-    [
-      'may not exit late for another reason',
-      'kill:db+spare',
-      { SPARE_FIRST: '$isNew || sleep 17', WORKER_LAST: 'sleep 12; exit 4' },
-      /^INVALID: worker crashed with exit code 4/,
+      /^VALID[^]*worker exited .*\(once\)/,
     ],
     [
       'may not die from a signal',
@@ -75,7 +69,7 @@ describe.skipIf(!canSimulate)('the nodes of a simulated system', () => {
       'must answer again',
       'kill:spare',
       { CLIENTS: 'db,spare', SPARE_FIRST: '$isNew || export HANG=1' },
-      /^INVALID: spare did not come back: .* its \w+ time out/,
+      /^INVALID: spare did not come back: .* these calls time out/,
     ],
   ])('%s', async (_, nemesis, env, verdict) => {
     expect(await test(nemesis, env)).toMatch(verdict);

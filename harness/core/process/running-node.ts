@@ -29,7 +29,6 @@ export abstract class RunningNode {
   /** The next exit is caused by a fault. */
   protected endIsExpected = false;
   readonly #parts: RunningNodeParts;
-  #exitsAreExpected = false;
 
   constructor(name: NodeName, parts: RunningNodeParts) {
     this.name = name;
@@ -52,12 +51,8 @@ export abstract class RunningNode {
     return Promise.reject(this.error("Faultline never deletes a running cluster's data"));
   }
 
-  excuseExits(excused: boolean): void {
-    this.#exitsAreExpected = excused;
-  }
-
   /**
-   * Reports an exit that no fault caused. It is not a violation if the node has a restart policy. `lastWords` gives the
+   * Reports an exit that no fault caused. `lastWords` gives the
    * log's tail, or undefined if the exit should be ignored.
    */
   protected async ended(
@@ -65,16 +60,22 @@ export abstract class RunningNode {
     restartPolicy: string | undefined,
     lastWords: () => Promise<string | undefined>,
   ): Promise<void> {
-    const isExpected = this.endIsExpected || this.#exitsAreExpected;
+    const isExpected = this.endIsExpected;
     this.endIsExpected = false;
     if (isExpected) return;
     if (restartPolicy !== undefined) {
       const status = code === null ? 'unexpectedly' : `with exit code ${code}`;
-      return this.#parts.note(`${this.name} exited ${status}; its restart policy is "${restartPolicy}"`);
+      this.#parts.note(`${this.name} exited ${status}; its restart policy is "${restartPolicy}"`);
     }
     const tail = await lastWords();
     if (tail !== undefined)
-      this.#parts.onUnexpectedExit({ node: this.name, code, signal: null, lastWords: tail });
+      this.#parts.onUnexpectedExit({
+        node: this.name,
+        code,
+        signal: null,
+        lastWords: tail,
+        ...(restartPolicy !== undefined && { restartedBy: restartPolicy }),
+      });
   }
 
   protected error(reason: string): EnvironmentError {

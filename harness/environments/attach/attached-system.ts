@@ -2,10 +2,10 @@
 // Their data persists, so each run uses its own keys.
 
 import { bypassProxies } from '../../core/bypass-proxies.ts';
-import type { System } from '../../core/system.ts';
+import type { SystemDefinition } from '../../core/system.ts';
 import { ownKeys, withOwnKeys } from './own-keys.ts';
 
-export function attachedSystem(system: System): System {
+export function attachedSystem(system: SystemDefinition): SystemDefinition {
   const {
     administration: _,
     programs: _programs,

@@ -40,7 +40,6 @@ export class LocalNode implements Node {
   readonly name: NodeName;
   readonly dataDirectory: string;
   readonly logFiles: readonly string[];
-  exitsAreExcused = false;
   argv: readonly string[] = [];
   /** If absent, the node's data is on the controller's disk, which never loses power. */
   power?: NonNullable<Node['power']>;
@@ -60,10 +59,6 @@ export class LocalNode implements Node {
     this.name = parts.name;
     this.dataDirectory = join(parts.directory, 'data');
     this.logFiles = [join(parts.directory, 'log.txt')];
-  }
-
-  excuseExits(excused: boolean): void {
-    this.exitsAreExcused = excused;
   }
 
   argvOf(source: string): readonly string[] {

@@ -45,7 +45,6 @@ async function up({
   needs,
   signal,
   onUnexpectedExit,
-  onExcusedExit,
 }: Parameters<EnvironmentProvider['up']>[0]): Promise<Environment> {
   if (simulationDirectory() === undefined)
     throw new EnvironmentError(
@@ -87,7 +86,6 @@ async function up({
       container: containers?.[name],
       hasDisk,
       onUnexpectedExit,
-      onExcusedExit,
     });
   const nodes = names.map(machine);
   for (const { dataDirectory } of nodes) await mkdir(dataDirectory, { recursive: true });

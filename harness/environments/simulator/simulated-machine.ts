@@ -21,6 +21,7 @@ import type {
 import { EnvironmentError } from '../../core/errors.ts';
 import type { NodeContainer } from '../../core/images/node-container.ts';
 import { commandError } from '../../core/process/command-error.ts';
+import { isPlainStop } from '../../core/process/exit-kind.ts';
 import { eventually, identityOf, type ProcessIdentity, stateOf } from '../../core/process/os-process.ts';
 import { crashLog } from '../../core/process/process-log.ts';
 import { scriptPath } from '../../core/process/script-path.ts';
@@ -60,7 +61,6 @@ interface MachineParts {
   readonly hasDisk: boolean;
   readonly place: (name: NodeName, port: PortName) => Address;
   readonly onUnexpectedExit: (exit: UnexpectedExit) => void;
-  readonly onExcusedExit?: ((node: NodeName) => void) | undefined;
 }
 
 export class SimulatedMachine implements Node {
@@ -76,7 +76,6 @@ export class SimulatedMachine implements Node {
   #startedAt = 0;
   /** A process that is about to be killed can still crash while the kill waits for its moment. */
   #expectedExit: 'SIGKILL' | 'any' | undefined;
-  #excusedExits: 'none' | 'disk-errors' | 'all' = 'none';
   #isFrozen = false;
   #isOff = false;
 
@@ -131,6 +130,7 @@ export class SimulatedMachine implements Node {
     this.image?.emptyTmpfs();
     const [logFile = ''] = this.logFiles;
     const logStart = statSync(logFile, { throwIfNoEntry: false })?.size ?? 0;
+    const failedBefore = this.syscallFaults.failedCalls();
     rejectLostProcess(command.argv[0]);
     const program = await spawnGroup({ ...this.#prepareSpawn(command), logFile, talk: 'none' }).catch(
       (error: Error) => {
@@ -140,19 +140,30 @@ export class SimulatedMachine implements Node {
     this.#program = program;
     this.#startedAt = Date.now();
     this.#expectedExit = undefined;
-    void this.#watch(program, logFile, logStart);
+    void this.#watch(program, logFile, logStart, failedBefore);
   }
 
-  async #watch({ ended }: GroupLeader, logFile: string, logStart: number): Promise<void> {
+  async #watch(
+    { ended }: GroupLeader,
+    logFile: string,
+    logStart: number,
+    failedBefore: number,
+  ): Promise<void> {
     const { code, signal } = await ended;
     this.#program = undefined;
     // A kill that is still armed would hit the next process, on this node and on those that share the moment.
     if (this.#expectedExit === 'SIGKILL' && signal !== 'SIGKILL') sendCommand('kill', this.name);
-    if (this.#expectedExit === 'any' || this.#expectedExit === signal) return;
-    if (this.#excusedExits === 'all') return;
-    if (this.syscallFaults.explainsExit(this.#startedAt)) return this.#parts.onExcusedExit?.(this.name);
-    if (this.#excusedExits === 'disk-errors' && this.syscallFaults.hasFailedCall()) return;
-    this.#parts.onUnexpectedExit({ node: this.name, code, signal, lastWords: crashLog(logFile, logStart) });
+    const isRequested = this.#expectedExit === 'any';
+    if (isRequested ? isPlainStop({ code, signal }) : this.#expectedExit === signal) return;
+    const ofNode = this.syscallFaults.failedCalls();
+    this.#parts.onUnexpectedExit({
+      node: this.name,
+      code,
+      signal,
+      lastWords: crashLog(logFile, logStart),
+      failedDiskCalls: { ofProcess: ofNode - failedBefore, ofNode },
+      ...(isRequested && { isRequested }),
+    });
   }
 
   async run(command: Command, timeoutMs = 10_000): Promise<string> {
@@ -212,10 +223,6 @@ export class SimulatedMachine implements Node {
 
   pid(): number | undefined {
     return this.#program?.identity.pid;
-  }
-
-  excuseExits(excused: boolean, cause?: 'disk-errors'): void {
-    if (!excused || this.#excusedExits !== 'all') this.#excusedExits = excused ? (cause ?? 'all') : 'none';
   }
 
   readonly freezer = {

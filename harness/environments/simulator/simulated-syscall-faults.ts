@@ -29,8 +29,6 @@ const counterOf: Readonly<Record<Kind, keyof Counters>> = {
 
 /** More calls than any run makes. */
 const unlimited = 1e9;
-/** How long a process may take to shut down after a disk error. */
-const maxShutdownMs = 10_000;
 /** A fault is aimed at syncs or at new blocks only if the node has needed one this recently. */
 const recentMs = 2000;
 
@@ -38,21 +36,15 @@ export class SimulatedSyscallFaults implements SyscallFaults {
   readonly #node: NodeName;
   /** For each active fault, its counter's value at the injection. */
   readonly #active = new Map<Kind, number>();
-  #errorsEndedAtMs = 0;
+  #hasHadFault = false;
 
   constructor(node: NodeName) {
     this.#node = node;
   }
 
-  /** Whether a disk error may be why the process that started at this time has just exited. */
-  explainsExit(startedAtMs: number): boolean {
-    const isFailing = this.#active.has('disk-error') || this.#active.has('disk-full');
-    if (isFailing) return this.hasFailedCall();
-    return startedAtMs < this.#errorsEndedAtMs && Date.now() < this.#errorsEndedAtMs + maxShutdownMs;
-  }
-
-  hasFailedCall(): boolean {
-    return this.#counters().failedCalls > 0;
+  /** Since the start of the run. The simulator is not asked before the first disk fault, so that it affects no other run. */
+  failedCalls(): number {
+    return this.#hasHadFault ? this.#counters().failedCalls : 0;
   }
 
   hasUsedDisk(): boolean {
@@ -106,6 +98,7 @@ export class SimulatedSyscallFaults implements SyscallFaults {
   };
 
   #begin(kind: Kind): void {
+    this.#hasHadFault = true;
     this.#active.set(kind, this.#counters()[counterOf[kind]]);
   }
 
@@ -114,7 +107,6 @@ export class SimulatedSyscallFaults implements SyscallFaults {
     const count = this.#counters()[counterOf[kind]];
     const atInjection = this.#active.get(kind) ?? count;
     this.#active.delete(kind);
-    if (kind === 'disk-full' && count > atInjection) this.#errorsEndedAtMs = Date.now();
     return count - atInjection;
   }
 

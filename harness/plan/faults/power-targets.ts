@@ -6,7 +6,7 @@ import { serverRoles } from '../../core/system-roles.ts';
 import { parseRoleTarget } from '../../run/nemesis/roles/role-target.ts';
 
 /** The roles with `syncsLater` that these targets can hit. */
-export function unsyncedRoles(system: System, targets: readonly Json[] = ['all']): readonly string[] {
+function unsyncedRoles(system: System, targets: readonly Json[] = ['all']): readonly string[] {
   const canHit = (target: Json, role: string): boolean => {
     const nodes = system.roles?.find(({ name }) => name === role)?.nodes;
     if (Array.isArray(target)) return nodes?.some((node) => target.includes(node)) ?? true;

@@ -120,6 +120,7 @@ const flags: Readonly<
     '--env sim --nemesis power --first-start-loss',
     { summary: expect.not.objectContaining({ durableStart: true }) },
   ],
+  'strict-exits': ['--strict-exits', { summary: { strictExits: true } }],
   'cut-clients': ['--env docker --cut-clients', { cutClients: true }],
   image: [
     '--system etcd --image etcd:3.6',

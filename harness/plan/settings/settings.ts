@@ -3,7 +3,7 @@
 
 import { shardCount } from '../../../cluster/built-in/sharding/shards.ts';
 import type { EnvironmentProvider } from '../../core/environment.ts';
-import type { System } from '../../core/system.ts';
+import type { SystemDefinition } from '../../core/system.ts';
 import { requiredLevels } from '../checks/require-level.ts';
 import * as scope from './scopes.ts';
 import type { SettingGroup, SettingTable } from './setting.ts';
@@ -22,7 +22,7 @@ const cluster = {
   },
   system: {
     flag: 'system',
-    type: type.nameOr<System>(),
+    type: type.nameOr<SystemDefinition>(),
     defaultText: 'register',
     help: 'system under test: the path of an adapter, or a name from "faultline list systems"',
     link: 'systems.md',
@@ -397,6 +397,13 @@ const checkAndOutput = {
     help: 'stop the run at the first violation',
     usedBy: [scope.rejectedOutside('adapters, and checkers that can run during a test')],
     copyToPlan: true,
+  },
+  strictExits: {
+    flag: 'strict-exits',
+    type: type.boolean,
+    help: 'count every excused exit as a crash',
+    link: 'verdicts.md#excuses',
+    usedBy: [scope.allTests],
   },
   stopOnCrash: {
     flag: 'stop-on-crash',

@@ -74,8 +74,8 @@ function sleepUntil(time: number): OpGenerator {
 }
 
 /** Ends this long after its first call. `onTimeout` follows if the generator had not ended by then. */
-export function timeLimit(durationMs: number, onTimeout: OpGenerator = none): Wrapper {
-  const duration = durationMs * nanosPerMs;
+export function timeLimit(durationMs: number | (() => number), onTimeout: OpGenerator = none): Wrapper {
+  const duration = () => (typeof durationMs === 'number' ? durationMs : durationMs()) * nanosPerMs;
   return wrapper(Infinity, {
     next(self, context) {
       const deadline = self.state;
@@ -86,7 +86,7 @@ export function timeLimit(durationMs: number, onTimeout: OpGenerator = none): Wr
       const time = Math.max(next.op.time, context.time);
       // Not exhausted yet: an event may lead to an earlier call.
       if (time >= deadline) return pending(self.around(next.kept ?? self.inner), deadline);
-      return self.pass(next, Math.min(deadline, time + duration));
+      return self.pass(next, deadline === Infinity ? time + duration() : deadline);
     },
   });
 }

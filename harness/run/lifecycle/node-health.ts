@@ -13,12 +13,11 @@ const maxPauseMs = 3_000;
 export interface HealthObserver {
   readonly system: System;
   readonly timer: Timer;
-  readonly findOutage?: (node: Node, signal: AbortSignal) => Promise<string | undefined>;
 }
 
 export async function healthOf(
   node: Node,
-  { system, timer, findOutage }: HealthObserver,
+  { system, timer }: HealthObserver,
   signal: AbortSignal,
 ): Promise<Health> {
   const look = async (late: AbortSignal): Promise<Health> => {
@@ -31,8 +30,6 @@ export async function healthOf(
     isHealthy: false,
     detail: errorText(error),
   }));
-  const outage = health?.isHealthy === true ? await findOutage?.(node, signal) : undefined;
-  if (outage !== undefined) return { isHealthy: false, detail: outage };
   return health ?? { isHealthy: false, detail: 'its health check does not return' };
 }
 

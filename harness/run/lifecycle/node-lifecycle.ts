@@ -1,29 +1,34 @@
-// Looks after the nodes while operations run: restarts those that exit, and checks at the end that all are back.
+// Looks after the nodes while operations run: gives the exit watch its facts, and checks at the end that all nodes are back.
 
 import { awaitLeaderCall } from '../../../checkers/faults/unrecovered-nodes.ts';
 import type { Op } from '../../../checkers/history/operation.ts';
-import type { Node } from '../../core/environment.ts';
-import { hasRestartPolicy } from '../../core/system-roles.ts';
+import type { Link, NodeName } from '../../core/environment.ts';
+import { linkName } from '../../core/links.ts';
+import { hasRestartPolicy, rolesOf } from '../../core/system-roles.ts';
 import type { Clock } from '../../core/time/clock.ts';
 import type { FaultContext } from '../nemesis/fault-context.ts';
 import type { Nemesis } from '../nemesis/nemesis.ts';
 import { type Supervisor, superviseNodes } from '../nemesis/process/restart-crashed.ts';
 import { faultNeeds } from '../nemesis/registry.ts';
+import { isWait } from '../nemesis/waits.ts';
 import type { RunState } from '../run-state.ts';
 import type { TestPlan } from '../test-plan.ts';
+import { excuseOutage } from '../verdict/excuses.ts';
+import { type ExitCondition, exitConditions } from '../verdict/recorded-facts.ts';
 import { awaitReturns } from './await-returns.ts';
-import { disruptions, usedNodes } from './exit-causes.ts';
-import { NodeService } from './node-service.ts';
-import { PolicyExits } from './policy-exits.ts';
+import type { ExitWatch } from './exit-watch.ts';
+import { healthOf } from './node-health.ts';
+import { usedNodes } from './used-nodes.ts';
 
 interface Run {
   readonly plan: TestPlan;
   readonly state: RunState;
+  readonly exits: ExitWatch;
   readonly context: FaultContext;
-  /** Unlike the context's nodes, these include completed jobs. */
-  readonly nodes: readonly Node[];
   /** The clock of the history. */
   readonly clock: Clock;
+  /** How much longer than planned the system has to recover. */
+  readonly extraMs: () => number;
 }
 
 export class NodeLifecycle {
@@ -31,87 +36,94 @@ export class NodeLifecycle {
   readonly nemesis: Nemesis;
   readonly #run: Run;
   readonly #supervisor: Supervisor | undefined;
-  readonly #exits: PolicyExits | undefined;
-  readonly #service: NodeService;
-  readonly #completedAt = new Map<string, number>();
+  readonly #traffic = new Map<string, Link>();
+  /** Present while a fault is being injected or healed. */
+  #faultCall: { readonly ended: Promise<void>; readonly end: () => void } | undefined;
   #healedAt: number | undefined;
 
   constructor(run: Run, faults: Nemesis) {
-    const { plan, state, context, nodes, clock } = run;
+    const { plan, state, exits, context, clock } = run;
     this.#run = run;
-    this.#service = new NodeService(plan, context.timer);
-    state.onPresumedJob = (node) => void this.#completedAt.set(node, clock.now());
-    this.nemesis = observingFirst(faults, context);
-    const hasPolicies = nodes.some(({ name }) => hasRestartPolicy(plan.system, name));
+    const observing = observingFirst(faults, context);
+    const hasPolicies = exits.nodes.some(({ name }) => hasRestartPolicy(plan.system, name));
     const mayFillDisk = plan.faults.some((fault) => faultNeeds(fault).includes('disk-full'));
-    if (!hasPolicies && !mayFillDisk && (plan.continueAfter ?? plan.system.compose) === undefined) return;
-    const supervisor = superviseNodes(context, this.nemesis);
+    const mayRestart =
+      hasPolicies || mayFillDisk || (plan.continueAfter ?? plan.system.compose) !== undefined;
+    const supervisor = mayRestart ? superviseNodes(context, observing) : undefined;
     this.#supervisor = supervisor;
-    this.nemesis = supervisor.nemesis;
-    state.restartNode = (node) => supervisor.restart(node);
-    state.ending.addEventListener('abort', () => void supervisor.stop());
-    if (!hasPolicies) return;
-    const exits = new PolicyExits({
-      ...context,
-      bands: plan.summary.faults,
+    this.nemesis = supervisor?.nemesis ?? observing;
+    state.ending.addEventListener('abort', () => void supervisor?.stop());
+    exits.beginOperations({
       clock,
-      history: () => state.history(),
-      crashes: () => state.findings,
-      signal: state.ending,
-      warn: (text) => state.warn(text),
-      restart: (node) => supervisor.restartByPolicy(node),
-      onCrash: (exit) => state.unexpectedExit(exit, { isRestarted: true }),
+      supervisor,
+      conditionsOf: (node) => this.#conditionsOf(node),
+      usedBy: (node) => this.#usedBy(node),
+      awaitFaultCall: () => this.#faultCall?.ended,
+      isHealthy: async (node) => (await healthOf(node, context, state.ending)).isHealthy,
     });
-    this.#exits = exits;
-    state.applyRestartPolicy = (exit) => exits.handle(exit);
   }
 
   /** Must receive every event of the history, after it has been recorded. */
-  observe(op: Op): void {
-    if (op.f === awaitLeaderCall && op.type === 'invoke') {
-      this.#healedAt = this.#run.context.timer.now();
-      this.#service.markHealed();
-    }
-    if (this.#run.plan.returns !== undefined) this.#service.observe(op);
-    this.#exits?.observe(op);
+  observe({ process, type, f }: Op): void {
+    if (process !== 'nemesis') return;
+    if (f === awaitLeaderCall && type === 'invoke') this.#healedAt = this.#run.context.timer.now();
+    if (this.#run.plan.system.roles !== undefined)
+      for (const link of this.#run.context.environment.net.linksInUse?.() ?? [])
+        this.#traffic.set(linkName(link), link);
+    this.#faultCall?.end();
+    this.#faultCall = undefined;
+    if (type !== 'invoke' || isWait(f)) return;
+    let end = (): void => {};
+    this.#faultCall = { ended: new Promise((resolve) => (end = resolve)), end };
   }
 
-  /** A run that was cut short records nothing. */
-  async #awaitReturns(): Promise<void> {
-    const { plan, state, context, nodes } = this.#run;
-    const isCutShort = () => state.ending.aborted || state.problems.length > 0;
-    if (plan.returns === undefined || isCutShort()) return;
-    const cluster = {
-      ...context,
-      nodes,
-      healedAt: this.#healedAt ?? context.timer.now(),
-      findOutage: (node: Node, signal: AbortSignal) => this.#service.findOutage(node, signal),
-      faultAtCompletion: (node: string) => this.#faultAtCompletion(node),
-      isLost: (node: string) => state.lostNodes.has(node),
-      hasExitedRecently: (node: string) => this.#exits?.hasExitedRecently(node) === true,
-    };
-    const returns = await awaitReturns(plan.returns, cluster, state.ending);
-    if (!isCutShort()) state.seen.nodeReturns = returns;
-  }
-
-  #faultAtCompletion(node: string): string | undefined {
-    const { plan, state, context } = this.#run;
-    const time = this.#completedAt.get(node);
-    if (time === undefined) return undefined;
-    const used = usedNodes(plan.system, node, context.environment.net.linksInUse?.() ?? []);
-    const active = disruptions(state.history(), plan.summary.faults, node, used).find(
-      ({ from, to }) => from <= time && time <= to,
+  /** Whether waiting for the node is pointless, because it has crashed or need not come back. */
+  isGone(node: NodeName): boolean {
+    const { exits, state } = this.#run;
+    const conditions = this.#conditionsOf(node);
+    if (exits.lostNodes.has(node)) return true;
+    return (
+      conditions.length > 0 &&
+      excuseOutage({ nodes: [node], conditions }, state.judgedSoFar())?.effect === 'valid'
     );
-    return active && `${active.fault} on ${active.node}`;
   }
 
-  /** Call this once all faults are healed. */
+  #conditionsOf(node: NodeName): readonly ExitCondition[] {
+    return exitConditions.filter((condition) => this.#run.context.nodeStates.has(node, condition));
+  }
+
+  #usedBy(node: NodeName): readonly NodeName[] {
+    const { plan, context } = this.#run;
+    return usedNodes(node, {
+      roles: rolesOf(plan.system, plan.summary.nodes),
+      dependenciesOf: (user) => (plan.system.dependenciesOf?.(user) ?? []).map((used) => used.node),
+      traffic: context.environment.net.linksInUse && [...this.#traffic.values()],
+    });
+  }
+
+  /** Call this once all faults are healed. A run that was cut short records no returns. */
   async finish(): Promise<void> {
-    const { state } = this.#run;
-    await this.#awaitReturns();
+    const { plan, state, exits, context, extraMs } = this.#run;
+    const isCutShort = () => state.ending.aborted || state.problems.length > 0;
+    this.#faultCall?.end();
+    if (plan.returnTimeoutMs !== undefined && !isCutShort()) {
+      const cluster = {
+        ...context,
+        nodes: exits.nodes,
+        exits,
+        healedAt: this.#healedAt ?? context.timer.now(),
+        timeoutMs: plan.returnTimeoutMs + extraMs(),
+        conditionsOf: (node: NodeName) => this.#conditionsOf(node),
+        isGone: (node: NodeName) => this.isGone(node),
+      };
+      const returns = await awaitReturns(cluster, state.ending);
+      if (!isCutShort()) state.seen.nodeReturns = returns;
+    }
     await this.#supervisor?.stop();
-    state.applyRestartPolicy = undefined;
-    for (const note of (await this.#exits?.finish()) ?? []) state.warn(note);
+    await exits.endOperations();
+    if (exits.lostNodes.size > 0) state.seen.crashedNodes = [...exits.lostNodes];
+    if (plan.system.roles !== undefined)
+      state.seen.usedNodes = Object.fromEntries(plan.summary.nodes.map((node) => [node, this.#usedBy(node)]));
   }
 }
 

@@ -1,5 +1,6 @@
-// Waits for a stalled cluster to accept a write after all faults were healed, and records what its nodes logged if it never does.
+// Waits after the last heal until the cluster accepts writes and serves as before, and records what was missing if it never does.
 
+import { maxClockErrorMs } from '../../../checkers/faults/clock-error.ts';
 import { awaitRecoveryCall, type StallEvidence } from '../../../checkers/faults/liveness.ts';
 import type { Op } from '../../../checkers/history/operation.ts';
 import type { Node } from '../../core/environment.ts';
@@ -11,48 +12,60 @@ import { failed, skipped } from '../nemesis/fault-context.ts';
 import type { FaultOutcome } from '../nemesis/nemesis.ts';
 import type { RecoveryPlan } from '../test-plan.ts';
 import { isServing, isStalled, noProgress, quietMs, trackProgress } from './progress-tracker.ts';
+import type { ServiceTracker } from './service-tracker.ts';
 
 const pollMs = 100;
 /** A poll may fall between two calls. Clients that are idle for longer have run out of work. */
 const maxIdleMs = 2_000;
 /** During a long wait, clients slow down. After its first write, the other kinds of calls need time to succeed too. */
 const [longWaitMs, settleMs] = [2_000, 1_000];
+/** Beyond one timeout, how long to wait for a call that no client has made since the heal. A workload may have stopped making it. */
+const untriedMs = 3_000;
 const quotedLines = 3;
 const maxLineLength = 300;
 
 interface Cluster {
   readonly nodes: readonly Pick<Node, 'name' | 'logFiles'>[];
-  /** The nodes to which clients connect. Default: all. */
-  readonly served?: readonly Pick<Node, 'name'>[];
+  /** The nodes to which clients connect. */
+  readonly served: readonly Pick<Node, 'name'>[];
   /** The clock of the history. */
   readonly clock: Clock;
   readonly timer: Pick<RunTime, 'sleep'>;
+  readonly opTimeoutMs: number;
+  /** Absent if one node that accepts writes is enough. */
+  readonly services: ServiceTracker | undefined;
+  /** How much longer than planned the system has to recover. */
+  readonly extraMs: () => number;
   /** Whether a crash has already decided the run. An accepted one has not. */
   readonly hasCrashed: () => boolean;
-  /** A node that an accepted crash keeps from starting. */
-  readonly crashLoopingNode?: () => string | undefined;
 }
 
 /** `observe` must receive every event of the history. */
 export function awaitRecovery(
-  { timeoutMs, writes, excuse, mayStayDown }: RecoveryPlan,
-  { nodes, served = nodes, clock, timer, hasCrashed, crashLoopingNode }: Cluster,
+  plan: RecoveryPlan,
+  cluster: Cluster,
 ): NamedNemesis & { observe(op: Op): void } {
+  const { clock, timer, services, hasCrashed, opTimeoutMs } = cluster;
   let progress = noProgress;
   return {
     name: awaitRecoveryCall,
     observe(op) {
-      progress = trackProgress(progress, op, writes);
+      progress = trackProgress(progress, op, plan.writes);
+      services?.observe(op);
     },
     nemesis: {
       fs: [awaitRecoveryCall],
-      timeoutMs: timeoutMs + 10_000,
-      invoke: (_call, signal) => wait(signal),
+      timeoutMs: plan.timeoutMs + maxClockErrorMs + opTimeoutMs + untriedMs + 10_000,
+      async invoke(_call, signal) {
+        const timeoutMs = plan.timeoutMs + cluster.extraMs();
+        const outcome = await awaitWrite(timeoutMs, signal);
+        return (outcome.status === 'applied' && (await awaitServices(timeoutMs, signal))) || outcome;
+      },
       restore: async () => skipped('there is nothing to heal'),
     },
   };
 
-  async function wait(signal: AbortSignal): Promise<FaultOutcome> {
+  async function awaitWrite(timeoutMs: number, signal: AbortSignal): Promise<FaultOutcome> {
     const { servedAt, attempts } = progress;
     // The clients of a store that had recovered may have run out of work, so only new attempts count against it.
     const earlierAttempts = servedAt === undefined ? 0 : attempts;
@@ -73,31 +86,40 @@ export function awaitRecovery(
       idleMs = isStalled(progress, now) ? 0 : idleMs + pollMs;
       if (idleMs > maxIdleMs || (ms >= timeoutMs && progress.attempts === earlierAttempts))
         return skipped('the clients attempted no writes');
-      if (ms >= timeoutMs) return failed(`no write succeeded within ${timeoutMs} ms`, { ...evidence() });
+      if (ms >= timeoutMs)
+        return failed(`no write succeeded within ${timeoutMs} ms`, { ...stallEvidence(timeoutMs) });
       await timer.sleep(pollMs, signal);
     }
   }
 
-  function evidence(): StallEvidence {
-    const innocentCause = innocentCauseOfStall();
-    const reason = excuse ?? innocentCause;
-    const lastLines = Object.fromEntries(nodes.map(({ name, logFiles }) => [name, lastLinesOf(logFiles[0])]));
+  /** Resolves to a failure if nodes that served before the faults still fail at the timeout. */
+  async function awaitServices(timeoutMs: number, signal: AbortSignal): Promise<FaultOutcome | undefined> {
+    const startedAt = clock.now();
+    const triedAt = startedAt + (opTimeoutMs + untriedMs) * nanosPerMs;
+    const deadline = Math.max(triedAt, (progress.healedAt ?? 0) + timeoutMs * nanosPerMs);
+    for (;;) {
+      const lostServices = services?.shortfall(startedAt)?.lost;
+      if (lostServices === undefined || signal.aborted || hasCrashed()) return undefined;
+      if (lostServices.length === 0 && clock.now() >= triedAt) return undefined;
+      if (clock.now() >= deadline)
+        return failed(`fewer nodes than before served within ${timeoutMs} ms`, { lostServices });
+      await timer.sleep(pollMs, signal);
+    }
+  }
+
+  function stallEvidence(timeoutMs: number): StallEvidence {
+    const untried = cluster.served
+      .map(({ name }) => name)
+      .filter((name) => progress.failures[name] === undefined);
     return {
       timeoutMs,
       attempts: progress.attempts,
-      lastLines,
-      ...(reason !== undefined && { excuse: reason }),
-      ...((mayStayDown ?? innocentCause) !== undefined && { mayStayDown: true }),
+      lastLines: Object.fromEntries(
+        cluster.nodes.map(({ name, logFiles }) => [name, lastLinesOf(logFiles[0])]),
+      ),
+      ...(untried.length > 0 && { untried }),
       ...(progress.servedAt !== undefined && { isRelapse: true }),
     };
-  }
-
-  function innocentCauseOfStall(): string | undefined {
-    const down = crashLoopingNode?.();
-    if (down !== undefined) return `a known crash keeps ${down} down`;
-    // The leader may be a node that no writer calls.
-    const untried = served.map(({ name }) => name).filter((name) => progress.failures[name] === undefined);
-    return untried.length === 0 ? undefined : `no write was attempted on ${untried.join(', ')}`;
   }
 }
 

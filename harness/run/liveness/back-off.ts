@@ -1,5 +1,6 @@
-// Slows clients down while a healed cluster accepts no write. At the full rate, waiting out a stall would cost more than the test itself.
+// Slows clients down while a healed cluster accepts no write, or the run waits for it. At the full rate, waiting out a stall would cost more than the test itself.
 
+import { awaitRecoveryCall } from '../../../checkers/faults/liveness.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
 import { pending, type Wrapper, wrapper } from '../generator/generator.ts';
 import { noProgress, quietMs, trackProgress } from './progress-tracker.ts';
@@ -12,21 +13,25 @@ const gapShare = 1 / 200;
 /** Needs the events of all threads. */
 export function backingOff(writes: readonly string[]): Wrapper {
   return wrapper(
-    { progress: noProgress, lastCallAt: 0 },
+    { progress: noProgress, lastCallAt: 0, waitingSince: Infinity },
     {
       next(self, context) {
-        const { progress, lastCallAt } = self.state;
-        const ms = quietMs(progress, lastCallAt);
+        const { progress, lastCallAt, waitingSince } = self.state;
+        const ms = Math.max(
+          quietMs(progress, lastCallAt),
+          progress.servedAt === undefined ? 0 : (lastCallAt - waitingSince) / nanosPerMs,
+        );
         const due = lastCallAt + Math.round(ms * gapShare) * nanosPerMs;
         return ms > fullRateMs && context.time < due
           ? pending(self, due)
           : self.pass(self.inner.next(context));
       },
       update(self, context, event) {
-        const { progress, lastCallAt } = self.state;
+        const { progress, lastCallAt, waitingSince } = self.state;
         return self.around(self.inner.update(context, event), {
           progress: trackProgress(progress, event, writes),
           lastCallAt: event.type === 'invoke' ? event.time : lastCallAt,
+          waitingSince: event.f === awaitRecoveryCall ? event.time : waitingSince,
         });
       },
     },

@@ -95,7 +95,6 @@ it('a slow recovery is valid', async () => {
 
 it.each<[string, Partial<TestConfig>]>([
   ['--allow liveness accepts it', { allow: ['liveness'] }],
-  ['not required to recover from the clock fault', { nemesis: ['clock'] }],
   ['in real time', { environment: { ...simEnvironment({ seed: 1 }), name: 'real' } }],
   ['no write was attempted on n1, n3', { concurrency: 2 }],
 ])('the verdict is unknown: %s', async (excuse, config) => {
@@ -103,6 +102,15 @@ it.each<[string, Partial<TestConfig>]>([
   expect(verdict.sentence).toMatch(/^UNKNOWN: did not recover: /);
   expect(verdict.sentence).toContain(excuse);
   expect(verdict.advice).toContainEqual(expect.stringContaining('--recovery-timeout'));
+});
+
+it('a wrong clock extends the deadline, and excuses nothing', async () => {
+  const faultCalls = [[500, 'bump-clock', { targets: ['n1'], byMs: 20_000 }]];
+  const config = { nemesis: ['clock'], faultCalls: JSON.stringify(faultCalls) };
+  expect((await runOn(stalling(writes), config)).run.verdict.sentence).toMatch(
+    /^INVALID: did not recover: .* in the 30[.\d]* s/,
+  );
+  expect((await runOn(stalling(writes, 20_000), config)).run.verdict.conclusion).not.toBe('violation');
 });
 
 it('one node that accepts writes is enough, and the verdict names the others', async () => {

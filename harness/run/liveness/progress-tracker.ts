@@ -71,12 +71,12 @@ export function isStalled(progress: Progress, now: number): boolean {
   return progress.hadWorked && !isServing(progress, now) && progress.attempts + progress.openCalls > 0;
 }
 
-/** Continues with `next` if the cluster is stalled when the wrapped generator ends. Needs the events of all threads. */
-export function ifStalled(writes: readonly string[], next: OpGenerator): Wrapper {
+/** Continues with `next` if the cluster is stalled, or falls short, when the wrapped generator ends. Needs the events of all threads. */
+export function ifStalled(writes: readonly string[], next: OpGenerator, fallsShort?: () => boolean): Wrapper {
   return wrapper(noProgress, {
     next(self, context) {
       const step = self.inner.next(context);
-      return step.kind === 'exhausted' && isStalled(self.state, context.time)
+      return step.kind === 'exhausted' && (isStalled(self.state, context.time) || fallsShort?.() === true)
         ? next.next(context)
         : self.pass(step);
     },

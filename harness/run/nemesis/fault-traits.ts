@@ -2,13 +2,13 @@
 // forgotten anywhere.
 
 import type { Capability } from '../../core/environment.ts';
-import type { System } from '../../core/system.ts';
+import type { RoleSystem } from '../../core/system.ts';
 
 export interface FaultTraits {
   /** Capabilities of the environment, besides those that every one has: cutting links, sending signals and starting processes. */
   readonly needs: readonly Capability[];
   /** Why the system cannot have this fault, as a clause that follows the fault's name; undefined if it can. */
-  readonly whyUnsupported: (system: System) => string | undefined;
+  readonly whyUnsupported: (system: RoleSystem) => string | undefined;
   /** The smallest cluster in which it takes effect. */
   readonly minNodes: 1 | 2 | 3;
   /** What may follow the colon in `--nemesis NAME:…`. `processes`: nodes, or one of the processes on them. `links`: nodes, or the links between two roles. */
@@ -39,7 +39,7 @@ export const startsTooSlowly = {
 
 /** The traits of an administrative command. `needed`: what a system must have, as a noun phrase. */
 export function commandTraits(
-  isSupported: (system: System) => boolean,
+  isSupported: (system: RoleSystem) => boolean,
   needed: string,
 ): Omit<FaultTraits, 'minNodes' | 'effect'> {
   return {

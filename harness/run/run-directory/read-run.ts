@@ -4,6 +4,7 @@ import { existsSync } from 'node:fs';
 import { readFile, stat } from 'node:fs/promises';
 import * as v from 'valibot';
 import type { ChecklistItem } from '../../../checkers/checklist.ts';
+import type { ExcusedEvent } from '../../../checkers/excused-event.ts';
 import { type LoadedHistory, readHistoryFile } from '../../../checkers/formats/read-history-file.ts';
 import { requiredGuarantees } from '../../../checkers/guarantees.ts';
 import { History } from '../../../checkers/history/history.ts';
@@ -13,8 +14,8 @@ import type { MessageCount, UnexpectedExit } from '../../core/environment.ts';
 import { UsageError } from '../../core/errors.ts';
 import type { Assertion } from '../assertions/assertions.ts';
 import type { HarnessMeasures, HarnessProblem, PlanSummary, StageTiming } from '../finished-run.ts';
-import type { ForbiddenLine } from '../verdict/forbidden-lines.ts';
-import type { NodeReturn } from '../verdict/node-returns.ts';
+import type { BrokenCheck, ForbiddenLine, NodeReturn, RecordedExit } from '../verdict/recorded-facts.ts';
+import { releasedExits } from '../verdict/released-facts.ts';
 import { reasonOf } from '../verdict/verdict-sentence.ts';
 import { fileInDirectory } from './file-in-directory.ts';
 
@@ -71,6 +72,8 @@ const planSchema = v.looseObject({
             isCommand: v.exactOptional(v.literal(true)),
           }),
         ),
+        onEveryNode: v.exactOptional(v.literal(true)),
+        // Versions up to 0.3.0 wrote these two.
         excuse: v.exactOptional(v.string()),
         mayStayDown: v.exactOptional(v.literal(true)),
       }),
@@ -100,11 +103,18 @@ const runSchema = v.object({
       sentence: v.optional(v.string(), ''),
       reason: v.optional(v.string()),
       checklist: v.optional(listOf<ChecklistItem>()),
+      excused: v.optional(listOf<ExcusedEvent>()),
     }),
   ),
   /** The workload's checker. Earlier versions have it only in the results. */
   checker: v.exactOptional(v.string()),
   unexpectedExits: v.optional(listOf<UnexpectedExit>(), []),
+  /** Versions up to 0.3.0 wrote only `unexpectedExits`. */
+  exits: v.exactOptional(listOf<RecordedExit>()),
+  linesAfterDiskFaults: v.exactOptional(listOf<ForbiddenLine>()),
+  usedNodes: v.exactOptional(v.record(v.string(), v.array(v.string()))),
+  crashedNodes: v.exactOptional(v.array(v.string())),
+  brokenChecks: v.exactOptional(listOf<BrokenCheck>()),
   /** Absent if the system declares no forbidden log lines. */
   forbiddenLines: v.exactOptional(listOf<ForbiddenLine>()),
   nodeReturns: v.exactOptional(listOf<NodeReturn>()),
@@ -135,6 +145,9 @@ export async function readSavedRun(path: string) {
   const { history, truncated } = await readRecorded(await fileInDirectory(path, 'history.jsonl'));
   return {
     ...run,
+    exits: run.exits ?? releasedExits(run.unexpectedExits),
+    isReleased: run.exits === undefined,
+    excused: verdict?.excused,
     plan: run.plan as unknown as PlanSummary,
     /** The reason for the verdict, if that was a violation. */
     violation: verdict?.conclusion === 'violation' ? reasonOf(verdict) : undefined,

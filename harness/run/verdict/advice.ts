@@ -54,7 +54,7 @@ function adviceOn(
     case 'recovery':
       return 'check the node logs (nodes/ in the run directory); if the store needs more time, raise --recovery-timeout';
     case 'deadline':
-      return 'raise --final-timeout if the system needs more time; a missed deadline is a violation with --env sim, after faults that a system must recover from';
+      return 'raise --final-timeout if the system needs more time; with --env sim, a missed deadline is a violation if the system serves';
     case 'files':
       return [
         'make the store keep these files in `data` or in a volume, or list them in `logFiles` if they are logs',

@@ -1,48 +1,56 @@
-// Combines all of a run's checkers. Used both at the end of a run and when a saved run is checked again.
+// Turns a run's plan, history and recorded facts into its result and checklist. The end of a run and `faultline check` both call this.
 
-import { type Budget, type Checker, type CheckResult, compose } from '../../../checkers/checker.ts';
+import { actions } from '../../../checkers/actions/steps.ts';
+import { type Budget, type Checker, type CheckResult, checkSafely } from '../../../checkers/checker.ts';
 import { type Goal } from '../../../checkers/checklist.ts';
 import { withConsistency } from '../../../checkers/consistency/with-consistency.ts';
-import { type CoveragePlan, coverage } from '../../../checkers/coverage/coverage.ts';
-import { liveness, livenessResult } from '../../../checkers/faults/liveness.ts';
+import { coverage } from '../../../checkers/coverage/coverage.ts';
+import { clockErrorMs } from '../../../checkers/faults/clock-error.ts';
+import { liveness } from '../../../checkers/faults/liveness.ts';
 import { unrecoveredNodesResult } from '../../../checkers/faults/unrecovered-nodes.ts';
 import type { History } from '../../../checkers/history/history.ts';
 import { stats } from '../../../checkers/stats.ts';
-import type { MessageCount, UnexpectedExit } from '../../core/environment.ts';
+import type { MessageCount } from '../../core/environment.ts';
+import { stableLine } from '../../core/process/crash-site.ts';
 import { type System } from '../../core/system.ts';
 import { forbiddenPatterns } from '../../core/system-roles.ts';
 import { type Assertion, assertionChecker, assertionsPart } from '../assertions/assertions.ts';
+import type { PlanSummary } from '../finished-run.ts';
 import { invariantChecker, invariants } from '../status/invariant-checker.ts';
 import type { StatusLine } from '../status/status-file.ts';
-import { type CostLimits, withCosts } from './costs.ts';
-import { isOfCrash } from './crash-lines.ts';
-import { crashChecker } from './crashes.ts';
-import { type ForbiddenLine, forbiddenLineChecker } from './forbidden-lines.ts';
-import { type NodeReturn, nodeReturnChecker, nodesCheck } from './node-returns.ts';
+import { costsOf } from './costs.ts';
+import { crashesOf, judgeExits } from './crashes.ts';
+import type { JudgedRun } from './excuses.ts';
+import { FaultReach } from './fault-reach.ts';
+import { judgeLogs } from './judge-logs.ts';
+import {
+  addUpJudgements,
+  asItems,
+  asOneCheck,
+  excusedEvent,
+  type Judgement,
+  resultsOf,
+} from './judgement.ts';
+import type { BrokenCheck, JudgedPlan, RecordedFacts } from './recorded-facts.ts';
+import { judgeRecovery, nodesCheck, type Recovery } from './recovery.ts';
+import { releasedRules } from './released-facts.ts';
 
-export interface RunChecks extends CoveragePlan {
+export interface RunChecks extends RecordedFacts {
+  readonly plan: PlanSummary;
   readonly checker: Checker;
   /** Additional checkers, reported after the main one. */
   readonly besides?: readonly Checker[];
-  /** The name of the objects' model, or of a checker that has none. */
-  readonly model: string;
   readonly isPartial: boolean;
-  /** What `--allow` accepts besides the workload's anomalies: `liveness`, invariants and assertions. */
-  readonly allow?: readonly string[] | undefined;
+  /** A version up to 0.3.0 made the run. */
+  readonly isReleased?: boolean;
   /** Compute only the verdict, and skip finding out which weaker guarantees still hold. */
   readonly verdictOnly?: boolean;
-  readonly exits: readonly UnexpectedExit[];
-  /** Absent if the system declares no forbidden log lines. */
-  readonly forbiddenLines?: readonly ForbiddenLine[];
   /** Absent if the system has no `status`. */
   readonly statusLines?: readonly StatusLine[] | undefined;
-  /** Absent if the run ended early, and in runs of earlier versions. */
-  readonly nodeReturns?: readonly NodeReturn[] | undefined;
   /** Absent if the store wrote none. */
   readonly assertions?: readonly Assertion[] | undefined;
   /** Absent if the environment saw no messages. */
-  readonly messageCounts?: readonly MessageCount[];
-  readonly costLimits?: CostLimits;
+  readonly messageCounts?: readonly MessageCount[] | undefined;
 }
 
 /** The checks that every run gets. They must not overwrite a user's checker with the same name. */
@@ -72,29 +80,89 @@ export function checkGoals(system: System, nodes: readonly string[]): readonly G
   return names.map((name) => ({ kind: 'check', name }));
 }
 
+/** What the table of excuses looks at. A running test passes what it has recorded so far. */
+export function judgedRun(
+  plan: JudgedPlan,
+  history: History,
+  facts: RecordedFacts,
+  isPartial: boolean,
+): JudgedRun {
+  return {
+    ...facts,
+    plan,
+    isPartial,
+    reach: new FaultReach(history, plan.faults),
+    clockErrorMs: () => clockErrorMs(history),
+  };
+}
+
 export async function checkRun(history: History, checks: RunChecks, budget: Budget): Promise<CheckResult> {
-  const { checker, besides = [], exits, statusLines, assertions, allow = [] } = checks;
-  const nodes = nodesOf(history, checks);
-  const forbiddenLines = checks.forbiddenLines?.filter((line) => !isOfCrash(line, exits));
-  const stall = livenessResult(history, allow.includes(liveness)) ?? unrecoveredNodesResult(history);
-  const checked = await compose({
-    ...Object.fromEntries([checker, ...besides].map((each) => [partName(each), each])),
-    crashes: crashChecker(exits, nodes),
-    ...(stall && { [liveness]: { name: liveness, check: async () => stall } }),
-    ...(checks.nodeReturns && {
-      [nodesCheck]: nodeReturnChecker(checks.nodeReturns, {
-        isAllowed: allow.includes(liveness),
-        stall: stall?.validity,
-      }),
+  const { plan, checker, besides = [], statusLines, assertions, isPartial } = checks;
+  const { allow = [] } = plan;
+  const run = judgedRun(plan, history, checks, isPartial);
+  const recovery = judgeRecovery(
+    history,
+    run,
+    checks.isReleased === true ? releasedRules(history, run, plan.checker) : undefined,
+  );
+  // Only a property waits for background work. Any other checker sees a node answer with data missing, which nothing excuses.
+  const deadlineExcuse =
+    checker.name === actions || checks.isReleased === true ? recovery.deadline : undefined;
+  const check = (each: Checker) => checkSafely(each, history, budget, { isPartial, deadlineExcuse });
+  const judgements: Judgement[] = [];
+  for (const each of [checker, ...besides])
+    judgements.push(judgeWorkload(partName(each), await check(each), recovery));
+  const crashes = crashesOf(run);
+  const nodes = nodesOf(history, { ...checks, exits: crashes });
+  judgements.push(
+    judgeExits(history, run, nodes),
+    ...[
+      recovery.stall ?? caveatOnNodes(history, recovery),
+      recovery.nodes,
+      judgeLogs(run, crashes, nodes),
+    ].flatMap((each) => each ?? []),
+  );
+  if (statusLines) judgements.push(asOneCheck(invariants, await check(invariantChecker(statusLines, allow))));
+  if (assertions)
+    judgements.push(asOneCheck(assertionsPart, await check(assertionChecker(assertions, allow))));
+  judgements.push(
+    asOneCheck('stats', await check(stats())),
+    asItems('coverage', await check(coverage(plan, recovery.stall?.items[0]))),
+    ...judgeBroken(checks.brokenChecks ?? []),
+  );
+  const costs = costsOf(resultsOf(judgements), history, { ...plan, messageCounts: checks.messageCounts });
+  const result = addUpJudgements([...judgements, ...(costs ? [asOneCheck('costs', costs)] : [])]);
+  return checks.verdictOnly === true
+    ? result
+    : withConsistency(result, history, { model: plan.model, isPartial }, budget);
+}
+
+function judgeWorkload(name: string, result: CheckResult, { deadline }: Recovery): Judgement {
+  const judgement = name === actions ? asItems(name, result) : asOneCheck(name, result);
+  const late = (result.lacks ?? []).flatMap((lack) => (lack.of === 'deadline' ? lack : []));
+  return {
+    ...judgement,
+    excused: late.flatMap(({ subject = name, sentence = result.summary }) =>
+      excusedEvent(`${stableLine(subject)} missed its deadline`, sentence, deadline),
+    ),
+  };
+}
+
+/** A node that another has replaced may refuse all calls, and the verdict says so. */
+function caveatOnNodes(history: History, { nodes }: Recovery): Judgement | undefined {
+  const result =
+    (nodes?.result.validity ?? 'valid') === 'valid' ? unrecoveredNodesResult(history) : undefined;
+  return result && asOneCheck(liveness, result);
+}
+
+function judgeBroken(broken: readonly BrokenCheck[]): readonly Judgement[] {
+  return broken.map(({ check, rule, sentence }) =>
+    asOneCheck(check, {
+      validity: 'invalid',
+      summary: sentence,
+      ...(rule !== undefined && { violations: [{ name: rule, sentence }] }),
     }),
-    ...(forbiddenLines && { logs: forbiddenLineChecker(forbiddenLines, nodes, exits.length > 0) }),
-    ...(statusLines && { [invariants]: invariantChecker(statusLines, allow) }),
-    ...(assertions && { [assertionsPart]: assertionChecker(assertions, allow) }),
-    stats: stats(),
-    coverage: coverage(checks),
-  }).check(history, budget, { isPartial: checks.isPartial });
-  const result = withCosts(checked, history, checks);
-  return checks.verdictOnly === true ? result : withConsistency(result, history, checks, budget);
+  );
 }
 
 /** The node names that a crash or a forbidden line may mention. */
@@ -105,7 +173,7 @@ export function nodesOf(
     forbiddenLines = [],
   }: {
     readonly exits: readonly { readonly node: string }[];
-    readonly forbiddenLines?: readonly ForbiddenLine[];
+    readonly forbiddenLines?: readonly { readonly node: string }[];
   },
 ): readonly string[] {
   const nodes = new Set([...exits, ...forbiddenLines].map(({ node }) => node));

@@ -21,6 +21,7 @@ export function conclude(ending: Ending): Verdict {
     partial: ending.partial,
     ...(advice.length === 0 ? {} : { advice }),
     checklist,
+    ...(ending.result.excused && { excused: ending.result.excused }),
   };
 }
 

@@ -1,8 +1,9 @@
 // What a run cost is part of its result, and more than the limit is a violation.
 
 import { expect, it } from 'vitest';
+import { join } from '../../../checkers/checker.ts';
 import { done, fail, invoke, scripted } from '../../../checkers/history/scripted-history.fixture.ts';
-import { type CostLimits, withCosts } from './costs.ts';
+import { type CostLimits, costsOf } from './costs.ts';
 
 const history = scripted(
   ...done(0, 'add', 1),
@@ -15,9 +16,10 @@ const sent = { from: 'n0', to: 'n1', type: 'gossip', count: 6, duringFaults: 0 }
 
 function costs(costLimits?: CostLimits, hasMessages = true, details: object = {}) {
   const checked = { validity: 'valid', summary: 'kept', details: { ...details } } as const;
-  const result = { validity: 'valid', summary: 'kept', parts: { set: checked } } as const;
+  const parts = { set: checked };
   const messageCounts = hasMessages ? { messageCounts: [sent] } : {};
-  return withCosts(result, history, { faults: [], ...messageCounts, ...(costLimits && { costLimits }) });
+  const cost = costsOf(parts, history, { faults: [], ...messageCounts, ...(costLimits && { costLimits }) });
+  return join({ ...parts, ...(cost && { costs: cost }) });
 }
 
 it('counts messages for each operation, and its latency', () => {

@@ -1,6 +1,6 @@
 // Measures a run's messages per operation and propagation latency, and compares them with the configured thresholds.
 
-import { type CheckResult, join } from '../../../checkers/checker.ts';
+import type { CheckResult } from '../../../checkers/checker.ts';
 import { type FaultBandLike, faultSpans } from '../../../checkers/faults/fault-spans.ts';
 import type { History } from '../../../checkers/history/history.ts';
 import { quantiles } from '../../../checkers/quantiles.ts';
@@ -17,7 +17,7 @@ export interface CostLimits {
 
 interface Costed {
   readonly faults: readonly FaultBandLike[];
-  readonly messageCounts?: readonly MessageCount[];
+  readonly messageCounts?: readonly MessageCount[] | undefined;
   readonly costLimits?: CostLimits;
 }
 
@@ -30,18 +30,15 @@ interface Latency {
   readonly unpropagated: number;
 }
 
-/** Adds a `costs` part if messages were counted or a threshold was set. */
-export function withCosts(result: CheckResult, history: History, costed: Costed): CheckResult {
-  const { messageCounts, costLimits = {} } = costed;
-  if (messageCounts === undefined && Object.keys(costLimits).length === 0) return result;
-  return join({ ...result.parts, costs: costsOf(result, history, costed) });
-}
+type Parts = Readonly<Record<string, CheckResult>>;
 
-function costsOf(result: CheckResult, history: History, costed: Costed): CheckResult {
+/** Undefined unless messages were counted or a threshold was set. `parts` are the results of the run's other checks. */
+export function costsOf(parts: Parts, history: History, costed: Costed): CheckResult | undefined {
   const { faults, messageCounts, costLimits = {} } = costed;
+  if (messageCounts === undefined && Object.keys(costLimits).length === 0) return undefined;
   const operations = countOperations(history, faults);
   if (operations.all === 0) return { validity: 'unknown', summary: 'there are no operations to measure' };
-  const latency = elementLatency(result) ?? operationLatency(history);
+  const latency = elementLatency(parts) ?? operationLatency(history);
   const sent = messageCounts?.reduce((sum, { count }) => sum + count, 0);
   const sentDuringFaults = messageCounts?.reduce((sum, { duringFaults }) => sum + duringFaults, 0) ?? 0;
   const messages = sent === undefined ? undefined : sent / operations.all;
@@ -97,7 +94,7 @@ function rounded(value: number): number {
 }
 
 /** The time from an element's acknowledgment until every read includes it. */
-function elementLatency({ parts = {} }: CheckResult): Latency | undefined {
+function elementLatency(parts: Parts): Latency | undefined {
   for (const { details } of Object.values(parts)) {
     const { count, p50, max } = Object(Object(details).untilVisibleMs) as Partial<Record<string, number>>;
     const { unpropagated = 0 } = Object(details) as { readonly unpropagated?: number };

@@ -1,35 +1,104 @@
-// Reports the processes that exited although no fault ended them.
+// Judges the exits that no fault brought about: each is a crash, or is excused.
 
-import { type Checker, distinctViolations } from '../../../checkers/checker.ts';
+import { type CheckResult, distinctViolations } from '../../../checkers/checker.ts';
+import type { History } from '../../../checkers/history/history.ts';
+import { plural } from '../../../checkers/plural.ts';
+import { defined } from '../../core/defined.ts';
 import type { UnexpectedExit } from '../../core/environment.ts';
-import { crashSite, describeCrash, formerCrashNames } from '../../core/process/crash-site.ts';
+import {
+  crashSite,
+  describeCrash,
+  exceptionOf,
+  formerCrashNames,
+  stableLine,
+} from '../../core/process/crash-site.ts';
+import { exitKind } from '../../core/process/exit-kind.ts';
+import { significantLines } from '../../core/process/process-log.ts';
+import { excuseExit, isCompletion, type JudgedRun } from './excuses.ts';
+import { asOneCheck, excusedEvent, itemOfFailure, type Judgement } from './judgement.ts';
 import { withPowerDamage } from './power-damage.ts';
+import type { RecordedExit } from './recorded-facts.ts';
+
+const maxLineLength = 300;
+
+/** A job that completes before clients start does as planned. */
+function unplannedExits({ exits }: JudgedRun): readonly RecordedExit[] {
+  return exits.filter((exit) => !(isCompletion(exit) && exit.stage === 'startup'));
+}
+
+export function crashesOf(run: JudgedRun): readonly RecordedExit[] {
+  return unplannedExits(run).filter((exit) => excuseExit(exit, run) === undefined);
+}
+
+/** `nodes` are the names that a crash may mention. */
+export function judgeExits(history: History, run: JudgedRun, nodes: readonly string[]): Judgement {
+  const judged = unplannedExits(run).map((exit) => ({ exit, ruling: excuseExit(exit, run) }));
+  const crashes = judged.filter(({ ruling }) => ruling === undefined).map(({ exit }) => exit);
+  const others = judged.flatMap(({ exit, ruling }) =>
+    ruling === undefined ? [] : { exit, ruling, what: describeExit(exit) },
+  );
+  const roleOf = (node: string) =>
+    run.plan.roles?.find((role) => role.nodes.includes(node))?.name ?? 'a node';
+  const doubts = others
+    .filter(({ ruling }) => ruling.effect !== 'valid')
+    .map(({ exit, ruling, what }) =>
+      itemOfFailure({ kind: 'node', name: exit.node }, `${exit.node} ${what}`, ruling),
+    );
+  const harmless: CheckResult =
+    doubts[0] === undefined
+      ? {
+          validity: 'valid',
+          summary: `no unexpected crashes${others.length === 0 ? '' : `, and ${plural(others.length, 'excused exit')}`}`,
+        }
+      : { validity: 'unknown', summary: doubts[0].detail };
+  return {
+    ...asOneCheck('crashes', { ...(crashResult(history, crashes, nodes) ?? harmless), checklist: doubts }),
+    excused: others.flatMap(({ exit, ruling, what }) =>
+      excusedEvent(
+        `${roleOf(exit.node)} ${stableLine(what, run.plan.nodes)}`,
+        `${exit.node} ${what}`,
+        ruling,
+      ),
+    ),
+  };
+}
+
+/** Such as `exited with code 1: lost the database`. A process that exits on purpose gives its reason last. */
+function describeExit(exit: UnexpectedExit): string {
+  if (exitKind(exit) !== 'exit' || exceptionOf(exit) !== undefined) return describeCrash(exit);
+  const last = significantLines(exit.lastWords).at(-1)?.trim().slice(0, maxLineLength);
+  return `exited with code ${exit.code}${last === undefined || exit.code === 0 ? '' : `: ${last}`}`;
+}
 
 /** A crash is a violation, named after its crash site. */
-export function crashChecker(exits: readonly UnexpectedExit[], nodes: readonly string[]): Checker {
+function crashResult(
+  history: History,
+  exits: readonly UnexpectedExit[],
+  nodes: readonly string[],
+): CheckResult | undefined {
+  const violations = distinctViolations(
+    exits.map((exit) => ({
+      name: crashSite(exit, nodes),
+      ...formerCrashNames(exit, nodes),
+      sentence: withPowerDamage(
+        `${exit.node} ${describeCrash(exit)}`,
+        history,
+        exit.node,
+        exit.time ?? -Infinity,
+      ),
+    })),
+  );
+  const [first] = violations;
+  if (first === undefined) return undefined;
   return {
-    name: 'crashes',
-    async check(history) {
-      const violations = distinctViolations(
-        exits.map((exit) => ({
-          name: crashSite(exit, nodes),
-          ...formerCrashNames(exit, nodes),
-          sentence: withPowerDamage(
-            `${exit.node} ${describeCrash(exit)}`,
-            history,
-            exit.node,
-            exit.time ?? -Infinity,
-          ),
-        })),
-      );
-      const [first] = violations;
-      if (first === undefined) return { validity: 'valid', summary: 'no unexpected crashes' };
-      return {
-        validity: 'invalid',
-        summary: `${first.sentence}${exits.length > 1 ? ` (${exits.length} crashes in total)` : ''}`,
-        violations,
-        details: exits.map((exit) => ({ ...exit, site: crashSite(exit, nodes) })),
-      };
-    },
+    validity: 'invalid',
+    summary: `${first.sentence}${exits.length > 1 ? ` (${exits.length} crashes in total)` : ''}`,
+    violations,
+    details: exits.map((exit) => ({ ...plainExit(exit), site: crashSite(exit, nodes) })),
   };
+}
+
+/** The members that `unexpectedExits` in run.json and the details in results.json have. */
+export function plainExit({ node, code, signal, lastWords, time }: UnexpectedExit) {
+  return { node, code, signal, lastWords, ...defined({ time }) };
 }

@@ -2,9 +2,8 @@ import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { budget } from '../../../checkers/checker.ts';
-import { History } from '../../../checkers/history/history.ts';
-import { findForbiddenLines, forbiddenLineChecker, matchingLines } from './forbidden-lines.ts';
+import { findForbiddenLines, matchingLines } from './forbidden-lines.ts';
+import { judgeLogs } from './judge-logs.ts';
 
 it('finds lines that must never be logged, with the lines around them', async () => {
   const directory = await mkdtemp(join(tmpdir(), 'faultline-logs-'));
@@ -27,7 +26,7 @@ it('finds lines that must never be logged, with the lines around them', async ()
         context: lines.slice(17, 33),
       },
     ]);
-    const result = await forbiddenLineChecker(found).check(History.of([]), budget({}));
+    const result = judgeLogs({ forbiddenLines: found }, [], [])?.result;
     expect(result).toMatchObject({
       validity: 'invalid',
       summary: 'n2 logged a forbidden line: panic: index 3 (nodes/n2/log.txt:21)',

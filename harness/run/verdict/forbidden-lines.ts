@@ -4,21 +4,10 @@ import { createReadStream } from 'node:fs';
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { type Checker, distinctViolations } from '../../../checkers/checker.ts';
 import { stableLine } from '../../core/process/crash-site.ts';
+import type { ForbiddenLine, RecordedFacts } from './recorded-facts.ts';
 
-export interface ForbiddenLine {
-  readonly node: string;
-  /** Relative to the run directory. */
-  readonly file: string;
-  /** 1-based. */
-  readonly line: number;
-  readonly text: string;
-  /** The line and its surrounding lines. */
-  readonly context: readonly string[];
-}
-
-/** What a node had logged when a fault gave it a reason to panic. Later lines are excused. */
+/** What a node had logged when a fault gave it a reason to panic.  */
 export interface LogMark {
   /** The size of log.txt. */
   readonly logBytes: number;
@@ -26,12 +15,29 @@ export interface LogMark {
   readonly forbiddenLines: readonly string[];
 }
 
-const maxOfNode = 20;
+export const maxOfNode = 20;
 /** No user accepts this many signatures one by one, so further ones cannot change a verdict. */
 const maxSignaturesOfNode = 500;
 const before = 3;
 const after = 12;
 const longest = 2_000;
+
+/** Separates the lines that a node logged once a disk fault had reached it. */
+export async function findAllForbiddenLines(
+  directory: string,
+  patternsByNode: ReadonlyMap<string, readonly RegExp[]>,
+  marks: ReadonlyMap<string, LogMark>,
+): Promise<Pick<RecordedFacts, 'forbiddenLines' | 'linesAfterDiskFaults'>> {
+  const forbiddenLines = await findForbiddenLines(directory, patternsByNode, marks);
+  const all = await findForbiddenLines(
+    directory,
+    new Map([...patternsByNode].filter(([node]) => marks.has(node))),
+  );
+  const later = all.filter(
+    ({ file, line }) => !forbiddenLines.some((each) => each.file === file && each.line === line),
+  );
+  return { forbiddenLines, ...(later.length > 0 && { linesAfterDiskFaults: later }) };
+}
 
 /** Reads the logs line by line, because they may be larger than memory. */
 export async function findForbiddenLines(
@@ -103,40 +109,4 @@ async function scan(
     if (recent.length > before) recent.shift();
   }
   return found.map(({ line, text, context }) => ({ line, text, context }));
-}
-
-/** Any forbidden line is a violation. */
-export function forbiddenLineChecker(
-  lines: readonly ForbiddenLine[],
-  nodes: readonly string[] = [],
-  hasCrashes = false,
-): Checker {
-  return {
-    name: 'logs',
-    check: async () => {
-      const [first] = lines;
-      if (first === undefined)
-        return {
-          validity: 'valid',
-          summary: `no forbidden log lines${hasCrashes ? ' outside of crash reports' : ''}`,
-        };
-      return {
-        validity: 'invalid',
-        summary: sentenceOf(
-          first,
-          lines.length > 1
-            ? ` (${lines.length >= maxOfNode ? 'at least ' : ''}${lines.length} in total)`
-            : '',
-        ),
-        violations: distinctViolations(
-          lines.map((each) => ({ name: stableLine(each.text, nodes), sentence: sentenceOf(each) })),
-        ),
-        details: lines.map((each) => ({ ...each })),
-      };
-    },
-  };
-}
-
-function sentenceOf({ node, file, line, text }: ForbiddenLine, total = ''): string {
-  return `${node} logged a forbidden line${total}: ${text.trim().slice(0, 300)} (${file}:${line})`;
 }

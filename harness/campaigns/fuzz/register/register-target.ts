@@ -1,13 +1,15 @@
 // Fuzzes the built-in register in its own simulator. Trials run in memory, and the corpus holds each as a small file.
 
+import { conclusionOf } from '../../../../checkers/checklist.ts';
 import { mutantNamed } from '../../../../cluster/built-in/mutants/catalogue.ts';
 import { defined } from '../../../core/defined.ts';
 import { readMany } from '../../../core/read-many.ts';
-import { onePerSignature, type Violation } from '../../runner/attempt.ts';
+import { onePerSignature } from '../../runner/attempt.ts';
 import { corpusFiles, readTrial, type SavedTrial, saveTrial } from '../corpus.ts';
 import type { FuzzPlan } from '../fuzz-plan.ts';
 import type { FuzzTarget, PlannedTrial } from '../fuzz-target.ts';
-import type { TrialLine, TrialViolation } from '../trial-line.ts';
+import { ownItems } from '../trial-checklist.ts';
+import type { TrialLine } from '../trial-line.ts';
 import { faultsToDraw } from './trial/draw-faults.ts';
 import { drawTrial, type Trial } from './trial/trial.ts';
 import { TrialRunner, type TrialSummary, type TrialTask } from './trial/trial-runner.ts';
@@ -66,34 +68,26 @@ function lineOf(trial: Trial, summary: TrialSummary): TrialLine {
     simulatedMs,
     events,
     findings,
-    isValid,
+    checklist,
+    excused,
     missingVerdict,
     operations,
     unusedFaults = [],
   } = summary;
   const [finding] = findings;
-  const isUnknown = finding === undefined && !isValid;
-  const violations = violationsOf(summary);
+  const isUnknown = finding === undefined && conclusionOf(ownItems(checklist ?? [])) !== 'valid';
+  const violations = onePerSignature(summary.violations ?? []);
   return {
     seed: trial.seed,
     digest,
     simulatedMs,
     events,
     isUnknown,
-    ...defined({ finding, operations }),
+    ...defined({ finding, operations, checklist, excused }),
     ...(isUnknown && missingVerdict),
     ...(violations.length > 0 && { violations }),
     ...(finding === undefined && unusedFaults.length > 0 && { unusedFaults }),
     workload: trial.workload ?? 'register',
     faults: [...trial.nemesis, ...(trial.events ?? [])],
   };
-}
-
-/** The checkers' violations, and those that only a trial looks for. */
-function violationsOf({ findings, violations = [] }: TrialSummary): readonly TrialViolation[] {
-  const own = findings.flatMap(({ kind, rule, summary: sentence }): readonly Violation[] => {
-    if (kind === 'invariant') return [{ shape: 'invariants', signature: `invariant: ${rule}`, sentence }];
-    return kind === 'liveness' || kind === 'storm' ? [{ shape: kind, sentence }] : [];
-  });
-  return onePerSignature([...violations, ...own]);
 }

@@ -147,12 +147,10 @@ export function notesOf({
   startupCrashes,
   steeredTrials,
   ineffectiveFaults = [],
-  plan,
   verdict: { conclusion, checklist = [] },
 }: Campaign): readonly string[] {
   const open = checklist.filter(({ kind, status }) => kind === 'fault' && status === 'not-shown');
-  const flag = plan.flags?.['nemesis'] === undefined ? 'with --except' : 'of --nemesis';
-  const openAdvice = `to get a verdict on ${open.map(({ name }) => name).join(', ')}, run more trials, or raise --trial-cpu if that limit stopped them; if the store is not meant to recover from a fault by itself, leave it out ${flag}`;
+  const openAdvice = `to get a verdict on ${open.map(({ name }) => name).join(', ')}, run more trials, or raise --trial-cpu if that limit stopped them`;
   const neverStarted = "the store crashed during startup in every trial; check the adapter's start command";
   const steered = `${plural(steeredTrials, 'trial')} got another seed, to avoid tests that keep hitting a finding`;
   return [

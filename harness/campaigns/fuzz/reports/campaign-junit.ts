@@ -1,8 +1,9 @@
 // A campaign's junit.xml: one test case for the campaign, and one for each finding.
 
 import { junitXml, type RunCase } from '../../../../reports/files/junit-xml.ts';
+import { excusedLines } from '../../../../reports/model/excused-events.ts';
 import { defined } from '../../../core/defined.ts';
-import type { Campaign } from '../campaign.ts';
+import { type Campaign, excusedOf } from '../campaign.ts';
 import { findingCommands, findingRemarks, occurrenceText, shownTrial } from './campaign-facts.ts';
 
 export function campaignJunit(campaign: Campaign, directory: string): string {
@@ -27,6 +28,7 @@ export function campaignCases(campaign: Campaign, directory: string): readonly R
       result: { kind: conclusion === 'violation' ? 'failure' : 'error', message: sentence, text: sentence },
     }),
     properties: { sentence, report: `${directory}/report.html` },
+    output: excusedLines(excusedOf(campaign), directory).join('\n'),
   };
   const found = findings.map((finding): RunCase => {
     const { seed, workload = 'unknown', faults, sentence: message, run } = shownTrial(finding);

@@ -2,6 +2,7 @@
 
 import { checklistTable } from '../../../../reports/html/checklist-table.ts';
 import { type Html, html, prose } from '../../../../reports/html/escape.ts';
+import { excusedSection } from '../../../../reports/html/excused-section.ts';
 import { factList } from '../../../../reports/html/fact-list.ts';
 import { conclusionLooks } from '../../../../reports/html/icons.ts';
 import { summaryPage } from '../../../../reports/html/page.ts';
@@ -11,7 +12,7 @@ import { verdictHeading } from '../../../../reports/html/verdict-heading.ts';
 import { asSentence } from '../../../../reports/model/describe-violation.ts';
 import { countText, shortened } from '../../../../reports/text/safe-text.ts';
 import { durationText, momentOfDay } from '../../../../reports/text/time-text.ts';
-import { type Campaign, decidedTrials, newFindings } from '../campaign.ts';
+import { type Campaign, decidedTrials, excusedOf, newFindings } from '../campaign.ts';
 import { type Dimension, dimensionsOf, notesOf, subjectText, timingFigures } from './campaign-facts.ts';
 import { coverageSection, coverageStyle } from './coverage-section.ts';
 import { discoveryPicture } from './discovery-picture.ts';
@@ -31,6 +32,7 @@ export function campaignPage(campaign: Campaign, directory: string, pictures?: F
   const sections = [
     { id: 'findings', title: 'Findings', body: () => findingList(newFindings(campaign), campaign, place) },
     { id: 'known', title: 'Known findings', body: () => findingList(known, campaign, place) },
+    excusedSection(excusedOf(campaign)),
     { id: 'no-verdict', title: 'Trials without a verdict', body: () => reasonTable(campaign, place) },
     { id: 'checklist', title: 'Checklist', body: () => checklistTable(campaign.verdict.checklist) },
     { id: 'exercised', title: 'What was exercised', body: () => exercised(campaign) },

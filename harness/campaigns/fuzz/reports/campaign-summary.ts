@@ -5,10 +5,12 @@ import {
   escapedMarkdown,
   fittingMarkdown,
   inCode,
+  markdownList,
   verdictIcons,
 } from '../../../../reports/files/markdown-text.ts';
+import { excusedLines, excusedTitle } from '../../../../reports/model/excused-events.ts';
 import { shortened } from '../../../../reports/text/safe-text.ts';
-import type { Campaign } from '../campaign.ts';
+import { type Campaign, excusedOf } from '../campaign.ts';
 import { groupFindings } from '../finding-groups.ts';
 import {
   acceptingEntry,
@@ -30,6 +32,7 @@ export function campaignSummary(campaign: Campaign, directory: string): string {
   return fittingMarkdown([
     `## ${verdictIcons[conclusion]} ${escapedMarkdown(sentence)}`,
     ...campaignParagraphs(campaign, directory),
+    ...markdownList(excusedTitle, excusedLines(excusedOf(campaign), directory)),
   ]);
 }
 
@@ -38,8 +41,6 @@ export function campaignParagraphs(campaign: Campaign, directory: string): reado
   const { withoutVerdict } = campaign;
   const findings = groupFindings(campaign.findings);
   const text = (line: string): string => escapedMarkdown(shortened(line, 2_000));
-  const list = (title: string, items: readonly string[]): readonly string[] =>
-    items.length === 0 ? [] : [`### ${title}`, items.map((item) => `- ${text(item)}`).join('\n')];
   return [
     ...findings.slice(0, maxShownFindings).flatMap((group) => {
       const [finding, ...others] = group;
@@ -61,14 +62,14 @@ export function campaignParagraphs(campaign: Campaign, directory: string): reado
     ...(findings.length > maxShownFindings
       ? [`${findings.length - maxShownFindings} more in report.html.`]
       : []),
-    ...list(
+    ...markdownList(
       'Trials without a verdict',
       withoutVerdict.map(
         ({ trials, example }) =>
           `${plural(trials, 'trial')}, such as seed ${example.seed}: ${example.sentence}`,
       ),
     ),
-    ...list('What was fuzzed', [
+    ...markdownList('What was fuzzed', [
       subjectText(campaign),
       ...scopeLines(campaign),
       ...coverageLines(campaign),

@@ -2,9 +2,10 @@
 
 import { join } from 'node:path';
 import { plural } from '../../../../checkers/plural.ts';
+import { excusedText } from '../../../../reports/text/excused-text.ts';
 import { safeLine, shortened, singleLine } from '../../../../reports/text/safe-text.ts';
 import { wrappedText } from '../../../../reports/text/wrap-text.ts';
-import type { Campaign } from '../campaign.ts';
+import { type Campaign, excusedOf } from '../campaign.ts';
 import { type FindingGroup, groupFindings } from '../finding-groups.ts';
 import {
   findingCommands,
@@ -24,6 +25,7 @@ const maxShown = 5;
 export function campaignText(campaign: Campaign, directory: string): string {
   return [
     ...campaignDetails(campaign, directory),
+    ...excusedText(excusedOf(campaign), directory, width),
     '',
     wrappedText(safeLine(campaign.verdict.sentence), width),
     `Report: ${directory}/report.html`,

@@ -30,7 +30,7 @@ import type { FunctionCoverage } from '../coverage/function-coverage.ts';
 import type { FinishedTrial } from '../fuzz-target.ts';
 import { ownItems } from '../trial-checklist.ts';
 import { missingVerdictOf, type TrialLine } from '../trial-line.ts';
-import { checkTrial } from './check-trial.ts';
+import { type CheckedTrial, checkTrial } from './check-trial.ts';
 import type { TrialConfig } from './search-space.ts';
 import { trialChecklist, unusedFaultsOf } from './trial-coverage.ts';
 
@@ -96,17 +96,24 @@ export async function runStoreTrial(
     };
     const observed = defined({ functions: execution.functions, diskCalls: execution.diskCalls });
     const check = () => checkTrial(directory, plan, execution.cpuLeftMs ?? Infinity, signal);
-    const readRun = async () => (await check()).run;
-    if (execution.isValid)
-      return { line: { ...line, ...(await validOutcome(directory)) }, readRun, ...observed, ...removal };
-    const { run, inCopy } = await check();
-    const newSignatures = violationsOf(run.result)
-      .filter((each) => !isKnown(each, config))
-      .map(signatureOf);
-    const saveRun = async (to: string): Promise<void> => {
+    const saveChecked = async (to: string, { inCopy }: CheckedTrial): Promise<void> => {
       await copyRun(directory, to);
       await writeReports(await inCopy(to), openRunDirectory(to), () => {});
     };
+    if (execution.isValid)
+      return {
+        line: { ...line, ...(await validOutcome(directory)) },
+        readRun: async () => (await check()).run,
+        saveRun: async (to) => saveChecked(to, await check()),
+        ...observed,
+        ...removal,
+      };
+    const checked = await check();
+    const { run } = checked;
+    const newSignatures = violationsOf(run.result)
+      .filter((each) => !isKnown(each, config))
+      .map(signatureOf);
+    const saveRun = (to: string): Promise<void> => saveChecked(to, checked);
     const addToCorpus = async (): Promise<string> => {
       const to = makeRunDirectory(corpus, plan.summary.name, new Date());
       await saveRun(to);
@@ -136,7 +143,7 @@ export async function runStoreTrial(
 /** A valid run is not checked again. */
 async function validOutcome(directory: string): Promise<Partial<TrialLine>> {
   const run = await readSavedRun(directory);
-  return { ...defined({ checklist: run.checklist }), ...unusedFaultsIn(run) };
+  return { ...defined({ checklist: run.checklist, excused: run.excused }), ...unusedFaultsIn(run) };
 }
 
 function unusedFaultsIn(run: Pick<TestRun, 'plan' | 'history'>): Pick<TrialLine, 'unusedFaults'> {
@@ -152,7 +159,7 @@ async function outcomeOf(
 ): Promise<Partial<TrialLine>> {
   const { sentence } = run.verdict;
   const checklist = trialChecklist(run, recovery, stopped);
-  const shown = { checklist, ...unusedFaultsIn(run) };
+  const shown = { checklist, ...defined({ excused: run.verdict.excused }), ...unusedFaultsIn(run) };
   const conclusion = conclusionOf(ownItems(checklist));
   if (conclusion === 'valid') return shown;
   if (conclusion === 'harness-failure')

@@ -3,23 +3,25 @@
 import { type Checklist, type ChecklistItem, notShown } from '../../../../checkers/checklist.ts';
 import { faultCoverage } from '../../../../checkers/coverage/fault-coverage.ts';
 import { recoveryGoal } from '../../../../checkers/faults/liveness.ts';
-import { type History } from '../../../../checkers/history/history.ts';
+import { clientNodes } from '../../../core/roles.ts';
 import type { TestRun } from '../../../run/finished-run.ts';
 import { isStalled, noProgress, quietMs, trackProgress } from '../../../run/liveness/progress-tracker.ts';
 import { type RecoveryPlan } from '../../../run/test-plan.ts';
+import { judgedRun } from '../../../run/verdict/check-run.ts';
+import { excuseOutage } from '../../../run/verdict/excuses.ts';
 import { completionGoal } from '../../../run/verdict/run-checklist.ts';
 import type { TrialLine } from '../trial-line.ts';
 import { faultOf } from './search-space.ts';
 
 /** `stopped` says why the campaign stopped the trial. That neither interrupts the campaign nor counts as a harness failure. */
 export function trialChecklist(
-  { verdict: { checklist = [] }, history }: TestRun,
+  { verdict: { checklist = [] }, history, plan }: TestRun,
   recovery: RecoveryPlan | undefined,
   stopped: string | undefined,
 ): Checklist {
   const isComplete = checklist.some(({ name, status }) => name === completionGoal.name && status === 'met');
   if (stopped === undefined || isComplete) return checklist;
-  const stall = recovery && stallAtEnd(history, recovery, stopped);
+  const stall = recovery && stallAtEnd({ history, plan }, recovery, stopped);
   const others = checklist.filter(
     ({ kind, status }) => status === 'violated' || (kind !== 'run' && kind !== stall?.kind),
   );
@@ -31,8 +33,8 @@ const minStallMs = 5_000;
 
 /** A stuck store often uses up the CPU limit, with its own retries or its clients', before the recovery timeout. */
 function stallAtEnd(
-  history: History,
-  { writes, mayStayDown }: RecoveryPlan,
+  { history, plan }: Pick<TestRun, 'history' | 'plan'>,
+  { writes }: RecoveryPlan,
   stopped: string,
 ): ChecklistItem | undefined {
   let [progress, now] = [noProgress, 0];
@@ -43,7 +45,8 @@ function stallAtEnd(
   const ms = quietMs(progress, now);
   if (!isStalled(progress, now) || ms < minStallMs) return undefined;
   const detail = `stalled: the healed store had accepted no write for ${Math.floor(ms / 1000)} s when it was ${stopped}`;
-  return notShown(recoveryGoal, detail, mayStayDown ? undefined : 'stall');
+  const ruling = excuseOutage({ nodes: clientNodes(plan) }, judgedRun(plan, history, { exits: [] }, true));
+  return notShown(recoveryGoal, detail, ruling?.effect === 'unknown' ? undefined : 'stall');
 }
 
 /** The faults that did not reach anything that the workload uses, whatever targets the trial drew for them. */

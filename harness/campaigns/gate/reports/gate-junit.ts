@@ -1,6 +1,7 @@
 // A gate's junit.xml, with a test case for every test, including those that were not run.
 
 import { junitXml, type RunCase } from '../../../../reports/files/junit-xml.ts';
+import { excusedLine } from '../../../../reports/model/excused-events.ts';
 import { defined } from '../../../core/defined.ts';
 import { fuzzOptionsFromFlags } from '../../fuzz/fuzz-options.ts';
 import { campaignCases } from '../../fuzz/reports/campaign-junit.ts';
@@ -52,7 +53,10 @@ function caseOf(checked: TestOutcome, { startedAt, results, ended }: Gate): RunC
       report: attempt?.folder === undefined ? undefined : `${attempt.folder}/report.html`,
       image: attempt?.image,
     }),
-    output: explanationOf(checked).slice(1).join('\n'),
+    output: [
+      ...explanationOf(checked).slice(1),
+      ...attempts.flatMap(({ excused = [] }) => excused.map(excusedLine)),
+    ].join('\n'),
   };
 }
 

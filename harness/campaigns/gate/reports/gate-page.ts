@@ -2,6 +2,7 @@
 
 import { checklistTable } from '../../../../reports/html/checklist-table.ts';
 import { code, commandBlock, type Html, html, prose } from '../../../../reports/html/escape.ts';
+import { excusedSection } from '../../../../reports/html/excused-section.ts';
 import { factList } from '../../../../reports/html/fact-list.ts';
 import { badge, conclusionLooks, type Look } from '../../../../reports/html/icons.ts';
 import { summaryPage } from '../../../../reports/html/page.ts';
@@ -67,6 +68,7 @@ export function gatePage(
       title: 'Found by fuzzing',
       body: () => campaign && findingList(newFindings(campaign), campaign, place),
     },
+    excusedSection(verdict.excused),
     { id: 'checklist', title: 'Checklist', body: () => checklistTable(verdict.checklist) },
     { id: 'requirements', title: 'Requirements', body: () => requirementTable(gate, tests) },
     {

@@ -4,8 +4,10 @@ import {
   escapedMarkdown,
   fittingMarkdown,
   inCode,
+  markdownList,
   verdictIcons,
 } from '../../../../reports/files/markdown-text.ts';
+import { excusedLines, excusedTitle } from '../../../../reports/model/excused-events.ts';
 import { shortened } from '../../../../reports/text/safe-text.ts';
 import { campaignParagraphs } from '../../fuzz/reports/campaign-summary.ts';
 import { entryLines } from '../../runner/expected-violations.ts';
@@ -34,6 +36,7 @@ export function gateSummary(verdict: GateVerdict, directory = '.'): string {
     ...notValid.slice(0, maxShownTests).flatMap(testParts),
     ...(notValid.length > maxShownTests ? [`${notValid.length - maxShownTests} more in report.html.`] : []),
     ...(campaign === undefined ? [] : campaignParagraphs(campaign, campaignDirectoryOf(directory))),
+    ...markdownList(excusedTitle, excusedLines(verdict.excused, directory)),
     ...(requirements.length === 0
       ? []
       : [

@@ -1,6 +1,7 @@
 // A gate's terminal summary, in 80 columns: a table of the tests, details of those that are not valid, the verdict and the
 // next command.
 
+import { excusedText } from '../../../../reports/text/excused-text.ts';
 import { safeLine, shortened } from '../../../../reports/text/safe-text.ts';
 import { wrappedText } from '../../../../reports/text/wrap-text.ts';
 import { campaignDetails } from '../../fuzz/reports/campaign-text.ts';
@@ -25,6 +26,7 @@ export function gateText(verdict: GateVerdict, directory: string): string {
       ? ['', `${notValid.length - maxShownTests} more in the report.`]
       : []),
     ...(campaign === undefined ? [] : campaignDetails(campaign, campaignDirectoryOf(directory))),
+    ...excusedText(verdict.excused, directory, width),
     ...(notes.length === 0
       ? []
       : ['', ...notes.map((note) => wrappedText(`Note: ${safeLine(note)}`, width))]),

@@ -1,6 +1,7 @@
 // Faults for systems that shard keys across Raft groups: moving shards, a group leaving and rejoining, and stopping a
 // group. They test whether operations are lost or duplicated during a move, and whether the other groups stay available.
 
+import { roleTraitsOf } from '../../../core/system-roles.ts';
 import { type Details, type FaultContext, type FaultType, runningNodes, skipped } from '../fault-context.ts';
 import { commandTraits } from '../fault-traits.ts';
 import type { FaultOutcome } from '../nemesis.ts';
@@ -20,7 +21,7 @@ const moveShard: FaultType = commandFault(
     band: { name: 'moved shard', from: ['move-shard'], to: ['return-shard'], colour: '#BFD8F5' },
   },
   (context) => {
-    const { shards } = context.system;
+    const { shards } = roleTraitsOf(context.system);
     let last: { readonly shard: number; readonly from: number } | undefined;
     async function move(shard: number, to: number, signal: AbortSignal) {
       return moveShards(context, 'move-shard', { shard, to }, signal, [[shard, to]]);
@@ -48,7 +49,7 @@ const leaveGroup: FaultType = commandFault(
     band: { name: 'group left', from: ['leave-group'], to: ['join-group'], colour: '#F5D8BF' },
   },
   (context) => {
-    const { shards } = context.system;
+    const { shards } = roleTraitsOf(context.system);
     if (shards === undefined) return undefined;
     const { count, groups } = shards;
     let last: number | undefined;
@@ -84,7 +85,7 @@ const stopGroup: FaultType = commandFault(
     band: { name: 'stopped group', from: ['stop-group'], to: ['start-group'], colour: '#D9B3C9' },
   },
   (context) => {
-    const { shards } = context.system;
+    const { shards } = roleTraitsOf(context.system);
     if (shards === undefined) return undefined;
     /** Every group that was ever stopped, since a replica may have missed the restart while its node was paused. */
     const everStopped = new Set<number>();
@@ -132,7 +133,7 @@ async function moveShards(
   signal: AbortSignal,
   moves: readonly (readonly [shard: number, to: number])[],
 ): Promise<FaultOutcome> {
-  const { shards } = context.system;
+  const { shards } = roleTraitsOf(context.system);
   const running = runningNodes(context);
   if (shards === undefined || running.length === 0) return skipped('no node is running');
   const [stopped] = shards.stopped;

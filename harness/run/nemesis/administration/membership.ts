@@ -14,6 +14,7 @@ import type { Json } from '../../../../checkers/json.ts';
 import type { Node } from '../../../core/environment.ts';
 import type { Random } from '../../../core/random.ts';
 import type { Administration, Membership } from '../../../core/system.ts';
+import { roleTraitsOf } from '../../../core/system-roles.ts';
 import { elapsedMs, withTimeout } from '../../../core/time/clock.ts';
 import {
   type FaultContext,
@@ -65,7 +66,7 @@ export const membership: FaultType = commandFault(
     band: { name: 'membership', from: ['shrink', 'shrink-twice'], to: ['grow'], colour: '#C0A0E9' },
   },
   (context) => {
-    const { administration } = context.system;
+    const { administration } = roleTraitsOf(context.system);
     return changesMembers(administration) ? new MembershipCommands(context, administration) : undefined;
   },
   {
@@ -158,6 +159,7 @@ class MembershipCommands implements AdminCommands {
   async #tryRemove(node: Node, signal: AbortSignal): Promise<boolean> {
     const wasUnconfirmed = this.#unconfirmed.has(node.name);
     this.#unconfirmed.add(node.name);
+    this.#context.nodeStates.set(node.name, 'joining', false);
     const removal = await this.#administration.remove(node, runningNodes(this.#context), signal);
     // In an impaired cluster, the request may have failed for lack of a quorum.
     if (removal === 'unlisted' && !this.#areOthersHealthy())
@@ -302,7 +304,7 @@ class MembershipCommands implements AdminCommands {
       for (const node of this.#context.environment.nodes.filter(({ name }) => this.#removed.has(name))) {
         const votes = (await this.#votersWithin(timeoutMs, signal, node.name)).includes(node.name);
         if (votes && this.#joining.has(node.name) && !this.#unconfirmed.has(node.name)) {
-          this.#context.nodeStates.set(node.name, 'removed', false);
+          this.#markAsMember(node);
           continue;
         }
         // The node keeps running meanwhile, since the others may need its vote to commit the removal.
@@ -347,6 +349,7 @@ class MembershipCommands implements AdminCommands {
   async #join(node: Node, signal: AbortSignal): Promise<void> {
     this.#joining.add(node.name);
     await node.wipe();
+    this.#context.nodeStates.set(node.name, 'joining', true);
     try {
       await this.#administration.join(node, this.#context.environment.nodes, signal);
     } catch (error) {
@@ -357,7 +360,12 @@ class MembershipCommands implements AdminCommands {
       throw error;
     }
     this.#context.nodeStates.observe(node.name, await node.state());
-    this.#context.nodeStates.set(node.name, 'removed', false);
+    this.#markAsMember(node);
+  }
+
+  #markAsMember({ name }: Node): void {
+    for (const condition of ['removed', 'joining'] as const)
+      this.#context.nodeStates.set(name, condition, false);
   }
 
   /** Runs `act` with a timeout. The next grow finishes anything left half-done. */

@@ -7,6 +7,7 @@ import type { Json } from '../../../../checkers/json.ts';
 import type { Node, NodeName } from '../../../core/environment.ts';
 import type { Random } from '../../../core/random.ts';
 import type { Snapshots } from '../../../core/system.ts';
+import { roleTraitsOf } from '../../../core/system-roles.ts';
 import { elapsedMs, withTimeout } from '../../../core/time/clock.ts';
 import {
   type Details,
@@ -58,7 +59,7 @@ export const snapshot: FaultType = commandFault(
     },
   },
   (context) => {
-    const snapshots = context.system.administration?.snapshots;
+    const snapshots = roleTraitsOf(context.system).administration?.snapshots;
     return snapshots && new SnapshotCommands(context, snapshots);
   },
   {

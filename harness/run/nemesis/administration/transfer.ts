@@ -1,6 +1,7 @@
 // Transfers leadership between nodes. This interrupts operations on the old leader, and tests whether the new one serves
 // requests too early.
 
+import { roleTraitsOf } from '../../../core/system-roles.ts';
 import { type FaultType, runningLeaders, runningMembers, skipped } from '../fault-context.ts';
 import { commandTraits } from '../fault-traits.ts';
 import { parseTargets } from '../targets.ts';
@@ -20,7 +21,7 @@ export const transfer: FaultType = commandFault(
     band: { name: 'transfer', from: ['transfer-leader'], to: ['settle-leader'], colour: '#C9E9A0' },
   },
   (context) => {
-    const { administration } = context.system;
+    const { administration } = roleTraitsOf(context.system);
     return (
       administration?.handOver && {
         async inject({ f, value }, random, signal) {

@@ -18,7 +18,7 @@ export const wallClock: FaultType = clockFault(
     minNodes: 1,
     targets: 'nodes',
     effect: 'other',
-    storeOwes: 'safety',
+    storeOwes: 'recovery',
     onRunningCluster: {
       changes: 'ptrace and a patch of the processes’ vDSO (with libfaketime: files in /dev/shm/faultline)',
     },

@@ -2,6 +2,7 @@
 
 import type { Node } from '../../../core/environment.ts';
 import type { Random } from '../../../core/random.ts';
+import { roleTraitsOf } from '../../../core/system-roles.ts';
 import { withTimeout } from '../../../core/time/clock.ts';
 import { changesMembers } from '../administration/membership.ts';
 import { type Details, type FaultContext, reasonOf, runningNodes } from '../fault-context.ts';
@@ -21,7 +22,6 @@ const rejoinTimeoutMs = 20_000;
 
 const damages = new WeakMap<Node, Damage>();
 
-/** Refusing to run on corrupt data is correct behavior, so exits are expected from then on. */
 export const corrupt = nodeFault({
   name: 'corrupt',
   about: 'kills some nodes and damages a data file: flips a bit, truncates it, or restores an older copy',
@@ -42,7 +42,6 @@ export const corrupt = nodeFault({
     action: 'corrupt',
     require: (node, context) => void (hasReplicas(context) && intactNodes(context, node)),
     async act(node, context, signal, random) {
-      node.excuseExits(true);
       await node.signal('SIGKILL');
       const mark = await markLogs(node, context);
       const damage = await damageFile(node, context, signal, random);
@@ -76,7 +75,7 @@ async function damageFile(
   random: Random,
 ): Promise<Damage> {
   const files = node.files ?? shellFiles(node);
-  const { dataFiles = [] } = context.system;
+  const { dataFiles = [] } = roleTraitsOf(context.system);
   const list = async () => {
     const all = await files.list();
     const found = all.filter(({ path }) => dataFiles.some((pattern) => matchesPattern(path, pattern)));
@@ -108,7 +107,7 @@ async function damageFile(
  */
 async function heal(node: Node, context: FaultContext, signal: AbortSignal): Promise<Details> {
   const { environment, system, timer } = context;
-  const { administration } = system;
+  const { administration } = roleTraitsOf(system);
   const damage = damages.get(node);
   const undone = damage !== undefined && (await undoDamage(node.files ?? shellFiles(node), damage));
   damages.delete(node);

@@ -12,7 +12,7 @@ import { tailOfLog } from '../../run-directory/keep-files.ts';
 import { type LogMark, matchingLines } from '../../verdict/forbidden-lines.ts';
 import type { Details, FaultContext } from '../fault-context.ts';
 
-const excusingFaults = [
+const diskFaults = [
   { from: ['corrupt'], to: ['mend'] },
   { from: ['fill-disk'], to: ['free-disk'] },
   { from: ['break-disk'], to: ['fix-disk'] },
@@ -47,7 +47,7 @@ export function markFirstError(node: Node, { system }: FaultContext): Details {
 /** For each node that may panic, the mark of the first fault that reached it. */
 export function logMarks(history: History): ReadonlyMap<string, LogMark> {
   const calls = faultCalls(history);
-  const reached = excusingFaults
+  const reached = diskFaults
     .flatMap((band) => faultsOnNodes(calls, band))
     .filter(({ heal }) => heal?.['affectedCalls'] !== 0)
     .toSorted((a, b) => b.call.index - a.call.index);

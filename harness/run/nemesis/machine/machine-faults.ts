@@ -1,6 +1,7 @@
 // Machine-level faults.
 
 import { defined } from '../../../core/defined.ts';
+import { roleTraitsOf } from '../../../core/system-roles.ts';
 import { type FaultContext, reasonOf } from '../fault-context.ts';
 import { anySystem } from '../fault-traits.ts';
 import { checkReach } from '../files/fault-reach.ts';
@@ -71,7 +72,7 @@ export const power = nodeFault({
 });
 
 function reliesOnReplicas({ environment, system }: FaultContext): boolean {
-  return system.syncsLater === true && environment.nodes.length > 1;
+  return roleTraitsOf(system).syncsLater === true && environment.nodes.length > 1;
 }
 
 const MIN_CPU_SHARE = 0.05;
@@ -106,10 +107,6 @@ export const slowCpu = nodeFault({
 
 const SHUTDOWN_MS = 1000;
 
-/**
- * A process may exit because its disk is full. Exits are expected from the injection until the process is running again
- * after the heal.
- */
 export const diskFull = nodeFault({
   name: 'disk-full',
   about: 'fills the disks of some nodes, then frees them and restarts the processes that exited',
@@ -128,7 +125,6 @@ export const diskFull = nodeFault({
       // An environment that sees system calls counts the failed ones instead.
       const reach = node.syscallFaults === undefined ? await checkReach(node, context, 'disk') : {};
       const mark = await markLogs(node, context);
-      node.excuseExits(true, 'disk-errors');
       return {
         ...verifyDisk('not writable', await requireCapability(node, 'disk').fill()),
         ...reach,
@@ -170,7 +166,6 @@ export const diskReadOnly = nodeFault({
       const { environment, system } = context;
       const disk = requireCapability(node, 'disk');
       const before = { ...(await checkReach(node, context, 'disk')), ...(await markLogs(node, context)) };
-      node.excuseExits(true);
       await node.signal('SIGKILL');
       const seen = { ...verifyDisk('not writable', await disk.setReadOnly(true)), ...before };
       // Refusing to start on a read-only disk is correct behavior, so the fault has not failed.

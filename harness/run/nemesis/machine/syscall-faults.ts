@@ -80,7 +80,6 @@ export const diskError = nodeFault({
       const failsSyncs = random.integer(3) > 0 && requireCapability(node, 'syscallFaults').syncsRegularly();
       const isTransient = random.integer(2) === 0;
       const mark = await markLogs(node, context);
-      node.excuseExits(true, 'disk-errors');
       const injected = await inject(node, {
         kind: 'disk-error',
         failing: failsSyncs ? 'syncs' : 'writes',
@@ -97,10 +96,7 @@ export const diskError = nodeFault({
       const healed = await heal(node, 'disk-error');
       const started = await restartIfDead(node, context, signal);
       // A failed sync can leave a hole in a log, and refusing to start on it is correct.
-      if ((await node.state()) === 'dead') {
-        context.nodeStates.set(node.name, 'damaged', true);
-        node.excuseExits(true);
-      }
+      if ((await node.state()) === 'dead') context.nodeStates.set(node.name, 'damaged', true);
       return { ...healed, ...markFirstError(node, context), ...started };
     },
   },

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { Stream } from '../../../core/random.ts';
-import type { System } from '../../../core/system.ts';
+import type { RoleSystem } from '../../../core/system.ts';
 import { elapsedMs } from '../../../core/time/clock.ts';
 import { corrupt } from '../files/corrupt.ts';
 import { power } from '../machine/machine-faults.ts';
@@ -9,10 +9,10 @@ import { FakeCluster, never } from '../testdata/fake-cluster.ts';
 import { kill } from './process-faults.ts';
 
 /** `ends`: how far the log of each node goes. */
-function clusterOf(size: number, settings: Partial<System> = {}, seed = 7) {
+function clusterOf(size: number, settings: Partial<RoleSystem> = {}, seed = 7) {
   const cluster = new FakeCluster(size);
   const ends = new Map<string, number>();
-  const system: System = {
+  const system: RoleSystem = {
     ...cluster.system(),
     logEnds: async ({ name }) => [ends.get(name) ?? 0],
     ...settings,
@@ -67,7 +67,7 @@ it('a majority keeps its data, and can exchange it', async () => {
 });
 
 it('the others are left alone for a while if the system does not report its logs', async () => {
-  const { cluster, call } = clusterOf(3, { logEnds: undefined } as unknown as Partial<System>);
+  const { cluster, call } = clusterOf(3, { logEnds: undefined } as unknown as Partial<RoleSystem>);
   expect(await call('corrupt', ['n2'])).toMatchObject({
     status: 'applied',
     evidence: { nodes: { n2: { othersLeftAloneMs: 5_000, because: expect.stringContaining('logEnd') } } },

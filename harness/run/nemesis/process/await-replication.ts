@@ -4,6 +4,7 @@
 // safe again.
 
 import type { Node } from '../../../core/environment.ts';
+import { roleTraitsOf } from '../../../core/system-roles.ts';
 import { elapsedMs, withTimeout } from '../../../core/time/clock.ts';
 import { type Details, type FaultContext, reasonOf } from '../fault-context.ts';
 import { withinRoleOf } from '../roles/role-context.ts';
@@ -34,7 +35,7 @@ export function intactNodes(context: FaultContext, { name }: Node): readonly Nod
     .all()
     .find(
       (each) =>
-        (system.logEnds === undefined || each.rule.kind === 'drop') &&
+        (roleTraitsOf(system).logEnds === undefined || each.rule.kind === 'drop') &&
         each.links.some(({ from, to }) => isIntact(from) && isIntact(to)),
     );
   if (rule !== undefined) throw new Postponed(`the other nodes may be missing data: ${rule.fault} is active`);
@@ -49,7 +50,7 @@ export async function awaitReplication(
 ): Promise<Details> {
   const context = withinRoleOf(whole, node.name);
   const others = intactNodes(context, node);
-  const wait = context.system.logEnds === undefined ? waitQuietly : waitForCatchUp;
+  const wait = roleTraitsOf(context.system).logEnds === undefined ? waitQuietly : waitForCatchUp;
   let obstacle = '';
   const act = (timeoutSignal: AbortSignal) =>
     wait(context, others, timeoutSignal, (error) => {
@@ -75,7 +76,7 @@ async function waitForCatchUp(
   while (!signal.aborted) {
     try {
       const ends = await Promise.all(
-        others.map(async (node) => (await system.logEnds?.(node, signal)) ?? []),
+        others.map(async (node) => (await roleTraitsOf(system).logEnds?.(node, signal)) ?? []),
       );
       goal ??= (ends[0] ?? []).map((_, log) => Math.max(...ends.map((end) => end[log] ?? 0)));
       const isReached = ends.every((end) => goal?.every((min, log) => (end[log] ?? 0) >= min));

@@ -4,6 +4,7 @@
 
 import type { Node, NodeName } from '../../../core/environment.ts';
 import type { Random } from '../../../core/random.ts';
+import { roleTraitsOf } from '../../../core/system-roles.ts';
 import { elapsedMs, withTimeout } from '../../../core/time/clock.ts';
 import {
   callKey,
@@ -193,7 +194,7 @@ class CatchUp {
 
   /** A store that snapshots on request need not reach its threshold. If the request fails, the restart may still force a transfer. */
   async #takeSnapshots(nodes: readonly Node[], signal: AbortSignal): Promise<void> {
-    const snapshots = this.#context.system.administration?.snapshots;
+    const snapshots = roleTraitsOf(this.#context.system).administration?.snapshots;
     if (snapshots === undefined) return;
     const take = (timeoutSignal: AbortSignal) =>
       Promise.allSettled(nodes.map((node) => snapshots.take(node, timeoutSignal, { keepEntries: 0 })));

@@ -22,7 +22,9 @@ export type Condition =
    * The node is not, or may not be, a cluster member. Some stores stop a removed node's process and
    * do not let it restart.
    */
-  | 'removed';
+  | 'removed'
+  /** A removed node has been wiped, and its new process is to become a member. */
+  | 'joining';
 
 export type Permission =
   | {
@@ -142,6 +144,7 @@ const conditionTexts: Readonly<Record<Condition, string>> = {
   damaged: 'its data is corrupted',
   behind: 'its data is outdated',
   removed: 'it was removed from the cluster',
+  joining: 'it is joining the cluster',
 };
 
 export function permission(
@@ -206,7 +209,7 @@ export function nodeStates(nodes: readonly NodeName[], now: () => number = () =>
     /** For nodes with several processes: the ones that are paused while the others run. */
     pausedProcesses: (name: NodeName): Set<string> => entryOf(name).pausedProcesses,
     /** `behind` is set while the process is down. */
-    set: (name: NodeName, condition: 'behind' | 'removed' | 'damaged', holds: boolean) =>
+    set: (name: NodeName, condition: 'behind' | 'removed' | 'joining' | 'damaged', holds: boolean) =>
       void (holds ? entryOf(name).conditions.add(condition) : entryOf(name).conditions.delete(condition)),
     /** What keeps a node from following the others; undefined if nothing does. */
     impairment(name: NodeName): string | undefined {

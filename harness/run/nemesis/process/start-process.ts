@@ -37,7 +37,6 @@ export async function restartIfDead(
   let seen: Details = {};
   if ((await node.state()) === 'running') seen = await awaitReady(node, context, signal);
   if ((await node.state()) === 'dead') seen = await startProcess(node, context, signal);
-  node.excuseExits(context.nodeStates.has(node.name, 'damaged'));
   return seen;
 }
 

@@ -1,6 +1,7 @@
 // A simulated cluster in memory for tests: nodes with states, links with rules, leaders, and virtual time. It can be set to ignore
 // calls, to fail and to hang.
 
+import { exitConditions } from '../../verdict/recorded-facts.ts';
 import type { Json } from '../../../../checkers/json.ts';
 import { nanosPerMs, type Timer } from '../../../core/time/clock.ts';
 import type {
@@ -20,11 +21,11 @@ import type {
 import type { SyscallFaults } from '../../../core/syscall-faults.ts';
 import { linkName, linksOf, refusedLinks } from '../../../core/links.ts';
 import { Stream } from '../../../core/random.ts';
-import type { LeaderClaim, System } from '../../../core/system.ts';
+import type { LeaderClaim, RoleSystem, SystemDefinition } from '../../../core/system.ts';
 import type { FaultContext } from '../fault-context.ts';
 import { wholeFiles } from '../../../core/whole-files.ts';
 import { linkRules } from '../network/link-rules.ts';
-import { nodeStates } from '../process/node-states.ts';
+import { type NodeStates, nodeStates } from '../process/node-states.ts';
 
 /** Virtual time: advances to the next sleeper when no other work is left. */
 export class FakeTimer implements Timer {
@@ -130,7 +131,8 @@ export class FakeNode implements Node {
   share: number | undefined;
   full = false;
   readOnly = false;
-  excused = false;
+  /** Those of the latest context. */
+  states: NodeStates | undefined;
   /** The program exits when its disk is full or read-only, and does not start on such a disk. */
   needsItsDisk = false;
   /** Ignores all calls without an error. */
@@ -221,8 +223,9 @@ export class FakeNode implements Node {
     },
   });
 
-  excuseExits(excused: boolean): void {
-    this.excused = excused;
+  /** Whether a fault has marked the node in a way that explains an exit. */
+  get excused(): boolean {
+    return exitConditions.some((condition) => this.states?.has(this.name, condition));
   }
 
   argvOf = nowhere;
@@ -440,7 +443,7 @@ export class FakeCluster {
     };
   }
 
-  system(): System {
+  system(): RoleSystem {
     return {
       name: 'fake',
       ports: [],
@@ -465,8 +468,8 @@ export class FakeCluster {
     };
   }
 
-  context(overrides: Partial<FaultContext> = {}): FaultContext {
-    return {
+  context(overrides: Partial<Omit<FaultContext, 'system'>> & { readonly system?: SystemDefinition } = {}): FaultContext {
+    const context = {
       environment: this.environment(),
       system: this.system(),
       nodeStates: nodeStates(this.nodes.map((node) => node.name)),
@@ -477,6 +480,8 @@ export class FakeCluster {
       hostClockMs: () => this.hostClockMs(),
       ...overrides,
     };
+    for (const node of this.nodes) node.states = context.nodeStates;
+    return context;
   }
 }
 

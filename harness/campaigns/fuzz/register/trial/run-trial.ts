@@ -1,6 +1,7 @@
 // Runs a trial and collects its findings. It uses the plan, workload, nemesis and checkers of `faultline test --env sim`, and
 // also checks the rules of Raft inside the nodes.
 
+import type { History } from '../../../../../checkers/history/history.ts';
 import { mutantNamed } from '../../../../../cluster/built-in/mutants/catalogue.ts';
 import { runMutant } from '../../../../../cluster/built-in/mutants/run-mutant.ts';
 import { restart } from '../../../../../cluster/built-in/simulator/faults/actions.ts';
@@ -32,18 +33,18 @@ import {
 } from '../../../../../cluster/built-in/simulator/world/profile.ts';
 import type { World } from '../../../../../cluster/built-in/simulator/world/world.ts';
 import { registerSystem } from '../../../../../cluster/built-in/system/register-system.ts';
+import { defined } from '../../../../core/defined.ts';
 import { Stream } from '../../../../core/random.ts';
 import type { System } from '../../../../core/system.ts';
 import { planTest } from '../../../../plan/plan-test.ts';
 import type { TestRun } from '../../../../run/finished-run.ts';
-import { damagedNodes } from '../../../../run/nemesis/files/damaged-nodes.ts';
 import { faultDescriptions } from '../../../../run/nemesis/registry.ts';
 import type { RunOptions } from '../../../../run/run-state.ts';
 import { runAndKeep } from '../../../../run/run-test.ts';
 import type { TestPlan } from '../../../../run/test-plan.ts';
+import { brokenChecksOf } from './broken-checks.ts';
 import { lastPhase, lastPhaseMs } from './last-phase.ts';
 import { listWorkload } from './list-workload.ts';
-import { livenessFailures } from './liveness.ts';
 import { withRepeatingClients } from './repeating-clients.ts';
 import { listOf, type Scenario, scriptOf } from './scenario.ts';
 import type { Trial } from './trial.ts';
@@ -80,9 +81,6 @@ export interface TrialResult {
 export interface WatchedPlan {
   readonly plan: TestPlan;
   readonly world: () => World | undefined;
-  readonly broken: () => BrokenRule | undefined;
-  /** Nodes that stay broken until the end of the run. */
-  readonly left: () => ReadonlySet<string>;
 }
 
 export interface TrialOptions extends Pick<FaultContext, 'happened' | 'step'> {
@@ -147,10 +145,17 @@ export function planTrial(drawn: Trial, options: TrialOptions = {}): WatchedPlan
   // Trials check liveness in their last phase, with a minority that stays broken.
   const plan = {
     ...planned,
-    summary: { ...planned.summary, command: `faultline fuzz --seed ${trial.seed}` },
+    // The warm-up is too short for a `cas` to find its value every time.
+    summary: {
+      ...planned.summary,
+      command: `faultline fuzz --seed ${trial.seed}`,
+      requiredOnlyAfter: ['cas'],
+    },
     recovery: undefined,
+    findBrokenChecks: (history: History) =>
+      brokenChecksOf(history, { concurrency: trial.concurrency, broken, left, storm: world?.time.storm }),
   };
-  const watched = { world: () => world, broken: () => broken, left: () => left };
+  const watched = { world: () => world };
   if (scenario !== undefined) return { ...watched, plan: { ...plan, script: scriptOf(scenario) } };
   const { nodes } = plan.summary;
   const finalGenerator = lastPhase({
@@ -271,11 +276,11 @@ export async function runTrial(
   return resultOf(trial, watched, run);
 }
 
-export function resultOf(trial: Trial, { world, broken, left }: WatchedPlan, run: TestRun): TrialResult {
+export function resultOf(trial: Trial, { world }: WatchedPlan, run: TestRun): TrialResult {
   const made = world();
   return {
     trial,
-    findings: findingsOf(run, trial.concurrency, broken(), left(), made?.time.storm),
+    findings: findingsOf(run),
     digest: made?.digest() ?? '',
     simulatedMs: (made?.time.nowUs ?? 0) / 1_000,
     events: made?.time.events ?? 0,
@@ -283,31 +288,23 @@ export function resultOf(trial: Trial, { world, broken, left }: WatchedPlan, run
   };
 }
 
-function findingsOf(
-  { result, problems, history }: TestRun,
-  concurrency: number,
-  broken: BrokenRule | undefined,
-  left: ReadonlySet<string>,
-  storm: Error | undefined,
-): readonly Finding[] {
-  const findings: Finding[] = [];
-  for (const [name, { validity, summary }] of Object.entries(result.parts ?? {}))
-    if (validity === 'invalid') findings.push({ kind: name === 'crashes' ? 'crash' : 'violation', summary });
-  if (broken !== undefined) {
-    const at = (broken.atUs / 1e6).toFixed(3);
-    findings.push({
-      kind: 'invariant',
-      summary: `${broken.rule}: ${broken.summary}, at ${at} s`,
-      rule: broken.rule,
+/** By the name of the check. Any other check is about the clients' history. */
+const kindsOfChecks: Readonly<Record<string, FindingKind>> = {
+  crashes: 'crash',
+  invariants: 'invariant',
+  liveness: 'liveness',
+  storm: 'storm',
+};
+
+function findingsOf({ result: { parts = {} }, problems }: TestRun): readonly Finding[] {
+  const found = Object.entries(parts)
+    .filter(([, { validity }]) => validity === 'invalid')
+    .map(([name, { summary, violations }]): Finding => {
+      const kind = kindsOfChecks[name] ?? 'violation';
+      return { kind, summary, ...(kind === 'invariant' && defined({ rule: violations?.[0]?.name })) };
     });
-  }
-  // A node with damaged data may refuse to start for ever, and then the others may be too few.
-  if (damagedNodes(history).size === 0)
-    for (const summary of livenessFailures(history, concurrency, left))
-      findings.push({ kind: 'liveness', summary });
-  for (const { stage, message } of problems) {
-    const kind = message === storm?.message ? 'storm' : 'harness';
-    findings.push({ kind, summary: `${stage}: ${message}` });
-  }
-  return findings.sort((a, b) => findingKinds.indexOf(a.kind) - findingKinds.indexOf(b.kind));
+  const failures = problems
+    .filter(({ message }) => parts['storm']?.summary !== message)
+    .map(({ stage, message }): Finding => ({ kind: 'harness', summary: `${stage}: ${message}` }));
+  return [...found, ...failures].sort((a, b) => findingKinds.indexOf(a.kind) - findingKinds.indexOf(b.kind));
 }

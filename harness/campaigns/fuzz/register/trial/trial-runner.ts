@@ -18,8 +18,9 @@ export interface TrialTask {
   readonly saveAs?: string;
 }
 
-export interface TrialSummary extends Pick<TrialResult, 'digest' | 'simulatedMs' | 'events' | 'findings'> {
-  readonly isValid: boolean;
+export interface TrialSummary
+  extends Pick<TrialResult, 'digest' | 'simulatedMs' | 'events' | 'findings'>,
+    Pick<TrialLine, 'checklist' | 'excused'> {
   readonly unusedFaults?: readonly string[];
   readonly violations?: readonly Violation[];
   /** Applies if the trial found nothing and is not valid. */
@@ -41,7 +42,6 @@ export class TrialRunner implements AsyncDisposable {
       simulatedMs: 0,
       events: 0,
       findings: [{ kind: 'harness', summary }],
-      isValid: false,
     };
   }
 

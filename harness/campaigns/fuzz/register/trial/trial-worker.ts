@@ -1,5 +1,6 @@
 // The worker process that runs one trial of the built-in register for each task.
 
+import { defined } from '../../../../core/defined.ts';
 import { serveTasks } from '../../../../core/workers/serve-tasks.ts';
 import { countInvocations } from '../../../../run/run-state.ts';
 import { violationsOf } from '../../../runner/attempt.ts';
@@ -7,7 +8,6 @@ import { unusedFaultsOf } from '../../store/trial-coverage.ts';
 import { missingVerdictOf } from '../../trial-line.ts';
 import { runTrial } from './run-trial.ts';
 import type { TrialSummary, TrialTask } from './trial-runner.ts';
-import { isValidTrial } from './trial-validity.ts';
 
 serveTasks(async ({ trial, saveAs, ...options }: TrialTask): Promise<TrialSummary> => {
   const {
@@ -18,11 +18,9 @@ serveTasks(async ({ trial, saveAs, ...options }: TrialTask): Promise<TrialSummar
     ? await runTrial(trial, options)
     : await (await import('./record-trial.ts')).recordTrial({ trial, ...options }, saveAs);
   const { result, verdict, history } = run;
-  // A run with a mutant is never valid, but a trial that misses the bug has still checked everything.
-  const isValid = isValidTrial(result) && !verdict.partial && run.problems.length === 0;
   return {
     ...summary,
-    isValid,
+    ...defined({ checklist: verdict.checklist, excused: verdict.excused }),
     unusedFaults: unusedFaultsOf(run),
     violations: violationsOf(result),
     missingVerdict: missingVerdictOf(run),

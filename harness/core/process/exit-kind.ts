@@ -1,0 +1,110 @@
+// Tells how a process ended, from its signal and its fatal error. Errors that it logged and survived do not count.
+
+import { constants } from 'node:os';
+import type { UnexpectedExit } from '../environment.ts';
+import { isOutageText } from '../outage-errors.ts';
+import { findCrashReport } from './crash-report.ts';
+import { exceptionOf } from './crash-site.ts';
+import type { FatalException } from './fatal-exception.ts';
+import { excerptParts, significantLines } from './process-log.ts';
+
+/**
+ * `bug`: a memory fault or a programming error. `abort`: a failed assertion, a panic or another signal. `outage`: an uncaught error
+ * that says that a service was out of reach. `error`: any other uncaught error. `exit`: an exit code, with any message.
+ */
+export type ExitKind = 'bug' | 'abort' | 'outage' | 'error' | 'exit';
+
+type Exit = Pick<UnexpectedExit, 'code' | 'signal' | 'lastWords'>;
+
+const faultSignals = ['SIGSEGV', 'SIGBUS', 'SIGILL', 'SIGFPE', 'SIGSYS'];
+const stopSignals = ['SIGKILL', 'SIGTERM', 'SIGINT', 'SIGQUIT', 'SIGHUP'];
+
+const programmingError = new RegExp(
+  [
+    // JavaScript and Python. A broken connection makes `fetch` throw a TypeError too.
+    String.raw`\b(?:Type|Reference|Range|Key|Index|Attribute|Name|UnboundLocal|ZeroDivision|Recursion)Error\b(?!: (?:fetch failed|terminated)\b)`,
+    // Java, .NET, Ruby and PHP
+    String.raw`\b(?:NullPointer|NullReference|\w*IndexOutOf(?:Bounds|Range)|ClassCast|InvalidCast|ConcurrentModification|Arithmetic|KeyNotFound)Exception\b`,
+    String.raw`\b(?:StackOverflow|NoMethod|DivisionByZero)Error\b|\bon null\b`,
+    // Go and Rust
+    String.raw`\bruntime error: |\bconcurrent map |\bnil map\b|\binterface conversion: |\bclose of (?:closed|nil) channel|\bsend on closed channel`,
+    String.raw`\bindex out of bounds\b|\bon a .None. value|\battempt to \w+ (?:with overflow|by zero)`,
+    // Memory faults that a runtime or an allocator reports itself
+    String.raw`Sanitizer\b|\bSIG(?:SEGV|BUS)\b|\bSegmentation fault\b|crashed by signal: (?:11|7)\b|^(?:free|malloc|realloc|munmap_chunk)\(\): |^double free|^corrupted |stack smashing|buffer overflow detected`,
+  ].join('|'),
+  'm',
+);
+const failedAssertion = /\bAssertion(?:Error|Failed\w*)\b|\bassertion\b.*\b(?:failed|failure)\b/i;
+/** How .NET, PHP and Ruby begin the report of an uncaught exception. */
+const otherUncaught = /^Unhandled exception\. |\bFatal error: +Uncaught |^\S+\.rb:\d+:in .*\([\w:]+\)$/;
+
+export function exitKind(exit: Exit): ExitKind {
+  const signal = signalOf(exit);
+  if (faultSignals.includes(signal ?? '')) return 'bug';
+  const { text, kind } = fatalErrorOf(exit, signal);
+  if (programmingError.test(text)) return 'bug';
+  if (failedAssertion.test(text)) return 'abort';
+  return kind !== 'exit' && isOutageText(text) ? 'outage' : kind;
+}
+
+/** Whether the process chose to stop because it could not do its work. */
+export function hasGivenUp(exit: Exit): boolean {
+  return ['exit', 'outage'].includes(exitKind(exit));
+}
+
+/** Whether a process that was told to stop can only have done just that, so that its log need not be read. */
+export function isPlainStop(exit: Omit<Exit, 'lastWords'>): boolean {
+  return exit.code === 0 || stopSignals.includes(signalOf(exit) ?? '');
+}
+
+/** Shells report a signal as 128 plus its number. */
+function signalOf({ code, signal }: Omit<Exit, 'lastWords'>): string | undefined {
+  return signal ?? Object.entries(constants.signals).find(([, number]) => number + 128 === code)?.[0];
+}
+
+interface FatalError {
+  /** Without stack frames. */
+  readonly text: string;
+  /** Unless the text says more. */
+  readonly kind: 'abort' | 'error' | 'exit';
+}
+
+function fatalErrorOf(exit: Exit, signal: string | undefined): FatalError {
+  const { lines, end } = excerptParts(exit.lastWords);
+  const exception = exceptionOf(exit);
+  if (exception !== undefined)
+    return { text: textOf(exception, lines), kind: wasUncaught(exception, lines) ? 'error' : 'exit' };
+  const last = significantLines(end).findLast((line) => !/^\s|^#\d|^Stack trace:/.test(line)) ?? '';
+  if (otherUncaught.test(last)) return { text: last, kind: 'error' };
+  const report = findCrashReport(end.split(/\r?\n/));
+  // SIGKILL strikes without warning, so nothing in the log explains it.
+  if (signal !== undefined || exit.code === null)
+    return { text: signal === 'SIGKILL' ? '' : (report?.reason ?? ''), kind: 'abort' };
+  const isFatal =
+    report !== undefined && (endsProcess(report.reason, exit.code) || report.reason.includes(last.trim()));
+  return isFatal ? { text: report.reason, kind: 'abort' } : { text: '', kind: 'exit' };
+}
+
+/** Go and Rust exit with codes of their own after a panic, and a sanitizer stops at its first error. */
+function endsProcess(reason: string, code: number): boolean {
+  if (/^(?:panic|fatal error): /.test(reason)) return code === 2;
+  return reason.includes('panicked at ') ? code === 101 : reason.includes('Sanitizer');
+}
+
+/** The message, with the codes and causes that the runtime prints around it. */
+function textOf({ runtime, start, message }: FatalException, lines: readonly string[]): string {
+  if (runtime !== 'python')
+    return [message, ...lines.slice(start).filter((line) => !/^\s+at /.test(line))].join('\n');
+  const before = lines.slice(0, start).filter((line) => /^\S/.test(line));
+  const hasCause = before.at(-1)?.startsWith('The above exception was the direct cause') === true;
+  return hasCause ? `${message}\n${before.at(-2)}` : message;
+}
+
+/** Otherwise the program caught the exception, printed it and exited. */
+function wasUncaught({ runtime, message, frames }: FatalException, lines: readonly string[]): boolean {
+  if (runtime === 'node') return lines.some((line) => /^Node\.js v\d/.test(line));
+  if (runtime === 'java') return message.startsWith('Exception in thread ');
+  // A traceback begins in the function that caught the exception.
+  const isGroup = lines.some((line) => line.includes('Exception Group Traceback'));
+  return isGroup || /^(?:<module>|_run_module_as_main)$/.test(frames.at(-1)?.function ?? '<module>');
+}

@@ -1,0 +1,30 @@
+// The nodes that do not claim to keep their state under some of a test's faults.
+
+import type { System } from '../../core/system.ts';
+import { rolesOf } from '../../core/system-roles.ts';
+import type { PlanSummary } from '../../run/finished-run.ts';
+import { killsProcess } from '../../run/nemesis/registry.ts';
+
+interface Test {
+  readonly system: System;
+  readonly nodes: readonly string[];
+  readonly faults: readonly string[];
+  /** Maelstrom nodes keep their state in memory. */
+  readonly keepsNoState: boolean;
+}
+
+export function stateLossesOf({
+  system,
+  nodes,
+  faults,
+  keepsNoState,
+}: Test): Pick<PlanSummary, 'stateLosses'> {
+  const unsynced = rolesOf(system, nodes).flatMap((role) =>
+    role.system.syncsLater === true ? role.nodes : [],
+  );
+  const stateLosses = [
+    { faults: faults.filter((fault) => fault === 'power'), nodes: unsynced },
+    { faults: faults.filter(killsProcess), nodes: keepsNoState ? nodes : [] },
+  ].filter((loss) => loss.faults.length > 0 && loss.nodes.length > 0);
+  return stateLosses.length === 0 ? {} : { stateLosses };
+}

@@ -1,0 +1,208 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { History } from '../../../checkers/history/history.ts';
+import type { Json } from '../../../checkers/json.ts';
+import { faultBands } from '../nemesis/registry.ts';
+import { judgedRun } from './check-run.ts';
+import { excuseExit, excuseOutage, excuses } from './excuses.ts';
+import type { JudgedPlan, NodeReturn, RecordedExit, RecordedFacts } from './recorded-facts.ts';
+import { judgeRecovery } from './recovery.ts';
+
+type Call = readonly [seconds: number, f: string, evidence: Json];
+
+const on = (node: string, seen: object = {}) => ({ nodes: { [node]: { status: 'applied', ...seen } } });
+const killed = (node: string, from: number, to?: number): Call[] => [
+  [from, 'kill', on(node, { now: 'dead' })],
+  ...(to === undefined ? [] : [[to, 'start', on(node, { now: 'running' })] as const]),
+];
+const role = (name: string, nodes = [name]) => ({ name, nodes, clientNodes: name === 'app' ? nodes : [] });
+
+function runOf(calls: readonly Call[], facts: Partial<RecordedFacts> = {}, plan: Partial<JudgedPlan> = {}) {
+  const history = History.of(
+    calls.flatMap(([seconds, f, evidence]) => [
+      { process: 'nemesis', f, time: seconds * 1e9, type: 'invoke' } as const,
+      {
+        process: 'nemesis',
+        f,
+        time: seconds * 1e9,
+        type: 'info',
+        value: { status: 'applied', evidence },
+      } as const,
+    ]),
+  );
+  const faults = faultBands(['kill', 'power', 'partition', 'clock', 'disk-full', 'membership', 'upgrade']);
+  const roles = [role('app'), role('db'), role('cache')];
+  const whole = { nodes: ['app', 'db', 'cache'], roles, faults, environment: 'sim', ...plan };
+  const usedNodes = { app: ['db'], db: [], cache: [] };
+  return { history, run: judgedRun(whole, history, { exits: [], usedNodes, ...facts }, false) };
+}
+
+const exitAt = (seconds: number, more: object = {}): RecordedExit => ({
+  node: 'app',
+  code: 1,
+  signal: null,
+  lastWords: 'giving up',
+  stage: 'operations',
+  at: seconds * 1e9,
+  uses: ['db'],
+  isSupervised: true,
+  ...more,
+});
+
+function rulings(calls: readonly Call[], exits: readonly RecordedExit[], plan: Partial<JudgedPlan> = {}) {
+  const { run } = runOf(calls, { exits }, plan);
+  return exits.map((exit) => excuseExit(exit, run)?.id ?? 'crash');
+}
+
+describe('a supervised process', () => {
+  it('may give up while its service is down, and once more', () => {
+    const exits = [9, 10, 20, 25, 90, 95].map((seconds) => exitAt(seconds));
+    expect(rulings(killed('db', 10, 20), exits)).toEqual([
+      'crash',
+      'service-down',
+      'service-down',
+      'service-down',
+      'idle-connection',
+      'crash',
+    ]);
+  });
+
+  it('may give up for as long as its service is seen to be down', () => {
+    const exits = [exitAt(40, { downServices: ['db'] }), exitAt(44), exitAt(46), exitAt(48)];
+    expect(rulings(killed('db', 10, 20), exits)).toEqual([
+      'service-down',
+      'service-down',
+      'idle-connection',
+      'crash',
+    ]);
+  });
+
+  it.each<[string, Call[], string]>([
+    ['a fault that is not yet healed', killed('db', 1), 'service-down'],
+    [
+      'a cut link to its service',
+      [[1, 'start-partition', { grudge: { app: ['db'], db: ['app'] } }]],
+      'service-down',
+    ],
+    ['an upgrade of its service', [[10, 'upgrade', { version: '2', targets: ['db'] }]], 'service-down'],
+    ['a fault on a service that it does not use', killed('cache', 1), 'crash'],
+    [
+      'a cut link to such a service',
+      [[1, 'start-partition', { grudge: { app: ['cache'], cache: ['app'] } }]],
+      'crash',
+    ],
+    ['an upgrade of such a service', [[10, 'upgrade', { version: '2', targets: ['cache'] }]], 'crash'],
+    ['a fault on itself', killed('app', 1, 9), 'crash'],
+  ])('after %s', (_, calls, ruling) => {
+    expect(rulings(calls, [exitAt(10)])).toEqual([ruling]);
+  });
+
+  it('may give up when its service has crashed', () => {
+    const crash = exitAt(5, { node: 'db', uses: [], isSupervised: undefined });
+    expect(rulings([], [crash, exitAt(6)])).toEqual(['crash', 'service-down']);
+  });
+});
+
+const abort = { code: null, signal: 'SIGABRT', lastWords: "a.c:1: f: Assertion `x' failed." };
+const uncaught = { lastWords: 'ReplyError: NOSCRIPT\n    at f (/a.js:1:1)\n\nNode.js v20.20.2' };
+const alone = { isSupervised: undefined };
+const excusedExits: [string, object][] = [
+  ['disk-error', { ...alone, ...abort, conditions: ['disk-full'] }],
+  ['disk-error', { ...alone, failedDiskCalls: { ofProcess: 1, ofNode: 1 } }],
+  ['damaged-data', { ...alone, ...abort, conditions: ['damaged'] }],
+  ['removed', { ...alone, conditions: ['removed'] }],
+  ['joining', { ...alone, conditions: ['removed', 'joining'], downServices: ['db'] }],
+  ['stopping', { ...alone, ...abort, isRequested: true }],
+  ['stopping', { stage: 'shutdown' }],
+  ['startup', { ...uncaught, stage: 'startup' }],
+  ['job', { ...alone, code: 0, mayBeJob: true }],
+  ['orchestrator', { ...alone, restartedBy: 'always' }],
+];
+
+it.each(excusedExits)('%s excuses %j, but no memory fault, and nothing with --strict-exits', (id, facts) => {
+  expect(rulings([], [exitAt(1, facts)])).toEqual([id]);
+  expect(rulings([], [exitAt(1, { ...facts, signal: 'SIGSEGV' })])).toEqual(['crash']);
+  expect(rulings([], [exitAt(1, facts)], { strictExits: true })).toEqual(['crash']);
+});
+
+it.each<[string, Call[], object]>([
+  ['an abort under a restart policy', killed('db', 1), abort],
+  ['an uncaught error that is no outage', killed('db', 1), uncaught],
+  ['giving up without a restart policy', killed('db', 1), alone],
+  ['an abort during startup', [], { ...abort, stage: 'startup' }],
+  ['an abort of a removed node', [], { ...alone, ...abort, conditions: ['removed'] }],
+  [
+    'an undisturbed join',
+    [[1, 'shrink', { targets: ['app'] }]],
+    { ...alone, conditions: ['removed', 'joining'] },
+  ],
+  [
+    'a disk fault that failed no call',
+    [],
+    { ...alone, conditions: ['disk-error'], failedDiskCalls: { ofProcess: 0, ofNode: 0 } },
+  ],
+  [
+    'the process after the one that got a disk error',
+    [],
+    { ...alone, failedDiskCalls: { ofProcess: 0, ofNode: 3 } },
+  ],
+  ['a job that never completes', [], { mayBeJob: true }],
+])('%s is a crash', (_, calls, facts) => {
+  expect(rulings(calls, [exitAt(5, facts)])).toEqual(['crash']);
+});
+
+it('does not take a worker that exits with 0 after a fault for a finished job', () => {
+  const exit = exitAt(60, { ...alone, code: 0, mayBeJob: true });
+  expect(excuseExit(exit, runOf(killed('db', 1, 2), { exits: [exit] }).run)).toMatchObject({
+    id: 'job-or-worker',
+    effect: 'stall',
+  });
+});
+
+describe('a node that does not serve', () => {
+  const full = (node: string, affectedCalls = 1): Call[] => [
+    [1, 'fill-disk', on(node)],
+    [2, 'free-disk', on(node, { affectedCalls })],
+  ];
+  const power = (node: string): Call[] => [[1, 'power-off', on(node, { now: 'dead' })]];
+  const clock = (node: string, seconds: number): Call[] => [
+    [1, 'bump-clock', { ...on(node), 'clock-offsets': { [node]: seconds } }],
+  ];
+  const stateLosses = [{ faults: ['power'], nodes: ['db', 'cache'] }];
+
+  it.each<[string, Call[], string | undefined]>([
+    ['a full disk on its service', full('db'), 'needs-operator'],
+    ['a full disk that its service did not notice', full('db', 0), undefined],
+    ['a full disk elsewhere', full('cache'), undefined],
+    ['a power loss on a service with syncsLater', power('db'), 'lost-state'],
+    ['a power loss on such a service that it does not use', power('cache'), undefined],
+    ['its own power loss', power('app'), undefined],
+    ['a clock jump', clock('db', 288), undefined],
+    ['a jump of a day', clock('db', 86_400), 'clock'],
+    ['a jump of a day elsewhere', clock('cache', 86_400), undefined],
+  ])('after %s', (_, calls, id) => {
+    expect(excuseOutage({ nodes: ['app'] }, runOf(calls, {}, { stateLosses }).run)?.id).toBe(id);
+  });
+
+  it.each([
+    ['no node', undefined, undefined],
+    ['its database', 'db', 'needs-operator'],
+    ['an unused cache', 'cache', undefined],
+  ])('excuses a missed deadline only if the system needs it: %s', (_, down, id) => {
+    const nodeReturns = ['app', 'db', 'cache'].map(
+      (node): NodeReturn => ({ node, role: node, state: node === down ? 'down' : 'back', detail: '' }),
+    );
+    const { history, run } = runOf([...full('db'), [3, 'fill-disk', on('cache')]], { nodeReturns });
+    expect(judgeRecovery(history, run).deadline?.id).toBe(id);
+  });
+});
+
+it('the manual has the same table', () => {
+  const verdicts = { valid: 'can be valid', unknown: 'unknown', stall: 'unknown, also its campaign' };
+  const rows = excuses.map(
+    ({ id, what, where, howLong, why, effect }) =>
+      `| \`${id}\` | ${[what, where, howLong, why, verdicts[effect]].join(' | ')} |`,
+  );
+  const manual = readFileSync(new URL('../../../docs/verdicts.md', import.meta.url), 'utf8');
+  expect(manual).toContain(`|---|---|---|---|---|---|\n${rows.join('\n')}\n\n`);
+});

@@ -1,0 +1,73 @@
+// Works out from a history which faults reached which nodes, and when. Pure.
+
+import { affectedNodes } from '../../../checkers/faults/fault-effects.ts';
+import { type FaultBandLike, type FaultCall, faultCalls } from '../../../checkers/faults/fault-spans.ts';
+import { type FaultOfNode, nodeFaults } from '../../../checkers/faults/node-faults.ts';
+import type { History } from '../../../checkers/history/history.ts';
+import { isJsonObject, type Json } from '../../../checkers/json.ts';
+import type { NodeName } from '../../core/environment.ts';
+
+export type Disruption = Pick<FaultOfNode, 'fault' | 'node' | 'from' | 'to'>;
+
+export class FaultReach {
+  readonly #history: History;
+  readonly #bands: readonly FaultBandLike[];
+  readonly #disruptions = new Map<string, readonly Disruption[]>();
+  #cachedCalls: readonly FaultCall[] | undefined;
+
+  constructor(history: History, bands: readonly FaultBandLike[]) {
+    this.#history = history;
+    this.#bands = bands;
+  }
+
+  get #calls(): readonly FaultCall[] {
+    return (this.#cachedCalls ??= faultCalls(this.#history));
+  }
+
+  /** Such as `disk-full on db`, if one of these faults ever affected one of these nodes. */
+  firstHit(faults: readonly string[], nodes: readonly NodeName[]): string | undefined {
+    for (const band of this.#bands.filter(({ name }) => faults.includes(name))) {
+      const node = affectedNodes(this.#calls, band).find((each) => nodes.includes(each));
+      if (node !== undefined) return `${band.name} on ${node}`;
+    }
+    return undefined;
+  }
+
+  /** The faults on the used nodes, and on the links among them and their user. A fault that is still active never ends. */
+  disruptions(user: NodeName, used: readonly NodeName[]): readonly Disruption[] {
+    const key = JSON.stringify([user, used]);
+    const found = this.#disruptions.get(key) ?? (used.length === 0 ? [] : this.#findDisruptions(user, used));
+    this.#disruptions.set(key, found);
+    return found;
+  }
+
+  #findDisruptions(user: NodeName, used: readonly NodeName[]): readonly Disruption[] {
+    const history = this.#history;
+    const calls = new Map(this.#calls.map((call) => [call.index, call]));
+    const group = [...new Set([...used, user])];
+    const hasMember = (side: Json | undefined) =>
+      Array.isArray(side) && group.some((each) => side.includes(each));
+    const lasting = nodeFaults(history, this.#bands, group, Infinity).filter(({ node, kind, startIndex }) => {
+      const { grudge, between } = calls.get(startIndex)?.outcome.evidence ?? {};
+      if (isJsonObject(grudge)) return hasMember(grudge[node]);
+      if (Array.isArray(between)) return between.filter(hasMember).length > 1;
+      return used.includes(node) || kind === 'links';
+    });
+    const upgrades = this.#calls.flatMap((call) =>
+      used
+        .filter((node) => changesVersion(call, node))
+        .map((node) => ({
+          fault: 'upgrade',
+          node,
+          from: history.time(call.index),
+          to: history.time(call.completion),
+        })),
+    );
+    return [...lasting, ...upgrades];
+  }
+}
+
+function changesVersion({ outcome: { evidence } }: FaultCall, node: NodeName): boolean {
+  const { version, targets } = evidence;
+  return version !== undefined && Array.isArray(targets) && targets.includes(node);
+}

@@ -1,0 +1,78 @@
+// What each check of a run contributes to its verdict, and how the contributions add up.
+
+import { type CheckResult, join } from '../../../checkers/checker.ts';
+import {
+  type Checklist,
+  type ChecklistItem,
+  type Goal,
+  itemFor,
+  met,
+  notShown,
+  violated,
+} from '../../../checkers/checklist.ts';
+import { distinctEvents, type ExcusedEvent } from '../../../checkers/excused-event.ts';
+import type { Ruling } from './excuses.ts';
+
+export interface Judgement {
+  /** The name of its part in `results.json`. */
+  readonly name: string;
+  readonly result: CheckResult;
+  readonly items: Checklist;
+  readonly excused?: readonly ExcusedEvent[];
+}
+
+const conclusions = { valid: 'valid', invalid: 'violation', unknown: 'unknown' } as const;
+
+/** Converts the result of a `Checker`, which may be a user's, to one item, followed by any that it lists itself. */
+export function asOneCheck(name: string, result: CheckResult): Judgement {
+  const { validity, summary, checklist = [], parts = {} } = result;
+  // A violation outranks the parts without a verdict, but they remain when it is accepted.
+  const undecided = Object.entries(validity === 'invalid' ? parts : {})
+    .flatMap(([part, its]) => asOneCheck(`${name}: ${part}`, its).items)
+    .filter(({ status }) => status === 'not-shown');
+  const items = [
+    itemFor({ kind: 'check', name }, conclusions[validity], summary),
+    ...checklist,
+    ...undecided,
+  ];
+  return { name, result, items };
+}
+
+/** For a checker whose verdict is nothing but its items. One that has thrown has none. */
+export function asItems(name: string, result: CheckResult): Judgement {
+  return result.checklist === undefined
+    ? asOneCheck(name, result)
+    : { name, result, items: result.checklist };
+}
+
+/** The item for something that went wrong, under its excuse if it has one. */
+export function itemOfFailure(goal: Goal, sentence: string, ruling: Ruling | undefined): ChecklistItem {
+  if (ruling === undefined) return violated(goal, sentence);
+  const detail = `${sentence} (not a violation, because ${ruling.reason})`;
+  if (ruling.effect === 'valid') return met(goal, detail);
+  return notShown(goal, detail, ruling.effect === 'stall' ? 'stall' : undefined);
+}
+
+export function excusedEvent(
+  signature: string,
+  sentence: string,
+  ruling: Ruling | undefined,
+): readonly ExcusedEvent[] {
+  return ruling === undefined
+    ? []
+    : [{ excuse: ruling.id, signature, sentence, reason: ruling.reason, count: 1 }];
+}
+
+export function resultsOf(judgements: readonly Judgement[]): Readonly<Record<string, CheckResult>> {
+  return Object.fromEntries(judgements.map(({ name, result }) => [name, result]));
+}
+
+/** The result of a whole run or file, with all items and excused events. */
+export function addUpJudgements(judgements: readonly Judgement[]): CheckResult {
+  const excused = distinctEvents(judgements.flatMap((each) => each.excused ?? []));
+  return {
+    ...join(resultsOf(judgements)),
+    checklist: judgements.flatMap(({ items }) => items),
+    ...(excused.length > 0 && { excused }),
+  };
+}

@@ -1,0 +1,84 @@
+// What a run records besides its history, from which its verdict follows. None of it says whether the system did right.
+
+import type { NodeName, UnexpectedExit } from '../../core/environment.ts';
+import type { PlanSummary } from '../finished-run.ts';
+
+/** The states into which faults put a node, as far as they bear on its exits. */
+export const exitConditions = [
+  'disk-full',
+  'disk-error',
+  'disk-read-only',
+  'damaged',
+  'removed',
+  'joining',
+] as const;
+
+export type ExitCondition = (typeof exitConditions)[number];
+
+export interface RecordedExit extends UnexpectedExit {
+  readonly stage: 'startup' | 'operations' | 'shutdown';
+  /** On the history's clock, in nanoseconds. Absent outside of the operations. */
+  readonly at?: number;
+  readonly conditions?: readonly ExitCondition[];
+  /** Its restart policy starts it again. */
+  readonly isSupervised?: true;
+  /** The node is declared as a job, or has not yet shown itself to be a server. */
+  readonly mayBeJob?: true;
+  /** The nodes that it was known to use. */
+  readonly uses?: readonly NodeName[];
+  /** Those of them that were not healthy right after the exit. */
+  readonly downServices?: readonly NodeName[];
+}
+
+/** What was seen of a node after the last heal. */
+export interface NodeReturn {
+  readonly node: NodeName;
+  readonly role: string;
+  /** `crashed`: it is down after a crash. */
+  readonly state: 'back' | 'crashed' | 'down';
+  /** A clause about the node, such as `it fails its health check`. */
+  readonly detail: string;
+  readonly conditions?: readonly ExitCondition[];
+}
+
+export interface ForbiddenLine {
+  readonly node: string;
+  /** Relative to the run directory. */
+  readonly file: string;
+  /** 1-based. */
+  readonly line: number;
+  readonly text: string;
+  /** The line and its surrounding lines. */
+  readonly context: readonly string[];
+}
+
+/** A rule that only the built-in simulator can check, such as one of Raft's, and that the run broke. */
+export interface BrokenCheck {
+  readonly check: string;
+  /** Absent if the check has only one rule. */
+  readonly rule?: string;
+  readonly sentence: string;
+}
+
+/** Each is a member of run.json. */
+export interface RecordedFacts {
+  /** Every exit that no fault brought about. */
+  readonly exits: readonly RecordedExit[];
+  /** Absent if the system declares no forbidden log lines. */
+  readonly forbiddenLines?: readonly ForbiddenLine[];
+  /** The forbidden lines that a node logged once a disk fault had reached it. */
+  readonly linesAfterDiskFaults?: readonly ForbiddenLine[];
+  /** Absent if the run ended early, in the built-in simulator, and in runs of earlier versions. */
+  readonly nodeReturns?: readonly NodeReturn[];
+  /** By node, the nodes that it used at the end of the run. Absent: every node uses all others. */
+  readonly usedNodes?: Readonly<Record<NodeName, readonly NodeName[]>>;
+  /** The nodes that a crash had left down at the end of the run. */
+  readonly crashedNodes?: readonly NodeName[];
+  readonly brokenChecks?: readonly BrokenCheck[];
+}
+
+/** The parts of a plan on which excuses depend. */
+export type JudgedPlan = Pick<
+  PlanSummary,
+  'nodes' | 'roles' | 'faults' | 'environment' | 'allow' | 'strictExits' | 'stateLosses'
+>;

@@ -1,0 +1,146 @@
+// Judges whether the system served as before after the last heal: the cluster as a whole, and each of its nodes.
+
+import { type CheckResult, type DeadlineExcuse, distinctViolations } from '../../../checkers/checker.ts';
+import { type Goal, met } from '../../../checkers/checklist.ts';
+import {
+  type LostService,
+  liveness,
+  lostServicesOf,
+  recoveryGoal,
+  stallOf,
+} from '../../../checkers/faults/liveness.ts';
+import type { History } from '../../../checkers/history/history.ts';
+import { plural } from '../../../checkers/plural.ts';
+import { clientNodes } from '../../core/roles.ts';
+import { excuseOutage, type JudgedRun, type Outage, type Ruling } from './excuses.ts';
+import { excusedEvent, itemOfFailure, type Judgement } from './judgement.ts';
+import { withPowerDamage } from './power-damage.ts';
+import type { NodeReturn } from './recorded-facts.ts';
+
+/** The name of the check of single nodes, and of its kind of violation. */
+export const nodesCheck = 'nodes';
+
+export function nodeGoal(name: string): Goal {
+  return { kind: 'node', name };
+}
+
+/** Rules on an outage of the whole cluster, of one node, or on a missed deadline. */
+export type OutageRules = (
+  outage: Outage,
+  subject: 'cluster' | 'deadline' | NodeReturn,
+) => Ruling | undefined;
+
+export interface Recovery {
+  /** Present if no node accepted a write. */
+  readonly stall?: Judgement | undefined;
+  readonly nodes?: Judgement | undefined;
+  /** Why work that is late at the end of the run is no violation. */
+  readonly deadline?: (Ruling & DeadlineExcuse) | undefined;
+}
+
+export function judgeRecovery(
+  history: History,
+  run: JudgedRun,
+  rule: OutageRules = (outage) => excuseOutage(outage, run),
+): Recovery {
+  const evidence = stallOf(history);
+  const stallRuling =
+    evidence && rule({ nodes: clientNodes(run.plan), untried: evidence.untried }, 'cluster');
+  const lost = lostServicesOf(history);
+  const returns = run.nodeReturns?.map((each) => {
+    const seen = withLostService(each, lost);
+    return {
+      ...seen,
+      ruling:
+        seen.state === 'back' ? undefined : rule({ nodes: [seen.node], conditions: seen.conditions }, seen),
+    };
+  });
+  // A system that serves, but with data missing, has no excuse in the faults.
+  const missingRole = returns?.find(
+    ({ node, role, ruling }) =>
+      ruling !== undefined &&
+      isNeeded(node, run) &&
+      returns.every((other) => other.role !== role || other.state !== 'back'),
+  );
+  const deadline = rule({ nodes: [] }, 'deadline') ?? stallRuling ?? missingRole?.ruling;
+  return {
+    stall: evidence && judgeStall(stallSentence(evidence), { ...evidence }, stallRuling),
+    nodes: returns && judgeNodes(history, returns, evidence !== undefined && stallRuling === undefined),
+    deadline: deadline && { ...deadline, isStall: deadline.effect === 'stall' },
+  };
+}
+
+/** Whether clients use the node, directly or not, or it works on something that they use. */
+function isNeeded(node: string, { plan, usedNodes }: JudgedRun): boolean {
+  const withUsed = (each: string) => [each, ...(usedNodes?.[each] ?? plan.nodes)];
+  const reached = clientNodes(plan).flatMap(withUsed);
+  return withUsed(node).some((each) => reached.includes(each));
+}
+
+function stallSentence({ timeoutMs, attempts, isRelapse }: NonNullable<ReturnType<typeof stallOf>>): string {
+  const since =
+    isRelapse === true
+      ? 'after the last successful one, with all faults healed'
+      : 'after all faults were healed';
+  return `did not recover: ${plural(attempts, 'write')} attempted in the ${timeoutMs / 1000} s ${since}, and none succeeded`;
+}
+
+function judgeStall(
+  sentence: string,
+  details: NonNullable<CheckResult['details']>,
+  ruling: Ruling | undefined,
+): Judgement {
+  const item = itemOfFailure(recoveryGoal, sentence, ruling);
+  const result: CheckResult =
+    ruling === undefined
+      ? { validity: 'invalid', summary: item.detail, details }
+      : { validity: 'unknown', summary: item.detail, details, lacks: [{ of: 'recovery' }] };
+  return {
+    name: liveness,
+    result,
+    items: [item],
+    excused: excusedEvent('did not recover', `the system ${sentence}`, ruling),
+  };
+}
+
+function withLostService(seen: NodeReturn, lostServices: readonly LostService[]): NodeReturn {
+  const lost = lostServices.find(({ node }) => node === seen.node);
+  if (lost === undefined || seen.state !== 'back') return seen;
+  const how = lost.error === undefined ? 'time out' : `fail: ${lost.error}`;
+  return {
+    ...seen,
+    state: 'down',
+    detail: `it served "${lost.f}" before the faults, but now these calls ${how}`,
+  };
+}
+
+/** `isPartOfStall`: the whole cluster has stalled, which is the violation to report. */
+function judgeNodes(
+  history: History,
+  returns: readonly (NodeReturn & { readonly ruling: Ruling | undefined })[],
+  isPartOfStall: boolean,
+): Judgement {
+  const judged = returns.map(({ node, role, state, detail, ruling }) => {
+    if (state === 'back') return { role, item: met(nodeGoal(node), `${node}: ${detail}`), excused: [] };
+    const sentence = `${node} did not come back: ${state === 'down' ? withPowerDamage(detail, history, node) : detail}`;
+    // Its crash is reported by itself.
+    const excused = state === 'crashed' ? [] : excusedEvent(`${role} did not come back`, sentence, ruling);
+    return { role, item: itemOfFailure(nodeGoal(node), sentence, ruling), excused };
+  });
+  const items = judged.map(({ item }) => item);
+  const open = items.filter(({ status }) => status !== 'met');
+  const details = { down: returns.filter(({ state }) => state !== 'back').map(({ node }) => node) };
+  const violations = distinctViolations(
+    judged.flatMap(({ role, item }) =>
+      item.status === 'violated' ? { name: role, sentence: item.detail } : [],
+    ),
+  );
+  const but = details.down.length === 0 ? '' : `, except ${details.down.join(', ')}, which need not`;
+  const summary =
+    open.length === 0 ? `every node is up at the end${but}` : open.map(({ detail }) => detail).join('; ');
+  const result: CheckResult =
+    violations.length > 0 && !isPartOfStall
+      ? { validity: 'invalid', summary, violations, details }
+      : { validity: open.length === 0 ? 'valid' : 'unknown', summary, details };
+  return { name: nodesCheck, result, items, excused: judged.flatMap(({ excused }) => excused) };
+}

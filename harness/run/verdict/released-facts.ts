@@ -1,0 +1,44 @@
+// Reads the runs of versions up to 0.3.0, which recorded their excuses instead of the facts behind them. They keep their verdicts.
+
+import { stallOf } from '../../../checkers/faults/liveness.ts';
+import type { History } from '../../../checkers/history/history.ts';
+import type { UnexpectedExit } from '../../core/environment.ts';
+import { allowedStall, type JudgedRun, type Ruling } from './excuses.ts';
+import type { RecordedExit } from './recorded-facts.ts';
+import type { OutageRules } from './recovery.ts';
+
+/** Those versions added these members to a stall's evidence, a node's return and the checker of `actions`. */
+interface RecordedExcuse {
+  readonly excuse?: string;
+  readonly mayStayDown?: boolean;
+}
+
+/** They recorded only the exits that were crashes. */
+export function releasedExits(crashes: readonly UnexpectedExit[]): readonly RecordedExit[] {
+  return crashes.map((exit) => ({ ...exit, stage: 'operations' }));
+}
+
+/** After these faults, those versions did not require a log to deliver its records in time. */
+const delayingFaults = ['clock', 'monotonic', 'disk-full', 'disk-error', 'disk-read-only'];
+
+export function releasedRules(history: History, run: JudgedRun, checker: object | undefined): OutageRules {
+  const isLog = Object(checker).checker === 'log';
+  return (outage, subject): Ruling | undefined => {
+    const id = 'recorded';
+    if (subject === 'deadline' && isLog) {
+      const hit = run.reach.firstHit(delayingFaults, run.plan.nodes);
+      return hit === undefined ? undefined : { id, effect: 'unknown', reason: `${hit} may delay delivery` };
+    }
+    if (typeof subject === 'object' && Object(subject).state === 'exempt')
+      return { id, effect: 'valid', reason: subject.detail };
+    if (typeof subject === 'object' && subject.state === 'crashed')
+      return { id, effect: 'unknown', reason: 'it had crashed' };
+    const allowed = subject !== 'deadline' && allowedStall.outage(outage, run);
+    if (allowed) return { id: allowedStall.id, effect: allowedStall.effect, reason: allowed };
+    const recorded = subject === 'cluster' ? stallOf(history) : subject === 'deadline' ? checker : subject;
+    const { excuse, mayStayDown } = Object(recorded) as RecordedExcuse;
+    return excuse === undefined
+      ? undefined
+      : { id, effect: mayStayDown ? 'unknown' : 'stall', reason: excuse };
+  };
+}

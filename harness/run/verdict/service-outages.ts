@@ -1,0 +1,49 @@
+// Relates an exit to the times at which the services that its node uses were down. Pure.
+
+import type { Disruption, FaultReach } from './fault-reach.ts';
+import type { RecordedExit } from './recorded-facts.ts';
+
+/** A service that has just come back, or has just got its links back, may refuse calls for a moment longer. */
+export const graceSeconds = 5;
+
+interface Run {
+  readonly reach: FaultReach;
+  readonly exits: readonly RecordedExit[];
+}
+
+/** The outages of these nodes that began before the exit, each until its service was back. A service's own exit is an outage too. */
+export function outagesBefore(
+  exit: RecordedExit,
+  { reach, exits }: Run,
+  services = exit.uses ?? [],
+): readonly Disruption[] {
+  const { node: user, at: exitedAt = -Infinity } = exit;
+  const earlier = exits.filter(({ at = Infinity }) => at <= exitedAt);
+  const ownExits = earlier
+    .filter(({ node, mayBeJob }) => node !== user && services.includes(node) && mayBeJob !== true)
+    .map(({ node, at = 0 }) => ({ fault: 'an exit', node, from: at, to: at }));
+  return [...ownExits, ...reach.disruptions(user, services)]
+    .filter(({ from }) => from <= exitedAt)
+    .map((outage) => {
+      const sightings = earlier.filter(({ downServices = [] }) => downServices.includes(outage.node));
+      return { ...outage, to: Math.max(outage.to, sightings.at(-1)?.at ?? 0) + graceSeconds * 1e9 };
+    });
+}
+
+export function currentOutage(
+  { at = 0 }: RecordedExit,
+  outages: readonly Disruption[],
+): Disruption | undefined {
+  return outages.findLast(({ to }) => at <= to);
+}
+
+/** An outage since whose end the node had not exited. */
+export function unnoticedOutage(exit: RecordedExit, run: Run): Disruption | undefined {
+  const previous = run.exits.slice(0, run.exits.indexOf(exit)).findLast(({ node }) => node === exit.node);
+  return outagesBefore(exit, run).findLast(({ to }) => (previous?.at ?? -Infinity) <= to);
+}
+
+/** Such as `kill on db`. */
+export function outageText({ fault, node }: Disruption): string {
+  return `${fault} on ${node}`;
+}

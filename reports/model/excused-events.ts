@@ -1,0 +1,28 @@
+// The words for excused events, which every report of a run, a campaign or a gate lists.
+
+import type { ExcusedEvent } from '../../checkers/excused-event.ts';
+import { plural } from '../../checkers/plural.ts';
+import { safeLine, shortened } from '../text/safe-text.ts';
+
+export interface ListedEvent extends ExcusedEvent {
+  /** A run that has the event, relative to the directory of the campaign or gate. */
+  readonly run?: string;
+}
+
+export const excusedTitle = 'Excused';
+
+/** Such as `app exited with code 1: lost the database (3 times). Excused because it gave up during kill on db.` */
+export function excusedLine({ sentence, count, reason }: ExcusedEvent): string {
+  const times = count === 1 ? 'once' : plural(count, 'time');
+  return safeLine(
+    `${shortened(sentence, 400).replace(/\.$/, '')} (${times}). Excused because ${shortened(reason, 300)}.`,
+  );
+}
+
+/** Each line names the report to look at, if the event has a run. */
+export function excusedLines(events: readonly ListedEvent[], directory: string): readonly string[] {
+  return events.map(
+    (event) =>
+      excusedLine(event) + (event.run === undefined ? '' : ` See ${directory}/${event.run}/report.html`),
+  );
+}
