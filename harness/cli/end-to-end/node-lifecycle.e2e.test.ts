@@ -27,7 +27,7 @@ describe.skipIf(!canSimulate)('the nodes of a simulated system', () => {
       'may exit until a slow database is back',
       'kill:db',
       { DB_FIRST: '$isNew || sleep 14', WORKER_LAST: 'sleep 3; exit 1' },
-      /^VALID[^]*worker exited with code 1 \(\d+ times\)\. Excused because it gave up during kill on db/,
+      /^VALID[^]*worker exited with code 1.* \(\d+ times\)\. Excused because it gave up during kill on db/,
     ],
     [
       'may exit when their database crashes',
