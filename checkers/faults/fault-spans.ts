@@ -85,17 +85,40 @@ export function affectedTargets({ evidence: { targets, nodes } }: FaultOutcomeLi
   });
 }
 
-/** All nemesis calls whose completion has an outcome, by completion. */
+const beginPrefix = 'begin-';
+
+/** The call that starts `f` in the background. A later call of `f` has its outcome. */
+export function beginningOf(f: string): string {
+  return beginPrefix + f;
+}
+
+/** The reverse of {@link beginningOf}; undefined for any other call. */
+export function callBegunBy(f: string): string | undefined {
+  return f.startsWith(beginPrefix) ? f.slice(beginPrefix.length) : undefined;
+}
+
+/** All nemesis calls whose completion has an outcome, by completion. A call that ran in the background starts at its beginning. */
 export function faultCalls(history: History): FaultCall[] {
   const calls: FaultCall[] = [];
+  const underway = new Map<string, FaultCall>();
   for (let completion = 0; completion < history.length; completion++) {
     const index = history.partner(completion);
     if (!history.isNemesis(completion) || index === -1 || index > completion) continue;
-    const outcome = outcomeOf(history.value(completion));
-    if (outcome !== undefined) calls.push({ f: history.f(completion), index, completion, outcome });
+    const [f, outcome] = [history.f(completion), outcomeOf(history.value(completion))];
+    if (outcome === undefined) continue;
+    const begun = outcome.evidence['underway'] === undefined ? undefined : callBegunBy(f);
+    if (begun === undefined) calls.push({ f, index: underway.get(f)?.index ?? index, completion, outcome });
+    else underway.set(begun, { f: begun, index, completion: history.length - 1, outcome: unfinished });
+    underway.delete(f);
   }
-  return calls;
+  return [...calls, ...underway.values()];
 }
+
+const unfinished: FaultOutcomeLike = {
+  status: 'skipped',
+  reason: 'the run ended first',
+  evidence: { unfinished: true },
+};
 
 /**
  * The time spans of faults, sorted by start. Each covers the longest time that the fault could have been active: from the

@@ -59,6 +59,7 @@ export function runPhases(options: ScheduleOptions): OpGenerator {
     sleep(warmUpMs),
     mark('main'),
     options.schedule ?? during(sleep(Math.max(0, timeLimitMs - warmUpMs)), calls),
+    ...faults.flatMap((fault) => fault.finish ?? []),
     mark('recovery'),
     ...faults.map((fault) => fault.recovery),
     repeat({ f: 'await-leader' }, 1),

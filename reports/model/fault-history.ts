@@ -66,8 +66,15 @@ export function faultActions(history: History, bands: readonly FaultBand[]): rea
   return actions;
 }
 
-/** Members of the evidence that other columns show: the duration, the targets and the shape of a partition. */
-const shownElsewhere: ReadonlySet<string> = new Set(['ms', 'targets', 'shape']);
+/** Members of the evidence that other columns show, such as the duration and the targets, or that only schedules read. */
+const shownElsewhere: ReadonlySet<string> = new Set([
+  'ms',
+  'targets',
+  'shape',
+  'rejoined',
+  'underway',
+  'awaitsCalm',
+]);
 
 /** The actual targets, if the call named only a kind of target. */
 function targetsOf(outcome: Json | undefined): string {

@@ -15,6 +15,7 @@ export interface NodeEvent {
 
 const changes = new Map<string, 'removed' | 'added'>([
   ['shrink', 'removed'],
+  ['shrink-cut-off', 'removed'],
   ['shrink-twice', 'removed'],
   ['grow', 'added'],
 ]);
@@ -37,7 +38,7 @@ function membershipChanges(history: History): readonly NodeEvent[] {
     const time = history.time(completion);
     return targets.map(String).map(
       (node): NodeEvent =>
-        status === 'applied'
+        status === 'applied' && evidence['isolated'] === undefined
           ? { kind: change, node, time, text: `${node} was ${change}` }
           : {
               kind: 'unconfirmed',

@@ -62,9 +62,12 @@ function membership<Connection>(store: Store<Connection>, cluster: Cluster): Mem
   const { absences } = cluster;
   /** Nodes whose removal was requested but not confirmed. */
   const requested = new Set<Node>();
+  /** Those of them that an isolated leader was asked to remove. That leader may omit them until it learns of its successor. */
+  const doubtful = new Set<Node>();
   const voters = async (running: readonly Node[], signal: AbortSignal, call = untilAbortedCall(signal)) => {
     const present = cluster.nodes.filter((node) => !absences.has(node));
-    if (store.members === undefined) return present.map(({ name }) => name);
+    if (store.members === undefined)
+      return present.filter((node) => !doubtful.has(node)).map(({ name }) => name);
     let last: unknown = new EnvironmentError('no member is running');
     let stale: readonly NodeName[] | undefined;
     // A node that is being removed may never learn of later changes.
@@ -86,11 +89,18 @@ function membership<Connection>(store: Store<Connection>, cluster: Cluster): Mem
   return {
     voters,
     joinTimeoutMs,
+    async requestRemoval(node, leader, signal) {
+      requested.add(node);
+      doubtful.add(node);
+      await called('leave', signal, (fresh) =>
+        store.leave?.(cluster.viewOf(node, { firstPeer: leader }), fresh),
+      );
+    },
     async remove(node, nodes, signal) {
       if (absences.get(node) === 'left') return undefined;
       const others = nodes.filter((other) => other !== node);
       // `members` may omit a node whose join was abandoned, as a learner or a member without a name.
-      const mayBeUnlisted = absences.get(node) === 'rejoining';
+      const mayBeUnlisted = absences.get(node) === 'rejoining' || doubtful.has(node);
       const { time = realTime } = node;
       const startedAt = time.now();
       let result = undefined as Removal | undefined;
@@ -131,12 +141,16 @@ function membership<Connection>(store: Store<Connection>, cluster: Cluster): Mem
     },
     async join(node, nodes, signal) {
       absences.set(node, 'rejoining');
+      doubtful.delete(node);
       await cluster.startAgain(node, signal);
       if (store.members !== undefined) {
         await until(store, node, signal, async (fresh, call) => {
           if (!(await voters(nodes, fresh, call)).includes(node.name))
             throw new EnvironmentError(`members does not list ${node.name}`);
         });
+        // A later change has been committed, so `members` shows what became of the others.
+        for (const other of doubtful) requested.delete(other);
+        doubtful.clear();
       }
       absences.delete(node);
     },

@@ -9,13 +9,15 @@ export interface StartFacts extends Pick<StoreNode, 'isNew' | 'rejoins' | 'versi
   readonly roles: ReadonlyMap<string, readonly Node[]>;
   /** Whether a node has left the cluster. */
   readonly isAbsent: (node: Node) => boolean;
+  /** Comes first in `peers`. */
+  readonly firstPeer?: Node;
 }
 
 export function storeNode(
   node: Node,
   nodes: readonly Node[],
   ports: readonly string[],
-  { isAbsent, roles, ...start }: StartFacts,
+  { isAbsent, roles, firstPeer, ...start }: StartFacts,
 ): StoreNode {
   const { host, port } = node.endpoint('client');
   const isOther = ({ name }: { readonly name: string }) => name !== node.name;
@@ -42,7 +44,8 @@ export function storeNode(
       return nodes.map(asPeer);
     },
     get peers() {
-      return this.nodes.filter(isOther);
+      const isFirst = ({ name }: { readonly name: string }) => Number(name === firstPeer?.name);
+      return this.nodes.filter(isOther).toSorted((a, b) => isFirst(b) - isFirst(a));
     },
     get roles() {
       return Object.fromEntries([...roles].map(([role, members]) => [role, members.map(asPeer)]));

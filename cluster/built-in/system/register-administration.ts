@@ -38,6 +38,10 @@ export function registerAdministration(
         done = await repeatUntilDone(others, '/membership', remove, signal, ['unknown-node', 'joined-anew']);
       } while (done === 'joined-anew');
     },
+    async requestRemoval(node, leader, signal) {
+      const joined = await latestJoin(node.name, [leader], signal);
+      await ask(leader, 'POST', '/membership', signal, { remove: node.name, joined });
+    },
     async join(node, nodes, signal) {
       await startNewNode(node, nodes, signal);
       const others = nodes.filter((other) => other !== node);

@@ -1,6 +1,7 @@
 // Turns a violation into a timed script of just the faults and operations that it needs.
 
 import type { Counterexample } from '../../../checkers/counterexample.ts';
+import { callBegunBy } from '../../../checkers/faults/fault-spans.ts';
 import type { History } from '../../../checkers/history/history.ts';
 import { isRead } from '../../../checkers/history/reads.ts';
 import type { Json } from '../../../checkers/json.ts';
@@ -68,7 +69,7 @@ export function scriptOfRun(
     last === undefined ? [] : isRepeated ? repeated(last, before, isRead(last, plan.reads)) : [last];
   const healMs = Math.max(endMs + shift, shown.at(-1)?.atMs ?? 0) + roomMs;
   const heals = plan.faults.flatMap(({ from, to: [heal] }) =>
-    heal !== undefined && calls.some(({ f }) => from.includes(f))
+    heal !== undefined && calls.some(({ f }) => from.includes(callBegunBy(f) ?? f))
       ? [{ atMs: healMs, tookMs: 0, f: heal }]
       : [],
   );

@@ -1,5 +1,6 @@
 // A run's faults as a timed list of calls. Another run can replay all or some of them.
 
+import { callBegunBy } from '../../../checkers/faults/fault-spans.ts';
 import type { History } from '../../../checkers/history/history.ts';
 import type { Call } from '../../../checkers/history/operation.ts';
 import type { Json } from '../../../checkers/json.ts';
@@ -67,7 +68,9 @@ export function faultRecording(plan: PlanSummary, history: History): FaultRecord
       if (isMain) start = time;
     } else if (isMain && f !== 'phase') {
       const { status, evidence } = value as { status?: string; evidence?: Readonly<Record<string, Json>> };
-      if (status === 'skipped' && evidence?.['unfinished'] !== true) continue;
+      const beginning = calls.findLastIndex((call) => (callBegunBy(call.f) ?? call.f) === f);
+      const wasBegun = beginning !== -1 && calls[beginning]?.f !== f;
+      if (status === 'skipped' && !wasBegun && evidence?.['unfinished'] !== true) continue;
       // A fault in rare code has to wait for that code again.
       const targets =
         evidence?.['reached'] === undefined
@@ -75,6 +78,9 @@ export function faultRecording(plan: PlanSummary, history: History): FaultRecord
           : history.value(history.partner(index));
       const program = evidence?.['program'];
       const chosen = targets === undefined || program === undefined ? targets : { targets, program };
+      // The beginning of a call in the background chooses its nodes.
+      if (wasBegun && chosen !== undefined)
+        calls[beginning] = { ...(calls[beginning] as RecordedCall), value: chosen };
       calls.push({
         atMs: (begun - start) / nanosPerMs,
         tookMs: (time - begun) / nanosPerMs,
@@ -141,16 +147,16 @@ export function recordedInjections({ faults, calls }: FaultRecording): readonly 
   const latest = new Map<string, RecordedCall[]>();
   const bands = recordedBands({ faults });
   for (const call of calls) {
-    const healed = bands.find(({ to }) => to.includes(call.f));
-    const open = healed && latest.get(healed.name);
-    if (open !== undefined) {
+    const f = callBegunBy(call.f) ?? call.f;
+    const band = bands.find(({ from, to }) => from.includes(f) || to.includes(f));
+    const open = band && latest.get(band.name);
+    if (open !== undefined && (band?.to.includes(f) || callBegunBy(open.at(-1)?.f ?? '') === call.f)) {
       open.push(call);
       continue;
     }
     const injection = [call];
     injections.push(injection);
-    const injected = bands.find(({ from }) => from.includes(call.f));
-    if (injected !== undefined) latest.set(injected.name, injection);
+    if (band?.from.includes(f)) latest.set(band.name, injection);
   }
   return injections;
 }
@@ -162,7 +168,7 @@ export function withInjections(
 ): FaultRecording {
   const calls = injections.flat().sort((a, b) => a.atMs - b.atMs);
   const used = recordedBands(recording)
-    .filter(({ from, to }) => calls.some(({ f }) => from.includes(f) || to.includes(f)))
+    .filter(({ from, to }) => calls.some(({ f }) => [...from, ...to].includes(callBegunBy(f) ?? f)))
     .map(({ name }) => name);
   return { ...recording, calls, faults: recording.faults.filter((word) => used.includes(nameOf(word))) };
 }

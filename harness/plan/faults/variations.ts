@@ -3,6 +3,7 @@
 
 import * as v from 'valibot';
 import { isAimedAt } from '../../../checkers/coverage/named-targets.ts';
+import { callBegunBy } from '../../../checkers/faults/fault-spans.ts';
 import type { History } from '../../../checkers/history/history.ts';
 import type { Json } from '../../../checkers/json.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
@@ -99,7 +100,7 @@ function parseFaultCalls(
   if (!parsed.success)
     throw new UsageError('--fault-calls: expected a list such as [[1200,"kill",["n1"]],[2500,"start"]]');
   const known = recordedBands({ faults }).flatMap(({ from, to }) => [...from, ...to]);
-  const unknown = parsed.output.find(([, f]) => !known.includes(f));
+  const unknown = parsed.output.find(([, f]) => !known.includes(callBegunBy(f) ?? f));
   if (unknown !== undefined)
     throw new UsageError(
       `--fault-calls: no fault in --nemesis has the call "${unknown[1]}"; allowed: ${known.join(', ') || 'none'}`,

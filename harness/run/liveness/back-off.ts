@@ -1,4 +1,5 @@
-// Slows clients down while a healed cluster accepts no write, or the run waits for it. At the full rate, waiting out a stall would cost more than the test itself.
+// Slows clients down while nothing succeeds, while a healed cluster accepts no write, and while the run waits for it.
+// At the full rate, waiting out a stall would cost more than the test itself.
 
 import { awaitRecoveryCall } from '../../../checkers/faults/liveness.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
@@ -13,11 +14,12 @@ const gapShare = 1 / 200;
 /** Needs the events of all threads. */
 export function backingOff(writes: readonly string[]): Wrapper {
   return wrapper(
-    { progress: noProgress, lastCallAt: 0, waitingSince: Infinity },
+    { progress: noProgress, lastCallAt: 0, lastSuccessAt: 0, waitingSince: Infinity },
     {
       next(self, context) {
-        const { progress, lastCallAt, waitingSince } = self.state;
+        const { progress, lastCallAt, lastSuccessAt, waitingSince } = self.state;
         const ms = Math.max(
+          (lastCallAt - lastSuccessAt) / nanosPerMs,
           quietMs(progress, lastCallAt),
           progress.servedAt === undefined ? 0 : (lastCallAt - waitingSince) / nanosPerMs,
         );
@@ -27,10 +29,11 @@ export function backingOff(writes: readonly string[]): Wrapper {
           : self.pass(self.inner.next(context));
       },
       update(self, context, event) {
-        const { progress, lastCallAt, waitingSince } = self.state;
+        const { progress, lastCallAt, lastSuccessAt, waitingSince } = self.state;
         return self.around(self.inner.update(context, event), {
           progress: trackProgress(progress, event, writes),
           lastCallAt: event.type === 'invoke' ? event.time : lastCallAt,
+          lastSuccessAt: event.type === 'ok' ? event.time : lastSuccessAt,
           waitingSince: event.f === awaitRecoveryCall ? event.time : waitingSince,
         });
       },

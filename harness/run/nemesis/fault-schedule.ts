@@ -1,6 +1,8 @@
 // A fault's schedule, which alternates between injecting and healing it. Each fault has its own independent schedule.
 
+import { callBegunBy } from '../../../checkers/faults/fault-spans.ts';
 import type { Call, Op } from '../../../checkers/history/operation.ts';
+import type { Json } from '../../../checkers/json.ts';
 import type { Stream } from '../../core/random.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
 import { type Context, exhausted, type Next, type OpGenerator, pending } from '../generator/generator.ts';
@@ -57,6 +59,13 @@ export interface ScheduleOptions {
   readonly minWaitMs?: number;
   /** With `shortestWaitMs`: stretches the time from a heal to the next injection. */
   readonly gapFactor?: number;
+  /**
+   * What the fault does while an administrative call runs in the background. `waits`, the default: it makes no call. `strikes`: it
+   * goes on, and often moves its next injection into the call. `restarts`: it also hits the nodes that have just rejoined.
+   */
+  readonly duringChanges?: 'waits' | 'strikes' | 'restarts';
+  /** The share of those calls into which it moves an injection. */
+  readonly strikeShare?: number;
 }
 
 /** With more faults in quick succession, the cluster would never serve, so each of them pauses for longer. */
@@ -68,7 +77,7 @@ export function scheduled(
   stream: Stream,
   defaults: readonly Injection[],
   heal: Call,
-  minWaitMs = 0,
+  { minWaitMs = 0, duringChanges = 'waits' }: Pick<ScheduleOptions, 'minWaitMs' | 'duringChanges'> = {},
 ): Pick<Fault, 'generator' | 'recovery'> {
   const {
     intervalMs,
@@ -84,6 +93,8 @@ export function scheduled(
     stream: stream.fork('schedule'),
     intervalMs,
     minWaitMs,
+    duringChanges,
+    strikeShare: 1 / Math.max(2, faultCount - 1),
     gapFactor: faultCount > maxDenseFaults ? faultCount / 2 : 1,
     ...(minimumFaultMs !== undefined && { minimumFaultMs }),
     ...(isIntervalDefault && { isIntervalDefault }),
@@ -118,6 +129,12 @@ interface State {
   readonly current?: Injection;
   /** What is left of the first round; absent before it begins. */
   readonly left?: readonly Injection[];
+  /** The administrative calls that run in the background. */
+  readonly underway?: readonly string[];
+  /** How often the next call has been repeated or postponed, because an administrative call needs a calm cluster. */
+  readonly delays?: number;
+  /** The targets of the next injection: nodes that have rejoined since the last one. */
+  readonly rejoined?: Json | undefined;
 }
 
 function scheduleFrom(options: ScheduleOptions, state: State): OpGenerator {
@@ -129,11 +146,18 @@ function scheduleFrom(options: ScheduleOptions, state: State): OpGenerator {
         return pending(scheduleFrom(options, { ...state, due }), due);
       }
       if (!context.free.includes('nemesis')) return pending(self, Infinity);
+      if (mustWait(options, state)) return pending(self, Infinity);
       if (context.time < state.due) return pending(self, state.due);
       const isHealed = state.isInjected && !isFollowed(options, state);
       const count = state.count + (state.isInjected ? 1 : 0);
       const injected = isHealed ? undefined : nextInjection(options, { ...state, count });
-      const after = { ...state, ...injected, count, isInjected: !isHealed };
+      const after = {
+        ...state,
+        ...injected,
+        count,
+        isInjected: !isHealed,
+        ...(injected && { rejoined: undefined }),
+      };
       const call = injected?.current.call ?? options.heal;
       const rest = scheduleFrom(options, {
         ...after,
@@ -142,30 +166,77 @@ function scheduleFrom(options: ScheduleOptions, state: State): OpGenerator {
       return { kind: 'op', op: { time: state.due, thread: 'nemesis', call }, rest };
     },
     update(_context: Context, event: Op) {
-      const isCompletion = isCompletionOf(options, event);
-      if (state.due !== undefined && !isCompletion) return self;
-      const due = event.time + wait(options, state, event.time);
-      if (!state.isInjected) return scheduleFrom(options, { ...state, due });
-      const left = roundAfter(state, event);
-      if (!isSkipped(event)) return scheduleFrom(options, { ...state, left, due });
-      const isInjected = state.current?.isLasting === true;
-      const retryAt = event.time + retryDelayNanos(intervalAt(options, event.time));
-      return scheduleFrom(options, {
-        ...state,
-        left,
-        count: state.count + (isInjected ? 0 : 1),
-        isInjected,
-        due: retryAt,
-      });
+      const followed = afterChange(options, state, event);
+      const isAffected = state.due === undefined || isCompletionOf(options, event);
+      const next = isAffected ? afterCall(options, followed, event) : followed;
+      return next === state ? self : scheduleFrom(options, next);
     },
   };
   return self;
 }
 
+function afterCall(options: ScheduleOptions, state: State, event: Op): State {
+  const retryAt = event.time + retryDelayNanos(intervalAt(options, event.time));
+  const { delays = 0 } = state;
+  if (awaitsCalm(event) && isCompletionOf(options, event) && delays < maxDelays)
+    return { ...state, isInjected: !state.isInjected, due: retryAt, delays: delays + 1 };
+  const after = { ...state, delays: 0, due: event.time + wait(options, state, event.time) };
+  if (!state.isInjected) return after;
+  const left = roundAfter(state, event);
+  if (!isSkipped(event)) return { ...after, left };
+  const isInjected = state.current?.isLasting === true;
+  return { ...after, left, count: state.count + (isInjected ? 0 : 1), isInjected, due: retryAt };
+}
+
+function evidenceOf({ value }: Op): FaultOutcome['evidence'] {
+  return (Object(value) as Partial<FaultOutcome>).evidence ?? {};
+}
+
+function awaitsCalm(event: Op): boolean {
+  return evidenceOf(event)['awaitsCalm'] === true;
+}
+
+function mustWait({ duringChanges = 'waits' }: ScheduleOptions, { underway = [] }: State): boolean {
+  return duringChanges === 'waits' && underway.length > 0;
+}
+
+/** A change takes a few milliseconds, and a join up to some seconds. */
+const maxStrikeDelayMs = 1_000;
+const restartShare = 3 / 4;
+
+/** Three intervals, in which the other faults are healed and a leader is elected. */
+const maxDelays = 12;
+
+/** Follows the administrative calls of other faults. */
+function afterChange(options: ScheduleOptions, state: State, event: Op): State {
+  if (event.process !== 'nemesis' || event.type === 'invoke') return state;
+  const { duringChanges = 'waits', stream, strikeShare = 0 } = options;
+  const { underway = [], due = event.time, isInjected, delays = 0 } = state;
+  const evidence = evidenceOf(event);
+  const draws = stream.fork('changes').fork(Math.floor(event.time / nanosPerMs));
+  if (evidence['underway'] === true) {
+    const strikes = duringChanges !== 'waits' && !isInjected && draws.draw(0) < strikeShare;
+    const strikeAt = event.time + Math.round(maxStrikeDelayMs ** draws.draw(1)) * nanosPerMs;
+    const begun = callBegunBy(event.f) ?? event.f;
+    return { ...state, underway: [...underway, begun], ...(strikes && { due: Math.min(due, strikeAt) }) };
+  }
+  const ended = underway.includes(event.f)
+    ? { ...state, underway: underway.filter((f) => f !== event.f) }
+    : state;
+  const calmUntil = event.time + 2 * retryDelayNanos(intervalAt(options, event.time));
+  if (awaitsCalm(event) && !isCompletionOf(options, event) && !isInjected && delays < maxDelays)
+    return { ...ended, due: Math.max(due, calmUntil), delays: delays + 1 };
+  const { rejoined } = evidence;
+  const restarts = duringChanges === 'restarts' && rejoined !== undefined && draws.draw(0) < restartShare;
+  return restarts ? { ...ended, rejoined } : ended;
+}
+
 /** An injection that has just missed is not repeated at once, since it may never be possible. */
 function nextInjection(options: ScheduleOptions, state: State): Required<Pick<State, 'current' | 'left'>> {
-  const { left = options.firstRound?.() ?? [], current, count } = state;
-  return { left, current: left.find((each) => each !== current) ?? choose(options, count) };
+  const { left = options.firstRound?.() ?? [], current, count, rejoined } = state;
+  const drawn = choose(options, count);
+  const aimed = rejoined === undefined ? drawn : { call: { f: drawn.call.f, value: rejoined }, weight: 1 };
+  return { left, current: left.find((each) => each !== current) ?? aimed };
 }
 
 /** An injection leaves the round once it has hit all of its nodes. Until then it goes to the back. */

@@ -49,6 +49,8 @@ export interface Fault extends FaultDescription {
   readonly nemesis: Nemesis;
   /** Alternates between injecting and healing during the main phase. */
   readonly generator: OpGenerator;
+  /** Ends the main phase: waits for a call that runs in the background. */
+  readonly finish?: OpGenerator;
   /** The final heal, after the main phase. */
   readonly recovery: OpGenerator;
 }

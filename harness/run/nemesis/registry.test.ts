@@ -63,7 +63,10 @@ describe('the fault registry', () => {
     for (const description of faultDescriptions) {
       const fault = makeFault(description.name, context);
       expect(fault).toMatchObject({ ...description });
-      expect(fault.nemesis.fs).toEqual([...fault.band.from, ...fault.band.to]);
+      expect(fault.nemesis.fs.filter((f) => !f.startsWith('begin-'))).toEqual([
+        ...fault.band.from,
+        ...fault.band.to,
+      ]);
     }
     expect(() => makeFault('flood', context)).toThrow('no such fault: flood');
   });

@@ -53,7 +53,8 @@ export class OperationCounts {
         : outcomeOf(value);
     for (const { name, from, to } of this.#bands) {
       if (from.includes(f) && status === 'applied') this.#active.set(name, `${name} ${subject}`.trim());
-      if (to.includes(f) && status !== 'failed') this.#active.delete(name);
+      if (to.includes(f) && status !== 'failed' && Object(Object(value).evidence).awaitsCalm !== true)
+        this.#active.delete(name);
     }
     const text = [f, status === 'applied' ? '' : status, subject].filter((word) => word !== '').join(' ');
     this.calls.unshift(`${(time / 1e9).toFixed(1)} s  ${text}`);

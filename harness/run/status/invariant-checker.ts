@@ -6,6 +6,7 @@ import type { History } from '../../../checkers/history/history.ts';
 import { list } from '../../../checkers/linearizability/explain/describe-operation.ts';
 import { plural } from '../../../checkers/plural.ts';
 import { groupBy } from '../../core/group-by.ts';
+import { membership } from '../nemesis/administration/membership.ts';
 import { damagedNodes } from '../nemesis/files/damaged-nodes.ts';
 import { type BrokenInvariant, brokenInvariants, type Period } from './invariants.ts';
 import { statusCoverage } from './status-coverage.ts';
@@ -43,7 +44,7 @@ function whyNoSamples(lines: readonly StatusLine[]): string {
 
 function membershipChanges(history: History): readonly Period[] {
   return faultCalls(history)
-    .filter(({ f }) => ['shrink', 'shrink-twice', 'grow'].includes(f))
+    .filter(({ f }) => [...membership.description.band.from, ...membership.description.band.to].includes(f))
     .map(({ index, completion }) => ({ from: history.time(index), to: history.time(completion) }));
 }
 

@@ -29,8 +29,8 @@ interface Shape {
   /** The share of these trials that have five nodes instead of three, which costs more. */
   readonly largeShare?: number;
   readonly isLong?: true;
-  /** It chooses the faults instead, if the campaign can have it. */
-  readonly theme?: Theme;
+  /** The first that the campaign can have chooses the faults instead. */
+  readonly themes?: readonly Theme[];
 }
 
 /**
@@ -39,14 +39,14 @@ interface Shape {
  */
 const shapes: readonly Shape[] = [
   { faults: 3, maxDisruptive: 2 },
-  { faults: 2, maxDisruptive: 2, theme: 'outages' },
-  { faults: 1, maxDisruptive: 1, theme: 'churn' },
-  { faults: 2, maxDisruptive: 2, largeShare: 1 / 4, theme: 'retries' },
-  { faults: 1, maxDisruptive: 1 },
+  { faults: 2, maxDisruptive: 2, themes: ['outages'] },
+  { faults: 1, maxDisruptive: 1, themes: ['churn'] },
+  { faults: 2, maxDisruptive: 2, largeShare: 1 / 4, themes: ['retries'] },
+  { faults: 1, maxDisruptive: 1, themes: ['membership'] },
   { faults: 6, maxDisruptive: 5, largeShare: 1 / 4, isLong: true },
-  { faults: 3, maxDisruptive: 2, theme: 'outages' },
+  { faults: 3, maxDisruptive: 2, themes: ['outages'] },
   { faults: 3, maxDisruptive: 3, largeShare: 1 },
-  { faults: 2, maxDisruptive: 2, theme: 'churn' },
+  { faults: 2, maxDisruptive: 2, themes: ['churn'] },
   { faults: 4, maxDisruptive: 3 },
   { faults: 1, maxDisruptive: 1 },
 ];
@@ -121,10 +121,10 @@ class Block {
     // These are the same for all candidates, since the candidate with the most features would always win.
     const isLarge = random.next() < (shape.largeShare ?? 0);
     const workload = this.#nextWorkload(random);
+    const theme = shape.themes?.find((each) => canHaveTheme(this.#search, each));
     const choices = Object.entries(settings).map(
-      ([name, values]) => [name, this.#valuesAt(index, name, values)] as const,
+      ([name, values]) => [name, this.#valuesAt(index, name, values, theme)] as const,
     );
-    const theme = shape.theme && canHaveTheme(this.#search, shape.theme) ? shape.theme : undefined;
     const candidates = Array.from({ length: theme === undefined ? candidatesPerTrial : 1 }, () => {
       const setup = {
         workload,
@@ -187,9 +187,15 @@ class Block {
   }
 
   /** A threshold has its smallest value in two of every three trials, since only then does a short trial reach it often. */
-  #valuesAt(index: number, name: string, values: readonly string[]): readonly string[] {
+  #valuesAt(
+    index: number,
+    name: string,
+    values: readonly string[],
+    theme: Theme | undefined,
+  ): readonly string[] {
     const smallest = smallestOf(values);
     if (smallest === undefined) return values;
+    if (theme === 'membership') return [smallest];
     const group = Math.floor(index / 3);
     const larger = group === 0 ? 1 : this.#stream.fork(`setting ${name}`).integer(group, 3);
     return values.filter((value) => (value === smallest) !== (index % 3 === larger));

@@ -10,9 +10,10 @@ import { saveCalls } from '../../simulation/saved-calls.ts';
 import { simulateStore } from '../../simulation/simulate-store.ts';
 import { WarmRuns } from '../../simulation/warm-runs.ts';
 import { parseCoverage } from '../coverage/function-coverage.ts';
+import type { FuzzPlan } from '../fuzz-plan.ts';
 import { probeSeeds } from './probe.ts';
 import type { TrialConfig } from './search-space.ts';
-import type { Execution, TrialExecutor } from './store-trial.ts';
+import { type Execution, type TrialExecutor, TrialStopped } from './store-trial.ts';
 
 /** Until a trial needs a cold rerun anyway, this many may go without one. */
 const maxUncheckedTrials = 20;
@@ -20,24 +21,28 @@ const maxUncheckedTrials = 20;
 const [ordinaryLengthMs, maxLengthFactor] = [25_000, 4];
 /** By default, a check may take as long as its run, or this. A search that needs more rarely ends, and other trials find more. */
 const minCheckMs = 30_000;
+/** In a campaign with a time limit, a probe gets this share of it, but enough to start a database. */
+const [probeShare, minProbeMs] = [1 / 5, 60_000];
 
 export class SimulatedTrials implements TrialExecutor {
   readonly #maxCpuMs: number | undefined;
+  readonly #maxProbeMs: number;
   readonly #warm = new WarmRuns(maxUncheckedTrials);
   readonly #finishedCpuMs: number[] = [];
   /** The signatures that have been reproduced. A rerun costs a trial, so each gets only one. */
   readonly #repeated = new Set<string>();
 
   /** Without `maxCpuMs`, the limit follows the cost of the trials so far. */
-  constructor(maxCpuMs: number | undefined) {
+  constructor({ maxCpuMs, timeLimitMs }: Pick<FuzzPlan, 'maxCpuMs' | 'timeLimitMs'>) {
     this.#maxCpuMs = maxCpuMs;
+    this.#maxProbeMs = Math.max(minProbeMs, probeShare * timeLimitMs);
   }
 
   async run({ seed }: TrialConfig, plan: TestPlan, scratch: string, signal: AbortSignal): Promise<Execution> {
     const isProbe = probeSeeds.some((each) => each === seed);
     const lengthFactor = Math.max(1, Math.round(plan.summary.timeLimitMs / ordinaryLengthMs));
-    const maxCpuMs =
-      this.#maxCpuMs ?? Math.min(maxLengthFactor, lengthFactor) * defaultCpuTimeoutMs(this.#finishedCpuMs);
+    const defaultMs = Math.min(maxLengthFactor, lengthFactor) * defaultCpuTimeoutMs(this.#finishedCpuMs);
+    const maxCpuMs = this.#maxCpuMs ?? Math.min(defaultMs, isProbe ? this.#maxProbeMs : Infinity);
     let lastLine = '';
     const simulation = {
       plan: plan.summary,
@@ -65,10 +70,9 @@ export class SimulatedTrials implements TrialExecutor {
     const isRepeatedProbe = isProbe && this.#finishedCpuMs.length > 0;
     if (!isOverLimit && !isRepeatedProbe) this.#finishedCpuMs.push(usedMs);
     const stopped = `stopped at the CPU limit of ${formatDurationMs(maxCpuMs)}; raise it with --trial-cpu`;
+    if (directory === undefined && isOverLimit) throw new TrialStopped(stopped);
     if (directory === undefined)
-      throw new EnvironmentError(
-        isOverLimit ? stopped : lastLine || `the simulation exited with code ${exitCode}`,
-      );
+      throw new EnvironmentError(lastLine || `the simulation exited with code ${exitCode}`);
     const repeat = async (signatures: readonly string[]): Promise<boolean | undefined> => {
       if (isOverLimit || signal.aborted || facts === undefined) return undefined;
       if (signatures.every((signature) => this.#repeated.has(signature))) return undefined;

@@ -33,7 +33,7 @@ export async function storeTarget(
   const system = first.summary.system.name;
   const isSimulated = first.environment.simulatesController === true;
   const restrictions = isSimulated ? await requireSimulator(imagesOf(first.system).length > 0) : [];
-  const executor = isSimulated ? new SimulatedTrials(plan.maxCpuMs) : new WorkerTrials();
+  const executor = isSimulated ? new SimulatedTrials(plan) : new WorkerTrials();
   const notes = [
     ...restrictions,
     ...(search.leftOut ?? []).map((reason) => `skipped the workload ${reason}`),

@@ -40,6 +40,9 @@ export interface TrialExecutor extends AsyncDisposable {
   run(config: TrialConfig, plan: TestPlan, scratch: string, signal: AbortSignal): Promise<Execution>;
 }
 
+/** The executor stopped the test before it had recorded anything. */
+export class TrialStopped extends EnvironmentError {}
+
 export interface Execution extends Pick<TrialLine, 'digest' | 'simulatedMs' | 'events'> {
   /** The run directory. */
   readonly directory: string;
@@ -132,11 +135,11 @@ export async function runStoreTrial(
   } catch (error) {
     await removal[Symbol.asyncDispose]();
     if (!(error instanceof EnvironmentError)) throw error;
-    const finding = { kind: 'harness', summary: error.message } as const;
-    return {
-      line: { ...drawn, digest: '', simulatedMs: 0, events: 0, isUnknown: false, finding },
-      ...removal,
-    };
+    const outcome =
+      error instanceof TrialStopped
+        ? { isUnknown: true, note: error.message }
+        : { isUnknown: false, finding: { kind: 'harness', summary: error.message } as const };
+    return { line: { ...drawn, digest: '', simulatedMs: 0, events: 0, ...outcome }, ...removal };
   }
 }
 

@@ -7,9 +7,10 @@ import type { StoreSearch } from './search-space.ts';
 /**
  * - `outages`: one fault at a time, which may outlast the store's timers.
  * - `churn`: one leader change after another.
+ * - `membership`: nodes leave and rejoin, while others crash and are cut off.
  * - `retries`: connections between services break, and no other fault leaves calls undecided that could explain a duplicate.
  */
-export type Theme = 'outages' | 'churn' | 'retries';
+export type Theme = 'outages' | 'churn' | 'membership' | 'retries';
 
 const crashes = ['kill', 'kill', 'power', 'terminate'];
 
@@ -17,6 +18,7 @@ const crashes = ['kill', 'kill', 'power', 'terminate'];
 const faultGroups: Readonly<Record<Theme, readonly (readonly string[])[]>> = {
   outages: [crashes, ['pause', 'freeze'], ['partition'], ['reset']],
   churn: [crashes, ['partition']],
+  membership: [['membership'], crashes, ['partition', 'partition', 'snapshot', 'transfer']],
   retries: [['reset']],
 };
 
@@ -32,6 +34,7 @@ export function canHaveTheme(
   theme: Theme,
 ): boolean {
   if (!faultGroups[theme].flat().some((fault) => faults.includes(fault))) return false;
+  if (theme === 'membership') return faults.includes('membership');
   if (theme === 'retries') return backends.length > 0;
   const isWaitingCheap = traitsOf(fixed.environment ?? 'sim').hasVirtualTime;
   if (theme === 'churn') return isWaitingCheap && timing?.failoverMs !== undefined;

@@ -1,6 +1,7 @@
 // Administrative commands as faults. While other faults are active, the system may reject a command or time out, which is
 // not a harness failure.
 
+import { beginningOf } from '../../../../checkers/faults/fault-spans.ts';
 import type { Call } from '../../../../checkers/history/operation.ts';
 import type { Random } from '../../../core/random.ts';
 import { elapsedMs, withTimeout } from '../../../core/time/clock.ts';
@@ -16,14 +17,15 @@ import {
 } from '../fault-context.ts';
 import { type Injection, scheduled } from '../fault-schedule.ts';
 import { type FaultDescription, type FaultOutcome, restoreOrder } from '../nemesis.ts';
+import { BackgroundCalls } from './background-call.ts';
 
 const COMMAND_TIMEOUT_MS = 10_000;
 
 export interface AdminCommands {
-  /** The call that starts the fault. */
-  inject(call: Call, random: Random, signal: AbortSignal): Promise<FaultOutcome>;
+  /** The call that starts the fault. If it runs in the background, other faults wait until it calls `release`. */
+  inject(call: Call, random: Random, signal: AbortSignal, release?: () => void): Promise<FaultOutcome>;
   /** The call that ends the fault. */
-  settle(signal: AbortSignal, call: Call): Promise<FaultOutcome>;
+  settle(signal: AbortSignal, call: Call, release?: () => void): Promise<FaultOutcome>;
   /** Absent if these commands always leave the system in a healthy state. */
   restore?(): Promise<FaultOutcome>;
 }
@@ -33,13 +35,15 @@ interface CommandOptions {
   readonly injections?: (context: FaultContext) => readonly Injection[];
   /** The final heal, if it differs from the others. */
   readonly recovery?: Call;
+  /** The calls that run in the background if the run has other faults. */
+  readonly inBackground?: readonly string[];
 }
 
 /** `commandsOf` returns undefined if the system does not support these commands. */
 export function commandFault(
   description: FaultDescription,
   commandsOf: (context: FaultContext) => AdminCommands | undefined,
-  { timeoutMs = 20_000, injections, recovery }: CommandOptions = {},
+  { timeoutMs = 20_000, injections, recovery, inBackground = [] }: CommandOptions = {},
 ): FaultType {
   const { from, to } = description.band;
   const [settle = ''] = to;
@@ -51,25 +55,30 @@ export function commandFault(
       const commands = commandsOf(context);
       const unsupported = skipped(`${context.system.name} does not support this fault in this configuration`);
       let injected = 0;
+      const invoke = async (call: Call, signal: AbortSignal, release?: () => void): Promise<FaultOutcome> => {
+        if (commands === undefined) return unsupported;
+        if (call.f === settle) return commands.settle(signal, call, release);
+        const random = stream.fork('targets').fork(callKey(context, injected++)).source();
+        return commands.inject(call, random, signal, release);
+      };
+      const background = new BackgroundCalls(invoke);
+      const choices = injections?.(context) ?? defaults;
+      const schedule = scheduled(context, stream, choices, { f: settle }, { duringChanges: 'strikes' });
       return {
         ...description,
         nemesis: {
-          fs: [...from, ...to],
+          fs: [...from, ...to, ...inBackground.map(beginningOf)],
           timeoutMs,
           restoreOrder: restoreOrder.dead,
-          async invoke(call, signal) {
-            if (commands === undefined) return unsupported;
-            if (call.f === settle) return commands.settle(signal, call);
-            return commands.inject(
-              call,
-              stream.fork('targets').fork(callKey(context, injected++)).source(),
-              signal,
-            );
+          invoke: (call, signal) => background.invoke(call, signal),
+          async restore() {
+            await background.stop();
+            return commands?.restore?.() ?? skipped('there is nothing to undo');
           },
-          restore: async () => commands?.restore?.() ?? skipped('there is nothing to undo'),
         },
-        ...scheduled(context, stream, injections?.(context) ?? defaults, { f: settle }),
-        ...(recovery && { recovery: sequence([recovery]) }),
+        generator: background.split(schedule.generator, (context.faultCount ?? 1) > 1 ? inBackground : []),
+        finish: background.finish,
+        recovery: recovery === undefined ? schedule.recovery : sequence([recovery]),
       };
     },
   };

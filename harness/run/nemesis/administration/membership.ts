@@ -8,6 +8,9 @@
 // If a removal's outcome is unknown, the node is removed again before it rejoins. The voter list cannot settle the
 // question, since a pending removal may still take effect. After an abandoned join it is removed again too, before it is
 // wiped, or it would become two members.
+//
+// A leader that is cut off may be asked to remove all other nodes. One of them is then replaced as above. Once that change has been
+// committed, the earlier requests can no longer take effect, so the nodes that are still voters stay as they are.
 
 import type { Call } from '../../../../checkers/history/operation.ts';
 import type { Json } from '../../../../checkers/json.ts';
@@ -30,6 +33,7 @@ import type { Injection } from '../fault-schedule.ts';
 import { commandTraits } from '../fault-traits.ts';
 import type { FaultOutcome } from '../nemesis.ts';
 import { type AdminCommands, commandFault } from './command-fault.ts';
+import { LeaderCutOff } from './cut-off-leader.ts';
 
 const TIMEOUT_MS = 60_000;
 const SHRINK_TIMEOUT_MS = 15_000;
@@ -44,13 +48,22 @@ const minVotersForOverlap = 5;
 /** The second of two overlapping changes begins up to this long after the first. */
 const maxOverlapDelayMs = 20;
 
+/** The evidence of a call that other faults may have hindered. They hold back while it is repeated. */
+const awaitsCalm = { awaitsCalm: true };
+
 const overlapping: readonly Injection[] = [
   { call: { f: 'shrink-twice', value: 'primaries' }, weight: 2 },
   { call: { f: 'shrink-twice', value: 'one' }, weight: 2 },
 ];
 
+const whileCutOff: readonly Injection[] = [
+  { call: { f: 'shrink-cut-off', value: 'all' }, weight: 1 },
+  { call: { f: 'shrink-cut-off', value: 'one' }, weight: 1 },
+];
+
 /**
- * Calls: `{f: 'shrink', value: 'one' | 'primaries' | [node]}`; `shrink-twice`, which removes two nodes at the same time; and
+ * Calls: `{f: 'shrink', value: 'one' | 'primaries' | [node]}`; `shrink-twice`, which removes two nodes at the same time;
+ * `{f: 'shrink-cut-off', value: 'one' | 'all' | [nodes]}`, which asks an isolated leader to remove other nodes; and
  * `{f: 'grow', value?: 'patient'}`, which restores the full size. With `patient` it waits for a leader.
  */
 export const membership: FaultType = commandFault(
@@ -63,7 +76,12 @@ export const membership: FaultType = commandFault(
     ),
     minNodes: 2,
     effect: 'kills',
-    band: { name: 'membership', from: ['shrink', 'shrink-twice'], to: ['grow'], colour: '#C0A0E9' },
+    band: {
+      name: 'membership',
+      from: ['shrink', 'shrink-twice', 'shrink-cut-off'],
+      to: ['grow'],
+      colour: '#C0A0E9',
+    },
   },
   (context) => {
     const { administration } = roleTraitsOf(context.system);
@@ -71,7 +89,9 @@ export const membership: FaultType = commandFault(
   },
   {
     timeoutMs: TIMEOUT_MS,
-    injections: ({ environment }) => [
+    inBackground: ['shrink', 'shrink-twice', 'grow'],
+    injections: ({ environment, system }) => [
+      ...(environment.nodes.length <= minVoters || system.leaderless ? [] : whileCutOff),
       { call: { f: 'shrink', value: 'primaries' }, weight: 1 },
       { call: { f: 'shrink', value: 'one' }, weight: 2 },
       ...(environment.nodes.length < minVotersForOverlap ? [] : overlapping),
@@ -93,10 +113,15 @@ class MembershipCommands implements AdminCommands {
   readonly #removed = new Set<string>();
   /** The nodes whose removal was requested but not confirmed. */
   readonly #unconfirmed = new Set<string>();
+  /** Those of them that only an isolated leader was asked to remove. */
+  readonly #doubtful = new Set<string>();
+  readonly #cutOff: LeaderCutOff;
   /** The nodes whose join has begun since their last removal. Any other removed node is not back, whatever a list of voters says. */
   readonly #joining = new Set<string>();
   /** Whether the next grow adds the removed nodes at the same time. If that fails, later ones add them in turn. */
   #joinsOverlap = false;
+  /** Lets other faults go on, once the current call has a request to send. */
+  #release: (() => void) | undefined;
 
   /** The time limit of a grow while other faults may be waiting for their heal. */
   #growTimeoutMs: number;
@@ -105,9 +130,17 @@ class MembershipCommands implements AdminCommands {
     this.#growTimeoutMs = administration.joinTimeoutMs ?? GROW_TIMEOUT_MS;
     this.#context = context;
     this.#administration = administration;
+    this.#cutOff = new LeaderCutOff(context);
   }
 
-  async inject({ f, value }: Call, random: Random, signal: AbortSignal): Promise<FaultOutcome> {
+  async inject(
+    { f, value }: Call,
+    random: Random,
+    signal: AbortSignal,
+    release?: () => void,
+  ): Promise<FaultOutcome> {
+    this.#release = release;
+    if (f === 'shrink-cut-off') return this.#shrinkCutOff(value, random, signal);
     const shrink = (timeoutSignal: AbortSignal) =>
       f === 'shrink-twice'
         ? this.#shrinkTwice(value, random, timeoutSignal)
@@ -115,27 +148,29 @@ class MembershipCommands implements AdminCommands {
     return skipOnFailure(await this.#withTimeout(SHRINK_TIMEOUT_MS, shrink, signal));
   }
 
-  async settle(signal: AbortSignal, { value }: Call): Promise<FaultOutcome> {
-    if (value === 'patient')
-      return skipOnFailure(
-        await this.#withTimeout(
-          GROW_TIMEOUT_MS,
-          (timeoutSignal) => this.#grow(ELECTION_MS, timeoutSignal),
-          signal,
-        ),
-      );
-    const startedAt = this.#context.timer.now();
+  async settle(signal: AbortSignal, { value }: Call, release?: () => void): Promise<FaultOutcome> {
+    const { nodeStates, timer } = this.#context;
+    // A grow keeps other faults away from its nodes, so none of them may be waiting for a heal.
+    const awaitsHeal = (name: string): boolean =>
+      nodeStates.awaitsHeal(name) || (this.#unconfirmed.has(name) && nodeStates.state(name) === 'dead');
+    const impaired = release && [...this.#removed].find(awaitsHeal);
+    if (impaired !== undefined) return skipped(`another fault is active on ${impaired}`, awaitsCalm);
+    this.#release = release;
+    const isPatient = value === 'patient';
+    const startedAt = timer.now();
     const outcome = await this.#withTimeout(
-      this.#growTimeoutMs,
-      (timeoutSignal) => this.#grow(0, timeoutSignal),
+      isPatient ? GROW_TIMEOUT_MS : this.#growTimeoutMs,
+      (timeoutSignal) => this.#grow(isPatient ? ELECTION_MS : 0, timeoutSignal),
       signal,
     );
-    if (elapsedMs(this.#context.timer, startedAt) >= this.#growTimeoutMs)
+    if (elapsedMs(timer, startedAt) >= this.#growTimeoutMs)
       this.#growTimeoutMs = Math.min(GROW_TIMEOUT_MS, 2 * this.#growTimeoutMs);
     return skipOnFailure(outcome);
   }
 
-  restore(): Promise<FaultOutcome> {
+  async restore(): Promise<FaultOutcome> {
+    const healed = await this.#cutOff.heal();
+    if (healed.status === 'failed') return healed;
     return this.#withTimeout(GROW_TIMEOUT_MS, (timeoutSignal) => this.#grow(ELECTION_MS, timeoutSignal));
   }
 
@@ -160,18 +195,23 @@ class MembershipCommands implements AdminCommands {
     const wasUnconfirmed = this.#unconfirmed.has(node.name);
     this.#unconfirmed.add(node.name);
     this.#context.nodeStates.set(node.name, 'joining', false);
+    this.#release?.();
+    const wasHealthy = this.#areOthersHealthy(node);
     const removal = await this.#administration.remove(node, runningNodes(this.#context), signal);
     // In an impaired cluster, the request may have failed for lack of a quorum.
-    if (removal === 'unlisted' && !this.#areOthersHealthy())
+    if (removal === 'unlisted' && !(wasHealthy && this.#areOthersHealthy(node)))
       throw new Error(`the removal of ${node.name} cannot be confirmed while other faults are active`);
     const isDeclined = removal === 'declined';
     if (!isDeclined || !wasUnconfirmed) this.#unconfirmed.delete(node.name);
+    if (!isDeclined) this.#doubtful.delete(node.name);
     return !isDeclined;
   }
 
-  #areOthersHealthy(): boolean {
+  #areOthersHealthy(node: Node): boolean {
     const { environment, nodeStates, linkRules } = this.#context;
-    const members = environment.nodes.filter(({ name }) => !nodeStates.has(name, 'removed'));
+    const members = environment.nodes.filter(
+      ({ name }) => !nodeStates.has(name, 'removed') || (name !== node.name && this.#doubtful.has(name)),
+    );
     const isHealthy = ({ name }: Node) =>
       nodeStates.state(name) === 'running' || nodeStates.has(name, 'damaged');
     return linkRules.all().length === 0 && members.every(isHealthy);
@@ -210,7 +250,7 @@ class MembershipCommands implements AdminCommands {
         return skipped(`the removal of ${pending} may still take effect`, { voters });
       const node = candidates.find(({ name }) => name === leader) ?? random.shuffle(candidates)[0];
       if (node === undefined || !this.#canBeRemoved(node.name, voters))
-        return skipped(this.#whyNoneRemovable(voters), { voters });
+        return skipped(this.#whyNoneRemovable(voters), { voters, ...awaitsCalm });
       const refused = await recordIntent(this.#context, { f: 'shrink', targets: [node.name] });
       if (refused !== undefined) return refused;
       if (!(await this.#removeMember(node, signal))) {
@@ -221,7 +261,7 @@ class MembershipCommands implements AdminCommands {
       return await this.#verifyRemoval([node.name], startedAt, signal);
     } catch (error) {
       // The cluster may be unable to commit while other faults are active. The next grow finishes the job.
-      return skipped(reasonOf(error));
+      return skipped(reasonOf(error), awaitsCalm);
     }
   }
 
@@ -255,8 +295,38 @@ class MembershipCommands implements AdminCommands {
       if (targets.length === 0) return skipped(`the system refused to remove ${namesOf(pair).join(' and ')}`);
       return await this.#verifyRemoval(targets, startedAt, signal);
     } catch (error) {
-      return skipped(reasonOf(error));
+      return skipped(reasonOf(error), awaitsCalm);
     }
+  }
+
+  async #shrinkCutOff(spec: Json | undefined, random: Random, signal: AbortSignal): Promise<FaultOutcome> {
+    const context = this.#context;
+    const { environment, nodeStates, linkRules } = context;
+    const [leading] = await runningLeaders(context, signal);
+    const leader = environment.nodes.find(({ name }) => name === leading);
+    const requestRemoval = this.#administration.requestRemoval?.bind(this.#administration);
+    const isIntact = environment.nodes.every(({ name }) => !nodeStates.has(name, 'damaged'));
+    const isCalm = linkRules.all().length === 0 && runningNodes(context).length === environment.nodes.length;
+    if (this.#removed.size > 0 || !isIntact) return skipped('a node was removed, or its data is corrupted');
+    if (!isCalm) return skipped('other faults are active', awaitsCalm);
+    if (leader === undefined) return skipped('no node claims to be the leader', awaitsCalm);
+    if (requestRemoval === undefined) return skipped('the system cannot send a request to its leader');
+    const others = random.shuffle(environment.nodes.filter((node) => node !== leader));
+    const leaving = Array.isArray(spec)
+      ? others.filter(({ name }) => spec.includes(name))
+      : others.slice(0, spec === 'all' ? Infinity : 1);
+    const targets = namesOf(leaving);
+    if (targets.length === 0) return skipped('no node was chosen');
+    const refused = await recordIntent(context, { f: 'shrink-cut-off', targets });
+    if (refused !== undefined) return refused;
+    const requests = leaving.map((node) => (late: AbortSignal) => {
+      for (const nodes of [this.#removed, this.#unconfirmed, this.#doubtful]) nodes.add(node.name);
+      nodeStates.set(node.name, 'removed', true);
+      this.#joining.delete(node.name);
+      return requestRemoval(node, leader, late);
+    });
+    const outcome = await this.#cutOff.run(leader, requests, random, signal);
+    return { ...outcome, evidence: { targets, ...outcome.evidence } };
   }
 
   async #verifyRemoval(
@@ -294,36 +364,62 @@ class MembershipCommands implements AdminCommands {
 
   async #grow(timeoutMs: number, signal: AbortSignal): Promise<FaultOutcome> {
     if (this.#removed.size === 0) return skipped('no node was removed');
-    const startedAt = this.#context.timer.now();
-    const targets = [...this.#removed];
+    const { timer, nodeStates } = this.#context;
+    const startedAt = timer.now();
+    const held = [...this.#removed];
+    for (const name of held) nodeStates.set(name, 'replacing', true);
     try {
-      const overlaps = this.#joinsOverlap;
-      this.#joinsOverlap = false;
-      // All removals are settled first, so that a joining node is told exactly who the members are.
-      const outside: Node[] = [];
-      for (const node of this.#context.environment.nodes.filter(({ name }) => this.#removed.has(name))) {
-        const votes = (await this.#votersWithin(timeoutMs, signal, node.name)).includes(node.name);
-        if (votes && this.#joining.has(node.name) && !this.#unconfirmed.has(node.name)) {
-          this.#markAsMember(node);
-          continue;
+      const targets: string[] = [];
+      let voters: readonly string[] = [];
+      while (this.#removed.size > 0) {
+        const next = await this.#nextToReplace(timeoutMs, signal);
+        await this.#replace(next, timeoutMs, signal);
+        targets.push(...next);
+        voters = await this.#votersWithin(timeoutMs, signal);
+        const missing = next.filter((name) => !voters.includes(name));
+        if (missing.length > 0)
+          return failed(`${missing.join(', ')} joined, but did not become a voter`, { targets, voters });
+        for (const name of [...next, ...voters.filter((voter) => this.#doubtful.has(voter))]) {
+          for (const nodes of [this.#removed, this.#unconfirmed, this.#doubtful]) nodes.delete(name);
+          this.#markAsMember({ name });
         }
-        // The node keeps running meanwhile, since the others may need its vote to commit the removal.
-        if (votes) await this.#tryRemove(node, signal);
-        await this.#evict(node, signal);
-        outside.push(node);
       }
-      if (overlaps) await allFinished(outside.map((node) => this.#join(node, signal)));
-      else for (const node of outside) await this.#join(node, signal);
-      const voters = await this.#votersWithin(timeoutMs, signal);
-      const evidence = { targets, voters, ms: elapsedMs(this.#context.timer, startedAt) };
-      const missing = targets.filter((name) => !voters.includes(name));
-      if (missing.length > 0)
-        return failed(`${missing.join(', ')} joined, but did not become a voter`, evidence);
-      this.#removed.clear();
+      const evidence = { targets, rejoined: targets, voters, ms: elapsedMs(timer, startedAt) };
       return { status: 'applied', evidence };
     } catch (error) {
-      return failed(reasonOf(error), { targets });
+      return failed(reasonOf(error), { targets: held, ...awaitsCalm });
+    } finally {
+      for (const name of held) nodeStates.set(name, 'replacing', false);
     }
+  }
+
+  /** Doubtful nodes come last, and one at a time, since the cluster may still need the others. */
+  async #nextToReplace(timeoutMs: number, signal: AbortSignal): Promise<readonly string[]> {
+    const certain = [...this.#removed].filter((name) => !this.#doubtful.has(name));
+    if (certain.length > 0) return certain;
+    const voters = await this.#votersWithin(timeoutMs, signal);
+    const outside = [...this.#doubtful].filter((name) => !voters.includes(name));
+    return [...outside, ...this.#doubtful].slice(0, 1);
+  }
+
+  async #replace(names: readonly string[], timeoutMs: number, signal: AbortSignal): Promise<void> {
+    const overlaps = this.#joinsOverlap;
+    this.#joinsOverlap = false;
+    // All removals are settled first, so that a joining node is told exactly who the members are.
+    const outside: Node[] = [];
+    for (const node of this.#context.environment.nodes.filter(({ name }) => names.includes(name))) {
+      const votes = (await this.#votersWithin(timeoutMs, signal, node.name)).includes(node.name);
+      if (votes && this.#joining.has(node.name) && !this.#unconfirmed.has(node.name)) {
+        this.#markAsMember(node);
+        continue;
+      }
+      // The node keeps running meanwhile, since the others may need its vote to commit the removal.
+      if (votes || this.#doubtful.has(node.name)) await this.#tryRemove(node, signal);
+      await this.#evict(node, signal);
+      outside.push(node);
+    }
+    if (overlaps) await allFinished(outside.map((node) => this.#join(node, signal)));
+    else for (const node of outside) await this.#join(node, signal);
   }
 
   /** Leaves the node dead, and certainly not a member. */
@@ -348,6 +444,7 @@ class MembershipCommands implements AdminCommands {
 
   async #join(node: Node, signal: AbortSignal): Promise<void> {
     this.#joining.add(node.name);
+    this.#release?.();
     await node.wipe();
     this.#context.nodeStates.set(node.name, 'joining', true);
     try {
@@ -363,7 +460,7 @@ class MembershipCommands implements AdminCommands {
     this.#markAsMember(node);
   }
 
-  #markAsMember({ name }: Node): void {
+  #markAsMember({ name }: Pick<Node, 'name'>): void {
     for (const condition of ['removed', 'joining'] as const)
       this.#context.nodeStates.set(name, condition, false);
   }
@@ -386,7 +483,10 @@ class MembershipCommands implements AdminCommands {
     // The abort makes `act` finish with its last error, which explains the timeout.
     const last = await withTimeout(timer, LAST_ERROR_MS, async () => ({ outcome: await acting }));
     const reason = last?.outcome?.reason;
-    return failed(`timed out after ${timeoutMs / 1000} s${reason === undefined ? '' : `: ${reason}`}`);
+    return failed(
+      `timed out after ${timeoutMs / 1000} s${reason === undefined ? '' : `: ${reason}`}`,
+      awaitsCalm,
+    );
   }
 }
 

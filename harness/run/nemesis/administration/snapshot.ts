@@ -64,6 +64,7 @@ export const snapshot: FaultType = commandFault(
   },
   {
     timeoutMs: TIMEOUT_MS,
+    inBackground: ['take-snapshot'],
     injections: () => [
       { call: { f: 'install-snapshot' }, weight: 6 },
       { call: { f: 'take-snapshot', value: 'one' }, weight: 1 },
@@ -84,10 +85,15 @@ class SnapshotCommands implements AdminCommands {
     this.#snapshots = snapshots;
   }
 
-  async inject({ f, value }: Call, random: Random, signal: AbortSignal): Promise<FaultOutcome> {
+  async inject(
+    { f, value }: Call,
+    random: Random,
+    signal: AbortSignal,
+    release?: () => void,
+  ): Promise<FaultOutcome> {
     const spec = parseTargets(value, f === 'take-snapshot' ? 'one' : 'all');
     if (spec === undefined) return failed('unknown targets');
-    if (f === 'take-snapshot') return this.#take(spec, random, signal);
+    if (f === 'take-snapshot') return this.#take(spec, random, signal, release);
     const { nodes } = chooseTargets(spec, nodeNames(this.#context.environment), [], random);
     return this.#install(random.shuffle(nodes), signal);
   }
@@ -133,7 +139,12 @@ class SnapshotCommands implements AdminCommands {
     return Object.fromEntries(await Promise.all(taken));
   }
 
-  async #take(spec: TargetSpec, random: Random, signal: AbortSignal): Promise<FaultOutcome> {
+  async #take(
+    spec: TargetSpec,
+    random: Random,
+    signal: AbortSignal,
+    release?: () => void,
+  ): Promise<FaultOutcome> {
     const nodes = runningNodes(this.#context);
     const leaders = await runningLeaders(this.#context, signal);
     const names = nodes.map(({ name }) => name);
@@ -141,6 +152,7 @@ class SnapshotCommands implements AdminCommands {
     const refused = await recordIntent(this.#context, { f: 'take-snapshot', targets });
     if (refused !== undefined) return refused;
     const chosen = nodes.filter(({ name }) => targets.includes(name));
+    release?.();
     const taken = await this.#takeAt(chosen, signal);
     const advanced = nodesWithSnapshot(taken);
     const evidence = { targets: advanced, snapshots: taken, ...(note !== undefined && { note }) };

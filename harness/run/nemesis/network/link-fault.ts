@@ -110,6 +110,7 @@ export function linkFault(
     return { 'left to': Object.fromEntries(links.map((link) => [linkName(link), rules.holder(link) ?? ''])) };
   }
 
+  const injections = [...twoRoleInjections(context, start), ...injectionsOn(start, weights)];
   return {
     ...description,
     nemesis: {
@@ -131,9 +132,7 @@ export function linkFault(
       },
       restore: heal,
     },
-    ...scheduled(context, stream, [...twoRoleInjections(context, start), ...injectionsOn(start, weights)], {
-      f: stop,
-    }),
+    ...scheduled(context, stream, injections, { f: stop }, { duringChanges: 'strikes' }),
   };
 }
 

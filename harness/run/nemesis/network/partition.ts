@@ -156,7 +156,13 @@ function make(context: FaultContext): Fault {
       },
       restore: stop,
     },
-    ...scheduled(context, stream, injectionsIn(context), { f: 'stop-partition' }),
+    ...scheduled(
+      context,
+      stream,
+      injectionsIn(context),
+      { f: 'stop-partition' },
+      { duringChanges: 'strikes' },
+    ),
   };
 }
 

@@ -93,7 +93,7 @@ function make(context: FaultContext): Fault {
       },
       restore: () => commands.restore(),
     },
-    ...scheduled(context, context.stream.fork(`nemesis/${name}`), injections, { f: healCall }, minWaitMs),
+    ...scheduled(context, context.stream.fork(`nemesis/${name}`), injections, { f: healCall }, { minWaitMs }),
   };
 }
 

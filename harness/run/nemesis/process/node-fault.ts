@@ -175,8 +175,24 @@ function makeNodeFault(fault: NodeFault, description: FaultDescription, context:
       stream,
       lossyRoles.length > 0 ? injections.map((each) => ({ ...each, isLasting: true })) : injections,
       { f: healName, value: 'all' },
+      { duringChanges: duringChanges(fault, context, lossyRoles.length > 0) },
     ),
   };
+}
+
+function duringChanges(
+  { effect, storeOwes }: NodeFault,
+  { targets }: FaultContext,
+  losesData: boolean,
+): 'waits' | 'strikes' | 'restarts' {
+  // The loss of a node's data is safe only while the members stay the same, and a single process is hit without the node's state.
+  if (
+    losesData ||
+    storeOwes !== 'recovery' ||
+    targets?.some((each) => parseProcessTarget(each) !== undefined)
+  )
+    return 'waits';
+  return effect === 'kills' && targets === undefined ? 'restarts' : 'strikes';
 }
 
 function usualInjections({ weights }: NodeFault, context: FaultContext, f: string): readonly Injection[] {

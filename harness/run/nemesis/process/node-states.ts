@@ -24,7 +24,9 @@ export type Condition =
    */
   | 'removed'
   /** A removed node has been wiped, and its new process is to become a member. */
-  | 'joining';
+  | 'joining'
+  /** The `membership` fault is stopping, wiping or starting the node. */
+  | 'replacing';
 
 export type Permission =
   | {
@@ -145,6 +147,7 @@ const conditionTexts: Readonly<Record<Condition, string>> = {
   behind: 'its data is outdated',
   removed: 'it was removed from the cluster',
   joining: 'it is joining the cluster',
+  replacing: 'it is being replaced',
 };
 
 export function permission(
@@ -162,6 +165,7 @@ export function permission(
   const obstacle = unless.find(has);
   if (obstacle !== undefined) return { allowed: false, reason: conditionTexts[obstacle] };
   const next = from[state];
+  if (next !== running && has('replacing')) return { allowed: false, reason: conditionTexts.replacing };
   if (typeof next === 'string') {
     const mayRefuse = next === 'running' && (has('damaged') || has('removed'));
     return { allowed: true, to: next, ...(mayRefuse && { or: 'dead' }) };
@@ -209,8 +213,11 @@ export function nodeStates(nodes: readonly NodeName[], now: () => number = () =>
     /** For nodes with several processes: the ones that are paused while the others run. */
     pausedProcesses: (name: NodeName): Set<string> => entryOf(name).pausedProcesses,
     /** `behind` is set while the process is down. */
-    set: (name: NodeName, condition: 'behind' | 'removed' | 'joining' | 'damaged', holds: boolean) =>
-      void (holds ? entryOf(name).conditions.add(condition) : entryOf(name).conditions.delete(condition)),
+    set: (
+      name: NodeName,
+      condition: 'behind' | 'removed' | 'joining' | 'replacing' | 'damaged',
+      holds: boolean,
+    ) => void (holds ? entryOf(name).conditions.add(condition) : entryOf(name).conditions.delete(condition)),
     /** What keeps a node from following the others; undefined if nothing does. */
     impairment(name: NodeName): string | undefined {
       const { state, conditions } = entryOf(name);
@@ -219,6 +226,12 @@ export function nodeStates(nodes: readonly NodeName[], now: () => number = () =>
         conditions.has(each),
       );
       return obstacle && conditionTexts[obstacle];
+    },
+    /** Whether a fault other than a kill is active on the node. */
+    awaitsHeal(name: NodeName): boolean {
+      const { state, conditions, pausedProcesses } = entryOf(name);
+      const healed = ['slow-cpu', ...stalled, ...brokenDisk, ...outOfReach] as const;
+      return state === 'paused' || pausedProcesses.size > 0 || healed.some((each) => conditions.has(each));
     },
     /** Why the machine cannot run commands; undefined if it can. */
     outOfReach(name: NodeName): string | undefined {

@@ -1,6 +1,7 @@
 // Runs a trial and collects its findings. It uses the plan, workload, nemesis and checkers of `faultline test --env sim`, and
 // also checks the rules of Raft inside the nodes.
 
+import { callBegunBy } from '../../../../../checkers/faults/fault-spans.ts';
 import type { History } from '../../../../../checkers/history/history.ts';
 import { mutantNamed } from '../../../../../cluster/built-in/mutants/catalogue.ts';
 import { runMutant } from '../../../../../cluster/built-in/mutants/run-mutant.ts';
@@ -182,7 +183,7 @@ export function planTrial(drawn: Trial, options: TrialOptions = {}): WatchedPlan
 
 /** Limits the nemesis to the faults in the scenario. */
 function scenarioTrial(trial: Trial, { nodes, concurrency, seed, world, calls }: Scenario): Trial {
-  const fs = new Set(calls.filter(({ thread }) => thread === 'nemesis').map(({ f }) => f));
+  const fs = new Set(calls.filter(({ thread }) => thread === 'nemesis').map(({ f }) => callBegunBy(f) ?? f));
   const nemesis = faultDescriptions
     .filter(({ band }) => [...band.from, ...band.to].some((f) => fs.has(f)))
     .map(({ name }) => name);
