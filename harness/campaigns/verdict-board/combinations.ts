@@ -2,19 +2,71 @@
 
 import { type Random, Stream } from '../../core/random.ts';
 
-/** For each bug of store/server.c, the role whose restart is certain to trigger it. */
-const restartTriggers = {
-  'loses-data': 'db',
-  hangs: 'db',
-  'hangs-later': 'db',
-  'never-returns': 'standby',
-  'hangs-on-clock': undefined,
-  'forbidden-line': undefined,
-  'floods-log': undefined,
-  crashes: undefined,
-} as const;
+const workloads = ['register', 'kv', 'actions'] as const;
+const layouts = ['roles', 'roles', 'nodes'] as const;
+const otherFaults = ['none', 'none', 'pause', 'partition', 'clock', 'disk', 'membership'] as const;
 
-export type Bug = keyof typeof restartTriggers;
+type Workload = (typeof workloads)[number];
+type Layout = (typeof layouts)[number];
+type OtherFault = (typeof otherFaults)[number];
+
+/** What a switch of store/server.c needs in order to show. */
+interface Needs {
+  readonly workload?: Workload;
+  readonly layout?: Layout;
+  /** Besides kills. */
+  readonly fault?: OtherFault;
+}
+
+interface BugTraits extends Needs {
+  /** The node whose restart is certain to trigger it. */
+  readonly restartOf?: string;
+  /** It only stops calls from succeeding. A correct store may do that too after a disk fault, so the two are not combined. */
+  readonly isOutage?: true;
+  /** It shows under a restart policy. */
+  readonly isSupervised?: true;
+}
+
+const bugs = {
+  'loses-data': { restartOf: 'db' },
+  hangs: { restartOf: 'db', isOutage: true },
+  'hangs-later': { restartOf: 'db', isOutage: true },
+  'never-returns': { restartOf: 'standby', layout: 'roles', isOutage: true },
+  'hangs-on-clock': { fault: 'clock', isOutage: true },
+  'forbidden-line': {},
+  'floods-log': {},
+  crashes: {},
+  'refuses-jobs': { restartOf: 'db', workload: 'actions', isOutage: true },
+  'replica-refuses-jobs': { restartOf: 'app-2', workload: 'actions', layout: 'roles', isOutage: true },
+  'replica-misses-jobs': { restartOf: 'app-2', workload: 'actions', layout: 'roles' },
+  'loses-jobs': { fault: 'disk', workload: 'actions' },
+  'segfaults-on-io-error': { fault: 'disk' },
+  'segfaults-on-join': { fault: 'membership', layout: 'nodes' },
+  'aborts-on-join': { fault: 'membership', layout: 'nodes' },
+  'type-error': { layout: 'roles', isSupervised: true },
+  'uncaught-error': { layout: 'roles', isSupervised: true },
+} satisfies Record<string, BugTraits>;
+
+const harmlessHabits = {
+  'slow-start': {},
+  'noisy-logs': {},
+  'setup-job': { layout: 'roles' },
+  sidecars: { layout: 'roles' },
+  'exits-without-db': { layout: 'roles' },
+  'idle-worker': { layout: 'roles' },
+  'exits-on-removal': { fault: 'membership' },
+  'stops-on-io-error': { fault: 'disk' },
+  'aborts-on-io-error': { fault: 'disk' },
+  'wall-clock-jobs': { workload: 'actions' },
+} satisfies Record<string, Needs>;
+
+export type Bug = keyof typeof bugs;
+export type Habit = keyof typeof harmlessHabits;
+
+export const allBugs = Object.keys(bugs) as readonly Bug[];
+export const allHabits = Object.keys(harmlessHabits) as readonly Habit[];
+
+const traitsOf = (bug: Bug | undefined): BugTraits => (bug === undefined ? {} : bugs[bug]);
 
 /** The bugs that a combination may accept. */
 export const signatures = {
@@ -24,16 +76,12 @@ export const signatures = {
 
 type AcceptedBug = keyof typeof signatures;
 
-const habitsByLayout = {
-  nodes: ['slow-start', 'noisy-logs'],
-  roles: ['slow-start', 'noisy-logs', 'setup-job', 'sidecars', 'exits-without-db'],
-} as const;
-
 export interface Combination {
   readonly seed: number;
-  /** Two identical nodes, or an app with a database and a standby. */
-  readonly layout: keyof typeof habitsByLayout;
-  readonly habits: readonly string[];
+  readonly workload: Workload;
+  /** Three identical nodes, or two replicas of an app with a database and a standby. */
+  readonly layout: Layout;
+  readonly habits: readonly Habit[];
   /** The one bug that is not accepted. */
   readonly bug: Bug | undefined;
   readonly accepted: readonly AcceptedBug[];
@@ -52,18 +100,43 @@ export function combinationAt(number: number): Combination {
 }
 
 function drawBase(seed: number, random: Random): Combination {
-  const bug = random.next() < 0.4 ? undefined : random.pick(Object.keys(restartTriggers) as Bug[]);
-  const layout = bug === 'never-returns' || random.next() < 2 / 3 ? 'roles' : 'nodes';
-  const habits = habitsByLayout[layout].filter(() => random.next() < 1 / 3);
+  const bug = random.next() < 0.4 ? undefined : random.pick(allBugs);
+  const needs = traitsOf(bug);
+  const isPossible = (each: OtherFault): boolean =>
+    !(each === 'disk' && needs.isOutage) && !(each === 'membership' && needs.layout === 'roles');
+  const fault = needs.fault ?? random.pick(otherFaults.filter(isPossible));
+  const layout = fault === 'membership' ? 'nodes' : (needs.layout ?? random.pick(layouts));
+  const workload = needs.workload ?? random.pick(workloads);
+  const habits = drawHabits({ workload, layout, fault }, bug, random);
   const others =
     layout === 'roles' ? ['app', 'standby', ...(habits.includes('sidecars') ? ['admin'] : [])] : ['n2'];
-  const victim = victimOf({ bug, layout }) ?? nodeOfRole('db', layout);
-  const targets = random.shuffle([...new Set([victim, ...others.filter(() => random.next() < 1 / 2)])]);
+  const database = nodeOfRole('db', layout);
+  const victim = victimOf({ bug, layout }) ?? database;
+  const targets = random.shuffle([
+    victim,
+    ...others.filter((each) => each !== victim && random.next() < 1 / 3),
+  ]);
   const kills = random.next() < 1 / 3 ? ['kill'] : targets.map((target) => `kill:${target}`);
-  const more =
-    bug === 'hangs-on-clock' ? ['clock'] : random.pick([[], [], ['pause'], ['partition'], ['clock']]);
+  const more = fault === 'disk' ? `${random.pick(['disk-error', 'disk-full'])}:${database}` : fault;
+  const nemesis = fault === 'none' ? kills : [...kills, more];
   const command = random.pick(['test', 'test', 'test', 'gate', 'gate', 'fuzz'] as const);
-  return { seed, layout, habits, bug, accepted: [], nemesis: [...kills, ...more], command, isSharded: false };
+  return { seed, workload, layout, habits, bug, accepted: [], nemesis, command, isSharded: false };
+}
+
+/** Few combinations have a given fault, so the habits that need one are likelier. */
+function drawHabits(drawn: Required<Needs>, bug: Bug | undefined, random: Random): readonly Habit[] {
+  return allHabits.filter((habit) => {
+    const needs: Needs = harmlessHabits[habit];
+    const fits = Object.entries(needs).every(([key, value]) => drawn[key as keyof Needs] === value);
+    // A store that stops at a failed write cannot go on to acknowledge it.
+    const hidesBug = bug === 'loses-jobs' && needs.fault === 'disk';
+    return fits && !hidesBug && random.next() < (needs.fault === undefined ? 1 / 3 : 1 / 2);
+  });
+}
+
+/** Whether the app has a restart policy. */
+export function isSupervised({ bug, habits }: Combination): boolean {
+  return traitsOf(bug).isSupervised === true || habits.includes('exits-without-db');
 }
 
 function harmlessChanges(base: Combination, random: Random): readonly Partial<Combination>[] {
@@ -74,7 +147,9 @@ function harmlessChanges(base: Combination, random: Random): readonly Partial<Co
   return [
     ...acceptable.map((each) => ({ command, accepted: [each] })),
     { command, isSharded: true, accepted: acceptable.filter(() => random.next() < 1 / 4) },
-    ...(layout === 'roles' && !habits.includes('sidecars') ? [{ habits: [...habits, 'sidecars'] }] : []),
+    ...(layout === 'roles' && !habits.includes('sidecars')
+      ? [{ habits: [...habits, 'sidecars' as const] }]
+      : []),
     ...(nemesis.filter((entry) => entry.startsWith('kill:')).length > 1
       ? [{ nemesis: nemesis.toReversed() }]
       : []),
@@ -83,7 +158,7 @@ function harmlessChanges(base: Combination, random: Random): readonly Partial<Co
 
 /** The target whose kill triggers the bug. */
 export function victimOf({ bug, layout }: Pick<Combination, 'bug' | 'layout'>): string | undefined {
-  const role = bug && restartTriggers[bug];
+  const role = traitsOf(bug).restartOf;
   return role && nodeOfRole(role, layout);
 }
 
@@ -94,6 +169,7 @@ function nodeOfRole(role: string, layout: Combination['layout']): string {
 export function describeCombination({
   command,
   isSharded,
+  workload,
   layout,
   bug,
   accepted,
@@ -102,6 +178,7 @@ export function describeCombination({
 }: Combination): string {
   return [
     isSharded ? `${command} and merge` : command,
+    workload,
     layout,
     bug ?? 'correct',
     ...accepted.map((each) => `accepting ${each}`),

@@ -1,5 +1,5 @@
 // `npm run bench:verdicts -- [--from 1] [--count 500] [--jobs N] [--against CHECKOUT]`: how often `test`, `fuzz`, `gate` and `merge`
-// give a wrong verdict on a store whose bugs are known. With --against, it measures that built checkout instead of this one.
+// give a wrong verdict on a store whose bugs are known, or hide what it did. With --against, it measures that built checkout instead.
 
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -8,10 +8,9 @@ import { parseArgs } from 'node:util';
 import { UsageError } from '../../core/errors.ts';
 import { jobsForAllCores, mapConcurrently } from '../../core/workers/concurrently.ts';
 import { combinationAt, describeCombination } from './combinations.ts';
-import { badGrades, type Grade, goodGrades, gradeOf } from './grade.ts';
+import { badGrades, type Grade, goodGrades, gradeOf, hiddenEvents, passes, unknownShares } from './grade.ts';
 import { compileStore, runCombination } from './run-combination.ts';
 
-const maxUnknownShare = 0.05;
 const print = (text: string): void => void process.stdout.write(`${text}\n`);
 
 const { values } = parseArgs({
@@ -32,14 +31,15 @@ const numbers = Array.from({ length: positiveInteger('count') }, (_, i) => posit
 const cli = values.against && resolve(values.against, 'dist/harness/cli/main.js');
 const root = await mkdtemp(join(tmpdir(), 'faultline-verdicts-'));
 const server = await compileStore(root);
-const surprises: readonly Grade[] = [...badGrades, 'correct but unknown'];
+const surprises: readonly Grade[] = [...badGrades, 'correct but unknown', 'buggy and unknown'];
 
 async function measure(number: number): Promise<Grade> {
   const combination = combinationAt(number);
   const directory = join(root, String(number));
   const observation = await runCombination(combination, server, directory, cli);
   const grade = gradeOf(combination, observation);
-  print(`${number}: ${grade}: ${describeCombination(combination)}`);
+  const hidden = hiddenEvents(observation).map((name) => ` (hides ${name})`);
+  print(`${number}: ${grade}${hidden.join('')}: ${describeCombination(combination)}`);
   if (surprises.includes(grade)) await writeFile(join(directory, 'output.txt'), observation.output);
   else await rm(directory, { recursive: true });
   return grade;
@@ -49,12 +49,10 @@ const grades: Grade[] = [];
 for await (const grade of mapConcurrently(numbers, positiveInteger('jobs'), measure)) grades.push(grade);
 const count = (...wanted: readonly Grade[]): number =>
   grades.filter((grade) => wanted.includes(grade)).length;
-const unknownShare =
-  count('correct but unknown') /
-  Math.max(1, count('correct and valid', 'correct but unknown', 'FALSE INVALID'));
 print('');
 for (const grade of [...goodGrades, ...badGrades]) print(`${String(count(grade)).padStart(5)}  ${grade}`);
-print(`${(100 * unknownShare).toFixed(1)}% of the correct stores are unknown`);
+for (const [kind, share] of Object.entries(unknownShares(grades)))
+  print(`${(100 * share).toFixed(1)}% of the ${kind} stores are unknown`);
 if (count(...surprises) === 0) await rm(root, { recursive: true });
 else print(`The runs of these, and of all wrong verdicts, are in ${root}`);
-process.exitCode = count(...badGrades) > 0 || unknownShare > maxUnknownShare ? 1 : 0;
+process.exitCode = passes(grades) ? 0 : 1;

@@ -1,9 +1,11 @@
-// A small register store that survives kills, with switches for bugs and for harmless habits.
+// A small store of registers and jobs that survives kills, with switches for bugs and for harmless habits.
 //
 //   server ROLE SWITCHES WITNESS DATA LISTEN [UPSTREAM]
 //
-// `db` keeps the data, `app` forwards to UPSTREAM, `job` empties UPSTREAM and exits, and any other role only listens. A bug that
-// fires creates a file with its name in the directory WITNESS. Requests are lines: `r KEY`, `w KEY VALUE` and `x all`.
+// `db` keeps the data, `app` forwards to UPSTREAM, `job` empties UPSTREAM and exits, `worker` calls it now and then, and any other
+// role only listens. A bug that fires, or a habit that ends the process, creates a file with its name in the directory WITNESS.
+// Requests are lines: `r KEY`, `w KEY VALUE`, `j job ID` to add a job, `d job` to list the jobs that are done, `x all` to empty the
+// store, and `l self` to leave the cluster.
 
 #include <arpa/inet.h>
 #include <fcntl.h>
@@ -17,11 +19,12 @@
 #include <time.h>
 #include <unistd.h>
 
-enum { MAX_RECORDS = 1 << 16, MAX_SOCKETS = 900, LINE = 128 };
+enum { MAX_RECORDS = 1 << 14, MAX_SOCKETS = 900, LINE = 1 << 16, JOB_MS = 500, IDLE_MS = 8000 };
 
+/** Large, so that a full disk soon refuses one. */
 typedef struct {
-  char key[56];
-  long value;
+  char key[1008];
+  long value, dueMs;
 } Record;
 
 static Record records[MAX_RECORDS];
@@ -32,7 +35,7 @@ static bool isRestart, isHung;
 static bool is(const char *name) { return strcmp(role, name) == 0; }
 
 static bool has(const char *name) {
-  char entry[LINE];
+  char entry[64];
   snprintf(entry, sizeof entry, ",%s,", name);
   return strstr(switches, entry) != NULL;
 }
@@ -40,7 +43,7 @@ static bool has(const char *name) {
 static int openIn(const char *directory, const char *name, int flags) {
   char path[4096];
   snprintf(path, sizeof path, "%s/%s", directory, name);
-  return open(path, O_RDWR | O_APPEND | flags, 0666);
+  return open(path, O_RDWR | flags, 0666);
 }
 
 /** Creates the file. False if it existed. */
@@ -52,6 +55,24 @@ static bool mark(const char *directory, const char *name) {
 static bool fires(const char *bug) {
   if (has(bug)) mark(witness, bug);
   return has(bug);
+}
+
+static void exitIf(const char *name, const char *lastWords, int code) {
+  if (!fires(name)) return;
+  fputs(lastWords, stderr);
+  exit(code);
+}
+
+static void raiseIf(const char *name, const char *lastWords, int number) {
+  if (!fires(name)) return;
+  fputs(lastWords, stderr);
+  raise(number);
+}
+
+static long nowMs(clockid_t clock) {
+  struct timespec now;
+  clock_gettime(clock, &now);
+  return now.tv_sec * 1000 + now.tv_nsec / 1000000;
 }
 
 static int openSocket(const char *address, bool listens) {
@@ -79,25 +100,40 @@ static bool readLine(int s, char *line) {
   return true;
 }
 
+/** What Node.js prints for an uncaught error. */
+#define UNCAUGHT(error) \
+  "/srv/app.js:12\n    throw error;\n    ^\n\n" error "\n    at onReply (/srv/app.js:12:5)\n\nNode.js v22.11.0\n"
+
+static void onLostDatabase(void) {
+  if (is("worker")) exitIf("idle-worker", UNCAUGHT("Error: read ECONNRESET"), 1);
+  if (!is("app")) return;
+  exitIf("type-error", UNCAUGHT("TypeError: Cannot read properties of undefined (reading 'rows')"), 1);
+  exitIf("uncaught-error", UNCAUGHT("ReplyError: NOSCRIPT No matching script. Please use EVAL."), 1);
+  if (upstream < 0) exitIf("exits-without-db", "cannot connect to the database\n", 1);
+}
+
 static void forward(const char *request, char *reply) {
   if (upstream < 0) upstream = openSocket(upstreamAddress, false);
-  if (upstream < 0 && is("app") && has("exits-without-db")) {
-    fputs("cannot connect to the database\n", stderr);
-    exit(1);
-  }
   if (upstream >= 0 && dprintf(upstream, "%s", request) > 0 && readLine(upstream, reply)) return;
+  onLostDatabase();
   strcpy(reply, upstream < 0 ? "!refused\n" : "!no reply\n");
   close(upstream);
   upstream = -1;
 }
 
+static void relay(const char *request, char *reply) {
+  const bool isBroken = isRestart && has("second-replica");
+  if (request[0] == 'l') exitIf("exits-on-removal", "this member was removed\n", 1);
+  if (request[0] == 'l') strcpy(reply, "null\n");
+  else if (request[0] == 'j' && isBroken && fires("replica-refuses-jobs")) strcpy(reply, "!HTTP 503\n");
+  else forward(request, reply);
+  if (request[0] == 'd' && reply[0] == '[' && isBroken && fires("replica-misses-jobs")) strcpy(reply, "[]\n");
+}
+
 static bool clockJumped(void) {
   static long lastOffset;
-  struct timespec wall, steady;
-  clock_gettime(CLOCK_REALTIME, &wall);
-  clock_gettime(CLOCK_MONOTONIC, &steady);
   const long before = lastOffset;
-  lastOffset = (wall.tv_sec - steady.tv_sec) * 1000 + (wall.tv_nsec - steady.tv_nsec) / 1000000;
+  lastOffset = nowMs(CLOCK_REALTIME) - nowMs(CLOCK_MONOTONIC);
   return before != 0 && labs(lastOffset - before) > 500;
 }
 
@@ -106,23 +142,42 @@ static void misbehave(void) {
   if (has("noisy-logs") && requests % 5 == 0) fprintf(stderr, "warning: no error in request %d\n", requests);
   if (requests < 25 && fires("floods-log")) fputs("ERROR metrics are not configured\n", stderr);
   if (requests == 25 && fires("forbidden-line")) fputs("ERROR checksum mismatch\n", stderr);
-  if (requests == 30 && has("crashes") && mark(data, "crashed") && fires("crashes")) {
-    fputs("panic: the index is damaged\n", stderr);
-    exit(2);
-  }
+  if (requests == 30 && has("crashes") && mark(data, "crashed")) exitIf("crashes", "panic: the index is damaged\n", 2);
   if (isRestart && (fires("hangs") || (requests > 6 && fires("hangs-later")))) isHung = true;
   if (has("hangs-on-clock") && clockJumped()) isHung = mark(data, "hung") && fires("hangs-on-clock");
 }
 
+/** False if the client must be told that the write failed. */
+static bool save(const Record *record, bool isJob) {
+  if (recordCount == MAX_RECORDS) abort();
+  if (pwrite(logFile, record, sizeof *record, recordCount * sizeof *record) == sizeof *record) {
+    records[recordCount++] = *record;
+    return true;
+  }
+  raiseIf("segfaults-on-io-error", "", SIGSEGV);
+  raiseIf("aborts-on-io-error", "server: log.c:40: save: Assertion `written == size' failed.\n", SIGABRT);
+  exitIf("stops-on-io-error", "cannot write the log, so stopping\n", 1);
+  return isJob && fires("loses-jobs");
+}
+
+static void listDoneJobs(char *reply) {
+  const long now = nowMs(CLOCK_REALTIME);
+  int size = sprintf(reply, "[0");
+  for (int i = 0; i < recordCount; i++)
+    if (strcmp(records[i].key, "job") == 0 && records[i].dueMs <= now)
+      size += sprintf(reply + size, ",%ld", records[i].value);
+  strcpy(reply + size, "]\n");
+}
+
 static void apply(const char *request, char *reply) {
-  Record record = {0};
+  const bool isJob = request[0] == 'j';
+  Record record = {.dueMs = has("wall-clock-jobs") ? nowMs(CLOCK_REALTIME) + JOB_MS : 0};
   strcpy(reply, "null\n");
   if (sscanf(request + 1, "%55s %ld", record.key, &record.value) < 1) abort();
   if (request[0] == 'x' && ftruncate(logFile, recordCount = 0) != 0) abort();
-  if (request[0] == 'w') {
-    if (recordCount == MAX_RECORDS || write(logFile, &record, sizeof record) != sizeof record) abort();
-    records[recordCount++] = record;
-  }
+  if (request[0] == 'd') listDoneJobs(reply);
+  if (isJob && isRestart && fires("refuses-jobs")) strcpy(reply, "!HTTP 503\n");
+  else if ((isJob || request[0] == 'w') && !save(&record, isJob)) strcpy(reply, "!the write failed\n");
   for (int i = recordCount - 1; request[0] == 'r' && i >= 0; i--) {
     if (strcmp(records[i].key, record.key) != 0) continue;
     sprintf(reply, "%ld\n", records[i].value);
@@ -136,8 +191,20 @@ static bool answer(int client) {
   if (!readLine(client, request)) return false;
   if (is("db") && !isHung) misbehave();
   if (isHung) return true;
-  (is("db") ? apply : forward)(request, reply);
+  (is("db") ? apply : relay)(request, reply);
   return dprintf(client, "%s", reply) > 0;
+}
+
+/** Returns how long to wait for clients. A worker notices that it has lost its connection only when it next uses it. */
+static int work(void) {
+  static long dueMs;
+  if (!is("worker")) return -1;
+  if (nowMs(CLOCK_MONOTONIC) >= dueMs) {
+    char reply[LINE];
+    forward("r idle\n", reply);
+    dueMs = nowMs(CLOCK_MONOTONIC) + IDLE_MS;
+  }
+  return IDLE_MS / 8;
 }
 
 static void serve(int listener) {
@@ -145,7 +212,7 @@ static void serve(int listener) {
   int count = 0;
   sockets[count++] = (struct pollfd){.fd = listener, .events = POLLIN};
   for (;;) {
-    if (poll(sockets, count, -1) <= 0) continue;
+    if (poll(sockets, count, work()) <= 0) continue;
     for (int i = count - 1; i > 0; i--) {
       if (sockets[i].revents == 0 || answer(sockets[i].fd)) continue;
       close(sockets[i].fd);
@@ -159,8 +226,7 @@ static void serve(int listener) {
 static void recover(void) {
   logFile = openIn(data, "log", O_CREAT);
   recordCount = pread(logFile, records, sizeof records, 0) / sizeof *records;
-  if (recordCount >= 10 && fires("loses-data")) recordCount = 0;
-  if (ftruncate(logFile, recordCount * sizeof *records) != 0) abort();
+  if (recordCount >= 10 && fires("loses-data") && ftruncate(logFile, recordCount = 0) != 0) abort();
   isHung = openIn(data, "hung", 0) >= 0;
 }
 
@@ -173,6 +239,10 @@ int main(int argc, char **argv) {
     char reply[LINE];
     forward("x all\n", reply);
     return reply[0] == '!';
+  }
+  if (has("rejoins") && !isRestart) {
+    raiseIf("segfaults-on-join", "", SIGSEGV);
+    raiseIf("aborts-on-join", "server: join.c:7: join: Assertion `term > 0' failed.\n", SIGABRT);
   }
   if (has("slow-start")) usleep(700000);
   while (is("standby") && isRestart && fires("never-returns")) pause();

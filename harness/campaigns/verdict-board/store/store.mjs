@@ -1,17 +1,18 @@
 // The adapter for server.c. It reads the store's layout and switches from store.json, next to it.
 
+import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { createInterface } from 'node:readline';
 
 const here = import.meta.dirname;
-const { layout, switches } = JSON.parse(readFileSync(`${here}/store.json`, 'utf8'));
+const { layout, workload, switches, isSupervised } = JSON.parse(readFileSync(`${here}/store.json`, 'utf8'));
 
-const command = (role, { data, listen }, upstream) => [
+const command = (role, { data, listen, number, rejoins }, upstream) => [
   `${here}/server`,
   role,
-  `,${switches.join()},`,
+  `,${switches.join()},${rejoins ? 'rejoins,' : ''}${number === 2 ? 'second-replica,' : ''}`,
   `${here}/fired`,
   data,
   listen.client,
@@ -23,7 +24,10 @@ const hasJob = switches.includes('setup-job');
 
 const layouts = {
   // The first node has the data, and the others forward to it.
-  nodes: { start: (node) => command(node.number === 1 ? 'db' : 'app', node, node.nodes[0]) },
+  nodes: {
+    start: (node) => command(node.number === 1 ? 'db' : 'app', node, node.nodes[0]),
+    leave: (node, signal) => (node.number === 1 ? 'declined' : dismiss(node, signal)),
+  },
   roles: {
     clients: 'app',
     roles: {
@@ -35,9 +39,13 @@ const layouts = {
       db: role('db'),
       standby: role('standby'),
       ...(hasJob && { setup: role('job', { oneShot: true, dependsOn: ['db'] }) }),
+      ...(switches.includes('idle-worker') && {
+        worker: role('worker', { dependsOn: ['db'], restart: 'always' }),
+      }),
       app: role('app', {
+        count: 2,
         dependsOn: [hasJob ? 'setup' : 'db'],
-        ...(switches.includes('exits-without-db') && { restart: 'always' }),
+        ...(isSupervised && { restart: 'unless-stopped' }),
       }),
     },
   },
@@ -50,19 +58,57 @@ async function ask({ socket, lines }, request) {
   return JSON.parse(value);
 }
 
+async function open({ host, port }, signal) {
+  const socket = connect({ host, port, noDelay: true }).on('error', () => {});
+  await once(socket, 'connect', { signal });
+  const reader = createInterface(socket).on('error', () => {});
+  return { socket, lines: reader[Symbol.asyncIterator]() };
+}
+
+/** A node that is down need not hear of its removal. */
+async function dismiss(node, signal) {
+  const connection = await open(node, signal).catch(() => undefined);
+  connection?.socket.end('l self\n');
+}
+
+const read = (connection, key) => ask(connection, `r ${key}`);
+const write = (connection, key, value) => ask(connection, `w ${key} ${value}`);
+
+const workloads = {
+  register: { read, write },
+  kv: {
+    objects: {
+      kv: {
+        get: async (connection, { key }) => ({ value: (await read(connection, key)) ?? undefined }),
+        put: (connection, { key, value }) => write(connection, key, value).then(() => ({})),
+      },
+    },
+  },
+  actions: {
+    state: () => ({ accepted: [] }),
+    actions: {
+      async enqueue(connection, { id, state }) {
+        await ask(connection, `j job ${id}`);
+        state.accepted.push(id);
+      },
+      visit: (connection, { id }) => write(connection, 'visitor', id),
+    },
+    eventually: {
+      async 'every accepted job is done'(connection, { state }) {
+        const done = new Set(await ask(connection, 'd job'));
+        assert.equal(state.accepted.filter((id) => !done.has(id)).length, 0);
+      },
+    },
+  },
+};
+
 export default {
   name: 'switches',
   ...layouts[layout],
+  ...workloads[workload],
   leaderless: true,
   neverLogged: [/^ERROR/],
-  async connect({ host, port }, signal) {
-    const socket = connect({ host, port, noDelay: true }).on('error', () => {});
-    await once(socket, 'connect', { signal });
-    const reader = createInterface(socket).on('error', () => {});
-    return { socket, lines: reader[Symbol.asyncIterator]() };
-  },
+  connect: open,
   disconnect: ({ socket }) => socket.destroy(),
-  read: (connection, key) => ask(connection, `r ${key}`),
-  write: (connection, key, value) => ask(connection, `w ${key} ${value}`),
   definite: [/^refused$/],
 };
