@@ -23,7 +23,7 @@ export const badGrades = ['FALSE VALID', 'FALSE INVALID', 'NO VERDICT', 'HIDDEN 
 
 export type Grade = (typeof goodGrades)[number] | (typeof badGrades)[number];
 
-const missingData = /linearizable|every accepted job is done/;
+const missingData = /linearizable|stale read|every accepted job is done/;
 
 /** The store's crashes, exits and losses of data, each with the words by which a reader of the result would know it. */
 const events: Readonly<Record<string, RegExp>> = {

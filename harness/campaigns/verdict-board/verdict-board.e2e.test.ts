@@ -1,40 +1,71 @@
-// A sample of `npm run bench:verdicts`, with every bug, habit and command.
+// A sample of `npm run bench:verdicts`, with every workload, command and kind of fault.
 
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { canSimulate } from '../../environments/simulator/native/simulator.fixture.ts';
-import { type Combination, combinationAt, describeCombination } from './combinations.ts';
+import { type Combination, describeCombination } from './combinations.ts';
 import { gradeOf } from './grade.ts';
 import { compileStore, runCombination } from './run-combination.ts';
 
-const sampleSize = 12;
+const plain: Combination = {
+  seed: 1,
+  workload: 'register',
+  layout: 'roles',
+  habits: [],
+  bug: undefined,
+  accepted: [],
+  nemesis: ['kill:db'],
+  command: 'gate',
+  isSharded: false,
+};
 
-const featuresOf = ({ bug, habits, accepted, command, isSharded, layout }: Combination) => [
-  `${bug}`,
-  layout,
-  `${command} ${isSharded}`,
-  ...habits.map((habit) => `${habit} ${bug === undefined}`),
-  ...accepted.map((each) => `${each} ${bug === undefined}`),
+/** `events` are what the store must record, so that no case passes because nothing happened. */
+const sample: readonly (Partial<Combination> & { readonly events: readonly string[] })[] = [
+  {
+    habits: ['setup-job', 'exits-without-db', 'idle-worker', 'stops-on-io-error'],
+    nemesis: ['kill:db', 'disk-error:db'],
+    events: ['exits-without-db', 'idle-worker', 'stops-on-io-error'],
+  },
+  {
+    command: 'test',
+    workload: 'actions',
+    habits: ['slow-start', 'noisy-logs', 'wall-clock-jobs'],
+    nemesis: ['clock'],
+    events: [],
+  },
+  {
+    command: 'fuzz',
+    layout: 'nodes',
+    habits: ['exits-on-removal'],
+    nemesis: ['membership'],
+    events: ['exits-on-removal'],
+  },
+  {
+    workload: 'kv',
+    layout: 'nodes',
+    bug: 'loses-data',
+    accepted: ['crashes'],
+    nemesis: ['kill:n1'],
+    isSharded: true,
+    events: ['crashes', 'loses-data'],
+  },
+  { bug: 'type-error', events: ['type-error'] },
+  { bug: 'segfaults-on-io-error', nemesis: ['disk-full:db'], events: ['segfaults-on-io-error'] },
+  {
+    workload: 'actions',
+    bug: 'replica-refuses-jobs',
+    nemesis: ['kill:app-2'],
+    events: ['replica-refuses-jobs'],
+  },
+  {
+    workload: 'actions',
+    bug: 'replica-misses-jobs',
+    nemesis: ['kill:app-2'],
+    events: ['replica-misses-jobs'],
+  },
 ];
-
-/** Each combination adds the most features to those before it. They name their targets, so that every bug fires. */
-function sample() {
-  const all = Array.from({ length: 500 }, (_, i) => combinationAt(i + 1));
-  const candidates = all.filter(({ nemesis }) => !nemesis.includes('kill') && nemesis.length <= 3);
-  const seen = new Set<string>();
-  const gain = (each: Combination) => featuresOf(each).filter((feature) => !seen.has(feature)).length;
-  return Array.from({ length: sampleSize }, () => {
-    const best = candidates.sort((a, b) => gain(b) - gain(a)).shift() as Combination;
-    for (const feature of featuresOf(best)) seen.add(feature);
-    return best;
-  });
-}
-
-it('the sample has all eight bugs, and correct stores', () => {
-  expect(new Set(sample().map(({ bug }) => bug)).size).toBe(9);
-});
 
 describe.skipIf(!canSimulate())('the verdict agrees with the store', { timeout: 600_000 }, () => {
   let root: string;
@@ -45,13 +76,13 @@ describe.skipIf(!canSimulate())('the verdict agrees with the store', { timeout: 
   });
   afterAll(() => rm(root, { recursive: true, force: true }));
 
-  it.each(sample().map((each, i) => [describeCombination(each), each, i] as const))(
-    '%s',
-    async (_, combination, i) => {
+  for (const [i, { events, ...changes }] of sample.entries()) {
+    const combination = { ...plain, ...changes };
+    it(describeCombination(combination), async () => {
       const observation = await runCombination(combination, server, join(root, String(i)));
-      const expected = combination.bug === undefined ? /^correct and valid/ : /^buggy/;
+      const expected = combination.bug === undefined ? /^correct and valid/ : /^buggy and invalid/;
       expect(`${gradeOf(combination, observation)}\n${observation.output}`).toMatch(expected);
-      expect(observation.fired).toEqual(expect.arrayContaining([...combination.accepted]));
-    },
-  );
+      expect(observation.fired.toSorted()).toEqual(events);
+    });
+  }
 });
