@@ -27,3 +27,9 @@ it('makes few calls to a stalled cluster, but keeps trying until the end', () =>
 });
 
 it('keeps the full rate while writes succeed', () => expect(callTimes('ok')).toHaveLength(6_001));
+
+it('slows down while nothing succeeds, also before any heal', () => {
+  const writes = pipe(repeat({ f: 'write' }), delay(10), timeLimit(60_000), onClients, backingOff(['write']));
+  const reply = () => ({ afterNanos: 1e6, outcome: { type: 'info' } as const });
+  expect(invocations(simulate(writes, { maxOps: 20_000, reply })).length).toBeLessThan(1_000);
+});

@@ -215,7 +215,7 @@ function afterChange(options: ScheduleOptions, state: State, event: Op): State {
   const evidence = evidenceOf(event);
   const draws = stream.fork('changes').fork(Math.floor(event.time / nanosPerMs));
   if (evidence['underway'] === true) {
-    const strikes = duringChanges !== 'waits' && !isInjected && draws.draw(0) < strikeShare;
+    const strikes = duringChanges !== 'waits' && !isInjected && delays === 0 && draws.draw(0) < strikeShare;
     const strikeAt = event.time + Math.round(maxStrikeDelayMs ** draws.draw(1)) * nanosPerMs;
     const begun = callBegunBy(event.f) ?? event.f;
     return { ...state, underway: [...underway, begun], ...(strikes && { due: Math.min(due, strikeAt) }) };

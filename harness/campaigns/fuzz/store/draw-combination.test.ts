@@ -42,7 +42,7 @@ describe('the combinations of consecutive seeds', () => {
   it.each([1, 133, 132_001])(
     'from seed %i pair each fault with every other fault, workload and small setting',
     (firstSeed) => {
-      expect(missingPairs(trials(77, firstSeed))).toEqual([]);
+      expect(missingPairs(trials(88, firstSeed))).toEqual([]);
     },
   );
 
@@ -60,8 +60,17 @@ describe('the combinations of consecutive seeds', () => {
     expect(new Set(values).size).toBe(3);
   });
 
+  it('change the membership early, with crashes and the smallest threshold', () => {
+    const trial = trials(5).find(({ theme }) => theme?.name === 'membership');
+    expect(trial?.faults[0]).toBe('membership');
+    expect(['kill', 'power', 'terminate']).toContain(trial?.faults[1]);
+    expect(trial?.settings[0]).toEqual(['snapshotEntries', '10']);
+  });
+
   it('give a workload with many calls more trials', () => {
-    const names = trials(16).map(({ workload }) => workload.name);
+    const names = trials(18)
+      .filter(({ theme }) => theme?.name !== 'membership')
+      .map(({ workload }) => workload.name);
     expect(['register', 'set', 'kv'].map((name) => names.filter((each) => each === name).length)).toEqual([
       3, 3, 10,
     ]);

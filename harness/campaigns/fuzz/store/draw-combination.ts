@@ -120,8 +120,10 @@ class Block {
     const random = this.#stream.fork(index).source();
     // These are the same for all candidates, since the candidate with the most features would always win.
     const isLarge = random.next() < (shape.largeShare ?? 0);
-    const workload = this.#nextWorkload(random);
     const theme = shape.themes?.find((each) => canHaveTheme(this.#search, each));
+    // A split cluster shows soonest in a register. These trials come on top of its share.
+    const register = this.#search.workloads.find(({ name }) => name === 'register');
+    const workload = (theme === 'membership' && register) || this.#nextWorkload(random);
     const choices = Object.entries(settings).map(
       ([name, values]) => [name, this.#valuesAt(index, name, values, theme)] as const,
     );
@@ -161,7 +163,8 @@ class Block {
   /** The workload that is furthest behind its share. Choosing by new pairs would give all of them the same share. */
   #nextWorkload(random: Random): SearchedWorkload {
     const trialsOf = (workload: SearchedWorkload): number =>
-      this.#trials.filter((trial) => trial.workload === workload).length;
+      this.#trials.filter((trial) => trial.workload === workload && trial.theme?.name !== 'membership')
+        .length;
     return maxBy(
       random.shuffle(this.#search.workloads),
       (workload) => workloadWeight(workload) / (trialsOf(workload) + 1 / 2),

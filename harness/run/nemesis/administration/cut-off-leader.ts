@@ -46,7 +46,7 @@ export class LeaderCutOff {
       requests.map(async (request, i) => {
         await timer.sleep(i * gapMs, signal);
         // The leader is expected to fail, or never to answer.
-        await withTimeout(timer, requestMs, request, signal).catch(() => {});
+        await withTimeout(timer, requestMs, (late) => Promise.allSettled([request(late)]), signal);
       }),
     );
     const successor = await this.#awaitSuccessor(leader, signal);
