@@ -16,6 +16,10 @@ const names = [
   /\b(?:MaxRetriesPerRequest|SocketClosedUnexpectedly|ClientClosed|ClientOffline|ReconnectStrategy|ClusterAllFailed|BusyLoading)Error\b|\b(?:LOADING|CLUSTERDOWN|MASTERDOWN|TRYAGAIN) /,
   // MongoDB
   /\bMongo(?:ose)?(?:Network\w*|ServerSelection|PoolCleared|TopologyClosed|NotConnected|ServerClosed)Error\b|\b(?:PoolCleared\w*Error|InterruptedAtShutdown|ShutdownInProgress|AutoReconnect)\b/,
+  // httpx, aiohttp, pika, Kafka and connection pools
+  /\b(?:(?:Read|Write|Connect|Pool)Timeout|(?:httpx|httpcore)\.(?:Read|Write)Error|ServerDisconnectedError|StreamLostError|NoBrokersAvailable)\b/,
+  // Go
+  /^panic: EOF(?:;|$)|\bdriver: bad connection\b/m,
   // gRPC and AMQP
   /\b(?:UNAVAILABLE|DEADLINE_EXCEEDED|CONNECTION[-_]FORCED)\b|\bcode = (?:Unavailable|DeadlineExceeded)\b/,
   // Exceptions of JavaScript, Python, Java and .NET
@@ -27,6 +31,7 @@ const phrases = [
   /\bgetaddrinfo\b|\bname resolution\b|\bname or service not known\b|\bno such host\b|\b(?:could not|cannot|failed to) (?:translate|resolve|lookup) (?:host|address)/i,
   /\b(?:connection|socket|channel|client|stream)(?: to [\w.:-]+)?(?: (?:was|is|has been))?(?: unexpectedly)? (?:refused|reset|closed|lost|terminated|aborted|ended|dropped|failed)\b/i,
   /\b(?:lost|closed|terminating)(?: the)? connection\b|\b(?:cannot|can't|could not|couldn't|unable to|failed to) (?:connect|reach)\b|\bconnection error\b|\bnot connected\b|\bno connection established\b/i,
+  /\bserver disconnected\b|\bconnection already closed\b|\bEOF detected\b/i,
   /\bsocket hang up\b|\bbroken pipe\b|\bother side closed\b|\bunexpected (?:close|EOF)\b|\bpremature close\b|\bno route to host\b|\b(?:host|network) is unreachable\b/i,
   /\bfetch failed\b|\bTypeError: terminated\b|\bserver has gone away\b|\bconnection is in closed state\b|\bstream isn't writeable\b|\bdatabase system is (?:starting up|shutting down|in recovery|not yet accepting)/i,
   /\b(?:HTTP(?:\/[\d.]+)?(?: error| status)?|status(?:[ _]?code)?|responded with):? 5\d\d\b|\b5\d\d(?::| "?)? ?(?:internal )?server error\b|\b(?:bad gateway|service unavailable)\b/i,

@@ -166,6 +166,8 @@ export interface TestRun {
   readonly messageCounts?: readonly MessageCount[];
   /** The rare code in which a fault had held threads, if the run ended before the history could record its heal. */
   readonly heldAtEnd?: readonly string[];
+  /** In a system with roles: the nodes that each node uses. Only a run that was read from its directory has them. */
+  readonly usedNodes?: { readonly [node: string]: readonly string[] };
   /** Loaded along with the history when reports are generated. */
   readonly watched?: WatchedNodes;
 }

@@ -5,6 +5,8 @@ const node = (error: string, frame = 'at handle (/srv/app.js:3:9)') =>
   `/srv/app.js:3\n  throw error;\n  ^\n\n${error}\n    ${frame}\n\nNode.js v20.20.2`;
 const python = (error: string, first = '<module>') =>
   `Traceback (most recent call last):\n  File "/srv/app.py", line 9, in ${first}\n    main()\n${error}`;
+const whileHandling = (first: string, last: string) =>
+  `${python(first)}\n\nDuring handling of the above exception, another exception occurred:\n\n${python(last)}`;
 const java = (error: string) => `Exception in thread "main" ${error}\n\tat shop.Main.main(Main.java:7)`;
 const go = (message: string) =>
   `panic: ${message}\n\ngoroutine 1 [running]:\nmain.main()\n\t/src/main.go:7 +0x1d`;
@@ -55,6 +57,29 @@ it.each([
     'SIGABRT',
     "terminate called after throwing an instance of 'std::system_error'\n  what():  Connection refused",
   ],
+  ['bug', 1, python("KeyError: 'id'\nUnclosed client session\nclient_session: <ClientSession>")],
+  ['abort', 1, python('AssertionError: two owners:\nw-1\nw-2')],
+  [
+    'error',
+    1,
+    python('psycopg.errors.UniqueViolation: duplicate key\nDETAIL:  Key (id)=(1) already exists.'),
+  ],
+  [
+    'error',
+    1,
+    node(
+      'AxiosError: Request failed with status code 400',
+      'at f (/a.js:1:1) {\n      clarifyTimeoutError: false\n}',
+    ),
+  ],
+  ['abort', 2, go('invariant broken: lease 7 timed out twice')],
+  ['abort', 'SIGABRT', go('connection refused')],
+  ['outage', 1, python('httpx.ReadTimeout')],
+  ['outage', 1, python('psycopg2.InterfaceError: connection already closed')],
+  ['outage', 2, go('EOF')],
+  ['outage', 1, whileHandling('ConnectionRefusedError: [Errno 111]', 'RuntimeError: no database')],
+  ['outage', 1, whileHandling("KeyError: 'pool'", 'ConnectionRefusedError: [Errno 111]')],
+  ['error', 1, whileHandling('ConnectionRefusedError: [Errno 111]', 'NoScriptError: No matching script')],
   ['exit', 1, 'giving up'],
   ['exit', 0, ''],
   ['exit', 1, 'continuing without metrics: AssertionError: METRICS_URL is not set\nlost the database'],

@@ -34,17 +34,22 @@ const programmingError = new RegExp(
   ].join('|'),
   'm',
 );
-const failedAssertion = /\bAssertion(?:Error|Failed\w*)\b|\bassertion\b.*\b(?:failed|failure)\b/i;
+const failedAssertion =
+  /\bAssertion(?:Error|Failed\w*)\b|\bassertion\b.*\b(?:failed|failure)\b|\binvariant\b/i;
 /** How .NET, PHP and Ruby begin the report of an uncaught exception. */
 const otherUncaught = /^Unhandled exception\. |\bFatal error: +Uncaught |^\S+\.rb:\d+:in .*\([\w:]+\)$/;
 
 export function exitKind(exit: Exit): ExitKind {
   const signal = signalOf(exit);
   if (faultSignals.includes(signal ?? '')) return 'bug';
-  const { text, kind } = fatalErrorOf(exit, signal);
+  const {
+    text,
+    cause = '',
+    kind,
+  } = fatalErrorOf({ ...exit, lastWords: withoutAftermath(exit.lastWords) }, signal);
   if (programmingError.test(text)) return 'bug';
   if (failedAssertion.test(text)) return 'abort';
-  return kind !== 'exit' && isOutageText(text) ? 'outage' : kind;
+  return kind !== 'exit' && isOutageText(`${text}\n${cause}`) ? 'outage' : kind;
 }
 
 /** Whether the process chose to stop because it could not do its work. */
@@ -65,6 +70,8 @@ function signalOf({ code, signal }: Omit<Exit, 'lastWords'>): string | undefined
 interface FatalError {
   /** Without stack frames. */
   readonly text: string;
+  /** An earlier error, which can only show that this one is an outage. */
+  readonly cause?: string | undefined;
   /** Unless the text says more. */
   readonly kind: 'abort' | 'error' | 'exit';
 }
@@ -73,13 +80,15 @@ function fatalErrorOf(exit: Exit, signal: string | undefined): FatalError {
   const { lines, end } = excerptParts(exit.lastWords);
   const exception = exceptionOf(exit);
   if (exception !== undefined)
-    return { text: textOf(exception, lines), kind: wasUncaught(exception, lines) ? 'error' : 'exit' };
+    return { ...textOf(exception, lines), kind: wasUncaught(exception, lines) ? 'error' : 'exit' };
   const last = significantLines(end).findLast((line) => !/^\s|^#\d|^Stack trace:/.test(line)) ?? '';
   if (otherUncaught.test(last)) return { text: last, kind: 'error' };
   const report = findCrashReport(end.split(/\r?\n/));
-  // SIGKILL strikes without warning, so nothing in the log explains it.
+  // SIGKILL strikes without warning, and a panic in Go ends with an exit code, so the log explains neither.
+  const isUnexplained =
+    signal === 'SIGKILL' || (signal !== undefined && report?.reason.startsWith('panic: '));
   if (signal !== undefined || exit.code === null)
-    return { text: signal === 'SIGKILL' ? '' : (report?.reason ?? ''), kind: 'abort' };
+    return { text: isUnexplained ? '' : (report?.reason ?? ''), kind: 'abort' };
   const isFatal =
     report !== undefined && (endsProcess(report.reason, exit.code) || report.reason.includes(last.trim()));
   return isFatal ? { text: report.reason, kind: 'abort' } : { text: '', kind: 'exit' };
@@ -91,13 +100,41 @@ function endsProcess(reason: string, code: number): boolean {
   return reason.includes('panicked at ') ? code === 101 : reason.includes('Sanitizer');
 }
 
-/** The message, with the codes and causes that the runtime prints around it. */
-function textOf({ runtime, start, message }: FatalException, lines: readonly string[]): string {
+/** What Python and its libraries print after the first line of an uncaught exception. */
+const pythonAftermath =
+  /^(?:Unclosed |Task was destroyed|(?:client_session|connector|connections|task|future): |\S+:\d+: \w+Warning: |\w+Warning: |(?:DETAIL|HINT|CONTEXT|LINE \d+): |\[(?:SQL|parameters): |\(Background on this error)/;
+const maxAssertionLines = 40;
+
+function withoutAftermath(log: string): string {
+  if (!log.includes('Traceback (most recent call last)')) return log;
+  const lines = log.split('\n').filter((line) => !pythonAftermath.test(line));
+  const frame = lines.findLastIndex((line) => line.startsWith('  File "'));
+  const message = lines.findIndex((line, i) => i > frame && /^\S/.test(line));
+  const isAssertion =
+    lines[message]?.startsWith('AssertionError') && lines.length - message < maxAssertionLines;
+  return (isAssertion ? lines.slice(0, message + 1) : lines).join('\n');
+}
+
+/** The lines of a message, and of an error's dump those with a code or another error. */
+const tellingLine =
+  /^\S|^\s+(?:\[cause\]|cause|code|status(?:Code)?): |^\s+\w*(?:Error|Exception)(?: \[\w+\])?: (?!true|false)/;
+/** These errors say nothing by themselves, so the one that was being handled decides. */
+const genericError = /^(?:Exception|RuntimeError|[\w.]*Retry\w*)\b/;
+
+function textOf(
+  { runtime, start, message }: FatalException,
+  lines: readonly string[],
+): Pick<FatalError, 'text' | 'cause'> {
   if (runtime !== 'python')
-    return [message, ...lines.slice(start).filter((line) => !/^\s+at /.test(line))].join('\n');
-  const before = lines.slice(0, start).filter((line) => /^\S/.test(line));
-  const hasCause = before.at(-1)?.startsWith('The above exception was the direct cause') === true;
-  return hasCause ? `${message}\n${before.at(-2)}` : message;
+    return { text: [message, ...lines.slice(start).filter((line) => tellingLine.test(line))].join('\n') };
+  const [link = '', cause] = lines
+    .slice(0, start)
+    .filter((line) => /^\S/.test(line))
+    .toReversed();
+  const hasCause =
+    link.startsWith('The above exception was the direct cause') ||
+    (link.startsWith('During handling of the above') && genericError.test(message));
+  return { text: message, cause: hasCause ? cause : undefined };
 }
 
 /** Otherwise the program caught the exception, printed it and exited. */

@@ -3,7 +3,7 @@
 
 import type { Node, NodeName, UnexpectedExit } from '../../core/environment.ts';
 import { crashSite, formerCrashSites } from '../../core/process/crash-site.ts';
-import { exitKind, hasGivenUp } from '../../core/process/exit-kind.ts';
+import { hasGivenUp, isPlainStop } from '../../core/process/exit-kind.ts';
 import { type Clock, nanosPerMs } from '../../core/time/clock.ts';
 import { realTime } from '../../core/time/run-time.ts';
 import { neverServed, startError } from '../failures/start-errors.ts';
@@ -73,7 +73,7 @@ export class ExitWatch {
 
   onExit(seen: UnexpectedExit): void {
     // It was told to stop, and did.
-    if (seen.isRequested === true && exitKind(seen) === 'exit') return;
+    if (seen.isRequested === true && isPlainStop(seen)) return;
     const exit = this.#withFacts(seen);
     const node = this.nodes.find(({ name }) => name === exit.node);
     const isExplained = exit.conditions !== undefined || exit.isRequested === true;

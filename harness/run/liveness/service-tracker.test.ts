@@ -47,6 +47,7 @@ it.each([
   ['a standby takes over', 'a+ b? fault heal a? a? b+', undefined],
   ['no node takes over', 'a+ b? fault heal wait a? b?', ['a buy timeout']],
   ['the leader changed during the warm-up', 'a+ b- a- b+ fault heal a- b+', undefined],
+  ['it changed just before the first fault', 'a+ b- a+ a+ a+ a+ a- b+ fault heal wait a- b+', undefined],
   ['a call that often fails begins to time out', 'a+ a- b+ b- fault heal a+ wait b?', ['b buy timeout']],
   ['a node stops serving without a fault', 'a+ b+ main b- b- heal a+ wait b-', ['b buy HTTP 503']],
 ])('%s', (_, script, lost) => {

@@ -16,6 +16,9 @@ interface Tally {
   /** Before the first fault, from its first success on. */
   calls: number;
   successes: number;
+  /** The latest success, and the first one if failures came before it. */
+  succeededAt?: number;
+  tookOverAt?: number;
   /** After the last heal. */
   servedAt?: number;
   failedAt?: number;
@@ -76,6 +79,8 @@ export class ServiceTracker {
       if (tally === undefined) continue;
       const isServed = needs === 'success' ? isAnswer(op) : !isTimeout(op);
       if (this.#phase === 'before') {
+        if (isServed && tally.successes === 0 && tally.failedAt !== undefined) tally.tookOverAt = op.time;
+        tally[isServed ? 'succeededAt' : 'failedAt'] = op.time;
         tally.successes += Number(isServed);
         tally.calls += Number(tally.successes > 0);
       } else if (!isServed) {
@@ -119,7 +124,9 @@ export class ServiceTracker {
 
 /** If a node has served only some of its calls, success does not depend on the node alone, and one node is enough. */
 function largerBaseline({ tallies, before }: Service): Service['before'] {
-  const serving = [...tallies].filter(([, { successes }]) => successes > 0);
+  // A leader that another node has replaced does not serve beside it.
+  const takeover = Math.max(0, ...[...tallies.values()].map(({ tookOverAt = 0 }) => tookOverAt));
+  const serving = [...tallies].filter(([, { succeededAt = -1 }]) => succeededAt >= takeover);
   const isErratic = serving.some(([, { calls, successes }]) => calls - successes > maxFailedShare * calls);
   const count = isErratic ? 1 : serving.length;
   return count >= before.count ? { nodes: serving.map(([node]) => node), count } : before;

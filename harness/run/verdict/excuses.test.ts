@@ -30,7 +30,16 @@ function runOf(calls: readonly Call[], facts: Partial<RecordedFacts> = {}, plan:
       } as const,
     ]),
   );
-  const faults = faultBands(['kill', 'power', 'partition', 'clock', 'disk-full', 'membership', 'upgrade']);
+  const faults = faultBands([
+    'kill',
+    'pause',
+    'power',
+    'partition',
+    'clock',
+    'disk-full',
+    'membership',
+    'upgrade',
+  ]);
   const roles = [role('app'), role('db'), role('cache')];
   const whole = { nodes: ['app', 'db', 'cache'], roles, faults, environment: 'sim', ...plan };
   const usedNodes = { app: ['db'], db: [], cache: [] };
@@ -92,9 +101,22 @@ describe('a supervised process', () => {
       'crash',
     ],
     ['an upgrade of such a service', [[10, 'upgrade', { version: '2', targets: ['cache'] }]], 'crash'],
-    ['a fault on itself', killed('app', 1, 9), 'crash'],
+    ['its own kill', killed('app', 1, 9), 'crash'],
+    ['its own pause', [[1, 'pause', on('app', { now: 'paused' })]], 'service-down'],
   ])('after %s', (_, calls, ruling) => {
     expect(rulings(calls, [exitAt(10)])).toEqual([ruling]);
+  });
+
+  it('is not excused by a replica that has given up too', () => {
+    const exits = [60, 90, 120, 150].map((seconds, i) =>
+      exitAt(seconds, i % 2 === 0 ? { uses: ['db', 'cache'] } : { node: 'cache', uses: ['db', 'app'] }),
+    );
+    expect(rulings(killed('db', 10, 20), exits)).toEqual([
+      'idle-connection',
+      'idle-connection',
+      'crash',
+      'crash',
+    ]);
   });
 
   it('may give up when its service has crashed', () => {

@@ -126,7 +126,8 @@ const exitExcuses: readonly Excuse[] = [
     effect: 'valid',
     exit: (exit) =>
       has(exit, 'removed') && !has(exit, 'joining') && hasGivenUp(exit) && 'it was removed from the cluster',
-    outage: (outage) => has(outage, 'removed') && 'it was removed from the cluster',
+    outage: (outage) =>
+      has(outage, 'removed') && !has(outage, 'joining') && 'it was removed from the cluster',
   },
   {
     id: 'stopping',
@@ -155,7 +156,7 @@ const exitExcuses: readonly Excuse[] = [
     id: 'service-down',
     what: 'Giving up',
     where:
-      'A node with a restart policy, if a fault or an exit hit a service that it uses, or the link to it',
+      'A node with a restart policy, if a fault or an exit hit a service that it uses, or the link to it, or if a fault paused it, slowed it or changed its clock',
     howLong: `Until ${graceSeconds} s after that service is back`,
     why: 'Crash-only software leaves retries to its supervisor.',
     effect: 'valid',
@@ -187,7 +188,8 @@ const exitExcuses: readonly Excuse[] = [
     why: 'It may have finished, or be a worker that gave up. Set `oneShot` on its role.',
     effect: 'stall',
     exit(exit, run) {
-      const outage = isCompletion(exit) && outagesBefore(exit, run).at(-1);
+      const outage =
+        isCompletion(exit) && outagesBefore(exit, run).findLast(({ node }) => node !== exit.node);
       return (
         outage &&
         `it may be a job, or a worker that gave up after ${outageText(outage)}; set oneShot on its role to true or false`

@@ -33,10 +33,10 @@ export class FaultReach {
     return undefined;
   }
 
-  /** The faults on the used nodes, and on the links among them and their user. A fault that is still active never ends. */
+  /** The faults on the used nodes, on the links among them and their user, and those that delay the user itself. A fault that is still active never ends. */
   disruptions(user: NodeName, used: readonly NodeName[]): readonly Disruption[] {
     const key = JSON.stringify([user, used]);
-    const found = this.#disruptions.get(key) ?? (used.length === 0 ? [] : this.#findDisruptions(user, used));
+    const found = this.#disruptions.get(key) ?? this.#findDisruptions(user, used);
     this.#disruptions.set(key, found);
     return found;
   }
@@ -47,12 +47,14 @@ export class FaultReach {
     const group = [...new Set([...used, user])];
     const hasMember = (side: Json | undefined) =>
       Array.isArray(side) && group.some((each) => side.includes(each));
-    const lasting = nodeFaults(history, this.#bands, group, Infinity).filter(({ node, kind, startIndex }) => {
-      const { grudge, between } = calls.get(startIndex)?.outcome.evidence ?? {};
-      if (isJsonObject(grudge)) return hasMember(grudge[node]);
-      if (Array.isArray(between)) return between.filter(hasMember).length > 1;
-      return used.includes(node) || kind === 'links';
-    });
+    const lasting = nodeFaults(history, this.#bands, group, Infinity).filter(
+      ({ node, kind, fault, startIndex }) => {
+        const { grudge, between } = calls.get(startIndex)?.outcome.evidence ?? {};
+        if (isJsonObject(grudge)) return hasMember(grudge[node]);
+        if (Array.isArray(between)) return between.filter(hasMember).length > 1;
+        return used.includes(node) || (kind === 'links' && used.length > 0) || isDelay(kind, fault);
+      },
+    );
     const upgrades = this.#calls.flatMap((call) =>
       used
         .filter((node) => changesVersion(call, node))
@@ -65,6 +67,11 @@ export class FaultReach {
     );
     return [...lasting, ...upgrades];
   }
+}
+
+/** To a node that is held up, or whose clock jumps, its leases and requests have timed out. */
+function isDelay(kind: FaultOfNode['kind'], fault: string): boolean {
+  return kind === 'paused' || kind === 'clock' || ['slow-cpu', 'slow-thread', 'slow-disk'].includes(fault);
 }
 
 function changesVersion({ outcome: { evidence } }: FaultCall, node: NodeName): boolean {

@@ -1,5 +1,6 @@
 // Relates an exit to the times at which the services that its node uses were down. Pure.
 
+import { hasGivenUp } from '../../core/process/exit-kind.ts';
 import type { Disruption, FaultReach } from './fault-reach.ts';
 import type { RecordedExit } from './recorded-facts.ts';
 
@@ -21,6 +22,8 @@ export function outagesBefore(
   const earlier = exits.filter(({ at = Infinity }) => at <= exitedAt);
   const ownExits = earlier
     .filter(({ node, mayBeJob }) => node !== user && services.includes(node) && mayBeJob !== true)
+    // Otherwise two nodes that use each other could excuse each other for ever.
+    .filter((other) => !(other.isSupervised === true && other.uses?.includes(user) && hasGivenUp(other)))
     .map(({ node, at = 0 }) => ({ fault: 'an exit', node, from: at, to: at }));
   return [...ownExits, ...reach.disruptions(user, services)]
     .filter(({ from }) => from <= exitedAt)

@@ -15,13 +15,13 @@ import { faultOf } from './search-space.ts';
 
 /** `stopped` says why the campaign stopped the trial. That neither interrupts the campaign nor counts as a harness failure. */
 export function trialChecklist(
-  { verdict: { checklist = [] }, history, plan }: TestRun,
+  { verdict: { checklist = [] }, history, plan, usedNodes }: TestRun,
   recovery: RecoveryPlan | undefined,
   stopped: string | undefined,
 ): Checklist {
   const isComplete = checklist.some(({ name, status }) => name === completionGoal.name && status === 'met');
   if (stopped === undefined || isComplete) return checklist;
-  const stall = recovery && stallAtEnd({ history, plan }, recovery, stopped);
+  const stall = recovery && stallAtEnd({ history, plan, ...(usedNodes && { usedNodes }) }, recovery, stopped);
   const others = checklist.filter(
     ({ kind, status }) => status === 'violated' || (kind !== 'run' && kind !== stall?.kind),
   );
@@ -33,7 +33,7 @@ const minStallMs = 5_000;
 
 /** A stuck store often uses up the CPU limit, with its own retries or its clients', before the recovery timeout. */
 function stallAtEnd(
-  { history, plan }: Pick<TestRun, 'history' | 'plan'>,
+  { history, plan, ...facts }: Pick<TestRun, 'history' | 'plan' | 'usedNodes'>,
   { writes }: RecoveryPlan,
   stopped: string,
 ): ChecklistItem | undefined {
@@ -45,8 +45,12 @@ function stallAtEnd(
   const ms = quietMs(progress, now);
   if (!isStalled(progress, now) || ms < minStallMs) return undefined;
   const detail = `stalled: the healed store had accepted no write for ${Math.floor(ms / 1000)} s when it was ${stopped}`;
-  const ruling = excuseOutage({ nodes: clientNodes(plan) }, judgedRun(plan, history, { exits: [] }, true));
-  return notShown(recoveryGoal, detail, ruling?.effect === 'unknown' ? undefined : 'stall');
+  const ruling = excuseOutage(
+    { nodes: clientNodes(plan) },
+    judgedRun(plan, history, { ...facts, exits: [] }, true),
+  );
+  if (ruling?.effect !== 'unknown') return notShown(recoveryGoal, detail, 'stall');
+  return notShown(recoveryGoal, `${detail} (excused, because ${ruling.reason})`);
 }
 
 /** The faults that did not reach anything that the workload uses, whatever targets the trial drew for them. */
