@@ -129,12 +129,12 @@ export function builtInChecker(spec: BuiltInChecker, options: CheckOptions = {})
     });
   }
   if (spec.checker === 'actions') return actionsChecker(spec);
-  if (spec.checker === 'kv') return kvChecker(spec.allow);
+  if (spec.checker === 'kv') return kvChecker(spec.allow, {}, options.known);
   const model = modelNamed(spec.model ?? '')?.make();
   const orderChecker = model && linearizable({ ...options, model });
   if (spec.checker === 'linearizable') return orderChecker;
   const elementChecker = objectChecker(analyses[spec.checker], spec);
-  return orderChecker === undefined ? elementChecker : inTurn(elementChecker, orderChecker);
+  return orderChecker === undefined ? elementChecker : inTurn(elementChecker, orderChecker, options.known);
 }
 
 function lazyChecker(name: string, load: () => Promise<Checker>): Checker {

@@ -2,8 +2,8 @@
 // verdicts.
 
 import type { Budget, CheckResult } from '../checker.ts';
-import { notShown } from '../checklist.ts';
 import type { History } from '../history/history.ts';
+import { areExplained, withUnsearchedRest } from '../known-violations.ts';
 import type { Model } from '../model.ts';
 import { algorithmNames, currentName } from './check-subhistory.ts';
 import { withoutNilReads } from './explain/nil-reads.ts';
@@ -69,10 +69,9 @@ export async function check<State>(
   const counterexamples = verdicts.some(({ decision }) => decision.validity === 'invalid')
     ? await (await import('./explain/explain.ts')).explainWorst(history, verdicts, budget, assumptionModel)
     : [];
-  const hidden =
-    counterexamples.length > 0 && counterexamples.every(({ shape }) => known.includes(shape))
-      ? await (await import('./explain/behind-known.ts')).violationBehind(known, history, verdicts, budget)
-      : 'nothing';
+  const hidden = areExplained(counterexamples, known)
+    ? await (await import('./explain/behind-known.ts')).violationBehind(known, history, verdicts, budget)
+    : 'nothing';
   const summarized = summarize({
     ...checked,
     model: model.name,
@@ -80,17 +79,12 @@ export async function check<State>(
     ms: performance.now() - started,
     budget,
   });
-  const result = hidden === 'undecided' ? { ...summarized, checklist: [unsearched] } : summarized;
+  const result = hidden === 'undecided' ? withUnsearchedRest(summarized) : summarized;
   const isSplit = verdicts.some(({ subhistory }) => subhistory.key !== verdicts[0]?.subhistory.key);
   return model.isKeyedByDefault === true && isSplit
     ? { ...result, summary: `${result.summary}; ${splitNote}` }
     : result;
 }
-
-const unsearched = notShown(
-  { kind: 'check', name: 'other violations' },
-  'the budget ran out before the rest of the history was checked for other violations',
-);
 
 const splitNote =
   'the history was split by key (set keyed: false in the model if a call affects other keys, or keyed: true if none does)';

@@ -6,11 +6,12 @@ import type { Budget } from '../../checker.ts';
 import type { Counterexample } from '../../counterexample.ts';
 import type { History } from '../../history/history.ts';
 import type { Operation } from '../../history/operation.ts';
+import { isExplained } from '../../known-violations.ts';
 import { checkSubhistory } from '../check-subhistory.ts';
 import type { Verdict } from '../key-queue.ts';
 import { shrink } from '../shrink/shrink.ts';
 import { type Subhistory, subhistoryOf } from '../subhistory.ts';
-import { explain, lostDataShapes, staleDataShapes } from './explain.ts';
+import { explain } from './explain.ts';
 import { isRead } from './nil-reads.ts';
 
 type Hidden = Counterexample | 'nothing' | 'undecided';
@@ -44,7 +45,7 @@ function searchKey<State>(
     if (decision.validity !== 'invalid') return decision.validity === 'valid' ? 'nothing' : 'undecided';
     const shrunk = shrink(rest, decision, budget);
     const found = explain({ history, model, key, all, size, shrunk });
-    if (!known.some((kind) => isSymptomOf(kind, found))) return found;
+    if (!isExplained(found, known)) return found;
     const operations = rest
       .operations()
       .flatMap((each) => (each.id === shrunk.culprit.id ? withUnknownOutcome(each) : each));
@@ -55,12 +56,4 @@ function searchKey<State>(
 function withUnknownOutcome(operation: Operation): readonly Operation[] {
   const { result: _, ...invoked } = operation;
   return isRead(operation) ? [] : [{ ...invoked, completedAt: Infinity }];
-}
-
-/** An old value shows in several ways. After a loss, any later result can be wrong, but no value can come from nowhere. */
-function isSymptomOf(kind: string, { shape }: Counterexample): boolean {
-  if (kind === shape) return true;
-  if (lostDataShapes.some((lost) => lost === kind))
-    return shape !== 'never-written' && shape !== 'failed-took-effect';
-  return staleDataShapes.some((stale) => stale === kind) && staleDataShapes.includes(shape);
 }

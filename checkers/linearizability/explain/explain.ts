@@ -7,6 +7,7 @@ import { countSharedFaults } from '../../faults/shared-faults.ts';
 import type { History } from '../../history/history.ts';
 import type { Operation } from '../../history/operation.ts';
 import { type Json, sameValue } from '../../json.ts';
+import { lostDataShapes, staleDataShapes } from '../../known-violations.ts';
 import type { Model } from '../../model.ts';
 import { operationRef } from '../../operation-reference.ts';
 import { plural } from '../../plural.ts';
@@ -99,14 +100,6 @@ type Staleness = Pick<StaleRead, 'age' | 'faults'>;
 function compareReads(a: Staleness | undefined, b: Staleness | undefined): number {
   return (b?.faults ?? 0) - (a?.faults ?? 0) || (b?.age ?? 0) - (a?.age ?? 0);
 }
-
-export const lostDataShapes: readonly ViolationShape[] = ['lost-write', 'lost-element', 'lost-append'];
-export const staleDataShapes: readonly ViolationShape[] = [
-  'stale-read',
-  'reads-backwards',
-  'reads-disagree',
-  'other',
-];
 
 /** Lost data ranks above wrong data, which ranks above stale data. Violations that may be recording artifacts come last. */
 function rank({ shape, validIf }: Counterexample): number {

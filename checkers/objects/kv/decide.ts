@@ -21,11 +21,16 @@ export type Decision = { readonly found: Findings } & (
   | { readonly validity: 'unknown'; readonly cause: GaveUp | { readonly rejected: string } }
 );
 
-/** Throws a BudgetError if the budget runs out outside the search. */
-export function decide(recording: Recording, allow: readonly string[], budget: Budget): Decision {
+/** `known`: the shapes of violations that must not hide others. Throws a BudgetError if the budget runs out outside the search. */
+export function decide(
+  recording: Recording,
+  allow: readonly string[],
+  budget: Budget,
+  known: readonly string[] = [],
+): Decision {
   const { history, scale } = recording;
   const checkpoint = checkpointOf(budget);
-  const found = new Findings(history, scale);
+  const found = new Findings(history, scale, known);
   const invalid = (findings: Findings): Decision | undefined => {
     const violations = kvKinds.flatMap((kind) =>
       allow.includes(kind) ? [] : (findings.first.get(kind) ?? []),
@@ -64,7 +69,7 @@ export function decide(recording: Recording, allow: readonly string[], budget: B
   let witness = search.quickly();
   let rejected = witness && verifyKvWitness(kv, witness, allow, checkpoint);
   if (witness === undefined || rejected !== undefined) {
-    const findings = allow.length === 0 ? found : new Findings(history, scale);
+    const findings = allow.length === 0 ? found : new Findings(history, scale, known);
     if (needsRules) applyAllRules(findings);
     const violation = invalid(findings);
     if (violation !== undefined) return violation;

@@ -5,11 +5,13 @@ import type { Budget, Checker, CheckResult } from '../../checker.ts';
 import type { Counterexample } from '../../counterexample.ts';
 import { phases } from '../../faults/fault-spans.ts';
 import type { Json } from '../../json.ts';
+import { withUnsearchedRest } from '../../known-violations.ts';
 import { list, seconds } from '../../linearizability/explain/describe-operation.ts';
 import { spanOf } from '../../linearizability/explain/explanation.ts';
 import { operationRef } from '../../operation-reference.ts';
 import { decideReadings } from '../../readings/decide-readings.ts';
 import { type Answers, questionNames } from '../../readings/questions.ts';
+import { violationsBehind } from './behind-known.ts';
 import { type Decision, decide } from './decide.ts';
 import { countedKinds, countsOf, validSummary, whyInconclusive } from './kv-summary.ts';
 import { kvClause, operationAt } from './kv-text.ts';
@@ -21,8 +23,15 @@ import type { KvCall } from './specification/kv-history.ts';
 
 const maxOperations = 8;
 
-/** `allow`: the guarantees that are waived. Their violations are counted, and everything else is still checked. */
-export function kvChecker(allow: readonly string[] = [], answers: Answers = {}): Checker {
+/**
+ * `allow`: the guarantees that are waived. Their violations are counted, and everything else is still checked. `known`: kinds of
+ * violations, such as `stale-read`, behind which the check looks for others.
+ */
+export function kvChecker(
+  allow: readonly string[] = [],
+  answers: Answers = {},
+  known: readonly string[] = [],
+): Checker {
   return {
     name: 'kv',
     async check(history, budget) {
@@ -32,7 +41,7 @@ export function kvChecker(allow: readonly string[] = [], answers: Answers = {}):
       try {
         const { result } = await decideReadings<{ readonly result: CheckResult }>(async (reading) => {
           const recording = readRecording(history, reading, checkpointOf(budget));
-          return weighAnswers(recording) ?? { result: checkRecording(recording, allow, budget) };
+          return weighAnswers(recording) ?? { result: checkRecording(recording, allow, known, budget) };
         }, settled);
         return result;
       } catch (error) {
@@ -50,11 +59,23 @@ const adapterAnswers: Answers = Object.fromEntries(
   questionNames.filter((name) => name !== 'counters').map((name) => [name, false]),
 );
 
-function checkRecording(recording: Recording, allow: readonly string[], budget: Budget): CheckResult {
+function checkRecording(
+  recording: Recording,
+  allow: readonly string[],
+  known: readonly string[],
+  budget: Budget,
+): CheckResult {
   const started = performance.now();
   const { ignored } = recording;
-  const decision = decide(recording, allow, budget);
+  const decision = decide(recording, allow, budget, known);
   const result = { ...resultOf(recording, decision, allow, budget), ...(ignored.length > 0 && { ignored }) };
+  if (decision.validity === 'invalid' && decision.violations.every(({ shape }) => known.includes(shape))) {
+    const hidden = violationsBehind(known, recording, { decision, allow }, budget);
+    if (hidden === 'undecided') return withUnsearchedRest(result, 'the search reached no decision');
+    const others = hidden.map((finding) => counterexampleOf(finding, recording));
+    const counterexamples = [...others, ...(result.counterexamples ?? [])];
+    return { ...result, summary: others[0]?.sentence ?? result.summary, counterexamples };
+  }
   if (decision.validity !== 'valid' || result.validity !== 'valid') return result;
   const details = { ...Object(result.details), ...keyDetails(decision, performance.now() - started) };
   return { ...result, details: { ...details, kv: result.details } };

@@ -3,6 +3,7 @@
 import type { ElementFault, ViolationShape, WatchEvidence } from '../../../counterexample.ts';
 import type { History } from '../../../history/history.ts';
 import type { Json } from '../../../json.ts';
+import { isExplained } from '../../../known-violations.ts';
 import { valueText } from '../../../linearizability/explain/describe-operation.ts';
 import { actor, earlier } from '../../../linearizability/explain/explanation.ts';
 import type { Sighting } from '../facts/sightings.ts';
@@ -51,12 +52,14 @@ export interface Finding {
 
 export class Findings {
   readonly counts = new Map<Kind, number>();
-  /** The first finding of each kind. */
+  /** The first finding of each kind. One whose shape is known gives way to one that the known shapes do not explain. */
   readonly first = new Map<Kind, Finding>();
   readonly history: History;
   readonly #scale: RevisionScale;
+  readonly #known: readonly string[];
 
-  constructor(history: History, scale: RevisionScale) {
+  constructor(history: History, scale: RevisionScale, known: readonly string[] = []) {
+    this.#known = known;
     this.history = history;
     this.#scale = scale;
   }
@@ -67,7 +70,10 @@ export class Findings {
 
   add(kind: Kind, describe: () => Finding): void {
     this.counts.set(kind, (this.counts.get(kind) ?? 0) + 1);
-    if (!this.first.has(kind)) this.first.set(kind, describe());
+    const first = this.first.get(kind);
+    if (first !== undefined && !this.#known.includes(first.shape)) return;
+    const finding = describe();
+    if (first === undefined || !isExplained(finding, this.#known)) this.first.set(kind, finding);
   }
 
   /** The node or process of the operation that was invoked at `id`. */

@@ -1,0 +1,39 @@
+// What the checkers share when they look for other violations behind known ones, such as those that a gate accepts.
+
+import type { CheckResult } from './checker.ts';
+import { notShown } from './checklist.ts';
+import type { Counterexample, ViolationShape } from './counterexample.ts';
+
+export const lostDataShapes: readonly ViolationShape[] = ['lost-write', 'lost-element', 'lost-append'];
+export const staleDataShapes: readonly ViolationShape[] = [
+  'stale-read',
+  'reads-backwards',
+  'reads-disagree',
+  'other',
+];
+
+type Shaped = Pick<Counterexample, 'shape'>;
+
+/** Whether there are violations, and each is of a `known` kind or a symptom of one. */
+export function areExplained(violations: readonly Shaped[], known: readonly string[]): boolean {
+  return violations.length > 0 && violations.every((violation) => isExplained(violation, known));
+}
+
+export function isExplained({ shape }: Shaped, known: readonly string[]): boolean {
+  return known.some((kind) => isSymptomOf(kind, shape));
+}
+
+/** An old value shows in several ways. After a loss, any later result can be wrong, but no value can come from nowhere. */
+function isSymptomOf(kind: string, shape: ViolationShape): boolean {
+  if (kind === shape) return true;
+  if (lostDataShapes.some((lost) => lost === kind))
+    return shape !== 'never-written' && shape !== 'failed-took-effect';
+  const isStale = kind === 'impossible-count' || staleDataShapes.some((stale) => stale === kind);
+  return isStale && staleDataShapes.includes(shape);
+}
+
+/** The result of a check that could not look behind its known violations. Accepting those leaves this item open. */
+export function withUnsearchedRest(result: CheckResult, why = 'the budget ran out'): CheckResult {
+  const detail = `the rest of the history was not checked for other violations: ${why}`;
+  return { ...result, checklist: [notShown({ kind: 'check', name: 'other violations' }, detail)] };
+}
