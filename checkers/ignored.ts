@@ -1,6 +1,7 @@
 // The parts of a recorded history that a check did not use. The verdict names them, since they may have shown a violation.
 
 import { groupedDigits } from './grouped-digits.ts';
+import { withoutNumbers } from './history/error-meanings.ts';
 import { bare } from './json-errors.ts';
 import { plural } from './plural.ts';
 
@@ -16,8 +17,6 @@ const kinds: readonly Ignored['kind'][] = ['record', 'field', 'member', 'error']
 /** Leaves room for the rest of a verdict line. */
 const maxTextLength = 110;
 
-const numbers = /\b0x[\da-f]+|\b(?=[a-f]*\d)[\da-f]{8,}(?:-[\da-f]{4,})*\b|\d+(?:[.:]\d+)*/gi;
-
 export class IgnoredCounts {
   readonly #counts = new Map<Ignored['kind'], Map<string, Ignored>>(kinds.map((kind) => [kind, new Map()]));
 
@@ -27,8 +26,7 @@ export class IgnoredCounts {
 
   add(kind: Ignored['kind'], name: string, count = 1): void {
     const counts = this.#counts.get(kind);
-    // Errors that differ only in numbers, such as ports, are one error. A status code alone is not grouped.
-    const group = kind === 'error' && !/^(?:http\W?)?\d+$/i.test(name) ? name.replaceAll(numbers, 'N') : name;
+    const group = kind === 'error' ? withoutNumbers(name) : name;
     const before = counts?.get(group) ?? { name, count: 0 };
     if (count > 0)
       counts?.set(group, { kind, name: before.name === name ? name : group, count: before.count + count });

@@ -50,7 +50,7 @@ it.each<[string, 'valid' | 'invalid' | 'unknown', RegExp, readonly ScriptedOp[]]
     'an unacknowledged element that no node has',
     'valid',
     /converged/,
-    [invoke(2, 'add', 1), info(2, 'add'), ...reads([], [])],
+    [...add(2), invoke(2, 'add', 1), info(2, 'add'), ...reads([2], [2])],
   ],
   [
     'an unacknowledged element that some nodes have',
@@ -58,7 +58,7 @@ it.each<[string, 'valid' | 'invalid' | 'unknown', RegExp, readonly ScriptedOp[]]
     /disagree/,
     [invoke(2, 'add', 1), info(2, 'add'), ...reads([1], [])],
   ],
-  ['no read after the last add', 'unknown', /no read came after/, [...reads([], []), ...add(1)]],
+  ['no read after the last add', 'unknown', /no read succeeded after/, [...reads([], []), ...add(1)]],
   [
     'a partition that was never repaired',
     'unknown',

@@ -2,6 +2,8 @@
 // everything acknowledged and nothing that was never added. Earlier reads may be stale.
 
 import type { ViolationShape } from '../counterexample.ts';
+import { countWrites } from '../evidence/count-writes.ts';
+import { objectCalls } from '../evidence/object-calls.ts';
 import { isFinalTimeout } from '../faults/final-timeout.ts';
 import type { History } from '../history/history.ts';
 import type { Operation } from '../history/operation.ts';
@@ -14,19 +16,15 @@ import {
   type Anomaly,
   type ObjectAnalysis,
   type ObjectOperations,
-  type Total,
+  objectsOf,
 } from '../objects/object-checker.ts';
 import { registerKey } from '../objects/register/register-model.ts';
 import { elementsRead } from '../objects/set/elements-read.ts';
 import { followElements, setElements } from '../objects/set/set-elements.ts';
-import { plural } from '../plural.ts';
 import { isFaultActiveAtEnd } from './last-fault.ts';
+import { withoutFinalRead } from './unread-clients.ts';
 
-function describeGuarantee(total: Total): string {
-  const silent = total('silentNodes');
-  if (silent === 0) return 'all nodes converged on everything that was added';
-  return `the final reads agree on everything that was added, but ${plural(silent, 'node')} did not answer any`;
-}
+const promise = 'all nodes converged on everything that was added';
 
 /** The analyses by model name. */
 export const convergedObjects: Readonly<Record<string, ObjectAnalysis>> = {
@@ -34,17 +32,20 @@ export const convergedObjects: Readonly<Record<string, ObjectAnalysis>> = {
     name: 'convergence',
     kinds: ['lost', 'unexpected', 'apart', 'duplicated'],
     counts: ['elements', 'finalReads', 'silentNodes', 'unpropagated'],
-    promise: describeGuarantee,
+    promise,
     refuses: setElements.refuses,
     analyse: analyseSet,
+    countWrites: setElements.countWrites,
   },
   counter: {
     name: 'convergence',
     kinds: ['impossible', 'apart'],
     counts: ['finalReads', 'silentNodes'],
-    promise: describeGuarantee,
+    promise,
     refuses: counterCalls,
     analyse: analyseCounter,
+    countWrites: (history) =>
+      countWrites(history, { ...objectCalls.counter, answering: [] }, { needsFinalRead: true }),
   },
 };
 
@@ -60,16 +61,12 @@ const settlingNanos = 1e9;
 function finalReads(object: ObjectOperations): readonly Operation[] | string {
   const { history, operations } = object;
   if (isFaultActiveAtEnd(history)) return 'the last fault was not healed';
-  const changed = operations.reduce(
-    (last, operation) => Math.max(last, changedAt(operation)),
-    lastNemesisEvent(history),
-  );
+  const changed = lastChange(object);
   const span = history.time(history.length - 1) - history.time(0);
   const since = changed < 0 ? 0 : history.time(changed) + Math.min(settlingNanos, span / 10);
   const reads = operations.filter(({ call, result }) => call.f === 'read' && result !== undefined);
-  if (reads.length === 0) return 'no read succeeded';
   const later = reads.filter(({ invokedAt }) => invokedAt > changed);
-  if (later.length === 0) return 'no read came after the last add and the last fault';
+  if (later.length === 0) return 'no read succeeded after the last add and the last fault';
   // Without times, as in Jepsen's history.txt, the last read of each client counts.
   const endsEarly = history.hasTimes ? undefined : processesEndingEarly(object);
   const settled = later.filter(
@@ -93,12 +90,31 @@ function processesEndingEarly({ operations, failed }: ObjectOperations): Readonl
   return new Set(unfinished.map(({ process }) => process));
 }
 
-/** Nothing is known about the final state of a node that clients called, but that answered no final read. */
-function countFinalReads(object: ObjectOperations, reads: readonly Operation[], found: Anomalies): void {
-  const silent = new Set([...object.operations, ...object.failed].flatMap(({ node }) => node ?? []));
-  for (const read of reads) silent.delete(actor(read));
-  found.count('finalReads', reads.length);
-  found.count('silentNodes', silent.size);
+/** Like {@link finalReads}, and notes the nodes that answered none. */
+function countFinalReads(object: ObjectOperations, found: Anomalies): readonly Operation[] | string {
+  const reads = finalReads(object);
+  const answered = typeof reads === 'string' ? [] : reads;
+  found.withoutFinalRead = withoutFinalRead(object, answered, lastChange(object));
+  found.count('finalReads', answered.length);
+  found.count('silentNodes', found.withoutFinalRead.length);
+  return reads;
+}
+
+/** Whether the final reads of a history with one object leave out a node or a client. */
+export function hasFailedFinalReads(history: History): boolean {
+  return [...objectsOf(history, true).values()].some((object) => {
+    const found = new Anomalies();
+    countFinalReads(object, found);
+    return found.withoutFinalRead.length > 0;
+  });
+}
+
+/** The position of the last acknowledged add or fault. */
+function lastChange({ history, operations }: ObjectOperations): number {
+  return operations.reduce(
+    (last, operation) => Math.max(last, changedAt(operation)),
+    lastNemesisEvent(history),
+  );
 }
 
 function changedAt({ call, completedAt }: Operation): number {
@@ -121,9 +137,8 @@ function analyseSet(object: ObjectOperations, found: Anomalies): string | undefi
     const first = allAnomalies.first.get(kind);
     if (first !== undefined) found.find(kind, () => first, allAnomalies.counts.get(kind));
   }
-  const reads = finalReads(object);
+  const reads = countFinalReads(object, found);
   if (typeof reads === 'string') return reads;
-  countFinalReads(object, reads, found);
   const results = reads.map((read) => {
     const elements = elementsRead(read.result?.value) ?? [];
     return { read, elements, has: new Set(elements.map(registerKey)) };
@@ -178,9 +193,8 @@ const disagreement = {
 };
 
 function analyseCounter(object: ObjectOperations, found: Anomalies): string | undefined {
-  const reads = finalReads(object);
+  const reads = countFinalReads(object, found);
   if (typeof reads === 'string') return reads;
-  countFinalReads(object, reads, found);
   const sums = possibleSums(object.operations);
   const [min, max] = [Math.min(...sums), Math.max(...sums)];
   const sumOf = ({ result }: Operation) => countRead(result ?? {});

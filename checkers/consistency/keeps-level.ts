@@ -1,10 +1,14 @@
 // The checker for systems that guarantee less than linearizability.
 
 import type { Budget, Checker, CheckResult } from '../checker.ts';
+import { countWrites } from '../evidence/count-writes.ts';
+import { requireEvidence } from '../evidence/evidence.ts';
+import { objectCalls } from '../evidence/object-calls.ts';
 import { type Guarantee, guaranteeNames, type RequiredGuarantee } from '../guarantees.ts';
 import type { History } from '../history/history.ts';
 import type { Json } from '../json.ts';
 import { isLinearizable } from '../linearizability/check.ts';
+import { withoutNilReads } from '../linearizability/explain/nil-reads.ts';
 import { objectChecker } from '../objects/object-checker.ts';
 import { modelNamed } from '../objects/registry.ts';
 import { plural } from '../plural.ts';
@@ -34,15 +38,30 @@ export function keepsConsistency(
 export function keepsLevel(model: string, level: Guarantee, settings: RecordingSettings = {}): Checker {
   return {
     name: consistencyChecker,
-    async check(history, budget): Promise<CheckResult> {
-      const result = checkLevel(history, model, level, settings, budget);
-      const isUndecided = result.validity === 'unknown' && budget.giveUp(0) === undefined;
-      if (!isUndecided || !(await isLinearizableWith(history, model, settings, budget))) return result;
-      return {
-        validity: 'valid',
-        summary: `${guaranteeNames[level]} holds: the history is linearizable, which is stronger`,
-      };
+    async check(history, budget) {
+      const result = await decideLevel(history, model, level, settings, budget);
+      const calls = objectCalls[model];
+      if (calls === undefined) return result;
+      return requireEvidence(result, () =>
+        countWrites(settings.nilReads === 'unknown' ? withoutNilReads(history) : history, calls, settings),
+      );
     },
+  };
+}
+
+async function decideLevel(
+  history: History,
+  model: string,
+  level: Guarantee,
+  settings: RecordingSettings,
+  budget: Budget,
+): Promise<CheckResult> {
+  const result = checkLevel(history, model, level, settings, budget);
+  const isUndecided = result.validity === 'unknown' && budget.giveUp(0) === undefined;
+  if (!isUndecided || !(await isLinearizableWith(history, model, settings, budget))) return result;
+  return {
+    validity: 'valid',
+    summary: `${guaranteeNames[level]} holds: the history is linearizable, which is stronger`,
   };
 }
 
@@ -62,14 +81,7 @@ function checkLevel(
       summary: `${guaranteeNames[level]} cannot be checked, because ${objects}`,
     };
   }
-  const { completed, size } = objects.table;
-  if (!completed.subarray(0, size).some((end) => end < history.length)) {
-    return {
-      validity: 'unknown',
-      summary: 'nothing to check: no operation succeeded',
-      lacks: [{ of: 'success' }],
-    };
-  }
+  const { size } = objects.table;
   const guarantees = checkGuarantees(objects, false, budget);
   const { verdict, reason } = guarantees[level];
   const isDecided = verdict === 'holds' || (verdict === 'unknown' && objects.anyStart === undefined);

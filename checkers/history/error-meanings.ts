@@ -1,5 +1,6 @@
 // What the error codes of common stores and clients say about a call. An error that fits none of these is not interpreted.
 
+import { quoted } from '../json-errors.ts';
 import type { OpError } from './operation.ts';
 
 /** `rejected`: the condition of a write was false. `absent`: the key does not exist. `unanswered`: the store gave no answer. */
@@ -45,6 +46,49 @@ export function meaningOf(error: OpError | undefined): ErrorMeaning | undefined 
 /** The code, or the text of an error that was recorded without one. */
 export function errorName({ code, message }: OpError): string {
   return code === 'error' ? (message ?? code) : code;
+}
+
+/** `the error "no rows"`. */
+export function errorText(error: OpError): string {
+  return `the error ${quoted(errorName(error))}`;
+}
+
+const maxSubjectLength = 60;
+
+/** A word for the error on the command line, such as `no-rows`. Errors that differ only in numbers, or in the call's key, share one. */
+export function errorSubject(error: OpError, key = ''): string {
+  const wordsOf = (text: string): string => `-${text.toLowerCase().replaceAll(/[^\p{L}\p{N}]+/gu, '-')}-`;
+  const name = withoutNumbers(errorName(error));
+  const keyWords = wordsOf(withoutNumbers(key)).replaceAll(/-+/g, '-');
+  const words = keyWords === '-' ? wordsOf(name) : wordsOf(name).replace(keyWords, '-key-');
+  const subject = words.replaceAll(/^-+|-+$/g, '') || 'error';
+  // Wrapped errors differ at either end.
+  return subject.length <= maxSubjectLength ? subject : `${subject.slice(0, 20)}-${shortHash(subject)}`;
+}
+
+function shortHash(text: string): string {
+  let hash = 0;
+  for (let i = 0; i < text.length; i++) hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193);
+  return (hash >>> 0).toString(36);
+}
+
+const numbers = /\b0x[\da-f]+|\b(?=[a-f]*\d)[\da-f]{8,}(?:-[\da-f]{4,})*\b|\d+(?:[.:]\d+)*/gi;
+
+/** Errors that differ only in numbers, such as ports, are one error. A status code alone stays as it is. */
+export function withoutNumbers(name: string): string {
+  return /^(?:http\W?)?\d+$/i.test(name) ? name : name.replaceAll(numbers, 'N');
+}
+
+/** Whether the error can only mean that the key is absent. At the end of a longer error, "not found" may be about anything. */
+export function saysAbsent(error: OpError): boolean {
+  const [first = '', ...details] = error.code.split(':');
+  const isAbsent = (code: string): boolean => meaningOf({ code }) === 'absent';
+  return isAbsent(first) && (/key|node|blob|object/i.test(first) || details.every(isAbsent));
+}
+
+/** Whether the error mentions a timeout other than that of connecting, after which nothing was sent. */
+export function mayMeanTimeout({ code, message = '' }: OpError): boolean {
+  return /(?<!connect[\W_]?)time[d\W_]{0,2}out|deadline[\W_]?exceeded/i.test(`${code} ${message}`);
 }
 
 /** Whether the error says that a queue or a stack had no element. */

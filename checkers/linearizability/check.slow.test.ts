@@ -140,7 +140,7 @@ describe('golden histories', () => {
     const result = await runCheck(script);
     expect(result).toMatchObject({
       validity: 'unknown',
-      summary: 'nothing to check: no operation succeeded',
+      summary: 'nothing to check: no call returned a result',
     });
   });
 

@@ -1,11 +1,32 @@
 import type { Checker } from '../checker.ts';
+import { type CountOptions, countWrites } from '../evidence/count-writes.ts';
+import { requireEvidence } from '../evidence/evidence.ts';
+import { objectCalls } from '../evidence/object-calls.ts';
 import type { Model } from '../model.ts';
 import { type CheckOptions, check } from './check.ts';
+import { withoutNilReads } from './explain/nil-reads.ts';
+
+interface LinearizableOptions<State> extends CheckOptions {
+  readonly model: Model<State>;
+  /** The state that a built-in model starts from, if it is not empty. */
+  readonly initial?: CountOptions['initial'];
+}
 
 /** Checks every key of the history against the model. See {@link check} for the verdicts. */
-export function linearizable<State>(options: { readonly model: Model<State> } & CheckOptions): Checker {
+export function linearizable<State>(options: LinearizableOptions<State>): Checker {
+  const { model, initial, nilReads } = options;
+  // Only a custom model knows which of its calls write.
+  const isBuiltIn = model.type?.source !== undefined || initial === 'unknown';
+  const calls = isBuiltIn ? objectCalls[model.name] : undefined;
   return {
     name: 'linearizable',
-    check: (history, budget) => check(history, options.model, budget, options),
+    async check(history, budget) {
+      const result = await check(history, model, budget, options);
+      if (calls === undefined) return result;
+      const recorded = history.readingFailures(model);
+      return requireEvidence(result, () =>
+        countWrites(nilReads === 'unknown' ? withoutNilReads(recorded) : recorded, calls, { initial }),
+      );
+    },
   };
 }

@@ -61,7 +61,7 @@ function sentence(validity: Validity, checked: Checked): string {
     case 'unknown':
       return succeeded || verdicts.some(({ decision }) => decision.validity === 'unknown')
         ? describeUndecided(verdicts, checked.budget)
-        : 'nothing to check: no operation succeeded';
+        : 'nothing to check: no call returned a result';
     case 'invalid': {
       const [first] = counterexamples;
       const open = verdicts.filter(({ decision }) => decision.validity === 'unknown').length;

@@ -157,7 +157,7 @@ describe('violations', () => {
     ],
     [
       'bank',
-      'wrong total: n3 read a total of 95, but all accounts should add up to 100 (the most frequent total)',
+      'wrong total: n3 read a total of 95, but all accounts should add up to 100 (the total of the first read)',
       [
         [0, 5, 'read', undefined, { a: 50, b: 50 }],
         [0, 5, 'read', undefined, { a: 45, b: 55 }],
@@ -339,8 +339,8 @@ describe('valid histories', () => {
   });
 
   it.each<[ObjectCheckerName, Call[], string]>([
-    ['set', [[0, 5, 'add', 1]], 'no read succeeded'],
-    ['queue', [[0, 5, 'enqueue', 1]], 'no dequeue succeeded'],
+    ['set', [[0, 5, 'add', 1]], 'no successful read followed 1 acknowledged write'],
+    ['queue', [[0, 5, 'enqueue', 1]], 'no successful read followed 1 acknowledged write'],
     ['ids', [[0, 5, 'generate', undefined, fail]], 'no ID was generated'],
   ])('%s: a history without observations is not valid', async (checker, calls, why) => {
     expect(await check(checker, calls)).toMatchObject({

@@ -4,6 +4,7 @@
 import { setImmediate } from 'node:timers/promises';
 import type { Budget, Checker, CheckResult, GaveUp, UnknownReason } from '../checker.ts';
 import type { Counterexample, ElementFault, ViolationEvidence, ViolationShape } from '../counterexample.ts';
+import { requireEvidence, type WriteCounts } from '../evidence/evidence.ts';
 import { groupedDigits } from '../grouped-digits.ts';
 import type { History } from '../history/history.ts';
 import type { Operation } from '../history/operation.ts';
@@ -54,6 +55,8 @@ export class Anomalies {
   readonly first = new Map<string, Anomaly>();
   /** Nanoseconds until each element was visible to all; absent if that is not measured. */
   untilVisible: readonly number[] | undefined;
+  /** In a check of convergence: the nodes or clients whose final state is unknown. */
+  withoutFinalRead: readonly string[] = [];
 
   count(name: string, times = 1): void {
     this.counts.set(name, (this.counts.get(name) ?? 0) + times);
@@ -84,8 +87,10 @@ export interface ObjectAnalysis<Operations extends ObjectOperations = ObjectOper
   readonly counts: readonly string[];
   /** Why a call, or the form of its result, is unknown; undefined if it is not. */
   readonly refuses: Refuses;
-  /** Returns why nothing could be checked, such as "no read succeeded". */
+  /** Returns why the object could not be checked, such as "the last fault was not healed". */
   analyse(object: Operations, found: Anomalies): string | undefined;
+  /** The writes that a valid result rests on. */
+  countWrites(history: History, total: Total): WriteCounts;
   /** Why a history without violations still does not show the guarantee; undefined if it does. */
   readonly inconclusive?: (total: Total, allow: readonly string[]) => Inconclusive | undefined;
   /** What was shown if there is no finding, such as "no element was lost". It must claim no more than `analyse` checks. */
@@ -130,12 +135,15 @@ export function objectChecker(
         all.push({ key, object, found, undecided: analysis.analyse(object, found) });
         await setImmediate();
       }
-      return resultOf(analysis, all, allow);
+      return requireEvidence(resultOf(analysis, all, allow), () => ({
+        ...analysis.countWrites(history, totalOf(all)),
+        withoutFinalRead: [...new Set(all.flatMap(({ found }) => found.withoutFinalRead))],
+      }));
     },
   };
 }
 
-function objectsOf(history: History, isWhole: boolean): Map<string | undefined, ObjectOperations> {
+export function objectsOf(history: History, isWhole: boolean): Map<string | undefined, ObjectOperations> {
   type Growing = ObjectOperations & { readonly operations: Operation[]; readonly failed: Operation[] };
   const objects = new Map<string | undefined, Growing>();
   for (let index = 0; index < history.length; index++) {
@@ -151,6 +159,10 @@ function objectsOf(history: History, isWhole: boolean): Map<string | undefined, 
   return objects;
 }
 
+function totalOf(all: readonly Analysed[]): Total {
+  return (what) => all.reduce((sum, { found }) => sum + (found.counts.get(what) ?? 0), 0);
+}
+
 function resultOf(
   { name, kinds, counts, countedPerResult, promise, inconclusive, describe }: ObjectAnalysis,
   all: readonly Analysed[],
@@ -160,8 +172,7 @@ function resultOf(
   const operations = countCalls(all.map(({ object }) => object));
   // Counts of zero would suggest that something was checked.
   const examined = all.filter(({ found, undecided }) => undecided === undefined || found.first.size > 0);
-  const total = (what: string): number =>
-    all.reduce((sum, { found }) => sum + (found.counts.get(what) ?? 0), 0);
+  const total = totalOf(all);
   const untilVisible = examined.flatMap(({ found }) => found.untilVisible ?? []);
   const details = {
     objects: all.length,

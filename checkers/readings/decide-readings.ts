@@ -1,7 +1,8 @@
 // A guess neither convicts nor acquits: a history gets a verdict only if all of its plausible readings agree.
 
 import { type CheckResult, isOutOfBudget } from '../checker.ts';
-import { type Answers, answerWord, type QuestionName, questions } from './questions.ts';
+import { describeDisagreement } from './describe-disagreement.ts';
+import { type Answers, nameOf, type QuestionId, type QuestionName, questionOf } from './questions.ts';
 import { Reading } from './reading.ts';
 
 interface Checked {
@@ -21,13 +22,13 @@ export async function decideReadings<T extends Checked>(
   check: (reading: Reading) => Promise<T | Evidence>,
   settled: Answers = {},
 ): Promise<T> {
-  const queue = new Map<string, readonly QuestionName[]>([['', []]]);
+  const queue = new Map<string, readonly QuestionId[]>([['', []]]);
   const tried: Tried<T>[] = [];
   for (const assumed of queue.values()) {
     const reading = new Reading(assumed, settled);
     const checked = await check(reading);
     if (checked !== 'contradicted' && 'shows' in checked) {
-      const { assumption } = questions[checked.shows];
+      const { assumption } = questionOf(checked.shows);
       const decided = await decideReadings(check, { ...settled, [checked.shows]: true });
       return withAssumptions(decided, [assumption], `; the results show that ${assumption}`);
     }
@@ -36,20 +37,34 @@ export async function decideReadings<T extends Checked>(
       tried.push({ reading, checked });
     }
     const fits = checked !== 'contradicted' && checked.result.validity !== 'invalid';
-    for (const name of reading.open) {
-      if (settled[name] !== undefined || (fits && questions[name].isDocumented)) continue;
-      const next = [...new Set([...assumed, name])].sort();
-      queue.set(next.join(), next);
+    for (const id of reading.open) {
+      if (fits && questionOf(id).isDocumented) continue;
+      const next = withAlternative(reading, id);
+      queue.set(next.toSorted().join(), next);
     }
   }
   return combine(tried);
 }
 
+/** The subjects of one question are tried one at a time and all together, and not in every combination. */
+function withAlternative({ assumed, open }: Reading, id: QuestionId): readonly QuestionId[] {
+  const isSibling = (other: QuestionId): boolean => nameOf(other) === nameOf(id);
+  const others = assumed.filter((other) => !isSibling(other));
+  if (assumed.includes(id)) return assumed;
+  const isSecondSubject = others.length < assumed.length && questionOf(id).perSubject !== undefined;
+  return [...others, ...(isSecondSubject ? [...open].filter(isSibling) : [id])];
+}
+
 function combine<T extends Checked>(tried: readonly Tried<T>[]): T {
   const first = tried[0] as Tried<T>;
   const { validity } = first.checked.result;
-  const dissent = tried.find(({ checked }) => checked.result.validity !== validity);
-  if (dissent !== undefined) return { ...first.checked, result: disagreement(first, dissent) };
+  const dissents = tried
+    .map(({ reading, checked: { result } }) => ({ reading, result }))
+    .filter(({ result }) => result.validity !== validity);
+  const definite = dissents.find(({ result }) => result.validity !== 'unknown')?.result.validity ?? 'unknown';
+  const [dissent, ...others] = dissents.filter(({ result }) => result.validity === definite);
+  if (dissent !== undefined)
+    return { ...first.checked, result: describeDisagreement(first.checked.result, [dissent, ...others]) };
   if (validity !== 'invalid') return first.checked;
   // An earlier violation may be due to a wrong reading.
   const { checked, reading } = tried.reduce((best, each) =>
@@ -76,34 +91,4 @@ function withAssumptions<T extends Checked>(checked: T, added: readonly string[]
     ...checked,
     result: { ...result, summary: result.summary + clause, details: { ...details, assumptions } },
   };
-}
-
-function disagreement(first: Tried, dissent: Tried): CheckResult {
-  const { assumed, examples } = dissent.reading;
-  const asked = assumed.map((name) =>
-    examples.has(name) ? `${examples.get(name)}: ${questions[name].text}` : questions[name].text,
-  );
-  const readings = [first, dissent].map((each) => {
-    const { validity, summary } = each.checked.result;
-    return { flags: flagsFor(assumed, each === dissent), validity, summary };
-  });
-  const verdicts = readings.map(({ validity, flags }) => `${validity} with ${flags}`);
-  const { ignored } = first.checked.result;
-  return {
-    validity: 'unknown',
-    summary: `${asked.join(' And ')} The history is ${verdicts.join(', and ')}`,
-    details: { readings },
-    ...(ignored && { ignored }),
-  };
-}
-
-function flagsFor(names: readonly QuestionName[], isAlternative: boolean): string {
-  return ['model', 'assume']
-    .flatMap((flag) => {
-      const words = names
-        .filter((name) => (questions[name].flag ?? 'assume') === flag)
-        .map((name) => answerWord(name, isAlternative));
-      return words.length === 0 ? [] : `--${flag} ${words.join(',')}`;
-    })
-    .join(' ');
 }

@@ -4,9 +4,11 @@ export interface Question {
   readonly text: string;
   /** The values of the flag that settles the question. The first is the default, and the second the alternative. */
   readonly answers: readonly [string, string];
-  /** Defaults to `assume`. */
-  readonly flag?: 'model';
-  /** The alternative, as a clause that fits after "assuming that". */
+  /** The flags of the two answers, by default `assume`. The value of `initial` is the question's subject. */
+  readonly flags?: readonly [string, string];
+  /** For a question that each distinct error answers on its own: its text for several, and the words before `:ERROR`. */
+  readonly perSubject?: { readonly text: string; readonly answers: readonly [string, string] };
+  /** The alternative, as a clause that fits after "assuming that". `%s` stands for the subject. */
   readonly assumption: string;
   /** The manual defines the default, so a history that is correct under it needs no other reading. */
   readonly isDocumented: boolean;
@@ -16,8 +18,32 @@ const table = {
   errorsAreAnswers: {
     text: 'does it mean that the call found nothing?',
     answers: ['errors-are-failures', 'errors-are-answers'],
+    perSubject: { text: 'does each mean that nothing was found?', answers: ['failure', 'answer'] },
     assumption: 'an error such as "not found" is an answer',
     isDocumented: false,
+  },
+  indefiniteTimeouts: {
+    text: 'can a call that failed with it have taken effect? If so, record it as info.',
+    answers: ['timeouts-are-definite', 'timeouts-are-indefinite'],
+    perSubject: {
+      text: 'can a call that failed with each have taken effect? If so, record it as info.',
+      answers: ['definite', 'indefinite'],
+    },
+    assumption: 'a call that failed with a timeout may have taken effect',
+    isDocumented: true,
+  },
+  markersAreAbsent: {
+    text: 'does it mean that the call found nothing?',
+    answers: ['markers-are-values', 'markers-are-absent'],
+    assumption: '%s means that the call found nothing',
+    isDocumented: true,
+  },
+  initialValue: {
+    text: 'did the store start empty?',
+    answers: ['starts-empty', ''],
+    flags: ['assume', 'initial'],
+    assumption: 'the initial value is %s',
+    isDocumented: true,
   },
   zeroCountFailed: {
     text: 'did a write that reports no change take effect?',
@@ -34,7 +60,7 @@ const table = {
   queue: {
     text: 'are push and pop the calls of a stack or of a queue?',
     answers: ['stack', 'queue'],
-    flag: 'model',
+    flags: ['model', 'model'],
     assumption: 'push and pop are the calls of a queue',
     isDocumented: true,
   },
@@ -93,18 +119,53 @@ export type QuestionName = keyof typeof table;
 
 export const questions: Readonly<Record<QuestionName, Question>> = table;
 
-/** By question: whether its alternative holds. */
-export type Answers = { readonly [name in QuestionName]?: boolean };
+/** A question, alone or about one subject, as in `errorsAreAnswers:no-rows`. */
+export type QuestionId = QuestionName | `${QuestionName}:${string}`;
+
+/** By question: whether its alternative holds. An answer about a subject overrides the general one. */
+export type Answers = { readonly [id in QuestionId]?: boolean };
 
 export const questionNames = Object.keys(table) as readonly QuestionName[];
 
-/** Such as `sorted-pages`. */
-export function answerWord(name: QuestionName, isAlternative: boolean): string {
-  return questions[name].answers[isAlternative ? 1 : 0];
+export function questionId(name: QuestionName, subject: string): QuestionId {
+  return `${name}:${subject}`;
+}
+
+export function nameOf(id: QuestionId): QuestionName {
+  return id.split(':')[0] as QuestionName;
+}
+
+export function subjectOf(id: QuestionId): string | undefined {
+  return id.includes(':') ? id.slice(id.indexOf(':') + 1) : undefined;
+}
+
+export function questionOf(id: QuestionId): Question {
+  return questions[nameOf(id)];
+}
+
+/** Such as `sorted-pages` or `failure:no-rows`. */
+export function answerWord(id: QuestionId, isAlternative: boolean): string {
+  const { answers, perSubject } = questionOf(id);
+  const [subject, at] = [subjectOf(id), isAlternative ? 1 : 0] as const;
+  return subject === undefined || perSubject === undefined
+    ? answers[at]
+    : `${perSubject.answers[at]}:${subject}`;
 }
 
 export function answerWords(answers: Answers): string[] {
-  return questionNames.flatMap((name) =>
-    answers[name] === undefined ? [] : answerWord(name, answers[name]),
+  return Object.entries(answers).map(([id, answer]) => answerWord(id as QuestionId, answer === true));
+}
+
+/** The values of `--assume` about this subject, or the general ones. */
+export function assumeWords(subject?: string): ReadonlyMap<string, readonly [QuestionId, boolean]> {
+  const ids = questionNames.flatMap((name) => {
+    if (subject === undefined) return name;
+    return questions[name].perSubject === undefined ? [] : questionId(name, subject);
+  });
+  const answers = ids.flatMap((id) => [[id, false] as const, [id, true] as const]);
+  return new Map(
+    answers
+      .filter(([id, answer]) => (questionOf(id).flags?.[Number(answer)] ?? 'assume') === 'assume')
+      .map((answer) => [answerWord(...answer), answer]),
   );
 }

@@ -1,11 +1,12 @@
 // Adapts the transaction checker to the general checker interface.
 
 import type { Budget, Checker, CheckResult } from '../checker.ts';
+import { requireEvidence } from '../evidence/evidence.ts';
 import { groupedDigits } from '../grouped-digits.ts';
 import type { History } from '../history/history.ts';
 import type { Json } from '../json.ts';
 import { list } from '../linearizability/explain/describe-operation.ts';
-import { requireCommittedWrite } from './committed-writes.ts';
+import { countTransactionWrites } from './count-writes.ts';
 import { counterexamplesOf, withReaders } from './explain/counterexamples.ts';
 import { witnessesOf } from './explain/explain-edge.ts';
 import { transactionOf } from './explain/transaction-of.ts';
@@ -44,7 +45,7 @@ function checkHistory(history: History, options: TransactionOptions, budget: Bud
   try {
     const table = tableOfHistory(history, options.initial);
     const result = resultOf(history, checkTransactions(table, options.consistency, budget), options);
-    return requireCommittedWrite(result, table, history, options.initial);
+    return requireEvidence(result, () => countTransactionWrites(table));
   } catch (error) {
     if (!(error instanceof TransactionError)) throw error;
     return { validity: 'unknown', summary: cannotBeChecked(history, error) };

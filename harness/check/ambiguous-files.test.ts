@@ -14,10 +14,51 @@ const on = (key: string, f: string, argument?: unknown, result?: unknown, after 
   { key },
 ];
 const unanswered = (f: string, value: unknown): Line => [f, value, _, { type: 'info' }];
+const txn = (...ops: unknown[]): Line => ['txn', ops, ops];
+const timedOut = { type: 'fail', error: 'i/o timeout' };
 
 it.each<[name: string, flags: string, lines: Line[]]>([
   ['a vague error', '', [['write', 4], read(4), failing('read', 'sql: no rows in result set')]],
   ['an indeterminate error', '', [['write', 4], read(4), failing('read', 'NoNode', 'info')]],
+  ['a wrapped error', '', [['write', 4], read(4), failing('read', 'leader lookup: not found')]],
+  [
+    'a wrapped error of an update',
+    '--model kv',
+    [
+      on('k', 'put', 4, { version: 1 }),
+      on('k', 'get', _, 4),
+      on('k', 'update', { value: 5, ifVersion: 1 }, _, { type: 'fail', error: 'shard: not found' }),
+    ],
+  ],
+  ['a first read of zero', '', [read(0), ['cas', [0, 3]], read(3)]],
+  ['a first count', '--model counter', [read(7), ['add', 1], read(8)]],
+  [
+    'a start of its own for each key',
+    '',
+    [on('a', 'read', _, 1), on('b', 'read', _, 2), on('a', 'write', 3), on('a', 'read', _, 3)],
+  ],
+  [
+    'a start under a weaker guarantee',
+    '--model register --consistency sequential',
+    [read(0), ['write', 3], read(3)],
+  ],
+  ['a start of transactions', '', [txn(['r', 1, 0], ['w', 1, 1]), txn(['r', 1, 1], ['r', 2, 0])]],
+  ...['', '(nil)', '<nil>', 'NOT_FOUND'].map((marker): [string, string, Line[]] => [
+    `the result "${marker}"`,
+    '',
+    [['write', 'x'], read('x'), ['delete'], read(marker)],
+  ]),
+  [
+    'an empty string in a kv',
+    '--model kv',
+    [on('k', 'get', _, { value: '' }), on('k', 'put', 'x'), on('k', 'get', _, { value: 'x' })],
+  ],
+  ['a failed timeout', '', [['write', 1], ['write', 2, _, timedOut], read(2)]],
+  [
+    'a failed timeout of a transaction',
+    '',
+    [txn(['append', 1, 1]), ['txn', [['append', 1, 2]], _, timedOut], txn(['r', 1, [1, 2]])],
+  ],
   ['a miss', '', [['write', 4], read(4), failing('read', 'memcache: cache miss')]],
   ['an error in a field', '', [['write', 4], read(4), ['read', _, _, { type: 'fail', httpStatus: 404 }]]],
   ['an error in a result', '', [['write', 4], read(4), ['read', _, { err: 'NoSuchKey' }, { type: 'fail' }]]],
@@ -81,14 +122,13 @@ const repeatedKey = [
   on('a10', 'put', 1),
   on('', 'list', { after: 'a10' }, ['a10', 'a9']),
 ];
-const txn = (...ops: unknown[]): Line => ['txn', ops, ops];
 
 it.each<[name: string, flags: string, lines: Line[], expected: RegExp]>([
   ['a clear error', '', [['write', 4], failing('read', 'NoNode')], /^INVALID: stale read/],
   [
     'an overruled error',
     '--assume errors-are-failures',
-    [['write', 4], failing('read', 'NoNode')],
+    [['write', 4], read(4), failing('read', 'NoNode')],
     /^VALID.*error NoNode/,
   ],
   ['an empty stack', '', [['push', 4], failing('pop', 'EmptyStackException')], /^INVALID/],
@@ -96,7 +136,7 @@ it.each<[name: string, flags: string, lines: Line[], expected: RegExp]>([
   [
     'a network error',
     '',
-    [['write', 4], failing('read', 'dial: no such host')],
+    [['write', 4], read(4), failing('read', 'dial: no such host')],
     /^VALID.*not checked: error/,
   ],
   ['a cas that matched nothing', '', [['write', 4], ['cas', [5, 6], { affectedRows: 0 }], read(4)], /^VALID/],
@@ -161,6 +201,55 @@ it.each<[name: string, flags: string, lines: Line[], expected: RegExp]>([
     ],
     /^INVALID[^]*--workload ids/,
   ],
+  ['only reads of an empty list', '', [read([]), read([])], /^UNKNOWN: nothing to check/],
+  ['only reads of loaded data', '--initial 7', [read(7)], /^VALID/],
+  ['an explicit start', '--initial 1', [read(0), ['write', 3], read(3)], /^INVALID/],
+  [
+    'a stale read after another start',
+    '',
+    [read(0), ['write', 3], read(3), read(0)],
+    /^INVALID: stale read.*initial value is 0/,
+  ],
+  ['a marker that is also written', '', [['write', ''], ['delete'], read('')], /^INVALID/],
+  ['a lost write behind a marker', '', [['write', 'x'], read('')], /^INVALID/],
+  ['a harmless failed timeout', '', [['write', 1], ['write', 2, _, timedOut], read(1)], /^VALID/],
+  [
+    'a refused write that took effect',
+    '',
+    [['write', 1], ['write', 2, _, { type: 'fail', error: 'connect timeout' }], read(2)],
+    /^INVALID/,
+  ],
+  [
+    'the history of a run',
+    '',
+    [
+      ['phase', 'main', { status: 'applied' }, { type: 'info' }, { process: 'nemesis' }],
+      read(0),
+      ['write', 3],
+      read(3),
+    ],
+    /^INVALID/,
+  ],
+  [
+    'money that stays lost',
+    '',
+    [read({ a: 9 }), read({ a: 8 }), ['transfer', { from: 'a', to: 'b', amount: 1 }], read({ a: 7, b: 1 })],
+    /^INVALID: wrong total: process 1 read a total of 8/,
+  ],
+  [
+    'an answer about another error',
+    '--assume answer:no-rows',
+    [['write', 4], read(4)],
+    /^VALID[^]*answer:no-rows has no effect/,
+  ],
+  ['two starts', '--initial 0 --assume starts-empty', [read()], /^refused: .*contradict/],
+  ["Elle's name for transactions", '--model list-append', [txn(['r', 1, []])], /^refused: .*need no model/],
+  [
+    'threads for transactions',
+    '--threads 0',
+    [txn(['w', 1, 1], ['r', 1, 1])],
+    /^VALID[^]*--threads has no effect/,
+  ],
   ['an unknown answer', '--assume sorted-page', [read()], /^refused: --assume: .*sorted-pages/],
   ['both answers', '--assume sorted-pages,unsorted-pages', [read()], /^refused: .*contradict/],
 ])('%s', async (_name, flags, lines, expected) => {
@@ -178,6 +267,46 @@ it.each([
     checkText(jsonLines(['add', 4], read(elements)), `${flags} --allow duplicated`);
   expect(await check([4, 4])).toMatch(/^VALID/);
   expect(await check([4, 4, 5])).toMatch(/^INVALID/);
+});
+
+it('each error gets its own question and its own answer', async () => {
+  const text = jsonLines(
+    ['write', 4],
+    failing('read', 'region 7 not found'),
+    read(4),
+    failing('read', 'no rows'),
+  );
+  const verdictWith = async (answers: string) =>
+    (await checkText(text, `--assume ${answers}`)).split('\n')[0];
+  expect(await checkText(text)).toMatch(/^UNKNOWN: the errors "region 7 not found" and "no rows"/);
+  expect(await verdictWith('failure:region-n-not-found')).toMatch(
+    /^UNKNOWN: the error "no rows".*answer:no-rows/,
+  );
+  expect(await verdictWith('failure:region-n-not-found,answer:no-rows')).toMatch(/^INVALID/);
+  expect(await verdictWith('failure:region-n-not-found,failure:no-rows')).toMatch(/^VALID/);
+  expect(await verdictWith('errors-are-failures')).toMatch(/^VALID/);
+  expect(await verdictWith('errors-are-failures,answer:no-rows')).toMatch(/^INVALID/);
+});
+
+it('the answer about a vague error does not dismiss a clear one', async () => {
+  const lines: Line[] = [failing('read', 'NoNode'), ['write', 4], read(4), failing('read', 'no rows')];
+  expect(await checkText(jsonLines(...lines))).toMatch(/^UNKNOWN: .*valid with --assume failure:no-rows,/);
+});
+
+it('many distinct errors share a question', async () => {
+  const errors = [...'abcdefghijklmnopqrstuvwxyz'].map((name) => failing('read', `table ${name} not found`));
+  const text = jsonLines(...errors.slice(0, -1), ['write', 4], read(4), ...errors.slice(-1));
+  expect(await checkText(text)).toMatch(/^UNKNOWN: .*invalid with --assume answer:other-errors/);
+});
+
+it.each([
+  ['200', '502', /^VALID/],
+  ['200', '404', /^INVALID: stale read/],
+  ['503', '404', /^UNKNOWN: nothing to check/],
+])('a table has the HTTP status %s for a write and %s for a read', async (written, last, expected) => {
+  const first = written === '200' ? 'GET,1,200,5E-01,1' : 'GET,,404,5E-01,1';
+  const rows = ['op,value,status,start_ms,end_ms', `PUT,1,${written},0,2.5E-01`, first, `GET,,${last},2,3`];
+  expect(await checkText(rows.join('\n'))).toMatch(expected);
 });
 
 it('a verdict stays short, and the lines below it have the rest', async () => {

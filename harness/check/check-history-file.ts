@@ -1,6 +1,7 @@
 // Checks a history file with a model or checker, which is inferred from its calls if none is given.
 
 import { existsSync, statSync } from 'node:fs';
+import { hasFailedFinalReads } from '../../checkers/consistency/converged-objects.ts';
 import { withCustomFields, withKnownFields } from '../../checkers/formats/fields/known-fields.ts';
 import {
   type LoadedHistory,
@@ -21,6 +22,7 @@ import { isModelFile, requestedModel } from './requested-model.ts';
 import {
   checkersOf,
   defaultModel,
+  hasBroadcasts,
   hasTransactions,
   isKeyValueHistory,
   onlyWorkload,
@@ -65,6 +67,7 @@ async function inferModelAndCheck(
     format === undefined &&
     options.allow === undefined &&
     options.map === undefined &&
+    options.assume === undefined &&
     keyed !== true &&
     path !== standardStream &&
     statSync(path).size > largeFileBytes
@@ -101,19 +104,15 @@ async function inferModelAndCheck(
   if (consistency === undefined) {
     const run = await checkRecorded(path, recorded, { ...options, model }, listener, model === 'stack');
     const mayLag = options.initial === undefined && hasBroadcasts(loaded);
-    if (run.result.validity !== 'invalid' || !mayLag) return run;
-    listener.note('a broadcast need not be linearizable, so the verdict is that of --workload broadcast');
+    if (!mayLag || (run.result.validity !== 'invalid' && !hasFailedFinalReads(loaded.history))) return run;
+    listener.note(
+      'a broadcast must reach every node, but need not be linearizable, so the verdict is that of --workload broadcast',
+    );
   }
   const spec = requireLevel({ checker: 'linearizable', model }, 'eventual') as ConsistencyChecker;
   // After a first check, the notes on the file have been shown.
   const remaining = consistency === undefined ? { ...listener, note: () => {} } : listener;
   return checkRecorded(path, recorded, { ...options, spec }, remaining);
-}
-
-function hasBroadcasts({ history }: LoadedHistory): boolean {
-  const { columns, dictionary } = history.raw;
-  const first = columns.f.indexOf(dictionary.intern('broadcast'));
-  return first !== -1 && !history.isNemesis(first);
 }
 
 function modelRequiredError(

@@ -1,16 +1,11 @@
 // Checks a recorded history with the chosen model or checker, under each of its plausible readings.
 
-import {
-  hasAcknowledgedWrite,
-  hasAttemptedWrite,
-  hasChangingReads,
-  hasObservedWrite,
-  hasOnlyBlindWrites,
-  noAcknowledgedWrite,
-  nothingToCheck,
-} from '../../checkers/acknowledged-writes.ts';
 import { type Budget, type Checker, type CheckResult, checkSafely } from '../../checkers/checker.ts';
 import type { RecordingSettings } from '../../checkers/consistency/objects.ts';
+import { hasAttemptedWrite, showsData } from '../../checkers/evidence/count-writes.ts';
+import { noAcknowledgedWrite } from '../../checkers/evidence/evidence.ts';
+import { objectCalls } from '../../checkers/evidence/object-calls.ts';
+import { phases } from '../../checkers/faults/fault-spans.ts';
 import { withKnownCalls } from '../../checkers/formats/calls/known-calls.ts';
 import { withoutRepeatedElements } from '../../checkers/formats/calls/repeated-elements.ts';
 import { checkable, type LoadedHistory, type ReadOptions } from '../../checkers/formats/read-history-file.ts';
@@ -21,8 +16,9 @@ import { withoutNilReads } from '../../checkers/linearizability/explain/nil-read
 import { linearizable } from '../../checkers/linearizability/linearizable.ts';
 import { kvChecker } from '../../checkers/objects/kv/kv-checker.ts';
 import { objectChecker } from '../../checkers/objects/object-checker.ts';
-import type { ModelEntry } from '../../checkers/objects/registry.ts';
+import { type ModelEntry, modelNamed } from '../../checkers/objects/registry.ts';
 import { decideReadings } from '../../checkers/readings/decide-readings.ts';
+import { askAboutStart, assumedStart } from '../../checkers/readings/initial-values.ts';
 import type { Reading } from '../../checkers/readings/reading.ts';
 import {
   type BuiltInChecker,
@@ -30,14 +26,20 @@ import {
   type ConsistencyChecker,
   type ObjectChecker,
 } from '../../checkers/registry.ts';
+import { defined } from '../core/defined.ts';
 import { inputName } from '../plan/flags/input-name.ts';
 import type { TestRun } from '../run/finished-run.ts';
 import { budgetOf, type CheckFileOptions, type CheckListener } from './check-file-options.ts';
 import { checkLoadedHistory } from './check-loaded-history.ts';
 import { bankFrom, hasVersions, isModelFile, modelOf, requestedModel, startOf } from './requested-model.ts';
-import { rejectUnknownCalls } from './suggest-models.ts';
+import { hasBroadcasts, rejectUnknownCalls } from './suggest-models.ts';
 import { suggestingWeakerCheck } from './suggest-weaker-check.ts';
-import { refuseAllow, reportReadOptions, reportSearchOptions } from './unused-options.ts';
+import {
+  refuseAllow,
+  reportReadOptions,
+  reportSearchOptions,
+  reportUnusedAnswers,
+} from './unused-options.ts';
 
 /** `mayBeQueue`: the model was inferred from push and pop. */
 export async function checkRecorded(
@@ -72,14 +74,21 @@ export async function checkRecorded(
   const decided = await decideReadings<Prepared & { readonly result: CheckResult }>(async (reading) => {
     const entry = mayBeQueue && reading.assumes('queue') ? modelOf('queue') : model;
     const orders = reading.assumed.length === 0 ? listener.orders : undefined;
-    const prepared = await prepare(inputName(path), named, { model: entry, reading, orders }, requested);
+    const start = defined({ initial: assumedStart(reading) });
+    const prepared = await prepare(
+      inputName(path),
+      named,
+      { model: entry, reading, orders },
+      { ...requested, ...start },
+    );
+    if (reading.assumed.length === 0) reportUnusedAnswers(reading, listener);
     // The budget starts once the file is read, and covers all readings.
     budget ??= budgetOf(requested, listener);
     const result = await checkSafely(prepared.checker, prepared.loaded.history.withTimes(), budget, {
       isPartial: named.truncated !== undefined,
     });
-    const reason = result.validity === 'valid' ? whyVacuous(prepared.loaded.history, requested) : undefined;
-    return { ...prepared, result: reason === undefined ? result : nothingToCheck(result, reason) };
+    const isInDoubt = result.validity === 'invalid' && isStartOpen(named, requested);
+    return { ...prepared, result: isInDoubt ? doubtingStart(result, prepared, reading) : result };
   }, requested.assume);
   const { loaded, result } = decided;
   // The command that repeats the check must not answer the question.
@@ -129,28 +138,40 @@ async function prepare(
   const exact =
     model === undefined
       ? await checkerOf(given, { ...options, areClientsUnknown: loaded.areClientsUnknown }, search)
-      : linearizable({ ...search, model: startOf(model, options.initial), assumptions: true });
+      : linearizable({
+          ...search,
+          model: startOf(model, options.initial),
+          initial: options.initial,
+          assumptions: true,
+        });
   // The weaker checks start from empty objects.
   const checker =
     spec.checker === 'consistency' || initial !== undefined ? exact : suggestingWeakerCheck(exact, object);
   return { loaded, spec, checker, name: model?.name ?? checker.name, options };
 }
 
-/** Why a history without a violation still shows nothing. */
-function whyVacuous(history: History, { model = '', spec, initial }: CheckFileOptions): string | undefined {
-  // Only a custom model knows which of its calls write.
-  if (isModelFile(model)) return undefined;
-  // Reads of data that was loaded beforehand need no writes.
-  const isReadOnly = typeof initial === 'object' && !hasAttemptedWrite(history);
-  if (!isReadOnly && !hasWrites(history, spec, model)) return noAcknowledgedWrite;
-  return spec?.checker !== 'kv' && hasOnlyBlindWrites(history) ? 'no read succeeded' : undefined;
+/** Whether nothing says what the store held at the start. Faultline's own runs and Maelstrom's broadcasts start empty. */
+function isStartOpen(loaded: LoadedHistory, { initial, model = '' }: CheckFileOptions): boolean {
+  return (
+    initial === undefined &&
+    !isModelFile(model) &&
+    phases(loaded.history).length === 0 &&
+    !hasBroadcasts(loaded)
+  );
 }
 
-/** The workloads' checkers follow acknowledged writes, but a model also checks a write that only a read confirms. */
-function hasWrites(history: History, spec: CheckFileOptions['spec'], model: string): boolean {
-  if (hasAcknowledgedWrite(history, spec === undefined ? model : objectOf(spec))) return true;
-  if (spec?.checker === 'bank') return hasChangingReads(history);
-  return (spec === undefined || spec.checker === 'kv') && hasObservedWrite(history);
+/** A violation that another start could explain raises that question, unless the history holds no data at all. */
+function doubtingStart(
+  result: CheckResult,
+  { loaded: { history }, spec }: Prepared,
+  reading: Reading,
+): CheckResult {
+  const calls = objectCalls[objectOf(spec)];
+  if (calls !== undefined && !hasAttemptedWrite(history, calls) && !showsData(history, calls))
+    return { validity: 'unknown', summary: `nothing to check: ${noAcknowledgedWrite}` };
+  if (spec.checker === 'linearizable' || (spec.checker === 'consistency' && spec.level !== 'eventual'))
+    askAboutStart(reading, history, result, modelNamed(spec.model)?.makeFromUnknown !== undefined);
+  return result;
 }
 
 function hasReads(history: History): boolean {

@@ -1,11 +1,17 @@
 // Checks histories of transactions, which need no model.
 
-import type { Checker } from '../../checkers/checker.ts';
+import type { Budget, Checker, CheckResult } from '../../checkers/checker.ts';
+import { requireEvidence } from '../../checkers/evidence/evidence.ts';
+import { phases } from '../../checkers/faults/fault-spans.ts';
+import { failedTimeouts } from '../../checkers/formats/calls/failed-timeouts.ts';
 import { readTransactionLines } from '../../checkers/formats/read-transaction-lines.ts';
+import type { History } from '../../checkers/history/history.ts';
 import { HistoryFileError } from '../../checkers/history/history-file-error.ts';
 import type { LoadedHistory } from '../../checkers/history/history-reader.ts';
 import { type Json, sameValue } from '../../checkers/json.ts';
-import { requireCommittedWrite } from '../../checkers/transactions/committed-writes.ts';
+import { decideReadings } from '../../checkers/readings/decide-readings.ts';
+import { askAboutValue, assumedStart } from '../../checkers/readings/initial-values.ts';
+import { countTransactionWrites } from '../../checkers/transactions/count-writes.ts';
 import type { IsolationAnalysis } from '../../checkers/transactions/isolation-analysis.ts';
 import { type Level, levels } from '../../checkers/transactions/levels.ts';
 import { TransactionError } from '../../checkers/transactions/micro-operation.ts';
@@ -20,15 +26,18 @@ import {
   transactionChecker,
   violatingTransactions,
 } from '../../checkers/transactions/transactional.ts';
+import { onlyUnwrittenValue } from '../../checkers/transactions/unwritten-value.ts';
+import { defined } from '../core/defined.ts';
 import { UsageError } from '../core/errors.ts';
 import { inputName } from '../plan/flags/input-name.ts';
 import type { TestRun } from '../run/finished-run.ts';
 import { budgetOf, type CheckFileOptions, type CheckListener } from './check-file-options.ts';
 import { checkLoadedHistory } from './check-loaded-history.ts';
+import { reportSearchOptions, reportUnusedAnswers } from './unused-options.ts';
 
 /**
- * Checks a large JSON Lines file without loading the whole history; undefined if it has no
- * transactions.
+ * Checks a large JSON Lines file without loading the whole history. Undefined if it has no transactions, or if another reading of the
+ * whole file may explain its violation.
  */
 export async function checkTransactionLines(
   path: string,
@@ -42,40 +51,62 @@ export async function checkTransactionLines(
   rejectInitialList(table, options);
   const analysis = checkTransactions(table, isolationLevel(options), budgetOf(options, listener));
   const history = historyOfEvents(events, table, violatingTransactions(analysis));
+  const result = verdictOf(history.withTimes(), table, analysis, options);
+  const hasAbortedRead = analysis.anomalies.names.includes('G1a');
+  if (result.validity === 'invalid' && (hasAbortedRead || possibleStart(table, options) !== undefined))
+    return undefined;
   const truncated = cutLine === undefined ? {} : { truncated: { line: cutLine, text: '' } };
-  const loaded: LoadedHistory = { history, format: 'jsonl', notes: [], ...truncated };
-  return report(path, loaded, table, analysis, options, listener);
+  return report(path, { history, format: 'jsonl', notes: [], ...truncated }, result, options, listener);
 }
 
-export function checkLoadedTransactions(
+export async function checkLoadedTransactions(
   path: string,
-  loaded: LoadedHistory,
-  options: CheckFileOptions,
+  recorded: LoadedHistory,
+  requested: CheckFileOptions,
   listener: CheckListener,
 ): Promise<TestRun> {
-  const table = tableOf(path, loaded, initialOf(options, listener));
-  rejectInitialList(table, options);
-  const runCheck = loaded.areClientsUnknown === true ? checkWithoutClients : checkTransactions;
-  const analysis = runCheck(table, isolationLevel(options), budgetOf(options, listener));
-  return report(path, loaded, table, analysis, options, listener);
+  const runCheck = recorded.areClientsUnknown === true ? checkWithoutClients : checkTransactions;
+  let budget: Budget | undefined;
+  const decided = await decideReadings(async (reading) => {
+    const options = { ...requested, ...defined({ initial: assumedStart(reading) }) };
+    const loaded = failedTimeouts(recorded, { reading });
+    if (reading.assumed.length === 0) reportUnusedAnswers(reading, listener);
+    const table = tableOf(path, loaded, initialOf(options, listener));
+    rejectInitialList(table, options);
+    budget ??= budgetOf(options, listener);
+    const analysis = runCheck(table, isolationLevel(options), budget);
+    const result = verdictOf(loaded.history.withTimes(), table, analysis, options);
+    const isInDoubt = result.validity === 'invalid' && phases(loaded.history).length === 0;
+    const start = isInDoubt ? possibleStart(table, options) : undefined;
+    if (start !== undefined) askAboutValue(reading, start);
+    return { loaded, options, result };
+  }, requested.assume);
+  return report(path, decided.loaded, decided.result, decided.options, listener);
 }
 
-async function report(
-  path: string,
-  loaded: LoadedHistory,
+function possibleStart(table: TransactionTable, { initial, assume }: CheckFileOptions): Json | undefined {
+  return initial === undefined && assume?.initialValue !== false ? onlyUnwrittenValue(table) : undefined;
+}
+
+function verdictOf(
+  history: History,
   table: TransactionTable,
   analysis: IsolationAnalysis,
   options: CheckFileOptions,
+): CheckResult {
+  const result = resultOf(history, analysis, { consistency: isolationLevel(options) });
+  return requireEvidence(result, () => countTransactionWrites(table));
+}
+
+function report(
+  path: string,
+  loaded: LoadedHistory,
+  result: CheckResult,
+  options: CheckFileOptions,
   listener: CheckListener,
 ): Promise<TestRun> {
-  const consistency = isolationLevel(options);
-  const checker: Checker = {
-    name: transactionChecker,
-    async check(history) {
-      const result = resultOf(history, analysis, { consistency });
-      return requireCommittedWrite(result, table, history, initialOf(options, listener));
-    },
-  };
+  reportSearchOptions({ checker: transactionChecker }, options, listener);
+  const checker: Checker = { name: transactionChecker, check: async () => result };
   return checkLoadedHistory(path, loaded, checker, transactionChecker, options, listener);
 }
 
@@ -89,11 +120,8 @@ function isolationLevel({ consistency }: CheckFileOptions): Level | undefined {
 }
 
 /** Throws a UsageError for options that only models have. */
-function initialOf(
-  { initial, nilReads, algorithm, threads, assume }: CheckFileOptions,
-  { orders }: CheckListener,
-): Json {
-  const unused = Object.entries({ 'nil-reads': nilReads, algorithm, threads, orders, assume }).find(
+function initialOf({ initial, nilReads, algorithm }: CheckFileOptions, { orders }: CheckListener): Json {
+  const unused = Object.entries({ 'nil-reads': nilReads, algorithm, orders }).find(
     ([, value]) => value !== undefined,
   );
   if (unused !== undefined)

@@ -108,6 +108,25 @@ it.for(Object.entries(formats))('in %s', { timeout: 600_000 }, async ([, { write
   expect(unknown).toBeLessThan(seeds / 2);
 });
 
+it.for(Object.entries(formats))(
+  'writes that no call observes are never valid in %s',
+  async ([, { write, map }]) => {
+    const mapFlag =
+      map === undefined ? '' : `--map ${await temporaryFile('map.mjs', `export default ${map}`)}`;
+    for (let seed = 1; seed <= seeds / 2; seed++) {
+      const object = objects[seed % objects.length] as Specification;
+      const random = randomNumbers(seed);
+      // Queries succeed only until the first write. Later ones time out, or are left out.
+      const operations = drawOperations(object, random, false).flatMap((op, n): Recorded[] => {
+        if (op.f === object.write || n === 0) return [op];
+        return random() < 0.5 ? [] : [{ ...op, type: 'info', result: undefined }];
+      });
+      const flags = `${object.flags} ${mapFlag} --threads 0`;
+      expect(await checkText(write(operations), flags), `seed ${seed}`).toMatch(/^UNKNOWN: nothing to check/);
+    }
+  },
+);
+
 it('in sessions of transactions', async () => {
   for (let seed = 1; seed <= seeds; seed++) {
     const random = randomNumbers(seed);

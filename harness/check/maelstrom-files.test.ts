@@ -33,13 +33,15 @@ describe('history.txt, which has no times', () => {
     );
   });
 
-  it('does not count a client whose final read failed', async () => {
+  it('names a client whose final read failed, and does not count its earlier read', async () => {
     const text = textOf(
       call(0, 'read', 'nil', '58'),
       call(0, 'read', 'nil', 'nil', 'fail'),
       call(1, 'read', 'nil', '60'),
     );
-    expect(await checkText(text, '--workload g-counter')).toMatch(/^VALID/);
+    expect(await checkText(text, '--workload g-counter')).toMatch(
+      /^UNKNOWN: .*no final read succeeded for process 0 \(/,
+    );
   });
 
   it('gets advice only if it would be valid as eventually consistent', async () => {

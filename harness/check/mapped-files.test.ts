@@ -21,7 +21,7 @@ it.each<[name: string, text: string, code: string, expected: RegExp]>([
     /^VALID/,
   ],
   ['amounts', 'what;data;when\nadd;7;1\nread;7;3\n', byName, /^VALID[^]*checked as a counter/],
-  ['a title', 'My export\nwhat,data,when\nwrite,7,1\n', byName, /^VALID.*record above the header/],
+  ['a title', 'My export\nwhat,data,when\nwrite,7,1\nread,7,3\n', byName, /^VALID.*record above the header/],
   [
     'an unread column',
     'what,data,when,guard\nwrite,7,1,\nwrite,8,3,x\n',

@@ -20,7 +20,7 @@ describe('the result of an update', () => {
   it.each<[flags: string, update: Line, observation: Line, before?: Line]>([
     ['--model cas-register', ['cas', [1, 2]], read(2), write(1)],
     ['--model versioned-register --no-versioned', ['cas', [1, 2]], read([2, 2]), write(1)],
-    ['--model map', ['cas', { a: [null, 2] }], ['read', ['a'], { a: 2 }]],
+    ['--model map', ['cas', { a: [null, 2] }], ['read', ['a'], { a: 2 }], ['write', { a: null }]],
     ['--model mutex', ['lock'], ['unlock']],
     ['--model fenced-lock', ['acquire', 'a'], ['release', 'a']],
     ['--model queue', ['enqueue', 3], ['dequeue', _, 3]],
@@ -95,7 +95,7 @@ describe('an extra field', () => {
 
   it.each<[string, Line[], RegExp]>([
     ['holds the result of a read', [write(1), ['read', _, _, { output: 1 }]], /^VALID/],
-    ['holds a wrong result', [['read', _, _, { ret: 1 }]], /^INVALID/],
+    ['holds a wrong result', [write(2), ['read', _, _, { ret: 1 }]], /^INVALID/],
     [
       'holds the result of a cas',
       [write(1), ['cas', [1, 2], [1, 2], { result: false }], read(2)],
@@ -133,8 +133,14 @@ describe('an extra field', () => {
     ],
     [
       'says that a value was not found',
-      [['read', _, 0, { exists: false }]],
+      [['read', _, 3, { exists: false }]],
       /^refused: h:2: .* exists false/,
+    ],
+    ['says that a zero was not found', [write(0), ['read', _, 0, { found: false }]], /^INVALID: stale read/],
+    [
+      'says that a key was not there yet',
+      [['read', _, '', { found: false }], write('x'), ['read', _, 'x', { found: true }]],
+      /^VALID(?!.*not checked)/,
     ],
     [
       'is a precondition',
@@ -208,5 +214,8 @@ it.each<[string, Line, string]>([
   ['list', read(null), 'append'],
   ['set', read(null), 'add'],
 ])('an empty %s may return null', async (model, line, write) => {
-  expect(await checkText(jsonLines(line, [write, 1]), `--model ${model}`)).toMatch(/^VALID/);
+  const seen = ['list', 'set'].includes(model) ? [1] : 1;
+  expect(await checkText(jsonLines(line, [write, 1], [line[0], _, seen]), `--model ${model}`)).toMatch(
+    /^VALID/,
+  );
 });

@@ -9,8 +9,15 @@ import { UsageError } from '../core/errors.ts';
 import { entryNamed } from '../core/unknown-name.ts';
 import type { CheckFileOptions } from './check-file-options.ts';
 
+/** Elle's names. */
+const transactionModels = ['list-append', 'rw-register'];
+
 /** Throws UsageError for an unknown name. */
 export function modelOf(name: string): ModelEntry {
+  if (transactionModels.includes(name))
+    throw new UsageError(
+      `--model: transactions such as ${name} need no model; omit the flag, and choose a level with --consistency`,
+    );
   return modelNamed(name) ?? entryNamed('--model', name, models);
 }
 

@@ -126,3 +126,9 @@ export function hasTransactions(history: History): boolean {
   }
   return false;
 }
+
+export function hasBroadcasts({ history }: LoadedHistory): boolean {
+  const { columns, dictionary } = history.raw;
+  const first = columns.f.indexOf(dictionary.intern('broadcast'));
+  return first !== -1 && !history.isNemesis(first);
+}

@@ -1,5 +1,7 @@
 // Options that the chosen checker does not use. They are never dropped silently.
 
+import { answerWord, type QuestionId, subjectOf } from '../../checkers/readings/questions.ts';
+import type { Reading } from '../../checkers/readings/reading.ts';
 import type { CheckerSpec } from '../../checkers/registry.ts';
 import { UsageError } from '../core/errors.ts';
 import type { CheckFileOptions, CheckListener } from './check-file-options.ts';
@@ -41,6 +43,14 @@ export function reportReadOptions(
     ? `use --model ${model} alone to check linearizability from that value`
     : 'remove the flag';
   throw new UsageError(`--initial: the ${checker} checker always starts from an empty object; ${fix}`);
+}
+
+/** Notes the answers about errors that the history does not have. */
+export function reportUnusedAnswers({ settled, subjects }: Reading, listener: CheckListener): void {
+  for (const [id, answer] of Object.entries(settled) as [QuestionId, boolean][]) {
+    if (subjectOf(id) !== undefined && !subjects.has(id))
+      listener.note(`--assume ${answerWord(id, answer)} has no effect: no call has such an error`);
+  }
 }
 
 /** Throws UsageError. Without a workload's checker, only a set has a kind of finding to allow. */

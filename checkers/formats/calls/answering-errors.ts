@@ -2,12 +2,12 @@
 
 import { phases } from '../../faults/fault-spans.ts';
 import { FAIL, INFO } from '../../history/columns.ts';
-import { errorName, mayMeanNothing, meaningOf } from '../../history/error-meanings.ts';
+import { errorSubject, errorText, mayMeanNothing, meaningOf } from '../../history/error-meanings.ts';
 import type { History } from '../../history/history.ts';
 import type { OpError } from '../../history/operation.ts';
 import { ABSENT } from '../../history/value-dictionary.ts';
 import type { Json } from '../../json.ts';
-import { quoted } from '../../json-errors.ts';
+import type { Reading } from '../../readings/reading.ts';
 import { plainName } from '../table/table-columns.ts';
 import type { CallReader } from './known-calls.ts';
 
@@ -23,61 +23,73 @@ export function answeringErrors({ f, nothing, isClear }: Query): CallReader {
   return (loaded, { reading, skipResults, doubtsErrors }) => {
     if (skipResults === true) return loaded;
     const { history, notes } = loaded;
-    const clear: number[] = [];
-    const unclear: number[] = [];
-    const meanings = new Map<OpError, { readonly isPossible: boolean; readonly isCertain: boolean }>();
     const errors = errorsOf(history, f);
-    for (const [index, error] of errors) {
-      const meaning = meanings.get(error) ?? {
-        isPossible: mayMeanNothing(error),
-        isCertain: doubtsErrors !== true && isClear?.(error) === true,
-      };
-      meanings.set(error, meaning);
-      const isDefinite = history.type(index) === 'fail' && history.error(index) !== undefined;
-      if (meaning.isPossible) (meaning.isCertain && isDefinite ? clear : unclear).push(index);
-    }
-    // An adapter returns nothing for an absent key, so its errors mean something else.
-    if (clear.length + unclear.length === 0 || phases(history).length > 0) return loaded;
-    if (reading.settled.errorsAreAnswers === false) return loaded;
-    const example = ([first = -1]: readonly number[]): string => errorText(errors.get(first) as OpError);
-    const areAllAnswers = unclear.length > 0 && reading.assumes('errorsAreAnswers', example(unclear));
-    const answers = areAllAnswers ? clear.concat(unclear) : clear;
-    if (answers.length === 0) return loaded;
-    const note = `a ${f} with ${example(answers)} is treated as finding nothing; use --assume errors-are-failures to override`;
+    const answers = answersAmong(errors, history, reading, doubtsErrors === true ? undefined : isClear);
+    const [first] = answers;
+    if (first === undefined) return loaded;
+    const note = `a ${f} with ${errorText(errors.get(first) as OpError)} is treated as finding nothing; use --assume errors-are-failures to override`;
     return { ...loaded, history: history.withOutcomes(answers, 'ok', nothing), notes: [...notes, note] };
   };
 }
 
-/** A register's cas or delete that failed with "key not found" may have seen the key absent, as a read would. */
-export const absentUpdates: CallReader = (loaded, { reading, skipResults, doubtsErrors }) => {
-  if (skipResults === true || doubtsErrors === true) return loaded;
-  const { history, notes } = loaded;
-  const { columns, dictionary, errors } = history.raw;
-  const meanings = new Map<OpError, boolean>();
-  const completions = [...errors].filter((index) => {
-    if (history.type(index) !== 'fail' || !['cas', 'delete'].includes(history.f(index))) return false;
-    const error = history.error(index) as OpError;
-    if (!meanings.has(error)) meanings.set(error, meaningOf(error) === 'absent');
-    return meanings.get(error);
+/** The completions whose errors mean, under this reading, that the call found nothing. */
+function answersAmong(
+  errors: ReadonlyMap<number, OpError>,
+  history: History,
+  reading: Reading,
+  isClear: Query['isClear'],
+): number[] {
+  const isPossible = new Map([...new Set(errors.values())].map((error) => [error, mayMeanNothing(error)]));
+  const candidates = [...errors].filter(([, error]) => isPossible.get(error));
+  // An adapter returns nothing for an absent key, so its errors mean something else.
+  if (candidates.length === 0 || phases(history).length > 0) return [];
+  return candidates.flatMap(([end, error]) => {
+    const subject = errorSubject(error, history.key(end));
+    const isDefinite = history.type(end) === 'fail' && history.error(end) !== undefined;
+    const isAnswer =
+      isDefinite && isClear?.(error) === true
+        ? reading.answerFor('errorsAreAnswers', subject) !== false
+        : reading.assumesFor('errorsAreAnswers', subject, errorText(error));
+    return isAnswer ? end : [];
   });
-  const [first] = completions;
-  if (first === undefined || phases(history).length > 0) return loaded;
-  const example = errorText(history.error(first) as OpError);
-  if (!reading.assumes('errorsAreAnswers', example)) return loaded;
-  const [f, value] = [columns.f.slice(), columns.value.slice()];
-  for (const index of completions.flatMap((end) => [history.partner(end), end])) {
-    f[index] = dictionary.intern('read');
-    value[index] = ABSENT;
-  }
-  return {
-    ...loaded,
-    history: history.withColumns({ f, value }).withOutcomes(completions, 'ok'),
-    notes: [...notes, `a ${history.f(first)} with ${example} is treated as a read of an absent key`],
-  };
-};
+}
 
-function errorText(error: OpError): string {
-  return `the error ${quoted(errorName(error))}`;
+/** One of the `updates` that failed with "key not found" may have seen the key absent, as the query `f` would. `isLeft`: the checker reads the error itself. */
+export function absentUpdates(
+  updates: readonly string[],
+  { f: query, isLeft }: { readonly f: string; readonly isLeft?: (error: OpError) => boolean },
+): CallReader {
+  return (loaded, { reading, skipResults, doubtsErrors }) => {
+    if (skipResults === true || doubtsErrors === true) return loaded;
+    const { history, notes } = loaded;
+    const { columns, dictionary } = history.raw;
+    const meanings = new Map<OpError, boolean>();
+    const errors = new Map<number, OpError>();
+    for (const index of history.raw.errors) {
+      if (history.type(index) !== 'fail' || !updates.includes(history.f(index))) continue;
+      const error = history.error(index) as OpError;
+      if (isLeft?.(error) === true) {
+        reading.answerFor('errorsAreAnswers', errorSubject(error, history.key(index)));
+        continue;
+      }
+      if (!meanings.has(error)) meanings.set(error, meaningOf(error) === 'absent');
+      if (meanings.get(error) === true) errors.set(index, error);
+    }
+    const completions = answersAmong(errors, history, reading, undefined);
+    const [first] = completions;
+    if (first === undefined) return loaded;
+    const [f, value] = [columns.f.slice(), columns.value.slice()];
+    for (const index of completions.flatMap((end) => [history.partner(end), end])) {
+      f[index] = dictionary.intern(query);
+      value[index] = ABSENT;
+    }
+    const example = errorText(errors.get(first) as OpError);
+    return {
+      ...loaded,
+      history: history.withColumns({ f, value }).withOutcomes(completions, 'ok'),
+      notes: [...notes, `a ${history.f(first)} with ${example} is treated as a read of an absent key`],
+    };
+  };
 }
 
 /** By completion: why a call of `f` did not succeed. */

@@ -1,19 +1,20 @@
 // Other tools name an object's calls differently, or write their values in another form. This module converts
 // them to the calls that the models and checkers know, which reject any that remain unknown.
 
-import { meaningOf, meansEmpty } from '../../history/error-meanings.ts';
+import { meansEmpty, saysAbsent } from '../../history/error-meanings.ts';
 import { HistoryError } from '../../history/history.ts';
 import { HistoryFileError } from '../../history/history-file-error.ts';
 import type { LoadedHistory } from '../../history/history-reader.ts';
-import type { OpError } from '../../history/operation.ts';
 import type { Json } from '../../json.ts';
 import { isInteger } from '../../objects/counter/amount.ts';
 import { Reading } from '../../readings/reading.ts';
+import { absenceMarkers } from './absence-markers.ts';
 import { absentUpdates, answeringErrors } from './answering-errors.ts';
 import { booleanLockResults, containsResults } from './boolean-results.ts';
 import { counterAmounts } from './counter-amounts.ts';
 import { echoReplies } from './echo-replies.ts';
 import { emptyQueue } from './empty-queue.ts';
+import { failedTimeouts } from './failed-timeouts.ts';
 import { functionNames } from './function-names.ts';
 import { kvTokens } from './kv-tokens.ts';
 import { lockOwners } from './lock-owners.ts';
@@ -44,14 +45,13 @@ const write: UpdateRule = { hint: 'record a write that returns the previous valu
 const returnsCount: UpdateRule = { isModeled: isInteger };
 const returnsBoolean: UpdateRule = { isModeled: (result) => typeof result === 'boolean' };
 
-const meansAbsent = (error: OpError): boolean => meaningOf(error) === 'absent';
-
 const register = [
   functionNames({ get: 'read', put: 'write', set: 'write', del: 'delete', remove: 'delete' }),
   storedValues,
   wrappedValues({ hasEnvelopes: false }),
-  absentUpdates,
-  answeringErrors({ f: 'read', isClear: meansAbsent }),
+  absenceMarkers('read'),
+  absentUpdates(['cas', 'delete'], { f: 'read' }),
+  answeringErrors({ f: 'read', isClear: saysAbsent }),
   updateResults({ write, cas: conditional, delete: {} }),
   nullKeys,
 ];
@@ -103,8 +103,13 @@ const readers: Readonly<Record<string, readonly CallReader[]>> = {
     answeringErrors({ f: 'dequeue', isClear: meansEmpty }),
     updateResults({ enqueue: conditional }),
     emptyQueue,
+    absenceMarkers('dequeue'),
   ],
-  stack: [answeringErrors({ f: 'pop', isClear: meansEmpty }), updateResults({ push: conditional })],
+  stack: [
+    answeringErrors({ f: 'pop', isClear: meansEmpty }),
+    updateResults({ push: conditional }),
+    absenceMarkers('pop'),
+  ],
   list: [answeringErrors({ f: 'read', nothing: [] }), updateResults({ append: {} })],
   map: [answeringErrors({ f: 'read', nothing: {} }), updateResults({ write: {}, cas: conditional })],
   bank: [updateResults({ open: {}, transfer: conditional })],
@@ -115,7 +120,9 @@ const readers: Readonly<Record<string, readonly CallReader[]>> = {
     functionNames({ del: 'delete', range: 'list' }),
     softwareVersions,
     kvTokens,
-    answeringErrors({ f: 'get', isClear: meansAbsent }),
+    absenceMarkers('get'),
+    absentUpdates(['update', 'delete'], { f: 'get', isLeft: saysAbsent }),
+    answeringErrors({ f: 'get', isClear: saysAbsent }),
     wrappedValues({ hasEnvelopes: true }),
   ],
 };
@@ -133,7 +140,7 @@ export function withKnownCalls(
   if (own === undefined) return loaded;
   const settings = { reading: new Reading(), ...given };
   // The kv checker counts its unused errors itself.
-  const common = object === 'kv' ? [zeroCounts] : [zeroCounts, unusedErrors];
+  const common = object === 'kv' ? [failedTimeouts, zeroCounts] : [failedTimeouts, zeroCounts, unusedErrors];
   try {
     return [...own, ...common].reduce((read, reader) => reader(read, settings), loaded);
   } catch (error) {

@@ -12,15 +12,9 @@ import { mapAdvice } from '../records/map-records.ts';
 import { textOf } from '../rules/versioned-values.ts';
 import { plainName, processNameOf } from '../table/table-columns.ts';
 import { type ExtraField, extraFields, ignoringField } from './extra-fields.ts';
-import {
-  conditionalCalls,
-  isFalse,
-  readCalls,
-  reportsError,
-  reportsNoEffect,
-  roleOf,
-} from './field-roles.ts';
+import { conditionalCalls, readCalls, reportsError, reportsNoEffect, roleOf } from './field-roles.ts';
 import { keyField } from './key-field.ts';
+import { presenceField } from './presence-field.ts';
 import { resultField } from './result-field.ts';
 
 /** Returns undefined if it does not use the field. Throws a HistoryError if the field's meaning is unclear. */
@@ -74,7 +68,10 @@ export function withCustomFields(recorded: LoadedHistory): LoadedHistory {
 }
 
 const applyField: FieldReader = (loaded, field) =>
-  successField(loaded, field) ?? resultField(loaded, field) ?? keyField(loaded, field);
+  successField(loaded, field) ??
+  presenceField(loaded, field) ??
+  resultField(loaded, field) ??
+  keyField(loaded, field);
 
 const applyIfClear: FieldReader = (loaded, field) => {
   try {
@@ -136,14 +133,6 @@ function rejectUnsupported(history: History, { name, values }: ExtraField): void
       fix = `which would not be checked; record a conditional write as a cas with the value [from, to] or an update with {value, ifVersion}, remove the field, ${mapAdvice}`;
     else if (role === 'amount' && /^(?:inc|dec|add)/.test(f) && (argument ?? 1) !== Number(value))
       fix = 'which would be ignored; put the amount in value';
-    else if (
-      role === 'presence' &&
-      isOk &&
-      isFalse(value) &&
-      /^(?:read|get|dequeue|pop)$/.test(f) &&
-      (history.value(index) ?? null) !== null
-    )
-      fix = 'but also has a value; omit the value if nothing was found';
     if (fix !== undefined)
       throw new HistoryError(index, `the ${f} has ${bare(name)} ${textOf(value)}, ${fix}`);
   }

@@ -72,10 +72,12 @@ export function importOperation(fields: Fields, style: CodeStyle): ImportedOpera
     op.error = read.error;
     if (!read.isExact) ext.push([marks.error, error]);
   }
-  const found = fields.get(isNative ? 'found' : marks.found);
+  // A boolean says whether a read found its key.
+  const hasOwnFound = isNative && typeof fields.get('found') !== 'boolean';
+  const found = fields.get(hasOwnFound ? 'found' : marks.found);
   if (found !== undefined) op.found = foundOf(found);
   for (const name of fields.keys()) {
-    if (opFields.has(name) || consumed.has(name) || (isNative && name === 'found')) continue;
+    if (opFields.has(name) || consumed.has(name) || (hasOwnFound && name === 'found')) continue;
     // Another tool's `found` field has a different meaning, so it is renamed.
     ext.push([name === 'found' ? marks.otherFound : name, fields.get(name) as Json]);
   }

@@ -12,6 +12,7 @@ import { bare } from '../../json-errors.ts';
 import { countValidUtf8Lines, requireStringSize } from '../readers/text-of-bytes.ts';
 import { mapAdvice } from '../records/map-records.ts';
 import type { ImportedHistory } from '../rules/imported-history.ts';
+import { marks } from '../rules/imported-operation.ts';
 import { importValue } from '../rules/imported-value.ts';
 import { addCalls, indeterminateCallsNote, makeTimesRelative } from './add-calls.ts';
 import { type CallColumns, callColumns, cellNumber, cellValue } from './call-columns.ts';
@@ -143,7 +144,7 @@ function commasInTimes(
   if (separator !== ';') return false;
   for (const { cells } of rows) {
     for (const { at } of columns) {
-      const mark = /^-?\d+([.,])\d+(?:[eE]\+?\d+)?$/.exec(cells[at] ?? '')?.[1];
+      const mark = /^-?\d+([.,])\d+(?:[eE][+-]?\d+)?$/.exec(cells[at] ?? '')?.[1];
       if (mark !== undefined) return mark === ',';
     }
   }
@@ -253,7 +254,9 @@ function addOp(
   { process, type, time, value, error }: TableOp,
   history: ImportedHistory,
 ): void {
-  const fields = new Map<string, Json>(Object.entries(ext ?? {}));
+  const fields = new Map<string, Json>(
+    Object.entries(ext ?? {}).map(([name, each]) => [name === 'found' ? marks.otherFound : name, each]),
+  );
   fields.set('process', process).set('type', type).set('time', time).set('f', f);
   if (key !== '') fields.set('key', cellValue(key));
   if (node !== '') fields.set('node', node);

@@ -42,6 +42,13 @@ export const outcomes: ReadonlyMap<string, Type> = new Map([
   ...['false', 'unknown', 'timeout', 'indeterminate'].map((word) => [word, 'info'] as const),
 ]);
 
+/** The outcome that an HTTP status implies. Only "not found" and "precondition failed" rule out an effect, and 202 promises none yet. */
+function httpOutcome(status: string): Type | undefined {
+  if (!/^[2-5]\d\d$/.test(status)) return undefined;
+  if (status === '404' || status === '412') return 'fail';
+  return status.startsWith('2') && status !== '202' ? 'ok' : 'info';
+}
+
 /** Reads a cell that is not empty, given the name of its column and the index of its row. */
 export type CellReader = (text: string, name: string, row: number) => Json;
 
@@ -72,8 +79,10 @@ export function callsOf(layout: TableLayout, rows: readonly Row[], readCell: Cel
       throw new FormatError(message, { line });
     }
     const hasResultAsType = hasResults && /^[[{]/.test(cell('type'));
-    const [outcome, error] = [hasResultAsType ? '' : known('type').toLowerCase(), known('error')];
-    const type = outcomes.get(outcome);
+    const outcome = hasResultAsType ? '' : known('type').toLowerCase();
+    const status = hasResults ? undefined : httpOutcome(outcome);
+    const type = outcomes.get(outcome) ?? status;
+    const error = known('error') || ((status ?? 'ok') === 'ok' ? '' : outcome);
     if (type === undefined && outcome !== '') {
       const allowed = hasResults
         ? 'add a type column with ok, fail or info, so that this one can hold results'

@@ -21,7 +21,7 @@ export function isMetadata(name: string): boolean {
 
 /** Whether the column becomes a field of its events, which known-fields.ts then applies, rejects or counts. */
 export function isExtraField(name: string): boolean {
-  return !isMetadata(name) && roleOf(name) !== 'data' && !isOpField(name);
+  return !isMetadata(name) && roleOf(name) !== 'data' && (!isOpField(name) || name === 'found');
 }
 
 /** Counts the cells of the columns that become no fields. `filledCells`: their number, by the index of the column. */

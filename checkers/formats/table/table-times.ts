@@ -5,7 +5,7 @@ import { FormatError } from '../../history/history-file-error.ts';
 import { bare } from '../../json-errors.ts';
 import { digitsOf, type TimeColumn, type Unit } from './table-columns.ts';
 
-const numeric = /^(-?)(\d{1,30})(?:[.,](\d{1,30}))?(?:[eE]\+?(\d{1,2}))?$/;
+const numeric = /^(-?)(\d{1,30})(?:[.,](\d{1,30}))?(?:[eE]([+-]?\d{1,2}))?$/;
 const dated =
   /^(\d{4}[-/]\d\d[-/]\d\d|\d\d\.\d\d\.\d{4})[T ](\d\d:\d\d)(?::(\d\d)(?:[.,](\d{1,12}))?)? ?(Z|UTC|GMT|[+-]\d\d(?::?\d\d)?)?(?: [A-Z]{3,5})?(?: m=\S{1,30})?$/i;
 /** 01/02/2024 may be 1 February or 2 January. */
@@ -59,12 +59,13 @@ export class TimeReader {
       });
     }
     const decimals = digitsOf(unit) + Number(power);
-    if (power !== '0' && decimals - fraction.length > digitsOf('ms')) {
+    if (Number(power) > 0 && decimals - fraction.length > digitsOf('ms')) {
       throw new FormatError(
         `${name} is ${bare(text)}, which a spreadsheet has rounded; format the column as integers`,
         { line },
       );
     }
+    if (decimals < 0) return BigInt(sign + digits) / 10n ** BigInt(-decimals);
     return BigInt(sign + digits + fraction.padEnd(decimals, '0').slice(0, decimals));
   }
 

@@ -1,5 +1,7 @@
 // Checks that transfers between accounts change no total: every read of all accounts has the same sum, and no balance is negative.
 
+import { countWrites, hasAttemptedWrite } from '../../evidence/count-writes.ts';
+import { objectCalls } from '../../evidence/object-calls.ts';
 import type { Operation } from '../../history/operation.ts';
 import type { Json } from '../../json.ts';
 import { actor } from '../../linearizability/explain/explanation.ts';
@@ -19,6 +21,8 @@ export const bankTotal: ObjectAnalysis = {
     read: { allowed: 'integers by account, or a list of them', fits: hasBalances },
   }),
   analyse: analyseBank,
+  // A bank's history may record only its reads, which show transfers if they differ.
+  countWrites: (history) => countWrites(history, objectCalls.bank, { initial: 'unknown' }),
 };
 
 /** `initial`: the balance of every account, or the balances in the form of a read. Throws an InitialValueError. */
@@ -39,6 +43,10 @@ export function bankTotalFrom(initial: Json): ObjectAnalysis {
   return {
     ...bankTotal,
     analyse: (object, found) => analyseBank(object, found, initialTotal(object.operations)),
+    countWrites: (history) =>
+      countWrites(history, objectCalls.bank, {
+        initial: hasAttemptedWrite(history, objectCalls.bank) ? 'unknown' : { value: initial },
+      }),
   };
 }
 
@@ -83,7 +91,7 @@ function analyseBank(
   }
   const opening = operations.find(({ call }) => call.f === 'open');
   const opened = accountsIn(opening?.call.value);
-  const right = initial ?? (opening && opened ? balancesOf(opening, opened) : mostFrequent(reads));
+  const right = initial ?? (opening && opened ? balancesOf(opening, opened) : firstTotal(reads));
   for (const read of reads) {
     // A read may leave out accounts that are empty.
     if (read.total !== right?.total) found.find('wrong-total', () => wrongTotal(read, right));
@@ -127,17 +135,10 @@ function balancesOf(read: Operation, accounts: Members): Balances {
   return { read, total, accounts: accounts.length, ...wrong };
 }
 
-/** For a history without the opening of the accounts. Most reads are right even in a broken bank, and the first one may be wrong. */
-function mostFrequent(all: readonly Balances[]): Total | undefined {
-  const reads = all.filter(({ accounts }) => accounts > 0);
-  const counts = new Map<number, { count: number; example: Balances }>();
-  for (const read of reads) {
-    const entry = counts.get(read.total) ?? { count: 0, example: read };
-    entry.count++;
-    counts.set(read.total, entry);
-  }
-  const [first] = [...counts.values()].sort((a, b) => b.count - a.count);
-  return first && { ...first.example, origin: 'the most frequent total' };
+/** For a history without the opening of the accounts. Money that is lost stays lost, so the most frequent total may be wrong. */
+function firstTotal(reads: readonly Balances[]): Total | undefined {
+  const first = reads.find(({ accounts }) => accounts > 0);
+  return first && { ...first, origin: 'the total of the first read' };
 }
 
 function wrongTotal({ read, total, accounts }: Balances, right: Total | undefined): Anomaly {

@@ -1,6 +1,8 @@
 // Checks that each read of a counter lies between the sum of the changes that had certainly happened and the sum of those that
 // may have happened. A weaker check than the model `counter`, but one that eventually consistent counters must pass in the end.
 
+import { countWrites } from '../../evidence/count-writes.ts';
+import { objectCalls } from '../../evidence/object-calls.ts';
 import type { Operation } from '../../history/operation.ts';
 import { actor } from '../../linearizability/explain/explanation.ts';
 import type { Anomalies, Anomaly, ObjectAnalysis, ObjectOperations } from '../object-checker.ts';
@@ -13,6 +15,8 @@ export const counterBounds: ObjectAnalysis = {
   promise: 'every read is between the acknowledged sum and the possible sum',
   refuses: counterCalls,
   analyse: analyseCounter,
+  // The counts that changes return are not checked here.
+  countWrites: (history) => countWrites(history, { ...objectCalls.counter, answering: [] }),
 };
 
 /** What the changes allow: each has certainly happened, or may have. */
@@ -21,7 +25,7 @@ interface Range {
   most: number;
 }
 
-function analyseCounter({ operations }: ObjectOperations, found: Anomalies): string | undefined {
+function analyseCounter({ operations }: ObjectOperations, found: Anomalies): undefined {
   const events = operations
     .flatMap((operation) => [
       { at: operation.invokedAt, operation, isStart: true },
@@ -56,7 +60,6 @@ function analyseCounter({ operations }: ObjectOperations, found: Anomalies): str
       range.least = Math.min(range.least, now.least);
     }
   }
-  return found.counts.get('reads') === undefined ? 'no read succeeded' : undefined;
 }
 
 function impossible(read: Operation, found: unknown, { least, most }: Range): Anomaly {

@@ -14,6 +14,8 @@ export const echoedValues: ObjectAnalysis = {
   isWhole: true,
   refuses: allowedCalls('echo service', { echo: 'a value' }),
   analyse: analyseEchoes,
+  // Each call returns what it wrote.
+  countWrites: (_history, total) => ({ acknowledged: total('replies'), unchecked: 0 }),
 };
 
 function analyseEchoes({ operations }: ObjectOperations, found: Anomalies): string | undefined {

@@ -1,6 +1,8 @@
 // Checks that a lock with fencing tokens protects a register: tokens grow, and once a holder has written, no write of an earlier
 // one is accepted. Several clients may believe that they hold the lock.
 
+import { countWrites } from '../../evidence/count-writes.ts';
+import { objectCalls } from '../../evidence/object-calls.ts';
 import type { Operation } from '../../history/operation.ts';
 import { actor, earlier } from '../../linearizability/explain/explanation.ts';
 import { isInteger } from '../counter/amount.ts';
@@ -19,6 +21,7 @@ export const fencedWrites: ObjectAnalysis = {
     { acquire: { allowed: 'its token, an integer', fits: isInteger } },
   ),
   analyse: analyseFencing,
+  countWrites: (history) => countWrites(history, objectCalls.fencing),
 };
 
 function analyseFencing({ history, operations }: ObjectOperations, found: Anomalies): string | undefined {

@@ -18,6 +18,8 @@ export const uniqueIds: ObjectAnalysis = {
   isWhole: true,
   refuses: allowedCalls('unique ID generator', { generate: undefined }),
   analyse: analyseIds,
+  // Each call returns what it wrote.
+  countWrites: (_history, total) => ({ acknowledged: total('ids'), unchecked: 0 }),
 };
 
 function analyseIds({ history, operations }: ObjectOperations, found: Anomalies): string | undefined {

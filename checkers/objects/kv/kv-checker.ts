@@ -3,6 +3,7 @@
 import { BudgetError, checkpointOf } from '../../budget/checkpoint.ts';
 import type { Budget, Checker, CheckResult } from '../../checker.ts';
 import type { Counterexample } from '../../counterexample.ts';
+import { requireEvidence } from '../../evidence/evidence.ts';
 import { phases } from '../../faults/fault-spans.ts';
 import type { Json } from '../../json.ts';
 import { withUnsearchedRest } from '../../known-violations.ts';
@@ -12,6 +13,7 @@ import { operationRef } from '../../operation-reference.ts';
 import { decideReadings } from '../../readings/decide-readings.ts';
 import { type Answers, questionNames } from '../../readings/questions.ts';
 import { violationsBehind } from './behind-known.ts';
+import { countKvWrites } from './count-writes.ts';
 import { type Decision, decide } from './decide.ts';
 import { countedKinds, countsOf, validSummary, whyInconclusive } from './kv-summary.ts';
 import { kvClause, operationAt } from './kv-text.ts';
@@ -113,11 +115,8 @@ function resultOf(
   }
   const open = whyInconclusive(recording, counts, found, allow);
   if (open !== undefined) return { validity: 'unknown', summary: open.summary, details, lacks: [open.lack] };
-  return {
-    validity: 'valid',
-    summary: validSummary(recording, decision.checked, counts, found, allow),
-    details,
-  };
+  const summary = validSummary(recording, decision.checked, counts, found, allow);
+  return requireEvidence({ validity: 'valid', summary, details }, () => countKvWrites(recording));
 }
 
 function gaveUp(cause: NonNullable<ReturnType<Budget['giveUp']>>, budget: Budget): CheckResult {

@@ -1,6 +1,5 @@
 // What a history without violations has shown, and what it has not.
 
-import { maxFailures } from '../../acknowledged-writes.ts';
 import type { UnknownReason } from '../../checker.ts';
 import { faultCalls } from '../../faults/fault-spans.ts';
 import { timedOutFinalPhase } from '../../faults/final-timeout.ts';
@@ -9,7 +8,10 @@ import { list } from '../../linearizability/explain/describe-operation.ts';
 import { plural } from '../../plural.ts';
 import type { Recording } from './reading/read-kv-history.ts';
 import { type Findings, kvKinds } from './rules/findings.ts';
-import type { KvCall, KvHistory } from './specification/kv-history.ts';
+import type { KvHistory } from './specification/kv-history.ts';
+
+/** A call that fails this often and never succeeds was not tested. */
+const maxFailures = 10;
 
 export interface Counts {
   readonly gets: number;
@@ -36,36 +38,23 @@ export function countedKinds({ counts }: Findings): string[] {
 /** Why a history with a witness still does not show that the store works; undefined if it does. */
 export function whyInconclusive(
   { tally, history, calls }: Recording,
-  { gets, lists, watches, events }: Counts,
+  { watches, events }: Counts,
   found: Findings,
   allow: readonly string[],
 ): { readonly summary: string; readonly lack: UnknownReason } | undefined {
-  const nothing = (why: string) => ({
-    summary: `nothing to check: ${why}`,
-    lack: { of: 'success' } as const,
-  });
-  if (tally.size === 0) return nothing('there are no operations');
-  if (gets + lists + watches === 0 && contestedConditions(calls) === 0)
-    return nothing('no get, list or watch succeeded, and no conditional write had a rival');
   const untested = [...tally].filter(
     ([, { answered, unanswered }]) => answered === 0 && unanswered >= maxFailures,
   );
-  if (untested.length > 0) return nothing(`no ${untested.map(([f]) => f).join(' or ')} succeeded`);
+  if (untested.length > 0)
+    return {
+      summary: `nothing to check: no ${untested.map(([f]) => f).join(' or ')} succeeded`,
+      lack: { of: 'success' },
+    };
   if (watches === 0 || allow.includes('unseen')) return undefined;
   if (timedOutFinalPhase(history) !== undefined)
     return { summary: 'the watches had not caught up at the final timeout', lack: { of: 'final-polls' } };
   if (events > 0 || (found.counts.size > 0 && calls.length > 0)) return undefined;
   return { summary: 'no watch delivered an event', lack: { of: 'success' } };
-}
-
-/** The number of answered conditional writes on keys that were written more than once. They show the state of their key, like reads. */
-function contestedConditions(calls: readonly KvCall[]): number {
-  const writes = new Map<string, number>();
-  for (const { changes } of calls) for (const { key } of changes) writes.set(key, (writes.get(key) ?? 0) + 1);
-  return calls.filter(
-    ({ condition, outcome, key }) =>
-      condition !== undefined && outcome !== 'unknown' && writes.get(key) !== 1,
-  ).length;
 }
 
 /** `checked`: the history that has a witness, after `allow` has weakened it. */

@@ -41,6 +41,7 @@ export const logOffsets: ObjectAnalysis<LogOperations> = {
   refuses: refusesLogCall,
   split: splitLogs,
   analyse: analyseLog,
+  countWrites: (_history, total) => ({ acknowledged: total('acknowledged'), unchecked: total('unpolled') }),
 };
 
 interface LogRecord {
@@ -55,6 +56,7 @@ function analyseLog(object: LogOperations, found: Anomalies): string | undefined
   const polls = operations.filter(({ call, result }) => call.f === 'poll' && result !== undefined);
   const log = new Log(object, found);
   const sends = operations.filter(({ call }) => call.f === 'send');
+  found.count('acknowledged', sends.filter(({ result }) => result !== undefined).length);
   for (const send of sends) log.addValue(send);
   for (const send of repeatsValues(sends, polls) ? [] : sends) log.send(send);
   for (const poll of polls) log.poll(poll);

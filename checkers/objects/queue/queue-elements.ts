@@ -1,6 +1,8 @@
 // Compares what was put into a queue with what was taken out: nothing lost, nothing invented, nothing delivered twice. The
 // order is not checked; the model `queue` does that.
 
+import { countWrites } from '../../evidence/count-writes.ts';
+import { objectCalls } from '../../evidence/object-calls.ts';
 import type { Operation } from '../../history/operation.ts';
 import type { Json } from '../../json.ts';
 import { valueText } from '../../linearizability/explain/describe-operation.ts';
@@ -25,6 +27,7 @@ export const queueElements: ObjectAnalysis = {
     drain: { allowed: 'a list of elements', fits: (answer) => answer === null || Array.isArray(answer) },
   }),
   analyse: analyseQueue,
+  countWrites: (history) => countWrites(history, objectCalls.queue, { needsFinalRead: true }),
 };
 
 interface Element {
@@ -33,7 +36,7 @@ interface Element {
   readonly dequeues: Operation[];
 }
 
-function analyseQueue(object: ObjectOperations, found: Anomalies): string | undefined {
+function analyseQueue(object: ObjectOperations, found: Anomalies): undefined {
   const { operations } = object;
   const elements = new Map<unknown, Element>();
   const elementOf = (value: Json): Element => {
@@ -44,7 +47,6 @@ function analyseQueue(object: ObjectOperations, found: Anomalies): string | unde
   };
   /** Dequeues whose outcome is unknown: each may have taken an element. */
   let unknownDequeues = 0;
-  let dequeues = 0;
   /** The last dequeue that found the queue empty. */
   let empty: Operation | undefined;
   for (const operation of operations) {
@@ -55,12 +57,10 @@ function analyseQueue(object: ObjectOperations, found: Anomalies): string | unde
       unknownDequeues += call.f === 'drain' ? Infinity : 1;
       continue;
     }
-    dequeues++;
     const taken = takenBy(operation);
     for (const value of taken) elementOf(value).dequeues.push(operation);
     if (taken.length === 0 || call.f === 'drain') empty = operation;
   }
-  if (dequeues === 0) return 'no dequeue succeeded';
 
   found.count('elements', elements.size);
   const missing: Missing[] = [];
@@ -85,7 +85,6 @@ function analyseQueue(object: ObjectOperations, found: Anomalies): string | unde
     const finding = () => lostElement(object, lost, empty, missing.length, unknownDequeues);
     found.find('lost', finding, missing.length - unknownDequeues);
   }
-  return undefined;
 }
 
 interface Missing {

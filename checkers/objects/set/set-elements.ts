@@ -1,5 +1,7 @@
 // Tracks each set element across all reads: whether it persisted, and how long it took to appear in every read.
 
+import { countWrites } from '../../evidence/count-writes.ts';
+import { objectCalls } from '../../evidence/object-calls.ts';
 import { countSharedFaults } from '../../faults/shared-faults.ts';
 import type { Operation } from '../../history/operation.ts';
 import type { Json } from '../../json.ts';
@@ -33,6 +35,7 @@ export const setElements: ObjectAnalysis = {
     undefined,
     { read: listAnswer },
   ),
+  countWrites: (history) => countWrites(history, objectCalls.set, { needsFinalRead: true }),
   analyse(object, found) {
     const latencies = followElements(object, found);
     if (typeof latencies === 'string') return latencies;
@@ -75,7 +78,6 @@ export function followElements(object: ObjectOperations, found: Anomalies): Map<
     elements.set(registerKey(call.value), element);
     if (operation.completedAt < (element.known?.completedAt ?? Infinity)) element.known = operation;
   }
-  if (reads.length === 0) return 'no read succeeded';
 
   found.count('elements', elements.size);
   for (const [number, read] of reads.entries()) {

@@ -5,7 +5,12 @@ import { bare, findJsonError, quoted } from '../../../checkers/json-errors.ts';
 import { currentName } from '../../../checkers/linearizability/check-subhistory.ts';
 import { MAX_THREADS } from '../../../checkers/linearizability/threads/thread-pool.ts';
 import { everyAlgorithm } from '../../../checkers/objects/registry.ts';
-import { type Answers, questionNames, questions } from '../../../checkers/readings/questions.ts';
+import {
+  type Answers,
+  answerWord,
+  assumeWords,
+  type QuestionId,
+} from '../../../checkers/readings/questions.ts';
 import type { HistoryChecker, LinearizableChecker, TransactionChecker } from '../../../checkers/registry.ts';
 import { singleLine } from '../../../reports/text/safe-text.ts';
 import type { CheckFileOptions, OnOrder } from '../../check/check-file-options.ts';
@@ -72,6 +77,9 @@ export async function checkOptionsOf(args: CheckerFlags): Promise<CheckFileOptio
     throw new UsageError('--versioned needs --model versioned-register or revision-register');
   if (args.algorithm !== undefined && !everyAlgorithm().includes(currentName(args.algorithm)))
     throw unknownName('--algorithm', args.algorithm, everyAlgorithm());
+  const assume = args.assume === undefined ? undefined : answersOf(args.assume);
+  if (initial !== undefined && assume?.initialValue === false)
+    throw new UsageError('--initial and --assume starts-empty contradict each other; choose one');
   const required =
     args.consistency === undefined || model === undefined
       ? undefined
@@ -88,7 +96,7 @@ export async function checkOptionsOf(args: CheckerFlags): Promise<CheckFileOptio
     algorithm: args.algorithm,
     threads: args.threads === undefined ? undefined : threadsOf(args.threads),
     allow: args.allow === undefined || spec !== undefined ? undefined : separated(args.allow),
-    assume: args.assume === undefined ? undefined : answersOf(args.assume),
+    assume,
     map: args.map,
     read: defined({ format: args.format, keyed: args.keyed, versioned: args.versioned }),
     ...budgets,
@@ -106,22 +114,16 @@ function isGeneral(spec: HistoryChecker): spec is LinearizableChecker | Transact
 }
 
 function answersOf(text: string): Answers {
-  const names = questionNames.filter((name) => questions[name].flag === undefined);
-  const answers = new Map<string, boolean>();
+  const answers = new Map<QuestionId, boolean>();
   for (const word of text.split(',').map((each) => each.trim())) {
-    const name = names.find((each) => questions[each].answers.includes(word));
-    if (name === undefined)
-      throw unknownName(
-        '--assume',
-        word,
-        names.flatMap((each) => questions[each].answers),
-      );
-    const isAlternative = word === questions[name].answers[1];
-    if (answers.get(name) === !isAlternative)
+    const known = assumeWords(/:(.+)/.exec(word)?.[1]);
+    const [id, answer] = known.get(word) ?? [];
+    if (id === undefined || answer === undefined) throw unknownName('--assume', word, [...known.keys()]);
+    if (answers.get(id) === !answer)
       throw new UsageError(
-        `--assume: ${questions[name].answers.join(' and ')} contradict each other; choose one`,
+        `--assume: ${answerWord(id, false)} and ${answerWord(id, true)} contradict each other; choose one`,
       );
-    answers.set(name, isAlternative);
+    answers.set(id, answer);
   }
   return Object.fromEntries(answers);
 }

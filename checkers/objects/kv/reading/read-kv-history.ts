@@ -2,7 +2,13 @@
 
 import type { Checkpoint } from '../../../budget/checkpoint.ts';
 import { phases } from '../../../faults/fault-spans.ts';
-import { type ErrorMeaning, errorName, meaningOf } from '../../../history/error-meanings.ts';
+import {
+  type ErrorMeaning,
+  errorName,
+  errorSubject,
+  meaningOf,
+  saysAbsent,
+} from '../../../history/error-meanings.ts';
 import type { History } from '../../../history/history.ts';
 import type { Call } from '../../../history/operation.ts';
 import { type Ignored, IgnoredCounts } from '../../../ignored.ts';
@@ -193,12 +199,17 @@ class Reader {
     const [type, f] = [this.#history.type(end), this.#history.f(end)];
     if (type !== 'fail') return type === 'ok' && f === 'get' && reply.value === undefined ? ['absent'] : none;
     // An adapter returns nothing for an absent key, so its errors mean something else.
-    const mayAnswer = !this.#isFromRun && this.#reading.settled.errorsAreAnswers !== false;
-    const needsKey = mayAnswer && (f === 'get' || f === 'update' || f === 'delete');
+    const needsKey = !this.#isFromRun && (f === 'get' || f === 'update' || f === 'delete');
     return [
       ...(condition === undefined ? [] : ['rejected' as const]),
-      ...(needsKey ? ['absent' as const] : []),
+      ...(needsKey && this.#saysAbsent(end) ? ['absent' as const] : []),
     ];
+  }
+
+  #saysAbsent(end: number): boolean {
+    const error = this.#history.error(end);
+    if (error === undefined || !saysAbsent(error)) return false;
+    return this.#reading.answerFor('errorsAreAnswers', errorSubject(error, this.#history.key(end))) !== false;
   }
 
   /** The meaning of the completion's error, if it is one of `answers`. Counts an error that is not understood. */

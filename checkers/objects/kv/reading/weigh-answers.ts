@@ -3,7 +3,7 @@
 import { firstIndex } from '../../../first-index.ts';
 import { canonicalJson, isJsonObject, sameValue } from '../../../json.ts';
 import type { Evidence } from '../../../readings/decide-readings.ts';
-import type { QuestionName } from '../../../readings/questions.ts';
+import { nameOf, type QuestionName } from '../../../readings/questions.ts';
 import { forEachSighting } from '../facts/sightings.ts';
 import { Writes } from '../facts/writes.ts';
 import type { KvHistory } from '../specification/kv-history.ts';
@@ -26,7 +26,7 @@ const supportFor: { readonly [name in QuestionName]?: (kv: KvHistory) => Support
 
 /** Undefined if the reading is plausible, but not the only one. */
 export function weighAnswers(recording: Recording): Evidence | undefined {
-  const { assumed } = recording.reading;
+  const assumed = recording.reading.assumed.map(nameOf);
   const support = assumed.map((name) => supportFor[name]?.(recording));
   if (support.includes('contradicted')) return 'contradicted';
   const shows = assumed[support.indexOf('shown')];

@@ -1,0 +1,45 @@
+// The one rule for when a history without a violation shows anything: a read must have been able to show a write. Each checker
+// counts its own writes and reads.
+
+import type { CheckResult } from '../checker.ts';
+import { list } from '../linearizability/explain/describe-operation.ts';
+import { plural } from '../plural.ts';
+
+export interface WriteCounts {
+  readonly acknowledged: number;
+  /** The acknowledged writes that no later successful read could have shown. */
+  readonly unchecked: number;
+  /** Whether a result proves that the store kept a write, such as one whose reply was lost. Matters only if no other was checked. */
+  readonly showsWrite?: () => boolean;
+  /** A read that the workload needs after the last write was tried, and did not succeed. */
+  readonly hasFailedFinalRead?: boolean;
+  /** In a check of convergence: the nodes or clients whose final state is unknown. */
+  readonly withoutFinalRead?: readonly string[];
+}
+
+export const noAcknowledgedWrite = 'no write was acknowledged';
+
+const maxNamed = 5;
+
+/** Makes a valid result unknown if it rests on no write, and otherwise adds the number of unchecked writes. */
+export function requireEvidence(result: CheckResult, count: () => WriteCounts): CheckResult {
+  if (result.validity !== 'valid') return result;
+  const { acknowledged, unchecked, showsWrite, hasFailedFinalRead, withoutFinalRead = [] } = count();
+  const unknown = (summary: string): CheckResult => ({ ...result, validity: 'unknown', summary });
+  if (acknowledged === unchecked && showsWrite?.() !== true) {
+    const reason =
+      acknowledged === 0
+        ? noAcknowledgedWrite
+        : `no successful read followed ${plural(unchecked, 'acknowledged write')}`;
+    return unknown(`nothing to check: ${reason}`);
+  }
+  if (withoutFinalRead.length > 0) {
+    const more = withoutFinalRead.length - maxNamed;
+    const names = more > 0 ? [...withoutFinalRead.slice(0, maxNamed), `${more} more`] : withoutFinalRead;
+    return unknown(`convergence was not shown: no final read succeeded for ${list(names)}`);
+  }
+  if (unchecked === 0) return result;
+  const writes = plural(unchecked, 'write');
+  if (hasFailedFinalRead === true) return unknown(`the final read failed, which leaves ${writes} unchecked`);
+  return { ...result, caveat: `${writes} not checked by a later read` };
+}

@@ -1,0 +1,49 @@
+// Counts the acknowledged puts in a key-value history, and those that no later get, list, conditional write or watch could have shown.
+
+import type { WriteCounts } from '../../evidence/evidence.ts';
+import type { KvCall, KvHistory } from './specification/kv-history.ts';
+
+export function countKvWrites({ calls, watches }: KvHistory): WriteCounts {
+  /** When the last call began that looked at a key, or at all keys with a prefix. */
+  const [byKey, byPrefix] = [new Map<string, number>(), new Map<string, number>()];
+  /** By prefix: the highest revision that a watch delivered. */
+  const delivered = new Map<string, number>();
+  const raise = (map: Map<string, number>, name: string, to: number): void => {
+    if (to > (map.get(name) ?? -1)) map.set(name, to);
+  };
+  for (const call of calls)
+    if (isObserver(call)) raise(call.f === 'list' ? byPrefix : byKey, call.key, call.id);
+  for (const { prefix, stretches } of watches) {
+    for (const { id, events } of stretches.flatMap(({ messages }) => messages)) {
+      raise(byPrefix, prefix, id);
+      raise(delivered, prefix, events.at(-1)?.revision ?? -1);
+    }
+  }
+  const isCovered = (map: ReadonlyMap<string, number>, key: string, from: number): boolean => {
+    for (let length = 0; length <= key.length; length++)
+      if ((map.get(key.slice(0, length)) ?? -1) >= from) return true;
+    return false;
+  };
+  let [acknowledged, unchecked] = [0, 0];
+  for (const { outcome, changes, completedAt, revision = Infinity } of calls) {
+    if (outcome !== 'ok') continue;
+    for (const { key, value } of changes) {
+      if (value === undefined) continue;
+      acknowledged++;
+      if ((byKey.get(key) ?? -1) > completedAt) continue;
+      if (!isCovered(byPrefix, key, completedAt) && !isCovered(delivered, key, revision)) unchecked++;
+    }
+  }
+  return { acknowledged, unchecked, showsWrite: () => delivered.size > 0 || calls.some(foundKey) };
+}
+
+function isObserver({ entries, condition, outcome, deleted }: KvCall): boolean {
+  return entries !== undefined || deleted !== undefined || (condition !== undefined && outcome !== 'unknown');
+}
+
+function foundKey({ entries = [], condition, outcome }: KvCall): boolean {
+  return (
+    entries.length > 0 ||
+    (condition !== undefined && outcome === (condition === 'absent' ? 'rejected' : 'ok'))
+  );
+}

@@ -1,0 +1,42 @@
+// Counts the committed writes of transactions, and those that no later read could have shown.
+
+import type { WriteCounts } from '../evidence/evidence.ts';
+import { NIL, OK, type TransactionTable } from './transaction-table.ts';
+
+/** Isolation levels also constrain concurrent transactions, so a read counts unless its transaction ended before the writer began. */
+export function countTransactionWrites(table: TransactionTable): WriteCounts {
+  const { size, status, firstOp, isWrite, opKey, opValue, invoked, completed, hasRealTime } = table;
+  /** By key: the last two transactions that read it, in the order of completion. */
+  const lastReader = new Int32Array(table.keyCount).fill(-1);
+  const previousReader = lastReader.slice();
+  const unwritten = table.dataType === 'lists' ? 0 : table.initial;
+  let showsWrite = false;
+  for (let t = 0; t < size; t++) {
+    if (status[t] !== OK) continue;
+    for (let op = firstOp[t]!; op < firstOp[t + 1]!; op++) {
+      if (isWrite[op] === 1) continue;
+      const key = opKey[op]!;
+      if (lastReader[key] !== t) previousReader[key] = lastReader[key]!;
+      lastReader[key] = t;
+      showsWrite ||= opValue[op] !== NIL && opValue[op] !== unwritten;
+    }
+  }
+  /** By key: the current transaction, if it reads the key after the current micro-operation. */
+  const ownReader = new Int32Array(table.keyCount).fill(-1);
+  let [acknowledged, unchecked] = [0, 0];
+  for (let t = 0; t < size; t++) {
+    if (status[t] !== OK) continue;
+    for (let op = firstOp[t + 1]! - 1; op >= firstOp[t]!; op--) {
+      const key = opKey[op]!;
+      if (isWrite[op] === 0) {
+        ownReader[key] = t;
+        continue;
+      }
+      acknowledged++;
+      const other = lastReader[key] === t ? previousReader[key]! : lastReader[key]!;
+      const isRead = other !== -1 && (!hasRealTime || completed[other]! > invoked[t]!);
+      if (!isRead && ownReader[key] !== t) unchecked++;
+    }
+  }
+  return { acknowledged, unchecked, showsWrite: () => showsWrite };
+}
