@@ -38,5 +38,19 @@ export function countTransactionWrites(table: TransactionTable): WriteCounts {
       if (!isRead && ownReader[key] !== t) unchecked++;
     }
   }
-  return { acknowledged, unchecked, showsWrite: () => showsWrite };
+  return { acknowledged, unchecked, showsWrite: () => showsWrite || testsWriteConflicts(table) };
+}
+
+/** Whether the history is a test of write conflicts alone: it has no reads, and concurrent writers of the same keys all committed. */
+function testsWriteConflicts(table: TransactionTable): boolean {
+  const { size, opCount, status, firstOp, isWrite, opKey, invoked, completed } = table;
+  if (isWrite.subarray(0, opCount).includes(0) || status.subarray(0, size).some((each) => each !== OK))
+    return false;
+  const lastCommit = new Int32Array(table.keyCount).fill(-1);
+  for (let t = 0; t < size; t++) {
+    const keys = opKey.subarray(firstOp[t], firstOp[t + 1]);
+    if (keys.filter((key) => lastCommit[key]! > invoked[t]!).length > 1) return true;
+    for (const key of keys) lastCommit[key] = completed[t]!;
+  }
+  return false;
 }

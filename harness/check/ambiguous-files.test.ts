@@ -203,6 +203,12 @@ it.each<[name: string, flags: string, lines: Line[], expected: RegExp]>([
   ],
   ['only reads of an empty list', '', [read([]), read([])], /^UNKNOWN: nothing to check/],
   ['only reads of loaded data', '--initial 7', [read(7)], /^VALID/],
+  [
+    'a transaction that reads from thin air',
+    '',
+    [txn(['r', 1, 5]), txn(['w', 1, 1], ['r', 1, 1])],
+    /^INVALID/,
+  ],
   ['an explicit start', '--initial 1', [read(0), ['write', 3], read(3)], /^INVALID/],
   [
     'a stale read after another start',

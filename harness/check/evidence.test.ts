@@ -53,6 +53,12 @@ const added: Line[] = [['add', 1], query('read', [1]), ['add', 2], ['add', 3]];
 const finalRead = (fields: object, result?: unknown): Line =>
   having({ 'final?': true, ...fields }, query('read', result));
 
+it('concurrent transactions that write the same keys test write conflicts without a read', async () => {
+  const [a, b, c, d] = jsonLines(txn(['w', 1, 1], ['w', 2, 1]), txn(['w', 1, 2], ['w', 2, 2])).split('\n');
+  expect(await checkText([a, b, c, d, ''].join('\n'))).toMatch(/^UNKNOWN: nothing to check/);
+  expect(await checkText([a, c, b, d, ''].join('\n'))).toMatch(/^VALID.*4 writes not checked/);
+});
+
 it.each<[name: string, flags: string, lines: Line[], expected: RegExp]>([
   [
     'a read of another key',
