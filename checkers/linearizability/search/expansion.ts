@@ -94,7 +94,9 @@ export class Expansion<State> {
     this.#target = row;
     this.#now = now;
     const intermediate = this.#intermediate;
-    [this.layer, this.#before] = [this.#before, this.layer];
+    const before = this.layer;
+    this.layer = this.#before;
+    this.#before = before;
     this.layer.clear();
     intermediate.clear();
     for (let i = 0; i < this.#before.count; i++) {
@@ -148,10 +150,13 @@ export class Expansion<State> {
 
   #placeOpen(): void {
     const { rows } = this.#open;
-    const { start, classes, class: classOf } = this.#timeline;
-    const [mode, since] = [this.#source[MODE] as number, this.#source[SINCE] as number];
+    const { start, kind } = this.#timeline;
+    const mode = this.#source[MODE] as number;
+    const since = this.#source[SINCE] as number;
     const isHidden = mode >= HIDDEN;
-    for (const row of rows[CHANGE]) {
+    const changes = rows[CHANGE];
+    for (let i = 0; i < changes.length; i++) {
+      const row = changes[i] as number;
       const isOld = (start[row] as number) < since;
       // An old operation could also go into a hidden block later, a young one could not. So try one of each.
       if ((isOld || !isHidden) && this.#claimIfFirst(row, isOld)) this.#place(row, isHidden);
@@ -159,8 +164,11 @@ export class Expansion<State> {
     if (mode !== BEFORE && mode !== EXTENDED) return;
     const target = this.#target;
     const mayHide = mode === BEFORE && (start[target] as number) < since;
-    const isOverwrite = classes[classOf[target] as number]?.kind === OVERWRITE;
-    for (const row of isOverwrite ? [target] : rows[OVERWRITE]) {
+    // The completing operation is the first open one of its kind.
+    const overwrites = rows[OVERWRITE];
+    const count = kind[target] === OVERWRITE ? 1 : overwrites.length;
+    for (let i = 0; i < count; i++) {
+      const row = overwrites[i] as number;
       if (this.#claimIfFirst(row, false)) this.#place(row, false);
       if (mayHide && (start[row] as number) < since && this.#claimIfFirst(row, true)) this.#place(row, true);
     }
@@ -250,7 +258,9 @@ export class Expansion<State> {
 
   #placeObservers(state: number, isHidden: boolean): void {
     const { class: classOf, start } = this.#timeline;
-    for (const row of this.#open.rows[OBSERVER]) {
+    const observers = this.#open.rows[OBSERVER];
+    for (let i = 0; i < observers.length; i++) {
+      const row = observers[i] as number;
       if (this.#isPlaced(row) || (isHidden && (start[row] as number) >= (this.#successor[SINCE] as number)))
         continue;
       if (this.#transitions.after(state, classOf[row] as number) !== ILLEGAL) this.#mark(row, isHidden);

@@ -36,6 +36,8 @@ export type LayerSnapshot = Readonly<Pick<Layer, 'data' | 'steps'>>;
 export class Layer {
   readonly words: number;
   count = 0;
+  /** Whether some of the configurations are removed, but still take their place. */
+  hasDominated = false;
   /** The words of all configurations, one configuration after the other. */
   data: Int32Array;
   steps: (Step | undefined)[] = [];
@@ -64,7 +66,7 @@ export class Layer {
   clear(): void {
     this.#base += this.count;
     this.count = 0;
-    this.steps = [];
+    this.hasDominated = false;
     if (this.#base < MAX_BASE) return;
     this.#first.fill(0);
     this.#base = 1;
@@ -89,6 +91,7 @@ export class Layer {
         if (this.#dominates(here, to)) return;
         if (this.#dominates(to, here)) {
           data[here + STATE] = DOMINATED;
+          this.hasDominated = true;
           if (before < 0) this.#first[hash] = this.#next[i] as number;
           else this.#next[before] = this.#next[i] as number;
           continue;
@@ -123,11 +126,13 @@ export class Layer {
     let kept = 0;
     for (let i = 0; i < count; i++) {
       if (data[i * words + STATE] === DOMINATED || !isKept(i * words)) continue;
-      if (kept < i) data.copyWithin(kept * words, i * words, (i + 1) * words);
+      for (let word = 0; kept < i && word < words; word++)
+        data[kept * words + word] = data[i * words + word] as number;
       steps[kept++] = steps[i];
     }
     this.#base += count - kept;
     this.count = kept;
+    this.hasDominated = false;
   }
 
   copy(): LayerSnapshot {

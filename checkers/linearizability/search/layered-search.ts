@@ -94,14 +94,14 @@ class LayeredSearch<State> {
   }
 
   run(): Decision {
-    const { events, word, bit } = this.#timeline;
+    const { events, kind, word, bit } = this.#timeline;
     let expansions = 0;
     for (let at = 0; at < events.length; at++) {
       const event = events[at] as number;
       const row = event >> 1;
       if ((event & 1) === 0) {
         this.#open.advance(event);
-        if (this.#open.rows[OBSERVER].includes(row)) this.#expansion.placeObserver(row);
+        if (kind[row] === OBSERVER) this.#expansion.placeObserver(row);
         continue;
       }
       if (this.#expansion.layer.releaseBit(word[row] as number, bit[row] as number)) {
@@ -163,8 +163,9 @@ class LayeredSearch<State> {
   /** Keeps only the best configurations if there are many more than the beam width. */
   #prune(now: number): void {
     const { layer } = this.#expansion;
+    if (layer.hasDominated) layer.keep(() => true);
+    if (layer.count <= 2 * this.#options.width) return;
     const width = this.#width;
-    layer.keep(() => true);
     if (layer.count <= 2 * width) return;
     this.#isComplete = false;
     const scores = new Float64Array(layer.count);
@@ -203,23 +204,30 @@ class LayeredSearch<State> {
 }
 
 /** Operations of hidden blocks come just before the last overwrite. Crashed ones are used in order of invocation. */
-function orderOf({ timeline, crashed }: OpenOperations, last: Step | undefined): number[] {
-  const { events, class: classOf, classes } = timeline;
-  const steps: Step[] = [];
-  for (let step = last; step !== undefined; step = step.before) steps.push(step);
-  const order: Step[] = [];
-  let lastOverwrite = 0;
-  for (const step of steps.reverse()) {
-    if (step.isHidden) {
-      order.splice(lastOverwrite++, 0, step);
+function orderOf({ timeline, crashed }: OpenOperations, last: Step | undefined): Int32Array {
+  const { events, kind, classes } = timeline;
+  let length = 0;
+  for (let step = last; step !== undefined; step = step.before) length++;
+  const order = new Int32Array(length);
+  let hidden: number[] = [];
+  // Until they are assigned, crashed operations are the complements of their classes.
+  for (let step = last; step !== undefined; step = step.before) {
+    const { rowOrClass, isCrashed, isHidden } = step;
+    const entry = isCrashed ? ~rowOrClass : rowOrClass;
+    if (isHidden) {
+      hidden.push(entry);
       continue;
     }
-    const index = step.isCrashed ? step.rowOrClass : (classOf[step.rowOrClass] as number);
-    if (classes[index]?.kind === OVERWRITE) lastOverwrite = order.length;
-    order.push(step);
+    order[--length] = entry;
+    if (hidden.length === 0 || (isCrashed ? classes[rowOrClass]?.kind : kind[rowOrClass]) !== OVERWRITE)
+      continue;
+    for (const each of hidden) order[--length] = each;
+    hidden = [];
   }
+  for (const each of hidden) order[--length] = each;
+  if (crashed.size === 0) return order;
   const unused = new Map([...crashed].map(([index, starts]) => [index, starts.values()]));
-  return order.map(({ rowOrClass, isCrashed }) =>
-    isCrashed ? (events[unused.get(rowOrClass)?.next().value ?? -1] ?? -1) >> 1 : rowOrClass,
+  return order.map((entry) =>
+    entry >= 0 ? entry : (events[unused.get(~entry)?.next().value ?? -1] ?? -1) >> 1,
   );
 }

@@ -43,16 +43,18 @@ export class OpenOperations {
   #remove(row: number): void {
     const rows = this.#listFor(row);
     if (this.timeline.end[row] !== NEVER) {
-      for (let at = rows.indexOf(row) + 1; at < rows.length; at++) rows[at - 1] = rows[at] as number;
+      // The operation that completes is the first one.
+      for (let at = rows[0] === row ? 1 : rows.indexOf(row) + 1; at < rows.length; at++)
+        rows[at - 1] = rows[at] as number;
       rows.pop();
     } else if (rows.length === 1) this.crashed.delete(this.timeline.class[row] as number);
     else rows.pop();
   }
 
   #listFor(row: number): number[] {
-    const { class: classOf, classes, end } = this.timeline;
+    const { class: classOf, kind, end } = this.timeline;
+    if (end[row] !== NEVER) return this.rows[kind[row] as Kind];
     const index = classOf[row] as number;
-    if (end[row] !== NEVER) return this.rows[classes[index]?.kind as Kind];
     const starts = this.crashed.get(index) ?? [];
     this.crashed.set(index, starts);
     return starts;

@@ -33,6 +33,8 @@ export interface Timeline {
   readonly end: Int32Array;
   readonly class: Int32Array;
   readonly classes: readonly CallClass[];
+  /** By row, the kind of its class. */
+  readonly kind: Uint8Array;
   /** By row, the word and the bit that represent the operation in a configuration. */
   readonly word: Uint16Array;
   readonly bit: Int32Array;
@@ -51,9 +53,12 @@ export function timelineOf<State>(subhistory: Subhistory<State>): Timeline {
   const free: [number[], number[], number[]] = [[], [], []];
   const slots: [number, number, number] = [0, 0, 0];
   let count = 0;
-  for (const event of sorted) {
+  const kinds = new Uint8Array(size);
+  for (let i = 0; i < sorted.length; i++) {
+    const event = sorted[i] as number;
     const row = event >> 1;
     const { kind, isCrashed } = classes[classOf[row] as number] as CallClass;
+    kinds[row] = kind;
     if (isCrashed && kind === OBSERVER) continue;
     events[count] = event;
     if ((event & 1) === 1) {
@@ -76,11 +81,20 @@ export function timelineOf<State>(subhistory: Subhistory<State>): Timeline {
   const word = new Uint16Array(size);
   const bit = new Int32Array(size);
   for (let row = 0; row < size; row++) {
-    const { kind } = classes[classOf[row] as number] as CallClass;
-    word[row] = firstWord[kind] + ((slot[row] as number) >> 5);
+    word[row] = firstWord[kinds[row] as Kind] + ((slot[row] as number) >> 5);
     bit[row] = 1 << ((slot[row] as number) & 31);
   }
-  return { events: events.subarray(0, count), start, end, class: classOf, classes, word, bit, firstWord };
+  return {
+    events: events.subarray(0, count),
+    start,
+    end,
+    class: classOf,
+    classes,
+    kind: kinds,
+    word,
+    bit,
+    firstWord,
+  };
 }
 
 /** The classes are found by number for models with moves, and by text for others, which takes longer. */

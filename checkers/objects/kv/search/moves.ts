@@ -8,14 +8,16 @@ import { type KeyTransitions, LenientTransitions } from './key-transitions.ts';
 import { neededKeys } from './needed-keys.ts';
 import {
   ABSENT,
-  Access,
+  type Access,
   absent,
   isKnown,
   type KeyState,
+  newAccess,
+  newStep,
   type OpenRevision,
   type Pool,
   SOME_VALUE,
-  Step,
+  type Step,
   UNKNOWN,
 } from './steps.ts';
 
@@ -266,8 +268,8 @@ export class Moves {
 
 /** A copy of an optional write that can be used any number of times, whatever the state. */
 function withoutCondition({ call, invokedAt, stamp, accesses }: Step): Step {
-  const step = new Step(call, invokedAt, Infinity, stamp);
+  const step = newStep(call, invokedAt, Infinity, stamp);
   step.isWrite = true;
-  step.accesses = accesses.map(({ key, writes }) => Object.assign(new Access(step, key), { writes }));
+  step.accesses = accesses.map(({ key, writes }) => Object.assign(newAccess(step, key), { writes }));
   return step;
 }
