@@ -41,5 +41,5 @@ export function requireEvidence(result: CheckResult, count: () => WriteCounts): 
   if (unchecked === 0) return result;
   const writes = plural(unchecked, 'write');
   if (hasFailedFinalRead === true) return unknown(`the final read failed, which leaves ${writes} unchecked`);
-  return { ...result, caveat: `${writes} not checked by a later read` };
+  return { ...result, caveat: `${writes} unchecked by a later read` };
 }

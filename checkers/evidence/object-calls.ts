@@ -32,7 +32,7 @@ const versionedRegister: ObjectCalls = {
   dataOf: (result) => (Array.isArray(result) ? result[1] : result),
 };
 
-const lock: ObjectCalls = { writes: ['acquire'], reads: ['acquire', 'release', 'put'], isLock: true };
+const lock: ObjectCalls = { writes: ['acquire'], reads: ['acquire', 'release'], isLock: true };
 const changes = ['add', 'increment', 'decrement'];
 const element = (_f: string, argument: Json | undefined): Parts => [registerKey(argument)];
 
@@ -52,7 +52,7 @@ const table = {
   },
   mutex: lock,
   'fenced-lock': lock,
-  fencing: lock,
+  fencing: { ...lock, writes: ['acquire', 'put'], reads: [...lock.reads, 'put'] },
   counter: {
     writes: changes,
     reads: ['read'],

@@ -90,7 +90,7 @@ export interface ObjectAnalysis<Operations extends ObjectOperations = ObjectOper
   /** Returns why the object could not be checked, such as "the last fault was not healed". */
   analyse(object: Operations, found: Anomalies): string | undefined;
   /** The writes that a valid result rests on. */
-  countWrites(history: History, total: Total): WriteCounts;
+  readonly countWrites: (history: History, total: Total) => WriteCounts;
   /** Why a history without violations still does not show the guarantee; undefined if it does. */
   readonly inconclusive?: (total: Total, allow: readonly string[]) => Inconclusive | undefined;
   /** What was shown if there is no finding, such as "no element was lost". It must claim no more than `analyse` checks. */

@@ -166,6 +166,6 @@ export function assumeWords(subject?: string): ReadonlyMap<string, readonly [Que
   return new Map(
     answers
       .filter(([id, answer]) => (questionOf(id).flags?.[Number(answer)] ?? 'assume') === 'assume')
-      .map((answer) => [answerWord(...answer), answer]),
+      .map(([id, answer]) => [answerWord(id, answer), [id, answer]]),
   );
 }

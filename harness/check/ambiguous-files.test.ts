@@ -300,7 +300,9 @@ it('the answer about a vague error does not dismiss a clear one', async () => {
 });
 
 it('many distinct errors share a question', async () => {
-  const errors = [...'abcdefghijklmnopqrstuvwxyz'].map((name) => failing('read', `table ${name} not found`));
+  const errors = 'abcdefghijklmnopqrstuvwxyz'
+    .split('')
+    .map((name) => failing('read', `table ${name} not found`));
   const text = jsonLines(...errors.slice(0, -1), ['write', 4], read(4), ...errors.slice(-1));
   expect(await checkText(text)).toMatch(/^UNKNOWN: .*invalid with --assume answer:other-errors/);
 });

@@ -175,10 +175,8 @@ describe.each(allWorkloads.filter(({ name }) => name !== 'actions'))(
       const { verdict, history } = await verdictOf(name, storeFor(workload));
       expect([...history].some(({ type, process }) => type !== 'invoke' && process !== 'nemesis')).toBe(true);
       expect(verdict.conclusion === 'valid', verdict.sentence).toBe(legal.has(`${name}: ${behavior}`));
-      // A reply to another transaction is recorded as no reply, so such a file has one correct transaction and no trace of the bug.
-      const isFileCorrect = workload.required.includes('txn') && behavior.startsWith('repeats');
       const recorded = await recordedVerdict(name, history);
-      expect(recorded.startsWith('VALID'), recorded).toBe(isFileCorrect || legal.has(`${name}: ${behavior}`));
+      expect(recorded.startsWith('VALID'), recorded).toBe(legal.has(`${name}: ${behavior}`));
     });
   },
 );

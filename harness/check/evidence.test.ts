@@ -5,14 +5,14 @@ import { checkText, jsonLines, type Line } from './recorded-file.fixture.ts';
 
 const _ = undefined;
 const query = (f: string, result?: unknown, argument?: unknown): Line => [f, argument, result];
-const timedOut = ([f, argument, , , before]: Line, type = 'info'): Line => [
+const timedOut = ([f, argument, , , before = {}]: Line, type = 'info'): Line => [
   f,
   argument,
   _,
   { type, error: 'timeout' },
   before,
 ];
-const having = (fields: object, [f, argument, result, after, before]: Line): Line => [
+const having = (fields: object, [f, argument, result, after = {}, before]: Line): Line => [
   f,
   argument,
   result,
@@ -42,7 +42,7 @@ it.each<[flags: string, first: Line, read: Line, second: Line]>([
 ])('with %s', async (flags, first, read, second) => {
   const verdictOf = async (...lines: Line[]) => (await checkText(jsonLines(...lines), flags)).split('\n')[0];
   expect(await verdictOf(first, read)).toMatch(/^VALID(?!.*later read)/);
-  expect(await verdictOf(first, read, second)).toMatch(/^VALID.*; 1 write not checked by a later read/);
+  expect(await verdictOf(first, read, second)).toMatch(/^VALID.*; 1 write unchecked by a later read/);
   expect(await verdictOf(first, second)).toMatch(/^UNKNOWN: nothing to check/);
   expect(await verdictOf(first, second, timedOut(read))).toMatch(/^UNKNOWN: nothing to check/);
   const nothing = await verdictOf(timedOut(first), timedOut(read));
@@ -56,7 +56,7 @@ const finalRead = (fields: object, result?: unknown): Line =>
 it('concurrent transactions that write the same keys test write conflicts without a read', async () => {
   const [a, b, c, d] = jsonLines(txn(['w', 1, 1], ['w', 2, 1]), txn(['w', 1, 2], ['w', 2, 2])).split('\n');
   expect(await checkText([a, b, c, d, ''].join('\n'))).toMatch(/^UNKNOWN: nothing to check/);
-  expect(await checkText([a, c, b, d, ''].join('\n'))).toMatch(/^VALID.*4 writes not checked/);
+  expect(await checkText([a, c, b, d, ''].join('\n'))).toMatch(/^VALID.*4 writes unchecked/);
 });
 
 it.each<[name: string, flags: string, lines: Line[], expected: RegExp]>([

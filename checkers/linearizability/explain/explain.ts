@@ -2,7 +2,7 @@
 
 import { setImmediate } from 'node:timers/promises';
 import { type Budget, withDeadline, withMoreTime } from '../../checker.ts';
-import type { Counterexample, ViolationShape } from '../../counterexample.ts';
+import type { Counterexample } from '../../counterexample.ts';
 import { countSharedFaults } from '../../faults/shared-faults.ts';
 import type { History } from '../../history/history.ts';
 import type { Operation } from '../../history/operation.ts';

@@ -138,7 +138,7 @@ it.each<[keyof typeof specifications, ObjectChecker, (random: Random) => Store]>
       counts[validity]++;
     }
   }
-  // A history is unknown if it has nothing to check, such as no accepted write.
-  expect(counts.unknown).toBeLessThan(counts.valid / 3);
+  // A history is unknown if it has nothing to check, such as no write that a read followed.
+  expect(counts.unknown).toBeLessThan(counts.valid);
   expect(counts.invalid).toBeGreaterThan(seeds / 3);
 });
