@@ -10,16 +10,14 @@ import type { Entry, KvCall, Version } from '../specification/kv-history.ts';
 import { sortedBy } from './sorted-by.ts';
 import {
   ABSENT,
-  type Access,
+  Access,
   type Component,
   isKnown,
   Key,
-  newAccess,
-  newStep,
   type OpenRevision,
   type Pool,
   SOME_VALUE,
-  type Step,
+  Step,
   UNKNOWN,
 } from './steps.ts';
 
@@ -71,7 +69,7 @@ export class Steps {
     else {
       const step = call.isAtomic === true ? this.#requiredStep(index) : undefined;
       const accessTo = (name: string, entry?: Entry): Access => {
-        const access = step === undefined ? this.#addRead(index, name) : newAccess(step, this.#key(name));
+        const access = step === undefined ? this.#addRead(index, name) : new Access(step, this.#key(name));
         access.step.isPart = step === undefined;
         this.#expect(access, entry);
         return access;
@@ -85,7 +83,7 @@ export class Steps {
   #step(index: number): Step {
     const { kv, deadlines, revisions } = this.#facts;
     const { invokedAt } = kv.calls[index] as KvCall;
-    return newStep(index, invokedAt, deadlines[index] as number, revisions[index] as number);
+    return new Step(index, invokedAt, deadlines[index] as number, revisions[index] as number);
   }
 
   #requiredStep(index: number): Step {
@@ -96,7 +94,7 @@ export class Steps {
 
   #addRead(index: number, key: string): Access {
     const step = this.#requiredStep(index);
-    const access = newAccess(step, this.#key(key));
+    const access = new Access(step, this.#key(key));
     step.accesses = [access];
     return access;
   }
@@ -129,7 +127,7 @@ export class Steps {
     const step = this.#step(index);
     step.isWrite = true;
     step.accesses = writes.map(({ key, value, version, call: { condition, deleted } }) => {
-      const access = newAccess(step, this.#key(key));
+      const access = new Access(step, this.#key(key));
       access.writes = value === undefined ? ABSENT : this.#value(value);
       access.newVersion = this.#version(version);
       const mayFindNothing = value === undefined && deleted !== true && condition === undefined;
@@ -183,10 +181,10 @@ export class Steps {
   }
 
   #addOpenRevision(known: KnownRevision): void {
-    const step = newStep(-1, -1, known.deadline, known.revision);
+    const step = new Step(-1, -1, known.deadline, known.revision);
     const changes = new Map<Key, Access>();
     for (const { key, isDelete, value, version } of known.seen?.values() ?? []) {
-      const change = newAccess(step, this.#key(key));
+      const change = new Access(step, this.#key(key));
       change.writes = isDelete ? ABSENT : value === undefined ? SOME_VALUE : this.#value(value);
       change.newVersion = this.#version(version);
       changes.set(change.key, change);

@@ -8,16 +8,14 @@ import { type KeyTransitions, LenientTransitions } from './key-transitions.ts';
 import { neededKeys } from './needed-keys.ts';
 import {
   ABSENT,
-  type Access,
+  Access,
   absent,
   isKnown,
   type KeyState,
-  newAccess,
-  newStep,
   type OpenRevision,
   type Pool,
   SOME_VALUE,
-  type Step,
+  Step,
   UNKNOWN,
 } from './steps.ts';
 
@@ -268,8 +266,8 @@ export class Moves {
 
 /** A copy of an optional write that can be used any number of times, whatever the state. */
 function withoutCondition({ call, invokedAt, stamp, accesses }: Step): Step {
-  const step = newStep(call, invokedAt, Infinity, stamp);
+  const step = new Step(call, invokedAt, Infinity, stamp);
   step.isWrite = true;
-  step.accesses = accesses.map(({ key, writes }) => Object.assign(newAccess(step, key), { writes }));
+  step.accesses = accesses.map(({ key, writes }) => Object.assign(new Access(step, key), { writes }));
   return step;
 }

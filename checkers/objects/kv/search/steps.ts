@@ -21,7 +21,8 @@ export type Need = 'nothing' | 'absent' | 'present' | 'other' | 'present-or-abse
 
 const noAccesses: readonly Access[] = [];
 
-export interface Step {
+// Members that can be UNKNOWN are set in the constructors: with NaN as its initializer, V8 boxes the member in every instance.
+export class Step {
   /** The index of the call; -1 for a step that only requires a revision to have been reached. */
   readonly call: number;
   readonly invokedAt: number;
@@ -29,88 +30,55 @@ export interface Step {
   readonly deadline: number;
   /** The store's revision after the step; may be UNKNOWN. */
   readonly stamp: number;
-  accesses: readonly Access[];
-  isWrite: boolean;
+  accesses: readonly Access[] = noAccesses;
+  isWrite = false;
   /** Whether the step is one key of a list that is not atomic. */
-  isPart: boolean;
+  isPart = false;
   /** The interchangeable steps among which an optional step is. */
-  pool: Pool | undefined;
-  isDone: boolean;
+  pool: Pool | undefined = undefined;
+  isDone = false;
   /** The revision that the write took; UNKNOWN if none. */
   revision: number;
   /** Links the pending steps without a stamp, by invocation. */
-  previous: Step | undefined;
-  next: Step | undefined;
+  previous: Step | undefined = undefined;
+  next: Step | undefined = undefined;
+
+  constructor(call: number, invokedAt: number, deadline: number, stamp: number) {
+    this.call = call;
+    this.invokedAt = invokedAt;
+    this.deadline = deadline;
+    this.stamp = stamp;
+    this.revision = UNKNOWN;
+  }
 }
 
-export interface Access {
+export class Access {
   readonly step: Step;
   readonly key: Key;
-  need: Need;
-  value: number;
+  need: Need = 'nothing';
+  value = SOME_VALUE;
   version: number;
   modRevision: number;
   /** The only write that can have stored the value that this access needs. */
-  source: Access | undefined;
+  source: Access | undefined = undefined;
   /** A value, ABSENT or NO_WRITE. */
-  writes: number;
+  writes = NO_WRITE;
   newVersion: number;
   /** The number of pending accesses whose source this is, and the last invocation among all of them. */
-  readers: number;
-  lastReader: number;
+  readers = 0;
+  lastReader = -1;
   /** The key's state before the step was done, and with what the step learned from reading it. */
-  before: KeyState | undefined;
-  found: KeyState | undefined;
+  before: KeyState | undefined = undefined;
+  found: KeyState | undefined = undefined;
   /** Links the pending accesses of the key, by invocation. */
-  previous: Access | undefined;
-  next: Access | undefined;
-}
+  previous: Access | undefined = undefined;
+  next: Access | undefined = undefined;
 
-// Steps and accesses are literals, because V8 allocates long-lived literals in the old generation, but copies instances of a class
-// there. A member that can be NaN or Infinity starts as `unset`: if it only ever held numbers, V8 would box it in every object.
-const unset = undefined as unknown as number;
-
-export function newStep(call: number, invokedAt: number, deadline: number, stamp: number): Step {
-  const step = {
-    call,
-    invokedAt,
-    deadline: unset,
-    stamp: unset,
-    accesses: noAccesses,
-    isWrite: false,
-    isPart: false,
-    pool: undefined,
-    isDone: false,
-    revision: unset,
-    previous: undefined,
-    next: undefined,
-  };
-  step.deadline = deadline;
-  step.stamp = stamp;
-  step.revision = UNKNOWN;
-  return step;
-}
-
-export function newAccess(step: Step, key: Key): Access {
-  const access: Access = {
-    step,
-    key,
-    need: 'nothing',
-    value: SOME_VALUE,
-    version: unset,
-    modRevision: unset,
-    source: undefined,
-    writes: NO_WRITE,
-    newVersion: unset,
-    readers: 0,
-    lastReader: -1,
-    before: undefined,
-    found: undefined,
-    previous: undefined,
-    next: undefined,
-  };
-  access.version = access.modRevision = access.newVersion = UNKNOWN;
-  return access;
+  constructor(step: Step, key: Key) {
+    this.step = step;
+    this.key = key;
+    this.version = this.modRevision = this.newVersion = UNKNOWN;
+  }
 }
 
 /** Optional steps that nothing tells apart. They are used in the order of their invocation. */
