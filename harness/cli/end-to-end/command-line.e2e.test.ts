@@ -202,7 +202,7 @@ describe('check', () => {
       'keyed.edn: VALID: li',
     ]);
     await file('bad.edn', '[{:type :nope}]');
-    const three = await place.start('check', 'bad.edn', 'valid.jsonl', 'keyed.edn', '--model', 'register');
+    const three = await place.start('check', 'bad.edn', 'valid.jsonl', 'stale.jsonl', '--model', 'register');
     expect(three.exitCode).toBe(exitCodes.violation);
     const bad = await place.start('check', 'bad.edn', 'valid.jsonl', '--model', 'register');
     expect(bad.exitCode).toBe(exitCodes.usage);
@@ -227,14 +227,16 @@ describe('check', () => {
   it('reads standard input and rejects flags without effect', async () => {
     const { execa } = await import('execa');
     const { scriptPath } = await import('../../core/process/script-path.ts');
-    const input = [edn('invoke', 0, 'write', '1'), edn('ok', 0, 'write', '1')].join('\n');
+    const input = ['write', 'read']
+      .flatMap((f) => [edn('invoke', 0, f, '1'), edn('ok', 0, f, '1')])
+      .join('\n');
     const argv = [scriptPath('harness/cli/main.ts'), 'check', '-', '--model', 'register'];
     const { stdout, stderr, exitCode } = await execa(process.execPath, argv, { reject: false, input });
     expect([stdout.slice(0, 6), exitCode]).toEqual(['VALID:', exitCodes.valid]);
     expect(stderr).toMatch(/^stdin: no op has a time/);
     const convert = [scriptPath('harness/cli/main.ts'), 'convert', '-', '-', '--to', 'edn'];
     expect(await execa(process.execPath, convert, { input })).toMatchObject({
-      stdout: expect.stringMatching(/^\{:index 0, .*\}\n\{:index 1, .*\}$/u),
+      stdout: expect.stringMatching(/^\{:index 0, .*\}(?:\n\{:index [1-3], .*\}){3}$/u),
     });
     expect(await complaint('check', '-', '-', '--model', 'register')).toContain('given twice');
     expect(await complaint('check', 'valid.jsonl', '--model', 'register', '--initial=')).toContain(
@@ -306,8 +308,8 @@ describe('check', () => {
 
   it('checks many large files in parallel, with the same verdicts and order as one by one', async () => {
     const many = Array.from({ length: 8_000 }, (_, i) => [
-      `{"index":${2 * i},"time":${2 * i},"type":"invoke","process":0,"f":"write","value":${i}}`,
-      `{"index":${2 * i + 1},"time":${2 * i + 1},"type":"ok","process":0,"f":"write","value":${i}}`,
+      `{"index":${2 * i},"time":${2 * i},"type":"invoke","process":0,"f":"${i % 2 ? 'read' : 'write'}","value":${i >> 1}}`,
+      `{"index":${2 * i + 1},"time":${2 * i + 1},"type":"ok","process":0,"f":"${i % 2 ? 'read' : 'write'}","value":${i >> 1}}`,
     ]).flat();
     for (const name of ['large-1.jsonl', 'large-2.jsonl']) await file(name, `${many.join('\n')}\n`);
     await file('large-3.jsonl', `${[...many, ...many].join('\n')}\n`);
@@ -324,7 +326,7 @@ describe('check', () => {
   it('infers the model if the calls belong to a register or to only one object', async () => {
     const call = (f: string) =>
       ['invoke', 'ok'].map((type) => JSON.stringify({ type, process: 0, f, value: 1 }));
-    await file('queue.jsonl', `${call('enqueue').join('\n')}\n`);
+    await file('queue.jsonl', `${[...call('enqueue'), ...call('dequeue')].join('\n')}\n`);
     await file('added.jsonl', `${call('add').join('\n')}\n`);
     for (const [path, model] of [
       ['valid.jsonl', 'register'],

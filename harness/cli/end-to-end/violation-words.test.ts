@@ -101,7 +101,8 @@ describe('a value from before the recording', () => {
       `if the set held [1] before, use --initial '[1]'`,
     ],
   ])('is explained with the matching option for a %s', async (model, calls, expected) => {
-    expect(await sentenceOf(model, calls)).toContain(expected);
+    expect(await sentenceOf(model, calls)).toMatch(/^UNKNOWN: did the store start empty\?.* with --initial /);
+    expect(await sentenceOf(model, calls, { assume: { initialValue: false } })).toContain(expected);
   });
 });
 
