@@ -126,8 +126,7 @@ export class Layer {
     let kept = 0;
     for (let i = 0; i < count; i++) {
       if (data[i * words + STATE] === DOMINATED || !isKept(i * words)) continue;
-      for (let word = 0; kept < i && word < words; word++)
-        data[kept * words + word] = data[i * words + word] as number;
+      for (let word = 0; word < words; word++) data[kept * words + word] = data[i * words + word] as number;
       steps[kept++] = steps[i];
     }
     this.#base += count - kept;
