@@ -15,12 +15,14 @@ import type {
   Signal,
 } from '../harness/core/environment.ts';
 import { EnvironmentError } from '../harness/core/errors.ts';
-import { imageCommand } from '../harness/core/images/image-config.ts';
+import { imageCommand, stopSettings } from '../harness/core/images/image-config.ts';
 import { commandError } from '../harness/core/process/command-error.ts';
 import { parseListeningPorts, socketTablesScript } from '../harness/core/process/listening-ports.ts';
 import { parseState, signalScript, stateScript } from '../harness/core/process/process-states.ts';
 import { type SignalLimits, stateAfter } from '../harness/core/process/running-node.ts';
 import type { Shell } from '../harness/core/process/shell.ts';
+import { withTimeout } from '../harness/core/time/clock.ts';
+import { realTime } from '../harness/core/time/run-time.ts';
 import { probePort } from '../harness/network/helper/protocol.ts';
 import { cpuShare } from './machines/cgroup.ts';
 import type { ClockRequest } from './machines/clock/clock-request.ts';
@@ -71,6 +73,8 @@ export class DockerNode implements Node {
   #hasNewSetUp = true;
   /** Settles when the container that is being replaced is up again. */
   #replaced: Promise<unknown> = Promise.resolve();
+  /** Set if the last command was a container's. Settles when its first process has exited, and the rest has been cleaned up. */
+  #containerEnd: Promise<void> | undefined;
 
   private constructor(parts: DockerNodeParts) {
     this.name = parts.name;
@@ -140,6 +144,7 @@ export class DockerNode implements Node {
     await this.#replaced;
     if (this.#shell === undefined) await this.#switchOn();
     if ((await this.state()) !== 'dead') throw this.#error('its process is already running');
+    await this.#containerEnd;
     const [file = ''] = argv;
     const shell = this.#onShell();
     // Kill anything that the previous process left behind.
@@ -156,6 +161,13 @@ export class DockerNode implements Node {
       );
     const withClock = (await this.#clock?.wrap(command)) ?? command;
     await this.#monitor.start(shell, machine.execScript(withClock));
+    this.#containerEnd = command.isContainer && this.#endWithFirstProcess(shell);
+  }
+
+  async #endWithFirstProcess(shell: MachineShell): Promise<void> {
+    await this.#monitor.process?.exited;
+    // If the machine is gone, so are the processes.
+    await shell.run(signalScript('SIGKILL', this.#parts.limits.SIGKILL)).catch(() => undefined);
   }
 
   async run(command: Command, timeoutMs?: number): Promise<string> {
@@ -174,6 +186,8 @@ export class DockerNode implements Node {
     const expected = stateAfter[signal];
     const isEnd = expected === 'dead';
     if (isEnd) running.isExitExpected = true;
+    if (signal === 'SIGTERM' && this.image && this.#containerEnd)
+      return this.#stopContainer(running.pid, this.image);
     const timeoutMs = this.#parts.limits[signal];
     const stopSignal = signal === 'SIGTERM' ? this.image?.config.stopSignal : undefined;
     const stop = stopSignal === undefined ? undefined : { signal: stopSignal, pid: running.pid };
@@ -187,7 +201,17 @@ export class DockerNode implements Node {
       running.isExitExpected = false;
       throw this.#error(`${signal} was sent, but ${timeoutMs / 1000} s later its process is ${state}`);
     }
-    if (isEnd) await running.exited;
+    if (isEnd) await (this.#containerEnd ?? running.exited);
+  }
+
+  /** The exit stays expected after the grace period, because the process may be just about to finish. */
+  async #stopContainer(pid: number, { config }: NodeImage): Promise<void> {
+    const { signal, graceMs } = stopSettings(config);
+    const exited = Promise.resolve(this.#monitor.process?.exited).then(() => ({}));
+    await this.#onShell().run(`kill -${signal} ${pid}`);
+    if ((await withTimeout(realTime, graceMs, () => exited)) === undefined)
+      throw this.#error(`its process is still running ${graceMs / 1000} s after the stop signal`);
+    await this.#containerEnd;
   }
 
   async state(): Promise<ProcessState> {

@@ -37,6 +37,7 @@ export interface ServiceConfig {
   readonly group_add?: readonly (string | number)[];
   readonly working_dir?: string;
   readonly stop_signal?: string;
+  readonly stop_grace_period?: string;
   readonly hostname?: string;
   readonly container_name?: string;
   readonly links?: readonly string[];
@@ -87,6 +88,15 @@ export function parseComposeConfig(json: string): ComposeConfig {
   const unescape = (_key: string, value: unknown): unknown =>
     typeof value === 'string' ? value.split('$$').join('$') : value;
   return JSON.parse(json, unescape) as ComposeConfig;
+}
+
+const unitsMs: Readonly<Record<string, number>> = { h: 3_600_000, m: 60_000, s: 1_000, ms: 1 };
+
+/** Compose prints durations as Go does, such as `1m30s`. Units below a millisecond count as zero. */
+export function durationMs(text: string | undefined): number | undefined {
+  if (text === undefined) return undefined;
+  const parts = [...text.matchAll(/([\d.]+)([^\d.]+)/g)];
+  return parts.reduce((sum, [, count, unit = '']) => sum + Number(count) * (unitsMs[unit] ?? 0), 0);
 }
 
 /** The names of a service's nodes. They match a running project's container names. */

@@ -6,7 +6,7 @@ import { defined } from '../../harness/core/defined.ts';
 import type { ImageBuild } from '../../harness/core/environment.ts';
 import { signalNumber } from '../../harness/core/images/image-config.ts';
 import type { NodeContainer } from '../../harness/core/images/node-container.ts';
-import { type ComposeConfig, nodesOfService, type ServiceConfig } from './compose-config.ts';
+import { type ComposeConfig, durationMs, nodesOfService, type ServiceConfig } from './compose-config.ts';
 import { type Binds, mountsOf } from './service-mounts.ts';
 import { networkOf, staticAddressesOf } from './service-network.ts';
 
@@ -96,6 +96,7 @@ function processOf(service: ServiceConfig): Omit<NodeContainer, 'images'> {
     groups: service.group_add?.map(String),
     workingDirectory: service.working_dir,
     stopSignal: signalNumber(service.stop_signal ?? ''),
+    stopGraceMs: durationMs(service.stop_grace_period),
     hostname: service.hostname,
   });
 }

@@ -4,33 +4,36 @@
 // Input: `<id> run <base64>`, `<id> start <base64>`, `0 keep -`. Output for run: the command's output as `out <id> <base64>`, and
 // `done <id> <status>`. Output for start: `out <id> <pid>`, `done <id> 0`, and at the end of the program `ended <pid> <status>`.
 // Lines are short enough for an atomic write to a pipe, so that the lines of several subshells do not mix.
+//
+// A shell's background jobs ignore SIGINT and SIGQUIT, and a script cannot trap a signal that it inherits as ignored. The node's
+// process therefore runs in the foreground of a second loop.
 
 export const machineScript = `
 say() { printf '%s\\n' "$1"; }
 decoded() { printf %s "$1" | base64 -d; }
 kept=
 exec 3>&1
-begin='printf "out %s %s\\ndone %s 0\\n" "$1" "$$" "$1" >&3; exec 3>&-; eval "$2"'
-while IFS=' ' read -r id kind body; do
-  case $kind in
-  run) (
-    status=$({
-      { sh -c "$(decoded "$body")" </dev/null 2>&1 3>&- 4>&-; echo "$?" >&4; } | base64 -w 2000 | {
-        while read -r chunk; do say "out $id $chunk"; done
-        [ -z "$chunk" ] || say "out $id $chunk"
-      } >&3
-    } 4>&1)
-    say "done $id $status"
-  ) & ;;
-  start) (
-    setsid sh -c "$begin" sh "$id" "$(decoded "$body")" </dev/null 3>&1 >&2 &
-    pid=$!
-    { wait "$pid"; } 2>/dev/null
-    say "ended $pid $?"
-  ) & ;;
-  keep) kept=yes ;;
-  esac
+begin='echo "$$"; printf "out %s %s\\ndone %s 0\\n" "$1" "$$" "$1" >&3; exec 3>&- >&4 2>&4 4>&-; eval "$2"'
+{
+  while IFS=' ' read -r id kind body; do
+    case $kind in
+    run) (
+      status=$({
+        { sh -c "$(decoded "$body")" </dev/null 2>&1 3>&- 4>&-; echo "$?" >&4; } | base64 -w 2000 | {
+          while read -r chunk; do say "out $id $chunk"; done
+          [ -z "$chunk" ] || say "out $id $chunk"
+        } >&3
+      } 4>&1)
+      say "done $id $status"
+    ) >&3 & ;;
+    start) say "$id $body" ;;
+    keep) kept=yes ;;
+    esac
+  done
+  while [ -n "$kept" ]; do sleep 3600; done
+  kill $$
+} | while read -r id body; do
+  { pid=$(exec setsid sh -c "$begin" sh "$id" "$(decoded "$body")" </dev/null); } 4>&2 2>/dev/null
+  say "ended $pid $?"
 done
-[ -n "$kept" ] || exit 0
-while :; do sleep 3600; done
 `;

@@ -26,6 +26,11 @@ export interface Command {
   readonly env?: Readonly<Record<string, string>>;
   /** Only on a node with an image. Default: the parent of the data directory. */
   readonly workingDirectory?: string;
+  /**
+   * Set if this is the command of an image or a Compose service, rather than one that an adapter wrote. As in Docker, only its first
+   * process gets the stop signal, and the other processes are killed when that one exits.
+   */
+  readonly isContainer?: true;
 }
 
 /** The container image that provides a node's file system. A node starts out with the newest one. */
@@ -75,6 +80,7 @@ export interface Node {
   /**
    * Signals the whole process group, and resolves once the new state (exited, paused or running) is observed. Throws if the state
    * does not change in time, or if there is no process to signal. After SIGKILL, SIGTERM and SIGINT, an exit is expected.
+   * For a command with `isContainer`, SIGTERM stands for the stop signal, and the time allowed is the grace period.
    */
   signal(signal: Signal): Promise<void>;
   state(): Promise<ProcessState>;

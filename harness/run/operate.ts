@@ -110,7 +110,10 @@ export async function operate(running: Running): Promise<InterpreterReport> {
       },
       nemesis: plan.waitForResume ? resumingLate(nemesis, time) : nemesis,
       nemesisTimeoutMs:
-        INTERPRETER_MS + (plan.recovery?.timeoutMs ?? 0) + (environment.maxRestartDelayMs ?? 0),
+        INTERPRETER_MS +
+        (plan.recovery?.timeoutMs ?? 0) +
+        (environment.maxRestartDelayMs ?? 0) +
+        maxStopGraceMs(environment),
       clock,
       timers: time.timers,
       measureLag: () => time.measureLag(),
@@ -222,7 +225,12 @@ function makeNemesis(
   });
   const parts = [...faults, awaitLeader(context, plan.leaderMs), ...(recovery ? [recovery] : [])];
   const timeoutMs = NEMESIS_MS + (environment.maxRestartDelayMs ?? 0);
-  return { faults, composed: composeNemesis(parts, { timer: time, timeoutMs }), context };
+  const stopGraceMs = maxStopGraceMs(environment);
+  return { faults, composed: composeNemesis(parts, { timer: time, timeoutMs, stopGraceMs }), context };
+}
+
+function maxStopGraceMs({ nodes }: Environment): number {
+  return Math.max(0, ...nodes.map(({ image }) => image?.config.stopGraceMs ?? 0));
 }
 
 async function restore(nemesis: Nemesis, state: RunState): Promise<void> {

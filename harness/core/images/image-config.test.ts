@@ -21,6 +21,21 @@ it.each([
 });
 
 it.each([
+  ['', 'sh -c store', '', true],
+  ['entrypoint.sh', 'redis-server', 'redis-server -p 1', true],
+  ['', '/opt/etcd', '-p 1', true],
+  ['', '/opt/etcd', 'other -p 1', undefined],
+  ['', 'bash', 'bash -c store', undefined],
+  ['entrypoint.sh', 'node', '/bin/sh -c store', undefined],
+])(
+  'ENTRYPOINT [%s], CMD [%s] and the arguments [%s] stop as a container: %s',
+  (entrypoint, cmd, args, is) => {
+    const config = parseImageConfig({ Entrypoint: words(entrypoint), Cmd: words(cmd) });
+    expect(imageCommand(config, words(args)).isContainer).toBe(is);
+  },
+);
+
+it.each([
   ['SIGINT', 2],
   ['winch', 28],
   ['3', 3],

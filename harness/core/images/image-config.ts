@@ -16,6 +16,8 @@ export interface ImageConfig {
   readonly volumes: readonly string[];
   /** STOPSIGNAL, as Linux numbers it. Default: SIGTERM. */
   readonly stopSignal?: number;
+  /** How long the first process has to exit after the stop signal. Only a Compose service sets it. */
+  readonly stopGraceMs?: number;
   /** The test of HEALTHCHECK, which starts with `CMD`, `CMD-SHELL` or `NONE`. */
   readonly healthcheck?: readonly string[];
   /** The TCP ports in EXPOSE. */
@@ -95,7 +97,18 @@ export function signalNumber(text: string): number | undefined {
  */
 export function imageCommand(config: ImageConfig, args: readonly string[]): Command {
   const { env, workingDirectory } = config;
-  return { argv: argvOf(config, args), env: { PATH: env.PATH }, workingDirectory };
+  const argv = argvOf(config, args);
+  const isOwnScript = /^(?:.*\/)?(?:ba|da|a)?sh$/.test(args[0] ?? '');
+  const isContainer = !isOwnScript && argv[0] === argvOf(config, [])[0];
+  return { argv, env: { PATH: env.PATH }, workingDirectory, ...(isContainer && { isContainer }) };
+}
+
+/** What `docker stop` sends to the first process, and how long it waits before it kills the container. */
+export function stopSettings({ stopSignal = 15, stopGraceMs = 10_000 }: ImageConfig): {
+  readonly signal: number;
+  readonly graceMs: number;
+} {
+  return { signal: stopSignal, graceMs: stopGraceMs };
 }
 
 function argvOf({ entrypoint, cmd }: ImageConfig, args: readonly string[]): readonly string[] {

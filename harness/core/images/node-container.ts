@@ -1,6 +1,7 @@
 // The container of one node, in a system whose nodes differ from each other. Pure.
 
 import { posix } from 'node:path';
+import { defined } from '../defined.ts';
 import type { ImageConfig } from './image-config.ts';
 
 export interface NodeContainer {
@@ -16,6 +17,7 @@ export interface NodeContainer {
   readonly groups?: readonly string[];
   readonly workingDirectory?: string;
   readonly stopSignal?: number;
+  readonly stopGraceMs?: number;
   /** Default: the node's name. */
   readonly hostname?: string;
   /** Names that resolve to this node besides its own. Several nodes may have the same alias. */
@@ -47,7 +49,7 @@ export interface Mount {
 
 /** The image's configuration as the container changes it. Its `volumes` are the image's, and the node's unshared `volume` mounts. */
 export function containerConfig(image: ImageConfig, container: NodeContainer): ImageConfig {
-  const { entrypoint, cmd, env, user, workingDirectory, stopSignal, mounts = [] } = container;
+  const { entrypoint, cmd, env, user, workingDirectory, stopSignal, stopGraceMs, mounts = [] } = container;
   const ofImage = image.volumes.filter((path) => !mounts.some(({ target }) => target === path));
   return {
     ...image,
@@ -56,7 +58,7 @@ export function containerConfig(image: ImageConfig, container: NodeContainer): I
     env: { ...image.env, ...env },
     user: user ?? image.user,
     workingDirectory: posix.resolve('/', workingDirectory ?? image.workingDirectory),
-    ...(stopSignal !== undefined && { stopSignal }),
+    ...defined({ stopSignal, stopGraceMs }),
     volumes: [...ofImage, ...mounts.filter(isPlainVolume).map(({ target }) => target)].toSorted(),
   };
 }

@@ -19,12 +19,15 @@ import type {
   UnexpectedExit,
 } from '../../core/environment.ts';
 import { EnvironmentError } from '../../core/errors.ts';
+import { stopSettings } from '../../core/images/image-config.ts';
 import type { NodeContainer } from '../../core/images/node-container.ts';
 import { commandError } from '../../core/process/command-error.ts';
 import { eventually, identityOf, type ProcessIdentity, stateOf } from '../../core/process/os-process.ts';
 import { crashLog } from '../../core/process/process-log.ts';
 import { scriptPath } from '../../core/process/script-path.ts';
 import { type GroupLeader, spawnGroup } from '../../core/process/spawn-group.ts';
+import { withTimeout } from '../../core/time/clock.ts';
+import { realTime } from '../../core/time/run-time.ts';
 import { signalProcesses } from '../local/agent/signal-processes.ts';
 import { sendCommand } from './commands.ts';
 import { type Moment, type SharedMoment } from './crash-moments.ts';
@@ -79,6 +82,9 @@ export class SimulatedMachine implements Node {
   #excusedExits: 'none' | 'disk-errors' | 'all' = 'none';
   #isFrozen = false;
   #isOff = false;
+  /** Whether the last command was a container's. */
+  #isContainer = false;
+  #hasEnded = false;
 
   constructor(parts: MachineParts) {
     this.#parts = parts;
@@ -140,7 +146,14 @@ export class SimulatedMachine implements Node {
     this.#program = program;
     this.#startedAt = Date.now();
     this.#expectedExit = undefined;
+    this.#isContainer = command.isContainer === true;
+    void program.ended.then(() => this.#endWithFirstProcess());
     void this.#watch(program, logFile, logStart);
+  }
+
+  #endWithFirstProcess(): void {
+    if (this.#hasEnded) return;
+    if (this.#isContainer && this.#processes().length > 0) sendCommand('kill', this.name);
   }
 
   async #watch({ ended }: GroupLeader, logFile: string, logStart: number): Promise<void> {
@@ -178,8 +191,13 @@ export class SimulatedMachine implements Node {
     if (this.#program === undefined) throw this.#error('its process is not running');
     if (this.#isFrozen) this.#thaw();
     const ends = signal === 'SIGKILL' || signal === 'SIGTERM' || signal === 'SIGINT';
-    if (ends) this.#expectedExit = signal === 'SIGKILL' ? signal : 'any';
-    if (signal === 'SIGKILL') await this.#endAt(this.#drawMoment({ losesPower: false }), `kill ${this.name}`);
+    // A container whose grace period is over is killed at once, and not at a drawn moment.
+    const isOverdue = this.#isContainer && this.#expectedExit === 'any';
+    if (ends && !isOverdue) this.#expectedExit = signal === 'SIGKILL' ? signal : 'any';
+    if (signal === 'SIGTERM' && this.image && this.#isContainer)
+      return this.#stopContainer(this.#program, this.image);
+    if (signal === 'SIGKILL')
+      await this.#endAt(isOverdue ? [] : this.#drawMoment({ losesPower: false }), `kill ${this.name}`);
     const hasStopped = signal !== 'SIGTERM' || (await this.#sendStopSignal());
     const isDone =
       hasStopped &&
@@ -188,7 +206,14 @@ export class SimulatedMachine implements Node {
     if (!isDone) throw this.#error(`${signal} was sent, but its process is ${await this.state()}`);
   }
 
-  /** As in a container, an image's STOPSIGNAL goes to the first process only. Returns false if that does not exit. */
+  async #stopContainer({ identity, ended }: GroupLeader, { config }: SimulatedImage): Promise<void> {
+    const { signal, graceMs } = stopSettings(config);
+    process.kill(identity.pid, signal);
+    if ((await withTimeout(realTime, graceMs, () => ended)) === undefined)
+      throw this.#error(`its process is still running ${graceMs / 1000} s after the stop signal`);
+  }
+
+  /** An adapter's own command gets the image's STOPSIGNAL before SIGTERM. Returns false if its first process does not exit. */
   async #sendStopSignal(): Promise<boolean> {
     const [pid, signal] = [this.pid(), this.image?.config.stopSignal];
     if (pid === undefined || signal === undefined) return true;
@@ -266,6 +291,7 @@ export class SimulatedMachine implements Node {
   }
 
   end(): void {
+    this.#hasEnded = true;
     this.#expectedExit = 'any';
     sendCommand('kill', this.name);
   }

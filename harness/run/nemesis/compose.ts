@@ -15,6 +15,8 @@ export interface ComposeOptions {
   readonly timer: Timer;
   /** The timeout for one call or restore, for parts that do not set their own. */
   readonly timeoutMs: number;
+  /** Added to every timeout: the longest grace period that a node has for stopping. */
+  readonly stopGraceMs?: number;
 }
 
 export function composeNemesis(named: readonly NamedNemesis[], options: ComposeOptions): Nemesis {
@@ -62,8 +64,8 @@ type Work = (signal: AbortSignal) => Promise<FaultOutcome>;
  * Runs one call at a time. A call that timed out is still awaited before the next one, so that it cannot take effect after
  * a restore.
  */
-function oneByOne(nemesis: Nemesis, { timer, timeoutMs }: ComposeOptions) {
-  const limitMs = nemesis.timeoutMs ?? timeoutMs;
+function oneByOne(nemesis: Nemesis, { timer, timeoutMs, stopGraceMs = 0 }: ComposeOptions) {
+  const limitMs = (nemesis.timeoutMs ?? timeoutMs) + stopGraceMs;
   let running: { readonly what: string; readonly end: Promise<unknown> } | undefined;
   return async (what: string, work: Work, signal?: AbortSignal): Promise<FaultOutcome> => {
     const before = running;

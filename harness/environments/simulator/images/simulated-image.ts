@@ -58,8 +58,9 @@ export class SimulatedImage implements NodeImage {
   }
 
   command(args: readonly string[]): Command {
-    const { argv, workingDirectory = '/' } = imageCommand(this.#image.config, args);
-    return argv.length === 0 ? { argv } : this.#inImage({ argv }, workingDirectory);
+    const { argv, workingDirectory = '/', isContainer } = imageCommand(this.#image.config, args);
+    if (argv.length === 0) return { argv };
+    return { ...this.#inImage({ argv }, workingDirectory), ...(isContainer && { isContainer }) };
   }
 
   exec(argv: readonly string[]): Command {

@@ -1,5 +1,6 @@
 import type { Node } from '../../../core/environment.ts';
 import type { Details, FaultContext } from '../fault-context.ts';
+import { killIfAlive } from './start-process.ts';
 
 /**
  * Stops a process as service managers do. A paused one could not handle SIGTERM, so it is resumed first. One that does not exit in
@@ -14,7 +15,7 @@ export async function terminateNode(node: Node, { nodeStates, system }: FaultCon
     return {};
   } catch (error) {
     if ((await node.state()) === 'dead') throw error;
-    await node.signal('SIGKILL');
+    await killIfAlive(node);
     return { neededSigkill: true };
   }
 }
