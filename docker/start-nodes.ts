@@ -212,6 +212,7 @@ export async function startNodes(
                 own: containers?.[name],
                 boundFiles: boundFiles.get(engineOf(name))?.get(name) ?? [],
                 copies: mountsToFill(mounts, name),
+                warn: (text) => wanted.note?.(`${name}: ${text}`),
               }),
         ports: publishedPorts(portsOf(parts, name), helper),
         addressOf: (other, port) => ({

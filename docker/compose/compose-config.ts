@@ -56,7 +56,15 @@ export interface ServiceConfig {
   readonly depends_on?: Readonly<
     Record<string, { readonly condition?: string; readonly required?: boolean }>
   >;
-  readonly healthcheck?: { readonly test?: readonly string[]; readonly disable?: boolean };
+  readonly healthcheck?: {
+    readonly test?: readonly string[];
+    readonly disable?: boolean;
+    readonly interval?: string;
+    readonly start_period?: string;
+    readonly start_interval?: string;
+  };
+  /** Compose leaves out a limit of zero. */
+  readonly ulimits?: Readonly<Record<string, number | { readonly soft?: number; readonly hard?: number }>>;
   readonly restart?: string;
   readonly post_start?: readonly { readonly command: readonly string[] }[];
   readonly scale?: number;

@@ -4,8 +4,8 @@ import { resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { defined } from '../../harness/core/defined.ts';
 import type { ImageBuild } from '../../harness/core/environment.ts';
-import { signalNumber } from '../../harness/core/images/image-config.ts';
-import type { NodeContainer } from '../../harness/core/images/node-container.ts';
+import { type HealthTiming, signalNumber } from '../../harness/core/images/image-config.ts';
+import type { NodeContainer, Ulimit } from '../../harness/core/images/node-container.ts';
 import { type ComposeConfig, durationMs, nodesOfService, type ServiceConfig } from './compose-config.ts';
 import { type Binds, mountsOf } from './service-mounts.ts';
 import { networkOf, staticAddressesOf } from './service-network.ts';
@@ -97,7 +97,27 @@ function processOf(service: ServiceConfig): Omit<NodeContainer, 'images'> {
     workingDirectory: service.working_dir,
     stopSignal: signalNumber(service.stop_signal ?? ''),
     stopGraceMs: durationMs(service.stop_grace_period),
+    healthTiming: healthTimingOf(service),
+    ulimits: ulimitsOf(service),
     hostname: service.hostname,
+  });
+}
+
+/** A duration of zero leaves the image's in place. */
+function healthTimingOf({ healthcheck }: ServiceConfig): HealthTiming | undefined {
+  if (healthcheck === undefined) return undefined;
+  return defined({
+    intervalMs: durationMs(healthcheck.interval) || undefined,
+    startPeriodMs: durationMs(healthcheck.start_period) || undefined,
+    startIntervalMs: durationMs(healthcheck.start_interval) || undefined,
+  });
+}
+
+function ulimitsOf({ ulimits }: ServiceConfig): readonly Ulimit[] | undefined {
+  if (ulimits === undefined) return undefined;
+  return Object.entries(ulimits).map(([name, limit]) => {
+    const { soft = 0, hard = 0 } = typeof limit === 'number' ? { soft: limit, hard: limit } : limit;
+    return { name, soft, hard };
   });
 }
 

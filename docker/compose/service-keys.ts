@@ -6,13 +6,13 @@ const wordSet = (text: string): ReadonlySet<string> => new Set(text.split(/\s+/)
 
 const supported =
   wordSet(`image command entrypoint environment env_file user group_add working_dir stop_signal stop_grace_period
-  hostname container_name links networks volumes secrets configs depends_on healthcheck restart profiles scale tmpfs extra_hosts dns_search
+  ulimits hostname container_name links networks volumes secrets configs depends_on healthcheck restart profiles scale tmpfs extra_hosts dns_search
   build.context build.dockerfile build.args build.target deploy.replicas deploy.restart_policy post_start.command`);
 
 /** These cannot change what a test shows. Every node has an init process, and its ports are reached without publishing them. */
 const irrelevant =
   wordSet(`ports expose init labels label_file annotations logging tty stdin_open attach develop
-  ulimits build.cache_from build.cache_to build.labels
+  build.cache_from build.cache_to build.labels
   build.tags deploy.mode deploy.labels deploy.placement deploy.update_config deploy.rollback_config`);
 
 /** Resource limits and rights. Nodes run with Docker's defaults instead, and `cap_add: NET_ADMIN` could undo a partition. */

@@ -5,10 +5,12 @@ import { createHash } from 'node:crypto';
 import { posix } from 'node:path';
 import type Dockerode from 'dockerode';
 import type { Command } from '../../harness/core/environment.ts';
+import { errorText } from '../../harness/core/error-text.ts';
 import { EnvironmentError } from '../../harness/core/errors.ts';
 import { dataVolumeOf, type ImageConfig, locateExecutable } from '../../harness/core/images/image-config.ts';
-import type { Mount, NodeContainer } from '../../harness/core/images/node-container.ts';
+import type { Mount, NodeContainer, Ulimit } from '../../harness/core/images/node-container.ts';
 import { quoted, type Shell } from '../../harness/core/process/shell.ts';
+import type { Attached } from '../engine/attach-stream.ts';
 import { execShell } from '../engine/exec-shell.ts';
 import { makeVolume } from '../engine/make-volume.ts';
 import type { StoreImage } from '../images/store-image.ts';
@@ -35,6 +37,7 @@ export interface ImageMachineParts extends Omit<MachineParts, 'image' | 'mount'>
   /** The mounts that get a copy of the host's files. */
   readonly copies: readonly Mount[];
   readonly boundFiles: readonly Dockerode.MountSettings[];
+  readonly warn: (text: string) => void;
 }
 
 export class ImageMachine extends Machine {
@@ -47,12 +50,14 @@ export class ImageMachine extends Machine {
   readonly #parts: ImageMachineParts;
   #image: StoreImage;
   #isCreated = false;
+  #ulimits: readonly Ulimit[];
 
   constructor(parts: ImageMachineParts) {
     const image = parts.images.at(-1) as StoreImage;
     super({ ...parts, image: image.id });
     this.#parts = parts;
     this.#image = image;
+    this.#ulimits = parts.own?.ulimits ?? [];
   }
 
   get image(): StoreImage {
@@ -82,6 +87,19 @@ export class ImageMachine extends Machine {
         boundFiles.map(({ Target }) => Target),
       );
     this.#isCreated = true;
+  }
+
+  /** An engine that is rootless, or runs in a container, cannot raise a limit above its own. */
+  override async on(): Promise<Attached> {
+    try {
+      return await super.on();
+    } catch (error) {
+      if (this.#ulimits.length === 0 || !/rlimit/i.test(errorText(error))) throw error;
+      this.#parts.warn("its ulimits are above the engine's own limits, so it runs without them");
+      this.#ulimits = [];
+      await this.recreate();
+      return super.on();
+    }
   }
 
   /** Hands the data directory to the image's user. An entrypoint that runs as root may switch to any user. */
@@ -180,6 +198,7 @@ exec ${tools}/env ${variables.map(quoted).join(' ')} "$file" ${argv.slice(1).map
         // The clock tracer has to follow a process that switches to another user.
         CapAdd: hasClockBinary === true ? ['SYS_PTRACE'] : [],
         GroupAdd: [...(own?.groups ?? [])],
+        Ulimits: this.#ulimits.map(({ name, soft, hard }) => ({ Name: name, Soft: soft, Hard: hard })),
         Tmpfs: Object.fromEntries(this.#tmpfs().map(({ target, options = '' }) => [target, options])),
         Mounts: [
           { Type: 'volume', Source: toolboxVolume, Target: toolboxMount },

@@ -71,7 +71,7 @@ async function cached(name: string, id: string | undefined): Promise<UnpackedIma
   if (text === undefined) return undefined;
   const config = JSON.parse(text) as ImageConfig;
   // Earlier versions cached only a part of the configuration.
-  return Object.hasOwn(config, 'ports')
+  return Object.hasOwn(config, 'healthTiming')
     ? { name, id, config, root: join(directoryOf(id), 'root') }
     : undefined;
 }

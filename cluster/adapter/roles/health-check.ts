@@ -3,10 +3,11 @@
 import type { Node } from '../../../harness/core/environment.ts';
 import { errorText } from '../../../harness/core/error-text.ts';
 import { EnvironmentError } from '../../../harness/core/errors.ts';
+import type { HealthTiming } from '../../../harness/core/images/image-config.ts';
 import type { Health } from '../../../harness/core/system.ts';
+import { elapsedMs } from '../../../harness/core/time/clock.ts';
 import { realTime } from '../../../harness/core/time/run-time.ts';
 
-/** Only the first success matters, so the check's own interval, 30 s by default, would merely slow down every run. */
 const firstPauseMs = 400;
 const maxPauseMs = 3_000;
 const checkTimeoutMs = 30_000;
@@ -17,19 +18,48 @@ export function healthCommand([kind, ...argv]: readonly string[] = []): readonly
   return kind === 'CMD-SHELL' ? ['/bin/sh', '-c', argv.join(' ')] : undefined;
 }
 
-/** Throws EnvironmentError with the last failure when the signal aborts. */
-export async function awaitHealthy(node: Node, argv: readonly string[], signal: AbortSignal): Promise<void> {
-  let last: unknown = 'it has not run yet';
-  for (let pauseMs = firstPauseMs; ; pauseMs = Math.min(maxPauseMs, 1.5 * pauseMs)) {
-    await (node.time ?? realTime).sleep(pauseMs, signal);
+/** How long Docker waits before the next check of a container that has been starting for `uptimeMs`. */
+function dockerIntervalMs(timing: HealthTiming, uptimeMs: number): number {
+  const { intervalMs = 30_000, startPeriodMs = 0, startIntervalMs = 5_000 } = timing;
+  return uptimeMs < startPeriodMs ? startIntervalMs : intervalMs;
+}
+
+/**
+ * Until the node listens, checks run when Docker would run them, but at least every `maxIntervalMs`. An earlier one could hit the setup
+ * server that database images run on an empty volume, which takes only local connections. After that, waiting would merely slow down
+ * every run. Throws EnvironmentError with the last failure when the signal aborts.
+ */
+export async function awaitHealthy(
+  node: Node,
+  argv: readonly string[],
+  maxIntervalMs: number,
+  signal: AbortSignal,
+): Promise<void> {
+  const time = node.time ?? realTime;
+  const startedAt = time.now();
+  const now = (): number => elapsedMs(time, startedAt);
+  const nextDueMs = (): number =>
+    now() + Math.min(maxIntervalMs, dockerIntervalMs(node.image?.config.healthTiming ?? {}, now()));
+  let dueMs = nextDueMs();
+  let last: unknown = `the service does not listen, and its first check is due after ${Math.round(dueMs / 1000)} s`;
+  for (let pauseMs = firstPauseMs; ; ) {
+    await time.sleep(Math.max(1, Math.min(pauseMs, dueMs - now())), signal);
     if (signal.aborted) break;
+    if (now() < dueMs && !(await isListening(node))) continue;
     try {
       return await runInContainer(node, argv, checkTimeoutMs);
     } catch (error) {
       last = error;
     }
+    dueMs = nextDueMs();
+    pauseMs = Math.min(maxPauseMs, 1.5 * pauseMs);
   }
   throw new EnvironmentError(`its healthcheck has not passed: ${errorText(last)}`, { node: node.name });
+}
+
+async function isListening(node: Node): Promise<boolean> {
+  const ports = await node.listeningPorts?.().catch(() => []);
+  return ports === undefined || ports.length > 0;
 }
 
 export function checkOnce(node: Node, argv: readonly string[]): Promise<Health> {

@@ -18,6 +18,8 @@ const pollMs = 50;
 const defaultTimeoutMs = 60_000;
 /** Compose starts a project whose health checks never pass, or whose jobs never exit, unless a service depends on that. */
 const optionalWaitMs = 30_000;
+/** A worker never listens, and with Docker's default of 30 s between health checks, two of them would use up the start timeout. */
+const maxHealthIntervalMs = 15_000;
 /** A service without declared ports that neither listens nor exits within this time is taken for a worker. */
 const settleMs = 5_000;
 const settlePollMs = 200;
@@ -194,7 +196,14 @@ export class OrderedStartup {
     }
     if (condition === 'completed' || condition === 'started') return;
     const check = this.#healthCommand(progress);
-    if (check !== undefined) await (progress.healthy ??= awaitHealthy(node, check, signal));
+    const isServer = [layout.service?.ports, node.image?.config.ports].some((ports) => ports?.length);
+    if (check !== undefined)
+      await (progress.healthy ??= awaitHealthy(
+        node,
+        check,
+        isServer ? Infinity : maxHealthIntervalMs,
+        signal,
+      ));
     else if (condition === 'healthy')
       throw new EnvironmentError('a service waits until it is healthy, but it has no healthcheck', {
         node: node.name,
@@ -211,7 +220,7 @@ export class OrderedStartup {
     const check = this.#healthCommand(progress);
     if (check === undefined) return;
     const limit = AbortSignal.any([signal, (node.time ?? realTime).timeout(optionalWaitMs)]);
-    await awaitHealthy(node, check, limit).catch((error: unknown) => {
+    await awaitHealthy(node, check, maxHealthIntervalMs, limit).catch((error: unknown) => {
       if (signal.aborted) throw error;
       progress.wasNeverHealthy = true;
       this.warnings.push(`${node.name}: ${errorText(error)}`);

@@ -20,8 +20,17 @@ export interface ImageConfig {
   readonly stopGraceMs?: number;
   /** The test of HEALTHCHECK, which starts with `CMD`, `CMD-SHELL` or `NONE`. */
   readonly healthcheck?: readonly string[];
+  readonly healthTiming: HealthTiming;
   /** The TCP ports in EXPOSE. */
   readonly ports: readonly number[];
+}
+
+/** When a health check runs. Absent members have Docker's defaults. */
+export interface HealthTiming {
+  readonly intervalMs?: number;
+  readonly startPeriodMs?: number;
+  /** The interval during the start period. */
+  readonly startIntervalMs?: number;
 }
 
 /** An image whose layers have been unpacked into a directory on this machine. */
@@ -43,8 +52,16 @@ export interface OciConfig {
   readonly WorkingDir?: string | null | undefined;
   readonly Volumes?: object | null | undefined;
   readonly StopSignal?: string | null | undefined;
-  readonly Healthcheck?: { readonly Test?: readonly string[] | null | undefined } | null | undefined;
+  readonly Healthcheck?: OciHealthcheck | null | undefined;
   readonly ExposedPorts?: object | null | undefined;
+}
+
+/** Times are in nanoseconds, and zero stands for the default. */
+interface OciHealthcheck {
+  readonly Test?: readonly string[] | null | undefined;
+  readonly Interval?: number | undefined;
+  readonly StartPeriod?: number | undefined;
+  readonly StartInterval?: number | undefined;
 }
 
 const defaultPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
@@ -72,10 +89,19 @@ export function parseImageConfig({
       .toSorted(),
     ...defined({ stopSignal: signalNumber(StopSignal ?? '') }),
     ...(Healthcheck?.Test && { healthcheck: Healthcheck.Test }),
+    healthTiming: defined({
+      intervalMs: toMs(Healthcheck?.Interval),
+      startPeriodMs: toMs(Healthcheck?.StartPeriod),
+      startIntervalMs: toMs(Healthcheck?.StartInterval),
+    }),
     ports: Object.keys(ExposedPorts ?? {})
       .filter((port) => /^\d+(?:\/tcp)?$/.test(port))
       .map((port) => Number.parseInt(port, 10)),
   };
+}
+
+function toMs(nanos = 0): number | undefined {
+  return nanos / 1e6 || undefined;
 }
 
 const linuxSignals =

@@ -2,7 +2,7 @@
 
 import { posix } from 'node:path';
 import { defined } from '../defined.ts';
-import type { ImageConfig } from './image-config.ts';
+import type { HealthTiming, ImageConfig } from './image-config.ts';
 
 export interface NodeContainer {
   /** The entries of the software's `images` that this node can run, oldest first. */
@@ -18,6 +18,9 @@ export interface NodeContainer {
   readonly workingDirectory?: string;
   readonly stopSignal?: number;
   readonly stopGraceMs?: number;
+  /** Overrides the image's, member by member. */
+  readonly healthTiming?: HealthTiming;
+  readonly ulimits?: readonly Ulimit[];
   /** Default: the node's name. */
   readonly hostname?: string;
   /** Names that resolve to this node besides its own. Several nodes may have the same alias. */
@@ -29,6 +32,13 @@ export interface NodeContainer {
   readonly isInternal?: true;
   /** Outer mounts come before those inside them. */
   readonly mounts?: readonly Mount[];
+}
+
+/** A resource limit, named as in `docker run --ulimit`. -1 means unlimited. */
+export interface Ulimit {
+  readonly name: string;
+  readonly soft: number;
+  readonly hard: number;
 }
 
 /** Every mount belongs to the run, and ends with it. */
@@ -59,6 +69,7 @@ export function containerConfig(image: ImageConfig, container: NodeContainer): I
     user: user ?? image.user,
     workingDirectory: posix.resolve('/', workingDirectory ?? image.workingDirectory),
     ...defined({ stopSignal, stopGraceMs }),
+    healthTiming: { ...image.healthTiming, ...container.healthTiming },
     volumes: [...ofImage, ...mounts.filter(isPlainVolume).map(({ target }) => target)].toSorted(),
   };
 }

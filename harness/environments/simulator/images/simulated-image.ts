@@ -18,6 +18,9 @@ import type { ShownImages } from './image-view.ts';
 import { type Bind, emptyTmpfs, prepareVolumes, rebase, removeVolumes } from './volumes.ts';
 import { statOf, WritableLayer } from './writable-layer.ts';
 
+/** The launcher applies these limits, and removes the variable. */
+const limitsVariable = 'SIM_LIMITS';
+
 interface ImageNode {
   readonly name: string;
   /** The node's directory, which contains its data directory. */
@@ -136,9 +139,16 @@ export class SimulatedImage implements NodeImage {
       user.gids.join(','),
       directory,
     ];
+    const limits = this.#node.container?.ulimits?.map(({ name, soft, hard }) => `${name} ${soft} ${hard}`);
     return {
       argv: [...enter, ...argv],
-      env: { HOME: user.home, HOSTNAME: this.#hostname, ...this.#image.config.env, ...env },
+      env: {
+        HOME: user.home,
+        HOSTNAME: this.#hostname,
+        ...this.#image.config.env,
+        ...env,
+        ...(limits && { [limitsVariable]: limits.join(' ') }),
+      },
     };
   }
 

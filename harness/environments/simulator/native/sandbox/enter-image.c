@@ -11,6 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/prctl.h>
+#include <sys/resource.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
@@ -52,6 +53,37 @@ static void dropCapabilities(void) {
   if (syscall(SYS_capset, &header, sets) != 0) failToStart("drop capabilities");
 }
 
+/** The other limits count what the host does, such as its CPU time or the processes of a user, so runs would not repeat. */
+static const struct {
+  const char *name;
+  int resource;
+} resources[] = {
+    {"as", RLIMIT_AS},         {"data", RLIMIT_DATA},   {"fsize", RLIMIT_FSIZE}, {"memlock", RLIMIT_MEMLOCK},
+    {"nofile", RLIMIT_NOFILE}, {"stack", RLIMIT_STACK},
+};
+
+/** A limit that this user may not raise so far is raised as far as possible. Returns false if it is not as requested. */
+static bool setLimit(const char *name, rlim_t soft, rlim_t hard) {
+  for (size_t i = 0; i < sizeof resources / sizeof *resources; i++) {
+    struct rlimit limit;
+    if (strcmp(name, resources[i].name) != 0) continue;
+    if (setrlimit(resources[i].resource, &(struct rlimit){soft, hard}) == 0) return true;
+    getrlimit(resources[i].resource, &limit);
+    limit.rlim_cur = soft < limit.rlim_max ? soft : limit.rlim_max;
+    setrlimit(resources[i].resource, &limit);
+  }
+  return false;
+}
+
+/** `list` is `NAME SOFT HARD …`, where -1 means unlimited. */
+static void setLimits(const char *list) {
+  char name[16];
+  long long soft, hard;
+  for (int length; list != NULL && sscanf(list, "%15s %lld %lld%n", name, &soft, &hard, &length) == 3; list += length)
+    if (!setLimit(name, (rlim_t)soft, (rlim_t)hard) && getenv("SIM_TOOL") == NULL)
+      fprintf(stderr, "faultline: warning: the simulator cannot apply the ulimit %s=%lld:%lld\n", name, soft, hard);
+}
+
 _Noreturn void enterImage(int count, char **arguments) {
   enum { MOUNTS, USER, GROUPS, DIRECTORY, COMMAND };
   errno = EINVAL;
@@ -59,11 +91,13 @@ _Noreturn void enterImage(int count, char **arguments) {
   const int mounts = open(arguments[MOUNTS], O_RDONLY | O_CLOEXEC);
   if (mounts < 0 || setns(mounts, CLONE_NEWNS) != 0) failToStart("enter the image");
   if (chdir(arguments[DIRECTORY]) != 0) failToStart(arguments[DIRECTORY]);
+  setLimits(getenv("SIM_LIMITS"));
   dropCapabilities();
   // The user namespace of an unprivileged simulator has only one user.
   if (geteuid() == 0) switchUser(arguments[USER], arguments[GROUPS]);
   unsetenv("SIM_MACHINE");
   unsetenv("SIM_TOOL");
+  unsetenv("SIM_LIMITS");
   execvp(arguments[COMMAND], arguments + COMMAND);
   failToStart(arguments[COMMAND]);
 }
