@@ -49,6 +49,8 @@ interface DockerNodeParts extends MonitorParts {
   readonly diskIsLimited: boolean;
   /** If absent, processes see the machine's real time. */
   readonly clock?: ClockRequest;
+  /** Set if the node's names resolve only while its process runs. */
+  readonly setListed?: (isListed: boolean) => Promise<void>;
 }
 
 const bundlesRoot = '/opt/faultline/dist';
@@ -73,8 +75,10 @@ export class DockerNode implements Node {
   #hasNewSetUp = true;
   /** Settles when the container that is being replaced is up again. */
   #replaced: Promise<unknown> = Promise.resolve();
-  /** Set if the last command was a container's. Settles when its first process has exited, and the rest has been cleaned up. */
-  #containerEnd: Promise<void> | undefined;
+  /** Whether the last command was a container's. */
+  #isContainer = false;
+  /** Settles when the last process has exited, and has been cleaned up after. */
+  #stopped = Promise.resolve();
 
   private constructor(parts: DockerNodeParts) {
     this.name = parts.name;
@@ -144,7 +148,7 @@ export class DockerNode implements Node {
     await this.#replaced;
     if (this.#shell === undefined) await this.#switchOn();
     if ((await this.state()) !== 'dead') throw this.#error('its process is already running');
-    await this.#containerEnd;
+    await this.#stopped;
     const [file = ''] = argv;
     const shell = this.#onShell();
     // Kill anything that the previous process left behind.
@@ -160,14 +164,17 @@ export class DockerNode implements Node {
         `cannot start ${file}: it is not installed in the node's container, or its user may not execute it`,
       );
     const withClock = (await this.#clock?.wrap(command)) ?? command;
+    await this.#parts.setListed?.(true);
     await this.#monitor.start(shell, machine.execScript(withClock));
-    this.#containerEnd = command.isContainer && this.#endWithFirstProcess(shell);
+    this.#isContainer = command.isContainer === true;
+    this.#stopped = this.#cleanUpAfterExit(shell);
   }
 
-  async #endWithFirstProcess(shell: MachineShell): Promise<void> {
+  async #cleanUpAfterExit(shell: MachineShell): Promise<void> {
     await this.#monitor.process?.exited;
+    const killRest = signalScript('SIGKILL', this.#parts.limits.SIGKILL);
     // If the machine is gone, so are the processes.
-    await shell.run(signalScript('SIGKILL', this.#parts.limits.SIGKILL)).catch(() => undefined);
+    await Promise.allSettled([this.#parts.setListed?.(false), this.#isContainer && shell.run(killRest)]);
   }
 
   async run(command: Command, timeoutMs?: number): Promise<string> {
@@ -186,7 +193,7 @@ export class DockerNode implements Node {
     const expected = stateAfter[signal];
     const isEnd = expected === 'dead';
     if (isEnd) running.isExitExpected = true;
-    if (signal === 'SIGTERM' && this.image && this.#containerEnd)
+    if (signal === 'SIGTERM' && this.image && this.#isContainer)
       return this.#stopContainer(running.pid, this.image);
     const timeoutMs = this.#parts.limits[signal];
     const stopSignal = signal === 'SIGTERM' ? this.image?.config.stopSignal : undefined;
@@ -201,7 +208,7 @@ export class DockerNode implements Node {
       running.isExitExpected = false;
       throw this.#error(`${signal} was sent, but ${timeoutMs / 1000} s later its process is ${state}`);
     }
-    if (isEnd) await (this.#containerEnd ?? running.exited);
+    if (isEnd) await this.#stopped;
   }
 
   /** The exit stays expected after the grace period, because the process may be just about to finish. */
@@ -211,7 +218,7 @@ export class DockerNode implements Node {
     await this.#onShell().run(`kill -${signal} ${pid}`);
     if ((await withTimeout(realTime, graceMs, () => exited)) === undefined)
       throw this.#error(`its process is still running ${graceMs / 1000} s after the stop signal`);
-    await this.#containerEnd;
+    await this.#stopped;
   }
 
   async state(): Promise<ProcessState> {

@@ -25,6 +25,7 @@ import {
 import { ImageMachine } from './machines/image-machine.ts';
 import { type LossyDisk, startLossyDisk } from './machines/lossy-disk.ts';
 import { Machine } from './machines/machine.ts';
+import { ServiceNames } from './service-names.ts';
 
 export interface DockerOptions {
   /** Addresses as in DOCKER_HOST, of engines in one Swarm; absent: the engine that the docker client would use. */
@@ -183,6 +184,11 @@ export async function startNodes(
     const volume = { name: `${prefix}.files`, image: images.helper, labels: labelled('data') };
     boundFiles.set(engine, await prepareBoundFiles(engine, mounts, volume));
   }
+  const isService = (name: string): boolean => containers?.[name]?.isService === true;
+  const names = await ServiceNames.up(
+    [...helperOf].flatMap(([name, helper]) => (isService(name) ? helper : [])),
+    (text) => wanted.note?.(text),
+  );
   return Promise.all(
     [...helperOf].map(([name, helper], index) => {
       const clock = clockRequest(needs, engineOf(name));
@@ -224,6 +230,7 @@ export async function startNodes(
         diskIsLimited: limitsDisk(parts),
         networkIsGone: () => helper.connection.isGone,
         ...(clock && { clock }),
+        ...(isService(name) && { setListed: (isListed: boolean) => names.set(helper, isListed) }),
         onUnexpectedExit: wanted.onUnexpectedExit,
       });
     }),

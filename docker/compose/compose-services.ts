@@ -48,6 +48,7 @@ export function composeServices(config: ComposeConfig, binds: Binds): readonly S
       nodes: nodesOfService(name, service),
       container: {
         images: [imageOf(service, entries)],
+        isService: true,
         ...processOf(service),
         ...networkOf(name, service, config),
         mounts: mountsOf(service, config, binds),

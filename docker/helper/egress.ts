@@ -7,11 +7,10 @@ import { once } from 'node:events';
 import { type Family, ofFamily } from '../../harness/network/firewall/address-family.ts';
 import { runCommand } from '../../harness/network/firewall/run-command.ts';
 import { emptyResolverAddress } from '../../harness/network/helper/protocol.ts';
+import { dnsHeaderBytes, noSuchName } from './dns-messages.ts';
 
 /** Peer discovery uses these, and they stay on the run's bridge. */
 const multicast = { v4: ['224.0.0.0/4', '255.255.255.255'], v6: ['ff02::/16'] };
-const dnsHeaderBytes = 12;
-const nxdomain = 3;
 
 /** `programs` has the iptables binary for each of the node's address families. Throws if a rule cannot be set. */
 export async function blockEgress(
@@ -57,15 +56,4 @@ async function startEmptyResolver(iptables: string): Promise<void> {
   const rule = `-w 5 -t nat -A OUTPUT -d ${emptyResolverAddress} -p udp --dport 53 -j DNAT --to-destination ${destination}`;
   const { ok, reason } = await runCommand(iptables, rule.split(' '));
   if (!ok) process.stderr.write(`lookups of outside names will time out: ${reason}\n`);
-}
-
-/** The query with the flags of a reply (RFC 1035, section 4.1.1). */
-function noSuchName(query: Buffer): Buffer {
-  const [isReply, recursionDesired, recursionAvailable] = [0x8000, 0x0100, 0x0080];
-  const reply = Buffer.from(query);
-  reply.writeUInt16BE(
-    isReply | (query.readUInt16BE(2) & recursionDesired) | recursionAvailable | nxdomain,
-    2,
-  );
-  return reply;
 }

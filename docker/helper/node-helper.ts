@@ -11,6 +11,7 @@ import type { Ask, AskOf, Hello } from '../../harness/network/helper/protocol.ts
 import { ContainerClock } from './container-clock.ts';
 import { ContainerProcesses } from './container-processes.ts';
 import { blockEgress } from './egress.ts';
+import { startNameFilter } from './name-filter.ts';
 import { Prober } from './prober.ts';
 import { Shaper, tryQueues } from './shaper.ts';
 
@@ -29,6 +30,7 @@ export class NodeHelper {
   readonly #inTurn = inTurn();
   readonly #clock = new ContainerClock(() => processesOf(this.#tools).pids());
   #kept = false;
+  #hiddenAddresses: readonly string[] = [];
 
   /** True if the helper outlives its controller. Its rules have already been removed. */
   get kept(): boolean {
@@ -52,6 +54,12 @@ export class NodeHelper {
         });
       case 'block-egress':
         await this.#inTurn(() => blockEgress(tools.firewalls.programs, ask.peers));
+        return null;
+      case 'filter-names':
+        await startNameFilter(tools.firewalls.programs.get('v4') ?? 'iptables', () => this.#hiddenAddresses);
+        return null;
+      case 'hide-addresses':
+        this.#hiddenAddresses = ask.addresses;
         return null;
       case 'counters':
         return this.#inTurn(() => tools.firewalls.counters());

@@ -96,6 +96,7 @@ export class SimulatedMachine implements Node {
     const { images, name, directory, container } = parts;
     if (container !== undefined)
       sendCommand('hostname', name, container.hostname ?? name, ...(container.aliases ?? []));
+    if (container?.isService) sendCommand('use-dns', name);
     // A simulated network has no `host-gateway`.
     for (const host of container?.extraHosts ?? [])
       if (isIP(host.address) !== 0) sendCommand('extra-host', name, host.address, host.name);
@@ -138,6 +139,7 @@ export class SimulatedMachine implements Node {
     const [logFile = ''] = this.logFiles;
     const logStart = statSync(logFile, { throwIfNoEntry: false })?.size ?? 0;
     rejectLostProcess(command.argv[0]);
+    if (this.#parts.container?.isService) sendCommand('names', this.name, 'on');
     const program = await spawnGroup({ ...this.#prepareSpawn(command), logFile, talk: 'none' }).catch(
       (error: Error) => {
         throw this.#error(error.message);
@@ -147,12 +149,13 @@ export class SimulatedMachine implements Node {
     this.#startedAt = Date.now();
     this.#expectedExit = undefined;
     this.#isContainer = command.isContainer === true;
-    void program.ended.then(() => this.#endWithFirstProcess());
+    void program.ended.then(() => this.#cleanUpAfterExit());
     void this.#watch(program, logFile, logStart);
   }
 
-  #endWithFirstProcess(): void {
+  #cleanUpAfterExit(): void {
     if (this.#hasEnded) return;
+    if (this.#parts.container?.isService) sendCommand('names', this.name, 'off');
     if (this.#isContainer && this.#processes().length > 0) sendCommand('kill', this.name);
   }
 

@@ -108,6 +108,10 @@ export interface HelperProtocol {
   };
   /** From now on, the node can open connections only to these addresses. */
   'block-egress': { ask: { readonly peers: readonly string[] }; reply: null };
+  /** From now on, the helper filters the node's DNS answers. */
+  'filter-names': { ask: object; reply: null };
+  /** All the IPv4 addresses that the filter leaves out. */
+  'hide-addresses': { ask: { readonly addresses: readonly string[] }; reply: null };
   /** The states of the joined container's processes: a letter for each, as in the process table. */
   processes: { ask: object; reply: { readonly states: string } };
   /** A name or a number, as the engine has it. */

@@ -20,6 +20,8 @@ typedef struct Machine {
   char *extraHosts; // lines that only its own /etc/hosts has; NULL: none
   uint32_t address; // in network byte order
   bool isNameTaken; // its name resolves to another machine
+  bool isUnlisted;  // the DNS server does not know it, like a stopped container
+  bool usesDns;     // as in a container, its /etc/hosts has no other machine
   bool isFrozen;
   Stream entropy, scheduling, pauses, diskStream;
   int processCount; // including those that have exited

@@ -66,6 +66,24 @@ static int addExtraHost(Command *command) {
   return DONE;
 }
 
+/** `use-dns NODE`. Resolvers such as Go's cache /etc/hosts, so names that come and go cannot be there. */
+static int useDns(Command *command) {
+  Machine *machine;
+  if (command->count != 1 || !readMachine(command->words[0], &machine)) return INVALID;
+  machine->usesDns = true;
+  return DONE;
+}
+
+/** `names NODE on|off`: whether the DNS server knows the node. */
+static int setListed(Command *command) {
+  Machine *machine;
+  if (command->count != 2 || !readMachine(command->words[0], &machine)) return INVALID;
+  const bool isOff = strcmp(command->words[1], "off") == 0;
+  if (!isOff && strcmp(command->words[1], "on") != 0) return INVALID;
+  machine->isUnlisted = isOff;
+  return DONE;
+}
+
 static int drawNumber(Command *command) {
   static PER_RUN MomentCounter counter;
   Stream stream = streamOfMoment(COMMANDS, &counter);
@@ -97,6 +115,8 @@ const CommandType setupCommands[] = {
     {"image", mountImage},
     {"hostname", setHostname},
     {"extra-host", addExtraHost},
+    {"use-dns", useDns},
+    {"names", setListed},
     {"random", drawNumber},
     {"reseed", reseed},
     {"start-run", startRun},

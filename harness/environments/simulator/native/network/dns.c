@@ -1,13 +1,14 @@
 #include "network/dns.h"
 
 #include <arpa/inet.h>
+#include <stdio.h>
 #include <string.h>
 #include <strings.h>
 
 // The message format is in RFC 1035, section 4.1.
 enum { HEADER_SIZE = 12, TYPE_AND_CLASS_SIZE = 4, MAX_LABEL = 63, MAX_NAME = 255 };
 enum { IS_REPLY = 0x80, OPCODE = 0x78, RECURSION_DESIRED = 0x01, RECURSION_AVAILABLE = 0x80, NO_SUCH_NAME = 3 };
-enum { TYPE_A = 1, CLASS_INTERNET = 1, NAME_POINTER = 0xc0, TTL_SECONDS = 600 };
+enum { TYPE_A = 1, TYPE_PTR = 12, CLASS_INTERNET = 1, NAME_POINTER = 0xc0, TTL_SECONDS = 600 };
 
 bool isDnsServer(SocketAddress address) {
   return address.address == inet_addr("127.0.0.11") && address.port == 53;
@@ -41,30 +42,60 @@ static bool hasName(const Machine *machine, const char *name) {
   return false;
 }
 
-static size_t writeAddressRecord(const Machine *machine, unsigned char *to) {
+static size_t writeRecord(int type, const void *data, size_t size, unsigned char *to) {
   const unsigned char start[] = {
-      NAME_POINTER, HEADER_SIZE, 0, TYPE_A, 0, CLASS_INTERNET, 0, 0, TTL_SECONDS >> 8, TTL_SECONDS & 0xff,
-      0, sizeof machine->address,
+      NAME_POINTER, HEADER_SIZE, 0, type, 0, CLASS_INTERNET, 0, 0, TTL_SECONDS >> 8, TTL_SECONDS & 0xff, 0, size,
   };
   memcpy(to, start, sizeof start);
-  memcpy(to + sizeof start, &machine->address, sizeof machine->address);
-  return sizeof start + sizeof machine->address;
+  memcpy(to + sizeof start, data, size);
+  return sizeof start + size;
 }
 
-size_t answerDnsQuery(const unsigned char *query, size_t size, unsigned char reply[MAX_DNS_REPLY]) {
+static bool hasReverseName(const Machine *machine, const char *name) {
+  char own[32];
+  const unsigned char *bytes = (const void *)&machine->address;
+  snprintf(own, sizeof own, "%d.%d.%d.%d.in-addr.arpa", bytes[3], bytes[2], bytes[1], bytes[0]);
+  return strcasecmp(own, name) == 0;
+}
+
+static size_t writeNameRecord(const Machine *machine, unsigned char *to) {
+  unsigned char labels[sizeof machine->hostname + 2];
+  size_t size = 0;
+  for (const char *label = machine->hostname; *label != 0; label += *label == '.') {
+    const size_t length = strcspn(label, ".");
+    labels[size++] = (unsigned char)length;
+    memcpy(labels + size, label, length);
+    size += length;
+    label += length;
+  }
+  labels[size++] = 0;
+  return writeRecord(TYPE_PTR, labels, size, to);
+}
+
+/** Docker shuffles the addresses of a service's replicas. */
+static void shuffle(const Machine **found, int count, Stream *stream) {
+  for (int i = count - 1; i > 0; i--) {
+    const u64 other = drawFrom(stream) % (u64)(i + 1);
+    const Machine *moved = found[other];
+    found[other] = found[i];
+    found[i] = moved;
+  }
+}
+
+size_t answerDnsQuery(Machine *from, const unsigned char *query, size_t size, unsigned char reply[MAX_DNS_REPLY]) {
   char name[MAX_NAME];
-  int type = 0;
+  const Machine *found[MAX_MACHINES];
+  int type = 0, count = 0;
   size_t end = readQuestion(query, size, name, &type);
   if (end == 0 || (query[2] & (IS_REPLY | OPCODE)) != 0) return 0;
   memcpy(reply, query, end);
-  unsigned char error = NO_SUCH_NAME, answers = 0;
-  for (const Machine *machine = machines; machine < machines + machineCount; machine++) {
-    if (!hasName(machine, name)) continue;
-    error = 0;
-    if (type != TYPE_A) continue;
-    end += writeAddressRecord(machine, reply + end);
-    answers++;
-  }
+  for (const Machine *machine = machines; machine < machines + machineCount; machine++)
+    if (!machine->isUnlisted && (type == TYPE_PTR ? hasReverseName : hasName)(machine, name)) found[count++] = machine;
+  const unsigned char error = count == 0 ? NO_SUCH_NAME : 0, answers = type == TYPE_A || type == TYPE_PTR ? count : 0;
+  if (from->usesDns) shuffle(found, answers, &from->entropy);
+  for (int i = 0; i < answers; i++)
+    end += type == TYPE_PTR ? writeNameRecord(found[i], reply + end)
+                            : writeRecord(TYPE_A, &found[i]->address, sizeof found[i]->address, reply + end);
   const unsigned char header[HEADER_SIZE] = {
       query[0], query[1], IS_REPLY | (query[2] & RECURSION_DESIRED), RECURSION_AVAILABLE | error, 0, 1, 0, answers,
   };

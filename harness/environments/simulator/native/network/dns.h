@@ -11,6 +11,6 @@ enum { MAX_DNS_REPLY = 272 + 16 * MAX_MACHINES };
 
 bool isDnsServer(SocketAddress address);
 /** Returns the size of the reply, or 0 if the query is malformed and gets none. */
-size_t answerDnsQuery(const unsigned char *query, size_t size, unsigned char reply[MAX_DNS_REPLY]);
+size_t answerDnsQuery(Machine *from, const unsigned char *query, size_t size, unsigned char reply[MAX_DNS_REPLY]);
 
 #endif

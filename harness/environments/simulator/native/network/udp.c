@@ -97,7 +97,7 @@ static void deliver(void *subject, u64 detail) {
 static void deliverToDnsServer(void *subject, u64 detail) {
   Datagram *query = subject;
   unsigned char reply[MAX_DNS_REPLY];
-  const size_t size = answerDnsQuery((const unsigned char *)query->bytes, query->size, reply);
+  const size_t size = answerDnsQuery(query->from, (const unsigned char *)query->bytes, query->size, reply);
   CLOSED_AT_END sender = openSenderAt(query->target);
   (void)detail;
   if (size > 0) sendto(sender, reply, size, MSG_NOSIGNAL, (const void *)&query->replyTo.name, query->replyTo.size);
@@ -124,7 +124,7 @@ static long transmit(Thread *thread, Socket *socket, int borrowed, const Buffers
   noteTraffic(from, to, size);
   trace("%s sends %zu bytes to %s:%d %016llx", from->name, size, to->name, target.port,
         (unsigned long long)hashOf(bytes, size));
-  const u64 at = arrivalOver(from, to, size);
+  const u64 at = isDnsServer(target) ? now() + MILLISECONDS / 4 : arrivalOver(from, to, size);
   if (isCut(from, to) || linkBetween(from, to)->rule.resets || isLost(from, to)) return (long)size;
   Datagram *datagram = allocate(sizeof *datagram + size);
   *datagram = (Datagram){from, to, socket, {.size = sizeof datagram->replyTo.name}, source, target, size};

@@ -13,14 +13,22 @@
 PER_RUN int cpuCount = 1;
 
 static void writeHosts(Thread *thread, Text *text) {
-  const char *extraHosts = thread->process->machine->extraHosts;
-  appendText(text, "127.0.0.1 localhost\n%s", extraHosts == NULL ? "" : extraHosts);
+  const Machine *own = thread->process->machine;
+  appendText(text, "127.0.0.1 localhost\n%s", own->extraHosts == NULL ? "" : own->extraHosts);
+  if (own->usesDns) {
+    appendText(text, "%s %s\n", addressText(own), own->hostname);
+    return;
+  }
   for (const Machine *machine = machines; machine < machines + machineCount; machine++) {
     if (machine->isNameTaken) continue;
     appendText(text, "%s ", addressText(machine));
     if (strcmp(machine->hostname, machine->name) != 0) appendText(text, "%s ", machine->hostname);
     appendText(text, "%s%s\n", machine->name, machine->aliases == NULL ? "" : machine->aliases);
   }
+}
+
+static void writeResolver(Thread *thread, Text *text) {
+  if (thread->process->machine->usesDns) appendText(text, "nameserver 127.0.0.11\noptions ndots:0\n");
 }
 
 static void writeHostname(Thread *thread, Text *text) {
@@ -80,7 +88,7 @@ static const struct {
     {"/etc/hosts", NULL, writeHosts},
     {"/etc/hostname", NULL, writeHostname},
     {"/proc/sys/kernel/hostname", NULL, writeHostname},
-    {"/etc/resolv.conf", "", NULL},
+    {"/etc/resolv.conf", NULL, writeResolver},
     {"/sys/devices/system/cpu/online", NULL, writeProcessors},
     {"/sys/devices/system/cpu/possible", NULL, writeProcessors},
     {"/sys/devices/system/cpu/present", NULL, writeProcessors},
