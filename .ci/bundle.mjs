@@ -42,6 +42,11 @@ const replacements = [
     `export { default as Client } from 'undici/lib/dispatcher/client.js';
      export { default as buildConnector } from 'undici/lib/core/connect.js';`,
   ),
+  // dockerode uses these for SSH and BuildKit, which Faultline leaves to `ssh` and `docker`. It is bundled so that users do not get
+  // them: their install scripts make pnpm fail, and other package managers warn.
+  ...['ssh2', '@grpc/grpc-js', '@grpc/proto-loader', 'protobufjs'].map((name) =>
+    replacement(name, 'module.exports = {};'),
+  ),
 ];
 
 /** The licenses of the bundled packages, which must be distributed with them. */
@@ -76,12 +81,13 @@ const { output } = await build({
     'check-worker': join(dist, 'harness/check/check-worker.js'),
     'test-worker': join(dist, 'harness/cli/test-worker.js'),
     'trial-worker': join(dist, 'harness/campaigns/fuzz/register/trial/trial-worker.js'),
+    reaper: join(dist, 'docker/reaper/main.js'),
     library: join(dist, 'harness/library.js'),
     checker: join(dist, 'harness/checker.js'),
     'vitest-matcher': join(dist, 'harness/campaigns/gate/vitest-matcher.js'),
   },
   platform: 'node',
-  external: ['dockerode', 'vitest'],
+  external: ['vitest'],
   plugins: [addresses, ...replacements, licenses],
   logLevel: 'warn',
   checks: { ineffectiveDynamicImport: false },

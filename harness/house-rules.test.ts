@@ -170,6 +170,12 @@ describe('house rules', () => {
     expect(bad).toEqual([]);
   });
 
+  it("no file handle is disposed directly, because Yarn's cannot be", () => {
+    const files = directories.flatMap(sources).filter((file) => !/\.(?:test|fixture)\.ts$/.test(file));
+    const disposesHandle = /await using \w+ = await open(?:dir)?\(/;
+    expect(files.filter((file) => disposesHandle.test(readFileSync(join(root, file), 'utf8')))).toEqual([]);
+  });
+
   it('code asks for the traits of an environment, not whether it is the simulator', () => {
     const byName = /[!=]== 'sim'|\('sim'\)/;
     expect(production.filter((file) => byName.test(readFileSync(join(root, file), 'utf8')))).toEqual([]);

@@ -58,7 +58,7 @@ describe('the packed package', () => {
 
   it('leaves out modules that are only needed in the bundles', () => {
     const shipped = (file: string) => existsSync(join(directory, 'node_modules/faultline/dist', file));
-    const loadedByPath = ['checkers/linearizability/threads/check-thread.js', 'docker/reaper/main.js'];
+    const loadedByPath = ['checkers/linearizability/threads/check-thread.js', 'bundle/reaper.js'];
     expect(loadedByPath.filter(shipped)).toEqual(loadedByPath);
     expect(['harness/cli/test-command.js', 'harness/cli/test-command.d.ts'].filter(shipped)).toEqual([]);
   });

@@ -1,12 +1,13 @@
 // Reads a history file in any supported format. A file that cannot be read exactly is an error and never leads to a verdict.
 
 import { Buffer } from 'node:buffer';
-import { type FileHandle, open } from 'node:fs/promises';
+import type { FileHandle } from 'node:fs/promises';
 import { isTooLarge, requireHeapSpace, requireSystemMemory } from '../budget/heap-limit.ts';
 import { groupedDigits } from '../grouped-digits.ts';
 import { FormatError, HistoryFileError } from '../history/history-file-error.ts';
 import type { LoadedHistory, ReadOptions } from '../history/history-reader.ts';
 import { bare } from '../json-errors.ts';
+import { openFile } from '../open-file.ts';
 import { FileDecoder } from './decode-file.ts';
 import { LineEnds } from './line-ends.ts';
 import { EdnLines } from './lines/edn-lines.ts';
@@ -51,7 +52,7 @@ export async function readHistoryFile(path: string, options: ReadOptions = {}): 
  */
 export async function readFileForConversion(path: string, options: ReadOptions = {}): Promise<LoadedHistory> {
   try {
-    await using file = await open(path);
+    await using file = await openFile(path);
     return await readForConversion(chunksOf(file), path, options, (await file.stat()).size);
   } catch (error) {
     if (!isSystemError(error)) throw error;

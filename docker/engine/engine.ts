@@ -211,11 +211,7 @@ export function statusOf(error: unknown): number | undefined {
  * the variable is hidden from it, and all connections come from our agent.
  */
 async function clientOf(endpoint: EngineEndpoint): Promise<Dockerode> {
-  const { default: Docker } = await import('dockerode').catch((error: NodeJS.ErrnoException) => {
-    if (error.code !== 'ERR_MODULE_NOT_FOUND') throw error;
-    // An optional dependency, because it builds native code that runs without Docker do not need.
-    throw new EnvironmentError('Docker support needs the dockerode package; run: npm install dockerode');
-  });
+  const { default: Docker } = await import('dockerode');
   const { DOCKER_HOST: hidden } = process.env;
   delete process.env['DOCKER_HOST'];
   try {

@@ -25,7 +25,7 @@ export interface Reaper {
 
 export async function startReaper({ engine, ...job }: ReaperJob): Promise<Reaper> {
   const { identity, child, ended } = await spawnGroup({
-    argv: [process.execPath, scriptPath('docker/reaper/main.ts'), JSON.stringify(job)],
+    argv: [process.execPath, scriptPath('bundle/reaper.js'), JSON.stringify(job)],
     env: engine,
     workingDirectory: job.directory,
     logFile: job.logFile,

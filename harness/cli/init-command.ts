@@ -245,7 +245,7 @@ async function ignore(paths: readonly string[]): Promise<void> {
 
 function adviseInstallation(): void {
   note(
-    `The workflow needs to know where to get Faultline. Either run "npm install --save-dev URL" and commit the result, or set the CI variable ${packageVariable} to that git or tarball URL.`,
+    `The workflow needs to know where to get Faultline. Either add its tarball to your project and commit the result, or set the CI variable ${packageVariable} to the URL of a tarball.`,
   );
 }
 

@@ -1,6 +1,7 @@
 // Copies a directory that may contain the data of nodes.
 
-import { cp, lstat, open, rm } from 'node:fs/promises';
+import { cp, lstat, rm } from 'node:fs/promises';
+import { openFile } from '../../checkers/open-file.ts';
 
 const chunkBytes = 64 * 1024;
 const zeros = Buffer.alloc(chunkBytes);
@@ -19,10 +20,10 @@ export async function copyDirectory(from: string, to: string): Promise<void> {
 }
 
 async function copySparse(from: string, to: string, mode: number): Promise<void> {
-  await using source = await open(from);
+  await using source = await openFile(from);
   // Never write through a link.
   await rm(to, { force: true });
-  await using target = await open(to, 'wx', mode);
+  await using target = await openFile(to, 'wx', mode);
   const chunk = Buffer.alloc(chunkBytes);
   for (let position = 0; ; ) {
     const { bytesRead } = await source.read(chunk, 0, chunkBytes, position);

@@ -6,6 +6,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { readPages, root } from '../documents.fixture.ts';
 import { canLintWorkflows, lintWorkflows } from './actionlint.fixture.ts';
 import { allowNamespaces, type Project, renameForUpload, workflowFile } from './ci-files.ts';
+import { packageManagers } from './package-managers.ts';
 
 let directory: string;
 beforeAll(async () => {
@@ -14,13 +15,15 @@ beforeAll(async () => {
 afterAll(() => rm(directory, { recursive: true }));
 
 const projects: readonly Project[] = [
-  { toolchains: [], locksFaultline: true, build: undefined },
+  { toolchains: [], packageManager: 'npm', locksFaultline: true, build: undefined },
   {
     toolchains: ['go', 'python', 'rust', 'java'],
+    packageManager: 'npm',
     locksFaultline: false,
     build: 'go build -o . ./...',
     lacksFuzzEntry: true,
   },
+  { toolchains: [], packageManager: 'yarn', locksFaultline: false, build: packageManagers.yarn.build },
 ];
 
 describe.skipIf(!canLintWorkflows)('actionlint', () => {

@@ -1,5 +1,7 @@
 // The CI workflows that `faultline init --ci` writes.
 
+import { type PackageManager, packageManagers } from './package-managers.ts';
+
 export const ciServers = ['github', 'gitlab'] as const;
 export type CiServer = (typeof ciServers)[number];
 
@@ -8,7 +10,8 @@ export type Toolchain = 'python' | 'go' | 'rust' | 'java';
 
 export interface Project {
   readonly toolchains: readonly Toolchain[];
-  /** Whether `npm ci` installs Faultline. */
+  readonly packageManager: PackageManager;
+  /** Whether the project's lock file has Faultline. */
   readonly locksFaultline: boolean;
   /** The command that builds the store, if the project has a known build system. */
   readonly build: string | undefined;
@@ -20,9 +23,11 @@ export interface Project {
 
 const noBuild = "echo 'Replace this with the command that builds your store.'";
 
-/** Not through npx, which would keep the signal of a canceled job from Faultline. */
-function gateCommands({ lacksFuzzEntry }: Project): { readonly push: string; readonly nightly: string } {
-  const gate = 'node_modules/.bin/faultline gate';
+function gateCommands({ lacksFuzzEntry, packageManager }: Project): {
+  readonly push: string;
+  readonly nightly: string;
+} {
+  const gate = `${packageManagers[packageManager].faultline} gate`;
   return {
     push: `${gate} --budget 20m${lacksFuzzEntry === true ? ' --fuzz 5m' : ''}`,
     nightly: `${gate} --budget 45m --fuzz 30m --seeds random:20`,
@@ -88,12 +93,17 @@ export function renameForUpload(directory: string): string {
 }
 
 /** Works with and without a package.json, so that the workflow survives adding one. */
-const installScript = [
-  'if [ -f package-lock.json ]; then npm ci; elif [ -f package.json ]; then npm install; fi',
-  'if [ ! -x node_modules/.bin/faultline ]; then',
-  `  npm install --no-save --prefix . "\${${packageVariable}:?set this CI variable to the git or tarball URL of Faultline}"`,
-  'fi',
-];
+function installScript({ packageManager }: Project): readonly string[] {
+  const { lockFiles, install, installLocked, add, faultline } = packageManagers[packageManager];
+  const isLocked = lockFiles.map((file) => `[ -f ${file} ]`).join(' || ');
+  const source = packageManager === 'npm' ? 'git or tarball URL' : 'tarball URL';
+  return [
+    `if ${isLocked}; then ${installLocked}; elif [ -f package.json ]; then ${install}; fi`,
+    `if ! ${faultline} --version >/dev/null 2>&1; then`,
+    `  ${add}"\${${packageVariable}:?set this CI variable to the ${source} of Faultline}"`,
+    'fi',
+  ];
+}
 
 const indented = (lines: readonly string[], spaces: number): string =>
   lines.map((line) => `${' '.repeat(spaces)}${line}\n`).join('');
@@ -111,13 +121,15 @@ function githubWorkflow(project: Project): string {
   const { toolchains, locksFaultline, build = noBuild } = project;
   const { push, nightly } = gateCommands(project);
   const corpusKey = `faultline-corpus-\${{ github.run_id }}-\${{ github.run_attempt }}`;
+  const { setUp, installLocked } = packageManagers[project.packageManager];
+  const setup = [...toolchains.map((name) => githubSetup[name]), setUp ? `      - run: ${setUp}\n` : ''];
   const install = locksFaultline
-    ? '      - run: npm ci\n'
+    ? `      - run: ${installLocked}\n`
     : `      - name: Install Faultline
         env:
           ${packageVariable}: \${{ vars.${packageVariable} }}
         run: |
-${indented(installScript, 10)}`;
+${indented(installScript(project), 10)}`;
   return `name: faultline
 on:
   push:
@@ -133,7 +145,7 @@ jobs:
       - uses: actions/setup-node@v7
         with:
           node-version: 24
-${toolchains.map((name) => githubSetup[name]).join('')}${install}      - name: Build the store
+${setup.join('')}${install}      - name: Build the store
         run: ${build}
       - name: Allow the user namespaces that the simulator needs
         run: ${allowNamespaces}
@@ -171,14 +183,18 @@ ${toolchains.map((name) => githubSetup[name]).join('')}${install}      - name: B
 function gitlabPipeline(project: Project): string {
   const { toolchains, locksFaultline, build = noBuild } = project;
   const { push, nightly } = gateCommands(project);
+  const { setUp, installLocked } = packageManagers[project.packageManager];
   const setup = indented(
     [
       ...(project.needsDocker ? [gitlabDocker.setup] : []),
       ...toolchains.flatMap((name) => gitlabSetup[name]),
+      ...(setUp ? [setUp] : []),
     ].map((command) => `- ${command}`),
     4,
   );
-  const install = locksFaultline ? '    - npm ci\n' : `    - |\n${indented(installScript, 6)}`;
+  const install = locksFaultline
+    ? `    - ${installLocked}\n`
+    : `    - |\n${indented(installScript(project), 6)}`;
   return `faultline:
   image: node:24-trixie
   timeout: 60m

@@ -3,6 +3,7 @@
 import { existsSync } from 'node:fs';
 import { readOrUndefined } from '../core/process/os-process.ts';
 import type { Project, Toolchain } from './ci-files.ts';
+import { detectPackageManager, packageManagers } from './package-managers.ts';
 
 const markers: Readonly<Record<Toolchain, readonly string[]>> = {
   python: ['client.py', 'pyproject.toml', 'requirements.txt'],
@@ -19,7 +20,6 @@ const buildCommands = [
   ['gradlew', './gradlew assemble'],
   ['mvnw', './mvnw --batch-mode -DskipTests package'],
   ['pom.xml', 'mvn --batch-mode -DskipTests package'],
-  ['package.json', 'npm run build --if-present'],
 ] as const;
 
 /** `planned`: the toolchains of files that are about to be written. */
@@ -27,12 +27,15 @@ export function inspectProject(
   planned: readonly Toolchain[] = [],
 ): Project & { readonly listsFaultline: boolean } {
   const listsFaultline = /"faultline"\s*:/.test(readOrUndefined('package.json') ?? '');
+  const packageManager = detectPackageManager(readOrUndefined);
+  const { lockFiles, build } = packageManagers[packageManager];
   return {
+    packageManager,
     toolchains: (Object.keys(markers) as Toolchain[]).filter(
       (name) => planned.includes(name) || markers[name].some((file) => existsSync(file)),
     ),
-    build: buildCommands.find(([file]) => existsSync(file))?.[1],
+    build: [...buildCommands, ['package.json', build] as const].find(([file]) => existsSync(file))?.[1],
     listsFaultline,
-    locksFaultline: listsFaultline && existsSync('package-lock.json'),
+    locksFaultline: listsFaultline && lockFiles.some((file) => existsSync(file)),
   };
 }

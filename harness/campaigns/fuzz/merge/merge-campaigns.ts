@@ -1,8 +1,9 @@
 // Merges the shards of a fuzz campaign into one campaign, with copies of the runs that its report shows.
 
 import { existsSync } from 'node:fs';
-import { mkdir, open } from 'node:fs/promises';
+import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
+import { openFile } from '../../../../checkers/open-file.ts';
 import { defined } from '../../../core/defined.ts';
 import { realPathIn } from '../../../run/run-directory/file-in-directory.ts';
 import { type Campaign, campaignFormat, concludeCampaign } from '../campaign.ts';
@@ -34,7 +35,7 @@ export async function mergeCampaigns(shards: readonly ShardResult[], directory: 
   const sources = new Map<string, string>();
   let elapsedMs = Math.max(0, ...shards.map(({ campaign }) => campaign?.elapsedMs ?? 0));
   await mkdir(directory, { recursive: true });
-  await using merged = await open(join(directory, trialsFile), 'w');
+  await using merged = await openFile(join(directory, trialsFile), 'w');
   for (const shard of shards) {
     const isCopy = originalOf(shard, shards) !== shard;
     for await (const found of trialLines(shard.trialsPath)) {

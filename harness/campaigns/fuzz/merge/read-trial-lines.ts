@@ -1,15 +1,15 @@
 // Reads a shard's trials.jsonl, or the output of `faultline fuzz --json`.
 
-import { open } from 'node:fs/promises';
 import * as v from 'valibot';
 import { parseJson } from '../../../../checkers/json.ts';
+import { openFile } from '../../../../checkers/open-file.ts';
 import { UsageError } from '../../../core/errors.ts';
 import { migrateReleasedLine } from '../released-trial-line.ts';
 import { type TrialLine, trialLineShape } from '../trial-line.ts';
 
 /** Undefined for a last line that is incomplete. Throws UsageError. */
 export async function* trialLines(file: string): AsyncGenerator<TrialLine | undefined> {
-  await using handle = await open(file);
+  await using handle = await openFile(file);
   let number = 0;
   let broken: number | undefined;
   for await (const text of handle.readLines({ autoClose: false })) {
