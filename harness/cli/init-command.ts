@@ -25,6 +25,7 @@ import { imageMembers } from '../templates/image-start.ts';
 import { exampleNode, type FirstObjectName, type FirstTest, firstObjects } from '../templates/objects.ts';
 import { inspectProject } from '../templates/project.ts';
 import { canPrompt, choose } from '../terminal/prompt.ts';
+import { runnable } from '../terminal/runnable-commands.ts';
 import { errorText } from '../terminal/terminal.ts';
 import type { initSyntax } from './commands.ts';
 import { composeFilesHere, describeComposeProject } from './init/compose-project.ts';
@@ -129,7 +130,7 @@ async function initAdapter(args: InitArguments): Promise<void> {
       `First: edit ${compose ? 'clients' : 'start'} and the client calls in ${adapter.path}\n`,
     );
   process.stdout.write(
-    `Next: npx faultline test ${object} --system ./${adapter.path}${compose ? '' : ' --nodes 3'}\n`,
+    runnable(`Next: npx faultline test ${object} --system ./${adapter.path}${compose ? '' : ' --nodes 3'}\n`),
   );
 }
 
@@ -176,7 +177,9 @@ async function initDirectory({ name, files, hint, ignored, force }: ExampleDirec
     throw new UsageError(`init: ${name}/ already exists; use --force to overwrite its files`);
   await writeFiles(files);
   await ignore([...results, ignored]);
-  process.stdout.write(`${hint}\nNext: npx faultline test register --system ./${name}/store.mjs --nodes 3\n`);
+  process.stdout.write(
+    runnable(`${hint}\nNext: npx faultline test register --system ./${name}/store.mjs --nodes 3\n`),
+  );
 }
 
 async function initGate(ci: CiServer, system: string | undefined, force: boolean): Promise<void> {
@@ -204,7 +207,7 @@ async function initGate(ci: CiServer, system: string | undefined, force: boolean
   await writeFiles(files);
   await ignore(['node_modules/', ...results]);
   if (!project.listsFaultline) adviseInstallation();
-  process.stdout.write('Next: npx faultline gate\n');
+  process.stdout.write(runnable('Next: npx faultline gate\n'));
 }
 
 /** `nodes` is set if the adapter decides their number. Without an adapter that loads, a Compose file suggests Docker. */
@@ -273,7 +276,9 @@ async function initSystem(name: string, force: boolean): Promise<void> {
     throw new UsageError(`init: ${path} already exists; use --force to overwrite it`);
   await writeFile(path, asWritten(await readFile(scriptPath(file), 'utf8')));
   process.stdout.write(
-    `Written: ${path}\nNext: npx faultline test ${workload} --system ./${path} --env docker ${size}\n`,
+    runnable(
+      `Written: ${path}\nNext: npx faultline test ${workload} --system ./${path} --env docker ${size}\n`,
+    ),
   );
 }
 

@@ -13,6 +13,9 @@ export function print(text: string): void {
   process.stdout.write(`${wrappedCommands(runnable(text), outputWidth())}\n`);
 }
 
+/** Under Yarn's Plug'n'Play, npx does not find the project's copy, and would offer to download an unrelated package. */
 export function runnable(text: string, needsNpx = isThroughNpm): string {
+  if (process.versions['pnp'] !== undefined)
+    return withNpx(text).replaceAll('npx faultline', 'yarn faultline');
   return needsNpx ? withNpx(text) : text;
 }

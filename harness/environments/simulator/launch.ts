@@ -165,6 +165,7 @@ async function launchIn(root: string, simulation: Simulation): Promise<EndedSimu
       '--',
       process.execPath,
       ...v8Flags,
+      ...yarnFlags(),
       scriptPath('harness/cli/main.ts'),
     ],
     env: { ...controllerEnvironment(variables, path, { root, view }), ...shownImages.variables },
@@ -200,6 +201,14 @@ async function launchIn(root: string, simulation: Simulation): Promise<EndedSimu
   if (facts !== undefined) replaceJson(join(runDirectory, factsFile), facts);
   const coverage = await takeFile(`${request.summary}.coverage`);
   return { exitCode, ...(facts && { facts }), ...(wasWarm && { wasWarm }), ...(coverage && { coverage }) };
+}
+
+/** Under Yarn's Plug'n'Play, the adapter's imports resolve only through the hooks that Yarn puts in NODE_OPTIONS. */
+function yarnFlags(): readonly string[] {
+  const hooks = /(--require|--experimental-loader) (?:"([^"]*\.pnp\.[\w.]+)"|(\S*\.pnp\.[\w.]+))/g;
+  const found = [...(process.env['NODE_OPTIONS'] ?? '').matchAll(hooks)];
+  if (found.length === 0) return [];
+  return ['--no-warnings', ...found.map(([, flag, quoted, bare]) => `${flag}=${quoted ?? bare}`)];
 }
 
 /** Reads the file and removes it; undefined if it does not exist. */
