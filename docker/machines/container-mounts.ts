@@ -118,4 +118,32 @@ export async function copyIntoContainer(
       docker.getContainer(container).putArchive(Readable.from(archive), { path: isFile ? '/' : target }),
     copyTimeoutMs,
   );
+  if (!isFile) await copyDirectoryAttributes(engine, container, copyOf, target);
+}
+
+/** The engine skips the entry `.` of an archive, which would leave the directory writable only for root. */
+async function copyDirectoryAttributes(
+  engine: Engine,
+  container: string,
+  source: string,
+  target: string,
+): Promise<void> {
+  const { create } = await import('tar');
+  const archive = create(
+    {
+      cwd: source,
+      noDirRecurse: true,
+      onWriteEntry(entry) {
+        entry.path = `${posix.basename(target)}/`;
+      },
+    },
+    ['.'],
+  );
+  const options = { path: posix.dirname(target), noOverwriteDirNonDir: true };
+  await engine
+    .attempt(`set the owner of ${target} in the container ${container}`, (docker) =>
+      docker.getContainer(container).putArchive(Readable.from(archive), options),
+    )
+    // The target may be a symbolic link in the image, which must stay one.
+    .catch(() => undefined);
 }

@@ -119,10 +119,10 @@ elif [ ! -O ${data} ]; then echo "$(id -u):$(id -g)"; fi`,
       );
   }
 
-  /** Under Compose, a process restarts with its container, which gets a new tmpfs. */
+  /** Under Compose, a process restarts with its container, which gets a new tmpfs and a new /dev/shm. */
   async emptyTmpfs(): Promise<void> {
-    const { engine, container } = this.#parts;
-    const paths = this.#tmpfs().map(({ target }) => target);
+    const { engine, container, own } = this.#parts;
+    const paths = [...this.#tmpfs().map(({ target }) => target), ...(own?.isService ? ['/dev/shm'] : [])];
     if (paths.length === 0) return;
     const asRoot = execShell(engine, { id: container, container }, '0', `${tools}/sh`);
     const { status, stdout } = await asRoot.run(this.#emptyScript(paths));
@@ -179,7 +179,7 @@ elif [ ! -O ${data} ]; then echo "$(id -u):$(id -g)"; fi`,
     const missing = quoted(`${argv[0]}: not found in the image ${this.#image.name}`);
     return `file=$(${this.findScript(command)}) || { echo ${missing}; exit 127; }
 cd ${quoted(workingDirectory)}
-exec ${tools}/env ${variables.map(quoted).join(' ')} "$file" ${argv.slice(1).map(quoted).join(' ')}`;
+exec ${tools}/env -u SHLVL -u PWD -u OLDPWD ${variables.map(quoted).join(' ')} "$file" ${argv.slice(1).map(quoted).join(' ')}`;
   }
 
   /** Keeps the engine's default capabilities, which entrypoints need to change owners and users. */

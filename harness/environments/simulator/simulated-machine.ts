@@ -135,6 +135,8 @@ export class SimulatedMachine implements Node {
     if (this.#program !== undefined) throw this.#error('its process is already running');
     if (this.#isOff) await this.power.on();
     this.image?.emptyTmpfs();
+    // A restarted container gets a new /dev/shm.
+    if (this.#parts.container?.isService && this.#startedAt > 0) this.image?.reboot();
     const [logFile = ''] = this.logFiles;
     const logStart = statSync(logFile, { throwIfNoEntry: false })?.size ?? 0;
     const failedBefore = this.syscallFaults.failedCalls();

@@ -183,6 +183,7 @@ export class SimulatedImage implements NodeImage {
     for (const path of ['/proc', '/sys', '/dev', ...samePaths]) upper.addDirectory(path);
     // The simulator answers reads of these files, but they have to exist.
     for (const file of ['hostname', 'hosts', 'resolv.conf']) upper.addFile(`/etc/${file}`);
+    upper.addFile('/.dockerenv');
     const volumes = prepareVolumes(
       this.#image,
       container?.mounts ?? [],
