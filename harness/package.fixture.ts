@@ -19,7 +19,6 @@ export const installTimeoutMs = 600_000;
 interface Manifest {
   readonly bin: { readonly faultline: string };
   readonly dependencies: Readonly<Record<string, string>>;
-  readonly optionalDependencies: Readonly<Record<string, string>>;
 }
 
 /** Packs the checkout, and unpacks it into `directory/node_modules`, beside links to the packages that it declares. */
@@ -30,7 +29,7 @@ export async function installPackage(directory: string): Promise<InstalledPackag
   const { stdout } = await execa('tar', ['-tzf', tarball], { lines: true });
   await execa('tar', ['-xzf', tarball, '-C', installed, '--strip-components=1']);
   const manifest = JSON.parse(await readFile(join(installed, 'package.json'), 'utf8')) as Manifest;
-  for (const name of Object.keys({ ...manifest.dependencies, ...manifest.optionalDependencies })) {
+  for (const name of Object.keys(manifest.dependencies)) {
     const link = join(directory, 'node_modules', name);
     await mkdir(dirname(link), { recursive: true });
     await symlink(join(root, 'node_modules', name), link);
