@@ -15,12 +15,14 @@ import type {
   Signal,
 } from '../harness/core/environment.ts';
 import { EnvironmentError } from '../harness/core/errors.ts';
-import { imageCommand } from '../harness/core/images/image-config.ts';
+import { imageCommand, stopSettings } from '../harness/core/images/image-config.ts';
 import { commandError } from '../harness/core/process/command-error.ts';
 import { parseListeningPorts, socketTablesScript } from '../harness/core/process/listening-ports.ts';
 import { parseState, signalScript, stateScript } from '../harness/core/process/process-states.ts';
 import { type SignalLimits, stateAfter } from '../harness/core/process/running-node.ts';
 import type { Shell } from '../harness/core/process/shell.ts';
+import { withTimeout } from '../harness/core/time/clock.ts';
+import { realTime } from '../harness/core/time/run-time.ts';
 import { probePort } from '../harness/network/helper/protocol.ts';
 import { cpuShare } from './machines/cgroup.ts';
 import type { ClockRequest } from './machines/clock/clock-request.ts';
@@ -47,6 +49,8 @@ interface DockerNodeParts extends MonitorParts {
   readonly diskIsLimited: boolean;
   /** If absent, processes see the machine's real time. */
   readonly clock?: ClockRequest;
+  /** Set if the node's names resolve only while its process runs. */
+  readonly setListed?: (isListed: boolean) => Promise<void>;
 }
 
 const bundlesRoot = '/opt/faultline/dist';
@@ -71,6 +75,10 @@ export class DockerNode implements Node {
   #hasNewSetUp = true;
   /** Settles when the container that is being replaced is up again. */
   #replaced: Promise<unknown> = Promise.resolve();
+  /** Whether the last command was a container's. */
+  #isContainer = false;
+  /** Settles when the last process has exited, and has been cleaned up after. */
+  #stopped = Promise.resolve();
 
   private constructor(parts: DockerNodeParts) {
     this.name = parts.name;
@@ -141,6 +149,7 @@ export class DockerNode implements Node {
     await this.#replaced;
     if (this.#shell === undefined) await this.#switchOn();
     if ((await this.state()) !== 'dead') throw this.#error('its process is already running');
+    await this.#stopped;
     const [file = ''] = argv;
     const shell = this.#onShell();
     // Kill anything that the previous process left behind.
@@ -156,7 +165,17 @@ export class DockerNode implements Node {
         `cannot start ${file}: it is not installed in the node's container, or its user may not execute it`,
       );
     const withClock = (await this.#clock?.wrap(command)) ?? command;
+    await this.#parts.setListed?.(true);
     await this.#monitor.start(shell, machine.execScript(withClock));
+    this.#isContainer = command.isContainer === true;
+    this.#stopped = this.#cleanUpAfterExit(shell);
+  }
+
+  async #cleanUpAfterExit(shell: MachineShell): Promise<void> {
+    await this.#monitor.process?.exited;
+    const killRest = signalScript('SIGKILL', this.#parts.limits.SIGKILL);
+    // If the machine is gone, so are the processes.
+    await Promise.allSettled([this.#parts.setListed?.(false), this.#isContainer && shell.run(killRest)]);
   }
 
   async run(command: Command, timeoutMs?: number): Promise<string> {
@@ -175,6 +194,8 @@ export class DockerNode implements Node {
     const expected = stateAfter[signal];
     const isEnd = expected === 'dead';
     if (isEnd) running.isExitExpected = true;
+    if (signal === 'SIGTERM' && this.image && this.#isContainer)
+      return this.#stopContainer(running.pid, this.image);
     const timeoutMs = this.#parts.limits[signal];
     const stopSignal = signal === 'SIGTERM' ? this.image?.config.stopSignal : undefined;
     const stop = stopSignal === undefined ? undefined : { signal: stopSignal, pid: running.pid };
@@ -188,7 +209,17 @@ export class DockerNode implements Node {
       running.isExitExpected = false;
       throw this.#error(`${signal} was sent, but ${timeoutMs / 1000} s later its process is ${state}`);
     }
-    if (isEnd) await running.exited;
+    if (isEnd) await this.#stopped;
+  }
+
+  /** The exit stays expected after the grace period, because the process may be just about to finish. */
+  async #stopContainer(pid: number, { config }: NodeImage): Promise<void> {
+    const { signal, graceMs } = stopSettings(config);
+    const exited = Promise.resolve(this.#monitor.process?.exited).then(() => ({}));
+    await this.#onShell().run(`kill -${signal} ${pid}`);
+    if ((await withTimeout(realTime, graceMs, () => exited)) === undefined)
+      throw this.#error(`its process is still running ${graceMs / 1000} s after the stop signal`);
+    await this.#stopped;
   }
 
   async state(): Promise<ProcessState> {

@@ -19,6 +19,7 @@ import type {
   UnexpectedExit,
 } from '../../core/environment.ts';
 import { EnvironmentError } from '../../core/errors.ts';
+import { stopSettings } from '../../core/images/image-config.ts';
 import type { NodeContainer } from '../../core/images/node-container.ts';
 import { commandError } from '../../core/process/command-error.ts';
 import { isPlainStop } from '../../core/process/exit-kind.ts';
@@ -26,6 +27,8 @@ import { eventually, identityOf, type ProcessIdentity, stateOf } from '../../cor
 import { crashLog } from '../../core/process/process-log.ts';
 import { scriptPath } from '../../core/process/script-path.ts';
 import { type GroupLeader, spawnGroup } from '../../core/process/spawn-group.ts';
+import { withTimeout } from '../../core/time/clock.ts';
+import { realTime } from '../../core/time/run-time.ts';
 import { signalProcesses } from '../local/agent/signal-processes.ts';
 import { sendCommand } from './commands.ts';
 import { type Moment, type SharedMoment } from './crash-moments.ts';
@@ -78,6 +81,9 @@ export class SimulatedMachine implements Node {
   #expectedExit: 'SIGKILL' | 'any' | undefined;
   #isFrozen = false;
   #isOff = false;
+  /** Whether the last command was a container's. */
+  #isContainer = false;
+  #hasEnded = false;
 
   constructor(parts: MachineParts) {
     this.#parts = parts;
@@ -89,6 +95,7 @@ export class SimulatedMachine implements Node {
     const { images, name, directory, container } = parts;
     if (container !== undefined)
       sendCommand('hostname', name, container.hostname ?? name, ...(container.aliases ?? []));
+    if (container?.isService) sendCommand('use-dns', name);
     // A simulated network has no `host-gateway`.
     for (const host of container?.extraHosts ?? [])
       if (isIP(host.address) !== 0) sendCommand('extra-host', name, host.address, host.name);
@@ -128,10 +135,13 @@ export class SimulatedMachine implements Node {
     if (this.#program !== undefined) throw this.#error('its process is already running');
     if (this.#isOff) await this.power.on();
     this.image?.emptyTmpfs();
+    // A restarted container gets a new /dev/shm.
+    if (this.#parts.container?.isService && this.#startedAt > 0) this.image?.reboot();
     const [logFile = ''] = this.logFiles;
     const logStart = statSync(logFile, { throwIfNoEntry: false })?.size ?? 0;
     const failedBefore = this.syscallFaults.failedCalls();
     rejectLostProcess(command.argv[0]);
+    if (this.#parts.container?.isService) sendCommand('names', this.name, 'on');
     const program = await spawnGroup({ ...this.#prepareSpawn(command), logFile, talk: 'none' }).catch(
       (error: Error) => {
         throw this.#error(error.message);
@@ -140,7 +150,15 @@ export class SimulatedMachine implements Node {
     this.#program = program;
     this.#startedAt = Date.now();
     this.#expectedExit = undefined;
+    this.#isContainer = command.isContainer === true;
+    void program.ended.then(() => this.#cleanUpAfterExit());
     void this.#watch(program, logFile, logStart, failedBefore);
+  }
+
+  #cleanUpAfterExit(): void {
+    if (this.#hasEnded) return;
+    if (this.#parts.container?.isService) sendCommand('names', this.name, 'off');
+    if (this.#isContainer && this.#processes().length > 0) sendCommand('kill', this.name);
   }
 
   async #watch(
@@ -189,8 +207,13 @@ export class SimulatedMachine implements Node {
     if (this.#program === undefined) throw this.#error('its process is not running');
     if (this.#isFrozen) this.#thaw();
     const ends = signal === 'SIGKILL' || signal === 'SIGTERM' || signal === 'SIGINT';
-    if (ends) this.#expectedExit = signal === 'SIGKILL' ? signal : 'any';
-    if (signal === 'SIGKILL') await this.#endAt(this.#drawMoment({ losesPower: false }), `kill ${this.name}`);
+    // A container whose grace period is over is killed at once, and not at a drawn moment.
+    const isOverdue = this.#isContainer && this.#expectedExit === 'any';
+    if (ends && !isOverdue) this.#expectedExit = signal === 'SIGKILL' ? signal : 'any';
+    if (signal === 'SIGTERM' && this.image && this.#isContainer)
+      return this.#stopContainer(this.#program, this.image);
+    if (signal === 'SIGKILL')
+      await this.#endAt(isOverdue ? [] : this.#drawMoment({ losesPower: false }), `kill ${this.name}`);
     const hasStopped = signal !== 'SIGTERM' || (await this.#sendStopSignal());
     const isDone =
       hasStopped &&
@@ -199,7 +222,14 @@ export class SimulatedMachine implements Node {
     if (!isDone) throw this.#error(`${signal} was sent, but its process is ${await this.state()}`);
   }
 
-  /** As in a container, an image's STOPSIGNAL goes to the first process only. Returns false if that does not exit. */
+  async #stopContainer({ identity, ended }: GroupLeader, { config }: SimulatedImage): Promise<void> {
+    const { signal, graceMs } = stopSettings(config);
+    process.kill(identity.pid, signal);
+    if ((await withTimeout(realTime, graceMs, () => ended)) === undefined)
+      throw this.#error(`its process is still running ${graceMs / 1000} s after the stop signal`);
+  }
+
+  /** An adapter's own command gets the image's STOPSIGNAL before SIGTERM. Returns false if its first process does not exit. */
   async #sendStopSignal(): Promise<boolean> {
     const [pid, signal] = [this.pid(), this.image?.config.stopSignal];
     if (pid === undefined || signal === undefined) return true;
@@ -273,6 +303,7 @@ export class SimulatedMachine implements Node {
   }
 
   end(): void {
+    this.#hasEnded = true;
     this.#expectedExit = 'any';
     sendCommand('kill', this.name);
   }

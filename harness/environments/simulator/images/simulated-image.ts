@@ -18,6 +18,9 @@ import type { ShownImages } from './image-view.ts';
 import { type Bind, emptyTmpfs, prepareVolumes, rebase, removeVolumes } from './volumes.ts';
 import { statOf, WritableLayer } from './writable-layer.ts';
 
+/** The launcher applies these limits, and removes the variable. */
+const limitsVariable = 'SIM_LIMITS';
+
 interface ImageNode {
   readonly name: string;
   /** The node's directory, which contains its data directory. */
@@ -58,8 +61,9 @@ export class SimulatedImage implements NodeImage {
   }
 
   command(args: readonly string[]): Command {
-    const { argv, workingDirectory = '/' } = imageCommand(this.#image.config, args);
-    return argv.length === 0 ? { argv } : this.#inImage({ argv }, workingDirectory);
+    const { argv, workingDirectory = '/', isContainer } = imageCommand(this.#image.config, args);
+    if (argv.length === 0) return { argv };
+    return { ...this.#inImage({ argv }, workingDirectory), ...(isContainer && { isContainer }) };
   }
 
   exec(argv: readonly string[]): Command {
@@ -135,9 +139,16 @@ export class SimulatedImage implements NodeImage {
       user.gids.join(','),
       directory,
     ];
+    const limits = this.#node.container?.ulimits?.map(({ name, soft, hard }) => `${name} ${soft} ${hard}`);
     return {
       argv: [...enter, ...argv],
-      env: { HOME: user.home, HOSTNAME: this.#hostname, ...this.#image.config.env, ...env },
+      env: {
+        HOME: user.home,
+        HOSTNAME: this.#hostname,
+        ...this.#image.config.env,
+        ...env,
+        ...(limits && { [limitsVariable]: limits.join(' ') }),
+      },
     };
   }
 
@@ -172,6 +183,7 @@ export class SimulatedImage implements NodeImage {
     for (const path of ['/proc', '/sys', '/dev', ...samePaths]) upper.addDirectory(path);
     // The simulator answers reads of these files, but they have to exist.
     for (const file of ['hostname', 'hosts', 'resolv.conf']) upper.addFile(`/etc/${file}`);
+    upper.addFile('/.dockerenv');
     const volumes = prepareVolumes(
       this.#image,
       container?.mounts ?? [],
