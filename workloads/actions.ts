@@ -1,14 +1,21 @@
 // Runs an adapter's actions concurrently, and its `always` properties in between. At the end, it checks all properties until the
-// `eventually` ones hold.
+// `eventually` ones hold, and again after the quiet time.
 
-import { actions, hasPassed, type Step, type StepInput } from '../checkers/actions/steps.ts';
+import {
+  actions,
+  awaitUnfinishedCall,
+  hasPassed,
+  isUnrecognized,
+  type Step,
+  type StepInput,
+} from '../checkers/actions/steps.ts';
 import type { Op } from '../checkers/history/operation.ts';
 import type { Stream } from '../harness/core/random.ts';
 import { concurrencyLimit } from '../harness/run/generator/feedback.ts';
 import { type OpGenerator, pipe, type Wrapper, wrapper } from '../harness/run/generator/generator.ts';
 import { flipFlop, phases } from '../harness/run/generator/order.ts';
 import { any, mix } from '../harness/run/generator/parallel.ts';
-import { repeat, sequence } from '../harness/run/generator/sources.ts';
+import { none, repeat, sequence } from '../harness/run/generator/sources.ts';
 import { onThreads } from '../harness/run/generator/threads.ts';
 import { delay } from '../harness/run/generator/timing.ts';
 import { furtherRounds } from './further-rounds.ts';
@@ -19,12 +26,16 @@ const checkIntervalMs = 100;
 const commandIntervalMs = 500;
 /** Job queues commonly need a minute to notice that a worker has died. */
 export const defaultDeadlineMs = 120_000;
+/** Outlasts the common leases and visibility timeouts of 30 s, and the sweep that follows them. */
+export const simulatedQuietTimeMs = 65_000;
 /** An action may take much longer than a store's read or write, so short phases wait for it. */
 const firstSuccessTimeoutsMs = { function: 15_000, command: 60_000 };
 
 export function actionsWorkload({
   steps = [],
   idOffset = 0,
+  quietTimeMs = 0,
+  finalTimeoutMs = defaultDeadlineMs,
   stream,
   nodes,
   concurrency,
@@ -44,11 +55,19 @@ export function actionsWorkload({
   const names = steps.map(({ name }) => name);
   return {
     calls: names,
-    answers: names,
-    reads: [...always, ...eventually],
+    answers: [...names, awaitUnfinishedCall],
+    reads: [...always, ...eventually, awaitUnfinishedCall],
     generator: pipe(any(mix(stream, ...callsOf('action')), checks, ...commands), inputs),
     finalGenerator: pipe(finalChecks(always, eventually, { nodes, concurrency }), inputs),
     finalSeesAll: true,
+    ...(quietTimeMs > 0 &&
+      always.length + eventually.length > 0 && {
+        recheck: {
+          quietTimeMs,
+          generator: pipe(rechecks(always, eventually, { nodes, concurrency }), inputs),
+        },
+      }),
+    closingGenerator: awaitUnfinished(finalTimeoutMs),
     firstSuccessTimeoutMs: firstSuccessTimeoutsMs[commands.length === 0 ? 'function' : 'command'],
     checker: { checker: actions, steps, onEveryNode: true },
     required: namesOf(steps, 'action'),
@@ -62,6 +81,8 @@ function namesOf(steps: readonly Step[], kind: Step['kind']): readonly string[] 
 
 /** A node that has never answered a property gets this many tries, once the property holds elsewhere. It may be a standby. */
 const maxTriesOfSilentNode = 2;
+/** One that throws an unrecognized error may also just lag behind. */
+const maxTriesAfterErrors = 10;
 
 /**
  * Tries each `eventually` property on one node after the other, since few test programs can run beside a copy of themselves. Each
@@ -78,7 +99,10 @@ function finalChecks(
     const calls = final.filter((op) => op.f === f);
     const own = calls.filter(({ process }) => nodeOf(process) === node);
     if (own.some(({ type }) => type === 'ok')) return !own.some(hasPassed);
-    return own.length < maxTriesOfSilentNode || !calls.some(hasPassed);
+    const firstPass = calls.find(hasPassed);
+    if (firstPass === undefined || own.length < maxTriesOfSilentNode) return true;
+    const since = own.filter(({ index }) => index > firstPass.index);
+    return own.slice(-1).some(isUnrecognized) && since.length < maxTriesAfterErrors;
   };
   const round = (final: readonly Op[]): readonly OpGenerator[] =>
     Array.from({ length: Math.min(nodes, concurrency) }, (_, node) => {
@@ -97,6 +121,43 @@ function finalChecks(
     return unanswered.length > 0 ? once(unanswered) : undefined;
   };
   return pipe(phases(...round([]), once(always)), furtherRounds({ next }));
+}
+
+/** The same checks again, but for the `eventually` properties that have missed their deadline already. */
+function rechecks(
+  always: readonly string[],
+  eventually: readonly string[],
+  size: Pick<WorkloadSize, 'nodes' | 'concurrency'>,
+): OpGenerator {
+  const isDecided = ({ f, type }: Op): boolean => type === 'ok' && eventually.includes(f);
+  return afterEvents(isDecided, (answers) => {
+    const lastAnswers = [...new Map(answers.map((op) => [`${op.node} ${op.f}`, op])).values()];
+    const hasHeld = (f: string): boolean => {
+      const own = lastAnswers.filter((op) => op.f === f);
+      return own.length > 0 && own.every(hasPassed);
+    };
+    return finalChecks(always, eventually.filter(hasHeld), size);
+  });
+}
+
+function awaitUnfinished(timeoutMs: number): OpGenerator {
+  return afterEvents(
+    ({ error }) => error?.code === 'timeout',
+    (timedOut) => (timedOut.length === 0 ? none : repeat({ f: awaitUnfinishedCall, value: timeoutMs }, 1)),
+  );
+}
+
+/** Becomes the generator that `make` returns for the selected events, when it is first asked. */
+function afterEvents(
+  selects: (event: Op) => boolean,
+  make: (events: readonly Op[]) => OpGenerator,
+  events: readonly Op[] = [],
+): OpGenerator {
+  const self: OpGenerator = {
+    next: (context) => make(events).next(context),
+    update: (_, event) => (selects(event) ? afterEvents(selects, make, [...events, event]) : self),
+  };
+  return self;
 }
 
 /** Gives each call the next ID, and the seed of its random numbers. */

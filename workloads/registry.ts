@@ -38,6 +38,9 @@ export interface WorkloadSize {
   /** For `actions`: the adapter's actions and properties, and the number after which their IDs begin. */
   readonly steps?: readonly Step[];
   readonly idOffset?: number;
+  /** For `actions`: the wait before all properties are checked again, and the timeout of the wait for unfinished functions. */
+  readonly quietTimeMs?: number;
+  readonly finalTimeoutMs?: number;
   readonly stream: Stream;
   /** The calls that the system supports; all by default. */
   readonly calls?: readonly string[];

@@ -3,7 +3,7 @@
 import type { Checker, CheckResult, DeadlineExcuse, NamedViolation, UnknownReason } from '../checker.ts';
 import { type ChecklistItem, met, notShown, violated } from '../checklist.ts';
 import { phases } from '../faults/fault-spans.ts';
-import { timedOutFinalPhase } from '../faults/final-timeout.ts';
+import { isFinalTimeout } from '../faults/final-timeout.ts';
 import type { History } from '../history/history.ts';
 import type { Op } from '../history/operation.ts';
 import { plural } from '../plural.ts';
@@ -11,10 +11,12 @@ import { pushTo } from '../push-to.ts';
 import {
   type ActionsChecker,
   actions,
+  awaitUnfinishedCall,
   type Failure,
   failureText,
   goalOf,
   hasPassed,
+  isRecheckMark,
   type LateFailure,
   resultOf,
   type Step,
@@ -48,6 +50,8 @@ interface FinalPhase extends Pick<ActionsChecker, 'onEveryNode'> {
   readonly index: number;
   readonly time: number;
   readonly hasTimedOut: boolean;
+  /** Where the next check of all properties begins; Infinity if there is none. */
+  readonly endIndex: number;
 }
 
 /** A failure shows the state at the deadline only if it is one of this many last tries. */
@@ -66,12 +70,16 @@ function checkSteps(history: History, spec: ActionsChecker, excuse: DeadlineExcu
   const completions = new Map<string, Op[]>();
   for (const op of history)
     if (op.process !== 'nemesis' && op.type !== 'invoke') pushTo(completions, op.f, op);
-  const { index = Infinity, time = 0 } = phases(history).find(({ name }) => name === 'final') ?? {};
-  const final = { ...spec, excuse, index, time, hasTimedOut: timedOutFinalPhase(history) !== undefined };
+  const finals = finalPhases(history).map((phase) => ({ ...spec, excuse, ...phase }));
+  const wait = completions.get(awaitUnfinishedCall)?.at(-1);
   const late = [...completions.values()].flat().flatMap((call) => resultOf(call).lateFailures ?? []);
   const decided = spec.steps.map((step) => {
     const calls = completions.get(step.name) ?? [];
-    const decision = withLateFailure(withStall(decide(step, calls, final), calls, final), step, late);
+    const decision = withFailedWait(
+      withLateFailure(decideInTurn(step, calls, finals), step, late),
+      calls,
+      wait,
+    );
     return { ...decision, report: reportOf(step, calls, decision) };
   });
   const checklist = decided.map(({ item }) => item);
@@ -100,6 +108,42 @@ function checkSteps(history: History, spec: ActionsChecker, excuse: DeadlineExcu
     lacks,
     checklist,
     details,
+  };
+}
+
+/** The check of all properties after the last heal, and the one after the quiet time if the run has it. */
+function finalPhases(history: History): readonly Omit<FinalPhase, 'excuse' | 'onEveryNode'>[] {
+  const { index: first = Infinity, time = 0 } = phases(history).find(({ name }) => name === 'final') ?? {};
+  const later = [...history].filter(({ index }) => index > first);
+  const starts = [first, ...later.filter(isRecheckMark).map(({ index }) => index)];
+  return starts.map((index, i) => {
+    const endIndex = starts[i + 1] ?? Infinity;
+    const hasTimedOut = later.some(
+      (op) => op.index > index && op.index < endIndex && isFinalTimeout(history, op.index),
+    );
+    return { index, endIndex, time, hasTimedOut };
+  });
+}
+
+/** An `eventually` property must hold in each of these phases. The other steps are decided once, at the very end. */
+function decideInTurn(step: Step, calls: readonly Op[], finals: readonly FinalPhase[]): Decision {
+  const isEventual = step.kind === 'eventually';
+  const decisions = (isEventual ? finals : finals.slice(-1)).map((final) => {
+    const own = isEventual
+      ? calls.filter(({ index }) => index > final.index && index < final.endIndex)
+      : calls;
+    return withStall(decide(step, own, final), own, final);
+  });
+  return decisions.find(({ item }) => item.status !== 'met') ?? (decisions[0] as Decision);
+}
+
+/** If the wait for unfinished functions did not complete, any of them may have been about to fail. */
+function withFailedWait(decision: Decision, calls: readonly Op[], wait: Op | undefined): Decision {
+  const { item } = decision;
+  if (wait === undefined || wait.type === 'ok' || item.status !== 'met') return decision;
+  if (!calls.some(({ error }) => error?.code === 'timeout')) return decision;
+  return {
+    item: notShown(item, `the run could not wait for the calls of "${item.name}" that had timed out`),
   };
 }
 

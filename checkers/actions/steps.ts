@@ -43,12 +43,32 @@ export type StepResult = {
   readonly output?: string;
   /** The assertions that other calls have failed since they timed out, and so could not record themselves. */
   readonly lateFailures?: readonly LateFailure[];
+  /** Only for `awaitUnfinishedCall`. An active function still started work, such as a request, in the second half of the wait. */
+  readonly unfinished?: readonly { readonly step: string; readonly isActive: boolean }[];
 };
 
 export type LateFailure = { readonly step: string; readonly failure: Failure };
 
 /** The error code of a call that found a bug in the test itself. It ends the run. */
 export const testBugCode = 'test-bug';
+
+/** The error codes of calls that threw neither an outage nor a failed assertion: a schema's error, and any other. */
+export const invalidReplyCode = 'invalid-reply';
+export const unrecognizedErrorCode = 'unrecognized-error';
+
+/** The last call of a run in which calls have timed out. It waits for their functions to end. */
+export const awaitUnfinishedCall = '(wait for unfinished calls)';
+
+/** The value of the nemesis call `phase` that ends the quiet time. All properties are checked again after it. */
+export const recheckMark = 'recheck';
+
+export function isRecheckMark({ process, type, f, value }: Op): boolean {
+  return process === 'nemesis' && type === 'invoke' && f === 'phase' && value === recheckMark;
+}
+
+export function isUnrecognized({ error }: Op): boolean {
+  return error?.code === unrecognizedErrorCode || error?.code === invalidReplyCode;
+}
 
 export function resultOf({ type, value }: Op): StepResult {
   return type === 'ok' ? (Object(value) as StepResult) : {};

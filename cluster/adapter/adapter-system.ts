@@ -104,6 +104,7 @@ export function adapterSystem<Connection = StoreNode>(
     setUp: (node, nodes) => cluster.setUp(node, nodes),
     adopt(nodes) {
       cluster.nodes = nodes;
+      cluster.isAdopted = true;
     },
     start: (node, _, signal) => cluster.start(node, signal),
     awaitReady: (node, signal, object) => cluster.awaitReady(node, signal, object),

@@ -41,7 +41,7 @@ it("leaves an ignored member to the adapter's functions", () => {
 it('refuses the workload actions if a part of it was ignored', () => {
   const system = systemOf({ ...plain, actions: { act: nothing }, eventually: nothing });
   expect(system.adapterSteps?.runsByDefault).toBe(false);
-  expect(() => actionsOf(system, false)).toThrow('has an invalid eventually');
+  expect(() => actionsOf(system, {}, {})).toThrow('has an invalid eventually');
 });
 
 it.each<[object, string]>([

@@ -19,7 +19,8 @@ type LaterField =
   | Exclude<keyof Store, 'name' | (typeof firstFunctions)[number]>
   | 'actions'
   | 'always'
-  | 'eventually';
+  | 'eventually'
+  | 'outageErrors';
 
 const isString = (value: unknown): boolean => typeof value === 'string';
 const isFunction = (value: unknown): boolean => typeof value === 'function';
@@ -41,6 +42,10 @@ const aString = (example: string): Shape => ({
 const strings = (example: string): Shape => ({
   expected: `a list of strings, such as ['${example}']`,
   matches: (value) => isListOf(value, isString),
+});
+const errors = (example: string): Shape => ({
+  expected: `a list of strings, numbers and regular expressions, such as ${example}`,
+  matches: (value) => isListOf(value, (one) => isPattern(one) || typeof one === 'number'),
 });
 const steps: Shape = {
   expected: "named functions or test programs, such as { async 'a name'(app, context, signal) { … } }",
@@ -103,10 +108,7 @@ export const laterFields: Readonly<Record<LaterField, Shape>> = {
   },
   alwaysReconnect: aBoolean,
   clientsFollowLeader: aBoolean,
-  definite: {
-    expected: "a list of strings, numbers and regular expressions, such as ['READONLY', 503]",
-    matches: (value) => isListOf(value, (one) => isPattern(one) || typeof one === 'number'),
-  },
+  definite: errors("['READONLY', 503]"),
   objects: {
     expected:
       "functions by object, such as { set: { add, read } }, or with client their names, such as { set: ['add', 'read'] }",
@@ -118,11 +120,16 @@ export const laterFields: Readonly<Record<LaterField, Shape>> = {
   actions: steps,
   always: steps,
   eventually: steps,
+  outageErrors: errors("['no leader', 429]"),
 };
 
 const { ports: _, ...inheritedFields } = laterFields;
 /** The fields that the first roles did not have, and those that a role shares with its adapter. */
-export const laterRoleFields: Shapes = { ...inheritedFields, restart: aString('unless-stopped') };
+export const laterRoleFields: Shapes = {
+  ...inheritedFields,
+  restart: aString('unless-stopped'),
+  standIn: aBoolean,
+};
 
 /** The fields that are set, but do not have their shape. */
 export function misshapenFields(owner: object, shapes: Shapes = laterFields): readonly string[] {

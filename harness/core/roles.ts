@@ -9,6 +9,8 @@ export interface Role {
   readonly clientNodes: readonly NodeName[];
   /** Its nodes do their work and exit before clients start, so faults leave them alone. */
   readonly isOneShot?: true;
+  /** It stands in for an outside service, so faults hit only its links. */
+  readonly isStandIn?: true;
 }
 
 interface Cluster {
@@ -33,12 +35,13 @@ export function rolesAmong<R extends Role>(roles: readonly R[], nodes: readonly 
 /** Such as `app (app-1, app-2; serves clients), db`. */
 export function describeRoles(roles: readonly Role[]): string {
   return roles
-    .map(({ name, nodes, clientNodes: served, isOneShot }) => {
+    .map(({ name, nodes, clientNodes: served, isOneShot, isStandIn }) => {
       const facts = [
         nodes.join() !== name && nodes.join(', '),
         served.length > 0 &&
           (served.length < nodes.length ? `clients use ${served.join(', ')}` : 'serves clients'),
         isOneShot && 'runs once',
+        isStandIn && 'stand-in',
       ].filter(Boolean);
       return facts.length === 0 ? name : `${name} (${facts.join('; ')})`;
     })

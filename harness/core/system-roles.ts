@@ -19,9 +19,13 @@ export function roleTraitsOf(system: System): RoleTraits {
   return system.roles === undefined ? (system as RoleSystem) : {};
 }
 
-/** The roles that keep running, for decisions that are made before the nodes are known. */
+/** The roles that keep running and are under test, for decisions that are made before the nodes are known. */
 export function serverRoles(system: System): readonly Pick<SystemRole, 'name' | 'system'>[] {
-  return system.roles?.filter(({ isOneShot }) => isOneShot !== true) ?? [{ name: system.name, system }];
+  return (
+    system.roles?.filter(({ isOneShot, isStandIn }) => !isOneShot && !isStandIn) ?? [
+      { name: system.name, system },
+    ]
+  );
 }
 
 /** The patterns that each node must never log. Nodes without such a rule are left out. */

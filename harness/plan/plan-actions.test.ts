@@ -140,6 +140,62 @@ describe('the workload actions', () => {
     );
   });
 
+  it('names an unrecognized error of a property, which is a violation if the adapter lists its outages', async () => {
+    let checks = 0;
+    const always = { p: () => (++checks % 8 === 0 ? Promise.reject(new Error('listed twice')) : true) };
+    expect((await test(systemOf({ actions, always }))).sentence).toMatch(/^UNKNOWN: .*"p".*listed twice/);
+    expect((await test(systemOf({ actions, always, outageErrors: [] }))).sentence).toMatch(
+      /^INVALID: .*"p".*listed twice/,
+    );
+    expect((await test(systemOf({ actions, always, outageErrors: [/twice/] }))).sentence).toMatch(/^VALID/);
+  });
+
+  it.each<[string, (sleep: () => Promise<void>) => Promise<void>, RegExp, readonly string[]]>([
+    ['passes', (sleep) => sleep(), /^VALID/, []],
+    ['fails', (sleep) => sleep().then(() => assert.fail('lost')), /^UNKNOWN: .*timed out: lost/, []],
+    [
+      'goes on',
+      async (sleep) => {
+        for (let i = 0; i < 20; i++) await sleep();
+      },
+      /^UNKNOWN: .*still running/,
+      [],
+    ],
+    ['hangs', () => new Promise(() => {}), /^VALID/, ['hanging-call']],
+  ])('waits for an action that %s after its timeout', async (_, slow, sentence, excuses) => {
+    let sleep = nothing;
+    const system = systemOf({ actions: { act: (_, { id }) => id !== 5 || slow(sleep) } });
+    const openClient: System['openClient'] = (node, ...rest) => {
+      sleep = async () => node.time?.sleep(10_000);
+      return system.openClient(node, ...rest);
+    };
+    const run = await test({ ...system, openClient }, { opTimeoutMs: 50, finalTimeoutMs: 60_000 });
+    expect(run.sentence).toMatch(sentence);
+    expect(run.verdict.excused?.map(({ excuse }) => excuse) ?? []).toEqual(excuses);
+  });
+
+  it('checks all properties again after the quiet time', async () => {
+    let now = () => 0;
+    const isEarly = () => now() < 30e9;
+    const check = async (fields: Partial<Adapter<{ isOpen: boolean }>>, quietTimeMs: number) => {
+      const system = systemOf({ actions, ...fields });
+      const openClient: System['openClient'] = (node, ...rest) => {
+        now = () => node.time?.now() ?? 0;
+        return system.openClient(node, ...rest);
+      };
+      const run = await test({ ...system, openClient }, { quietTimeMs, finalTimeoutMs: 3_000 });
+      return violationsOf(run.result).map(signatureOf);
+    };
+    const fields = { always: { a: isEarly }, eventually: { e: isEarly, late: () => !isEarly() } };
+    expect(await check(fields, 0)).toEqual(['property: late']);
+    expect((await check(fields, 40_000)).toSorted()).toEqual([
+      'property: a',
+      'property: e',
+      'property: late',
+    ]);
+    expect(await check({ always: { a: nothing }, eventually: { e: nothing } }, 40_000)).toEqual([]);
+  });
+
   it.each(['eventualy', 'allways', 'invariants'])('rejects properties in %s', async (field) => {
     await expect(async () => test(systemOf({ actions, [field]: { p: () => false } }))).rejects.toThrow(
       `'${field}', which would never run`,

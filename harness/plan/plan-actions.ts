@@ -3,8 +3,9 @@
 import { actions, goalOf } from '../../checkers/actions/steps.ts';
 import type { Goal } from '../../checkers/checklist.ts';
 import type { CheckerSpec } from '../../checkers/registry.ts';
-import { defaultDeadlineMs } from '../../workloads/actions.ts';
+import { defaultDeadlineMs, simulatedQuietTimeMs } from '../../workloads/actions.ts';
 import type { WorkloadSize } from '../../workloads/registry.ts';
+import type { EnvironmentProvider } from '../core/environment.ts';
 import { UsageError } from '../core/errors.ts';
 import type { System } from '../core/system.ts';
 import { ownKeys } from '../environments/attach/own-keys.ts';
@@ -19,14 +20,20 @@ export function withActionDefaults(config: TestConfig): TestConfig {
 /** A running cluster keeps the data of earlier runs, so its IDs must be new. Throws UsageError. */
 export function actionsOf(
   { name, adapterSteps }: System,
-  isAttached: boolean,
-): Pick<WorkloadSize, 'steps' | 'idOffset'> {
+  { attached, simulatesController }: Pick<EnvironmentProvider, 'attached' | 'simulatesController'>,
+  { finalTimeoutMs = defaultDeadlineMs, quietTimeMs }: Pick<TestConfig, 'finalTimeoutMs' | 'quietTimeMs'>,
+): Pick<WorkloadSize, 'steps' | 'idOffset' | 'finalTimeoutMs' | 'quietTimeMs'> {
   const { steps = [], problem = 'has no actions' } = adapterSteps ?? {};
   if (steps.length === 0)
     throw new UsageError(
       `the workload actions needs an adapter with actions (--system FILE), but ${name} ${problem}`,
     );
-  return { steps, idOffset: isAttached ? ownKeys().offset : 0 };
+  return {
+    steps,
+    idOffset: attached === undefined ? 0 : ownKeys().offset,
+    finalTimeoutMs,
+    quietTimeMs: quietTimeMs ?? (simulatesController === true ? simulatedQuietTimeMs : 0),
+  };
 }
 
 export function stepGoals(spec: CheckerSpec | undefined): readonly Goal[] {

@@ -53,11 +53,12 @@ function nodeNames(nodes: number | readonly string[], likeMaelstrom: boolean): r
 function rolesOf({ system, nodes, environment }: TestConfig): readonly Role[] | undefined {
   if (typeof system !== 'object' || system.roles === undefined) return undefined;
   const roles = system.roles.map(
-    ({ name, nodes: its, clientNodes: served, isOneShot }): Role => ({
+    ({ name, nodes: its, clientNodes: served, isOneShot, isStandIn }): Role => ({
       name,
       nodes: its,
       clientNodes: served,
       ...(isOneShot && { isOneShot }),
+      ...(isStandIn && { isStandIn }),
     }),
   );
   const names = roles.flatMap((role) => role.nodes);

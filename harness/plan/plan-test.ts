@@ -226,10 +226,11 @@ function workloadOf(
     consistency,
     allow = [],
     finalTimeoutMs,
+    quietTimeMs,
     skipCalls = [],
   }: ResolvedConfig,
   system: System,
-  { attached }: TestPlan['environment'],
+  environment: TestPlan['environment'],
   size: Pick<WorkloadSize, 'nodes' | 'concurrency' | 'stream' | 'hasWitnessKey'>,
 ): Workload {
   if (typeof workload !== 'string' && skipCalls.length > 0)
@@ -244,7 +245,7 @@ function workloadOf(
     ...(allow.includes('stale') && { allowsStale: true }),
     // The built-in register applies nothing late.
     ...(system.isBuiltIn !== true && !allow.includes('lost') && { maxDelayMs: finalTimeoutMs }),
-    ...(workload === actions && actionsOf(system, attached !== undefined)),
+    ...(workload === actions && actionsOf(system, environment, defined({ finalTimeoutMs, quietTimeMs }))),
     stream: size.stream.fork('workload'),
   };
   if (typeof workload === 'function') return workload(sizes);

@@ -1,6 +1,7 @@
 // A run's phases: warm-up, faults, heal, recovery and final reads. Clients keep working throughout, so damage from one
 // phase can be observed in the next.
 
+import { recheckMark } from '../../checkers/actions/steps.ts';
 import { finalTimeoutMark } from '../../checkers/faults/final-timeout.ts';
 import { awaitRecoveryCall } from '../../checkers/faults/liveness.ts';
 import type { Stream } from '../core/random.ts';
@@ -52,7 +53,7 @@ export interface ScheduleOptions {
 }
 
 export function runPhases(options: ScheduleOptions): OpGenerator {
-  const { workload, faults, timeLimitMs, warmUpMs, calmMs, finalMs, recovery, outages } = options;
+  const { workload, faults, timeLimitMs, warmUpMs, calmMs, recovery, outages } = options;
   const calls = options.faultCalls ?? randomCalls(options);
   const script = phases(
     mark('warm-up'),
@@ -81,13 +82,24 @@ export function runPhases(options: ScheduleOptions): OpGenerator {
     recovery === undefined ? (same) => same : ifStalled(recovery.writes, wait, options.fallsShort),
   );
   const work = phases(during(main, traffic), pipe(mark('final'), onNemesis));
+  return withEnding(work, options);
+}
+
+function withEnding(work: OpGenerator, { workload, finalMs, extraMs }: ScheduleOptions): OpGenerator {
+  const { finalGenerator = none, recheck, closingGenerator } = workload;
   const timedOut = pipe(mark(finalTimeoutMark), onNemesis);
-  const last = pipe(
-    workload.finalGenerator ?? none,
-    onClients,
-    timeLimit(() => finalMs + (options.extraMs?.() ?? 0), timedOut),
-  );
-  return workload.finalSeesAll === true ? informed(work, last) : phases(work, last);
+  const limited = (calls: OpGenerator): OpGenerator =>
+    pipe(
+      calls,
+      onClients,
+      timeLimit(() => finalMs + (extraMs?.() ?? 0), timedOut),
+    );
+  let all = (workload.finalSeesAll === true ? informed : phases)(work, limited(finalGenerator));
+  if (recheck !== undefined) {
+    const quiet = phases(all, sleep(recheck.quietTimeMs), pipe(mark(recheckMark), onNemesis));
+    all = informed(quiet, limited(recheck.generator));
+  }
+  return closingGenerator === undefined ? all : informed(all, pipe(closingGenerator, onClients));
 }
 
 function randomCalls({ faults, outages }: ScheduleOptions): OpGenerator {
@@ -104,6 +116,6 @@ function overtimeOf({
   return withOvertime({ maxMs, firstSuccessTimeoutMs, required, writes: progressCalls ?? required });
 }
 
-function mark(phase: Phase | typeof finalTimeoutMark): OpGenerator {
+function mark(phase: Phase | typeof finalTimeoutMark | typeof recheckMark): OpGenerator {
   return repeat({ f: 'phase', value: phase }, 1);
 }

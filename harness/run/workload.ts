@@ -23,6 +23,10 @@ export interface Workload {
   readonly finalGenerator?: OpGenerator;
   /** The final generator also gets the events of the phases before it. */
   readonly finalSeesAll?: true;
+  /** Follows the final phase after a time without calls, and has a final timeout of its own. It gets all earlier events. */
+  readonly recheck?: { readonly quietTimeMs: number; readonly generator: OpGenerator };
+  /** Runs last, without a timeout. It gets all earlier events. */
+  readonly closingGenerator?: OpGenerator;
   /** Prefer a spec, so that `faultline check` can check the run again; a checker object applies to this run only. */
   readonly checker: Checker | CheckerSpec;
   /** Functions that need a successful operation before and after faults, and an attempt during them; without one the verdict is unknown. */

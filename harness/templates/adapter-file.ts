@@ -112,8 +112,12 @@ ${startMembers ?? start.replace('nodes[0]', `nodes[0]${typed('!')}`)}
   // What the test remembers. Each run gets its own.
   state: () => ({ accepted: []${typed(' as number[]')} }),
 
-  // What clients do, concurrently and under faults. A failed assertion is a
-  // violation. After any other error, the outcome is unknown.
+  // Lost connections, timeouts and HTTP 5xx are outages, after which a call's
+  // outcome is unknown. List any others here, such as 429 or /no leader/.
+  // Every other error is a violation, as is a failed assertion.
+  outageErrors: [],
+
+  // What clients do, concurrently and under faults.
   actions: {
     async order({ url }, { id, state }, signal) {
       await request(url, { f: 'add', key: 'orders', value: id }, signal);

@@ -1,23 +1,21 @@
 // The client of the workload `actions`. Each call runs one of the adapter's actions or properties.
 
 import {
-  type LateFailure,
+  awaitUnfinishedCall,
   type Step,
   type StepInput,
   type StepResult,
   stepText,
-  testBugCode,
 } from '../../../checkers/actions/steps.ts';
 import type { Outcome } from '../../../checkers/history/operation.ts';
 import { clientCode } from '../../../harness/core/client-code.ts';
 import type { Node } from '../../../harness/core/environment.ts';
-import { errorText } from '../../../harness/core/error-text.ts';
 import { Stream } from '../../../harness/core/random.ts';
 import type { Client } from '../../../harness/core/system.ts';
 import { nanosPerMs } from '../../../harness/core/time/clock.ts';
 import { type RunTime, realTime } from '../../../harness/core/time/run-time.ts';
 import type { Store } from '../adapter.ts';
-import { connectOrPause, isDefinite } from '../clients/adapter-client.ts';
+import { connectOrPause } from '../clients/adapter-client.ts';
 import {
   isResponse,
   NoError,
@@ -31,9 +29,11 @@ import type { Placement } from '../startup/placement.ts';
 import type { StoreCluster } from '../startup/store-cluster.ts';
 import type { ActionContext, ActionFields } from './action-fields.ts';
 import { type DeclaredStep, declaredSteps } from './declared-steps.ts';
+import { outcomeOfError } from './error-outcomes.ts';
 import { runAddresses } from './node-addresses.ts';
+import { RunningCalls } from './running-calls.ts';
 import { defaultProgramTimeoutMs, runTestProgram } from './test-program.ts';
-import { errorWithLocation, failureOf, testBugOf } from './thrown-errors.ts';
+import { errorWithLocation } from './thrown-errors.ts';
 
 export interface ActionSystem<Connection> {
   readonly adapter: Store<Connection>;
@@ -44,8 +44,8 @@ export interface ActionSystem<Connection> {
 
 /** By the first node of a run. Each run has new nodes, and the clients of all roles agree on which is the first. */
 const states = new WeakMap<Node, Promise<unknown>>();
-/** Also by the first node: the failures that the run's next completed call will record. */
-const lateFailures = new WeakMap<Node, LateFailure[]>();
+/** Also by the first node. */
+const runningCalls = new WeakMap<Node, RunningCalls>();
 
 /** Throws if the node cannot be reached. */
 export async function openActionClient<Connection>(
@@ -58,18 +58,10 @@ export async function openActionClient<Connection>(
   const addresses = runAddresses(node, cluster.nodes, placement);
   const [firstNode = node] = placement === undefined ? cluster.nodes : [...placement.roles().values()].flat();
   const connection = await connectOrPause(adapter, cluster.viewOf(node), time, opening);
-  const programTime = new Stopwatch(time);
-  const late = lateFailures.get(firstNode) ?? [];
-  lateFailures.set(firstNode, late);
+  const waitTime = new Stopwatch(time);
+  const running = runningCalls.get(firstNode) ?? new RunningCalls();
+  runningCalls.set(firstNode, running);
   let isSpent = false;
-
-  function withLateFailures(outcome: Outcome, step: string, hasTimedOut: boolean): Outcome {
-    if (outcome.type !== 'ok') return outcome;
-    const result = (outcome.value ?? {}) as StepResult;
-    if (hasTimedOut && result.failure !== undefined) late.push({ step, failure: result.failure });
-    if (hasTimedOut || late.length === 0) return outcome;
-    return { type: 'ok', value: { ...result, lateFailures: late.splice(0) } };
-  }
 
   async function run(
     { step, body }: DeclaredStep,
@@ -90,19 +82,29 @@ export async function openActionClient<Connection>(
         await clientCode.run(stepText(step), () => body.call(adapter, connection, context, signal)),
       );
     const timeout = time.timeout(body.timeoutMs ?? defaultProgramTimeoutMs);
-    return programTime.measure(() =>
-      runTestProgram(body, context, directory, AbortSignal.any([signal, timeout])),
+    return waitTime.measure(() =>
+      runTestProgram(
+        { ...body, ...(cluster.isAdopted && { direct: true }) },
+        context,
+        directory,
+        AbortSignal.any([signal, timeout]),
+      ),
     );
   }
 
   return {
-    // A test program has a timeout of its own.
-    startupMs: () => programTime.totalMs,
+    // A test program has a timeout of its own, and so has the wait for unfinished calls.
+    startupMs: () => waitTime.totalMs,
     get isSpent() {
       return isSpent;
     },
     async invoke({ f, value }, signal) {
+      if (f === awaitUnfinishedCall) {
+        const left = await waitTime.measure(() => running.awaitAll(time, Number(value), signal));
+        return { type: 'ok', value: { ...left, ...running.takeLateFailures() } };
+      }
       const declared = steps.get(f) as DeclaredStep;
+      const end = running.begin(declared.step);
       let outcome: Outcome;
       try {
         const result = await withFreshSignal(signal, (fresh) => run(declared, value as StepInput, fresh));
@@ -110,9 +112,12 @@ export async function openActionClient<Connection>(
       } catch (error) {
         // Even a failed assertion may have left a transaction open.
         isSpent = !(error instanceof RefusedError);
-        outcome = outcomeOfError(declared.step, error, adapter.definite);
+        outcome = outcomeOfError(error, declared.step, adapter, signal.aborted);
       }
-      return withLateFailures(outcome, f, signal.aborted);
+      const result = (outcome.type === 'ok' ? (outcome.value ?? {}) : {}) as StepResult;
+      end(signal.aborted ? result.failure : undefined);
+      const late = outcome.type === 'ok' && !signal.aborted ? running.takeLateFailures() : {};
+      return late.lateFailures === undefined ? outcome : { type: 'ok', value: { ...result, ...late } };
     },
     close: async () => void (await adapter.disconnect?.(connection)),
   };
@@ -134,17 +139,6 @@ async function resultOfAnswer({ name, kind }: Step, answer: unknown): Promise<St
   if (answer !== false) return {};
   if (kind === 'action') throw new NoError('it returned false');
   return { failure: { summary: 'it returned false' } };
-}
-
-function outcomeOfError(step: Step, error: unknown, definite: Store['definite']): Outcome {
-  const failure = failureOf(error);
-  if (failure !== undefined) return { type: 'ok', value: { failure } };
-  const problem = testBugOf(error);
-  if (problem !== undefined)
-    return { type: 'info', error: { code: testBugCode, message: `bug in ${stepText(step)}: ${problem}` } };
-  const message = errorText(error);
-  if (isDefinite(error, definite)) return { type: 'fail', error: { code: 'refused', message } };
-  return { type: 'info', error: { code: 'store-error', message } };
 }
 
 class Stopwatch {

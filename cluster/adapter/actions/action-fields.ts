@@ -48,6 +48,8 @@ export interface ActionCommand<State = unknown> {
   readonly env?: (context: ActionContext<State>) => Readonly<Record<string, string | number>>;
   /** Default: one minute. */
   readonly timeoutMs?: number;
+  /** Gives the program the nodes' own addresses instead of relays. A pass then counts even if it never connected. */
+  readonly direct?: boolean;
 }
 
 type Steps<Connection, State> = Readonly<
@@ -57,6 +59,11 @@ type Steps<Connection, State> = Readonly<
 export interface ActionFields<Connection = StoreNode, State = unknown> {
   /** Creates what the test remembers, once for each run. Default: an empty object. */
   readonly state?: () => State | Promise<State>;
+  /**
+   * The errors that are outages besides the built-in ones, as codes, HTTP statuses, substrings and regular expressions. With this
+   * list, even an empty one, any other error of an action or a property is a violation.
+   */
+  readonly outageErrors?: readonly (string | number | RegExp)[];
   /** What clients do, concurrently and under faults. */
   readonly actions?: Steps<Connection, State>;
   /** Properties that are checked throughout the run, and at its end. */

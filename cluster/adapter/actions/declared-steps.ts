@@ -1,6 +1,6 @@
 // Reads and validates the actions and properties of an adapter.
 
-import type { Step } from '../../../checkers/actions/steps.ts';
+import { awaitUnfinishedCall, type Step } from '../../../checkers/actions/steps.ts';
 import { allowedInstead, nearestWord } from '../../../harness/core/nearest-word.ts';
 import { hasField, isRecord } from '../later-fields.ts';
 import type { ActionCommand, ActionFields, ActionFunction } from './action-fields.ts';
@@ -17,8 +17,8 @@ const groups = [
   ['always', 'always'],
   ['eventually', 'eventually'],
 ] as const;
-export const actionFields: readonly string[] = ['state', ...groups.map(([field]) => field)];
-const commandFields = ['command', 'violation', 'env', 'timeoutMs'];
+export const actionFields: readonly string[] = ['state', 'outageErrors', ...groups.map(([field]) => field)];
+const commandFields = ['command', 'violation', 'env', 'timeoutMs', 'direct'];
 
 /** Older adapters may keep helpers in `actions`. It is surely a test if there are properties too, or no other calls. */
 export function declaresActions(adapter: object): boolean {
@@ -83,6 +83,7 @@ function findMisplacedProperties(adapter: Fields): string | undefined {
 }
 
 function findNameError(name: string, taken: ReadonlySet<string>): string | undefined {
+  if (name === awaitUnfinishedCall) return 'whose name is reserved';
   if (taken.has(name)) return 'whose name another action or property has; rename one of them';
   return /^\S(?:.*\S)?$/.test(name)
     ? undefined
@@ -95,13 +96,14 @@ function findBodyError(body: unknown): string | undefined {
   const unknown = Object.keys(body).find((field) => !commandFields.includes(field));
   if (unknown !== undefined)
     return `with the unknown field '${unknown}'; ${allowedInstead(unknown, commandFields)}`;
-  const { command, violation, env, timeoutMs = 1 } = body;
+  const { command, violation, env, timeoutMs = 1, direct = false } = body;
   if (!isListOf(command, (word) => typeof word === 'string'))
     return "whose command is not a list of strings, such as ['node', 'orders.test.mjs']";
   if (!isListOf([violation].flat(), isFailurePattern))
     return 'that must say which of its failures are violations, with a pattern of its output or an exit code, as in violation: /AssertionError/';
   if (env !== undefined && typeof env !== 'function')
     return 'whose env is not a function, such as ({ node }) => ({ BASE_URL: node.url })';
+  if (typeof direct !== 'boolean') return 'whose direct is neither true nor false';
   return isPositiveInteger(timeoutMs) ? undefined : 'whose timeoutMs is not a positive integer';
 }
 

@@ -6,6 +6,7 @@ import type { StepResult } from '../../../checkers/actions/steps.ts';
 import { ResultError } from '../clients/call-results.ts';
 import type { ActionCommand, ActionContext } from './action-fields.ts';
 import { addressVariables } from './node-addresses.ts';
+import { ProgramRelays } from './program-relays.ts';
 import { oneLine } from './thrown-errors.ts';
 
 export const defaultProgramTimeoutMs = 60_000;
@@ -20,22 +21,31 @@ interface Exit {
 
 /** Throws for a failure that is not a violation. After the first line, the message has the program's output. */
 export async function runTestProgram(
-  { command, violation, env }: ActionCommand,
-  context: ActionContext,
+  { command, violation, env, direct }: ActionCommand,
+  given: ActionContext,
   directory: string | undefined,
   signal: AbortSignal,
 ): Promise<StepResult> {
+  using relays = new ProgramRelays();
+  const context = direct === true ? given : { ...given, ...(await relays.open(given)) };
   const own = Object.entries(env?.(context) ?? {}).map(([name, value]) => [name, String(value)] as const);
   const variables = {
     ...process.env,
     // If Faultline itself runs under `node --test`, this would make a `node:test` file print binary data.
     NODE_TEST_CONTEXT: undefined,
+    // Otherwise `go test` repeats an earlier pass from its cache.
+    GOFLAGS: `${process.env['GOFLAGS'] ?? ''} -count=1`.trim(),
     ...addressVariables(context),
     FAULTLINE_ID: String(context.id),
     ...Object.fromEntries(own),
   };
   const { status, output } = await runToExit(command, { cwd: directory, env: variables }, signal);
-  if (status === 0) return { output: excerpt(output) };
+  if (status === 0) {
+    if (direct === true || relays.hasConnected) return { output: excerpt(output) };
+    throw new Error(
+      `the program passed without connecting to any node, so it checked nothing\n${excerpt(output)}`,
+    );
+  }
   const ending = `the program ${signal.aborted ? 'timed out' : `exited with ${status}`}`;
   const patterns = [violation].flat();
   const at = patterns.map((pattern) => search(output, pattern)).find((index) => index >= 0);

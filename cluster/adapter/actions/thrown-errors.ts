@@ -6,8 +6,8 @@ import { inspect, stripVTControlCharacters } from 'node:util';
 import type { Failure } from '../../../checkers/actions/steps.ts';
 import { isInPackage, placesOf, type SourceLine } from '../../../harness/core/error-place.ts';
 import { causes, errorText } from '../../../harness/core/error-text.ts';
-import { isFailedAssertion } from '../../../harness/core/failed-assertion.ts';
-import { isOutageError, isOutageText } from '../../../harness/core/outage-errors.ts';
+import { isFailedAssertion, receivedErrors } from '../../../harness/core/failed-assertion.ts';
+import { isOutageError } from '../../../harness/core/outage-errors.ts';
 import { ResultError } from '../clients/call-results.ts';
 
 interface Comparison {
@@ -27,19 +27,16 @@ interface AssertionError extends Comparison {
 const maxSummaryLength = 240;
 const maxDetailLength = 2_000;
 const equalities = ['==', 'strictEqual', 'deepEqual', 'deepStrictEqual', 'toBe', 'toEqual', 'toStrictEqual'];
-/** For `resolves` and `rejects`, Jest and Vitest keep the promise's error only as text, after these words. */
-const quotedRejection = /^(?:promise rejected|Rejected to value:|Received message:) (.*)/m;
+
+type OutageTest = (error: unknown) => boolean;
 
 /** Undefined unless an assertion failed. Helpers for retries and transactions may have wrapped it in another error. */
-export function failureOf(error: unknown): Failure | undefined {
+export function failureOf(error: unknown, isOutage: OutageTest = isOutageError): Failure | undefined {
   const assertion: AssertionError | undefined = causes(error).find(
     (each) => isFailedAssertion(each) && (each === error || placeInTest(each) !== undefined),
   );
-  // `assert.rejects` and `assert.ifError` also fail for an error that says nothing about the system.
-  if (assertion === undefined || (assertion.actual instanceof Error && isOutageError(assertion.actual)))
-    return undefined;
+  if (assertion === undefined || isAboutOutage(assertion, isOutage)) return undefined;
   const message = stripVTControlCharacters(assertion.message ?? '').trim();
-  if (quotesOutage(assertion, message)) return undefined;
   const { expected, actual } = assertion.matcherResult ?? assertion;
   const place = placeInTest(assertion);
   const source = place && sourceAt(place);
@@ -73,9 +70,30 @@ function hasValues(assertion: AssertionError): boolean {
   return expected !== undefined || actual !== undefined;
 }
 
-function quotesOutage(assertion: AssertionError, message: string): boolean {
-  const rejection = quotedRejection.exec(message)?.[1];
-  return rejection !== undefined && (isOutageText(rejection) || isOutageError(Object(assertion).cause));
+/** An assertion about a rejection or an HTTP status also fails for an outage, which says nothing about the system. */
+export function isAboutOutage(assertion: AssertionError, isOutage: OutageTest): boolean {
+  return [...receivedErrors(assertion), ...receivedStatus(assertion)].some(isOutage);
+}
+
+/** Only the line of code tells `equal(reply.status, 200)` from a comparison of two counts. */
+function receivedStatus(assertion: AssertionError): readonly { readonly status: number }[] {
+  const { expected, actual } = assertion.matcherResult ?? assertion;
+  if (typeof actual !== 'number' || typeof expected !== 'number') return [];
+  if (actual < 100 || expected < 100 || expected >= 500 || actual === expected) return [];
+  const place = placeInTest(assertion);
+  const isStatus = /\bstatus(?:Code)?(?:\(\))?\s*[,)]/.test((place && sourceAt(place)) ?? '');
+  return isStatus ? [{ status: actual }] : [];
+}
+
+/** For an adapter under which any error but an outage is a violation. */
+export function failureOfError(error: unknown): Failure {
+  const place = placeInTest(error);
+  const source = place && sourceAt(place);
+  return {
+    summary: oneLine(`it threw an error that is not an outage: ${errorText(error)}`),
+    ...(place && { location: locationOf(place) }),
+    ...(source && { source }),
+  };
 }
 
 /** The error with its line, if it is a bug in the test. */

@@ -160,10 +160,13 @@ async function invokeStore<Connection>(
   return { type: 'ok', ...(await valueOfReply(answer, f)), ...customReply(answer, object, f) };
 }
 
-/** Whether the adapter's `definite` list matches the error's status, code or message. */
-export function isDefinite(error: unknown, table: Store['definite'] = []): boolean {
-  const { definite, code, status } = Object(error) as Record<string, unknown>;
-  if (definite === true) return true;
+export function isDefinite(error: unknown, table: Store['definite']): boolean {
+  return Object(error).definite === true || isListed(error, table);
+}
+
+/** Whether one of the adapter's lists of errors matches the error's status, code or message. */
+export function isListed(error: unknown, table: Store['definite'] = []): boolean {
+  const { code, status } = Object(error) as Record<string, unknown>;
   const names = [code, status].filter((name) => typeof name === 'string' || typeof name === 'number');
   const message = errorText(error);
   return table.some((entry) =>

@@ -55,6 +55,8 @@ export interface StoreRole extends Partial<Omit<Store, (typeof systemFields)[num
   readonly dependsOn?: readonly string[];
   /** Set if the nodes do their work and exit before clients start, as a migration does. */
   readonly oneShot?: boolean;
+  /** Set if the nodes stand in for an outside service, such as a mail catcher. Faults then hit only their links. */
+  readonly standIn?: boolean;
   /** When a node that exits is started again, as in a Compose file. Default: the service's policy, or `no`. */
   readonly restart?: (typeof restartPolicies)[number];
 }

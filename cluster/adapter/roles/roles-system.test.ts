@@ -30,6 +30,7 @@ describe('an adapter with roles', () => {
     [{ roles: { db: { start, count: 0 } } }, 'invalid count'],
     [{ roles: { db: {} } }, 'is missing the function start'],
     [{ roles: { db: { start, oneShot: true } } }, 'exits before they start'],
+    [{ roles: { db: { start, standIn: true } } }, 'which is a stand-in'],
     [
       { roles: { a: { start, dependsOn: ['b'] }, b: { start, dependsOn: ['a'] } }, clients: 'a' },
       'a cycle of dependencies',
@@ -37,6 +38,12 @@ describe('an adapter with roles', () => {
     [{ roles: { a: { start, count: 2 }, 'a-1': { start } }, clients: 'a' }, 'two nodes named a-1'],
   ])('is rejected: %j', (fields, message) => {
     expect(() => systemOf(fields)).toThrow(message);
+  });
+
+  it('lets only network faults target a stand-in', () => {
+    const system = systemOf({ roles: { ...tiers, mail: { start, standIn: true } }, clients: 'app' });
+    expect(() => plan('kill:db+mail', { system })).toThrow('kill cannot target mail, which is a stand-in');
+    expect(plan('partition:app..mail', { system }).summary.roles?.at(-1)).toMatchObject({ isStandIn: true });
   });
 
   it('is not assumed of an adapter that keeps its own state under these names', () => {

@@ -45,6 +45,11 @@ export function rolesSystem(
     const store = roleAdapter(adapter, name, members);
     const problem = validateStore(store);
     if (problem !== undefined) throw new UsageError(`${subject} ${problem} (for the role ${name})`);
+    const isStandIn = adapter.roles?.[name]?.standIn === true;
+    if (isStandIn && members.some(({ servesClients }) => servesClients))
+      throw new UsageError(
+        `${subject} has clients that connect to ${name}, which is a stand-in; remove its standIn, or name another role in clients`,
+      );
     const placement = placementOf(
       name,
       layouts,
@@ -57,6 +62,7 @@ export function rolesSystem(
       nodes: members.map((node) => node.name),
       clientNodes: members.flatMap((node) => (node.servesClients ? node.name : [])),
       ...(members.every(({ isOneShot }) => isOneShot) && { isOneShot: true }),
+      ...(isStandIn && { isStandIn }),
       ...(members.some(({ mayComplete }) => mayComplete) && { mayComplete: true }),
       system: { ...adapterSystem(store, { directory, image: ownImage, placement }), ...lifecycle },
     };

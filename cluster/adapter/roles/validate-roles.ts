@@ -13,6 +13,7 @@ const roleFields = [
   'services',
   'dependsOn',
   'oneShot',
+  'standIn',
   'restart',
   ...adapterFields.filter((field) => !systemFields.some((each) => each === field)),
 ];

@@ -24,6 +24,8 @@ type Epoch = Pick<NodeStatus, 'generation' | 'incarnation'>;
 
 export class StoreCluster<Connection> {
   nodes: readonly Node[] = [];
+  /** Other tooling has started the nodes. */
+  isAdopted = false;
   /** The nodes that are not, or may not be, cluster members. */
   readonly absences = new Map<Node, 'left' | 'rejoining'>();
   /** The version chosen for each node's next start. */

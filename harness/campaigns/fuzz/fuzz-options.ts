@@ -139,6 +139,7 @@ export const fuzzOptions = {
   opTimeoutMs: fitted(settings.opTimeoutMs),
   recoveryTimeoutMs: needingSystem({ ...settings.recoveryTimeoutMs, effect: 'test' }),
   finalTimeoutMs: needingSystem({ ...settings.finalTimeoutMs, effect: 'test' }),
+  quietTimeMs: needingSystem({ ...settings.quietTimeMs, effect: 'test' }),
   jobs: {
     flag: 'jobs',
     alias: 'j',

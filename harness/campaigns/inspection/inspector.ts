@@ -7,12 +7,12 @@ import { nanosPerMs } from '../../core/time/clock.ts';
 import { readSimulationFacts } from '../../environments/simulator/launch.ts';
 import { simulatedEpochMs } from '../../environments/simulator/simulated-clock.ts';
 import { parseSavedConfig } from '../../plan/config/saved-config.ts';
-import { systemOfConfig } from '../../plan/system-image.ts';
 import type { PlanSummary } from '../../run/finished-run.ts';
 import { readLeaders } from '../../run/run-directory/read-leaders.ts';
 import { readSavedPlan } from '../../run/run-directory/read-run.ts';
 import { configFromHere } from '../gate/system-from-here.ts';
 import { saveCalls } from '../simulation/saved-calls.ts';
+import { secretMaskOf } from '../simulation/secret-mask.ts';
 import { simulateStore } from '../simulation/simulate-store.ts';
 import { type Journal, readJournal } from './journal.ts';
 
@@ -91,7 +91,7 @@ export class Inspector implements AsyncDisposable {
     if (facts === undefined || signal.aborted) return undefined;
     const isIdentical = facts.hash === (await readSimulationFacts(directory))?.hash;
     if (isIdentical && requests.savesCalls) await saveCalls(trace, directory);
-    const mask = (await systemOfConfig(parseSavedConfig(plan.config)))?.compose?.mask;
+    const mask = await secretMaskOf(parseSavedConfig(plan.config));
     return { journal: await readJournal(inspection, origin, requests.since ?? -Infinity, mask), isIdentical };
   }
 

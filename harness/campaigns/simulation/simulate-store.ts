@@ -33,6 +33,7 @@ import type { TestPlan } from '../../run/test-plan.ts';
 import { recordInputs } from './input-files.ts';
 import { variablesNamedIn } from './named-variables.ts';
 import { maskTrace } from './saved-calls.ts';
+import { secretMaskOf } from './secret-mask.ts';
 import { unpackStoreImages } from './store-images.ts';
 import { pathFrom, rememberImage, rememberStore, replayedFaultsFile } from './store-of-run.ts';
 import { unsupportedCallsNote, withUnsupportedCalls } from './unsupported-calls.ts';
@@ -99,7 +100,7 @@ export async function simulateStore(simulation: StoreSimulation): Promise<Record
       else reason ??= own;
     },
   });
-  if (trace !== undefined && compose?.mask !== undefined) await maskTrace(trace, compose.mask);
+  if (trace !== undefined) await maskTrace(trace, await secretMaskOf(parseSavedConfig(plan.config)));
   const failure = reason ?? 'the simulator exited without giving a reason';
   const hasFailed = ended.exitCode === simulatorFailure;
   if (!existsSync(join(runDirectory, 'run.json'))) {

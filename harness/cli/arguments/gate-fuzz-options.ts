@@ -72,6 +72,7 @@ const timingFlags = [
   'op-timeout',
   'recovery-timeout',
   'final-timeout',
+  'quiet-time',
 ];
 
 /** The given flags that describe the gate's tests, and that its campaign does not follow. */

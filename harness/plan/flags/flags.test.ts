@@ -161,6 +161,7 @@ const flags: Readonly<
   'start-timeout': ['--start-timeout 3m', { setUpMs: 180_000 }],
   'recovery-timeout': ['--recovery-timeout 2m', { recovery: { timeoutMs: 120_000 } }],
   'final-timeout': ['--final-timeout 2m', { finalMs: 120_000 }],
+  'quiet-time': 'in plan-actions.test.ts',
   out: ['--out x', { directory: 'x' }],
   verbose: elsewhere,
   faults: elsewhere,
@@ -233,4 +234,8 @@ it('without flags the plan has the documented defaults', async () => {
     checkMemoryBytes: 2_147_483_648,
     directory: 'faultline-runs',
   });
+});
+
+it('a duration that may be zero needs no unit then', async () => {
+  expect(await planned('--warm-up 0')).toMatchObject({ warmUpMs: 0 });
 });

@@ -284,6 +284,14 @@ const clients = {
     help: 'timeout for the final reads, and the deadline of `eventually` properties',
     usedBy: [scope.finalReadWorkloads],
   },
+  quietTimeMs: {
+    flag: 'quiet-time',
+    type: type.durationOrZero,
+    defaultText: '65s in the simulator, otherwise 0',
+    help: 'time without calls after the properties hold; they are then all checked again',
+    link: 'actions-and-properties.md#the-end-of-a-run',
+    usedBy: [scope.workloads('actions')],
+  },
   seed: {
     flag: 'seed',
     type: type.seed,

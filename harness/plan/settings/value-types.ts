@@ -142,6 +142,7 @@ export const durationOrSeconds: ValueType<number, 'text'> = {
 
 export const durationOrZero: ValueType<number, 'text'> = {
   ...duration,
+  parse: (text, { flag }) => (text.trim() === '0' ? 0 : durationMs(flag, text)),
   validate(ms, flag) {
     if (!Number.isFinite(ms) || ms < 0) throw new UsageError(`--${flag}: ${ms}; allowed: 0 or more`);
   },

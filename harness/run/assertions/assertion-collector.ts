@@ -1,4 +1,4 @@
-// Protects the assertion files of a run's nodes from truncation while it lasts, and reads them at its end.
+// Protects the assertion files of a run's nodes from truncation and overwriting while it lasts, and reads them at its end.
 
 import type { Op } from '../../../checkers/history/operation.ts';
 import type { Node } from '../../core/environment.ts';
@@ -7,6 +7,7 @@ import type { System } from '../../core/system.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
 import { runsInContainer, setAssertionFilesAside } from './assertion-files.ts';
 import { type Assertion, collectAssertions } from './assertions.ts';
+import { SampledOutput } from './sampled-output.ts';
 
 const localIntervalMs = 100;
 /** Each visit to a container runs a command in it. */
@@ -19,6 +20,7 @@ interface Visits {
   nextAt: number;
   hasFiles: boolean;
   pending: Promise<void> | undefined;
+  readonly sampled: SampledOutput;
 }
 
 export interface CollectedAssertions {
@@ -37,7 +39,10 @@ export class AssertionCollector {
     this.#read = assertionOutput;
     const watched = assertionOutput === undefined ? [] : nodes;
     this.#visits = new Map(
-      watched.map((node) => [node, { count: 0, nextAt: 0, hasFiles: false, pending: undefined }]),
+      watched.map((node) => [
+        node,
+        { count: 0, nextAt: 0, hasFiles: false, pending: undefined, sampled: new SampledOutput() },
+      ]),
     );
   }
 
@@ -50,26 +55,28 @@ export class AssertionCollector {
       visits.nextAt = isLast
         ? Infinity
         : time + (isRemote ? containerIntervalMs : localIntervalMs) * nanosPerMs;
-      visits.pending = visit(node, visits);
+      visits.pending = visit(node, visits, this.#read);
     }
   }
 
   /** The assertions so far, of the nodes on which a visit has found any. */
   async peek(): Promise<readonly Assertion[]> {
     const outputs = new Map<string, string>();
-    for (const [node, { hasFiles }] of this.#visits)
-      if (hasFiles) outputs.set(node.name, (await this.#read?.(node).catch(() => '')) ?? '');
+    for (const [node, { hasFiles, sampled }] of this.#visits)
+      if (hasFiles) outputs.set(node.name, sampled.restore((await this.#read?.(node).catch(() => '')) ?? ''));
     return collectAssertions(outputs).assertions;
   }
 
   async collect(): Promise<CollectedAssertions> {
     const unreadable: string[] = [];
-    const read = async ([node, { pending }]: readonly [Node, Visits]): Promise<readonly [string, string]> => {
+    const read = async ([node, { pending, sampled }]: readonly [Node, Visits]): Promise<
+      readonly [string, string]
+    > => {
       await pending;
       const output = await this.#read?.(node).catch((error: unknown) => {
         unreadable.push(`${node.name}: cannot read its assertions: ${errorText(error)}`);
       });
-      return [node.name, output ?? ''];
+      return [node.name, sampled.restore(output ?? '')];
     };
     const { assertions, malformed } = collectAssertions(
       new Map(await Promise.all([...this.#visits].map(read))),
@@ -82,8 +89,10 @@ export class AssertionCollector {
   }
 }
 
-async function visit(node: Node, visits: Visits): Promise<void> {
+async function visit(node: Node, visits: Visits, read: System['assertionOutput']): Promise<void> {
   // A node that is paused or powered off is visited again later.
   if (await setAssertionFilesAside(node, ++visits.count).catch(() => false)) visits.hasFiles = true;
+  if (visits.hasFiles && !visits.sampled.isFull)
+    visits.sampled.add((await read?.(node).catch(() => '')) ?? '');
   visits.pending = undefined;
 }

@@ -8,6 +8,7 @@ import type { Node } from '../../core/environment.ts';
 import { AssertionCollector } from './assertion-collector.ts';
 import { assertionFile, readAssertionOutput } from './assertion-files.ts';
 import { assertionChecker, collectAssertions } from './assertions.ts';
+import { SampledOutput } from './sampled-output.ts';
 
 const line = (type: string, condition: boolean, more: object = {}): string =>
   JSON.stringify({
@@ -86,6 +87,15 @@ describe('assertions inside a store', () => {
     expect(await allowing('assertion:m', 'assertion:a b are equal')).toMatchObject({
       validity: 'valid',
       caveat: 'failed but allowed: assertion:m, assertion:a-b-are-equal',
+    });
+  });
+
+  it('survive a process that overwrites the line of another', () => {
+    const [sampled, pass] = [new SampledOutput(), line('always', true)];
+    for (const output of [failure.slice(0, 70), `${failure}\n`, `${pass}\n\n`]) sampled.add(output);
+    expect(collectAssertions(new Map([['n1', sampled.restore(`${pass}\n\n`)]]))).toMatchObject({
+      assertions: [{ passes: 1, failures: 1 }],
+      malformed: [],
     });
   });
 

@@ -6,6 +6,7 @@ import type { NodeName } from '../../core/environment.ts';
 import { UsageError } from '../../core/errors.ts';
 import { allowedInstead } from '../../core/nearest-word.ts';
 import type { Role } from '../../core/roles.ts';
+import { hitsOnlyLinks } from './fault-traits.ts';
 import { shapeNames } from './network/partition-shapes.ts';
 import { faultNames, faultTraits } from './registry.ts';
 import { namedOnly, targetWords } from './targets.ts';
@@ -49,11 +50,15 @@ export function splitTargets(
 function targetOf(fault: string, text: string, nodes: readonly NodeName[], roles: readonly Role[]): Json {
   const kind = faultTraits(fault).targets;
   const isSet = fault === 'all' || fault === 'none';
-  const oneShot = roles.find(
-    (role) =>
-      role.isOneShot &&
-      text.split(/[:+/]|\.\./).some((name) => name === role.name || role.nodes.includes(name)),
+  const mentioned = roles.filter((role) =>
+    text.split(/[:+/]|\.\./).some((name) => name === role.name || role.nodes.includes(name)),
   );
+  const standIn = mentioned.find(({ isStandIn }) => isStandIn);
+  if (standIn !== undefined && !hitsOnlyLinks({ targets: kind }))
+    throw new UsageError(
+      `--nemesis: ${fault} cannot target ${standIn.name}, which is a stand-in; use a network fault, such as partition:${standIn.name}`,
+    );
+  const oneShot = mentioned.find(({ isOneShot }) => isOneShot);
   if (oneShot !== undefined)
     throw new UsageError(
       `--nemesis: ${fault} cannot target ${oneShot.name}, which exits before clients start`,
@@ -119,7 +124,7 @@ function targetInRole(
 }
 
 function linksBetween(fault: string, text: string, groups: readonly (readonly NodeName[])[]): Json {
-  if (!['partitions', 'links'].includes(faultTraits(fault).targets))
+  if (!hitsOnlyLinks(faultTraits(fault)))
     throw new UsageError(
       `--nemesis: ${fault} hits nodes, not the links between them; use ${fault}:${text.replaceAll('..', '+')}`,
     );

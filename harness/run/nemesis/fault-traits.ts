@@ -27,6 +27,11 @@ export interface FaultTraits {
     | { readonly refused: string };
 }
 
+/** Whether the fault leaves the nodes themselves alone, so that it may reach a stand-in. */
+export function hitsOnlyLinks({ targets }: Pick<FaultTraits, 'targets'>): boolean {
+  return targets === 'links' || targets === 'partitions';
+}
+
 /** For faults that need nothing from the system. */
 export const anySystem: FaultTraits['whyUnsupported'] = () => undefined;
 

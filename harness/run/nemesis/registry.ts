@@ -11,7 +11,7 @@ import { snapshot } from './administration/snapshot.ts';
 import { transfer } from './administration/transfer.ts';
 import { monotonicClock, wallClock } from './clock/clock-faults.ts';
 import type { FaultContext, FaultType } from './fault-context.ts';
-import { type FaultTraits } from './fault-traits.ts';
+import { type FaultTraits, hitsOnlyLinks } from './fault-traits.ts';
 import { corrupt } from './files/corrupt.ts';
 import { diskFull, diskReadOnly, freeze, power, slowCpu } from './machine/machine-faults.ts';
 import { diskError, slowDisk, slowThread } from './machine/syscall-faults.ts';
@@ -25,6 +25,7 @@ import { crashLoop, kill, pause, terminate } from './process/process-faults.ts';
 import { upgrade } from './process/upgrade.ts';
 import { confinedFault } from './roles/confined-fault.ts';
 import { markingUnreached } from './roles/reached-roles.ts';
+import { withoutStandIns } from './roles/role-context.ts';
 import { rolesForFault, whyNoRole } from './roles/role-of-fault.ts';
 
 /** In healing order: network, paused nodes, CPUs and disks, dead nodes, clocks. */
@@ -145,8 +146,9 @@ export function minNodesOf(name: string): FaultTraits['minNodes'] {
   return faultTraits(name).minNodes;
 }
 
-export function makeFault(name: string, context: FaultContext): Fault {
-  const { description } = faultType(name, context.system);
+export function makeFault(name: string, whole: FaultContext): Fault {
+  const { description } = faultType(name, whole.system);
+  const context = hitsOnlyLinks(description) ? whole : withoutStandIns(whole);
   // An upgrade has a pair of versions for each role.
   const roles = description.targets === 'versions' ? [] : rolesForFault(description, context.system);
   const make = (inner: FaultContext): Fault => faultType(name, inner.system).make(inner);

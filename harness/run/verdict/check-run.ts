@@ -34,6 +34,7 @@ import {
 import type { BrokenCheck, JudgedPlan, RecordedFacts } from './recorded-facts.ts';
 import { judgeRecovery, nodesCheck, type Recovery } from './recovery.ts';
 import { releasedRules } from './released-facts.ts';
+import { withOpenCalls } from './step-errors.ts';
 
 export interface RunChecks extends RecordedFacts {
   readonly plan: PlanSummary;
@@ -110,8 +111,11 @@ export async function checkRun(history: History, checks: RunChecks, budget: Budg
     checker.name === actions || checks.isReleased === true ? recovery.deadline : undefined;
   const check = (each: Checker) => checkSafely(each, history, budget, { isPartial, deadlineExcuse });
   const judgements: Judgement[] = [];
-  for (const each of [checker, ...besides])
-    judgements.push(judgeWorkload(partName(each), await check(each), recovery));
+  const steps = plan.checker?.checker === actions ? plan.checker.steps : [];
+  for (const each of [checker, ...besides]) {
+    const judgement = judgeWorkload(partName(each), await check(each), recovery);
+    judgements.push(each.name === actions ? withOpenCalls(judgement, history, steps, run) : judgement);
+  }
   const crashes = crashesOf(run);
   const nodes = nodesOf(history, { ...checks, exits: crashes });
   judgements.push(

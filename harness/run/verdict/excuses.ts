@@ -1,6 +1,7 @@
 // The table of excuses: everything that a run may see go wrong without calling it a violation. The first row that applies decides.
 // The manual has the same table, and a test keeps the two equal.
 
+import type { Step } from '../../../checkers/actions/steps.ts';
 import { maxClockErrorMs } from '../../../checkers/faults/clock-error.ts';
 import { liveness } from '../../../checkers/faults/liveness.ts';
 import type { NodeName } from '../../core/environment.ts';
@@ -33,6 +34,20 @@ export interface Outage {
   readonly untried?: readonly NodeName[] | undefined;
 }
 
+/** A call of an action or a property that ended with neither a result nor an outage, or whose function never ended. */
+export interface OpenCall {
+  readonly step: Step;
+  /** `invalid-reply`: a schema's error. `hanging`: unlike a `running` function, it no longer does anything. */
+  readonly ending: 'error' | 'invalid-reply' | 'running' | 'hanging';
+  /** What its node had not yet recovered from, such as `kill` or `the start`. */
+  readonly disturbance?: string | undefined;
+  /** A later call of the step passed on the same node. */
+  readonly passedLater?: boolean;
+}
+
+/** A node is healthy again once this many actions in a row have succeeded on it. */
+export const minHealthyActions = 5;
+
 /** Returns why the event is excused, as a clause that fits after "because". */
 type Rule<Event> = (event: Event, run: JudgedRun) => string | false | undefined;
 
@@ -46,6 +61,7 @@ export interface Excuse {
   readonly effect: 'valid' | 'unknown' | 'stall';
   readonly exit?: Rule<RecordedExit>;
   readonly outage?: Rule<Outage>;
+  readonly openCall?: Rule<OpenCall>;
 }
 
 const diskFaults = ['disk-full', 'disk-error', 'disk-read-only'] as const;
@@ -309,7 +325,35 @@ const outageExcuses: readonly Excuse[] = [
   },
 ];
 
-export const excuses: readonly Excuse[] = [...exitExcuses, ...outageExcuses];
+const openCallExcuses: readonly Excuse[] = [
+  {
+    id: 'unrecognized-error',
+    what: 'An [unrecognized error](actions-and-properties.md#other-errors) of an action or a property',
+    where: 'Every node',
+    howLong: `From the start, a fault, an exit or the quiet time until ${minHealthyActions} actions in a row have then succeeded on the node. For an \`eventually\` property, also until it holds. For an action, at any time, unless a schema threw it.`,
+    why: 'Clients report outages and refusals in words of their own.',
+    effect: 'valid',
+    openCall({ step, ending, disturbance, passedLater }) {
+      if (ending !== 'error' && ending !== 'invalid-reply') return false;
+      if (disturbance !== undefined) return `it may be an outage that followed from ${disturbance}`;
+      if (step.kind === 'eventually') return passedLater === true && 'the property held later';
+      return step.kind === 'action' && ending === 'error' && 'the system may refuse an action';
+    },
+  },
+  {
+    id: 'hanging-call',
+    what: 'A function that never ends after its call has timed out',
+    where: 'Every node',
+    howLong:
+      'If it does nothing in the second half of the [wait for it](actions-and-properties.md#the-end-of-a-run)',
+    why: 'It may be waiting for a reply on a connection that is gone.',
+    effect: 'valid',
+    openCall: ({ ending }) =>
+      ending === 'hanging' && 'it no longer did anything; make it stop when its signal aborts',
+  },
+];
+
+export const excuses: readonly Excuse[] = [...exitExcuses, ...outageExcuses, ...openCallExcuses];
 
 export interface Ruling extends Pick<Excuse, 'id' | 'effect'> {
   readonly reason: string;
@@ -332,4 +376,9 @@ export function excuseExit(exit: RecordedExit, run: JudgedRun): Ruling | undefin
 /** Undefined if the outage is a violation. */
 export function excuseOutage(outage: Outage, run: JudgedRun): Ruling | undefined {
   return firstRuling((excuse) => excuse.outage?.(outage, run));
+}
+
+/** Undefined if the call leaves its step not shown. */
+export function excuseOpenCall(call: OpenCall, run: JudgedRun): Ruling | undefined {
+  return firstRuling((excuse) => excuse.openCall?.(call, run));
 }

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { aimedAtStorage } from './role-targets.ts';
+import { storeSystem } from '../../../../cluster/adapter/store-system.ts';
+import { aimedAtStorage, roleTargets } from './role-targets.ts';
 
 const roles = ['proxy', 'app', 'db'].map((name) => ({ name, nodes: [name] }));
 const entriesOf = (fault: string) => [fault, ...roles.map(({ name }) => `${fault}:${name}`)];
@@ -19,4 +20,16 @@ it('aims most power losses at the role that stores data, and still allows the ot
 it('leaves named targets as they are', () => {
   const named = { power: ['power:app', 'power:db'] };
   expect(aimedAtStorage(named, roles, diskCalls)).toEqual(named);
+});
+
+it('draws no stand-in as a target', () => {
+  const start = () => ['server'];
+  const adapter = {
+    name: 'shop',
+    clients: 'app',
+    roles: { app: { start }, mail: { start, standIn: true } },
+    read: () => null,
+    write: () => {},
+  };
+  expect(roleTargets(storeSystem(adapter), ['power'])).toEqual({ power: ['power', 'power:app'] });
 });

@@ -42,6 +42,11 @@ export function withoutCompleted(
   return only(environment, (node) => system.hasCompleted?.(node) !== true);
 }
 
+export function withoutStandIns(context: FaultContext): FaultContext {
+  const spared = context.system.roles?.flatMap(({ nodes, isStandIn }) => (isStandIn ? nodes : [])) ?? [];
+  return { ...context, environment: only(context.environment, (node) => !spared.includes(node)) };
+}
+
 function only(
   environment: FaultContext['environment'],
   isKept: (node: string) => boolean,

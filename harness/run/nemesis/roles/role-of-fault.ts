@@ -2,7 +2,7 @@
 
 import type { Json } from '../../../../checkers/json.ts';
 import type { System, SystemRole } from '../../../core/system.ts';
-import { anySystem, type FaultTraits } from '../fault-traits.ts';
+import { anySystem, type FaultTraits, hitsOnlyLinks } from '../fault-traits.ts';
 import { parseRoleTarget } from './role-target.ts';
 
 export interface NamedTraits extends FaultTraits {
@@ -14,7 +14,9 @@ export function rolesForFault(fault: NamedTraits, system: System): readonly Syst
   const { name, minNodes, whyUnsupported } = fault;
   const isOwn = system.faults?.[name] !== undefined;
   const needsQuorum = minNodes > 2;
-  const roles = system.roles?.filter(({ isOneShot }) => isOneShot !== true);
+  const roles = system.roles?.filter(
+    ({ isOneShot, isStandIn }) => !isOneShot && (!isStandIn || hitsOnlyLinks(fault)),
+  );
   if (roles === undefined || (whyUnsupported === anySystem && !needsQuorum && !isOwn)) return undefined;
   // Three application servers are not replicas of each other. Only a leader shows that a role is replicated.
   const isReplicated = (role: SystemRole) => roles.length === 1 || role.system.leaders !== undefined;

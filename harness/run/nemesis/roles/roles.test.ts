@@ -49,6 +49,14 @@ test.each(['partition', 'delay'])(
   },
 );
 
+test('a stand-in loses its links, but is never killed', async () => {
+  const { cluster, roles, inject } = shop();
+  Object.assign(roles[1] ?? {}, { isStandIn: true });
+  await inject('partition', 'start-partition', 'two-roles');
+  expect([...cluster.net.rules.keys()]).toContain('n1→n4');
+  expect(await inject('kill', 'kill', 'all')).toMatchObject({ targets: ['n1', 'n2', 'n6'] });
+});
+
 test('an isolated leader always loses its peers, and only sometimes the application servers', async () => {
   const keepsApps = new Set<boolean>();
   for (const seed of seeds) {

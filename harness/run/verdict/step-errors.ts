@@ -1,0 +1,146 @@
+// Judges what actions and properties left open: errors that are neither outages nor failed assertions, and functions that never ended.
+
+import {
+  goalOf,
+  hasPassed,
+  invalidReplyCode,
+  isRecheckMark,
+  isUnrecognized,
+  resultOf,
+  type Step,
+  stepText,
+} from '../../../checkers/actions/steps.ts';
+import { type ChecklistItem, notShown } from '../../../checkers/checklist.ts';
+import type { ExcusedEvent } from '../../../checkers/excused-event.ts';
+import { faultSpans } from '../../../checkers/faults/fault-spans.ts';
+import type { History } from '../../../checkers/history/history.ts';
+import type { Op } from '../../../checkers/history/operation.ts';
+import { stableLine } from '../../core/process/crash-site.ts';
+import { excuseOpenCall, type JudgedRun, minHealthyActions, type OpenCall } from './excuses.ts';
+import { excusedEvent, type Judgement } from './judgement.ts';
+
+const maxMessageLength = 200;
+
+interface SeenCall extends OpenCall {
+  readonly signature: string;
+  readonly sentence: string;
+  /** What to do if nothing excuses it. */
+  readonly advice: string;
+}
+
+/** Adds them to the judgement of the workload `actions`. One without an excuse leaves its step not shown. */
+export function withOpenCalls(
+  judgement: Judgement,
+  history: History,
+  steps: readonly Step[],
+  run: JudgedRun,
+): Judgement {
+  const excused: ExcusedEvent[] = [...(judgement.excused ?? [])];
+  const open = new Map<string, ChecklistItem>();
+  for (const call of [...unrecognizedErrors(history, steps, run), ...unfinishedCalls(history, steps)]) {
+    const { step, signature, sentence, advice } = call;
+    const ruling = excuseOpenCall(call, run);
+    excused.push(...excusedEvent(signature, sentence, ruling));
+    // As a stall, it is not made up for by a campaign's other trials.
+    if (ruling === undefined && !open.has(step.name))
+      open.set(step.name, notShown(goalOf(step), `${sentence}${advice}`, 'stall'));
+  }
+  const items = judgement.items.map((item) =>
+    item.status === 'violated' ? item : (open.get(item.name) ?? item),
+  );
+  if (open.size === 0 || judgement.result.validity === 'invalid') return { ...judgement, items, excused };
+  const summary = items.flatMap(({ status, detail }) => (status === 'met' ? [] : detail)).join('; ');
+  const result = { ...judgement.result, validity: 'unknown', summary, checklist: items } as const;
+  return { ...judgement, result, items, excused };
+}
+
+function unrecognizedErrors(history: History, steps: readonly Step[], run: JudgedRun): readonly SeenCall[] {
+  const ops = [...history];
+  const errors = ops.filter(isUnrecognized);
+  if (errors.length === 0) return [];
+  const disturbanceOf = disturbances(history, ops, steps, run);
+  const lastPasses = new Map(ops.filter(hasPassed).map(({ f, node, index }) => [`${node} ${f}`, index]));
+  return steps.flatMap((step) =>
+    errors
+      .filter(({ f }) => f === step.name)
+      .map((op) => {
+        const message = messageOf(op, step);
+        return {
+          step,
+          ending: op.error?.code === invalidReplyCode ? 'invalid-reply' : 'error',
+          disturbance: disturbanceOf(op),
+          passedLater: (lastPasses.get(`${op.node} ${op.f}`) ?? -1) > op.index,
+          signature: `${stepText(step)}: ${stableLine(message, run.plan.nodes)}`,
+          sentence: `${stepText(step)} ended with an unrecognized error: ${message}`,
+          advice: ` (while the system was healthy); ${step.isCommand ? "if that is a violation, add it to the program's violation" : 'use an assertion if that is a violation, or add it to outageErrors if it is an outage'}`,
+        };
+      }),
+  );
+}
+
+/** A test program's output follows the first line. */
+function messageOf({ error }: Op, { isCommand }: Step): string {
+  const { message = '' } = error ?? {};
+  const text = isCommand ? (message.split('\n')[0] ?? '') : message;
+  return text.replaceAll(/\s+/g, ' ').trim().slice(0, maxMessageLength);
+}
+
+/** Returns a function that names what the node of a call had not yet recovered from. A property may use any node, so all faults count. */
+function disturbances(
+  history: History,
+  ops: readonly Op[],
+  steps: readonly Step[],
+  { plan, exits }: JudgedRun,
+): (completion: Op) => string | undefined {
+  const spans = [
+    { name: 'the start', from: -Infinity, to: -Infinity },
+    ...faultSpans(history, plan.faults).map(({ fault, from, to }) => ({ name: fault, from, to })),
+    ...exits.flatMap(({ at }) => (at === undefined ? [] : { name: 'an exit', from: at, to: at })),
+    ...ops.filter(isRecheckMark).map(({ time }) => ({ name: 'the quiet time', from: time, to: time })),
+  ].sort((a, b) => a.from - b.from);
+  const names = new Set(steps.flatMap(({ name, kind }) => (kind === 'action' ? name : [])));
+  // A refusal may be a correct reply, or come from a node that does not serve.
+  const calls = ops.filter(
+    ({ f, type, error }) => names.has(f) && type !== 'invoke' && error?.code !== 'refused',
+  );
+  const invokedAt = ({ index }: Op): number => history.time(history.partner(index));
+  const findRecovery = (node: string | undefined, since: number): number => {
+    let successes = 0;
+    for (const call of calls) {
+      if (call.node !== node || invokedAt(call) < since) continue;
+      successes = call.type === 'ok' ? successes + 1 : 0;
+      if (successes === minHealthyActions) return call.time;
+    }
+    return Infinity;
+  };
+  const recoveries = new Map<string, number>();
+  const recoveredAt = (node: string | undefined, since: number): number => {
+    const key = `${node} ${since}`;
+    const time = recoveries.get(key) ?? findRecovery(node, since);
+    recoveries.set(key, time);
+    return time;
+  };
+  return (op) =>
+    spans.findLast(({ from, to }) => from <= op.time && invokedAt(op) < recoveredAt(op.node, to))?.name;
+}
+
+function unfinishedCalls(history: History, steps: readonly Step[]): readonly SeenCall[] {
+  const { unfinished = [] } = lastResult(history);
+  return steps.flatMap((step) =>
+    unfinished
+      .filter((each) => each.step === step.name)
+      .map(({ isActive }) => ({
+        step,
+        ending: isActive ? 'running' : 'hanging',
+        signature: `${stepText(step)} never ended`,
+        sentence: `${stepText(step)} had timed out, and was still running at the end of the run`,
+        advice: '; raise --final-timeout, or stop when the signal aborts',
+      })),
+  );
+}
+
+/** The wait for unfinished functions is the last call of a run. */
+function lastResult(history: History): ReturnType<typeof resultOf> {
+  const last = [...history].findLast(({ process }) => process !== 'nemesis');
+  return last === undefined ? {} : resultOf(last);
+}
