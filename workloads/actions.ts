@@ -67,7 +67,7 @@ export function actionsWorkload({
           generator: pipe(rechecks(always, eventually, { nodes, concurrency }), inputs),
         },
       }),
-    closingGenerator: awaitUnfinished(finalTimeoutMs),
+    closingGenerator: awaitUnfinished(finalTimeoutMs, Math.min(nodes, concurrency)),
     firstSuccessTimeoutMs: firstSuccessTimeoutsMs[commands.length === 0 ? 'function' : 'command'],
     checker: { checker: actions, steps, onEveryNode: true },
     required: namesOf(steps, 'action'),
@@ -140,11 +140,16 @@ function rechecks(
   });
 }
 
-function awaitUnfinished(timeoutMs: number): OpGenerator {
-  return afterEvents(
-    ({ error }) => error?.code === 'timeout',
-    (timedOut) => (timedOut.length === 0 ? none : repeat({ f: awaitUnfinishedCall, value: timeoutMs }, 1)),
-  );
+/** Like any call, the wait needs a connection, so it tries one node after the other. */
+function awaitUnfinished(timeoutMs: number, nodes: number): OpGenerator {
+  const next = (tries: readonly Op[], timedOut: readonly Op[]): OpGenerator | undefined =>
+    timedOut.length === 0 || tries.length >= nodes || tries.some(hasPassed)
+      ? undefined
+      : pipe(
+          repeat({ f: awaitUnfinishedCall, value: timeoutMs }, 1),
+          onThreads((thread) => thread === tries.length),
+        );
+  return pipe(none, furtherRounds({ needs: ({ error }) => error?.code === 'timeout', next }));
 }
 
 /** Becomes the generator that `make` returns for the selected events, when it is first asked. */

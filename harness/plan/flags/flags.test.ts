@@ -57,11 +57,12 @@ const elsewhere = 'not a part of the plan';
 const place = 'where a running cluster is';
 const withProgram = 'in maelstrom-program.test.ts';
 const ofStores = 'in plan-config.test.ts';
+const ofActions = 'in plan-actions.test.ts';
 
 const flags: Readonly<
   Record<
     keyof typeof testOptions,
-    Row | typeof elsewhere | typeof place | typeof withProgram | typeof ofStores
+    Row | typeof elsewhere | typeof place | typeof withProgram | typeof ofStores | typeof ofActions
   >
 > = {
   nodes: ['--nodes a1,b2,c3', { summary: { nodes: ['a1', 'b2', 'c3'] } }],
@@ -161,7 +162,7 @@ const flags: Readonly<
   'start-timeout': ['--start-timeout 3m', { setUpMs: 180_000 }],
   'recovery-timeout': ['--recovery-timeout 2m', { recovery: { timeoutMs: 120_000 } }],
   'final-timeout': ['--final-timeout 2m', { finalMs: 120_000 }],
-  'quiet-time': 'in plan-actions.test.ts',
+  'quiet-time': ofActions,
   out: ['--out x', { directory: 'x' }],
   verbose: elsewhere,
   faults: elsewhere,
