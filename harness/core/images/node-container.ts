@@ -1,7 +1,8 @@
 // The container of one node, in a system whose nodes differ from each other. Pure.
 
 import { posix } from 'node:path';
-import type { ImageConfig } from './image-config.ts';
+import { defined } from '../defined.ts';
+import type { HealthTiming, ImageConfig } from './image-config.ts';
 
 export interface NodeContainer {
   /** The entries of the software's `images` that this node can run, oldest first. */
@@ -16,10 +17,16 @@ export interface NodeContainer {
   readonly groups?: readonly string[];
   readonly workingDirectory?: string;
   readonly stopSignal?: number;
+  readonly stopGraceMs?: number;
+  /** Overrides the image's, member by member. */
+  readonly healthTiming?: HealthTiming;
+  readonly ulimits?: readonly Ulimit[];
   /** Default: the node's name. */
   readonly hostname?: string;
   /** Names that resolve to this node besides its own. Several nodes may have the same alias. */
   readonly aliases?: readonly string[];
+  /** Set for a Compose service. It looks up other nodes by DNS, and its own names do not resolve between an exit and the next start. */
+  readonly isService?: true;
   /** Lines of its /etc/hosts. The address `host-gateway` stands for the Docker host. */
   readonly extraHosts?: readonly { readonly name: string; readonly address: string }[];
   readonly dnsSearch?: readonly string[];
@@ -27,6 +34,13 @@ export interface NodeContainer {
   readonly isInternal?: true;
   /** Outer mounts come before those inside them. */
   readonly mounts?: readonly Mount[];
+}
+
+/** A resource limit, named as in `docker run --ulimit`. -1 means unlimited. */
+export interface Ulimit {
+  readonly name: string;
+  readonly soft: number;
+  readonly hard: number;
 }
 
 /** Every mount belongs to the run, and ends with it. */
@@ -47,7 +61,7 @@ export interface Mount {
 
 /** The image's configuration as the container changes it. Its `volumes` are the image's, and the node's unshared `volume` mounts. */
 export function containerConfig(image: ImageConfig, container: NodeContainer): ImageConfig {
-  const { entrypoint, cmd, env, user, workingDirectory, stopSignal, mounts = [] } = container;
+  const { entrypoint, cmd, env, user, workingDirectory, stopSignal, stopGraceMs, mounts = [] } = container;
   const ofImage = image.volumes.filter((path) => !mounts.some(({ target }) => target === path));
   return {
     ...image,
@@ -56,7 +70,8 @@ export function containerConfig(image: ImageConfig, container: NodeContainer): I
     env: { ...image.env, ...env },
     user: user ?? image.user,
     workingDirectory: posix.resolve('/', workingDirectory ?? image.workingDirectory),
-    ...(stopSignal !== undefined && { stopSignal }),
+    ...defined({ stopSignal, stopGraceMs }),
+    healthTiming: { ...image.healthTiming, ...container.healthTiming },
     volumes: [...ofImage, ...mounts.filter(isPlainVolume).map(({ target }) => target)].toSorted(),
   };
 }
