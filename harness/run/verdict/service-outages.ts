@@ -1,4 +1,4 @@
-// Relates an exit to the times at which the services that its node uses were down. Pure.
+// Relates an exit to the times at which the services that its node uses were down.
 
 import { hasGivenUp } from '../../core/process/exit-kind.ts';
 import type { Disruption, FaultReach } from './fault-reach.ts';
