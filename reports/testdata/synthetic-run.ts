@@ -117,6 +117,9 @@ export function staleRun(options: Options = {}): TestRun {
     plan: { mutant: 'stale-read', concurrency: (options.threads ?? 10) + 3 },
     result: {
       ...found,
+      checklist: [
+        { kind: 'check', name: 'linearizable', status: 'violated', detail: '1 of 6 keys is not linearizable' },
+      ],
       parts: {
         linearizable: {
           ...found,
