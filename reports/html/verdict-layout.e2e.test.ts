@@ -147,7 +147,7 @@ describeInBrowser('a violation in a browser', ({ open }) => {
   });
 });
 
-it('warns in the header of a valid run if most operations did not succeed', async () => {
+it('warns in the header of a valid run if few operations got an answer', async () => {
   const header = async (failures: number) => {
     const types = ['ok', 'ok', ...Array<'fail'>(failures).fill('fail')] as const;
     const write = { process: 0, f: 'write', key: 'k', value: 1 };
@@ -166,6 +166,6 @@ it('warns in the header of a valid run if most operations did not succeed', asyn
     const [page] = htmlReport.render(await checked(ops, { checker: 'linearizable', model: 'register' }));
     return /<header.*<\/header>/s.exec(String(page?.content))?.[0];
   };
-  expect(await header(6)).toContain('Only 25.0 % of the operations succeeded');
-  expect(await header(2)).not.toContain('operations succeeded');
+  expect(await header(6)).toContain('Only 2 of 8 operations got an answer');
+  expect(await header(2)).not.toContain('got an answer');
 });

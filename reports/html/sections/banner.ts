@@ -2,9 +2,11 @@
 
 import { plural } from '../../../checkers/plural.ts';
 import type { TestRun } from '../../../harness/run/finished-run.ts';
+import { answerTimes } from '../../model/availability.ts';
 import { asSentence, capitalized } from '../../model/describe-violation.ts';
 import { type FaultAction, faultTotals } from '../../model/fault-history.ts';
 import { isImported, isSimulated, operationTotals } from '../../model/run-facts.ts';
+import { thinEvidenceText } from '../../model/thin-evidence.ts';
 import { uncheckedText } from '../../model/unchecked-operations.ts';
 import { uncheckedLines } from '../../model/verdict-parts.ts';
 import { withNpx } from '../../text/npx-commands.ts';
@@ -62,10 +64,12 @@ function warnings({ run, actions, facts }: RunView): Html | undefined {
   const requested = 'faultCalls' in (plan.config ?? {}) ? [] : faultTotals(actions, plan.faults);
   const unapplied = requested.filter(({ applied }) => applied === 0);
   const unchecked = uncheckedLines(run, 20);
-  const lines = [
+  const thin =
     verdict.conclusion === 'valid' &&
-      facts.outcomes.ok * 2 < facts.operations &&
-      html`<strong>Only ${operationTotals(facts).okShare} of the operations succeeded</strong>: the verdict says little about the others. See <a href="#operations">Operations</a> for the errors.`,
+    thinEvidenceText(answerTimes(run.history, facts).length, facts.operations);
+  const lines = [
+    thin &&
+      html`<strong>${thin}</strong>, so the verdict rests on little evidence. See <a href="#operations">Operations</a> for the errors.`,
     unapplied.length > 0 &&
       html`<strong>Requested but never applied</strong>: ${prose(unapplied.map(({ name }) => shortened(name, 60)).join(', '))}. See <a href="#faults">Faults</a>.`,
     unchecked.length > 0 && html`<strong>Not checked</strong>: ${prose(unchecked.join(', '))}.`,
