@@ -2,9 +2,9 @@
 
 import type { Checklist, ChecklistItem } from '../../checkers/checklist.ts';
 import { shortened } from '../text/safe-text.ts';
-import { type Html, prose } from './escape.ts';
-import { badge, type Look, validityLooks } from './icons.ts';
-import { table } from './table.ts';
+import type { Html } from './escape.ts';
+import { type Look, validityLooks } from './icons.ts';
+import { statusList } from './status-list.ts';
 
 const looks: Readonly<Record<ChecklistItem['status'], Look>> = {
   violated: { ...validityLooks.invalid, word: 'violated' },
@@ -26,20 +26,16 @@ const labels: Readonly<Record<ChecklistItem['kind'], string>> = {
   run: 'Run:',
 };
 
-/** Undefined for a result of an earlier version, which has no checklist. */
-export function checklistTable(items: Checklist | undefined): Html | undefined {
+/** Undefined for a result of an earlier version, which has no checklist. By default, the met items are collapsed. */
+export function checklistTable(items: Checklist | undefined, draw = statusList): Html | undefined {
   if (items === undefined) return undefined;
   const rank = ({ status }: ChecklistItem): number => Object.keys(looks).indexOf(status);
   const rows = items
     .toSorted((a, b) => rank(a) - rank(b))
-    .map(({ kind, name, status, detail }) => [
-      prose(`${labels[kind]} ${shortened(name, 80)}`),
-      badge(looks[status]),
-      prose(shortened(detail, 600)),
-    ]);
-  return table('Checklist', ['Item', 'Status', 'What was seen'], rows, {
-    captioned: false,
-    stacked: true,
-    limit: 200,
-  });
+    .map(({ kind, name, status, detail }) => ({
+      name: `${labels[kind]} ${shortened(name, 80)}`,
+      look: looks[status],
+      detail,
+    }));
+  return draw('Checklist', ['Item', 'Status', 'What was seen'], rows);
 }

@@ -35,6 +35,7 @@ import { propertiesSection } from './sections/properties-section.ts';
 import { statusSection } from './sections/status-section.ts';
 import { timeline } from './sections/timeline.ts';
 import { violation } from './sections/violation.ts';
+import { statusTable } from './status-list.ts';
 
 export const htmlReport: Report = {
   name: 'html',
@@ -80,7 +81,7 @@ ${guarded(() => availability(view))}`,
     {
       id: 'checks',
       title: 'Checklist',
-      body: () => checklistTable(run.verdict.checklist ?? run.result.checklist),
+      body: () => checklistTable(run.verdict.checklist ?? run.result.checklist, statusTable),
     },
     { id: 'logs', title: 'Node logs', body: () => nodeLogs(view) },
     { id: 'harness', title: 'Harness', body: () => harnessSection(view) },

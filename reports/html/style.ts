@@ -155,7 +155,7 @@ html[data-ready] #whole-run .scroll{touch-action:none;cursor:crosshair}
 kbd{font-family:ui-monospace,monospace;font-size:.9em;border:1px solid var(--border);border-bottom-width:2px;border-radius:4px;padding:0 .35em;background:var(--sunken)}
 .downloads button{margin:0 4px 6px 0}
 footer{color:var(--muted);font-size:13px;text-align:center;padding:4px 0 12px}
-@media (min-width:641px){.n+:not(.n){padding-left:10px}}
+@media (min-width:641px){.n+:not(.n){padding-left:10px}.statuses th:first-child{width:30%}.statuses th:nth-child(2){width:9.5em}}
 @media (pointer:coarse){
 summary{padding:8px 0}
 button,.tools input,.tools select{min-height:40px;padding-left:12px;padding-right:12px}

@@ -13,9 +13,21 @@ export function verdictHeading(
 ): Html {
   const { conclusion } = verdict;
   const parts = sentenceParts(verdict, { counterexample });
+  return heading(conclusion, conclusion === 'unknown' ? inconclusive(parts) : headline(parts));
+}
+
+/** A headline above the reason for the verdict. It may begin with a name, so it is not capitalized. */
+export function titledVerdict(conclusion: Conclusion, title: string, reason: string): Html {
+  return heading(
+    conclusion,
+    html`<span class="claim">${prose(title)}</span>${hidden(': ')}${part('story', reason)}`,
+  );
+}
+
+function heading(conclusion: Conclusion, content: Html): Html {
   const look = conclusionLooks[conclusion];
   return html`<div class="verdict">${icon(look, 52)}<div><p class="word">${look.word}</p>
-<h1>${conclusion === 'unknown' ? inconclusive(parts) : headline(parts)}</h1></div></div>`;
+<h1>${content}</h1></div></div>`;
 }
 
 /** The whole sentence with its claim emphasized. Parts that the banner shows elsewhere are visible only to screen readers. */

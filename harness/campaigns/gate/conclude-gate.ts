@@ -27,6 +27,9 @@ export interface GateVerdict {
   /** Absent if the gate has no fuzz campaign, or if it did not run. */
   readonly campaign?: Campaign;
   readonly policy: Policy;
+  /** The commits that were tested; empty if they are unknown. */
+  readonly commits: readonly string[];
+  readonly isRepetition: boolean;
   /** Policy requirements that the gate did not cover. */
   readonly missing: readonly string[];
   /** One line for each saved finding. */
@@ -75,6 +78,8 @@ export function concludeGate(gate: Gate, today: string): GateVerdict {
     tests,
     ...(campaign && { campaign }),
     policy,
+    commits: gate.commits ?? [],
+    isRepetition: gate.isRepetition === true,
     missing,
     findings: findingLines(tests, today),
     notes: [...(gate.notes ?? []), ...unexpectedPasses(tests, gate, today)],

@@ -24,6 +24,7 @@ const gateSchema = v.looseObject({
   fuzz: v.exactOptional(v.record(v.string(), v.union([v.string(), v.number(), v.boolean()]))),
   campaign: v.exactOptional(campaignShape),
   notes: v.exactOptional(texts),
+  commits: v.exactOptional(texts),
   cells: v.array(
     v.looseObject({
       name: v.pipe(v.string(), v.regex(/^(?!\.+$)[\w.-]+$/)),

@@ -16,6 +16,8 @@ export interface Gate {
   readonly format: typeof gateFormat;
   /** ISO 8601. */
   readonly startedAt: string;
+  /** The project's commit. A resumed or merged gate may have several. Absent outside a git checkout, and in earlier versions. */
+  readonly commits?: readonly string[];
   /** All tests in execution order, including those in other shards. The member name is part of the stored format. */
   readonly cells: readonly TestCase[];
   readonly policy: Policy;

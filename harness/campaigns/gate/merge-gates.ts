@@ -66,9 +66,11 @@ export function mergedGate(gates: readonly (readonly [directory: string, gate: G
   const ended = (['interrupted', 'failure', 'budget'] as const).find((each) => endings.has(each));
   const isKilled = gates.some(([, gate]) => gate.verdict === undefined && gate.ended === undefined);
   const notes = [...new Set(gates.flatMap(([, gate]) => gate.notes ?? []))];
+  const commits = [...new Set(gates.flatMap(([, gate]) => gate.commits ?? []))];
   return {
     format: gateFormat,
     startedAt: gates.map(([, { startedAt }]) => startedAt).sort()[0] ?? '',
+    ...(gates.every(([, gate]) => gate.commits !== undefined) && { commits }),
     cells: tests,
     policy,
     ...(fuzz && { fuzz }),

@@ -1,6 +1,7 @@
 // Runs a planned gate, or the rest of it, and keeps its directory up to date.
 
 import { defined } from '../../core/defined.ts';
+import { gitCommit } from '../../run/run-directory/provenance.ts';
 import type { Campaign } from '../fuzz/campaign.ts';
 import { type FindingPictures, findingPictures } from '../fuzz/reports/finding-pictures.ts';
 import { type Attempt } from '../runner/attempt.ts';
@@ -28,7 +29,8 @@ export interface GateRun extends Omit<Schedule, 'now' | 'jobsIn'> {
 
 /** Tests that already have a result are skipped, unless it was a harness failure. */
 export async function runGate(planned: Gate, directory: string, run: GateRun): Promise<GateVerdict> {
-  const { ended: _ended, verdict: _verdict, ...started } = planned;
+  const { ended: _ended, verdict: _verdict, commits: _commits, ...rest } = planned;
+  const started = { ...rest, ...defined({ commits: await testedCommits(planned) }) };
   const results: Record<string, TestResult> = { ...planned.results };
   const earlier = (name: string): readonly Attempt[] => results[name]?.attempts ?? [];
   const gate = (): Gate => ({ ...started, results });
@@ -79,6 +81,14 @@ export async function runGate(planned: Gate, directory: string, run: GateRun): P
     ? undefined
     : await run.campaign?.run(run.budgetMs - (performance.now() - begun));
   return await finishGate({ ...gate(), ...defined({ ended, campaign }) }, directory);
+}
+
+/** Undefined if the commit of any result is unknown. */
+async function testedCommits({ commits, results, campaign }: Gate): Promise<readonly string[] | undefined> {
+  const { commit } = await gitCommit();
+  const hasResults = Object.keys(results).length > 0 || campaign !== undefined;
+  if (commit === undefined || (hasResults && commits === undefined)) return undefined;
+  return [...new Set([...(hasResults ? (commits ?? []) : []), commit])];
 }
 
 /** Writes the verdict and the reports, with the pictures of the campaign's findings. */

@@ -18,7 +18,7 @@ export async function provenance(): Promise<Record<string, string>> {
   };
 }
 
-async function gitCommit(): Promise<Record<string, string>> {
+export async function gitCommit(): Promise<Record<string, string>> {
   // Loaded lazily, because unsupported Node.js versions would fail on it before the entry point could report the version.
   const { execa } = await import('execa');
   const git = (...args: string[]) => execa('git', args, { reject: false, timeout: 2000 });

@@ -1,14 +1,14 @@
-// A gate's report.html: the verdict, the failures, the requirements, and a table of all tests with links to their reports.
+// A gate's report.html: what it means for the release, the guarantees, the failures, and a table of all tests with links to their reports.
 
-import { checklistTable } from '../../../../reports/html/checklist-table.ts';
 import { code, commandBlock, type Html, html, prose } from '../../../../reports/html/escape.ts';
 import { excusedSection } from '../../../../reports/html/excused-section.ts';
 import { factList } from '../../../../reports/html/fact-list.ts';
 import { badge, conclusionLooks, type Look } from '../../../../reports/html/icons.ts';
 import { summaryPage } from '../../../../reports/html/page.ts';
 import { renderSection } from '../../../../reports/html/section.ts';
+import { statusList } from '../../../../reports/html/status-list.ts';
 import { table } from '../../../../reports/html/table.ts';
-import { verdictHeading } from '../../../../reports/html/verdict-heading.ts';
+import { titledVerdict } from '../../../../reports/html/verdict-heading.ts';
 import { asSentence } from '../../../../reports/model/describe-violation.ts';
 import { shortened } from '../../../../reports/text/safe-text.ts';
 import { momentOfDay } from '../../../../reports/text/time-text.ts';
@@ -25,8 +25,10 @@ import { entryLines } from '../../runner/expected-violations.ts';
 import { type GateVerdict, imagesOf, testsNotValid } from '../conclude-gate.ts';
 import type { Gate } from '../gate.ts';
 import { campaignDirectoryOf } from '../gate-directory.ts';
-import { type Requirement, requirementsOf } from '../requirements.ts';
 import { type TestOutcome, type TestState } from '../test-outcome.ts';
+import { gateAdvice } from './gate-advice.ts';
+import { gateHeadline } from './gate-headline.ts';
+import { type Guarantee, guaranteesOf } from './guarantees.ts';
 import { commandOf, explanationOf, testGroups, testName } from './test-groups.ts';
 
 const seedListStyle = `.seeds{display:flex;flex-wrap:wrap;gap:6px}
@@ -58,6 +60,7 @@ export function gatePage(
   const failures = testsNotValid(tests).filter(({ state }) => state !== 'expected');
   const expected = tests.filter(({ state }) => state === 'expected');
   const sections = [
+    { id: 'guarantees', title: 'Guarantees', body: () => guaranteeList(verdict) },
     {
       id: 'failures',
       title: 'Failures',
@@ -69,8 +72,6 @@ export function gatePage(
       body: () => campaign && findingList(newFindings(campaign), campaign, place),
     },
     excusedSection(verdict.excused),
-    { id: 'checklist', title: 'Checklist', body: () => checklistTable(verdict.checklist) },
-    { id: 'requirements', title: 'Requirements', body: () => requirementTable(gate, tests) },
     {
       id: 'expected',
       title: 'Expected violations',
@@ -84,7 +85,7 @@ export function gatePage(
     },
   ].flatMap((section) => renderSection(section)?.markup ?? []);
   return summaryPage({
-    title: sentence,
+    title: `${gateHeadline(verdict)} · ${sentence}`,
     look: conclusionLooks[conclusion],
     addedStyle: seedListStyle + campaignStyle,
     banner: banner(gate, verdict),
@@ -99,10 +100,14 @@ function banner(gate: Gate, verdict: GateVerdict): Html {
   const attempts = Object.values(gate.results).flatMap((result) => result.attempts);
   const retries = tests.reduce((sum, each) => sum + each.retries, 0);
   const images = imagesOf(tests, gate.campaign);
+  const remarks = [
+    ...gateAdvice(verdict).map((line) => ['To get a verdict', asSentence(shortened(line, 600))] as const),
+    ...notes.map((note) => ['Note', note] as const),
+  ];
   return html`<header class="banner ${look.tone}">
 <p class="eyebrow">Faultline · ${gate.isRepetition === true ? 'repeated test' : 'gate'} · ${momentOfDay(gate.startedAt)}${part === undefined ? '' : ` · ${part}`}</p>
-${verdictHeading(verdict)}
-${notes.length === 0 ? undefined : html`<ul class="warnings">${notes.map((note) => html`<li><strong>Note</strong>: ${prose(note)}</li>`)}</ul>`}
+${titledVerdict(conclusion, gateHeadline(verdict), verdict.reason)}
+${remarks.length === 0 ? undefined : html`<ul class="warnings">${remarks.map(([label, text]) => html`<li><strong>${label}</strong>: ${prose(text)}</li>`)}</ul>`}
 ${findings.map((line) => html`<p>${prose(line)}</p>`)}
 ${factList([
   [unitsOf(gate), tests.length],
@@ -175,21 +180,20 @@ ${attempt?.folder === undefined ? undefined : html`<p><a href="${reportOf(attemp
 ${commandBlock(commandOf(testCase))}${entryLines(outcome.entries).map((line) => html`<p>To accept it, add to <code>expectedViolations</code>:</p>${commandBlock(line)}`)}</article>`;
 }
 
-const requirementLooks: Readonly<Record<Requirement['status'], Look>> = {
-  met: { mark: 'tick', word: 'met', tone: 'good' },
-  'not met': { mark: 'cross', word: 'not met', tone: 'bad' },
-  'not checked': { mark: 'dash', word: 'not checked', tone: 'plain' },
+const guaranteeLooks: Readonly<Record<Guarantee['status'], Omit<Look, 'word'>>> = {
+  violated: { mark: 'cross', tone: 'bad' },
+  'not met': { mark: 'cross', tone: 'bad' },
+  'not shown': { mark: 'question', tone: 'info' },
+  'not checked': { mark: 'dash', tone: 'plain' },
+  accepted: { mark: 'warning', tone: 'plain' },
+  met: { mark: 'tick', tone: 'good' },
 };
 
-function requirementTable({ policy, campaign }: Gate, tests: readonly TestOutcome[]): Html | undefined {
-  const rows = requirementsOf(policy, tests, campaign).map(({ text, status, evidence }) => [
-    prose(shortened(text, 400)),
-    badge(requirementLooks[status]),
-    prose(shortened(evidence, 400)),
-  ]);
-  if (rows.length === 0) return undefined;
-  return table('Requirements', ['Requirement', 'Status', 'Result'], rows, {
-    captioned: false,
-    stacked: true,
-  });
+function guaranteeList(verdict: GateVerdict): Html {
+  const rows = guaranteesOf(verdict).map(({ text, status, evidence }) => ({
+    name: text,
+    look: { ...guaranteeLooks[status], word: status },
+    detail: asSentence(evidence),
+  }));
+  return statusList('Guarantees', ['Guarantee', 'Status', 'Result'], rows);
 }

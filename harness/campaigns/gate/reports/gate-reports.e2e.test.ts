@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { asSentence } from '../../../../reports/model/describe-violation.ts';
 import { describeInBrowser } from '../../../../reports/testdata/opened-page.ts';
 import { tableRows } from '../../../../reports/testdata/table-rows.ts';
 import { concludeGate } from '../conclude-gate.ts';
@@ -93,7 +94,7 @@ it('the page has the time of all runs and the repetitions', () => {
   ]);
 });
 
-it('failures come first, then each requirement with its status', () => {
+it('the guarantees come first, with each requirement and its status', () => {
   const policy = { requiredFaults: ['partition', 'clock'], leastAvailability: 0.9, longestRecoveryMs: 500 };
   const strict = gateOf(
     [
@@ -107,9 +108,8 @@ it('failures come first, then each requirement with its status', () => {
   const concluded = concludeGate(strict, '2026-05-01');
   const page = gatePage(strict, concluded);
   expect([...page.matchAll(/<section id="(\w+)"/g)].map(([, id]) => id)).toEqual([
+    'guarantees',
     'failures',
-    'checklist',
-    'requirements',
     'tests',
   ]);
   const rows = [
@@ -123,7 +123,10 @@ it('failures come first, then each requirement with its status', () => {
     ['Fault partition is tested', 'met', '2 tests with a verdict'],
     ['Recovery takes at most 500 ms', 'met', 'worst of 2 tests: 400 ms'],
   ];
-  expect(tableRows(page, 'Requirements').map((row) => Object.values(row))).toEqual(rows);
+  const shown = (caption: string) => tableRows(page, caption).map((row) => Object.values(row));
+  const inPage = rows.map(([text, status, result = '']) => [text, status, asSentence(result)]);
+  expect(shown('Guarantees')).toEqual(inPage.slice(0, 3));
+  expect(shown('Guarantees: met')).toEqual(expect.arrayContaining(inPage.slice(3)));
   for (const row of rows) expect(gateSummary(concluded)).toContain(`| ${row.join(' | ')} |`);
 });
 
@@ -209,7 +212,9 @@ describeInBrowser('the reports of a gate in a browser', ({ emptyPage }) => {
     await page.setViewportSize({ width: 375, height: 700 });
     await page.setContent(gatePage(gate, verdict));
     expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(375);
-    expect(await page.locator('h1').textContent()).toBe(verdict.sentence);
+    expect(await page.locator('h1').textContent()).toBe(
+      `the built-in register has a violation in a test with partition and kill faults: ${verdict.reason}`,
+    );
     expect(complaints).toEqual([]);
   });
 });

@@ -15,6 +15,8 @@ import { type GateVerdict, imagesOf, testsNotValid } from '../conclude-gate.ts';
 import { campaignDirectoryOf } from '../gate-directory.ts';
 import { requirementsOf } from '../requirements.ts';
 import { type TestOutcome } from '../test-outcome.ts';
+import { gateAdvice } from './gate-advice.ts';
+import { gateHeadline } from './gate-headline.ts';
 import { commandOf, explanationOf, testGroups, testName } from './test-groups.ts';
 
 const maxShownTests = 20;
@@ -31,6 +33,8 @@ export function gateSummary(verdict: GateVerdict, directory = '.'): string {
   );
   return fittingMarkdown([
     `## ${verdictIcons[conclusion]} ${escapedMarkdown(sentence)}`,
+    `**${escapedMarkdown(gateHeadline(verdict))}**`,
+    ...gateAdvice(verdict).map((line) => `To get a verdict: ${escapedMarkdown(line)}`),
     ...findings.map((line) => escapedMarkdown(line)),
     ...notes.map((note) => `Note: ${escapedMarkdown(note)}`),
     ...notValid.slice(0, maxShownTests).flatMap(testParts),

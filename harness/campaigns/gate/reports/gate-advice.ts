@@ -1,0 +1,50 @@
+// What to change so that a gate without a verdict gets one. Pure.
+
+import type { ChecklistItem } from '../../../../checkers/checklist.ts';
+import type { GateVerdict } from '../conclude-gate.ts';
+import type { TestOutcome } from '../test-outcome.ts';
+
+const maxLines = 5;
+const resume = 'run the rest with "faultline gate --resume"';
+
+/** Each line once. Empty if the gate is valid or invalid. */
+export function gateAdvice({
+  conclusion,
+  tests,
+  campaign,
+  missing,
+  checklist,
+  isRepetition,
+}: GateVerdict): readonly string[] {
+  if (conclusion === 'valid' || conclusion === 'violation') return [];
+  if (isRepetition) return [...new Set(tests.flatMap(({ attempt }) => attempt?.advice ?? []))];
+  if (conclusion === 'interrupted') return [resume];
+  const isSkipped = ({ state, testCase }: TestOutcome): boolean =>
+    state === 'not-run' && !checklist.some(({ name }) => name === testCase.name);
+  const open = (campaign?.verdict.checklist ?? []).filter(({ status }) => status === 'not-shown');
+  const isFuzzingOpen = checklist.some(({ name, status }) => name === 'fuzzing' && status === 'not-shown');
+  const lines = [
+    ...tests.filter((test) => !isSkipped(test)).flatMap((test) => adviceOnTest(test) ?? []),
+    ...open.map(adviceOnCampaign),
+    ...(isFuzzingOpen ? [resume] : []),
+    ...missing.map((what) => `the gate lacks ${what}: add such a test, or change the requirement`),
+  ];
+  return [...new Set(lines)].slice(0, maxLines);
+}
+
+function adviceOnTest({ state, attempt }: TestOutcome): string | undefined {
+  if (state === 'not-run') return `merge the results of all shards, raise --budget, or ${resume}`;
+  if (state === 'harness-failure') return `fix the harness failure, and then ${resume}`;
+  if (state !== 'unknown') return undefined;
+  return attempt?.advice ?? 'open the report of each unknown test, whose checklist says what it did not show';
+}
+
+function adviceOnCampaign({ kind, name, obstacle }: ChecklistItem): string {
+  if (obstacle !== undefined) return "find out in the campaign's report why some trials reached no verdict";
+  if (name === 'shards') return 'merge the results of all shards';
+  if (name === 'campaign') return resume;
+  if (name === 'trials') return 'fuzz for longer with --fuzz, or lower --min-trials';
+  if (kind === 'fault' || kind === 'target')
+    return `fuzz for longer with --fuzz, or leave the fault ${name} out of the campaign`;
+  return 'fuzz for longer with --fuzz';
+}

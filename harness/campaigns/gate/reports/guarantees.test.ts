@@ -1,0 +1,112 @@
+import { describe, expect, it } from 'vitest';
+import { type Checklist, met, notShown, violated } from '../../../../checkers/checklist.ts';
+import { campaignOf, invalidTrial, validTrial } from '../../fuzz/campaign.fixture.ts';
+import { concludeGate } from '../conclude-gate.ts';
+import { attempt, gateOf, testCase } from '../gate.fixture.ts';
+import type { Gate } from '../gate.ts';
+import { mergedGate } from '../merge-gates.ts';
+import { gateAdvice } from './gate-advice.ts';
+import { gateHeadline } from './gate-headline.ts';
+import { gatePage } from './gate-page.ts';
+import { gateText } from './gate-text.ts';
+import { guaranteesOf } from './guarantees.ts';
+
+const linearizable = { kind: 'check', name: 'linearizable' } as const;
+const noCrash = met({ kind: 'check', name: 'crashes' }, 'no crashes');
+const held: Checklist = [met(linearizable, '5 keys'), noCrash];
+const lost: Checklist = [violated(linearizable, 'k1 was lost'), noCrash];
+const commits = ['1a2b3c4d5e6f'];
+const test = (name: string) => testCase(name, { system: 'my-store' });
+const passed = [test('a'), attempt('valid', { checklist: held })] as const;
+const failed = [
+  test('b'),
+  attempt('violation', { checklist: lost, violations: [{ shape: 'lost-write', sentence: 'k1 was lost' }] }),
+] as const;
+const concluded = (gate: Gate) => concludeGate(gate, '2026-05-01');
+const rowsOf = (gate: Gate) =>
+  guaranteesOf(concluded(gate)).map(({ text, status, evidence }) => `${text} | ${status} | ${evidence}`);
+
+const campaign = campaignOf([
+  validTrial(1, { checklist: held }),
+  invalidTrial(2, 'lost-write', { checklist: lost, faults: ['power'] }),
+]);
+const fuzzed = gateOf([passed], { fuzz: {}, campaign, commits });
+
+describe('the guarantees of a gate', () => {
+  it('have one row each, which one violation decides', () => {
+    expect(rowsOf(gateOf([passed, failed]))).toEqual([
+      'Linearizability | violated | in 1 of 2 tests: k1 was lost',
+      'No crashes | met | in 2 tests',
+    ]);
+    expect(rowsOf(fuzzed).filter((row) => !row.includes('| met |'))).toEqual([
+      'Linearizability | violated | in fuzzing: k1 was lost (see runs/seed-2)',
+    ]);
+  });
+
+  it('do not call an accepted violation met', () => {
+    const expectedViolations = [{ signature: 'lost-write', reason: 'bug 7', until: '2027-01-01' }];
+    const gate = gateOf([passed, failed], { policy: { expectedViolations } });
+    expect(rowsOf(gate)[0]).toMatch(/^Linearizability \| accepted \| in 1 of 2 tests/);
+    expect(gateHeadline(concluded(gate))).toBe('my-store passed the gate, with known violations');
+  });
+
+  it('count a test that did not run, unless the budget left it out', () => {
+    const tests = [passed, [test('b'), undefined]] as const;
+    expect(rowsOf(gateOf(tests))[0]).toBe('Every run completes | not shown | in 1 test: not run');
+    expect(rowsOf(gateOf(tests, { ended: 'budget' })).join()).not.toContain('not shown');
+  });
+
+  it('close the terminal output', () => {
+    expect(
+      gateText(concluded(gateOf([passed, failed], { commits })), 'g')
+        .split('\n')
+        .slice(-6, -3),
+    ).toEqual([
+      'my-store at 1a2b3c4 loses writes in a test with partition faults',
+      '  ✗ Linearizability: violated in 1 of 2 tests',
+      '  ✓ 1 met: No crashes',
+    ]);
+  });
+});
+
+describe('the headline of a gate', () => {
+  it('names the system, the commit and what broke', () => {
+    expect(gateHeadline(concluded(fuzzed))).toBe('my-store at 1a2b3c4 loses writes after a power loss');
+    expect(gateHeadline(concluded(gateOf([passed], { commits })))).toBe(
+      'my-store at 1a2b3c4 passed the gate',
+    );
+  });
+
+  it('names every commit of merged shards, and none if one is unknown', () => {
+    const headline = (other: Partial<Gate>) =>
+      gateHeadline(
+        concluded(
+          mergedGate([
+            ['a', gateOf([passed], { commits })],
+            ['b', gateOf([passed], other)],
+          ]),
+        ),
+      );
+    expect(headline({ commits: ['fedcba987654 with uncommitted changes'] })).toBe(
+      'my-store at 1a2b3c4 and fedcba9 with uncommitted changes passed the gate',
+    );
+    expect(headline({})).toBe('my-store passed the gate');
+  });
+});
+
+it('an unknown gate says what to change, and a decided one does not', () => {
+  const checklist = [notShown({ kind: 'fault', name: 'kill' }, 'kill was never attempted')];
+  const few = campaignOf([validTrial(1)], { plan: { ...campaign.plan, minTrials: 10 } });
+  const gate = gateOf([[test('a'), attempt('unknown', { checklist, advice: 'use a longer --time-limit' })]], {
+    fuzz: {},
+    campaign: few,
+  });
+  const verdict = concluded(gate);
+  expect(gateHeadline(verdict)).toBe('No verdict on my-store');
+  expect(gateAdvice(verdict)).toEqual([
+    'use a longer --time-limit',
+    'fuzz for longer with --fuzz, or lower --min-trials',
+  ]);
+  expect(/<header.*<\/header>/s.exec(gatePage(gate, verdict))?.[0]).toContain('lower --min-trials');
+  expect(gateAdvice(concluded(fuzzed))).toEqual([]);
+});

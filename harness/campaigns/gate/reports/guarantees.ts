@@ -1,0 +1,135 @@
+// One row for each thing that a gate had to show, over all its tests and its campaign.
+
+import type { ChecklistItem, Goal } from '../../../../checkers/checklist.ts';
+import { plural } from '../../../../checkers/plural.ts';
+import { groupBy } from '../../../core/group-by.ts';
+import type { Campaign } from '../../fuzz/campaign.ts';
+import type { GateVerdict } from '../conclude-gate.ts';
+import { requirementsOf } from '../requirements.ts';
+import type { TestOutcome } from '../test-outcome.ts';
+
+/** From worst to best. `accepted`: violated, as `expectedViolations` allows. */
+const statuses = ['violated', 'not met', 'not shown', 'not checked', 'accepted', 'met'] as const;
+
+export interface Guarantee {
+  readonly text: string;
+  readonly status: (typeof statuses)[number];
+  readonly evidence: string;
+}
+
+interface Sighting extends Goal {
+  readonly status: Guarantee['status'];
+  readonly detail: string;
+  /** Absent for the campaign. */
+  readonly test?: TestOutcome;
+}
+
+const checkNames = new Map([
+  ['linearizable', 'Linearizability'],
+  ['crashes', 'No crashes'],
+  ['logs', 'No forbidden log lines'],
+  ['invariants', 'Node invariants'],
+  ['assertions', "The store's assertions"],
+  ['stats', 'Operations succeed'],
+]);
+
+/** In the order of the rows: what the system guarantees comes before what the tests covered. */
+const names: Readonly<Record<Goal['kind'], (name: string) => string>> = {
+  check: (name) => checkNames.get(name) ?? `The check "${name}"`,
+  property: (name) => `The property "${name}"`,
+  action: (name) => `The action "${name}"`,
+  recovery: () => 'Recovery after faults',
+  node: () => 'Every node comes back',
+  fault: (name) => `Fault ${name} takes effect`,
+  target: (name) => `Fault ${name} takes effect`,
+  call: () => 'Each kind of call succeeds',
+  overlap: () => 'Calls are tried during faults',
+  workload: (name) => `Workload ${name} reaches a verdict`,
+  run: (name) => (name === 'trials' ? 'Enough fuzz trials' : 'Every run completes'),
+};
+
+/** Worst first. */
+export function guaranteesOf({ tests, campaign, policy, checklist }: GateVerdict): readonly Guarantee[] {
+  // Tests that the gate skipped on purpose are not on its checklist.
+  const counted = tests.filter(
+    ({ state, testCase }) => state !== 'not-run' || checklist.some(({ name }) => name === testCase.name),
+  );
+  const sightings = [
+    ...counted.flatMap(sightingsInTest),
+    ...(campaign === undefined ? [] : sightingsInCampaign(campaign)),
+    ...checklist
+      .filter(({ kind, name }) => kind === 'run' && /^(?:fuzzing|gate)$/.test(name))
+      .map(sightingOf),
+  ];
+  const kinds = Object.keys(names);
+  sightings.sort((a, b) => kinds.indexOf(a.kind) - kinds.indexOf(b.kind));
+  const known = (campaign?.findings ?? []).flatMap(({ signature, accepted, trials }): Guarantee[] =>
+    accepted === undefined
+      ? []
+      : [
+          {
+            text: `Known finding ${signature}`,
+            status: 'accepted',
+            evidence: `in ${plural(trials, 'trial')}; ${accepted}`,
+          },
+        ],
+  );
+  const rows = [...groupBy(sightings, ({ kind, name }) => names[kind](name))].map(([text, group]) =>
+    combined(text, group, known.length > 0),
+  );
+  return [...rows, ...known, ...requirementsOf(policy, tests, campaign)].sort(
+    (a, b) => rankOf(a) - rankOf(b),
+  );
+}
+
+function rankOf({ status }: Pick<Guarantee, 'status'>): number {
+  return statuses.indexOf(status);
+}
+
+function sightingOf({ kind, name, status, detail }: ChecklistItem): Sighting {
+  return { kind, name, detail, status: status === 'not-shown' ? 'not shown' : status };
+}
+
+/** Thresholds have their own rows, as requirements. */
+function sightingsInTest(test: TestOutcome): readonly Sighting[] {
+  return test.checklist
+    .filter(({ kind, name }) => kind !== 'check' || name !== 'thresholds')
+    .map((item, i) => {
+      const recorded =
+        test.attempt?.checklist?.[i]?.status ?? (test.state === 'expected' ? 'violated' : 'met');
+      const isAccepted = item.status === 'met' && recorded === 'violated';
+      // A test of an earlier version has one item, which stands for all of its checks.
+      const isSummary =
+        item.kind === 'run' && recorded !== 'not-shown' && (isAccepted || item.status === 'violated');
+      return {
+        ...sightingOf(item),
+        test,
+        ...(isAccepted && { status: 'accepted' }),
+        ...(isSummary && { kind: 'check', name: test.testCase.workload }),
+      };
+    });
+}
+
+/** A campaign lists each finding beside the check that it violates. Here the check is enough. */
+function sightingsInCampaign({ verdict: { checklist = [] }, findings }: Campaign): readonly Sighting[] {
+  const isFinding = ({ kind, name }: Goal): boolean =>
+    kind === 'check' && !checkNames.has(name) && findings.some(({ signature }) => signature === name);
+  const others = checklist.filter((item) => item.status !== 'violated' || !isFinding(item));
+  return (others.some(({ status }) => status === 'violated') ? others : checklist).map(sightingOf);
+}
+
+/** The worst sighting decides, because every test and the campaign must meet their own lists. */
+function combined(text: string, group: readonly Sighting[], hasKnownFindings: boolean): Guarantee {
+  const worst = group.reduce((a, b) => (rankOf(b) < rankOf(a) ? b : a));
+  const { status, detail } = worst;
+  const alike = group.filter((sighting) => sighting.status === status);
+  const countTests = (some: readonly Sighting[]): number =>
+    new Set(some.flatMap(({ test }) => test ?? [])).size;
+  const [count, all] = [countTests(alike), countTests(group)];
+  const fuzzing = status === 'met' && hasKnownFindings ? 'fuzzing, apart from its known findings' : 'fuzzing';
+  const places = [
+    ...(count === 0 ? [] : [`${count === all ? '' : `${count} of `}${plural(all, 'test')}`]),
+    ...(alike.some(({ test }) => test === undefined) ? [fuzzing] : []),
+  ].join(' and ');
+  return { text, status, evidence: status === 'met' ? `in ${places}` : `in ${places}: ${detail}` };
+}
