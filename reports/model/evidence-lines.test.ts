@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { ownFrames } from './evidence-lines.ts';
+import type { Step } from '../../harness/run/observers/explanation.ts';
+import { evidenceLines, functionText, ownFrames } from './evidence-lines.ts';
 
 it.each([
   ['failure', 'store_abort serverPanic raft_assert_failed serverAssertWithInfo apply main', 'apply main'],
@@ -12,4 +13,39 @@ it.each([
   const stack = names.split(' ').map((name) => ({ function: name, isOwn: true as const }));
   const { frames } = ownFrames({ kind, time: 0, text: '', code: { stack, returned: [], elsewhere: [] } });
   expect(frames.map((frame) => frame.function).join(' ')).toBe(shown);
+});
+
+it.each([
+  ['go.etcd.io/etcd/embed.addCORSHeader', 'embed.addCORSHeader'],
+  ['go.etcd.io/raft/v3.(*raft).Step', 'raft.(*raft).Step'],
+  ['example.com/kv/v2/wal.Sync', 'wal.Sync'],
+  ['main.serve', 'main.serve'],
+])('%s keeps the name of its package', (name, shown) => {
+  expect(functionText({ function: name })).toBe(shown);
+});
+
+it('shows only the frames of a reply that another operation does not have', () => {
+  const frames = (names: string) =>
+    names.split(' ').map((name) => ({ function: name, isOwn: true as const }));
+  const reply = (time: number, stack: string, returned: string): Step => ({
+    time,
+    kind: 'message',
+    from: 'n1',
+    text: '',
+    code: { stack: frames(stack), returned: frames(returned), elsewhere: [] },
+  });
+  const [write, read] = [
+    reply(1, 'send put serve', 'cors propose'),
+    reply(2, 'send get serve', 'cors cache'),
+  ];
+  const linesWith = (...steps: Step[]) => {
+    const diagrams = steps.map((step) => ({ title: '', notes: [], steps: [step] }));
+    return evidenceLines(
+      { highlights: [{ text: 'n1 answered', step: read }], diagrams, gaps: [] },
+      '.',
+      80,
+    ).slice(2);
+  };
+  expect(linesWith(write, read)).toEqual(['  in get', '  after running cache']);
+  expect(linesWith(read)).toHaveLength(5);
 });

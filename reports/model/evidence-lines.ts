@@ -4,6 +4,7 @@ import { shellWords } from '../../harness/core/process/shell-words.ts';
 import type { Evidence, Frame, Step, StepCode } from '../../harness/run/observers/explanation.ts';
 import { safeLine, shortened } from '../text/safe-text.ts';
 import { wrappedText } from '../text/wrap-text.ts';
+import { isClientMessage, isSameStep } from './merged-steps.ts';
 
 const maxOwnFrames = 6;
 const maxLogLineLength = 240;
@@ -13,9 +14,10 @@ const failureHelper =
 const maxPathParts = 2;
 const maxNameLength = 120;
 
-/** Without Go's import path. */
+/** Of Go's import path only the package's name remains, which comes before a major version such as `/v3`. */
 export function functionText({ function: name }: Frame): string {
-  return shortened(safeLine(name.replace(/^[\w.~-]+(?:\/[\w.~%-]+)*\//, '')), maxNameLength);
+  const unversioned = name.replace(/^([\w.~%/-]+)\/v\d+(?=\.[^/]*$)/, '$1');
+  return shortened(safeLine(unversioned.replace(/^[\w.~-]+(?:\/[\w.~%-]+)*\//, '')), maxNameLength);
 }
 
 /** `server.go:31`; empty if the file is unknown. */
@@ -54,6 +56,33 @@ export function ownFrames({ kind, code }: Step): { frames: readonly Frame[]; hel
   return { frames: own.slice(first, first + maxOwnFrames), helpers: own.slice(0, first) };
 }
 
+/**
+ * The highlights, each with only the code that sets it apart. Every reply passes through the same handlers, so a frame says
+ * nothing if the other operations have it too. The stack of a write or a crash stays whole, as does a line of the user's project.
+ */
+export function distinctHighlights({ highlights, diagrams }: Evidence): Evidence['highlights'] {
+  return highlights.map(({ text, step }) => {
+    const { code } = step;
+    if (code === undefined) return { text, step };
+    const others = diagrams
+      .filter(({ steps }) => steps.length > 0 && !steps.some((each) => isSameStep(each, step)))
+      .map(({ steps }) =>
+        steps.flatMap(({ code: its }) => (its ? [...its.stack, ...its.returned, ...its.elsewhere] : [])),
+      )
+      .filter((frames) => frames.length > 0)
+      .map((frames) => new Set(frames.map(frameText)));
+    const isDistinct = (frame: Frame): boolean =>
+      others.length === 0 || others.some((frames) => !frames.has(frameText(frame)));
+    const innermost = code.stack.find(({ isOwn }) => isOwn);
+    const [returned, elsewhere] = [code.returned.filter(isDistinct), code.elsewhere.filter(isDistinct)];
+    const stack = code.stack.filter(
+      (frame) =>
+        !isClientMessage(step) || isDistinct(frame) || (frame === innermost && frame.source !== undefined),
+    );
+    return { text, step: { ...step, code: { stack, returned, elsewhere } } };
+  });
+}
+
 export function helpersText(helpers: readonly Frame[]): string {
   return `reported through ${helpers.toReversed().map(functionText).join(', ')}`;
 }
@@ -78,11 +107,9 @@ export function debugCommand(directory: string, moment: string): string {
 }
 
 /** Each paragraph begins with an empty line. */
-export function evidenceLines(
-  { highlights, logs = [], gaps }: Evidence,
-  directory: string,
-  width: number,
-): readonly string[] {
+export function evidenceLines(evidence: Evidence, directory: string, width: number): readonly string[] {
+  const { logs = [], gaps } = evidence;
+  const highlights = distinctHighlights(evidence);
   const paragraph = (text: string): string[] => ['', wrappedText(safeLine(text), width)];
   const moment = highlights.find(({ step }) => step.code !== undefined)?.step.moment;
   return [

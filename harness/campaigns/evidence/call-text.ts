@@ -8,22 +8,35 @@ import { type ClientOperation, mentionAt } from './client-operations.ts';
 const maxPreview = 56;
 /** How many bytes a preview shows before the operation's key. */
 const lead = 12;
+const binaryRun = /[^\r\n\t -~]+/;
+/** Shorter text turns up in binary data by chance. */
+const minReadable = 8;
 
 /** Shows the part of the bytes that names the operation, and of HTTP only the first line and the body. */
 export function previewOf({ bytes, size, mask }: Transfer | FileWrite, operation?: ClientOperation): string {
   const [, line, body = ''] = /^([^\r\n]*\bHTTP\/1\.\d[^\r\n]*)\r\n.*?\r\n\r\n(.*)$/s.exec(bytes) ?? [];
   const essence = line === undefined ? bytes : `${line.replace(/ ?HTTP\/1\.\d ?/, '')} ${body}`;
-  const text = (mask?.(essence) ?? essence)
-    .replace(/[\r\n\t ]+/g, ' ')
-    .replace(/[^ -~]+/g, '·')
-    .replace(/·[ ·]+/g, '·')
-    .trim();
+  const masked = mask?.(essence) ?? essence;
+  const isBinary = binaryRun.test(essence);
+  const text = (isBinary ? readableParts(masked, operation) : masked).replace(/[\r\n\t ]+/g, ' ').trim();
+  if (text === '') return plural(size, 'byte');
   const mention = operation === undefined ? -1 : mentionAt(operation, text);
-  const isBinary = /[^\r\n\t -~]/.test(essence);
-  if (text === '' || (isBinary && mention < 0 && !/\w{4}/.test(text))) return plural(size, 'byte');
   const start = mention + lead * 2 > maxPreview && text.length > maxPreview ? mention - lead : 0;
   const shown = `${start > 0 ? '…' : ''}${text.slice(start, start + maxPreview)}${text.length > start + maxPreview ? '…' : ''}`;
   return isBinary ? `${shown} (${plural(size, 'byte')})` : shown;
+}
+
+/** The words in binary data, and the operation's key and value if it has both. */
+function readableParts(bytes: string, operation: ClientOperation | undefined): string {
+  const needles = operation !== undefined && mentionAt(operation, bytes) >= 0 ? operation.needles : [];
+  const parts = bytes.split(binaryRun).flatMap((run) => {
+    if (run.trim().length >= minReadable && /[a-z]{4}|[A-Z]{4}/.test(run)) return run.trim();
+    return needles.flatMap(({ key, value }) => [
+      ...(key !== undefined && run.includes(key) ? [key] : []),
+      ...(run.trim() === value ? [value] : []),
+    ]);
+  });
+  return [...new Set(parts)].join('·');
 }
 
 /** Relative to the node's directory, if it is there. */

@@ -38,9 +38,15 @@ export class ClientExchanges {
   of(operation: ClientOperation): Exchange {
     const [main = [], ...tied] = this.#bestOf(operation);
     const taken = new Set(this.rivalsOf(operation).map((rival) => this.#bestOf(rival)[0]?.[0]?.connection));
-    const isShared = tied.length > 0 || taken.has(main[0]?.connection);
-    const isMentioned = (transfer: Transfer): boolean =>
-      transfer.kind === 'send' && mentionAt(operation, transfer.bytes) >= 0;
+    const isMentioned = this.#isRequestOf(operation);
+    // A pool may hand the connection to a waiting operation after this one's reply.
+    const isExclusive =
+      hasValue(operation) &&
+      main.length > 1 &&
+      main.every((each, i) =>
+        i === 0 ? isMentioned(each) : each.kind === 'receive' && each.time === operation.to,
+      );
+    const isShared = tied.length > 0 || (taken.has(main[0]?.connection) && !isExclusive);
     // A client may follow a redirect or retry on another connection.
     const others = this.#conversations(operation).filter(
       (each) =>
@@ -49,7 +55,10 @@ export class ClientExchanges {
         !taken.has(each[0]?.connection) &&
         each.some(isMentioned),
     );
-    const request = main.find(isMentioned) ?? main[0];
+    const rivals = this.rivalsOf(operation);
+    const isAnonymous = ({ kind, bytes }: Transfer): boolean =>
+      kind === 'send' && !rivals.some((rival) => mentionAt(rival, bytes) >= 0);
+    const request = main.find(isMentioned) ?? main.find(isAnonymous);
     const own = isShared
       ? main.filter((each) => each === request || (each.kind === 'receive' && each.time === operation.to))
       : main;
@@ -61,12 +70,22 @@ export class ClientExchanges {
     };
   }
 
+  /** A read's key is also in the requests of writes. */
+  #isRequestOf(operation: ClientOperation): (transfer: Transfer) => boolean {
+    const writes = hasValue(operation) ? [] : this.rivalsOf(operation).filter(hasValue);
+    return ({ kind, bytes }) =>
+      kind === 'send' &&
+      mentionAt(operation, bytes) >= 0 &&
+      !writes.some((write) => mentionAt(write, bytes) >= 0);
+  }
+
   #bestOf(operation: ClientOperation): readonly Conversation[] {
     let best = this.#best.get(operation);
     if (best === undefined) {
+      const isRequest = this.#isRequestOf(operation);
       const scored = this.#conversations(operation).map((each) => ({
         each,
-        score: scoreOf(each, operation),
+        score: scoreOf(each, operation, each.some(isRequest)),
       }));
       const top = Math.max(minScore, ...scored.map(({ score }) => score));
       best = scored.filter(({ score }) => score === top).map(({ each }) => each);
@@ -92,12 +111,12 @@ export class ClientExchanges {
 const weights = { endsWithIt: 8, mentionsIt: 4, startsWithIt: 2, isAtItsNode: 1 };
 const minScore = weights.startsWithIt + weights.isAtItsNode;
 
-function scoreOf(conversation: Conversation, operation: ClientOperation): number {
+function scoreOf(conversation: Conversation, operation: ClientOperation, mentionsIt: boolean): number {
   const [first, last] = [conversation[0], conversation.at(-1)];
   const isUnanswered = operation.outcome === 'info' && last?.kind === 'send';
   const facts: Record<keyof typeof weights, boolean> = {
     endsWithIt: last?.kind === 'receive' && last.time === operation.to,
-    mentionsIt: conversation.some(({ kind, bytes }) => kind === 'send' && mentionAt(operation, bytes) >= 0),
+    mentionsIt,
     startsWithIt: first?.time === operation.from,
     isAtItsNode: first?.peer === operation.node,
   };

@@ -84,13 +84,15 @@ export function mentionAt({ needles }: ClientOperation, bytes: string): number {
   return -1;
 }
 
-/** Ignores the text within a longer number: `k1` is not in `k12`. */
+/** Ignores the text within a longer number: `k1` is not in `k12`, and `1` is not in `HTTP/1.1` or `10.0.0.1`. */
 function occurrences(text: string, bytes: string): readonly number[] {
   if (text === '') return [];
   const wanted = Buffer.from(text).toString('latin1');
-  const joins = (left = '', right = ''): boolean => /\d/.test(left) && /\d/.test(right);
+  const isPartOfNumber = (from: number, to: number): boolean =>
+    (/^\d/.test(wanted) && /\d\.?$/.test(bytes.slice(Math.max(0, from - 2), from))) ||
+    (/\d$/.test(wanted) && /^\.?\d/.test(bytes.slice(to, to + 2)));
   const found: number[] = [];
   for (let at = bytes.indexOf(wanted); at !== -1; at = bytes.indexOf(wanted, at + 1))
-    if (!joins(bytes[at - 1], wanted[0]) && !joins(wanted.at(-1), bytes[at + wanted.length])) found.push(at);
+    if (!isPartOfNumber(at, at + wanted.length)) found.push(at);
   return found;
 }

@@ -18,12 +18,13 @@ const maxReturned = 6;
 
 const hasOwnCode = (frames: readonly Frame[]): boolean => frames.some(({ isOwn }) => isOwn);
 
-/** Undefined if nothing is known. */
+/** Undefined if nothing is known. `others` are the operations to compare it with. */
 export function codeOfCall(
   call: Call,
   followed: FollowedOperation | undefined,
   traffic: Traffic,
   stacks: Stacks,
+  others: readonly FollowedOperation[],
 ): StepCode | undefined {
   const captured =
     [...stacks].find(([event]) => event.kind === 'capture' && event.event === call.id)?.[1] ?? [];
@@ -52,8 +53,28 @@ export function codeOfCall(
   const returned = outermost(ran, stack);
   const busy = new Set(foreign.map(taskOf));
   const helping = inProcess.filter(({ entry }) => entry.task !== call.task && !busy.has(taskOf(entry)));
-  const elsewhere = isReply(call) ? outermost(helping, [...stack, ...returned]) : [];
+  const elsewhere = isReply(call)
+    ? outermost(helping, [...stack, ...returned, ...ranDuringAll(others, stacks)])
+    : [];
   return stack.length + returned.length + elsewhere.length === 0 ? undefined : { stack, returned, elsewhere };
+}
+
+/** The functions that ran in the replying process during every one of these operations, and so set no other one apart. */
+function ranDuringAll(operations: readonly FollowedOperation[], stacks: Stacks): readonly Frame[] {
+  const [first = [], ...rest] = operations.flatMap(({ operation, calls }) => {
+    const reply = [...calls.keys()].findLast(isReply);
+    const entered = [...stacks].filter(
+      ([entry]) =>
+        entry.kind === 'entry' &&
+        entry.node === reply?.node &&
+        entry.process === reply.process &&
+        entry.time >= operation.from &&
+        entry.time < reply.time,
+    );
+    return entered.length === 0 ? [] : [entered.flatMap(([, frames]) => frames.slice(0, 1))];
+  });
+  const names = rest.map((frames) => new Set(frames.map((frame) => frame.function)));
+  return first.filter((frame) => names.every((each) => each.has(frame.function)));
 }
 
 /** The call with which the store handed a message to Go's libraries. */

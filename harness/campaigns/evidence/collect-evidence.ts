@@ -3,6 +3,7 @@
 
 import { plural } from '../../../checkers/plural.ts';
 import { capitalized } from '../../../reports/model/describe-violation.ts';
+import { isClientMessage } from '../../../reports/model/merged-steps.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
 import type { TestRun } from '../../run/finished-run.ts';
@@ -17,7 +18,8 @@ import type { FollowedOperation } from './follow-operation.ts';
 import { type CallStep, stepOf, stepsOf } from './steps.ts';
 import { Tracker, type Trail } from './trail.ts';
 
-const maxSteps = 24;
+const maxCertainSteps = 24;
+const maxUncertainSteps = 12;
 const maxStacks = 60;
 /** How long before the violation the journal's payloads are still read. */
 const maxLookBack = 60_000 * nanosPerMs;
@@ -41,14 +43,17 @@ export async function collectEvidence(
   const trail = new Tracker(run, journal).trailOf(violation);
   const { traffic, moments, operations } = trail;
   const diagrams = operations.map((followed) => ({ followed, ...shownSteps(followed, trail) }));
+  const steps = diagrams.flatMap((diagram) => diagram.steps);
+  // Replies come early, because their stacks are compared with each other.
   const calls = [
     ...moments.map(({ call }) => call),
-    ...diagrams.flatMap(({ steps }) => steps.flatMap(({ call }) => call ?? [])),
+    ...[...steps.filter(({ step }) => isClientMessage(step)), ...steps].flatMap(({ call }) => call ?? []),
   ];
   const captured = [...new Set(calls)].filter(({ node }) => node !== clientMachine).slice(0, maxStacks);
   const { stacks, gaps } = await captureStacks(captured, trail, journal, inspector);
   const withCode = ({ step, call }: CallStep, followed: FollowedOperation | undefined): Step => {
-    const code = call && codeOfCall(call, followed, traffic, stacks);
+    const others = operations.filter((each) => each !== followed);
+    const code = call && codeOfCall(call, followed, traffic, stacks, others);
     if (call === undefined || code === undefined) return step;
     const quoted = (frames: readonly Frame[]): Frame[] => withSources(frames, call, journal);
     return {
@@ -61,39 +66,39 @@ export async function collectEvidence(
       text,
       step: withCode({ step: stepOf(call, traffic, followed), call }, followed),
     })),
-    diagrams: diagrams.map(({ followed, steps, omitted }) => ({
+    diagrams: diagrams.map(({ followed, steps: own, omitted }) => ({
       title: capitalized(trail.nameOf(followed)),
-      steps: steps.map((step) => withCode(step, followed)),
+      steps: own.map((step) => withCode(step, followed)),
       notes: notesOn(followed, omitted),
     })),
     gaps: [...gaps],
   };
 }
 
-/** The first steps, and those that matter. */
+/** The requests and replies, the steps that matter, and the first of the certain and of the uncertain ones. */
 function shownSteps(
   followed: FollowedOperation,
   { traffic, until, moments }: Trail,
 ): { steps: readonly CallStep[]; omitted: number } {
   const all = stepsOf(followed, traffic, until);
+  const first = new Set([
+    ...all.filter(({ step }) => !step.isUncertain).slice(0, maxCertainSteps),
+    ...all.filter(({ step }) => step.isUncertain).slice(0, maxUncertainSteps),
+    ...all.filter(({ step }) => isClientMessage(step)).slice(-maxCertainSteps),
+  ]);
   const steps = all.filter(
-    ({ step, call }, index) =>
-      index < maxSteps ||
-      step.kind === 'failure' ||
-      (step.kind === 'message' && step.to === undefined && index === all.length - 1) ||
-      moments.some((moment) => moment.call === call),
+    (each) =>
+      first.has(each) || each.step.kind === 'failure' || moments.some(({ call }) => call === each.call),
   );
   return { steps, omitted: all.length - steps.length };
 }
 
-function notesOn({ exchange, calls }: FollowedOperation, omitted: number): string[] {
+function notesOn({ exchange }: FollowedOperation, omitted: number): string[] {
   return [
     exchange.requests.length === 0 && 'No request of this operation was found on the network.',
     exchange.isShared &&
       'Other operations used the same connection at that time, so the request and the reply may be theirs.',
-    [...calls.values()].includes('uncertain') &&
-      'Steps with a question mark may belong to another operation.',
-    omitted > 0 && `The diagram omits ${plural(omitted, 'later step')}.`,
+    omitted > 0 && `It had ${plural(omitted, 'more step')} than are shown.`,
   ].filter((note) => note !== false);
 }
 

@@ -280,3 +280,29 @@ it("finds the store's crash after an earlier one, and among a start script's fai
   });
   expect(claimsOf(trail)).toEqual([{ text: 'db exits with an error', time: 40 }]);
 });
+
+it.each([
+  ['on a connection of its own', 2],
+  ["on the read's connection", 1],
+])("does not take a concurrent read's request for that of a write %s", (_, connection) => {
+  const [read, written] = [
+    { process: 0, node: 'db', f: 'read', key: 'k3' },
+    { process: 1, node: 'db', f: 'write', key: 'k3', value: 1 },
+  ];
+  const history = History.of([
+    { ...read, type: 'invoke', time: 10 },
+    { ...written, type: 'invoke', time: 10 },
+    { ...read, type: 'ok', time: 40 },
+    { ...written, type: 'ok', time: 80 },
+  ]);
+  const activity = [
+    ...transfer(10, 20, 1, 'GET /k3 HTTP/1.1\r\nhost: 10.0.0.1\r\n\r\n', true),
+    ...transfer(30, 40, 1, 'null', false),
+    ...transfer(50, 60, connection, 'PUT /k3?1 HTTP/1.1\r\nhost: 10.0.0.1\r\n\r\n', true),
+    ...transfer(70, 80, connection, 'done', false),
+  ];
+  const tracker = new Tracker(runOf(history, { plan: { nodes: ['db'] } }), { activity, programs: [] });
+  const requestsOf = (number: number) =>
+    tracker.followNumbered(number)?.exchange.requests.map(({ bytes }) => bytes.slice(0, 3));
+  expect([requestsOf(1), requestsOf(2)]).toEqual([['GET'], ['PUT']]);
+});

@@ -21,7 +21,7 @@ const codeSchema = v.object({
   stack: v.array(frameSchema),
   /** The store's functions that ran for the operation before this step and had returned, in order. */
   returned: v.array(frameSchema),
-  /** For a reply: the store's functions that other threads ran since the request, except threads with I/O for other operations. */
+  /** For a reply: the store's functions that other threads ran since the request, except threads with I/O for other operations, and functions that ran for all of them. */
   elsewhere: v.optional(v.array(frameSchema), []),
 });
 

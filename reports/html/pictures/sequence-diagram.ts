@@ -1,13 +1,14 @@
-// The steps of one operation as a sequence diagram: a column for the client and each node, and a numbered row for each step.
+// A sequence diagram: a column for the clients and for each node, and a row for each step, with its time and its operation.
 
 import type { Step } from '../../../harness/run/observers/explanation.ts';
+import type { MergedStep } from '../../model/merged-steps.ts';
 import { sequenceLabels } from '../../text/time-text.ts';
 import { type Html, html, svgProse } from '../escape.ts';
 import { type Color, paint } from '../palette.ts';
 import { fitting } from './fault-bands.ts';
 import { drawing, frame, place, scrolling } from './time-axis.ts';
 
-const left = 130;
+const left = 190;
 const top = 34;
 const rowHeight = 30;
 const maxColumnWidth = 400;
@@ -15,9 +16,15 @@ const maxColumnWidth = 400;
 const minLastWidth = 330;
 const characterWidth = 6.7;
 
-export function sequenceDiagram(title: string, steps: readonly Step[]): Html {
+export function sequenceDiagram(merged: readonly MergedStep[]): Html {
+  const steps = merged.map(({ step }) => step);
   const nodes = steps.flatMap(({ kind, from, to }) => (kind === 'message' ? [from, to] : [from]));
-  const columns = [...new Set([undefined, ...nodes])];
+  const columns = [
+    undefined,
+    ...[...new Set(nodes.flatMap((node) => node ?? []))].sort((a, b) =>
+      a.localeCompare(b, 'en', { numeric: true }),
+    ),
+  ];
   const columnWidth = Math.min(
     maxColumnWidth,
     (frame.width - left - minLastWidth) / Math.max(1, columns.length - 1),
@@ -27,14 +34,15 @@ export function sequenceDiagram(title: string, steps: readonly Step[]): Html {
   const times = sequenceLabels(steps.map(({ time }) => time));
   const lifelines = columns.map(
     (node) =>
-      html`<text x="${place(x(node))}" y="16" text-anchor="middle" font-size="13" font-weight="600" ${paint({ fill: 'text' })}>${svgProse(fitting(node ?? 'client', Math.floor(columnWidth / 8)))}</text><path d="M${place(x(node))} 24V${height}" ${paint({ stroke: 'edge' })}/>`,
+      html`<text x="${place(x(node))}" y="16" text-anchor="middle" font-size="13" font-weight="600" ${paint({ fill: 'text' })}>${svgProse(fitting(node ?? 'clients', Math.floor(columnWidth / 8)))}</text><path d="M${place(x(node))} 24V${height}" ${paint({ stroke: 'edge' })}/>`,
   );
-  const rows = steps.map((step, index) => {
+  const rows = merged.map(({ step, operations }, index) => {
     const y = top + index * rowHeight + 20;
-    return html`<g><title>${step.text}</title><text x="22" y="${y}" text-anchor="end" font-weight="600" ${paint({ fill: 'text' })}>${index + 1}</text><text x="92" y="${y}" text-anchor="end" ${paint({ fill: 'muted' })}>${times[index]}</text>${step.kind === 'message' ? arrow(step, x(step.from), x(step.to), y) : mark(step, x(step.from), y)}</g>`;
+    return html`<g><title>${step.text}</title><text x="84" y="${y}" font-weight="600" ${paint({ fill: 'text' })}>${fitting(operations.join(', '), 12)}</text><text x="70" y="${y}" text-anchor="end" ${paint({ fill: 'muted' })}>${times[index]}</text>${step.kind === 'message' ? arrow(step, x(step.from), x(step.to), y) : mark(step, x(step.from), y)}</g>`;
   });
-  const label = `Sequence diagram: ${title}`;
-  return scrolling(label, drawing(label, frame.width, height, html`${lifelines}${rows}`));
+  const label = 'Sequence diagram of the operations';
+  const heading = html`<text x="84" y="16" font-size="11" ${paint({ fill: 'muted' })}>operation</text>`;
+  return scrolling(label, drawing(label, frame.width, height, html`${heading}${lifelines}${rows}`));
 }
 
 function arrow(step: Step, from: number, to: number, y: number): Html {

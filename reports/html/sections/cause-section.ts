@@ -1,10 +1,11 @@
 // The cause that `faultline why` found: the steps that reproduce the violation, the code at the moments that matter, and what each
 // operation did in the nodes.
 
-import type { Diagram, Explanation, Frame, Step } from '../../../harness/run/observers/explanation.ts';
+import type { Explanation, Frame, Step } from '../../../harness/run/observers/explanation.ts';
 import { asSentence } from '../../model/describe-violation.ts';
 import {
   debugCommand,
+  distinctHighlights,
   frameText,
   functionText,
   helpersText,
@@ -14,6 +15,7 @@ import {
   ownFrames,
   withShortPath,
 } from '../../model/evidence-lines.ts';
+import { type MergedStep, mergedSteps } from '../../model/merged-steps.ts';
 import { shortened } from '../../text/safe-text.ts';
 import { code, commandBlock, type Html, html, prose } from '../escape.ts';
 import { folded } from '../folded.ts';
@@ -24,45 +26,47 @@ import { guarded } from '../section.ts';
 export function causeSection({ run }: RunView): Html | undefined {
   const explanation = run.watched?.explanation;
   if (explanation === undefined) return undefined;
-  const { sentence, highlights, logs = [], gaps } = explanation;
+  const { sentence, logs = [], gaps } = explanation;
   return html`<p class="lead"><strong>${prose(asSentence(shortened(sentence, 1_000)))}</strong></p>
-${highlights.map(({ text, step }) => html`<div class="moment"><p>${prose(asSentence(text))}</p>${ownCode(step)}</div>`)}
+${distinctHighlights(explanation).map(({ text, step }) => html`<div class="moment"><p>${prose(asSentence(text))}</p>${ownCode(step)}</div>`)}
 ${logs.map(({ title, lines }) => html`<p>${prose(title)}:</p><pre tabindex="0"><bdi>${lines.map(logLineText).join('\n')}</bdi></pre>`)}${gaps.map((gap) => html`<p class="quiet">${prose(gap)}</p>`)}`;
 }
 
 export function stepsSection({ run }: RunView): Html | undefined {
   const explanation = run.watched?.explanation;
   if (explanation === undefined) return undefined;
-  const { diagrams, highlights } = explanation;
-  const shown = new Set(diagrams.flatMap(({ steps }) => steps.map(({ moment }) => moment)));
-  const others = highlights
-    .map(({ step }) => step)
-    .filter(({ moment }) => moment === undefined || !shown.has(moment));
-  if (diagrams.length + others.length === 0) return undefined;
-  return html`${diagrams.map((diagram) => guarded(() => operation(diagram, explanation)))}
-${others.length === 0 ? undefined : html`<h3>Other steps</h3>${stepList(others, explanation)}`}`;
+  const { diagrams } = explanation;
+  const all = mergedSteps(explanation);
+  if (diagrams.length + all.length === 0) return undefined;
+  const drawn = all.filter(({ isEssential }) => isEssential);
+  const hidden = all.length - drawn.length;
+  const operations = diagrams.map(
+    ({ title, notes }) =>
+      html`<li><strong>${prose(title)}</strong> <span class="quiet">${prose(notes.join(' '))}</span></li>`,
+  );
+  const summary = `All steps with their stacks and debugger commands${hidden === 0 ? '' : `, including ${hidden} that the diagram leaves out`}`;
+  return html`${operations.length === 0 ? undefined : html`<ul class="plain">${operations}</ul>`}
+${drawn.length === 0 ? undefined : guarded(() => sequenceDiagram(drawn))}
+${drawn.some(({ step }) => step.isUncertain) ? html`<p class="quiet">A step with a question mark may belong to another operation.</p>` : undefined}
+${all.length === 0 ? undefined : folded(summary, stepList(all, explanation))}`;
 }
 
-function operation({ title, steps, notes }: Diagram, explanation: Explanation): Html {
-  return html`<h3>${prose(title)}</h3>
-${steps.length === 0 ? undefined : sequenceDiagram(title, steps)}
-${notes.length === 0 ? undefined : html`<p class="quiet">${prose(notes.join(' '))}</p>`}
-${steps.length === 0 ? undefined : folded('The stack and the debugger command of each step', stepList(steps, explanation))}`;
-}
-
-function stepList(steps: readonly Step[], { directory }: Explanation): Html {
-  const items = steps.map(({ kind, from = 'client', to = 'client', text, code: ran, moment }) => {
+function stepList(steps: readonly MergedStep[], { directory }: Explanation): Html {
+  const items = steps.map(({ step, operations }) => {
+    const { kind, from = 'client', to = 'client', text, code: ran, moment, isUncertain } = step;
+    const owner =
+      operations.length === 0 ? '' : ` (${isUncertain ? 'perhaps ' : ''}operation ${operations.join(', ')})`;
     const lines = ran && [
       ...ran.stack.map(frameText),
       ...otherFunctions(ran).flatMap(({ label, frames }) =>
         frames.map((frame) => `${label} ${frameText(frame)}`),
       ),
     ];
-    return html`<li><strong>${prose(kind === 'message' ? `${from} → ${to}` : from)}</strong>: ${prose(text)}
+    return html`<li><strong>${prose(kind === 'message' ? `${from} → ${to}` : from)}</strong>: ${prose(text)}<span class="quiet">${owner}</span>
 ${lines && html`<pre tabindex="0"><bdi>${lines.join('\n')}</bdi></pre>`}
 ${moment === undefined ? undefined : commandBlock(debugCommand(directory, moment))}</li>`;
   });
-  return html`<ol>${items}</ol>`;
+  return html`<ul>${items}</ul>`;
 }
 
 function ownCode(step: Step): Html | undefined {
