@@ -2,6 +2,7 @@
 // code involved (for a simulated store) or how often they reproduce it.
 
 import { plural } from '../../checkers/plural.ts';
+import { citedActionLines } from '../../reports/model/cited-actions.ts';
 import { evidenceLines } from '../../reports/model/evidence-lines.ts';
 import { safeLine, singleLine } from '../../reports/text/safe-text.ts';
 import { wrappedText } from '../../reports/text/wrap-text.ts';
@@ -199,6 +200,8 @@ async function printCause(
 }
 
 async function printEvidence(answer: Answer, signal: AbortSignal): Promise<void> {
+  const cited = citedActionLines(answer.run, signatureOf(answer.violation ?? {}));
+  if (cited.length > 0) print(['', ...cited.map(singleLine)].join('\n'));
   const lines = evidenceLines(await addEvidence(answer, signal), answer.directory, outputWidth());
   if (lines.length > 0) print(lines.join('\n'));
 }

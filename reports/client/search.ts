@@ -55,7 +55,7 @@ function predicateOf(term: string, operations: Operations): Predicate | string {
 
 /** A number matches only itself. Other text may be anywhere in a value. */
 function contains(data: OpData, text: string): boolean {
-  return typeof data.value === 'number'
-    ? String(data.value) === text
-    : JSON.stringify(Object.values(data)).includes(text);
+  if (typeof data.value === 'number') return String(data.value) === text;
+  const json = JSON.stringify(Object.values(data));
+  return json.includes(text) && (!/^\d+$/.test(text) || json.split(/\D+/).includes(text));
 }

@@ -11,6 +11,11 @@ export function operationAddress(history: History, id: number): string {
   return numberAddress(operationNumber(history, id));
 }
 
+/** The address that selects the operation among all others. */
+export function timelineAddress(history: History, id: number): string {
+  return formatAddress({ op: operationNumber(history, id) });
+}
+
 function numberAddress(op: number): string {
   return formatAddress({ op, isKeyView: true });
 }
