@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { clockOf } from '../../reports/model/log-times.ts';
 import { historyBegan, LogParts, logWindows } from '../../reports/model/node-logs.ts';
 import type { TestRun } from '../run/finished-run.ts';
-import { readExplanation } from '../run/observers/explanation.ts';
+import { readExplanation, readMinimized } from '../run/observers/explanation.ts';
 import { readMarks } from '../run/observers/node-marks.ts';
 import { readPointOfNoReturn } from '../run/observers/point-of-no-return.ts';
 import type { LeaderLine } from '../run/observers/watch-leaders.ts';
@@ -32,9 +32,11 @@ export async function readWatchedNodes(
       began && (await Promise.all(run.plan.nodes.map((node) => readMarks(directory, node, began.ms))));
     const pointOfNoReturn = await readPointOfNoReturn(directory, warn);
     const explanation = await readExplanation(directory, warn);
+    const minimized = await readMinimized(directory, warn);
     return {
       leaders,
       logs,
+      ...(minimized && { minimized }),
       ...(explanation && { explanation }),
       ...(statuses && { statuses }),
       ...(messages.length > 0 && { messages }),

@@ -18,6 +18,7 @@ import { explainRun, type MinimalRun } from '../campaigns/why/exact/explain-run.
 import { Rerunner } from '../campaigns/why/exact/rerunner.ts';
 import { type Cause, findCause } from '../campaigns/why/find-cause.ts';
 import { kindsOfRun, violationSentence } from '../campaigns/why/finding-of-run.ts';
+import { linkCause, type OriginalRun } from '../campaigns/why/link-cause.ts';
 import { type Answer, addEvidence, saveCause } from '../campaigns/why/save-cause.ts';
 import { TrialRuns } from '../campaigns/why/trial-runs.ts';
 import { traitsOf } from '../core/environment-traits.ts';
@@ -95,6 +96,7 @@ export async function whyCommand(
     const explained = await explainRun(run, options);
     if (explained.outcome === 'explained') {
       await printMinimalRun(explained, signal, interruption.signal);
+      await showOnOriginalPage({ directory: path, run }, explained.directory);
       if (args.bisect) printParagraph(await bisectRun(explained, options));
       return exitCodes.violation;
     }
@@ -125,6 +127,7 @@ export async function whyCommand(
   if (cause === undefined)
     return notSeenAgain(run, trials.runs + Number(isExact), interruption.by() !== undefined);
   await printCause(cause, trials, interruption.signal, { isExact, focus: run.focus });
+  await showOnOriginalPage({ directory: path, run }, cause.shown.directory);
   return exitCodes.violation;
 }
 
@@ -204,6 +207,15 @@ async function printEvidence(answer: Answer, signal: AbortSignal): Promise<void>
   if (cited.length > 0) print(['', ...cited.map(singleLine)].join('\n'));
   const lines = evidenceLines(await addEvidence(answer, signal), answer.directory, outputWidth());
   if (lines.length > 0) print(lines.join('\n'));
+}
+
+/** The original run may be read-only, such as an artifact from CI. */
+async function showOnOriginalPage(original: OriginalRun, minimized: string): Promise<void> {
+  await linkCause(original, minimized).catch(({ message }: Error) => {
+    process.stderr.write(
+      `${singleLine(`The cause could not be added to the report in ${original.directory}: ${message}`)}\n`,
+    );
+  });
 }
 
 function printParagraph(text: string): void {

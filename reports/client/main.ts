@@ -8,6 +8,7 @@ import { addDownloadButtons } from './downloads.ts';
 import { createElement } from './elements.ts';
 import { Explorer } from './explorer.ts';
 import { openLinkedSections } from './open-section.ts';
+import { completeWhyCommand } from './why-command.ts';
 
 async function unpack(element: HTMLElement): Promise<Operations> {
   const packed = atob(element.textContent?.trim() ?? '');
@@ -32,6 +33,7 @@ async function main(): Promise<void> {
   addCopyButtons();
   openLinkedSections();
   scrollToCulprits();
+  completeWhyCommand();
   const host = document.getElementById('explorer');
   const overview = document.getElementById('whole-run');
   const data = document.getElementById('operations-data');

@@ -23,6 +23,8 @@ h1 .capital::first-letter{text-transform:uppercase}
 h1 .story{margin-top:6px;font-size:17px;line-height:1.5;font-weight:400;max-width:92ch}
 .banner .warnings{margin:16px 0 0;padding:8px 16px;background:var(--infoTint);border:1px solid var(--info);border-radius:8px}
 .banner .facts{margin-top:18px}
+.next{margin:14px 0 0}
+.next code{user-select:all}
 .warnings details{margin:2px 0 0}
 .warnings>li+li{margin-top:4px}
 .facts{display:flex;flex-wrap:wrap;gap:8px 34px;margin:0}
@@ -212,7 +214,7 @@ const print = `
 @media print{
 body{zoom:.7;background:var(--surface)}
 .page{padding:0;max-width:none}
-nav,#saves,.tools,#explorer-operations,.copied button{display:none}
+nav,.next,#saves,.tools,#explorer-operations,.copied button{display:none}
 li,p,ul,ol{margin-top:2px;margin-bottom:2px}
 .below{display:block;margin:0}
 section,.banner{border:0;border-top:1px solid var(--border);border-radius:0;padding:8px 0;margin:0}

@@ -12,7 +12,8 @@ import { isImported } from './run-facts.ts';
 /** One sentence for each cause, the most likely first. */
 export function hypotheses(run: TestRun, counterexample: Counterexample, states: NodeStates): string[] {
   // What `why` has observed needs no guesses beside it.
-  if ((run.watched?.explanation?.highlights.length ?? 0) > 0) return [];
+  const explanation = run.watched?.explanation ?? run.watched?.minimized?.explanation;
+  if ((explanation?.highlights.length ?? 0) > 0) return [];
   // A record that a consumer missed may still be in the log, and so may an event that a watch missed.
   const isWatch =
     run.plan.model === 'kv' && ['watch', 'poll'].includes(run.history.f(counterexample.culprit));

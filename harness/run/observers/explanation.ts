@@ -1,10 +1,13 @@
-// The file in which `faultline why` saves a violation's cause and the evidence for it, for the run's reports.
+// The files in which `faultline why` saves a violation's cause and the evidence for it, for the reports of the minimized run and
+// of the original one.
 
 import { readFile } from 'node:fs/promises';
 import * as v from 'valibot';
 import { fileInDirectory } from '../run-directory/file-in-directory.ts';
 
 export const explanationFile = 'explanation.json';
+/** In the directory of the original run. */
+export const minimizedFile = 'minimized.json';
 
 const frameSchema = v.object({
   function: v.string(),
@@ -71,6 +74,14 @@ const explanationSchema = v.object({
   ...evidenceSchema.entries,
 });
 
+const minimizedSchema = v.object({
+  format: v.literal(1),
+  /** The directory of the minimized run, relative to that of the original one. */
+  path: v.pipe(v.string(), v.regex(/^[^/]/)),
+  explanation: explanationSchema,
+});
+
+export type Minimized = v.InferOutput<typeof minimizedSchema>;
 export type Frame = v.InferOutput<typeof frameSchema>;
 export type StepCode = v.InferOutput<typeof codeSchema>;
 export type Step = v.InferOutput<typeof stepSchema>;
@@ -82,16 +93,31 @@ export type Explanation = v.InferOutput<typeof explanationSchema>;
 export const noEvidence: Evidence = { highlights: [], diagrams: [], gaps: [] };
 
 /** Undefined if the run has no such file. `warn` is told if the file is invalid. */
-export async function readExplanation(
+export function readExplanation(
   directory: string,
   warn: (text: string) => void,
 ): Promise<Explanation | undefined> {
-  const text = await readFile(await fileInDirectory(directory, explanationFile), 'utf8').catch(
-    () => undefined,
-  );
+  return readOptional(directory, explanationFile, explanationSchema, warn);
+}
+
+/** Undefined unless `why` has minimized this run. `warn` is told if the file is invalid. */
+export function readMinimized(
+  directory: string,
+  warn: (text: string) => void,
+): Promise<Minimized | undefined> {
+  return readOptional(directory, minimizedFile, minimizedSchema, warn);
+}
+
+async function readOptional<Output>(
+  directory: string,
+  file: string,
+  schema: v.GenericSchema<unknown, Output>,
+  warn: (text: string) => void,
+): Promise<Output | undefined> {
+  const text = await readFile(await fileInDirectory(directory, file), 'utf8').catch(() => undefined);
   if (text === undefined) return undefined;
-  const parsed = v.safeParse(v.pipe(v.string(), v.parseJson(), explanationSchema), text);
+  const parsed = v.safeParse(v.pipe(v.string(), v.parseJson(), schema), text);
   if (parsed.success) return parsed.output;
-  warn(`${explanationFile} is invalid, so the report leaves it out: ${parsed.issues[0].message}`);
+  warn(`${file} is invalid, so the report leaves it out: ${parsed.issues[0].message}`);
   return undefined;
 }

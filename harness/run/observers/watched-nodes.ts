@@ -1,7 +1,7 @@
 // Observations of nodes besides the history, for reports and never for a verdict. Old runs may lack all of it.
 
 import type { StatusSample } from '../status/status-file.ts';
-import type { Explanation } from './explanation.ts';
+import type { Explanation, Minimized } from './explanation.ts';
 import type { PointOfNoReturn } from './point-of-no-return.ts';
 import type { LeaderLine } from './watch-leaders.ts';
 
@@ -17,6 +17,8 @@ export interface WatchedNodes {
   /** Only in a run that `faultline why` has minimized. */
   readonly explanation?: Explanation;
   readonly pointOfNoReturn?: PointOfNoReturn;
+  /** Only in a run whose cause `faultline why` has found. */
+  readonly minimized?: Minimized;
 }
 
 /** A moment or period that the adapter marked with `node.mark()`. Times are nanoseconds since the start of the history. */

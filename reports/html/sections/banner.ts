@@ -31,7 +31,16 @@ ${verdictHeading(verdict, result.counterexamples?.[0])}
 ${consistency === undefined ? undefined : html`<p>${prose(consistency.summary)} <a href="#consistency">Details</a>${oldestRead(view)}</p>`}
 ${guarded(() => warnings(view))}
 ${view.run.watched?.explanation === undefined ? guarded(() => totals(view)) : undefined}
+${wayToCause(view.run)}
 </header>`;
+}
+
+/** The page does not know where it is. Its script adds the directory to the command. */
+function wayToCause(run: TestRun): Html | undefined {
+  const { explanation, minimized } = run.watched ?? {};
+  if (run.verdict.conclusion !== 'violation' || isImported(run) || (explanation ?? minimized))
+    return undefined;
+  return html`<p class="next"><strong>Find the cause</strong>: <code id="why-command">${withNpx('faultline why')}</code> <span id="why-hint" class="quiet">Add this run’s directory unless it is the latest run.</span></p>`;
 }
 
 function oldestRead({ run }: RunView): Html | undefined {

@@ -1,7 +1,7 @@
 // The cause that `faultline why` found: the steps that reproduce the violation, the code at the moments that matter, and what each
 // operation did in the nodes.
 
-import type { Explanation, Frame, Step } from '../../../harness/run/observers/explanation.ts';
+import type { Explanation, Frame, Minimized, Step } from '../../../harness/run/observers/explanation.ts';
 import { asSentence } from '../../model/describe-violation.ts';
 import {
   debugCommand,
@@ -24,12 +24,20 @@ import type { RunView } from '../run-view.ts';
 import { guarded } from '../section.ts';
 
 export function causeSection({ run }: RunView): Html | undefined {
-  const explanation = run.watched?.explanation;
+  const { minimized, explanation = minimized?.explanation } = run.watched ?? {};
   if (explanation === undefined) return undefined;
   const { sentence, logs = [], gaps } = explanation;
   return html`<p class="lead"><strong>${prose(asSentence(shortened(sentence, 1_000)))}</strong></p>
+${minimized && minimizedLink(minimized, explanation)}
 ${distinctHighlights(explanation).map(({ text, step }) => html`<div class="moment"><p>${prose(asSentence(text))}</p>${ownCode(step)}</div>`)}
 ${logs.map(({ title, lines }) => html`<p>${prose(title)}:</p><pre tabindex="0"><bdi>${lines.map(logLineText).join('\n')}</bdi></pre>`)}${gaps.map((gap) => html`<p class="quiet">${prose(gap)}</p>`)}`;
+}
+
+function minimizedLink({ path, explanation }: Minimized, shown: Explanation): Html {
+  const link = html`<a href="${path.split('/').map(encodeURIComponent).join('/')}/report.html">Open the minimized run</a> <span class="quiet">in ${code(explanation.directory)}</span>`;
+  return explanation === shown
+    ? html`<p><code>faultline why</code> found this in a smaller run, whose operation numbers and times are used in this section. ${link}</p>`
+    : html`<p><code>faultline why</code> has minimized this run again. ${link}</p>`;
 }
 
 export function stepsSection({ run }: RunView): Html | undefined {
