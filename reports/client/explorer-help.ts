@@ -24,7 +24,7 @@ const searches = {
 
 export function explorerHelp(): HTMLElement {
   const introduction =
-    'Drag to pan, Ctrl+scroll to zoom, or drag over the whole run to select a range. With the timeline in focus: ';
+    'Drag to pan, Ctrl+scroll to zoom, or drag over the whole run or a chart to select a range. The nodes, the charts and the logs follow it. With the timeline in focus: ';
   return createElement(
     'details',
     {},

@@ -13,6 +13,7 @@ import { type ExplorerTools, explorerTools } from './explorer-tools.ts';
 import { KeyView } from './key-view.ts';
 import { operationTable } from './operation-table.ts';
 import { panWithPointer, selectRangeWithPointer } from './pointer.ts';
+import { sharedRange } from './shared-range.ts';
 import { ViewState } from './view-state.ts';
 
 /** Updating the table is expensive, because it scans every operation in the window. */
@@ -35,6 +36,7 @@ export class Explorer {
   readonly #keyView: KeyView;
   readonly #tools: ExplorerTools;
   readonly #threads: Rows;
+  readonly #shareRange: () => void;
   #violation = 0;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
@@ -42,6 +44,7 @@ export class Explorer {
     this.#operations = operations;
     this.#threads = rowsBy('thread', operations);
     this.#state = new ViewState(operations, () => this.#draw());
+    this.#shareRange = sharedRange(this.#state);
     this.#timeline = host.querySelector('.scroll') ?? host;
     this.#overview = overview;
     this.#keyView = new KeyView(this.#state);
@@ -65,7 +68,10 @@ export class Explorer {
     this.#listen();
     const linked = parseAddress(location.hash);
     if (linked !== undefined) this.#restore(linked);
-    else this.#showViolation(0);
+    else {
+      this.#showViolation(0);
+      this.#state.isRangeChosen = false;
+    }
     this.#state.requestDraw();
   }
 
@@ -76,6 +82,7 @@ export class Explorer {
   #draw(): void {
     const state = this.#state;
     this.#tools.update();
+    this.#shareRange();
     this.#keyView.draw();
     this.#timeline.hidden = state.isKeyView;
     if (state.isKeyView) {

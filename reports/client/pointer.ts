@@ -4,7 +4,7 @@
 import type { ViewState } from './view-state.ts';
 
 /** A pointer that moves fewer pixels than this is a click. */
-const minDragPixels = 4;
+export const minDragPixels = 4;
 
 /** `timeAt` converts a distance in pixels from the left edge to a time. */
 export function panWithPointer(host: HTMLElement, state: ViewState, timeAt: (x: number) => number): void {

@@ -2,7 +2,7 @@
 
 import type { Operations } from '../timeline/operations.ts';
 import { type RowKind, type Rows, rowsBy } from '../timeline/rows.ts';
-import { windowAround } from '../timeline/timeline-scale.ts';
+import { type Window, windowAround } from '../timeline/timeline-scale.ts';
 import { formatAddress, type TimelineView } from './address.ts';
 import { parseSearch, type Search } from './search.ts';
 
@@ -19,6 +19,8 @@ export class ViewState {
   search: Search;
   rows: Rows;
   firstRow = 0;
+  /** False while only the timeline has moved, to the first violation. */
+  isRangeChosen = false;
   readonly runDuration: number;
   readonly #draw: () => void;
   #isDirty = false;
@@ -46,6 +48,7 @@ export class ViewState {
     const length = Math.min(this.runDuration, Math.max(minWindowUs, to - from));
     this.from = Math.max(0, Math.min(this.runDuration - length, from));
     this.to = this.from + length;
+    this.isRangeChosen = true;
     this.requestDraw();
   }
 
@@ -56,6 +59,8 @@ export class ViewState {
 
   /** A `factor` below 1 zooms in. The time `at` keeps its position. */
   zoom(factor: number, at = (this.from + this.to) / 2): void {
+    const { waitFrom } = this.operations.data;
+    if (this.#isWhole && waitFrom !== undefined && factor < 1) return this.show(0, waitFrom);
     const length = Math.min(this.runDuration, Math.max(minWindowUs, (this.to - this.from) * factor));
     const fraction = (at - this.from) / (this.to - this.from);
     this.show(at - fraction * length, at - fraction * length + length);
@@ -120,6 +125,11 @@ export class ViewState {
     const { from, to } = windowAround(this.operations, found);
     this.selected = found[0];
     this.show(from, to);
+  }
+
+  /** The range that all pictures and the logs show; undefined for the whole run. */
+  get range(): Window | undefined {
+    return this.isRangeChosen && !this.#isWhole ? { from: this.from, to: this.to } : undefined;
   }
 
   get address(): string {

@@ -4,8 +4,9 @@ import type { CheckResult } from '../../checkers/checker.ts';
 import type { Counterexample } from '../../checkers/counterexample.ts';
 import type { TestRun } from '../../harness/run/finished-run.ts';
 import { runAvailability } from '../model/availability.ts';
-import { latenciesOf, quantiles } from '../model/performance.ts';
+import { latenciesOf } from '../model/performance.ts';
 import { type RunFacts, runFacts } from '../model/run-facts.ts';
+import { quantiles } from '../model/time-windows.ts';
 import type { Report } from '../report.ts';
 import type schema from '../results.schema.json';
 

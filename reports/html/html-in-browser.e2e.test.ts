@@ -49,6 +49,40 @@ describeInBrowser('the page in a browser', ({ open, emptyPage }) => {
     expect((await label.boundingBox())?.x).toBeCloseTo(before?.x ?? Number.NaN, 0);
   });
 
+  it('a range that is dragged over the nodes zooms the charts, the timeline and the logs, and is in the link', async () => {
+    const { page, incidents } = await open(watchedRun());
+    const labelsOf = (section: string) =>
+      page.locator(`${section} svg.picture`).first().locator('text').allTextContents();
+    const timesOf = async (section: string) =>
+      (await labelsOf(section))
+        .filter((text) => /^[\d.]+ s$/.test(text) && text !== '1 s')
+        .map(Number.parseFloat);
+    const whole = await labelsOf('#nodes');
+    const nodes = page.locator('#nodes [data-over-time]');
+    await nodes.dragTo(nodes, { sourcePosition: { x: 850, y: 60 }, targetPosition: { x: 950, y: 60 } });
+    await expect.poll(() => page.url()).toMatch(/[#&]t=/);
+    const [from = 0, to = 0] = /t=([\d.]+)-([\d.]+)/.exec(page.url())?.slice(1).map(Number) ?? [];
+    await page.locator('#performance summary').first().click();
+    for (const section of ['#nodes', '#performance', '#timeline'])
+      await expect
+        .poll(async () => {
+          const times = await timesOf(section);
+          return times.length > 2 && times.every((time) => time >= from && time <= to);
+        })
+        .toBe(true);
+    await page.locator('#logs summary').first().click();
+    const rows = page.locator('#logs tbody tr:visible');
+    expect(await rows.count()).toBe(0);
+    await page.getByRole('button', { name: 'Reset' }).click();
+    await expect.poll(() => labelsOf('#nodes')).toEqual(whole);
+    expect(page.url()).not.toMatch(/[#&]t=/);
+    expect(await rows.count()).toBe(4);
+    await page.getByLabel('Search the logs').fill('N3 !leads !nemesis');
+    expect(await rows.allInnerTexts()).toEqual([expect.stringContaining('closed a connection')]);
+    expect(incidents).toEqual([]);
+    await page.close();
+  });
+
   it("the timeline shows the adapter's marks as text", async () => {
     const marks = [{ node: 'n2', text: '<b>compaction</b>', from: 1e6, to: 5e6 }];
     const { page, incidents } = await open({ ...validRun(), watched: { leaders: [], logs: [], marks } });

@@ -18,7 +18,9 @@ export function pageScript(view?: RunView): PageScript | undefined {
     const text = readFileSync(scriptPath('reports/client.ts'), 'utf8');
     // Higher levels take three times as long for a page that is a tenth smaller.
     const dataOf = (run: RunView): string =>
-      gzipSync(packPage(run.operations.data), { level: 2 }).toString('base64');
+      gzipSync(packPage({ ...run.operations.data, pictures: run.timePictures }), { level: 2 }).toString(
+        'base64',
+      );
     const operations =
       view === undefined || view.facts.operations === 0
         ? ''

@@ -2,15 +2,25 @@
 // sections that use it, not the page.
 
 import type { TestRun } from '../../harness/run/finished-run.ts';
+import { closingWaitFrom } from '../model/closing-wait.ts';
 import { type FaultAction, faultActions, type ShadedSpan, shadedSpans } from '../model/fault-history.ts';
 import { type MissedRecovery, missedRecovery } from '../model/missed-recovery.ts';
+import { completionsOf } from '../model/performance.ts';
 import { type RunFacts, runFacts } from '../model/run-facts.ts';
+import type { Completions } from '../model/time-windows.ts';
 import { Operations } from '../timeline/operations.ts';
 import { pageData } from '../timeline/page-data.ts';
 import { withDistinctColors } from './distinct-colors.ts';
+import { type Html, html } from './escape.ts';
+import { type TimeAxis, timeAxis } from './pictures/time-axis.ts';
+import { drawTimePicture, type TimePicture } from './pictures/time-picture.ts';
 
 export class RunView {
   readonly run: TestRun;
+  /** The pictures that `overTime` has drawn, for the page's script. */
+  readonly timePictures: TimePicture[] = [];
+  #completions: Completions | undefined;
+  #axis: TimeAxis | undefined;
   #facts: RunFacts | undefined;
   #actions: readonly FaultAction[] | undefined;
   #spans: readonly ShadedSpan[] | undefined;
@@ -34,6 +44,25 @@ export class RunView {
 
   get missedRecovery(): MissedRecovery | undefined {
     return missedRecovery(this.run.history);
+  }
+
+  /** The time axis of the whole run. */
+  get axis(): TimeAxis {
+    const { end } = this.facts;
+    return (this.#axis ??= timeAxis(0, end, { waitFrom: closingWaitFrom(this.run.history, end) }));
+  }
+
+  /** Draws a picture of the whole run, which the page's script redraws for the selected range. */
+  overTime(picture: TimePicture): Html {
+    const missed = this.missedRecovery;
+    const drawn = drawTimePicture(picture, {
+      axis: this.axis,
+      isWhole: true,
+      bands: this.spans,
+      deadline: missed && { x: missed.deadline, sentence: missed.sentence },
+      completions: (this.#completions ??= completionsOf(this.run.history, this.facts)),
+    });
+    return html`<div data-over-time="${this.timePictures.push(picture) - 1}">${drawn}</div>`;
   }
 
   get operations(): Operations {

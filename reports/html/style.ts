@@ -151,6 +151,9 @@ button:hover{background:var(--sunken)}
 [hidden]{display:none!important}
 #explorer-table .scroll{max-height:26rem;overflow-y:auto}
 html[data-ready] #whole-run .scroll{touch-action:none;cursor:crosshair}
+html[data-ready] [data-over-time] svg{cursor:crosshair;user-select:none}
+.brush{fill:var(--accent);fill-opacity:.18;stroke:var(--accent)}
+#range-bar{position:fixed;bottom:12px;left:50%;translate:-50%;display:flex;gap:12px;align-items:center;padding:5px 6px 5px 14px;white-space:nowrap;font-size:14px;font-variant-numeric:tabular-nums;background:var(--surface);border:1px solid var(--accent);border-radius:10px}
 [data-op]{cursor:pointer}
 .selection:empty{display:none}
 .selection{margin:6px 0;font-weight:600;overflow-wrap:anywhere}
@@ -214,7 +217,7 @@ const print = `
 @media print{
 body{zoom:.7;background:var(--surface)}
 .page{padding:0;max-width:none}
-nav,.next,#saves,.tools,#explorer-operations,.copied button{display:none}
+nav,.next,#range-bar,#saves,.tools,#explorer-operations,.copied button{display:none}
 li,p,ul,ol{margin-top:2px;margin-bottom:2px}
 .below{display:block;margin:0}
 section,.banner{border:0;border-top:1px solid var(--border);border-radius:0;padding:8px 0;margin:0}

@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { History } from '../../checkers/history/history.ts';
 import { ms, syntheticOps } from '../testdata/synthetic-ops.ts';
-import { performanceWindows, quantiles } from './performance.ts';
+import { performanceWindows } from './performance.ts';
 import { runFacts } from './run-facts.ts';
+import { quantiles } from './time-windows.ts';
 
 describe('latency and rate over time', () => {
   it('quantiles use the nearest rank', () => {

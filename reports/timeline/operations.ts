@@ -2,6 +2,7 @@
 
 import type { Op, OpError } from '../../checkers/history/operation.ts';
 import type { Json } from '../../checkers/json.ts';
+import type { TimePicture } from '../html/pictures/time-picture.ts';
 
 export const outcomes = ['ok', 'fail', 'info'] as const;
 export type OutcomeName = (typeof outcomes)[number];
@@ -68,6 +69,10 @@ export interface PageData {
   readonly threads: number;
   /** The end of the run in microseconds, like all times here. */
   readonly end: number;
+  /** Where the wait begins that a picture of the whole run compresses. */
+  readonly waitFrom?: number;
+  /** The pictures that follow the selected range. Their times are nanoseconds. */
+  readonly pictures?: readonly TimePicture[];
   readonly spans: readonly {
     readonly name: string;
     readonly colour: string;

@@ -13,7 +13,7 @@ import { type OpData, outcomes, type PageData } from './operations.ts';
 
 /** If a run has more than `limit` operations, the page has those around the first violation, and says so. */
 export function pageData(
-  { run, facts, spans, missedRecovery: missed }: RunView,
+  { run, facts, axis, spans, missedRecovery: missed }: RunView,
   limit = 1_000_000,
 ): PageData {
   const { history, plan, result } = run;
@@ -31,6 +31,7 @@ export function pageData(
     others: nemesisOps(history),
     threads: plan.concurrency,
     end: microseconds(facts.end),
+    ...(axis.waitFrom !== undefined && { waitFrom: microseconds(axis.waitFrom) }),
     spans: spans.flatMap(({ name, colour, ...span }) =>
       (span.stages ?? [span]).map(({ targets, from, to }) => ({
         name,

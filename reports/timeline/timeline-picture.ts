@@ -7,7 +7,7 @@ import { plural } from '../../checkers/plural.ts';
 import { type Html, html, svgProse } from '../html/escape.ts';
 import { type Color, paint } from '../html/palette.ts';
 import { faultBands, fitting, lanesHeight } from '../html/pictures/fault-bands.ts';
-import { drawing, frame, gridLines, pathData, place, timeMarks } from '../html/pictures/time-axis.ts';
+import { drawing, frame, pathData, place, timeGrid } from '../html/pictures/time-axis.ts';
 import { deadlineMark, violationMarks } from '../html/pictures/violation-marks.ts';
 import { keyText } from '../text/operation-text.ts';
 import { momentText } from '../text/time-text.ts';
@@ -61,7 +61,7 @@ export function timelinePicture(operations: Operations, view: TimelineView): Htm
     return at >= view.from && at <= view.to ? [{ x: scale.time(at), sentence }] : [];
   });
   const hasDeadline = deadline !== undefined && deadline.at >= view.from && deadline.at <= view.to;
-  const content = html`${gridLines(timesOf(layout), { top, bottom, width })}
+  const content = html`${timeGrid(scale.axis, top, bottom, width)}
 ${faultBands(bands, { left: scale.left, right: scale.right, top: headerHeight, bottom, x: (nanos) => scale.time(nanos / 1000) })}
 ${markLanes(nodeMarks, scale, headerHeight + lanesHeight(bands))}
 ${rowTitles(layout, rows.kind === 'thread' ? processNames(layout, drawn) : rows.names.slice(firstRow, firstRow + count))}
@@ -79,12 +79,6 @@ interface Layout {
   readonly rowHeight: number;
   readonly firstRow: number;
   readonly count: number;
-}
-
-function timesOf({ scale, view }: Layout): { x: number; text: string }[] {
-  const preferred = Math.max(2, Math.floor((scale.right - scale.left) / 90));
-  const marks = timeMarks(view.from * 1000, view.to * 1000, preferred);
-  return marks.map(({ time, text }) => ({ x: scale.time(time / 1000), text }));
 }
 
 /** The processes of each row in this window: a thread continues under another number after an unknown outcome. */

@@ -1,5 +1,6 @@
 // Converts times and operations to positions in the timeline, and back.
 
+import { type TimeAxis, timeAxis } from '../html/pictures/time-axis.ts';
 import type { Operations } from './operations.ts';
 
 export interface Window {
@@ -9,6 +10,7 @@ export interface Window {
 }
 
 export interface TimelineScale {
+  readonly axis: TimeAxis;
   readonly left: number;
   readonly right: number;
   /** Positions in pixels, clamped to `left` and `right`. */
@@ -32,14 +34,21 @@ export function windowAround(operations: Operations, ops: readonly number[]): Wi
 export function timelineScale(operations: Operations, { from, to }: Window, width: number): TimelineScale {
   // Row names take the left margin.
   const [left, right] = [width < 560 ? 78 : 132, width - 16];
-  const time = (micros: number): number =>
-    left + Math.min(1, Math.max(0, (micros - from) / (to - from))) * (right - left);
+  const { end, waitFrom } = operations.data;
+  const isCompressed = waitFrom !== undefined && from <= 0 && to >= end;
+  const axis = timeAxis(from * 1000, to * 1000, {
+    left,
+    right,
+    waitFrom: isCompressed ? waitFrom * 1000 : undefined,
+  });
+  const time = (micros: number): number => axis.x(micros * 1000);
   return {
+    axis,
     left,
     right,
     time,
     begin: (op) => time(operations.begin[op] as number),
     end: (op) => time(operations.end[op] as number),
-    timeAt: (x) => from + ((x - left) / (right - left)) * (to - from),
+    timeAt: (x) => axis.timeAt(x) / 1000,
   };
 }

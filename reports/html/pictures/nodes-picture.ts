@@ -1,17 +1,13 @@
 // Draws the state of each node over time, with lanes for its process, leadership, network and clock.
 
-import type { NodeFaultKind } from '../../../checkers/faults/node-faults.ts';
-import type { ShadedSpan } from '../../model/fault-history.ts';
-import type { MissedRecovery } from '../../model/missed-recovery.ts';
-import { type NodeEvent } from '../../model/node-events.ts';
-import type { NodeStrip } from '../../model/node-timelines.ts';
 import { momentText } from '../../text/time-text.ts';
 import { type Html, html, svgProse } from '../escape.ts';
 import { legend } from '../legend.ts';
 import { type Color, paint } from '../palette.ts';
-import { faultBands, fitting, lanesHeight } from './fault-bands.ts';
-import { frame, picture, place, type TimeAxis, timeAxis, timeGrid } from './time-axis.ts';
-import { deadlineMark, type Mark, violationMarks } from './violation-marks.ts';
+import { fitting, lanesHeight } from './fault-bands.ts';
+import { frame, picture, place, type TimeAxis, timeGrid } from './time-axis.ts';
+import { bandsInView, deadlineInView, isInView, type TimeView } from './time-view.ts';
+import { type Mark, violationMarks } from './violation-marks.ts';
 
 const laneHeight = 16;
 const barHeight = 13;
@@ -19,6 +15,9 @@ const gap = 10;
 const headingHeight = 18;
 const maxNameLength = 10;
 const lanes = ['process', 'version', 'leader', 'network', 'clock', 'other'] as const;
+
+type StateKind = 'leader' | 'dead' | 'paused' | 'cut-off' | 'links' | 'clock' | 'version' | 'other';
+type EventKind = 'crash' | 'removed' | 'added' | 'unconfirmed';
 
 interface BarLook {
   readonly lane: (typeof lanes)[number];
@@ -29,7 +28,7 @@ interface BarLook {
 }
 
 /** No two states share a color. */
-export const stateLooks: Readonly<Record<NodeFaultKind | 'leader' | 'version', BarLook>> = {
+export const stateLooks: Readonly<Record<StateKind, BarLook>> = {
   leader: { lane: 'leader', fill: 'goodTint', stroke: 'good', meaning: 'leader' },
   dead: { lane: 'process', fill: 'badTint', stroke: 'bad', meaning: 'down' },
   paused: { lane: 'process', fill: 'okTint', stroke: 'ok', dash: '4 3', meaning: 'paused' },
@@ -47,7 +46,7 @@ export const stateLooks: Readonly<Record<NodeFaultKind | 'leader' | 'version', B
 };
 
 /** `outline` is a path that starts at the mark's center. */
-const eventLooks: Readonly<Record<NodeEvent['kind'], { outline: string; fill: Color; meaning: string }>> = {
+const eventLooks: Readonly<Record<EventKind, { outline: string; fill: Color; meaning: string }>> = {
   crash: {
     outline: 'm0 -3l4 -4l3 3l-4 4l4 4l-3 3l-4 -4l-4 4l-3 -3l4 -4l-4 -4l3 -3z',
     fill: 'bad',
@@ -58,7 +57,7 @@ const eventLooks: Readonly<Record<NodeEvent['kind'], { outline: string; fill: Co
   unconfirmed: { outline: 'm0 -6l6 6l-6 6l-6 -6z', fill: 'muted', meaning: 'unconfirmed membership change' },
 };
 
-interface Bar {
+export interface Bar {
   readonly kind: keyof typeof stateLooks;
   readonly text: string;
   /** Shown if the text does not fit. */
@@ -67,30 +66,48 @@ interface Bar {
   readonly to: number;
 }
 
-/** `marks`: when each violation became certain, in nanoseconds like `end`. */
-export function nodesPicture(
-  strips: readonly (NodeStrip & { readonly events: readonly NodeEvent[] })[],
-  spans: readonly ShadedSpan[],
-  marks: readonly Mark[],
-  end: number,
-  missed?: MissedRecovery,
-): Html {
-  const axis = timeAxis(0, end);
-  const rows = strips.map(({ node, heading, events, ...strip }) => ({
-    node,
-    heading,
-    events,
-    bars: barsOf(strip),
-  }));
-  const kinds = new Set(rows.flatMap(({ bars }) => bars.map(({ kind }) => kind)));
-  const drawn = lanes.filter(
-    (lane) => lane === 'process' || [...kinds].some((kind) => stateLooks[kind].lane === lane),
-  );
+interface NodeRow {
+  readonly node: string;
+  readonly heading?: string | undefined;
+  readonly bars: readonly Bar[];
+  readonly events: readonly { readonly kind: EventKind; readonly time: number; readonly text: string }[];
+}
+
+export interface NodesPicture {
+  readonly kind: 'nodes';
+  readonly rows: readonly NodeRow[];
+  /** When each violation became certain, in nanoseconds. */
+  readonly marks: readonly Mark[];
+}
+
+function kindsIn(rows: readonly NodeRow[]): ReadonlySet<Bar['kind']> {
+  return new Set(rows.flatMap(({ bars }) => bars.map(({ kind }) => kind)));
+}
+
+export function nodesLegend({ rows }: NodesPicture): Html {
+  const kinds = kindsIn(rows);
   const used = Object.entries(stateLooks).flatMap(([kind, look]) =>
     kinds.has(kind as Bar['kind']) ? look : [],
   );
   const marked = [...new Set(rows.flatMap(({ events }) => events.map(({ kind }) => kind)))];
-  const top = 28 + lanesHeight(spans);
+  return legend([
+    ...used.map((look) => [box(look, 1, 3, 28), look.meaning] as const),
+    ...marked.map((kind) => [eventMark(kind, 15, 9), eventLooks[kind].meaning] as const),
+  ]);
+}
+
+export function nodesPicture({ rows: all, marks }: NodesPicture, view: TimeView): Html {
+  const { axis } = view;
+  const kinds = [...kindsIn(all)];
+  const drawn = lanes.filter(
+    (lane) => lane === 'process' || kinds.some((kind) => stateLooks[kind].lane === lane),
+  );
+  const rows = all.map((row) => ({
+    ...row,
+    bars: row.bars.filter(({ from, to }) => isInView(view, from, to)),
+    events: row.events.filter(({ time }) => isInView(view, time)),
+  }));
+  const top = 28 + lanesHeight(view.bands);
   // A name that does not fit beside the lanes gets a line of its own.
   const nameHeight = rows.some(({ node }) => node.length > maxNameLength) ? laneHeight : 0;
   const stride = nameHeight + drawn.length * laneHeight + gap;
@@ -100,7 +117,7 @@ export function nodesPicture(
     rows.slice(0, count).filter(({ heading }) => heading !== undefined).length * headingHeight;
   const bottom = endOf(rows.length);
   const content = html`${timeGrid(axis, top, bottom)}
-${faultBands(spans, { left: frame.left, right: frame.right, top: 18, bottom, x: axis.x }, false)}
+${bandsInView(view, 18, bottom, false)}
 ${rows.map(({ node, heading, bars, events }, row) => {
   const y = endOf(row + 1) - stride + nameHeight + gap / 2;
   return html`${heading && html`<text x="0" y="${endOf(row) + 15}" font-size="11" ${paint({ fill: 'muted' })}>${svgProse(heading)}</text>`}<path d="M0 ${endOf(row + 1)}H${frame.right}" fill="none" ${paint({ stroke: 'grid' })}/><text x="8" y="${y - nameHeight + 10}" font-size="12.5" font-weight="600" ${paint({ fill: 'text' })}>${svgProse(fitting(node, 64))}</text>
@@ -109,28 +126,10 @@ ${drawn.map((lane, i) => html`<text x="${frame.left - 8}" y="${y + i * laneHeigh
 ${bars.map((bar) => barPicture(bar, axis, y + drawn.indexOf(stateLooks[bar.kind].lane) * laneHeight))}${events.map(({ kind, time, text }) => html`<g><title>${text}, at about ${momentText(time, 2)}</title>${eventMark(kind, place(axis.x(time)), y + barHeight / 2)}</g>`)}`;
 })}
 ${violationMarks(
-  marks.map((mark) => ({ ...mark, x: axis.x(mark.x) })),
+  marks.filter(({ x }) => isInView(view, x)).map((mark) => ({ ...mark, x: axis.x(mark.x) })),
   bottom,
-)}${missed && deadlineMark({ x: axis.x(missed.deadline), sentence: missed.sentence }, bottom)}`;
-  return html`${picture(`${rows.length} nodes over the run: ${drawn.join(', ')}`, frame.width, bottom + 24, content)}
-${legend([
-  ...used.map((look) => [box(look, 1, 3, 28), look.meaning] as const),
-  ...marked.map((kind) => [eventMark(kind, 15, 9), eventLooks[kind].meaning] as const),
-])}`;
-}
-
-function barsOf({ spans, leads, versions }: Omit<NodeStrip, 'node'>): readonly Bar[] {
-  return [
-    ...spans.map(({ kind, what, short, from, to }) => ({ kind, text: what, short, from, to })),
-    ...versions.map(({ version, from, to }) => ({ kind: 'version' as const, text: version, from, to })),
-    ...leads.map(({ term, from, to }) => ({
-      kind: 'leader' as const,
-      text: term === 0 ? 'leader' : `term ${term}`,
-      short: term === 0 ? undefined : String(term),
-      from,
-      to,
-    })),
-  ];
+)}${deadlineInView(view, bottom)}`;
+  return picture(`${rows.length} nodes over the run: ${drawn.join(', ')}`, frame.width, bottom + 24, content);
 }
 
 function barPicture({ kind, text, short = text, from, to }: Bar, axis: TimeAxis, y: number): Html {
@@ -144,7 +143,7 @@ function box({ fill, stroke, dash }: BarLook, x: number, y: number, width: numbe
   return html`<rect x="${x}" y="${y}" width="${width}" height="${barHeight}" rx="2"${dash && html` stroke-dasharray="${dash}"`} ${paint({ fill, stroke })}/>`;
 }
 
-function eventMark(kind: NodeEvent['kind'], x: number, y: number): Html {
+function eventMark(kind: EventKind, x: number, y: number): Html {
   const { outline, fill } = eventLooks[kind];
   return html`<path d="M${x} ${y}${outline}" ${paint({ fill })}/>`;
 }

@@ -6,21 +6,30 @@ import { momentText } from '../../text/time-text.ts';
 import { type Html, html } from '../escape.ts';
 import { legend } from '../legend.ts';
 import { paint } from '../palette.ts';
-import { drawing, forEachScreen, frame, gridLines, picture, place, timeMarks } from './time-axis.ts';
+import {
+  drawing,
+  forEachScreen,
+  frame,
+  picture,
+  place,
+  type TimeAxis,
+  timeAxis,
+  timeGrid,
+} from './time-axis.ts';
 import { violationMarks } from './violation-marks.ts';
 
 const narrowFrame = { width: 340, left: 44, right: 330 } as const;
 const [top, bottom] = [30, 130];
 const label = 'Share of reruns that fail, by the time of their new seed';
 
-/** On a wide screen, the time axis is aligned with the picture of the nodes. `end` is in nanoseconds. */
-export function probabilityPicture(reruns: Reruns, end: number): Html {
+/** On a wide screen, the time axis is aligned with the picture of the nodes. */
+export function probabilityPicture(reruns: Reruns, whole: TimeAxis): Html {
   const window = riseWindow(reruns);
   const hasWindow = window !== undefined && window.from !== window.to;
   return html`${forEachScreen((isNarrow) =>
     isNarrow
-      ? drawing(label, narrowFrame.width, bottom + 24, plot(reruns, end, true))
-      : picture(label, frame.width, bottom + 24, plot(reruns, end, false)),
+      ? drawing(label, narrowFrame.width, bottom + 24, plot(reruns, whole, true))
+      : picture(label, frame.width, bottom + 24, plot(reruns, whole, false)),
   )}
 ${legend([
   [dot(15, 8, 4), 'reruns from one time; larger dots have more'],
@@ -31,10 +40,11 @@ ${legend([
 ])}`;
 }
 
-function plot(reruns: Reruns, end: number, isNarrow: boolean): Html {
+function plot(reruns: Reruns, { to, waitFrom }: TimeAxis, isNarrow: boolean): Html {
   const { samples, provenMs } = reruns;
   const { width, left, right } = isNarrow ? narrowFrame : frame;
-  const x = (ms: number): number => place(left + Math.min(1, Math.max(0, (ms * 1e6) / end)) * (right - left));
+  const axis = timeAxis(0, to, { left, right, waitFrom });
+  const x = (ms: number): number => place(axis.x(ms * 1e6));
   const y = (rate: number): number => place(bottom - 8 - rate * (bottom - top - 16));
   const window = riseWindow(reruns);
   const rates = fittedRates(samples);
@@ -42,8 +52,7 @@ function plot(reruns: Reruns, end: number, isNarrow: boolean): Html {
     ...samples.map(({ atMs }, i) => `${x(atMs)} ${y(rates[i] ?? 0)}`),
     `${x(provenMs)} ${y(1)}`,
   ];
-  const marks = timeMarks(0, end, isNarrow ? 5 : 12).map(({ time, text }) => ({ x: x(time / 1e6), text }));
-  return html`${gridLines(marks, { top, bottom, width })}
+  return html`${timeGrid(axis, top, bottom, width)}
 ${[0, 0.5, 1].map((rate) => html`<path d="M${left} ${y(rate)}H${right}" fill="none" ${paint({ stroke: 'grid' })}/><text x="${left - 10}" y="${y(rate) + 4}" text-anchor="end" font-size="11" ${paint({ fill: 'muted' })}>${100 * rate}%</text>`)}
 <text x="${isNarrow ? 0 : 8}" y="${isNarrow ? top - 4 : y(0.5) + 4}" font-size="12.5" font-weight="600" ${paint({ fill: 'text' })}>Reruns fail</text>
 ${window && window.from !== window.to ? band(x(window.from.atMs) - 3, place(x(window.toMs) - x(window.from.atMs) + 6), top, bottom) : undefined}

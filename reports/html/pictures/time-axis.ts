@@ -1,6 +1,6 @@
 // Maps times of the run to positions in a picture, and draws the grid with its labels.
 
-import { momentText } from '../../text/time-text.ts';
+import { durationText, momentText } from '../../text/time-text.ts';
 import { Html, html } from '../escape.ts';
 import { paint } from '../palette.ts';
 
@@ -10,26 +10,50 @@ export const frame = { width: 1040, left: 132, right: 1024 } as const;
 /** Half the maximum width of a character at a font size of 11 pixels. */
 const halfCharacterWidth = 3.3;
 
+/** The share of the width that a compressed wait takes. */
+const waitShare = 0.14;
+
 export interface TimeAxis {
   /** Nanoseconds since the start of the run. */
   readonly from: number;
   readonly to: number;
+  /** The time from here to the end is compressed. */
+  readonly waitFrom: number | undefined;
   readonly left: number;
   readonly right: number;
   /** The position of a time, clamped to the picture. */
   readonly x: (nanos: number) => number;
+  /** The time at a position. */
+  readonly timeAt: (x: number) => number;
 }
 
 /** `left`: where the rows begin, after their names. */
-export function timeAxis(from: number, to: number, left: number = frame.left): TimeAxis {
+export function timeAxis(
+  from: number,
+  to: number,
+  {
+    left = frame.left,
+    right = frame.right,
+    waitFrom,
+  }: Partial<Pick<TimeAxis, 'left' | 'right' | 'waitFrom'>> = {},
+): TimeAxis {
   const end = to > from ? to : from + 1_000_000;
-  const { right } = frame;
+  const knee = waitFrom ?? end;
+  const kneeX = waitFrom === undefined ? right : right - waitShare * (right - left);
   return {
     from,
     to: end,
+    waitFrom,
     left,
     right,
-    x: (nanos) => left + ((Math.min(Math.max(nanos, from), end) - from) / (end - from)) * (right - left),
+    x: (nanos) =>
+      nanos <= knee || waitFrom === undefined
+        ? left + ((Math.min(Math.max(nanos, from), end) - from) / (knee - from)) * (kneeX - left)
+        : kneeX + ((Math.min(nanos, end) - knee) / (end - knee)) * (right - kneeX),
+    timeAt: (x) =>
+      x <= kneeX || waitFrom === undefined
+        ? from + ((x - left) / (kneeX - left)) * (knee - from)
+        : knee + ((x - kneeX) / (right - kneeX)) * (end - knee),
   };
 }
 
@@ -73,13 +97,20 @@ export function timeMarks(from: number, to: number, preferred: number): { time: 
   });
 }
 
-/** Vertical grid lines from `top` to `bottom` with the times below them. */
-export function timeGrid(axis: TimeAxis, top: number, bottom: number): Html {
-  const marks = timeMarks(axis.from, axis.to, 12);
-  return gridLines(
-    marks.map(({ time, text }) => ({ x: axis.x(time), text })),
-    { top, bottom, width: frame.width },
-  );
+/** Vertical grid lines from `top` to `bottom` with the times below them. A compressed wait is shaded, and labeled with its length. */
+export function timeGrid(axis: TimeAxis, top: number, bottom: number, width: number = frame.width): Html {
+  const { from, to, waitFrom, left, right } = axis;
+  const kneeX = axis.x(waitFrom ?? to);
+  const label = waitFrom === undefined ? '' : `${durationText(to - waitFrom)} wait`;
+  const labelX = Math.min((kneeX + right) / 2, width - 2 - label.length * halfCharacterWidth);
+  const marks = timeMarks(from, waitFrom ?? to, Math.max(2, Math.floor((kneeX - left) / 74)))
+    .map(({ time, text }) => ({ x: axis.x(time), text }))
+    .filter(
+      ({ x, text }) => label === '' || labelX - x > (label.length + text.length + 1) * halfCharacterWidth,
+    );
+  const grid = gridLines(marks, { top, bottom, width });
+  if (waitFrom === undefined) return grid;
+  return html`<g data-wait><title>The wait from ${momentText(waitFrom, 1)} to ${momentText(to, 1)} is compressed</title><rect x="${place(kneeX)}" y="${top}" width="${place(right - kneeX)}" height="${place(bottom - top)}" fill-opacity="0.5" ${paint({ fill: 'grid' })}/><path d="M${place(kneeX)} ${top}V${bottom}" stroke-dasharray="2 3" ${paint({ stroke: 'muted' })}/><text x="${place(labelX)}" y="${bottom + 15}" font-size="11" font-style="italic" text-anchor="middle" ${paint({ fill: 'muted' })}>${label}</text></g>${grid}`;
 }
 
 export function gridLines(

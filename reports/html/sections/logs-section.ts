@@ -59,7 +59,11 @@ ${folded(
   table(
     'Log lines',
     [...numbers('Time'), 'From', 'Line'],
-    rows.map(({ time, who, what }) => [time < 0 ? 'before' : momentText(time), who, what]),
+    rows.map(({ time, who, what }) => [
+      html`<span data-time="${Math.round(time / 1000)}">${time < 0 ? 'before' : momentText(time)}</span>`,
+      who,
+      what,
+    ]),
     { limit: 600, captioned: false },
   ),
   lines.length <= 200,

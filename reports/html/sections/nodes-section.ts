@@ -3,10 +3,10 @@
 import { certainAt } from '../../model/describe-violation.ts';
 import { withMissingNodes } from '../../model/missing-nodes.ts';
 import { nodeEvents } from '../../model/node-events.ts';
-import { timelinesOf } from '../../model/node-timelines.ts';
+import { type NodeStrip, timelinesOf } from '../../model/node-timelines.ts';
 import { withStruckSpans } from '../../model/struck-spans.ts';
 import { type Html, html } from '../escape.ts';
-import { nodesPicture } from '../pictures/nodes-picture.ts';
+import { type Bar, type NodesPicture, nodesLegend } from '../pictures/nodes-picture.ts';
 import type { RunView } from '../run-view.ts';
 import { pointOfNoReturnDetails, pointOfNoReturnPlot } from './point-of-no-return.ts';
 
@@ -18,12 +18,13 @@ export function nodes(view: RunView): Html | undefined {
   const states = nodeStates(view);
   const point = view.run.watched?.pointOfNoReturn;
   if (point === undefined || view.facts.end === 0) return states;
-  return html`${pointOfNoReturnPlot(point, view.facts.end)}
+  return html`${pointOfNoReturnPlot(point, view.axis)}
 ${states}
 ${pointOfNoReturnDetails(view, point)}`;
 }
 
-function nodeStates({ run, facts: { end }, spans, missedRecovery }: RunView): Html | undefined {
+function nodeStates(view: RunView): Html | undefined {
+  const { run, facts } = view;
   const { history, result, watched } = run;
   const events = nodeEvents(run);
   const strips = withMissingNodes(withStruckSpans(timelinesOf(run), run), run).map((strip) => ({
@@ -33,7 +34,7 @@ function nodeStates({ run, facts: { end }, spans, missedRecovery }: RunView): Ht
   const known = strips.filter(
     (strip) => strip.spans.length + strip.leads.length + strip.versions.length + strip.events.length > 0,
   );
-  if (known.length === 0 || end === 0) return undefined;
+  if (known.length === 0 || facts.end === 0) return undefined;
   const marks = (result.counterexamples ?? []).map((counterexample) => ({
     x: certainAt(history, counterexample),
     sentence: counterexample.sentence,
@@ -42,10 +43,35 @@ function nodeStates({ run, facts: { end }, spans, missedRecovery }: RunView): Ht
     .flatMap(({ violations = [] }) => violations)
     .flatMap(({ time, sentence }) => (time === undefined ? [] : [{ x: time, sentence }]));
   const shown = strips.length <= maxNodes ? strips : known.slice(0, maxNodes);
-  return html`${nodesPicture(shown, spans, [...marks, ...failures], end, missedRecovery)}
+  const picture: NodesPicture = {
+    kind: 'nodes',
+    rows: shown.map((strip) => ({
+      node: strip.node,
+      heading: strip.heading,
+      events: strip.events,
+      bars: barsOf(strip),
+    })),
+    marks: [...marks, ...failures],
+  };
+  return html`${view.overTime(picture)}
+${nodesLegend(picture)}
 <p class="quiet">${shown.length < strips.length ? `${shown.length} of ${strips.length} nodes. ` : ''}Each fault is drawn from its injection until it was healed. ${
     watched?.leaders.some(({ node }) => node !== undefined) === true
       ? 'Leadership is as each node reported it, up to half a second late; if two nodes claim it, the one with the lower term has been deposed.'
       : 'Leadership was not recorded in this run.'
   }</p>`;
+}
+
+function barsOf({ spans, leads, versions }: NodeStrip): readonly Bar[] {
+  return [
+    ...spans.map(({ kind, what, short, from, to }) => ({ kind, text: what, short, from, to })),
+    ...versions.map(({ version, from, to }) => ({ kind: 'version' as const, text: version, from, to })),
+    ...leads.map(({ term, from, to }) => ({
+      kind: 'leader' as const,
+      text: term === 0 ? 'leader' : `term ${term}`,
+      short: term === 0 ? undefined : String(term),
+      from,
+      to,
+    })),
+  ];
 }

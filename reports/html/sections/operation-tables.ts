@@ -1,7 +1,8 @@
 // Operations by function and outcome, and errors by code.
 
-import { latenciesOf, quantiles } from '../../model/performance.ts';
+import { latenciesOf } from '../../model/performance.ts';
 import { shareText } from '../../model/run-facts.ts';
+import { quantiles } from '../../model/time-windows.ts';
 import { countText, safeLine, shortened } from '../../text/safe-text.ts';
 import { durationText } from '../../text/time-text.ts';
 import { code, type Html, html, prose } from '../escape.ts';

@@ -11,6 +11,7 @@ import { type Content, type Html, html, prose } from '../escape.ts';
 import { folded } from '../folded.ts';
 import { swatch } from '../pictures/fault-bands.ts';
 import { probabilityPicture } from '../pictures/probability-picture.ts';
+import type { TimeAxis } from '../pictures/time-axis.ts';
 import type { RunView } from '../run-view.ts';
 import { numbers, table } from '../table.ts';
 
@@ -26,10 +27,9 @@ interface Row {
   readonly what: Content;
 }
 
-/** `end`: the end of the time axis, in nanoseconds. */
-export function pointOfNoReturnPlot(point: PointOfNoReturn, end: number): Html {
+export function pointOfNoReturnPlot(point: PointOfNoReturn, axis: TimeAxis): Html {
   return html`<p>${pointOfNoReturnText(point)}</p>
-${probabilityPicture(point, end)}`;
+${probabilityPicture(point, axis)}`;
 }
 
 export function pointOfNoReturnDetails(view: RunView, point: PointOfNoReturn): Html {

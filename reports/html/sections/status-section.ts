@@ -10,16 +10,12 @@ import {
 } from '../../../harness/run/status/invariants.ts';
 import type { StatusSample } from '../../../harness/run/status/status-file.ts';
 import { asSentence } from '../../model/describe-violation.ts';
-import { countText, shortened } from '../../text/safe-text.ts';
+import { shortened } from '../../text/safe-text.ts';
 import { type Html, html, prose } from '../escape.ts';
 import { type LineLook, lineLegend, seriesLook } from '../legend.ts';
-import { paint } from '../palette.ts';
-import { faultBands, lanesHeight } from '../pictures/fault-bands.ts';
-import { frame, pathData, picture, place, ticks, timeAxis, timeGrid } from '../pictures/time-axis.ts';
-import { type Scale, valueGrid } from '../pictures/value-lines.ts';
+import type { StatusPoint } from '../pictures/status-chart.ts';
 import type { RunView } from '../run-view.ts';
 
-const plotHeight = 150;
 /** A line is interrupted where its node did not answer for this long. */
 const gapNanos = 1.5e9;
 
@@ -53,45 +49,25 @@ function titleOf(counter: Counter): string {
 }
 
 function chart(
-  { facts, spans }: RunView,
+  view: RunView,
   counter: Counter,
   lines: readonly NodeLine[],
   broken: readonly BrokenInvariant[],
 ): Html {
-  const all = lines.flatMap(({ samples }) => samples);
-  const values = all.flatMap((sample) => sample[counter] ?? []);
-  const low = values.reduce((a, b) => Math.min(a, b));
-  const high = values.reduce((a, b) => Math.max(a, b), low + 1);
-  const axis = timeAxis(
-    0,
-    all.reduce((end, { time }) => Math.max(end, time), facts.end),
-  );
-  const top = 14 + lanesHeight(spans);
-  const bottom = top + plotHeight;
-  const x: Scale = (time) => place(axis.x(time));
-  const y: Scale = (value) => place(bottom - 8 - ((value - low) / (high - low)) * (plotHeight - 16));
-  const marks = ticks(low, high, Math.min(4, high - low)).map((value) => [value, countText(value)] as const);
-  const drawn = lines.map(({ samples, stroke, dash }, line) => {
-    // Nodes usually agree, so each line is shifted a little to keep it visible.
-    const shift = (line - (lines.length - 1) / 2) * Math.min(2.5, 10 / lines.length);
-    const known = samples.filter((sample) => sample[counter] !== undefined);
-    const point = (sample: StatusSample): string =>
-      `${x(sample.time)} ${place(y(sample[counter] ?? 0) + shift)}`;
-    const path = known.map((sample, i) => {
-      const before = known[i - 1];
-      const isJoined = before?.incarnation === sample.incarnation && sample.time - before.time < gapNanos;
-      if (!isJoined) return `M${point(sample)}h.1`;
-      return `${counter === 'term' ? `H${x(sample.time)}` : ''}L${point(sample)}`;
-    });
-    const dots = counter === 'term' ? known.filter(isLeader).map((sample) => `M${point(sample)}h.1`) : [];
-    return html`<g fill="none" stroke-linecap="round" ${paint({ stroke })}><path d="${pathData(path)}" stroke-width="1.8" stroke-dasharray="${dash}"/><path d="${pathData(dots)}" stroke-width="6"/></g>`;
+  return view.overTime({
+    kind: 'status',
+    label: `${titleOf(counter)} of each node over time`,
+    isStepped: counter === 'term',
+    lines: lines.map(({ samples, ...look }) => ({ ...look, points: pointsOf(samples, counter) })),
+    violations: broken.map(({ time }) => time),
   });
-  const violations = broken.map(({ time }) => `M${x(time)} ${top}V${bottom}`);
-  return picture(
-    `${titleOf(counter)} of each node over time`,
-    frame.width,
-    bottom + 24,
-    html`${timeGrid(axis, top, bottom)}${faultBands(spans, { left: frame.left, right: frame.right, top: 4, bottom, x: axis.x })}
-${valueGrid(marks, y, frame)}${drawn}<path d="${pathData(violations)}" fill="none" stroke-width="1.5" ${paint({ stroke: 'bad' })}/>`,
-  );
+}
+
+function pointsOf(samples: readonly StatusSample[], counter: Counter): readonly StatusPoint[] {
+  const known = samples.filter((sample) => sample[counter] !== undefined);
+  return known.map((sample, i) => {
+    const before = known[i - 1];
+    const isJoined = before?.incarnation === sample.incarnation && sample.time - before.time < gapNanos;
+    return [sample.time, sample[counter] ?? 0, isJoined, counter === 'term' && isLeader(sample)];
+  });
 }
