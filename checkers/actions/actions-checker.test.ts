@@ -77,6 +77,16 @@ it.each([
   expect(await check(script)).toMatchObject({ validity, summary: expect.stringContaining(summary) });
 });
 
+it.each([
+  ['act@n2+ final live@n2? live+ safe+ live@n2?', 'n2'],
+  ['act+ final live@n2+ live+ safe+ recheck live@n3? live@n2? live+ safe+', 'n2 and n3'],
+  ['act+ final live@n2? live+ safe+ live@n2+', undefined],
+])('%s names the nodes that never answered: %s', async (script, nodes) => {
+  const { validity, caveat } = await check(script);
+  expect(validity).toBe('valid');
+  expect(caveat).toBe(nodes && `the property "live" was not checked on ${nodes} (last error: timeout)`);
+});
+
 it('treats an excused deadline as a stall, and excuses nothing else', async () => {
   const { checklist } = await check('act+ final live- safe- final-timeout', {
     reason: 'time is real',

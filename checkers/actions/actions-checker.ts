@@ -6,6 +6,7 @@ import { phases } from '../faults/fault-spans.ts';
 import { isFinalTimeout } from '../faults/final-timeout.ts';
 import type { History } from '../history/history.ts';
 import type { Op } from '../history/operation.ts';
+import { list } from '../linearizability/explain/describe-operation.ts';
 import { plural } from '../plural.ts';
 import { pushTo } from '../push-to.ts';
 import {
@@ -42,6 +43,8 @@ interface Decision {
   readonly item: ChecklistItem;
   readonly failedCall?: Op;
   readonly lacks?: UnknownReason;
+  /** What a pass leaves unchecked. */
+  readonly caveat?: string;
 }
 
 interface FinalPhase extends Pick<ActionsChecker, 'onEveryNode'> {
@@ -101,7 +104,11 @@ function checkSteps(history: History, spec: ActionsChecker, excuse: DeadlineExcu
     return { validity: 'invalid', summary, violations, lacks, checklist, details };
   }
   const open = checklist.filter(({ status }) => status !== 'met');
-  if (open.length === 0) return { validity: 'valid', summary: validSummary(details), checklist, details };
+  if (open.length === 0) {
+    const caveat = decided.flatMap((each) => each.caveat ?? []).join('; ');
+    const summary = validSummary(details);
+    return { validity: 'valid', summary, ...(caveat !== '' && { caveat }), checklist, details };
+  }
   return {
     validity: 'unknown',
     summary: open.map(({ detail }) => detail).join('; '),
@@ -134,7 +141,11 @@ function decideInTurn(step: Step, calls: readonly Op[], finals: readonly FinalPh
       : calls;
     return withStall(decide(step, own, final), own, final);
   });
-  return decisions.find(({ item }) => item.status !== 'met') ?? (decisions[0] as Decision);
+  return (
+    decisions.find(({ item }) => item.status !== 'met') ??
+    decisions.find(({ caveat }) => caveat !== undefined) ??
+    (decisions[0] as Decision)
+  );
 }
 
 /** If the wait for unfinished functions did not complete, any of them may have been about to fail. */
@@ -179,17 +190,24 @@ function decide(step: Step, calls: readonly Op[], final: FinalPhase): Decision {
   return { item: met(goal, `held in ${plural(passed.length, 'check')}`) };
 }
 
-/** The worst outcome among the nodes that answered. */
+/** The worst outcome among the nodes that answered. The others may be standbys, so a pass only names them. */
 function decideEventually(step: Step, calls: readonly Op[], final: FinalPhase): Decision {
   const byNode = new Map<string | undefined, Op[]>();
   for (const call of calls) pushTo(byNode, final.onEveryNode && call.node, call);
+  const hasAnswer = (its: readonly Op[]): boolean => its.some(({ type }) => type === 'ok');
   const decisions = [...byNode]
-    .filter(([, its]) => its.some(({ type }) => type === 'ok'))
+    .filter(([, its]) => hasAnswer(its))
     .map(([node, its]) => decideOnNode(step, its, final, byNode.size > 1 ? ` on ${node}` : ''));
   const [worst] = ['violated', 'not-shown'].flatMap((status) =>
     decisions.filter(({ item }) => item.status === status),
   );
-  return worst ?? decisions.at(-1) ?? incomplete(step, 'never completed', calls);
+  const decision = worst ?? decisions.at(-1) ?? incomplete(step, 'never completed', calls);
+  const silent = [...byNode].filter(([node, its]) => node !== undefined && !hasAnswer(its));
+  if (decision.item.status !== 'met' || silent.length === 0) return decision;
+  const nodes = list(silent.map(([node]) => String(node)).sort());
+  const errors = silent.flatMap(([, its]) => its);
+  const caveat = incomplete(step, `was not checked on ${nodes}`, errors).item.detail;
+  return { item: met(goalOf(step), `${decision.item.detail}; ${caveat}`), caveat };
 }
 
 function decideOnNode(step: Step, calls: readonly Op[], final: FinalPhase, where: string): Decision {
