@@ -12,7 +12,7 @@ interface Thrown extends Error {
 /** Whether `node:assert`, Chai, supertest, or the `expect` of Vitest, Jest or Playwright threw this error. */
 export function isFailedAssertion(error: unknown): boolean {
   const thrown = Object(error) as Thrown;
-  if (hidesRejection(messageOf(thrown))) return false;
+  if (hidesRejection(thrown)) return false;
   return (
     thrown.code === 'ERR_ASSERTION' ||
     thrown.name === 'AssertionError' ||
@@ -24,7 +24,8 @@ export function isFailedAssertion(error: unknown): boolean {
 }
 
 /** Jest's `toMatchObject` may keep nothing of an error that lacks the compared members, so that it could be an outage. */
-function hidesRejection(message: string): boolean {
+export function hidesRejection(error: unknown): boolean {
+  const message = messageOf(Object(error) as Thrown);
   if (!message.startsWith('expect(received).rejects.toMatchObject')) return false;
   const members = message.match(/^\+ +".*/gm) ?? [];
   return members.length > 0 && members.every((member) => member.endsWith(': undefined,'));

@@ -7,7 +7,7 @@ import { describe, expect, it } from 'vitest';
 import { type ErrorLists, outcomeOfError } from './error-outcomes.ts';
 
 interface Row {
-  readonly is: 'outage' | 'assertion' | 'other';
+  readonly is: 'outage' | 'hidden outage' | 'assertion' | 'other';
   readonly by: string;
   readonly when: string;
   readonly error: unknown;
@@ -70,7 +70,7 @@ describe.each([...new Set(rows.map(({ by }) => by))])('the errors of %s', (libra
   });
 
   it('are outages or violations if the adapter lists its outages', () => {
-    const strictKind = ({ is }: Row): string => (is === 'outage' ? 'store-error' : 'violation');
+    const strictKind = (row: Row): string => (row.is.endsWith('outage') ? expectedKind(row) : 'violation');
     expect(wrong((row) => kindOf(row.error, { outageErrors: [] }) === strictKind(row))).toEqual([]);
   });
 });

@@ -9,7 +9,7 @@ import {
 } from '../../../checkers/actions/steps.ts';
 import type { Outcome } from '../../../checkers/history/operation.ts';
 import { causes, errorText } from '../../../harness/core/error-text.ts';
-import { isFailedAssertion, isSchemaError } from '../../../harness/core/failed-assertion.ts';
+import { hidesRejection, isFailedAssertion, isSchemaError } from '../../../harness/core/failed-assertion.ts';
 import { isOutageError } from '../../../harness/core/outage-errors.ts';
 import type { Store } from '../adapter.ts';
 import { isDefinite, isListed } from '../clients/adapter-client.ts';
@@ -40,7 +40,7 @@ export function outcomeOfError(
   if (hasTimedOut || wrapsOutage || isOutage(error))
     return { type: 'info', error: { code: 'store-error', message } };
   // A test program names its own violations.
-  if (outageErrors !== undefined && step.isCommand !== true)
+  if (outageErrors !== undefined && step.isCommand !== true && !causes(error).some(hidesRejection))
     return { type: 'ok', value: { failure: failureOfError(error) } };
   const code = isSchemaError(error) ? invalidReplyCode : unrecognizedErrorCode;
   return { type: 'info', error: { code, message } };
