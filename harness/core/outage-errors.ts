@@ -36,7 +36,7 @@ const phrases = [
   /\bfetch failed\b|\bTypeError: terminated\b|\bserver has gone away\b|\bconnection is in closed state\b|\bstream isn't writeable\b|\bdatabase system is (?:starting up|shutting down|in recovery|not yet accepting)/i,
   // Assertion libraries and HTTP replies often keep only an error's message.
   /\bmax retries per request\b|\binterrupted at shutdown\b|\bstream has been aborted\b|\bconnection (?:\d+|<monitor>) to \S+ closed\b|^\W*(?:Error: )?(?:terminated|aborted|canceled)\W*$/im,
-  /\b(?:HTTP(?:\/[\d.]+)?(?: error| status)?|status(?:[ _]?code)?|responded with):? 5\d\d\b|\b5\d\d(?::| \\?"?)? ?(?:internal )?server error\b|\b(?:bad gateway|service unavailable)\b/i,
+  /\b(?:HTTP(?:\/[\d.]+)?(?: error| status)?|status(?:[ _]?code)?|responded with):? 5\d\d\b|\b5\d\d(?::| \\?"?)? ?(?:internal )?server error\b|\b(?:bad gateway|service (?:temporarily )?unavailable)\b/i,
 ];
 
 /** `text` has an error's name and message, and may have its code and causes, but no stack frames. */
@@ -51,7 +51,7 @@ export function isOutageError(error: unknown): boolean {
     const { name, message, code, codeName, status, statusCode, response } = each as Readonly<
       Record<string, unknown>
     >;
-    const httpStatus = status ?? statusCode ?? Object(response).status;
+    const httpStatus = status ?? statusCode ?? Object(response).status ?? Object(response).statusCode;
     const className = each.constructor?.name;
     return isOutageText(
       `${className} ${String(name)}: ${String(message)}\ncode: ${String(code)} ${String(codeName)}\nstatus: ${String(httpStatus)}`,

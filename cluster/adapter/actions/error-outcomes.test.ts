@@ -88,6 +88,16 @@ it('knows the outages that an adapter lists, also as causes and inside assertion
   expect(outcomeOfError(busy, step, { outageErrors: [] }, true).type).toBe('info');
 });
 
+it("knows a status in a Node.js response, and nginx's words for 503", () => {
+  const withStatus = (statusCode: number) => Object.assign(new Error('failed'), { response: { statusCode } });
+  const errors = [withStatus(500), new Error('503 Service Temporarily Unavailable'), withStatus(404)];
+  expect(errors.map((error) => kindOf(error, { outageErrors: [] }))).toEqual([
+    'store-error',
+    'store-error',
+    'violation',
+  ]);
+});
+
 it('tells a comparison of HTTP statuses from one of counts', () => {
   const [reply, count] = [{ status: 503 }, 503];
   expect(kindOf(thrownBy(() => assert.equal(reply.status, 200)))).toBe('store-error');
