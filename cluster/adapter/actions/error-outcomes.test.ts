@@ -7,7 +7,7 @@ import { describe, expect, it } from 'vitest';
 import { type ErrorLists, outcomeOfError } from './error-outcomes.ts';
 
 interface Row {
-  readonly is: 'outage' | 'assertion' | 'other';
+  readonly is: 'outage' | 'hidden outage' | 'assertion' | 'other';
   readonly by: string;
   readonly when: string;
   readonly error: unknown;
@@ -70,7 +70,7 @@ describe.each([...new Set(rows.map(({ by }) => by))])('the errors of %s', (libra
   });
 
   it('are outages or violations if the adapter lists its outages', () => {
-    const strictKind = ({ is }: Row): string => (is === 'outage' ? 'store-error' : 'violation');
+    const strictKind = (row: Row): string => (row.is.endsWith('outage') ? expectedKind(row) : 'violation');
     expect(wrong((row) => kindOf(row.error, { outageErrors: [] }) === strictKind(row))).toEqual([]);
   });
 });
@@ -86,6 +86,16 @@ it('knows the outages that an adapter lists, also as causes and inside assertion
   );
   expect(kindOf(busy, { outageErrors: [], definite: [429] })).toBe('refused');
   expect(outcomeOfError(busy, step, { outageErrors: [] }, true).type).toBe('info');
+});
+
+it("knows a status in a Node.js response, and nginx's words for 503", () => {
+  const withStatus = (statusCode: number) => Object.assign(new Error('failed'), { response: { statusCode } });
+  const errors = [withStatus(500), new Error('503 Service Temporarily Unavailable'), withStatus(404)];
+  expect(errors.map((error) => kindOf(error, { outageErrors: [] }))).toEqual([
+    'store-error',
+    'store-error',
+    'violation',
+  ]);
 });
 
 it('tells a comparison of HTTP statuses from one of counts', () => {
