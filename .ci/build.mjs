@@ -4,15 +4,26 @@
 //   --cross  also compiles the native binaries for other architectures
 //   --lazy   leaves the simulator to be compiled on first use
 
-import { copyFileSync, readdirSync } from 'node:fs';
-import { join } from 'node:path';
+import { copyFileSync, readdirSync, utimesSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import esbuild from 'esbuild';
 import { compileModules, sources } from './compile.mjs';
 import { dist, modifiedAt, root, writeFile } from './project.mjs';
 
 const scripts = readdirSync(import.meta.dirname).map((file) => `.ci/${file}`);
 const schema = 'reports/results.schema.json';
-const inputs = [...sources, ...scripts, schema, 'package.json', 'package-lock.json'];
+// Deleting a source file changes only its directory.
+const directories = new Set(sources.map(dirname));
+const inputs = [
+  ...sources,
+  ...directories,
+  ...scripts,
+  schema,
+  'package.json',
+  'package-lock.json',
+  'tsconfig.json',
+];
+const startedAt = new Date();
 const changedAt = Math.max(...inputs.map((file) => modifiedAt(join(root, file))));
 
 /** Runs a step unless it has finished since the last change. */
@@ -21,6 +32,8 @@ async function step(name, run) {
   if (modifiedAt(stamp) > changedAt) return;
   await run();
   writeFile(stamp, '');
+  // A file that was edited during the build is not up to date.
+  utimesSync(stamp, startedAt, startedAt);
 }
 
 function bundleReportScript() {
