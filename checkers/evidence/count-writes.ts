@@ -31,11 +31,13 @@ export function countWrites(history: History, calls: ObjectCalls, options: Count
     calls.idleArgument === undefined ? undefined : history.raw.dictionary.intern(calls.idleArgument);
   const readsByKey = lastReads(history, calls);
   const lastUnchecked = new Map<KeyReads, number>();
-  let [acknowledged, unchecked] = [0, 0];
+  let [acknowledged, unchecked, hasDelete] = [0, 0, false];
   for (let id = 0; id < type.length; id++) {
     if (type[id] !== INVOKE || process[id] === NEMESIS || !writes.includes(f[id]!)) continue;
     const end = partner[id]!;
-    if (type[end] !== typeCode.ok || value[id] === idle) continue;
+    if (type[end] !== typeCode.ok) continue;
+    hasDelete ||= value[id] === idle && calls.idleArgument === null;
+    if (value[id] === idle) continue;
     acknowledged++;
     const reads = readsByKey.get(key[id]!);
     if ((reads?.whole ?? -1) > end || (answering.includes(f[id]!) && hasAnswer(history, id))) continue;
@@ -48,6 +50,7 @@ export function countWrites(history: History, calls: ObjectCalls, options: Count
   return {
     acknowledged,
     unchecked,
+    hasDelete,
     showsWrite: () => showsData(history, calls, options),
     hasFailedFinalRead: [...lastUnchecked].some(
       ([{ failed, failedFinal }, id]) => (options.needsFinalRead === true ? failed : failedFinal) > id,

@@ -11,6 +11,8 @@ export interface WriteCounts {
   readonly unchecked: number;
   /** Whether a result proves that the store kept a write, such as one whose reply was lost. Matters only if no other was checked. */
   readonly showsWrite?: () => boolean;
+  /** A delete was acknowledged, so that empty results are correct for a store that keeps nothing. */
+  readonly hasDelete?: boolean;
   /** A read that the workload needs after the last write was tried, and did not succeed. */
   readonly hasFailedFinalRead?: boolean;
   /** In a check of convergence: the nodes or clients whose final state is unknown. */
@@ -24,7 +26,14 @@ const maxNamed = 5;
 /** Makes a valid result unknown if it rests on no write, and otherwise adds the number of unchecked writes. */
 export function requireEvidence(result: CheckResult, count: () => WriteCounts): CheckResult {
   if (result.validity !== 'valid') return result;
-  const { acknowledged, unchecked, showsWrite, hasFailedFinalRead, withoutFinalRead = [] } = count();
+  const {
+    acknowledged,
+    unchecked,
+    showsWrite,
+    hasDelete,
+    hasFailedFinalRead,
+    withoutFinalRead = [],
+  } = count();
   const unknown = (summary: string): CheckResult => ({ ...result, validity: 'unknown', summary });
   if (acknowledged === unchecked && showsWrite?.() !== true) {
     const reason =
@@ -33,6 +42,8 @@ export function requireEvidence(result: CheckResult, count: () => WriteCounts): 
         : `no successful read followed ${plural(unchecked, 'acknowledged write')}`;
     return unknown(`nothing to check: ${reason}`);
   }
+  if (hasDelete === true && showsWrite?.() !== true)
+    return unknown('nothing to check: no read found any data, which the deletes explain');
   if (withoutFinalRead.length > 0) {
     const more = withoutFinalRead.length - maxNamed;
     const names = more > 0 ? [...withoutFinalRead.slice(0, maxNamed), `${more} more`] : withoutFinalRead;

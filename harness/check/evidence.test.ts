@@ -49,6 +49,18 @@ it.each<[flags: string, first: Line, read: Line, second: Line]>([
   expect(nothing?.match(/^UNKNOWN|no operation succeeded/g)).toEqual(['UNKNOWN', 'no operation succeeded']);
 });
 
+it.each<[string, Line, Line, Line]>([
+  ['--model register', ['write', 1], ['delete', _], query('read', 1)],
+  ['--workload kv', ['put', 'a'], ['delete', _], query('get', { value: 'a' })],
+])(
+  'with %s, a store that keeps nothing does not pass behind a delete',
+  async (flags, write, remove, read) => {
+    const check = (...lines: Line[]) => checkText(jsonLines(...lines.map(onKey)), flags);
+    expect(await check(write, remove, query(read[0]))).toMatch(/^UNKNOWN: nothing to check/);
+    expect(await check(write, read, remove, query(read[0]))).toMatch(/^VALID/);
+  },
+);
+
 const added: Line[] = [['add', 1], query('read', [1]), ['add', 2], ['add', 3]];
 const finalRead = (fields: object, result?: unknown): Line =>
   having({ 'final?': true, ...fields }, query('read', result));

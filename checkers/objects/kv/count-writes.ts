@@ -34,15 +34,19 @@ export function countKvWrites({ calls, watches }: KvHistory): WriteCounts {
       if (!isCovered(byPrefix, key, completedAt) && !isCovered(delivered, key, revision)) unchecked++;
     }
   }
-  return { acknowledged, unchecked, showsWrite: () => delivered.size > 0 || calls.some(foundKey) };
+  const hasDelete = calls.some(
+    ({ outcome, changes }) => outcome === 'ok' && changes.some(({ value }) => value === undefined),
+  );
+  return { acknowledged, unchecked, hasDelete, showsWrite: () => delivered.size > 0 || calls.some(foundKey) };
 }
 
 function isObserver({ entries, condition, outcome, deleted }: KvCall): boolean {
   return entries !== undefined || deleted !== undefined || (condition !== undefined && outcome !== 'unknown');
 }
 
-function foundKey({ entries = [], condition, outcome }: KvCall): boolean {
+function foundKey({ entries = [], condition, outcome, deleted }: KvCall): boolean {
   return (
+    deleted === true ||
     entries.length > 0 ||
     (condition !== undefined && outcome === (condition === 'absent' ? 'rejected' : 'ok'))
   );
