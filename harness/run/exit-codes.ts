@@ -25,7 +25,7 @@ export const exitCodeMeanings: readonly (readonly [code: number, meaning: string
     'the harness or the environment failed, or a fault could not be applied or healed',
   ],
   [exitCodes.interrupted, 'interrupted by Ctrl-C (143 for SIGTERM) before any violation was found'],
-  [exitCodes.usage, 'invalid arguments or configuration; nothing was started'],
+  [exitCodes.usage, 'invalid arguments, configuration or input, or an adapter that failed its first calls'],
   [exitCodes.bug, 'a bug in Faultline'],
 ];
 

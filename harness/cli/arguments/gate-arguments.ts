@@ -30,7 +30,9 @@ const matrixFlags = {
 
 const gate = {
   fuzz: text('after the tests, fuzz for this long, such as 5m, or none [default: as in the config file]'),
-  'min-trials': number('with fewer fuzz trials that reach a verdict, the gate is unknown [default: 10]'),
+  'min-trials': number(
+    'with fewer fuzz trials that reach a verdict, the gate is unknown [default: 10, or all if fewer are planned]',
+  ),
   config: {
     ...text('config file [default: faultline.config.ts, .js, .mjs or .json in this or a parent directory]'),
     alias: 'c',

@@ -1,9 +1,11 @@
 // Every flag of `faultline test`, from the command line through the plan to what environments, programs and clients are given.
 
 import { expect, it } from 'vitest';
-import type { Command, Node } from '../../core/environment.ts';
+import type { Command, Environment, Node } from '../../core/environment.ts';
+import type { Stream } from '../../core/random.ts';
 import type { System } from '../../core/system.ts';
 import { invocations, simulate } from '../../run/generator/simulate.ts';
+import { outagesOf } from '../../run/nemesis/outages.ts';
 import { dockerOptions } from '../environments.ts';
 import { planConfig } from '../plan-config.ts';
 import { configFromFlags } from '../settings/config-flags.ts';
@@ -180,6 +182,12 @@ const rows = Object.entries(flags).flatMap(([flag, row]) =>
 );
 it.each(rows)('--%s reaches the plan', async (_, line, expected) => {
   expect(await planned(line)).toMatchObject(expected);
+});
+
+it('--max-outage 0 is accepted, and means no long outages', async () => {
+  const { plan } = await planConfig(configFromFlags(parsed('--max-outage 0')));
+  expect(plan.maxOutageMs).toBe(0);
+  expect(outagesOf(plan, {} as Environment, {} as Stream)).toBeUndefined();
 });
 
 it('the flags for running clusters locate them', async () => {

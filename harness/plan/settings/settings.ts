@@ -319,8 +319,8 @@ const faults = {
   },
   maxOutageMs: {
     flag: 'max-outage',
-    type: type.duration,
-    help: 'inject one fault at a time, and extend each to a random length of up to this',
+    type: type.durationOrZero,
+    help: 'inject one fault at a time, and extend each to a random length of up to this; 0 turns this off',
     link: 'simulator-and-fuzzing.md#long-outages',
     usedBy: [scope.testsWithFaults],
     copyToPlan: true,

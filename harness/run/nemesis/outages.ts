@@ -21,13 +21,11 @@ export interface OutageOptions {
 
 /** Undefined if the faults follow their independent schedules. */
 export function outagesOf(
-  { maxOutageMs: maxMs, nemesisIntervalMs: intervalMs }: TestPlan,
+  { maxOutageMs: maxMs = 0, nemesisIntervalMs: intervalMs }: TestPlan,
   { pendingTimeoutsMs }: Environment,
   stream: Stream,
 ): OutageOptions | undefined {
-  return maxMs === undefined
-    ? undefined
-    : { maxMs, intervalMs, stream: stream.fork('outages'), pendingTimeoutsMs };
+  return maxMs === 0 ? undefined : { maxMs, intervalMs, stream: stream.fork('outages'), pendingTimeoutsMs };
 }
 
 type ScheduledFault = Pick<Fault, 'band' | 'generator'>;
