@@ -129,9 +129,7 @@ async function initAdapter(args: InitArguments): Promise<void> {
     process.stdout.write(
       `First: edit ${compose ? 'clients' : 'start'} and the client calls in ${adapter.path}\n`,
     );
-  process.stdout.write(
-    runnable(`Next: npx faultline test ${object} --system ./${adapter.path}${compose ? '' : ' --nodes 3'}\n`),
-  );
+  process.stdout.write(runnable('Next: npx faultline test\n'));
 }
 
 /** Asks only on a terminal, and only if neither flag was given. */

@@ -8,6 +8,7 @@ import { simulationDirectory } from '../environments/simulator/commands.ts';
 import type { PlanSummary, TestRun } from '../run/finished-run.ts';
 import type { NemesisEvent } from '../run/observers/operation-counts.ts';
 import type { RunObserver } from '../run/test-plan.ts';
+import { testedSystem } from '../run/tested-system.ts';
 import { RunStatus } from './run-status.ts';
 import { StatusLine } from './status-line.ts';
 import { isLive } from './terminal.ts';
@@ -31,7 +32,7 @@ export function progress(plan: PlanSummary, stream: NodeJS.WriteStream, isVerbos
 function heading(plan: PlanSummary): string {
   const faults = plan.faults.map((fault) => fault.name).join(', ') || 'no faults';
   const mutant = plan.mutant === undefined ? '' : ` · mutant ${plan.mutant}`;
-  return `${plan.workload} on ${plural(plan.nodes.length, 'node')} (${plan.environment}) · ${faults} · seed ${plan.seed}${mutant}`;
+  return `${plan.workload} on ${plural(plan.nodes.length, 'node')} (${plan.environment}) · system: ${singleLine(testedSystem(plan))} · ${faults} · seed ${plan.seed}${mutant}`;
 }
 
 /** Printed once if the run does not use this machine's clock. */

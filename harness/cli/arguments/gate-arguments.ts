@@ -70,7 +70,7 @@ export const gateSyntax = {
   name: 'gate',
   about: 'run saved findings, tests and fuzzing with one verdict, for CI',
   positionals: {
-    names: list('tests from the config file, or workloads if there is no config file [default: all]'),
+    names: list('tests from the config file, or workloads [default: all]'),
   },
   flags: { ...forwardedOptions, ...matrixFlags, ...gate },
   groups: {

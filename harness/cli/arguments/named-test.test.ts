@@ -17,7 +17,7 @@ const tests = {
     seeds: '4..6',
   },
   wide: { workload: 'set', environment: ['sim', 'local'] },
-  everything: {},
+  both: { workload: ['register', 'set'] },
   register: { workload: 'set' },
 };
 
@@ -52,7 +52,7 @@ it('flags override the settings', async () => {
 it('a matrix needs a flag that chooses one run', async () => {
   await expect(resolve('wide')).rejects.toThrow('has 2 values for --env; choose one, such as --env sim');
   expect(await resolve('wide --env local')).toMatchObject({ environment: 'local' });
-  await expect(resolve('everything')).rejects.toThrow('faultline gate everything');
+  await expect(resolve('both')).rejects.toThrow('faultline gate both');
 });
 
 it('a workload keeps its name, and a typo gets a suggestion', async () => {

@@ -1,36 +1,103 @@
-// `faultline test NAME`: a test of the config file instead of a workload.
+// `faultline test NAME` and `faultline test`: a test of the project instead of a workload.
 
 import { dirname } from 'node:path';
 import { allWorkloads } from '../../../workloads/registry.ts';
-import { matrixOf } from '../../campaigns/gate/gate-config.ts';
+import { type GateTest, matrixOf } from '../../campaigns/gate/gate-config.ts';
 import { findConfig, loadConfig } from '../../campaigns/gate/load-config.ts';
 import { type Matrix } from '../../campaigns/gate/matrix.ts';
 import { servedWorkloads } from '../../campaigns/gate/plan-tests.ts';
 import { systemFromHere } from '../../campaigns/gate/system-from-here.ts';
+import { defined } from '../../core/defined.ts';
 import { UsageError } from '../../core/errors.ts';
 import { unknownName } from '../../core/unknown-name.ts';
 import { flagsToArgv } from '../../plan/flags/flag-values.ts';
 import { parseArgs } from '../../plan/flags/parse-args.ts';
 import { type TestArguments, testSyntax } from '../../plan/flags/test-options.ts';
+import { hasImage } from '../../plan/system-image.ts';
 import { isSystemFile } from '../../plan/user-files/system-file.ts';
+import { fuzzedSystemFlags, unconfiguredAdapter, warnOfUntestedAdapter } from './project-adapter.ts';
 
 /**
  * If the positional argument names a test of the config file, the result has that test's settings, overridden by the flags in `argv`.
- * A workload takes precedence over a test of the same name. Throws UsageError.
+ * A workload takes precedence over a test of the same name. Without the argument, it is the project's test. Throws UsageError.
  */
 export async function resolveNamedTest(args: TestArguments, argv: readonly string[]): Promise<TestArguments> {
   const { workload: name } = args;
+  // An empty argument is a script's unset variable rather than a request for the default.
+  if (name === '' && !argv.includes('')) return projectTest(args, argv);
   const workloadNames = allWorkloads.map((workload) => workload.name);
   const path = workloadNames.includes(name) || isSystemFile(name) ? undefined : findConfig(process.cwd());
-  if (path === undefined) return args;
+  if (path === undefined) {
+    await warnOfUntestedAdapter(args);
+    return args;
+  }
   const { tests } = await loadConfig(path);
-  const test = Object.hasOwn(tests, args.workload) ? tests[args.workload] : undefined;
+  const test = Object.hasOwn(tests, name) ? tests[name] : undefined;
   if (test === undefined) throw unknownName('workload', name, [...Object.keys(tests), ...workloadNames]);
+  return configuredTest({ path, name, test }, args, argv);
+}
+
+/** The only test of the config file, or else the first workload that the project's adapter serves. */
+async function projectTest(args: TestArguments, argv: readonly string[]): Promise<TestArguments> {
+  const path = findConfig(process.cwd());
+  const config = path === undefined ? undefined : await loadConfig(path);
+  const tests = Object.entries(config?.tests ?? {});
+  const [first] = tests;
+  if (path !== undefined && first !== undefined) {
+    const [name, test] = first;
+    if (tests.length === 1) return configuredTest({ path, name, test }, args, argv);
+    throw new UsageError(
+      `test: ${path} has several tests; name one of ${tests.map(([each]) => each).join(', ')}, or run all with: faultline gate`,
+    );
+  }
+  const isConfigured = path !== undefined && config !== undefined && args.system === undefined;
+  const fuzzed = isConfigured ? fuzzedSystemFlags(config, path) : {};
+  const system = args.system ?? fuzzed.system ?? (await unconfiguredAdapter());
+  if (system === undefined)
+    throw new UsageError(
+      'test: the workload is missing, and there is no project here; create one with "faultline init", or try "faultline test register"',
+    );
+  const image = args.image ?? fuzzed.image;
+  const env = args.env ?? ((await hasImage(defined({ system, image }))) ? 'docker' : 'local');
+  const nodes = args.nodes ?? fuzzed.nodes;
+  const [workload = ''] = await servedWorkloads({
+    workloads: undefined,
+    axes: { env: [env], system: [system], nemesis: ['none'] },
+    seeds: [1],
+    flags: defined({ nodes, image }),
+  });
+  const nemesis = args.nemesis ?? (args.faults === undefined ? fuzzed.nemesis : undefined);
+  return { ...args, ...defined({ workload, system, image, env, nodes, nemesis }) };
+}
+
+interface ConfiguredTest {
+  /** Of the config file. */
+  readonly path: string;
+  readonly name: string;
+  readonly test: GateTest;
+}
+
+/** A test that lists no workload runs the first one that its system serves. */
+async function configuredTest(
+  { path, name, test }: ConfiguredTest,
+  args: TestArguments,
+  argv: readonly string[],
+): Promise<TestArguments> {
   process.stderr.write(`Configuration: ${path}\n`);
   const matrix = matrixOf(name, test, (system) => systemFromHere(system, dirname(path)));
-  const [workload, ...others] = matrix.workloads ?? (await servedWorkloads(matrix));
-  if (workload === undefined || others.length > 0)
+  // Whether the faults suit the test is decided later, with all flags.
+  const axes = {
+    ...matrix.axes,
+    ...defined({ system: listOf(args.system), env: listOf(args.env) }),
+    nemesis: ['none'],
+  };
+  const [workload, ...others] = matrix.workloads ?? (await servedWorkloads({ ...matrix, axes }));
+  if (workload === undefined || (matrix.workloads !== undefined && others.length > 0))
     throw new UsageError(`test ${name}: has several workloads; run them with: faultline gate ${name}`);
+  if (others.length > 0)
+    process.stderr.write(
+      `Running the workload ${workload}; "faultline gate" also runs ${others.join(', ')}\n`,
+    );
   const [seed] = test.seeds === undefined || matrix.hasRandomSeeds ? [] : matrix.seeds;
   const flags = { ...chooseAxes(matrix, args), ...matrix.flags, ...(seed !== undefined && { seed }) };
   // Recorded faults bring their own schedule and seed.
@@ -38,6 +105,10 @@ export async function resolveNamedTest(args: TestArguments, argv: readonly strin
   const configured = Object.fromEntries(Object.entries(flags).filter(([flag]) => !replaced.includes(flag)));
   // The last value of a repeated flag counts.
   return { ...parseArgs(testSyntax, [...flagsToArgv(configured), ...argv.slice(1)]), workload };
+}
+
+function listOf(value: string | undefined): string[] | undefined {
+  return value === undefined ? undefined : [value];
 }
 
 /** One value for each axis that no flag sets. Throws UsageError for an axis with several values. */

@@ -2,6 +2,7 @@
 
 import { randomInt } from 'node:crypto';
 import { dirname } from 'node:path';
+import { allWorkloads } from '../../../workloads/registry.ts';
 import { type FuzzOptions, flagsFromFuzzOptions } from '../../campaigns/fuzz/fuzz-options.ts';
 import { testsOfFinding } from '../../campaigns/gate/findings/finding-tests.ts';
 import {
@@ -31,6 +32,7 @@ import {
   withFlags,
 } from './gate-arguments.ts';
 import { gateFuzzOptions, testOnlyFlags } from './gate-fuzz-options.ts';
+import { fuzzedSystemFlags } from './project-adapter.ts';
 
 export interface LoadedConfig {
   readonly path: string;
@@ -188,9 +190,46 @@ function matricesOf(
     return describesTests || !(hasFindings || isFuzzing) ? [defaultMatrix(args)] : [];
   }
   const { tests } = loaded.config;
-  return (args.names.length === 0 ? Object.keys(tests) : args.names).map((name) => {
-    const test = Object.hasOwn(tests, name) ? tests[name] : undefined;
-    if (test === undefined) throw unknownName('gate', name, Object.keys(tests));
-    return matrixOf(name, test, (system) => systemFromHere(system, dirname(loaded.path)));
+  const names = args.names.length === 0 ? Object.keys(tests) : args.names;
+  const testNames = names.filter((name) => Object.hasOwn(tests, name));
+  const workloads = names.filter((name) => !testNames.includes(name));
+  const workloadNames = allWorkloads.map(({ name }) => name);
+  const unknown = workloads.find((name) => !workloadNames.includes(name));
+  if (unknown !== undefined) throw unknownName('gate', unknown, [...Object.keys(tests), ...workloadNames]);
+  const configured = (name: string): Matrix =>
+    matrixOf(name, tests[name] ?? {}, (system) => systemFromHere(system, dirname(loaded.path)));
+  const named = testNames.map(configured);
+  if (workloads.length === 0) return named;
+  if (Object.keys(tests).length === 0) return [fuzzedSystemMatrix(args, loaded)];
+  return [...named, ...withWorkloads(Object.keys(tests).map(configured), workloads, testNames)];
+}
+
+/** A workload runs in the tests that include it, or in all tests if none does. Tests in `named` already run their own workloads. */
+function withWorkloads(
+  all: readonly Matrix[],
+  workloads: readonly string[],
+  named: readonly string[],
+): readonly Matrix[] {
+  const includes = (matrix: Matrix, workload: string): boolean =>
+    matrix.workloads?.includes(workload) ?? true;
+  return all.flatMap((matrix) => {
+    const own = workloads.filter((workload) =>
+      includes(matrix, workload)
+        ? !named.includes(matrix.test ?? '')
+        : !all.some((other) => includes(other, workload)),
+    );
+    return own.length === 0 ? [] : [{ ...matrix, workloads: own }];
   });
+}
+
+/** The named workloads on the system of a configuration that only fuzzes. */
+function fuzzedSystemMatrix(args: GateArguments, { config, path }: LoadedConfig): Matrix {
+  const { system, nemesis, ...flags } = fuzzedSystemFlags(config, path);
+  const matrix = defaultMatrix(args);
+  const axes = {
+    ...matrix.axes,
+    ...(system && { system: [system] }),
+    ...(nemesis && { nemesis: [nemesis] }),
+  };
+  return { ...matrix, axes, flags };
 }

@@ -29,7 +29,7 @@ describe.each(Object.keys(firstObjects))('a new store of a %s', (object) => {
       language,
     ]);
     expect(exitCode).toBe(0);
-    expect(stdout).toContain(`Next: npx faultline test ${object} --system ./store.mjs`);
+    expect(stdout).toMatch(/^Next: npx faultline test$/m);
     const { objects } = await systemFromFile(join(place.path, 'store.mjs'), 'local');
     expect(objects).toEqual({
       [object]: Object.keys(firstObjects[object as keyof typeof firstObjects].calls),
@@ -81,7 +81,7 @@ it.each(['javascript', 'typescript', 'python', 'go'])(
   async (language) => {
     await linkPackages();
     const { stdout } = await runIn(place.path, ['init', '--language', language]);
-    const next = /^Next: npx faultline (.*) --nodes 3$/m.exec(stdout)?.[1]?.split(' ') ?? [];
+    const next = /^Next: npx faultline (.*)$/m.exec(stdout)?.[1]?.split(' ') ?? [];
     // The node refuses every second write, so that no fault has to come at the right moment.
     const node = join(place.path, 'example-node.mjs');
     const refusal = `if (body.includes('"write"') && ++writes % 2 === 0) return [503, 'refused'];`;
@@ -99,10 +99,10 @@ it.each(['javascript', 'typescript', 'python', 'go'])(
 
 it('writes actions and properties that hold for the example node', { timeout: 300_000 }, async () => {
   expect((await runIn(place.path, ['init', '--object', 'actions'])).stdout).toContain(
-    'Next: npx faultline test actions',
+    'Next: npx faultline test',
   );
-  const flags = '--system ./store.mjs --nodes 1 --nemesis none --time-limit 1s --rate 30';
-  expect((await place.start('test', 'actions', ...flags.split(' '), ...patient)).stdout).toMatch(
+  const flags = '--nodes 1 --nemesis none --time-limit 1s --rate 30';
+  expect((await place.start('test', ...flags.split(' '), ...patient)).stdout).toMatch(
     /^VALID: 2 properties held/,
   );
 });

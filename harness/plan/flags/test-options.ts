@@ -2,7 +2,7 @@
 
 import type { Option, OptionTable, SettingGroup, ValueOf } from '../settings/setting.ts';
 import { defaultNemesis, runningSettings, settingGroups, settings } from '../settings/settings.ts';
-import { type Flag, type Flags, needed, number, text, toggle, type ValuesOf } from './flag.ts';
+import { type Flag, type Flags, number, text, toggle, type ValuesOf } from './flag.ts';
 import type { ArgumentsOf } from './parse-args.ts';
 
 export const defaults = { nemesis: defaultNemesis.join(','), out: settings.out.default } as const;
@@ -116,10 +116,12 @@ export const testSyntax = {
   name: 'test',
   about: 'run a workload under faults and check the history',
   positionals: {
-    workload: needed(
-      'a workload (see "faultline list workloads"), a workload file, or a test from the config file',
-      'the workload is missing; try "faultline test register", or see "faultline list workloads"',
-    ),
+    workload: {
+      ...text(
+        'a workload (see "faultline list workloads"), a workload file, or a test from the config file [default: the test of this project]',
+      ),
+      default: '',
+    },
   },
   flags: testOptions,
   groups: optionGroups,

@@ -47,6 +47,7 @@ describe('the verdict', () => {
   it('an undetected mutant is not a pass, and the verdict has advice', () => {
     const plan = {
       mutant: 'stale-read',
+      system: { name: 'register' },
       nodes: ['n1'],
       faults: [],
       required: [],
@@ -57,6 +58,10 @@ describe('the verdict', () => {
     expect(verdict.sentence).toMatch(
       /^UNKNOWN \[mutant stale-read\]: the injected bug was not detected: the checker/u,
     );
+    expect(verdict.sentence).toContain('recorded, system: the built-in register, 1 node');
+    expect(
+      conclude(ending('valid', { plan: { ...plan, config: { system: './a.mjs' } } })).sentence,
+    ).toContain('recorded, system: register, 1 node');
     // Runs of earlier versions have no recorded advice.
     expect(conclude(ending('valid', { plan })).advice).toEqual([
       'run faultline fuzz --mutant stale-read, which tests many seeds',

@@ -7,6 +7,7 @@ import { ignoredIn, ignoredText } from '../../../checkers/ignored.ts';
 import { plural } from '../../../checkers/plural.ts';
 import type { Conclusion, Ending, Verdict, VerdictSentence } from '../finished-run.ts';
 import { faultsText } from '../nemesis/process/version-pair.ts';
+import { testedSystem } from '../tested-system.ts';
 import { adviceFor, assumptionAdvice } from './advice.ts';
 import { runChecklist } from './run-checklist.ts';
 import { verdictSentence } from './verdict-sentence.ts';
@@ -86,5 +87,5 @@ function circumstances({ operations, plan }: Ending): string {
   if (plan === undefined) return recorded;
   const names = plan.faults.map(({ name }) => name);
   const faults = `${names.length === 0 ? '' : 'faults: '}${faultsText(names, plan.upgrade)}`;
-  return `${recorded}, ${plural(plan.nodes.length, 'node')}, ${faults}, seed ${plan.seed}`;
+  return `${recorded}, system: ${testedSystem(plan)}, ${plural(plan.nodes.length, 'node')}, ${faults}, seed ${plan.seed}`;
 }
