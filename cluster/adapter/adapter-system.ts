@@ -107,7 +107,7 @@ export function adapterSystem<Connection = StoreNode>(
       cluster.isAdopted = true;
     },
     start: (node, _, signal) => cluster.start(node, signal),
-    awaitReady: (node, signal, object) => cluster.awaitReady(node, signal, object),
+    awaitReady: (node, signal, object, onError) => cluster.awaitReady(node, signal, object, onError),
     checkHealth: checkClientPort,
 
     async warnings([first, ...others], signal) {

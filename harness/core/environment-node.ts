@@ -86,6 +86,8 @@ export interface Node {
   state(): Promise<ProcessState>;
   /** The TCP ports on which it accepts connections from other machines. Absent if the environment cannot see them. */
   listeningPorts?(): Promise<readonly number[]>;
+  /** The TCP ports on which its own processes listen, on any address. Only for nodes that share the controller's network. */
+  boundPorts?(): readonly number[];
   /** Makes everything that it has written so far survive a power loss. */
   syncDisk?(): Promise<void>;
   pid(): number | undefined;

@@ -113,8 +113,13 @@ interface RunnableNodes extends Supervision {
   adopt?(nodes: readonly Node[]): void;
   /** Starts the process on its existing data, without waiting for it to be ready. The signal aborts first-start preparation. */
   start(node: Node, nodes: readonly Node[], signal?: AbortSignal): Promise<void>;
-  /** Resolves when the node is ready to serve that object; throws if the signal aborts first. */
-  awaitReady(node: Node, signal: AbortSignal, object?: string): Promise<void>;
+  /** Resolves when the node is ready to serve that object; throws if the signal aborts first. `onError` gets the errors that it retries. */
+  awaitReady(
+    node: Node,
+    signal: AbortSignal,
+    object?: string,
+    onError?: (text: string) => void,
+  ): Promise<void>;
   /** Problems noticed once all nodes are ready, before the first operation; one line per entry. */
   readonly warnings?: (nodes: readonly Node[], signal: AbortSignal) => Promise<readonly string[]>;
   /** The system's versions, saved with the run. Called once the system is ready. */

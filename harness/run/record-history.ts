@@ -59,6 +59,7 @@ export async function recordHistory(plan: TestPlan, state: RunState): Promise<Ha
           time,
           ending: state.ending,
           starting: exits.starting,
+          onError: (node, text) => state.observer.startError?.(node, text),
         }),
       );
       rejectUnknownProcesses(plan);

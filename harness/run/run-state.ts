@@ -164,7 +164,8 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
       ...(log.length === 0 ? {} : { log }),
       ...(error instanceof ImpossibleFaultError && { impossibleFault: error.fault }),
     });
-    this.observer.note?.(`${stage}: ${message}`);
+    // A failed start ends the run, and its verdict quotes the message.
+    if (stage !== 'system up') this.observer.note?.(`${stage}: ${message}`);
   }
 
   /** Ends operations because of a failure of the environment; the recorded part is checked. */

@@ -3,9 +3,10 @@
 import type { Node } from '../core/environment.ts';
 import { errorText } from '../core/error-text.ts';
 import { EnvironmentError } from '../core/errors.ts';
+import { clientNodes } from '../core/roles.ts';
 import type { RunTime } from '../core/time/run-time.ts';
 import { formationFailure } from './failures/formation-failure.ts';
-import { seeLog, withLogOf } from './failures/start-errors.ts';
+import { otherPortsClause, seeLog, withLogOf } from './failures/start-errors.ts';
 import { upgradedNodes } from './nemesis/process/upgrade.ts';
 import { pairsOf } from './nemesis/process/version-pair.ts';
 import type { TestPlan } from './test-plan.ts';
@@ -17,12 +18,14 @@ interface Startup {
   readonly ending: AbortSignal;
   /** The nodes that are not ready yet. Each is removed when it is. */
   readonly starting: Set<string>;
+  /** Gets the latest error of a node that is not ready yet, and undefined when it is. */
+  readonly onError: (node: string, text: string | undefined) => void;
 }
 
 /** Throws EnvironmentError with the node that failed and the end of its log. */
 export async function startCluster(
   plan: TestPlan,
-  { nodes, time, ending, starting }: Startup,
+  { nodes, time, ending, starting, onError }: Startup,
 ): Promise<void> {
   const { system } = plan;
   const limit = AbortSignal.any([ending, time.timeout(plan.setUpMs)]);
@@ -34,17 +37,19 @@ export async function startCluster(
   // A node may fail because of another that it waits for.
   const culpritOf = (waiting: Node, error: unknown): Node =>
     nodes.find(({ name }) => error instanceof EnvironmentError && name === error.node) ?? waiting;
-  const timedOut = (node: Node, cause: unknown): EnvironmentError => {
-    const reason = `${node.name} was not ready within ${plan.setUpMs / 1000} s: ${errorText(cause)}`;
+  const timedOut = async (node: Node, cause: unknown): Promise<EnvironmentError> => {
+    const hasClients = !ending.aborted && clientNodes(plan.summary).includes(node.name);
+    const ports = hasClients ? await otherPortsClause(node) : '';
+    const reason = `${node.name} was not ready within ${plan.setUpMs / 1000} s: ${errorText(cause)}${ports}`;
     const role = system.roles?.find((each) => each.nodes.includes(node.name));
     const peers = nodes.filter(({ name }) => role?.nodes.includes(name) ?? true);
     return withLogOf(node, formationFailure(plan, peers, { node: node.name, reason, cause }));
   };
   await Promise.all(
     nodes.map((node) =>
-      system.start(node, nodes, limit).catch((error: unknown) => {
+      system.start(node, nodes, limit).catch(async (error: unknown) => {
         const culprit = culpritOf(node, error);
-        if (limit.aborted && !ending.aborted) throw timedOut(culprit, error);
+        if (limit.aborted && !ending.aborted) throw await timedOut(culprit, error);
         throw error instanceof EnvironmentError ? withLogOf(culprit, error) : error;
       }),
     ),
@@ -52,12 +57,13 @@ export async function startCluster(
   await Promise.all(
     nodes.map(async (node) => {
       try {
-        await system.awaitReady(node, limit, plan.workload.object);
+        await system.awaitReady(node, limit, plan.workload.object, (text) => onError(node.name, text));
+        onError(node.name, undefined);
         // With roles, a node may count as ready before it has reached the nodes that it needs.
         if (system.roles === undefined) starting.delete(node.name);
       } catch (cause) {
         const culprit = culpritOf(node, cause);
-        if (limit.aborted) throw timedOut(culprit, cause);
+        if (limit.aborted) throw await timedOut(culprit, cause);
         const message = `${culprit.name} did not become ready: ${errorText(cause)}${seeLog(culprit.logFiles[0])}`;
         const error = new EnvironmentError(message, { node: culprit.name, cause });
         throw withLogOf(culprit, error);

@@ -99,4 +99,6 @@ export interface RunObserver {
   folder?(path: string): void;
   op?(op: Op): void;
   note?(text: string): void;
+  /** The latest error of a node that is still starting; undefined once it is ready. */
+  startError?(node: string, text: string | undefined): void;
 }

@@ -10,11 +10,13 @@ import type { NemesisEvent } from '../run/observers/operation-counts.ts';
 import type { RunObserver } from '../run/test-plan.ts';
 import { testedSystem } from '../run/tested-system.ts';
 import { RunStatus } from './run-status.ts';
+import { StartErrors } from './start-errors.ts';
 import { StatusLine } from './status-line.ts';
 import { isLive } from './terminal.ts';
 
 const FRAME_MS = 100;
 const LINE_MS = 10_000;
+const START_ERROR_MS = 5_000;
 /** A simulation can inject thousands of faults per second of real time. */
 const MAX_SIMULATED_EVENTS = 100;
 
@@ -81,6 +83,7 @@ function plainProgress(plan: PlanSummary, stream: NodeJS.WriteStream, isVerbose:
   return {
     say,
     note: say,
+    ...(!isInside && { startError: startErrorLog(say) }),
     folder(path) {
       if (!isInside) say(`run directory ${path}`);
     },
@@ -99,16 +102,34 @@ function plainProgress(plan: PlanSummary, stream: NodeJS.WriteStream, isVerbose:
   };
 }
 
+/** Logs an error when it changes, but not more often than every few seconds. */
+function startErrorLog(say: (text: string) => void): StartErrors['set'] {
+  const errors = new StartErrors();
+  let last = { text: '', at: Number.NEGATIVE_INFINITY };
+  return (node, error) => {
+    errors.set(node, error);
+    const text = errors.shown;
+    if (text === undefined || text === last.text || performance.now() - last.at < START_ERROR_MS) return;
+    last = { text, at: performance.now() };
+    say(`still starting: ${text}`);
+  };
+}
+
 function liveProgress(plan: PlanSummary, stream: NodeJS.WriteStream): Progress {
   const status = new RunStatus(plan, isSimulated({ plan }));
   const line = new StatusLine(stream);
-  const draw = () => line.show(status.line(line.width));
+  const errors = new StartErrors();
+  const draw = () => {
+    const error = status.stage === 'system up' ? errors.shown : undefined;
+    line.show(error === undefined ? status.line(line.width) : `still starting: ${error}`);
+  };
   stream.write(`${styleText('bold', heading(plan), { stream })}\n`);
   const timer = setInterval(draw, FRAME_MS).unref();
   const say = (text: string) => line.print(text);
   return {
     say,
     note: say,
+    startError: errors.set,
     stage(name) {
       status.stage = name;
       draw();

@@ -38,6 +38,7 @@ const maxProblems = 2;
 const maxUnchecked = 8;
 const maxExcused = 4;
 const maxAdvice = 3;
+const maxLogLines = 5;
 
 /** Several lines without a final newline. */
 export function terminalSummary(
@@ -59,6 +60,7 @@ export function terminalSummary(
     ...(run.result.consistency === undefined ? [] : wrap(safeLine(run.result.consistency.summary))),
     ...wrap(safeLine(circumstances).replace(/^\((.*)\)$/, '$1')),
     ...contextOf(run).flatMap(wrap),
+    ...logOfProblem(run).flatMap(wrap),
     ...omittedFromVerdict(run).flatMap(wrap),
     '',
     ...(directory === undefined ? [] : [`Report:  ${singleLine(directory)}/report.html`]),
@@ -93,6 +95,12 @@ function contextOf(run: TestRun): string[] {
       .map(({ stage, message }) => safeLine(`${stage}: ${shortened(message, 160)}`)),
     ...advice.slice(0, maxAdvice).map((line) => `- ${asSentence(safeLine(shortened(line, 300)))}`),
   ];
+}
+
+function logOfProblem({ problems: [problem], verdict }: TestRun): string[] {
+  if (verdict.conclusion !== 'harness-failure' || problem?.log === undefined) return [];
+  const lines = problem.log.slice(-maxLogLines).map((line) => `> ${safeLine(shortened(line, 160))}`);
+  return [safeLine(`Log of ${problem.node ?? 'the node'}:`), ...lines];
 }
 
 function omittedFromVerdict(run: TestRun): string[] {

@@ -56,7 +56,11 @@ export function repeatedSections({ evidence, because }: Counterexample): Violati
 }
 
 /** Problems, excused events, notes and log lines that must never appear. */
-export function incidentParts({ problems, notes = [], result, verdict: { excused = [] } }: TestRun): Part[] {
+export function incidentParts({ problems, notes = [], result, verdict }: TestRun): Part[] {
+  const { excused = [], sentence } = verdict;
+  const unquoted = problems.filter(
+    ({ stage, message }) => stage !== 'system up' || !sentence.includes(message),
+  );
   return [
     ...forbiddenLogExcerpts(result).flatMap(({ place, lines }) => excerptOf(safeLine(place), lines)),
     ...list(
@@ -65,7 +69,7 @@ export function incidentParts({ problems, notes = [], result, verdict: { excused
     ),
     ...list(
       'Harness problems',
-      problems.map(
+      unquoted.map(
         ({ stage, node, message }) => `${stage}${node === undefined ? '' : ` (${node})`}: ${message}`,
       ),
     ),

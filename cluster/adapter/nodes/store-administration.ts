@@ -183,7 +183,7 @@ function until<Connection>(
   signal: AbortSignal,
   step: (fresh: AbortSignal, call: AdapterCall) => Promise<void>,
 ): Promise<void> {
-  return untilDone(store, time, signal, step, stepMs);
+  return untilDone(store, time, signal, step, { timeoutMs: stepMs });
 }
 
 function namesFrom(members: unknown): readonly NodeName[] {

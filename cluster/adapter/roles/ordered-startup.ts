@@ -78,12 +78,17 @@ export class OrderedStartup {
     if (progress.state === 'starting') progress.state = 'started';
   }
 
-  async awaitReady(node: Node, signal: AbortSignal, object?: string): Promise<void> {
+  async awaitReady(
+    node: Node,
+    signal: AbortSignal,
+    object?: string,
+    onError?: (text: string) => void,
+  ): Promise<void> {
     const progress = this.#progress.get(node.name);
     if (progress?.layout.isOneShot === true) return this.#await(progress, 'completed', signal);
     if (progress !== undefined) await (progress.healthy ??= this.#awaitOptionalHealth(progress, signal));
     if (progress?.layout.servesClients === true) await (this.#jobsAreDone ??= this.#awaitJobs(signal));
-    await this.#systemOf(node).awaitReady(node, signal, object);
+    await this.#systemOf(node).awaitReady(node, signal, object, onError);
   }
 
   /** The first calls of clients must not race with a migration, or with a standby that is still copying its data. */

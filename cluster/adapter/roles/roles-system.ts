@@ -94,7 +94,7 @@ export function rolesSystem(
       joined.adopt?.(all);
     },
     start: (node, _, signal) => startup.start(node, signal),
-    awaitReady: (node, signal, object) => startup.awaitReady(node, signal, object),
+    awaitReady: (node, signal, object, onError) => startup.awaitReady(node, signal, object, onError),
     warnings: async (all, signal) => [...startup.warnings, ...((await joined.warnings?.(all, signal)) ?? [])],
     ...lifecycle,
   };

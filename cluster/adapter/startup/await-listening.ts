@@ -15,11 +15,14 @@ export async function awaitListening(
   time: RunTime,
   signal: AbortSignal,
   hasFixedPort = false,
+  onError?: (text: string) => void,
 ): Promise<void> {
   const at = node.endpoint('client');
   try {
-    while (!(await untilAborted(signal, (fresh) => acceptsConnections(at, fresh))))
+    while (!(await untilAborted(signal, (fresh) => acceptsConnections(at, fresh)))) {
+      onError?.(`nothing is listening on port ${node.listen('client').port}`);
       await time.sleep(readyPollMs, signal);
+    }
   } catch (error) {
     const { host, port } = node.listen('client');
     const usesIpv6 =
@@ -31,7 +34,9 @@ export async function awaitListening(
     const place = hasFixedPort
       ? `port ${port}; use the port inside the container, on an address other than localhost`
       : `${host}:${port}, the address passed to start as listen.client${hint}`;
-    throw new EnvironmentError(`nothing is listening on ${place}`, { node: node.name, cause: error });
+    // The abort itself explains nothing.
+    const cause = signal.aborted ? {} : { cause: error };
+    throw new EnvironmentError(`nothing is listening on ${place}`, { node: node.name, ...cause });
   }
 }
 

@@ -141,16 +141,21 @@ export class StoreCluster<Connection> {
         }),
       );
     };
-    await untilDone(this.#store, node.time ?? realTime, signal, prepareAgain, preparationMs);
+    await untilDone(this.#store, node.time ?? realTime, signal, prepareAgain, { timeoutMs: preparationMs });
     await this.#startProcesses(node, view);
     await this.#finishJoin(this.#store.finishRejoin ? 'finishRejoin' : 'finishJoin', node, view, signal);
     await this.awaitReady(node, signal);
   }
 
-  async awaitReady(node: Node, signal: AbortSignal, object = 'register'): Promise<void> {
+  async awaitReady(
+    node: Node,
+    signal: AbortSignal,
+    object = 'register',
+    onError?: (text: string) => void,
+  ): Promise<void> {
     const store = this.#store;
     const time = node.time ?? realTime;
-    await this.#awaitListening(node, signal);
+    await this.#awaitListening(node, signal, onError);
     if (this.#haveServed.has(node)) return;
     if (store.prepare !== undefined) await (this.#isPrepared ??= this.#prepare(node, signal));
     if (store.finishJoin !== undefined && this.#wereEmptied.has(node))
@@ -158,7 +163,8 @@ export class StoreCluster<Connection> {
     if (store.prepareLeader !== undefined)
       await (this.#leaderIsPrepared ??= this.#prepareLeader(time, signal));
     const view = this.viewOf(node);
-    if (store.isComplete !== undefined) await untilDone(store, time, signal, isComplete(store, view));
+    if (store.isComplete !== undefined)
+      await untilDone(store, time, signal, isComplete(store, view), { onError });
     const tries = { mayHaveWritten: !this.#wereEmptied.has(node) };
     // In stores where only the leader takes writes, one node that serves is enough.
     const check = async (fresh: AbortSignal) => {
@@ -167,13 +173,13 @@ export class StoreCluster<Connection> {
       this.#hasServed = true;
     };
     // Its calls have their own timeouts.
-    await untilDone(store, time, signal, check, preparationMs);
+    await untilDone(store, time, signal, check, { timeoutMs: preparationMs, onError });
     this.#haveServed.add(node);
   }
 
-  async #awaitListening(node: Node, signal: AbortSignal): Promise<void> {
+  async #awaitListening(node: Node, signal: AbortSignal, onError?: (text: string) => void): Promise<void> {
     if (this.#placement?.listens(node) === false) return;
-    await awaitListening(node, node.time ?? realTime, signal, this.#placement?.hasFixedPort(node));
+    await awaitListening(node, node.time ?? realTime, signal, this.#placement?.hasFixedPort(node), onError);
   }
 
   async #useImage(node: Node): Promise<void> {

@@ -36,6 +36,13 @@ export function describeUserBug(f: string, error: unknown, place: string): strin
 /** Calls the adapter function named `f`, so that an error or a timeout names it. Throws CallError. */
 export type AdapterCall = <T>(f: string, call: () => T | Promise<T>) => Promise<T>;
 
+interface RetryOptions {
+  /** Of one attempt. */
+  readonly timeoutMs?: number | undefined;
+  /** Gets the error of each attempt. */
+  readonly onError?: ((text: string) => void) | undefined;
+}
+
 /**
  * Retries until `step` returns anything but `false`. Throws UsageError for a persistent adapter bug, and EnvironmentError with
  * the last error, or the function that is still running, when the signal aborts.
@@ -45,7 +52,7 @@ export async function untilDone(
   time: RunTime,
   signal: AbortSignal,
   step: (fresh: AbortSignal, call: AdapterCall) => unknown,
-  timeoutMs = stepMs,
+  { timeoutMs = stepMs, onError }: RetryOptions = {},
 ): Promise<void> {
   const startedAt = performance.now();
   let last: string | undefined;
@@ -71,6 +78,7 @@ export async function untilDone(
       // After an abort, the error comes from the abort, not from the store.
       if (signal.aborted) last ??= running && `${running} did not return in time`;
       else last = limit.aborted ? `${prefix}no result after ${timeoutMs / 1000} s` : errorText(error);
+      if (last !== undefined) onError?.(last);
       if (error instanceof CallError && isUserBug(error.cause)) {
         const toleratedMs = error.cause instanceof ClientProcessError ? clientProcessGraceMs : adapterGraceMs;
         if (performance.now() - startedAt > toleratedMs) throw new AdapterError(store.name, error.message);

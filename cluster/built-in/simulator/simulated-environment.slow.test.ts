@@ -136,7 +136,7 @@ describe(`a simulated run (FAULTLINE_TEST_SEED=${seed})`, { timeout: 120_000 }, 
     const programs = { 'cluster/built-in/server/main.ts': () => idle };
     const { run } = await recorded(planOf({}, { programs }));
     expect(run.verdict.conclusion).toBe('harness-failure');
-    expect(run.verdict.sentence).toMatch(/system up \((n\d)\): \1 was not ready within 60 s/);
+    expect(run.verdict.sentence).toMatch(/^HARNESS FAILURE.*: n\d was not ready within 60 s/);
     expect(run.stages.find(({ stage }) => stage === 'system up')?.ms).toBeGreaterThanOrEqual(60_000);
   });
 });

@@ -150,7 +150,7 @@ describe('faultline report', () => {
     await writeFile(join(directory, 'history.jsonl'), '');
     const { exitCode, stdout } = await place.start('report');
     expect(exitCode).toBe(exitCodes.harnessFailure);
-    expect(stdout).toContain('HARNESS FAILURE: system up: n1 did not serve');
+    expect(stdout).toContain('HARNESS FAILURE: the system did not start: n1 did not serve');
     expect(await readFile(join(directory, 'report.html'), 'utf8')).toContain('n1 did not serve');
   });
 

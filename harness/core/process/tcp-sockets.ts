@@ -62,6 +62,14 @@ export function socketsOf(pid: number): readonly string[] {
   });
 }
 
+/** The ports on which any of these processes listens. */
+export function portsBoundBy(pids: readonly number[]): readonly number[] {
+  const held = new Set(pids.flatMap(socketsOf));
+  return allTcpSockets()
+    .filter(({ state, inode }) => state === listening && held.has(inode))
+    .map(({ local }) => Number(local.split(':').at(-1)));
+}
+
 function entriesOf(directory: string): readonly string[] {
   try {
     return readdirSync(directory);

@@ -23,6 +23,7 @@ import { liveProcesses, type ProcessIdentity, stateOf } from '../../core/process
 import { parseRecentFiles, recentFilesScript } from '../../core/process/recent-files.ts';
 import type { SignalLimits } from '../../core/process/running-node.ts';
 import { bundledScriptPath } from '../../core/process/script-path.ts';
+import { portsBoundBy } from '../../core/process/tcp-sockets.ts';
 import type { AgentConnection } from './agent-connection.ts';
 import type { ClusterAddresses } from './agent-protocol.ts';
 import { filesWrittenBy } from './written-files.ts';
@@ -172,6 +173,11 @@ export class LocalNode implements Node {
   async state(): Promise<ProcessState> {
     this.#parts.agent.throwIfLost();
     return this.#process === undefined ? 'dead' : stateOf(this.#process);
+  }
+
+  boundPorts(): readonly number[] {
+    const processes = this.#process === undefined ? [] : liveProcesses(this.#process, []);
+    return portsBoundBy(processes.map(({ pid }) => pid));
   }
 
   pid(): number | undefined {

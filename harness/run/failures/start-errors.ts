@@ -80,6 +80,19 @@ export function withLogOf(
   return new EnvironmentError(error.message, { node: name, log, cause: error.cause });
 }
 
+/** A clause that names the node's ports if its client port is not among them. Empty otherwise, or if they cannot be seen. */
+export async function otherPortsClause(node: Node): Promise<string> {
+  try {
+    const ports = [...new Set(node.boundPorts?.() ?? (await node.listeningPorts?.()))].sort((a, b) => a - b);
+    const { port } = node.listen('client');
+    if (ports.length === 0 || ports.includes(port)) return '';
+    return `; ${node.name} listens on ${ports.length === 1 ? 'port' : 'ports'} ${ports.join(', ')}, but clients use ${port}`;
+  } catch {
+    // The node may be gone, and the error that this clause explains matters more.
+    return '';
+  }
+}
+
 export function seeLog(file: string | undefined): string {
   return file === undefined ? '' : `; see ${file}`;
 }

@@ -53,6 +53,7 @@ function reasonOf(conclusion: Conclusion, checklist: Checklist, ending: Ending):
       return whyUnknown(checklist, ending);
     case 'harness-failure':
     case 'interrupted':
+      if (conclusion === 'harness-failure' && ending.operations === 0) return `${openDetails(checklist)[0]}`;
       return `${openDetails(checklist)[0]}; no violation ${partial ? 'in what was recorded' : 'was found'}`;
   }
 }

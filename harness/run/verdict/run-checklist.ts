@@ -9,7 +9,7 @@ import {
   notShown,
 } from '../../../checkers/checklist.ts';
 import { coverageGoals } from '../../../checkers/coverage/coverage.ts';
-import type { Ending } from '../finished-run.ts';
+import type { Ending, HarnessProblem } from '../finished-run.ts';
 import { asOneCheck } from './judgement.ts';
 
 export const completionGoal: Goal = { kind: 'run', name: 'completion' };
@@ -33,6 +33,12 @@ export function runChecklist(ending: Ending): Checklist {
   );
 }
 
+function problemText({ stage, node, message }: HarnessProblem): string {
+  if (stage !== 'system up') return `${stage}${node === undefined ? '' : ` (${node})`}: ${message}`;
+  if (node !== undefined && message.startsWith(`${node} `)) return message;
+  return `${node ?? 'the system'} did not start: ${message}`;
+}
+
 function endingItems(ending: Ending): Checklist {
   const { result, problems, plan, violation } = ending;
   const isInvalid = result.validity === 'invalid';
@@ -43,10 +49,9 @@ function endingItems(ending: Ending): Checklist {
     ];
   return [
     completionItem(ending),
-    ...problems.slice(0, 1).map(({ stage, node, message }) => {
-      const where = node === undefined ? '' : ` (${node})`;
+    ...problems.slice(0, 1).map((problem) => {
       const more = problems.length > 1 ? ` and ${problems.length - 1} more` : '';
-      return notShown(harnessGoal, `${stage}${where}: ${message}${more}`, 'harness-failure');
+      return notShown(harnessGoal, `${problemText(problem)}${more}`, 'harness-failure');
     }),
     ...(plan?.mutant === undefined || isInvalid
       ? []

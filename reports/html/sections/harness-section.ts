@@ -19,11 +19,16 @@ export function harnessSection({ run: { problems, measures, plan } }: RunView): 
       : html`<ul class="problems">${problems
           .slice(0, maxProblems)
           .map(
-            ({ stage, node, message }) =>
-              html`<li><strong>${prose(safeLine(shortened(stage, 100)))}${node === undefined ? '' : html` (${prose(node)})`}</strong>: ${prose(shortened(message, 2_000))}</li>`,
+            ({ stage, node, message, log = [] }) =>
+              html`<li><strong>${prose(safeLine(shortened(stage, 100)))}${node === undefined ? '' : html` (${prose(node)})`}</strong>: ${prose(shortened(message, 2_000))}${logExcerpt(log)}</li>`,
           )}</ul>${omitted > 0 ? html`<p class="quiet">${plural(omitted, 'more problem')}.</p>` : undefined}`
   }
 ${measures === undefined ? undefined : measurementList(measures, plan.rate)}`;
+}
+
+function logExcerpt(lines: readonly string[]): Html | undefined {
+  if (lines.length === 0) return undefined;
+  return html`<pre>${lines.map((line) => safeLine(shortened(line, 300))).join('\n')}</pre>`;
 }
 
 function measurementList(

@@ -3,11 +3,13 @@
 import { defined } from '../../../core/defined.ts';
 import type { System } from '../../../core/system.ts';
 import { requireSimulator } from '../../../environments/simulator/launch.ts';
+import { parseSavedConfig } from '../../../plan/config/saved-config.ts';
 import { planConfig } from '../../../plan/plan-config.ts';
 import { flagsFromConfig } from '../../../plan/settings/config-flags.ts';
 import { imagesOf } from '../../../plan/system-image.ts';
 import { isWrongResult } from '../../runner/attempt.ts';
 import { acceptedNames, type ExpectedViolation, isAbout, today } from '../../runner/expected-violations.ts';
+import { unpackStoreImages } from '../../simulation/store-images.ts';
 import type { FuzzPlan } from '../fuzz-plan.ts';
 import type { FinishedTrial, FuzzTarget, PlannedTrial } from '../fuzz-target.ts';
 import { drawTest } from './draw-test.ts';
@@ -70,6 +72,11 @@ export async function storeTarget(
     space: spaceOf(search),
     notes,
     async start(signal, say) {
+      // Trials print nothing, so a long build would look like a hang. The first run reports an image that is not available.
+      if (isSimulated)
+        await unpackStoreImages(parseSavedConfig(first.summary.config), { note: say, signal }).catch(
+          () => {},
+        );
       say('measuring the store with a short run');
       const { timing, stretch, failed, problem, diskCalls } = await measureStore(
         search,
