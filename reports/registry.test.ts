@@ -258,6 +258,7 @@ describe('the text for a terminal', () => {
       '',
       `Repeat:  ${run.plan.command}`,
       'Check:   faultline check faultline-runs/register/1',
+      'Cause:   faultline why faultline-runs/register/1',
       'Report:  faultline-runs/register/1/report.html',
     ]);
   });

@@ -79,9 +79,18 @@ export async function gateCommand(args: GateArguments): Promise<number> {
     progress.end();
   }
   if (args.json) process.stdout.write(readFileSync(join(directory, gateFile)));
-  else print(`${gateText(verdict, directory)}${interruption.by() === undefined ? '' : `\nNext:   ${next}`}`);
+  else {
+    const why = hasRunToMinimize(verdict) ? shellWords(['faultline', 'why', ...elsewhere]) : undefined;
+    const command = interruption.by() === undefined ? why : next;
+    print(`${gateText(verdict, directory)}${command === undefined ? '' : `\nNext:   ${command}`}`);
+  }
   reportToGithub(verdict, directory);
   return exitCodeOf(verdict.conclusion, interruption.by());
+}
+
+/** A gate can also fail on a requirement, which no single run explains. */
+function hasRunToMinimize({ tests, campaign }: GateVerdict): boolean {
+  return campaign?.verdict.conclusion === 'violation' || tests.some(({ state }) => state === 'violation');
 }
 
 /** The options of the campaign that the gate has yet to run. One without a definite verdict starts over. */

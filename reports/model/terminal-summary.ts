@@ -7,6 +7,7 @@ import type { Conclusion, TestRun } from '../../harness/run/finished-run.ts';
 import { safeLine, shortened, singleLine } from '../text/safe-text.ts';
 import { splitTrailingCommand } from '../text/trailing-command.ts';
 import { wrappedText } from '../text/wrap-text.ts';
+import { canMinimize } from './can-minimize.ts';
 import { asSentence, violationSections } from './describe-violation.ts';
 import { excusedLine } from './excused-events.ts';
 import { isImported } from './run-facts.ts';
@@ -118,14 +119,15 @@ function commandIn(advice: string): string | undefined {
   return splitTrailingCommand(advice).command;
 }
 
-function nextCommand(
-  { plan, result, verdict }: TestRun,
-  directory: string | undefined,
-  isLatest: boolean,
-): string {
-  const continuation = verdict.advice?.map(commandIn).find((command) => command !== undefined);
+function nextCommand(run: TestRun, directory: string | undefined, isLatest: boolean): string {
+  const continuation = run.verdict.advice?.map(commandIn).find((command) => command !== undefined);
   if (continuation !== undefined) return singleLine(continuation);
-  if (directory === undefined) return `${singleLine(plan.command)} --report report.html`;
-  const argv = result.validity === 'invalid' ? ['faultline', 'explain'] : ['faultline', 'open'];
-  return singleLine(shellWords(isLatest ? argv : [...argv, directory]));
+  if (directory === undefined) return `${singleLine(run.plan.command)} --report report.html`;
+  return singleLine(shellWords(['faultline', mostUsefulCommand(run), ...(isLatest ? [] : [directory])]));
+}
+
+/** Without a counterexample, `explain` would only repeat the verdict. */
+function mostUsefulCommand(run: TestRun): 'why' | 'explain' | 'open' {
+  if (canMinimize(run)) return 'why';
+  return run.result.counterexamples?.[0] === undefined ? 'open' : 'explain';
 }

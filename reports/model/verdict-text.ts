@@ -6,6 +6,7 @@ import { shellWords } from '../../harness/core/process/shell-words.ts';
 import type { TestRun } from '../../harness/run/finished-run.ts';
 import { safeLine, shortened, singleLine } from '../text/safe-text.ts';
 import { watchDiagram } from '../violations/watch.ts';
+import { canMinimize } from './can-minimize.ts';
 import { counterexampleTitle, furtherViolations, withoutShape } from './describe-violation.ts';
 import { drawnOperations, proofIds } from './mentioned-operations.ts';
 import { operationNumber } from './operation-numbers.ts';
@@ -112,13 +113,17 @@ function furtherLines(run: TestRun, shown: number): string[] {
   return lines.length === 0 ? [] : ['', ...lines];
 }
 
-function nextLines({ plan }: TestRun, directory: string | undefined): string[] {
+function nextLines(run: TestRun, directory: string | undefined): string[] {
+  const { plan } = run;
   return [
     ...(plan.command === '' ? [] : [`Repeat:  ${singleLine(plan.command)}`]),
     ...(directory === undefined
       ? []
       : [
           `Check:   ${singleLine(shellWords(['faultline', 'check', directory]))}`,
+          ...(canMinimize(run)
+            ? [`Cause:   ${singleLine(shellWords(['faultline', 'why', directory]))}`]
+            : []),
           `Report:  ${singleLine(directory)}/report.html`,
         ]),
   ];

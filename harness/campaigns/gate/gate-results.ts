@@ -8,6 +8,7 @@ import {
   directories,
   gateKinds,
   latestRun,
+  listMinimizedRuns,
   listRuns,
   newestFirst,
   type RunListing,
@@ -28,12 +29,14 @@ export function isSeriesDirectory(path: string): boolean {
   return isGateDirectory(path) || isCampaignDirectory(path);
 }
 
-/** Runs, gates and campaigns, newest first. */
+/** Runs, gates, campaigns and the results of `why`, newest first. */
 export async function listResults(root: string): Promise<RunListing[]> {
   const series = await readMany(await seriesDirectories(root), (directory) =>
     isGateDirectory(directory) ? gateListing(root, directory) : campaignListing(root, directory),
   );
-  return [...(await listRuns(root)), ...series].sort(newestFirst);
+  // `listRuns` reports a directory that cannot be read.
+  const minimized = await listMinimizedRuns(root).catch(() => []);
+  return [...(await listRuns(root)), ...minimized, ...series].sort(newestFirst);
 }
 
 /** The directory of the newest run, gate or campaign. Throws UsageError if there is none. */

@@ -1,11 +1,13 @@
 // Lists the runs below a directory, from their run.json files.
 
+import { existsSync } from 'node:fs';
 import { readdir, readFile, realpath, stat } from 'node:fs/promises';
 import { join, relative } from 'node:path';
 import { UsageError } from '../../core/errors.ts';
 import { readMany } from '../../core/read-many.ts';
 import { conclusions } from '../exit-codes.ts';
 import type { Conclusion, VerdictSentence } from '../finished-run.ts';
+import { explanationFile } from '../observers/explanation.ts';
 
 export interface RunListing extends VerdictSentence {
   /** Absent for a single run. A gate or a fuzz campaign has the workloads, systems and environments of all its tests, separated by commas. */
@@ -41,16 +43,27 @@ export const gateKinds: readonly string[] = ['gate', 'repeat'];
 
 /** The runs made by gates and repetitions: `gate/<timestamp>/<test>/<timestamp>`. */
 export async function listGateRuns(root: string): Promise<RunListing[]> {
-  const below = async (found: readonly string[]): Promise<string[]> =>
-    (
-      await readMany(found, async (directory) =>
-        (await directories(directory)).map((name) => join(directory, name)),
-      )
-    ).flat();
   const series = await below(gateKinds.map((kind) => join(root, kind)));
   const runs = await below(await below(series));
   const listings = await readMany(runs, (path) => runListing(root, path));
   return listings.filter((run) => run !== undefined);
+}
+
+/** The runs in which `why` has saved a cause: `why/<timestamp>/<rerun>/<timestamp>`, or one level above. */
+export async function listMinimizedRuns(root: string): Promise<RunListing[]> {
+  const reruns = await below(await below([join(root, 'why')]));
+  const explained = [...reruns, ...(await below(reruns))].filter((path) =>
+    existsSync(join(path, explanationFile)),
+  );
+  const listings = await readMany(explained, (path) => runListing(root, path));
+  return listings.filter((run) => run !== undefined);
+}
+
+async function below(parents: readonly string[]): Promise<string[]> {
+  const children = await readMany(parents, async (parent) =>
+    (await directories(parent)).map((name) => join(parent, name)),
+  );
+  return children.flat();
 }
 
 /** The directory of the latest run. Throws UsageError if there is none. */
