@@ -7,6 +7,7 @@ import type { Conclusion, TestRun } from '../../harness/run/finished-run.ts';
 import { safeLine, shortened, singleLine } from '../text/safe-text.ts';
 import { splitTrailingCommand } from '../text/trailing-command.ts';
 import { wrappedText } from '../text/wrap-text.ts';
+import { canMinimize } from './can-minimize.ts';
 import { asSentence, violationSections } from './describe-violation.ts';
 import { excusedLine } from './excused-events.ts';
 import { isImported } from './run-facts.ts';
@@ -38,6 +39,7 @@ const maxProblems = 2;
 const maxUnchecked = 8;
 const maxExcused = 4;
 const maxAdvice = 3;
+const maxLogLines = 5;
 
 /** Several lines without a final newline. */
 export function terminalSummary(
@@ -59,6 +61,7 @@ export function terminalSummary(
     ...(run.result.consistency === undefined ? [] : wrap(safeLine(run.result.consistency.summary))),
     ...wrap(safeLine(circumstances).replace(/^\((.*)\)$/, '$1')),
     ...contextOf(run).flatMap(wrap),
+    ...logOfProblem(run).flatMap(wrap),
     ...omittedFromVerdict(run).flatMap(wrap),
     '',
     ...(directory === undefined ? [] : [`Report:  ${singleLine(directory)}/report.html`]),
@@ -95,6 +98,12 @@ function contextOf(run: TestRun): string[] {
   ];
 }
 
+function logOfProblem({ problems: [problem], verdict }: TestRun): string[] {
+  if (verdict.conclusion !== 'harness-failure' || problem?.log === undefined) return [];
+  const lines = problem.log.slice(-maxLogLines).map((line) => `> ${safeLine(shortened(line, 160))}`);
+  return [safeLine(`Log of ${problem.node ?? 'the node'}:`), ...lines];
+}
+
 function omittedFromVerdict(run: TestRun): string[] {
   const { excused = [] } = run.verdict;
   const notes = isImported(run) ? (run.notes ?? []) : [];
@@ -110,14 +119,15 @@ function commandIn(advice: string): string | undefined {
   return splitTrailingCommand(advice).command;
 }
 
-function nextCommand(
-  { plan, result, verdict }: TestRun,
-  directory: string | undefined,
-  isLatest: boolean,
-): string {
-  const continuation = verdict.advice?.map(commandIn).find((command) => command !== undefined);
+function nextCommand(run: TestRun, directory: string | undefined, isLatest: boolean): string {
+  const continuation = run.verdict.advice?.map(commandIn).find((command) => command !== undefined);
   if (continuation !== undefined) return singleLine(continuation);
-  if (directory === undefined) return `${singleLine(plan.command)} --report report.html`;
-  const argv = result.validity === 'invalid' ? ['faultline', 'explain'] : ['faultline', 'open'];
-  return singleLine(shellWords(isLatest ? argv : [...argv, directory]));
+  if (directory === undefined) return `${singleLine(run.plan.command)} --report report.html`;
+  return singleLine(shellWords(['faultline', mostUsefulCommand(run), ...(isLatest ? [] : [directory])]));
+}
+
+/** Without a counterexample, `explain` would only repeat the verdict. */
+function mostUsefulCommand(run: TestRun): 'why' | 'explain' | 'open' {
+  if (canMinimize(run)) return 'why';
+  return run.result.counterexamples?.[0] === undefined ? 'open' : 'explain';
 }
