@@ -13,7 +13,7 @@ export interface HealedCluster extends HealthObserver {
   /** On the timer's clock. */
   readonly healedAt: number;
   readonly timeoutMs: number;
-  readonly exits: Pick<ExitWatch, 'lostNodes' | 'recentExits'>;
+  readonly exits: Pick<ExitWatch, 'hasCrashed' | 'lostNodes' | 'recentExits'>;
   readonly conditionsOf: (node: NodeName) => readonly ExitCondition[];
   /** Whether waiting for the node is pointless, because it has crashed or need not come back. */
   readonly isGone: (node: NodeName) => boolean;
@@ -26,8 +26,9 @@ export function awaitReturns(cluster: HealedCluster, signal: AbortSignal): Promi
 async function awaitReturn(node: Node, cluster: HealedCluster, signal: AbortSignal): Promise<NodeReturn> {
   const { system, timer, healedAt, timeoutMs, exits, isGone } = cluster;
   const { name } = node;
-  // A node in a crash loop can look healthy between two exits.
-  const isUnsteady = () => system.hasCompleted?.(name) !== true && exits.recentExits(name, stableMs) > 0;
+  // A node in a crash loop can look healthy between two exits. A crash that is no excused exit is reported by itself.
+  const isUnsteady = () =>
+    system.hasCompleted?.(name) !== true && !exits.hasCrashed(name) && exits.recentExits(name, stableMs) > 0;
   const { isHealthy, detail } = await pollHealth(node, cluster, signal, (health) => {
     const isOver = elapsedMs(timer, healedAt) >= timeoutMs + (isUnsteady() ? stableMs : 0);
     return isOver || isGone(name) || (health.isHealthy && !isUnsteady());

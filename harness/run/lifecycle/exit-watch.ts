@@ -65,6 +65,11 @@ export class ExitWatch {
     this.#hasOperated = true;
   }
 
+  /** Whether the node's latest exit was a crash. */
+  hasCrashed(node: NodeName): boolean {
+    return this.#crashed.has(node);
+  }
+
   /** How often the node has exited in the last `withinMs`. */
   recentExits(node: NodeName, withinMs: number): number {
     const since = (this.#operating?.clock.now() ?? Infinity) - withinMs * nanosPerMs;
