@@ -23,8 +23,7 @@ class Sharded extends FakeCluster {
       stop: async (group, { name }) => void this.down[group]?.add(name),
       start: async (group, { name }) => void this.down[group]?.delete(name),
     };
-    const context = this.context();
-    return { ...context, system: { ...context.system, shards } };
+    return this.context({ system: { ...this.system(), shards } });
   }
 }
 

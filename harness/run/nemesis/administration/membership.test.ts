@@ -26,8 +26,7 @@ class Administered extends FakeCluster {
   }
 
   administered(): FaultContext {
-    const context = this.context();
-    return { ...context, system: { ...context.system, administration: this.administration() } };
+    return this.context({ system: { ...this.system(), administration: this.administration() } });
   }
 
   /** Pending removals take effect. */
@@ -243,10 +242,8 @@ describe('the membership fault', () => {
       remove: (...args) => slowly(() => members.remove(...args)),
       join: (...args) => slowly(() => members.join(...args)),
     };
-    const { nemesis } = makeFault('membership', {
-      ...context,
-      system: { ...context.system, administration },
-    });
+    const system = { ...context.system, administration };
+    const { nemesis } = makeFault('membership', { ...context, system });
     expect(await nemesis.invoke({ f: 'shrink-twice', value: ['n4', 'n2'] }, never)).toMatchObject({
       status: 'applied',
       evidence: { targets: ['n4', 'n2'], voters: ['n1', 'n3', 'n5'] },
@@ -273,10 +270,8 @@ describe('the membership fault', () => {
         if (isAbandoned) throw new Error('not ready');
       },
     };
-    const { nemesis } = makeFault('membership', {
-      ...context,
-      system: { ...context.system, administration },
-    });
+    const system = { ...context.system, administration };
+    const { nemesis } = makeFault('membership', { ...context, system });
     await nemesis.invoke({ f: 'shrink-twice', value: ['n2', 'n4'] }, never);
     expect(await nemesis.invoke({ f: 'grow' }, never)).toMatchObject({ reason: 'not ready' });
     isAbandoned = false;

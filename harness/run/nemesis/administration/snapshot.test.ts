@@ -41,8 +41,7 @@ class WithSnapshots extends FakeCluster {
       handOver: refuse,
       snapshots,
     };
-    const context = this.context();
-    return { ...context, system: { ...context.system, administration } };
+    return this.context({ system: { ...this.system(), administration } });
   }
 }
 
