@@ -180,7 +180,7 @@ it.each<[name: string, flags: string, lines: Line[], expected: RegExp]>([
   [
     'the version of a delete',
     '--model kv',
-    [on('k', 'put', 4), on('k', 'delete', _, _, { version: 7 }), on('k', 'get')],
+    [on('k', 'put', 4), on('k', 'get', _, 4), on('k', 'delete', _, _, { version: 7 }), on('k', 'get')],
     /^VALID.*field version/,
   ],
   ['a lost document', '', [['write', { body: 4, rev: 1 }], read()], /^INVALID/],
