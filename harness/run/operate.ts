@@ -4,6 +4,7 @@ import { clockErrorMs, maxClockErrorMs } from '../../checkers/faults/clock-error
 import { rarePlacesIn } from '../../checkers/faults/rare-places.ts';
 import { isRead } from '../../checkers/history/reads.ts';
 import type { Environment, Node } from '../core/environment.ts';
+import { diskTimeoutMs } from '../core/process/lossy-disk.ts';
 import { clientNodes } from '../core/roles.ts';
 import type { System } from '../core/system.ts';
 import { forbiddenPatterns, rolesOf, systemOfNode } from '../core/system-roles.ts';
@@ -255,7 +256,9 @@ function makeNemesis(
     return makeFault(name, { ...context, ...(targets && { targets }) });
   });
   const parts = [...faults, awaitLeader(context, plan.leaderMs), ...(recovery ? [recovery] : [])];
-  const timeoutMs = NEMESIS_MS + (environment.maxRestartDelayMs ?? 0);
+  // A busy kernel may take long to release a disk that has lost power.
+  const diskMs = plan.faults.includes('power') ? diskTimeoutMs : 0;
+  const timeoutMs = NEMESIS_MS + diskMs + (environment.maxRestartDelayMs ?? 0);
   const stopGraceMs = maxStopGraceMs(environment);
   return { faults, composed: composeNemesis(parts, { timer: time, timeoutMs, stopGraceMs }), context };
 }
