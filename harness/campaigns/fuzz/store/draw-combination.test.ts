@@ -56,7 +56,7 @@ describe('the combinations of consecutive seeds', () => {
   it('use the smallest value of a threshold first and most, and the others too', () => {
     const values = trials(30).map(({ settings }) => settings[0]?.[1]);
     expect(values[0]).toBe('10');
-    expect(values.filter((value) => value === '10').length).toBeOneOf([20, 21, 22, 23]);
+    expect(values.filter((value) => value === '10')).toHaveLength(20);
     expect(new Set(values).size).toBe(3);
   });
 
