@@ -13,11 +13,12 @@ import { operationRef } from '../../operation-reference.ts';
 import { plural } from '../../plural.ts';
 import type { Verdict } from '../key-queue.ts';
 import type { Refusal } from '../shrink/refuted-answer.ts';
-import { shrink } from '../shrink/shrink.ts';
+import { type Shrunk, shrink } from '../shrink/shrink.ts';
 import { assumptionFor } from './assumptions.ts';
 import { noun, observation, seconds } from './describe-operation.ts';
 import { explainMoves } from './explain-moves.ts';
 import { acted, type Explanation, type ExplanationInput, spanOf } from './explanation.ts';
+import { firstReadOfLoss } from './first-read.ts';
 import { longestOrders } from './longest-orders.ts';
 import { oldestRead, type StaleRead } from './oldest-read.ts';
 
@@ -44,7 +45,7 @@ export async function explainWorst<State>(
   budget: Budget,
   assumptionModel: Model<State> | undefined,
 ): Promise<Counterexample[]> {
-  const result: Counterexample[] = [];
+  const result: { readonly worst: Counterexample; readonly shown: Counterexample }[] = [];
   const limit = withMoreTime(MIN_EXPLAIN_MS, budget);
   const invalidKeys = verdicts
     .flatMap(({ subhistory, decision, ms }) => {
@@ -60,14 +61,31 @@ export async function explainWorst<State>(
     const all = subhistory.operations();
     const shrinkBudget = withDeadline(Math.max(MIN_SHRINK_MS, SHRINK_TIME_FACTOR * ms), limit);
     const first = shrink(subhistory, decision, shrinkBudget);
-    const explained = [...staleReads.map(({ shrunk }) => shrunk), first]
-      .map((shrunk) => explain({ history, model, key, all, size, shrunk }))
-      .sort((a, b) => compareViolations(history, a, b))[0] as Counterexample;
+    const explainKey = (shrunk: Shrunk): Counterexample =>
+      explain({ history, model, key, all, size, shrunk });
+    const candidates = [...staleReads.map(({ shrunk }) => shrunk), first].map(explainKey);
+    const worst = candidates.toSorted((a, b) => compareViolations(history, a, b))[0] as Counterexample;
+    const earlier = worst.shape === 'lost-write' ? firstReadOfLoss(model, all, worst) : undefined;
+    const others = [...(earlier === undefined ? [] : [explainKey(earlier)]), ...candidates];
+    const shown = worst.shape === 'lost-write' ? firstLoss(history, worst, others) : worst;
     const validIf = assumptionModel && assumptionFor(subhistory, assumptionModel, first.culprit, limit);
-    result.push(validIf === undefined ? explained : { ...explained, validIf });
+    const assumption = validIf !== undefined && { validIf };
+    result.push({ worst: { ...worst, ...assumption }, shown: { ...shown, ...assumption } });
     await setImmediate();
   }
-  return result.sort((a, b) => compareViolations(history, a, b));
+  return result.sort((a, b) => compareViolations(history, a.worst, b.worst)).map(({ shown }) => shown);
+}
+
+/** A lost write is no worse for being read again later, so the read that first showed a loss is the culprit. */
+function firstLoss(
+  history: History,
+  loss: Counterexample,
+  others: readonly Counterexample[],
+): Counterexample {
+  const endOf = ({ culprit }: Counterexample): number => history.partner(culprit);
+  return others
+    .filter(({ shape }) => shape === loss.shape)
+    .reduce((first, other) => (endOf(other) < endOf(first) ? other : first), loss);
 }
 
 /**
