@@ -39,14 +39,12 @@ export class ClientExchanges {
     const [main = [], ...tied] = this.#bestOf(operation);
     const taken = new Set(this.rivalsOf(operation).map((rival) => this.#bestOf(rival)[0]?.[0]?.connection));
     const isMentioned = this.#isRequestOf(operation);
-    // A pool may hand the connection to a waiting operation after this one's reply.
+    // A pool may hand the connection to other operations before this one's request, and after its reply.
+    const turn = hasValue(operation) ? lastTurn(main) : [];
     const isExclusive =
-      hasValue(operation) &&
-      main.length > 1 &&
-      main.every((each, i) =>
-        i === 0 ? isMentioned(each) : each.kind === 'receive' && each.time === operation.to,
-      );
-    const isShared = tied.length > 0 || (taken.has(main[0]?.connection) && !isExclusive);
+      turn.length > 1 && turn.every((each, i) => (i === 0 ? isMentioned(each) : each.time === operation.to));
+    const isTaken = taken.has(main[0]?.connection);
+    const isShared = tied.length > 0 || (isTaken && !isExclusive);
     // A client may follow a redirect or retry on another connection.
     const others = this.#conversations(operation).filter(
       (each) =>
@@ -61,7 +59,9 @@ export class ClientExchanges {
     const request = main.find(isMentioned) ?? main.find(isAnonymous);
     const own = isShared
       ? main.filter((each) => each === request || (each.kind === 'receive' && each.time === operation.to))
-      : main;
+      : isTaken
+        ? turn
+        : main;
     const all = [...own, ...others.flat()];
     return {
       requests: all.filter(({ kind }) => kind === 'send'),
@@ -105,6 +105,14 @@ export class ClientExchanges {
       return first === -1 ? [] : [all.slice(first)];
     });
   }
+}
+
+/** The last request and what followed it. Empty if an earlier request may still have been unanswered. */
+function lastTurn(conversation: Conversation): Conversation {
+  const isPipelined = conversation.some(
+    ({ kind }, i) => kind === 'send' && conversation[i - 1]?.kind === 'send',
+  );
+  return isPipelined ? [] : conversation.slice(conversation.findLastIndex(({ kind }) => kind === 'send'));
 }
 
 /** Each weight exceeds the sum of the smaller ones. */

@@ -177,6 +177,8 @@ class Follower {
     // A read's key is also in the messages of writes.
     if ((!isMentioned || !hasValue(operation)) && rivals.some(hasValue)) return undefined;
     if (byTask !== undefined) return byTask;
+    // Only the key links a read to these bytes, and it is in the record of every other operation on that key.
+    if (operation.isRead && call.kind === 'write') return 'uncertain';
     const isLate = call.time > operation.to;
     if (isLate && this.#reached.has(targetOf(call)) && !this.#mayRetry(call)) return undefined;
     // Later, only the bytes link the call to the operation, and another operation on its key may have the same number in them.

@@ -16,6 +16,8 @@ const linesBefore = 6;
 const searchedLines = 500;
 const linesAfter = 3;
 const maxNanosAfter = 1_000 * nanosPerMs;
+/** Older lines are not from around the violation. */
+const maxNanosNear = 30_000 * nanosPerMs;
 
 export async function withLogEvidence(
   evidence: Evidence,
@@ -85,9 +87,11 @@ async function logsAround(
       ...withoutRepeats(all.filter(({ time }) => time < at)).slice(-linesBefore),
       ...all.filter(({ time }) => time >= at).slice(0, linesAfter),
     ];
+    const isSilent = violation.atMs !== undefined && shown.every(({ time }) => time < at - maxNanosNear);
+    const subject = isSilent ? `last log lines before ${momentText(at)}` : `log ${when}`;
     const damage = powerDamage(history, node, at);
     return {
-      title: `${node}'s log ${when}${damage === undefined ? '' : ` (${damage})`}`,
+      title: `${node}'s ${subject}${damage === undefined ? '' : ` (${damage})`}`,
       lines: shown.map(({ time, text }) => `[${time < 0 ? 'startup' : momentText(time)}] ${text}`),
     };
   });

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { Counterexample } from '../../../checkers/counterexample.ts';
 import { History, type NewOp } from '../../../checkers/history/history.ts';
 import { runOf } from '../../../reports/testdata/synthetic-run.ts';
-import type { Activity, Program } from '../inspection/journal.ts';
+import type { Activity, Call, Program } from '../inspection/journal.ts';
 import { falseClaims } from './check-claims.fixture.ts';
 import { stepsOf } from './steps.ts';
 import { Tracker, type Trail } from './trail.ts';
@@ -305,4 +305,18 @@ it.each([
   const requestsOf = (number: number) =>
     tracker.followNumbered(number)?.exchange.requests.map(({ bytes }) => bytes.slice(0, 3));
   expect([requestsOf(1), requestsOf(2)]).toEqual([['GET'], ['PUT']]);
+  // The read had its reply before the write was sent.
+  expect(tracker.followNumbered(2)?.exchange.isShared).toBe(false);
+});
+
+it('is not certain that a read wrote a record that has only its key in common with it', () => {
+  const read = { process: 0, node: 'db', f: 'read', key: 'k3' };
+  const history = History.of([
+    { ...read, type: 'invoke', time: 10 },
+    { ...read, type: 'ok', time: 40 },
+  ]);
+  const record = write(25, 'k3=9;', 0, { task: 2 }) as Call;
+  const activity = [...transfer(10, 20, 1, 'get k3', true), record, ...transfer(30, 40, 1, 'null', false)];
+  const tracker = new Tracker(runOf(history, { plan: { nodes: ['db'] } }), { activity, programs: [] });
+  expect(tracker.followNumbered(1)?.calls.get(record)).toBe('uncertain');
 });
