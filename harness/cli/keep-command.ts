@@ -1,9 +1,9 @@
-// `faultline keep RUN --name NAME`: saves a violation as a small file in the user's repository, which the gate reruns as a
+// `faultline keep`: saves a violation as a small file in the user's repository, which the gate reruns as a
 // regression test.
 
 import { existsSync, rmSync } from 'node:fs';
-import { mkdir, readFile, writeFile } from 'node:fs/promises';
-import { dirname, join, relative } from 'node:path';
+import { mkdir, readFile, realpath, writeFile } from 'node:fs/promises';
+import { basename, dirname, join, relative } from 'node:path';
 import { plural } from '../../checkers/plural.ts';
 import { safeLine } from '../../reports/text/safe-text.ts';
 import { wrappedText } from '../../reports/text/wrap-text.ts';
@@ -14,9 +14,10 @@ import { measureFinding } from '../campaigns/gate/findings/measure-finding.ts';
 import { maxTries, passChanceText, type Reproduction, triesFor } from '../campaigns/gate/findings/tries.ts';
 import { configFromHere } from '../campaigns/gate/system-from-here.ts';
 import { trustedConfig } from '../campaigns/replay/trusted-config.ts';
-import { reproducesKinds } from '../campaigns/runner/attempt.ts';
+import { reproducesKinds, signatureOf } from '../campaigns/runner/attempt.ts';
 import { today } from '../campaigns/runner/expected-violations.ts';
-import { focused } from '../campaigns/runner/main-violation.ts';
+import { findingName } from '../campaigns/runner/finding-name.ts';
+import { focused, mainViolation } from '../campaigns/runner/main-violation.ts';
 import { readCheckedRun } from '../campaigns/runner/read-checked-run.ts';
 import { faultsOfViolation, findingOfRun } from '../campaigns/why/finding-of-run.ts';
 import { causeFile } from '../campaigns/why/save-cause.ts';
@@ -35,6 +36,7 @@ import { integerInRange } from '../plan/flags/flag-values.ts';
 import { defaults } from '../plan/flags/test-options.ts';
 import { isOfRunningNodes } from '../plan/running-cluster.ts';
 import { exitCodeOf, exitCodes } from '../run/exit-codes.ts';
+import { minimizedFile, readMinimized } from '../run/observers/explanation.ts';
 import { createSeriesDirectory } from '../run/run-directory/series-directory.ts';
 import { onInterrupt } from '../terminal/interrupt.ts';
 import { print } from '../terminal/runnable-commands.ts';
@@ -49,11 +51,12 @@ const maxMeasuredRuns = 100;
 export async function keepCommand(args: KeepArguments): Promise<number> {
   const tries = args.tries === undefined ? undefined : integerInRange('tries', args.tries, 1, maxTries);
   const directory = findingsDirectory(process.cwd());
-  const path = findingPath(directory, args.name);
+  const run = await smallestRun(await chosenRun(args), args);
+  const name = args.name ?? (await defaultName(run, args));
+  const path = findingPath(directory, name);
   const shownPath = relative(process.cwd(), path);
   if (existsSync(path))
     throw new UsageError(`--name: ${shownPath} already exists; choose another name, or remove the file`);
-  const run = await chosenRun(args);
   const trial = trialFileOf(run);
   if (trial !== undefined && tries !== undefined)
     throw new UsageError(
@@ -73,7 +76,7 @@ export async function keepCommand(args: KeepArguments): Promise<number> {
     // The run's own seed is known to fail, so counting it would overstate the rate.
     const fresh = 'trial' in finding ? finding : { ...finding, seed: finding.seed + 1 };
     const { problem, ...reproduced } = await measureFinding(
-      await testsOfFinding({ name: args.name, path, finding: fresh }),
+      await testsOfFinding({ name, path, finding: fresh }),
       {
         directory: await createSeriesDirectory(args.out ?? defaults.out, 'keep', new Date()),
         signal: interruption.signal,
@@ -108,6 +111,25 @@ export async function keepCommand(args: KeepArguments): Promise<number> {
   }
 }
 
+/** The run that "faultline why" made of this one, if it is still there and shows the wanted violation. */
+async function smallestRun(run: string, { signature }: KeepArguments): Promise<string> {
+  if (trialFileOf(run) !== undefined || !existsSync(join(run, minimizedFile))) return run;
+  const minimized = await readMinimized(run, () => {});
+  if (minimized === undefined || (signature !== undefined && signature !== minimized.explanation.signature))
+    return run;
+  const smaller = relative(process.cwd(), join(await realpath(run), minimized.path));
+  if (!existsSync(join(smaller, causeFile))) return run;
+  process.stderr.write(`Minimized run: ${safeLine(smaller)}\n`);
+  return smaller;
+}
+
+async function defaultName(run: string, { signature }: KeepArguments): Promise<string> {
+  // A trial's file has no signature.
+  if (trialFileOf(run) === run) return findingName(basename(run, '.json'));
+  const violation = mainViolation(focused(await readCheckedRun(run), signature));
+  return findingName(violation === undefined ? '' : signatureOf(violation));
+}
+
 function countText({ failures, runs }: Reproduction): string {
   return `reproduced in ${failures} of ${plural(runs, 'run')}`;
 }
@@ -121,7 +143,7 @@ async function saveMeasured(
   const text = `"faultline gate" runs it first; ${passChanceText(finding.reproduced, finding.tries)}.`;
   print(wrappedText(text, outputWidth()));
   if (!existsSync(join(run, causeFile)))
-    print('This run was not minimized. For a smaller test, keep the run that "faultline why" prints.');
+    print('This run was not minimized. For a smaller test, run "faultline why" before you keep it.');
 }
 
 /** The minimized trial from "faultline why" if there is one. */

@@ -1,6 +1,6 @@
 // The arguments of commands about existing runs.
 
-import { choice, needed, number, text, toggle } from '../../plan/flags/flag.ts';
+import { choice, number, text, toggle } from '../../plan/flags/flag.ts';
 import type { ArgumentsOf } from '../../plan/flags/parse-args.ts';
 import { defaults, testOptions } from '../../plan/flags/test-options.ts';
 import { checkerFlags } from './checker-flags.ts';
@@ -60,7 +60,7 @@ export const keepSyntax = {
   positionals,
   flags: {
     out,
-    name: needed('name of the finding, such as lost-write', 'name the finding: --name lost-write'),
+    name: text('name of the finding [default: its kind, such as lost-write]'),
     tries: number(
       'how many seeds a gate tries [default: enough that the unfixed bug passes less than 1% of the time]',
     ),

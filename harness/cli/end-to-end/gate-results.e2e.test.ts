@@ -48,10 +48,12 @@ it('a failed gate resolves to its first failing run', { timeout: 300_000 }, asyn
   expect(await page('/?system=register-stale')).toContain(`href="/runs/${gate.id}/report.html"`);
   expect(await page(`/runs/${gate.id}/report.html`)).toContain('2 tests');
 
-  expect((await place.start('keep', '--name', 'stale', '--tries', '5')).stdout).toMatch(/^Kept as /);
+  expect((await place.start('keep', '--tries', '5')).stdout).toMatch(/^Kept as /);
   const planned = async (...flags: string[]) =>
     (await runIn(place.path, ['gate', '--dry-run', ...flags])).stdout.split('\n');
-  expect(await planned()).toEqual(Array(5).fill(expect.stringContaining('faultline-findings/stale.json')));
+  expect(await planned()).toEqual(
+    Array(5).fill(expect.stringContaining('faultline-findings/stale-read.json')),
+  );
   expect(await planned('set')).toHaveLength(6);
 
   await test();

@@ -37,7 +37,8 @@ it('a violation is explained, saved, and rerun by the gate until it is fixed', {
   expect([Number(from) <= seconds, seconds <= Number(to)]).toEqual([true, true]);
   expect((await place.start('replay', run)).stdout).toContain('The replay is identical');
 
-  const kept = await place.start('keep', run, '--name', 'old-leader', '--tries', '4');
+  const kept = await place.start('keep', '--name', 'old-leader', '--tries', '4');
+  expect(kept.stdout).not.toContain('not minimized');
   expect(kept.stdout).toMatch(/^Kept as faultline-findings\/old-leader\.json: reproduced in \d of 4 runs/);
   const failing = await place.start(...gate, '--jobs', '1');
   expect(failing.stdout).toMatch(/^old-leader: still invalid in 1 of \d runs?$/m);

@@ -6,6 +6,7 @@ import { durationText } from '../../../../reports/text/time-text.ts';
 import { traitsOf } from '../../../core/environment-traits.ts';
 import { shellWords } from '../../../core/process/shell-words.ts';
 import { nanosPerMs } from '../../../core/time/clock.ts';
+import { findingName } from '../../runner/finding-name.ts';
 import type { Campaign, CampaignFinding, ExampleTrial } from '../campaign.ts';
 import type { SystemTiming } from '../system-timing.ts';
 
@@ -65,17 +66,10 @@ export function findingCommands(
   const choice = hasOtherFindings && plan.system !== 'register' ? ['--signature', finding.signature] : [];
   const command = (name: string, ...flags: readonly string[]): string =>
     shellWords(['faultline', name, join(directory, run), ...flags]);
-  const name =
-    finding.signature
-      .toLowerCase()
-      .match(/[a-z\d]+/g)
-      ?.slice(0, 4)
-      .join('-')
-      .slice(0, 60) ?? 'finding';
   return [
     ['Minimize', command('why', ...choice)],
     ...(traitsOf(plan.environment).isDeterministic ? [['Replay', command('replay')] as const] : []),
-    ['Keep', command('keep', '--name', name, ...choice)],
+    ['Keep', command('keep', '--name', findingName(finding.signature), ...choice)],
   ];
 }
 
