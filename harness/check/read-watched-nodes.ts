@@ -1,10 +1,17 @@
-// Data about nodes in a run directory besides the history, for the reports: leadership claims, and the nodes' logs
-// around violations. Files that cannot be read are left out and named.
+// Data about nodes in a run directory besides the history, for the reports: leadership claims, and the nodes' logs.
+// Files that cannot be read are left out and named.
 
-import { readdir } from 'node:fs/promises';
+import { readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { clockOf } from '../../reports/model/log-times.ts';
-import { historyBegan, LogParts, logWindows } from '../../reports/model/node-logs.ts';
+import {
+  historyBegan,
+  LogParts,
+  type LogWindow,
+  logWindows,
+  maxWholeLines,
+  wholeRun,
+} from '../../reports/model/node-logs.ts';
 import type { TestRun } from '../run/finished-run.ts';
 import { readExplanation, readMinimized } from '../run/observers/explanation.ts';
 import { readMarks } from '../run/observers/node-marks.ts';
@@ -16,6 +23,8 @@ import { readLeaders } from '../run/run-directory/read-leaders.ts';
 import { isSample, readStatusLines } from '../run/status/status-file.ts';
 import { readLogLines } from './read-log-lines.ts';
 import { readMessages } from './read-messages.ts';
+
+const maxShortLogBytes = 256 * 1024;
 
 export async function readWatchedNodes(
   run: TestRun,
@@ -49,25 +58,47 @@ export async function readWatchedNodes(
   }
 }
 
-/** Reads line by line, because a log may be larger than memory. */
+/** Without `windows`, short logs are read in full. Reads line by line, because a log may be larger than memory. */
 export async function readLogs(
   run: TestRun,
   leaders: readonly LeaderLine[],
   directory: string,
-  windows = logWindows(run),
+  windows?: readonly LogWindow[],
 ): Promise<NodeLog[]> {
   const began = historyBegan(run, leaders);
-  if (windows.length === 0 || began === undefined) return [];
+  if (began === undefined) return [];
+  const chosen = windows ?? logWindows(run);
+  const maxLines = Math.floor(maxWholeLines / run.plan.nodes.length);
   const logs: NodeLog[] = [];
   for (const node of run.plan.nodes) {
     for (const file of await logFiles(directory, node)) {
-      const parts = new LogParts({ windows, clock: clockOf(run, node), beganMs: began.ms });
-      for await (const { text, arrivedMs } of readLogLines(join(directory, file)))
-        parts.offer(text, arrivedMs);
+      const path = join(directory, file);
+      const timing = { clock: clockOf(run, node), beganMs: began.ms };
+      const whole =
+        windows === undefined
+          ? await readShortLog(path, new LogParts({ ...timing, windows: [wholeRun], maxLines }))
+          : undefined;
+      if (whole !== undefined) {
+        logs.push({ node, file, ...whole, isWhole: true });
+        continue;
+      }
+      const parts = new LogParts({ ...timing, windows: chosen });
+      if (chosen.length > 0)
+        for await (const { text, arrivedMs } of readLogLines(path)) parts.offer(text, arrivedMs);
       logs.push({ node, file, ...parts.end() });
     }
   }
   return logs;
+}
+
+/** Undefined as soon as the log has more lines than `parts` takes. */
+async function readShortLog(path: string, parts: LogParts): Promise<ReturnType<LogParts['end']> | undefined> {
+  if ((await stat(path)).size > maxShortLogBytes) return undefined;
+  for await (const { text, arrivedMs } of readLogLines(path)) {
+    parts.offer(text, arrivedMs);
+    if (parts.hasOverflowed) return undefined;
+  }
+  return parts.end();
 }
 
 /** The log files directly in the node's directory. Subdirectories hold its data. */

@@ -13,6 +13,7 @@ import { type ExplorerTools, explorerTools } from './explorer-tools.ts';
 import { KeyView } from './key-view.ts';
 import { operationTable } from './operation-table.ts';
 import { panWithPointer, selectRangeWithPointer } from './pointer.ts';
+import { type RowPager, rowPager } from './row-pager.ts';
 import { sharedRange } from './shared-range.ts';
 import { ViewState } from './view-state.ts';
 
@@ -35,6 +36,7 @@ export class Explorer {
   );
   readonly #keyView: KeyView;
   readonly #tools: ExplorerTools;
+  readonly #pager: RowPager;
   readonly #threads: Rows;
   readonly #shareRange: () => void;
   #violation = 0;
@@ -47,6 +49,7 @@ export class Explorer {
     this.#shareRange = sharedRange(this.#state);
     this.#timeline = host.querySelector('.scroll') ?? host;
     this.#overview = overview;
+    this.#pager = rowPager(this.#state);
     this.#keyView = new KeyView(this.#state);
     const next = button('Next violation', 'Show the next violation', () =>
       this.#showViolation(this.#violation + 1),
@@ -63,7 +66,7 @@ export class Explorer {
       this.#timeline.setAttribute(name, value);
     }
     host.prepend(this.#tools.element);
-    host.append(this.#keyView.element, this.#status);
+    host.append(this.#pager.element, this.#keyView.element, this.#status);
     overview.after(this.#tableHost, explorerHelp());
     this.#listen();
     const linked = parseAddress(location.hash);
@@ -82,6 +85,7 @@ export class Explorer {
   #draw(): void {
     const state = this.#state;
     this.#tools.update();
+    this.#pager.update();
     this.#shareRange();
     this.#keyView.draw();
     this.#timeline.hidden = state.isKeyView;

@@ -1,6 +1,6 @@
-// Redraws the pictures of the nodes and the charts for the selected range, and selects a range when the mouse drags over one.
+// Redraws the pictures of the nodes and the charts for the selected range and for a phone, and selects a range when the mouse drags over one.
 
-import { frame, type TimeAxis, timeAxis } from '../html/pictures/time-axis.ts';
+import { frame, narrowFrame, type TimeAxis, timeAxis } from '../html/pictures/time-axis.ts';
 import { drawTimePicture, type TimePicture } from '../html/pictures/time-picture.ts';
 import type { TimeView } from '../html/pictures/time-view.ts';
 import type { Operations } from '../timeline/operations.ts';
@@ -17,6 +17,9 @@ interface Host {
   drawnRange: string | undefined;
 }
 
+/** As in the style sheet. */
+const phone = matchMedia('screen and (max-width: 640px)');
+
 /** Returns the function that redraws them. A collapsed picture waits until it is opened. */
 export function timePictures(state: ViewState): () => void {
   const { operations } = state;
@@ -30,34 +33,39 @@ export function timePictures(state: ViewState): () => void {
   );
   const redraw = (): void => {
     const { range } = state;
-    const name = range && `${range.from} ${range.to}`;
+    const isNarrow = phone.matches;
+    const name = range === undefined && !isNarrow ? undefined : `${range?.from} ${range?.to} ${isNarrow}`;
     for (const host of hosts) {
       const { element, picture, whole } = host;
       if (host.drawnRange === name || picture === undefined || element.closest('details:not([open])'))
         continue;
-      const drawn = range
-        ? parseElement(drawTimePicture(picture, viewOf(operations, range))).firstElementChild
-        : whole;
+      const drawn =
+        name !== undefined
+          ? parseElement(drawTimePicture(picture, viewOf(operations, range))).firstElementChild
+          : whole;
       if (drawn !== null) element.querySelector('svg')?.replaceWith(drawn);
       host.drawnRange = name;
     }
   };
   document.addEventListener('toggle', redraw, true);
+  phone.addEventListener('change', redraw);
+  if (phone.matches) redraw();
   for (const { element } of hosts) selectWithMouse(element, state);
   return redraw;
 }
 
 function axisOf({ data: { end, waitFrom } }: Operations, range: Window | undefined): TimeAxis {
+  const dimensions = phone.matches ? narrowFrame : frame;
   return range === undefined
-    ? timeAxis(0, end * 1000, { waitFrom: waitFrom && waitFrom * 1000 })
-    : timeAxis(range.from * 1000, range.to * 1000);
+    ? timeAxis(0, end * 1000, { ...dimensions, waitFrom: waitFrom && waitFrom * 1000 })
+    : timeAxis(range.from * 1000, range.to * 1000, dimensions);
 }
 
-function viewOf(operations: Operations, range: Window): TimeView {
+function viewOf(operations: Operations, range: Window | undefined): TimeView {
   const { data, begin, end } = operations;
   return {
     axis: axisOf(operations, range),
-    isWhole: false,
+    isWhole: range === undefined,
     bands: data.spans.map((span) => ({ ...span, from: span.from * 1000, to: span.to * 1000 })),
     deadline: data.deadline && { x: data.deadline.at * 1000, sentence: data.deadline.sentence },
     completions: (visit) => {
@@ -77,7 +85,8 @@ function selectWithMouse(host: HTMLElement, state: ViewState): void {
   let start: number | undefined;
   const positionOf = ({ clientX }: PointerEvent): number => {
     const { left = 0, width = 1 } = host.querySelector('svg')?.getBoundingClientRect() ?? {};
-    return Math.min(frame.right, Math.max(frame.left, ((clientX - left) / width) * frame.width));
+    const axis = axisOf(state.operations, state.range);
+    return Math.min(axis.right, Math.max(axis.left, ((clientX - left) / width) * axis.width));
   };
   host.addEventListener('pointerdown', (event) => {
     const isOnPicture = event.target instanceof SVGElement;

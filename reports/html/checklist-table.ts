@@ -1,6 +1,6 @@
 // The checklist of a run or a campaign, with the items that are not met first.
 
-import type { Checklist, ChecklistItem } from '../../checkers/checklist.ts';
+import type { Checklist, ChecklistItem, Goal } from '../../checkers/checklist.ts';
 import { shortened } from '../text/safe-text.ts';
 import type { Html } from './escape.ts';
 import { type Look, validityLooks } from './icons.ts';
@@ -27,15 +27,15 @@ const labels: Readonly<Record<ChecklistItem['kind'], string>> = {
 };
 
 /** Undefined for a result of an earlier version, which has no checklist. By default, the met items are collapsed. */
-export function checklistTable(items: Checklist | undefined, draw = statusList): Html | undefined {
+export function checklistTable(
+  items: Checklist | undefined,
+  draw = statusList,
+  titleOf = ({ kind, name }: Goal): string => `${labels[kind]} ${shortened(name, 80)}`,
+): Html | undefined {
   if (items === undefined) return undefined;
   const rank = ({ status }: ChecklistItem): number => Object.keys(looks).indexOf(status);
   const rows = items
     .toSorted((a, b) => rank(a) - rank(b))
-    .map(({ kind, name, status, detail }) => ({
-      name: `${labels[kind]} ${shortened(name, 80)}`,
-      look: looks[status],
-      detail,
-    }));
+    .map((item) => ({ name: titleOf(item), look: looks[item.status], detail: item.detail }));
   return draw('Checklist', ['Item', 'Status', 'What was seen'], rows);
 }

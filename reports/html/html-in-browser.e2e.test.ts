@@ -49,6 +49,26 @@ describeInBrowser('the page in a browser', ({ open, emptyPage }) => {
     expect((await label.boundingBox())?.x).toBeCloseTo(before?.x ?? Number.NaN, 0);
   });
 
+  it('on a phone, the nodes and the charts show the whole run without scrolling', async () => {
+    const { page, incidents } = await open(validRun(), { width: 375 });
+    const overflows = await page
+      .locator('[data-over-time] .scroll:visible')
+      .evaluateAll((frames) => frames.map(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth));
+    expect(overflows).toEqual([0, 0, 0]);
+    expect(incidents).toEqual([]);
+    await page.close();
+  });
+
+  it('says that the timeline has more rows than it shows, and leads to them', async () => {
+    const { page } = await open(validRun({ threads: 50 }));
+    const explorer = page.locator('#explorer');
+    await expect.poll(() => explorer.innerText()).toMatch(/Rows 1 to 40 of 5\d/);
+    expect(await explorer.innerText()).not.toContain('process 45');
+    await page.getByRole('button', { name: 'Next rows' }).click();
+    await expect.poll(() => explorer.innerText()).toContain('process 45');
+    await page.close();
+  });
+
   it('a range that is dragged over the nodes zooms the charts, the timeline and the logs, and is in the link', async () => {
     const { page, incidents } = await open(watchedRun());
     const labelsOf = (section: string) =>

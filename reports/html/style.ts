@@ -140,6 +140,7 @@ code.log{background:none;padding:0;white-space:pre-wrap;font-size:12.5px}
 .tool input[type=search]{flex:1 1 auto;min-width:0}
 .tools input,.tools select,button{font:inherit;color:var(--text);background:var(--surface);border:1px solid var(--border);border-radius:7px;padding:4px 10px}
 button{cursor:pointer}
+button:disabled{opacity:.5;cursor:default}
 button:hover{background:var(--sunken)}
 :is(button,input,select):focus-visible{outline:2px solid var(--accent);outline-offset:2px}
 #explorer-timeline{touch-action:pan-y;cursor:grab;user-select:none}
@@ -150,6 +151,7 @@ button:hover{background:var(--sunken)}
 #key-state{min-height:3.1em;font-weight:400}
 [hidden]{display:none!important}
 #explorer-table .scroll{max-height:26rem;overflow-y:auto}
+#logs .scroll{max-height:36rem;overflow-y:auto}
 html[data-ready] #whole-run .scroll{touch-action:none;cursor:crosshair}
 html[data-ready] [data-over-time] svg{cursor:crosshair;user-select:none}
 .brush{fill:var(--accent);fill-opacity:.18;stroke:var(--accent)}
@@ -185,6 +187,7 @@ h1{font-size:20px}
 h1 .story{font-size:16px}
 nav ol{flex-wrap:nowrap;overflow-x:auto;margin:0 -10px;padding:2px 10px 8px}
 .picture.small{width:100%;min-width:480px}
+[data-over-time] .picture.small{min-width:0}
 .pairs th{width:9rem}
 .columns{grid-template-columns:1fr}
 .facts{display:grid;grid-template-columns:1fr 1fr;gap:10px 14px}
@@ -221,7 +224,7 @@ nav,.next,#range-bar,#saves,.tools,#explorer-operations,.copied button{display:n
 li,p,ul,ol{margin-top:2px;margin-bottom:2px}
 .below{display:block;margin:0}
 section,.banner{border:0;border-top:1px solid var(--border);border-radius:0;padding:8px 0;margin:0}
-.scroll{overflow:visible}
+.scroll,#logs .scroll{overflow:visible;max-height:none}
 .picture,.picture.fit{width:auto;max-width:100%;min-width:0}
 pre{max-height:none}
 h2,h3,h4,caption{break-after:avoid}

@@ -1,9 +1,10 @@
-// Selects the parts of the nodes' logs for a report: those around the violations or a missed recovery. Lines are passed one by one, so that logs of
+// Selects the parts of the nodes' logs for a report: all of a short log, and otherwise those around the violations. Lines are passed one by one, so that logs of
 // any size need little memory.
 
 import type { TestRun } from '../../harness/run/finished-run.ts';
 import type { LeaderLine } from '../../harness/run/observers/watch-leaders.ts';
 import type { LogLine } from '../../harness/run/observers/watched-nodes.ts';
+import { citedActions, stepReports } from './cited-actions.ts';
 import { certainAt } from './describe-violation.ts';
 import { type Aligned, aligned, type ClockSample, stampOf } from './log-times.ts';
 import { missedRecovery } from './missed-recovery.ts';
@@ -14,6 +15,9 @@ export const aroundViolation = 2e9;
 /** For a long violation, only this many nanoseconds before it became certain are shown. */
 const maxWindowNanos = 10e9;
 const maxLinesPerNode = 150;
+/** The nodes share this many lines for the logs that a report has in full. */
+export const maxWholeLines = 1_500;
+export const wholeRun: LogWindow = { from: -Infinity, to: Infinity };
 const contextLines = 2;
 const maxLineLength = 2_000;
 /** A line without a time that arrives so soon after one with a time continues it, such as a stack trace. */
@@ -27,8 +31,9 @@ export interface LogWindow {
   readonly linesBefore?: number;
 }
 
-/** The periods whose logs are shown, sorted by start. Overlapping windows are merged. */
-export function logWindows({ history, result }: TestRun): LogWindow[] {
+/** The periods that are shown of a long log, sorted by start. Overlapping windows are merged. */
+export function logWindows(run: TestRun): LogWindow[] {
+  const { history, result } = run;
   const windows = (result.counterexamples ?? []).slice(0, shownViolations).map((counterexample) => {
     const certain = certainAt(history, counterexample);
     return {
@@ -43,6 +48,14 @@ export function logWindows({ history, result }: TestRun): LogWindow[] {
       from: Math.max(0, missed.healedAt - aroundViolation),
       to: Math.min(missed.deadline, missed.healedAt + maxWindowNanos),
     });
+  // A property may fail minutes after the action that it is about.
+  const cited = (stepReports(run) ?? []).flatMap((report) => citedActions(run, report).slice(0, 1));
+  const moments = [
+    ...cited.map(({ index }) => history.time(index)),
+    ...timedViolations(run).map(({ time }) => time),
+  ];
+  for (const time of moments.slice(0, shownViolations))
+    windows.push({ from: Math.max(0, time - aroundViolation), to: time + aroundViolation });
   const merged: LogWindow[] = [];
   for (const window of windows.sort((a, b) => a.from - b.from)) {
     const last = merged.at(-1);
@@ -50,6 +63,13 @@ export function logWindows({ history, result }: TestRun): LogWindow[] {
     else merged[merged.length - 1] = { from: last.from, to: Math.max(last.to, window.to) };
   }
   return merged;
+}
+
+/** The violations that have a time instead of a counterexample, such as crashes and failed properties. */
+export function timedViolations({ result }: TestRun): { readonly time: number; readonly sentence: string }[] {
+  return Object.values(result.parts ?? {})
+    .flatMap(({ violations = [] }) => violations)
+    .flatMap(({ time, sentence }) => (time === undefined ? [] : [{ time, sentence }]));
 }
 
 /** The start of the history by the controller's clock, in milliseconds since 1970; undefined if it is unknown. */
@@ -70,6 +90,7 @@ export class LogParts {
   readonly #windows: readonly LogWindow[];
   readonly #clock: readonly ClockSample[];
   readonly #beganMs: number;
+  readonly #maxLines: number;
   readonly #kept: LogLine[] = [];
   #before: LogLine[] = [];
   #latest: (Aligned & { readonly hasArrived?: true }) | undefined;
@@ -80,7 +101,9 @@ export class LogParts {
     readonly clock: readonly ClockSample[];
     /** Milliseconds since 1970. */
     readonly beganMs: number;
+    readonly maxLines?: number;
   }) {
+    this.#maxLines = options.maxLines ?? maxLinesPerNode;
     this.#windows = options.windows;
     this.#clock = options.clock;
     this.#beganMs = options.beganMs;
@@ -114,13 +137,17 @@ export class LogParts {
   }
 
   #keep(line: LogLine): void {
-    if (this.#kept.length >= maxLinesPerNode) {
+    if (this.#kept.length >= this.#maxLines) {
       this.#leftOut++;
       return;
     }
     const next = this.#windows.find(({ to }) => line.time <= to);
     this.#kept.push(...this.#before.filter(({ time }) => next === undefined || time < next.from), line);
     this.#before = [];
+  }
+
+  get hasOverflowed(): boolean {
+    return this.#leftOut > 0;
   }
 
   /** If the node wrote nothing in any window, returns the last lines before the last window. */

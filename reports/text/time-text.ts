@@ -11,7 +11,7 @@ export function momentText(nanos: number, decimals = 3): string {
 export function sequenceLabels(times: readonly number[]): string[] {
   return times.map((time, i) => {
     const previous = times[i - 1];
-    return previous !== undefined && momentText(previous) === momentText(time)
+    return previous !== undefined && previous !== time && momentText(previous) === momentText(time)
       ? `+${durationText(time - previous)}`
       : momentText(time);
   });

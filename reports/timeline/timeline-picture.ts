@@ -35,6 +35,7 @@ const maxBars = 800;
 const columnWidth = 2;
 /** The width of a character in the label of a bar. */
 const characterWidth = 6.1;
+const titleCharacterWidth = 6.4;
 /** Pixels above the fault lanes, for the marks of violations. */
 const headerHeight = 18;
 
@@ -96,6 +97,13 @@ function processNames({ operations, view, firstRow, count }: Layout, drawn: read
   );
 }
 
+/** A list that is too long keeps its first entries. */
+function rowTitle(name: string, left: number): string {
+  const room = Math.floor((left - 10) / titleCharacterWidth);
+  const cut = name.length <= room ? -1 : name.lastIndexOf(',', room - 1);
+  return cut === -1 ? fitting(name, room) : `${name.slice(0, cut)}…`;
+}
+
 function rowTitles({ scale, top, rowHeight }: Layout, names: readonly string[]): Html {
   const lines = names.map((_, i) => `M${scale.left} ${place(top + (i + 1) * rowHeight)}H${scale.right}`);
   const size = Math.min(11.5, rowHeight);
@@ -103,7 +111,7 @@ function rowTitles({ scale, top, rowHeight }: Layout, names: readonly string[]):
 <g text-anchor="end" font-size="${size}" ${paint({ fill: 'text' })}>${names.map((name, i) =>
     rowHeight < 9
       ? undefined
-      : html`<text x="${scale.left - 8}" y="${place(top + (i + 0.5) * rowHeight + size / 3)}">${svgProse(fitting(name, Math.floor((scale.left - 10) / 6)))}</text>`,
+      : html`<text x="${scale.left - 8}" y="${place(top + (i + 0.5) * rowHeight + size / 3)}">${svgProse(rowTitle(name, scale.left))}</text>`,
   )}</g>`;
 }
 

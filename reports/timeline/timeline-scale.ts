@@ -33,7 +33,7 @@ export function windowAround(operations: Operations, ops: readonly number[]): Wi
 
 export function timelineScale(operations: Operations, { from, to }: Window, width: number): TimelineScale {
   // Row names take the left margin.
-  const [left, right] = [width < 560 ? 78 : 132, width - 16];
+  const [left, right] = [width < 560 ? 84 : 132, width - 16];
   const { end, waitFrom } = operations.data;
   const isCompressed = waitFrom !== undefined && from <= 0 && to >= end;
   const axis = timeAxis(from * 1000, to * 1000, {

@@ -47,6 +47,8 @@ export interface NodeLog {
   readonly lines: readonly LogLine[];
   /** Lines of the chosen parts that were left out because there were too many. */
   readonly leftOut: number;
+  /** The log is short, so it was not cut down to the time around the violations. */
+  readonly isWhole?: true;
 }
 
 export interface LogLine {

@@ -5,7 +5,7 @@ import { type Html, html, svgProse } from '../escape.ts';
 import { legend } from '../legend.ts';
 import { type Color, paint } from '../palette.ts';
 import { fitting, lanesHeight } from './fault-bands.ts';
-import { frame, picture, place, type TimeAxis, timeGrid } from './time-axis.ts';
+import { picture, place, type TimeAxis, timeGrid } from './time-axis.ts';
 import { bandsInView, deadlineInView, isInView, type TimeView } from './time-view.ts';
 import { type Mark, violationMarks } from './violation-marks.ts';
 
@@ -13,7 +13,9 @@ const laneHeight = 16;
 const barHeight = 13;
 const gap = 10;
 const headingHeight = 18;
-const maxNameLength = 10;
+/** The room for the names of the lanes, and the width of a character in a node's name. */
+const laneNamesWidth = 56;
+const nameCharacterWidth = 7.5;
 const lanes = ['process', 'version', 'leader', 'network', 'clock', 'other'] as const;
 
 type StateKind = 'leader' | 'dead' | 'paused' | 'cut-off' | 'links' | 'clock' | 'version' | 'other';
@@ -109,7 +111,9 @@ export function nodesPicture({ rows: all, marks }: NodesPicture, view: TimeView)
   }));
   const top = 28 + lanesHeight(view.bands);
   // A name that does not fit beside the lanes gets a line of its own.
-  const nameHeight = rows.some(({ node }) => node.length > maxNameLength) ? laneHeight : 0;
+  const nameHeight = rows.some(({ node }) => node.length * nameCharacterWidth > axis.left - laneNamesWidth)
+    ? laneHeight
+    : 0;
   const stride = nameHeight + drawn.length * laneHeight + gap;
   const endOf = (count: number) =>
     top +
@@ -120,16 +124,16 @@ export function nodesPicture({ rows: all, marks }: NodesPicture, view: TimeView)
 ${bandsInView(view, 18, bottom, false)}
 ${rows.map(({ node, heading, bars, events }, row) => {
   const y = endOf(row + 1) - stride + nameHeight + gap / 2;
-  return html`${heading && html`<text x="0" y="${endOf(row) + 15}" font-size="11" ${paint({ fill: 'muted' })}>${svgProse(heading)}</text>`}<path d="M0 ${endOf(row + 1)}H${frame.right}" fill="none" ${paint({ stroke: 'grid' })}/><text x="8" y="${y - nameHeight + 10}" font-size="12.5" font-weight="600" ${paint({ fill: 'text' })}>${svgProse(fitting(node, 64))}</text>
-${drawn.map((lane, i) => html`<text x="${frame.left - 8}" y="${y + i * laneHeight + 10}" text-anchor="end" font-size="10" ${paint({ fill: 'muted' })}>${lane}</text>`)}
-<path d="M${frame.left} ${y + barHeight / 2}H${frame.right}" fill="none" stroke-width="2" ${paint({ stroke: 'edge' })}/>
+  return html`${heading && html`<text x="0" y="${endOf(row) + 15}" font-size="11" ${paint({ fill: 'muted' })}>${svgProse(heading)}</text>`}<path d="M0 ${endOf(row + 1)}H${axis.right}" fill="none" ${paint({ stroke: 'grid' })}/><text x="8" y="${y - nameHeight + 10}" font-size="12.5" font-weight="600" ${paint({ fill: 'text' })}>${svgProse(fitting(node, 64))}</text>
+${drawn.map((lane, i) => html`<text x="${axis.left - 8}" y="${y + i * laneHeight + 10}" text-anchor="end" font-size="10" ${paint({ fill: 'muted' })}>${lane}</text>`)}
+<path d="M${axis.left} ${y + barHeight / 2}H${axis.right}" fill="none" stroke-width="2" ${paint({ stroke: 'edge' })}/>
 ${bars.map((bar) => barPicture(bar, axis, y + drawn.indexOf(stateLooks[bar.kind].lane) * laneHeight))}${events.map(({ kind, time, text }) => html`<g><title>${text}, at about ${momentText(time, 2)}</title>${eventMark(kind, place(axis.x(time)), y + barHeight / 2)}</g>`)}`;
 })}
 ${violationMarks(
   marks.filter(({ x }) => isInView(view, x)).map((mark) => ({ ...mark, x: axis.x(mark.x) })),
   bottom,
 )}${deadlineInView(view, bottom)}`;
-  return picture(`${rows.length} nodes over the run: ${drawn.join(', ')}`, frame.width, bottom + 24, content);
+  return picture(`${rows.length} nodes over the run: ${drawn.join(', ')}`, axis.width, bottom + 24, content);
 }
 
 function barPicture({ kind, text, short = text, from, to }: Bar, axis: TimeAxis, y: number): Html {

@@ -5,7 +5,7 @@ import { type Html, html } from '../escape.ts';
 import type { LineLook } from '../legend.ts';
 import { paint } from '../palette.ts';
 import { lanesHeight } from './fault-bands.ts';
-import { frame, pathData, picture, timeGrid } from './time-axis.ts';
+import { pathData, picture, timeGrid } from './time-axis.ts';
 import { bandsInView, deadlineInView, isInView, type TimeView } from './time-view.ts';
 import { latencyScale, plot, rateScale, type Scale, type ValueIn } from './value-lines.ts';
 
@@ -69,13 +69,13 @@ export function performanceChart({ kind, label, lines, hasPoints }: PerformanceC
   const drawn = plot(
     plotted,
     scale,
-    axis.x,
+    axis,
     { bottom, height: plotHeight },
     hasPoints && ((y) => points(visible, axis.x, y)),
   );
   return picture(
     label,
-    frame.width,
+    axis.width,
     bottom + 24,
     html`${timeGrid(axis, top, bottom)}${bandsInView(view, lanesTop, bottom)}
 ${drawn}${deadlineInView(view, bottom)}`,

@@ -10,6 +10,7 @@ import {
   drawing,
   forEachScreen,
   frame,
+  narrowFrame,
   picture,
   place,
   type TimeAxis,
@@ -18,7 +19,6 @@ import {
 } from './time-axis.ts';
 import { violationMarks } from './violation-marks.ts';
 
-const narrowFrame = { width: 340, left: 44, right: 330 } as const;
 const [top, bottom] = [30, 130];
 const label = 'Share of reruns that fail, by the time of their new seed';
 
@@ -43,7 +43,7 @@ ${legend([
 function plot(reruns: Reruns, { to, waitFrom }: TimeAxis, isNarrow: boolean): Html {
   const { samples, provenMs } = reruns;
   const { width, left, right } = isNarrow ? narrowFrame : frame;
-  const axis = timeAxis(0, to, { left, right, waitFrom });
+  const axis = timeAxis(0, to, { left, right, width, waitFrom });
   const x = (ms: number): number => place(axis.x(ms * 1e6));
   const y = (rate: number): number => place(bottom - 8 - rate * (bottom - top - 16));
   const window = riseWindow(reruns);
@@ -52,7 +52,7 @@ function plot(reruns: Reruns, { to, waitFrom }: TimeAxis, isNarrow: boolean): Ht
     ...samples.map(({ atMs }, i) => `${x(atMs)} ${y(rates[i] ?? 0)}`),
     `${x(provenMs)} ${y(1)}`,
   ];
-  return html`${timeGrid(axis, top, bottom, width)}
+  return html`${timeGrid(axis, top, bottom)}
 ${[0, 0.5, 1].map((rate) => html`<path d="M${left} ${y(rate)}H${right}" fill="none" ${paint({ stroke: 'grid' })}/><text x="${left - 10}" y="${y(rate) + 4}" text-anchor="end" font-size="11" ${paint({ fill: 'muted' })}>${100 * rate}%</text>`)}
 <text x="${isNarrow ? 0 : 8}" y="${isNarrow ? top - 4 : y(0.5) + 4}" font-size="12.5" font-weight="600" ${paint({ fill: 'text' })}>Reruns fail</text>
 ${window && window.from !== window.to ? band(x(window.from.atMs) - 3, place(x(window.toMs) - x(window.from.atMs) + 6), top, bottom) : undefined}

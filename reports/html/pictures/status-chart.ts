@@ -5,7 +5,7 @@ import { type Html, html } from '../escape.ts';
 import type { LineLook } from '../legend.ts';
 import { paint } from '../palette.ts';
 import { lanesHeight } from './fault-bands.ts';
-import { frame, pathData, picture, place, ticks, timeGrid } from './time-axis.ts';
+import { pathData, picture, place, ticks, timeGrid } from './time-axis.ts';
 import { bandsInView, isInView, type TimeView } from './time-view.ts';
 import { type Scale, valueGrid } from './value-lines.ts';
 
@@ -55,9 +55,9 @@ export function statusChart({ label, isStepped, lines, violations }: StatusChart
     .map((time) => `M${x(time)} ${top}V${bottom}`);
   return picture(
     label,
-    frame.width,
+    view.axis.width,
     bottom + 24,
     html`${timeGrid(view.axis, top, bottom)}${bandsInView(view, 4, bottom)}
-${valueGrid(marks, y, frame)}${drawn}<path d="${pathData(broken)}" fill="none" stroke-width="1.5" ${paint({ stroke: 'bad' })}/>`,
+${valueGrid(marks, y, view.axis)}${drawn}<path d="${pathData(broken)}" fill="none" stroke-width="1.5" ${paint({ stroke: 'bad' })}/>`,
   );
 }

@@ -6,6 +6,8 @@ import { paint } from '../palette.ts';
 
 /** Pictures of the run over time share these dimensions, so that they are aligned. */
 export const frame = { width: 1040, left: 132, right: 1024 } as const;
+/** The page's script draws them this way on a phone, so that the whole range is visible without scrolling. */
+export const narrowFrame = { width: 340, left: 84, right: 330 } as const;
 
 /** Half the maximum width of a character at a font size of 11 pixels. */
 const halfCharacterWidth = 3.3;
@@ -21,6 +23,8 @@ export interface TimeAxis {
   readonly waitFrom: number | undefined;
   readonly left: number;
   readonly right: number;
+  /** Of the whole picture. */
+  readonly width: number;
   /** The position of a time, clamped to the picture. */
   readonly x: (nanos: number) => number;
   /** The time at a position. */
@@ -34,8 +38,9 @@ export function timeAxis(
   {
     left = frame.left,
     right = frame.right,
+    width = frame.width,
     waitFrom,
-  }: Partial<Pick<TimeAxis, 'left' | 'right' | 'waitFrom'>> = {},
+  }: Partial<Pick<TimeAxis, 'left' | 'right' | 'width' | 'waitFrom'>> = {},
 ): TimeAxis {
   const end = to > from ? to : from + 1_000_000;
   const knee = waitFrom ?? end;
@@ -46,6 +51,7 @@ export function timeAxis(
     waitFrom,
     left,
     right,
+    width,
     x: (nanos) =>
       nanos <= knee || waitFrom === undefined
         ? left + ((Math.min(Math.max(nanos, from), end) - from) / (knee - from)) * (kneeX - left)
@@ -98,7 +104,7 @@ export function timeMarks(from: number, to: number, preferred: number): { time: 
 }
 
 /** Vertical grid lines from `top` to `bottom` with the times below them. A compressed wait is shaded, and labeled with its length. */
-export function timeGrid(axis: TimeAxis, top: number, bottom: number, width: number = frame.width): Html {
+export function timeGrid(axis: TimeAxis, top: number, bottom: number, width = axis.width): Html {
   const { from, to, waitFrom, left, right } = axis;
   const kneeX = axis.x(waitFrom ?? to);
   const label = waitFrom === undefined ? '' : `${durationText(to - waitFrom)} wait`;

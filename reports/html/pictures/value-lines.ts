@@ -6,7 +6,7 @@ import { durationText } from '../../text/time-text.ts';
 import { type Html, html } from '../escape.ts';
 import type { LineLook } from '../legend.ts';
 import { paint } from '../palette.ts';
-import { frame, pathData, place, ticks } from './time-axis.ts';
+import { pathData, place, type TimeAxis, ticks } from './time-axis.ts';
 
 export type Scale = (value: number) => number;
 
@@ -48,12 +48,12 @@ export interface PlottedLine extends LineLook {
 export function plot(
   lines: readonly Omit<PlottedLine, 'text'>[],
   { share, marks }: ValueScale,
-  x: Scale,
+  { x, left, right }: Pick<TimeAxis, 'x' | 'left' | 'right'>,
   { bottom, height }: { readonly bottom: number; readonly height: number },
   points?: (y: Scale) => Html,
 ): Html {
   const y: Scale = (value) => place(bottom - share(value) * height);
-  return html`${valueGrid(marks, y, frame)}
+  return html`${valueGrid(marks, y, { left, right })}
 ${points?.(y)}
 ${lines.map(({ windows, valueIn, stroke, dash }) => html`<path d="${lineData(windows, valueIn, x, y)}" fill="none" stroke-width="1.8" stroke-linejoin="round" stroke-dasharray="${dash}" ${paint({ stroke })}/>`)}`;
 }

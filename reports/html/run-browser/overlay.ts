@@ -55,7 +55,7 @@ ${plots.map(([title, valueIn, scale], i) => {
   const bottom = (i + 1) * (titleHeight + plotHeight);
   const lines = windows.map((own, run) => ({ ...(looks[run] ?? looks[0]), windows: own, valueIn }));
   return html`<text x="${frame.left}" y="${bottom - plotHeight - 10}" font-weight="600" ${paint({ fill: 'text' })}>${title}</text>
-${plot(lines, scale, axis.x, { bottom, height: plotHeight })}`;
+${plot(lines, scale, axis, { bottom, height: plotHeight })}`;
 })}
 ${faultBands(faults.flat(), { ...axis, top: lanesTop, bottom })}`;
   return html`${picture('Latency, rate and faults of both runs over time', frame.width, bottom + 24, content)}

@@ -1,8 +1,16 @@
-// The nodes' logs around the violations, merged by time with the steps of the nemesis and the violations.
+// The nodes' logs, or their parts around the violations, merged by time with the steps of the nemesis and the violations.
 
 import { plural } from '../../../checkers/plural.ts';
+import type { NodeLog } from '../../../harness/run/observers/watched-nodes.ts';
 import { certainAt, counterexampleTitle } from '../../model/describe-violation.ts';
-import { historyBegan, logWindows } from '../../model/node-logs.ts';
+import {
+  historyBegan,
+  type LogWindow,
+  logWindows,
+  maxWholeLines,
+  shownViolations,
+  timedViolations,
+} from '../../model/node-logs.ts';
 import { operationNumber } from '../../model/operation-numbers.ts';
 import { countText, shortened } from '../../text/safe-text.ts';
 import { durationText, momentText } from '../../text/time-text.ts';
@@ -12,20 +20,25 @@ import { swatch } from '../pictures/fault-bands.ts';
 import type { RunView } from '../run-view.ts';
 import { numbers, table } from '../table.ts';
 
+/** A simulated run can have thousands. */
+const maxSteps = 500;
+
 interface Row {
   readonly time: number;
   readonly who: Content;
   readonly what: Content;
 }
 
-/** Undefined unless the run has both a violation and a log. */
+/** Undefined if no node logged anything. */
 export function nodeLogs({ run, actions }: RunView): Html | undefined {
   const { history, result, watched } = run;
   const { logs = [], messages = [] } = watched ?? {};
   const windows = logWindows(run);
-  if (logs.length + messages.length === 0 || windows.length === 0) return undefined;
-  const lines: Row[] = logs.flatMap(({ node, lines: written }) =>
-    written.map(({ time, skewMs, text }) => ({
+  const written = logs.filter(({ lines, isWhole }) => isWhole !== true || lines.length > 0);
+  if (written.length + messages.length === 0) return undefined;
+  const hasWholeLog = written.some(({ isWhole }) => isWhole);
+  const lines: Row[] = logs.flatMap(({ node, lines: own }) =>
+    own.map(({ time, skewMs, text }) => ({
       time,
       who: html`<span class="whole">${prose(shortened(node, 40))}</span>`,
       what: html`<code class="log"><bdi>${shortened(text, 500)}</bdi></code>${skewMs === undefined ? undefined : html` <span class="quiet">(clock ${durationText(Math.abs(skewMs) * 1e6)} ${skewMs < 0 ? 'behind' : 'ahead'})</span>`}`,
@@ -37,7 +50,7 @@ export function nodeLogs({ run, actions }: RunView): Html | undefined {
     what: html`${arrived === undefined ? html`<strong class="bad-text">lost</strong> ` : undefined}<code class="log"><bdi>${text}</bdi></code>${arrived === undefined ? undefined : html` <span class="quiet">(arrived after ${durationText(arrived - time)})</span>`}`,
   }));
   const steps: Row[] = actions
-    .filter(({ from }) => windows.some((window) => from >= window.from && from <= window.to))
+    .filter(({ from }) => hasWholeLog || windows.some((window) => from >= window.from && from <= window.to))
     .map(({ from, f, target, status, band }) => ({
       time: from,
       who: 'nemesis',
@@ -48,12 +61,23 @@ export function nodeLogs({ run, actions }: RunView): Html | undefined {
     who: html`<strong class="bad-text whole">violation</strong>`,
     what: html`<strong class="bad-text">${prose(counterexampleTitle(counterexample))}: operation ${operationNumber(history, counterexample.culprit)} completed</strong>`,
   }));
-  const rows = [...lines, ...messageRows, ...steps, ...violations].sort((a, b) => a.time - b.time);
+  const failures: Row[] = timedViolations(run)
+    .slice(0, shownViolations)
+    .map(({ time, sentence }) => ({
+      time,
+      who: html`<strong class="bad-text whole">violation</strong>`,
+      what: html`<strong class="bad-text">${prose(shortened(sentence, 300))}</strong>`,
+    }));
+  const rows = [...lines, ...messageRows, ...steps.slice(0, maxSteps), ...violations, ...failures].sort(
+    (a, b) => a.time - b.time,
+  );
   const leftOut = logs.reduce((sum, log) => sum + log.leftOut, 0);
-  const times = windows.map(({ from, to }) => `${momentText(from, 1)} to ${momentText(to, 1)}`).join(', ');
+  const files = html`The log files are in the run directory, for example ${code((written[0] ?? logs[0])?.file ?? '')}.`;
+  if (windows.length + lines.length + messageRows.length === 0)
+    return html`<p class="quiet">The logs are too long for this page. ${files}</p>`;
   const isExact = historyBegan(run, watched?.leaders ?? [])?.isExact === true;
   return html`${messages.length === 0 ? undefined : html`<p>${plural(messages.length, 'message')} between nodes concern the first violation.</p>`}
-<p class="quiet">Node logs from ${times}, interleaved with faults and violations. Timestamps are corrected for injected clock skew.${isExact ? '' : ' The start of the history is estimated, so these times may be off by a second or two.'} The full logs are in the run directory, for example ${code(logs[0]?.file ?? '')}.</p>
+<p class="quiet">${scopeText(written, windows)} Timestamps are corrected for injected clock skew.${isExact ? '' : ' The start of the history is estimated, so these times may be off by a second or two.'} ${files}</p>
 ${folded(
   plural(lines.length + messageRows.length, 'line'),
   table(
@@ -64,9 +88,19 @@ ${folded(
       who,
       what,
     ]),
-    { limit: 600, captioned: false },
+    { limit: 2 * maxWholeLines, captioned: false },
   ),
-  lines.length <= 200,
+  true,
 )}
 ${leftOut > 0 ? html`<p class="quiet">${countText(leftOut)} more lines from that period are in the log files.</p>` : undefined}`;
+}
+
+function scopeText(logs: readonly NodeLog[], windows: readonly LogWindow[]): string {
+  const long = [...new Set(logs.filter(({ isWhole }) => isWhole !== true).map(({ node }) => node))];
+  const merged = 'interleaved with faults and violations';
+  if (long.length === 0) return `Node logs of the whole run, ${merged}.`;
+  const times = windows.map(({ from, to }) => `${momentText(from, 1)} to ${momentText(to, 1)}`).join(', ');
+  if (logs.every(({ isWhole }) => isWhole !== true)) return `Node logs from ${times}, ${merged}.`;
+  const rest = windows.length === 0 ? 'are left out' : `are shown only from ${times}`;
+  return `Node logs, ${merged}. The long ones, of ${shortened(long.join(', '), 200)}, ${rest}.`;
 }

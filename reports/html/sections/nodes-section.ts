@@ -3,6 +3,7 @@
 import { certainAt } from '../../model/describe-violation.ts';
 import { withMissingNodes } from '../../model/missing-nodes.ts';
 import { nodeEvents } from '../../model/node-events.ts';
+import { timedViolations } from '../../model/node-logs.ts';
 import { type NodeStrip, timelinesOf } from '../../model/node-timelines.ts';
 import { withStruckSpans } from '../../model/struck-spans.ts';
 import { type Html, html } from '../escape.ts';
@@ -39,9 +40,7 @@ function nodeStates(view: RunView): Html | undefined {
     x: certainAt(history, counterexample),
     sentence: counterexample.sentence,
   }));
-  const failures = Object.values(result.parts ?? {})
-    .flatMap(({ violations = [] }) => violations)
-    .flatMap(({ time, sentence }) => (time === undefined ? [] : [{ x: time, sentence }]));
+  const failures = timedViolations(run).map(({ time, sentence }) => ({ x: time, sentence }));
   const shown = strips.length <= maxNodes ? strips : known.slice(0, maxNodes);
   const picture: NodesPicture = {
     kind: 'nodes',

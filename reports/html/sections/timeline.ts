@@ -3,7 +3,7 @@
 
 import { countText } from '../../text/safe-text.ts';
 import { rowsBy } from '../../timeline/rows.ts';
-import { timelinePicture } from '../../timeline/timeline-picture.ts';
+import { maxRows, timelinePicture } from '../../timeline/timeline-picture.ts';
 import { type Window, windowAround } from '../../timeline/timeline-scale.ts';
 import { type Html, html } from '../escape.ts';
 import { outcomeLegend } from '../legend.ts';
@@ -20,6 +20,7 @@ export function timeline(view: RunView): Html {
   const shown = found === undefined ? whole : windowAround(operations, found.operations);
   const isWhole = shown.from <= 0 && shown.to >= whole.to;
   return html`<div id="explorer">${scrolling('Timeline', timelinePicture(operations, { ...shown, rows }))}</div>
+${rows.names.length <= maxRows ? undefined : html`<p id="explorer-row-count" class="quiet">Rows 1 to ${maxRows} of ${countText(rows.names.length)}</p>`}
 ${outcomeLegend(violations.length > 0)}
 <div id="whole-run"${isWhole ? html` hidden` : undefined}><h3>Whole run</h3>
 ${scrolling('Whole run', timelinePicture(operations, { ...whole, rows, framed: shown }))}</div>
