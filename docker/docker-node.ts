@@ -230,11 +230,11 @@ export class DockerNode implements Node {
     return parseState(stdout);
   }
 
-  async listeningPorts(): Promise<readonly number[]> {
+  async listeningPorts(on?: 'loopback'): Promise<readonly number[]> {
     if (this.#shell === undefined || this.#isFrozen) return [];
     const { stdout } = await this.#shell.run(socketTablesScript);
     // The node shares its network namespace with its helper.
-    return parseListeningPorts(stdout).filter((port) => port !== probePort);
+    return parseListeningPorts(stdout, on).filter((port) => port !== probePort);
   }
 
   async syncDisk(): Promise<void> {

@@ -64,6 +64,7 @@ export async function gateCommand(args: GateArguments): Promise<number> {
     verdict = await runGate(gate, directory, {
       ...settings,
       signal,
+      onNote: progress.testNoted,
       onTestEnd: (checked, done, all) => progress.testEnded(checked, done, all),
       campaign: prepared && {
         timeLimitMs: prepared.plan.timeLimitMs,

@@ -27,14 +27,15 @@ import { confirmFaults } from '../terminal/confirm-faults.ts';
 import { onInterrupt } from '../terminal/interrupt.ts';
 import { printDryRun } from '../terminal/print-dry-run.ts';
 import { printVerdict } from '../terminal/print-verdict.ts';
-import { progress } from '../terminal/progress.ts';
+import { progress, relayingStart } from '../terminal/progress.ts';
 import { isLive } from '../terminal/terminal.ts';
 import { cleanUp } from './clean-command.ts';
 
-/** The test runner chooses `assignedPlace`. */
+/** The test runner chooses `assignedPlace`. It hides the output, so `relay` gets what holds up the start. */
 export async function testCommand(
   args: TestArguments,
   assignedPlace: Pick<TestConfig, 'name' | 'out'> = {},
+  relay?: (text: string) => void,
 ): Promise<number> {
   const inside = simulationDirectory();
   const place = inside === undefined ? assignedPlace : { out: inside };
@@ -61,7 +62,7 @@ export async function testCommand(
       // A gate tries each of its tests again where that was asked for.
       repeats: place.name === undefined,
     });
-  const display = progress(plan.summary, process.stderr, args.verbose);
+  const display = relayingStart(progress(plan.summary, process.stderr, args.verbose), relay);
   let environment: Environment | undefined;
   const interruption = onInterrupt(
     (text) => display.say(text),

@@ -2,7 +2,7 @@
 
 import { basename, dirname, join } from 'node:path';
 import type { TestTask } from '../campaigns/runner/test-runner.ts';
-import { flushOutput, serveTasks } from '../core/workers/serve-tasks.ts';
+import { flushOutput, sendNote, serveTasks } from '../core/workers/serve-tasks.ts';
 import { parseArgs } from '../plan/flags/parse-args.ts';
 import { testSyntax } from '../plan/flags/test-options.ts';
 import { hasLoadedUserCode } from '../plan/user-files/user-file.ts';
@@ -28,7 +28,7 @@ async function runTask(task: TestTask): Promise<number> {
   if (command === 'replay') return replayTrial(file, task.directory);
   const argv = withCommonSpellings(task.argv, [testSyntax.name]);
   const args = parseArgs(testSyntax, argv.slice(1), (note) => process.stderr.write(`${note}\n`));
-  return testCommand(args, { name: basename(task.directory), out: dirname(task.directory) });
+  return testCommand(args, { name: basename(task.directory), out: dirname(task.directory) }, sendNote);
 }
 
 async function exit(code: number): Promise<void> {

@@ -84,8 +84,8 @@ export interface Node {
    */
   signal(signal: Signal): Promise<void>;
   state(): Promise<ProcessState>;
-  /** The TCP ports on which it accepts connections from other machines. Absent if the environment cannot see them. */
-  listeningPorts?(): Promise<readonly number[]>;
+  /** The TCP ports on which it accepts connections from other machines, or only on loopback. Absent if the environment cannot see them. */
+  listeningPorts?(on?: 'loopback'): Promise<readonly number[]>;
   /** The TCP ports on which its own processes listen, on any address. Only for nodes that share the controller's network. */
   boundPorts?(): readonly number[];
   /** Makes everything that it has written so far survive a power loss. */

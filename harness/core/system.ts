@@ -111,8 +111,16 @@ interface RunnableNodes extends Supervision {
   setUp(node: Node, nodes: readonly Node[]): Promise<void>;
   /** Called instead of `setUp` when other tooling started the cluster, to tell the system which nodes it has. */
   adopt?(nodes: readonly Node[]): void;
-  /** Starts the process on its existing data, without waiting for it to be ready. The signal aborts first-start preparation. */
-  start(node: Node, nodes: readonly Node[], signal?: AbortSignal): Promise<void>;
+  /**
+   * Starts the process on its existing data, without waiting for it to be ready. The signal aborts first-start preparation.
+   * While other nodes wait for this one, `onError` gets the reason, and then undefined.
+   */
+  start(
+    node: Node,
+    nodes: readonly Node[],
+    signal?: AbortSignal,
+    onError?: (text: string | undefined) => void,
+  ): Promise<void>;
   /** Resolves when the node is ready to serve that object; throws if the signal aborts first. `onError` gets the errors that it retries. */
   awaitReady(
     node: Node,

@@ -47,11 +47,13 @@ export async function startCluster(
   };
   await Promise.all(
     nodes.map((node) =>
-      system.start(node, nodes, limit).catch(async (error: unknown) => {
-        const culprit = culpritOf(node, error);
-        if (limit.aborted && !ending.aborted) throw await timedOut(culprit, error);
-        throw error instanceof EnvironmentError ? withLogOf(culprit, error) : error;
-      }),
+      system
+        .start(node, nodes, limit, (text) => onError(node.name, text))
+        .catch(async (error: unknown) => {
+          const culprit = culpritOf(node, error);
+          if (limit.aborted && !ending.aborted) throw await timedOut(culprit, error);
+          throw error instanceof EnvironmentError ? withLogOf(culprit, error) : error;
+        }),
     ),
   );
   await Promise.all(

@@ -17,6 +17,7 @@ import { isLive } from './terminal.ts';
 const FRAME_MS = 100;
 const LINE_MS = 10_000;
 const START_ERROR_MS = 5_000;
+const SLOW_START_MS = 2_000;
 /** A simulation can inject thousands of faults per second of real time. */
 const MAX_SIMULATED_EVENTS = 100;
 
@@ -29,6 +30,35 @@ export interface Progress extends RunObserver {
 /** `isVerbose`: plain lines on a terminal too, including every stage and every skipped fault. */
 export function progress(plan: PlanSummary, stream: NodeJS.WriteStream, isVerbose: boolean): Progress {
   return isLive(stream) && !isVerbose ? liveProgress(plan, stream) : plainProgress(plan, stream, isVerbose);
+}
+
+/** Also passes to `relay` why the start takes long: the work on images, and the errors of nodes that are not ready. */
+export function relayingStart(display: Progress, relay: ((text: string) => void) | undefined): Progress {
+  if (relay === undefined) return display;
+  const relayError = startErrorLog(relay);
+  let stage = '';
+  let pending: string | undefined;
+  const relayPending = (): void => {
+    if (stage === 'environment up' && pending !== undefined) relay(pending);
+    pending = undefined;
+  };
+  return {
+    ...display,
+    stage(name) {
+      stage = name;
+      display.stage?.(name);
+    },
+    note(text) {
+      // Only the latest note is passed on, and only if the start is still slow by then.
+      if (pending === undefined) setTimeout(relayPending, SLOW_START_MS).unref();
+      pending = text;
+      display.note?.(text);
+    },
+    startError(node, text) {
+      relayError(node, text);
+      display.startError?.(node, text);
+    },
+  };
 }
 
 function heading(plan: PlanSummary): string {

@@ -43,3 +43,22 @@ it("a service's timing overrides the image's member by member", () => {
     startPeriodMs: 9_000,
   });
 });
+
+it('reports why it waits, until the check passes', async () => {
+  let [nowMs, checks] = [0, 0];
+  const node = {
+    time: { now: () => nowMs * 1e6, sleep: async (ms: number) => void (nowMs += ms) },
+    image: { config: parseImageConfig({}), exec: () => ({}) },
+    listeningPorts: async () => (nowMs < 1_000 ? [] : [5432]),
+    run: async () => {
+      if (++checks < 2) throw new Error('no such role');
+    },
+  } as unknown as Node;
+  const errors = new Set<string | undefined>();
+  await awaitHealthy(node, ['check'], Infinity, new AbortController().signal, (text) => errors.add(text));
+  expect([...errors]).toEqual([
+    'it does not listen yet, so its healthcheck has to wait',
+    'its healthcheck has not passed: no such role',
+    undefined,
+  ]);
+});

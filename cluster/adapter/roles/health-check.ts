@@ -27,13 +27,14 @@ function dockerIntervalMs(timing: HealthTiming, uptimeMs: number): number {
 /**
  * Until the node listens, checks run when Docker would run them, but at least every `maxIntervalMs`. An earlier one could hit the setup
  * server that database images run on an empty volume, which takes only local connections. After that, waiting would merely slow down
- * every run. Throws EnvironmentError with the last failure when the signal aborts.
+ * every run. Throws EnvironmentError with the last failure when the signal aborts. `onError` gets each failure, and undefined at the end.
  */
 export async function awaitHealthy(
   node: Node,
   argv: readonly string[],
   maxIntervalMs: number,
   signal: AbortSignal,
+  onError?: (text: string | undefined) => void,
 ): Promise<void> {
   const time = node.time ?? realTime;
   const startedAt = time.now();
@@ -42,19 +43,26 @@ export async function awaitHealthy(
     now() + Math.min(maxIntervalMs, dockerIntervalMs(node.image?.config.healthTiming ?? {}, now()));
   let dueMs = nextDueMs();
   let last: unknown = `the service does not listen, and its first check is due after ${Math.round(dueMs / 1000)} s`;
+  const problem = (): string => `its healthcheck has not passed: ${errorText(last)}`;
   for (let pauseMs = firstPauseMs; ; ) {
     await time.sleep(Math.max(1, Math.min(pauseMs, dueMs - now())), signal);
     if (signal.aborted) break;
-    if (now() < dueMs && !(await isListening(node))) continue;
+    if (now() < dueMs && !(await isListening(node))) {
+      onError?.('it does not listen yet, so its healthcheck has to wait');
+      continue;
+    }
     try {
-      return await runInContainer(node, argv, checkTimeoutMs);
+      await runInContainer(node, argv, checkTimeoutMs);
+      return onError?.(undefined);
     } catch (error) {
       last = error;
+      onError?.(problem());
     }
     dueMs = nextDueMs();
     pauseMs = Math.min(maxPauseMs, 1.5 * pauseMs);
   }
-  throw new EnvironmentError(`its healthcheck has not passed: ${errorText(last)}`, { node: node.name });
+  onError?.(undefined);
+  throw new EnvironmentError(problem(), { node: node.name });
 }
 
 async function isListening(node: Node): Promise<boolean> {

@@ -27,6 +27,8 @@ interface Progress {
   readonly node: Node;
   state: 'new' | 'starting' | 'started' | 'completed';
   wasRestarted?: true;
+  /** Gets the reason why the node is not ready yet, whichever node waits for it. */
+  onError?: ((text: string | undefined) => void) | undefined;
   /** Settles once. A restarted node only has to listen again. */
   healthy?: Promise<void>;
   /** Its health check did not pass even without faults, so it says nothing afterwards. */
@@ -57,12 +59,13 @@ export class OrderedStartup {
     this.warnings.length = 0;
   }
 
-  async start(node: Node, signal?: AbortSignal): Promise<void> {
+  async start(node: Node, signal?: AbortSignal, onError?: Progress['onError']): Promise<void> {
     const progress = this.#progress.get(node.name);
     if (progress?.state === 'completed') return;
     if (progress !== undefined && progress.state !== 'new') progress.wasRestarted = true;
     if (progress?.state !== 'new') return this.#systemOf(node).start(node, this.#nodes, signal);
     progress.state = 'starting';
+    progress.onError = onError;
     const limit = signal ?? timeoutSignal(defaultTimeoutMs);
     for (const [name, condition] of progress.layout.waitsFor) {
       const other = this.#progress.get(name);
@@ -182,6 +185,7 @@ export class OrderedStartup {
         check,
         isServer ? Infinity : maxHealthIntervalMs,
         signal,
+        progress.onError,
       ));
     else if (condition === 'healthy')
       throw new EnvironmentError('a service waits until it is healthy, but it has no healthcheck', {
@@ -190,8 +194,9 @@ export class OrderedStartup {
     if (condition === 'healthy') return;
     // The first calls of clients have to wait for the whole system.
     await (layout.servesClients
-      ? awaitListening(node, time, signal, layout.ports['client'] !== undefined)
-      : this.#systemOf(node).awaitReady(node, signal));
+      ? awaitListening(node, time, signal, layout.ports['client'] !== undefined, progress.onError)
+      : this.#systemOf(node).awaitReady(node, signal, undefined, progress.onError));
+    progress.onError?.(undefined);
   }
 
   async #awaitOptionalHealth(progress: Progress, signal: AbortSignal): Promise<void> {
@@ -199,7 +204,7 @@ export class OrderedStartup {
     const check = this.#healthCommand(progress);
     if (check === undefined) return;
     const limit = AbortSignal.any([signal, (node.time ?? realTime).timeout(optionalWaitMs)]);
-    await awaitHealthy(node, check, maxHealthIntervalMs, limit).catch((error: unknown) => {
+    await awaitHealthy(node, check, maxHealthIntervalMs, limit, progress.onError).catch((error: unknown) => {
       if (signal.aborted) throw error;
       progress.wasNeverHealthy = true;
       this.warnings.push(`${node.name}: ${errorText(error)}`);

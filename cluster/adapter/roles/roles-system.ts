@@ -93,7 +93,7 @@ export function rolesSystem(
       nodes = all;
       joined.adopt?.(all);
     },
-    start: (node, _, signal) => startup.start(node, signal),
+    start: (node, _, signal, onError) => startup.start(node, signal, onError),
     awaitReady: (node, signal, object, onError) => startup.awaitReady(node, signal, object, onError),
     warnings: async (all, signal) => [...startup.warnings, ...((await joined.warnings?.(all, signal)) ?? [])],
     ...lifecycle,

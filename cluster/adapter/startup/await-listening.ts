@@ -6,8 +6,7 @@ import { acceptsConnections } from '../../../harness/core/process/accepts-connec
 import type { Health } from '../../../harness/core/system.ts';
 import type { RunTime } from '../../../harness/core/time/run-time.ts';
 import { untilAborted } from '../clients/fresh-signal.ts';
-
-const readyPollMs = 50;
+import { pollPauseMs } from './poll-pause.ts';
 
 /** Throws EnvironmentError when the signal aborts. `hasFixedPort`: the adapter named the port, instead of Faultline. */
 export async function awaitListening(
@@ -19,9 +18,13 @@ export async function awaitListening(
 ): Promise<void> {
   const at = node.endpoint('client');
   try {
-    while (!(await untilAborted(signal, (fresh) => acceptsConnections(at, fresh)))) {
+    for (
+      let attempts = 1;
+      !(await untilAborted(signal, (fresh) => acceptsConnections(at, fresh)));
+      attempts++
+    ) {
       onError?.(`nothing is listening on port ${node.listen('client').port}`);
-      await time.sleep(readyPollMs, signal);
+      await time.sleep(pollPauseMs(attempts), signal);
     }
   } catch (error) {
     const { host, port } = node.listen('client');

@@ -8,8 +8,8 @@ import type { RunTime } from '../../../harness/core/time/run-time.ts';
 import { ResultError } from '../clients/call-results.ts';
 import { ClientProcessError } from '../clients/client-process.ts';
 import { untilAborted } from '../clients/fresh-signal.ts';
+import { pollPauseMs } from './poll-pause.ts';
 
-const pollMs = 50;
 /** A store may not answer while it elects a leader. */
 const stepMs = 5_000;
 /** An error in the adapter that persists this long is treated as a bug. */
@@ -56,7 +56,7 @@ export async function untilDone(
 ): Promise<void> {
   const startedAt = performance.now();
   let last: string | undefined;
-  for (;;) {
+  for (let attempts = 1; ; attempts++) {
     const limit = time.timeout(timeoutMs);
     const aborted = AbortSignal.any([signal, limit]);
     let running: string | undefined;
@@ -84,7 +84,7 @@ export async function untilDone(
         if (performance.now() - startedAt > toleratedMs) throw new AdapterError(store.name, error.message);
       }
     }
-    await time.sleep(pollMs, signal);
+    await time.sleep(pollPauseMs(attempts), signal);
     if (signal.aborted) throw new EnvironmentError(last ?? 'no answer');
   }
 }

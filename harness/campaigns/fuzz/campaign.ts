@@ -16,6 +16,7 @@ import type { ListedEvent } from '../../../reports/model/excused-events.ts';
 import { conclusions } from '../../run/exit-codes.ts';
 import { reasonOf, verdictSentence } from '../../run/verdict/verdict-sentence.ts';
 import { checklistShape, excusedMembers } from '../runner/checklist-shape.ts';
+import { nodeLogShape } from '../runner/failed-node-log.ts';
 import { functionCoverageShape } from './coverage/function-coverage.ts';
 import { groupFindings } from './finding-groups.ts';
 import { systemTimingShape } from './system-timing.ts';
@@ -37,6 +38,7 @@ const exampleShape = v.object({
   workload: optional(v.string()),
   faults: v.array(v.string()),
   rarePlaces: optional(v.array(v.string())),
+  log: optional(nodeLogShape),
 });
 
 /** All violations with one signature. */
@@ -193,7 +195,7 @@ function claimOf(campaign: Counted, checklist: Checklist): string {
   const { trials, findings, ended } = campaign;
   if (ended === 'cannot-start') {
     const cause = campaign.withoutVerdict[0]?.example ?? findings[0]?.first;
-    return `none of the first ${plural(trials, 'trial')} could run: ${cause?.sentence}`;
+    return `${trials === 1 ? 'no trial' : `none of the first ${trials} trials`} could run: ${cause?.sentence}`;
   }
   const found = groupFindings(newFindings(campaign)).length;
   const known = groupFindings(findings).length - found;

@@ -18,12 +18,13 @@ type Options = Partial<Parameters<typeof fuzz>[1]> & {
   /** Interrupts the campaign when this seed starts. */
   readonly interruptAt?: number;
   readonly probe?: TrialLine;
+  readonly didNotStart?: boolean;
 };
 
 /** By default, the seeds 1 to 8. Even seeds finish before the odd seed ahead of them. */
 async function campaign(
   lineOf: (seed: number) => TrialLine,
-  { corpus = [], interruptAt, probe, ...changes }: Options = {},
+  { corpus = [], interruptAt, probe, didNotStart = false, ...changes }: Options = {},
 ) {
   const interruption = new AbortController();
   const lines: TrialLine[] = [];
@@ -48,6 +49,7 @@ async function campaign(
     {
       corpus: corpus.map(draw),
       draw,
+      didNotStart,
       ...(probe && { failedProbe: { line: probe, [Symbol.asyncDispose]: () => Promise.resolve() } }),
     },
     { ...plan, ...changes },
@@ -92,6 +94,12 @@ describe('the fuzz loop', () => {
     const { seeds, lines } = await campaign(only([3], violation), { interruptAt: 3 });
     expect(seeds).toEqual([2, 3]);
     expect(lines.at(-1)?.totalTrials).toBeUndefined();
+  });
+
+  it('needs only one trial to confirm a probe that did not start', async () => {
+    const probed = { didNotStart: true };
+    expect(await campaign(broken, probed)).toMatchObject({ ended: 'cannot-start', seeds: [1] });
+    expect((await campaign(only([2, 3], broken), probed)).ended).toBe('finished');
   });
 
   it('gives up if the store never starts, but not if it starts sometimes', async () => {

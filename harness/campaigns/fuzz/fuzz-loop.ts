@@ -24,7 +24,7 @@ interface Scheduled {
   readonly isFromCorpus: boolean;
 }
 
-/** If this many first trials all fail in the harness, the rest would too. */
+/** If this many first trials all fail in the harness, the rest would too. After a probe that did not start, one is enough. */
 const maxInitialFailures = 3;
 /** A store that crashes during startup in this many drawn trials, and never starts, has a wrong command rather than a bug. */
 const maxInitialCrashes = 8;
@@ -62,6 +62,7 @@ async function runTrials(
   const enough = new AbortController();
   const stop = AbortSignal.any([signal, enough.signal]);
   const counts = { started: 0, recorded: 0, failures: 0, startupCrashes: 0, working: 0 };
+  const maxFailures = source.didNotStart === true ? 1 : maxInitialFailures;
   let isExhausted = false;
   let ended: Campaign['ended'];
   function* remaining(): Generator<Scheduled> {
@@ -92,7 +93,7 @@ async function runTrials(
       if (isFailure) counts.failures++;
       else if (line.crashedAtStartup !== true) counts.working++;
       else if (!isFromCorpus) counts.startupCrashes++;
-      const isHopeless = counts.failures >= maxInitialFailures || counts.startupCrashes >= maxInitialCrashes;
+      const isHopeless = counts.failures >= maxFailures || counts.startupCrashes >= maxInitialCrashes;
       if (counts.working === 0 && isHopeless) ended = 'cannot-start';
       else if (plan.untilFailure && (isFailure || newSignatures(line).length > 0)) ended = 'failure';
       if (ended !== undefined) enough.abort();

@@ -22,6 +22,8 @@ export interface TrialSource {
   readonly timing?: SystemTiming;
   /** The run that measured the system, if it found a new violation. */
   readonly failedProbe?: FinishedTrial;
+  /** The system did not start for the run that was to measure it. */
+  readonly didNotStart?: boolean;
   /** The trials in the corpus. */
   readonly corpus: readonly PlannedTrial[];
   draw(seed: number): PlannedTrial;

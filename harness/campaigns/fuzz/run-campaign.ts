@@ -94,7 +94,9 @@ export async function runCampaign(
             `${accepted === undefined ? 'violation' : 'known violation'}: ${sentence}`,
         );
         const problem = line.note ?? (line.finding?.kind === 'harness' ? line.finding.summary : undefined);
-        if (problem !== undefined && (line.run !== undefined || line.finding !== undefined))
+        // The verdict is about to say it.
+        const isExpected = source.didNotStart === true && line.finding?.kind === 'harness';
+        if (problem !== undefined && !isExpected && (line.run !== undefined || line.finding !== undefined))
           news.push(problem);
         const repeats =
           line.repeats === undefined ? '' : line.repeats ? ' [repeats]' : ' [the rerun differed]';

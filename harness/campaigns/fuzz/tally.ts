@@ -217,8 +217,8 @@ function isShorter({ operations = Infinity }: TrialLine, than: ExampleTrial): bo
 }
 
 function exampleOf(
-  { seed, run, operations, workload, rarePlaces, faults = [] }: TrialLine,
+  { seed, run, operations, workload, rarePlaces, log, faults = [] }: TrialLine,
   sentence: string,
 ): ExampleTrial {
-  return { seed, sentence, ...defined({ run, operations, workload, rarePlaces }), faults: [...faults] };
+  return { seed, sentence, ...defined({ run, operations, workload, rarePlaces, log }), faults: [...faults] };
 }

@@ -1,9 +1,11 @@
 // The result of one trial: a line of `faultline fuzz --json` and of a campaign's trials.jsonl.
 
 import * as v from 'valibot';
+import { defined } from '../../core/defined.ts';
 import type { TestRun } from '../../run/finished-run.ts';
 import { reasonOf } from '../../run/verdict/verdict-sentence.ts';
 import { checklistShape, excusedShape, goalsShape } from '../runner/checklist-shape.ts';
+import { failedNodeLog, nodeLogShape } from '../runner/failed-node-log.ts';
 import { findingShape } from './corpus.ts';
 
 const optional = v.exactOptional;
@@ -69,6 +71,8 @@ export const trialLineShape = v.object({
   note: optional(v.string()),
   /** Equal, but for its numbers, in trials that have no verdict for the same reason. Defaults to `note`. */
   cause: optional(v.string()),
+  /** Of the node that made it a harness failure. */
+  log: optional(nodeLogShape),
   /** The path of its copy in the corpus. */
   kept: optional(v.string()),
   /** Its run directory, relative to the campaign's. Only the examples of a campaign remain there. */
@@ -113,10 +117,19 @@ export function violationsOf({ violations = [] }: TrialLine): readonly TrialViol
 }
 
 /** For the line of a run that is neither valid nor invalid. */
-export function missingVerdictOf({ verdict, result, problems }: TestRun): Pick<TrialLine, 'note' | 'cause'> {
+export function missingVerdictOf({
+  verdict,
+  result,
+  problems,
+}: TestRun): Pick<TrialLine, 'note' | 'cause' | 'log'> {
   const note = reasonOf(verdict);
   const [problem] = problems;
-  if (problem !== undefined) return { note, cause: `${problem.stage}: ${problem.message}` };
+  if (problem !== undefined)
+    return {
+      note,
+      cause: `${problem.stage}: ${problem.message}`,
+      ...defined({ log: failedNodeLog(problems) }),
+    };
   const part = Object.values(result.parts ?? {}).find(({ validity }) => validity === 'unknown');
   const [lack] = part?.lacks ?? [];
   return {

@@ -10,6 +10,7 @@ import { replaceJson } from '../../run/run-directory/series-directory.ts';
 import { campaignShape } from '../fuzz/campaign.ts';
 import { campaignKind } from '../fuzz/campaign-directory.ts';
 import { checklistShape, excusedShape } from '../runner/checklist-shape.ts';
+import { nodeLogShape } from '../runner/failed-node-log.ts';
 import { type Gate, gateFormat } from './gate.ts';
 
 export const gateFile = 'gate.json';
@@ -48,6 +49,7 @@ const gateSchema = v.looseObject({
           ms: v.number(),
           checklist: v.exactOptional(checklistShape),
           excused: v.exactOptional(excusedShape),
+          log: v.exactOptional(nodeLogShape),
           folder: v.exactOptional(v.string()),
           violations: v.array(v.looseObject({ sentence: v.string() })),
         }),

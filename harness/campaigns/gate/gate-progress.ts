@@ -4,6 +4,7 @@ import { plural } from '../../../checkers/plural.ts';
 import { formatDurationMs } from '../../plan/flags/duration.ts';
 import { StatusLine } from '../../terminal/status-line.ts';
 import { stateNames } from './conclude-gate.ts';
+import type { TestCase } from './gate.ts';
 import { testName } from './reports/test-groups.ts';
 import { type TestOutcome } from './test-outcome.ts';
 
@@ -19,6 +20,7 @@ export function gateProgress(tests: number, hasCampaign: boolean, directory: str
   }, 1000);
   return {
     say: (text: string) => line.print(text),
+    testNoted: (testCase: TestCase, text: string) => line.print(`${testName(testCase)}: ${text}`),
     testEnded({ testCase, state, attempt }: TestOutcome, done: number, all: number) {
       finished++;
       const seconds = ((attempt?.ms ?? 0) / 1000).toFixed(1);

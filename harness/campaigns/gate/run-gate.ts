@@ -8,7 +8,7 @@ import { type Attempt } from '../runner/attempt.ts';
 import { today } from '../runner/expected-violations.ts';
 import { defaultJobs, TestRunner } from '../runner/test-runner.ts';
 import { concludeGate, type GateVerdict, shardOf } from './conclude-gate.ts';
-import type { Gate, TestResult } from './gate.ts';
+import type { Gate, TestCase, TestResult } from './gate.ts';
 import { campaignDirectoryOf, writeGate } from './gate-directory.ts';
 import { runTests, type Schedule } from './run-tests.ts';
 import { continuingAfterAccepted, type TestOutcome, testOutcome } from './test-outcome.ts';
@@ -21,6 +21,8 @@ export interface GateRun extends Omit<Schedule, 'now' | 'jobsIn'> {
   readonly untilFailure: boolean;
   /** Called after each test, with the number of finished tests and the total. */
   readonly onTestEnd: (checked: TestOutcome, done: number, all: number) => void;
+  /** Gets what holds up the start of a test. */
+  readonly onNote: (testCase: TestCase, text: string) => void;
   /** The gate's fuzz campaign, unless it has none or has run it. */
   readonly campaign?:
     | { readonly timeLimitMs: number; readonly run: (maxMs: number) => Promise<Campaign> }
@@ -59,7 +61,12 @@ export async function runGate(planned: Gate, directory: string, run: GateRun): P
     },
     {
       run: (testCase) =>
-        runner.run(continuingAfterAccepted(testCase, planned.policy, today()), directory, run.signal),
+        runner.run(
+          continuingAfterAccepted(testCase, planned.policy, today()),
+          directory,
+          run.signal,
+          (text) => run.onNote(testCase, text),
+        ),
       // One failure is enough.
       isNeedless: ({ finding }) =>
         finding !== undefined &&

@@ -7,9 +7,10 @@ import type { ExcusedEvent } from '../../../checkers/excused-event.ts';
 import { defined } from '../../core/defined.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { stableLine } from '../../core/process/crash-site.ts';
-import type { Conclusion, VerdictSentence } from '../../run/finished-run.ts';
+import type { Conclusion, HarnessProblem, VerdictSentence } from '../../run/finished-run.ts';
 import { namesWrongResult, signatureIn } from '../../run/verdict/signatures.ts';
 import { verdictSentence } from '../../run/verdict/verdict-sentence.ts';
+import { type FailedNodeLog, failedNodeLog } from './failed-node-log.ts';
 
 /** One run of a test. A gate makes another attempt after a harness failure. */
 export interface Attempt extends VerdictSentence {
@@ -23,6 +24,8 @@ export interface Attempt extends VerdictSentence {
   readonly excused?: readonly ExcusedEvent[];
   /** What to change for a definite verdict. */
   readonly advice?: string;
+  /** Of the node that made it a harness failure. */
+  readonly log?: FailedNodeLog;
   /** The share of operations that were answered, from 0 to 1. */
   readonly availability?: number;
   /** The longest time from a heal until the system answered as before the fault. */
@@ -68,13 +71,14 @@ interface Results extends VerdictSentence {
   readonly checklist?: Checklist;
   readonly excused?: readonly ExcusedEvent[];
   readonly result: CheckedPart;
+  readonly problems?: readonly HarnessProblem[];
   readonly versions: { readonly image?: string; readonly 'base image'?: string };
   readonly availability?: { readonly answered?: number; readonly longestRecoveryMs?: number };
 }
 
 /** `directory` is the run directory, relative to the campaign's directory. */
 export function attemptOf(resultsJson: string, directory: string, ms: number): Attempt {
-  const { verdict, sentence, reason, advice, checklist, excused, result, versions, availability } =
+  const { verdict, sentence, reason, advice, checklist, excused, result, versions, availability, problems } =
     JSON.parse(resultsJson) as Results;
   return {
     conclusion: verdict,
@@ -87,6 +91,7 @@ export function attemptOf(resultsJson: string, directory: string, ms: number): A
       checklist,
       excused,
       advice: advice?.[0],
+      log: verdict === 'harness-failure' ? failedNodeLog(problems ?? []) : undefined,
       availability: availability?.answered,
       recoveryMs: availability?.longestRecoveryMs,
       image: testedImage(versions),

@@ -35,8 +35,13 @@ export function defaultJobs(environment: string): number {
 export class TestRunner implements AsyncDisposable {
   readonly #pool = new WorkerPool<TestTask, number>(scriptPath('bundle/test-worker.js'));
 
-  /** Runs a test once, below `root`. `signal` ends it as Ctrl-C does, with a verdict on what was recorded. */
-  async run(test: RunnableTest, root: string, signal: AbortSignal): Promise<Attempt> {
+  /** Runs a test once, below `root`. `signal` ends it as Ctrl-C does, with a verdict on what was recorded. `onNote` learns what holds up its start. */
+  async run(
+    test: RunnableTest,
+    root: string,
+    signal: AbortSignal,
+    onNote?: (text: string) => void,
+  ): Promise<Attempt> {
     const directory = join(root, test.name);
     await mkdir(directory, { recursive: true });
     const before = new Set(await readdir(directory));
@@ -46,7 +51,7 @@ export class TestRunner implements AsyncDisposable {
     const written = finished(output).catch(() => {});
     const outcome = await this.#pool.run(
       { argv: test.words, directory },
-      { signal, isIsolated: !canShareWorker(test), onOutput: (text) => output.write(text) },
+      { signal, onNote, isIsolated: !canShareWorker(test), onOutput: (text) => output.write(text) },
     );
     output.end();
     await written;

@@ -37,6 +37,20 @@ it.skipIf(process.platform !== 'linux')('names the port on which the node listen
   expect(stdout).toContain(`n1 listens on port ${port}, but clients use`);
 });
 
+it.skipIf(process.platform !== 'linux')(
+  'a gate shows the error while it waits, and meets no guarantee',
+  async () => {
+    await using place = await workplace();
+    await writeFile(join(place.path, 'store.mjs'), adapter('0'));
+    const flags =
+      '--system ./store.mjs --nodes 1 --nemesis kill --seeds 1 --start-timeout 15s --retry-harness 0';
+    const { stdout, stderr } = await place.start('gate', 'register', ...flags.split(' '));
+    expect(stderr).toContain('seed 1: still starting: n1: nothing is listening on port');
+    expect(stdout).toMatch(/Log of n1:\n {2}> serving at \d+/);
+    expect(stdout).not.toContain('✓');
+  },
+);
+
 it("shows the error of the first call while it waits, and the node's log afterward", async () => {
   const { stdout, stderr, page } = await failedStart("listen.client.split(':')[1]");
   expect(stderr).toContain('still starting: n1: read: HTTP 404');

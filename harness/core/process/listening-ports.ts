@@ -6,10 +6,14 @@ export const socketTablesScript = 'cat /proc/net/tcp /proc/net/tcp6 2>/dev/null'
 const listener = /^ *\d+: ([\dA-F]+):([\dA-F]{4}) \S+ 0A /gm;
 /** 127.0.0.0/8, the same mapped to IPv6, and ::1, in little-endian words. */
 const loopback = /^(?:(?:0{16}FFFF0000)?.{6}7F|0{24}01000000)$/;
+/** 127.0.0.11, at which Docker runs its name server in a container's namespace. */
+const dockerResolver = '0B00007F';
 
-/** The TCP ports that other machines can reach. */
-export function parseListeningPorts(tables: string): readonly number[] {
+/** The TCP ports that other machines can reach, or those on loopback addresses. */
+export function parseListeningPorts(tables: string, on?: 'loopback'): readonly number[] {
   return [...tables.matchAll(listener)]
-    .filter(([, address = '']) => !loopback.test(address))
+    .filter(
+      ([, address = '']) => loopback.test(address) === (on === 'loopback') && address !== dockerResolver,
+    )
     .map(([, , port = '']) => Number.parseInt(port, 16));
 }

@@ -43,6 +43,11 @@ export function serveTasks<Result>(
   void send({ worker: 'ready' });
 }
 
+/** Tells the user of the pool something that cannot wait for the task's result. */
+export function sendNote(text: string): void {
+  void send({ worker: 'note', text });
+}
+
 /** Resolves when all earlier output has left this process. */
 export async function flushOutput(): Promise<void> {
   for (const stream of [process.stdout, process.stderr])

@@ -7,7 +7,10 @@ export interface ToWorker<Task> {
 }
 
 /** The `worker` member distinguishes these from messages that user code may send. */
-export type FromWorker<Result> = { readonly worker: 'ready' } | Reply<Result>;
+export type FromWorker<Result> =
+  | { readonly worker: 'ready' }
+  | { readonly worker: 'note'; readonly text: string }
+  | Reply<Result>;
 
 export type Reply<Result> =
   | { readonly worker: 'done'; readonly result: Result; readonly isLast: boolean }

@@ -24,6 +24,8 @@ export interface TaskOptions {
   readonly signal?: AbortSignal;
   /** Receives the worker's stdout and stderr during the task. */
   readonly onOutput?: (text: string) => void;
+  /** Receives what the task passes to `sendNote`. */
+  readonly onNote?: ((text: string) => void) | undefined;
 }
 
 /** Starts a worker whenever none is idle: the caller limits how many tasks run at once. */
@@ -77,6 +79,7 @@ class Worker<Task, Result> {
     this.#ready = new Promise((resolve) => {
       this.#child.on('message', (message: FromWorker<Result> | null) => {
         if (message?.worker === 'ready') resolve(message);
+        else if (message?.worker === 'note') this.#current?.onNote?.(message.text);
         else if (message?.worker !== undefined) this.#current?.onReply(message);
       });
     });

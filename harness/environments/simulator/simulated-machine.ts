@@ -241,8 +241,8 @@ export class SimulatedMachine implements Node {
     return Promise.resolve(this.#program === undefined ? 'dead' : stateOf(this.#program.identity));
   }
 
-  listeningPorts(): Promise<readonly number[]> {
-    const ports = (sendCommand('listeners', this.name).match(/\d+/g) ?? []).map(Number);
+  listeningPorts(on?: 'loopback'): Promise<readonly number[]> {
+    const ports = (sendCommand('listeners', this.name, ...(on ? [on] : [])).match(/\d+/g) ?? []).map(Number);
     return Promise.resolve(ports.toSorted((a, b) => a - b));
   }
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Node } from '../../core/environment.ts';
-import { startError } from './start-errors.ts';
+import { otherPortsClause, seeLog, startError } from './start-errors.ts';
 
 const node = {
   argv: ['sh', '-c', 'exec python3 /opt/store/server.py --config /etc/store.conf --data /run/n1/data/db'],
@@ -29,4 +29,24 @@ test.each([
   [null, ''],
 ])('exit code %s after "%s" is a finding', (code, words) => {
   expect(errorOf(code, words)).toBeUndefined();
+});
+
+test.each([
+  [[7001], [9], ''],
+  [[], [], ''],
+  [[81, 80, 80], [], '; n1 listens on ports 80, 81, but clients use 7001'],
+  [[80], [9], '; n1 listens on port 80 and port 9 of localhost, but clients use 7001'],
+  [
+    [80],
+    [7001],
+    '; n1 listens on port 7001 only on localhost, which clients cannot reach, so bind it to 0.0.0.0',
+  ],
+])('a node that listens on %j, and on %j of localhost', async (reachable, loopback, clause) => {
+  const listeningPorts = async (on?: 'loopback') => (on === undefined ? reachable : loopback);
+  expect(await otherPortsClause({ ...node, name: 'n1', listeningPorts })).toBe(clause);
+});
+
+test('a log is named from the run directory if it is in there', () => {
+  expect(seeLog('/tmp/trial/nodes/n1/log.txt')).toBe("; see the run's nodes/n1/log.txt");
+  expect(seeLog('/var/log/store.log')).toBe('; see /var/log/store.log');
 });

@@ -83,16 +83,33 @@ export function withLogOf(
 /** A clause that names the node's ports if its client port is not among them. Empty otherwise, or if they cannot be seen. */
 export async function otherPortsClause(node: Node): Promise<string> {
   try {
-    const ports = [...new Set(node.boundPorts?.() ?? (await node.listeningPorts?.()))].sort((a, b) => a - b);
+    const reachable = node.boundPorts?.() ?? (await node.listeningPorts?.()) ?? [];
     const { port } = node.listen('client');
-    if (ports.length === 0 || ports.includes(port)) return '';
-    return `; ${node.name} listens on ${ports.length === 1 ? 'port' : 'ports'} ${ports.join(', ')}, but clients use ${port}`;
+    if (reachable.includes(port)) return '';
+    const loopback = (await node.listeningPorts?.('loopback')) ?? [];
+    if (loopback.includes(port))
+      return `; ${node.name} listens on port ${port} only on localhost, which clients cannot reach, so bind it to 0.0.0.0`;
+    const places = [
+      ...(reachable.length === 0 ? [] : [portsText(reachable)]),
+      ...(loopback.length === 0 ? [] : [`${portsText(loopback)} of localhost`]),
+    ];
+    return places.length === 0
+      ? ''
+      : `; ${node.name} listens on ${places.join(' and ')}, but clients use ${port}`;
   } catch {
     // The node may be gone, and the error that this clause explains matters more.
     return '';
   }
 }
 
+function portsText(ports: readonly number[]): string {
+  const distinct = [...new Set(ports)].sort((a, b) => a - b);
+  return `${distinct.length === 1 ? 'port' : 'ports'} ${distinct.join(', ')}`;
+}
+
+/** Names the file from the run directory, because a trial's directory is temporary, and any other may be moved. */
 export function seeLog(file: string | undefined): string {
-  return file === undefined ? '' : `; see ${file}`;
+  if (file === undefined) return '';
+  const inRun = /(?<=\/)nodes\/[^/]+\/[^/]+$/.exec(file)?.[0];
+  return `; see ${inRun === undefined ? file : `the run's ${inRun}`}`;
 }

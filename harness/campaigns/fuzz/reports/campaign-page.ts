@@ -7,17 +7,21 @@ import { factList } from '../../../../reports/html/fact-list.ts';
 import { conclusionLooks } from '../../../../reports/html/icons.ts';
 import { summaryPage } from '../../../../reports/html/page.ts';
 import { renderSection } from '../../../../reports/html/section.ts';
+import { statusList } from '../../../../reports/html/status-list.ts';
 import { numbers, table } from '../../../../reports/html/table.ts';
-import { verdictHeading } from '../../../../reports/html/verdict-heading.ts';
+import { titledVerdict } from '../../../../reports/html/verdict-heading.ts';
 import { asSentence } from '../../../../reports/model/describe-violation.ts';
 import { countText, shortened } from '../../../../reports/text/safe-text.ts';
 import { durationText, momentOfDay } from '../../../../reports/text/time-text.ts';
-import { type Campaign, decidedTrials, excusedOf, newFindings } from '../campaign.ts';
+import { nodeLogBlock } from '../../runner/failed-node-log.ts';
+import { type Campaign, campaignClaim, decidedTrials, excusedOf, newFindings } from '../campaign.ts';
+import { breakagesIn, breakageText, systemText } from './breakage.ts';
 import { type Dimension, dimensionsOf, notesOf, subjectText, timingFigures } from './campaign-facts.ts';
 import { coverageSection, coverageStyle } from './coverage-section.ts';
 import { discoveryPicture } from './discovery-picture.ts';
 import { type CampaignPlace, findingList, findingStyle, trialLink } from './finding-list.ts';
 import type { FindingPictures } from './finding-pictures.ts';
+import { campaignItems, goalTitles } from './goal-titles.ts';
 
 export const campaignStyle = `${findingStyle}.counts{display:flex;flex-wrap:wrap;gap:6px;list-style:none;padding:0}
 section .counts li{margin:0;padding:1px 10px;border:1px solid var(--border);border-radius:8px}
@@ -34,14 +38,19 @@ export function campaignPage(campaign: Campaign, directory: string, pictures?: F
     { id: 'known', title: 'Known findings', body: () => findingList(known, campaign, place) },
     excusedSection(excusedOf(campaign)),
     { id: 'no-verdict', title: 'Trials without a verdict', body: () => reasonTable(campaign, place) },
-    { id: 'checklist', title: 'Checklist', body: () => checklistTable(campaign.verdict.checklist) },
+    { id: 'checklist', title: 'Checklist', body: () => guaranteeList(campaign) },
     { id: 'exercised', title: 'What was exercised', body: () => exercised(campaign) },
     { id: 'timing', title: 'Measured timing', body: () => timingSection(campaign) },
     { id: 'functions', title: 'Function coverage', body: () => coverageSection(campaign) },
-    { id: 'over-time', title: 'Findings over time', body: () => discoveryPicture(campaign) },
+    {
+      id: 'over-time',
+      title: 'Findings over time',
+      body: () => discoveryPicture(campaign),
+      isFolded: campaign.findings.length < 2,
+    },
   ].flatMap((section) => renderSection(section)?.markup ?? []);
   return summaryPage({
-    title: sentence,
+    title: `${headline(campaign)} · ${sentence}`,
     look: conclusionLooks[conclusion],
     addedStyle: campaignStyle + coverageStyle,
     banner: banner(campaign),
@@ -52,13 +61,36 @@ export function campaignPage(campaign: Campaign, directory: string, pictures?: F
 
 function banner(campaign: Campaign): Html {
   const { conclusion } = campaign.verdict;
-  const notes = notesOf(campaign);
+  // The headline has the reason why no trial could run.
+  const notes = campaign.ended === 'cannot-start' && campaign.findings.length === 0 ? [] : notesOf(campaign);
   return html`<header class="banner ${conclusionLooks[conclusion].tone}">
 <p class="eyebrow">Faultline · fuzz campaign · ${prose(subjectText(campaign))} · ${momentOfDay(campaign.startedAt)}</p>
-${verdictHeading(campaign.verdict)}
+${titledVerdict(conclusion, headline(campaign), campaignClaim(campaign))}
 ${notes.length === 0 ? undefined : html`<ul class="warnings">${notes.map((note) => html`<li><strong>Note</strong>: ${prose(shortened(note, 600))}</li>`)}</ul>`}
 ${campaignFacts(campaign)}
 </header>`;
+}
+
+function headline(campaign: Campaign): string {
+  const { plan, verdict, findings } = campaign;
+  const system = systemText(plan.system);
+  const [first, ...others] = verdict.conclusion === 'violation' ? breakagesIn(campaign) : [];
+  if (first !== undefined) return `${system} ${breakageText(first, others)}`;
+  if (verdict.conclusion !== 'valid') return `No verdict on ${system}`;
+  return `${system} passed ${plan.shard === undefined ? '' : 'a part of '}the campaign${findings.length === 0 ? '' : ', with known violations'}`;
+}
+
+function guaranteeList(campaign: Campaign): Html | undefined {
+  if (campaign.verdict.checklist === undefined) return undefined;
+  const kinds = Object.keys(goalTitles);
+  const items = campaignItems(campaign).toSorted((a, b) => kinds.indexOf(a.kind) - kinds.indexOf(b.kind));
+  // A gate has one row for all nodes, and one for all calls.
+  return checklistTable(
+    items,
+    statusList,
+    ({ kind, name }) =>
+      `${goalTitles[kind](name)}${['node', 'call', 'overlap'].includes(kind) ? ` (${name})` : ''}`,
+  );
 }
 
 export function campaignFacts(campaign: Campaign): Html {
@@ -77,7 +109,7 @@ export function campaignFacts(campaign: Campaign): Html {
 function reasonTable({ withoutVerdict }: Campaign, place: CampaignPlace): Html | undefined {
   if (withoutVerdict.length === 0) return undefined;
   const rows = withoutVerdict.map(({ trials, isHarnessFailure, example }) => [
-    html`${isHarnessFailure ? html`<strong>Harness failure</strong>: ` : undefined}${prose(asSentence(shortened(example.sentence, 600)))}`,
+    html`${isHarnessFailure ? html`<strong>Harness failure</strong>: ` : undefined}${prose(asSentence(shortened(example.sentence, 600)))}${nodeLogBlock(example.log)}`,
     countText(trials),
     trialLink(example, place),
   ]);

@@ -5,7 +5,8 @@ import { plural } from '../../../../checkers/plural.ts';
 import { excusedText } from '../../../../reports/text/excused-text.ts';
 import { safeLine, shortened, singleLine } from '../../../../reports/text/safe-text.ts';
 import { wrappedText } from '../../../../reports/text/wrap-text.ts';
-import { type Campaign, excusedOf } from '../campaign.ts';
+import { nodeLogLines } from '../../runner/failed-node-log.ts';
+import { type Campaign, type ExampleTrial, excusedOf } from '../campaign.ts';
 import { type FindingGroup, groupFindings } from '../finding-groups.ts';
 import {
   findingCommands,
@@ -35,12 +36,25 @@ export function campaignText(campaign: Campaign, directory: string): string {
 /** The lines above the verdict. Each paragraph starts with an empty line. */
 export function campaignDetails(campaign: Campaign, directory: string): readonly string[] {
   const { withoutVerdict } = campaign;
+  const evidenceOf = ({ log, run }: ExampleTrial): readonly string[] => [
+    ...nodeLogLines(log),
+    ...(run === undefined ? [] : [`  Report: ${join(directory, run)}/report.html`]),
+  ];
+  const [failure] = withoutVerdict;
+  // The verdict has the reason, and nothing was exercised.
+  if (
+    campaign.ended === 'cannot-start' &&
+    failure !== undefined &&
+    campaign.findings.length === 0 &&
+    withoutVerdict.length === 1
+  )
+    return ['', `Seed ${failure.example.seed} could not run:`, ...evidenceOf(failure.example)];
   const findings = groupFindings(campaign.findings);
   const reasons = withoutVerdict
     .slice(0, maxShown)
-    .flatMap(({ trials, example: { seed, sentence, run } }) => [
-      indented(`${plural(trials, 'trial')}, such as seed ${seed}: ${sentence}`),
-      ...(run === undefined ? [] : [`  Report: ${join(directory, run)}/report.html`]),
+    .flatMap(({ trials, example }) => [
+      indented(`${plural(trials, 'trial')}, such as seed ${example.seed}: ${example.sentence}`),
+      ...evidenceOf(example),
     ]);
   const paragraphs = [
     ...findings.slice(0, maxShown).map((group) => findingLines(group, campaign, directory)),

@@ -33,7 +33,10 @@ function executableList(executable: ExecutableCoverage): Html {
   const more = (title: string, groups: readonly FunctionGroup[]): Html | undefined =>
     groups.length === 0
       ? undefined
-      : folded(html`${title} <small>${enteredText(groups)}</small>`, html`${groups.map(groupDetails)}`);
+      : folded(
+          html`${title} <small>${enteredText(groups)} entered</small>`,
+          html`${groups.map(groupDetails)}`,
+        );
   return html`<p><strong>${prose(asSentence(coverageSentence(executable)))}</strong></p>
 ${ran.map(groupDetails)}${more('Packages and files that never ran', neverRan)}${more('Dependencies', dependencies)}`;
 }
@@ -43,7 +46,7 @@ function groupDetails(group: FunctionGroup): Html {
   const shown = missed.slice(0, maxNames).map((each) => shortened(each, 120));
   const rest = missed.length > maxNames ? `, and ${missed.length - maxNames} more in campaign.json` : '';
   return folded(
-    html`${code(shortened(name, 200))} <small>${enteredText([group])}</small>`,
+    html`${code(shortened(name, 200))} <small>${enteredText([group])} entered</small>`,
     missed.length === 0
       ? html`<p>All were entered.</p>`
       : html`<p>Never entered: ${shown.join(', ')}${rest}</p>`,

@@ -5,7 +5,7 @@ import { defined } from '../../../core/defined.ts';
 import { traitsOf } from '../../../core/environment-traits.ts';
 import type { System } from '../../../core/system.ts';
 import { planConfig } from '../../../plan/plan-config.ts';
-import type { TestRun } from '../../../run/finished-run.ts';
+import type { HarnessProblem, TestRun } from '../../../run/finished-run.ts';
 import { hasTimeouts, measureTiming } from './measure-timing.ts';
 import { patientProbe, probeSeeds, probeTest, withProbeCalls } from './probe.ts';
 import type { StoreSearch, TrialConfig } from './search-space.ts';
@@ -19,7 +19,7 @@ export interface Measurement extends Pick<StoreSearch, 'timing' | 'stretch'> {
   /** The probe, if it found a new violation. The caller must dispose of it. */
   readonly failed?: StoreTrial;
   /** Why figures may be missing, if the harness failed. */
-  readonly problem?: string;
+  readonly problem?: HarnessProblem;
   /** By node. Absent unless the store acknowledged writes. */
   readonly diskCalls?: Readonly<Record<string, number>>;
 }
@@ -63,7 +63,7 @@ async function measure(
   const timing = run && measureTiming(run, leaderless === true);
   if (trial.hasNewViolation !== true) await trial[Symbol.asyncDispose]();
   return {
-    ...defined({ timing, diskCalls: timing && trial.diskCalls, problem: trial.problem?.message }),
+    ...defined({ timing, diskCalls: timing && trial.diskCalls, problem: trial.problem }),
     stretch: stretchOf(trial, run),
     ...(trial.hasNewViolation === true && { failed: trial }),
     isTooSlow: run !== undefined && timing === undefined && !run.verdict.partial && hasTimeouts(run.history),

@@ -78,11 +78,13 @@ export async function storeTarget(
           () => {},
         );
       say('measuring the store with a short run');
+      if (executor instanceof WorkerTrials) executor.onNote = say;
       const { timing, stretch, failed, problem, diskCalls } = await measureStore(
         search,
         first.system,
         (test) => run(test, signal),
       );
+      if (executor instanceof WorkerTrials) executor.onNote = undefined;
       const isDiskless = diskCalls !== undefined && Object.values(diskCalls).every((count) => count === 0);
       const targeted =
         search.targeted && aimedAtStorage(search.targeted, first.system.roles ?? [], diskCalls ?? {});
@@ -93,11 +95,12 @@ export async function storeTarget(
         );
       const faults = search.faults.filter((fault) => !skipped.includes(fault));
       search = { ...search, faults, ...defined({ timing, stretch, targeted }) };
-      if (problem !== undefined) notes.push(`measuring the store failed: ${problem}`);
+      if (problem !== undefined) notes.push(`measuring the store failed: ${problem.message}`);
       else if (timing === undefined && !signal.aborted)
         notes.push('no write succeeded when the store was measured, so trials have a default timing');
       return {
         ...defined({ timing, failedProbe: failed }),
+        didNotStart: problem?.stage === 'system up',
         corpus: (await keptTests(plan.corpus, search)).map(planned),
         draw: (seed) => planned(drawTest(search, seed)),
       };

@@ -11,6 +11,8 @@ import type { Execution, TrialExecutor } from './store-trial.ts';
 
 export class WorkerTrials implements TrialExecutor {
   readonly #runner = new TestRunner();
+  /** Gets what holds up the start of a trial. */
+  onNote: ((text: string) => void) | undefined;
 
   async run(
     config: TrialConfig,
@@ -25,7 +27,7 @@ export class WorkerTrials implements TrialExecutor {
       environment: summary.environment,
       words: toArgv(config),
     };
-    let attempt = await this.#runner.run(test, scratch, signal);
+    let attempt = await this.#runner.run(test, scratch, signal, this.onNote);
     // In real time a harness failure can be bad luck, such as a port that was taken.
     if (attempt.conclusion === 'harness-failure' && !signal.aborted)
       attempt = await this.#runner.run(test, scratch, signal);

@@ -40,6 +40,8 @@ function adviceOnTest({ state, attempt }: TestOutcome): string | undefined {
 }
 
 function adviceOnCampaign({ kind, name, obstacle }: ChecklistItem): string {
+  if (name === 'campaign' && obstacle === 'harness-failure')
+    return `fix the harness failure, and then ${resume}`;
   if (obstacle !== undefined) return "find out in the campaign's report why some trials reached no verdict";
   if (name === 'shards') return 'merge the results of all shards';
   if (name === 'campaign') return resume;

@@ -11,8 +11,7 @@ import { table } from '../../../../reports/html/table.ts';
 import { titledVerdict } from '../../../../reports/html/verdict-heading.ts';
 import { asSentence } from '../../../../reports/model/describe-violation.ts';
 import { shortened } from '../../../../reports/text/safe-text.ts';
-import { momentOfDay } from '../../../../reports/text/time-text.ts';
-import { formatDurationMs } from '../../../plan/flags/duration.ts';
+import { durationText, momentOfDay } from '../../../../reports/text/time-text.ts';
 import { reasonOf } from '../../../run/verdict/verdict-sentence.ts';
 import { type Campaign, newFindings } from '../../fuzz/campaign.ts';
 import { campaignKind } from '../../fuzz/campaign-directory.ts';
@@ -22,6 +21,7 @@ import { coverageLines } from '../../fuzz/reports/coverage-facts.ts';
 import { findingList } from '../../fuzz/reports/finding-list.ts';
 import type { FindingPictures } from '../../fuzz/reports/finding-pictures.ts';
 import { entryLines } from '../../runner/expected-violations.ts';
+import { nodeLogBlock } from '../../runner/failed-node-log.ts';
 import { type GateVerdict, imagesOf, testsNotValid } from '../conclude-gate.ts';
 import type { Gate } from '../gate.ts';
 import { campaignDirectoryOf } from '../gate-directory.ts';
@@ -29,13 +29,14 @@ import { type TestOutcome, type TestState } from '../test-outcome.ts';
 import { gateAdvice } from './gate-advice.ts';
 import { gateHeadline } from './gate-headline.ts';
 import { type Guarantee, guaranteesOf } from './guarantees.ts';
-import { commandOf, explanationOf, testGroups, testName } from './test-groups.ts';
+import { commandOf, explanationOf, testGroups, testName, whyCommandOf } from './test-groups.ts';
 
 const seedListStyle = `.seeds{display:flex;flex-wrap:wrap;gap:6px}
 .seeds a{text-decoration:none}
 .seeds a:hover{text-decoration:underline}
 .test+.test{border-top:1px solid var(--border);margin-top:18px}
 .test h3{margin-top:14px}
+.test h4{margin-top:10px}
 `;
 
 const looks: Readonly<Record<TestState, Look>> = {
@@ -64,7 +65,8 @@ export function gatePage(
     {
       id: 'failures',
       title: 'Failures',
-      body: () => (failures.length === 0 ? undefined : html`${failures.map(testDetails)}`),
+      body: () =>
+        failures.length === 0 ? undefined : html`${failures.map((test) => testDetails(test, directory))}`,
     },
     {
       id: 'findings',
@@ -75,7 +77,8 @@ export function gatePage(
     {
       id: 'expected',
       title: 'Expected violations',
-      body: () => (expected.length === 0 ? undefined : html`${expected.map(testDetails)}`),
+      body: () =>
+        expected.length === 0 ? undefined : html`${expected.map((test) => testDetails(test, directory))}`,
     },
     { id: 'fuzzing', title: 'Fuzz campaign', body: () => campaign && campaignOverview(campaign) },
     {
@@ -110,13 +113,13 @@ ${titledVerdict(conclusion, gateHeadline(verdict), verdict.reason)}
 ${remarks.length === 0 ? undefined : html`<ul class="warnings">${remarks.map(([label, text]) => html`<li><strong>${label}</strong>: ${prose(text)}</li>`)}</ul>`}
 ${findings.map((line) => html`<p>${prose(line)}</p>`)}
 ${factList([
-  [unitsOf(gate), tests.length],
+  ...(tests.length === 0 && gate.campaign !== undefined ? [] : [[unitsOf(gate), tests.length] as const]),
   ...(gate.campaign === undefined ? [] : [['Fuzz trials', gate.campaign.trials] as const]),
   [
     'Total run time',
-    formatDurationMs(attempts.reduce((sum, { ms }) => sum + ms, gate.campaign?.elapsedMs ?? 0)),
+    durationText(attempts.reduce((sum, { ms }) => sum + ms, gate.campaign?.elapsedMs ?? 0) * 1e6),
   ],
-  ['Retries after harness failures', retries],
+  ...(retries === 0 ? [] : [['Retries after harness failures', retries] as const]),
 ])}
 ${images.length === 0 ? undefined : html`<p>Tested images: ${images.map((image) => html`${code(image)} `)}</p>`}
 </header>`;
@@ -166,18 +169,21 @@ function reportOf(directory: string): string {
   return `${directory.split('/').map(encodeURIComponent).join('/')}/report.html`;
 }
 
-function testDetails(outcome: TestOutcome): Html {
+function testDetails(outcome: TestOutcome, directory: string): Html {
   const { testCase, state, attempt } = outcome;
   // The badge has the verdict. The run of a test that missed a threshold is valid, so its note comes first.
   const [, ...notes] = explanationOf(outcome);
   const lines =
     state === 'missed-limit' ? notes : [attempt === undefined ? state : reasonOf(attempt), ...notes];
+  const why = whyCommandOf(outcome, directory);
   const mutantName = testCase.words.find((_, i, argv) => argv[i - 1] === '--mutant');
   const mutant = mutantName === undefined ? '' : ` [mutant ${mutantName}]`;
   return html`<article class="test"><h3>${badge(looks[state])} ${prose(testName(testCase) + mutant)}</h3>
 ${lines.map((line) => html`<p>${prose(asSentence(shortened(line, 2_000)))}</p>`)}
+${nodeLogBlock(attempt?.log)}
 ${attempt?.folder === undefined ? undefined : html`<p><a href="${reportOf(attempt.folder)}">Open the report</a></p>`}
-${commandBlock(commandOf(testCase))}${entryLines(outcome.entries).map((line) => html`<p>To accept it, add to <code>expectedViolations</code>:</p>${commandBlock(line)}`)}</article>`;
+${why === undefined ? undefined : html`<h4>Find the cause</h4>${commandBlock(why)}`}
+<h4>Repeat it</h4>${commandBlock(commandOf(testCase))}${entryLines(outcome.entries).map((line) => html`<p>To accept it, add to <code>expectedViolations</code>:</p>${commandBlock(line)}`)}</article>`;
 }
 
 const guaranteeLooks: Readonly<Record<Guarantee['status'], Omit<Look, 'word'>>> = {

@@ -89,7 +89,7 @@ it('the page has the time of all runs and the repetitions', () => {
   const facts = [...page.matchAll(/<dt>(.*?)<\/dt><dd>(.*?)<\/dd>/g)].map(([, name, value]) => [name, value]);
   expect(facts).toEqual([
     ['Tests', '4'],
-    ['Total run time', '6s'],
+    ['Total run time', '6 s'],
     ['Retries after harness failures', '1'],
   ]);
 });

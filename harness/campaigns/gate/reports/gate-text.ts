@@ -6,6 +6,7 @@ import { safeLine, shortened } from '../../../../reports/text/safe-text.ts';
 import { wrappedText } from '../../../../reports/text/wrap-text.ts';
 import { campaignDetails } from '../../fuzz/reports/campaign-text.ts';
 import { entryLines } from '../../runner/expected-violations.ts';
+import { nodeLogLines } from '../../runner/failed-node-log.ts';
 import { type GateVerdict, testsNotValid } from '../conclude-gate.ts';
 import { campaignDirectoryOf } from '../gate-directory.ts';
 import { type TestOutcome } from '../test-outcome.ts';
@@ -92,6 +93,7 @@ function testLines(checked: TestOutcome, directory: string): readonly string[] {
   return [
     wrappedText(`${testName(testCase)}:`, width),
     ...explanationOf(checked).map((line) => wrappedText(`  ${safeLine(shortened(line, 400))}`, width)),
+    ...nodeLogLines(attempt?.log),
     ...(attempt?.folder === undefined ? [] : [`  Report: ${directory}/${attempt.folder}/report.html`]),
     `  Repeat: ${commandOf(testCase)}`,
     ...entryLines(checked.entries).map((line) => `  To accept it, add to expectedViolations: ${line}`),

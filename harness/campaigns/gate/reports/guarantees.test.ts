@@ -56,6 +56,14 @@ describe('the guarantees of a gate', () => {
     expect(rowsOf(gateOf(tests, { ended: 'budget' })).join()).not.toContain('not shown');
   });
 
+  it('are not met by a system that did not start', () => {
+    const failure = notShown({ kind: 'run', name: 'harness' }, 'n1 was not ready', 'harness-failure');
+    const checklist = [notShown(linearizable, 'nothing to check'), noCrash, failure];
+    expect(rowsOf(gateOf([[test('a'), attempt('harness-failure', { checklist })]]))).toEqual([
+      'Every run completes | not shown | in 1 test: the harness failed',
+    ]);
+  });
+
   it('close the terminal output', () => {
     expect(
       gateText(concluded(gateOf([passed, failed], { commits })), 'g')

@@ -3,7 +3,8 @@
 import type { ChecklistItem, Goal } from '../../../../checkers/checklist.ts';
 import { plural } from '../../../../checkers/plural.ts';
 import { groupBy } from '../../../core/group-by.ts';
-import type { Campaign } from '../../fuzz/campaign.ts';
+import { harnessGoal } from '../../../run/verdict/run-checklist.ts';
+import { campaignItems, goalTitles } from '../../fuzz/reports/goal-titles.ts';
 import type { GateVerdict } from '../conclude-gate.ts';
 import { requirementsOf } from '../requirements.ts';
 import type { TestOutcome } from '../test-outcome.ts';
@@ -24,30 +25,6 @@ interface Sighting extends Goal {
   readonly test?: TestOutcome;
 }
 
-const checkNames = new Map([
-  ['linearizable', 'Linearizability'],
-  ['crashes', 'No crashes'],
-  ['logs', 'No forbidden log lines'],
-  ['invariants', 'Node invariants'],
-  ['assertions', "The store's assertions"],
-  ['stats', 'Operations succeed'],
-]);
-
-/** In the order of the rows: what the system guarantees comes before what the tests covered. */
-const names: Readonly<Record<Goal['kind'], (name: string) => string>> = {
-  check: (name) => checkNames.get(name) ?? `The check "${name}"`,
-  property: (name) => `The property "${name}"`,
-  action: (name) => `The action "${name}"`,
-  recovery: () => 'Recovery after faults',
-  node: () => 'Every node comes back',
-  fault: (name) => `Fault ${name} takes effect`,
-  target: (name) => `Fault ${name} takes effect`,
-  call: () => 'Each kind of call succeeds',
-  overlap: () => 'Calls are tried during faults',
-  workload: (name) => `Workload ${name} reaches a verdict`,
-  run: (name) => (name === 'trials' ? 'Enough fuzz trials' : 'Every run completes'),
-};
-
 /** Worst first. */
 export function guaranteesOf({ tests, campaign, policy, checklist }: GateVerdict): readonly Guarantee[] {
   // Tests that the gate skipped on purpose are not on its checklist.
@@ -56,12 +33,12 @@ export function guaranteesOf({ tests, campaign, policy, checklist }: GateVerdict
   );
   const sightings = [
     ...counted.flatMap(sightingsInTest),
-    ...(campaign === undefined ? [] : sightingsInCampaign(campaign)),
+    ...(campaign === undefined ? [] : campaignItems(campaign).map(sightingOf)),
     ...checklist
       .filter(({ kind, name }) => kind === 'run' && /^(?:fuzzing|gate)$/.test(name))
       .map(sightingOf),
   ];
-  const kinds = Object.keys(names);
+  const kinds = Object.keys(goalTitles);
   sightings.sort((a, b) => kinds.indexOf(a.kind) - kinds.indexOf(b.kind));
   const known = (campaign?.findings ?? []).flatMap(({ signature, accepted, trials }): Guarantee[] =>
     accepted === undefined
@@ -74,7 +51,7 @@ export function guaranteesOf({ tests, campaign, policy, checklist }: GateVerdict
           },
         ],
   );
-  const rows = [...groupBy(sightings, ({ kind, name }) => names[kind](name))].map(([text, group]) =>
+  const rows = [...groupBy(sightings, ({ kind, name }) => goalTitles[kind](name))].map(([text, group]) =>
     combined(text, group, known.length > 0),
   );
   return [...rows, ...known, ...requirementsOf(policy, tests, campaign)].sort(
@@ -90,8 +67,10 @@ function sightingOf({ kind, name, status, detail }: ChecklistItem): Sighting {
   return { kind, name, detail, status: status === 'not-shown' ? 'not shown' : status };
 }
 
-/** Thresholds have their own rows, as requirements. */
+/** Thresholds have their own rows, as requirements. After a harness failure, the other items of a test say nothing about the system. */
 function sightingsInTest(test: TestOutcome): readonly Sighting[] {
+  if (test.state === 'harness-failure')
+    return [{ ...harnessGoal, status: 'not shown', detail: 'the harness failed', test }];
   return test.checklist
     .filter(({ kind, name }) => kind !== 'check' || name !== 'thresholds')
     .map((item, i) => {
@@ -108,14 +87,6 @@ function sightingsInTest(test: TestOutcome): readonly Sighting[] {
         ...(isSummary && { kind: 'check', name: test.testCase.workload }),
       };
     });
-}
-
-/** A campaign lists each finding beside the check that it violates. Here the check is enough. */
-function sightingsInCampaign({ verdict: { checklist = [] }, findings }: Campaign): readonly Sighting[] {
-  const isFinding = ({ kind, name }: Goal): boolean =>
-    kind === 'check' && !checkNames.has(name) && findings.some(({ signature }) => signature === name);
-  const others = checklist.filter((item) => item.status !== 'violated' || !isFinding(item));
-  return (others.some(({ status }) => status === 'violated') ? others : checklist).map(sightingOf);
 }
 
 /** The worst sighting decides, because every test and the campaign must meet their own lists. */

@@ -57,3 +57,9 @@ export function explanationOf({ attempt, state, note, retries }: TestOutcome): r
 export function commandOf({ words }: TestCase): string {
   return shellWords(['faultline', ...words]);
 }
+
+/** Undefined unless the test has a new violation. `directory` is the gate's. */
+export function whyCommandOf({ state, attempt }: TestOutcome, directory: string): string | undefined {
+  if (state !== 'violation' || attempt?.folder === undefined) return undefined;
+  return shellWords(['faultline', 'why', `${directory}/${attempt.folder}`]);
+}

@@ -95,12 +95,13 @@ static int traffic(Command *command) {
   return length;
 }
 
-/** `listeners NODE`. */
+/** `listeners NODE [loopback]`. */
 static int listeners(Command *command) {
   Machine *machine;
-  if (command->count != 1 || !readMachine(command->words[0], &machine)) return INVALID;
+  const bool onLoopback = command->count == 2 && strcmp(command->words[1], "loopback") == 0;
+  if (command->count != 1 + onLoopback || !readMachine(command->words[0], &machine)) return INVALID;
   Text ports = {command->answer, command->size, 0};
-  listListeningPorts(machine->number, &ports);
+  listListeningPorts(machine->number, onLoopback, &ports);
   return ports.length;
 }
 

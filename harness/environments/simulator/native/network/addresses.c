@@ -48,7 +48,7 @@ int numberOfName(const UnixName *name) {
   return addressOfName(name, &place) && sscanf(name->name.sun_path + start, "%d#", &number) == 1 ? number : -1;
 }
 
-void listListeningPorts(int machineNumber, Text *ports) {
+void listListeningPorts(int machineNumber, bool onLoopback, Text *ports) {
   enum { ACCEPTS_CONNECTIONS = 1 << 16 };
   char line[512], start[32];
   FILE *sockets = fopen("/proc/net/unix", "re");
@@ -59,8 +59,8 @@ void listListeningPorts(int machineNumber, Text *ports) {
     unsigned flags;
     SocketAddress place;
     if (name == NULL || sscanf(line, "%*s %*s %*s %x", &flags) != 1 || (flags & ACCEPTS_CONNECTIONS) == 0) continue;
-    if (sscanf(name, "%*[^#]#%u#%d", &place.address, &place.port) == 2 && ntohl(place.address) >> 24 != IN_LOOPBACKNET)
-      appendText(ports, "%d\n", place.port);
+    if (sscanf(name, "%*[^#]#%u#%d", &place.address, &place.port) != 2) continue;
+    if ((ntohl(place.address) >> 24 == IN_LOOPBACKNET) == onLoopback) appendText(ports, "%d\n", place.port);
   }
   fclose(sockets);
 }

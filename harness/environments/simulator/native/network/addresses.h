@@ -29,8 +29,8 @@ UnixName unixNameOf(const char *kind, SocketAddress place);
 bool addressOfName(const UnixName *name, SocketAddress *place);
 /** The number in the kind of a name, such as 12 in `s12`; -1: it has none. */
 int numberOfName(const UnixName *name);
-/** The TCP ports on which other machines can reach this one, one per line, in no particular order. */
-void listListeningPorts(int machineNumber, Text *ports);
+/** The TCP ports on which other machines can reach this one, or else those on loopback, one per line, in no particular order. */
+void listListeningPorts(int machineNumber, bool onLoopback, Text *ports);
 /**
  * Writes it where a call like `getsockname` returns an address and its size. An IPv6 socket shows IPv4 addresses as
  * `::ffff:a.b.c.d`.

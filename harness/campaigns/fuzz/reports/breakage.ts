@@ -1,0 +1,78 @@
+// What a violation means for the users of a system, for a headline: "log-store loses writes after a power loss".
+
+import { list } from '../../../../checkers/linearizability/explain/describe-operation.ts';
+import { plural } from '../../../../checkers/plural.ts';
+import { shortened } from '../../../../reports/text/safe-text.ts';
+import { type Campaign, newFindings } from '../campaign.ts';
+import { groupFindings } from '../finding-groups.ts';
+
+export interface Breakage {
+  readonly system: string;
+  readonly what: string;
+  /** Empty, or a clause with a leading space. */
+  readonly circumstances: string;
+}
+
+const maxFaults = 3;
+
+/** The first pattern that matches a signature says what the system does. */
+const symptoms: readonly (readonly [RegExp, string])[] = [
+  [/^lost-(?:write|append)$/, 'loses writes'],
+  [/^lost-element$/, 'loses elements'],
+  [/^stale-read$/, 'returns stale reads'],
+  [/^reads-backwards$/, 'returns older values after newer ones'],
+  [/^never-written$/, 'returns values that were never written'],
+  [/^failed-took-effect$/, 'applies operations that it reported as failed'],
+  [/^two-holders$/, 'grants a lock twice'],
+  [/^crash(?:es$|: .*)/s, 'crashes'],
+  [/^liveness$/, 'does not recover'],
+  [/^(?:nodes$|down: .*)/s, 'leaves a node down'],
+  [/^(?:property|invariant): (.*)/s, 'violates "$1"'],
+  [/^(action|assertion): (.*)/s, 'fails the $1 "$2"'],
+  [/^log: (.*)/s, 'logs "$1"'],
+  [/^other$/, 'has a violation'],
+  [/^(.*)/s, 'has a violation ($1)'],
+];
+
+const faultEvents = new Map([
+  ['power', 'a power loss'],
+  ['kill', 'a kill'],
+  ['pause', 'a pause'],
+  ['partition', 'a partition'],
+  ['disk-error', 'a disk error'],
+  ['clock', 'clock skew'],
+  ['upgrade', 'an upgrade'],
+]);
+
+export function breakagesIn(campaign: Campaign): readonly Breakage[] {
+  return groupFindings(newFindings(campaign)).map(([{ signature, commonFaults = [] }]) => {
+    // A trial ends at its violation, so the faults that took effect in it came first.
+    const event = commonFaults.length === 1 ? faultEvents.get(commonFaults[0] ?? '') : undefined;
+    return {
+      system: campaign.plan.system,
+      what: symptomOf(signature),
+      circumstances: event === undefined ? faultsClause('fuzzing', commonFaults) : ` after ${event}`,
+    };
+  });
+}
+
+/** The headline without its subject. */
+export function breakageText(first: Breakage, others: readonly Breakage[]): string {
+  const more = new Set(others.map(({ system, what }) => `${system} ${what}`));
+  more.delete(`${first.system} ${first.what}`);
+  const rest = more.size === 0 ? '' : ` (and ${plural(more.size, 'other problem')})`;
+  return `${first.what}${first.circumstances}${rest}`;
+}
+
+export function systemText(name: string): string {
+  return name === 'register' ? 'the built-in register' : shortened(name, 80);
+}
+
+export function symptomOf(signature: string): string {
+  const [pattern = '', text = ''] = symptoms.find(([each]) => each.test(signature)) ?? [];
+  return shortened(signature, 120).replace(pattern, text);
+}
+
+export function faultsClause(where: string, faults: readonly string[]): string {
+  return faults.length === 0 || faults.length > maxFaults ? '' : ` in ${where} with ${list(faults)} faults`;
+}

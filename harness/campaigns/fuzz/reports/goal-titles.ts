@@ -1,0 +1,36 @@
+// The items of a campaign's or a gate's checklist, as the guarantees that their pages list.
+
+import type { Checklist, Goal } from '../../../../checkers/checklist.ts';
+import type { Campaign } from '../campaign.ts';
+
+const checkNames = new Map([
+  ['linearizable', 'Linearizability'],
+  ['crashes', 'No crashes'],
+  ['logs', 'No forbidden log lines'],
+  ['invariants', 'Node invariants'],
+  ['assertions', "The store's assertions"],
+  ['stats', 'Operations succeed'],
+]);
+
+/** In the order of the rows: what the system guarantees comes before what the tests covered. */
+export const goalTitles: Readonly<Record<Goal['kind'], (name: string) => string>> = {
+  check: (name) => checkNames.get(name) ?? `The check "${name}"`,
+  property: (name) => `The property "${name}"`,
+  action: (name) => `The action "${name}"`,
+  recovery: () => 'Recovery after faults',
+  node: () => 'Every node comes back',
+  fault: (name) => `Fault ${name} takes effect`,
+  target: (name) => `Fault ${name} takes effect`,
+  call: () => 'Each kind of call succeeds',
+  overlap: () => 'Calls are tried during faults',
+  workload: (name) => `Workload ${name} reaches a verdict`,
+  run: (name) => (name === 'trials' ? 'Enough fuzz trials' : 'Every run completes'),
+};
+
+/** A campaign lists each finding beside the check that it violates. Here the check is enough. */
+export function campaignItems({ verdict: { checklist = [] }, findings }: Campaign): Checklist {
+  const isFinding = ({ kind, name }: Goal): boolean =>
+    kind === 'check' && !checkNames.has(name) && findings.some(({ signature }) => signature === name);
+  const others = checklist.filter((item) => item.status !== 'violated' || !isFinding(item));
+  return others.some(({ status }) => status === 'violated') ? others : checklist;
+}

@@ -1,0 +1,34 @@
+// The end of the log of a node that did not start, as gates and campaigns store and show it.
+
+import * as v from 'valibot';
+import { type Html, html, prose } from '../../../reports/html/escape.ts';
+import { safeLine, shortened } from '../../../reports/text/safe-text.ts';
+import type { HarnessProblem } from '../../run/finished-run.ts';
+
+const maxLines = 5;
+const maxLineLength = 160;
+
+export const nodeLogShape = v.object({ node: v.string(), lines: v.array(v.string()) });
+
+export type FailedNodeLog = v.InferOutput<typeof nodeLogShape>;
+
+/** Undefined unless the first problem has one. */
+export function failedNodeLog([problem]: readonly HarnessProblem[]): FailedNodeLog | undefined {
+  const { node, log = [] } = problem ?? {};
+  if (node === undefined || log.length === 0) return undefined;
+  return { node, lines: log.slice(-maxLines).map((line) => shortened(line, maxLineLength)) };
+}
+
+/** Indented, for the terminal. */
+export function nodeLogLines(log: FailedNodeLog | undefined): readonly string[] {
+  if (log === undefined) return [];
+  return [`Log of ${log.node}:`, ...log.lines.map((line) => `> ${line}`)].map(
+    (line) => `  ${safeLine(line)}`,
+  );
+}
+
+export function nodeLogBlock(log: FailedNodeLog | undefined): Html | undefined {
+  return (
+    log && html`<p>Log of ${prose(log.node)}:</p><pre tabindex="0"><bdi>${log.lines.join('\n')}</bdi></pre>`
+  );
+}
