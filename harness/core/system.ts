@@ -269,6 +269,8 @@ export type Removal = 'declined' | 'unlisted';
 export interface Membership {
   /** The voting members. */
   voters(nodes: readonly Node[], signal: AbortSignal): Promise<readonly NodeName[]>;
+  /** The members as this node sees them. */
+  membersSeenBy?(node: Node, signal: AbortSignal): Promise<readonly NodeName[]>;
   /**
    * Removes the node from the cluster; its process keeps running. If this throws, the removal may still take effect later, but
    * only for the current member, never for one that a later `join` adds.

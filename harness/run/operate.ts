@@ -1,6 +1,7 @@
 // Runs the clients, the nemesis and the observers on a cluster that is up.
 
 import { clockErrorMs, maxClockErrorMs } from '../../checkers/faults/clock-error.ts';
+import { faultSpans } from '../../checkers/faults/fault-spans.ts';
 import { rarePlacesIn } from '../../checkers/faults/rare-places.ts';
 import { isRead } from '../../checkers/history/reads.ts';
 import type { Environment, Node } from '../core/environment.ts';
@@ -25,7 +26,7 @@ import type { Fault, Nemesis } from './nemesis/nemesis.ts';
 import { linkRules } from './nemesis/network/link-rules.ts';
 import { outagesOf } from './nemesis/outages.ts';
 import { nodeStates } from './nemesis/process/node-states.ts';
-import { makeFault } from './nemesis/registry.ts';
+import { faultBands, makeFault } from './nemesis/registry.ts';
 import { trackReachedNodes } from './nemesis/roles/reached-roles.ts';
 import { withoutCompleted } from './nemesis/roles/role-context.ts';
 import { hasInternalChecks, InternalsWatch } from './observers/watch-internals.ts';
@@ -242,6 +243,11 @@ function makeNemesis(
     ...ofRun,
     intervalMs: plan.nemesisIntervalMs,
     faultCount: plan.faults.length,
+    ...(plan.recovery && { recoveryTimeoutMs: plan.recovery.timeoutMs }),
+    activeFaults: () =>
+      faultSpans(state.history(), faultBands(plan.faults)).flatMap(({ fault, endIndex }) =>
+        endIndex === undefined ? fault : [],
+      ),
     ...(plan.intervalGrows && { intervalGrows: true }),
     ...(plan.shortestWaitMs !== undefined && { shortestWaitMs: plan.shortestWaitMs }),
     timer: time,

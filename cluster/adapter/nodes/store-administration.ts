@@ -29,6 +29,13 @@ export function storeAdministration<Connection>(
   return {
     administration: {
       ...(store.leave && membership(store, cluster)),
+      ...(store.leave &&
+        store.members && {
+          membersSeenBy: async (node, signal) =>
+            namesFrom(
+              await called('members', signal, (fresh) => store.members?.(cluster.viewOf(node), fresh)),
+            ),
+        }),
       ...(store.transferLeadership && {
         async handOver(to, nodes, signal) {
           const leading = async () => ((await leaders?.(nodes, signal)) ?? []).map(({ node }) => node);

@@ -6,16 +6,6 @@ import { treeCpuMs } from '../../core/process/cpu-time.ts';
 const [minPollMs, maxPollMs] = [1_000, 60_000];
 /** After the limit, the CPU time in which a trial must stop and save its history. */
 const graceMs = 15_000;
-const probeTimeoutMs = 300_000;
-const initialTimeoutMs = 120_000;
-const minTimeoutMs = 30_000;
-
-/** Stores differ a hundredfold in cost, so the default follows the runs that have finished. The first is a short probe. */
-export function defaultCpuTimeoutMs([probeMs, ...trialsMs]: readonly number[]): number {
-  if (probeMs === undefined) return probeTimeoutMs;
-  if (trialsMs.length < 3) return Math.max(initialTimeoutMs, 5 * probeMs);
-  return Math.max(minTimeoutMs, 5 * median(trialsMs));
-}
 
 export class CpuLimit implements Disposable {
   readonly #timeoutMs: number;

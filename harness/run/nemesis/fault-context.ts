@@ -50,6 +50,10 @@ export interface FaultContext {
   readonly minimumFaultMs?: number;
   /** How long the nemesis waits for a started node to serve. */
   readonly readyTimeoutMs?: number;
+  /** How long the cluster may take to recover once no fault is active. */
+  readonly recoveryTimeoutMs?: number;
+  /** The names of the faults that were applied and not yet healed. */
+  readonly activeFaults?: () => readonly string[];
   /** The node that acknowledged the last write. */
   readonly lastWriter?: () => NodeName | undefined;
   /** Absent if the environment cannot see which code runs. */

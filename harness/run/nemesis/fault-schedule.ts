@@ -133,6 +133,8 @@ interface State {
   readonly underway?: readonly string[];
   /** How often the next call has been repeated or postponed, because an administrative call needs a calm cluster. */
   readonly delays?: number;
+  /** No injection comes before this time, because an administrative call needs a calm cluster. */
+  readonly calmUntil?: number;
   /** The targets of the next injection: nodes that have rejoined since the last one. */
   readonly rejoined?: Json | undefined;
 }
@@ -181,7 +183,7 @@ function afterCall(options: ScheduleOptions, state: State, event: Op): State {
   if (awaitsCalm(event) && isCompletionOf(options, event) && delays < maxDelays)
     return { ...state, isInjected: !state.isInjected, due: retryAt, delays: delays + 1 };
   const after = { ...state, delays: 0, due: event.time + wait(options, state, event.time) };
-  if (!state.isInjected) return after;
+  if (!state.isInjected) return { ...after, due: Math.max(after.due, state.calmUntil ?? 0) };
   const left = roundAfter(state, event);
   if (!isSkipped(event)) return { ...after, left };
   const isInjected = state.current?.isLasting === true;
@@ -214,21 +216,24 @@ function afterChange(options: ScheduleOptions, state: State, event: Op): State {
   const { underway = [], due = event.time, isInjected, delays = 0 } = state;
   const evidence = evidenceOf(event);
   const draws = stream.fork('changes').fork(Math.floor(event.time / nanosPerMs));
+  const soon = Math.min(due, event.time + Math.round(maxStrikeDelayMs ** draws.draw(1)) * nanosPerMs);
   if (evidence['underway'] === true) {
     const strikes = duringChanges !== 'waits' && !isInjected && delays === 0 && draws.draw(0) < strikeShare;
-    const strikeAt = event.time + Math.round(maxStrikeDelayMs ** draws.draw(1)) * nanosPerMs;
     const begun = callBegunBy(event.f) ?? event.f;
-    return { ...state, underway: [...underway, begun], ...(strikes && { due: Math.min(due, strikeAt) }) };
+    return { ...state, underway: [...underway, begun], ...(strikes && { due: soon }) };
   }
   const ended = underway.includes(event.f)
     ? { ...state, underway: underway.filter((f) => f !== event.f) }
     : state;
   const calmUntil = event.time + 2 * retryDelayNanos(intervalAt(options, event.time));
-  if (awaitsCalm(event) && !isCompletionOf(options, event) && !isInjected && delays < maxDelays)
-    return { ...ended, due: Math.max(due, calmUntil), delays: delays + 1 };
+  if (awaitsCalm(event) && !isCompletionOf(options, event) && delays < maxDelays)
+    return isInjected
+      ? { ...ended, calmUntil }
+      : { ...ended, due: Math.max(due, calmUntil), delays: delays + 1 };
   const { rejoined } = evidence;
   const restarts = duringChanges === 'restarts' && rejoined !== undefined && draws.draw(0) < restartShare;
-  return restarts ? { ...ended, rejoined } : ended;
+  // The next change would remove the node again, or repair its configuration.
+  return restarts ? { ...ended, rejoined, ...(!isInjected && { due: soon }) } : ended;
 }
 
 /** An injection that has just missed is not repeated at once, since it may never be possible. */

@@ -22,8 +22,15 @@ const minIntervalMs = 250;
 /** Each look reads the whole history, so a long run looks less often. */
 const intervalShare = 1 / 20;
 
-export function hasInternalChecks({ status, assertionOutput, logs, roles = [] }: System): boolean {
+export function hasInternalChecks({
+  status,
+  assertionOutput,
+  logs,
+  administration,
+  roles = [],
+}: System): boolean {
   return (
+    administration?.membersSeenBy !== undefined ||
     (status ?? assertionOutput ?? logs?.never) !== undefined ||
     roles.some(({ system }) => hasInternalChecks(system))
   );

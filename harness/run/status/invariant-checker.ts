@@ -1,4 +1,4 @@
-// Turns the status samples of a run into a check result.
+// Turns the status samples of a run, and its comparisons of the members, into a check result.
 
 import { type Checker, type CheckResult, distinctViolations } from '../../../checkers/checker.ts';
 import { faultCalls } from '../../../checkers/faults/fault-spans.ts';
@@ -6,9 +6,10 @@ import type { History } from '../../../checkers/history/history.ts';
 import { list } from '../../../checkers/linearizability/explain/describe-operation.ts';
 import { plural } from '../../../checkers/plural.ts';
 import { groupBy } from '../../core/group-by.ts';
-import { membership } from '../nemesis/administration/membership.ts';
 import { damagedNodes } from '../nemesis/files/damaged-nodes.ts';
+import { membership } from '../nemesis/membership/membership.ts';
 import { type BrokenInvariant, brokenInvariants, type Period } from './invariants.ts';
+import { memberComparisons } from './member-invariant.ts';
 import { statusCoverage } from './status-coverage.ts';
 import { isSample, type StatusLine } from './status-file.ts';
 
@@ -16,22 +17,29 @@ export const invariants = 'invariants';
 
 const maxDetails = 50;
 
-/** `allow` names the invariants that the store may break. */
-export function invariantChecker(allLines: readonly StatusLine[], allow: readonly string[] = []): Checker {
+/** `allLines` is undefined if the system has no `status`. `allow` names the invariants that the store may break. */
+export function invariantChecker(
+  allLines: readonly StatusLine[] | undefined,
+  allow: readonly string[] = [],
+): Checker {
   return {
     name: invariants,
     async check(history) {
       // A node whose files were corrupted may report anything.
       const damaged = damagedNodes(history);
-      const lines = allLines.filter(({ node }) => !damaged.has(node));
+      const lines = (allLines ?? []).filter(({ node }) => !damaged.has(node));
       const samples = lines.filter(isSample);
-      if (samples.length === 0) return { validity: 'unknown', summary: whyNoSamples(allLines) };
       const changes = membershipChanges(history);
+      const members = memberComparisons(history);
       const broken = [...groupBy(samples, ({ group }) => group).values()]
         .flatMap((group) => brokenInvariants(group, changes))
+        .concat(members.broken)
         .sort((a, b) => a.time - b.time);
       const forbidden = broken.filter(({ invariant }) => !allow.includes(invariant));
-      return forbidden.length > 0 ? invalidResult(forbidden) : resultWithoutViolation(lines, broken);
+      if (forbidden.length > 0) return invalidResult(forbidden);
+      if (allLines !== undefined && samples.length === 0)
+        return { validity: 'unknown', summary: whyNoSamples(allLines) };
+      return resultWithoutViolation(allLines && lines, members.count, broken);
     },
   };
 }
@@ -62,24 +70,29 @@ function invalidResult(broken: readonly BrokenInvariant[]): CheckResult {
 }
 
 function resultWithoutViolation(
-  lines: readonly StatusLine[],
+  lines: readonly StatusLine[] | undefined,
+  comparisons: number,
   allowed: readonly BrokenInvariant[],
 ): CheckResult {
-  const { checked, gaps } = statusCoverage(lines);
-  const count = plural(lines.filter(isSample).length, 'status sample');
+  const { checked, gaps } = lines === undefined ? { checked: [], gaps: [] } : statusCoverage(lines);
+  const counts = [
+    ...(lines === undefined ? [] : [plural(lines.filter(isSample).length, 'status sample')]),
+    ...(comparisons === 0 ? [] : [`${plural(comparisons, 'comparison')} of the members`]),
+  ];
   const names = [...new Set(allowed.map(({ invariant }) => invariant))];
-  if (checked.length === 0 && names.length === 0) {
+  if (lines !== undefined && checked.length === 0 && names.length === 0) {
     const reasons = gaps.length > 0 ? gaps : ['no node returned a term, an index or a hash twice'];
     return {
       validity: 'unknown',
-      summary: `no invariant could be checked with ${count}: ${reasons.join('; ')}`,
+      summary: `no invariant could be checked with ${counts[0]}: ${reasons.join('; ')}`,
     };
   }
-  const held = names.length === 0 ? list(checked) : 'only allowed violations';
+  const all = [...checked, ...(comparisons === 0 ? [] : ['the same members on all nodes'])];
+  const held = names.length === 0 ? list(all) : 'only allowed violations';
   const caveats = [...(names.length === 0 ? [] : [`broken but allowed: ${list(names)}`]), ...gaps];
   return {
     validity: 'valid',
-    summary: [`${count}: ${held}`, ...caveats].join('; '),
+    summary: [`${list(counts)}: ${held}`, ...caveats].join('; '),
     ...(caveats.length > 0 && { caveat: caveats.join('; ') }),
   };
 }

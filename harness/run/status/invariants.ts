@@ -13,6 +13,7 @@ export const invariantNames = [
   'appliedIndex-decreased',
   'matchIndex-decreased',
   'applied-past-commit',
+  'members-diverged',
 ] as const;
 
 export type BrokenInvariant = {

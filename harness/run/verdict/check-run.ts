@@ -17,6 +17,7 @@ import { forbiddenPatterns } from '../../core/system-roles.ts';
 import { type Assertion, assertionChecker, assertionsPart } from '../assertions/assertions.ts';
 import type { PlanSummary } from '../finished-run.ts';
 import { invariantChecker, invariants } from '../status/invariant-checker.ts';
+import { memberComparisons } from '../status/member-invariant.ts';
 import type { StatusLine } from '../status/status-file.ts';
 import { costsOf } from './costs.ts';
 import { crashesOf, judgeExits } from './crashes.ts';
@@ -126,7 +127,8 @@ export async function checkRun(history: History, checks: RunChecks, budget: Budg
       judgeLogs(run, crashes, nodes),
     ].flatMap((each) => each ?? []),
   );
-  if (statusLines) judgements.push(asOneCheck(invariants, await check(invariantChecker(statusLines, allow))));
+  if (statusLines || memberComparisons(history).count > 0)
+    judgements.push(asOneCheck(invariants, await check(invariantChecker(statusLines, allow))));
   if (assertions)
     judgements.push(asOneCheck(assertionsPart, await check(assertionChecker(assertions, allow))));
   judgements.push(

@@ -12,6 +12,9 @@ const search: StoreSearch = {
   settings: { snapshotEntries: ['1000', '10', '100000'], preVote: ['true', 'false'] },
 };
 
+/** Trials that change the membership always have the smallest threshold and a register. */
+const withoutMembership = { ...search, faults: search.faults.filter((fault) => fault !== 'membership') };
+
 function trials(count: number, firstSeed = 1, space = search): readonly Combination[] {
   return Array.from({ length: count }, (_, i) => drawCombination(space, firstSeed + i));
 }
@@ -42,7 +45,7 @@ describe('the combinations of consecutive seeds', () => {
   it.each([1, 133, 132_001])(
     'from seed %i pair each fault with every other fault, workload and small setting',
     (firstSeed) => {
-      expect(missingPairs(trials(88, firstSeed))).toEqual([]);
+      expect(missingPairs(trials(77, firstSeed))).toEqual([]);
     },
   );
 
@@ -54,23 +57,23 @@ describe('the combinations of consecutive seeds', () => {
   });
 
   it('use the smallest value of a threshold first and most, and the others too', () => {
-    const values = trials(30).map(({ settings }) => settings[0]?.[1]);
+    const values = trials(30, 1, withoutMembership).map(({ settings }) => settings[0]?.[1]);
     expect(values[0]).toBe('10');
     expect(values.filter((value) => value === '10')).toHaveLength(20);
     expect(new Set(values).size).toBe(3);
   });
 
-  it('change the membership early, with crashes and the smallest threshold', () => {
-    const trial = trials(5).find(({ theme }) => theme?.name === 'membership');
-    expect(trial?.faults[0]).toBe('membership');
-    expect(['kill', 'power', 'terminate']).toContain(trial?.faults[1]);
-    expect(trial?.settings[0]).toEqual(['snapshotEntries', '10']);
+  it('change the membership within four trials of any seed, with crashes and the smallest threshold', () => {
+    for (let firstSeed = 1; firstSeed <= 11; firstSeed++) {
+      const trial = trials(4, firstSeed).find(({ theme }) => theme?.name === 'membership');
+      expect(trial?.faults[0]).toBe('membership');
+      expect(['kill', 'power', 'terminate']).toContain(trial?.faults[1]);
+      expect(trial?.settings[0]).toEqual(['snapshotEntries', '10']);
+    }
   });
 
   it('give a workload with many calls more trials', () => {
-    const names = trials(18)
-      .filter(({ theme }) => theme?.name !== 'membership')
-      .map(({ workload }) => workload.name);
+    const names = trials(16, 1, withoutMembership).map(({ workload }) => workload.name);
     expect(['register', 'set', 'kv'].map((name) => names.filter((each) => each === name).length)).toEqual([
       3, 3, 10,
     ]);

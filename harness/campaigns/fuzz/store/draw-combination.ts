@@ -40,15 +40,15 @@ interface Shape {
 const shapes: readonly Shape[] = [
   { faults: 3, maxDisruptive: 2 },
   { faults: 2, maxDisruptive: 2, themes: ['outages'] },
-  { faults: 1, maxDisruptive: 1, themes: ['churn'] },
+  { faults: 1, maxDisruptive: 1, themes: ['membership', 'churn'] },
   { faults: 2, maxDisruptive: 2, largeShare: 1 / 4, themes: ['retries'] },
-  { faults: 1, maxDisruptive: 1, themes: ['membership'] },
+  { faults: 1, maxDisruptive: 1 },
   { faults: 6, maxDisruptive: 5, largeShare: 1 / 4, isLong: true },
-  { faults: 3, maxDisruptive: 2, themes: ['outages'] },
+  { faults: 3, maxDisruptive: 2, themes: ['membership', 'outages'] },
   { faults: 3, maxDisruptive: 3, largeShare: 1 },
   { faults: 2, maxDisruptive: 2, themes: ['churn'] },
   { faults: 4, maxDisruptive: 3 },
-  { faults: 1, maxDisruptive: 1 },
+  { faults: 1, maxDisruptive: 1, themes: ['membership'] },
 ];
 
 /** Enough for all pairs of about 20 faults. */

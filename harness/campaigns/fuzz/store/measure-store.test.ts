@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { defined } from '../../../core/defined.ts';
-import { withMedianFailover } from './measure-store.ts';
+import { withAssumedFailover, withMedianFailover } from './measure-store.ts';
 
 it.each([
   [[5_000, 1_000, 1_500], 1_500],
@@ -15,4 +15,10 @@ it.each([
   const { timing } = await withMedianFailover(await measure(0), measure);
   expect(timing?.failoverMs).toBe(expected);
   expect(seeds.size).toBe(failovers.length);
+});
+
+it('assumes that a failover which a violation has cut short takes as long as the start', () => {
+  const timing = { startMs: 700, latencyMs: 5 };
+  expect(withAssumedFailover({ timing }).timing?.failoverMs).toBe(700);
+  expect(withAssumedFailover({ timing: { ...timing, failoverMs: 50 } }).timing?.failoverMs).toBe(50);
 });

@@ -7,7 +7,7 @@ import type { System } from '../../../core/system.ts';
 import { planConfig } from '../../../plan/plan-config.ts';
 import type { TestRun } from '../../../run/finished-run.ts';
 import { hasTimeouts, measureTiming } from './measure-timing.ts';
-import { patientProbe, probeSeeds, probeTest, withProbeCalls } from './probe.ts';
+import { patientProbe, probeSeeds, probeTest, targetsLeader, withProbeCalls } from './probe.ts';
 import type { StoreSearch, TrialConfig } from './search-space.ts';
 import type { StoreTrial } from './store-trial.ts';
 
@@ -32,10 +32,17 @@ export async function measureStore(
   const test = probeTest(search, system.roles);
   const probe = withProbeCalls(test, (await planConfig(test)).plan);
   const quick = await measure(await run(probe), system);
-  const isPatient = quick.isTooSlow && quick.failed === undefined;
+  if (quick.failed !== undefined)
+    return probe.nemesis?.some(targetsLeader) ? withAssumedFailover(quick) : quick;
+  const isPatient = quick.isTooSlow;
   const measureWith = async (seed: number): Promise<Measurement> =>
     measure(await run({ ...probe, ...(isPatient && patientProbe), seed }), system);
   return withMedianFailover(isPatient ? await measureWith(probe.seed) : quick, measureWith);
+}
+
+/** A violation may end the probe before its failover. The start had an election too. */
+export function withAssumedFailover({ timing, ...rest }: Measurement): Measurement {
+  return { ...rest, ...(timing && { timing: { failoverMs: timing.startMs, ...timing } }) };
 }
 
 /** One election can take several rounds, so the failover is the median of three. Two equal figures already decide that. */

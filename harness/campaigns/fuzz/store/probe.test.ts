@@ -47,3 +47,8 @@ it('the probe of a system with roles hits one node of a role behind the clients'
   const plan = { ...planTest({ ...test, nemesis: ['pause'] }), faultTargets: { pause: [{ role: 'db' }] } };
   expect(withProbeCalls(test, plan).faultCalls).toContain('{"role":"db","target":"one"}');
 });
+
+it('the probe ends at its first violation, as trials do', () => {
+  const workloads = [{ name: 'register', endsEarly: true }];
+  expect(probeTest({ ...search, workloads }, undefined)).toMatchObject({ failFast: true, stopOnCrash: true });
+});

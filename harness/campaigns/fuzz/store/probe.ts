@@ -29,10 +29,9 @@ export function probeTest(search: StoreSearch, roles: readonly Role[] | undefine
   const { workloads, nodes = 3, settings = {} } = search;
   // The probe keeps its own pace, but a store that needs a warm-up gets it.
   const { timeLimitMs: _limit, rate: _rate, ...fixed } = search.fixed;
-  const { name = 'register', skippedCalls = [] } =
-    workloads.find((each) => each.name === 'register') ?? workloads[0] ?? {};
+  const workload = workloads.find(({ name }) => name === 'register') ?? workloads[0] ?? { name: 'register' };
   const firstValues = Object.entries(settings).map(([name, [value]]) => `${name}=${value}`);
-  const config = trialConfig({ ...search, fixed }, { name, skippedCalls }, probeSeeds[0], {
+  const config = trialConfig({ ...search, fixed }, workload, probeSeeds[0], {
     nodes,
     nemesis: [probingEntry(search, nodeCount(nodes), roles)],
     warmUpMs,
@@ -63,7 +62,7 @@ function probingEntry({ faults, targeted }: StoreSearch, nodes: number, roles: r
   return entries.find(targetsLeader) ?? allBackends;
 }
 
-function targetsLeader(entry: string): boolean {
+export function targetsLeader(entry: string): boolean {
   return entry.endsWith(':leader');
 }
 

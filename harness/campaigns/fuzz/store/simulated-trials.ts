@@ -5,28 +5,25 @@ import { EnvironmentError } from '../../../core/errors.ts';
 import { formatDurationMs } from '../../../plan/flags/duration.ts';
 import { exitCodes } from '../../../run/exit-codes.ts';
 import type { TestPlan } from '../../../run/test-plan.ts';
-import { CpuLimit, defaultCpuTimeoutMs } from '../../simulation/cpu-limit.ts';
+import { CpuLimit } from '../../simulation/cpu-limit.ts';
 import { saveCalls } from '../../simulation/saved-calls.ts';
 import { simulateStore } from '../../simulation/simulate-store.ts';
 import { WarmRuns } from '../../simulation/warm-runs.ts';
 import { parseCoverage } from '../coverage/function-coverage.ts';
 import type { FuzzPlan } from '../fuzz-plan.ts';
+import { probeCpuLimitMs, trialCpuLimitMs } from './cpu-limits.ts';
 import { probeSeeds } from './probe.ts';
 import type { TrialConfig } from './search-space.ts';
 import { type Execution, type TrialExecutor, TrialStopped } from './store-trial.ts';
 
 /** Until a trial needs a cold rerun anyway, this many may go without one. */
 const maxUncheckedTrials = 20;
-/** The default CPU limit follows the median trial, which is short. A longer one gets a multiple of it. */
-const [ordinaryLengthMs, maxLengthFactor] = [25_000, 4];
 /** By default, a check may take as long as its run, or this. A search that needs more rarely ends, and other trials find more. */
 const minCheckMs = 30_000;
-/** In a campaign with a time limit, a probe gets this share of it, but enough to start a database. */
-const [probeShare, minProbeMs] = [1 / 5, 60_000];
 
 export class SimulatedTrials implements TrialExecutor {
   readonly #maxCpuMs: number | undefined;
-  readonly #maxProbeMs: number;
+  readonly #campaignMs: number;
   readonly #warm = new WarmRuns(maxUncheckedTrials);
   readonly #finishedCpuMs: number[] = [];
   /** The signatures that have been reproduced. A rerun costs a trial, so each gets only one. */
@@ -35,14 +32,16 @@ export class SimulatedTrials implements TrialExecutor {
   /** Without `maxCpuMs`, the limit follows the cost of the trials so far. */
   constructor({ maxCpuMs, timeLimitMs }: Pick<FuzzPlan, 'maxCpuMs' | 'timeLimitMs'>) {
     this.#maxCpuMs = maxCpuMs;
-    this.#maxProbeMs = Math.max(minProbeMs, probeShare * timeLimitMs);
+    this.#campaignMs = timeLimitMs;
   }
 
   async run({ seed }: TrialConfig, plan: TestPlan, scratch: string, signal: AbortSignal): Promise<Execution> {
     const isProbe = probeSeeds.some((each) => each === seed);
-    const lengthFactor = Math.max(1, Math.round(plan.summary.timeLimitMs / ordinaryLengthMs));
-    const defaultMs = Math.min(maxLengthFactor, lengthFactor) * defaultCpuTimeoutMs(this.#finishedCpuMs);
-    const maxCpuMs = this.#maxCpuMs ?? Math.min(defaultMs, isProbe ? this.#maxProbeMs : Infinity);
+    const maxCpuMs =
+      this.#maxCpuMs ??
+      (isProbe
+        ? probeCpuLimitMs(this.#campaignMs)
+        : trialCpuLimitMs(this.#finishedCpuMs, plan.summary.timeLimitMs));
     let lastLine = '';
     const simulation = {
       plan: plan.summary,

@@ -83,6 +83,8 @@ export async function storeTarget(
         first.system,
         (test) => run(test, signal),
       );
+      if (failed?.line.finding !== undefined)
+        say(`the short run found a violation: ${failed.line.finding.summary}`);
       const isDiskless = diskCalls !== undefined && Object.values(diskCalls).every((count) => count === 0);
       const targeted =
         search.targeted && aimedAtStorage(search.targeted, first.system.roles ?? [], diskCalls ?? {});

@@ -131,3 +131,10 @@ it('has most nodes restarted after they rejoin, unless the fault has other targe
   expect(countOf(hits('restarts'))).toBeGreaterThan(20);
   expect(countOf(hits('strikes'))).toBe(0);
 });
+
+it('restarts a node within a second of its rejoin', () => {
+  const kills = seeds.map((seed) => firstKill(seed, 'restarts', [['grow', { rejoined: ['n2'] }]]));
+  expect(new Set(kills.filter(({ value }) => value !== 'one').map(({ time }) => time <= 1e9))).toEqual(
+    new Set([true]),
+  );
+});

@@ -31,7 +31,7 @@ export interface AdminCommands {
 }
 
 interface CommandOptions {
-  readonly timeoutMs?: number;
+  readonly timeoutMs?: (context: FaultContext) => number;
   readonly injections?: (context: FaultContext) => readonly Injection[];
   /** The final heal, if it differs from the others. */
   readonly recovery?: Call;
@@ -43,7 +43,7 @@ interface CommandOptions {
 export function commandFault(
   description: FaultDescription,
   commandsOf: (context: FaultContext) => AdminCommands | undefined,
-  { timeoutMs = 20_000, injections, recovery, inBackground = [] }: CommandOptions = {},
+  { timeoutMs = () => 20_000, injections, recovery, inBackground = [] }: CommandOptions = {},
 ): FaultType {
   const { from, to } = description.band;
   const [settle = ''] = to;
@@ -68,7 +68,7 @@ export function commandFault(
         ...description,
         nemesis: {
           fs: [...from, ...to, ...inBackground.map(beginningOf)],
-          timeoutMs,
+          timeoutMs: timeoutMs(context),
           restoreOrder: restoreOrder.dead,
           invoke: (call, signal) => background.invoke(call, signal),
           async restore() {

@@ -124,3 +124,22 @@ describe('the installation of a snapshot', () => {
     expect(outcome).toMatchObject({ status: 'applied', evidence: { started: { n3: { now: 'running' } } } });
   });
 });
+
+it('other faults may strike while the snapshots are taken, but cannot start the lagging node', async () => {
+  const cluster = new WithSnapshots(3);
+  const context = cluster.administered();
+  const snapshots = context.system.administration?.snapshots as Snapshots;
+  const take = snapshots.take.bind(snapshots);
+  let finish = () => {};
+  const finished = new Promise<void>((resolve) => (finish = resolve));
+  snapshots.take = (...args) => finished.then(() => take(...args));
+  const { nemesis } = makeFault('snapshot', context);
+  const kill = makeFault('kill', context).nemesis;
+  expect(await nemesis.invoke({ f: 'begin-install-snapshot', value: ['n2'] }, never)).toMatchObject({
+    evidence: { underway: true },
+  });
+  expect(await kill.invoke({ f: 'start', value: ['n2'] }, never)).toMatchObject({ status: 'skipped' });
+  finish();
+  expect(await nemesis.invoke({ f: 'install-snapshot' }, never)).toMatchObject({ status: 'applied' });
+  expect(await kill.invoke({ f: 'kill', value: ['n2'] }, never)).toMatchObject({ status: 'applied' });
+});

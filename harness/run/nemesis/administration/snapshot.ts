@@ -63,8 +63,8 @@ export const snapshot: FaultType = commandFault(
     return snapshots && new SnapshotCommands(context, snapshots);
   },
   {
-    timeoutMs: TIMEOUT_MS,
-    inBackground: ['take-snapshot'],
+    timeoutMs: () => TIMEOUT_MS,
+    inBackground: ['install-snapshot', 'take-snapshot'],
     injections: () => [
       { call: { f: 'install-snapshot' }, weight: 6 },
       { call: { f: 'take-snapshot', value: 'one' }, weight: 1 },
@@ -95,7 +95,7 @@ class SnapshotCommands implements AdminCommands {
     if (spec === undefined) return failed('unknown targets');
     if (f === 'take-snapshot') return this.#take(spec, random, signal, release);
     const { nodes } = chooseTargets(spec, nodeNames(this.#context.environment), [], random);
-    return this.#install(random.shuffle(nodes), signal);
+    return this.#install(random.shuffle(nodes), signal, release);
   }
 
   /** Reports the snapshots of all nodes. */
@@ -164,7 +164,11 @@ class SnapshotCommands implements AdminCommands {
    * Picks one of these nodes, a follower that the quorum does not need. The fault is applied if it is seen to install a
    * snapshot.
    */
-  async #install(names: readonly NodeName[], signal: AbortSignal): Promise<FaultOutcome> {
+  async #install(
+    names: readonly NodeName[],
+    signal: AbortSignal,
+    release?: () => void,
+  ): Promise<FaultOutcome> {
     const startedAt = this.#context.timer.now();
     const [leader] = await runningLeaders(this.#context, signal);
     const up = runningMembers(this.#context);
@@ -184,6 +188,8 @@ class SnapshotCommands implements AdminCommands {
     const { seen, ...killed } = await actOnNodes(this.#context, [node], kill, signal);
     if (killed.status !== 'applied') return { ...killed, evidence: { targets, stopped: seen } };
     await this.#context.timer.sleep(DOWN_MS, signal);
+    this.#context.nodeStates.set(node.name, 'reserved', true);
+    release?.();
     const taken = await this.#takeAt(runningNodes(this.#context), signal, { keepEntries: 0 });
     const started = await this.#restart(signal);
     const count = started.status === 'applied' ? await this.#installedBy(node, signal) : 0;
@@ -205,7 +211,13 @@ class SnapshotCommands implements AdminCommands {
     if (this.#stopped === undefined) return skipped('no node is stopped');
     const context = this.#context;
     const act = (node: Node, timeoutSignal: AbortSignal) => startProcess(node, context, timeoutSignal);
-    const acted = await actOnNodes(context, [this.#stopped], { action: 'start', act }, signal);
+    const acted = await actOnNodes(
+      context,
+      [this.#stopped],
+      { action: 'start', act, hasReserved: true },
+      signal,
+    );
+    context.nodeStates.set(this.#stopped.name, 'reserved', false);
     const { seen, nothingLeft: _, ...outcome } = acted;
     // Skipped if another fault has started the node, or keeps it dead and will start it later.
     if (outcome.status !== 'failed') this.#stopped = undefined;

@@ -24,7 +24,7 @@ export const transfer: FaultType = commandFault(
     const { administration } = roleTraitsOf(context.system);
     return (
       administration?.handOver && {
-        async inject({ f, value }, random, signal) {
+        async inject({ f, value }, random, signal, release) {
           const running = runningMembers(context);
           const [leader] = await runningLeaders(context, signal);
           const spec = parseTargets(value, 'one');
@@ -32,8 +32,10 @@ export const transfer: FaultType = commandFault(
           const [to] = random.shuffle(running.filter(({ name }) => name !== leader && isAllowed(name)));
           if (leader === undefined) return skipped('no node claims to be the leader');
           if (to === undefined) return skipped('no other node is running');
-          const command = async (timeoutSignal: AbortSignal) =>
-            administration.handOver?.(to, running, timeoutSignal);
+          const command = async (timeoutSignal: AbortSignal) => {
+            release?.();
+            await administration.handOver?.(to, running, timeoutSignal);
+          };
           return runAdminCommand(context, f, { targets: [to.name], from: leader }, signal, command);
         },
         // The transfer is over even if another fault has left the cluster without a leader.
@@ -43,4 +45,5 @@ export const transfer: FaultType = commandFault(
       }
     );
   },
+  { inBackground: ['transfer-leader'] },
 );

@@ -15,12 +15,14 @@ import {
 import type { FaultOutcome } from '../nemesis.ts';
 import { Postponed } from './await-replication.ts';
 import { inDependencyOrder } from './dependency-order.ts';
-import { type NodeAction, permission } from './node-states.ts';
+import { type Condition, type NodeAction, permission } from './node-states.ts';
 
 export interface Action {
   readonly action: NodeAction;
   /** This is the last call, so nothing can be postponed. */
   readonly isLast?: boolean;
+  /** The caller has reserved the nodes, which keeps only other faults away. */
+  readonly hasReserved?: boolean;
   /** Throws Postponed before anything is changed. */
   readonly require?: (node: Node) => void;
   /** The result goes into the evidence of the node. */
@@ -60,7 +62,7 @@ export async function actOnNodes(
 async function actOnNode(
   { nodeStates: states, system, timer }: FaultContext,
   node: Node,
-  { action, isLast = false, require, act }: Action,
+  { action, isLast = false, hasReserved = false, require, act }: Action,
   signal: AbortSignal,
 ): Promise<NodeOutcome> {
   const startedAt = timer.now();
@@ -73,7 +75,9 @@ async function actOnNode(
     const mismatch = expected === undefined ? {} : { expected };
     if (system.hasCompleted?.(node.name) === true)
       return { status: 'skipped', reason: 'it has completed', isHealthy: true };
-    const allowed = permission(was, action, (condition) => states.has(node.name, condition));
+    const holds = (condition: Condition): boolean =>
+      states.has(node.name, condition) && !(hasReserved && condition === 'reserved');
+    const allowed = permission(was, action, holds);
     if (!allowed.allowed) {
       const healthy = allowed.isHealthy === true ? { isHealthy: true as const } : {};
       return { status: 'skipped', reason: allowed.reason, was, ...healthy, ...mismatch };

@@ -25,8 +25,8 @@ export type Condition =
   | 'removed'
   /** A removed node has been wiped, and its new process is to become a member. */
   | 'joining'
-  /** The `membership` fault is stopping, wiping or starting the node. */
-  | 'replacing';
+  /** A call in the background is stopping, wiping or starting the node. */
+  | 'reserved';
 
 export type Permission =
   | {
@@ -147,7 +147,7 @@ const conditionTexts: Readonly<Record<Condition, string>> = {
   behind: 'its data is outdated',
   removed: 'it was removed from the cluster',
   joining: 'it is joining the cluster',
-  replacing: 'it is being replaced',
+  reserved: 'another fault is restarting it',
 };
 
 export function permission(
@@ -165,7 +165,7 @@ export function permission(
   const obstacle = unless.find(has);
   if (obstacle !== undefined) return { allowed: false, reason: conditionTexts[obstacle] };
   const next = from[state];
-  if (next !== running && has('replacing')) return { allowed: false, reason: conditionTexts.replacing };
+  if (next !== running && has('reserved')) return { allowed: false, reason: conditionTexts.reserved };
   if (typeof next === 'string') {
     const mayRefuse = next === 'running' && (has('damaged') || has('removed'));
     return { allowed: true, to: next, ...(mayRefuse && { or: 'dead' }) };
@@ -215,7 +215,7 @@ export function nodeStates(nodes: readonly NodeName[], now: () => number = () =>
     /** `behind` is set while the process is down. */
     set: (
       name: NodeName,
-      condition: 'behind' | 'removed' | 'joining' | 'replacing' | 'damaged',
+      condition: 'behind' | 'removed' | 'joining' | 'reserved' | 'damaged',
       holds: boolean,
     ) => void (holds ? entryOf(name).conditions.add(condition) : entryOf(name).conditions.delete(condition)),
     /** What keeps a node from following the others; undefined if nothing does. */

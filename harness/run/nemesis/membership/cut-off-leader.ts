@@ -9,11 +9,11 @@ import type { FaultOutcome } from '../nemesis.ts';
 import { changeNet } from '../network/change-net.ts';
 import { cutLinks } from '../network/cut-links.ts';
 import { components } from '../network/grudges.ts';
+import { electionMs } from './roster.ts';
 
 /** A request that lasted longer could reach the next leader, which would commit it. */
 const requestMs = 500;
 const maxRequestGapMs = 20;
-const electionMs = 10_000;
 const snapshotMs = 2_000;
 const pollMs = 50;
 const healDelayMs = { min: 10, max: 1_000 };

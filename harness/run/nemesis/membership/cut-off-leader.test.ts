@@ -96,6 +96,31 @@ it('keeps other faults away from a node while it is replaced', async () => {
   await nemesis.invoke({ f: 'shrink', value: ['n2'] }, never);
   await nemesis.invoke({ f: 'begin-grow' }, never);
   expect(await nemesis.invoke({ f: 'grow' }, never)).toMatchObject({ evidence: { rejoined: ['n2'] } });
-  expect(during).toMatchObject({ status: 'skipped', reason: 'n2: it is being replaced' });
+  expect(during).toMatchObject({ status: 'skipped', reason: 'n2: another fault is restarting it' });
   expect(await kill()).toMatchObject({ status: 'applied' });
+});
+
+it('starts the nodes that `leave` has stopped, since the cluster still needs them', async () => {
+  const { cluster, log, nemesis } = raftCluster(3, 1);
+  await nemesis.invoke({ f: 'shrink-cut-off', value: 'all' }, never);
+  for (const name of ['n2', 'n3']) cluster.node(name).program = 'dead';
+  await nemesis.invoke({ f: 'begin-grow' }, never);
+  expect(await nemesis.invoke({ f: 'grow' }, never)).toMatchObject({ status: 'applied' });
+  expect(cluster.nodes.map(({ program }) => program)).toEqual(['running', 'running', 'running']);
+  expect(log.voters).toHaveLength(3);
+});
+
+it('repeats an abandoned join beside other faults, although its node is dead', async () => {
+  const { context, nemesis } = raftCluster(3, 1);
+  const { administration } = context.system;
+  const join = administration.join.bind(administration);
+  const grow = async () => {
+    await nemesis.invoke({ f: 'begin-grow' }, never);
+    return (await nemesis.invoke({ f: 'grow' }, never)).status;
+  };
+  await nemesis.invoke({ f: 'shrink', value: ['n2'] }, never);
+  Object.assign(administration, { joinTimeoutMs: 5_000, join: () => Promise.reject(new Error('no leader')) });
+  expect(await grow()).toBe('skipped');
+  administration.join = join;
+  expect(await grow()).toBe('applied');
 });
