@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { isInstalled } from './cli/end-to-end/compiled-tool.fixture.ts';
-import { beginsAs, readPages, root, sessionsOf } from './documents.fixture.ts';
+import { beginsAs, exampleNodeOf, readPages, root, sessionsOf } from './documents.fixture.ts';
 import { installPackage, installTimeoutMs } from './package.fixture.ts';
 
 // These pages need Docker or change their files as they go, and have their own tests in cli/end-to-end/.
@@ -17,7 +17,7 @@ const testedElsewhere = [
   'docs/docker.md',
 ];
 const pages = readPages().filter(({ path }) => !testedElsewhere.includes(path));
-const sessions = pages.flatMap(sessionsOf);
+const sessions = pages.flatMap((page) => sessionsOf(page).map((session) => ({ ...session, page })));
 const requests = sessions.filter(({ command }) => command.startsWith('curl '));
 const programs = sessions.filter(({ command }) => !command.startsWith('curl '));
 const files = pages.flatMap(({ blocks }) =>
@@ -47,9 +47,10 @@ beforeAll(async () => {
 }, installTimeoutMs);
 afterAll(() => rm(directory, { recursive: true, force: true }));
 
-it.for(programs)('$command', async ({ command, output }, { skip }) => {
+it.for(programs)('$page.path: $command', async ({ page, command, output }, { skip }) => {
   for (const [part, tool] of Object.entries(toolsByExample))
     if (command.includes(part) && !isInstalled(tool)) skip(`${tool} is not installed`);
+  await writeFile(join(directory, 'example-node.mjs'), exampleNodeOf(page));
   const [program = '', ...args] = wordsOf(command.replace('npx ', ''));
   const run = execa({ cwd: directory, reject: false });
   const { stdout } = await (program === 'faultline' ? run('node', [bin, ...args]) : run(program, args));

@@ -7,7 +7,16 @@ import { parseNodeOptions } from '../cluster/built-in/server/options.ts';
 import { commandNames } from './cli/commands.ts';
 import { parse } from './cli/parse.ts';
 import { whyNoSyscallFault } from './core/syscall-faults.ts';
-import { anchorsOf, callsOf, flagsOf, linksOf, readPages, root } from './documents.fixture.ts';
+import {
+  anchorsOf,
+  applyDiff,
+  callsOf,
+  exampleNodeOf,
+  flagsOf,
+  linksOf,
+  readPages,
+  root,
+} from './documents.fixture.ts';
 import { planTest } from './plan/plan-test.ts';
 
 const pages = readPages();
@@ -52,6 +61,12 @@ describe('the documents', () => {
       }),
     );
     expect(broken).toEqual([]);
+  });
+
+  it('have diffs that apply to the example node', () => {
+    for (const page of pages) expect(() => exampleNodeOf(page), page.path).not.toThrow();
+    expect(applyDiff('a\nb\nc\n', ' a\n-b\n+d\n')).toBe('a\nd\nc\n');
+    expect(() => applyDiff('a\nb\n', '-c\n+d\n')).toThrow('does not apply');
   });
 
   it('name commands, flags and values that exist', async () => {

@@ -3,6 +3,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { exampleNode } from './templates/objects.ts';
 
 export const root = fileURLToPath(new URL('..', import.meta.url));
 
@@ -91,6 +92,22 @@ export function callsOf({ blocks, prose }: Page): readonly (readonly string[])[]
 /** Flags that the text names without a command. */
 export function flagsOf({ prose }: Page): readonly string[] {
   return [...prose.matchAll(/`(--[a-z][a-z-]*)[^`]*`/g)].map(([, flag = '']) => flag);
+}
+
+/** Applies a `diff` block with one hunk. Throws unless the text has the hunk's old lines exactly once. */
+export function applyDiff(text: string, diff: string): string {
+  const before = diff.replaceAll(/^\+.*\n|^[- ]/gm, '');
+  const after = diff.replaceAll(/^-.*\n|^[+ ]/gm, '');
+  const parts = text.split(before);
+  if (parts.length !== 2) throw new Error(`this diff does not apply:\n${diff}`);
+  return parts.join(after);
+}
+
+/** The example node after all of a page's diffs, which change no other file. */
+export function exampleNodeOf({ blocks }: Page): string {
+  return blocks
+    .filter(({ language }) => language === 'diff')
+    .reduce((text, diff) => applyDiff(text, diff.text), exampleNode('register'));
 }
 
 function joinedLines(text: string): string {

@@ -52,7 +52,7 @@ export const initSyntax = {
   about: 'write an adapter and a first test for your system',
   positionals: {
     name: text(
-      'start from the adapter of a built-in system, from hashicorp-raft (a Go server), or from an MIT 6.5840 lab: mit-raft, mit-kvraft, mit-shardkv',
+      'start from the adapter of a bundled system, from hashicorp-raft (a Go server), or from an MIT 6.5840 lab: mit-raft, mit-kvraft, mit-shardkv',
     ),
   },
   flags: {
@@ -111,7 +111,7 @@ export const doctorSyntax = {
 
 const cleanSyntax = {
   name: 'clean',
-  about: 'clean up after crashed runs',
+  about: 'clean up after killed runs',
   positionals: {},
   flags: {
     out: testOptions.out,

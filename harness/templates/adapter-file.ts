@@ -85,7 +85,7 @@ function requestFunction(isTyped: boolean): string {
   const signature = isTyped ? '<T>(url: string, op: object, signal: AbortSignal)' : '(url, op, signal)';
   return `
 // Replace this with your client library, and turn off its retries.
-async function request${signature} {
+export async function request${signature} {
   const body = JSON.stringify(op);
   const reply = await fetch(url, { method: 'POST', body, signal });
   if (reply.ok) return ${isTyped ? '(await reply.json()) as T' : 'JSON.parse(await reply.text())'};
@@ -112,8 +112,8 @@ ${startMembers ?? start.replace('nodes[0]', `nodes[0]${typed('!')}`)}
   // What the test remembers. Each run gets its own.
   state: () => ({ accepted: []${typed(' as number[]')} }),
 
-  // Lost connections, timeouts and HTTP 5xx are outages, after which a call's
-  // outcome is unknown. List any others here, such as 429 or /no leader/.
+  // Lost connections, timeouts and HTTP 5xx are outage errors, after which a
+  // call's outcome is unknown. List any others here, such as 429 or /no leader/.
   // Every other error is a violation, as is a failed assertion.
   outageErrors: [],
 

@@ -1,4 +1,4 @@
-// The config file that `faultline init` writes.
+// The configuration file that `faultline init` writes.
 
 /** `system`: the path of an adapter. `composeNodes`: how many nodes its Compose file or its roles keep running, or 0 if that is not known. The file imports nothing, so that it also works in projects without npm packages. */
 export function configFile(system: string | undefined, environment = 'local', composeNodes?: number): string {

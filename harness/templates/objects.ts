@@ -55,8 +55,8 @@ export const firstTests = [...Object.keys(firstObjects), 'actions'] as readonly 
 /** A toy store: the first node is the primary and holds all data, and the others forward requests to it. */
 export function exampleNode(object: FirstObjectName): string {
   const calls = Object.entries(firstObjects[object].calls).map(([f, does]) => `  ${f}: ${does},`);
-  return `// One node of a toy store, so that the adapter runs as it is. Delete this file
-// once the adapter starts your own system.
+  return `// The example node: a toy store, so that the adapter runs as it is. Delete this
+// file once the adapter starts your own system.
 import { openSync, readFileSync, truncateSync, writeSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { text } from 'node:stream/consumers';

@@ -60,7 +60,7 @@ export const fuzzOptions = {
   system: {
     flag: 'system',
     type: type.keyword('NAME'),
-    defaultText: 'as in the config file, or the built-in register',
+    defaultText: 'as in the configuration file, or the built-in register',
     help: 'system to fuzz, such as ./store.mjs or redis',
     effect: 'test',
   },

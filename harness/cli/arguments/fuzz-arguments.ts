@@ -15,7 +15,7 @@ export const fuzzSyntax = {
     ...optionFlags,
     system: { ...optionFlags.system, conflicts: ['mutant'] },
     steer: toggle('has no effect; accepted for older scripts'),
-    config: text('config file with the defaults and the known findings [default: as for "gate"]'),
+    config: text('configuration file with the defaults and the known findings [default: as for "gate"]'),
     out: testOptions.out,
     json: toggle('print one JSON line per trial'),
   },

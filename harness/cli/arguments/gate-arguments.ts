@@ -29,12 +29,16 @@ const matrixFlags = {
 };
 
 const gate = {
-  fuzz: text('after the tests, fuzz for this long, such as 5m, or none [default: as in the config file]'),
+  fuzz: text(
+    'after the tests, fuzz for this long, such as 5m, or none [default: as in the configuration file]',
+  ),
   'min-trials': number(
     'with fewer fuzz trials that reach a verdict, the gate is unknown [default: 10, or all if fewer are planned]',
   ),
   config: {
-    ...text('config file [default: faultline.config.ts, .js, .mjs or .json in this or a parent directory]'),
+    ...text(
+      'configuration file [default: faultline.config.ts, .js, .mjs or .json in this or a parent directory]',
+    ),
     alias: 'c',
   },
   jobs: {
@@ -70,7 +74,7 @@ export const gateSyntax = {
   name: 'gate',
   about: 'run saved findings, tests and fuzzing with one verdict, for CI',
   positionals: {
-    names: list('tests from the config file, or workloads [default: all]'),
+    names: list('tests from the configuration file, or workloads [default: all]'),
   },
   flags: { ...forwardedOptions, ...matrixFlags, ...gate },
   groups: {

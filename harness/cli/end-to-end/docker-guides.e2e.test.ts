@@ -1,4 +1,4 @@
-// Follows the guides that need Docker with the installed package: writes their files, runs their commands and applies their fixes.
+// Follows the guides that need Docker with the installed package: writes their files, runs their commands and applies their diffs.
 
 import { randomUUID } from 'node:crypto';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
@@ -8,7 +8,7 @@ import { beforeAll, expect, it, onTestFinished } from 'vitest';
 import { lacksCompose } from '../../../docker/compose/compose.fixture.ts';
 import { describeDocker } from '../../../docker/engine.fixture.ts';
 import { ensureToolbox } from '../../../docker/images/image.ts';
-import { beginsAs, type Page, readPages, sessionsOf } from '../../documents.fixture.ts';
+import { applyDiff, beginsAs, type Page, readPages, sessionsOf } from '../../documents.fixture.ts';
 import { installPackage, installTimeoutMs } from '../../package.fixture.ts';
 import { workplace } from './compiled-tool.fixture.ts';
 
@@ -38,10 +38,13 @@ await describeDocker('the guides', (engine) => {
     const cwd = join(project, name);
     await mkdir(cwd);
     const run = execa({ cwd, reject: false });
+    await run('node', [bin, 'init']);
+    const node = join(cwd, 'example-node.mjs');
     const exitCodes: unknown[] = [];
     for (const block of page.blocks) {
       if (block.file !== undefined) await writeFile(join(cwd, block.file), withTestImages(block.text));
-      if (block.language === 'diff') await removeLines(join(cwd, 'server.mjs'), block.text);
+      if (block.language === 'diff')
+        await writeFile(node, applyDiff(await readFile(node, 'utf8'), block.text));
       for (const { command, output } of sessionsOf({ ...page, blocks: [block] })) {
         const [program = '', ...args] = withTestImages(command).split(' ');
         const isFaultline = program === 'faultline';
@@ -55,10 +58,10 @@ await describeDocker('the guides', (engine) => {
   }
 
   it.skipIf(isSkipped)(
-    'the Compose project has its bug, and passes with its fix',
+    'the Compose project passes, and fails with its bug',
     { timeout: 900_000 },
     async () => {
-      expect(await follow('compose')).toEqual([1, 0]);
+      expect(await follow('compose')).toEqual([0, 1]);
     },
   );
 
@@ -69,8 +72,3 @@ await describeDocker('the guides', (engine) => {
     expect(await follow('docker')).toEqual([0, 0]);
   });
 });
-
-async function removeLines(file: string, diff: string): Promise<void> {
-  const [before, after] = [diff.replaceAll(/^[- ]/gm, ''), diff.replaceAll(/^-.*\n|^ /gm, '')];
-  await writeFile(file, (await readFile(file, 'utf8')).replace(before, after));
-}

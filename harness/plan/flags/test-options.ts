@@ -118,7 +118,7 @@ export const testSyntax = {
   positionals: {
     workload: {
       ...text(
-        'a workload (see "faultline list workloads"), a workload file, or a test from the config file [default: the test of this project]',
+        'a workload (see "faultline list workloads"), a workload file, or a test from the configuration file [default: the test of this project]',
       ),
       default: '',
     },

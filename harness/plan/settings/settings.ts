@@ -16,7 +16,7 @@ const cluster = {
     flag: 'env',
     type: type.nameOr<EnvironmentProvider>(),
     default: 'local',
-    help: 'where the nodes run: local, sim, docker, or an existing cluster with compose, containers, ssh or kubernetes',
+    help: 'where the nodes run: local, sim, docker, or a running cluster with compose, containers, ssh or kubernetes',
     link: 'faults-and-environments.md#environments',
     usedBy: [scope.allTests],
   },
@@ -438,7 +438,7 @@ const checkAndOutput = {
   allow: {
     flag: 'allow',
     type: type.keywords,
-    help: 'anomalies to tolerate, such as stale,duplicated, for a system with weaker guarantees',
+    help: 'anomalies to allow, such as stale,duplicated, for a system with weaker guarantees',
     usedBy: [scope.rejectedOutside('checkers that classify anomalies')],
   },
   checkTimeoutMs: {
