@@ -12,25 +12,23 @@ interface HelpPage {
 export const mainCommands = [
   'init',
   'test',
-  'fuzz',
-  'open',
   'why',
   'gate',
+  'open',
+  'fuzz',
   'check',
   'list',
   'doctor',
 ] as const;
 
-const findBug: Example = [
-  'Find an injected bug in a deterministic simulation',
-  'faultline test register --env sim --mutant stale-read --nemesis partition --seed 3',
-];
+const projectTest: Example = ['Run the test of this project', 'faultline test'];
 
 export const firstExamples: readonly Example[] = [
+  ['Write an example node, its adapter and a configuration file', 'faultline init'],
+  projectTest,
+  ['Find the cause of a violation', 'faultline why'],
+  ['Run all tests and fuzzing, for one verdict', 'faultline gate'],
   ['Test the built-in Raft register for 30 seconds', 'faultline test register'],
-  findBug,
-  ['Open the report of the latest run', 'faultline open'],
-  ['Write an adapter for your own system', 'faultline init'],
   ['Check a history from Jepsen or another tool', 'faultline check history.edn --model cas-register'],
 ];
 
@@ -39,13 +37,17 @@ const recheckFlags = ['out', 'model', 'consistency', 'time-budget'];
 export const helpPages: Readonly<Record<string, HelpPage>> = {
   test: {
     examples: [
+      projectTest,
       [
         'Partition and kill nodes of the built-in Raft register for a minute',
         'faultline test register --nemesis partition,kill --time-limit 60',
       ],
       ['Test your own system through its adapter', 'faultline test register --system ./store.mjs --nodes 3'],
       ['Test etcd in Docker', 'faultline test register --system etcd --env docker --nemesis partition'],
-      findBug,
+      [
+        'Find an injected bug in a deterministic simulation',
+        'faultline test register --env sim --mutant stale-read --nemesis partition --seed 3',
+      ],
     ],
     commonFlags: [
       'nemesis',
@@ -63,8 +65,8 @@ export const helpPages: Readonly<Record<string, HelpPage>> = {
   },
   gate: {
     examples: [
-      ['Run the saved findings, and the tests and fuzzing of the config file', 'faultline gate'],
-      ['Fuzz your own system, without a config file', 'faultline gate --system ./store.mjs --fuzz 5m'],
+      ['Run the saved findings, and the tests and fuzzing of the configuration file', 'faultline gate'],
+      ['Fuzz your own system, without a configuration file', 'faultline gate --system ./store.mjs --fuzz 5m'],
       ['List the tests of one of two CI machines', 'faultline gate --shard 1/2 --dry-run'],
     ],
     commonFlags: [
@@ -95,10 +97,10 @@ export const helpPages: Readonly<Record<string, HelpPage>> = {
   },
   init: {
     examples: [
-      ['Write an adapter, an example node and a config file', 'faultline init'],
+      ['Write an example node, its adapter and a configuration file', 'faultline init'],
       ['Start with a queue and a Python client', 'faultline init --object queue --language python'],
       ['Add a GitHub Actions workflow to an existing project', 'faultline init --ci github'],
-      ['Copy the adapter of a built-in system, to modify it', 'faultline init zookeeper'],
+      ['Copy the adapter of a bundled system, to modify it', 'faultline init zookeeper'],
     ],
   },
   runs: {
@@ -214,7 +216,7 @@ export const helpPages: Readonly<Record<string, HelpPage>> = {
   },
   clean: {
     examples: [
-      ['Remove what crashed runs left behind', 'faultline clean'],
+      ['Remove what killed runs left behind', 'faultline clean'],
       ['Also remove clusters that --keep left running', 'faultline clean --kept'],
     ],
   },

@@ -1,6 +1,6 @@
 // Every example in the help is accepted, and the examples that describe tests can be planned.
 
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { fuzzOptionsFromFlags } from '../../campaigns/fuzz/fuzz-options.ts';
 import { fuzzPlan } from '../../campaigns/fuzz/fuzz-plan.ts';
 import { parseArgs } from '../../plan/flags/parse-args.ts';
@@ -11,6 +11,7 @@ import { checkOptionsOf } from '../arguments/check-argument.ts';
 import { checkSyntax } from '../arguments/check-arguments.ts';
 import { clusterAction, clusterSyntax } from '../arguments/cluster-arguments.ts';
 import { fuzzSyntax } from '../arguments/fuzz-arguments.ts';
+import { resolveNamedTest } from '../arguments/named-test.ts';
 import { type Command, commands } from '../commands.ts';
 import { type CommandDirectory, commandDirectory } from '../end-to-end/tool-in-process.fixture.ts';
 import { firstExamples, helpPages } from './help-pages.ts';
@@ -62,7 +63,12 @@ const succeeds = async (...argv: readonly string[]) =>
 
 /** How far the examples of a command can be taken without starting nodes or reading results. */
 const planners: Readonly<Record<string, (argv: readonly string[]) => unknown>> = {
-  test: (argv) => planConfig(configFromFlags(parseArgs(testSyntax, argv))),
+  async test(argv) {
+    const before = process.cwd();
+    onTestFinished(() => process.chdir(before));
+    process.chdir(project.path);
+    await planConfig(configFromFlags(await resolveNamedTest(parseArgs(testSyntax, argv), argv)));
+  },
   gate: (argv) => succeeds('gate', ...argv, '--dry-run'),
   check: (argv) => checkOptionsOf(parseArgs(checkSyntax, argv)),
   fuzz: (argv) => fuzzPlan(fuzzOptionsFromFlags(parseArgs(fuzzSyntax, argv))),
