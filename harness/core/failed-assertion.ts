@@ -87,7 +87,7 @@ function membersText(json: string): string {
     .replace(/\bcode: (?:1|4|14|91|11600)\b/, 'code: UNAVAILABLE');
 }
 
-/** Playwright's `toPass` keeps the message of the last error, which may be that of another assertion. */
+/** Playwright's `toPass` keeps the message of the last error, which may come from another assertion. */
 function retriedError(message: string): string | undefined {
   const [last = ''] = message.split('\n\nCall Log:');
   return /^expect(?:ed\b|\()/i.test(last) ? statusIn(last) : last;

@@ -10,7 +10,7 @@ export interface FatalException {
   readonly runtime: 'node' | 'python' | 'java';
   /** The index of its first line. */
   readonly start: number;
-  /** For a Python exception group, the message and frames are those of its first leaf exception. */
+  /** For a Python exception group, the message and frames come from its first leaf exception. */
   readonly message: string;
   /** Innermost first. In Node.js and Java, the root cause's frames. */
   readonly frames: readonly LoggedFrame[];
