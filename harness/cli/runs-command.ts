@@ -28,6 +28,12 @@ export async function runsCommand({ out, verdict, limit, json }: RunsArguments):
       ),
     );
   else process.stdout.write(`${lines(shown, chosen.length, out).join('\n')}\n`);
+  const { id, cause } = shown.find((run) => run.cause !== undefined) ?? {};
+  // Not a row of the table, which scripts may read.
+  if (cause !== undefined && !json)
+    process.stderr.write(
+      `\n${wrappedText(safeLine(`Latest cause, in ${id}: ${shortened(cause, 400)}`), outputWidth())}\n`,
+    );
   return 0;
 }
 

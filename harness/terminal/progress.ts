@@ -10,7 +10,7 @@ import type { NemesisEvent } from '../run/observers/operation-counts.ts';
 import type { RunObserver } from '../run/test-plan.ts';
 import { testedSystem } from '../run/tested-system.ts';
 import { RunStatus } from './run-status.ts';
-import { StartErrors } from './start-errors.ts';
+import { quietMs, StartErrors } from './start-errors.ts';
 import { StatusLine } from './status-line.ts';
 import { isLive } from './terminal.ts';
 
@@ -113,7 +113,7 @@ function plainProgress(plan: PlanSummary, stream: NodeJS.WriteStream, isVerbose:
   return {
     say,
     note: say,
-    ...(!isInside && { startError: startErrorLog(say) }),
+    ...(!isInside && { startError: startErrorLog((text) => timer && say(text)) }),
     folder(path) {
       if (!isInside) say(`run directory ${path}`);
     },
@@ -136,12 +136,19 @@ function plainProgress(plan: PlanSummary, stream: NodeJS.WriteStream, isVerbose:
 function startErrorLog(say: (text: string) => void): StartErrors['set'] {
   const errors = new StartErrors();
   let last = { text: '', at: Number.NEGATIVE_INFINITY };
-  return (node, error) => {
-    errors.set(node, error);
+  let timer: NodeJS.Timeout | undefined;
+  const log = (): void => {
     const text = errors.shown;
     if (text === undefined || text === last.text || performance.now() - last.at < START_ERROR_MS) return;
     last = { text, at: performance.now() };
     say(`still starting: ${text}`);
+  };
+  return (node, error) => {
+    errors.set(node, error);
+    log();
+    // A call that hangs brings no further error.
+    clearTimeout(timer);
+    timer = setTimeout(log, quietMs + FRAME_MS).unref();
   };
 }
 

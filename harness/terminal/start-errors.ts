@@ -1,7 +1,7 @@
 // The latest error of the nodes that are still starting.
 
 /** Errors before this are part of a normal start. */
-const quietMs = 2_000;
+export const quietMs = 2_000;
 
 export class StartErrors {
   readonly #byNode = new Map<string, string>();

@@ -8,7 +8,8 @@ export function logFilter(state: ViewState): () => void {
   const lines = [...document.querySelectorAll<HTMLElement>('#logs [data-time]')].flatMap((cell) => {
     const row = cell.closest('tr');
     if (row === null) return [];
-    const text = [...row.cells].map(({ textContent }) => textContent).join(' ');
+    // Without the time, whose digits would match a search for an ID.
+    const text = [...row.cells].slice(1).map(({ textContent }) => textContent).join(' ');
     return { row, time: Number(cell.dataset['time']), text: text.toLowerCase() };
   });
   const table = lines[0]?.row.closest('details');

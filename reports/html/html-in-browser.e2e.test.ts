@@ -49,12 +49,12 @@ describeInBrowser('the page in a browser', ({ open, emptyPage }) => {
     expect((await label.boundingBox())?.x).toBeCloseTo(before?.x ?? Number.NaN, 0);
   });
 
-  it('on a phone, the nodes and the charts show the whole run without scrolling', async () => {
+  it('on a phone, the charts show the whole run without scrolling', async () => {
     const { page, incidents } = await open(validRun(), { width: 375 });
     const overflows = await page
       .locator('[data-over-time] .scroll:visible')
       .evaluateAll((frames) => frames.map(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth));
-    expect(overflows).toEqual([0, 0, 0]);
+    expect(overflows).toEqual([0, 0]);
     expect(incidents).toEqual([]);
     await page.close();
   });

@@ -152,6 +152,7 @@ button:hover{background:var(--sunken)}
 [hidden]{display:none!important}
 #explorer-table .scroll{max-height:26rem;overflow-y:auto}
 #logs .scroll{max-height:36rem;overflow-y:auto}
+#logs th:last-child{width:100%}
 html[data-ready] #whole-run .scroll{touch-action:none;cursor:crosshair}
 html[data-ready] [data-over-time] svg{cursor:crosshair;user-select:none}
 .brush{fill:var(--accent);fill-opacity:.18;stroke:var(--accent)}

@@ -172,7 +172,8 @@ export class StoreCluster<Connection> {
       if (!this.#hasServed) await smokeCheck(store, object, view, time, fresh, tries);
       this.#hasServed = true;
     };
-    // Its calls have their own timeouts.
+    // Its calls have their own timeouts, which are too long to wait for in silence.
+    onError?.('its first call has not returned yet');
     await untilDone(store, time, signal, check, { timeoutMs: preparationMs, onError });
     this.#haveServed.add(node);
   }

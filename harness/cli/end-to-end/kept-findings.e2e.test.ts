@@ -35,11 +35,12 @@ it('a violation is explained, saved, and rerun by the gate until it is fixed', {
   expect(partitions).toHaveLength(1);
   const seconds = JSON.parse(partitions[0] ?? '').time / 1e9;
   expect([Number(from) <= seconds, seconds <= Number(to)]).toEqual([true, true]);
-  expect((await place.start('replay', run)).stdout).toContain('The replay is identical');
 
+  expect((await place.start('runs')).stderr.replaceAll('\n', ' ')).toMatch(/Latest cause, .* a stale read/);
   const kept = await place.start('keep', '--name', 'old-leader', '--tries', '4');
   expect(kept.stdout).not.toContain('not minimized');
   expect(kept.stdout).toMatch(/^Kept as faultline-findings\/old-leader\.json: reproduced in \d of 4 runs/);
+  expect((await place.start('replay', run)).stdout).toContain('The replay is identical');
   const failing = await place.start(...gate, '--jobs', '1');
   expect(failing.stdout).toMatch(/^old-leader: still invalid in 1 of \d runs?$/m);
   expect(failing.stdout.replaceAll('\n', ' ')).toMatch(/more runs? skipped, because one failure decides/);

@@ -32,7 +32,6 @@ it.skipIf(!canRun)('leads from a red gate to a green one', { timeout: 1_800_000 
   const sessions = sessionsOf(page);
   expect(sessions).toHaveLength(steps.length);
   const node = join(place.path, 'example-node.mjs');
-  let minimized = '';
   let step = 0;
   for (const { file, language, text } of page.blocks) {
     if (file !== undefined) await writeFile(join(place.path, file), text);
@@ -40,13 +39,12 @@ it.skipIf(!canRun)('leads from a red gate to a green one', { timeout: 1_800_000 
     if (language !== 'console') continue;
     const { command = '', output = '' } = sessions[step] ?? {};
     const [exitCode, cheaper = ''] = steps[step++] ?? [];
-    const line = `${command.replace('RUN', minimized)} ${process.env['FAULTLINE_LONG'] ? '' : cheaper}`;
+    const line = `${command} ${process.env['FAULTLINE_LONG'] ? '' : cheaper}`;
     const ran = await execa('node', [bin, ...line.trim().split(' ').slice(2)], {
       cwd: place.path,
       reject: false,
     });
     expect(ran.exitCode, `${line}\n${ran.stdout}\n${ran.stderr}`).toBe(exitCode);
     expect.soft(beginsAs(ran.stdout, output), `${line}\n${ran.stdout}`).toBe(true);
-    minimized = /faultline keep (\S+)/.exec(ran.stdout)?.[1] ?? minimized;
   }
 });

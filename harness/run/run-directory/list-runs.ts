@@ -7,7 +7,7 @@ import { UsageError } from '../../core/errors.ts';
 import { readMany } from '../../core/read-many.ts';
 import { conclusions } from '../exit-codes.ts';
 import type { Conclusion, VerdictSentence } from '../finished-run.ts';
-import { explanationFile } from '../observers/explanation.ts';
+import { explanationFile, readExplanation } from '../observers/explanation.ts';
 
 export interface RunListing extends VerdictSentence {
   /** Absent for a single run. A gate or a fuzz campaign has the workloads, systems and environments of all its tests, separated by commas. */
@@ -25,6 +25,8 @@ export interface RunListing extends VerdictSentence {
   readonly faults: readonly string[];
   readonly mutant?: string;
   readonly seed?: number;
+  /** Only for a run that `why` has minimized. */
+  readonly cause?: string;
 }
 
 /** Newest first; empty if the directory does not exist. */
@@ -55,7 +57,11 @@ export async function listMinimizedRuns(root: string): Promise<RunListing[]> {
   const explained = [...reruns, ...(await below(reruns))].filter((path) =>
     existsSync(join(path, explanationFile)),
   );
-  const listings = await readMany(explained, (path) => runListing(root, path));
+  const listings = await readMany(explained, async (path) => {
+    const listing = await runListing(root, path);
+    const cause = (await readExplanation(path, () => {}))?.sentence;
+    return listing && { ...listing, ...(cause !== undefined && { cause }) };
+  });
   return listings.filter((run) => run !== undefined);
 }
 

@@ -109,7 +109,9 @@ export function timeGrid(axis: TimeAxis, top: number, bottom: number, width = ax
   const kneeX = axis.x(waitFrom ?? to);
   const label = waitFrom === undefined ? '' : `${durationText(to - waitFrom)} wait`;
   const labelX = Math.min((kneeX + right) / 2, width - 2 - label.length * halfCharacterWidth);
-  const marks = timeMarks(from, waitFrom ?? to, Math.max(2, Math.floor((kneeX - left) / 74)))
+  // A phone has room for few labels, and those of a long range are short.
+  const spacing = right - left < 300 && to - from > 1e9 ? 46 : 74;
+  const marks = timeMarks(from, waitFrom ?? to, Math.max(2, Math.floor((kneeX - left) / spacing)))
     .map(({ time, text }) => ({ x: axis.x(time), text }))
     .filter(
       ({ x, text }) => label === '' || labelX - x > (label.length + text.length + 1) * halfCharacterWidth,

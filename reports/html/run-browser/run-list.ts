@@ -67,7 +67,8 @@ function row(run: RunListing, i: number): Html[] {
   const directory = runPath(run.id);
   const isChecked = run.conclusion !== 'unfinished' && run.conclusion !== 'unreadable';
   const isLive = run.conclusion === 'unfinished' && run.kind === undefined;
-  const { claim, story } = sentenceParts(run);
+  const { claim, story: symptom } = sentenceParts(run);
+  const story = run.cause === undefined ? symptom : `Cause: ${run.cause}`;
   const system = run.mutant === undefined ? run.system : `${run.system}, mutant ${run.mutant}`;
   const circumstances = [
     run.environment,

@@ -51,7 +51,7 @@ export function breakagesIn(campaign: Campaign): readonly Breakage[] {
     return {
       system: campaign.plan.system,
       what: symptomOf(signature),
-      circumstances: event === undefined ? faultsClause('fuzzing', commonFaults) : ` after ${event}`,
+      circumstances: `${event === undefined ? faultsClause('fuzzing', commonFaults) : ` after ${event}`}${mutantClause(campaign.plan.mutant)}`,
     };
   });
 }
@@ -75,4 +75,9 @@ export function symptomOf(signature: string): string {
 
 export function faultsClause(where: string, faults: readonly string[]): string {
   return faults.length === 0 || faults.length > maxFaults ? '' : ` in ${where} with ${list(faults)} faults`;
+}
+
+/** Without it, a headline would blame the system for an injected bug. */
+export function mutantClause(mutant: string | undefined): string {
+  return mutant === undefined ? '' : ` [mutant ${shortened(mutant, 80)}]`;
 }

@@ -87,6 +87,8 @@ export async function storeTarget(
       if (executor instanceof WorkerTrials) executor.onNote = undefined;
       if (failed?.line.finding !== undefined)
         say(`the short run found a violation: ${failed.line.finding.summary}`);
+      const didNotStart = problem?.stage === 'system up';
+      if (didNotStart) say(`the short run did not start, so one trial checks again: ${problem.message}`);
       const isDiskless = diskCalls !== undefined && Object.values(diskCalls).every((count) => count === 0);
       const targeted =
         search.targeted && aimedAtStorage(search.targeted, first.system.roles ?? [], diskCalls ?? {});
@@ -102,7 +104,7 @@ export async function storeTarget(
         notes.push('no write succeeded when the store was measured, so trials have a default timing');
       return {
         ...defined({ timing, failedProbe: failed }),
-        didNotStart: problem?.stage === 'system up',
+        didNotStart,
         corpus: (await keptTests(plan.corpus, search)).map(planned),
         draw: (seed) => planned(drawTest(search, seed)),
       };

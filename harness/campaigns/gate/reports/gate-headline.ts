@@ -6,11 +6,13 @@ import {
   breakagesIn,
   breakageText,
   faultsClause,
+  mutantClause,
   symptomOf,
   systemText,
 } from '../../fuzz/reports/breakage.ts';
 import { signatureOf } from '../../runner/attempt.ts';
 import type { GateVerdict } from '../conclude-gate.ts';
+import { mutantOf } from './test-groups.ts';
 
 export function gateHeadline(verdict: GateVerdict): string {
   const { conclusion, tests, campaign, part } = verdict;
@@ -40,13 +42,13 @@ function subjectOf(systems: readonly string[], { commits }: GateVerdict): string
 function breakagesOf({ tests, campaign }: GateVerdict): readonly Breakage[] {
   const inTests = tests
     .filter(({ state }) => state === 'violation')
-    .map(({ testCase: { system, faults }, attempt, entries }) => ({
-      system,
+    .map(({ testCase, attempt, entries }) => ({
+      system: testCase.system,
       // The entries name the violations that are not accepted yet.
       what: symptomOf(
         entries?.[0]?.signature ?? entries?.[0]?.kind ?? signatureOf(attempt?.violations[0] ?? {}),
       ),
-      circumstances: faultsClause('a test', faults),
+      circumstances: faultsClause('a test', testCase.faults) + mutantClause(mutantOf(testCase)),
     }));
   const missed = tests
     .filter(({ state }) => state === 'missed-limit')

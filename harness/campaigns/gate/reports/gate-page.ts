@@ -15,6 +15,7 @@ import { durationText, momentOfDay } from '../../../../reports/text/time-text.ts
 import { reasonOf } from '../../../run/verdict/verdict-sentence.ts';
 import { type Campaign, newFindings } from '../../fuzz/campaign.ts';
 import { campaignKind } from '../../fuzz/campaign-directory.ts';
+import { mutantClause } from '../../fuzz/reports/breakage.ts';
 import { scopeLines, subjectText } from '../../fuzz/reports/campaign-facts.ts';
 import { campaignFacts, campaignStyle } from '../../fuzz/reports/campaign-page.ts';
 import { coverageLines } from '../../fuzz/reports/coverage-facts.ts';
@@ -29,7 +30,7 @@ import { type TestOutcome, type TestState } from '../test-outcome.ts';
 import { gateAdvice } from './gate-advice.ts';
 import { gateHeadline } from './gate-headline.ts';
 import { type Guarantee, guaranteesOf } from './guarantees.ts';
-import { commandOf, explanationOf, testGroups, testName, whyCommandOf } from './test-groups.ts';
+import { commandOf, explanationOf, mutantOf, testGroups, testName, whyCommandOf } from './test-groups.ts';
 
 const seedListStyle = `.seeds{display:flex;flex-wrap:wrap;gap:6px}
 .seeds a{text-decoration:none}
@@ -176,8 +177,7 @@ function testDetails(outcome: TestOutcome, directory: string): Html {
   const lines =
     state === 'missed-limit' ? notes : [attempt === undefined ? state : reasonOf(attempt), ...notes];
   const why = whyCommandOf(outcome, directory);
-  const mutantName = testCase.words.find((_, i, argv) => argv[i - 1] === '--mutant');
-  const mutant = mutantName === undefined ? '' : ` [mutant ${mutantName}]`;
+  const mutant = mutantClause(mutantOf(testCase));
   return html`<article class="test"><h3>${badge(looks[state])} ${prose(testName(testCase) + mutant)}</h3>
 ${lines.map((line) => html`<p>${prose(asSentence(shortened(line, 2_000)))}</p>`)}
 ${nodeLogBlock(attempt?.log)}

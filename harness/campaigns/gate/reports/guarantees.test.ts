@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { type Checklist, met, notShown, violated } from '../../../../checkers/checklist.ts';
 import { campaignOf, invalidTrial, validTrial } from '../../fuzz/campaign.fixture.ts';
+import { campaignPage } from '../../fuzz/reports/campaign-page.ts';
 import { concludeGate } from '../conclude-gate.ts';
 import { attempt, gateOf, testCase } from '../gate.fixture.ts';
 import type { Gate } from '../gate.ts';
@@ -62,6 +63,13 @@ describe('the guarantees of a gate', () => {
     expect(rowsOf(gateOf([[test('a'), attempt('harness-failure', { checklist })]]))).toEqual([
       'Every run completes | not shown | in 1 test: the harness failed',
     ]);
+  });
+
+  it("have the same names on a campaign's page, whose headline says what broke", () => {
+    const page = campaignPage(campaign, 'out');
+    expect(page).toContain('loses writes after a power loss');
+    expect(page).toContain('Linearizability');
+    expect(page).not.toContain('Check: ');
   });
 
   it('close the terminal output', () => {

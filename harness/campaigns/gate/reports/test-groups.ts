@@ -63,3 +63,7 @@ export function whyCommandOf({ state, attempt }: TestOutcome, directory: string)
   if (state !== 'violation' || attempt?.folder === undefined) return undefined;
   return shellWords(['faultline', 'why', `${directory}/${attempt.folder}`]);
 }
+
+export function mutantOf({ words }: TestCase): string | undefined {
+  return words.find((_, i) => words[i - 1] === '--mutant');
+}
