@@ -9,7 +9,10 @@ export function logFilter(state: ViewState): () => void {
     const row = cell.closest('tr');
     if (row === null) return [];
     // Without the time, whose digits would match a search for an ID.
-    const text = [...row.cells].slice(1).map(({ textContent }) => textContent).join(' ');
+    const text = [...row.cells]
+      .slice(1)
+      .map(({ textContent }) => textContent)
+      .join(' ');
     return { row, time: Number(cell.dataset['time']), text: text.toLowerCase() };
   });
   const table = lines[0]?.row.closest('details');
