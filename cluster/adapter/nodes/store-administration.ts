@@ -69,7 +69,7 @@ function membership<Connection>(store: Store<Connection>, cluster: Cluster): Mem
   const { absences } = cluster;
   /** Nodes whose removal was requested but not confirmed. */
   const requested = new Set<Node>();
-  /** Those of them that an isolated leader was asked to remove. That leader may omit them until it learns of its successor. */
+  /** The requested nodes that an isolated leader was asked to remove. That leader may omit them until it learns of its successor. */
   const doubtful = new Set<Node>();
   const voters = async (running: readonly Node[], signal: AbortSignal, call = untilAbortedCall(signal)) => {
     const present = cluster.nodes.filter((node) => !absences.has(node));

@@ -33,6 +33,6 @@ function disagreementIn(recorded: Json | undefined, time: number): readonly Brok
     ([text, nodes]) => `${list(nodes)} ${nodes.length === 1 ? 'lists' : 'list'} ${text}`,
   );
   const problem = camps.length > 1 ? 'disagreed on the members' : 'lacked a member that was not removed';
-  const sentence = `nodes still ${problem} after ${Math.round(Number(ms) / 1_000)} s without a fault: ${views.join(', but ')}`;
+  const sentence = `nodes still ${problem} after ${Math.round(Number(ms) / 1_000)} s without a fault: ${views.join('; ')}`;
   return [{ invariant: 'members-diverged', sentence, node: camps[0]?.[1][0] ?? '', time }];
 }

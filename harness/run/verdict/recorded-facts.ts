@@ -26,7 +26,7 @@ export interface RecordedExit extends UnexpectedExit {
   readonly mayBeJob?: true;
   /** The nodes that it was known to use. */
   readonly uses?: readonly NodeName[];
-  /** Those of them that were not healthy right after the exit. */
+  /** The used nodes that were not healthy right after the exit. */
   readonly downServices?: readonly NodeName[];
 }
 

@@ -45,7 +45,7 @@ it('reports a node that keeps another list than the others, once', async () => {
   expect(await check(evidence)).toMatchObject({
     validity: 'invalid',
     summary:
-      'nodes still disagreed on the members after 20 s without a fault: n3 lists [n3], but n1 and n2 list [n1, n2, n3] (members-diverged)',
+      'nodes still disagreed on the members after 20 s without a fault: n3 lists [n3]; n1 and n2 list [n1, n2, n3] (members-diverged)',
   });
   expect(await check(evidence, ['members-diverged'])).toMatchObject({
     validity: 'valid',

@@ -20,7 +20,7 @@ export class Roster {
   readonly removed = new Set<string>();
   /** The nodes whose removal was requested but not confirmed. */
   readonly unconfirmed = new Set<string>();
-  /** Those of them that only an isolated leader was asked to remove. */
+  /** The unconfirmed nodes that only an isolated leader was asked to remove. */
   readonly doubtful = new Set<string>();
   /** The nodes whose join has begun since their last removal. Any other removed node is not back, whatever a list of voters says. */
   readonly joining = new Set<string>();
