@@ -247,6 +247,10 @@ describe('the invariants of status samples', () => {
         ),
       ],
     ],
+    [
+      'a second snapshot before the commit index moves',
+      [committedElsewhere, ...indexes([...jump, [5, 20], [5, 20]])],
+    ],
     ['two installed snapshots', [committedElsewhere, ...indexes([...jump, [12, 12], [12, 20], [12, 20]])]],
   ])('accept %s', (_, fields) => {
     expect(brokenInvariants(samplesOf(fields))).toEqual([]);

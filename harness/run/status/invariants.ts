@@ -172,8 +172,8 @@ export function matchIndexPairs(
 
 /**
  * Checks one node's samples. A sample need not be atomic, so an applied index is compared with the commit index of the next
- * sample. A restarted node may replay its log before it learns the commit index, and a follower may jump ahead once, by
- * installing a snapshot of entries that another node has committed.
+ * sample. A restarted node may replay its log before it learns the commit index, and a follower may jump ahead by
+ * installing a snapshot of entries that another node has committed. One that advances in consecutive samples is applying its log.
  */
 function* uncommittedApplies(
   all: readonly StatusSample[],
@@ -193,8 +193,8 @@ function* uncommittedApplies(
     }
     if (before?.incarnation !== incarnation || next?.incarnation !== incarnation) continue;
     const isReplaying = appliedIndex <= recovered || (incarnation > 1 && next.commitIndex === 0);
-    if (appliedIndex <= Math.max(committed, next.commitIndex)) hasJumped = false;
-    else if (appliedIndex > before.appliedIndex && !isReplaying) {
+    if (appliedIndex <= Math.max(committed, next.commitIndex, before.appliedIndex)) hasJumped = false;
+    else if (!isReplaying) {
       const mayBeSnapshot = !hasJumped && !isLeader(before) && appliedIndex <= maxCommitIndex;
       hasJumped = true;
       if (mayBeSnapshot) continue;
