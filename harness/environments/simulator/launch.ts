@@ -176,8 +176,7 @@ async function launchIn(root: string, simulation: Simulation): Promise<EndedSimu
     summary: join(runDirectory, factsFile),
     onLine: (line: string) => simulation.onLine(mapPaths(line, reversed(view.mappings))),
   };
-  // The mounts of images last as long as the simulator.
-  const isWarm = simulation.isWarm === true && simulation.trace === undefined && images.length === 0;
+  const isWarm = simulation.isWarm === true && simulation.trace === undefined;
   const startedAtMs = Date.now();
   const { exitCode, wasWarm } =
     (isWarm &&

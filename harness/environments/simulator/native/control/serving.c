@@ -13,6 +13,7 @@
 #include "control/summary.h"
 #include "network/addresses.h"
 #include "network/links.h"
+#include "sandbox/image-mounts.h"
 #include "sandbox/sandbox.h"
 #include "scheduler/scheduler.h"
 #include "support/fail.h"
@@ -107,6 +108,7 @@ int startServedRun(char *line, int size) {
   if (!hasRequest) return 0;
   killAllButController();
   forEachDescriptor(closeIfOfRun);
+  removeContainers(root);
   resetTime();
   restorePerRunState();
   resetLinks();

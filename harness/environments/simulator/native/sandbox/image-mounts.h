@@ -15,6 +15,8 @@ typedef struct Container Container;
  * - the file `binds`, with a source and a target for each bind mount, outer ones first. Each path ends with a NUL.
  */
 void createImageMounts(const char *image, const char *layer);
+/** Unmounts all containers, and removes their layers and shared volumes from the simulation's root. Their processes must have exited. */
+void removeContainers(const char *root);
 /** NULL unless the descriptor refers to such a namespace. */
 const Container *containerOfMounts(int descriptor);
 
