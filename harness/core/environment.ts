@@ -171,6 +171,8 @@ export interface Environment extends AsyncDisposable {
   likelyLeaders?(): Promise<readonly NodeName[]>;
   /** The time left in each wait for which a node has set a timeout. Only in environments that see system calls. */
   readonly pendingTimeoutsMs?: () => readonly number[];
+  /** Until the result is disposed, nodes may get copies of first-start files that earlier runs made. No fault may strike meanwhile. */
+  readonly reuseFirstStart?: () => Disposable;
   /** Only in environments that see which code runs. */
   readonly rareCode?: RareCode;
   /** The messages that nodes have sent to each other and to services. Absent if the environment cannot see messages. */

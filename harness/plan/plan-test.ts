@@ -144,6 +144,7 @@ function planUnvaried(given: TestConfig, salt: Salt): TestPlan {
     },
     environment,
     system,
+    ...(losesUnsyncedData(faults) && config.firstStartLoss && { risksFirstStart: true }),
     ...(settings && { settings }),
     workload,
     checker: checkerOf(workload, spec, config.continueAfter),

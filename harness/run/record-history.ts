@@ -53,15 +53,16 @@ export async function recordHistory(plan: TestPlan, state: RunState): Promise<Ha
   try {
     return await time.drive(async () => {
       await state.stage('faults', async () => refuseMissingCapabilities(plan, environment));
-      await state.stage('system up', () =>
-        startCluster(plan, {
+      await state.stage('system up', async () => {
+        using _ = plan.risksFirstStart ? undefined : environment.reuseFirstStart?.();
+        await startCluster(plan, {
           nodes: environment.nodes,
           time,
           ending: state.ending,
           starting: exits.starting,
           onError: (node, text) => state.observer.startError?.(node, text),
-        }),
-      );
+        });
+      });
       rejectUnknownProcesses(plan);
       for (const text of (await plan.system.warnings?.(environment.nodes, state.ending)) ?? [])
         state.warn(text);

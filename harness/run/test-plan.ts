@@ -70,6 +70,8 @@ export interface TestPlan {
   readonly keep: boolean;
   /** Partitions also cut clients off from the nodes of the smaller side. */
   readonly cutClients: boolean;
+  /** Faults can destroy what nodes did not sync in their first start. */
+  readonly risksFirstStart?: true;
   /** Clients hold their requests to a paused node until just before it resumes. */
   readonly waitForResume?: boolean;
   /** The first violation ends the run. */

@@ -23,6 +23,7 @@
 #include "cluster/trace.h"
 #include "cluster/vdso.h"
 #include "coverage/breakpoints.h"
+#include "initdb/reuse.h"
 #include "sandbox/mounts.h"
 #include "sandbox/sandbox.h"
 #include "support/fail.h"
@@ -241,4 +242,5 @@ void startProgram(Thread *thread) {
   changeAuxiliaryVector(thread);
   patchProgram(thread);
   setBreakpoints(thread);
+  noticeInitdb(thread);
 }
