@@ -39,29 +39,24 @@ static void nameExecutable(const Thread *thread, Executable *executable) {
   snprintf(executable->name, sizeof executable->name, "%.*s", (int)strcspn(name, "\t\n"), name);
 }
 
-/** An upgrade may overwrite a file in place. */
-static bool isSameFile(const struct stat *a, const struct stat *b) {
-  return a->st_dev == b->st_dev && a->st_ino == b->st_ino && a->st_size == b->st_size &&
-         a->st_mtim.tv_sec == b->st_mtim.tv_sec && a->st_mtim.tv_nsec == b->st_mtim.tv_nsec;
-}
-
 static Executable *knownExecutable(const struct stat *file) {
   for (Executable *known = executables; known != NULL; known = known->next)
-    if (isSameFile(&known->file, file)) return known;
+    if (isVersionOf(&known->file, file)) return known;
   return NULL;
 }
 
 static Executable *addExecutable(const struct stat *file, FunctionTable table) {
   Executable *executable = allocate(sizeof *executable);
-  *executable = (Executable){.file = *file, .table = table, .next = executables};
+  *executable = (Executable){.file = versionOf(file), .table = table, .next = executables};
   return executables = executable;
 }
 
-static Executable *executableOf(const Thread *thread) {
+static Executable *executableOf(const Thread *thread, dev_t *device) {
   char link[64], path[4096];
   struct stat file;
   snprintf(link, sizeof link, "/proc/%d/exe", thread->tid);
   if (stat(link, &file) != 0 || !readLink(link, path, sizeof path)) return NULL;
+  *device = file.st_dev;
   Executable *executable = knownExecutable(&file);
   if (executable != NULL) return executable;
   const bool interprets = isInterpreter(baseName(path));
@@ -72,13 +67,14 @@ static Executable *executableOf(const Thread *thread) {
 }
 
 /** NULL unless the library belongs to the store. */
-static Executable *libraryOf(const LoadedExecutable *loaded, int descriptor) {
+static Executable *libraryOf(const LoadedExecutable *loaded, int descriptor, dev_t *device) {
   char link[64], path[4096];
   struct stat file;
   while (loaded->earlier != NULL) loaded = loaded->earlier;
   snprintf(link, sizeof link, "/proc/self/fd/%d", descriptor);
   if (fstat(descriptor, &file) != 0 || !readLink(link, path, sizeof path)) return NULL;
   if (!isOwnLibrary(path, loaded->executable->isInterpreter)) return NULL;
+  *device = file.st_dev;
   Executable *library = knownExecutable(&file);
   if (library != NULL) return library;
   const FunctionTable table = readFunctionTable(link);
@@ -122,19 +118,23 @@ static LoadedExecutable *load(Thread *thread, LoadedExecutable loaded, u64 start
 }
 
 LoadedExecutable *loadProgram(Thread *thread) {
-  Executable *program = isOnController(thread) || isTool(thread) ? NULL : executableOf(thread);
+  dev_t device;
+  Executable *program = isOnController(thread) || isTool(thread) ? NULL : executableOf(thread, &device);
   thread->process->executable = NULL;
   if (program == NULL) return NULL;
   const u64 relocation = program->table.count == 0 ? 0 : entryPointOf(thread) - program->table.entryPoint;
-  return load(thread, (LoadedExecutable){.executable = program, .relocation = relocation, .loadedAt = now()}, 0, UINT64_MAX);
+  const LoadedExecutable loaded = {.executable = program, .device = device, .relocation = relocation, .loadedAt = now()};
+  return load(thread, loaded, 0, UINT64_MAX);
 }
 
 LoadedExecutable *loadLibrary(Thread *thread, int descriptor, u64 offset, u64 start, u64 size) {
   LoadedExecutable *earlier = thread->process->executable;
-  Executable *library = earlier == NULL ? NULL : libraryOf(earlier, descriptor);
+  dev_t device;
+  Executable *library = earlier == NULL ? NULL : libraryOf(earlier, descriptor, &device);
   u64 address;
   if (library == NULL || library->table.count == 0 || !findCodeAddress(&library->table.file, offset, &address)) return NULL;
-  const LoadedExecutable loaded = {.executable = library, .relocation = start - address, .loadedAt = now(), .earlier = earlier};
+  const LoadedExecutable loaded = {
+      .executable = library, .device = device, .relocation = start - address, .loadedAt = now(), .earlier = earlier};
   return load(thread, loaded, start, start + size);
 }
 

@@ -2,14 +2,13 @@
 #ifndef COVERAGE_EXECUTABLES_H
 #define COVERAGE_EXECUTABLES_H
 
-#include <sys/stat.h>
-
 #include "cluster/thread.h"
 #include "coverage/function-table.h"
+#include "support/posix.h"
 
 /** A program, or one of its own shared libraries. */
 typedef struct Executable {
-  struct stat file;
+  FileVersion file;
   char name[256];
   FunctionTable table;
   bool isInterpreter, hasSourceFiles;
@@ -20,6 +19,7 @@ typedef struct Executable {
 /** An executable in an address space. Child processes share it, as they inherit the breakpoints. */
 typedef struct LoadedExecutable {
   Executable *executable;
+  dev_t device; // differs between containers
   u64 relocation, loadedAt;
   int first, end;                   // the indexes of the functions that are mapped
   u64 inode;                        // of the mapping, which an overlay may number differently than the file

@@ -66,8 +66,13 @@ void catchRareCode(u64 machineSet, unsigned count) {
   pendingCatch.placesLeft = count;
 }
 
+/** Each container has its own counts. */
+static u64 placeNumber(const LoadedExecutable *loaded, int index) {
+  return (u64)loaded->device << 32 | (u64)index;
+}
+
 bool isCommonFunction(const LoadedExecutable *loaded, int index) {
-  const Place *place = findRecord(&places, (u64)loaded->executable, (u64)index);
+  const Place *place = findRecord(&places, (u64)loaded->executable, placeNumber(loaded, index));
   return place != NULL && place->isCommon;
 }
 
@@ -104,7 +109,7 @@ static bool visit(Thread *thread, Place *place, const char *kind, const char *na
 
 bool noticeEntry(Thread *thread, const Entry *entry) {
   const Executable *executable = entry->loaded->executable;
-  Place *place = ensureRecord(&places, (u64)executable, (u64)entry->index, sizeof *place);
+  Place *place = ensureRecord(&places, (u64)executable, placeNumber(entry->loaded, entry->index), sizeof *place);
   return visit(thread, place, executable->table.source, entry->function->name);
 }
 

@@ -42,7 +42,7 @@ bool runsInitdb(const Thread *thread) {
   if (name == NULL || strcmp(name, "/initdb") != 0) return false;
   // An application may have its own program of that name.
   snprintf(server, sizeof server, "/proc/%d/root%.*s/postgres", thread->tid, (int)(name - path), path);
-  return access(server, F_OK) == 0;
+  return stat(server, &(struct stat){0}) == 0;
 }
 
 /** Forks. The child has the files and rights of the invocation. */
@@ -145,9 +145,8 @@ bool readInvocation(const Thread *thread, Invocation *invocation) {
   freeStrings(arguments);
   freeStrings(variables);
 
-  // Without the device, which differs for each mount of an image.
-  const u64 version[] = {program.st_ino, (u64)program.st_size, (u64)program.st_mtim.tv_sec, (u64)program.st_mtim.tv_nsec};
-  addToKey(invocation, version, sizeof version);
+  const FileVersion version = versionOf(&program);
+  addToKey(invocation, &version, sizeof version);
   addStringsToKey(invocation, (char *[]){thread->process->machine->name, invocation->program, workingDirectory, NULL});
   addToKey(invocation, &invocation->rights, sizeof invocation->rights);
   addToKey(invocation, invocation->password, sizeof invocation->password);

@@ -45,6 +45,15 @@ int readFile(const char *path, char *to, int size) {
   return length;
 }
 
+FileVersion versionOf(const struct stat *file) {
+  return (FileVersion){file->st_ino, (uint64_t)file->st_size, (uint64_t)file->st_mtim.tv_sec, (uint64_t)file->st_mtim.tv_nsec};
+}
+
+bool isVersionOf(const FileVersion *version, const struct stat *file) {
+  const FileVersion actual = versionOf(file);
+  return memcmp(version, &actual, sizeof actual) == 0;
+}
+
 bool startsWith(const char *text, const char *start) {
   return strncmp(text, start, strlen(start)) == 0;
 }

@@ -5,6 +5,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <sys/stat.h>
 #include <sys/types.h>
 
 /** Like waitpid, but retries when the simulator's own timer interrupts it. */
@@ -22,6 +23,14 @@ void closeDescriptor(const int *descriptor);
 
 /** Reads a whole file as text. Returns -1 on failure. */
 int readFile(const char *path, char *to, int size);
+
+/** Identifies a file's content, which an upgrade may overwrite in place. It has no device, because each mount of an image has another. */
+typedef struct {
+  uint64_t inode, size, seconds, nanoseconds;
+} FileVersion;
+
+FileVersion versionOf(const struct stat *file);
+bool isVersionOf(const FileVersion *version, const struct stat *file);
 
 bool startsWith(const char *text, const char *start);
 /** Whether the path is the directory or below it. */

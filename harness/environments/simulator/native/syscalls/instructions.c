@@ -48,23 +48,18 @@ void trapCounter(const Injection *injection) {
 
 /** Caches what was found in a code segment, since the same binaries are started repeatedly. */
 typedef struct Code {
-  struct stat file;
+  FileVersion file;
   u64 offset, size;
   Patches patches;
   struct Code *next;
 } Code;
 static Code *searched;
 
-static bool isSameFile(const struct stat *a, const struct stat *b) {
-  return a->st_dev == b->st_dev && a->st_ino == b->st_ino && a->st_size == b->st_size &&
-         a->st_mtim.tv_sec == b->st_mtim.tv_sec && a->st_mtim.tv_nsec == b->st_mtim.tv_nsec;
-}
-
 static const Code *codeOf(int memory, const struct stat *file, u64 start, u64 offset, u64 size) {
   for (Code *code = searched; code != NULL; code = code->next)
-    if (code->offset == offset && code->size == size && isSameFile(&code->file, file)) return code;
+    if (code->offset == offset && code->size == size && isVersionOf(&code->file, file)) return code;
   Code *code = allocate(sizeof *code);
-  *code = (Code){.file = *file, .offset = offset, .size = size, .next = searched};
+  *code = (Code){.file = versionOf(file), .offset = offset, .size = size, .next = searched};
   unsigned char *bytes = allocate(size);
   madvise((void *)((uintptr_t)bytes & -(uintptr_t)getpagesize()), size, MADV_HUGEPAGE); // saves thousands of page faults
   const ssize_t length = pread(memory, bytes, size, (off_t)start);
