@@ -3,8 +3,11 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { describeDocker } from '../../../docker/engine.fixture.ts';
+import { simulateStore } from '../../campaigns/simulation/simulate-store.ts';
+import { stopWarmSimulators } from '../../environments/simulator/warm-simulators.ts';
+import { planConfig } from '../../plan/plan-config.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
 import { eachFaultOnce, patient } from './real-time.fixture.ts';
 import { type StoreImages, scratchDockerfile, storeImages } from './store-images.fixture.ts';
@@ -121,6 +124,38 @@ await describeDocker("a store's own image", (engine) => {
 
   const withDirectory = (directory: string, sync: string): string =>
     `image: '${images.repository}:shell', start: ({ listen }) => ['STORE_SYNC=${sync}', listen.client, '${directory}']`;
+
+  it('a warm simulator keeps nothing of the writable layer and the volumes of an earlier run', async () => {
+    // It fails if the directories exist.
+    const setUp = "setUp: ({ run }) => run(['mkdir', '/layer/mark', '/one/mark'])";
+    const fields = `image: '${images.repository}:shell', ${setUp}, start: ({ listen }) => [listen.client, '/link']`;
+    const system = join(images.path, await images.adapter('warm', fields));
+    const config = {
+      workload: 'register',
+      system,
+      environment: 'sim',
+      nodes: 1,
+      nemesis: ['power'],
+      timeLimitMs: 3_000,
+      rate: 20,
+    };
+    const run = async (seed: number, isWarm: boolean) =>
+      simulateStore({
+        plan: (await planConfig({ ...config, seed })).plan.summary,
+        out: join(images.path, 'warm'),
+        directory: images.path,
+        isWarm,
+        signal: new AbortController().signal,
+        onLine: () => {},
+      });
+    vi.stubEnv('XDG_CACHE_HOME', join(images.path, 'cache'));
+    onTestFinished(() => void vi.unstubAllEnvs());
+    onTestFinished(stopWarmSimulators);
+    await run(1, true);
+    const [warm, cold] = [await run(2, true), await run(2, false)];
+    expect(warm).toMatchObject({ wasWarm: true, exitCode: exitCodes.valid });
+    expect(warm.facts?.hash).toBe(cold.facts?.hash);
+  });
 
   it('a simulated container sees and may do the same as a real one', async () => {
     const seenIn = async (env: string) => {
