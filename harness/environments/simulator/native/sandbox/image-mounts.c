@@ -1,6 +1,7 @@
 #include "sandbox/image-mounts.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -13,6 +14,7 @@
 #include "sandbox/kernel-mounts.h"
 #include "sandbox/mounts.h"
 #include "support/fail.h"
+#include "support/file-tree.h"
 #include "support/posix.h"
 
 enum { MAX_BINDS_SIZE = 1 << 16, MAX_LAYER_PATH = 512 };
@@ -82,6 +84,15 @@ void createImageMounts(const char *image, const char *layer) {
   snprintf(link, sizeof link, "%s/mounts", layer);
   unlink(link);
   if (symlink(target, link) != 0) failCall(link);
+}
+
+// It starts no tool, which would lack the capabilities of a non-root user's namespace.
+void removeContainers(const char *root) {
+  char layers[MAX_LAYER_PATH];
+  for (; containers != NULL; containers = containers->next)
+    if (umount2(containers->root, MNT_DETACH) != 0) failCall(containers->root);
+  snprintf(layers, sizeof layers, "%s/.images", root);
+  if (!removeDirectory(AT_FDCWD, layers)) failCall(layers);
 }
 
 const Container *containerOfMounts(int descriptor) {
