@@ -276,8 +276,8 @@ export interface Membership {
    * only for the current member, never for one that a later `join` adds.
    */
   remove(node: Node, nodes: readonly Node[], signal: AbortSignal): Promise<Removal | void>;
-  /** Sends one request to remove the node, to `leader` if possible. Whatever it returns, the removal may or may not take effect. */
-  requestRemoval?(node: Node, leader: Node, signal: AbortSignal): Promise<void>;
+  /** Sends one request to remove the node, to `leader` if possible. Unless it is declined, the removal may or may not take effect. */
+  requestRemoval?(node: Node, leader: Node, signal: AbortSignal): Promise<'declined' | void>;
   /** Starts the process on an empty node as a new member, and makes it a voter. */
   join(node: Node, nodes: readonly Node[], signal: AbortSignal): Promise<void>;
   /** How long a join may delay the healing of other faults. It is then retried with twice the timeout. Default: until it times out. */

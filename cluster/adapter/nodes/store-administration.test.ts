@@ -188,6 +188,40 @@ describe('the administration of a store', () => {
     });
   });
 
+  describe('after a request to an isolated leader', () => {
+    /** n2 succeeds n1. */
+    function cutOff(functions: Partial<Store>, startAgain?: (node: Node) => Promise<void>) {
+      const { own, cluster } = administered(functions, startAgain);
+      cluster.claims = [[{ node: 'n1', term: 1 }], [{ node: 'n2', term: 2 }]];
+      const wiped: string[] = [];
+      for (const node of cluster.nodes) node.wipe = async () => void wiped.push(node.name);
+      const { nemesis } = makeFault('membership', own);
+      const ask = (value: string[]) => nemesis.invoke({ f: 'shrink-cut-off', value }, never);
+      const grow = () => nemesis.invoke({ f: 'grow', value: 'patient' }, never);
+      return { cluster, wiped, ask, grow };
+    }
+
+    it('leaves a node alone that leave has declined', async () => {
+      const { wiped, ask, grow } = cutOff({ leave: ({ name }) => (name === 'n3' ? 'declined' : undefined) });
+      expect(await ask(['n2', 'n3'])).toMatchObject({ status: 'applied', evidence: { targets: ['n2'] } });
+      expect(await grow()).toMatchObject({ status: 'applied', evidence: { voters: ['n1', 'n2', 'n3'] } });
+      expect(wiped).toEqual(['n2']);
+      expect(await ask(['n3'])).toMatchObject({ reason: 'the system refused to remove n3' });
+    });
+
+    it.each([{}, { members: () => ['n1', 'n2', 'n3'] }])(
+      'keeps the successor if leave declines to remove a leader, with %o',
+      async (functions) => {
+        let calls = 0;
+        const leave = () => (calls++ === 0 ? undefined : 'declined');
+        const { cluster, wiped, ask, grow } = cutOff({ ...functions, leave });
+        await ask(['n2']);
+        expect(await grow()).toMatchObject({ status: 'applied' });
+        expect([...wiped, ...cluster.activeFaults()]).toEqual([]);
+      },
+    );
+  });
+
   it('transfers leadership, which counts once another node is the leader', async () => {
     const { cluster, invoke } = administered({
       leads: () => true,

@@ -99,9 +99,12 @@ function membership<Connection>(store: Store<Connection>, cluster: Cluster): Mem
     async requestRemoval(node, leader, signal) {
       requested.add(node);
       doubtful.add(node);
-      await called('leave', signal, (fresh) =>
+      const answer = await called('leave', signal, (fresh) =>
         store.leave?.(cluster.viewOf(node, { firstPeer: leader }), fresh),
       );
+      if (answer !== 'declined') return undefined;
+      for (const nodes of [requested, doubtful]) nodes.delete(node);
+      return answer;
     },
     async remove(node, nodes, signal) {
       if (absences.get(node) === 'left') return undefined;
@@ -128,6 +131,11 @@ function membership<Connection>(store: Store<Connection>, cluster: Cluster): Mem
         const isListed = store.members && (await voters(others, fresh, call)).includes(node.name);
         if (refusal === undefined) {
           if (isListed) throw new EnvironmentError(`leave returned, but members still lists ${node.name}`);
+          return;
+        }
+        // It may have succeeded the isolated leader, and would then be declined forever.
+        if (isListed !== false && refusal instanceof EnvironmentError && doubtful.delete(node)) {
+          result = 'declined';
           return;
         }
         if (isListed !== false) throw refusal;

@@ -9,7 +9,7 @@
 
 import type { Node } from '../../../core/environment.ts';
 import { elapsedMs } from '../../../core/time/clock.ts';
-import { failed, reasonOf, skipped } from '../fault-context.ts';
+import { failed, reasonOf, runningLeaders, skipped } from '../fault-context.ts';
 import type { FaultOutcome } from '../nemesis.ts';
 import { actOnNodes } from '../process/act-on-nodes.ts';
 import { startProcess } from '../process/start-process.ts';
@@ -27,18 +27,21 @@ export async function grow(roster: Roster, timeoutMs: number, signal: AbortSigna
     let voters: readonly string[] = [];
     while (roster.removed.size > 0) {
       const next = await nextToReplace(roster, timeoutMs, signal);
-      await replace(roster, next, timeoutMs, signal);
+      if (!(await replace(roster, next, timeoutMs, signal))) continue;
       targets.push(...next);
       voters = await roster.votersWithin(timeoutMs, signal);
       const missing = next.filter((name) => !voters.includes(name));
       if (missing.length > 0)
         return failed(`${missing.join(', ')} joined, but did not become a voter`, { targets, voters });
-      for (const name of [...next, ...voters.filter((voter) => roster.doubtful.has(voter))]) {
-        for (const nodes of [roster.removed, roster.unconfirmed, roster.doubtful]) nodes.delete(name);
-        roster.markAsMember({ name });
-      }
+      for (const name of [...next, ...voters.filter((voter) => roster.doubtful.has(voter))])
+        roster.forget(name);
     }
-    const evidence = { targets, rejoined: targets, voters, ms: elapsedMs(timer, startedAt) };
+    const evidence = {
+      targets,
+      ...(targets.length > 0 && { rejoined: targets }),
+      voters,
+      ms: elapsedMs(timer, startedAt),
+    };
     return { status: 'applied', evidence };
   } catch (error) {
     return failed(reasonOf(error), { targets: held, ...awaitsCalm });
@@ -60,12 +63,13 @@ async function nextToReplace(
   return [...outside, ...roster.doubtful].slice(0, 1);
 }
 
+/** False if a doubtful node stays instead. */
 async function replace(
   roster: Roster,
   names: readonly string[],
   timeoutMs: number,
   signal: AbortSignal,
-): Promise<void> {
+): Promise<boolean> {
   const overlaps = roster.joinsOverlap;
   roster.joinsOverlap = false;
   // All removals are settled first, so that a joining node is told exactly who the members are.
@@ -78,11 +82,20 @@ async function replace(
     }
     // The node keeps running meanwhile, since the others may need its vote to commit the removal.
     if (votes || roster.doubtful.has(node.name)) await roster.tryRemove(node, signal);
+    if (roster.doubtful.has(node.name)) return keepLeader(roster, node, signal).then(() => false);
     await evict(roster, node, signal);
     outside.push(node);
   }
   if (overlaps) await allFinished(outside.map((node) => join(roster, node, signal)));
   else for (const node of outside) await join(roster, node, signal);
+  return true;
+}
+
+/** Some systems decline to remove their leader. A doubtful node that leads was elected without its removal. */
+async function keepLeader(roster: Roster, { name }: Node, signal: AbortSignal): Promise<void> {
+  const [leader] = await runningLeaders(roster.context, signal);
+  if (leader !== name) throw new Error(`the system refused to remove ${name}`);
+  roster.forget(name);
 }
 
 /** Leaves the node dead, and certainly not a member. */

@@ -109,6 +109,12 @@ export class Roster {
     }
   }
 
+  /** The node is certainly a member. */
+  forget(name: string): void {
+    for (const nodes of [this.removed, this.unconfirmed, this.doubtful]) nodes.delete(name);
+    this.markAsMember({ name });
+  }
+
   markAsMember({ name }: Pick<Node, 'name'>): void {
     for (const condition of ['removed', 'joining'] as const)
       this.context.nodeStates.set(name, condition, false);

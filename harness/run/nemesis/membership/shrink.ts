@@ -119,14 +119,17 @@ export async function shrinkCutOff(
   if (targets.length === 0) return skipped('no node was chosen');
   const refused = await recordIntent(context, { f: 'shrink-cut-off', targets });
   if (refused !== undefined) return refused;
-  const requests = leaving.map((node) => (late: AbortSignal) => {
+  const requests = leaving.map((node) => async (late: AbortSignal) => {
     for (const nodes of [roster.removed, roster.unconfirmed, roster.doubtful]) nodes.add(node.name);
     nodeStates.set(node.name, 'removed', true);
     roster.joining.delete(node.name);
-    return requestRemoval(node, leader, late);
+    if ((await requestRemoval(node, leader, late)) === 'declined') roster.forget(node.name);
   });
   const outcome = await cutOff.run(leader, requests, random, signal);
-  return { ...outcome, evidence: { targets, ...outcome.evidence } };
+  const asked = targets.filter((name) => roster.removed.has(name));
+  if (outcome.status === 'applied' && asked.length === 0)
+    return skipped(`the system refused to remove ${targets.join(', ')}`, outcome.evidence);
+  return { ...outcome, evidence: { targets: asked, ...outcome.evidence } };
 }
 
 async function verifyRemoval(
