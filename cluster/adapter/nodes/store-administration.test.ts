@@ -220,6 +220,21 @@ describe('the administration of a store', () => {
         expect([...wiped, ...cluster.activeFaults()]).toEqual([]);
       },
     );
+
+    it('waits for a leave that ignores its signal, which would remove the node after its rejoin', async () => {
+      let calls = 0;
+      let wipedByThen: readonly string[] | undefined;
+      const { cluster, wiped, ask, grow } = cutOff({
+        async leave() {
+          if (calls++ > 0) return;
+          await cluster.timer.sleep(10_000, never);
+          wipedByThen = [...wiped];
+        },
+      });
+      await ask(['n3']);
+      expect(await grow()).toMatchObject({ status: 'applied' });
+      expect([wipedByThen, wiped]).toEqual([[], ['n3']]);
+    });
   });
 
   it('transfers leadership, which counts once another node is the leader', async () => {

@@ -16,6 +16,9 @@ const stepMs = 60_000;
 const joinTimeoutMs = 5_000;
 /** If `leave` keeps failing for this long on a node that `members` omits, its abandoned join may never have added it. */
 const unlistedMs = 2_000;
+/** A `leave` that ignores its signal, such as a command-line tool, is assumed to give up within this time. */
+const abandonedLeaveMs = 30_000;
+const pollMs = 50;
 
 type Cluster = Pick<StoreCluster<unknown>, 'absences' | 'nodes' | 'startAgain' | 'viewOf'>;
 
@@ -71,6 +74,8 @@ function membership<Connection>(store: Store<Connection>, cluster: Cluster): Mem
   const requested = new Set<Node>();
   /** The requested nodes that an isolated leader was asked to remove. That leader may omit them until it learns of its successor. */
   const doubtful = new Set<Node>();
+  /** The calls of `leave` to an isolated leader that have not returned, and when they began. */
+  const unanswered = new Map<Node, number>();
   const voters = async (running: readonly Node[], signal: AbortSignal, call = untilAbortedCall(signal)) => {
     const present = cluster.nodes.filter((node) => !absences.has(node));
     if (store.members === undefined)
@@ -99,9 +104,14 @@ function membership<Connection>(store: Store<Connection>, cluster: Cluster): Mem
     async requestRemoval(node, leader, signal) {
       requested.add(node);
       doubtful.add(node);
-      const answer = await called('leave', signal, (fresh) =>
-        store.leave?.(cluster.viewOf(node, { firstPeer: leader }), fresh),
-      );
+      const answer = await called('leave', signal, async (fresh) => {
+        unanswered.set(node, (node.time ?? realTime).now());
+        try {
+          return await store.leave?.(cluster.viewOf(node, { firstPeer: leader }), fresh);
+        } finally {
+          unanswered.delete(node);
+        }
+      });
       if (answer !== 'declined') return undefined;
       for (const nodes of [requested, doubtful]) nodes.delete(node);
       return answer;
@@ -112,6 +122,11 @@ function membership<Connection>(store: Store<Connection>, cluster: Cluster): Mem
       // `members` may omit a node whose join was abandoned, as a learner or a member without a name.
       const mayBeUnlisted = absences.get(node) === 'rejoining' || doubtful.has(node);
       const { time = realTime } = node;
+      // Such a call could reach the next leader after the change that is meant to settle it.
+      while ([...unanswered.values()].some((since) => elapsedMs(time, since) < abandonedLeaveMs)) {
+        if (signal.aborted) throw new EnvironmentError('leave did not return in time');
+        await time.sleep(pollMs, signal);
+      }
       const startedAt = time.now();
       let result = undefined as Removal | undefined;
       await until(store, node, signal, async (fresh, call) => {
