@@ -235,6 +235,20 @@ describe('the administration of a store', () => {
       expect(await grow()).toMatchObject({ status: 'applied' });
       expect([wipedByThen, wiped]).toEqual([[], ['n3']]);
     });
+
+    it('wipes no node that only the former leader omits', async () => {
+      let isAsked = false;
+      const { wiped, ask, grow } = cutOff({
+        leave() {
+          isAsked = true;
+          throw new Error('no leader');
+        },
+        members: ({ name }) => (isAsked && name === 'n1' ? ['n1', 'n2'] : ['n1', 'n2', 'n3']),
+      });
+      await ask(['n2', 'n3']);
+      expect(await grow()).toMatchObject({ status: 'skipped' });
+      expect(wiped).toEqual([]);
+    });
   });
 
   it('transfers leadership, which counts once another node is the leader', async () => {

@@ -98,6 +98,21 @@ function membership<Connection>(store: Store<Connection>, cluster: Cluster): Mem
     if (stale !== undefined) return stale;
     throw last;
   };
+  /** The former leader may omit a doubtful node by a change that was never committed, so the members that it lists are asked too. */
+  const lists = async (node: Node, others: readonly Node[], signal: AbortSignal, call: AdapterCall) => {
+    const names = await voters(others, signal, call);
+    if (names.includes(node.name) || !doubtful.has(node)) return names.includes(node.name);
+    for (const other of others.filter(({ name }) => names.includes(name))) {
+      const ask = (fresh: AbortSignal) => store.members?.(cluster.viewOf(other), fresh);
+      const seen = await call('members', () => withFreshSignal(signal, ask)).then(
+        namesFrom,
+        (): readonly NodeName[] => [],
+      );
+      signal.throwIfAborted();
+      if (seen.includes(node.name)) return true;
+    }
+    return false;
+  };
   return {
     voters,
     joinTimeoutMs,
@@ -143,7 +158,7 @@ function membership<Connection>(store: Store<Connection>, cluster: Cluster): Mem
           result = 'declined';
           return;
         }
-        const isListed = store.members && (await voters(others, fresh, call)).includes(node.name);
+        const isListed = store.members && (await lists(node, others, fresh, call));
         if (refusal === undefined) {
           if (isListed) throw new EnvironmentError(`leave returned, but members still lists ${node.name}`);
           return;
