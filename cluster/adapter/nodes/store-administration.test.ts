@@ -249,6 +249,27 @@ describe('the administration of a store', () => {
       expect(await grow()).toMatchObject({ status: 'skipped' });
       expect(wiped).toEqual([]);
     });
+
+    it('restores the cluster if all removals took effect, and the removed nodes keep exiting', async () => {
+      const members = new Set(['n1', 'n2', 'n3']);
+      const { cluster, ask, grow } = cutOff(
+        {
+          members: () => [...members],
+          leave({ name }) {
+            if (!members.delete(name)) throw new Error('no such member');
+            Object.assign(cluster.node(name), { program: 'dead', stubborn: true });
+          },
+        },
+        (node) => {
+          members.add(node.name);
+          cluster.node(node.name).stubborn = false;
+          return node.start({ argv: [] });
+        },
+      );
+      await ask(['n2', 'n3']);
+      expect(await grow()).toMatchObject({ status: 'applied' });
+      expect(cluster.states()).toBe('running running running');
+    });
   });
 
   it('transfers leadership, which counts once another node is the leader', async () => {

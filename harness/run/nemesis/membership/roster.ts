@@ -72,8 +72,11 @@ export class Roster {
     const members = environment.nodes.filter(
       ({ name }) => !nodeStates.has(name, 'removed') || (name !== node.name && this.doubtful.has(name)),
     );
+    // A grow starts the doubtful nodes and keeps faults away from them, so one that is dead has exited because it was removed.
+    const hasLeft = (name: string) =>
+      this.doubtful.has(name) && nodeStates.has(name, 'reserved') && !nodeStates.awaitsHeal(name);
     const isHealthy = ({ name }: Node) =>
-      nodeStates.state(name) === 'running' || nodeStates.has(name, 'damaged');
+      nodeStates.state(name) === 'running' || nodeStates.has(name, 'damaged') || hasLeft(name);
     return linkRules.all().length === 0 && members.every(isHealthy);
   }
 
