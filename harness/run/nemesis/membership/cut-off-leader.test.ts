@@ -124,3 +124,17 @@ it('repeats an abandoned join beside other faults, although its node is dead', a
   administration.join = join;
   expect(await grow()).toBe('applied');
 });
+
+it.each(['the leader cannot be identified', 'its links are not in use'])(
+  'removes one node as usual if %s',
+  async (obstacle) => {
+    const { cluster, log, context, nemesis } = raftCluster(3, 1);
+    if (obstacle.includes('links')) cluster.net.unused = 'they were not using the links between them';
+    else Object.assign(context.system, { leaders: undefined });
+    expect(await nemesis.invoke({ f: 'shrink-cut-off', value: 'all' }, never)).toMatchObject({
+      status: 'applied',
+    });
+    expect(log.voters).toHaveLength(2);
+    expect([...log.asked, ...cluster.net.rules]).toEqual([]);
+  },
+);

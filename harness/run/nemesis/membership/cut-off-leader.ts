@@ -29,18 +29,21 @@ export class LeaderCutOff {
     this.#links = cutLinks(context, 'membership');
   }
 
+  /** Undefined if the nodes do not use the links that were cut, so that the leader would commit the changes. */
   async run(
     leader: Node,
     requests: readonly Request[],
     random: Random,
     signal: AbortSignal,
-  ): Promise<FaultOutcome> {
+  ): Promise<FaultOutcome | undefined> {
     const { timer, environment } = this.#context;
     const startedAt = timer.now();
     const rest = nodeNames(environment).filter((name) => name !== leader.name);
     const isolate = () => this.#links.cut(components([[leader.name], rest]), []);
     const cut = await changeNet(timer, isolate, 'the partition could not be verified on every link');
     if (cut.status !== 'applied') return this.heal().then(() => cut);
+    if (cut.evidence.unused !== undefined)
+      return this.heal().then((healed) => (healed.status === 'failed' ? healed : undefined));
     const gapMs = random.integer(maxRequestGapMs);
     await Promise.all(
       requests.map(async (request, i) => {

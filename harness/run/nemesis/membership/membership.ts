@@ -118,8 +118,11 @@ class MembershipCommands implements AdminCommands {
   }
 
   async #shrink({ f, value }: Call, random: Random, signal: AbortSignal): Promise<FaultOutcome> {
-    if (f === 'shrink-cut-off') {
-      const outcome = await shrinkCutOff(this.#roster, this.#cutOff, value, random, signal);
+    const outcome =
+      f === 'shrink-cut-off'
+        ? await shrinkCutOff(this.#roster, this.#cutOff, value, random, signal)
+        : undefined;
+    if (outcome !== undefined) {
       if (outcome.status !== 'applied' || random.next() >= comparedCutOffShare) return outcome;
       return { ...outcome, evidence: { ...outcome.evidence, ...(await this.#comparison.compare(signal)) } };
     }

@@ -93,13 +93,14 @@ export async function shrinkTwice(
   }
 }
 
+/** Undefined if this system's leader cannot be found, or cannot be cut off. */
 export async function shrinkCutOff(
   roster: Roster,
   cutOff: LeaderCutOff,
   spec: Json | undefined,
   random: Random,
   signal: AbortSignal,
-): Promise<FaultOutcome> {
+): Promise<FaultOutcome | undefined> {
   const { context } = roster;
   const { environment, nodeStates, linkRules } = context;
   const [leading] = await runningLeaders(context, signal);
@@ -109,8 +110,9 @@ export async function shrinkCutOff(
   const isCalm = linkRules.all().length === 0 && runningNodes(context).length === environment.nodes.length;
   if (roster.removed.size > 0 || !isIntact) return skipped('a node was removed, or its data is corrupted');
   if (!isCalm) return skipped('other faults are active', awaitsCalm);
-  if (leader === undefined) return skipped('no node claims to be the leader', awaitsCalm);
-  if (requestRemoval === undefined) return skipped('the system cannot send a request to its leader');
+  if (requestRemoval === undefined) return undefined;
+  if (leader === undefined)
+    return context.system.leaders && skipped('no node claims to be the leader', awaitsCalm);
   const others = random.shuffle(environment.nodes.filter((node) => node !== leader));
   const leaving = Array.isArray(spec)
     ? others.filter(({ name }) => spec.includes(name))
@@ -126,6 +128,7 @@ export async function shrinkCutOff(
     if ((await requestRemoval(node, leader, late)) === 'declined') roster.forget(node.name);
   });
   const outcome = await cutOff.run(leader, requests, random, signal);
+  if (outcome === undefined) return undefined;
   const asked = targets.filter((name) => roster.removed.has(name));
   if (outcome.status === 'applied' && asked.length === 0)
     return skipped(`the system refused to remove ${targets.join(', ')}`, outcome.evidence);
