@@ -86,3 +86,17 @@ it('does not compare while a member is down', async () => {
   await makeFault('kill', context).nemesis.invoke({ f: 'kill', value: ['n1'] }, never);
   expect(await compare()).toEqual({});
 });
+
+it.each([
+  ['dead', {}],
+  ['running', { disagreement: expect.anything() }],
+] as const)('if a member that does not answer is %s without a fault, records %o', async (state, expected) => {
+  const { cluster, seen, compare } = comparedCluster();
+  await compare();
+  seen['n3'] = () => ['n1', 'n3'];
+  seen['n1'] = () => {
+    throw new Error('connection refused');
+  };
+  cluster.node('n1').program = state;
+  expect(await compare()).toEqual(expected);
+});

@@ -45,7 +45,7 @@ export class MemberComparison {
         this.#state = 'agreed';
         return { membersAgree: true };
       }
-      if (!mayWait() || signal.aborted) return {};
+      if (!mayWait() || signal.aborted || (await this.#hasMemberExited(certain, members))) return {};
       if (ms >= agreementTimeoutMs(context)) {
         this.#state = 'disagreed';
         return { disagreement: { members, ms } };
@@ -64,6 +64,13 @@ export class MemberComparison {
       (nodeStates.state(name) === 'running' || removed.has(name));
     const hasMajority = 2 * runningNodes(context).length > environment.nodes.length;
     return hasMajority && linkRules.all().length === 0 && environment.nodes.every(isHealthy);
+  }
+
+  /** No fault knows of a crash, and the others may be unable to elect a leader without that node. */
+  async #hasMemberExited(certain: readonly string[], answers: MemberLists): Promise<boolean> {
+    const { nodes } = this.#roster.context.environment;
+    const silent = nodes.filter(({ name }) => certain.includes(name) && !(name in answers));
+    return (await Promise.all(silent.map((node) => node.state()))).includes('dead');
   }
 
   /** Leaves out the nodes that do not answer, and those that are being replaced. */
