@@ -71,6 +71,20 @@ describe('the snapshot fault', () => {
 });
 
 describe('the installation of a snapshot', () => {
+  it('never starts a node that another fault has reserved', async () => {
+    const cluster = threeLedBy('n1');
+    const context = cluster.administered();
+    const { nemesis } = makeFault('snapshot', context);
+    context.nodeStates.set('n2', 'reserved', true);
+    expect(await nemesis.invoke({ f: 'install-snapshot', value: ['n2'] }, never)).toMatchObject({
+      status: 'skipped',
+    });
+    cluster.node('n2').program = 'dead';
+    await nemesis.invoke({ f: 'settle-snapshots' }, never);
+    expect(cluster.node('n2').received).toEqual([]);
+    expect(context.nodeStates.has('n2', 'reserved')).toBe(true);
+  });
+
   function threeLedBy(leader: string): WithSnapshots {
     const cluster = new WithSnapshots(3);
     cluster.claims = [[{ node: leader, term: 1 }]];

@@ -186,6 +186,8 @@ class SnapshotCommands implements AdminCommands {
     this.#stopped = node;
     const kill = { action: 'kill', act: () => node.signal('SIGKILL') } as const;
     const { seen, ...killed } = await actOnNodes(this.#context, [node], kill, signal);
+    // Another fault holds the node, and may be about to wipe it.
+    if (killed.status === 'skipped') this.#stopped = undefined;
     if (killed.status !== 'applied') return { ...killed, evidence: { targets, stopped: seen } };
     await this.#context.timer.sleep(DOWN_MS, signal);
     this.#context.nodeStates.set(node.name, 'reserved', true);
