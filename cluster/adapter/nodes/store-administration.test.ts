@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import type { Call } from '../../../checkers/history/operation.ts';
 import type { Node } from '../../../harness/core/environment.ts';
 import { roleTraitsOf } from '../../../harness/core/system-roles.ts';
 import type { FaultContext } from '../../../harness/run/nemesis/fault-context.ts';
@@ -197,7 +198,7 @@ describe('the administration of a store', () => {
       for (const node of cluster.nodes) node.wipe = async () => void wiped.push(node.name);
       const { nemesis } = makeFault('membership', own);
       const ask = (value: string[]) => nemesis.invoke({ f: 'shrink-cut-off', value }, never);
-      const grow = () => nemesis.invoke({ f: 'grow', value: 'patient' }, never);
+      const grow = (call: Call = { f: 'grow', value: 'patient' }) => nemesis.invoke(call, never);
       return { cluster, wiped, ask, grow };
     }
 
@@ -216,7 +217,7 @@ describe('the administration of a store', () => {
         const leave = () => (calls++ === 0 ? undefined : 'declined');
         const { cluster, wiped, ask, grow } = cutOff({ ...functions, leave });
         await ask(['n2']);
-        expect(await grow()).toMatchObject({ status: 'applied' });
+        expect(await grow()).toMatchObject({ status: 'applied', evidence: { voters: ['n1', 'n2', 'n3'] } });
         expect([...wiped, ...cluster.activeFaults()]).toEqual([]);
       },
     );
@@ -246,7 +247,7 @@ describe('the administration of a store', () => {
         members: ({ name }) => (isAsked && name === 'n1' ? ['n1', 'n2'] : ['n1', 'n2', 'n3']),
       });
       await ask(['n2', 'n3']);
-      expect(await grow()).toMatchObject({ status: 'skipped' });
+      expect(await grow({ f: 'grow' })).toMatchObject({ status: 'skipped' });
       expect(wiped).toEqual([]);
     });
 

@@ -27,9 +27,10 @@ export async function grow(roster: Roster, timeoutMs: number, signal: AbortSigna
     let voters: readonly string[] = [];
     while (roster.removed.size > 0) {
       const next = await nextToReplace(roster, timeoutMs, signal);
-      if (!(await replace(roster, next, timeoutMs, signal))) continue;
-      targets.push(...next);
+      const isReplaced = await replace(roster, next, timeoutMs, signal);
       voters = await roster.votersWithin(timeoutMs, signal);
+      if (!isReplaced) continue;
+      targets.push(...next);
       const missing = next.filter((name) => !voters.includes(name));
       if (missing.length > 0)
         return failed(`${missing.join(', ')} joined, but did not become a voter`, { targets, voters });
