@@ -138,3 +138,21 @@ it.each(['the leader cannot be identified', 'its links are not in use'])(
     expect([...log.asked, ...cluster.net.rules]).toEqual([]);
   },
 );
+
+it('lets a grow that has timed out finish its step before the next one begins', async () => {
+  const { cluster, context, nemesis } = raftCluster(3, 1);
+  const { administration } = context.system;
+  const join = administration.join.bind(administration);
+  const steps: string[] = [];
+  administration.join = async (...args) => {
+    const isFirst = steps.push('begin') === 1;
+    if (isFirst) await cluster.timer.sleep(48_000, never);
+    steps.push('end');
+    if (isFirst) throw new Error('aborted');
+    await join(...args);
+  };
+  await nemesis.invoke({ f: 'shrink', value: ['n2'] }, never);
+  expect(await nemesis.invoke({ f: 'grow' }, never)).toMatchObject({ reason: 'timed out after 45 s' });
+  expect(await nemesis.invoke({ f: 'grow' }, never)).toMatchObject({ status: 'applied' });
+  expect(steps).toEqual(['begin', 'end', 'begin', 'end']);
+});

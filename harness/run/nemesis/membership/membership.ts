@@ -21,6 +21,8 @@ const SHRINK_TIMEOUT_MS = 15_000;
 /** Includes the time that a joining node needs to catch up. */
 const GROW_TIMEOUT_MS = 45_000;
 const LAST_ERROR_MS = 500;
+/** A change that has timed out may still be killing or wiping a node. */
+const LAST_STEP_MS = 10_000;
 /** After the other cut-offs, faults that are due strike at once, while the old leader may still be elected again. */
 const comparedCutOffShare = 3 / 4;
 
@@ -86,6 +88,8 @@ class MembershipCommands implements AdminCommands {
   readonly #comparison: MemberComparison;
   /** The time limit of a grow while other faults may be waiting for their heal. */
   #growTimeoutMs: number;
+  /** The latest change, if it has outlived its call. */
+  #abandoned: Promise<FaultOutcome> | undefined;
 
   constructor(context: FaultContext, administration: Membership) {
     this.#growTimeoutMs = administration.joinTimeoutMs ?? GROW_TIMEOUT_MS;
@@ -94,12 +98,14 @@ class MembershipCommands implements AdminCommands {
     this.#comparison = new MemberComparison(this.#roster);
   }
 
-  inject(call: Call, random: Random, signal: AbortSignal, release?: () => void): Promise<FaultOutcome> {
+  async inject(call: Call, random: Random, signal: AbortSignal, release?: () => void): Promise<FaultOutcome> {
+    await this.#awaitAbandoned(signal);
     this.#roster.release = release;
     return this.#afterComparison(signal, () => this.#shrink(call, random, signal));
   }
 
-  settle(signal: AbortSignal, { value }: Call, release?: () => void): Promise<FaultOutcome> {
+  async settle(signal: AbortSignal, { value }: Call, release?: () => void): Promise<FaultOutcome> {
+    await this.#awaitAbandoned(signal);
     this.#roster.release = release;
     return this.#afterComparison(signal, () => this.#grow(value === 'patient', signal));
   }
@@ -107,7 +113,15 @@ class MembershipCommands implements AdminCommands {
   async restore(): Promise<FaultOutcome> {
     const healed = await this.#cutOff.heal();
     if (healed.status === 'failed') return healed;
+    await this.#awaitAbandoned();
     return this.#withTimeout(GROW_TIMEOUT_MS, (late) => grow(this.#roster, electionMs, late));
+  }
+
+  async #awaitAbandoned(signal?: AbortSignal): Promise<void> {
+    const abandoned = this.#abandoned;
+    this.#abandoned = undefined;
+    if (abandoned !== undefined)
+      await withTimeout(this.#roster.context.timer, LAST_STEP_MS, () => abandoned, signal);
   }
 
   /** A change would overwrite a wrong configuration, and so hide it. */
@@ -165,6 +179,7 @@ class MembershipCommands implements AdminCommands {
     if (outcome !== undefined) return outcome;
     // The abort makes `act` finish with its last error, which explains the timeout.
     const last = await withTimeout(timer, LAST_ERROR_MS, async () => ({ outcome: await acting }));
+    if (last === undefined) this.#abandoned = acting;
     const reason = last?.outcome?.reason;
     return failed(
       `timed out after ${timeoutMs / 1000} s${reason === undefined ? '' : `: ${reason}`}`,
