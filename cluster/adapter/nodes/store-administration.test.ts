@@ -26,7 +26,10 @@ function administered(functions: Partial<Store>, startAgain = (node: Node) => no
     {
       absences: new Map(),
       nodes: environment.nodes,
-      viewOf: ({ name }: Node) => ({ name }) as StoreNode,
+      viewOf({ name }, { firstPeer } = {}) {
+        const peers = [firstPeer ?? [], environment.nodes].flat().filter((peer) => peer.name !== name);
+        return { name, peers } as unknown as StoreNode;
+      },
       startAgain,
     },
     async (nodes, signal) => (await system.leaders?.(nodes, signal)) ?? [],
@@ -235,6 +238,23 @@ describe('the administration of a store', () => {
       await ask(['n3']);
       expect(await grow()).toMatchObject({ status: 'applied' });
       expect([wipedByThen, wiped]).toEqual([[], ['n3']]);
+    });
+
+    it('does not let members ask a peer first that may have been removed', async () => {
+      let members = ['n1', 'n2', 'n3'];
+      const { ask, grow } = cutOff(
+        {
+          leave: () => void (members = ['n1', 'n3']),
+          // n2 never learns of its removal.
+          members: ({ peers }) => (peers[0]?.name === 'n2' ? ['n1', 'n2', 'n3'] : members),
+        },
+        (node) => {
+          members = ['n1', 'n2', 'n3'];
+          return node.start({ argv: [] });
+        },
+      );
+      await ask(['n2']);
+      expect(await grow()).toMatchObject({ status: 'applied', evidence: { membersAgree: true } });
     });
 
     it('wipes no node that only the former leader omits', async () => {

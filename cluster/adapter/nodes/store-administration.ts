@@ -32,13 +32,6 @@ export function storeAdministration<Connection>(
   return {
     administration: {
       ...(store.leave && membership(store, cluster)),
-      ...(store.leave &&
-        store.members && {
-          membersSeenBy: async (node, signal) =>
-            namesFrom(
-              await called('members', signal, (fresh) => store.members?.(cluster.viewOf(node), fresh)),
-            ),
-        }),
       ...(store.transferLeadership && {
         async handOver(to, nodes, signal) {
           const leading = async () => ((await leaders?.(nodes, signal)) ?? []).map(({ node }) => node);
@@ -76,6 +69,13 @@ function membership<Connection>(store: Store<Connection>, cluster: Cluster): Mem
   const doubtful = new Set<Node>();
   /** The calls of `leave` to an isolated leader that have not returned, and when they began. */
   const unanswered = new Map<Node, number>();
+  /** A `members` that asks the peers should not begin with one that may have been removed without learning of it. */
+  const membersOf = (node: Node, signal: AbortSignal) => {
+    const firstPeer = cluster.nodes.find(
+      (each) => each !== node && !absences.has(each) && !requested.has(each),
+    );
+    return store.members?.(cluster.viewOf(node, firstPeer && { firstPeer }), signal);
+  };
   const voters = async (running: readonly Node[], signal: AbortSignal, call = untilAbortedCall(signal)) => {
     const present = cluster.nodes.filter((node) => !absences.has(node));
     if (store.members === undefined)
@@ -85,7 +85,7 @@ function membership<Connection>(store: Store<Connection>, cluster: Cluster): Mem
     // A node that is being removed may never learn of later changes.
     for (const node of running.filter((each) => present.includes(each) && !requested.has(each))) {
       try {
-        const ask = (fresh: AbortSignal) => store.members?.(cluster.viewOf(node), fresh);
+        const ask = (fresh: AbortSignal) => membersOf(node, fresh);
         const names = namesFrom(await call('members', () => withFreshSignal(signal, ask)));
         if (names.includes(node.name)) return names;
         // A node that has just joined may not have received the change that added it.
@@ -103,7 +103,7 @@ function membership<Connection>(store: Store<Connection>, cluster: Cluster): Mem
     const names = await voters(others, signal, call);
     if (names.includes(node.name) || !doubtful.has(node)) return names.includes(node.name);
     for (const other of others.filter(({ name }) => names.includes(name))) {
-      const ask = (fresh: AbortSignal) => store.members?.(cluster.viewOf(other), fresh);
+      const ask = (fresh: AbortSignal) => membersOf(other, fresh);
       const seen = await call('members', () => withFreshSignal(signal, ask)).then(
         namesFrom,
         (): readonly NodeName[] => [],
@@ -115,6 +115,10 @@ function membership<Connection>(store: Store<Connection>, cluster: Cluster): Mem
   };
   return {
     voters,
+    ...(store.members && {
+      membersSeenBy: async (node, signal) =>
+        namesFrom(await called('members', signal, (fresh) => membersOf(node, fresh))),
+    }),
     joinTimeoutMs,
     async requestRemoval(node, leader, signal) {
       requested.add(node);
