@@ -26,7 +26,7 @@ const errorShape = v.object({ error: v.object({ code: v.string(), message: v.str
 /** `startNewNode` starts the program on an empty node that has never voted, and resolves when it is ready. */
 export function registerAdministration(
   startNewNode: (node: Node, nodes: readonly Node[], signal: AbortSignal) => Promise<void>,
-): Required<Omit<Administration, 'joinTimeoutMs'>> {
+): Required<Omit<Administration, 'joinTimeoutMs' | 'membersSeenBy'>> {
   return {
     voters,
     async remove(node, nodes, signal) {

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Administration, Snapshots } from '../../../core/system.ts';
+import { roleTraitsOf } from '../../../core/system-roles.ts';
 import type { FaultContext } from '../fault-context.ts';
 import { makeFault } from '../registry.ts';
 import { FakeCluster, never } from '../testdata/fake-cluster.ts';
@@ -142,7 +143,7 @@ describe('the installation of a snapshot', () => {
 it('other faults may strike while the snapshots are taken, but cannot start the lagging node', async () => {
   const cluster = new WithSnapshots(3);
   const context = cluster.administered();
-  const snapshots = context.system.administration?.snapshots as Snapshots;
+  const snapshots = roleTraitsOf(context.system).administration?.snapshots as Snapshots;
   const take = snapshots.take.bind(snapshots);
   let finish = () => {};
   const finished = new Promise<void>((resolve) => (finish = resolve));

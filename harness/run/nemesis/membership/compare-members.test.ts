@@ -3,7 +3,7 @@ import { budget } from '../../../../checkers/checker.ts';
 import { History } from '../../../../checkers/history/history.ts';
 import type { Membership } from '../../../core/system.ts';
 import { invariantChecker } from '../../status/invariant-checker.ts';
-import type { FaultContext } from '../fault-context.ts';
+import type { Details, FaultContext } from '../fault-context.ts';
 import { makeFault } from '../registry.ts';
 import { FakeCluster, never } from '../testdata/fake-cluster.ts';
 
@@ -26,7 +26,7 @@ function comparedCluster(overrides: Partial<FaultContext> = {}) {
   return { cluster, context, seen, compare };
 }
 
-function check(evidence: object, allow: string[] = []) {
+function check(evidence: Details, allow: string[] = []) {
   const history = History.of([
     { process: 'nemesis', f: 'grow', time: 0, type: 'invoke' },
     { process: 'nemesis', f: 'grow', time: 1, type: 'info', value: { status: 'skipped', evidence } },

@@ -78,8 +78,9 @@ export class MemberComparison {
     const { context, administration, removed, doubtful } = this.#roster;
     const asked = runningNodes(context).filter(({ name }) => !removed.has(name) || doubtful.has(name));
     const answers = asked.map(async (node) => {
-      const ask = async (late: AbortSignal) => administration.membersSeenBy?.(node, late);
-      const names = await withTimeout(context.timer, requestMs, ask, signal).catch(() => undefined);
+      const ask = async (late: AbortSignal) => ({ names: await administration.membersSeenBy?.(node, late) });
+      const { names } =
+        (await withTimeout(context.timer, requestMs, ask, signal).catch(() => undefined)) ?? {};
       return names === undefined ? [] : [[node.name, names.toSorted()] as const];
     });
     return Object.fromEntries((await Promise.all(answers)).flat());
