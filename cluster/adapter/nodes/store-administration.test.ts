@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import type { Call } from '../../../checkers/history/operation.ts';
 import type { Node } from '../../../harness/core/environment.ts';
 import { roleTraitsOf } from '../../../harness/core/system-roles.ts';
 import type { FaultContext } from '../../../harness/run/nemesis/fault-context.ts';
@@ -25,7 +26,10 @@ function administered(functions: Partial<Store>, startAgain = (node: Node) => no
     {
       absences: new Map(),
       nodes: environment.nodes,
-      viewOf: ({ name }: Node) => ({ name }) as StoreNode,
+      viewOf({ name }, { firstPeer } = {}) {
+        const peers = [firstPeer ?? [], environment.nodes].flat().filter((peer) => peer.name !== name);
+        return { name, peers } as unknown as StoreNode;
+      },
       startAgain,
     },
     async (nodes, signal) => (await system.leaders?.(nodes, signal)) ?? [],
@@ -185,6 +189,107 @@ describe('the administration of a store', () => {
     it('assumes that it was never added if leave keeps failing in a healthy cluster', async () => {
       const { grow } = await abandoned();
       expect(await grow()).toMatchObject({ status: 'applied' });
+    });
+  });
+
+  describe('after a request to an isolated leader', () => {
+    /** n2 succeeds n1. */
+    function cutOff(functions: Partial<Store>, startAgain?: (node: Node) => Promise<void>) {
+      const { own, cluster } = administered(functions, startAgain);
+      cluster.claims = [[{ node: 'n1', term: 1 }], [{ node: 'n2', term: 2 }]];
+      const wiped: string[] = [];
+      for (const node of cluster.nodes) node.wipe = async () => void wiped.push(node.name);
+      const { nemesis } = makeFault('membership', own);
+      const ask = (value: string[]) => nemesis.invoke({ f: 'shrink-cut-off', value }, never);
+      const grow = (call: Call = { f: 'grow', value: 'patient' }) => nemesis.invoke(call, never);
+      return { cluster, wiped, ask, grow };
+    }
+
+    it('leaves a node alone that leave has declined', async () => {
+      const { wiped, ask, grow } = cutOff({ leave: ({ name }) => (name === 'n3' ? 'declined' : undefined) });
+      expect(await ask(['n2', 'n3'])).toMatchObject({ status: 'applied', evidence: { targets: ['n2'] } });
+      expect(await grow()).toMatchObject({ status: 'applied', evidence: { voters: ['n1', 'n2', 'n3'] } });
+      expect(wiped).toEqual(['n2']);
+      expect(await ask(['n3'])).toMatchObject({ reason: 'the system refused to remove n3' });
+    });
+
+    it.each([{}, { members: () => ['n1', 'n2', 'n3'] }])(
+      'keeps the successor if leave declines to remove a leader, with %o',
+      async (functions) => {
+        let calls = 0;
+        const leave = () => (calls++ === 0 ? undefined : 'declined');
+        const { cluster, wiped, ask, grow } = cutOff({ ...functions, leave });
+        await ask(['n2']);
+        expect(await grow()).toMatchObject({ status: 'applied', evidence: { voters: ['n1', 'n2', 'n3'] } });
+        expect([...wiped, ...cluster.activeFaults()]).toEqual([]);
+      },
+    );
+
+    it('waits for a leave that ignores its signal, which would remove the node after its rejoin', async () => {
+      let calls = 0;
+      let wipedByThen: readonly string[] | undefined;
+      const { cluster, wiped, ask, grow } = cutOff({
+        async leave() {
+          if (calls++ > 0) return;
+          await cluster.timer.sleep(10_000, never);
+          wipedByThen = [...wiped];
+        },
+      });
+      await ask(['n3']);
+      expect(await grow()).toMatchObject({ status: 'applied' });
+      expect([wipedByThen, wiped]).toEqual([[], ['n3']]);
+    });
+
+    it('does not let members ask a peer first that may have been removed', async () => {
+      let members = ['n1', 'n2', 'n3'];
+      const { ask, grow } = cutOff(
+        {
+          leave: () => void (members = ['n1', 'n3']),
+          // n2 never learns of its removal.
+          members: ({ peers }) => (peers[0]?.name === 'n2' ? ['n1', 'n2', 'n3'] : members),
+        },
+        (node) => {
+          members = ['n1', 'n2', 'n3'];
+          return node.start({ argv: [] });
+        },
+      );
+      await ask(['n2']);
+      expect(await grow()).toMatchObject({ status: 'applied', evidence: { membersAgree: true } });
+    });
+
+    it('wipes no node that only the former leader omits', async () => {
+      let isAsked = false;
+      const { wiped, ask, grow } = cutOff({
+        leave() {
+          isAsked = true;
+          throw new Error('no leader');
+        },
+        members: ({ name }) => (isAsked && name === 'n1' ? ['n1', 'n2'] : ['n1', 'n2', 'n3']),
+      });
+      await ask(['n2', 'n3']);
+      expect(await grow({ f: 'grow' })).toMatchObject({ status: 'skipped' });
+      expect(wiped).toEqual([]);
+    });
+
+    it('restores the cluster if all removals took effect, and the removed nodes keep exiting', async () => {
+      const members = new Set(['n1', 'n2', 'n3']);
+      const { cluster, ask, grow } = cutOff(
+        {
+          members: () => [...members],
+          leave({ name }) {
+            if (!members.delete(name)) throw new Error('no such member');
+            Object.assign(cluster.node(name), { program: 'dead', stubborn: true });
+          },
+        },
+        (node) => {
+          members.add(node.name);
+          cluster.node(node.name).stubborn = false;
+          return node.start({ argv: [] });
+        },
+      );
+      await ask(['n2', 'n3']);
+      expect(await grow()).toMatchObject({ status: 'applied' });
+      expect(cluster.states()).toBe('running running running');
     });
   });
 

@@ -16,6 +16,9 @@ const stepMs = 60_000;
 const joinTimeoutMs = 5_000;
 /** If `leave` keeps failing for this long on a node that `members` omits, its abandoned join may never have added it. */
 const unlistedMs = 2_000;
+/** A `leave` that ignores its signal, such as a command-line tool, is assumed to give up within this time. */
+const abandonedLeaveMs = 30_000;
+const pollMs = 50;
 
 type Cluster = Pick<StoreCluster<unknown>, 'absences' | 'nodes' | 'startAgain' | 'viewOf'>;
 
@@ -29,13 +32,6 @@ export function storeAdministration<Connection>(
   return {
     administration: {
       ...(store.leave && membership(store, cluster)),
-      ...(store.leave &&
-        store.members && {
-          membersSeenBy: async (node, signal) =>
-            namesFrom(
-              await called('members', signal, (fresh) => store.members?.(cluster.viewOf(node), fresh)),
-            ),
-        }),
       ...(store.transferLeadership && {
         async handOver(to, nodes, signal) {
           const leading = async () => ((await leaders?.(nodes, signal)) ?? []).map(({ node }) => node);
@@ -71,6 +67,15 @@ function membership<Connection>(store: Store<Connection>, cluster: Cluster): Mem
   const requested = new Set<Node>();
   /** The requested nodes that an isolated leader was asked to remove. That leader may omit them until it learns of its successor. */
   const doubtful = new Set<Node>();
+  /** The calls of `leave` to an isolated leader that have not returned, and when they began. */
+  const unanswered = new Map<Node, number>();
+  /** A `members` that asks the peers should not begin with one that may have been removed without learning of it. */
+  const membersOf = (node: Node, signal: AbortSignal) => {
+    const firstPeer = cluster.nodes.find(
+      (each) => each !== node && !absences.has(each) && !requested.has(each),
+    );
+    return store.members?.(cluster.viewOf(node, firstPeer && { firstPeer }), signal);
+  };
   const voters = async (running: readonly Node[], signal: AbortSignal, call = untilAbortedCall(signal)) => {
     const present = cluster.nodes.filter((node) => !absences.has(node));
     if (store.members === undefined)
@@ -80,7 +85,7 @@ function membership<Connection>(store: Store<Connection>, cluster: Cluster): Mem
     // A node that is being removed may never learn of later changes.
     for (const node of running.filter((each) => present.includes(each) && !requested.has(each))) {
       try {
-        const ask = (fresh: AbortSignal) => store.members?.(cluster.viewOf(node), fresh);
+        const ask = (fresh: AbortSignal) => membersOf(node, fresh);
         const names = namesFrom(await call('members', () => withFreshSignal(signal, ask)));
         if (names.includes(node.name)) return names;
         // A node that has just joined may not have received the change that added it.
@@ -93,15 +98,42 @@ function membership<Connection>(store: Store<Connection>, cluster: Cluster): Mem
     if (stale !== undefined) return stale;
     throw last;
   };
+  /** The former leader may omit a doubtful node by a change that was never committed, so the members that it lists are asked too. */
+  const lists = async (node: Node, others: readonly Node[], signal: AbortSignal, call: AdapterCall) => {
+    const names = await voters(others, signal, call);
+    if (names.includes(node.name) || !doubtful.has(node)) return names.includes(node.name);
+    for (const other of others.filter(({ name }) => names.includes(name))) {
+      const ask = (fresh: AbortSignal) => membersOf(other, fresh);
+      const seen = await call('members', () => withFreshSignal(signal, ask)).then(
+        namesFrom,
+        (): readonly NodeName[] => [],
+      );
+      signal.throwIfAborted();
+      if (seen.includes(node.name)) return true;
+    }
+    return false;
+  };
   return {
     voters,
+    ...(store.members && {
+      membersSeenBy: async (node, signal) =>
+        namesFrom(await called('members', signal, (fresh) => membersOf(node, fresh))),
+    }),
     joinTimeoutMs,
     async requestRemoval(node, leader, signal) {
       requested.add(node);
       doubtful.add(node);
-      await called('leave', signal, (fresh) =>
-        store.leave?.(cluster.viewOf(node, { firstPeer: leader }), fresh),
-      );
+      const answer = await called('leave', signal, async (fresh) => {
+        unanswered.set(node, (node.time ?? realTime).now());
+        try {
+          return await store.leave?.(cluster.viewOf(node, { firstPeer: leader }), fresh);
+        } finally {
+          unanswered.delete(node);
+        }
+      });
+      if (answer !== 'declined') return undefined;
+      for (const nodes of [requested, doubtful]) nodes.delete(node);
+      return answer;
     },
     async remove(node, nodes, signal) {
       if (absences.get(node) === 'left') return undefined;
@@ -109,6 +141,11 @@ function membership<Connection>(store: Store<Connection>, cluster: Cluster): Mem
       // `members` may omit a node whose join was abandoned, as a learner or a member without a name.
       const mayBeUnlisted = absences.get(node) === 'rejoining' || doubtful.has(node);
       const { time = realTime } = node;
+      // Such a call could reach the next leader after the change that is meant to settle it.
+      while ([...unanswered.values()].some((since) => elapsedMs(time, since) < abandonedLeaveMs)) {
+        if (signal.aborted) throw new EnvironmentError('leave did not return in time');
+        await time.sleep(pollMs, signal);
+      }
       const startedAt = time.now();
       let result = undefined as Removal | undefined;
       await until(store, node, signal, async (fresh, call) => {
@@ -125,9 +162,14 @@ function membership<Connection>(store: Store<Connection>, cluster: Cluster): Mem
           result = 'declined';
           return;
         }
-        const isListed = store.members && (await voters(others, fresh, call)).includes(node.name);
+        const isListed = store.members && (await lists(node, others, fresh, call));
         if (refusal === undefined) {
           if (isListed) throw new EnvironmentError(`leave returned, but members still lists ${node.name}`);
+          return;
+        }
+        // It may have succeeded the isolated leader, and would then be declined forever.
+        if (isListed !== false && refusal instanceof EnvironmentError && doubtful.delete(node)) {
+          result = 'declined';
           return;
         }
         if (isListed !== false) throw refusal;

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Administration, Snapshots } from '../../../core/system.ts';
+import { roleTraitsOf } from '../../../core/system-roles.ts';
 import type { FaultContext } from '../fault-context.ts';
 import { makeFault } from '../registry.ts';
 import { FakeCluster, never } from '../testdata/fake-cluster.ts';
@@ -71,6 +72,20 @@ describe('the snapshot fault', () => {
 });
 
 describe('the installation of a snapshot', () => {
+  it('never starts a node that another fault has reserved', async () => {
+    const cluster = threeLedBy('n1');
+    const context = cluster.administered();
+    const { nemesis } = makeFault('snapshot', context);
+    context.nodeStates.set('n2', 'reserved', true);
+    expect(await nemesis.invoke({ f: 'install-snapshot', value: ['n2'] }, never)).toMatchObject({
+      status: 'skipped',
+    });
+    cluster.node('n2').program = 'dead';
+    await nemesis.invoke({ f: 'settle-snapshots' }, never);
+    expect(cluster.node('n2').received).toEqual([]);
+    expect(context.nodeStates.has('n2', 'reserved')).toBe(true);
+  });
+
   function threeLedBy(leader: string): WithSnapshots {
     const cluster = new WithSnapshots(3);
     cluster.claims = [[{ node: leader, term: 1 }]];
@@ -128,7 +143,7 @@ describe('the installation of a snapshot', () => {
 it('other faults may strike while the snapshots are taken, but cannot start the lagging node', async () => {
   const cluster = new WithSnapshots(3);
   const context = cluster.administered();
-  const snapshots = context.system.administration?.snapshots as Snapshots;
+  const snapshots = roleTraitsOf(context.system).administration?.snapshots as Snapshots;
   const take = snapshots.take.bind(snapshots);
   let finish = () => {};
   const finished = new Promise<void>((resolve) => (finish = resolve));

@@ -3,7 +3,7 @@ import { budget } from '../../../../checkers/checker.ts';
 import { History } from '../../../../checkers/history/history.ts';
 import type { Membership } from '../../../core/system.ts';
 import { invariantChecker } from '../../status/invariant-checker.ts';
-import type { FaultContext } from '../fault-context.ts';
+import type { Details, FaultContext } from '../fault-context.ts';
 import { makeFault } from '../registry.ts';
 import { FakeCluster, never } from '../testdata/fake-cluster.ts';
 
@@ -26,7 +26,7 @@ function comparedCluster(overrides: Partial<FaultContext> = {}) {
   return { cluster, context, seen, compare };
 }
 
-function check(evidence: object, allow: string[] = []) {
+function check(evidence: Details, allow: string[] = []) {
   const history = History.of([
     { process: 'nemesis', f: 'grow', time: 0, type: 'invoke' },
     { process: 'nemesis', f: 'grow', time: 1, type: 'info', value: { status: 'skipped', evidence } },
@@ -85,4 +85,18 @@ it('does not compare while a member is down', async () => {
   seen['n3'] = () => [];
   await makeFault('kill', context).nemesis.invoke({ f: 'kill', value: ['n1'] }, never);
   expect(await compare()).toEqual({});
+});
+
+it.each([
+  ['dead', {}],
+  ['running', { disagreement: expect.anything() }],
+] as const)('if a member that does not answer is %s without a fault, records %o', async (state, expected) => {
+  const { cluster, seen, compare } = comparedCluster();
+  await compare();
+  seen['n3'] = () => ['n1', 'n3'];
+  seen['n1'] = () => {
+    throw new Error('connection refused');
+  };
+  cluster.node('n1').program = state;
+  expect(await compare()).toEqual(expected);
 });

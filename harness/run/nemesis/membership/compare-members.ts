@@ -45,7 +45,7 @@ export class MemberComparison {
         this.#state = 'agreed';
         return { membersAgree: true };
       }
-      if (!mayWait() || signal.aborted) return {};
+      if (!mayWait() || signal.aborted || (await this.#hasMemberExited(certain, members))) return {};
       if (ms >= agreementTimeoutMs(context)) {
         this.#state = 'disagreed';
         return { disagreement: { members, ms } };
@@ -66,13 +66,21 @@ export class MemberComparison {
     return hasMajority && linkRules.all().length === 0 && environment.nodes.every(isHealthy);
   }
 
+  /** No fault knows of a crash, and the others may be unable to elect a leader without that node. */
+  async #hasMemberExited(certain: readonly string[], answers: MemberLists): Promise<boolean> {
+    const { nodes } = this.#roster.context.environment;
+    const silent = nodes.filter(({ name }) => certain.includes(name) && !(name in answers));
+    return (await Promise.all(silent.map((node) => node.state()))).includes('dead');
+  }
+
   /** Leaves out the nodes that do not answer, and those that are being replaced. */
   async #ask(signal: AbortSignal): Promise<MemberLists> {
     const { context, administration, removed, doubtful } = this.#roster;
     const asked = runningNodes(context).filter(({ name }) => !removed.has(name) || doubtful.has(name));
     const answers = asked.map(async (node) => {
-      const ask = async (late: AbortSignal) => administration.membersSeenBy?.(node, late);
-      const names = await withTimeout(context.timer, requestMs, ask, signal).catch(() => undefined);
+      const ask = async (late: AbortSignal) => ({ names: await administration.membersSeenBy?.(node, late) });
+      const { names } =
+        (await withTimeout(context.timer, requestMs, ask, signal).catch(() => undefined)) ?? {};
       return names === undefined ? [] : [[node.name, names.toSorted()] as const];
     });
     return Object.fromEntries((await Promise.all(answers)).flat());

@@ -124,3 +124,35 @@ it('repeats an abandoned join beside other faults, although its node is dead', a
   administration.join = join;
   expect(await grow()).toBe('applied');
 });
+
+it.each(['the leader cannot be identified', 'its links are not in use'])(
+  'removes one node as usual if %s',
+  async (obstacle) => {
+    const { cluster, log, context, nemesis } = raftCluster(3, 1);
+    if (obstacle.includes('links')) cluster.net.unused = 'they were not using the links between them';
+    else Object.assign(context.system, { leaders: undefined });
+    expect(await nemesis.invoke({ f: 'shrink-cut-off', value: 'all' }, never)).toMatchObject({
+      status: 'applied',
+    });
+    expect(log.voters).toHaveLength(2);
+    expect([...log.asked, ...cluster.net.rules]).toEqual([]);
+  },
+);
+
+it('lets a grow that has timed out finish its step before the next one begins', async () => {
+  const { cluster, context, nemesis } = raftCluster(3, 1);
+  const { administration } = context.system;
+  const join = administration.join.bind(administration);
+  const steps: string[] = [];
+  administration.join = async (...args) => {
+    const isFirst = steps.push('begin') === 1;
+    if (isFirst) await cluster.timer.sleep(48_000, never);
+    steps.push('end');
+    if (isFirst) throw new Error('aborted');
+    await join(...args);
+  };
+  await nemesis.invoke({ f: 'shrink', value: ['n2'] }, never);
+  expect(await nemesis.invoke({ f: 'grow' }, never)).toMatchObject({ reason: 'timed out after 45 s' });
+  expect(await nemesis.invoke({ f: 'grow' }, never)).toMatchObject({ status: 'applied' });
+  expect(steps).toEqual(['begin', 'end', 'begin', 'end']);
+});
