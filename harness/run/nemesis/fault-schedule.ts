@@ -198,8 +198,10 @@ function awaitsCalm(event: Op): boolean {
   return evidenceOf(event)['awaitsCalm'] === true;
 }
 
-function mustWait({ duringChanges = 'waits' }: ScheduleOptions, { underway = [] }: State): boolean {
-  return duringChanges === 'waits' && underway.length > 0;
+/** A call that other faults have hindered gets its next attempt without new injections, or it might never complete. */
+function mustWait({ duringChanges = 'waits' }: ScheduleOptions, state: State): boolean {
+  const { underway = [], delays = 0, isInjected } = state;
+  return underway.length > 0 && (duringChanges === 'waits' || (delays > 0 && !isInjected));
 }
 
 /** A change takes a few milliseconds, and a join up to some seconds. */

@@ -138,3 +138,9 @@ it('restarts a node within a second of its rejoin', () => {
     new Set([true]),
   );
 });
+
+it('injects nothing while a change that faults have hindered is tried again', () => {
+  const retry: Event[] = [['shrink', { awaitsCalm: true }], begun];
+  expect(() => firstKill(1, 'strikes', retry)).toThrow(/wait/);
+  expect(firstKill(1, 'strikes', [...retry, ['shrink', {}]]).f).toBe('kill');
+});
