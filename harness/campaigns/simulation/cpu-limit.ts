@@ -1,6 +1,5 @@
 // Limits the CPU time of a fuzz trial, so that nodes that spin do not use up a campaign.
 
-import { median } from '../../../checkers/median.ts';
 import { treeCpuMs } from '../../core/process/cpu-time.ts';
 
 const [minPollMs, maxPollMs] = [1_000, 60_000];

@@ -7,6 +7,7 @@ import type { Op } from '../../../checkers/history/operation.ts';
 import type { Node, UnexpectedExit } from '../../core/environment.ts';
 import { stableLine } from '../../core/process/crash-site.ts';
 import type { System } from '../../core/system.ts';
+import { roleTraitsOf } from '../../core/system-roles.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
 import { type Assertion, assertionChecker } from '../assertions/assertions.ts';
 import { logMarks } from '../nemesis/files/log-marks.ts';
@@ -22,15 +23,10 @@ const minIntervalMs = 250;
 /** Each look reads the whole history, so a long run looks less often. */
 const intervalShare = 1 / 20;
 
-export function hasInternalChecks({
-  status,
-  assertionOutput,
-  logs,
-  administration,
-  roles = [],
-}: System): boolean {
+export function hasInternalChecks(whole: System): boolean {
+  const { status, assertionOutput, logs, roles = [] } = whole;
   return (
-    administration?.membersSeenBy !== undefined ||
+    roleTraitsOf(whole).administration?.membersSeenBy !== undefined ||
     (status ?? assertionOutput ?? logs?.never) !== undefined ||
     roles.some(({ system }) => hasInternalChecks(system))
   );

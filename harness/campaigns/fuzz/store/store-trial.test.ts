@@ -2,8 +2,8 @@ import { expect, it } from 'vitest';
 import { EnvironmentError } from '../../../core/errors.ts';
 import { runStoreTrial, TrialStopped } from './store-trial.ts';
 
-async function lineAfter(error: Error) {
-  const executor = { run: () => Promise.reject(error), async [Symbol.asyncDispose]() {} };
+async function lineAfter(failure: Error) {
+  const executor = { run: () => Promise.reject(failure), async [Symbol.asyncDispose]() {} };
   const config = { workload: 'register', environment: 'sim', seed: 1 };
   return (await runStoreTrial(config, executor, 'corpus', new AbortController().signal)).line;
 }
