@@ -20,9 +20,12 @@ import { gateText } from '../campaigns/gate/reports/gate-text.ts';
 import { commandOf } from '../campaigns/gate/reports/test-groups.ts';
 import { runGate } from '../campaigns/gate/run-gate.ts';
 import { reportToGithub } from '../campaigns/gate/write-gate-reports.ts';
+import { defined } from '../core/defined.ts';
+import { UsageError } from '../core/errors.ts';
 import { shellWords } from '../core/process/shell-words.ts';
 import { rememberStart } from '../core/started-here.ts';
 import { refuseForeignPlan } from '../plan/config/refuse-foreign-plan.ts';
+import { durationMs } from '../plan/flags/duration.ts';
 import { defaults } from '../plan/flags/test-options.ts';
 import { exitCodeOf, exitCodes } from '../run/exit-codes.ts';
 import { createSeriesDirectory, latestSeries } from '../run/run-directory/series-directory.ts';
@@ -46,7 +49,8 @@ export async function gateCommand(args: GateArguments): Promise<number> {
     );
     return exitCodes.valid;
   }
-  if (resumed === undefined) rememberStart(['plan', identityOf(gate)]);
+  if (resumed === undefined || args.fuzz !== undefined || args['min-trials'] !== undefined)
+    rememberStart(['plan', identityOf(gate)]);
   const directory =
     resumed?.directory ?? (await createSeriesDirectory(args.out, 'gate', new Date(gate.startedAt)));
   const elsewhere = args.out === defaults.out ? [] : ['--out', args.out];
@@ -125,5 +129,17 @@ async function earlierGate(
   await refuseForeignPlan({ directory, plan: identityOf(gate), commands, system: args.system });
   // A killed gate has not recorded what its campaign found.
   const found = gate.campaign ?? (await readCampaign(campaignDirectoryOf(directory)).catch(() => undefined));
-  return { gate: found?.verdict.conclusion === 'violation' ? { ...gate, campaign: found } : gate, directory };
+  const known = found?.verdict.conclusion === 'violation' ? { ...gate, campaign: found } : gate;
+  return { gate: withCampaignLimits(known, args), directory };
+}
+
+/** A campaign that was too short for a verdict can be repeated with other limits, without the gate's tests. */
+function withCampaignLimits(gate: Gate, { fuzz, 'min-trials': minTrials }: GateArguments): Gate {
+  if (fuzz === undefined && minTrials === undefined) return gate;
+  if (fuzz === 'none' || pendingCampaign(gate) === undefined)
+    throw new UsageError(
+      `--resume continues the gate as it was planned; remove ${fuzz === undefined ? '--min-trials' : '--fuzz'}`,
+    );
+  if (fuzz !== undefined) durationMs('fuzz', fuzz);
+  return { ...gate, fuzz: { ...gate.fuzz, ...defined({ for: fuzz, 'min-trials': minTrials }) } };
 }

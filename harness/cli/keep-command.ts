@@ -10,7 +10,7 @@ import { wrappedText } from '../../reports/text/wrap-text.ts';
 import { readTrial, type SavedTrial, trialFileOf, writeTrial } from '../campaigns/fuzz/corpus.ts';
 import { testsOfFinding } from '../campaigns/gate/findings/finding-tests.ts';
 import { findingPath, findingsDirectory } from '../campaigns/gate/findings/findings-directory.ts';
-import { measureFinding } from '../campaigns/gate/findings/measure-finding.ts';
+import { enough, measureFinding } from '../campaigns/gate/findings/measure-finding.ts';
 import { maxTries, passChanceText, type Reproduction, triesFor } from '../campaigns/gate/findings/tries.ts';
 import { configFromHere } from '../campaigns/gate/system-from-here.ts';
 import { trustedConfig } from '../campaigns/replay/trusted-config.ts';
@@ -32,6 +32,7 @@ import {
   parseFinding,
 } from '../plan/faults/saved-finding.ts';
 import { toCommand } from '../plan/flags/config-command.ts';
+import { formatDurationMs } from '../plan/flags/duration.ts';
 import { integerInRange } from '../plan/flags/flag-values.ts';
 import { defaults } from '../plan/flags/test-options.ts';
 import { isOfRunningNodes } from '../plan/running-cluster.ts';
@@ -71,6 +72,7 @@ export async function keepCommand(args: KeepArguments): Promise<number> {
   const remove = (): void => rmSync(path, { force: true });
   using interruption = onInterrupt(status.print, remove, 'canceling the current run; nothing is kept');
   let isKept = false;
+  let totalMs = 0;
   try {
     await ('trial' in finding ? writeTrial(path, finding) : writeFile(path, findingText(finding)));
     // The run's own seed is known to fail, so counting it would overstate the rate.
@@ -82,7 +84,12 @@ export async function keepCommand(args: KeepArguments): Promise<number> {
         signal: interruption.signal,
         isFailure: (attempt) =>
           'trial' in finding ? attempt.conclusion === 'violation' : reproducesKinds(attempt, finding.kinds),
-        onRun: (soFar) => status.show(`measuring: ${countText(soFar)}`),
+        onRun(soFar, { ms }) {
+          totalMs += ms;
+          status.show(
+            `measuring: ${countText(soFar)}; this ends at ${enough.failures} failures and ${enough.runs} runs`,
+          );
+        },
       },
     );
     status.clear();
@@ -103,7 +110,13 @@ export async function keepCommand(args: KeepArguments): Promise<number> {
     print(`Kept as ${shownPath}: ${countText(reproduced)}.`);
     if ('trial' in finding)
       print('"faultline gate" replays it first, and is invalid as long as it reproduces.');
-    else await saveMeasured(path, { ...finding, tries: tries ?? triesFor(reproduced), reproduced }, run);
+    else
+      await saveMeasured(
+        path,
+        { ...finding, tries: tries ?? triesFor(reproduced), reproduced },
+        run,
+        totalMs / reproduced.runs,
+      );
     isKept = true;
     return exitCodes.valid;
   } finally {
@@ -138,9 +151,11 @@ async function saveMeasured(
   path: string,
   finding: KeptFinding & { reproduced: Reproduction },
   run: string,
+  msPerRun: number,
 ): Promise<void> {
   await writeFile(path, findingText(finding));
-  const text = `"faultline gate" runs it first; ${passChanceText(finding.reproduced, finding.tries)}.`;
+  const cost = formatDurationMs(1_000 * Math.ceil((finding.tries * msPerRun) / 1_000));
+  const text = `"faultline gate" runs it first; ${passChanceText(finding.reproduced, finding.tries)}. Once it is fixed, these runs take about ${cost}; a smaller "tries" in the file shortens that.`;
   print(wrappedText(text, outputWidth()));
   if (!existsSync(join(run, causeFile)))
     print('This run was not minimized. For a smaller test, run "faultline why" before you keep it.');

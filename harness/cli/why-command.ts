@@ -3,6 +3,7 @@
 
 import { plural } from '../../checkers/plural.ts';
 import { citedActionLines } from '../../reports/model/cited-actions.ts';
+import { violationSections } from '../../reports/model/describe-violation.ts';
 import { evidenceLines } from '../../reports/model/evidence-lines.ts';
 import { safeLine, singleLine } from '../../reports/text/safe-text.ts';
 import { wrappedText } from '../../reports/text/wrap-text.ts';
@@ -205,8 +206,16 @@ async function printCause(
 async function printEvidence(answer: Answer, signal: AbortSignal): Promise<void> {
   const cited = citedActionLines(answer.run, signatureOf(answer.violation ?? {}));
   if (cited.length > 0) print(['', ...cited.map(singleLine)].join('\n'));
-  const lines = evidenceLines(await addEvidence(answer, signal), answer.directory, outputWidth());
+  const evidence = await addEvidence(answer, signal);
+  if (evidence.highlights.length === 0) for (const guess of guessesOf(answer)) printParagraph(guess);
+  const lines = evidenceLines(evidence, answer.directory, outputWidth());
   if (lines.length > 0) print(lines.join('\n'));
+}
+
+function guessesOf({ run, violation }: Answer): readonly string[] {
+  const sections = violation?.counterexample && violationSections(violation.counterexample, run);
+  const guesses = sections?.find(({ name }) => name === 'causes')?.lines ?? [];
+  return guesses.map((guess) => `Possible cause (a guess): ${guess}`);
 }
 
 /** The original run may be read-only, such as an artifact from CI. */

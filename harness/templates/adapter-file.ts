@@ -4,6 +4,7 @@ import { type ClientLanguage, type ClientProcess, clientProcesses } from './clie
 import { type FirstObjectName, firstObjects } from './objects.ts';
 
 const start = `  // The command that runs one node. Replace it with your own server.
+  // It runs in a directory of its own, so paths must be absolute.
   // Addresses are host:port, and \`data\` is a directory that survives a kill.
   start: ({ number, listen, nodes, data }) => [
     process.execPath,

@@ -21,19 +21,28 @@ export function configFile(system: string | undefined, environment = 'local', co
     // Remove this line once your store handles failed disk writes.
     except: ['disk-error', 'disk-full'],
   },`;
-  const faults = composeNodes === 1 ? "['kill', 'pause']" : "['partition', 'kill', 'pause']";
-  return `/** @type {import('faultline').GateConfig} */
+  const [alone, together] = ["['kill', 'pause']", "['partition', 'kill', 'pause']"];
+  const choices =
+    composeNodes === undefined
+      ? `// Use 1 for a system that does not replicate its data.
+const nodes = 3;
+const faults = nodes > 1 ? ${together} : ${alone};`
+      : `const faults = ${composeNodes === 1 ? alone : together};`;
+  return `${choices}
+
+/** @type {import('faultline').GateConfig} */
 export default {
   tests: {
-${tested}${composeNodes === undefined ? '\n      nodes: 3,' : ''}
-      nemesis: ${faults},
+${tested}${composeNodes === undefined ? '\n      nodes,' : ''}
+      nemesis: faults,
       seeds: '1..2',
       timeLimitMs: 20_000,
     },
   },
   // After these tests, the gate searches for bugs with randomized ones, as \`faultline fuzz\` does.
+  // They run in the simulator if this machine has it.
 ${fuzz}
-  requiredFaults: ${faults},
+  requiredFaults: faults,
 };
 `;
 }

@@ -234,3 +234,11 @@ it('blames no majority, follower or leader in a system of one node', () => {
     expect(hypotheses(single, found).join()).not.toMatch(/majority|follower|leader/);
   }
 });
+
+it('suspects unconnected copies only if every partition found its links unused', () => {
+  const unused = nemesis('start-partition', 1, { unused: 'n1 and n2 were not using the links between them' });
+  const said = (ops: NewOp[]) => verdictText(stale(ops).run).includes('test it with one node');
+  expect(said(unused)).toBe(true);
+  expect(said([...unused, ...nemesis('start-partition', second, {})])).toBe(false);
+  expect(said([])).toBe(false);
+});

@@ -8,9 +8,12 @@ import { faultActions } from './fault-history.ts';
 import type { FaultAtOperation, NodeStates } from './node-states.ts';
 import { openWriters } from './open-writers.ts';
 import { isImported } from './run-facts.ts';
+import { unconnectedNodes } from './unconnected-nodes.ts';
 
 /** One sentence for each cause, the most likely first. */
 export function hypotheses(run: TestRun, counterexample: Counterexample, states: NodeStates): string[] {
+  const unconnected = unconnectedNodes(run);
+  if (unconnected.length > 0) return unconnected;
   // What `why` has observed needs no guesses beside it.
   const explanation = run.watched?.explanation ?? run.watched?.minimized?.explanation;
   if ((explanation?.highlights.length ?? 0) > 0) return [];

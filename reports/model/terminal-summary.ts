@@ -12,6 +12,7 @@ import { asSentence, violationSections } from './describe-violation.ts';
 import { excusedLine } from './excused-events.ts';
 import { isImported } from './run-facts.ts';
 import { sentenceParts } from './sentence-parts.ts';
+import { unconnectedNodes } from './unconnected-nodes.ts';
 import { uncheckedLines } from './verdict-parts.ts';
 import { diagramOf } from './verdict-text.ts';
 
@@ -87,7 +88,9 @@ function contextOf(run: TestRun): string[] {
   const [counterexample] = result.counterexamples ?? [];
   if (counterexample !== undefined) {
     const faults = violationSections(counterexample, run).find(({ name }) => name === 'faults')?.lines ?? [];
-    return isImported(run) ? [] : [`Faults at that time: ${faults.slice(0, 2).join(' ')}`];
+    return isImported(run)
+      ? []
+      : [`Faults at that time: ${faults.slice(0, 2).join(' ')}`, ...unconnectedNodes(run)];
   }
   const advice = (verdict.advice ?? []).filter((line) => commandIn(line) === undefined);
   return [

@@ -12,6 +12,7 @@ import { forbiddenLogExcerpts } from './forbidden-lines.ts';
 import { isImported, operationTotals, type RunFacts, runFacts } from './run-facts.ts';
 import { stallLogs } from './stall-logs.ts';
 import { uncheckedText } from './unchecked-operations.ts';
+import { unconnectedNodes } from './unconnected-nodes.ts';
 
 /** A paragraph, or a list with a title. All text is safe to print. */
 export type Part = string | { readonly title: string; readonly lines: readonly string[] };
@@ -56,10 +57,11 @@ export function repeatedSections({ evidence, because }: Counterexample): Violati
 }
 
 /** Problems, excused events, notes and log lines that must never appear. */
-export function incidentParts({ problems, notes = [], result, verdict }: TestRun): Part[] {
+export function incidentParts(run: TestRun): Part[] {
+  const { problems, notes = [], result, verdict } = run;
   const { excused = [], sentence } = verdict;
   const unquoted = problems.filter(
-    ({ stage, message }) => stage !== 'system up' || !sentence.includes(message),
+    ({ stage, message }) => !['system up', 'environment'].includes(stage) || !sentence.includes(message),
   );
   return [
     ...forbiddenLogExcerpts(result).flatMap(({ place, lines }) => excerptOf(safeLine(place), lines)),
@@ -75,7 +77,7 @@ export function incidentParts({ problems, notes = [], result, verdict }: TestRun
     ),
     ...problems.flatMap(({ node, log = [] }) => excerptOf(safeLine(node ?? ''), log)),
     ...(excused.length === 0 ? [] : [{ title: excusedTitle, lines: excused.map(excusedLine) }]),
-    ...list('Notes', notes),
+    ...list('Notes', [...notes, ...unconnectedNodes(run)]),
   ];
 }
 

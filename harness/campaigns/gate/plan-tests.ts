@@ -94,7 +94,9 @@ async function planTestCase(combination: Combination): Promise<TestCase> {
   const planned = async () => planConfig(configFromArgv(argv));
   const { plan } = await planned().catch((error: unknown) => {
     if (!(error instanceof UsageError) || test === undefined) throw error;
-    throw new UsageError(`test ${test}: ${error.message}`, { cause: error });
+    throw new UsageError(`test ${test}: ${error.message} (or change that test in the configuration file)`, {
+      cause: error,
+    });
   });
   const { system, environment, faults, timeLimitMs, upgrade } = plan.summary;
   const names = faults.map(({ name }) => name);

@@ -52,7 +52,7 @@ const gate = {
   repeat: number('how many times to run each test', 1),
   'until-failure': toggle('stop at the first test that is not valid'),
   'retry-harness': number('retries after a harness failure; a violation is never retried', 1),
-  resume: toggle('resume the latest gate after it was interrupted or stopped early'),
+  resume: toggle('resume the latest gate after it was interrupted, stopped early or fuzzed too briefly'),
   'dry-run': toggle('print the command of each test without running it'),
   json: testOptions.json,
   out: testOptions.out,
@@ -98,12 +98,10 @@ export function givenTestFlags(args: GateArguments): readonly string[] {
   );
 }
 
-/** Throws UsageError for flags that would change the plan of a gate that is continued. Its systems may be named again. */
+/** Throws UsageError for flags that would change the plan of a gate that is continued. Its systems may be named again, and its campaign may get other limits. */
 export function refuseReplanning(args: GateArguments): void {
   const { names, shard } = args;
-  const given =
-    givenTestFlags(args).find((name) => name !== 'system') ??
-    (['fuzz', 'min-trials'] as const).find((name) => args[name] !== undefined);
+  const given = givenTestFlags(args).find((name) => name !== 'system');
   const wrong =
     names[0] ??
     (given === undefined ? (shard === undefined ? undefined : '--shard') : `--${given}`) ??

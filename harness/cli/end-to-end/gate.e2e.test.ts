@@ -88,6 +88,29 @@ describe('a gate', { timeout: 300_000 }, () => {
     }
   });
 
+  it('repeats only a campaign that was too short, with other limits', async () => {
+    const config = {
+      tests: {
+        a: {
+          workload: 'register',
+          environment: 'sim',
+          nemesis: ['kill'],
+          seeds: '1',
+          timeLimitMs: 8_000,
+          rate: 30,
+        },
+      },
+      fuzz: { seeds: '1..2', minTrials: 3, nemesis: ['kill'] },
+    };
+    await writeFile(join(place.path, 'short.json'), JSON.stringify(config));
+    const gate = (...flags: string[]) => place.start('gate', '--out', 'short', ...flags);
+    expect((await gate('--config', 'short.json')).stdout).toMatch(/--resume\s+--fuzz\s+DURATION/);
+    const resumed = await gate('--resume', '--fuzz', '10m', '--min-trials', '2');
+    expect(resumed.stderr).not.toMatch(/^1\/1/m);
+    expect(resumed.exitCode).toBe(exitCodes.valid);
+    expect((await gate('--resume', '--fuzz', '1m')).stderr).toContain('remove --fuzz');
+  });
+
   it('runs on a CI server with the written workflow', async () => {
     const project = join(place.path, 'project');
     await mkdir(join(project, 'node_modules/.bin'), { recursive: true });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Node } from '../../core/environment.ts';
-import { otherPortsClause, seeLog, startError } from './start-errors.ts';
+import { neverServed, otherPortsClause, seeLog, startError } from './start-errors.ts';
 
 const node = {
   argv: ['sh', '-c', 'exec python3 /opt/store/server.py --config /etc/store.conf --data /run/n1/data/db'],
@@ -49,4 +49,14 @@ test.each([
 test('a log is named from the run directory if it is in there', () => {
   expect(seeLog('/tmp/trial/nodes/n1/log.txt')).toBe("; see the run's nodes/n1/log.txt");
   expect(seeLog('/var/log/store.log')).toBe('; see /var/log/store.log');
+});
+
+test.each([
+  ["python3: can't open file '/run/nodes/n1/kv.py': [Errno 2] No such file or directory", true],
+  ["Error: Cannot find module '/run/nodes/n1/server.js'", true],
+  ['open /run/nodes/n1/data/wal: no such file or directory', false],
+  ['open /etc/store.conf: no such file or directory', false],
+])('whether "%s" points to a relative path: %s', (lastWords, isRelative) => {
+  const { message } = neverServed({ node: 'n1', code: 2, signal: null, lastWords }, '/run/nodes/n1/log.txt');
+  expect(message.includes('must use absolute paths')).toBe(isRelative);
 });

@@ -1,5 +1,6 @@
 // Node processes that could not start. These are failures of the machine or the command line, not of the store.
 
+import { dirname } from 'node:path';
 import type { Node, UnexpectedExit } from '../../core/environment.ts';
 import { EnvironmentError } from '../../core/errors.ts';
 import {
@@ -62,12 +63,20 @@ export function neverServed(
   const log = start.length > lastWords.length ? start : lastWords;
   const cause = errorLine(log);
   const excerpt = errorExcerpt(log);
-  const hint = code === 0 ? '. If it daemonizes, run it in the foreground' : '';
+  const hint = code === 0 ? '. If it daemonizes, run it in the foreground' : relativePathHint(cause, logFile);
   return new EnvironmentError(
     `it exited during startup with ${signal ?? `exit code ${code}`}${cause === '' ? '' : `: ${cause}`}${hint}${seeLog(logFile)}`,
     // A single line is in the message.
     { node, ...(excerpt.length > 1 && { log: excerpt }) },
   );
+}
+
+/** For a file that was looked for directly in the node's working directory, which holds its log. */
+function relativePathHint(cause: string, logFile: string | undefined): string {
+  const [, rest] = logFile === undefined ? [] : cause.split(`${dirname(logFile)}/`);
+  return rest !== undefined && !rest.startsWith('data') && cannotOpen.test(cause)
+    ? '. Each node runs in a directory of its own, so `start` must use absolute paths'
+    : '';
 }
 
 /** The error, with the last lines of the node's log. */

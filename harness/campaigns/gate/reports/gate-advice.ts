@@ -5,6 +5,7 @@ import type { GateVerdict } from '../conclude-gate.ts';
 import type { TestOutcome } from '../test-outcome.ts';
 
 const maxLines = 5;
+const fuzzLonger = 'fuzz for longer with "faultline gate --resume --fuzz DURATION"';
 const resume = 'run the rest with "faultline gate --resume"';
 
 /** Each line once. Empty if the gate is valid or invalid. */
@@ -45,8 +46,8 @@ function adviceOnCampaign({ kind, name, obstacle }: ChecklistItem): string {
   if (obstacle !== undefined) return "find out in the campaign's report why some trials reached no verdict";
   if (name === 'shards') return 'merge the results of all shards';
   if (name === 'campaign') return resume;
-  if (name === 'trials') return 'fuzz for longer with --fuzz, or lower --min-trials';
+  if (name === 'trials') return `${fuzzLonger}, or lower --min-trials`;
   if (kind === 'fault' || kind === 'target')
-    return `fuzz for longer with --fuzz, or leave the fault ${name} out of the campaign`;
-  return 'fuzz for longer with --fuzz';
+    return `${fuzzLonger}, or leave the fault ${name} out of the campaign`;
+  return fuzzLonger;
 }

@@ -121,7 +121,7 @@ it('an unknown gate says what to change, and a decided one does not', () => {
   expect(gateHeadline(verdict)).toBe('No verdict on my-store');
   expect(gateAdvice(verdict)).toEqual([
     'use a longer --time-limit',
-    'fuzz for longer with --fuzz, or lower --min-trials',
+    'fuzz for longer with "faultline gate --resume --fuzz DURATION", or lower --min-trials',
   ]);
   expect(/<header.*<\/header>/s.exec(gatePage(gate, verdict))?.[0]).toContain('lower --min-trials');
   expect(gateAdvice(concluded(fuzzed))).toEqual([]);
