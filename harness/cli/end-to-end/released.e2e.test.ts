@@ -166,6 +166,26 @@ describe('the results of version 0.3.0', () => {
   });
 });
 
+describe('the results of version 0.4.0', () => {
+  const archive = fileURLToPath(new URL('testdata/results-0.4.0.tar.gz', import.meta.url));
+
+  beforeAll(() => {
+    execFileSync('tar', ['-xzf', archive, '-C', place.path]);
+  });
+
+  it('a run keeps the comparisons of its members', async () => {
+    const { stdout, exitCode } = await place.start('check', 'members');
+    expect(stdout).toContain('n1 lists [n1, n3]; n2 and n3 list [n1, n2, n3] (members-diverged)');
+    expect(exitCode).toBe(exitCodes.violation);
+  });
+
+  it('a gate keeps the log of a node that did not start, in its test and in its campaign', async () => {
+    const { stdout, exitCode } = await place.start('merge', 'not-started');
+    expect(stdout.match(/> no license/g)).toHaveLength(2);
+    expect(exitCode).toBe(exitCodes.harnessFailure);
+  });
+});
+
 /** All field paths below a value, with the elements of an array merged: `keys[].name`. */
 function pathsOf(value: unknown, path = ''): string[] {
   if (Array.isArray(value)) return [...new Set(value.flatMap((element) => pathsOf(element, `${path}[]`)))];
