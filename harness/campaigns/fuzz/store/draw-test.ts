@@ -59,6 +59,8 @@ export function drawTest(search: StoreSearch, seed: number): TrialConfig {
   const waits = faults.includes('pause') && chance('wait for resume', 3 / 4);
   // When most writes are the last one of their key, a lost one stays visible.
   const rereads = workload.name === 'register' && !waits && load !== 'burst' && load !== 'dense';
+  // Stores detect a conflict on a new row differently than on an old one.
+  const inserts = ['append', 'wr'].includes(workload.name) && chance('short-lived keys', 1 / 2);
   return trialConfig(search, workload, seed, {
     nodes,
     nemesis: nemesis.length === 0 ? ['none'] : nemesis,
@@ -67,6 +69,7 @@ export function drawTest(search: StoreSearch, seed: number): TrialConfig {
     ...(settings.length > 0 && { settings: settings.map((entry) => entry.join('=')).join(',') }),
     skipCalls: skipped,
     ...(waits && { waitForResume: true }),
+    ...(inserts && { opsPerKey: 3 }),
     ...(rereads && { opsPerKey: 4, rereadKeys: true }),
     ...(rereads && search.canFollowLeader === true && { followLeader: true }),
     ...(mayKeepConnections(search, workload) &&

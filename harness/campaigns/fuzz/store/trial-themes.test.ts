@@ -89,3 +89,10 @@ it('a store without files gets no disk faults, unless a setting may give it some
   expect(pointlessWithoutDisk({ ...search, faults })).toEqual(['slow-disk', 'disk-full', 'disk-error']);
   expect(pointlessWithoutDisk({ ...search, faults, settings: { log: ['off', 'on'] } })).toEqual([]);
 });
+
+it('some trials of transactions replace each key after a few writes, and others keep them', () => {
+  const limits = (name: string) =>
+    new Set(trials({ workloads: [{ name }] }).map(({ opsPerKey }) => opsPerKey));
+  expect(limits('append')).toEqual(new Set([3, undefined]));
+  expect(limits('bank')).toEqual(new Set([undefined]));
+});
