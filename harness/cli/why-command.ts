@@ -82,7 +82,9 @@ export async function whyCommand(
   const begun = performance.now();
   const clock = (): string => `${((performance.now() - begun) / 1000).toFixed(0).padStart(4)} s`;
   const onStep = (text: string): void => status.print(`${clock()}  ${text}`);
-  status.print(`Minimizing the violation, in ${directory}`);
+  status.print(
+    `Minimizing the violation for up to ${args['time-budget']} (Ctrl-C keeps the best result so far), in ${directory}`,
+  );
   for (const line of choiceLines(run)) status.print(safeLine(line));
   if (isExact) {
     if (counted !== whySyntax.flags.repeat.default)

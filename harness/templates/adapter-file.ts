@@ -17,7 +17,7 @@ const start = `  // The command that runs one node. Replace it with your own ser
 
 const registerFunctions = `  // read returns the value, or null if the key is absent.
   read: ({ url }, key, signal) => request(url, { f: 'read', key }, signal),
-  // write returns once the store has acknowledged it.
+  // write gets an integer, and returns once the store has acknowledged it.
   write: ({ url }, key, value, signal) =>
     request(url, { f: 'write', key, value }, signal),
   // cas is optional, and returns whether it swapped.

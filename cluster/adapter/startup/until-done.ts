@@ -22,7 +22,7 @@ export class CallError extends Error {
     const place = isUserBug(cause) ? placesOf(cause)[0] : undefined;
     const where = place === undefined ? '' : ` (${place.file}:${place.line})`;
     const prefix = cause instanceof ResultError ? '' : `${f}: `;
-    super(`${prefix}${errorText(cause)}${where}`, { cause });
+    super(`${prefix}${errorText(cause).trimEnd()}${where}`, { cause });
   }
 }
 

@@ -2,6 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
+import { traitsOf } from '../../core/environment-traits.ts';
 import { readMany } from '../../core/read-many.ts';
 import type { Conclusion } from '../../run/finished-run.ts';
 import {
@@ -55,7 +56,7 @@ export interface SeriesResult {
   readonly kind: 'gate' | 'campaign';
   readonly verdict: { readonly conclusion: Conclusion; readonly sentence: string };
   /**
-   * The first failing run, violations before other failures; in a gate that passed, its first expected violation or its last
+   * The first failing run, violations before other failures and simulated ones before others; in a gate that passed, its first expected violation or its last
    * run. Absent if no run shows why it failed, as when a required fault was never tested.
    */
   readonly run?: string | undefined;
@@ -84,10 +85,18 @@ export async function seriesResult(directory: string): Promise<SeriesResult> {
     run !== undefined &&
     (chosen?.state === conclusion || chosen?.state === 'expected') &&
     chosen.state !== 'valid';
+  // Minimizing a run that replays exactly takes seconds, and one in real time may never succeed.
+  const isTrialBetter =
+    conclusion === 'violation' &&
+    traitsOf(campaign?.plan.environment ?? 'local').isDeterministic &&
+    !traitsOf(chosen?.testCase.environment ?? 'sim').isDeterministic;
   return {
     kind: 'gate',
     verdict,
-    run: trial === undefined || isTestWorst ? run : join(campaignDirectoryOf(directory), trial),
+    run:
+      trial === undefined || (isTestWorst && !isTrialBetter)
+        ? run
+        : join(campaignDirectoryOf(directory), trial),
   };
 }
 
