@@ -109,7 +109,7 @@ export function timeGrid(axis: TimeAxis, top: number, bottom: number, width = ax
   const kneeX = axis.x(waitFrom ?? to);
   const label = waitFrom === undefined ? '' : `${durationText(to - waitFrom)} wait`;
   const labelX = Math.min((kneeX + right) / 2, width - 2 - label.length * halfCharacterWidth);
-  // A phone has room for few labels, and those of a long range are short.
+  // A phone has room for few labels, but a long range has short ones, which can stand closer together.
   const spacing = right - left < 300 && to - from > 1e9 ? 46 : 74;
   const marks = timeMarks(from, waitFrom ?? to, Math.max(2, Math.floor((kneeX - left) / spacing)))
     .map(({ time, text }) => ({ x: axis.x(time), text }))
