@@ -41,12 +41,16 @@ const failedProperty: Answers = (op) => {
   return failure === undefined ? [] : [[`${op.node} ${op.f}`, JSON.stringify([failure, received, output])]];
 };
 
+/** Once the timeout has passed, it returns the factor by which the newest answer about each subject extends it. */
+type Extension = (newest: ReturnType<Answers>) => number;
+
 /** Like `timeLimit`, but the time counts from the latest progress. Needs the events of the whole run. */
 export function whileProgressing(
   actions: readonly string[],
   timeoutMs: () => number,
   onTimeout: OpGenerator,
   answersOf: Answers = failedProperty,
+  extension: Extension = () => 1,
 ): Wrapper {
   return wrapper<State>(
     { actions: 0, seen: {}, jobNanos: 0, progressAt: 0 },
@@ -56,7 +60,9 @@ export function whileProgressing(
         const maxNanos =
           count * baseMsPerAction * nanosPerMs + Math.min(2 * count * jobNanos, maxSlowJobsMs * nanosPerMs);
         const from = Math.min(Math.max(startedAt, progressAt), startedAt + maxNanos);
-        const deadline = from + timeoutMs() * nanosPerMs;
+        const timeout = timeoutMs() * nanosPerMs;
+        const deadline =
+          from + timeout * (context.time < from + timeout ? 1 : extension(newestAnswers(self.state)));
         if (context.time >= deadline) return onTimeout.next(context);
         const state = self.state.startedAt === undefined ? { ...self.state, startedAt } : self.state;
         const next = self.inner.next(context);
@@ -75,6 +81,10 @@ export function whileProgressing(
       },
     },
   );
+}
+
+function newestAnswers({ seen }: State): ReturnType<Answers> {
+  return Object.entries(seen).map(([subject, { answers }]) => [subject, answers.at(-1) ?? '']);
 }
 
 function withAnswer(state: State, subject: string, answer: string, time: number): State {

@@ -12,8 +12,11 @@ import { whileProgressing } from './backlog.ts';
 import { furtherRounds } from './further-rounds.ts';
 import type { WorkloadParts, WorkloadSize } from './registry.ts';
 
-/** A store with stale reads may repair its replicas only on a timer, as with anti-entropy. */
-const repairFactor = 4;
+/**
+ * Only time tells a replica that has stopped from one that reconnects or repairs itself on a timer, so replicas that disagree get
+ * this many final timeouts. Idle time costs little in the simulator.
+ */
+const repairFactors = { real: 4, virtual: 20 };
 
 interface FinalReads {
   /** It gets the events of the whole run. */
@@ -27,7 +30,7 @@ interface FinalReads {
 
 /** A replica whose answers keep changing is catching up, so the final timeout counts from its last change. */
 export function readsOnEachNode(
-  { nodes, concurrency, allowsStale }: Pick<WorkloadSize, 'nodes' | 'concurrency' | 'allowsStale'>,
+  { nodes, concurrency, hasVirtualTime }: Pick<WorkloadSize, 'nodes' | 'concurrency' | 'hasVirtualTime'>,
   { firstRound, writes, readsOf, isOnce = false }: FinalReads,
 ): Pick<WorkloadParts, 'finalGenerator' | 'finalSeesAll' | 'finalTimeLimit'> {
   const nodeOf = (process: Op['process']): number => (Number(process) % concurrency) % nodes;
@@ -58,7 +61,9 @@ export function readsOnEachNode(
     ),
     finalSeesAll: true,
     finalTimeLimit: (timeoutMs, onTimeout) =>
-      whileProgressing(writes, () => (allowsStale ? repairFactor : 1) * timeoutMs(), onTimeout, valuesRead),
+      whileProgressing(writes, timeoutMs, onTimeout, valuesRead, (newest) =>
+        disagree(newest) ? repairFactors[hasVirtualTime ? 'virtual' : 'real'] : 1,
+      ),
   };
 }
 
@@ -68,4 +73,11 @@ function valuesRead(op: Op): readonly (readonly [subject: string, answer: string
     `${op.node} ${canonicalJson(key)}`,
     canonicalJson(value),
   ]);
+}
+
+/** Whether two nodes have returned different values for one key. */
+function disagree(newest: ReturnType<typeof valuesRead>): boolean {
+  const values = newest.map(([subject, answer]) => [subject.slice(subject.indexOf(' ')), answer] as const);
+  const last = new Map(values);
+  return values.some(([key, answer]) => last.get(key) !== answer);
 }

@@ -22,15 +22,8 @@ const readsOf = (keys: readonly Json[]): readonly Call[] =>
 /** A replica that serves reads from its own state may lag. */
 const catchUpMs = 1_000;
 
-export function setWorkload({
-  nodes,
-  concurrency,
-  opsPerKey,
-  stream,
-  isEventual,
-  allowsStale,
-  maxDelayMs,
-}: WorkloadSize): WorkloadParts {
+export function setWorkload(size: WorkloadSize): WorkloadParts {
+  const { nodes, concurrency, opsPerKey, stream, isEventual, allowsStale, maxDelayMs } = size;
   const onEachNode: Wrapper = (calls) =>
     pipe(
       eachThread(calls),
@@ -48,10 +41,12 @@ export function setWorkload({
   const ending =
     isEventual === true
       ? { finalGenerator: untilConverged(finalReads) }
-      : readsOnEachNode(
-          { nodes, concurrency },
-          { firstRound: finalReads, writes: ['add'], readsOf, isOnce: allowsStale !== true },
-        );
+      : readsOnEachNode(size, {
+          firstRound: finalReads,
+          writes: ['add'],
+          readsOf,
+          isOnce: allowsStale !== true,
+        });
   return {
     calls: ['add', 'read'],
     generator: concurrentKeys({

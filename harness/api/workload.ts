@@ -62,6 +62,8 @@ export interface WorkloadSize {
   readonly isEventual?: boolean;
   /** Stale reads are not violations. */
   readonly allowsStale?: boolean;
+  /** The run is simulated, so a long wait costs little. */
+  readonly hasVirtualTime?: boolean;
   /** How long the final reads wait for acknowledged elements that are missing. By default, they do not wait. */
   readonly maxDelayMs?: number;
   /** For `actions`: the adapter's actions and properties, and the number after which their IDs begin. */

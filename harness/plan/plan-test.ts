@@ -262,6 +262,7 @@ function workloadOf(
     ...((allow.includes('stale') || guarantees.some((each) => each === consistency)) && {
       allowsStale: true,
     }),
+    ...(environment.simulatesController === true && { hasVirtualTime: true }),
     // The built-in register applies nothing late.
     ...(system.isBuiltIn !== true && !allow.includes('lost') && { maxDelayMs: finalTimeoutMs }),
     ...(workload === actions && actionsOf(system, environment, defined({ finalTimeoutMs, quietTimeMs }))),
