@@ -37,6 +37,7 @@ import {
 } from './config/test-config.ts';
 import { environmentOf, environments } from './environments.ts';
 import { defaultFaultsOf } from './faults/default-faults.ts';
+import { failoverTimeoutOf } from './faults/failover-timeout.ts';
 import { losesUnsyncedData } from './faults/first-start.ts';
 import { simulatedTiming } from './faults/simulated-timing.ts';
 import { stateLossesOf } from './faults/state-losses.ts';
@@ -155,6 +156,7 @@ function planUnvaried(given: TestConfig, salt: Salt): TestPlan {
     faults,
     faultTargets: withUpgrade(wanted.targets, upgrade),
     ...timingOf(config),
+    failoverTimeoutMs: failoverTimeoutOf(config, (entry ?? own).isBuiltIn === true),
     ...recovery,
     ...(config.failFast &&
       defined({ liveChecker: liveCheckerOf(workload, spec, system, config.continueAfter) })),

@@ -40,6 +40,8 @@ export interface ScheduleOptions {
   readonly calmMs: number;
   readonly finalMs: number;
   readonly overtimeMs?: number;
+  /** If positive, a failover comes before the faults' own schedules. */
+  readonly failoverTimeoutMs?: number;
   /** Absent: the run has no laps. */
   readonly lap?: LapSize | undefined;
   /** If set, the run has no lap in its warm-up, and closing laps only if this holds after the last heal. */
@@ -108,10 +110,11 @@ function withEnding(
   return closingGenerator === undefined ? all : informed(all, pipe(closingGenerator, onClients));
 }
 
-function randomCalls({ faults, outages }: ScheduleOptions): OpGenerator {
-  return outages === undefined
-    ? any(...faults.map((fault) => fault.generator))
-    : outageSchedule(faults, outages);
+function randomCalls({ faults, outages, failoverTimeoutMs = 0 }: ScheduleOptions): OpGenerator {
+  const calls =
+    outages === undefined ? any(...faults.map((fault) => fault.generator)) : outageSchedule(faults, outages);
+  const failover = failoverTimeoutMs > 0 && faults.find((fault) => fault.failover)?.failover;
+  return failover ? phases(failover(failoverTimeoutMs), calls) : calls;
 }
 
 function overtimeOf({

@@ -60,6 +60,8 @@ export interface TestPlan {
   readonly calmMs: number;
   /** How much longer each phase may run to see the successes that it needs. */
   readonly overtimeMs?: number;
+  /** How long the failover before the random faults waits for a new leader. Absent or 0: the run has none. */
+  readonly failoverTimeoutMs?: number;
   /** How long to wait for a leader after the last heal. Default: one minute. */
   readonly leaderMs?: number;
   /** Absent: the run does not wait for a stalled cluster. */

@@ -70,6 +70,7 @@ const timingFlags = [
   'max-outage',
   'warm-up',
   'overtime',
+  'failover-timeout',
   'start-timeout',
   'op-timeout',
   'recovery-timeout',

@@ -203,8 +203,11 @@ function matricesOf(
   const workloadNames = allWorkloads.map(({ name }) => name);
   const unknown = workloads.find((name) => !workloadNames.includes(name));
   if (unknown !== undefined) throw unknownName('gate', unknown, [...Object.keys(tests), ...workloadNames]);
+  // The first failover may be a long outage, which would count against these thresholds.
+  const { leastAvailability, longestRecoveryMs } = policyOf(loaded.config);
+  const defaults = (leastAvailability ?? longestRecoveryMs) === undefined ? {} : { failoverTimeoutMs: 0 };
   const configured = (name: string): Matrix =>
-    matrixOf(name, tests[name] ?? {}, (system) => systemFromHere(system, dirname(loaded.path)));
+    matrixOf(name, { ...defaults, ...tests[name] }, (system) => systemFromHere(system, dirname(loaded.path)));
   const named = testNames.map(configured);
   if (workloads.length === 0) return named;
   if (Object.keys(tests).length === 0) return [fuzzedSystemMatrix(args, loaded)];

@@ -147,6 +147,7 @@ const flags: Readonly<
   ],
   'stop-keys': ['--stop-keys k1@5ms', { stopped: { keys: new Map([['k1', 5]]) } }],
   reseed: ['--env sim --system etcd --reseed 7@1s', { reseeds: [{ seed: 7, atMs: 1_000 }] }],
+  'failover-timeout': ['--failover-timeout 1m', { failoverTimeoutMs: 60_000 }],
   overtime: ['--overtime 2s', { overtimeMs: 2_000 }],
   'continue-after': ['--continue-after ["a,b"]', { continueAfter: ['a,b'] }],
   'stop-on-crash': ['--stop-on-crash', { stopOnCrash: true }],

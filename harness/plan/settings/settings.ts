@@ -348,6 +348,13 @@ const faults = {
     usedBy: [scope.allTests],
     copyToPlan: true,
   },
+  failoverTimeoutMs: {
+    flag: 'failover-timeout',
+    type: type.durationOrZero,
+    defaultText: '45% of the time limit, at most 20s; 0 in short or tuned tests',
+    help: 'before the random faults, isolate the leader until another node takes over, for up to this; 0 turns this off',
+    usedBy: [scope.testsWithFaults],
+  },
   cutClients: {
     flag: 'cut-clients',
     type: type.boolean,

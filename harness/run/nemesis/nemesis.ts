@@ -51,6 +51,8 @@ export interface Fault extends FaultDescription {
   readonly generator: OpGenerator;
   /** Ends the main phase: waits for a call that runs in the background. */
   readonly finish?: OpGenerator;
+  /** Begins the main phase: isolates the leader until another node has taken over. */
+  readonly failover?: ((timeoutMs: number) => OpGenerator) | undefined;
   /** The final heal, after the main phase. */
   readonly recovery: OpGenerator;
 }

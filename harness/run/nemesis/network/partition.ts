@@ -1,12 +1,14 @@
 // Cuts links between nodes, in many shapes, and heals them. Cuts and heals count only if probes confirm them.
 
+import type { Call } from '../../../../checkers/history/operation.ts';
 import { defined } from '../../../core/defined.ts';
 import type { NodeName } from '../../../core/environment.ts';
 import { refusedLinks } from '../../../core/links.ts';
-import type { Random } from '../../../core/random.ts';
+import type { Random, Stream } from '../../../core/random.ts';
 import { rareCodeTarget } from '../../../core/rare-code.ts';
 import { clientNodes } from '../../../core/roles.ts';
 import { elapsedMs } from '../../../core/time/clock.ts';
+import { aimInjections } from '../aim-injections.ts';
 import {
   callKey,
   chooseNodes,
@@ -30,6 +32,7 @@ import type { namedOnly, Targets } from '../targets.ts';
 import { sometimesAwaitReply } from './await-reply.ts';
 import { changeNet } from './change-net.ts';
 import { cutLinks } from './cut-links.ts';
+import { failover } from './failover.ts';
 import { describeGrudge, grudgeJson } from './grudges.ts';
 import { needsLeader, parseShape, planPartition, type Shape, type ShapeName } from './partition-shapes.ts';
 
@@ -144,8 +147,13 @@ function make(context: FaultContext): Fault {
     return wasCut ? outcome : { ...outcome, status: 'skipped', reason: 'no partition was active' };
   }
 
+  const { writes } = context;
+  const heal = { f: 'stop-partition' };
+  const cut = () => leaderCall(context, stream);
+  const isolated = () => (links.areCut() ? minority : []);
   return {
     ...description,
+    failover: writes && ((timeoutMs) => failover({ cut, heal, isolated, writes }, timeoutMs)),
     nemesis: {
       fs: ['start-partition', 'stop-partition'],
       restoreOrder: restoreOrder.net,
@@ -160,14 +168,21 @@ function make(context: FaultContext): Fault {
       },
       restore: stop,
     },
-    ...scheduled(
-      context,
-      stream,
-      injectionsIn(context),
-      { f: 'stop-partition' },
-      { duringChanges: 'strikes' },
-    ),
+    ...scheduled(context, stream, injectionsIn(context), heal, { duringChanges: 'strikes' }),
   };
+}
+
+/** The call that isolates a leader, if the user's targets allow it. A leader that only the traffic suggests is often a fixed primary. */
+function leaderCall(context: FaultContext, stream: Stream): Call | undefined {
+  const { injections: allowed } = aimInjections(context, injectionsIn(context), stream.fork('failover'));
+  return allowed.find(({ call }) => {
+    const { role, target = call.value } = parseRoleTarget(call.value) ?? {};
+    if (target !== 'leader') return false;
+    const { system, environment, writes } = role === undefined ? context : withinRole(context, role);
+    const nodes = nodeNames(environment);
+    const isKnown = (system.leaders ?? system.status ?? writes?.leaderAmong(nodes)) !== undefined;
+    return nodes.length >= 3 && system.leaderless !== true && isKnown;
+  })?.call;
 }
 
 function injectionsIn(context: FaultContext): readonly Injection[] {
