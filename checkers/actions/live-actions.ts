@@ -1,7 +1,7 @@
 // Stops a run at the first failed assertion of an action or of an `always` property. One after the quiet time may have an excuse.
 
 import type { LiveChecker, OnlineVerdict } from '../online/live-checker.ts';
-import { failureSentence } from './actions-checker.ts';
+import { failureSentence } from './decide-step.ts';
 import { type ActionsChecker, actions, isRecheckMark, resultOf, stepSignature } from './steps.ts';
 
 /** `known` has the signatures and kinds of the violations after which the run continues. */

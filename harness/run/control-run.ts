@@ -1,6 +1,6 @@
 // A control run is the same test without faults. It shows which failures at the end of a run its load and its length explain.
 
-import { doubtsOf, waitsOf } from '../../checkers/actions/actions-checker.ts';
+import { doubtsOf, waitsOf } from '../../checkers/actions/doubts.ts';
 import type { ExcusedEvent } from '../../checkers/excused-event.ts';
 import { nanosPerMs } from '../core/time/clock.ts';
 import { errorKind, isRefusal } from './liveness/call-errors.ts';

@@ -64,3 +64,14 @@ it.each<[Record<string, ServiceConfig>, boolean]>([
   const [first] = clientCandidates(services);
   expect(first && isStore(first, services)).toBe(expected);
 });
+
+it('does not take servers for tools because they share a build with a client', () => {
+  const build = { context: '/project' };
+  const services = {
+    client: { build, command: ['cli'] },
+    n1: { build, expose: ['1'] },
+    n2: { build, expose: ['1'] },
+  };
+  const candidates = clientCandidates(composeServices({ services }, new Map()));
+  expect(candidates[0]).toEqual({ clients: ['n:1'] });
+});

@@ -7,6 +7,7 @@ import {
   type StepResult,
   stepText,
 } from '../../../checkers/actions/steps.ts';
+import { returnedFalse } from '../../../checkers/history/answers-no.ts';
 import type { Outcome } from '../../../checkers/history/operation.ts';
 import type { ActionContext, ActionFields } from '../../../harness/api/adapter-actions.ts';
 import { clientCode } from '../../../harness/core/client-code.ts';
@@ -139,7 +140,7 @@ async function resultOfAnswer({ name, kind }: Step, answer: unknown): Promise<St
   if (Array.isArray(answer) || answer instanceof Error) refuseNoAnswer(answer, 'it');
   if (isResponse(answer)) await valueOfReply(answer, name);
   if (answer !== false) return {};
-  if (kind === 'action') throw new NoError('it returned false');
+  if (kind === 'action') throw new NoError(returnedFalse('it'));
   return { failure: { summary: 'it returned false' } };
 }
 

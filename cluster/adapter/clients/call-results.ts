@@ -1,6 +1,7 @@
 // Interprets the results of an adapter's functions.
 
 import { reportsNoEffect } from '../../../checkers/formats/fields/field-roles.ts';
+import { answersNo, returnedFalse } from '../../../checkers/history/answers-no.ts';
 import type { Json } from '../../../checkers/json.ts';
 import { withoutStack } from '../../../harness/core/without-stack.ts';
 
@@ -18,9 +19,6 @@ export class RefusedError extends Error {
 export class NoError extends RefusedError {
   readonly definite = true;
 }
-
-/** Calls that return `false` if they changed nothing, because the lock is held, or the token or balance is too low. */
-const answersNo = new Set(['acquire', 'release', 'put', 'transfer']);
 
 /** A result that the function must not return: a bug in the adapter, not in the line that detected it. */
 export class ResultError extends TypeError {
@@ -86,7 +84,7 @@ export function valueOf(answer: unknown, f = 'read'): { readonly value?: Json } 
  * is assumed to be a client library's reply object. Throws RefusedError for `false` and HTTP errors.
  */
 export async function valueOfReply(answer: unknown, f: string): Promise<{ readonly value?: Json }> {
-  if (answer === false) throw new (answersNo.has(f) ? NoError : RefusedError)(`${f} returned false`);
+  if (answer === false) throw new (answersNo.has(f) ? NoError : RefusedError)(returnedFalse(f));
   if (isResponse(answer)) {
     // Read to the end, so that the connection can be reused.
     if (!answer.bodyUsed) await answer.arrayBuffer();

@@ -3,7 +3,7 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { doubtsOf } from '../../../checkers/actions/actions-checker.ts';
+import { doubtsOf } from '../../../checkers/actions/doubts.ts';
 import { actions } from '../../../checkers/actions/steps.ts';
 import { EnvironmentError } from '../../core/errors.ts';
 import { parseSavedConfig, type SavedConfig } from '../../plan/config/saved-config.ts';

@@ -1,5 +1,6 @@
 // The ways in which an ordinary Raft store differs from ours, each with a small store.
 
+import { existsSync } from 'node:fs';
 import { chmod, cp, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -41,6 +42,30 @@ describe.skipIf(!canSimulate())('a store in which only the leader serves', { tim
     expect(output).toContain('the leader n3 is isolated, going by its writes');
     expect(output).not.toContain('not checked');
     expect(exitCode).toBe(exitCodes.valid);
+  });
+
+  it('gets a partition that outlasts its slow election', async () => {
+    const adapter = "storeWith(({ number }) => ['leader', 'standby', 'follower'][number - 1])";
+    const flags = '--env sim --seed 1 --time-limit 15s --rate 10 --nemesis partition:leader';
+    const { output } = await run('test register', adapter, flags);
+    expect(output).toContain('INVALID: ');
+    expect(output).toContain('Reproducible: the same seed');
+    const replay = await run('test register', adapter, '--env sim --rate 10 --faults faultline-runs/latest');
+    const verdictOf = (text) => /INVALID: .*/.exec(text)?.[0];
+    expect(verdictOf(replay.output)).toBe(verdictOf(output));
+    const without = await run('test register', adapter, `${flags} --failover-timeout 0`);
+    expect(without.exitCode, without.output).toBe(exitCodes.valid);
+  });
+
+  it.skipIf(!existsSync('/usr/sbin/tc'))('starts although its entry point calls tc', async () => {
+    const script = '/usr/sbin/tc qdisc add dev eth0 root netem delay 100ms || exec "$@"';
+    const start = `(node) => ['sh', '-c', '${script}', 'sh', ...${lastLeads}.start(node)]`;
+    const { exitCode, output } = await run(
+      'test register',
+      `{ ...${lastLeads}, start: ${start} }`,
+      `${short} --nemesis none`,
+    );
+    expect(exitCode, output).toBe(exitCodes.valid);
   });
 
   it('is invalid if no node ever leads again, although one node only reads', async () => {

@@ -1,19 +1,18 @@
 // Tells from the outcomes of writes which node leads: the one that acknowledges them while others refuse them. Pure.
 
+import { isAnsweredNo } from '../../../checkers/history/answers-no.ts';
 import type { Op, Process } from '../../../checkers/history/operation.ts';
 import { isRead } from '../../../checkers/history/reads.ts';
 import type { NodeName } from '../../core/environment.ts';
 
 /** Many adapters list no definite errors, so a follower's "not the leader" is an ordinary error. */
 const refusalCodes: readonly unknown[] = ['refused', 'not-acknowledged', 'store-error'];
-/** A lock that is held, or an action that says no, is an answer that any node may pass on. */
-const answeredNo = /^(?:acquire|release|put|transfer|it) returned false$/;
 
 /** The nodes that turned a call away. A client may have passed it on from its own node to others. */
 export function refusingNodes(invocation: Op, { node, error, ext }: Op): readonly NodeName[] {
   if (Array.isArray(ext?.['refusedBy'])) return ext['refusedBy'].map(String);
   const own = node === invocation.node ? [] : [invocation.node];
-  const isRefusal = refusalCodes.includes(error?.code) && !answeredNo.test(error?.message ?? '');
+  const isRefusal = refusalCodes.includes(error?.code) && !isAnsweredNo(error);
   return [...own, ...(isRefusal ? [node] : [])].flatMap((each) => each ?? []);
 }
 

@@ -1,6 +1,6 @@
 // What a row of the table of excuses is, and the events that rows look at.
 
-import type { Wait } from '../../../checkers/actions/actions-checker.ts';
+import type { Wait } from '../../../checkers/actions/doubts.ts';
 import type { Step } from '../../../checkers/actions/steps.ts';
 import type { NodeName } from '../../core/environment.ts';
 import type { ExitCondition, JudgedPlan, RecordedExit, RecordedFacts } from './recorded-facts.ts';

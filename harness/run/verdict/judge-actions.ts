@@ -1,6 +1,7 @@
 // Checks the actions and properties of a run, with the excuses for what went wrong only at its end.
 
-import { actionsChecker, type Doubt, doubtsOf } from '../../../checkers/actions/actions-checker.ts';
+import { actionsChecker } from '../../../checkers/actions/actions-checker.ts';
+import { type Doubt, doubtsOf } from '../../../checkers/actions/doubts.ts';
 import { type ActionsChecker, goalOf } from '../../../checkers/actions/steps.ts';
 import type { Checker } from '../../../checkers/checker.ts';
 import { notShown } from '../../../checkers/checklist.ts';

@@ -1,6 +1,6 @@
 // What a run records besides its history, from which its verdict follows. None of it says whether the system did right.
 
-import type { Wait } from '../../../checkers/actions/actions-checker.ts';
+import type { Wait } from '../../../checkers/actions/doubts.ts';
 import type { NodeName, UnexpectedExit } from '../../core/environment.ts';
 import type { PlanSummary } from '../finished-run.ts';
 import type { CountedException } from '../observers/watch-exceptions.ts';

@@ -21,8 +21,10 @@ export interface FailoverSteps {
 
 /** The time in which clients can read from the old leader what its successor has overwritten. */
 const twoLeadersMs = 2_000;
+/** The nemesis gets no events of clients. */
+const pollMs = 100;
 
-/** Must be asked again after every event. `timeoutMs` limits the wait for a successor. */
+/** `timeoutMs` limits the wait for a successor. */
 export function failover({ cut, heal, isolated, writes }: FailoverSteps, timeoutMs: number): OpGenerator {
   const awaitSuccessor = (cutAt: number): OpGenerator => {
     const deadline = cutAt + timeoutMs * nanosPerMs;
@@ -30,7 +32,9 @@ export function failover({ cut, heal, isolated, writes }: FailoverSteps, timeout
       next(context) {
         if (isolated().length === 0 || context.time >= deadline) return exhausted;
         const hasSuccessor = writes.writersSince(cutAt).some((node) => !isolated().includes(node));
-        return hasSuccessor ? sleep(twoLeadersMs).next(context) : pending(self, deadline);
+        return hasSuccessor
+          ? sleep(twoLeadersMs).next(context)
+          : pending(self, Math.min(deadline, context.time + pollMs * nanosPerMs));
       },
       update: () => self,
     };

@@ -1,0 +1,49 @@
+import { expect, it } from 'vitest';
+import { pipe, wrapper } from '../harness/run/generator/generator.ts';
+import { informed } from '../harness/run/generator/order.ts';
+import { simulate } from '../harness/run/generator/simulate.ts';
+import { none, sequence } from '../harness/run/generator/sources.ts';
+import { eachThread, onClients, onNemesis } from '../harness/run/generator/threads.ts';
+import { readsOnEachNode } from './final-reads.ts';
+
+const withNodes = wrapper(undefined, {
+  next: (self, context) => self.pass(self.inner.next(context)),
+  update: (self, context, op) => self.around(self.inner.update(context, { ...op, node: `n${op.process}` })),
+});
+
+/** Adds one element, and says how the final reads of two nodes end, with a final timeout of 30 s. */
+function endWith(shows: (node: number, seconds: number) => boolean, hasVirtualTime: boolean) {
+  const read = { f: 'read', key: 's' };
+  const { finalGenerator = none, finalTimeLimit } = readsOnEachNode(
+    { nodes: 2, concurrency: 2, hasVirtualTime },
+    { firstRound: eachThread(sequence([read])), writes: ['add'], readsOf: () => [read] },
+  );
+  const limit = finalTimeLimit(() => 30_000, onNemesis(sequence([{ f: 'timeout' }])));
+  const add = onClients(sequence([{ f: 'add', key: 's', value: 1 }]));
+  const ops = simulate(informed(add, pipe(finalGenerator, onClients, limit, withNodes)), {
+    reply: ({ f, process, time }) => ({
+      afterNanos: 10,
+      outcome: {
+        type: 'ok',
+        ...(f === 'read' && { value: shows(Number(process), time / 1e9) ? [1] : [] }),
+      },
+    }),
+  });
+  const last = ops.at(-1);
+  return last.f === 'timeout' ? `timeout after ${Math.round(last.time / 1e9)} s` : 'complete';
+}
+
+const syncsAfter = (delay) => (node, seconds) => node === 0 || seconds >= delay;
+
+it.each([
+  [100, false, 'complete'],
+  [Infinity, false, 'timeout after 120 s'],
+  [540, true, 'complete'],
+  [Infinity, true, 'timeout after 600 s'],
+])('a replica that syncs after %d s, virtual time %s: %s', (delay, hasVirtualTime, end) => {
+  expect(endWith(syncsAfter(delay), hasVirtualTime)).toBe(end);
+});
+
+it('waits no longer for a write that no node has', () => {
+  expect(endWith(() => false, true)).toBe('timeout after 30 s');
+});
