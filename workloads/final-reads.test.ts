@@ -16,7 +16,7 @@ function endWith(shows: (node: number, seconds: number) => boolean, hasVirtualTi
   const read = { f: 'read', key: 's' };
   const { finalGenerator = none, finalTimeLimit } = readsOnEachNode(
     { nodes: 2, concurrency: 2, hasVirtualTime },
-    { firstRound: eachThread(sequence([read])), writes: ['add'], readsOf: () => [read] },
+    { firstRound: eachThread(sequence([read])), writes: ['add'], readsOf: (keys) => keys.map(() => read) },
   );
   const limit = finalTimeLimit(() => 30_000, onNemesis(sequence([{ f: 'timeout' }])));
   const add = onClients(sequence([{ f: 'add', key: 's', value: 1 }]));

@@ -2,6 +2,7 @@
 
 import { doubtsOf, waitsOf } from '../../checkers/actions/doubts.ts';
 import type { ExcusedEvent } from '../../checkers/excused-event.ts';
+import type { Op } from '../../checkers/history/operation.ts';
 import { nanosPerMs } from '../core/time/clock.ts';
 import { errorKind, isRefusal } from './liveness/call-errors.ts';
 import { callsBetween, errorShares, kindsAmong, lostSignature } from './liveness/compare-laps.ts';
@@ -44,11 +45,9 @@ export async function readControl(directory: string): Promise<Control> {
   const refusals = calls
     .filter((op) => isRefusal(op) && lost.some(({ f, refusal }) => f === op.f && refusal !== undefined))
     .map((op) => lostSignature({ f: op.f, refusal: errorKind(op) }));
-  // After an exit, more than the load may be to blame for an outage.
-  const hasExit = exits.some(({ stage }) => stage === 'operations');
   const failures = [
     ...(spec ? doubtsOf(history, spec) : []),
-    ...all.filter(({ kind }) => kind !== 'outage' || !hasExit),
+    ...all.filter(({ kind, signature }) => kind !== 'outage' || !beginsAtExit(signature, calls, exits)),
   ];
   const stale = all.flatMap(({ signature, kind, share }) => (kind === 'stale' ? [[signature, share]] : []));
   const signatures = failures.flatMap(({ kind, signature }) => (kind === 'stale' ? [] : signature));
@@ -57,6 +56,18 @@ export async function readControl(directory: string): Promise<Control> {
     errorShares: { ...errorShares(calls, kindsAmong(calls)), ...Object.fromEntries(stale) },
     ...(spec && { waits: waitsOf(history, spec) }),
   };
+}
+
+/** Whether a node exited between the first call with the outage's error and the success before it. The load may then be innocent. */
+export function beginsAtExit(
+  signature: string,
+  calls: readonly Op[],
+  exits: readonly { at?: number }[],
+): boolean {
+  const first = calls.find((op) => op.error !== undefined && signature.endsWith(errorKind(op)));
+  const { time: to = Infinity, node, f } = first ?? {};
+  const last = calls.findLast((op) => op.type === 'ok' && op.node === node && op.f === f && op.time < to);
+  return exits.some(({ at = -1 }) => (last?.time ?? 0) <= at && at <= to);
 }
 
 /** The plan of the control run for a run that is not simulated. */
