@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { beginsAs, readPages } from './documents.fixture.ts';
+import { beginsAs, readPages, sectionsOf } from './documents.fixture.ts';
 import {
   examplesOf,
   installForExamples,
@@ -17,18 +17,20 @@ import {
 } from './examples.fixture.ts';
 import { installTimeoutMs } from './package.fixture.ts';
 
-// These pages need Docker or change their files as they go, and have their own tests in cli/end-to-end/.
+// These sections need Docker or change their files as they go, and have their own tests in cli/end-to-end/.
 const testedElsewhere = [
-  'docs/tutorial.md',
-  'docs/causes-and-findings.md',
-  'docs/compose.md',
-  'docs/docker.md',
+  'docs/getting-started.md#tutorial',
+  'docs/reports.md#find-the-cause',
+  'docs/compose.md#test-a-compose-project',
+  'docs/compose.md#your-own-image',
 ];
-const pages = readPages().filter(({ path }) => !testedElsewhere.includes(path));
-const sessions = examplesOf(pages);
+const sections = readPages()
+  .flatMap(sectionsOf)
+  .filter(({ path }) => !testedElsewhere.includes(path));
+const sessions = examplesOf(sections);
 const requests = sessions.filter(({ command }) => command.startsWith('curl '));
 const programs = sessions.filter(({ command }) => !command.startsWith('curl '));
-const files = pages.flatMap(({ blocks }) =>
+const files = sections.flatMap(({ blocks }) =>
   blocks.flatMap(({ file, text }) => (file === undefined ? [] : [{ file, text }])),
 );
 

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import ts from 'typescript';
 import { expect, it } from 'vitest';
 import { systems } from '../cluster/systems/registry.ts';
-import { root } from './documents.fixture.ts';
+import { readSection, root } from './documents.fixture.ts';
 
 const read = (path: string) => readFileSync(join(root, path), 'utf8');
 
@@ -15,9 +15,9 @@ function fieldsOf(file: string, name: string): string[] {
   return (declaration?.members ?? []).flatMap((member) => member.name?.getText() ?? []);
 }
 
-/** The names in code spans in the first column of a page's tables, without parameters or a path. */
-function rowsOf(page: string): string[] {
-  const firstCells = [...read(page).matchAll(/^\| (.*?) \|/gm)].map(([, cell = '']) => cell).join(' ');
+/** The names in code spans in the first column of a text's tables, without parameters or a path. */
+function rowsOf(text: string): string[] {
+  const firstCells = [...text.matchAll(/^\| (.*?) \|/gm)].map(([, cell = '']) => cell).join(' ');
   return [...firstCells.matchAll(/`(?:[^`(]*\.)?([\w-]+)[`(]/g)].map(([, name = '']) => name);
 }
 
@@ -36,10 +36,10 @@ it.each([
 ])('%s has a row for each field of %s', (page, type, file) => {
   const fields = fieldsOf(file, type);
   expect(fields).not.toEqual([]);
-  expect(fields.filter((field) => ![...rowsOf(page), ...olderNames].includes(field))).toEqual([]);
+  expect(fields.filter((field) => ![...rowsOf(read(page)), ...olderNames].includes(field))).toEqual([]);
 });
 
-it('docs/systems.md has one row for each system', () => {
-  const rows = rowsOf('docs/systems.md').filter((name) => name !== '--system');
+it('the list of systems has one row for each system', () => {
+  const rows = rowsOf(readSection('docs/results.md#systems').text).filter((name) => name !== '--system');
   expect(rows.toSorted()).toEqual(systems.map(({ name }) => name).toSorted());
 });

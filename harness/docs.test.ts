@@ -1,13 +1,11 @@
-// The documents for users name what there is: links, commands, flags, faults. Their examples: docs-examples.e2e.test.ts.
+// The documents for users name what there is: commands, flags, faults. Their links: docs-links.test.ts. Their examples: docs-examples.e2e.test.ts.
 
-import { existsSync } from 'node:fs';
-import { dirname, join, posix } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
 import { parseNodeOptions } from '../cluster/built-in/server/options.ts';
 import { commandNames } from './cli/commands.ts';
 import { parse } from './cli/parse.ts';
 import { whyNoSyscallFault } from './core/syscall-faults.ts';
-import { anchorsOf, applyDiff, callsOf, flagsOf, linksOf, readPages, root } from './documents.fixture.ts';
+import { applyDiff, callsOf, flagsOf, linksOf, readPages, sectionsOf } from './documents.fixture.ts';
 import { examplesOf } from './examples.fixture.ts';
 import { planTest } from './plan/plan-test.ts';
 
@@ -17,7 +15,9 @@ const readme = pages.find(({ path }) => path === 'README.md');
 describe('README.md', () => {
   it('has commands that fit the screen of a phone', () => {
     const lines =
-      readme?.blocks.flatMap(({ language, text }) => (language === 'text' ? [] : text.split('\n'))) ?? [];
+      readme?.blocks.flatMap(({ language, text }) =>
+        ['sh', 'console'].includes(language) ? text.split('\n') : [],
+      ) ?? [];
     expect(lines.filter((line) => line.length > 36)).toEqual([]);
   });
 });
@@ -29,22 +29,11 @@ it('the index of the manual links to every page', () => {
   expect(unlinked).toEqual(['README.md', 'docs/README.md', 'cluster/built-in/server/API.md']);
 });
 
-describe('the documents', () => {
-  it('have links that lead somewhere', () => {
-    const broken = pages.flatMap((page) =>
-      linksOf(page)
-        .filter((link) => {
-          const [file = '', anchor] = link.split('#');
-          const target = file === '' ? page.path : posix.join(dirname(page.path), file);
-          if (!existsSync(join(root, target))) return true;
-          const other = pages.find(({ path }) => path === target);
-          return anchor !== undefined && (other === undefined || !anchorsOf(other).includes(anchor));
-        })
-        .map((link) => `${page.path}: ${link}`),
-    );
-    expect(broken).toEqual([]);
-  });
+it('the manual has at most 20 pages', () => {
+  expect(pages.filter(({ path }) => path.startsWith('docs/')).length).toBeLessThanOrEqual(20);
+});
 
+describe('the documents', () => {
   it('have tables that are not broken off', () => {
     const broken = pages.flatMap(({ path, text }) =>
       text.split(/\n(?!\|)/).flatMap((part) => {
@@ -56,7 +45,7 @@ describe('the documents', () => {
   });
 
   it('have diffs that apply to the example node', () => {
-    for (const page of pages) expect(() => examplesOf([page]), page.path).not.toThrow();
+    for (const page of pages) expect(() => examplesOf(sectionsOf(page)), page.path).not.toThrow();
     expect(applyDiff('a\nb\nc\n', ' a\n-b\n+d\n')).toBe('a\nd\nc\n');
     expect(() => applyDiff('a\nb\n', '-c\n+d\n')).toThrow('does not apply');
   });
@@ -99,7 +88,7 @@ describe('the documents', () => {
   });
 
   it('say which fault is possible where', () => {
-    const page = pages.find(({ path }) => path === 'docs/faults-and-environments.md');
+    const page = pages.find(({ path }) => path === 'docs/faults.md');
     const rows = [
       ...(page?.prose.matchAll(/^\| (`[a-z].+?) \| .+ \| (all|local|sim|docker)\b(.*) \|$/gm) ?? []),
     ];

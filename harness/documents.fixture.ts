@@ -38,8 +38,27 @@ export function readPages(): readonly Page[] {
   );
 }
 
-function readPage(path: string): Page {
-  const text = readFileSync(join(root, path), 'utf8');
+export function readPage(path: string): Page {
+  return parsePage(path, readFileSync(join(root, path), 'utf8'));
+}
+
+/** Splits a page at its second-level headings. The path of each section ends with the anchor of its heading. */
+export function sectionsOf({ path, text }: Page): readonly Page[] {
+  return text.split(/^(?=## )/m).map((part) => {
+    const section = parsePage(path, part);
+    return { ...section, path: `${path}#${anchorsOf(section)[0]}` };
+  });
+}
+
+/** Reads the section that a link such as `docs/gate.md#verdict` leads to. */
+export function readSection(link: string): Page {
+  const [path = ''] = link.split('#');
+  const section = sectionsOf(readPage(path)).find((each) => each.path === link);
+  if (section === undefined) throw new Error(`${link} is not a second-level heading`);
+  return section;
+}
+
+function parsePage(path: string, text: string): Page {
   const blocks = [...text.matchAll(fence)].map(({ index, 1: language = '', 2: content = '' }): Block => {
     const before = text.slice(0, index).trimEnd().split('\n').at(-1) ?? '';
     const file =

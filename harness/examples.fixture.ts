@@ -24,22 +24,26 @@ export interface Example {
   readonly output: string;
 }
 
-/** Each command of these pages, with the files that it uses. A page's own file hides another page's of the same name. */
-export function examplesOf(pages: readonly Page[]): readonly Example[] {
-  const shared = Object.assign({}, ...pages.map(filesOf)) as Files;
-  return pages.flatMap((page) => {
+/**
+ * Each command of these sections, with the files that it uses. A diff or a build lasts until the end of its section, and a
+ * section's own file hides another section's of the same name.
+ */
+export function examplesOf(sections: readonly Page[]): readonly Example[] {
+  const shared = Object.assign({}, ...sections.map(filesOf)) as Files;
+  return sections.flatMap((section) => {
+    const [source = ''] = section.path.split('#');
     const examples: Example[] = [];
     const setup: string[] = [];
     let node = exampleNode('register');
-    for (const block of page.blocks) {
+    for (const block of section.blocks) {
       if (block.language === 'diff') node = applyDiff(node, block.text);
-      const available = { ...shared, ...filesOf(page), 'example-node.mjs': node };
-      for (const session of sessionsOf({ ...page, blocks: [block] })) {
+      const available = { ...shared, ...filesOf(section), 'example-node.mjs': node };
+      for (const session of sessionsOf({ ...section, blocks: [block] })) {
         const { output } = session;
         const command = session.command.replace(/^npx /, '');
         const files = filesUsedBy([...setup, command], available);
         examples.push({
-          source: page.path,
+          source,
           files,
           setup: [...setup],
           command,

@@ -50,7 +50,7 @@ describe('the comparison of a suite', () => {
 });
 
 describe('a known difference', () => {
-  const manual = readFileSync(join(checkout, 'docs/simulator-model.md'), 'utf8');
+  const manual = readFileSync(join(checkout, 'docs/simulator.md'), 'utf8');
 
   it.each(knownDifferences)('has a row in the manual, and suites that are run: $row', ({ row, tests }) => {
     expect(manual).toContain(`\n| ${row}`);

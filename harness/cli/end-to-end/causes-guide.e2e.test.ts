@@ -5,13 +5,13 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, it } from 'vitest';
 import { testsNeed } from '../../../cluster/built-in/scenarios/process-node.fixture.ts';
-import { beginsAs, readPages, sessionsOf } from '../../documents.fixture.ts';
+import { beginsAs, readSection, sessionsOf } from '../../documents.fixture.ts';
 import { isSupported } from '../../environments/simulator/simulator-binary.ts';
 import { exitCodeOf } from '../../examples.fixture.ts';
 import { installPackage } from '../../package.fixture.ts';
 import { workplace } from './compiled-tool.fixture.ts';
 
-const pages = readPages().filter(({ path }) => path === 'docs/causes-and-findings.md');
+const guide = readSection('docs/reports.md#find-the-cause');
 
 /** The search's budget is CPU time, so only the numbers of source lines are the same on every machine. */
 function comparable(text: string): string {
@@ -28,9 +28,9 @@ it.runIf(isSupported(process) && testsNeed(['gcc', 'gdb'], 'gcc gdb'))(
   async () => {
     await using place = await workplace();
     const { bin } = await installPackage(place.path);
-    for (const { file, text } of pages.flatMap(({ blocks }) => blocks))
+    for (const { file, text } of guide.blocks)
       if (file !== undefined) await writeFile(join(place.path, file), text);
-    const sessions = pages.flatMap(sessionsOf);
+    const sessions = sessionsOf(guide);
     expect(sessions).not.toEqual([]);
     for (const { command, output } of sessions) {
       const [program = '', ...args] = command.replace('npx ', '').split(/\s+/);

@@ -8,7 +8,7 @@ import { beforeAll, expect, it, onTestFinished } from 'vitest';
 import { lacksCompose } from '../../../docker/compose/compose.fixture.ts';
 import { describeDocker } from '../../../docker/engine.fixture.ts';
 import { ensureToolbox } from '../../../docker/images/image.ts';
-import { applyDiff, beginsAs, type Page, readPages, sessionsOf } from '../../documents.fixture.ts';
+import { applyDiff, beginsAs, readSection, sessionsOf } from '../../documents.fixture.ts';
 import { installPackage, installTimeoutMs } from '../../package.fixture.ts';
 import { workplace } from './compiled-tool.fixture.ts';
 
@@ -32,9 +32,9 @@ await describeDocker('the guides', (engine) => {
   const withTestImages = (text: string) =>
     text.replaceAll('node:22', nodeImage).replaceAll('my-store:1.4', tag);
 
-  /** Returns the exit code of each command. */
+  /** Follows the section with this anchor, and returns the exit code of each command. */
   async function follow(name: string): Promise<unknown[]> {
-    const page = readPages().find(({ path }) => path === `docs/${name}.md`) as Page;
+    const page = readSection(`docs/compose.md#${name}`);
     const cwd = join(project, name);
     await mkdir(cwd);
     const run = execa({ cwd, reject: false });
@@ -61,7 +61,7 @@ await describeDocker('the guides', (engine) => {
     'the Compose project passes, and fails with its bug',
     { timeout: 900_000 },
     async () => {
-      expect(await follow('compose')).toEqual([0, 1]);
+      expect(await follow('test-a-compose-project')).toEqual([0, 1]);
     },
   );
 
@@ -69,6 +69,6 @@ await describeDocker('the guides', (engine) => {
     onTestFinished(async () => {
       await execa('docker', ['image', 'rm', tag], { reject: false });
     });
-    expect(await follow('docker')).toEqual([0, 0]);
+    expect(await follow('your-own-image')).toEqual([0, 0]);
   });
 });

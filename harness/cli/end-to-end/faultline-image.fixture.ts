@@ -1,11 +1,11 @@
 // The manual's command for fuzzing in Faultline's container, and a project for it.
 
-import { readPages } from '../../documents.fixture.ts';
+import { readSection } from '../../documents.fixture.ts';
 import { fileStoreAdapter, scratchDockerfile } from './store-images.fixture.ts';
 
 export function documentedFuzzCommand(): string {
-  const { blocks = [] } = readPages().find(({ path }) => path === 'docs/simulator-and-fuzzing.md') ?? {};
-  return blocks.find(({ text }) => text.startsWith('docker run'))?.text ?? '';
+  const { blocks } = readSection('docs/environments.md#faultline-in-a-container');
+  return blocks.find(({ text }) => text.includes('faultline fuzz'))?.text ?? '';
 }
 
 /** A store that loses writes. Its image has its own user, because tracing another user's process needs SYS_PTRACE. */

@@ -1,17 +1,17 @@
-// Follows docs/tutorial.md with the installed package: writes its files, runs its commands and applies its diffs.
+// Follows the tutorial with the installed package: writes its files, runs its commands and applies its diffs.
 
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, it } from 'vitest';
-import { applyDiff, beginsAs, type Page, readPages, sessionsOf } from '../../documents.fixture.ts';
+import { applyDiff, beginsAs, readSection, sessionsOf } from '../../documents.fixture.ts';
 import { isSupported } from '../../environments/simulator/simulator-binary.ts';
 import { installPackage } from '../../package.fixture.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
 import { workplace } from './compiled-tool.fixture.ts';
 import { patient } from './real-time.fixture.ts';
 
-const page = readPages().find(({ path }) => path === 'docs/tutorial.md') as Page;
+const page = readSection('docs/getting-started.md#tutorial');
 const canRun = isSupported(process);
 if (!canRun) process.stderr.write('skipped: the tutorial needs the simulator for Linux binaries\n');
 

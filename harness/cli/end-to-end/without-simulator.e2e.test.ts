@@ -6,7 +6,7 @@ import { execa } from 'execa';
 import { expect, it } from 'vitest';
 import { describeDocker } from '../../../docker/engine.fixture.ts';
 import { scriptPath } from '../../core/process/script-path.ts';
-import { readPages } from '../../documents.fixture.ts';
+import { readSection } from '../../documents.fixture.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
 import { type Workplace, workplace } from './compiled-tool.fixture.ts';
 
@@ -42,8 +42,8 @@ it.each(["environment: 'sim'", "nemesis: ['slow-disk']"])(
 
 it("the tutorial's gate does not fall back on real time", async () => {
   await using place = await project();
-  const tutorial = readPages().find(({ path }) => path === 'docs/tutorial.md');
-  const config = tutorial?.blocks.find(({ file }) => file === 'faultline.config.mjs');
+  const tutorial = readSection('docs/getting-started.md#tutorial');
+  const config = tutorial.blocks.find(({ file }) => file === 'faultline.config.mjs');
   await writeFile(join(place.path, 'faultline.config.mjs'), config?.text ?? '');
   const { stdout, stderr } = await place.startWith(withoutDocker, 'gate', '--dry-run');
   expect(stdout).toContain('--env sim');

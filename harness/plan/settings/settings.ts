@@ -17,7 +17,7 @@ const cluster = {
     type: type.nameOr<EnvironmentProvider>(),
     default: 'local',
     help: 'where the nodes run: local, sim, docker, or a running cluster with compose, containers, ssh or kubernetes',
-    link: 'faults-and-environments.md#environments',
+    link: 'environments.md',
     usedBy: [scope.allTests],
   },
   system: {
@@ -25,7 +25,7 @@ const cluster = {
     type: type.nameOr<SystemDefinition>(),
     defaultText: 'register',
     help: 'system under test: the path of an adapter, or a name from "faultline list systems"',
-    link: 'systems.md',
+    link: 'results.md#systems',
     usedBy: [scope.allTests],
   },
   settings: {
@@ -40,7 +40,7 @@ const cluster = {
     flag: 'bin',
     type: type.external('COMMAND'),
     help: 'test a Maelstrom node instead of a system, such as "./node --verbose"',
-    link: 'maelstrom.md',
+    link: 'courses.md#maelstrom',
     usedBy: [scope.allTests],
   },
   latencyMs: {
@@ -95,7 +95,7 @@ const cluster = {
     type: type.external('IMAGE'),
     defaultText: "the adapter's",
     help: "the store's container image, or an archive of it; replaces the newest version",
-    link: 'docker.md#your-own-image',
+    link: 'compose.md#your-own-image',
     usedBy: [scope.environments('docker', 'sim')],
   },
   baseImage: {
@@ -128,7 +128,7 @@ export const runningSettings = {
     alias: 'selector',
     type: type.external('KEY=VALUE'),
     help: 'select the nodes by this label (containers, kubernetes)',
-    link: 'running-clusters.md',
+    link: 'environments.md#running-clusters',
     usedBy: [scope.environments('containers', 'kubernetes')],
   },
   namespace: {
@@ -251,14 +251,14 @@ const clients = {
     flag: 'keep-connections',
     type: type.boolean,
     help: 'reuse a connection after a definite error (adapters)',
-    link: 'adapters.md#connections',
+    link: 'adapter-reference.md#reusing-connections',
     usedBy: [scope.rejectedOutside('adapters with `connect`')],
   },
   followLeader: {
     flag: 'follow-leader',
     type: type.boolean,
     help: 'when a node rejects an operation, retry it on the other nodes (adapters)',
-    link: 'adapters.md',
+    link: 'adapters.md#a-store-with-a-leader',
     usedBy: [scope.rejectedOutside('adapters')],
   },
   avoidRefusals: {
@@ -297,7 +297,7 @@ const clients = {
     type: type.durationOrZero,
     defaultText: '65s in the simulator, otherwise 0',
     help: 'time without calls after the properties hold; they are then all checked again',
-    link: 'actions-and-properties.md#the-end-of-a-run',
+    link: 'guarantees.md#the-end-of-a-run',
     usedBy: [scope.workloads('actions')],
   },
   seed: {
@@ -315,7 +315,7 @@ const faults = {
     type: type.faultList,
     defaultText: `${defaultNemesis.join(',')}; with --bin: partition`,
     help: 'faults to inject, such as partition,kill:leader, or none (see "faultline list faults")',
-    link: 'faults-and-environments.md#faults',
+    link: 'faults.md',
     usedBy: [scope.allTests],
   },
   nemesisIntervalMs: {
@@ -329,7 +329,7 @@ const faults = {
     flag: 'max-outage',
     type: type.durationOrZero,
     help: 'inject one fault at a time, and extend each to a random length of up to this; 0 turns this off',
-    link: 'simulator-and-fuzzing.md#long-outages',
+    link: 'simulator.md#long-outages',
     usedBy: [scope.testsWithFaults],
     copyToPlan: true,
   },
@@ -359,7 +359,7 @@ const faults = {
     flag: 'first-start-loss',
     type: type.boolean,
     help: 'power loss also drops unsynced files from the first start',
-    link: 'faults-and-environments.md#power-loss',
+    link: 'faults.md#power-loss',
     usedBy: [scope.allTests],
   },
   waitForResume: {
@@ -376,14 +376,14 @@ const rerun = {
     flag: 'faults',
     type: type.external('RUN'),
     help: 'replay the faults of this run directory, at the same times and on the same nodes',
-    link: 'causes-and-findings.md#repeat-the-faults-of-a-run',
+    link: 'reports.md#repeat-the-faults-of-a-run',
     usedBy: [scope.allTests],
   },
   faultCalls: {
     flag: 'fault-calls',
     type: type.keyword('JSON'),
     help: 'make exactly these fault calls, at these milliseconds, such as [[1200,"kill",["n1"]],[2500,"start"]]',
-    link: 'simulator-model.md#vary-a-run',
+    link: 'simulator.md#vary-a-run',
     usedBy: [scope.allTests],
   },
   stopClients: {
@@ -470,7 +470,7 @@ const checkAndOutput = {
     flag: 'at-most',
     type: type.keyword('LIMITS'),
     help: 'thresholds that fail the run, such as messages=30,median=400ms,highest=600ms,failed=0%',
-    link: 'maelstrom.md#costs',
+    link: 'courses.md#costs',
     usedBy: [scope.allTests],
   },
   out: {
