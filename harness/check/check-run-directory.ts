@@ -1,7 +1,6 @@
 // Checks a run directory again, with all of the run's checkers.
 
 import type { Checker, CheckResult } from '../../checkers/checker.ts';
-import { failedReadsText } from '../../checkers/evidence/evidence.ts';
 import { linearizable } from '../../checkers/linearizability/linearizable.ts';
 import { modelNamed } from '../../checkers/objects/registry.ts';
 import { builtInChecker, type CheckerSpec } from '../../checkers/registry.ts';
@@ -59,8 +58,6 @@ export async function checkRunDirectory(
       },
       budgetOf(options, listener),
     ));
-  for (const text of Object.values(result.parts ?? {}).flatMap((part) => failedReadsText(part) ?? []))
-    listener.note(text);
   const problems = problemsOf(saved);
   const flags = checkerFlags(options.model, options);
   const operations = countInvocations(history);
