@@ -43,7 +43,7 @@ export class WarmRuns implements AsyncDisposable {
     return { ...cold, isRepeated: true };
   }
 
-  /** Call this if a cold rerun differed from a warm run. */
+  /** Call this if a cold rerun differed from a warm run, as it does when a module that the adapter imports keeps state. */
   distrust(): void {
     this.#state = 'cold';
   }

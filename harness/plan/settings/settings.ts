@@ -54,7 +54,7 @@ const cluster = {
     flag: 'topology',
     type: type.keyword('NAME'),
     default: 'grid',
-    help: 'topology that the broadcast workload sends to Maelstrom nodes: grid, line, total, tree',
+    help: 'topology that the broadcast workload sends to Maelstrom nodes: grid, line, total, tree, tree2, tree3, tree4',
     usedBy: [scope.maelstromNodes, scope.workloads('broadcast')],
   },
   nodes: {

@@ -15,7 +15,7 @@ export interface OutageOptions {
   /** The minimum time between two outages. */
   readonly intervalMs: number;
   readonly stream: Stream;
-  /** The time left in the timeouts that nodes have set. An event loop shows only its next timer. Absent if the environment cannot see them. */
+  /** The time left in the timeouts that nodes have set, which for an event loop is its next timer. Absent if the environment cannot see them. */
   readonly pendingTimeoutsMs?: (() => readonly number[]) | undefined;
 }
 
