@@ -6,6 +6,7 @@ import { junitReport } from './files/junit.ts';
 import { markdownReport } from './files/markdown.ts';
 import { jsonReport } from './files/results-json.ts';
 import { htmlReport } from './html/html-report.ts';
+import { withExplainedFirst } from './model/cause-sentence.ts';
 import type { Report, ReportFile } from './report.ts';
 import { safeLine, shortened } from './text/safe-text.ts';
 
@@ -29,7 +30,7 @@ export function renderAll(run: TestRun, chosen: readonly Report[] = reports): Re
   const notes: string[] = [];
   for (const report of chosen) {
     try {
-      files.push(...report.render(run));
+      files.push(...report.render(report === jsonReport ? run : withExplainedFirst(run)));
     } catch (error) {
       const message = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
       notes.push(`the ${report.name} report could not be written: ${safeLine(shortened(message, 500))}`);

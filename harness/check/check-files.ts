@@ -3,7 +3,7 @@
 import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { heapLimitBytes } from '../../checkers/budget/heap-limit.ts';
-import { safeLine, singleLine } from '../../reports/text/safe-text.ts';
+import { safeLine, singleLine, withoutLogCommands } from '../../reports/text/safe-text.ts';
 import { scriptPath } from '../core/process/script-path.ts';
 import { jobsForAllCores, mapConcurrently } from '../core/workers/concurrently.ts';
 import { type WorkerCrash, WorkerPool } from '../core/workers/worker-pool.ts';
@@ -47,7 +47,7 @@ export async function checkFiles(
     }
     process.exitCode = worstExitCode([...codes, exitCodes.unknown]);
   }
-  if (json) process.stdout.write(`${JSON.stringify(results, undefined, 2)}\n`);
+  if (json) process.stdout.write(withoutLogCommands(`${JSON.stringify(results, undefined, 2)}\n`));
   for (const [note, notedPaths] of pathsByNote) {
     const label =
       notedPaths.length === 1 ? notedPaths[0] : `${notedPaths[0]} and ${notedPaths.length - 1} more`;

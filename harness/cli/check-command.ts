@@ -12,6 +12,7 @@ import type { TestRun } from '../run/finished-run.ts';
 import { isRunDirectory } from '../run/run-directory/is-run-directory.ts';
 import { withLeaders } from '../run/run-directory/read-leaders.ts';
 import { locationOf } from '../run/run-directory/result-location.ts';
+import { printJson } from '../terminal/runnable-commands.ts';
 import { checkOptionsOf, checkWithProgress } from './arguments/check-argument.ts';
 import type { CheckArguments } from './arguments/check-arguments.ts';
 
@@ -42,7 +43,7 @@ export async function checkCommand(args: CheckArguments): Promise<number> {
   if (args.json) {
     const { resultsJson } = await import('../../reports/files/results-json.ts');
     const location = directory === undefined ? page && { report: resolve(page) } : locationOf(directory);
-    process.stdout.write(resultsJson(run, { ...location }));
+    printJson(resultsJson(run, { ...location }));
   } else {
     const { printVerdict } = await import('../terminal/print-verdict.ts');
     printVerdict(directory === undefined ? run : await withLeaders(run, directory), { directory });

@@ -13,6 +13,7 @@ import { exitCodes } from '../run/exit-codes.ts';
 import { faultDescriptions, needsOfRunning, whyExcluded } from '../run/nemesis/registry.ts';
 import { onInterrupt } from '../terminal/interrupt.ts';
 import { canPrompt, confirm } from '../terminal/prompt.ts';
+import { printJson } from '../terminal/runnable-commands.ts';
 import { type ClusterFlags, findCluster } from './arguments/find-cluster.ts';
 import { declinedPull } from './arguments/pull-consent.ts';
 
@@ -46,7 +47,7 @@ export async function doctorOfRunning(flags: DoctorFlags): Promise<number> {
     const rows = faultTable(faults, new Map([[name, trial]]));
     const text = [...(seen?.lines ?? []), '', ...tableLines(rows, [name])].join('\n');
     const json = { environments: [name], nodes, faults: rows };
-    process.stdout.write(`${flags.json ? JSON.stringify(json, undefined, 2) : text}\n`);
+    printJson(`${flags.json ? JSON.stringify(json, undefined, 2) : text}\n`);
     return exitCodes.valid;
   } finally {
     interruption.release();

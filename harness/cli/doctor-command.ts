@@ -11,7 +11,7 @@ import { settings } from '../plan/settings/settings.ts';
 import { exitCodes } from '../run/exit-codes.ts';
 import { faultDescriptions, parseFaultNames } from '../run/nemesis/registry.ts';
 import { onInterrupt } from '../terminal/interrupt.ts';
-import { print } from '../terminal/runnable-commands.ts';
+import { print, printJson } from '../terminal/runnable-commands.ts';
 import { StatusLine } from '../terminal/status-line.ts';
 import { outputWidth } from '../terminal/terminal.ts';
 import { declinedPull } from './arguments/pull-consent.ts';
@@ -45,7 +45,7 @@ export async function doctorCommand(args: Omit<ArgumentsOf<typeof doctorSyntax>,
       note: (text) => status.show(text),
     });
     status.clear();
-    if (json) process.stdout.write(`${JSON.stringify(diagnosis, undefined, 2)}\n`);
+    if (json) printJson(`${JSON.stringify(diagnosis, undefined, 2)}\n`);
     else print(wrappedText(doctorLines(diagnosis, outputWidth()).join('\n'), outputWidth()));
     return diagnosis.defaultJobWorks ? exitCodes.valid : exitCodes.harnessFailure;
   } catch (error) {

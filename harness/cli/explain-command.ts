@@ -1,12 +1,13 @@
 // `faultline explain`: describes a violation, with a diagram.
 
+import { terminalText } from '../../reports/document/plain-text.ts';
 import { explanationText } from '../../reports/model/verdict-text.ts';
 import { safeLine } from '../../reports/text/safe-text.ts';
 import { wrappedText } from '../../reports/text/wrap-text.ts';
 import { representativeRun } from '../campaigns/fuzz/campaign.ts';
 import { isCampaignDirectory, readCampaign } from '../campaigns/fuzz/campaign-directory.ts';
 import { readTrial, trialFileOf } from '../campaigns/fuzz/corpus.ts';
-import { campaignText } from '../campaigns/fuzz/reports/campaign-text.ts';
+import { campaignDocument } from '../campaigns/fuzz/reports/campaign-document.ts';
 import { shellWords } from '../core/process/shell-words.ts';
 import { exitCodeOf, exitCodes } from '../run/exit-codes.ts';
 import { isRunDirectory } from '../run/run-directory/is-run-directory.ts';
@@ -21,7 +22,7 @@ export async function explainCommand(args: CheckedRunArguments): Promise<number>
   const result = await chosenResult(args);
   const campaign = isCampaignDirectory(result) ? await readCampaign(result) : undefined;
   if (campaign !== undefined && representativeRun(campaign) === undefined) {
-    print(campaignText(campaign, result));
+    print(terminalText(campaignDocument(campaign, result)));
     return exitCodeOf(campaign.verdict.conclusion);
   }
   const path = await chosenRun(args);

@@ -1,20 +1,21 @@
 // `faultline fuzz`: a campaign of randomized tests, seed by seed, on the built-in register or on any store.
 
 import { resolve } from 'node:path';
+import { terminalText } from '../../reports/document/plain-text.ts';
 import { campaignKind } from '../campaigns/fuzz/campaign-directory.ts';
 import { type FuzzOptions, fuzzOptionsFromFlags } from '../campaigns/fuzz/fuzz-options.ts';
 import { withDrawnSeed } from '../campaigns/fuzz/fuzz-plan.ts';
-import { campaignText } from '../campaigns/fuzz/reports/campaign-text.ts';
+import { campaignDocument } from '../campaigns/fuzz/reports/campaign-document.ts';
 import { prepareCampaign, runCampaign } from '../campaigns/fuzz/run-campaign.ts';
 import { fuzzOptionsOf } from '../campaigns/gate/fuzz-config.ts';
-import { reportToGithub } from '../campaigns/gate/write-gate-reports.ts';
+import { reportToGithub } from '../campaigns/gate/report-to-github.ts';
 import { defined } from '../core/defined.ts';
 import { UsageError } from '../core/errors.ts';
 import { exitCodeOf } from '../run/exit-codes.ts';
 import { locationOf } from '../run/run-directory/result-location.ts';
 import { createSeriesDirectory } from '../run/run-directory/series-directory.ts';
 import { onInterrupt } from '../terminal/interrupt.ts';
-import { print, runnable } from '../terminal/runnable-commands.ts';
+import { print, printJson, runnable } from '../terminal/runnable-commands.ts';
 import { StatusLine } from '../terminal/status-line.ts';
 import type { FuzzArguments } from './arguments/fuzz-arguments.ts';
 import { announce, type LoadedConfig, loadNearestConfig } from './arguments/plan-gate.ts';
@@ -42,12 +43,12 @@ export async function fuzzCommand(args: FuzzArguments): Promise<number> {
     signal: interruption.signal,
     status,
     onTrial: (line) =>
-      void (args.json && process.stdout.write(`${JSON.stringify({ ...line, ...locationOf(directory) })}\n`)),
+      void (args.json && printJson(`${JSON.stringify({ ...line, ...locationOf(directory) })}\n`)),
   });
   reportToGithub({ ...campaign.verdict, campaign }, directory);
   const { usageError, verdict } = campaign;
   if (usageError !== undefined && verdict.conclusion !== 'violation') throw new UsageError(usageError);
-  const text = campaignText(campaign, directory);
+  const text = terminalText(campaignDocument(campaign, directory));
   if (args.json) process.stderr.write(`${runnable(text)}\n`);
   else print(text);
   return exitCodeOf(verdict.conclusion, interruption.by());

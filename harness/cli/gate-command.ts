@@ -1,6 +1,7 @@
 // `faultline gate`: many runs, one verdict.
 
 import { rm } from 'node:fs/promises';
+import { terminalText } from '../../reports/document/plain-text.ts';
 import { readCampaign } from '../campaigns/fuzz/campaign-directory.ts';
 import {
   type FuzzFlags,
@@ -14,10 +15,10 @@ import { type GateVerdict, shardOf } from '../campaigns/gate/conclude-gate.ts';
 import type { Gate } from '../campaigns/gate/gate.ts';
 import { campaignDirectoryOf, printedGate, readGate } from '../campaigns/gate/gate-directory.ts';
 import { gateProgress } from '../campaigns/gate/gate-progress.ts';
+import { reportToGithub } from '../campaigns/gate/report-to-github.ts';
+import { gateDocument } from '../campaigns/gate/reports/gate-document.ts';
 import { gatePlan } from '../campaigns/gate/reports/gate-plan.ts';
-import { gateText } from '../campaigns/gate/reports/gate-text.ts';
 import { finishGate, runGate } from '../campaigns/gate/run-gate.ts';
-import { reportToGithub } from '../campaigns/gate/write-gate-reports.ts';
 import { omissionsByReason } from '../campaigns/runner/omission.ts';
 import { defined } from '../core/defined.ts';
 import { UsageError } from '../core/errors.ts';
@@ -29,7 +30,7 @@ import { defaults } from '../plan/flags/test-options.ts';
 import { exitCodeOf, exitCodes } from '../run/exit-codes.ts';
 import { createSeriesDirectory, latestSeries } from '../run/run-directory/series-directory.ts';
 import { onInterrupt } from '../terminal/interrupt.ts';
-import { print } from '../terminal/runnable-commands.ts';
+import { print, printJson } from '../terminal/runnable-commands.ts';
 import { StatusLine } from '../terminal/status-line.ts';
 import { type GateArguments, gateSettings, refuseReplanning } from './arguments/gate-arguments.ts';
 import { simulationsOf } from './arguments/gate-simulator.ts';
@@ -54,7 +55,7 @@ export async function gateCommand(args: GateArguments): Promise<number> {
     for (const note of [...notes, ...(isBlocked ? [`this gate cannot run here: ${gate.blockedBy}`] : [])])
       process.stderr.write(`${note}\n`);
     const plan = gatePlan(gate, fuzz, notes);
-    if (args.json) process.stdout.write(`${JSON.stringify(plan, undefined, 2)}\n`);
+    if (args.json) printJson(`${JSON.stringify(plan, undefined, 2)}\n`);
     else print([...plan.tests, ...(plan.fuzz ? [plan.fuzz] : [])].map(({ command }) => command).join('\n'));
     return exitCodes.valid;
   }
@@ -105,8 +106,11 @@ function report(
   next: string | undefined,
   signal?: NodeJS.Signals,
 ): number {
-  if (json) process.stdout.write(printedGate(directory));
-  else print(`${gateText(verdict, directory)}${next === undefined ? '' : `\nNext:   ${next}`}`);
+  if (json) printJson(printedGate(directory));
+  else
+    print(
+      `${terminalText(gateDocument(verdict, directory))}${next === undefined ? '' : `\nNext:   ${next}`}`,
+    );
   reportToGithub(verdict, directory);
   const isAdapterWrong =
     verdict.campaign?.usageError !== undefined && verdict.conclusion === 'harness-failure';

@@ -1,10 +1,11 @@
 // `faultline merge`: combines the shards of a gate or of a fuzz campaign into one result.
 
 import { statSync } from 'node:fs';
+import { terminalText } from '../../reports/document/plain-text.ts';
 import { campaignKind, isCampaignDirectory } from '../campaigns/fuzz/campaign-directory.ts';
 import { mergeCampaigns } from '../campaigns/fuzz/merge/merge-campaigns.ts';
 import { readShards } from '../campaigns/fuzz/merge/read-shards.ts';
-import { campaignText } from '../campaigns/fuzz/reports/campaign-text.ts';
+import { campaignDocument } from '../campaigns/fuzz/reports/campaign-document.ts';
 import { campaignDirectoryOf } from '../campaigns/gate/gate-directory.ts';
 import { isGateDirectory } from '../campaigns/gate/gate-results.ts';
 import {
@@ -13,9 +14,9 @@ import {
   readGates,
   resultDirectories,
 } from '../campaigns/gate/merge-gates.ts';
-import { gateText } from '../campaigns/gate/reports/gate-text.ts';
+import { reportToGithub } from '../campaigns/gate/report-to-github.ts';
+import { gateDocument } from '../campaigns/gate/reports/gate-document.ts';
 import { finishGate } from '../campaigns/gate/run-gate.ts';
-import { reportToGithub } from '../campaigns/gate/write-gate-reports.ts';
 import { exitCodeOf, worstExitCode } from '../run/exit-codes.ts';
 import { createSeriesDirectory } from '../run/run-directory/series-directory.ts';
 import { print } from '../terminal/runnable-commands.ts';
@@ -37,7 +38,7 @@ async function mergeFuzzShards(paths: readonly string[], out: string): Promise<n
   const shards = await readShards(paths);
   const directory = await createSeriesDirectory(out, campaignKind, new Date());
   const campaign = await mergeCampaigns(shards, directory);
-  print(campaignText(campaign, directory));
+  print(terminalText(campaignDocument(campaign, directory)));
   reportToGithub({ ...campaign.verdict, campaign }, directory);
   return exitCodeOf(campaign.verdict.conclusion);
 }
@@ -50,7 +51,7 @@ async function mergeGateShards(directories: readonly string[], out: string): Pro
   const campaign =
     shards.length === 0 ? undefined : await mergeCampaigns(shards, campaignDirectoryOf(directory));
   const verdict = await finishGate({ ...gate, ...(campaign && { campaign }) }, directory);
-  print(gateText(verdict, directory));
+  print(terminalText(gateDocument(verdict, directory)));
   reportToGithub(verdict, directory);
   return exitCodeOf(verdict.conclusion);
 }

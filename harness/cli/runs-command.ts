@@ -7,7 +7,7 @@ import { listResults } from '../campaigns/gate/gate-results.ts';
 import { UsageError } from '../core/errors.ts';
 import type { RunListing } from '../run/run-directory/list-runs.ts';
 import { locationOf } from '../run/run-directory/result-location.ts';
-import { print, runnable } from '../terminal/runnable-commands.ts';
+import { print, printJson, runnable } from '../terminal/runnable-commands.ts';
 import { outputWidth } from '../terminal/terminal.ts';
 import type { RunsArguments } from './arguments/run-arguments.ts';
 
@@ -21,7 +21,7 @@ export async function runsCommand({ out, verdict, limit, json }: RunsArguments):
   const chosen = wanted === undefined ? all : all.filter(({ conclusion }) => conclusion === wanted);
   const shown = limit === 0 ? chosen : chosen.slice(0, limit);
   const located = shown.map((run) => ({ ...run, ...locationOf(run.path) }));
-  if (json) process.stdout.write(`${JSON.stringify(located, undefined, 2)}\n`);
+  if (json) printJson(`${JSON.stringify(located, undefined, 2)}\n`);
   else if (all.length === 0)
     print(
       wrappedText(

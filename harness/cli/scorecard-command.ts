@@ -23,7 +23,7 @@ import { exitCodeOf } from '../run/exit-codes.ts';
 import { locatedJson } from '../run/run-directory/result-location.ts';
 import { createSeriesDirectory, latestSeries } from '../run/run-directory/series-directory.ts';
 import { onInterrupt } from '../terminal/interrupt.ts';
-import { print } from '../terminal/runnable-commands.ts';
+import { print, printJson } from '../terminal/runnable-commands.ts';
 import { StatusLine } from '../terminal/status-line.ts';
 import { outputWidth } from '../terminal/terminal.ts';
 import type { ScorecardArguments } from './arguments/scorecard-arguments.ts';
@@ -58,7 +58,7 @@ export async function scorecardCommand(args: ScorecardArguments): Promise<number
     },
   });
   status.clear();
-  if (args.json) process.stdout.write(locatedJson(finished, directory));
+  if (args.json) printJson(locatedJson(finished, directory));
   else print(wrappedText(endText(finished, directory), outputWidth()));
   const code = scorecardCode(finished);
   return interruption.signal.aborted && code !== 1 ? exitCodeOf('interrupted', interruption.by()) : code;

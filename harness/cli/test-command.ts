@@ -36,6 +36,7 @@ import { onInterrupt } from '../terminal/interrupt.ts';
 import { printDryRun } from '../terminal/print-dry-run.ts';
 import { printVerdict } from '../terminal/print-verdict.ts';
 import { progress, relayingStart } from '../terminal/progress.ts';
+import { printJson } from '../terminal/runnable-commands.ts';
 import { isLive } from '../terminal/terminal.ts';
 import { cleanUp } from './clean-command.ts';
 import { requireSimulatorFor } from './container/simulate-somewhere.ts';
@@ -106,7 +107,7 @@ export async function testCommand(
       return exitCodeOf(run.verdict.conclusion);
     }
     await writeReports(run, directory, (text) => process.stderr.write(`${text}\n`));
-    if (args.json) process.stdout.write(resultsJson(run, locationOf(directory.path)));
+    if (args.json) printJson(resultsJson(run, locationOf(directory.path)));
     else {
       const isLatest = args.out === defaults.out;
       printVerdict(await withLeaders(run, directory.path), {

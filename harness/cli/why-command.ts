@@ -10,7 +10,7 @@ import { wrappedText } from '../../reports/text/wrap-text.ts';
 import { exceptionsOf } from '../campaigns/evidence/log-evidence.ts';
 import { trialFileOf } from '../campaigns/fuzz/corpus.ts';
 import { trustedConfig } from '../campaigns/replay/trusted-config.ts';
-import { signatureOf } from '../campaigns/runner/attempt.ts';
+import { isWrongResult, signatureOf } from '../campaigns/runner/attempt.ts';
 import { type FocusedRun, focused, mainViolation, signaturesIn } from '../campaigns/runner/main-violation.ts';
 import { readCheckedRun } from '../campaigns/runner/read-checked-run.ts';
 import { changedInputs } from '../campaigns/simulation/changed-inputs.ts';
@@ -19,7 +19,7 @@ import { bisectRun } from '../campaigns/why/exact/bisect-run.ts';
 import { explainRun, type MinimalRun } from '../campaigns/why/exact/explain-run.ts';
 import { Rerunner } from '../campaigns/why/exact/rerunner.ts';
 import { type Cause, findCause } from '../campaigns/why/find-cause.ts';
-import { kindsOfRun, violationSentence } from '../campaigns/why/finding-of-run.ts';
+import { hasViolationOf, violationSentence } from '../campaigns/why/finding-of-run.ts';
 import { linkCause, type OriginalRun } from '../campaigns/why/link-cause.ts';
 import { endingAtViolation } from '../campaigns/why/rerun-config.ts';
 import { type Answer, addEvidence, saveCause } from '../campaigns/why/save-cause.ts';
@@ -42,7 +42,7 @@ import { locationOf } from '../run/run-directory/result-location.ts';
 import { createSeriesDirectory } from '../run/run-directory/series-directory.ts';
 import { confirmFaults } from '../terminal/confirm-faults.ts';
 import { onInterrupt } from '../terminal/interrupt.ts';
-import { print, printToStderr } from '../terminal/runnable-commands.ts';
+import { print, printJson, printToStderr } from '../terminal/runnable-commands.ts';
 import { StatusLine } from '../terminal/status-line.ts';
 import { outputWidth } from '../terminal/terminal.ts';
 import { chosenRun } from './arguments/chosen-run.ts';
@@ -53,6 +53,7 @@ import { requireSimulatorFor } from './container/simulate-somewhere.ts';
 /** The maximum number of runs of a variant to reproduce the violation. */
 const tries = 3;
 const maxChoiceLength = 160;
+const maxReserveMs = 30_000;
 
 type Arguments = Pick<WhyArguments, 'run' | 'out' | 'time-budget' | 'repeat' | 'system' | 'yes'> &
   Partial<Pick<WhyArguments, 'signature' | 'bisect' | 'json'>>;
@@ -60,12 +61,13 @@ type Arguments = Pick<WhyArguments, 'run' | 'out' | 'time-budget' | 'repeat' | '
 export async function whyCommand(args: Arguments): Promise<number> {
   if (args.json) printToStderr();
   const result = await minimize(args);
-  if (args.json) process.stdout.write(`${JSON.stringify(result, undefined, 2)}\n`);
+  if (args.json) printJson(`${JSON.stringify(result, undefined, 2)}\n`);
   return exitCodeOf(result.verdict);
 }
 
 async function minimize(args: Arguments): Promise<WhyResult> {
   const timeoutMs = durationMs('time-budget', args['time-budget']);
+  const calledAt = performance.now();
   const counted = integerInRange('repeat', args.repeat, 1, 1000);
   const path = await chosenRun(args);
   const trial = trialFileOf(path);
@@ -86,13 +88,15 @@ async function minimize(args: Arguments): Promise<WhyResult> {
   await cleanUp(args.out ?? defaults.out, plan.environment);
   const { nodes } = run.plan;
   const faults = run.plan.faults.map(({ name }) => name);
+  // The time that the user takes to confirm does not count.
+  const spentMs = performance.now() - calledAt;
   await confirmFaults({ environment: plan.environment, nodes, faults, isAgreed: args.yes });
 
   const directory = await createSeriesDirectory(args.out ?? defaults.out, 'why', new Date());
   const status = new StatusLine();
   using interruption = onInterrupt(status.print, () => {}, 'canceling the current run');
-  const signal = AbortSignal.any([interruption.signal, timeoutSignal(timeoutMs)]);
-  const begun = performance.now();
+  const begun = performance.now() - spentMs;
+  const { search: signal, evidence, deadline } = timeBudget(begun, timeoutMs, interruption.signal);
   const clock = (): string => `${((performance.now() - begun) / 1000).toFixed(0).padStart(4)} s`;
   const onStep = (text: string): void => status.print(`${clock()}  ${text}`);
   status.print(
@@ -107,11 +111,11 @@ async function minimize(args: Arguments): Promise<WhyResult> {
       status.print(
         `The run cannot be replayed exactly: ${singleLine(whyInexact)}. Its faults are injected again.`,
       );
-    await using rerunner = new Rerunner({ directory, plan, signal, deadline: begun + timeoutMs });
+    await using rerunner = new Rerunner({ directory, plan, signal, deadline });
     const options = { config, plan, rerunner, onStep };
     const explained = await explainRun(run, options);
     if (explained.outcome === 'explained') {
-      await printMinimalRun(explained, signal, interruption.signal);
+      await printMinimalRun(explained, signal, evidence);
       await showOnOriginalPage({ directory: path, run }, explained.directory);
       if (args.bisect) printParagraph(await bisectRun(explained, options));
       return minimizedResult(explained.sentence, explained.directory);
@@ -127,16 +131,18 @@ async function minimize(args: Arguments): Promise<WhyResult> {
     directory,
     config: withoutSchedule(config),
     plan: run.plan,
-    kinds: kindsOfRun(run),
+    hasViolation: (outcome, rerun) => hasViolationOf(run, outcome, rerun),
     signal,
   });
+  // A rerun may lead with another kind of wrong result.
+  const focus = run.focus ?? [mainViolation(run)].find((each) => each && isWrongResult(each));
   const cause = await findCause(run, trials, {
     directory: path,
     tries,
     counted,
     isExact,
     signal,
-    readRun: async (rerun) => ({ ...(await readCheckedRun(rerun)), focus: run.focus }),
+    readRun: async (rerun) => ({ ...(await readCheckedRun(rerun)), focus }),
     onStep,
   });
   // The exact rerun counts too.
@@ -145,9 +151,22 @@ async function minimize(args: Arguments): Promise<WhyResult> {
       ...notSeenAgain(run, trials.runs + Number(isExact), interruption.by() !== undefined),
       ...locationOf(path),
     };
-  const sentence = await printCause(cause, trials, interruption.signal, { isExact, focus: run.focus });
+  const sentence = await printCause(cause, trials, evidence, {
+    isExact,
+    focus,
+    isInterrupted: interruption.signal.aborted,
+  });
   await showOnOriginalPage({ directory: path, run }, cause.shown.directory);
   return minimizedResult(sentence, cause.shown.directory);
+}
+
+/** Stopping a run, collecting the evidence and writing the reports take time too, so the search and the evidence end before the budget does. */
+function timeBudget(begun: number, timeoutMs: number, interruption: AbortSignal) {
+  const reserveMs = Math.min(timeoutMs / 4, maxReserveMs);
+  const endingAt = (ms: number): AbortSignal =>
+    AbortSignal.any([interruption, timeoutSignal(Math.max(0, Math.floor(ms - performance.now())))]);
+  const deadline = begun + timeoutMs - reserveMs;
+  return { deadline, search: endingAt(deadline), evidence: endingAt(deadline + reserveMs / 2) };
 }
 
 async function readInvalidRun(path: string, signature: string | undefined): Promise<FocusedRun> {
@@ -197,31 +216,34 @@ function notSeenAgain(run: TestRun, runs: number, isInterrupted: boolean): WhyRe
   return { verdict: 'unknown', sentence: once };
 }
 
-/** The evidence is collected even after the time budget has ended the search, but not after Ctrl-C. */
 async function printMinimalRun(
   minimal: MinimalRun,
   search: AbortSignal,
-  interruption: AbortSignal,
+  evidence: AbortSignal,
 ): Promise<void> {
   printParagraph(minimal.sentence);
   printParagraph(`${minimal.faultNeed} ${minimal.reduction}`);
   if (search.aborted) printParagraph('The search was stopped early, so this is the best result so far.');
-  await printEvidence(minimal, interruption);
+  await printEvidence(minimal, evidence);
   printCommands(minimal.directory, ['replay', minimal.directory]);
 }
 
 async function printCause(
   cause: Cause,
   trials: TrialRuns,
-  interruption: AbortSignal,
-  { isExact, focus }: Pick<FocusedRun, 'focus'> & { readonly isExact: boolean },
+  evidence: AbortSignal,
+  {
+    isExact,
+    focus,
+    isInterrupted,
+  }: Pick<FocusedRun, 'focus'> & Readonly<Record<'isExact' | 'isInterrupted', boolean>>,
 ): Promise<string> {
   const { shown, smallest, tries: all } = cause;
   const answer = await saveCause(cause, trials.configOf(cause.workloadVariant), focus);
   printParagraph(answer.sentence);
   if (answer.faultNeed !== undefined) printParagraph(answer.faultNeed);
-  if (all === 0) printParagraph(`${stopText(interruption.aborted)} before these steps could be confirmed.`);
-  await printEvidence(answer, interruption);
+  if (all === 0) printParagraph(`${stopText(isInterrupted)} before these steps could be confirmed.`);
+  await printEvidence(answer, evidence);
   // In the simulator, a different command line produces a different run, so suggest a replay.
   const command = isExact
     ? ['replay', shown.directory]

@@ -3,6 +3,7 @@
 import { clockErrorMs, maxClockErrorMs } from '../../checkers/faults/clock-error.ts';
 import { faultSpans } from '../../checkers/faults/fault-spans.ts';
 import { rarePlacesIn } from '../../checkers/faults/rare-places.ts';
+import type { Op } from '../../checkers/history/operation.ts';
 import type { Environment, Node } from '../core/environment.ts';
 import { diskTimeoutMs } from '../core/process/lossy-disk.ts';
 import { clientNodes } from '../core/roles.ts';
@@ -59,6 +60,11 @@ export interface Running {
   readonly assertions: AssertionCollector;
 }
 
+/** Receives every event of the history. */
+interface OpObserver {
+  observe(op: Op): void;
+}
+
 export function servingNodes({ plan, environment }: Running): readonly Node[] {
   const names = clientNodes(plan.summary);
   return environment.nodes.filter(({ name }) => names.includes(name));
@@ -97,6 +103,19 @@ export async function operate(running: Running): Promise<InterpreterReport> {
   const internals = watchInternals(running);
   const exceptions = new ExceptionWatch(nodes, plan.summary.faults);
   const sampler = startSampler(running, clock, internals);
+  const recorder: OpObserver = { observe: (op) => state.record(op) };
+  // Those after the recorder read the history, and need the event in it.
+  const observers: readonly (OpObserver | undefined)[] = [
+    writes,
+    recovery,
+    refused,
+    sampler,
+    running.assertions,
+    exceptions,
+    recorder,
+    internals,
+    lifecycle,
+  ];
   try {
     return await interpret({
       generator:
@@ -124,16 +143,8 @@ export async function operate(running: Running): Promise<InterpreterReport> {
       ...(plan.workload.answers === undefined ? {} : { answers: plan.workload.answers }),
       findReplyMismatch: plan.workload.findReplyMismatch,
       record(op) {
-        writes.observe(op);
         if (op.process === 'nemesis' && op.type === 'invoke') callTimeMs = Math.floor(op.time / nanosPerMs);
-        recovery?.observe(op);
-        refused?.observe(op);
-        sampler?.observe(op);
-        running.assertions.observe(op);
-        exceptions.observe(op);
-        state.record(op);
-        internals?.observe(op);
-        lifecycle.observe(op);
+        for (const observer of observers) observer?.observe(op);
       },
       signal: state.ending,
     });

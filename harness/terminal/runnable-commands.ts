@@ -1,6 +1,7 @@
 // Commands in messages as the user has to type them: `npx faultline check …` where the program was started through npm.
 
 import { withNpx } from '../../reports/text/npx-commands.ts';
+import { withoutLogCommands } from '../../reports/text/safe-text.ts';
 import { wrappedCommands } from '../../reports/text/wrap-text.ts';
 import { outputWidth } from './terminal.ts';
 
@@ -17,7 +18,12 @@ export function printToStderr(): void {
 
 /** Prints lines on standard output. */
 export function print(text: string): void {
-  process[printedTo].write(`${wrappedCommands(runnable(text), outputWidth())}\n`);
+  process[printedTo].write(`${wrappedCommands(runnable(withoutLogCommands(text)), outputWidth())}\n`);
+}
+
+/** Prints JSON, which ends with a newline, on standard output. */
+export function printJson(json: string): void {
+  process.stdout.write(withoutLogCommands(json));
 }
 
 /** Under Yarn's Plug'n'Play, npx does not find the project's copy, and would offer to download an unrelated package. */

@@ -51,9 +51,3 @@ export function inCode(text: string): string {
 function longestBackticks(text: string): number {
   return Math.max(0, ...[...text.matchAll(/`+/g)].map((run) => run[0].length));
 }
-
-/** A heading with a list, or nothing if there are no items. */
-export function markdownList(title: string, items: readonly string[]): readonly string[] {
-  if (items.length === 0) return [];
-  return [`### ${title}`, items.map((item) => `- ${escapedMarkdown(shortened(item, 2_000))}`).join('\n')];
-}

@@ -34,13 +34,13 @@ function summary(run: TestRun): string {
     ...verdictParts(run).map(markdownOf),
     ...factLines(run).map(escapedMarkdown),
     ...(plan.command === '' ? [] : [`Repeat: ${inCode(plan.command)}`]),
-    ...incidentParts(run).map(markdownOf),
     ...counterexamples.flatMap((each) => [
       `### ${escapedMarkdown(counterexampleTitle(each))}`,
       codeBlock(diagramOf(each, run)),
       ...violationParts(each, run, repeatedSections(each)).map(markdownOf),
     ]),
     ...furtherViolations(result, counterexamples.length, 'report.html'),
+    ...incidentParts(run).map(markdownOf),
   ]);
 }
 

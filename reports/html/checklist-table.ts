@@ -4,7 +4,7 @@ import type { Checklist, ChecklistItem, Goal } from '../../checkers/checklist.ts
 import { shortened } from '../text/safe-text.ts';
 import type { Html } from './escape.ts';
 import { type Look, validityLooks } from './icons.ts';
-import { statusList } from './status-list.ts';
+import { type StatusRow, statusTable } from './status-list.ts';
 
 const looks: Readonly<Record<ChecklistItem['status'], Look>> = {
   violated: { ...validityLooks.invalid, word: 'violated' },
@@ -26,16 +26,17 @@ const labels: Readonly<Record<ChecklistItem['kind'], string>> = {
   run: 'Run:',
 };
 
-/** Undefined for a result of an earlier version, which has no checklist. By default, the met items are collapsed. */
-export function checklistTable(
-  items: Checklist | undefined,
-  draw = statusList,
-  titleOf = ({ kind, name }: Goal): string => `${labels[kind]} ${shortened(name, 80)}`,
-): Html | undefined {
-  if (items === undefined) return undefined;
+/** Undefined for a result of an earlier version, which has no checklist. */
+export function checklistTable(items: Checklist | undefined): Html | undefined {
+  const titleOf = ({ kind, name }: Goal): string => `${labels[kind]} ${shortened(name, 80)}`;
+  return (
+    items && statusTable('Checklist', ['Item', 'Status', 'What was seen'], checklistRows(items, titleOf))
+  );
+}
+
+export function checklistRows(items: Checklist, titleOf: (goal: Goal) => string): readonly StatusRow[] {
   const rank = ({ status }: ChecklistItem): number => Object.keys(looks).indexOf(status);
-  const rows = items
+  return items
     .toSorted((a, b) => rank(a) - rank(b))
     .map((item) => ({ name: titleOf(item), look: looks[item.status], detail: item.detail }));
-  return draw('Checklist', ['Item', 'Status', 'What was seen'], rows);
 }

@@ -1,10 +1,12 @@
-// The table of excused events on the page of a run, a campaign or a gate.
+// The table of excused events on the page of a run.
 
 import { exitExcuses } from '../../harness/run/verdict/exit-excuses.ts';
-import { asSentence } from '../model/describe-violation.ts';
+import { asSentence, capitalized } from '../model/describe-violation.ts';
+import { excuseColumns, excuseTexts } from '../model/excuse-texts.ts';
 import { excusedTitle, type ListedEvent, listedEvents } from '../model/excused-events.ts';
 import { countText, shortened } from '../text/safe-text.ts';
 import { type Html, html, prose } from './escape.ts';
+import { folded } from './folded.ts';
 import type { Section } from './section.ts';
 import { numbers, table } from './table.ts';
 
@@ -16,27 +18,22 @@ export function excusedSection(events: readonly ListedEvent[]): Section {
   };
 }
 
+export function excusedIntroduction(events: readonly ListedEvent[]): string {
+  const hasExit = events.some(({ excuse }) => exitExcuses.some(({ id }) => id === excuse));
+  return `A correct system may do this, so it is not a violation.${hasExit ? ' To count excused exits as crashes, pass --strict-exits.' : ''}`;
+}
+
 function excusedTable(events: readonly ListedEvent[]): Html {
-  const hasRuns = events.some(({ run }) => run !== undefined);
-  const rows = listedEvents(events).map(({ sentence, count, reason, run }) => [
+  const rows = listedEvents(events).map(({ sentence, count, reason }) => [
     prose(shortened(sentence, 600)),
     countText(count),
     prose(asSentence(shortened(reason, 400))),
-    ...(hasRuns
-      ? [
-          run === undefined
-            ? ''
-            : html`<a href="${run.split('/').map(encodeURIComponent).join('/')}/report.html">Open</a>`,
-        ]
-      : []),
   ]);
-  const hasExit = events.some(({ excuse }) => exitExcuses.some(({ id }) => id === excuse));
-  const columns = [
-    'What happened',
-    ...numbers('Times'),
-    'Why it is excused',
-    ...(hasRuns ? ['Example'] : []),
-  ];
-  return html`<p class="quiet">A correct system may do this, so it is not a violation.${hasExit ? html` To count excused exits as crashes, pass <code>--strict-exits</code>.` : undefined}</p>
-${table('Excused events', columns, rows, { captioned: false, stacked: true, limit: 200 })}`;
+  const limits = Object.entries(excuseTexts)
+    .filter(([id]) => events.some(({ excuse }) => excuse === id))
+    .map(([id, texts]) => [id, ...texts.map((text) => text.replaceAll(/\[(.*?)\]\(.*?\)|`/g, '$1'))]);
+  const columns = ['What happened', ...numbers('Times'), 'Why it is excused'];
+  return html`<p class="quiet">${excusedIntroduction(events)}</p>
+${table('Excused events', columns, rows, { captioned: false, stacked: true, limit: 200 })}
+${folded('The limits of these excuses', table('Excuses', ['Excuse', ...excuseColumns.map(capitalized)], limits, { captioned: false, stacked: true }))}`;
 }

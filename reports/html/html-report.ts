@@ -19,7 +19,7 @@ import { guarded, renderSection, type Section } from './section.ts';
 import { assertionsSection } from './sections/assertions-section.ts';
 import { availability } from './sections/availability-section.ts';
 import { banner } from './sections/banner.ts';
-import { causeSection, stepsSection } from './sections/cause-section.ts';
+import { causeLogs, causeSection, stepsSection } from './sections/cause-section.ts';
 import { consistencySection } from './sections/consistency-section.ts';
 import { environmentSection, reproduceSection } from './sections/environment-section.ts';
 import { faultSchedule } from './sections/fault-table.ts';
@@ -35,7 +35,6 @@ import { propertiesSection } from './sections/properties-section.ts';
 import { statusSection } from './sections/status-section.ts';
 import { timeline } from './sections/timeline.ts';
 import { violation } from './sections/violation.ts';
-import { statusTable } from './status-list.ts';
 
 export const htmlReport: Report = {
   name: 'html',
@@ -56,6 +55,7 @@ function allSections(view: RunView): readonly Section[] {
     { id: 'steps', title: 'Step by step', body: () => stepsSection(view) },
     { id: 'properties', title: 'Properties', body: () => propertiesSection(view) },
     { id: 'violation', title: 'Violation', body: () => violation(view) },
+    { id: 'cause-logs', title: 'Logs of the minimized run', body: () => causeLogs(view) },
     excusedSection(run.verdict.excused ?? []),
     { id: 'isolation', title: 'Isolation levels', body: () => isolationSection(run.result) },
     {
@@ -81,7 +81,7 @@ ${guarded(() => availability(view))}`,
     {
       id: 'checks',
       title: 'Checklist',
-      body: () => checklistTable(run.verdict.checklist ?? run.result.checklist, statusTable),
+      body: () => checklistTable(run.verdict.checklist ?? run.result.checklist),
     },
     { id: 'logs', title: 'Node logs', body: () => nodeLogs(view) },
     { id: 'harness', title: 'Harness', body: () => harnessSection(view) },
@@ -104,8 +104,9 @@ function openSections({ verdict, result }: TestRun): readonly string[] {
     violation: [
       'cause',
       'properties',
-      'steps',
       'violation',
+      'steps',
+      'cause-logs',
       ...violated,
       'excused',
       ...details.slice(0, 2),

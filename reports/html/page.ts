@@ -57,6 +57,11 @@ function hashOf(text: string): string {
   return `'sha256-${createHash('sha256').update(text).digest('base64')}'`;
 }
 
+/** The report of a run in this directory. It is relative, so that the directories can be moved. */
+export function reportAddress(directory: string): string {
+  return `${directory.split('/').map(encodeURIComponent).join('/')}/report.html`;
+}
+
 const summaryStyle = `main{margin-top:20px}
 `;
 

@@ -24,6 +24,33 @@ export function causeSentence(
   return `${stepsText(steps)}: ${violationNoun(counterexample)}`;
 }
 
+/** Whether a sentence of `why` has the operations of this counterexample. */
+export function isAbout(sentence: string, { history }: TestRun, counterexample: Counterexample): boolean {
+  const steps = operationSteps(history, counterexample, []);
+  return (
+    sentence.includes(violationNoun(counterexample)) && steps.every(({ text }) => sentence.includes(text))
+  );
+}
+
+/** A minimized run may have several violations. Its reports lead with the one that `why` has followed. */
+export function withExplainedFirst(run: TestRun): TestRun {
+  const { result, verdict, watched } = run;
+  const { counterexamples: all = [] } = result;
+  const cause = watched?.explanation?.sentence;
+  const explained = cause === undefined ? undefined : all.find((each) => isAbout(cause, run, each));
+  if (explained === undefined) return run;
+  const swapped = (text: string): string => text.replace(all[0]?.sentence ?? '', () => explained.sentence);
+  return {
+    ...run,
+    verdict: {
+      ...verdict,
+      sentence: swapped(verdict.sentence),
+      reason: verdict.reason && swapped(verdict.reason),
+    },
+    result: { ...result, counterexamples: [explained, ...all.filter((each) => each !== explained)] },
+  };
+}
+
 /** For a violation without operations, such as a crash: the faults up to `until`, and then the checker's sentence. */
 export function faultsSentence(run: TestRun, until: number, violation: string): string {
   const { history, plan } = run;

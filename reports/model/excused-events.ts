@@ -1,7 +1,9 @@
 // The words for excused events, which every report of a run, a campaign or a gate lists.
 
+import { outageWords } from '../../checkers/coverage/outages.ts';
 import { type ExcusedEvent, mostTellingFirst } from '../../checkers/excused-event.ts';
 import { plural } from '../../checkers/plural.ts';
+import { tolerated } from '../../harness/run/verdict/excuses.ts';
 import { safeLine, shortened } from '../text/safe-text.ts';
 
 export interface ListedEvent extends ExcusedEvent {
@@ -45,10 +47,7 @@ export function fewEvents(events: readonly ListedEvent[]): {
   };
 }
 
-/** Each line names the report to look at, if the event has a run. */
-export function excusedLines(events: readonly ListedEvent[], directory: string): readonly string[] {
-  return listedEvents(events).map(
-    (event) =>
-      excusedLine(event) + (event.run === undefined ? '' : ` See ${directory}/${event.run}/report.html`),
-  );
+/** Whether the system served nothing while a fault was active. */
+export function isOutage({ excuse, signature }: ExcusedEvent): boolean {
+  return excuse === tolerated.id && signature.startsWith(outageWords);
 }

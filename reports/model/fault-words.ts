@@ -5,6 +5,7 @@ import { isJsonObject, type Json } from '../../checkers/json.ts';
 import { list } from '../../checkers/linearizability/explain/describe-operation.ts';
 import { pushTo } from '../../checkers/push-to.ts';
 import { nanosPerMs } from '../../harness/core/time/clock.ts';
+import { diskFaults } from '../../harness/run/nemesis/machine/disk-faults.ts';
 import { durationText } from '../text/time-text.ts';
 
 type Outcome = FaultCall['outcome'];
@@ -225,10 +226,9 @@ const descriptions: ReadonlyMap<string, Describe> = new Map(
     'isolate-then-cut-again': catchUp,
     'limit-cpu': onNodes('limit the CPU of %', 'restore the CPU of %'),
     'slow-down-thread': onNodes('delay threads of %', 'stop delaying threads'),
-    'slow-down-disk': onNodes('slow down the syncs of %', 'restore the disk of %'),
-    'fill-disk': onNodes('fill the disk of %', 'free the disk of %'),
-    'break-disk': onNodes('make the disk of % return errors', 'restart % on a working disk'),
-    'make-read-only': onNodes('restart % on a read-only disk', 'make the disk of % writable'),
+    ...Object.fromEntries(
+      diskFaults.map(({ inject, heal }) => [inject.action, onNodes(inject.step, heal.step)]),
+    ),
     corrupt,
     upgrade: changeVersion,
     downgrade: changeVersion,

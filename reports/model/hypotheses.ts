@@ -5,7 +5,11 @@ import { isRead } from '../../checkers/history/reads.ts';
 import { losesAcknowledgedWrite } from '../../checkers/known-violations.ts';
 import { operationRef } from '../../checkers/operation-reference.ts';
 import type { TestRun } from '../../harness/run/finished-run.ts';
+import { hitsOnlyLinks } from '../../harness/run/nemesis/fault-traits.ts';
+import { slowDiskFaults } from '../../harness/run/nemesis/machine/disk-faults.ts';
+import { faultTraits } from '../../harness/run/nemesis/registry.ts';
 import { faultActions } from './fault-history.ts';
+import { leaderBases } from './leader-bases.ts';
 import type { FaultAtOperation, NodeStates } from './node-states.ts';
 import { openWriters } from './open-writers.ts';
 import { isImported } from './run-facts.ts';
@@ -68,27 +72,22 @@ function noFault(run: TestRun, counterexample: Counterexample): string[] {
 /** What must have been in a run for a guess to make sense. */
 type Premise = 'fault' | 'restart' | 'leader' | 'failover';
 
-/** Faults that leave every process running. */
+/** Besides those that hit only links, or pause a process. */
 const withoutRestart = [
-  'partition',
-  'reset',
-  'slow',
-  'delay',
-  'long-delay',
-  'loss',
-  'duplicate',
-  'reorder',
-  'pause',
-  'freeze',
   'clock',
   'monotonic',
   'slow-cpu',
-  'slow-disk',
   'slow-thread',
+  ...slowDiskFaults,
   'transfer',
   'moved shard',
   'group left',
 ];
+
+function mayRestart(fault: string): boolean {
+  const traits = faultTraits(fault);
+  return !hitsOnlyLinks(traits) && traits.effect !== 'pauses' && !withoutRestart.includes(fault);
+}
 
 /** False only if the run rules it out. Imported histories record neither faults nor leaders. */
 function mayHave(premise: Premise, run: TestRun, { to }: Counterexample): boolean {
@@ -104,7 +103,7 @@ function mayHave(premise: Premise, run: TestRun, { to }: Counterexample): boolea
   const injected = faultActions(run.history, run.plan.faults).filter(
     ({ kind, from }) => kind === 'harm' && from <= to,
   );
-  return injected.some(({ band }) => premise === 'fault' || !withoutRestart.includes(band?.name ?? ''));
+  return injected.some(({ band }) => premise === 'fault' || mayRestart(band?.name ?? ''));
 }
 
 const staleShapes: readonly ViolationShape[] = ['stale-read', 'reads-backwards', 'wrongly-empty'];
@@ -215,9 +214,10 @@ const typicalCauses: Readonly<Record<ViolationShape, Cause | readonly Cause[]>> 
   'out-of-order': 'Different nodes received the elements in different orders.',
   'wrongly-empty': 'The response came from stale state.',
   'lost-element': {
-    needs: 'fault',
+    needs: 'restart',
     text: 'The element was acknowledged before a majority had it on disk, and was lost.',
-    otherwise: 'A concurrent update overwrote the element, or it never reached the node that was read.',
+    otherwise:
+      'A concurrent update overwrote the element, or it was acknowledged before it had reached the other nodes.',
   },
   'resurrected-element': 'A retry added the element again after its removal, or the removal was lost.',
   'reads-disagree': 'The reads were served by nodes that applied the operations in different orders.',
@@ -238,10 +238,12 @@ const typicalCauses: Readonly<Record<ViolationShape, Cause | readonly Cause[]>> 
 };
 
 /** A read returned the value of a write that was still in progress during the next read, which did not see it. */
-function missingWriteBack({ history }: TestRun, counterexample: Counterexample): string[] {
+function missingWriteBack(run: TestRun, counterexample: Counterexample): string[] {
+  // Only stores without a leader write back, and their traffic may seem to have a center too.
+  if (leaderBases(run).some((basis) => basis !== 'traffic')) return [];
   const last = counterexample.operations.find(({ id }) => id === counterexample.culprit);
   if (last === undefined || last.call.f !== 'read') return [];
-  const seen = openWriters(counterexample, history).find(
+  const seen = openWriters(counterexample, run.history).find(
     ({ read, writer }) => read.completedAt < last.invokedAt && writer.completedAt > last.invokedAt,
   );
   if (seen === undefined) return [];

@@ -14,16 +14,20 @@ interface Period {
   readonly since: number;
   /** The nodes that acknowledged them, without direct repetitions. */
   readonly turns: { readonly node: string; readonly time: number }[];
-  readonly refusing: Set<string>;
+  /** By node, how many it refused. A node that acknowledged one has -Infinity. */
+  readonly refusals: Map<string, number>;
 }
 
-/** One sentence if the run has a wrong result, and two nodes took turns to acknowledge writes while a third refused them. */
+/** Any store may refuse a few writes. */
+const minRefusals = 3;
+
+/** One sentence if the run has a wrong result, and two nodes took turns to acknowledge writes while a third only refused them. */
 export function rivalWriters(run: TestRun): string[] {
   if (isImported(run) || (run.result.counterexamples ?? []).length === 0) return [];
   const periods = readablePeriods(run);
-  const follower = ({ turns, refusing }: Period) =>
-    [...refusing].find((node) => turns.length > 0 && turns.every((turn) => turn.node !== node));
-  // Where followers forward writes, only a fault makes one refuse them.
+  const follower = ({ turns, refusals }: Period) =>
+    [...refusals].find(([, count]) => turns.length > 0 && count >= minRefusals)?.[0];
+  // Where followers forward writes, or all nodes are equal, only a fault makes one refuse them.
   if (periods[0] === undefined || follower(periods[0]) === undefined) return [];
   for (const [index, period] of periods.entries()) {
     const { turns } = period;
@@ -51,19 +55,20 @@ function readablePeriods(run: TestRun): readonly Period[] {
 }
 
 function periodsOf({ history, plan }: TestRun): readonly Period[] {
-  const periods: Period[] = [{ since: 0, turns: [], refusing: new Set() }];
+  const periods: Period[] = [{ since: 0, turns: [], refusals: new Map() }];
   const homeOf = homeNodes(plan);
   const invocations = new Map<Process, Op>();
   for (const op of history) {
-    const { turns, refusing, since } = periods.at(-1) as Period;
+    const { turns, refusals, since } = periods.at(-1) as Period;
     const invocation = invocations.get(op.process);
     if (op.process === 'nemesis') {
       if (op.f !== 'phase' && op.f !== awaitLeaderCall)
-        periods.push({ since: op.time, turns: [], refusing: new Set() });
+        periods.push({ since: op.time, turns: [], refusals: new Map() });
     } else if (op.type === 'invoke') invocations.set(op.process, { ...op, node: homeOf(op.process) });
     else if (invocation !== undefined && !isRead(invocation, plan.reads)) {
-      for (const node of refusingNodes(invocation, op)) refusing.add(node);
+      for (const node of refusingNodes(invocation, op)) refusals.set(node, (refusals.get(node) ?? 0) + 1);
       const { type, node, time } = op;
+      if (type === 'ok' && node !== undefined) refusals.set(node, -Infinity);
       // A former leader may still answer a write that it had accepted before its successor's.
       const isFresh = invocation.time >= (turns.at(-1)?.time ?? since);
       if (type === 'ok' && node !== undefined && isFresh && turns.at(-1)?.node !== node)

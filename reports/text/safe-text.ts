@@ -9,12 +9,19 @@ const hidden =
 
 /** Lone surrogates become U+FFFD. Control characters and direction marks become a symbol or `\uXXXX`. */
 export function safeText(text: string): string {
-  return text.replace(loneSurrogate, '\ufffd').replace(hidden, (character) => {
-    const code = character.charCodeAt(0);
-    if (code < 0x20) return String.fromCharCode(0x2400 + code);
-    if (code === 0x7f) return '\u2421';
-    return `\\u${code.toString(16).padStart(4, '0')}`;
-  });
+  return withoutLogCommands(text)
+    .replace(loneSurrogate, '\ufffd')
+    .replace(hidden, (character) => {
+      const code = character.charCodeAt(0);
+      if (code < 0x20) return String.fromCharCode(0x2400 + code);
+      if (code === 0x7f) return '\u2421';
+      return `\\u${code.toString(16).padStart(4, '0')}`;
+    });
+}
+
+/** GitHub Actions takes `##[` anywhere in a line for the start of a command. In JSON, the escape keeps the value. */
+export function withoutLogCommands(text: string): string {
+  return text.replaceAll('##[', '##\\u005b');
 }
 
 /** Safe text on one line. */

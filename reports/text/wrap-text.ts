@@ -1,7 +1,7 @@
 // Wraps long lines between words, because a terminal would break them within words.
 
 /** Continuation lines are indented to the item's text. */
-const listMarkerPattern = /^ *(?:[-?] )?/;
+const listMarkerPattern = /^ *(?:[-?✓✗] )?/;
 
 /** No line is longer than `width`, except for single long words and diagrams. */
 export function wrappedText(text: string, width: number): string {

@@ -105,7 +105,7 @@ export async function openActionClient<Connection>(
       }
       const declared = steps.get(f) as DeclaredStep;
       const end = running.begin(declared.step);
-      using data = declared.step.kind === 'eventually' ? new ReceivedData() : undefined;
+      using data = declared.step.kind === 'eventually' ? new ReceivedData(signal) : undefined;
       let outcome: Outcome;
       try {
         const result = await withFreshSignal(signal, (fresh) => run(declared, value as StepInput, fresh));

@@ -8,16 +8,33 @@ import { receivedBytes } from '../../../harness/core/received-bytes.ts';
 const volatile =
   /HTTP\/1\.[01] \d{3}[^\r\n]*\r\n(?:[^\r\n]+\r\n)*\r\n|\d{4}-\d\d-\d\d[T ][\d:.]+|\d{10,}(?:\.\d+)?|\b[\da-f][\da-f-]{15,}/g;
 
-/** Records until it is disposed. Only one `eventually` property runs at a time, so it need not tell sockets apart. */
+/** Those that are recording. */
+const recorders = new Set<ReceivedData>();
+let restorePush = (): void => {};
+
+/**
+ * Records until it is disposed or its call has timed out. Only one `eventually` property runs at a time, so it need not tell sockets apart.
+ * Node.js has no hook for what a socket reads, and a client may have connected long before. So sockets get their own `push`, but only while a
+ * property is being tried.
+ */
 export class ReceivedData implements Disposable {
   readonly #chunks: Buffer[] = [];
   readonly #add = (chunk: unknown): void => {
     if (Buffer.isBuffer(chunk)) this.#chunks.push(Buffer.from(chunk));
   };
+  readonly #signal: AbortSignal;
+  readonly #stop = (): void => {
+    this.#signal.removeEventListener('abort', this.#stop);
+    receivedBytes.unsubscribe(this.#add);
+    if (recorders.delete(this) && recorders.size === 0) restorePush();
+  };
 
-  constructor() {
-    publishSocketData();
+  constructor(signal: AbortSignal) {
+    this.#signal = signal;
+    if (recorders.size === 0) restorePush = publishSocketData();
+    recorders.add(this);
     receivedBytes.subscribe(this.#add);
+    signal.addEventListener('abort', this.#stop);
   }
 
   /** Undefined if it has read nothing. */
@@ -28,20 +45,21 @@ export class ReceivedData implements Disposable {
   }
 
   [Symbol.dispose](): void {
-    receivedBytes.unsubscribe(this.#add);
+    this.#stop();
   }
 }
 
-let isPublishing = false;
-
-/** Node.js hands all that a socket reads to `push`, after TLS has decrypted it. */
-function publishSocketData(): void {
-  if (isPublishing) return;
-  isPublishing = true;
+/** Node.js hands all that a socket reads to `push`, after TLS has decrypted it. Returns a function that undoes the change. */
+function publishSocketData(): () => void {
+  const own = Object.getOwnPropertyDescriptor(Socket.prototype, 'push');
   const push = Reflect.get(Socket.prototype, 'push');
   Socket.prototype.push = function (this: Socket, chunk: unknown, encoding?: BufferEncoding): boolean {
     // The pipes to other processes have no address.
-    if (receivedBytes.hasSubscribers && this.remotePort !== undefined) receivedBytes.publish(chunk);
+    if (this.remotePort !== undefined) receivedBytes.publish(chunk);
     return push.call(this, chunk, encoding);
   };
+  return () =>
+    void (own
+      ? Object.defineProperty(Socket.prototype, 'push', own)
+      : Reflect.deleteProperty(Socket.prototype, 'push'));
 }

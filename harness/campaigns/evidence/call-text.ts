@@ -14,8 +14,10 @@ const minReadable = 8;
 
 /** Shows the part of the bytes that names the operation, and of HTTP only the first line and the body. */
 export function previewOf({ bytes, size, mask }: Transfer | FileWrite, operation?: ClientOperation): string {
-  const [, line, body = ''] = /^([^\r\n]*\bHTTP\/1\.\d[^\r\n]*)\r\n.*?\r\n\r\n(.*)$/s.exec(bytes) ?? [];
-  const essence = line === undefined ? bytes : `${line.replace(/ ?HTTP\/1\.\d ?/, '')} ${body}`;
+  const [, line, headers = '', body = bytes] =
+    /^([^\r\n]*\bHTTP\/1\.\d[^\r\n]*)\r\n(.*?)\r\n\r\n(.*)$/s.exec(bytes) ?? [];
+  const content = withoutChunkLengths(body, /^transfer-encoding:.*chunked/im.test(headers));
+  const essence = line === undefined ? content : `${line.replace(/ ?HTTP\/1\.\d ?/, '')} ${content}`;
   const masked = mask?.(essence) ?? essence;
   const isBinary = binaryRun.test(essence);
   const text = (isBinary ? readableParts(masked, operation) : masked).replace(/[\r\n\t ]+/g, ' ').trim();
@@ -24,6 +26,18 @@ export function previewOf({ bytes, size, mask }: Transfer | FileWrite, operation
   const start = mention + lead * 2 > maxPreview && text.length > maxPreview ? mention - lead : 0;
   const shown = `${start > 0 ? '…' : ''}${text.slice(start, start + maxPreview)}${text.length > start + maxPreview ? '…' : ''}`;
   return isBinary ? `${shown} (${plural(size, 'byte')})` : shown;
+}
+
+/** Chunks may be sent after their headers, so bytes that are nothing but whole chunks count too. */
+function withoutChunkLengths(body: string, isChunked: boolean): string {
+  let [content, rest] = ['', body];
+  for (let head; (head = /^([\da-f]+)\r\n/i.exec(rest)); ) {
+    const end = head[0].length + Number.parseInt(head[1] ?? '', 16);
+    if (!isChunked && !rest.startsWith('\r\n', end)) return body;
+    content += rest.slice(head[0].length, end);
+    rest = rest.slice(end + 2);
+  }
+  return isChunked || rest === '' ? content + rest : body;
 }
 
 /** The words in binary data, and the operation's key and value if it has both. */

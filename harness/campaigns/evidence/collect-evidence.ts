@@ -31,7 +31,8 @@ export async function collectEvidence(
 ): Promise<Evidence> {
   const since = (violation.counterexample?.from ?? -Infinity) - maxLookBack;
   const replay = await inspector.replay({ since, savesCalls: true });
-  if (replay === undefined) return noEvidence;
+  if (replay === undefined)
+    return { ...noEvidence, gaps: ['There are no steps, because the search was stopped.'] };
   if (!replay.isIdentical)
     return {
       ...noEvidence,

@@ -2,7 +2,13 @@
 // journal shows. A correct system may do the same, and no rerun tests it, so whatever suggests a cause is marked as a guess.
 
 import type { Counterexample, ViolationShape } from '../../../checkers/counterexample.ts';
-import { type Call, clientMachine, type FileWrite, type Transfer } from '../inspection/journal.ts';
+import {
+  type Activity,
+  type Call,
+  clientMachine,
+  type FileWrite,
+  type Transfer,
+} from '../inspection/journal.ts';
 import { failureText, fileText, rangeText } from './call-text.ts';
 import { fateOf } from './dropped-bytes.ts';
 import { type FollowedOperation, isDataWrite, isReply } from './follow-operation.ts';
@@ -61,10 +67,15 @@ export function keyMoments(
     .filter((moment, index, all) => all.findIndex(({ call }) => call === moment.call) === index);
 }
 
-function hasStopped({ node, process, time }: Call, { traffic, until }: Scene): boolean {
-  return traffic
-    .between(time, until)
-    .some((event) => event.kind === 'end' && event.node === node && event.process === process);
+/** What became of the node between the call and the violation. */
+function eventsAfter({ node, time }: Call, { traffic, until }: Scene): readonly Activity[] {
+  return traffic.between(time, until).filter((event) => event.node === node);
+}
+
+function hasStopped(call: Call, scene: Scene): boolean {
+  return eventsAfter(call, scene).some(
+    (event) => event.kind === 'power' || (event.kind === 'end' && event.process === call.process),
+  );
 }
 
 /** A write for the operation that failed, whose sync failed, or that a power loss dropped. The node that replied comes first. */
@@ -128,25 +139,33 @@ function replyMoment(followed: FollowedOperation, scene: Scene): KeyMoment | und
   const isAcknowledgment = !operation.isRead && operation.outcome === 'ok';
   const remarks = [
     isAcknowledgment && hasWritten && unsyncedText(followed, reply, scene),
-    isAcknowledgment && !hasWritten && keepsData && 'without writing or syncing a file',
+    isAcknowledgment &&
+      !hasWritten &&
+      keepsData &&
+      hasStopped(reply, scene) &&
+      'without writing or syncing a file',
     scene.nodeCount > 1 && !hasHeard && 'without hearing from another node',
   ].filter(Boolean);
   const text = `${reply.node} ${isAcknowledgment ? 'acknowledged' : 'answered'} ${scene.nameOf(followed)} ${remarks.join(' and ')}`;
   return { text: text.trim(), call: reply, followed, ...(remarks.length > 0 && { isGuess: true }) };
 }
 
-function unsyncedText({ calls }: FollowedOperation, reply: Transfer, { traffic }: Scene): string | undefined {
+/** A late write matters only if the process then stopped, and a late sync only if the page cache was then lost. */
+function unsyncedText({ calls }: FollowedOperation, reply: Transfer, scene: Scene): string | undefined {
   const writes = [...calls.keys()].filter(isDataWrite).filter(({ node }) => node === reply.node);
   const [first] = writes;
   if (first === undefined || calls.get(first) !== 'certain') return undefined;
-  if (first.time > reply.time) return `before writing it to ${fileText(first)}`;
+  if (first.time > reply.time)
+    return hasStopped(reply, scene) ? `before writing it to ${fileText(first)}` : undefined;
   if (failureText(first) !== undefined && !wasCompleted(first, writes))
     return 'although that write had failed';
   const results = writes
     .filter(({ time }) => time < reply.time)
-    .map((write) => (write.isSynchronous ? 0 : fateOf(write, traffic, reply.time).synced?.result));
+    .map((write) => (write.isSynchronous ? 0 : fateOf(write, scene.traffic, reply.time).synced?.result));
   if (results.includes(0)) return undefined;
-  return results.every((result) => result === undefined)
-    ? `before ${fileText(first)} was synced`
-    : 'although that sync had failed';
+  if (results.some((result) => result !== undefined)) return 'although that sync had failed';
+  const isCacheLost = eventsAfter(reply, scene).some(
+    (event) => event.kind === 'power' || (event.kind === 'synced' && failureText(event) !== undefined),
+  );
+  return isCacheLost ? `before ${fileText(first)} was synced` : undefined;
 }

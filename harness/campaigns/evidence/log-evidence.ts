@@ -3,6 +3,7 @@
 import { exceptionText, mostTellingFirst } from '../../../checkers/excused-event.ts';
 import { plural } from '../../../checkers/plural.ts';
 import { actionsCitedBy } from '../../../reports/model/cited-actions.ts';
+import { aroundViolation } from '../../../reports/model/node-logs.ts';
 import { momentText } from '../../../reports/text/time-text.ts';
 import { readLogs } from '../../check/read-watched-nodes.ts';
 import type { UnexpectedExit } from '../../core/environment.ts';
@@ -112,10 +113,15 @@ async function logsAround(
   const logs = await readLogs({ ...run, plan: { ...plan, nodes } }, watched?.leaders ?? [], directory, [
     window,
   ]);
+  // A stuck node may have been silent for long, so only a wrong result limits the age of lines. Those of the startup have negative times.
+  const began = violation.counterexample?.from ?? Math.min(at, aroundViolation);
+  const since = began - aroundViolation;
   const moment = `${momentText(at)}${action === undefined ? '' : `, when ${action.name} ended`}`;
   const when = time === undefined ? 'at the end of the run' : `around ${moment}`;
   return nodes.map((node) => {
-    const all = logs.flatMap((log) => (log.node === node ? log.lines : [])).sort((a, b) => a.time - b.time);
+    const all = logs
+      .flatMap((log) => (log.node === node ? log.lines.filter((line) => line.time >= since) : []))
+      .sort((a, b) => a.time - b.time);
     const shown = [
       ...withoutRepeats(all.filter((line) => line.time < at)).slice(-linesBefore),
       ...withoutRepeats(all.filter((line) => line.time >= at)).slice(0, linesAfter),

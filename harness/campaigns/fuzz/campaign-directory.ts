@@ -6,11 +6,10 @@ import { join, resolve } from 'node:path';
 import { copyDirectory } from '../../core/copy-directory.ts';
 import { UsageError } from '../../core/errors.ts';
 import { jsonOf, shaped } from '../../plan/config/json-text.ts';
-import { replaceFile, replaceJson } from '../../run/run-directory/series-directory.ts';
+import { replaceJson } from '../../run/run-directory/series-directory.ts';
+import { writeDocument } from '../runner/write-document.ts';
 import { type Campaign, campaignFormat, campaignShape } from './campaign.ts';
-import { campaignJunit } from './reports/campaign-junit.ts';
-import { campaignPage } from './reports/campaign-page.ts';
-import { campaignSummary } from './reports/campaign-summary.ts';
+import { campaignDocument } from './reports/campaign-document.ts';
 import { type FindingPictures, findingPictures } from './reports/finding-pictures.ts';
 
 /** The directory that holds campaigns below the results, and the campaign's directory in a gate's. */
@@ -25,9 +24,7 @@ export function isCampaignDirectory(path: string): boolean {
 /** Writes campaign.json and the reports. Synchronous, so that it also works after a second Ctrl-C. */
 export function writeCampaign(directory: string, campaign: Campaign, pictures?: FindingPictures): void {
   replaceJson(join(directory, campaignFile), campaign);
-  replaceFile(join(directory, 'report.html'), campaignPage(campaign, directory, pictures));
-  replaceFile(join(directory, 'junit.xml'), campaignJunit(campaign, directory));
-  replaceFile(join(directory, 'summary.md'), campaignSummary(campaign, directory));
+  writeDocument(campaignDocument(campaign, directory, pictures));
 }
 
 /** Like `writeCampaign`, with the pictures of its findings. */

@@ -3,10 +3,7 @@ import { defined } from '../../core/defined.ts';
 import { migrateReleasedLine } from '../released/fuzz/trial-line.ts';
 import { campaignOf, invalidTrial, plan, validTrial } from './campaign.fixture.ts';
 import { concludeCampaign, representativeRun } from './campaign.ts';
-import { campaignJunit } from './reports/campaign-junit.ts';
-import { campaignPage } from './reports/campaign-page.ts';
-import { campaignSummary } from './reports/campaign-summary.ts';
-import { campaignText } from './reports/campaign-text.ts';
+import { campaignJunit, campaignPage, campaignSummary, campaignText } from './reports/formats.fixture.ts';
 
 const known = (seed: number) =>
   invalidTrial(seed, 'crash: x', {

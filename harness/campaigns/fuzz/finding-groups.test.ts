@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { campaignOf, invalidTrial } from './campaign.fixture.ts';
 import { groupFindings } from './finding-groups.ts';
-import { campaignPage } from './reports/campaign-page.ts';
+import { campaignPage } from './reports/formats.fixture.ts';
 
 /** Each trial is `SIGNATURE FAULT,FAULT`, with the kind before a slash if it differs. */
 function campaignWith(trials: readonly string[]) {

@@ -16,6 +16,7 @@ import { fuzz } from './fuzz-loop.ts';
 import { type FuzzOptions, flagNeedingSystem } from './fuzz-options.ts';
 import { type FuzzPlan, fuzzPlan } from './fuzz-plan.ts';
 import type { FuzzTarget } from './fuzz-target.ts';
+import { namedFaults } from './reports/campaign-facts.ts';
 import { type CampaignPlan, type TrialLine } from './trial-line.ts';
 
 /** A campaign whose options are valid, and that has not started. */
@@ -137,7 +138,7 @@ function introduction({ plan, target }: PreparedCampaign, directory: string): re
   const { workloads = [], faults = [] } = target.space;
   return [
     `Fuzzing ${safeLine(target.system)} (${plan.environment}); results in ${directory}`,
-    `workloads: ${workloads.join(', ')}; faults: ${faults.join(', ') || 'none'}`,
+    `workloads: ${workloads.join(', ')}; faults: ${namedFaults(faults, target).join(', ') || 'none'}`,
     ...target.notes,
     ...omissionNotes(target.omissions),
   ];

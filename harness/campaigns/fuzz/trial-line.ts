@@ -4,6 +4,7 @@ import * as v from 'valibot';
 import { defined } from '../../core/defined.ts';
 import type { TestRun } from '../../run/finished-run.ts';
 import { reasonOf } from '../../run/verdict/verdict-sentence.ts';
+import { violationShape } from '../runner/attempt.ts';
 import { checklistShape, excusedShape, goalsShape } from '../runner/checklist-shape.ts';
 import { failedNodeLog, nodeLogShape } from '../runner/failed-node-log.ts';
 import { findingShape } from './corpus.ts';
@@ -34,19 +35,9 @@ export const campaignPlanShape = v.object({
 
 export type CampaignPlan = Readonly<v.InferOutput<typeof campaignPlanShape>>;
 
-const violationShape = v.object({
+const trialViolationShape = v.object({
+  ...v.omit(violationShape, ['key']).entries,
   signature: v.string(),
-  /** Its other signatures in earlier releases. */
-  formerSignatures: optional(v.pipe(v.array(v.string()), v.readonly())),
-  /** The first of `formerSignatures`. It may be present without them. */
-  formerSignature: optional(v.string()),
-  /** The kind, for `expectedViolations`. */
-  shape: optional(v.string()),
-  sentence: v.string(),
-  /** For a watch: what it missed, or should not have delivered. */
-  event: optional(
-    v.object({ type: v.picklist(['put', 'delete', 'progress']), revision: optional(v.string()) }),
-  ),
   /** Set if the configuration accepts it: until when, and why. */
   accepted: optional(v.string()),
   /** Set if the configuration accepted it until an earlier day. */
@@ -64,7 +55,7 @@ export const trialLineShape = v.object({
   /** The worst violation, or a harness failure. */
   finding: optional(findingShape),
   /** One for each signature. */
-  violations: optional(v.pipe(v.array(violationShape), v.readonly())),
+  violations: optional(v.pipe(v.array(trialViolationShape), v.readonly())),
   /** Its run's checklist. Absent if it left no run, and in lines of earlier versions. */
   checklist: optional(checklistShape),
   /** What went wrong without being a violation. */
@@ -109,7 +100,7 @@ export const trialLineShape = v.object({
 });
 
 export type TrialLine = Readonly<v.InferOutput<typeof trialLineShape>>;
-export type TrialViolation = Readonly<v.InferOutput<typeof violationShape>>;
+export type TrialViolation = Readonly<v.InferOutput<typeof trialViolationShape>>;
 
 /** A trial counts once for a finding, even if an earlier release had several signatures for it. */
 export function violationsOf({ violations = [] }: TrialLine): readonly TrialViolation[] {

@@ -13,11 +13,12 @@ import { acceptanceNote, type ExpectedViolation, isAbout } from '../runner/expec
 import { type Omission, omissionsText } from '../runner/omission.ts';
 import { blockedClause, withBlockedReason } from './blocked-text.ts';
 import { findingLines } from './findings/finding-lines.ts';
-import type { Gate, Policy, TestCase } from './gate.ts';
+import type { Gate, TestCase } from './gate.ts';
 import { omissionsOf, testWarnings } from './gate-omissions.ts';
 import { type TestOutcome, type TestState, testOutcome } from './test-outcome.ts';
 
 export interface GateVerdict {
+  readonly gate: Gate;
   readonly conclusion: Conclusion;
   /** `part 1 of 2`, if other machines run the remaining tests. */
   readonly part?: string;
@@ -30,9 +31,6 @@ export interface GateVerdict {
   readonly systems: readonly string[];
   /** Absent if the gate has no fuzz campaign, or if it did not run. */
   readonly campaign?: Campaign;
-  readonly policy: Policy;
-  /** The commits that were tested; empty if they are unknown. */
-  readonly commits: readonly string[];
   readonly isRepetition: boolean;
   /** Policy requirements that the gate did not cover. */
   readonly missing: readonly string[];
@@ -85,6 +83,7 @@ export function concludeGate(gate: Gate, today: string): GateVerdict {
     circumstances: systemsText(systems),
   });
   return {
+    gate,
     conclusion,
     checklist,
     excused: excusedIn(gate),
@@ -94,8 +93,6 @@ export function concludeGate(gate: Gate, today: string): GateVerdict {
     tests,
     systems,
     ...(campaign && { campaign }),
-    policy,
-    commits: gate.commits ?? [],
     isRepetition: gate.isRepetition === true,
     missing,
     omissions,

@@ -3,14 +3,14 @@ import { campaignOf, validTrial } from '../fuzz/campaign.fixture.ts';
 import { concludeGate } from './conclude-gate.ts';
 import { attempt, gateOf, testCase } from './gate.fixture.ts';
 import type { Gate } from './gate.ts';
-import { gateJunit } from './reports/gate-junit.ts';
+import { gateJunit } from './reports/formats.fixture.ts';
 import { guaranteesOf } from './reports/guarantees.ts';
 
 const valid = attempt('valid');
 const notChecked = (gate: Gate): readonly string[] =>
   guaranteesOf(concludeGate(gate, '2026-01-02'))
-    .filter(({ status }) => status === 'not checked')
-    .map(({ text, evidence }) => `${text}: ${evidence}`);
+    .filter(({ look }) => look.word === 'not checked')
+    .map(({ name, detail }) => `${name}: ${detail}`);
 
 it('lists the tests that the budget skipped', () => {
   const gate = gateOf(
@@ -53,7 +53,7 @@ it('a missing simulator hides no violation, and is named in the JUnit file', () 
   );
   const verdict = concludeGate(gate, '2026-01-02');
   expect(verdict.sentence).toMatch(/^INVALID: .*1 invalid.*ptrace is denied/);
-  expect(gateJunit(gate, verdict)).toMatch(
+  expect(gateJunit(verdict)).toMatch(
     /<error [^>]*not run: the gate needs the simulator, which cannot run here\. Reason: ptrace is denied/,
   );
 });

@@ -4,6 +4,7 @@ import { plural } from '../../../checkers/plural.ts';
 import { ignoredFlagIn } from '../../plan/settings/ignored-settings.ts';
 import { unknownLeader } from '../../run/verdict/excuses.ts';
 import { decidedTrials } from '../fuzz/campaign.ts';
+import { exercisedNames, isTimedFault, namedFaults } from '../fuzz/reports/campaign-facts.ts';
 import { distinctOmissions, type Omission } from '../runner/omission.ts';
 import type { Gate, TestCase } from './gate.ts';
 import type { TestOutcome } from './test-outcome.ts';
@@ -69,7 +70,7 @@ function ignoredFlags(tests: readonly TestCase[]): readonly Omission[] {
 /** What the campaign could draw, and neither it nor a test exercised. What the user has named is on its checklist instead. */
 function unexercised({ campaign }: Gate, ran: readonly TestCase[]): readonly Omission[] {
   if (campaign === undefined || decidedTrials(campaign) === 0) return [];
-  const { exercised, ineffectiveFaults = [], verdict } = campaign;
+  const { plan, ineffectiveFaults = [], verdict } = campaign;
   const tested = {
     fault: ran.flatMap(({ faults }) => faults),
     workload: ran.map(({ workload }) => workload),
@@ -77,13 +78,22 @@ function unexercised({ campaign }: Gate, ran: readonly TestCase[]): readonly Omi
   };
   const isListed = (kind: string, name: string): boolean =>
     verdict.checklist?.some((item) => item.kind === kind && item.name === name) === true;
-  return (['fault', 'workload', 'setting'] as const).flatMap((kind) =>
-    Object.entries(exercised[`${kind}s`] ?? {})
-      .filter(([name, trials]) => trials === 0 && !tested[kind].includes(name) && !isListed(kind, name))
-      .map(([name]) => ({
+  const omitted = (['fault', 'workload', 'setting'] as const).flatMap((kind) =>
+    exercisedNames(campaign, `${kind}s`, false)
+      .filter((name) => !tested[kind].includes(name) && !isListed(kind, name))
+      .map((name) => ({
         kind,
         name,
         why: ineffectiveFaults.includes(name) ? 'tried, but never took effect' : 'not covered by this search',
       })),
   );
+  const timed = omitted.filter(({ kind, name }) => kind === 'fault' && isTimedFault(name, plan));
+  const counts = namedFaults(
+    timed.map(({ name }) => name),
+    plan,
+  );
+  return [
+    ...omitted.filter((each) => !timed.includes(each)),
+    ...counts.map((count): Omission => ({ kind: 'other', name: count, why: 'no trial had them' })),
+  ];
 }

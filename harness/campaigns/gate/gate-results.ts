@@ -17,6 +17,7 @@ import {
 } from '../../run/run-directory/list-runs.ts';
 import { representativeRun } from '../fuzz/campaign.ts';
 import { campaignKind, isCampaignDirectory, readCampaign } from '../fuzz/campaign-directory.ts';
+import { exercisedNames } from '../fuzz/reports/campaign-facts.ts';
 import { today } from '../runner/expected-violations.ts';
 import { concludeGate, testsNotValid } from './conclude-gate.ts';
 import { campaignDirectoryOf, gateFile, readGate } from './gate-directory.ts';
@@ -110,7 +111,8 @@ async function seriesDirectories(root: string): Promise<string[]> {
 async function campaignListing(root: string, path: string): Promise<RunListing> {
   const id = relative(root, path);
   try {
-    const { startedAt, plan, ended, verdict } = await readCampaign(path);
+    const campaign = await readCampaign(path);
+    const { startedAt, plan, ended, verdict } = campaign;
     const { system, environment, mutant, space } = plan;
     return {
       kind: 'campaign',
@@ -124,7 +126,7 @@ async function campaignListing(root: string, path: string): Promise<RunListing> 
       workload: (space['workloads'] ?? []).join(','),
       system,
       environment,
-      faults: space['faults'] ?? [],
+      faults: exercisedNames(campaign, 'faults'),
       ...(mutant !== undefined && { mutant }),
     };
   } catch (error) {
@@ -135,12 +137,13 @@ async function campaignListing(root: string, path: string): Promise<RunListing> 
 async function gateListing(root: string, path: string): Promise<RunListing> {
   const id = relative(root, path);
   try {
-    const { startedAt, cells, verdict, campaign } = await readGate(path);
-    const fuzzed = (campaign?.plan.space['workloads'] ?? []).flatMap((workload) =>
-      campaign === undefined
-        ? []
-        : [{ ...campaign.plan, workload, faults: campaign.plan.space['faults'] ?? [] }],
-    );
+    const { startedAt, cells, results, verdict, campaign } = await readGate(path);
+    const fuzzed =
+      campaign?.plan.space['workloads']?.map((workload) => ({ ...campaign.plan, workload })) ?? [];
+    const faults = [
+      ...cells.flatMap((test) => (results[test.name] === undefined ? [] : test.faults)),
+      ...(campaign === undefined ? [] : exercisedNames(campaign, 'faults')),
+    ];
     const tests = [...cells, ...fuzzed];
     const all = (field: 'workload' | 'system' | 'environment'): string =>
       [...new Set(tests.map((testCase) => testCase[field]))].join(',');
@@ -155,7 +158,7 @@ async function gateListing(root: string, path: string): Promise<RunListing> {
       workload: all('workload'),
       system: all('system'),
       environment: all('environment'),
-      faults: [...new Set(tests.flatMap(({ faults }) => faults))],
+      faults: [...new Set(faults)],
     };
   } catch (error) {
     return { kind: 'gate', ...unreadable(path, id, (error as Error).message) };

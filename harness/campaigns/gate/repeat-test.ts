@@ -1,6 +1,7 @@
 // `faultline test … --repeat 20`: how often the test finds a violation.
 
 import { sentenceParts } from '../../../reports/model/sentence-parts.ts';
+import { safeLine } from '../../../reports/text/safe-text.ts';
 import { parseSavedConfig, without } from '../../plan/config/saved-config.ts';
 import { toConfirmedArgv } from '../../plan/flags/config-command.ts';
 import { integerInRange } from '../../plan/flags/flag-values.ts';
@@ -9,6 +10,7 @@ import type { PlannedTest } from '../../plan/plan-config.ts';
 import { exitCodeOf } from '../../run/exit-codes.ts';
 import { createSeriesDirectory } from '../../run/run-directory/series-directory.ts';
 import { onInterrupt } from '../../terminal/interrupt.ts';
+import { print, printJson } from '../../terminal/runnable-commands.ts';
 import { StatusLine } from '../../terminal/status-line.ts';
 import { type Gate, gateFormat } from './gate.ts';
 import { printedGate } from './gate-directory.ts';
@@ -52,10 +54,7 @@ export async function repeatTest(args: TestArguments, { plan, recording }: Plann
       status.print(`${String(done).padStart(digits)}/${runs}  ${word}${claim} (${seconds} s)`);
     },
   });
-  process.stdout.write(
-    args.json
-      ? printedGate(directory)
-      : `${repetitionSummary(verdict.tests)}\nReport: ${directory}/report.html\n`,
-  );
+  if (args.json) printJson(printedGate(directory));
+  else print(`${safeLine(repetitionSummary(verdict.tests))}\nReport: ${directory}/report.html`);
   return exitCodeOf(verdict.conclusion, interruption.by());
 }

@@ -7,12 +7,13 @@ import { type FindingPictures, findingPictures } from '../fuzz/reports/finding-p
 import { type Attempt } from '../runner/attempt.ts';
 import { today } from '../runner/expected-violations.ts';
 import { defaultJobs, TestRunner } from '../runner/test-runner.ts';
+import { writeDocument } from '../runner/write-document.ts';
 import { concludeGate, type GateVerdict, shardOf } from './conclude-gate.ts';
 import type { Gate, TestCase, TestResult } from './gate.ts';
 import { campaignDirectoryOf, writeGate } from './gate-directory.ts';
+import { gateDocument } from './reports/gate-document.ts';
 import { runTests, type Schedule } from './run-tests.ts';
 import { continuingAfterAccepted, type TestOutcome, testOutcome } from './test-outcome.ts';
-import { writeGateReports } from './write-gate-reports.ts';
 
 export interface GateRun extends Omit<Schedule, 'now' | 'jobsIn'> {
   /** If undefined, the default for each test's environment. */
@@ -108,6 +109,6 @@ function closeGate(gate: Gate, directory: string, pictures?: FindingPictures): G
   const verdict = concludeGate(gate, today());
   const { conclusion, sentence, reason, excused } = verdict;
   writeGate(directory, { ...gate, verdict: { conclusion, sentence, reason, excused } });
-  writeGateReports(gate, verdict, directory, pictures);
+  writeDocument(gateDocument(verdict, directory, pictures));
   return verdict;
 }

@@ -1,56 +1,65 @@
 // What a campaign keeps of a run: its verdict and figures, from results.json.
 
+import * as v from 'valibot';
 import type { NamedViolation, Validity } from '../../../checkers/checker.ts';
 import { type Checklist } from '../../../checkers/checklist.ts';
-import type { WatchEvidence, WatchRow } from '../../../checkers/counterexample.ts';
+import type { WatchEvidence } from '../../../checkers/counterexample.ts';
 import type { ExcusedEvent } from '../../../checkers/excused-event.ts';
 import { defined } from '../../core/defined.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { stableLine } from '../../core/process/crash-site.ts';
-import type { Conclusion, HarnessProblem, VerdictSentence } from '../../run/finished-run.ts';
+import type { Conclusion, TestRun, Verdict, VerdictSentence } from '../../run/finished-run.ts';
 import { namesWrongResult, signatureIn } from '../../run/verdict/signatures.ts';
 import { verdictSentence } from '../../run/verdict/verdict-sentence.ts';
 import { withFormerLossSignatures } from '../released/lost-transactions.ts';
 import { type FailedNodeLog, failedNodeLog } from './failed-node-log.ts';
 
-/** One run of a test. A gate makes another attempt after a harness failure. */
-export interface Attempt extends VerdictSentence {
+/** The outcome of a run. Gates, campaigns, scorecards and `why` store the parts of it that they need. */
+export interface RunOutcome extends VerdictSentence {
   readonly conclusion: Conclusion;
-  readonly ms: number;
-  /** Relative to the campaign's directory; absent if the run did not begin. */
-  readonly folder?: string;
   readonly violations: readonly Violation[];
   /** Absent if the run did not begin, and in gates of earlier versions. */
   readonly checklist?: Checklist;
   readonly excused?: readonly ExcusedEvent[];
   /** What to change for a definite verdict. */
   readonly advice?: string;
-  /** The message of a test that ended with an error in the adapter or in its arguments. */
-  readonly usageError?: string;
   /** Of the node that made it a harness failure. */
   readonly log?: FailedNodeLog;
-  /** The share of operations that were answered, from 0 to 1. */
-  readonly availability?: number;
-  /** The longest time from a heal until the system answered as before the fault. */
-  readonly recoveryMs?: number;
   /** Name and ID of the Docker image that the nodes ran, and of the one on which it was built. */
   readonly image?: string;
 }
 
-export interface Violation {
-  readonly key?: string;
-  /** Its kind, as in `results.json`, such as `stale-read`; for transactions, the anomaly's name; otherwise the check's name. */
-  readonly shape?: string;
-  /** Present if it says more than `shape`; see {@link signatureOf}. */
-  readonly signature?: string;
-  /** Its other signatures in earlier releases. */
-  readonly formerSignatures?: readonly string[];
-  /** The first of `formerSignatures`. It may be present without them. */
-  readonly formerSignature?: string;
-  /** For a watch: what it missed, or should not have delivered. */
-  readonly event?: Pick<WatchRow, 'type' | 'revision'>;
-  readonly sentence: string;
+/** One run of a test in a worker. A gate makes another attempt after a harness failure. */
+export interface Attempt extends RunOutcome {
+  readonly ms: number;
+  /** Relative to the campaign's directory; absent if the run did not begin. */
+  readonly folder?: string;
+  /** The message of a test that ended with an error in the adapter or in its arguments. */
+  readonly usageError?: string;
+  /** The share of operations that were answered, from 0 to 1. */
+  readonly availability?: number;
+  /** The longest time from a heal until the system answered as before the fault. */
+  readonly recoveryMs?: number;
 }
+
+export const violationShape = v.object({
+  key: v.exactOptional(v.string()),
+  /** Its kind, as in `results.json`, such as `stale-read`; for transactions, the anomaly's name; otherwise the check's name. */
+  shape: v.exactOptional(v.string()),
+  /** Present if it says more than `shape`; see {@link signatureOf}. */
+  signature: v.exactOptional(v.string()),
+  /** Its other signatures in earlier releases. */
+  formerSignatures: v.exactOptional(v.pipe(v.array(v.string()), v.readonly())),
+  /** The first of `formerSignatures`. It may be present without them. */
+  formerSignature: v.exactOptional(v.string()),
+  /** For a watch: what it missed, or should not have delivered. */
+  event: v.exactOptional(
+    v.object({ type: v.picklist(['put', 'delete', 'progress']), revision: v.exactOptional(v.string()) }),
+  ),
+  sentence: v.string(),
+});
+
+export type Violation = Readonly<v.InferOutput<typeof violationShape>>;
 
 export type ViolationName = Pick<Violation, 'shape' | 'signature' | 'formerSignature' | 'formerSignatures'>;
 
@@ -68,43 +77,43 @@ interface CheckedPart {
   readonly parts?: Readonly<Record<string, CheckedPart>>;
 }
 
-interface Results extends VerdictSentence {
-  readonly verdict: Conclusion;
-  readonly advice?: readonly string[];
-  readonly checklist?: Checklist;
-  readonly excused?: readonly ExcusedEvent[];
+type ConcludedRun = Pick<TestRun, 'problems' | 'versions'> & {
+  readonly verdict: Omit<Verdict, 'partial'>;
   readonly result: CheckedPart;
-  readonly problems?: readonly HarnessProblem[];
-  readonly versions: { readonly image?: string; readonly 'base image'?: string };
-  readonly availability?: { readonly answered?: number; readonly longestRecoveryMs?: number };
+};
+
+export function outcomeOf({ verdict, result, problems, versions }: ConcludedRun): RunOutcome {
+  const { conclusion, sentence, reason, checklist, excused, advice } = verdict;
+  const log = conclusion === 'harness-failure' ? failedNodeLog(problems) : undefined;
+  const more = defined({
+    reason,
+    checklist,
+    excused,
+    advice: advice?.[0],
+    log,
+    image: testedImage(versions),
+  });
+  return { conclusion, sentence, violations: violationsOf(result), ...more };
 }
 
-/** `directory` is the run directory, relative to the campaign's directory. */
-export function attemptOf(resultsJson: string, directory: string, ms: number): Attempt {
-  const { verdict, sentence, reason, advice, checklist, excused, result, versions, availability, problems } =
-    JSON.parse(resultsJson) as Results;
+/** `folder` is the run directory, relative to the campaign's directory. */
+export function attemptOf(resultsJson: string, folder: string, ms: number): Attempt {
+  const { verdict: conclusion, problems = [], availability, ...results } = JSON.parse(resultsJson);
+  const figures = defined({
+    availability: availability?.answered,
+    recoveryMs: availability?.longestRecoveryMs,
+  });
   return {
-    conclusion: verdict,
-    sentence,
+    ...outcomeOf({ ...results, problems, verdict: { ...results, conclusion } }),
     ms,
-    folder: directory,
-    violations: violationsOf(result),
-    ...defined({
-      reason,
-      checklist,
-      excused,
-      advice: advice?.[0],
-      log: verdict === 'harness-failure' ? failedNodeLog(problems ?? []) : undefined,
-      availability: availability?.answered,
-      recoveryMs: availability?.longestRecoveryMs,
-      image: testedImage(versions),
-    }),
+    folder,
+    ...figures,
   };
 }
 
 /** The name and ID of the image that a run's nodes ran, and of the one on which it was built. */
-export function testedImage(versions: Results['versions']): string | undefined {
-  const images = [versions.image, versions['base image']].filter((image) => image !== undefined);
+export function testedImage(versions: TestRun['versions']): string | undefined {
+  const images = [versions['image'], versions['base image']].filter((image) => image !== undefined);
   return images.length === 0 ? undefined : images.join(' on ');
 }
 
@@ -142,7 +151,7 @@ export function reproduces(wanted: ViolationName, found: ViolationName): boolean
 }
 
 /** Whether the attempt reproduces a finding with these kinds. A crash often comes with wrong results, which matter more. */
-export function reproducesKinds({ conclusion, violations }: Attempt, kinds: readonly string[]): boolean {
+export function reproducesKinds({ conclusion, violations }: RunOutcome, kinds: readonly string[]): boolean {
   if (conclusion !== 'violation') return false;
   const all = kinds.map((shape) => ({ shape }));
   const wanted = all.some(isWrongResult) ? all.filter(isWrongResult) : all;

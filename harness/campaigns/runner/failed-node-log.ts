@@ -1,8 +1,7 @@
-// The end of the log of a node that did not start, as gates and campaigns store and show it.
+// The end of the log of a node that did not start, as gates and campaigns store it.
 
 import * as v from 'valibot';
-import { type Html, html, prose } from '../../../reports/html/escape.ts';
-import { safeLine, shortened } from '../../../reports/text/safe-text.ts';
+import { shortened } from '../../../reports/text/safe-text.ts';
 import type { HarnessProblem } from '../../run/finished-run.ts';
 
 const maxLines = 5;
@@ -17,18 +16,4 @@ export function failedNodeLog([problem]: readonly HarnessProblem[]): FailedNodeL
   const { node, log = [] } = problem ?? {};
   if (node === undefined || log.length === 0) return undefined;
   return { node, lines: log.slice(-maxLines).map((line) => shortened(line, maxLineLength)) };
-}
-
-/** Indented, for the terminal. */
-export function nodeLogLines(log: FailedNodeLog | undefined): readonly string[] {
-  if (log === undefined) return [];
-  return [`Log of ${log.node}:`, ...log.lines.map((line) => `> ${line}`)].map(
-    (line) => `  ${safeLine(line)}`,
-  );
-}
-
-export function nodeLogBlock(log: FailedNodeLog | undefined): Html | undefined {
-  return (
-    log && html`<p>Log of ${prose(log.node)}:</p><pre tabindex="0"><bdi>${log.lines.join('\n')}</bdi></pre>`
-  );
 }

@@ -5,7 +5,7 @@ import { UsageError } from '../../core/errors.ts';
 import { shellWords } from '../../core/process/shell-words.ts';
 import type { TestRun } from '../../run/finished-run.ts';
 import { hasSignature, reproduces, signatureOf, type ViolationName } from './attempt.ts';
-import { type RunViolation, violationsIn } from './run-violation.ts';
+import { isSameKind, type RunViolation, violationsIn } from './run-violation.ts';
 
 export interface FocusedRun extends TestRun {
   /** The violation to follow, if it must be told from others. */
@@ -39,6 +39,7 @@ export function mainViolation(run: FocusedRun): RunViolation | undefined {
   if (focus === undefined) return all[0];
   return (
     all.find((each) => hasSignature(each, signatureOf(focus))) ??
+    all.find((each) => isSameKind(focus, each) || isSameKind(each, focus)) ??
     all.find((each) => reproduces(focus, each)) ??
     all[0]
   );

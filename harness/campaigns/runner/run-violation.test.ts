@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { staleCounterexample, staleRun } from '../../../reports/testdata/synthetic-run.ts';
 import type { TestRun } from '../../run/finished-run.ts';
-import { firstOfKind } from './run-violation.ts';
+import { followedViolation, violationsIn } from './run-violation.ts';
 
 const stale = staleRun();
 const crashes = {
@@ -19,11 +19,15 @@ const run: TestRun = {
 };
 
 it('finds the violation with the wanted signature, although others come first', () => {
-  expect(firstOfKind(run, { shape: 'stale-read' })?.counterexample).toBe(counterexample);
-  expect(firstOfKind(run, { shape: 'crashes', signature: 'crash: SIGSEGV' })?.sentence).toBe('n2 crashed');
+  expect(followedViolation(violationsIn(run), { shape: 'stale-read' })?.counterexample).toBe(counterexample);
+  expect(
+    followedViolation(violationsIn(run), { shape: 'crashes', signature: 'crash: SIGSEGV' })?.sentence,
+  ).toBe('n2 crashed');
 });
 
 it('does not take another violation for the wanted one', () => {
-  expect(firstOfKind(run, { shape: 'lost-write' })).toBeUndefined();
-  expect(firstOfKind(run, { shape: 'crashes', signature: 'crash: SIGABRT' })).toBeUndefined();
+  expect(followedViolation(violationsIn(run), { shape: 'lost-write' })).toBeUndefined();
+  expect(
+    followedViolation(violationsIn(run), { shape: 'crashes', signature: 'crash: SIGABRT' }),
+  ).toBeUndefined();
 });

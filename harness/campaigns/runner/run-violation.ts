@@ -12,7 +12,7 @@ import { stableLine } from '../../core/process/crash-site.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
 import { assertionName, assertionsPart } from '../../run/assertions/assertions.ts';
 import type { TestRun } from '../../run/finished-run.ts';
-import { signatureOf, type Violation, type ViolationName, violationsOf } from './attempt.ts';
+import { signatureOf, type Violation, violationsOf } from './attempt.ts';
 
 export interface RunViolation extends Violation {
   /** The time from which the history proves it. Absent if the check records none, as for an assertion. */
@@ -60,15 +60,29 @@ export function occurredAt({ history }: TestRun, { counterexample, atMs }: RunVi
   return atMs === undefined ? undefined : atMs * nanosPerMs;
 }
 
-/** The run's first violation with the same signature. A missed write that may be lost can turn out to be lost. */
-export function firstOfKind(
-  run: TestRun,
-  wanted: ViolationName & Pick<RunViolation, 'counterexample'>,
+/** Whether it is the same kind of violation. A missed write that may be lost can turn out to be lost. */
+export function isSameKind(wanted: Partial<RunViolation>, found: Partial<RunViolation>): boolean {
+  const mayBeLost = wanted.counterexample?.mayBeLost === true;
+  return signatureOf(found) === signatureOf(wanted) || (mayBeLost && signatureOf(found) === 'lost-write');
+}
+
+/**
+ * The wanted violation among those of a rerun: one of its kind on its key. Removing a fault changes which keys are in use, so with `others`
+ * it may be on another key, unless it is merely one of the other violations that the original run had.
+ */
+export function followedViolation(
+  found: readonly RunViolation[],
+  wanted: Partial<RunViolation>,
+  others?: readonly RunViolation[],
 ): RunViolation | undefined {
-  const signatures = [signatureOf(wanted), ...(wanted.counterexample?.mayBeLost ? ['lost-write'] : [])];
-  return violationsIn(run)
-    .filter((violation) => signatures.includes(signatureOf(violation)))
-    .toSorted((a, b) => (a.atMs ?? 0) - (b.atMs ?? 0))[0];
+  const alike = found
+    .filter((each) => isSameKind(wanted, each))
+    .sort((a, b) => (a.atMs ?? 0) - (b.atMs ?? 0));
+  return (
+    alike.find(({ sentence }) => sentence === wanted.sentence) ??
+    alike.find(({ key }) => key === wanted.key) ??
+    alike.find((each) => others?.every(({ sentence }) => sentence !== each.sentence))
+  );
 }
 
 /** Includes the later operations that distinguish a lost write from a stale read. */

@@ -1,7 +1,7 @@
 // A scorecard's data: the guarantees of a replicated system, the experiments that test them, and their results.
 
 import type { TestConfig } from '../../plan/config/test-config.ts';
-import type { Conclusion, VerdictSentence } from '../../run/finished-run.ts';
+import type { RunOutcome } from '../runner/attempt.ts';
 import type { CpuUsage } from './cpu-usage.ts';
 import type { FaultRound } from './fault-rounds.ts';
 import type { Load, LoadResult } from './load.ts';
@@ -39,10 +39,10 @@ export interface Experiment {
   readonly schedules?: RandomSchedules;
 }
 
-export interface ExperimentResult extends VerdictSentence {
+export interface ExperimentResult extends Pick<RunOutcome, 'sentence' | 'reason'> {
   readonly name: string;
   /** `refused` means that the system or the environment does not support the experiment. */
-  readonly conclusion: Conclusion | 'refused';
+  readonly conclusion: RunOutcome['conclusion'] | 'refused';
   /** The weaker guarantees that a non-linearizable history still satisfies. */
   readonly consistency?: string;
   /** The run's directory, relative to the scorecard's. */

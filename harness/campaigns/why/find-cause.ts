@@ -3,6 +3,7 @@
 
 import { plural } from '../../../checkers/plural.ts';
 import { shortened } from '../../../reports/text/safe-text.ts';
+import { reproduces } from '../runner/attempt.ts';
 import { type FocusedRun, mainViolation } from '../runner/main-violation.ts';
 import type { FaultFreeReruns } from './fault-need.ts';
 import { faultsOfViolation, spanOfViolation, violationSentence } from './finding-of-run.ts';
@@ -63,20 +64,27 @@ export async function findCause(
   trials: TrialRuns,
   options: CauseOptions,
 ): Promise<Cause | undefined> {
-  const faultFree = { runs: 0 };
+  const faultFree: { runs: number; otherViolation?: string | undefined } = { runs: 0 };
   const { tries, isExact, signal, onStep, readRun } = options;
   let withWorkload: Found | undefined;
   const shows = async (variant: Variant, what: string, maxTries = tries): Promise<boolean> => {
     if (signal.aborted) return false;
-    const { shown, runs, failure } = await trials.run(variant, {
+    const { shown, runs, failure, other } = await trials.run(variant, {
       tries: maxTries,
       enough: 1,
       failFast: true,
     });
     const [first] = shown;
-    if (first === undefined && failure === undefined && variant.recording.calls.length === 0)
+    if (first === undefined && failure === undefined && variant.recording.calls.length === 0) {
       faultFree.runs += runs;
-    const outcome = first === undefined ? shortened(failure ?? 'not reproduced', 160) : 'reproduced';
+      faultFree.otherViolation ??= other?.violations.find((each) =>
+        reproduces(mainViolation(run) ?? {}, each),
+      )?.sentence;
+    }
+    const outcome =
+      first === undefined
+        ? shortened(failure ?? (other ? 'only another violation' : 'not reproduced'), 160)
+        : 'reproduced';
     if (runs > 0) onStep(`${what}: ${outcome} (${plural(runs, 'run')})`);
     if (first !== undefined && withWorkload === undefined)
       onStep(`so far: ${violationSentence(await readRun(first.directory), false)}`);

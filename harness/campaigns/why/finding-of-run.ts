@@ -3,7 +3,6 @@
 import { actions } from '../../../checkers/actions/steps.ts';
 import { phases } from '../../../checkers/faults/fault-spans.ts';
 import type { History } from '../../../checkers/history/history.ts';
-import { resultsJson } from '../../../reports/files/results-json.ts';
 import { causeSentence, faultsSentence } from '../../../reports/model/cause-sentence.ts';
 import { wrongResultAt } from '../../../reports/model/operation-steps.ts';
 import { singleLine } from '../../../reports/text/safe-text.ts';
@@ -16,10 +15,17 @@ import { recordedUntil } from '../../plan/faults/shorter-recording.ts';
 import { toCommand } from '../../plan/flags/config-command.ts';
 import type { TestRun } from '../../run/finished-run.ts';
 import { namesWrongResult } from '../../run/verdict/signatures.ts';
-import { attemptOf, isWrongResult, signatureOf } from '../runner/attempt.ts';
+import {
+  isWrongResult,
+  type RunOutcome,
+  reproducesKinds,
+  signatureOf,
+  violationsOf,
+} from '../runner/attempt.ts';
 import { today } from '../runner/expected-violations.ts';
 import { type FocusedRun, mainViolation } from '../runner/main-violation.ts';
-import type { RunViolation } from '../runner/run-violation.ts';
+import { readCheckedRun } from '../runner/read-checked-run.ts';
+import { isSameKind, type RunViolation, violationsIn } from '../runner/run-violation.ts';
 import type { Span } from './shrink-faults.ts';
 
 /** Enough tries to reproduce the violation for as long as the bug exists. */
@@ -83,12 +89,28 @@ export function kindsOfRun(run: FocusedRun): string[] {
   // A kind such as `crashes` would also match the run's other crashes.
   if (focus !== undefined && !isWrongResult(focus))
     return [namesWrongResult(signatureOf(focus)) ? (focus.shape ?? 'other') : signatureOf(focus)];
-  const { violations } = attemptOf(resultsJson(run), '', 0);
+  const violations = violationsOf(run.result);
   return [
     ...new Set(
       violations.map((each) => (each.shape === actions ? signatureOf(each) : (each.shape ?? 'other'))),
     ),
   ];
+}
+
+/** Whether a rerun with other randomness has the same kind of violation as the run. */
+export async function hasViolationOf(
+  run: FocusedRun,
+  rerun: RunOutcome,
+  directory: string,
+): Promise<boolean> {
+  const wanted = mainViolation(run);
+  if (wanted === undefined || !isWrongResult(wanted)) return reproducesKinds(rerun, kindsOfRun(run));
+  if (rerun.violations.some((each) => isSameKind(wanted, each))) return true;
+  // A rerun ends at its first wrong result, which may be too early to tell that the write is lost.
+  return (
+    signatureOf(wanted) === 'lost-write' &&
+    violationsIn(await readCheckedRun(directory)).some((each) => isSameKind(each, wanted))
+  );
 }
 
 /** Relative to the start of the fault phase. */

@@ -20,7 +20,7 @@ import { createSeriesDirectory } from '../../run/run-directory/series-directory.
 import { onInterrupt } from '../../terminal/interrupt.ts';
 import { print } from '../../terminal/runnable-commands.ts';
 import { StatusLine } from '../../terminal/status-line.ts';
-import { attemptOf } from '../runner/attempt.ts';
+import { attemptOf, reproducesKinds } from '../runner/attempt.ts';
 import { neededFaults } from './shrink-faults.ts';
 import { type Shown, TrialRuns } from './trial-runs.ts';
 
@@ -35,11 +35,12 @@ export async function shrinkTest(args: TestArguments, { plan, recording }: Plann
   status.print(`${count}, up to ${plural(tries, 'run')} per schedule, in ${directory}`);
   using interruption = onInterrupt(status.print, () => {}, 'stopping the current run');
   const { signal } = interruption;
+  const kinds = await kindsIn(args.faults ?? '');
   await using trials = new TrialRuns({
     directory,
     config: without(parseSavedConfig(plan.summary.config), 'seed', 'faults', 'failFast'),
     plan: plan.summary,
-    kinds: await kindsIn(args.faults ?? ''),
+    hasViolation: (outcome) => reproducesKinds(outcome, kinds),
     signal,
   });
   let best: { readonly recording: FaultRecording; readonly shown: Shown } | undefined;

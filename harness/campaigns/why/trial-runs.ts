@@ -8,9 +8,9 @@ import type { SavedConfig } from '../../plan/config/saved-config.ts';
 import type { FaultRecording } from '../../plan/faults/fault-recording.ts';
 import { faultFileText } from '../../plan/faults/recorded-faults.ts';
 import { toConfirmedArgv } from '../../plan/flags/config-command.ts';
-import type { PlanSummary, VerdictSentence } from '../../run/finished-run.ts';
+import type { PlanSummary } from '../../run/finished-run.ts';
 import { seedOfRound, testCaseWithSeed } from '../gate/repeated-test.ts';
-import { reproducesKinds } from '../runner/attempt.ts';
+import type { RunOutcome } from '../runner/attempt.ts';
 import { defaultJobs, TestRunner } from '../runner/test-runner.ts';
 
 /** What is repeated: the faults with their timing, and the settings that differ from the run's. */
@@ -19,18 +19,20 @@ export interface Variant {
   readonly overrides: Partial<SavedConfig>;
 }
 
-export interface Shown extends VerdictSentence {
+export interface Shown extends Pick<RunOutcome, 'sentence' | 'reason'> {
   /** The run directory. */
   readonly directory: string;
   readonly seed: number;
 }
 
-export interface Outcome {
+interface Tried {
   /** The runs with the violation. */
   readonly shown: readonly Shown[];
   readonly runs: number;
   /** Why a run had no verdict, if any run lacked one. */
-  readonly failure?: string;
+  readonly failure: string | undefined;
+  /** A run that had only other violations. */
+  readonly other: RunOutcome | undefined;
 }
 
 export interface TrialRunsOptions {
@@ -39,8 +41,8 @@ export interface TrialRunsOptions {
   /** The test without its faults and seed. */
   readonly config: SavedConfig;
   readonly plan: PlanSummary;
-  /** The kinds of violation in the original run. */
-  readonly kinds: readonly string[];
+  /** Whether an invalid run has the violation. */
+  readonly hasViolation: (outcome: RunOutcome, directory: string) => boolean | Promise<boolean>;
   readonly signal: AbortSignal;
 }
 
@@ -78,9 +80,9 @@ export class TrialRuns implements AsyncDisposable {
     this.#options = options;
   }
 
-  async run(variant: Variant, rounds: Rounds): Promise<Outcome> {
+  async run(variant: Variant, rounds: Rounds): Promise<Tried> {
     const { tries, enough = tries, maxMisses = tries, seed, failFast = false } = rounds;
-    const { directory, plan, kinds, signal } = this.#options;
+    const { directory, plan, hasViolation, signal } = this.#options;
     const name = this.#names.get(variant) ?? `variant-${this.#names.size + 1}`;
     this.#names.set(variant, name);
     const canEndEarly = plan.checker !== undefined && makeLiveChecker(plan.checker) !== undefined;
@@ -95,6 +97,7 @@ export class TrialRuns implements AsyncDisposable {
     let runs = 0;
     let next = 0;
     let failure: string | undefined;
+    let other: RunOutcome | undefined;
     const work = async (place: string): Promise<void> => {
       while (next < tries && !end.aborted) {
         const own = seed ?? seedOfRound(plan, next, true);
@@ -105,20 +108,18 @@ export class TrialRuns implements AsyncDisposable {
         if (end.aborted && attempt.conclusion !== 'violation') return;
         runs++;
         if (attempt.conclusion === 'harness-failure') failure = attempt.sentence;
-        if (attempt.folder !== undefined && reproducesKinds(attempt, kinds))
-          shown.push({
-            directory: join(directory, attempt.folder),
-            seed: own,
-            sentence: attempt.sentence,
-            reason: attempt.reason,
-          });
+        if (attempt.conclusion === 'violation' && attempt.folder !== undefined) {
+          const folder = join(directory, attempt.folder);
+          if (await hasViolation(attempt, folder)) shown.push({ ...attempt, directory: folder, seed: own });
+          else other = attempt;
+        }
         if (shown.length >= enough || runs - shown.length > maxMisses) suffices.abort();
       }
     };
     const jobs = Math.min(tries, jobsIn(plan.environment));
     await Promise.all(Array.from({ length: jobs }, (_, job) => work(`${name}-${job + 1}`)));
     this.runs += runs;
-    return { shown, runs, ...(failure !== undefined && { failure }) };
+    return { shown, runs, failure, other };
   }
 
   [Symbol.asyncDispose](): Promise<void> {

@@ -1,6 +1,8 @@
 // Whether faults can destroy what nodes wrote before the first operation. Pure.
 
+import { lossyFaults } from '../../run/nemesis/machine/disk-faults.ts';
+
 /** Whether one of these faults discards unsynced data. */
 export function losesUnsyncedData(faults: readonly string[]): boolean {
-  return faults.includes('power') || faults.includes('disk-error');
+  return faults.some((name) => lossyFaults.includes(name));
 }

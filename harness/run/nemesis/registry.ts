@@ -12,8 +12,9 @@ import { monotonicClock, wallClock } from './clock/clock-faults.ts';
 import type { FaultContext, FaultType } from './fault-context.ts';
 import { type FaultTraits, hitsOnlyLinks } from './fault-traits.ts';
 import { corrupt } from './files/corrupt.ts';
-import { diskFull, diskReadOnly, freeze, power, slowCpu } from './machine/machine-faults.ts';
-import { diskError, slowDisk, slowThread } from './machine/syscall-faults.ts';
+import { diskFaultTypes } from './machine/disk-actions.ts';
+import { freeze, power, slowCpu } from './machine/machine-faults.ts';
+import { slowThread } from './machine/syscall-faults.ts';
 import { membership } from './membership/membership.ts';
 import type { Fault, FaultBand, FaultDescription } from './nemesis.ts';
 import { linkFaults } from './network/link-faults.ts';
@@ -38,10 +39,7 @@ const faults: readonly FaultType[] = [
   freeze,
   slowCpu,
   slowThread,
-  slowDisk,
-  diskFull,
-  diskError,
-  diskReadOnly,
+  ...diskFaultTypes,
   kill,
   power,
   terminate,

@@ -52,7 +52,7 @@ export interface EndFailure {
 export type Rule<Event> = (event: Event, run: JudgedRun) => string | false | undefined;
 
 export interface Excuse {
-  /** Names its row in docs/verdicts.md, which says what it covers and why a correct system may do that. */
+  /** Its key in reports/model/excuse-texts.ts, which says what it covers and why a correct system may do that. */
   readonly id: string;
   /** `valid`, the default: the run can pass. `unknown`: it cannot, but a campaign's other trials can make up for it. `stall`: they cannot. */
   readonly effect?: 'valid' | 'unknown' | 'stall';

@@ -1,16 +1,12 @@
-import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { maxClockErrorMs } from '../../../checkers/faults/clock-error.ts';
 import { History } from '../../../checkers/history/history.ts';
 import type { Json } from '../../../checkers/json.ts';
 import { faultBands } from '../nemesis/registry.ts';
 import { judgedRun } from './check-run.ts';
-import { excuseExit, excuseOpenCall, excuseOutage, excuses } from './excuses.ts';
+import { excuseExit, excuseOpenCall, excuseOutage } from './excuses.ts';
 import { harmlessEvents } from './judge-events.ts';
 import type { JudgedPlan, NodeReturn, RecordedExit, RecordedFacts } from './recorded-facts.ts';
 import { judgeRecovery } from './recovery.ts';
-import { graceSeconds } from './service-outages.ts';
-import { minHealthyActions } from './step-errors.ts';
 
 type Call = readonly [seconds: number, f: string, evidence: Json];
 
@@ -229,19 +225,6 @@ describe('a node that does not serve', () => {
     const { run } = runOf([...full('db'), [3, 'fill-disk', on('cache')]], { nodeReturns });
     expect(judgeRecovery(run).deadline?.id).toBe(id);
   });
-});
-
-it('the manual has the same rows, with the same verdicts and limits', () => {
-  const verdicts = { valid: 'can be valid', unknown: 'unknown', stall: 'unknown, also its campaign' };
-  const manual = readFileSync(new URL('../../../docs/verdicts.md', import.meta.url), 'utf8');
-  const table = manual.split('|---|---|---|---|---|---|\n')[1]?.split('\n\n')[0] ?? '';
-  const rows = table.split('\n').map((row) => row.slice(2, -2).split(' | '));
-  expect(rows.map((cells) => [cells[0], cells.at(-1)])).toEqual(
-    excuses.map(({ id, effect = 'valid' }) => [`\`${id}\``, verdicts[effect]]),
-  );
-  expect(table).toContain(`Until ${graceSeconds} s after that service is back`);
-  expect(table).toContain(`until ${minHealthyActions} actions in a row`);
-  expect(table).toContain(`by more than ${maxClockErrorMs / 60_000} minutes`);
 });
 
 describe('the limits of an excuse', () => {

@@ -1,5 +1,5 @@
 // The table of excuses: everything that a run may see go wrong without calling it a violation. The first row that applies decides.
-// A test keeps the manual's rows in step with these.
+// reports/model/excuse-texts.ts describes each row for users.
 
 import { exitKind } from '../../core/process/exit-kind.ts';
 import { isFarMore } from '../liveness/call-errors.ts';
@@ -8,7 +8,7 @@ import { exitExcuses } from './exit-excuses.ts';
 import { outageExcuses } from './outage-excuses.ts';
 import type { RecordedExit } from './recorded-facts.ts';
 
-const openCallExcuses: readonly Excuse[] = [
+const openCallExcuses = [
   {
     id: 'outage-error',
     openCall: ({ ending }) => ending === 'outage' && 'a system may fail some calls',
@@ -27,7 +27,7 @@ const openCallExcuses: readonly Excuse[] = [
     openCall: ({ ending }) =>
       ending === 'hanging' && 'it no longer did anything; make it stop when its signal aborts',
   },
-];
+] as const satisfies readonly Excuse[];
 
 /** A control run can excuse these. It can only make the others unknown. */
 const isSymptom = ({ kind }: EndFailure): boolean => kind === 'errors' || kind === 'stale';
@@ -42,7 +42,7 @@ export const withoutControl = {
     'no control run shows whether it also happens without faults',
 } as const satisfies Excuse;
 
-const endExcuses: readonly Excuse[] = [
+const endExcuses = [
   {
     id: 'without-faults',
     endFailure(failure, { control, timeline }) {
@@ -76,7 +76,7 @@ const endExcuses: readonly Excuse[] = [
       isSymptom(failure) && plan.isAttached && 'a running cluster gets no control run',
   },
   withoutControl,
-];
+] as const satisfies readonly Excuse[];
 
 // These rows have no rule, because they cover all events of their kind.
 export const slowShutdown = { id: 'slow-shutdown', effect: 'valid' } as const;
@@ -85,7 +85,7 @@ export const unknownLeader = { id: 'unknown-leader', effect: 'valid' } as const;
 export const unconnectedProgram = { id: 'unconnected-program', effect: 'valid' } as const;
 export const tolerated = { id: 'tolerated', effect: 'valid' } as const;
 
-export const excuses: readonly Excuse[] = [
+export const excuses = [
   ...exitExcuses,
   ...outageExcuses,
   ...openCallExcuses,
@@ -95,7 +95,7 @@ export const excuses: readonly Excuse[] = [
   unknownLeader,
   unconnectedProgram,
   tolerated,
-];
+] as const;
 
 export interface Ruling extends Required<Pick<Excuse, 'id' | 'effect'>> {
   readonly reason: string;
@@ -104,7 +104,7 @@ export interface Ruling extends Required<Pick<Excuse, 'id' | 'effect'>> {
 /** Returns a function that finds the first row for an event. Without one, the event stands. */
 function firstRow<Event>(ruleOf: (excuse: Excuse) => Rule<Event> | undefined) {
   return (event: Event, run: JudgedRun): Ruling | undefined => {
-    for (const excuse of excuses) {
+    for (const excuse of excuses as readonly Excuse[]) {
       const reason = ruleOf(excuse)?.(event, run);
       if (typeof reason === 'string') return { id: excuse.id, effect: excuse.effect ?? 'valid', reason };
     }

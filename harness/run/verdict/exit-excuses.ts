@@ -2,8 +2,9 @@
 
 import { exceptionOf } from '../../core/process/crash-site.ts';
 import { exitKind, hasGivenUp } from '../../core/process/exit-kind.ts';
+import { failingDiskFaults } from '../nemesis/machine/disk-faults.ts';
 import { type Excuse, has } from './excuse.ts';
-import { diskFaults, type RecordedExit } from './recorded-facts.ts';
+import type { RecordedExit } from './recorded-facts.ts';
 import { currentOutage, outagesBefore, outageText, unnoticedOutage } from './service-outages.ts';
 
 const restarted = 'and its restart policy started it again';
@@ -17,7 +18,7 @@ export const isRecycling = (exit: RecordedExit): boolean =>
 /** An environment that cannot see system calls assumes that a disk fault makes one fail. */
 function hadDiskError(exit: RecordedExit): boolean {
   const { ofProcess = 0, ofNode = 1 } = exit.failedDiskCalls ?? {};
-  return ofProcess > 0 || (has(exit, ...diskFaults) && ofNode > 0);
+  return ofProcess > 0 || (has(exit, ...failingDiskFaults) && ofNode > 0);
 }
 
 export const afterDiskFault = {
@@ -26,7 +27,7 @@ export const afterDiskFault = {
   exit: (exit) => hadDiskError(exit) && 'a store may stop after an I/O error',
 } as const satisfies Excuse;
 
-export const exitExcuses: readonly Excuse[] = [
+export const exitExcuses = [
   afterDiskFault,
   {
     id: 'damaged-data',
@@ -114,4 +115,4 @@ export const exitExcuses: readonly Excuse[] = [
     exit: ({ plannedBecause }) =>
       plannedBecause !== undefined && `the system had planned it (${plannedBecause})`,
   },
-];
+] as const satisfies readonly Excuse[];

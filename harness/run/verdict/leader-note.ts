@@ -31,12 +31,11 @@ export function leaderNote(
     return isHit ? { isReplaced, seconds: (to - from) / 1e9 } : [];
   });
   const { node: leader, isInferred } = claims[0] ?? {};
-  if (nodes.length < 2 || !leader || hits.length === 0 || hits.some(({ isReplaced }) => isReplaced))
-    return undefined;
+  // A leader that was only inferred may be a fixed primary, which no fault replaces.
+  if (nodes.length < 2 || !leader || isInferred || hits.length === 0) return undefined;
+  if (hits.some(({ isReplaced }) => isReplaced)) return undefined;
   const longest = `for up to ${hits.reduce((max, { seconds }) => Math.max(max, seconds), 0).toFixed(1)} s`;
   if (hasChanged)
     return `no other node took over while a partition cut the leader off, ${longest}; if failover takes longer than that, ${advice}`;
-  if (isInferred)
-    return `${leader} seems to have been the only leader, although faults hit it ${longest}, as expected of a fixed primary; if a failover takes longer than that, ${advice}; if the store has no leader, set leaderless: true in its adapter`;
   return `the leader never changed, although faults hit ${leader} ${longest}; if failover takes longer than that, ${advice}`;
 }

@@ -4,9 +4,9 @@ import { clockErrorMs, maxClockErrorMs } from '../../../checkers/faults/clock-er
 import { liveness } from '../../../checkers/faults/liveness.ts';
 import type { NodeName } from '../../core/environment.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
+import { failingDiskFaults } from '../nemesis/machine/disk-faults.ts';
 import { type Excuse, type JudgedRun, type Outage, withUsed } from './excuse.ts';
 import { dispensableNodes } from './intact-majority.ts';
-import { diskFaults } from './recorded-facts.ts';
 
 /** The nodes and those that they use, without the damaged ones that an intact majority has to do without. */
 function withNeeded(outage: Outage, run: JudgedRun): readonly NodeName[] {
@@ -20,14 +20,14 @@ export const allowedStall = {
   outage: (_, { plan }) => plan.allow?.includes(liveness) === true && `--allow ${liveness} accepts it`,
 } as const satisfies Excuse;
 
-export const outageExcuses: readonly Excuse[] = [
+export const outageExcuses = [
   allowedStall,
   {
     id: 'needs-operator',
     effect: 'unknown',
     outage(outage, run) {
       const hit =
-        run.timeline.firstHit(diskFaults, withUsed(outage.nodes, run)) ??
+        run.timeline.firstHit(failingDiskFaults, withUsed(outage.nodes, run)) ??
         run.timeline.firstHit(['corrupt'], withNeeded(outage, run));
       return hit && `a store may need an operator after ${hit}`;
     },
@@ -79,4 +79,4 @@ export const outageExcuses: readonly Excuse[] = [
     effect: 'stall',
     outage: ({ isCutShort }) => isCutShort === true && 'the run was stopped before the recovery timeout',
   },
-];
+] as const satisfies readonly Excuse[];

@@ -3,11 +3,11 @@
 import type { Wait } from '../../../checkers/actions/actions-checker.ts';
 import type { NodeName, UnexpectedExit } from '../../core/environment.ts';
 import type { PlanSummary } from '../finished-run.ts';
+import { failingDiskFaults } from '../nemesis/machine/disk-faults.ts';
 import type { CountedException } from '../observers/watch-exceptions.ts';
 
-export const diskFaults = ['disk-full', 'disk-error', 'disk-read-only'] as const;
 /** The states into which faults put a node, as far as they bear on its exits. */
-export const exitConditions = [...diskFaults, 'damaged', 'removed', 'joining'] as const;
+export const exitConditions = [...failingDiskFaults, 'damaged', 'removed', 'joining'] as const;
 export type ExitCondition = (typeof exitConditions)[number];
 
 export interface RecordedExit extends UnexpectedExit {

@@ -61,12 +61,12 @@ export function failuresAtEnd(run: JudgedRun): { all: readonly Failure[]; lost: 
   const stall = stallFailure(lap ? stallEvidence(lap, run) : recorded.stall, lastWrite?.error, run);
   const isChecked = plan.lapCalls !== undefined && plan.checker?.checker !== 'linearizable';
   const stale = (isChecked ? staleNodesOf(timeline.history, plan.workload) : []).map(
-    ({ node, missing, writes }): Failure => ({
+    ({ node, missing, writes }, i, { length }): Failure => ({
       node,
       kind: 'stale',
       signature: `${roleOf(node, run)} lacks acknowledged writes`,
       share: missing / writes,
-      detail: `its last reads still lack ${missing} of ${plural(writes, 'acknowledged write')} at the final timeout; if replicas sync more slowly, raise --final-timeout`,
+      detail: `its last reads still lack ${missing} of ${plural(writes, 'acknowledged write')} at the final timeout${i === length - 1 ? '; if replicas sync more slowly, raise --final-timeout' : ''}`,
     }),
   );
   return { all: [...stall, ...lost.map((each) => nodeFailure(each, run)), ...stale], lost };

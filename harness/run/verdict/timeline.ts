@@ -8,6 +8,7 @@ import type { History } from '../../../checkers/history/history.ts';
 import { isRead } from '../../../checkers/history/reads.ts';
 import { isJsonObject, type Json } from '../../../checkers/json.ts';
 import type { NodeName } from '../../core/environment.ts';
+import { slowDiskFaults } from '../nemesis/machine/disk-faults.ts';
 import type { JudgedPlan, RecordedExit } from './recorded-facts.ts';
 
 const nanosPerMs = 1e6;
@@ -203,5 +204,7 @@ function sightOf({ outcome }: FaultCall, node: NodeName): { readonly [member: st
 
 /** To a node that is held up, or whose clock jumps, its leases and requests have timed out. */
 function isDelay(kind: FaultOfNode['kind'], fault: string): boolean {
-  return kind === 'paused' || kind === 'clock' || ['slow-cpu', 'slow-thread', 'slow-disk'].includes(fault);
+  return (
+    kind === 'paused' || kind === 'clock' || ['slow-cpu', 'slow-thread', ...slowDiskFaults].includes(fault)
+  );
 }

@@ -2,6 +2,7 @@
 // operation did in the nodes.
 
 import type { Explanation, Frame, Minimized } from '../../../harness/run/observers/explanation.ts';
+import { causeSentence, isAbout } from '../../model/cause-sentence.ts';
 import { asSentence } from '../../model/describe-violation.ts';
 import {
   debugCommand,
@@ -28,11 +29,22 @@ import { guarded } from '../section.ts';
 export function causeSection({ run }: RunView): Html | undefined {
   const { minimized, explanation = minimized?.explanation } = run.watched ?? {};
   if (explanation === undefined) return undefined;
-  const { sentence, faultNeed, logs = [], gaps } = explanation;
-  return html`<p class="lead"><strong>${prose(asSentence(shortened(sentence, 1_000)))}</strong></p>
+  const { sentence, faultNeed, gaps } = explanation;
+  const [first] = run.result.counterexamples ?? [];
+  // Removing faults changes a run, so the smaller one may have the violation with other operations.
+  const isOwn = first === undefined || isAbout(sentence, run, first);
+  const text = (each: string): Html => prose(asSentence(shortened(each, 1_000)));
+  return html`<p class="lead"><strong>${text(isOwn ? sentence : causeSentence(run, first))}</strong></p>
+${isOwn ? undefined : html`<p>The rest of this section is about the violation that <code>faultline why</code> minimized: ${text(sentence)}</p>`}
 ${faultNeed === undefined ? undefined : html`<p>${prose(shortened(faultNeed, 1_000))}</p>`}${minimized && minimizedLink(minimized, explanation)}
 ${[...exceptionHighlights(explanation), ...distinctHighlights(explanation)].map(({ text, step }) => html`<div class="moment"><p>${prose(asSentence(text))}</p>${ownCode(step)}</div>`)}
-${logs.map(({ title, lines }) => html`<p>${prose(title)}:</p><pre tabindex="0"><bdi>${lines.map(logLineText).join('\n')}</bdi></pre>`)}${gaps.map((gap) => html`<p class="quiet">${prose(gap)}</p>`)}`;
+${gaps.map((gap) => html`<p class="quiet">${prose(gap)}</p>`)}`;
+}
+
+export function causeLogs({ run }: RunView): Html | undefined {
+  const { logs = [] } = run.watched?.explanation ?? run.watched?.minimized?.explanation ?? {};
+  if (logs.length === 0) return undefined;
+  return html`${logs.map(({ title, lines }) => html`<p>${prose(title)}:</p><pre tabindex="0"><bdi>${lines.map(logLineText).join('\n')}</bdi></pre>`)}`;
 }
 
 function minimizedLink({ path, explanation }: Minimized, shown: Explanation): Html {

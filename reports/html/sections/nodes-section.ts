@@ -1,6 +1,8 @@
 // The state of the nodes over the run, below the probability of the violation if `why` has measured it.
 
+import type { TestRun } from '../../../harness/run/finished-run.ts';
 import { certainAt } from '../../model/describe-violation.ts';
+import { leaderBases } from '../../model/leader-bases.ts';
 import { withMissingNodes } from '../../model/missing-nodes.ts';
 import { nodeEvents } from '../../model/node-events.ts';
 import { timedViolations } from '../../model/node-logs.ts';
@@ -26,7 +28,7 @@ ${pointOfNoReturnDetails(view, point)}`;
 
 function nodeStates(view: RunView): Html | undefined {
   const { run, facts } = view;
-  const { history, result, watched } = run;
+  const { history, result } = run;
   const events = nodeEvents(run);
   const strips = withMissingNodes(withStruckSpans(timelinesOf(run), run), run).map((strip) => ({
     ...strip,
@@ -54,11 +56,23 @@ function nodeStates(view: RunView): Html | undefined {
   };
   return html`${view.overTime(picture)}
 ${nodesLegend(picture)}
-<p class="quiet">${shown.length < strips.length ? `${shown.length} of ${strips.length} nodes. ` : ''}Each fault is drawn from its injection until it was healed. ${
-    watched?.leaders.some(({ node }) => node !== undefined) === true
-      ? 'Leadership is as each node reported it, up to half a second late, or is inferred from traffic if the adapter does not report it. If two nodes claim it, the one with the lower term has been deposed.'
-      : 'Leadership was not recorded in this run.'
-  }</p>`;
+<p class="quiet">${shown.length < strips.length ? `${shown.length} of ${strips.length} nodes. ` : ''}Each fault is drawn from its injection until it was healed. ${leadershipText(run)}</p>`;
+}
+
+const basisTexts = {
+  claim: 'as each node reported it, up to half a second late',
+  writes: 'inferred from which node acknowledged writes',
+  traffic: 'inferred from the traffic',
+} as const;
+
+function leadershipText(run: TestRun): string {
+  if (!run.watched?.leaders.some(({ node }) => node !== undefined))
+    return 'Leadership was not recorded in this run.';
+  const bases = leaderBases(run);
+  const deposed = bases.includes('claim')
+    ? ' If two nodes claim it, the one with the lower term has been deposed.'
+    : '';
+  return `Leadership is ${bases.map((basis) => basisTexts[basis]).join(', or ') || 'inferred'}.${deposed}`;
 }
 
 function barsOf({ spans, leads, versions }: NodeStrip): readonly Bar[] {

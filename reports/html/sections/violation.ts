@@ -35,8 +35,8 @@ export function violation(view: RunView): Html | undefined {
   if (first === undefined) return withoutCounterexample(view);
   const more = counterexamples.slice(maxFullViolations);
   const otherKeys = invalidKeysWithoutCounterexample(view.run.result);
-  return html`${logExcerpts(view)}
-${guarded(() => firstArticle(first, view))}
+  return html`${guarded(() => firstArticle(first, view))}
+${logExcerpts(view)}
 ${others.length === 0 ? undefined : html`<h3 class="further">${plural(counterexamples.length - 1, 'more violation')}</h3>`}
 ${others.map((each) => guarded(() => html`<article class="violation folded">${folded(inOneLine(each), explanation(each, view))}</article>`))}
 ${

@@ -65,20 +65,11 @@ function featuresOf({ trial, scenario }: TrialTask): readonly string[] {
 }
 
 function lineOf(trial: Trial, summary: TrialSummary): TrialLine {
-  const {
-    digest,
-    simulatedMs,
-    events,
-    findings,
-    checklist,
-    excused,
-    missingVerdict,
-    operations,
-    unusedFaults = [],
-  } = summary;
+  const { digest, simulatedMs, events, findings, missingVerdict, operations, unusedFaults = [] } = summary;
+  const { checklist, excused, violations: all = [] } = summary.outcome ?? {};
   const [finding] = findings;
   const isUnknown = finding === undefined && conclusionOf(ownItems(checklist ?? [])) !== 'valid';
-  const violations = onePerSignature(summary.violations ?? []);
+  const violations = onePerSignature(all);
   return {
     seed: trial.seed,
     digest,

@@ -5,6 +5,7 @@ import { plural } from '../../../../checkers/plural.ts';
 import { shortened } from '../../../../reports/text/safe-text.ts';
 import { type Campaign, newFindings } from '../campaign.ts';
 import { groupFindings } from '../finding-groups.ts';
+import { isTimedFault } from './campaign-facts.ts';
 
 export interface Breakage {
   readonly system: string;
@@ -61,7 +62,8 @@ const faultEvents = new Map([
 ]);
 
 export function breakagesIn(campaign: Campaign): readonly Breakage[] {
-  return groupFindings(newFindings(campaign)).map(([{ signature, commonFaults = [] }]) => {
+  return groupFindings(newFindings(campaign)).map(([{ signature, commonFaults: all = [] }]) => {
+    const commonFaults = all.some((name) => isTimedFault(name, campaign.plan)) ? [] : all;
     // A trial ends at its violation, so the faults that took effect in it came first.
     const event = commonFaults.length === 1 ? faultEvents.get(commonFaults[0] ?? '') : undefined;
     return {

@@ -1,155 +1,90 @@
-// What all reports of a campaign say about a finding, and about what was exercised.
+// What a campaign's document says about the campaign as a whole.
 
-import { join } from 'node:path';
 import { plural } from '../../../../checkers/plural.ts';
-import { durationText } from '../../../../reports/text/time-text.ts';
-import { traitsOf } from '../../../core/environment-traits.ts';
-import { shellWords } from '../../../core/process/shell-words.ts';
-import { nanosPerMs } from '../../../core/time/clock.ts';
-import { findingName } from '../../runner/finding-name.ts';
-import { omissionNotes } from '../../runner/omission.ts';
+import { eventFaultNames } from '../../../../cluster/built-in/simulator/faults/registry.ts';
+import { type Block, inFiles, listOf, onPage } from '../../../../reports/document/document.ts';
+import { countText, shortened } from '../../../../reports/text/safe-text.ts';
 import type { Campaign, CampaignFinding, ExampleTrial } from '../campaign.ts';
-import type { SystemTiming } from '../system-timing.ts';
-import { commonSettings } from './circumstances.ts';
+import { coverageSentence, isOwnCoverage } from './coverage-facts.ts';
 
-/** How long the suggested `expectedViolations` entry lasts. */
-const acceptedDays = 30;
+const maxNamed = 10;
 
 /** The shortest trial, or the first if only its run was saved. */
 export function shownTrial({ first, shortest }: CampaignFinding): ExampleTrial {
   return shortest.run === undefined && first.run !== undefined ? first : shortest;
 }
 
-/** `register, partition + kill`. */
-export function testText({ workload, faults }: ExampleTrial): string {
-  return [...(workload === undefined ? [] : [workload]), faults.join(' + ') || 'no faults'].join(', ');
+/** Whether the built-in register's simulator injects the fault at an event of Raft. No flag accepts its name, so it tells a user nothing. */
+export function isTimedFault(name: string, { system }: { readonly system: string }): boolean {
+  return system === 'register' && eventFaultNames.some((each) => each === name);
 }
 
-/** `3 of 47 trials; first with seed 2; shortest with seed 9 (212 operations)`. */
-export function occurrenceText({ trials, first, shortest }: CampaignFinding, campaign: Campaign): string {
-  const length = shortest.operations === undefined ? '' : ` (${plural(shortest.operations, 'operation')})`;
-  const seeds =
-    first.seed === shortest.seed
-      ? `first with seed ${first.seed}${length}`
-      : `first with seed ${first.seed}; shortest with seed ${shortest.seed}${length}`;
-  return `${trials} of ${plural(campaign.trials, 'trial')}; ${seeds}`;
+/** With one count in place of the timed faults. */
+export function namedFaults(names: readonly string[], plan: { readonly system: string }): readonly string[] {
+  const named = names.filter((name) => !isTimedFault(name, plan));
+  const timed = names.length - named.length;
+  return timed === 0 ? named : [...named, `${plural(timed, 'fault')} timed at Raft events`];
 }
 
-/** Another finding of a group: `also as lost-write: 2 of 47 trials; first with seed 5`. */
-export function otherKindText(finding: CampaignFinding, campaign: Campaign): string {
-  return `also as ${finding.signature}: ${occurrenceText(finding, campaign)}`;
-}
-
-/** Where faults hit rare code, whether the finding can be replayed, and whether it is accepted. */
-export function findingRemarks(finding: CampaignFinding, { plan }: Campaign): readonly string[] {
-  const { repeats, rerunSeed, accepted, expired } = finding;
-  const shown = shownTrial(finding);
-  const seed = rerunSeed === undefined ? 'one of its seeds' : `seed ${rerunSeed}`;
-  const rerun = `a rerun of ${seed} ${repeats === true ? 'was identical' : 'differed'}`;
-  return [
-    shown.rarePlaces && `the last fault in rare code hit ${shown.rarePlaces.join(', ')} (seed ${shown.seed})`,
-    traitsOf(plan.environment).isDeterministic
-      ? undefined
-      : 'not deterministic: it ran in real time, so its seed may not reproduce it',
-    repeats === undefined ? undefined : rerun,
-    accepted ?? expired,
-  ].filter((remark) => remark !== undefined);
-}
-
-/** Each command with its label, the next step first. `directory` is the campaign's, and `more` ends each command. */
-export function findingCommands(
-  finding: CampaignFinding,
-  { plan }: Campaign,
-  directory: string,
-  more: readonly string[] = [],
-): readonly (readonly [label: string, command: string])[] {
-  const { run, hasOtherFindings } = shownTrial(finding);
-  if (run === undefined) return [];
-  // A trial of the built-in register is minimized as a whole.
-  const choice = hasOtherFindings && plan.system !== 'register' ? ['--signature', finding.signature] : [];
-  const command = (name: string, ...flags: readonly string[]): string =>
-    shellWords(['faultline', name, join(directory, run), ...flags, ...more]);
-  return [
-    ['Cause', command('why', ...choice)],
-    ...(traitsOf(plan.environment).isDeterministic ? [['Replay', command('replay')] as const] : []),
-    ['Keep', command('keep', '--name', findingName(finding.signature), ...choice)],
-  ];
-}
-
-/** The `expectedViolations` entry that accepts the finding for a month, under the settings that it needed. */
-export function acceptingEntry(finding: CampaignFinding, campaign: Campaign): string {
-  const { signature } = finding;
-  const settings = commonSettings(finding, campaign).join(',') || undefined;
-  const until = new Date(Date.parse(campaign.startedAt) + acceptedDays * 86_400_000).toJSON()?.slice(0, 10);
-  return JSON.stringify({ signature, settings, reason: 'known bug', until });
-}
-
-export interface Dimension {
-  readonly name: string;
-  /** With the number of trials, the most frequent first. */
-  readonly exercised: readonly (readonly [string, number])[];
-  readonly never: readonly string[];
-}
-
-export function dimensionsOf({ exercised }: Campaign): readonly Dimension[] {
-  return Object.entries(exercised).map(([name, counts]) => {
-    const entries = Object.entries(counts).sort(([, a], [, b]) => b - a);
-    return {
-      name,
-      exercised: entries.filter(([, trials]) => trials > 0),
-      never: entries.filter(([, trials]) => trials === 0).map(([each]) => each),
-    };
-  });
-}
-
-/** `faults: 5 of 7 exercised; never: clock, reset`. */
-function dimensionText({ name, exercised, never }: Dimension): string {
-  if (name === 'images') return `image: ${[...exercised.map(([image]) => image), ...never].join(', ')}`;
-  const maxNamed = 10;
-  const more = never.length > maxNamed ? ` and ${never.length - maxNamed} more` : '';
-  const missing = never.length === 0 ? '' : `; never: ${never.slice(0, maxNamed).join(', ')}${more}`;
-  return `${name}: ${exercised.length} of ${exercised.length + never.length} exercised${missing}`;
-}
-
-/** Each measured figure with its label. */
-export function timingFigures({
-  startMs,
-  latencyMs,
-  failoverMs,
-  recoveryMs,
-}: SystemTiming): readonly (readonly [string, string])[] {
-  const figures = { start: startMs, operation: latencyMs, failover: failoverMs, recovery: recoveryMs };
-  return Object.entries(figures).map(([label, ms]) => [
-    label,
-    ms === undefined ? 'none seen' : durationText(ms * nanosPerMs),
-  ]);
+/** Those that a trial with a verdict exercised, or else the others. */
+export function exercisedNames(
+  { exercised }: Campaign,
+  dimension: string,
+  isExercised = true,
+): readonly string[] {
+  return Object.entries(exercised[dimension] ?? {}).flatMap(([name, trials]) =>
+    trials > 0 === isExercised ? name : [],
+  );
 }
 
 /** What was exercised. */
-export function scopeLines(campaign: Campaign): readonly string[] {
-  return dimensionsOf(campaign).map(dimensionText);
+export function scopeBlocks(campaign: Campaign): readonly Block[] {
+  const { exercised, functions = [] } = campaign;
+  const coverage = (isOwn: boolean): readonly string[] =>
+    functions
+      .filter((each) => isOwnCoverage(each) === isOwn)
+      .map((each) => `functions: ${coverageSentence(each)}`);
+  const rows = Object.entries(exercised).flatMap(([dimension, counts]) =>
+    Object.entries(counts)
+      .sort(([, a], [, b]) => b - a)
+      .map(([name, trials]) => [dimension, shortened(name, 200), trials === 0 ? 'never' : countText(trials)]),
+  );
+  const columns = ['Dimension', 'Name', { title: 'Trials with a verdict', numeric: true }] as const;
+  const table: Block = { kind: 'table', caption: 'What was exercised', columns, rows };
+  return [
+    ...listOf([subjectText(campaign)], inFiles),
+    ...listOf([...Object.keys(exercised).map((name) => dimensionText(campaign, name)), ...coverage(true)]),
+    ...listOf(coverage(false), inFiles),
+    { kind: 'details', summary: 'How many trials exercised each', blocks: [table], ...onPage },
+  ];
+}
+
+/** `faults: 5 of 7 exercised; never: clock, reset`. */
+function dimensionText(campaign: Campaign, dimension: string): string {
+  const all = Object.keys(campaign.exercised[dimension] ?? {});
+  if (dimension === 'images') return `image: ${all.join(', ')}`;
+  const never = exercisedNames(campaign, dimension, false);
+  const names = dimension === 'faults' ? namedFaults(never, campaign.plan) : never;
+  const more = names.length > maxNamed ? ` and ${names.length - maxNamed} more` : '';
+  const missing = never.length === 0 ? '' : `; never: ${names.slice(0, maxNamed).join(', ')}${more}`;
+  return `${dimension}: ${all.length - never.length} of ${all.length} exercised${missing}`;
 }
 
 export function notesOf({
   notes,
-  omissions,
   trials,
   startupCrashes,
   steeredTrials,
-  ineffectiveFaults = [],
-  verdict: { conclusion, checklist = [] },
+  verdict,
 }: Campaign): readonly string[] {
+  const { conclusion, checklist = [] } = verdict;
   const open = checklist.filter(({ kind, status }) => kind === 'fault' && status === 'not-shown');
   const openAdvice = `to get a verdict on ${open.map(({ name }) => name).join(', ')}, run more trials, or raise --trial-cpu if that limit stopped them`;
   const neverStarted = "the store crashed during startup in every trial; check the adapter's start command";
   const steered = `${plural(steeredTrials, 'trial')} got another seed, to avoid tests that keep hitting a finding`;
   return [
     ...notes,
-    ...omissionNotes(omissions),
     ...(trials > 0 && startupCrashes === trials ? [neverStarted] : []),
-    ...(ineffectiveFaults.length > 0
-      ? [`tried, but never took effect: ${ineffectiveFaults.join(', ')}`]
-      : []),
     ...(conclusion === 'unknown' && open.length > 0 ? [openAdvice] : []),
     ...(steeredTrials > 0 ? [steered] : []),
   ];

@@ -3,8 +3,7 @@ import { refuseMisshapenGate } from '../../gate/gate-config.ts';
 import { type ExpectedViolation, isAbout } from '../../runner/expected-violations.ts';
 import { campaignOf, invalidTrial, plan } from '../campaign.fixture.ts';
 import { Tally } from '../tally.ts';
-import { campaignSummary } from './campaign-summary.ts';
-import { campaignText } from './campaign-text.ts';
+import { campaignSummary, campaignText } from './formats.fixture.ts';
 
 const lost = (seed: number, sync: string, fault: string) =>
   invalidTrial(seed, 'lost-write', { settings: [`sync=${sync}`], faults: [fault] });

@@ -1,9 +1,9 @@
 // Under which faults and settings a finding appeared. Two bugs can have one signature, and only these tell them apart.
 
-import { join } from 'node:path';
 import { plural } from '../../../../checkers/plural.ts';
 import { groupBy } from '../../../core/group-by.ts';
 import type { Campaign, CampaignFinding, ExampleTrial } from '../campaign.ts';
+import { namedFaults } from './campaign-facts.ts';
 
 export interface Circumstance {
   /** Such as `with sync=lazy (3 trials), as in seed 4 (power)`. */
@@ -12,11 +12,15 @@ export interface Circumstance {
 }
 
 /** The faults, and then one entry for each trial that is the first with some value of a setting. */
-export function circumstancesOf({ faults = {}, settings = [] }: CampaignFinding): readonly Circumstance[] {
+export function circumstancesOf(
+  { faults = {}, settings = [] }: CampaignFinding,
+  { plan }: Campaign,
+): readonly Circumstance[] {
   const counted = (name: string, trials: number): string => `${name} (${plural(trials, 'trial')})`;
-  const faultTexts = Object.entries(faults)
-    .sort(([, a], [, b]) => b - a)
-    .map(([name, trials]) => counted(name, trials));
+  const names = Object.keys(faults).sort((a, b) => (faults[b] ?? 0) - (faults[a] ?? 0));
+  const faultTexts = namedFaults(names, plan).map((name) =>
+    faults[name] ? counted(name, faults[name]) : name,
+  );
   const byTrial = [...groupBy(settings, ({ example }) => example.run ?? String(example.seed)).values()];
   return [
     ...(faultTexts.length === 0 ? [] : [{ text: `under ${faultTexts.join(', ')}` }]),
@@ -30,13 +34,6 @@ export function circumstancesOf({ faults = {}, settings = [] }: CampaignFinding)
       }),
     ),
   ];
-}
-
-/** With the paths of the runs. `directory` is the campaign's. */
-export function circumstanceLines(finding: CampaignFinding, directory: string): readonly string[] {
-  return circumstancesOf(finding).map(({ text, example }) =>
-    example?.run === undefined ? text : `${text}: ${join(directory, example.run)}`,
-  );
 }
 
 /** The settings that all of its trials had, although the campaign drew other values too. */

@@ -1,14 +1,17 @@
 // What a campaign's reports say about function coverage.
 
-import { countText } from '../../../../reports/text/safe-text.ts';
+import { type Block, paragraph, type Text } from '../../../../reports/document/document.ts';
+import { countText, shortened } from '../../../../reports/text/safe-text.ts';
 import type { Campaign } from '../campaign.ts';
 import type { ExecutableCoverage, FunctionGroup } from '../coverage/function-coverage.ts';
+
+const maxNames = 500;
 
 /**
  * Separates a Go binary's own packages from its dependencies: they are `main`, those outside any domain, and those with a
  * path element named like the executable. If that leaves only `main`, or in other languages, all groups count as its own.
  */
-export function splitGroups({ name, source, groups }: ExecutableCoverage): {
+function splitGroups({ name, source, groups }: ExecutableCoverage): {
   readonly own: readonly FunctionGroup[];
   readonly dependencies: readonly FunctionGroup[];
 } {
@@ -24,7 +27,7 @@ export function splitGroups({ name, source, groups }: ExecutableCoverage): {
 }
 
 /** `12 of 40`. */
-export function enteredText(groups: readonly FunctionGroup[]): string {
+function enteredText(groups: readonly FunctionGroup[]): string {
   const entered = groups.reduce((sum, group) => sum + group.entered.length, 0);
   const missed = groups.reduce((sum, group) => sum + group.missed.length, 0);
   return `${countText(entered)} of ${countText(entered + missed)}`;
@@ -46,7 +49,43 @@ export function coverageSentence(executable: ExecutableCoverage): string {
   return sentences[source];
 }
 
-/** One line for each executable. */
-export function coverageLines({ functions = [] }: Campaign): readonly string[] {
-  return functions.map((executable) => `functions: ${coverageSentence(executable)}`);
+/** Whether the figure is about the store's own code. A stripped executable exports little but what it has from system libraries. */
+export function isOwnCoverage({ name, source }: ExecutableCoverage): boolean {
+  return (source === 'go' || source === 'symbols') && !/\.so(?:\.|$)/.test(name);
+}
+
+/** By package or file, the store's functions that no trial entered. */
+export function coverageDetails({ functions = [] }: Campaign): readonly Block[] {
+  const caveat =
+    'No verdict covers code that never ran. An entered function may have returned early, and one that is listed as never entered may have run inlined. Shared libraries are not measured.';
+  return [
+    ...(functions.some(({ groups }) => groups.length > 0) ? [paragraph(caveat, { isQuiet: true })] : []),
+    ...functions.flatMap((executable) => {
+      const { own, dependencies } = splitGroups(executable);
+      const neverRan = own.filter(({ entered }) => entered.length === 0);
+      const more = Object.entries({
+        'Packages and files that never ran': neverRan,
+        Dependencies: dependencies,
+      });
+      return [
+        paragraph(coverageSentence(executable)),
+        ...own.filter(({ entered }) => entered.length > 0).map(groupDetails),
+        ...more.flatMap(([title, groups]) =>
+          groups.length === 0 ? [] : folded(title, groups, groups.map(groupDetails)),
+        ),
+      ];
+    }),
+  ];
+}
+
+function groupDetails(group: FunctionGroup): Block {
+  const { name, missed } = group;
+  const shown = missed.slice(0, maxNames).map((each) => shortened(each, 120));
+  const rest = missed.length > maxNames ? `, and ${missed.length - maxNames} more in campaign.json` : '';
+  const text = missed.length === 0 ? 'All were entered.' : ['Never entered: ', shown.join(', '), rest];
+  return folded([{ code: name }], [group], [paragraph(text)]);
+}
+
+function folded(title: Text, groups: readonly FunctionGroup[], blocks: readonly Block[]): Block {
+  return { kind: 'details', summary: [title, `: ${enteredText(groups)} entered`].flat(), blocks };
 }

@@ -49,10 +49,10 @@ async function drawFinding(finding: CampaignFinding, directory: string): Promise
 /** With its links leading into the run's report. */
 export function pictureOf(
   finding: CampaignFinding,
-  { href, pictures }: { readonly href: string; readonly pictures?: FindingPictures | undefined },
+  { prefix, pictures }: { readonly prefix: string; readonly pictures?: FindingPictures | undefined },
 ): Html | undefined {
   const markup = pictures?.get(finding.signature)?.markup;
-  const report = escaped(`${href}${shownTrial(finding).run}/report.html`);
+  const report = escaped(`${prefix}${shownTrial(finding).run}/report.html`);
   return markup === undefined
     ? undefined
     : new Html(markup.replaceAll('<a href="#', () => `<a href="${report}#`));

@@ -13,7 +13,7 @@ const checkNames = new Map([
 ]);
 
 /** In the order of the rows: what the system guarantees comes before what the tests covered. */
-export const goalTitles: Readonly<Record<Goal['kind'], (name: string) => string>> = {
+const goalTitles: Readonly<Record<Goal['kind'], (name: string) => string>> = {
   check: (name) => checkNames.get(name) ?? `The check "${name}"`,
   property: (name) => `The property "${name}"`,
   action: (name) => `The action "${name}"`,
@@ -27,10 +27,19 @@ export const goalTitles: Readonly<Record<Goal['kind'], (name: string) => string>
   run: (name) => (name === 'trials' ? 'Enough fuzz trials' : 'Every run completes'),
 };
 
+export function goalTitle({ kind, name }: Goal): string {
+  return goalTitles[kind](name);
+}
+
+export function inOrderOfKinds<Item extends Goal>(items: readonly Item[]): readonly Item[] {
+  const kinds = Object.keys(goalTitles);
+  return items.toSorted((a, b) => kinds.indexOf(a.kind) - kinds.indexOf(b.kind));
+}
+
 /** A campaign lists each finding beside the check that it violates. Here the check is enough. */
 export function campaignItems({ verdict: { checklist = [] }, findings }: Campaign): Checklist {
   const isFinding = ({ kind, name }: Goal): boolean =>
     kind === 'check' && !checkNames.has(name) && findings.some(({ signature }) => signature === name);
   const others = checklist.filter((item) => item.status !== 'violated' || !isFinding(item));
-  return others.some(({ status }) => status === 'violated') ? others : checklist;
+  return inOrderOfKinds(others.some(({ status }) => status === 'violated') ? others : checklist);
 }

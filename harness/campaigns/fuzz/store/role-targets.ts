@@ -3,12 +3,12 @@
 import type { System, SystemRole } from '../../../core/system.ts';
 import { mayHaveLeader } from '../../../run/leaders/may-have-leader.ts';
 import { hitsOnlyLinks } from '../../../run/nemesis/fault-traits.ts';
+import { storageFaults } from '../../../run/nemesis/machine/disk-faults.ts';
 import { faultTraits } from '../../../run/nemesis/registry.ts';
 import { rolesForFault } from '../../../run/nemesis/roles/role-of-fault.ts';
 
 type Targets = Readonly<Record<string, readonly string[]>>;
 
-const storageFaults = ['power', 'slow-disk', 'disk-full', 'disk-error'];
 /** Fewer are only a PID file or a configuration. */
 const minDiskCalls = 20;
 const storageOdds = 4;

@@ -30,7 +30,7 @@ export function gateHeadline(verdict: GateVerdict): string {
 }
 
 /** The commit is the project's, so it says nothing about the built-in register. */
-function subjectOf(systems: readonly string[], { commits }: GateVerdict): string {
+function subjectOf(systems: readonly string[], { gate: { commits = [] } }: GateVerdict): string {
   const names = systems.map(systemText);
   const hashes = commits.map((commit) => commit.replace(/^([\da-f]{7})[\da-f]+/, '$1'));
   const hasCommit = hashes.length > 0 && systems.some((name) => name !== 'register');

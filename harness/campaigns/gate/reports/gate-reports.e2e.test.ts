@@ -6,10 +6,7 @@ import { concludeGate } from '../conclude-gate.ts';
 import { attempt, gateOf, testCase } from '../gate.fixture.ts';
 import type { Gate } from '../gate.ts';
 import { annotations } from './annotations.ts';
-import { gateJunit } from './gate-junit.ts';
-import { gatePage } from './gate-page.ts';
-import { gateSummary } from './gate-summary.ts';
-import { gateText } from './gate-text.ts';
+import { gateJunit, gatePage, gateSummary, gateText } from './formats.fixture.ts';
 
 const hostile = '</script><b>&"\u0000\ud800|`';
 const gate: Gate = gateOf([
@@ -35,26 +32,26 @@ describe('junit.xml of a gate', () => {
     [...xml.matchAll(/<testcase (classname="[^"]+" name="[^"]+")/g)].map(([, name]) => name);
 
   it('has the same test cases whatever the results are', () => {
-    const names = namesIn(gateJunit(gate, verdict));
+    const names = namesIn(gateJunit(verdict));
     const empty = { ...gate, results: {} };
-    expect(names).toEqual(namesIn(gateJunit(empty, concludeGate(empty, '2026-05-01'))));
+    expect(names).toEqual(namesIn(gateJunit(concludeGate(empty, '2026-05-01'))));
     expect(new Set(names).size).toBe(4);
   });
 
   it('has distinct names for each workload of a test, and for repetitions', () => {
     const tests = [{ workload: 'set' }, { workload: 'queue' }, { workload: 'queue' }];
     const many = gateOf(tests.map((each, i) => [testCase(`c${i}`, { test: 'nightly', ...each }), undefined]));
-    expect(new Set(namesIn(gateJunit(many, concludeGate(many, '2026-05-01')))).size).toBe(3);
+    expect(new Set(namesIn(gateJunit(concludeGate(many, '2026-05-01')))).size).toBe(3);
   });
 
   it('skips what a budget left out', () => {
     const ended = { ...gate, ended: 'budget' } as const;
-    expect(gateJunit(ended, concludeGate(ended, '2026-05-01'))).toContain('<skipped message="skipped');
+    expect(gateJunit(concludeGate(ended, '2026-05-01'))).toContain('<skipped message="skipped');
   });
 });
 
 it('the page links to the runs, and shows hostile text as text', () => {
-  const page = gatePage(gate, verdict);
+  const page = gatePage(verdict);
   expect(page).toContain('href="b/run%201/report.html"');
   expect(page).not.toContain('<b>');
   // Only the page's own script.
@@ -67,7 +64,7 @@ it('all reports have the same row for each combination', () => {
     ['register', 'sim', 'partition, kill', '1 invalid'],
     ['register on a-system-with-quite-a-long-name', 'sim', 'partition', '1 harness failure'],
   ];
-  const inPage = tableRows(gatePage(gate, verdict), 'Runs by combination');
+  const inPage = tableRows(gatePage(verdict), 'Runs by combination');
   expect(inPage.map(({ Test, Environment, Faults, Result }) => [Test, Environment, Faults, Result])).toEqual(
     rows,
   );
@@ -85,7 +82,7 @@ it('all reports have the same row for each combination', () => {
 
 it('the page has the time of all runs and the repetitions', () => {
   const results = { ...gate.results, a: { attempts: [attempt('harness-failure'), attempt('valid')] } };
-  const page = gatePage({ ...gate, results }, concludeGate({ ...gate, results }, '2026-05-01'));
+  const page = gatePage(concludeGate({ ...gate, results }, '2026-05-01'));
   const facts = [...page.matchAll(/<dt>(.*?)<\/dt><dd>(.*?)<\/dd>/g)].map(([, name, value]) => [name, value]);
   expect(facts).toEqual([
     ['Tests', '4'],
@@ -106,7 +103,7 @@ it('the guarantees come first, with each requirement and its status', () => {
     },
   );
   const concluded = concludeGate(strict, '2026-05-01');
-  const page = gatePage(strict, concluded);
+  const page = gatePage(concluded);
   expect([...page.matchAll(/<section id="(\w+)"/g)].map(([, id]) => id)).toEqual([
     'guarantees',
     'failures',
@@ -156,12 +153,7 @@ it('a shard is never presented as the whole gate', () => {
   expect(annotations(passed)).toEqual([
     '::notice title=Faultline::VALID: part 1 of 2: 1 test: 1 valid (system: the built-in register)',
   ]);
-  const reports = [
-    gateText(passed, 'f'),
-    gateSummary(passed),
-    gatePage(part, passed),
-    gateJunit(part, passed),
-  ];
+  const reports = [gateText(passed, 'f'), gateSummary(passed), gatePage(passed), gateJunit(passed)];
   for (const report of reports) expect(report).toContain('part 1 of 2');
 });
 
@@ -185,7 +177,7 @@ describeInBrowser('the reports of a gate in a browser', ({ emptyPage }) => {
   it('junit.xml is well-formed, with times, keys and one failure per violation', async () => {
     const page = await emptyPage();
     const [totals, ...cases] = await page.evaluate<readonly string[][]>(`(() => {
-      const xml = new DOMParser().parseFromString(${JSON.stringify(gateJunit(gate, verdict))}, 'application/xml');
+      const xml = new DOMParser().parseFromString(${JSON.stringify(gateJunit(verdict))}, 'application/xml');
       const of = (element, ...names) => names.map((name) => element.getAttribute(name));
       return [
         of(xml.documentElement, 'tests', 'failures', 'errors', 'time'),
@@ -210,7 +202,7 @@ describeInBrowser('the reports of a gate in a browser', ({ emptyPage }) => {
     const complaints: string[] = [];
     page.on('console', (message) => complaints.push(message.text()));
     await page.setViewportSize({ width: 375, height: 700 });
-    await page.setContent(gatePage(gate, verdict));
+    await page.setContent(gatePage(verdict));
     expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(375);
     expect(await page.locator('h1').textContent()).toBe(
       `the built-in register has a violation in a test with partition and kill faults: ${verdict.reason}`,

@@ -1,15 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { type Checklist, met, notShown, violated } from '../../../../checkers/checklist.ts';
 import { campaignOf, invalidTrial, validTrial } from '../../fuzz/campaign.fixture.ts';
-import { campaignPage } from '../../fuzz/reports/campaign-page.ts';
+import { campaignPage } from '../../fuzz/reports/formats.fixture.ts';
 import { concludeGate } from '../conclude-gate.ts';
 import { attempt, gateOf, testCase } from '../gate.fixture.ts';
 import type { Gate } from '../gate.ts';
 import { mergedGate } from '../merge-gates.ts';
+import { gatePage, gateText } from './formats.fixture.ts';
 import { gateAdvice } from './gate-advice.ts';
 import { gateHeadline } from './gate-headline.ts';
-import { gatePage } from './gate-page.ts';
-import { gateText } from './gate-text.ts';
 import { guaranteesOf } from './guarantees.ts';
 
 const linearizable = { kind: 'check', name: 'linearizable' } as const;
@@ -25,7 +24,7 @@ const failed = [
 ] as const;
 const concluded = (gate: Gate) => concludeGate(gate, '2026-05-01');
 const rowsOf = (gate: Gate) =>
-  guaranteesOf(concluded(gate)).map(({ text, status, evidence }) => `${text} | ${status} | ${evidence}`);
+  guaranteesOf(concluded(gate)).map(({ name, look, detail }) => `${name} | ${look.word} | ${detail}`);
 
 const campaign = campaignOf([
   validTrial(1, { checklist: held }),
@@ -124,6 +123,6 @@ it('an unknown gate says what to change, and a decided one does not', () => {
     'use a longer --time-limit',
     'fuzz for longer with "faultline gate --resume --fuzz DURATION", or lower --min-trials',
   ]);
-  expect(/<header.*<\/header>/s.exec(gatePage(gate, verdict))?.[0]).toContain('lower --min-trials');
+  expect(/<header.*<\/header>/s.exec(gatePage(verdict))?.[0]).toContain('lower --min-trials');
   expect(gateAdvice(concluded(fuzzed))).toEqual([]);
 });

@@ -2,20 +2,29 @@
 
 import type { ChecklistItem, Goal } from '../../../../checkers/checklist.ts';
 import { plural } from '../../../../checkers/plural.ts';
+import type { StatusRow } from '../../../../reports/html/status-list.ts';
 import { groupBy } from '../../../core/group-by.ts';
 import { harnessGoal } from '../../../run/verdict/run-checklist.ts';
-import { campaignItems, goalTitles } from '../../fuzz/reports/goal-titles.ts';
+import { isTimedFault } from '../../fuzz/reports/campaign-facts.ts';
+import { campaignItems, goalTitle, inOrderOfKinds } from '../../fuzz/reports/goal-titles.ts';
 import { omissionsByReason } from '../../runner/omission.ts';
 import type { GateVerdict } from '../conclude-gate.ts';
 import { requirementsOf } from '../requirements.ts';
 import type { TestOutcome } from '../test-outcome.ts';
 
 /** From worst to best. `accepted`: violated, as `expectedViolations` allows. */
-const statuses = ['violated', 'not met', 'not shown', 'not checked', 'accepted', 'met'] as const;
+const looks = {
+  violated: { mark: 'cross', tone: 'bad' },
+  'not met': { mark: 'cross', tone: 'bad' },
+  'not shown': { mark: 'question', tone: 'info' },
+  'not checked': { mark: 'dash', tone: 'plain' },
+  accepted: { mark: 'warning', tone: 'plain' },
+  met: { mark: 'tick', tone: 'good' },
+} as const;
 
-export interface Guarantee {
+interface Guarantee {
   readonly text: string;
-  readonly status: (typeof statuses)[number];
+  readonly status: keyof typeof looks;
   readonly evidence: string;
 }
 
@@ -28,12 +37,12 @@ interface Sighting extends Goal {
 
 /** Worst first. */
 export function guaranteesOf({
+  gate,
   tests,
   campaign,
-  policy,
   checklist,
   omissions,
-}: GateVerdict): readonly Guarantee[] {
+}: GateVerdict): readonly StatusRow[] {
   // Tests that the gate skipped on purpose are not on its checklist.
   const counted = tests.filter(
     ({ state, testCase }) => state !== 'not-run' || checklist.some(({ name }) => name === testCase.name),
@@ -45,8 +54,10 @@ export function guaranteesOf({
       .filter(({ kind, name }) => kind === 'run' && /^(?:fuzzing|gate)$/.test(name))
       .map(sightingOf),
   ];
-  const kinds = Object.keys(goalTitles);
-  sightings.sort((a, b) => kinds.indexOf(a.kind) - kinds.indexOf(b.kind));
+  const titleOf = (goal: Goal): string =>
+    goal.kind === 'fault' && campaign && isTimedFault(goal.name, campaign.plan)
+      ? 'Faults timed at Raft events take effect'
+      : goalTitle(goal);
   const known = (campaign?.findings ?? []).flatMap(({ signature, accepted, trials }): Guarantee[] =>
     accepted === undefined
       ? []
@@ -58,7 +69,7 @@ export function guaranteesOf({
           },
         ],
   );
-  const rows = [...groupBy(sightings, ({ kind, name }) => goalTitles[kind](name))].map(([text, group]) =>
+  const rows = [...groupBy(inOrderOfKinds(sightings), titleOf)].map(([text, group]) =>
     combined(text, group, known.length > 0),
   );
   const omitted = omissionsByReason(omissions).map(
@@ -68,13 +79,17 @@ export function guaranteesOf({
       evidence: why,
     }),
   );
-  return [...rows, ...known, ...omitted, ...requirementsOf(policy, tests, campaign)].sort(
-    (a, b) => rankOf(a) - rankOf(b),
-  );
+  return [...rows, ...known, ...omitted, ...requirementsOf(gate.policy, tests, campaign)]
+    .sort((a, b) => rankOf(a) - rankOf(b))
+    .map(({ text, status, evidence }) => ({
+      name: text,
+      look: { ...looks[status], word: status },
+      detail: evidence,
+    }));
 }
 
 function rankOf({ status }: Pick<Guarantee, 'status'>): number {
-  return statuses.indexOf(status);
+  return Object.keys(looks).indexOf(status);
 }
 
 function sightingOf({ kind, name, status, detail }: ChecklistItem): Sighting {

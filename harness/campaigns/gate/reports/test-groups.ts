@@ -58,12 +58,6 @@ export function commandOf({ words }: TestCase): string {
   return shellWords(['faultline', ...words]);
 }
 
-/** Undefined unless the test has a new violation. `directory` is the gate's. */
-export function whyCommandOf({ state, attempt }: TestOutcome, directory: string): string | undefined {
-  if (state !== 'violation' || attempt?.folder === undefined) return undefined;
-  return shellWords(['faultline', 'why', `${directory}/${attempt.folder}`]);
-}
-
 export function mutantOf({ words }: TestCase): string | undefined {
   return words.find((_, i) => words[i - 1] === '--mutant');
 }

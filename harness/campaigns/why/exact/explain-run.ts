@@ -12,11 +12,11 @@ import type { KeptFinding } from '../../../plan/faults/saved-finding.ts';
 import type { TestRun } from '../../../run/finished-run.ts';
 import { countInvocations } from '../../../run/run-state.ts';
 import type { TestPlan } from '../../../run/test-plan.ts';
-import { reproduces, signatureOf, type ViolationName } from '../../runner/attempt.ts';
+import { reproduces, type ViolationName } from '../../runner/attempt.ts';
 import { type FocusedRun, mainViolation } from '../../runner/main-violation.ts';
 import {
   bystandersOf,
-  firstOfKind,
+  followedViolation,
   occurredAt,
   type RunViolation,
   violationsIn,
@@ -60,6 +60,7 @@ export async function explainRun(
 ): Promise<MinimalRun | NotReproduced> {
   const { config, plan, rerunner, onStep } = options;
   const wanted = mainViolation(original);
+  const follow = follower(original);
   const pinned = pinnedConfig(config, plan);
   let faultFree: FaultFreeReruns = { runs: 0 };
   const attempt = async (
@@ -69,7 +70,7 @@ export async function explainRun(
   ): Promise<FailingRun | undefined> => {
     const isControl = stage === 'faults' && schedule.injections.length === 0;
     const rerun = await rerunner.run(configOf(pinned, schedule));
-    const failure = failureOf(rerun, wanted ?? {}, schedule);
+    const failure = follow(rerun, schedule, stage === 'faults');
     if (failure === undefined && isControl) faultFree = withRerun(faultFree, rerun, wanted ?? {});
     if (rerun.outcome !== 'canceled') onStep(`${step}: ${failure ? 'still fails' : outcomeText(rerun)}`);
     return failure;
@@ -83,21 +84,14 @@ export async function explainRun(
   if (first === undefined) {
     const replay = await rerunner.run(config, { isKept: true });
     if (replay.outcome !== 'violation') return replay;
-    first = failureOf(replay, wanted ?? {}, scheduleOf(replay.run, config, plan));
+    first = follow(replay, scheduleOf(replay.run, config, plan), true);
     if (first === undefined) return { outcome: 'no violation', directory: replay.directory };
     onStep('the exact run: reproduced');
   }
   const hasBudget = (stage: Stage): boolean => rerunner.runsLeft(maxTrials[stage]) >= 1;
-  const {
-    smallest: found,
-    withFullLoad,
-    hasTriedEachFault,
-  } = canVary
+  const { smallest, withFullLoad, hasTriedEachFault } = canVary
     ? await minimizeRun(first, { attempt, hasBudget })
     : { smallest: first, withFullLoad: first, hasTriedEachFault: false };
-  // The search follows the earliest violation, but the report leads with the checker's first.
-  const shown = violationsIn(found.run).find((each) => signatureOf(each) === signatureOf(found.violation));
-  const smallest = { ...found, violation: shown ?? found.violation };
   await rerunner.discardAllBut(smallest.directory);
   rememberStart(['plan', identityOf(parseSavedConfig(smallest.run.plan.config))]);
   const sentence = stepsSentence(smallest.run, smallest.violation);
@@ -129,11 +123,30 @@ function findingOf(run: FocusedRun, config: SavedConfig, original: TestPlan): Ke
   return findingOfRun(run, { ...recording, lengthMs }, { ...withoutSchedule(config), warmUpMs });
 }
 
-function failureOf(rerun: Rerun, kind: ViolationName, schedule: Schedule): FailingRun | undefined {
-  if (rerun.outcome !== 'violation') return undefined;
-  const { directory, run } = rerun;
-  const violation = firstOfKind(run, kind);
-  if (violation === undefined) return undefined;
+/** Returns a function that finds the run's violation again in each rerun, and from then on follows it there. */
+function follower(original: FocusedRun) {
+  const wanted = mainViolation(original);
+  const others = violationsIn(original).filter(
+    (each) => each.counterexample && each.sentence !== wanted?.sentence,
+  );
+  let followed: Partial<RunViolation> = wanted ?? {};
+  return (rerun: Rerun, schedule: Schedule, mayMove: boolean): FailingRun | undefined => {
+    if (rerun.outcome !== 'violation') return undefined;
+    const violation = followedViolation(
+      violationsIn(rerun.run),
+      followed,
+      mayMove ? others : undefined,
+    );
+    followed = violation ?? followed;
+    return violation && failureOf(rerun, violation, schedule);
+  };
+}
+
+function failureOf(
+  { directory, run }: Pick<FailingRun, 'directory' | 'run'>,
+  violation: RunViolation,
+  schedule: Schedule,
+): FailingRun {
   const { atMs, counterexample } = violation;
   const occurred = occurredAt(run, violation);
   const times = defined({

@@ -56,11 +56,12 @@ export class Rerunner implements AsyncDisposable {
 
   /** How many more runs fit into this total number of trials, and into the time budget. */
   runsLeft(maxTrials: number): number {
-    const { signal, deadline } = this.#options;
+    const { plan, signal, deadline } = this.#options;
     if (signal.aborted) return 0;
     const byCpu = (maxTrials - this.trials) / Math.max(minTrialsPerRun, this.#recent.trials);
-    // One run's time is left for the report.
-    return Math.min(byCpu, (deadline - performance.now()) / this.#recent.ms - 1);
+    // Time is left for the report, and for the two replays that collect a store's evidence.
+    const reserved = plan.environment.simulatesController === true ? 3 : 1;
+    return Math.min(byCpu, (deadline - performance.now()) / this.#recent.ms - reserved);
   }
 
   /** The directory of a run without a violation is deleted, unless `isKept`. */
@@ -156,7 +157,7 @@ export class Rerunner implements AsyncDisposable {
 /** For a rerun that lacks the wanted violation. */
 export function outcomeText(rerun: Rerun): string {
   if (rerun.outcome === 'error') return shortened(singleLine(rerun.reason), 160);
-  return rerun.outcome === 'violation' ? 'only another kind of violation' : 'no violation';
+  return rerun.outcome === 'violation' ? 'only another violation' : 'no violation';
 }
 
 /** The CPU time of this process and its children, or the elapsed time where there is no /proc. */

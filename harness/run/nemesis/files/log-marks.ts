@@ -11,12 +11,13 @@ import { systemOfNode } from '../../../core/system-roles.ts';
 import { tailOfLog } from '../../run-directory/keep-files.ts';
 import { type LogMark, matchingLines } from '../../verdict/forbidden-lines.ts';
 import type { Details, FaultContext } from '../fault-context.ts';
+import { diskFaults } from '../machine/disk-faults.ts';
 
-const diskFaults = [
+const damagingCalls = [
   { from: ['corrupt'], to: ['mend'] },
-  { from: ['fill-disk'], to: ['free-disk'] },
-  { from: ['break-disk'], to: ['fix-disk'] },
-  { from: ['make-read-only'], to: ['make-writable'] },
+  ...diskFaults.flatMap(({ disk, inject, heal }) =>
+    disk === 'slows' ? [] : { from: [inject.action], to: [heal.action] },
+  ),
 ];
 
 const markSchema = v.object({
@@ -47,7 +48,7 @@ export function markFirstError(node: Node, { system }: FaultContext): Details {
 /** For each node that may panic, the mark of the first fault that reached it. */
 export function logMarks(history: History): ReadonlyMap<string, LogMark> {
   const calls = faultCalls(history);
-  const reached = diskFaults
+  const reached = damagingCalls
     .flatMap((band) => faultsOnNodes(calls, band))
     .filter(({ heal }) => heal?.['affectedCalls'] !== 0)
     .toSorted((a, b) => b.call.index - a.call.index);

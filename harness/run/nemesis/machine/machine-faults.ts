@@ -1,18 +1,16 @@
 // Machine-level faults.
 
-import { defined } from '../../../core/defined.ts';
 import { roleTraitsOf } from '../../../core/system-roles.ts';
-import { type FaultContext, reasonOf } from '../fault-context.ts';
+import type { FaultContext } from '../fault-context.ts';
 import { anySystem } from '../fault-traits.ts';
 import { checkReach } from '../files/fault-reach.ts';
-import { markFirstError, markLogs } from '../files/log-marks.ts';
 import { restoreOrder } from '../nemesis.ts';
 import { requireIntactMajority } from '../process/await-replication.ts';
 import { nodeFault } from '../process/node-fault.ts';
-import { killIfAlive, restartIfDead, startProcess } from '../process/start-process.ts';
+import { startProcess } from '../process/start-process.ts';
 import { requireCapability } from '../require-capability.ts';
 import { withinRoleOf } from '../roles/role-context.ts';
-import { verifyCpuShare, verifyDisk } from './verify-machine.ts';
+import { verifyCpuShare } from './verify-machine.ts';
 
 /** Stops the whole machine, so that no process on it notices time passing. */
 export const freeze = nodeFault({
@@ -103,84 +101,5 @@ export const slowCpu = nodeFault({
   heal: {
     action: 'unlimit-cpu',
     act: async (node) => verifyCpuShare(undefined, await requireCapability(node, 'cpu').limit(undefined)),
-  },
-});
-
-const SHUTDOWN_MS = 1000;
-
-export const diskFull = nodeFault({
-  name: 'disk-full',
-  about: 'fills the disks of some nodes, then frees them and restarts the processes that exited',
-  needs: ['disk-full'],
-  whyUnsupported: anySystem,
-  minNodes: 1,
-  targets: 'nodes',
-  effect: 'other',
-  storeOwes: 'safety',
-  onRunningCluster: { refused: "Faultline never touches a running cluster's disks" },
-  colour: '#99F2E2',
-  restoreOrder: restoreOrder.machine,
-  inject: {
-    action: 'fill-disk',
-    async act(node, context) {
-      // An environment that sees system calls counts the failed ones instead.
-      const reach = node.syscallFaults === undefined ? await checkReach(node, context, 'disk') : {};
-      const mark = await markLogs(node, context);
-      return {
-        ...verifyDisk('not writable', await requireCapability(node, 'disk').fill()),
-        ...reach,
-        ...mark,
-      };
-    },
-  },
-  heal: {
-    action: 'free-disk',
-    async act(node, context, signal) {
-      const freed = await requireCapability(node, 'disk').free();
-      const seen = verifyDisk('writable', freed);
-      const { affectedCalls } = Object(freed) as { affectedCalls?: number };
-      // A process that got an error may still be shutting down.
-      if ((affectedCalls ?? 0) > 0 && (await node.state()) === 'running')
-        await context.timer.sleep(SHUTDOWN_MS, signal);
-      const started = await restartIfDead(node, context, signal);
-      return { ...seen, ...defined({ affectedCalls }), ...markFirstError(node, context), ...started };
-    },
-  },
-});
-
-/** A damaged disk that the machine mounts read-only when it boots. */
-export const diskReadOnly = nodeFault({
-  name: 'disk-read-only',
-  about: 'restarts some nodes on read-only disks, then makes the disks writable',
-  needs: ['disk-read-only'],
-  whyUnsupported: anySystem,
-  minNodes: 1,
-  targets: 'nodes',
-  effect: 'kills',
-  storeOwes: 'safety',
-  onRunningCluster: { refused: "Faultline never touches a running cluster's disks" },
-  colour: '#A0E9B4',
-  restoreOrder: restoreOrder.machine,
-  inject: {
-    action: 'make-read-only',
-    async act(node, context) {
-      const { environment, system } = context;
-      const disk = requireCapability(node, 'disk');
-      const before = { ...(await checkReach(node, context, 'disk')), ...(await markLogs(node, context)) };
-      await node.signal('SIGKILL');
-      const seen = { ...verifyDisk('not writable', await disk.setReadOnly(true)), ...before };
-      // Refusing to start on a read-only disk is correct behavior, so the fault has not failed.
-      const refused = await system.start(node, environment.nodes).then(() => undefined, reasonOf);
-      return refused === undefined ? seen : { ...seen, start: refused };
-    },
-  },
-  heal: {
-    action: 'make-writable',
-    async act(node, context, signal) {
-      const disk = requireCapability(node, 'disk');
-      await killIfAlive(node);
-      const seen = verifyDisk('writable', await disk.setReadOnly(false));
-      return { ...seen, ...(await restartIfDead(node, context, signal)) };
-    },
   },
 });

@@ -12,6 +12,7 @@ import {
   type NodeOutcome,
   reasonOf,
 } from '../fault-context.ts';
+import { failingDiskFaults } from '../machine/disk-faults.ts';
 import type { FaultOutcome } from '../nemesis.ts';
 import { Postponed } from './await-replication.ts';
 import { inDependencyOrder } from './dependency-order.ts';
@@ -130,4 +131,4 @@ const startActions: ReadonlySet<NodeAction> = new Set(['start', 'power-on']);
 const needsRunning: ReadonlySet<NodeAction> = new Set(['kill', 'terminate', 'pause', 'freeze']);
 
 /** Conditions that can make a process exit. */
-const fatalConditions = ['disk-full', 'disk-error', 'disk-read-only', 'damaged'] as const;
+const fatalConditions = [...failingDiskFaults, 'damaged'] as const;

@@ -2,8 +2,16 @@
 // not paused, a paused one not killed, and a running one, or one with a full disk, not started.
 
 import type { NodeName, ProcessState } from '../../../core/environment.ts';
+import {
+  type DiskAction,
+  type DiskFaultName,
+  diskFaults,
+  failingDiskFaults,
+  type NamedDiskFault,
+  slowDiskFaults,
+} from '../machine/disk-faults.ts';
 
-export type NodeAction = keyof typeof rules;
+export type NodeAction = keyof typeof processRules | DiskAction;
 
 /** A fault condition that the state of the node's process does not reveal. */
 export type Condition =
@@ -11,10 +19,7 @@ export type Condition =
   | 'off'
   | 'slow-cpu'
   | 'slow-thread'
-  | 'slow-disk'
-  | 'disk-full'
-  | 'disk-error'
-  | 'disk-read-only'
+  | DiskFaultName
   | 'damaged'
   /** The node's disk may lack writes that it has acknowledged; see await-replication.ts. */
   | 'behind'
@@ -81,70 +86,77 @@ const fromPaused: Rule['from'] = { running, paused: ['running', 'dead'], dead };
 const fromDead: Rule['from'] = { running, paused, dead: 'running' };
 const unchanged: Rule['from'] = { running: 'running', paused: 'paused', dead: 'dead' };
 
-const brokenDisk = ['disk-full', 'disk-error', 'disk-read-only'] as const;
 /** A graceful shutdown could exceed its timeout. */
-const stalled = ['slow-thread', 'slow-disk'] as const;
+const stalled = ['slow-thread', ...slowDiskFaults] as const;
 /** The machine cannot run commands. */
 const outOfReach = ['frozen', 'off'] as const;
 
-const rules = {
+const recreating = diskFaults.filter(({ recreatesMachine }) => recreatesMachine).map(({ name }) => name);
+
+const processRules = {
   kill: { from: fromRunning('dead') },
   terminate: { from: fromRunning('dead'), unless: stalled },
-  'crash-loop': { from: fromRunning('dead'), unless: brokenDisk },
-  start: { from: fromDead, unless: brokenDisk },
+  'crash-loop': { from: fromRunning('dead'), unless: failingDiskFaults },
+  start: { from: fromDead, unless: failingDiskFaults },
   // CPU and disk faults are healed before dead nodes are started, which is impossible on a machine that is off.
-  'power-off': { from: fromRunning('dead'), unless: ['slow-cpu', ...brokenDisk], begins: 'off' },
-  'power-on': { from: fromDead, unless: brokenDisk, ends: 'off' },
+  'power-off': { from: fromRunning('dead'), unless: ['slow-cpu', ...failingDiskFaults], begins: 'off' },
+  'power-on': { from: fromDead, unless: failingDiskFaults, ends: 'off' },
   pause: { from: fromRunning('paused') },
   resume: { from: fromPaused, ends: 'frozen' },
   freeze: { from: fromRunning('paused'), begins: 'frozen' },
   thaw: { from: fromPaused, ends: 'frozen' },
-  // Changing the disk may recreate the machine (a container), without its limit.
-  'limit-cpu': { from: fromRunning('running'), unless: ['slow-cpu', 'disk-read-only'], begins: 'slow-cpu' },
+  'limit-cpu': { from: fromRunning('running'), unless: ['slow-cpu', ...recreating], begins: 'slow-cpu' },
   'unlimit-cpu': { from: unchanged, unless: outOfReach, onlyIf: 'slow-cpu', ends: 'slow-cpu' },
   'slow-down-thread': { from: fromRunning('running'), unless: ['slow-thread'], begins: 'slow-thread' },
   'speed-up-thread': { from: unchanged, onlyIf: 'slow-thread', ends: 'slow-thread' },
-  'slow-down-disk': { from: fromRunning('running'), unless: ['slow-disk'], begins: 'slow-disk' },
-  'speed-up-disk': { from: unchanged, onlyIf: 'slow-disk', ends: 'slow-disk' },
-  'break-disk': { from: fromRunning(['running', 'dead']), unless: brokenDisk, begins: 'disk-error' },
-  'fix-disk': {
-    from: { running: ['running', 'dead'], paused, dead: ['running', 'dead'] },
-    unless: outOfReach,
-    onlyIf: 'disk-error',
-    ends: 'disk-error',
-  },
-  'fill-disk': { from: fromRunning(['running', 'dead']), unless: brokenDisk, begins: 'disk-full' },
-  'free-disk': {
-    from: { running: 'running', paused: 'paused', dead: 'running' },
-    unless: outOfReach,
-    onlyIf: 'disk-full',
-    ends: 'disk-full',
-  },
-  'make-read-only': {
-    from: fromRunning(['running', 'dead']),
-    unless: ['slow-cpu', ...brokenDisk],
-    begins: 'disk-read-only',
-  },
-  'make-writable': {
-    from: { running: 'running', paused, dead: 'running' },
-    unless: outOfReach,
-    onlyIf: 'disk-read-only',
-    ends: 'disk-read-only',
-  },
   // Corruption may surface much later, so this condition is never cleared.
-  corrupt: { from: fromRunning(['running', 'dead']), unless: brokenDisk, begins: 'damaged' },
-  mend: { from: fromDead, unless: [...outOfReach, ...brokenDisk], onlyIf: 'damaged' },
+  corrupt: { from: fromRunning(['running', 'dead']), unless: failingDiskFaults, begins: 'damaged' },
+  mend: { from: fromDead, unless: [...outOfReach, ...failingDiskFaults], onlyIf: 'damaged' },
 } as const satisfies Readonly<Record<string, Rule>>;
+
+function diskRules({
+  name,
+  disk,
+  effect,
+  recreatesMachine,
+  inject,
+  heal,
+}: NamedDiskFault): [DiskAction, Rule][] {
+  const isSlow = disk === 'slows';
+  // Refusing to start on what is left of its data is correct.
+  const healed = disk === 'drops' ? (['running', 'dead'] as const) : 'running';
+  const healing: Rule = isSlow
+    ? { from: unchanged }
+    : {
+        from: { running: healed, paused: effect === 'kills' ? paused : 'paused', dead: healed },
+        unless: outOfReach,
+      };
+  const injecting: Rule = isSlow
+    ? { from: fromRunning('running'), unless: [name] }
+    : {
+        from: fromRunning(['running', 'dead']),
+        unless: recreatesMachine ? ['slow-cpu', ...failingDiskFaults] : failingDiskFaults,
+      };
+  return [
+    [inject.action, { ...injecting, begins: name }],
+    [heal.action, { ...healing, onlyIf: name, ends: name }],
+  ];
+}
+
+const rules: Readonly<Record<NodeAction, Rule>> = {
+  ...processRules,
+  ...(Object.fromEntries(diskFaults.flatMap(diskRules)) as Record<DiskAction, Rule>),
+};
 
 const conditionTexts: Readonly<Record<Condition, string>> = {
   frozen: 'its machine is frozen',
   off: 'its machine is powered off',
   'slow-cpu': 'its CPU is limited',
   'slow-thread': 'one of its threads is delayed',
-  'slow-disk': 'its disk is slow',
-  'disk-full': 'its disk is full',
-  'disk-error': 'its disk is failing',
-  'disk-read-only': 'its disk is read-only',
+  ...(Object.fromEntries(diskFaults.map(({ name, state }) => [name, state])) as Record<
+    DiskFaultName,
+    string
+  >),
   damaged: 'its data is corrupted',
   behind: 'its data is outdated',
   unprotected: 'a forced call has destroyed its data',
@@ -225,7 +237,7 @@ export function nodeStates(nodes: readonly NodeName[], now: () => number = () =>
     impairment(name: NodeName): string | undefined {
       const { state, conditions } = entryOf(name);
       if (state !== 'running') return `it is ${state}`;
-      const obstacle = (['removed', 'slow-cpu', ...stalled, ...brokenDisk] as const).find((each) =>
+      const obstacle = (['removed', 'slow-cpu', ...stalled, ...failingDiskFaults] as const).find((each) =>
         conditions.has(each),
       );
       return obstacle && conditionTexts[obstacle];
@@ -233,7 +245,7 @@ export function nodeStates(nodes: readonly NodeName[], now: () => number = () =>
     /** Whether a fault other than a kill is active on the node. */
     awaitsHeal(name: NodeName): boolean {
       const { state, conditions, pausedProcesses } = entryOf(name);
-      const healed = ['slow-cpu', ...stalled, ...brokenDisk, ...outOfReach] as const;
+      const healed = ['slow-cpu', ...stalled, ...failingDiskFaults, ...outOfReach] as const;
       return state === 'paused' || pausedProcesses.size > 0 || healed.some((each) => conditions.has(each));
     },
     /** Why the machine cannot run commands; undefined if it can. */

@@ -6,6 +6,7 @@ import {
   type EventFaultName,
   eventFaultNames,
 } from '../../../../../cluster/built-in/simulator/faults/registry.ts';
+import { diskFaults } from '../../../../run/nemesis/machine/disk-faults.ts';
 
 /**
  * No mutant needs these faults. With `monotonic`, lease reads of some mutants would be stale without their bug, and with `corrupt`,
@@ -36,6 +37,8 @@ export const trialFaults: readonly string[] = [
   ...eventFaultNames,
 ];
 
+const otherDiskFaults = diskFaults.filter(({ name }) => !trialFaults.includes(name));
+
 /** Registered faults that trials never have, with the reason. A new fault belongs here or in `trialFaults`. */
 export const excludedFaults: Readonly<Record<string, string>> = {
   'long-delay': 'late-kind delays messages past the election timeout',
@@ -43,8 +46,9 @@ export const excludedFaults: Readonly<Record<string, string>> = {
   'catch-up': 'snapshot forces the same transfer, and verifies it',
   'slow-cpu': 'the simulated register uses no CPU time',
   'slow-thread': 'the simulated register makes no system calls',
-  'slow-disk': 'the simulated register makes no system calls',
-  'disk-error': 'the simulated register makes no system calls',
+  ...Object.fromEntries(
+    otherDiskFaults.map(({ name }) => [name, 'the simulated register makes no system calls']),
+  ),
   upgrade: 'the register has one version',
   'stop-group': 'it needs several Raft groups, and trials of the correct register have one',
   'move-shard': 'it needs several Raft groups, and trials of the correct register have one',

@@ -3,7 +3,7 @@
 
 import { scriptPath } from '../../../../core/process/script-path.ts';
 import { WorkerPool } from '../../../../core/workers/worker-pool.ts';
-import type { Violation } from '../../../runner/attempt.ts';
+import type { RunOutcome } from '../../../runner/attempt.ts';
 import type { TrialLine } from '../../trial-line.ts';
 import type { FindingKind, TrialResult } from './run-trial.ts';
 import type { SavedFaults } from './saved-faults.ts';
@@ -20,13 +20,12 @@ export interface TrialTask {
   readonly saveAs?: string;
 }
 
-export interface TrialSummary
-  extends Pick<TrialResult, 'digest' | 'simulatedMs' | 'events' | 'findings'>,
-    Pick<TrialLine, 'checklist' | 'excused'> {
+export interface TrialSummary extends Pick<TrialResult, 'digest' | 'simulatedMs' | 'events' | 'findings'> {
+  /** Absent if its worker crashed. */
+  readonly outcome?: RunOutcome;
   /** What the nemesis did, if the trial has a finding. */
   readonly faults?: SavedFaults;
   readonly unusedFaults?: readonly string[];
-  readonly violations?: readonly Violation[];
   /** Applies if the trial found nothing and is not valid. */
   readonly missingVerdict?: Pick<TrialLine, 'note' | 'cause'>;
   readonly operations?: number;

@@ -1,9 +1,8 @@
 // The worker process that runs one trial of the built-in register for each task.
 
-import { defined } from '../../../../core/defined.ts';
 import { serveTasks } from '../../../../core/workers/serve-tasks.ts';
 import { countInvocations } from '../../../../run/run-state.ts';
-import { violationsOf } from '../../../runner/attempt.ts';
+import { outcomeOf } from '../../../runner/attempt.ts';
 import { unusedFaultsOf } from '../../store/trial-coverage.ts';
 import { missingVerdictOf } from '../../trial-line.ts';
 import { runTrial } from './run-trial.ts';
@@ -18,13 +17,12 @@ serveTasks(async ({ trial, saveAs, ...options }: TrialTask): Promise<TrialSummar
   } = saveAs === undefined
     ? await runTrial(trial, options)
     : await (await import('./record-trial.ts')).recordTrial({ trial, ...options }, saveAs);
-  const { result, verdict, history } = run;
+  const { history } = run;
   return {
     ...summary,
-    ...defined({ checklist: verdict.checklist, excused: verdict.excused }),
+    outcome: outcomeOf(run),
     ...(summary.findings.length > 0 && options.scenario === undefined && { faults: faultsIn(history) }),
     unusedFaults: unusedFaultsOf(run),
-    violations: violationsOf(result),
     missingVerdict: missingVerdictOf(run),
     operations: countInvocations(history),
   };

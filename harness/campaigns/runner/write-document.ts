@@ -1,0 +1,16 @@
+// Writes the reports of a gate or a campaign to its directory.
+
+import { join } from 'node:path';
+import type { Document } from '../../../reports/document/document.ts';
+import { markdownText } from '../../../reports/document/markdown.ts';
+import { pageText } from '../../../reports/document/page.ts';
+import { junitText } from '../../../reports/document/plain-text.ts';
+import { replaceFile } from '../../run/run-directory/series-directory.ts';
+
+const renderers = { 'report.html': pageText, 'junit.xml': junitText, 'summary.md': markdownText };
+
+/** Synchronous, so that it also works after a second Ctrl-C. */
+export function writeDocument(document: Document): void {
+  for (const [file, render] of Object.entries(renderers))
+    replaceFile(join(document.directory, file), render(document));
+}

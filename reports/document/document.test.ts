@@ -1,0 +1,70 @@
+import { describe, expect, it } from 'vitest';
+import { type Block, command, type Document, onPage, paragraph } from './document.ts';
+import { markdownText } from './markdown.ts';
+import { pageText } from './page.ts';
+import { junitText, terminalText } from './plain-text.ts';
+
+const renderers = [terminalText, markdownText, junitText, pageText];
+const identity = { workload: 'set', system: 's', environment: 'sim', faults: [], seed: 1 };
+
+function documentOf(blocks: readonly Block[], text = 'plain'): Document {
+  return {
+    directory: 'out',
+    origin: text,
+    conclusion: 'valid',
+    headline: text,
+    reason: text,
+    sentence: `VALID: ${text}`,
+    remarks: [['Note', text]],
+    lead: [],
+    sections: [{ id: 'all', title: 'All', blocks }],
+    cases: [{ ...identity, startedAt: '', ms: 0, properties: {}, blocks: [] }],
+  };
+}
+
+/** One block of each kind that has text, with a number of its own. */
+function blocksWith(text: string): readonly Block[] {
+  const look = { mark: 'dash', word: 'not checked', tone: 'plain' } as const;
+  return [
+    paragraph(`${text}0`),
+    { kind: 'list', items: [[{ code: `${text}1` }], [{ text: `${text}2`, run: 'a' }]] },
+    { kind: 'facts', facts: [['Name', `${text}3`]] },
+    { kind: 'statuses', caption: 'Item', rows: [{ name: `${text}4`, look, detail: `${text}5` }] },
+    { kind: 'table', caption: 'Table', columns: ['Column'], rows: [[`${text}6`]] },
+    { kind: 'details', summary: 'More', blocks: [command('Run', `${text}7`)] },
+    { kind: 'entry', title: `${text}8`, look, blocks: [{ kind: 'log', node: 'n1', lines: [`${text}9`] }] },
+  ];
+}
+
+describe.each(renderers)('%o', (render) => {
+  it('shows every kind of block', () => {
+    const numbers = render(documentOf(blocksWith('Word'))).match(/(?<=Word)\d/g);
+    expect(numbers?.join('')).toBe('0123456789');
+  });
+
+  it('shows a detail only where it belongs', () => {
+    expect(render(documentOf([paragraph('Detail', onPage)])).includes('Detail')).toBe(render === pageText);
+  });
+
+  it('keeps recorded text as text', () => {
+    const hostile = '<img src=x>\n::error::a ##[error]b \u001b[2J';
+    const text = render(documentOf(blocksWith(hostile), hostile));
+    for (const markup of ['\u001b', '##[']) expect(text).not.toContain(markup);
+    if (render === terminalText) expect(text).not.toMatch(/^\s*::error/m);
+    else expect(text.replaceAll(/```[^]*?```|`.*`/g, '')).not.toContain('<img');
+  });
+});
+
+it('the terminal counts the entries that it leaves out, but lists all that was not checked', () => {
+  const look = { mark: 'dash', word: 'not checked', tone: 'plain' } as const;
+  const names = Array.from({ length: 12 }, (_, i) => `item ${i}`);
+  const text = terminalText(
+    documentOf([
+      ...names.map((title): Block => ({ kind: 'entry', title: `entry of ${title}`, look, blocks: [] })),
+      { kind: 'statuses', caption: 'Item', rows: names.map((name) => ({ name, look, detail: 'why' })) },
+    ]),
+  );
+  expect(text.match(/entry of/g)).toHaveLength(5);
+  expect(text).toContain('7 more in the report.');
+  expect(text.match(/not checked/g)).toHaveLength(12);
+});
