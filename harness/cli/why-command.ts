@@ -13,6 +13,7 @@ import { trustedConfig } from '../campaigns/replay/trusted-config.ts';
 import { isWrongResult, signatureOf } from '../campaigns/runner/attempt.ts';
 import { type FocusedRun, focused, mainViolation, signaturesIn } from '../campaigns/runner/main-violation.ts';
 import { readCheckedRun } from '../campaigns/runner/read-checked-run.ts';
+import { storyOf } from '../campaigns/runner/run-violation.ts';
 import { changedInputs } from '../campaigns/simulation/changed-inputs.ts';
 import { otherArchitecture } from '../campaigns/simulation/other-architecture.ts';
 import { bisectRun } from '../campaigns/why/exact/bisect-run.ts';
@@ -115,7 +116,7 @@ async function minimize(args: Arguments): Promise<WhyResult> {
     const options = { config, plan, rerunner, onStep };
     const explained = await explainRun(run, options);
     if (explained.outcome === 'explained') {
-      await printMinimalRun(explained, signal, evidence);
+      await printMinimalRun(explained, run, signal, evidence);
       await showOnOriginalPage({ directory: path, run }, explained.directory);
       if (args.bisect) printParagraph(await bisectRun(explained, options));
       return minimizedResult(explained.sentence, explained.directory);
@@ -218,11 +219,16 @@ function notSeenAgain(run: TestRun, runs: number, isInterrupted: boolean): WhyRe
 
 async function printMinimalRun(
   minimal: MinimalRun,
+  original: FocusedRun,
   search: AbortSignal,
   evidence: AbortSignal,
 ): Promise<void> {
   printParagraph(minimal.sentence);
   printParagraph(`${minimal.faultNeed} ${minimal.reduction}`);
+  if (storyOf(minimal.violation) !== storyOf(mainViolation(original) ?? {}))
+    printParagraph(
+      `The smaller run has other operations. In the original one: ${violationSentence(original, false)}`,
+    );
   if (search.aborted) printParagraph('The search was stopped early, so this is the best result so far.');
   await printEvidence(minimal, evidence);
   printCommands(minimal.directory, ['replay', minimal.directory]);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { type Block, command, type Document, onPage, paragraph } from './document.ts';
+import { type Block, type Document, onPage } from './document.ts';
 import { markdownText } from './markdown.ts';
 import { pageText } from './page.ts';
 import { junitText, terminalText } from './plain-text.ts';
@@ -15,7 +15,7 @@ function documentOf(blocks: readonly Block[], text = 'plain'): Document {
     headline: text,
     reason: text,
     sentence: `VALID: ${text}`,
-    remarks: [['Note', text]],
+    remarks: [text],
     lead: [],
     sections: [{ id: 'all', title: 'All', blocks }],
     cases: [{ ...identity, startedAt: '', ms: 0, properties: {}, blocks: [] }],
@@ -26,12 +26,16 @@ function documentOf(blocks: readonly Block[], text = 'plain'): Document {
 function blocksWith(text: string): readonly Block[] {
   const look = { mark: 'dash', word: 'not checked', tone: 'plain' } as const;
   return [
-    paragraph(`${text}0`),
-    { kind: 'list', items: [[{ code: `${text}1` }], [{ text: `${text}2`, run: 'a' }]] },
-    { kind: 'facts', facts: [['Name', `${text}3`]] },
-    { kind: 'statuses', caption: 'Item', rows: [{ name: `${text}4`, look, detail: `${text}5` }] },
+    { kind: 'paragraph', text: `${text}0` },
+    { kind: 'list', rows: [[{ code: `${text}1` }], [{ text: `${text}2`, run: 'a' }]] },
+    { kind: 'facts', facts: { Name: `${text}3` } },
+    {
+      kind: 'statuses',
+      subject: 'Item',
+      rows: [{ name: `${text}4`, status: 'not checked', detail: `${text}5` }],
+    },
     { kind: 'table', caption: 'Table', columns: ['Column'], rows: [[`${text}6`]] },
-    { kind: 'details', summary: 'More', blocks: [command('Run', `${text}7`)] },
+    { kind: 'details', summary: 'More', blocks: [{ kind: 'command', label: 'Run', text: `${text}7` }] },
     { kind: 'entry', title: `${text}8`, look, blocks: [{ kind: 'log', node: 'n1', lines: [`${text}9`] }] },
   ];
 }
@@ -43,7 +47,9 @@ describe.each(renderers)('%o', (render) => {
   });
 
   it('shows a detail only where it belongs', () => {
-    expect(render(documentOf([paragraph('Detail', onPage)])).includes('Detail')).toBe(render === pageText);
+    expect(render(documentOf([{ kind: 'paragraph', text: 'Detail', ...onPage }])).includes('Detail')).toBe(
+      render === pageText,
+    );
   });
 
   it('keeps recorded text as text', () => {
@@ -61,7 +67,11 @@ it('the terminal counts the entries that it leaves out, but lists all that was n
   const text = terminalText(
     documentOf([
       ...names.map((title): Block => ({ kind: 'entry', title: `entry of ${title}`, look, blocks: [] })),
-      { kind: 'statuses', caption: 'Item', rows: names.map((name) => ({ name, look, detail: 'why' })) },
+      {
+        kind: 'statuses',
+        subject: 'Item',
+        rows: names.map((name) => ({ name, status: 'not checked', detail: 'why' })),
+      },
     ]),
   );
   expect(text.match(/entry of/g)).toHaveLength(5);

@@ -9,67 +9,45 @@ import type { Column } from '../html/table.ts';
 
 /** A `run` is a directory with a report, relative to the document's. Only the page has badges and links, so other formats spell out a run without a text. */
 export type Inline =
-  | string
   | { readonly code: string }
-  | { readonly run: string }
-  | { readonly text: string; readonly run: string | undefined }
-  | { readonly badge: Look; readonly label: string; readonly run: string | undefined };
+  | { readonly run: string | undefined; readonly text?: string; readonly badge?: Look };
 
-export type Text = string | readonly Inline[];
+export type Text = string | readonly (string | Inline)[];
 
 /** `ci` stands for summary.md and junit.xml. */
 export type Medium = 'terminal' | 'ci' | 'page';
 
-export interface Part {
-  /** Default: everywhere. It is for details, and never for a violation or for what was left out. */
-  readonly only?: readonly Medium[];
-}
+/** For details. A violation, and what was left out, are shown everywhere. */
+export const inFiles = { only: ['ci', 'page'] } as const;
+export const onPage = { only: ['page'] } as const;
 
-export const inFiles = { only: ['ci', 'page'] } as const satisfies Part;
-export const onPage = { only: ['page'] } as const satisfies Part;
+export type Block = { readonly only?: readonly Medium[] } & Readonly<
+  | { kind: 'paragraph'; text: Text; isQuiet?: boolean }
+  | { kind: 'list'; rows: readonly Text[] }
+  | { kind: 'facts'; facts: Readonly<Record<string, string | number>> }
+  | { kind: 'statuses'; subject: string; rows: readonly StatusRow[] }
+  | { kind: 'table'; caption: string; columns: readonly Column[]; rows: readonly (readonly Text[])[] }
+  /** `portable` replaces the command for readers on another machine. */
+  | { kind: 'command'; label: string; text: string; portable?: string }
+  | { kind: 'report'; run: string }
+  | { kind: 'log'; node: string; lines: readonly string[] }
+  | { kind: 'picture'; draw: () => Html | undefined }
+  /** The page collapses these blocks. Other formats show them without the summary. */
+  | { kind: 'details'; summary: Text; blocks: Blocks }
+  /** A test or a finding, under its own heading. */
+  | { kind: 'entry'; title: Text; look: Look; blocks: Blocks }
+>;
 
-export type Block = Part &
-  (
-    | { readonly kind: 'paragraph'; readonly text: Text; readonly isQuiet?: boolean }
-    | { readonly kind: 'list'; readonly items: readonly Text[] }
-    | { readonly kind: 'facts'; readonly facts: readonly (readonly [name: string, value: string])[] }
-    | { readonly kind: 'statuses'; readonly caption: string; readonly rows: readonly StatusRow[] }
-    | {
-        readonly kind: 'table';
-        readonly caption: string;
-        readonly columns: readonly Column[];
-        readonly rows: readonly (readonly Text[])[];
-      }
-    /** `portable` replaces the command for readers on another machine. */
-    | { readonly kind: 'command'; readonly label: string; readonly text: string; readonly portable?: string }
-    | { readonly kind: 'report'; readonly run: string }
-    | { readonly kind: 'log'; readonly node: string; readonly lines: readonly string[] }
-    | { readonly kind: 'picture'; readonly draw: () => Html | undefined }
-    /** The page collapses these blocks. Other formats show them without the summary. */
-    | { readonly kind: 'details'; readonly summary: Text; readonly blocks: readonly Block[] }
-    | Entry
-  );
+/** A string is a paragraph. */
+export type Blocks = readonly (Block | string | false | undefined)[];
 
-/** A test, a finding or an event, under its own heading. */
-export interface Entry {
-  readonly kind: 'entry';
-  readonly title: Text;
-  readonly look: Look;
-  readonly blocks: readonly Block[];
-}
-
-/** One without blocks is omitted. */
-export interface DocumentSection extends Part {
-  readonly id: string;
-  readonly title: string;
-  readonly blocks: readonly Block[];
-  readonly isFolded?: boolean;
-}
+/** One with nothing to show is omitted. */
+export type DocumentSection = Readonly<{ id: string; title: string; blocks: Blocks; isFolded?: boolean }>;
 
 /** A JUnit test case, whose text is that of its blocks. */
 export interface DocumentCase extends Omit<RunCase, 'result' | 'output'> {
   readonly result?: Omit<NonNullable<RunCase['result']>, 'text'> | undefined;
-  readonly blocks: readonly Block[];
+  readonly blocks?: Blocks;
 }
 
 export interface Document {
@@ -85,58 +63,46 @@ export interface Document {
   readonly sentence: string;
   /** Such as `part 1 of 2`, if other documents have the rest. */
   readonly part?: string | undefined;
-  readonly remarks: readonly (readonly [label: string, text: string])[];
+  /** Notes and advice. */
+  readonly remarks: readonly string[];
   /** What stands beside the verdict. */
-  readonly lead: readonly Block[];
+  readonly lead: Blocks;
   /** The most important first. */
   readonly sections: readonly DocumentSection[];
   readonly cases: readonly DocumentCase[];
 }
 
-export function paragraph(text: Text, more: Part & { readonly isQuiet?: boolean } = {}): Block {
-  return { kind: 'paragraph', text, ...more };
+const maxEntries = { terminal: 5, ci: 20, page: Infinity };
+
+/** What the medium shows of them. Blocks without rows are left out, and so are too many entries. */
+export function blocksFor(medium: Medium, blocks: Blocks): readonly Block[] {
+  const shown = blocks
+    .flatMap((each) => each || [])
+    .map((each) => (typeof each === 'string' ? paragraph(each) : each))
+    .filter((each) => (each.only?.includes(medium) ?? true) && (!('rows' in each) || each.rows.length > 0));
+  const omitted = new Set<Block>(shown.filter(({ kind }) => kind === 'entry').slice(maxEntries[medium]));
+  const more = omitted.size === 0 ? [] : [paragraph(`${omitted.size} more in the report.`)];
+  return [...shown.filter((block) => !omitted.has(block)), ...more];
 }
 
-export function command(label: string, text: string): Block & { readonly kind: 'command' } {
-  return { kind: 'command', label, text };
+function paragraph(text: string): Block {
+  return { kind: 'paragraph', text };
 }
 
-/** Nothing if there are no items. */
-export function listOf(items: readonly Text[], part: Part = {}): readonly Block[] {
-  return items.length === 0 ? [] : [{ kind: 'list', items, ...part }];
+/** What the text formats show below the verdict's line. */
+export function besideVerdict({ sentence, reason, remarks, lead }: Document): Blocks {
+  return [!sentence.includes(reason) && reason, ...remarks, ...lead];
 }
 
-/** Nothing if the run was not saved. */
-export function reportOf(run: string | undefined, part: Part = {}): readonly Block[] {
-  return run === undefined ? [] : [{ kind: 'report', run, ...part }];
-}
-
-export function partsFor<Each extends Part>(medium: Medium, parts: readonly Each[]): readonly Each[] {
-  return parts.filter(({ only }) => only?.includes(medium) ?? true);
-}
-
-/** The first entries, and a line that counts the others. */
-export function firstEntries(blocks: readonly Block[], maxEntries: number): readonly Block[] {
-  const omitted = new Set<Block>(blocks.filter(({ kind }) => kind === 'entry').slice(maxEntries));
-  if (omitted.size === 0) return blocks;
-  return [...blocks.filter((block) => !omitted.has(block)), paragraph(`${omitted.size} more in the report.`)];
-}
+type Spell = (text: string) => string;
 
 /** The text without links and badges. `directory` is the document's. */
-export function joinText(
-  text: Text,
-  directory: string,
-  words = (each: string) => each,
-  code = words,
-): string {
-  const pieceOf = (each: Inline): string => {
+export function joinText(text: Text, directory: string, words: Spell = String, code: Spell = String): string {
+  const pieces = [text].flat().map((each) => {
     if (typeof each === 'string') return words(each);
     if ('code' in each) return code(each.code);
-    return 'badge' in each
-      ? ''
-      : 'text' in each
-        ? words(each.text)
-        : code(`${directory}/${each.run}/report.html`);
-  };
-  return [text].flat().map(pieceOf).join('');
+    if (each.badge !== undefined) return '';
+    return each.text === undefined ? code(`${directory}/${each.run}/report.html`) : words(each.text);
+  });
+  return pieces.join('');
 }

@@ -11,7 +11,7 @@ import { table } from '../html/table.ts';
 import { titledVerdict } from '../html/verdict-heading.ts';
 import { asSentence } from '../model/describe-violation.ts';
 import { shortened } from '../text/safe-text.ts';
-import { type Block, type Document, type Inline, partsFor, type Text } from './document.ts';
+import { type Block, type Blocks, blocksFor, type Document, type Text } from './document.ts';
 
 const style = `a:has(.badge){display:inline-block;margin:3px 6px 3px 0;text-decoration:none}
 article+article{border-top:1px solid var(--border);margin-top:14px}
@@ -24,9 +24,7 @@ details details{margin:2px 0 2px 18px}
 export function pageText(document: Document): string {
   const { conclusion, headline, reason, origin, remarks, lead } = document;
   const look = conclusionLooks[conclusion];
-  const warnings = remarks.map(
-    ([label, text]) => html`<li><strong>${label}</strong>: ${prose(shortened(text, 600))}</li>`,
-  );
+  const warnings = remarks.map((text) => html`<li>${prose(shortened(text, 600))}</li>`);
   return summaryPage({
     title: `${headline} · ${look.word}: ${reason}`,
     look,
@@ -37,7 +35,7 @@ ${titledVerdict(conclusion, headline, reason)}
 ${warnings.length === 0 ? undefined : html`<ul class="warnings">${warnings}</ul>`}
 ${markupOf(lead)}
 </header>`,
-    sections: partsFor('page', document.sections).flatMap(
+    sections: document.sections.flatMap(
       ({ blocks, ...section }) => renderSection({ ...section, body: () => markupOf(blocks) })?.markup ?? [],
     ),
     footer: 'The linked reports are in directories next to this file.',
@@ -45,8 +43,8 @@ ${markupOf(lead)}
 }
 
 /** Undefined if there is nothing to show. */
-function markupOf(blocks: readonly Block[]): Html | undefined {
-  const shown = partsFor('page', blocks).flatMap((block) => blockMarkup(block) ?? []);
+function markupOf(blocks: Blocks): Html | undefined {
+  const shown = blocksFor('page', blocks).flatMap((block) => blockMarkup(block) ?? []);
   return shown.length === 0 ? undefined : html`${shown.map((each) => html`${each}\n`)}`;
 }
 
@@ -55,11 +53,11 @@ function blockMarkup(block: Block): Html | undefined {
     case 'paragraph':
       return html`<p${block.isQuiet ? html` class="quiet"` : undefined}>${sentence(block.text)}</p>`;
     case 'list':
-      return html`<ul>${block.items.map((item) => html`<li>${inline(item)}</li>`)}</ul>`;
+      return html`<ul>${block.rows.map((item) => html`<li>${inline(item)}</li>`)}</ul>`;
     case 'facts':
-      return factList(block.facts);
+      return factList(Object.entries(block.facts));
     case 'statuses':
-      return statusList(block.caption, block.rows);
+      return statusList(block.subject, block.rows);
     case 'table': {
       const rows = block.rows.map((row) => row.map(inline));
       return table(block.caption, block.columns, rows, { captioned: false, stacked: true });
@@ -85,13 +83,13 @@ function sentence(text: Text): Content {
 }
 
 function inline(text: Text): Content {
-  return [text].flat().map((each: Inline) => {
+  return [text].flat().map((each) => {
     if (typeof each === 'string') return prose(shortened(each, 20_000));
     if ('code' in each) return code(shortened(each.code, 200));
-    const content = 'badge' in each ? badge(each.badge) : prose('text' in each ? each.text : 'its report');
-    const label = 'badge' in each ? html` aria-label="${each.label}"` : undefined;
-    return each.run === undefined
+    const { run, text: label = 'its report', badge: look } = each;
+    const content = look === undefined ? prose(label) : badge(look);
+    return run === undefined
       ? content
-      : html`<a href="${reportAddress(each.run)}"${label}>${content}</a>`;
+      : html`<a href="${reportAddress(run)}" aria-label="${label}">${content}</a>`;
   });
 }

@@ -1,121 +1,98 @@
 // Renders a document as plain text: short and in 80 columns for a terminal, and complete for junit.xml.
 
 import { junitXml } from '../files/junit-xml.ts';
-import { byUrgency, type StatusRow } from '../html/status-list.ts';
-import { capitalized } from '../model/describe-violation.ts';
+import { byUrgency, metText, type StatusRow, statusLooks } from '../html/status-list.ts';
 import { safeLine, shortened, singleLine } from '../text/safe-text.ts';
 import { textTable } from '../text/text-table.ts';
 import { wrappedText } from '../text/wrap-text.ts';
-import {
-  type Block,
-  type Document,
-  type DocumentSection,
-  firstEntries,
-  joinText,
-  partsFor,
-  type Text,
-} from './document.ts';
+import { type Blocks, besideVerdict, blocksFor, type Document, joinText, type Text } from './document.ts';
 
-const limits = {
-  terminal: { width: 80, maxLength: 400, maxEntries: 5, maxFailed: 8, maxMet: 6 },
-  ci: { width: Infinity, maxLength: 2_000, maxEntries: 20, maxFailed: 200, maxMet: 200 },
+const layouts = {
+  terminal: { medium: 'terminal', width: 80, maxLength: 400, maxFailed: 8, maxMet: 6 },
+  ci: { medium: 'ci', width: Infinity, maxLength: 2_000, maxFailed: Infinity, maxMet: Infinity },
 } as const;
 
 const marks = { bad: '✗', info: '?', good: '✓', plain: '-' } as const;
 
-interface Layout {
-  readonly medium: keyof typeof limits;
-  readonly directory: string;
-  readonly indent: string;
-}
+type Layout = (typeof layouts)[keyof typeof layouts] & { readonly directory: string };
 
-/** A terminal is read from the bottom, so the sections come in reverse order. Has no trailing newline. */
+/** A terminal is read from the bottom, so everything comes in reverse order. Has no trailing newline. */
 export function terminalText(document: Document): string {
-  const { directory, sentence, reason } = document;
-  const layout = { medium: 'terminal', directory, indent: '' } as const;
-  const wrapped = (text: string): string => wrappedText(safeLine(text), limits.terminal.width);
+  const { directory, sentence } = document;
+  const layout = { ...layouts.terminal, directory };
+  const verdict = [
+    wrappedText(safeLine(sentence), layout.width),
+    `Report: ${singleLine(directory)}/report.html`,
+  ];
   const paragraphs = [
-    ...partsFor('terminal', document.sections)
-      .toReversed()
-      .map((section) => sectionLines(section, layout)),
-    document.remarks.map(([label, text]) => wrapped(`${label}: ${text}`)),
-    [
-      ...blockLines(document.lead, layout),
-      ...(sentence.includes(reason) ? [] : [wrapped(capitalized(reason))]),
-    ],
-    [wrapped(sentence), `Report: ${singleLine(directory)}/report.html`],
+    verdict,
+    linesOf(besideVerdict(document).toReversed(), layout),
+    ...sectionsOf(document, layout),
   ];
   return paragraphs
-    .flatMap((lines) => (lines.length === 0 ? [] : `\n${lines.join('\n').trimEnd()}`))
+    .reduce((below, lines) => (lines.length === 0 ? below : [...lines, '', ...below]))
     .join('\n');
 }
 
 /** JUnit has no place for text about all of its test cases, so the output of the first one has the whole document. */
 export function junitText(document: Document): string {
-  const { directory, sentence, reason, remarks, lead, sections, cases, part } = document;
-  const layout = { medium: 'ci', directory, indent: '' } as const;
+  const layout = { ...layouts.ci, directory: document.directory };
   const whole = [
-    ...[sentence, ...(sentence.includes(reason) ? [] : [reason])].map(safeLine),
-    ...remarks.map(([label, text]) => safeLine(`${label}: ${text}`)),
-    ...blockLines(lead, layout),
-    ...partsFor('ci', sections).flatMap((section) => sectionLines(section, layout)),
+    linesOf([document.sentence, ...besideVerdict(document)], layout),
+    ...sectionsOf(document, layout),
   ];
-  const runs = cases.map(({ result, blocks, ...run }, i) => {
-    const lines = blockLines(blocks, layout);
+  const runs = document.cases.map(({ result, blocks = [], ...run }, i) => {
+    const lines = linesOf(blocks, layout);
+    const output = [...(i === 0 ? whole.flat() : []), ...(result ? [] : lines)].join('\n');
     return {
       ...run,
+      output,
       ...(result && { result: { ...result, text: lines.join('\n') || result.message } }),
-      output: [...(result ? [] : lines), ...(i === 0 ? whole : [])].join('\n'),
     };
   });
-  return junitXml(runs, part);
+  return junitXml(runs, document.part);
 }
 
-function sectionLines({ title, blocks }: DocumentSection, layout: Layout): readonly string[] {
-  const lines = blockLines(firstEntries(blocks, limits[layout.medium].maxEntries), {
-    ...layout,
-    indent: '  ',
+function sectionsOf({ sections }: Document, layout: Layout): readonly (readonly string[])[] {
+  return sections.map(({ title, blocks }) => {
+    const lines = linesOf(blocks, layout, '  ');
+    return lines.length === 0 ? [] : [`${title}:`, ...lines];
   });
-  return lines.length === 0 ? [] : [`${title}:`, ...lines];
 }
 
-function blockLines(blocks: readonly Block[], layout: Layout): readonly string[] {
-  const { medium, directory, indent } = layout;
-  const { width, maxLength } = limits[medium];
-  const wrapped = (text: Text, marker = ''): string =>
-    wrappedText(
-      indent + marker + safeLine(joinText(text, directory, (each) => shortened(each, maxLength), String)),
-      width,
-    );
-  return partsFor(medium, blocks).flatMap((block): string | readonly string[] => {
+function linesOf(blocks: Blocks, layout: Layout, indent = ''): readonly string[] {
+  const { medium, directory, width, maxLength } = layout;
+  const line = (text: Text): string =>
+    safeLine(joinText(text, directory, (each) => shortened(each, maxLength)));
+  const wrapped = (text: Text, marker = ''): string => wrappedText(indent + marker + line(text), width);
+  return blocksFor(medium, blocks).flatMap((block): string | readonly string[] => {
     switch (block.kind) {
       case 'paragraph':
         return wrapped(block.text);
       case 'list':
-        return block.items.map((item) => wrapped(item, '- '));
+        return block.rows.map((item) => wrapped(item, '- '));
       case 'facts':
-        return wrapped(block.facts.map(([name, value]) => `${name}: ${value}`).join('; '));
+        return Object.entries(block.facts).map(([name, value]) => wrapped(`${name}: ${value}`));
       case 'statuses':
-        return statusLines(block.rows, medium).map(([mark, text]) => wrapped(text, `${mark} `));
-      case 'table':
-        return textTable(
-          block.rows.map((row) => row.map((cell) => safeLine(joinText(cell, directory)))),
-          30,
-        ).map((line) => wrappedText(indent + line, width - 4).replaceAll('\n', '\n    '));
+        return statusLines(block.rows, layout).map((text) => wrapped(text));
+      case 'table': {
+        const cells = block.rows.map((row) => row.map(line));
+        return textTable(cells, 30).map((row) =>
+          wrappedText(indent + row, width - 4).replaceAll('\n', '\n    '),
+        );
+      }
       case 'command':
         return `${indent}${block.label}: ${singleLine((medium === 'ci' && block.portable) || block.text)}`;
       case 'report':
         return `${indent}Report: ${singleLine(`${directory}/${block.run}`)}/report.html`;
       case 'log':
-        return [`Log of ${block.node}:`, ...block.lines.map((line) => `> ${line}`)].map(
-          (line) => indent + safeLine(line),
-        );
+        return [wrapped(`Log of ${block.node}:`), ...block.lines.map((text) => `${indent}> ${line(text)}`)];
       case 'details':
-        return blockLines(block.blocks, layout);
+        return linesOf(block.blocks, layout, indent);
       case 'entry':
         return [
           wrapped(block.title, `${marks[block.look.tone]} `),
-          ...blockLines(block.blocks, { ...layout, indent: `${indent}  ` }),
+          ...linesOf(block.blocks, layout, `${indent}  `),
         ];
       case 'picture':
         return [];
@@ -124,21 +101,14 @@ function blockLines(blocks: readonly Block[], layout: Layout): readonly string[]
 }
 
 /** The items that are met share a line. Those that were not checked are never cut off. */
-function statusLines(
-  rows: readonly StatusRow[],
-  medium: Layout['medium'],
-): readonly (readonly [string, string])[] {
-  const { maxFailed, maxMet } = limits[medium];
+function statusLines(rows: readonly StatusRow[], { maxFailed, maxMet }: Layout): readonly string[] {
   const { failed, met, others } = byUrgency(rows);
-  const lineOf = ({ name, look, detail }: StatusRow) =>
-    [marks[look.tone], `${name}: ${look.word} (${shortened(detail, 200)})`] as const;
-  const names = [...met.slice(0, maxMet).map(({ name }) => name), ...(met.length > maxMet ? ['…'] : [])];
+  const lineOf = ({ name, status, detail, brief = `(${detail})` }: StatusRow): string =>
+    `${marks[statusLooks[status].tone]} ${name}: ${status} ${brief}`;
   return [
     ...failed.slice(0, maxFailed).map(lineOf),
-    ...(failed.length > maxFailed
-      ? [[' ', `${failed.length - maxFailed} more in the report.`] as const]
-      : []),
-    ...(met.length === 0 ? [] : [[marks.good, `${met.length} met: ${names.join('; ')}`] as const]),
+    ...(failed.length > maxFailed ? [`${failed.length - maxFailed} more in the report.`] : []),
+    ...(met.length === 0 ? [] : [`${marks.good} ${met.length} met: ${metText(met, maxMet)}`]),
     ...others.map(lineOf),
   ];
 }

@@ -1,16 +1,9 @@
-// The checklist of a run or a campaign, with the items that are not met first.
+// The checklist of a run, with the items that are not met first.
 
-import type { Checklist, ChecklistItem, Goal } from '../../checkers/checklist.ts';
+import type { Checklist, ChecklistItem } from '../../checkers/checklist.ts';
 import { shortened } from '../text/safe-text.ts';
 import type { Html } from './escape.ts';
-import { type Look, validityLooks } from './icons.ts';
-import { type StatusRow, statusTable } from './status-list.ts';
-
-const looks: Readonly<Record<ChecklistItem['status'], Look>> = {
-  violated: { ...validityLooks.invalid, word: 'violated' },
-  'not-shown': { ...validityLooks.unknown, word: 'not shown' },
-  met: { ...validityLooks.valid, word: 'met' },
-};
+import { statusRow, statusTable, worstFirst } from './status-list.ts';
 
 const labels: Readonly<Record<ChecklistItem['kind'], string>> = {
   check: 'Check:',
@@ -28,15 +21,6 @@ const labels: Readonly<Record<ChecklistItem['kind'], string>> = {
 
 /** Undefined for a result of an earlier version, which has no checklist. */
 export function checklistTable(items: Checklist | undefined): Html | undefined {
-  const titleOf = ({ kind, name }: Goal): string => `${labels[kind]} ${shortened(name, 80)}`;
-  return (
-    items && statusTable('Checklist', ['Item', 'Status', 'What was seen'], checklistRows(items, titleOf))
-  );
-}
-
-export function checklistRows(items: Checklist, titleOf: (goal: Goal) => string): readonly StatusRow[] {
-  const rank = ({ status }: ChecklistItem): number => Object.keys(looks).indexOf(status);
-  return items
-    .toSorted((a, b) => rank(a) - rank(b))
-    .map((item) => ({ name: titleOf(item), look: looks[item.status], detail: item.detail }));
+  const rows = items?.map((item) => statusRow(item, `${labels[item.kind]} ${shortened(item.name, 80)}`));
+  return rows && statusTable('Checklist', ['Item', 'Status', 'What was seen'], worstFirst(rows));
 }

@@ -1,46 +1,67 @@
 // Lists of things that were met or not, such as the guarantees of a gate.
 
+import type { ChecklistItem } from '../../checkers/checklist.ts';
 import { asSentence } from '../model/describe-violation.ts';
 import { countText, shortened } from '../text/safe-text.ts';
 import { type Html, html, prose } from './escape.ts';
 import { folded } from './folded.ts';
-import { badge, type Look, validityLooks } from './icons.ts';
+import { badge } from './icons.ts';
 import { table } from './table.ts';
+
+/** From worst to best. `accepted`: violated, as `expectedViolations` allows. */
+export const statusLooks = {
+  violated: { mark: 'cross', tone: 'bad' },
+  'not met': { mark: 'cross', tone: 'bad' },
+  'not shown': { mark: 'question', tone: 'info' },
+  'not checked': { mark: 'dash', tone: 'plain' },
+  accepted: { mark: 'warning', tone: 'plain' },
+  met: { mark: 'tick', tone: 'good' },
+} as const;
 
 export interface StatusRow {
   readonly name: string;
-  /** A good tone means that the item is met, and a plain one that it does not count against the verdict. */
-  readonly look: Look;
+  readonly status: keyof typeof statusLooks;
   readonly detail: string;
+  /** Replaces the detail in plain text, if that describes it elsewhere. */
+  readonly brief?: string;
 }
 
-const maxNamed = 6;
+export function statusRow({ status, detail }: ChecklistItem, name: string): StatusRow {
+  return { name, detail, status: status === 'not-shown' ? 'not shown' : status };
+}
+
+export function worstFirst<Row extends StatusRow>(rows: readonly Row[]): readonly Row[] {
+  return Object.keys(statusLooks).flatMap((status) => rows.filter((row) => row.status === status));
+}
 
 /** In the order in which every format shows them. Unless something failed, what held comes first. */
-export function byUrgency(
-  rows: readonly StatusRow[],
-): Record<'failed' | 'met' | 'others', readonly StatusRow[]> {
-  const toned = (tone: Look['tone']): readonly StatusRow[] => rows.filter(({ look }) => look.tone === tone);
-  return { failed: [...toned('bad'), ...toned('info')], met: toned('good'), others: toned('plain') };
+export function byUrgency(rows: readonly StatusRow[]) {
+  const toned = (...tones: readonly string[]): readonly StatusRow[] =>
+    worstFirst(rows).filter(({ status }) => tones.includes(statusLooks[status].tone));
+  return { failed: toned('bad', 'info'), met: toned('good'), others: toned('plain') };
+}
+
+export function metText(met: readonly StatusRow[], maxNamed: number): string {
+  const names = met.slice(0, maxNamed).map(({ name }) => shortened(name, 80));
+  return [...names, ...(met.length > maxNamed ? ['…'] : [])].join('; ');
 }
 
 /** If something failed, the items that are met are collapsed into one line. `subject` is the title of the first column. */
 export function statusList(subject: string, rows: readonly StatusRow[]): Html {
   const { failed, met, others } = byUrgency(rows.map((row) => ({ ...row, detail: asSentence(row.detail) })));
-  const tableOf = (caption: string, ...groups: readonly (readonly StatusRow[])[]): Html =>
-    statusTable(caption, [subject, 'Status', 'Result'], groups.flat());
-  if (failed.length === 0 || met.length === 0) return tableOf(`${subject}s`, failed, met, others);
-  const names = met.slice(0, maxNamed).map(({ name }) => shortened(name, 80));
-  const summary = html`${badge({ ...validityLooks.valid, word: `${countText(met.length)} met` })} ${prose([...names, ...(met.length > maxNamed ? ['…'] : [])].join(' · '))}`;
-  return html`${tableOf(`${subject}s`, failed, others)}
-${folded(summary, tableOf(`${subject}s: met`, met))}`;
+  const columns = [subject, 'Status', 'Result'];
+  if (failed.length === 0 || met.length === 0)
+    return statusTable(`${subject}s`, columns, [...failed, ...met, ...others]);
+  const summary = html`${badge({ ...statusLooks.met, word: `${countText(met.length)} met` })} ${prose(metText(met, 6))}`;
+  return html`${statusTable(`${subject}s`, columns, [...failed, ...others])}
+${folded(summary, statusTable(`${subject}s: met`, columns, met))}`;
 }
 
 export function statusTable(caption: string, columns: readonly string[], rows: readonly StatusRow[]): Html {
-  const cells = rows.map(({ name, look, detail }) => [
+  const cells = rows.map(({ name, status, detail }) => [
     prose(shortened(name, 400)),
-    badge(look),
+    badge({ ...statusLooks[status], word: status }),
     prose(shortened(detail, 600)),
   ]);
-  return html`<div class="statuses">${table(caption, columns, cells, { captioned: false, stacked: true, limit: Infinity })}</div>`;
+  return html`<div class="statuses">${table(caption, columns, cells, { captioned: false, stacked: true })}</div>`;
 }

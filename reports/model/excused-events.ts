@@ -1,9 +1,7 @@
 // The words for excused events, which every report of a run, a campaign or a gate lists.
 
-import { outageWords } from '../../checkers/coverage/outages.ts';
 import { type ExcusedEvent, mostTellingFirst } from '../../checkers/excused-event.ts';
 import { plural } from '../../checkers/plural.ts';
-import { tolerated } from '../../harness/run/verdict/excuses.ts';
 import { safeLine, shortened } from '../text/safe-text.ts';
 
 export interface ListedEvent extends ExcusedEvent {
@@ -45,9 +43,4 @@ export function fewEvents(events: readonly ListedEvent[]): {
     shown: listed.slice(0, maxShown),
     rest: more > 0 ? [`${plural(more, 'more excused event')} in the report.`] : [],
   };
-}
-
-/** Whether the system served nothing while a fault was active. */
-export function isOutage({ excuse, signature }: ExcusedEvent): boolean {
-  return excuse === tolerated.id && signature.startsWith(outageWords);
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { plural } from '../../checkers/plural.ts';
-import { countText, safeLine, safeText, shortened, singleLine } from './safe-text.ts';
+import { countText, safeLine, safeText, shortened, singleLine, withoutLogCommands } from './safe-text.ts';
 
 describe('safe text', () => {
   it('shows control characters and direction marks as codes, and replaces lone surrogates', () => {
@@ -34,4 +34,11 @@ describe('safe text', () => {
 
 it('a command or path stays on one line and keeps its blanks', () => {
   expect(singleLine('a  b\n::error::c\u001b[31m')).toBe('a  b\u240a::error::c\u241b[31m');
+});
+
+it("breaks up GitHub's older commands, and keeps the value of JSON", () => {
+  expect(singleLine('a ##[error]b')).toBe('a ##\\u005berror]b');
+  const json = withoutLogCommands(JSON.stringify(['###[a', '\\##[b']));
+  expect(json).not.toContain('##[');
+  expect(JSON.parse(json)).toEqual(['###[a', '\\##[b']);
 });

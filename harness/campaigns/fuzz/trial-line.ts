@@ -4,9 +4,9 @@ import * as v from 'valibot';
 import { defined } from '../../core/defined.ts';
 import type { TestRun } from '../../run/finished-run.ts';
 import { reasonOf } from '../../run/verdict/verdict-sentence.ts';
-import { violationShape } from '../runner/attempt.ts';
-import { checklistShape, excusedShape, goalsShape } from '../runner/checklist-shape.ts';
-import { failedNodeLog, nodeLogShape } from '../runner/failed-node-log.ts';
+import { outcomeShape, violationShape } from '../runner/attempt.ts';
+import { goalsShape } from '../runner/checklist-shape.ts';
+import { failedNodeLog } from '../runner/failed-node-log.ts';
 import { findingShape } from './corpus.ts';
 
 const optional = v.exactOptional;
@@ -56,16 +56,11 @@ export const trialLineShape = v.object({
   finding: optional(findingShape),
   /** One for each signature. */
   violations: optional(v.pipe(v.array(trialViolationShape), v.readonly())),
-  /** Its run's checklist. Absent if it left no run, and in lines of earlier versions. */
-  checklist: optional(checklistShape),
-  /** What went wrong without being a violation. */
-  excused: optional(excusedShape),
+  ...v.pick(outcomeShape, ['checklist', 'excused', 'log', 'image']).entries,
   /** Why the trial has no verdict. */
   note: optional(v.string()),
   /** Equal, but for its numbers, in trials that have no verdict for the same reason. Defaults to `note`. */
   cause: optional(v.string()),
-  /** Of the node that made it a harness failure. */
-  log: optional(nodeLogShape),
   /** The path of its copy in the corpus. */
   kept: optional(v.string()),
   /** Its run directory, relative to the campaign's. Only the examples of a campaign remain there. */
@@ -80,8 +75,6 @@ export const trialLineShape = v.object({
   /** When it ended, counted from the start of the campaign. */
   atMs: optional(v.number()),
   workload: optional(v.string()),
-  /** The name and ID of the container image that its nodes ran. */
-  image: optional(v.string()),
   faults: optional(v.pipe(v.array(v.string()), v.readonly())),
   /** The drawn faults that never took effect, for example because the trial ended early. */
   unusedFaults: optional(v.pipe(v.array(v.string()), v.readonly())),

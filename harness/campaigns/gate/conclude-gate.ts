@@ -31,11 +31,9 @@ export interface GateVerdict {
   readonly systems: readonly string[];
   /** Absent if the gate has no fuzz campaign, or if it did not run. */
   readonly campaign?: Campaign;
-  readonly isRepetition: boolean;
   /** Policy requirements that the gate did not cover. */
   readonly missing: readonly string[];
   readonly omissions: readonly Omission[];
-  readonly blockedBy?: string;
   /** One line for each saved finding. */
   readonly findings: readonly string[];
   /** Observations that do not change the verdict, such as an unexpected pass. */
@@ -93,10 +91,8 @@ export function concludeGate(gate: Gate, today: string): GateVerdict {
     tests,
     systems,
     ...(campaign && { campaign }),
-    isRepetition: gate.isRepetition === true,
     missing,
     omissions,
-    ...defined({ blockedBy }),
     findings: findingLines(tests, today),
     notes: [...(gate.notes ?? []), ...testWarnings(gate.cells), ...unexpectedPasses(tests, gate, today)],
   };

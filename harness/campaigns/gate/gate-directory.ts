@@ -6,13 +6,11 @@ import { join } from 'node:path';
 import * as v from 'valibot';
 import { UsageError } from '../../core/errors.ts';
 import { jsonOf, shaped } from '../../plan/config/json-text.ts';
-import { conclusions } from '../../run/exit-codes.ts';
 import { locatedJson } from '../../run/run-directory/result-location.ts';
 import { replaceJson } from '../../run/run-directory/series-directory.ts';
 import { campaignShape } from '../fuzz/campaign.ts';
 import { campaignKind } from '../fuzz/campaign-directory.ts';
-import { checklistShape, excusedShape } from '../runner/checklist-shape.ts';
-import { nodeLogShape } from '../runner/failed-node-log.ts';
+import { attemptShape } from '../runner/attempt.ts';
 import { omissionShape } from '../runner/omission.ts';
 import { type Gate, gateFormat } from './gate.ts';
 
@@ -47,21 +45,7 @@ const gateSchema = v.looseObject({
   ),
   results: v.record(
     v.string(),
-    v.looseObject({
-      attempts: v.array(
-        v.looseObject({
-          conclusion: v.picklist(conclusions),
-          sentence: v.string(),
-          reason: v.exactOptional(v.string()),
-          ms: v.number(),
-          checklist: v.exactOptional(checklistShape),
-          excused: v.exactOptional(excusedShape),
-          log: v.exactOptional(nodeLogShape),
-          folder: v.exactOptional(v.string()),
-          violations: v.array(v.looseObject({ sentence: v.string() })),
-        }),
-      ),
-    }),
+    v.looseObject({ attempts: v.array(v.omit(attemptShape, ['availability', 'recoveryMs'])) }),
   ),
 });
 

@@ -9,7 +9,7 @@ import { guaranteesOf } from './reports/guarantees.ts';
 const valid = attempt('valid');
 const notChecked = (gate: Gate): readonly string[] =>
   guaranteesOf(concludeGate(gate, '2026-01-02'))
-    .filter(({ look }) => look.word === 'not checked')
+    .filter(({ status }) => status === 'not checked')
     .map(({ name, detail }) => `${name}: ${detail}`);
 
 it('lists the tests that the budget skipped', () => {

@@ -1,66 +1,73 @@
-// What a campaign keeps of a run: its verdict and figures, from results.json.
+// The outcome of a run, and the names of its violations.
 
 import * as v from 'valibot';
 import type { NamedViolation, Validity } from '../../../checkers/checker.ts';
-import { type Checklist } from '../../../checkers/checklist.ts';
 import type { WatchEvidence } from '../../../checkers/counterexample.ts';
-import type { ExcusedEvent } from '../../../checkers/excused-event.ts';
 import { defined } from '../../core/defined.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { stableLine } from '../../core/process/crash-site.ts';
-import type { Conclusion, TestRun, Verdict, VerdictSentence } from '../../run/finished-run.ts';
+import { conclusions } from '../../run/exit-codes.ts';
+import type { TestRun } from '../../run/finished-run.ts';
 import { namesWrongResult, signatureIn } from '../../run/verdict/signatures.ts';
 import { verdictSentence } from '../../run/verdict/verdict-sentence.ts';
 import { withFormerLossSignatures } from '../released/lost-transactions.ts';
-import { type FailedNodeLog, failedNodeLog } from './failed-node-log.ts';
+import { checklistShape, excusedShape } from './checklist-shape.ts';
+import { failedNodeLog, nodeLogShape } from './failed-node-log.ts';
 
-/** The outcome of a run. Gates, campaigns, scorecards and `why` store the parts of it that they need. */
-export interface RunOutcome extends VerdictSentence {
-  readonly conclusion: Conclusion;
-  readonly violations: readonly Violation[];
-  /** Absent if the run did not begin, and in gates of earlier versions. */
-  readonly checklist?: Checklist;
-  readonly excused?: readonly ExcusedEvent[];
-  /** What to change for a definite verdict. */
-  readonly advice?: string;
-  /** Of the node that made it a harness failure. */
-  readonly log?: FailedNodeLog;
-  /** Name and ID of the Docker image that the nodes ran, and of the one on which it was built. */
-  readonly image?: string;
-}
-
-/** One run of a test in a worker. A gate makes another attempt after a harness failure. */
-export interface Attempt extends RunOutcome {
-  readonly ms: number;
-  /** Relative to the campaign's directory; absent if the run did not begin. */
-  readonly folder?: string;
-  /** The message of a test that ended with an error in the adapter or in its arguments. */
-  readonly usageError?: string;
-  /** The share of operations that were answered, from 0 to 1. */
-  readonly availability?: number;
-  /** The longest time from a heal until the system answered as before the fault. */
-  readonly recoveryMs?: number;
-}
+const optional = v.exactOptional;
 
 export const violationShape = v.object({
-  key: v.exactOptional(v.string()),
+  key: optional(v.string()),
   /** Its kind, as in `results.json`, such as `stale-read`; for transactions, the anomaly's name; otherwise the check's name. */
-  shape: v.exactOptional(v.string()),
+  shape: optional(v.string()),
   /** Present if it says more than `shape`; see {@link signatureOf}. */
-  signature: v.exactOptional(v.string()),
+  signature: optional(v.string()),
   /** Its other signatures in earlier releases. */
-  formerSignatures: v.exactOptional(v.pipe(v.array(v.string()), v.readonly())),
+  formerSignatures: optional(v.pipe(v.array(v.string()), v.readonly())),
   /** The first of `formerSignatures`. It may be present without them. */
-  formerSignature: v.exactOptional(v.string()),
+  formerSignature: optional(v.string()),
   /** For a watch: what it missed, or should not have delivered. */
-  event: v.exactOptional(
-    v.object({ type: v.picklist(['put', 'delete', 'progress']), revision: v.exactOptional(v.string()) }),
+  event: optional(
+    v.object({ type: v.picklist(['put', 'delete', 'progress']), revision: optional(v.string()) }),
   ),
   sentence: v.string(),
 });
 
-export type Violation = Readonly<v.InferOutput<typeof violationShape>>;
+/** The outcome of a run. Gates, campaigns, scorecards and `why` keep the parts of it that they need. */
+export const outcomeShape = v.object({
+  conclusion: v.picklist(conclusions),
+  sentence: v.string(),
+  reason: v.optional(v.string()),
+  violations: v.pipe(v.array(violationShape), v.readonly()),
+  /** Absent if the run did not begin, and in the results of earlier versions. */
+  checklist: optional(checklistShape),
+  /** What went wrong without being a violation. */
+  excused: optional(excusedShape),
+  /** What to change for a definite verdict. */
+  advice: optional(v.string()),
+  /** Of the node that made it a harness failure. */
+  log: optional(nodeLogShape),
+  /** Name and ID of the Docker image that the nodes ran, and of the one on which it was built. */
+  image: optional(v.string()),
+});
 
+/** One run of a test in a worker. A gate makes another attempt after a harness failure. */
+export const attemptShape = v.object({
+  ...outcomeShape.entries,
+  ms: v.number(),
+  /** Relative to the campaign's directory; absent if the run did not begin. */
+  folder: optional(v.string()),
+  /** The message of a test that ended with an error in the adapter or in its arguments. */
+  usageError: optional(v.string()),
+  /** The share of operations that were answered, from 0 to 1. */
+  availability: optional(v.number()),
+  /** The longest time from a heal until the system answered as before the fault. */
+  recoveryMs: optional(v.number()),
+});
+
+export type RunOutcome = Readonly<v.InferOutput<typeof outcomeShape>>;
+export type Attempt = Readonly<v.InferOutput<typeof attemptShape>>;
+export type Violation = Readonly<v.InferOutput<typeof violationShape>>;
 export type ViolationName = Pick<Violation, 'shape' | 'signature' | 'formerSignature' | 'formerSignatures'>;
 
 interface CheckedPart {
@@ -77,38 +84,19 @@ interface CheckedPart {
   readonly parts?: Readonly<Record<string, CheckedPart>>;
 }
 
-type ConcludedRun = Pick<TestRun, 'problems' | 'versions'> & {
-  readonly verdict: Omit<Verdict, 'partial'>;
-  readonly result: CheckedPart;
-};
-
-export function outcomeOf({ verdict, result, problems, versions }: ConcludedRun): RunOutcome {
-  const { conclusion, sentence, reason, checklist, excused, advice } = verdict;
-  const log = conclusion === 'harness-failure' ? failedNodeLog(problems) : undefined;
-  const more = defined({
-    reason,
-    checklist,
-    excused,
-    advice: advice?.[0],
-    log,
-    image: testedImage(versions),
-  });
-  return { conclusion, sentence, violations: violationsOf(result), ...more };
+export function outcomeOf(run: Pick<TestRun, 'verdict' | 'result' | 'problems' | 'versions'>): RunOutcome {
+  const { conclusion, sentence, reason, checklist, excused, advice: [advice] = [] } = run.verdict;
+  const log = conclusion === 'harness-failure' ? failedNodeLog(run.problems) : undefined;
+  const more = defined({ reason, checklist, excused, advice, log, image: testedImage(run.versions) });
+  return { conclusion, sentence, violations: violationsOf(run.result), ...more };
 }
 
 /** `folder` is the run directory, relative to the campaign's directory. */
 export function attemptOf(resultsJson: string, folder: string, ms: number): Attempt {
-  const { verdict: conclusion, problems = [], availability, ...results } = JSON.parse(resultsJson);
-  const figures = defined({
-    availability: availability?.answered,
-    recoveryMs: availability?.longestRecoveryMs,
-  });
-  return {
-    ...outcomeOf({ ...results, problems, verdict: { ...results, conclusion } }),
-    ms,
-    folder,
-    ...figures,
-  };
+  const { verdict: conclusion, problems = [], ...results } = JSON.parse(resultsJson);
+  const { answered: availability, longestRecoveryMs: recoveryMs } = results.availability ?? {};
+  const outcome = outcomeOf({ ...results, problems, verdict: { ...results, conclusion } });
+  return { ...outcome, ms, folder, ...defined({ availability, recoveryMs }) };
 }
 
 /** The name and ID of the image that a run's nodes ran, and of the one on which it was built. */

@@ -3,6 +3,7 @@
 import * as v from 'valibot';
 import { goalKinds, itemStatuses, obstacles } from '../../../checkers/checklist.ts';
 import { exceptionKinds } from '../../../checkers/excused-event.ts';
+import { frameSchema } from '../../run/observers/explanation.ts';
 
 const goal = { kind: v.picklist(goalKinds), name: v.string() };
 const item = {
@@ -15,17 +16,11 @@ const item = {
 export const goalsShape = v.pipe(v.array(v.object(goal)), v.readonly());
 export const checklistShape = v.pipe(v.array(v.object(item)), v.readonly());
 
-const frameShape = v.object({
-  function: v.string(),
-  file: v.exactOptional(v.string()),
-  line: v.exactOptional(v.number()),
-});
-
 const exceptionShape = v.object({
   node: v.string(),
   message: v.string(),
   kind: v.picklist(exceptionKinds),
-  frames: v.pipe(v.array(frameShape), v.readonly()),
+  frames: v.pipe(v.array(v.pick(frameSchema, ['function', 'file', 'line'])), v.readonly()),
 });
 
 export const excusedMembers = {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { staleCounterexample, staleRun } from '../../../reports/testdata/synthetic-run.ts';
 import type { TestRun } from '../../run/finished-run.ts';
-import { followedViolation, violationsIn } from './run-violation.ts';
+import { followedViolation, type RunViolation, violationsIn } from './run-violation.ts';
 
 const stale = staleRun();
 const crashes = {
@@ -30,4 +30,13 @@ it('does not take another violation for the wanted one', () => {
   expect(
     followedViolation(violationsIn(run), { shape: 'crashes', signature: 'crash: SIGABRT' }),
   ).toBeUndefined();
+});
+
+it('prefers the same operations to an earlier violation, and takes others only if it may', () => {
+  const [wanted] = violationsIn(run) as [RunViolation];
+  const earlier = { ...wanted, atMs: 0, counterexample: { ...counterexample, key: 'another' } };
+  expect(followedViolation([earlier, wanted], wanted, () => true)).toBe(wanted);
+  expect(followedViolation([earlier], wanted)).toBeUndefined();
+  expect(followedViolation([earlier], wanted, () => true)).toBe(earlier);
+  expect(followedViolation([{ ...earlier, shape: 'reads-disagree' }], wanted, () => true)).toBeUndefined();
 });

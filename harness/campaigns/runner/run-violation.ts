@@ -66,23 +66,22 @@ export function isSameKind(wanted: Partial<RunViolation>, found: Partial<RunViol
   return signatureOf(found) === signatureOf(wanted) || (mayBeLost && signatureOf(found) === 'lost-write');
 }
 
-/**
- * The wanted violation among those of a rerun: one of its kind on its key. Removing a fault changes which keys are in use, so with `others`
- * it may be on another key, unless it is merely one of the other violations that the original run had.
- */
+/** Equal for the same violation in a rerun, whose times and operation numbers may differ. */
+export function storyOf({ counterexample }: Partial<RunViolation>): string {
+  const operations = counterexample?.operations.map(({ call, result, node }) => [call, result, node]);
+  return JSON.stringify([counterexample?.key, operations]);
+}
+
+/** The wanted violation among those of a rerun, or else the first of its kind that `mayReplace` it. */
 export function followedViolation(
   found: readonly RunViolation[],
   wanted: Partial<RunViolation>,
-  others?: readonly RunViolation[],
+  mayReplace: (violation: RunViolation) => boolean = () => false,
 ): RunViolation | undefined {
   const alike = found
     .filter((each) => isSameKind(wanted, each))
     .sort((a, b) => (a.atMs ?? 0) - (b.atMs ?? 0));
-  return (
-    alike.find(({ sentence }) => sentence === wanted.sentence) ??
-    alike.find(({ key }) => key === wanted.key) ??
-    alike.find((each) => others?.every(({ sentence }) => sentence !== each.sentence))
-  );
+  return alike.find((each) => storyOf(each) === storyOf(wanted)) ?? alike.find(mayReplace);
 }
 
 /** Includes the later operations that distinguish a lost write from a stale read. */

@@ -1,6 +1,7 @@
 // Finds fewer and shorter faults that still reproduce the violation. Starts with the fault that overlaps it most, and adds
 // more as needed.
 
+import { plural } from '../../../checkers/plural.ts';
 import {
   type FaultRecording,
   recordedInjections,
@@ -49,7 +50,9 @@ export async function neededFaults(
   const tried = new Map<string, Promise<boolean>>();
   const fails = (some: readonly Injection[]): Promise<boolean> => {
     const name = some.map((injection) => all.indexOf(injection)).join();
-    const result = tried.get(name) ?? shows(withInjections(recording, some), countText(some.length));
+    const result =
+      tried.get(name) ??
+      shows(withInjections(recording, some), some.length === 0 ? 'no fault' : plural(some.length, 'fault'));
     tried.set(name, result);
     return result;
   };
@@ -66,10 +69,6 @@ function overlapMs([first, ...heals]: Injection, { fromMs, toMs }: Span): number
 }
 
 type Injection = ReturnType<typeof recordedInjections>[number];
-
-function countText(faults: number): string {
-  return faults === 0 ? 'no fault' : `${faults} fault${faults === 1 ? '' : 's'}`;
-}
 
 async function shorterFaults(recording: FaultRecording, shows: Shows): Promise<FaultRecording> {
   let best = recording;

@@ -9,7 +9,7 @@ export const explanationFile = 'explanation.json';
 /** In the directory of the original run. */
 export const minimizedFile = 'minimized.json';
 
-const frameSchema = v.object({
+export const frameSchema = v.object({
   function: v.string(),
   file: v.exactOptional(v.string()),
   line: v.exactOptional(v.number()),

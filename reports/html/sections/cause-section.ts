@@ -22,6 +22,7 @@ import { type MergedStep, mergedSteps } from '../../model/merged-steps.ts';
 import { shortened } from '../../text/safe-text.ts';
 import { code, commandBlock, type Html, html, prose } from '../escape.ts';
 import { folded } from '../folded.ts';
+import { reportAddress } from '../page.ts';
 import { sequenceDiagram } from '../pictures/sequence-diagram.ts';
 import type { RunView } from '../run-view.ts';
 import { guarded } from '../section.ts';
@@ -48,7 +49,7 @@ export function causeLogs({ run }: RunView): Html | undefined {
 }
 
 function minimizedLink({ path, explanation }: Minimized, shown: Explanation): Html {
-  const link = html`<a href="${path.split('/').map(encodeURIComponent).join('/')}/report.html">Open the minimized run</a> <span class="quiet">in ${code(explanation.directory)}</span>`;
+  const link = html`<a href="${reportAddress(path)}">Open the minimized run</a> <span class="quiet">in ${code(explanation.directory)}</span>`;
   return explanation === shown
     ? html`<p><code>faultline why</code> found this in a smaller run, whose operation numbers and times are used in this section. ${link}</p>`
     : html`<p><code>faultline why</code> has minimized this run again. ${link}</p>`;

@@ -2,7 +2,7 @@
 
 import { plural } from '../../../../checkers/plural.ts';
 import { eventFaultNames } from '../../../../cluster/built-in/simulator/faults/registry.ts';
-import { type Block, inFiles, listOf, onPage } from '../../../../reports/document/document.ts';
+import { type Blocks, inFiles, onPage } from '../../../../reports/document/document.ts';
 import { countText, shortened } from '../../../../reports/text/safe-text.ts';
 import type { Campaign, CampaignFinding, ExampleTrial } from '../campaign.ts';
 import { coverageSentence, isOwnCoverage } from './coverage-facts.ts';
@@ -27,35 +27,29 @@ export function namedFaults(names: readonly string[], plan: { readonly system: s
 }
 
 /** Those that a trial with a verdict exercised, or else the others. */
-export function exercisedNames(
-  { exercised }: Campaign,
-  dimension: string,
-  isExercised = true,
-): readonly string[] {
-  return Object.entries(exercised[dimension] ?? {}).flatMap(([name, trials]) =>
-    trials > 0 === isExercised ? name : [],
-  );
+export function exercisedNames(campaign: Campaign, dimension: string, isExercised = true): readonly string[] {
+  const counts = Object.entries(campaign.exercised[dimension] ?? {});
+  return counts.filter(([, trials]) => (isExercised ? trials > 0 : trials === 0)).map(([name]) => name);
 }
 
 /** What was exercised. */
-export function scopeBlocks(campaign: Campaign): readonly Block[] {
+export function scopeBlocks(campaign: Campaign): Blocks {
   const { exercised, functions = [] } = campaign;
-  const coverage = (isOwn: boolean): readonly string[] =>
-    functions
-      .filter((each) => isOwnCoverage(each) === isOwn)
-      .map((each) => `functions: ${coverageSentence(each)}`);
+  const lines = (executables: typeof functions): readonly string[] => [
+    ...Object.keys(exercised).map((name) => dimensionText(campaign, name)),
+    ...executables.map((each) => `functions: ${coverageSentence(each)}`),
+  ];
   const rows = Object.entries(exercised).flatMap(([dimension, counts]) =>
     Object.entries(counts)
       .sort(([, a], [, b]) => b - a)
       .map(([name, trials]) => [dimension, shortened(name, 200), trials === 0 ? 'never' : countText(trials)]),
   );
   const columns = ['Dimension', 'Name', { title: 'Trials with a verdict', numeric: true }] as const;
-  const table: Block = { kind: 'table', caption: 'What was exercised', columns, rows };
+  const blocks = [{ kind: 'table', caption: 'What was exercised', columns, rows }] as const;
   return [
-    ...listOf([subjectText(campaign)], inFiles),
-    ...listOf([...Object.keys(exercised).map((name) => dimensionText(campaign, name)), ...coverage(true)]),
-    ...listOf(coverage(false), inFiles),
-    { kind: 'details', summary: 'How many trials exercised each', blocks: [table], ...onPage },
+    { kind: 'list', rows: lines(functions.filter(isOwnCoverage)), only: ['terminal'] },
+    { kind: 'list', rows: [subjectText(campaign), ...lines(functions)], ...inFiles },
+    { kind: 'details', summary: 'How many trials exercised each', blocks, ...onPage },
   ];
 }
 
@@ -70,13 +64,8 @@ function dimensionText(campaign: Campaign, dimension: string): string {
   return `${dimension}: ${all.length - never.length} of ${all.length} exercised${missing}`;
 }
 
-export function notesOf({
-  notes,
-  trials,
-  startupCrashes,
-  steeredTrials,
-  verdict,
-}: Campaign): readonly string[] {
+export function notesOf(campaign: Campaign): readonly string[] {
+  const { notes, trials, startupCrashes, steeredTrials, verdict } = campaign;
   const { conclusion, checklist = [] } = verdict;
   const open = checklist.filter(({ kind, status }) => kind === 'fault' && status === 'not-shown');
   const openAdvice = `to get a verdict on ${open.map(({ name }) => name).join(', ')}, run more trials, or raise --trial-cpu if that limit stopped them`;

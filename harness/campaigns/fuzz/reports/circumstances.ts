@@ -1,36 +1,30 @@
 // Under which faults and settings a finding appeared. Two bugs can have one signature, and only these tell them apart.
 
 import { plural } from '../../../../checkers/plural.ts';
+import type { Text } from '../../../../reports/document/document.ts';
 import { groupBy } from '../../../core/group-by.ts';
-import type { Campaign, CampaignFinding, ExampleTrial } from '../campaign.ts';
+import type { Campaign, CampaignFinding } from '../campaign.ts';
 import { namedFaults } from './campaign-facts.ts';
 
-export interface Circumstance {
-  /** Such as `with sync=lazy (3 trials), as in seed 4 (power)`. */
-  readonly text: string;
-  readonly example?: ExampleTrial;
-}
-
-/** The faults, and then one entry for each trial that is the first with some value of a setting. */
+/** The faults, and then one item for each trial that is the first with some value of a setting. `prefix` leads to the campaign's directory. */
 export function circumstancesOf(
-  { faults = {}, settings = [] }: CampaignFinding,
+  finding: CampaignFinding,
   { plan }: Campaign,
-): readonly Circumstance[] {
-  const counted = (name: string, trials: number): string => `${name} (${plural(trials, 'trial')})`;
+  prefix: string,
+): readonly Text[] {
+  const { faults = {}, settings = [] } = finding;
+  const counted = (name: string, trials = 0): string =>
+    trials === 0 ? name : `${name} (${plural(trials, 'trial')})`;
   const names = Object.keys(faults).sort((a, b) => (faults[b] ?? 0) - (faults[a] ?? 0));
-  const faultTexts = namedFaults(names, plan).map((name) =>
-    faults[name] ? counted(name, faults[name]) : name,
-  );
+  const faultTexts = namedFaults(names, plan).map((name) => counted(name, faults[name]));
   const byTrial = [...groupBy(settings, ({ example }) => example.run ?? String(example.seed)).values()];
   return [
-    ...(faultTexts.length === 0 ? [] : [{ text: `under ${faultTexts.join(', ')}` }]),
+    ...(faultTexts.length === 0 ? [] : [`under ${faultTexts.join(', ')}`]),
     ...byTrial.flatMap((group) =>
-      group.slice(0, 1).map(({ example }) => {
+      group.slice(0, 1).map(({ example: { seed, faults, run } }) => {
         const values = group.map(({ setting, trials }) => counted(setting, trials)).join(', ');
-        return {
-          text: `with ${values}, as in seed ${example.seed} (${example.faults.join(' + ') || 'no faults'})`,
-          example,
-        };
+        const text = `with ${values}, as in seed ${seed} (${faults.join(' + ') || 'no faults'})`;
+        return run === undefined ? text : [`${text}; see `, { run: prefix + run }];
       }),
     ),
   ];

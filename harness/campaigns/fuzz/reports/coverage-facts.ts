@@ -1,6 +1,6 @@
 // What a campaign's reports say about function coverage.
 
-import { type Block, paragraph, type Text } from '../../../../reports/document/document.ts';
+import { type Block, type Blocks, onPage, type Text } from '../../../../reports/document/document.ts';
 import { countText, shortened } from '../../../../reports/text/safe-text.ts';
 import type { Campaign } from '../campaign.ts';
 import type { ExecutableCoverage, FunctionGroup } from '../coverage/function-coverage.ts';
@@ -55,26 +55,24 @@ export function isOwnCoverage({ name, source }: ExecutableCoverage): boolean {
 }
 
 /** By package or file, the store's functions that no trial entered. */
-export function coverageDetails({ functions = [] }: Campaign): readonly Block[] {
-  const caveat =
+export function coverageDetails({ functions = [] }: Campaign): Blocks {
+  const text =
     'No verdict covers code that never ran. An entered function may have returned early, and one that is listed as never entered may have run inlined. Shared libraries are not measured.';
+  const isMeasured = functions.some(({ groups }) => groups.length > 0);
   return [
-    ...(functions.some(({ groups }) => groups.length > 0) ? [paragraph(caveat, { isQuiet: true })] : []),
-    ...functions.flatMap((executable) => {
-      const { own, dependencies } = splitGroups(executable);
-      const neverRan = own.filter(({ entered }) => entered.length === 0);
-      const more = Object.entries({
-        'Packages and files that never ran': neverRan,
-        Dependencies: dependencies,
-      });
-      return [
-        paragraph(coverageSentence(executable)),
-        ...own.filter(({ entered }) => entered.length > 0).map(groupDetails),
-        ...more.flatMap(([title, groups]) =>
-          groups.length === 0 ? [] : folded(title, groups, groups.map(groupDetails)),
-        ),
-      ];
-    }),
+    isMeasured && { kind: 'paragraph', text, isQuiet: true, ...onPage },
+    ...functions.flatMap(executableDetails),
+  ];
+}
+
+function executableDetails(executable: ExecutableCoverage): Blocks {
+  const { own, dependencies } = splitGroups(executable);
+  const neverRan = own.filter(({ entered }) => entered.length === 0);
+  return [
+    { kind: 'paragraph', text: coverageSentence(executable), ...onPage },
+    ...own.filter(({ entered }) => entered.length > 0).map(groupDetails),
+    neverRan.length > 0 && folded('Packages and files that never ran', neverRan, neverRan.map(groupDetails)),
+    dependencies.length > 0 && folded('Dependencies', dependencies, dependencies.map(groupDetails)),
   ];
 }
 
@@ -83,9 +81,9 @@ function groupDetails(group: FunctionGroup): Block {
   const shown = missed.slice(0, maxNames).map((each) => shortened(each, 120));
   const rest = missed.length > maxNames ? `, and ${missed.length - maxNames} more in campaign.json` : '';
   const text = missed.length === 0 ? 'All were entered.' : ['Never entered: ', shown.join(', '), rest];
-  return folded([{ code: name }], [group], [paragraph(text)]);
+  return folded([{ code: name }], [group], [{ kind: 'paragraph', text }]);
 }
 
-function folded(title: Text, groups: readonly FunctionGroup[], blocks: readonly Block[]): Block {
-  return { kind: 'details', summary: [title, `: ${enteredText(groups)} entered`].flat(), blocks };
+function folded(title: Text, groups: readonly FunctionGroup[], blocks: Blocks): Block {
+  return { kind: 'details', summary: [title, `: ${enteredText(groups)} entered`].flat(), blocks, ...onPage };
 }

@@ -2,15 +2,8 @@
 
 import { basename, dirname, join } from 'node:path';
 import { plural } from '../../../../checkers/plural.ts';
-import {
-  type Block,
-  command,
-  type DocumentCase,
-  type Entry,
-  inFiles,
-  listOf,
-  paragraph,
-} from '../../../../reports/document/document.ts';
+import { type Blocks, type DocumentCase, inFiles, type Text } from '../../../../reports/document/document.ts';
+import { statusLooks } from '../../../../reports/html/status-list.ts';
 import { defined } from '../../../core/defined.ts';
 import { traitsOf } from '../../../core/environment-traits.ts';
 import { shellWords } from '../../../core/process/shell-words.ts';
@@ -21,103 +14,80 @@ import { shownTrial } from './campaign-facts.ts';
 import { circumstancesOf, commonSettings } from './circumstances.ts';
 import { type FindingPictures, pictureOf } from './finding-pictures.ts';
 
-export const acceptLabel = 'To accept it, add to expectedViolations';
+export const acceptCommand = { kind: 'command', label: 'To accept it, add to expectedViolations' } as const;
 
 /** How long the suggested `expectedViolations` entry lasts. */
 const acceptedDays = 30;
 
-export interface CampaignPlace {
+interface Place {
+  readonly campaign: Campaign;
   /** The document's directory. */
   readonly directory: string;
   /** From there to the campaign's: empty, or a relative path that ends in a slash. */
   readonly prefix: string;
   /** Absent while the campaign runs. */
-  readonly pictures?: FindingPictures | undefined;
+  readonly pictures: FindingPictures | undefined;
 }
 
-export function findingEntries(
-  findings: readonly CampaignFinding[],
-  campaign: Campaign,
-  place: CampaignPlace,
-): readonly Block[] {
-  const entries = groupFindings(findings).map((group) => entryOf(group, campaign, place));
+export function findingEntries(findings: readonly CampaignFinding[], place: Place): Blocks {
+  const entries = groupFindings(findings).map((group) => entryOf(group, place));
   if (findings.every(({ accepted }) => accepted !== undefined)) return entries;
   // An artifact has the contents of the uploaded directory, without its path.
-  const download = [
-    "To run these commands on your machine, download the job's artifact, and move its directory ",
-    { code: basename(place.directory) },
-    " into your project's ",
-    { code: dirname(place.directory) },
-    '.',
+  const [name, parent] = [{ code: basename(place.directory) }, { code: dirname(place.directory) }];
+  const start = "To run these commands on your machine, download the job's artifact, and move its directory ";
+  return [
+    ...entries,
+    { kind: 'paragraph', text: [start, name, " into your project's ", parent, '.'], only: ['ci'] },
   ];
-  return [...entries, paragraph(download, { only: ['ci'] })];
 }
 
 /** One test case for each signature. */
-export function findingCases(campaign: Campaign, place: CampaignPlace): readonly DocumentCase[] {
-  const { plan, startedAt, findings } = campaign;
+export function findingCases(place: Place): readonly DocumentCase[] {
+  const { plan, startedAt, findings } = place.campaign;
   return findings.map((finding) => {
     const { signature, accepted, faults: applied } = finding;
     const { seed, workload = 'unknown', faults, sentence, run } = shownTrial(finding);
+    const report = run && `${place.directory}/${place.prefix}${run}/report.html`;
     return {
+      ...plan,
       test: `fuzz ${signature}`,
       workload,
-      system: plan.system,
-      environment: plan.environment,
       faults: faults.filter((name) => applied === undefined || Object.hasOwn(applied, name)),
       seed,
       startedAt,
       ms: 0,
       result: { kind: accepted === undefined ? 'failure' : 'skipped', message: sentence },
-      properties: defined({
-        signature,
-        report: run && `${place.directory}/${place.prefix}${run}/report.html`,
-      }),
-      blocks: entryOf([finding], campaign, place).blocks,
+      properties: defined({ signature, report }),
+      blocks: entryOf([finding], place).blocks,
     };
   });
 }
 
-function entryOf(group: FindingGroup, campaign: Campaign, place: CampaignPlace): Entry {
-  const [finding, ...others] = group;
+function entryOf(group: FindingGroup, place: Place) {
+  const [finding] = group;
   const isNew = finding.accepted === undefined;
-  const commands = commandsFor(finding, campaign, place);
+  const [next, ...later] = commandsFor(finding, place);
   const accepting = group.map((each) => ({
-    ...command(acceptLabel, acceptingEntry(each, campaign)),
+    ...acceptCommand,
+    text: acceptingEntry(each, place),
     ...inFiles,
   }));
-  return {
-    kind: 'entry',
-    title: [isNew ? 'Finding ' : 'Known finding ', { code: finding.signature }],
-    look: isNew
-      ? { mark: 'cross', word: 'invalid', tone: 'bad' }
-      : { mark: 'tick', word: 'known', tone: 'plain' },
-    blocks: [
-      paragraph(shownTrial(finding).sentence),
-      { kind: 'picture', draw: () => pictureOf(finding, place) },
-      ...occurrence(finding, campaign, place),
-      ...others.flatMap((other) => [
-        paragraph(['It also shows as ', { code: other.signature }, ':']),
-        ...occurrence(other, campaign, place),
-      ]),
-      ...(isNew ? commands.slice(0, 1) : []),
-      {
-        kind: 'details',
-        summary: 'More commands',
-        blocks: isNew ? [...commands.slice(1), ...accepting] : commands,
-        ...(!isNew && inFiles),
-      },
-    ],
-  };
+  const more = { kind: 'details', summary: 'More commands' } as const;
+  const blocks: Blocks = [
+    shownTrial(finding).sentence,
+    { kind: 'picture', draw: () => pictureOf(finding, place) },
+    { kind: 'list', rows: group.flatMap((each) => occurrence(each, place, each === finding)) },
+    isNew && next,
+    isNew ? { ...more, blocks: [...later, ...accepting] } : { ...more, blocks: [next, ...later], ...inFiles },
+  ];
+  const title = [isNew ? 'Finding ' : 'Known finding ', { code: finding.signature }];
+  const look = { ...statusLooks[isNew ? 'violated' : 'accepted'], word: isNew ? 'invalid' : 'known' };
+  return { kind: 'entry', title, look, blocks } as const;
 }
 
 /** How often and under what it appeared, whether it can be replayed, and whether it is accepted. */
-function occurrence(
-  finding: CampaignFinding,
-  campaign: Campaign,
-  { prefix }: CampaignPlace,
-): readonly Block[] {
-  const { trials, first, shortest, repeats, rerunSeed, accepted, expired } = finding;
+function occurrence(finding: CampaignFinding, { campaign, prefix }: Place, isMain: boolean): readonly Text[] {
+  const { signature, trials, first, shortest, repeats, rerunSeed, accepted, expired } = finding;
   const link = ({ seed, run }: typeof first) => ({ text: `seed ${seed}`, run: run && prefix + run });
   const { rarePlaces, seed } = shownTrial(finding);
   const rerun = `a rerun of ${rerunSeed === undefined ? 'one of its seeds' : `seed ${rerunSeed}`}`;
@@ -128,41 +98,39 @@ function occurrence(
     repeats !== undefined && `${rerun} ${repeats ? 'was identical' : 'differed'}`,
     accepted ?? expired,
   ];
-  return listOf([
+  return [
     [
-      `${trials} of ${plural(campaign.trials, 'trial')}; first with `,
+      `${isMain ? '' : `also as ${signature}: `}${trials} of ${plural(campaign.trials, 'trial')}; first with `,
       link(first),
       ...(first.seed === shortest.seed ? [] : ['; shortest with ', link(shortest)]),
       shortest.operations === undefined ? '' : ` (${plural(shortest.operations, 'operation')})`,
-      ...remarks.flatMap((remark) => (remark ? `; ${remark}` : [])),
+      ...remarks.flatMap((remark) => (isMain && remark ? `; ${remark}` : [])),
     ],
-    ...circumstancesOf(finding, campaign).map(({ text, example }) =>
-      example?.run === undefined ? text : [`${text}: `, { run: prefix + example.run }],
-    ),
-  ]);
+    ...circumstancesOf(finding, campaign, prefix),
+  ];
 }
 
 /** The next step comes first. */
-function commandsFor(finding: CampaignFinding, { plan }: Campaign, place: CampaignPlace): readonly Block[] {
+function commandsFor(finding: CampaignFinding, { campaign: { plan }, directory, prefix }: Place): Blocks {
   const { run, hasOtherFindings } = shownTrial(finding);
   if (run === undefined) return [];
   // A trial of the built-in register is minimized as a whole.
   const choice = hasOtherFindings && plan.system !== 'register' ? ['--signature', finding.signature] : [];
-  // On another machine, a run's adapter is loaded only if the command names it.
-  const adapterFlag = plan.adapter === undefined ? [] : ['--system', plan.adapter];
-  const labeled = (label: string, name: string, ...flags: readonly string[]): Block => {
-    const argv = ['faultline', name, join(place.directory, place.prefix, run), ...flags];
-    return { ...command(label, shellWords(argv)), portable: shellWords([...argv, ...adapterFlag]) };
+  const command = (label: string, name: string, ...flags: readonly string[]) => {
+    const text = shellWords(['faultline', name, join(directory, prefix, run), ...flags]);
+    // On another machine, a run's adapter is loaded only if the command names it.
+    const portable = plan.adapter === undefined ? text : `${text} ${shellWords(['--system', plan.adapter])}`;
+    return { kind: 'command', label, text, portable } as const;
   };
   return [
-    labeled('Cause', 'why', ...choice),
-    ...(traitsOf(plan.environment).isDeterministic ? [labeled('Replay', 'replay')] : []),
-    labeled('Keep', 'keep', '--name', findingName(finding.signature), ...choice),
+    command('Cause', 'why', ...choice),
+    traitsOf(plan.environment).isDeterministic && command('Replay', 'replay'),
+    command('Keep', 'keep', '--name', findingName(finding.signature), ...choice),
   ];
 }
 
 /** The `expectedViolations` entry that accepts the finding for a month, under the settings that it needed. */
-function acceptingEntry(finding: CampaignFinding, campaign: Campaign): string {
+function acceptingEntry(finding: CampaignFinding, { campaign }: Place): string {
   const settings = commonSettings(finding, campaign).join(',') || undefined;
   const until = new Date(Date.parse(campaign.startedAt) + acceptedDays * 86_400_000).toJSON()?.slice(0, 10);
   return JSON.stringify({ signature: finding.signature, settings, reason: 'known bug', until });

@@ -9,17 +9,10 @@ const fuzzLonger = 'fuzz for longer with "faultline gate --resume --fuzz DURATIO
 const resume = 'run the rest with "faultline gate --resume"';
 
 /** Each line once. Empty if the gate is valid or invalid. */
-export function gateAdvice({
-  conclusion,
-  tests,
-  campaign,
-  missing,
-  checklist,
-  isRepetition,
-  blockedBy,
-}: GateVerdict): readonly string[] {
-  if (conclusion === 'valid' || conclusion === 'violation' || blockedBy !== undefined) return [];
-  if (isRepetition) return [...new Set(tests.flatMap(({ attempt }) => attempt?.advice ?? []))];
+export function gateAdvice(verdict: GateVerdict): readonly string[] {
+  const { conclusion, tests, campaign, missing, checklist, gate } = verdict;
+  if (conclusion === 'valid' || conclusion === 'violation' || gate.blockedBy !== undefined) return [];
+  if (gate.isRepetition) return [...new Set(tests.flatMap(({ attempt }) => attempt?.advice ?? []))];
   if (conclusion === 'interrupted') return [resume];
   const isSkipped = ({ state, testCase }: TestOutcome): boolean =>
     state === 'not-run' && !checklist.some(({ name }) => name === testCase.name);

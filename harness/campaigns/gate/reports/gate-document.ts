@@ -1,17 +1,10 @@
 // What a gate reports, in every format: what it means for the release, its guarantees, its failures, and all of its tests.
 
-import {
-  type Block,
-  command,
-  type Document,
-  type DocumentCase,
-  type Entry,
-  inFiles,
-  listOf,
-  paragraph,
-  reportOf,
-} from '../../../../reports/document/document.ts';
-import type { Look } from '../../../../reports/html/icons.ts';
+import type { Block, Blocks, Document, DocumentCase } from '../../../../reports/document/document.ts';
+import { inFiles } from '../../../../reports/document/document.ts';
+import { excusedEvents } from '../../../../reports/document/excused-events.ts';
+import { conclusionLooks, type Look } from '../../../../reports/html/icons.ts';
+import { statusLooks } from '../../../../reports/html/status-list.ts';
 import { excusedLine, listedEvents } from '../../../../reports/model/excused-events.ts';
 import { durationText, momentOfDay } from '../../../../reports/text/time-text.ts';
 import { defined } from '../../../core/defined.ts';
@@ -20,8 +13,8 @@ import { verdictSentence } from '../../../run/verdict/verdict-sentence.ts';
 import { campaignKind } from '../../fuzz/campaign-directory.ts';
 import { fuzzOptionsFromFlags } from '../../fuzz/fuzz-options.ts';
 import { mutantClause } from '../../fuzz/reports/breakage.ts';
-import { campaignParts, excusedSection, logOf } from '../../fuzz/reports/campaign-document.ts';
-import { acceptLabel } from '../../fuzz/reports/finding-entries.ts';
+import { campaignDocument } from '../../fuzz/reports/campaign-document.ts';
+import { acceptCommand } from '../../fuzz/reports/finding-entries.ts';
 import type { FindingPictures } from '../../fuzz/reports/finding-pictures.ts';
 import { entryLines } from '../../runner/expected-violations.ts';
 import { blockedClause, withBlockedReason } from '../blocked-text.ts';
@@ -34,31 +27,27 @@ import { guaranteesOf } from './guarantees.ts';
 import { commandOf, explanationOf, mutantOf, testGroups, testName } from './test-groups.ts';
 
 const looks: Readonly<Record<TestState, Omit<Look, 'word'>>> = {
-  valid: { mark: 'tick', tone: 'good' },
-  violation: { mark: 'cross', tone: 'bad' },
-  'missed-limit': { mark: 'cross', tone: 'bad' },
-  expected: { mark: 'tick', tone: 'plain' },
-  unknown: { mark: 'question', tone: 'info' },
-  'harness-failure': { mark: 'warning', tone: 'info' },
-  interrupted: { mark: 'stop', tone: 'info' },
-  'not-run': { mark: 'dash', tone: 'plain' },
+  ...conclusionLooks,
+  'missed-limit': statusLooks['not met'],
+  expected: statusLooks.accepted,
+  'not-run': statusLooks['not checked'],
 };
 
 export function gateDocument(verdict: GateVerdict, directory: string, pictures?: FindingPictures): Document {
-  const { gate, conclusion, reason, part, tests, campaign, isRepetition } = verdict;
+  const { gate, conclusion, reason, part, tests, campaign } = verdict;
   const headline = gateHeadline(verdict);
   const isDecided = conclusion === 'valid' || conclusion === 'violation';
-  const fuzzed = campaign && campaignParts(campaign, { directory, prefix: `${campaignKind}/`, pictures });
-  const entries = (isExpected: boolean): readonly Entry[] =>
-    testsNotValid(tests).flatMap((test) =>
-      (test.state === 'expected') === isExpected ? testEntry(test, directory) : [],
+  const fuzzed = campaign && campaignDocument(campaign, directory, pictures, `${campaignKind}/`);
+  const ofCampaign = (id: string): Blocks => fuzzed?.sections.find((each) => each.id === id)?.blocks ?? [];
+  const entries = (isExpected: boolean): Blocks =>
+    testsNotValid(tests).map(
+      (test) => (test.state === 'expected') === isExpected && entryOf(test, directory),
     );
-  const guarantees = guaranteesOf(verdict);
+  const guarantees = { kind: 'statuses', subject: 'Guarantee', rows: guaranteesOf(verdict) } as const;
+  const link = fuzzed && ({ kind: 'report', run: campaignKind, ...inFiles } as const);
   return {
     directory,
-    origin: [isRepetition ? 'repeated test' : 'gate', momentOfDay(gate.startedAt), part ?? []]
-      .flat()
-      .join(' · '),
+    origin: `${gate.isRepetition ? 'repeated test' : 'gate'} · ${momentOfDay(gate.startedAt)}${part ? ` · ${part}` : ''}`,
     conclusion,
     headline,
     reason,
@@ -66,137 +55,113 @@ export function gateDocument(verdict: GateVerdict, directory: string, pictures?:
     sentence: isDecided ? verdictSentence(conclusion, headline).sentence : verdict.sentence,
     part,
     remarks: [
-      ...gateAdvice(verdict).map((line) => ['To get a verdict', line] as const),
-      ...[...verdict.notes, ...(fuzzed?.notes ?? [])].map((note) => ['Note', note] as const),
+      ...gateAdvice(verdict).map((line) => `To get a verdict: ${line}`),
+      ...verdict.notes.map((note) => `Note: ${note}`),
+      ...(fuzzed?.remarks ?? []),
     ],
     lead: leadOf(verdict),
     sections: [
-      {
-        id: 'guarantees',
-        title: 'Guarantees',
-        blocks: guarantees.length === 0 ? [] : [{ kind: 'statuses', caption: 'Guarantee', rows: guarantees }],
-      },
+      { id: 'guarantees', title: 'Guarantees', blocks: [guarantees] },
       { id: 'failures', title: 'Failures', blocks: entries(false) },
-      { id: 'findings', title: 'Found by fuzzing', blocks: fuzzed?.findings ?? [] },
-      excusedSection(verdict.excused),
-      { id: 'expected', title: 'Expected violations', blocks: [...entries(true), ...(fuzzed?.known ?? [])] },
-      { id: 'no-verdict', title: 'Trials without a verdict', blocks: fuzzed?.withoutVerdict ?? [] },
+      { id: 'findings', title: 'Found by fuzzing', blocks: ofCampaign('findings') },
+      excusedEvents(verdict.excused),
+      { id: 'expected', title: 'Expected violations', blocks: [...entries(true), ...ofCampaign('known')] },
+      { id: 'no-verdict', title: 'Trials without a verdict', blocks: ofCampaign('no-verdict') },
       {
         id: 'fuzzing',
         title: 'Fuzz campaign',
-        blocks: fuzzed ? [fuzzed.facts, ...fuzzed.scope, ...reportOf(campaignKind, inFiles)] : [],
+        blocks: [...(fuzzed?.lead ?? []), ...ofCampaign('exercised'), link],
       },
-      { id: 'tests', title: isRepetition ? 'All runs' : 'All tests', blocks: testTable(tests) },
+      { id: 'tests', title: gate.isRepetition ? 'All runs' : 'All tests', blocks: [testTable(tests)] },
     ],
-    cases: [
-      ...tests.map((test) => caseOf(test, gate, directory)),
-      ...(fuzzed?.cases ?? missingCampaign(gate)),
-    ],
+    cases: [...tests.map((test) => caseOf(test, gate, directory)), ...(fuzzed?.cases ?? unfuzzed(gate))],
   };
 }
 
-function leadOf({ gate, tests, campaign, findings, isRepetition }: GateVerdict): readonly Block[] {
+function leadOf({ gate, tests, campaign, findings }: GateVerdict): Blocks {
   const attempts = Object.values(gate.results).flatMap((result) => result.attempts);
-  const retries = tests.reduce((sum, each) => sum + each.retries, 0);
+  const totalMs = attempts.reduce((sum, { ms }) => sum + ms, campaign?.elapsedMs ?? 0);
   const images = imagesOf(tests, campaign).flatMap((code) => [' ', { code }]);
-  const facts = defined({
-    [isRepetition ? 'Runs' : 'Tests']: tests.length === 0 && campaign ? undefined : tests.length,
-    'Fuzz trials': campaign?.trials,
-    'Total run time': durationText(
-      attempts.reduce((sum, { ms }) => sum + ms, campaign?.elapsedMs ?? 0) * 1e6,
-    ),
-    'Retries after harness failures': retries || undefined,
-  });
+  const retries = tests.reduce((sum, each) => sum + each.retries, 0);
+  const facts = {
+    ...((tests.length > 0 || !campaign) && { [gate.isRepetition ? 'Runs' : 'Tests']: tests.length }),
+    ...(campaign && { 'Fuzz trials': campaign.trials }),
+    'Total run time': durationText(totalMs * 1e6),
+    ...(retries > 0 && { 'Retries after harness failures': retries }),
+  };
   return [
-    ...findings.map((line) => paragraph([line])),
-    { kind: 'facts', facts: Object.entries(facts).map(([name, value]) => [name, String(value)]), ...inFiles },
-    ...(images.length === 0 ? [] : [paragraph(['Tested images:', ...images], inFiles)]),
+    ...findings.map((line): Block => ({ kind: 'paragraph', text: [line] })),
+    { kind: 'facts', facts, ...inFiles },
+    images.length > 0 && { kind: 'paragraph', text: ['Tested images:', ...images], ...inFiles },
   ];
 }
 
-function testTable(tests: readonly TestOutcome[]): readonly Block[] {
-  const rows = testGroups(tests).map(({ texts, tests: group }) => [
-    ...texts,
-    group.map(({ testCase: { seed }, state, attempt }) => {
-      const label = `seed ${seed}: ${stateNames[state]}`;
-      const word = state === 'valid' ? `seed ${seed}` : label;
-      return { badge: { ...looks[state], word }, label, run: attempt?.folder };
-    }),
-  ]);
+function testTable(tests: readonly TestOutcome[]): Block {
+  const badgeOf = ({ testCase: { seed }, state, attempt }: TestOutcome) => {
+    const text = `seed ${seed}: ${stateNames[state]}`;
+    return {
+      badge: { ...looks[state], word: state === 'valid' ? `seed ${seed}` : text },
+      text,
+      run: attempt?.folder,
+    };
+  };
+  const rows = testGroups(tests).map((group) => [...group.texts, group.tests.map(badgeOf)]);
   const columns = ['Test', 'Environment', 'Faults', 'Result', 'Runs'];
-  return rows.length === 0 ? [] : [{ kind: 'table', caption: 'Runs by combination', columns, rows }];
+  return { kind: 'table', caption: 'Runs by combination', columns, rows };
 }
 
-function testEntry(test: TestOutcome, directory: string): Entry {
+function entryOf(test: TestOutcome, directory: string) {
   const { testCase, state, attempt } = test;
   const { violations = [], folder, log } = attempt ?? {};
-  const lines = explanationOf(test);
-  const others = violations.filter(({ sentence }) => !attempt?.sentence.includes(sentence));
-  return {
-    kind: 'entry',
-    title: testName(testCase) + mutantClause(mutantOf(testCase)),
-    look: { ...looks[state], word: stateNames[state] },
-    blocks: [
-      // The run of a test that missed a threshold is valid, so its own sentence would mislead.
-      ...lines.slice(state === 'missed-limit' ? 1 : 0).map((line) => paragraph(line)),
-      ...listOf(
-        others.map(({ key, sentence }) => `${key === undefined ? '' : `key ${key}: `}${sentence}`),
-        inFiles,
-      ),
-      ...logOf(log),
-      ...reportOf(folder),
-      ...(state === 'violation' && folder !== undefined
-        ? [command('Cause', shellWords(['faultline', 'why', `${directory}/${folder}`]))]
-        : []),
-      command('Repeat', commandOf(testCase)),
-      ...entryLines(test.entries).map((line) => command(acceptLabel, line)),
-    ],
-  };
+  const rows = violations
+    .filter(({ sentence }) => !attempt?.sentence.includes(sentence))
+    .map(({ key, sentence }) => `${key === undefined ? '' : `key ${key}: `}${sentence}`);
+  const why = shellWords(['faultline', 'why', `${directory}/${folder}`]);
+  const blocks: Blocks = [
+    // The run of a test that missed a threshold is valid, so its own sentence would mislead.
+    ...explanationOf(test).slice(state === 'missed-limit' ? 1 : 0),
+    { kind: 'list', rows, ...inFiles },
+    log && { kind: 'log', ...log },
+    folder && { kind: 'report', run: folder },
+    folder && state === 'violation' && { kind: 'command', label: 'Cause', text: why },
+    { kind: 'command', label: 'Repeat', text: commandOf(testCase) },
+    ...entryLines(test.entries).map((text) => ({ ...acceptCommand, text })),
+  ];
+  const title = testName(testCase) + mutantClause(mutantOf(testCase));
+  return { kind: 'entry', title, look: { ...looks[state], word: stateNames[state] }, blocks } as const;
 }
-
-const resultKinds: Partial<Record<TestState, 'failure' | 'skipped'>> = {
-  violation: 'failure',
-  'missed-limit': 'failure',
-  expected: 'skipped',
-};
 
 function caseOf(test: TestOutcome, gate: Gate, directory: string): DocumentCase {
   const { testCase, state, attempt, note } = test;
+  const { sentence, folder, image } = attempt ?? {};
   const attempts = gate.results[testCase.name]?.attempts ?? [];
-  const message = state === 'violation' ? attempt?.sentence : (note ?? attempt?.sentence);
-  const result =
-    message === undefined ? notRun(gate) : { kind: resultKinds[state] ?? ('error' as const), message };
+  const kind = state === 'expected' ? 'skipped' : looks[state].tone === 'bad' ? 'failure' : 'error';
+  const message = state === 'violation' ? sentence : (note ?? sentence);
+  const rows = attempts.flatMap(({ excused = [] }) => listedEvents(excused).map(excusedLine));
+  const report = folder && `${folder}/report.html`;
   return {
     ...testCase,
     startedAt: gate.startedAt,
     ms: attempts.reduce((sum, { ms }) => sum + ms, 0),
-    result: state === 'valid' ? undefined : result,
-    properties: defined({
-      sentence: attempt?.sentence,
-      command: commandOf(testCase),
-      report: attempt?.folder && `${attempt.folder}/report.html`,
-      image: attempt?.image,
-    }),
-    blocks: [
-      ...(attempt === undefined ? [] : testEntry(test, directory).blocks),
-      ...listOf(attempts.flatMap(({ excused = [] }) => listedEvents(excused).map(excusedLine))),
-    ],
+    ...(state !== 'valid' && { result: message === undefined ? notRun(gate) : { kind, message } }),
+    properties: defined({ sentence, command: commandOf(testCase), report, image }),
+    blocks: attempt === undefined ? [] : [...entryOf(test, directory).blocks, { kind: 'list', rows }],
   };
 }
 
 function notRun({ blockedBy, ended }: Pick<Gate, 'blockedBy' | 'ended'>): DocumentCase['result'] {
-  if (blockedBy !== undefined)
-    return { kind: 'error', message: `not run: ${withBlockedReason(blockedClause, blockedBy)}` };
-  return ended === 'budget' || ended === 'failure'
-    ? { kind: 'skipped', message: 'skipped: the gate ended before this test' }
-    : { kind: 'error', message: 'not run' };
+  if (blockedBy === undefined && (ended === 'budget' || ended === 'failure'))
+    return { kind: 'skipped', message: 'skipped: the gate ended before this test' };
+  return {
+    kind: 'error',
+    message: `not run${blockedBy ? `: ${withBlockedReason(blockedClause, blockedBy)}` : ''}`,
+  };
 }
 
-function missingCampaign({ fuzz, startedAt, blockedBy }: Gate): readonly DocumentCase[] {
+/** The test case of a campaign that did not run. */
+function unfuzzed({ fuzz, startedAt, blockedBy }: Gate): readonly DocumentCase[] {
   if (fuzz === undefined) return [];
   const { workload = 'all', system = 'register', environment = 'sim' } = fuzzOptionsFromFlags(fuzz);
   const identity = { test: 'fuzz', workload, system, environment, faults: [], seed: 0 };
-  return [
-    { ...identity, startedAt, ms: 0, result: notRun(defined({ blockedBy })), properties: {}, blocks: [] },
-  ];
+  return [{ ...identity, startedAt, ms: 0, result: notRun(defined({ blockedBy })), properties: {} }];
 }

@@ -20,7 +20,7 @@ export function gateHeadline(verdict: GateVerdict): string {
   const [first, ...others] = breakagesOf(verdict);
   if (first !== undefined) return `${subjectOf([first.system], verdict)} ${breakageText(first, others)}`;
   const subject = subjectOf(verdict.systems, verdict);
-  const whole = verdict.isRepetition ? 'the repeated test' : 'the gate';
+  const whole = verdict.gate.isRepetition ? 'the repeated test' : 'the gate';
   if (conclusion === 'violation') return `${subject} failed ${whole}`;
   if (conclusion !== 'valid') return `No verdict on ${subject}`;
   const untested = omissionsText(verdict.omissions.filter(({ isOfMachine }) => isOfMachine));

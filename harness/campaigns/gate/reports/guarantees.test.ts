@@ -24,7 +24,7 @@ const failed = [
 ] as const;
 const concluded = (gate: Gate) => concludeGate(gate, '2026-05-01');
 const rowsOf = (gate: Gate) =>
-  guaranteesOf(concluded(gate)).map(({ name, look, detail }) => `${name} | ${look.word} | ${detail}`);
+  guaranteesOf(concluded(gate)).map(({ name, status, detail }) => `${name} | ${status} | ${detail}`);
 
 const campaign = campaignOf([
   validTrial(1, { checklist: held }),

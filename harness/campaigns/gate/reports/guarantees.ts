@@ -2,7 +2,8 @@
 
 import type { ChecklistItem, Goal } from '../../../../checkers/checklist.ts';
 import { plural } from '../../../../checkers/plural.ts';
-import type { StatusRow } from '../../../../reports/html/status-list.ts';
+import { type StatusRow, statusRow, worstFirst } from '../../../../reports/html/status-list.ts';
+import { capitalized } from '../../../../reports/model/describe-violation.ts';
 import { groupBy } from '../../../core/group-by.ts';
 import { harnessGoal } from '../../../run/verdict/run-checklist.ts';
 import { isTimedFault } from '../../fuzz/reports/campaign-facts.ts';
@@ -12,88 +13,40 @@ import type { GateVerdict } from '../conclude-gate.ts';
 import { requirementsOf } from '../requirements.ts';
 import type { TestOutcome } from '../test-outcome.ts';
 
-/** From worst to best. `accepted`: violated, as `expectedViolations` allows. */
-const looks = {
-  violated: { mark: 'cross', tone: 'bad' },
-  'not met': { mark: 'cross', tone: 'bad' },
-  'not shown': { mark: 'question', tone: 'info' },
-  'not checked': { mark: 'dash', tone: 'plain' },
-  accepted: { mark: 'warning', tone: 'plain' },
-  met: { mark: 'tick', tone: 'good' },
-} as const;
-
-interface Guarantee {
-  readonly text: string;
-  readonly status: keyof typeof looks;
-  readonly evidence: string;
-}
-
-interface Sighting extends Goal {
-  readonly status: Guarantee['status'];
-  readonly detail: string;
+interface Sighting extends StatusRow, Goal {
   /** Absent for the campaign, and for the gate as a whole. */
   readonly test?: TestOutcome;
 }
 
 /** Worst first. */
-export function guaranteesOf({
-  gate,
-  tests,
-  campaign,
-  checklist,
-  omissions,
-}: GateVerdict): readonly StatusRow[] {
+export function guaranteesOf(verdict: GateVerdict): readonly StatusRow[] {
+  const { gate, tests, campaign, checklist, omissions } = verdict;
   // Tests that the gate skipped on purpose are not on its checklist.
   const counted = tests.filter(
     ({ state, testCase }) => state !== 'not-run' || checklist.some(({ name }) => name === testCase.name),
   );
-  const sightings = [
-    ...counted.flatMap(sightingsInTest),
-    ...(campaign === undefined ? [] : campaignItems(campaign).map(sightingOf)),
-    ...checklist
-      .filter(({ kind, name }) => kind === 'run' && /^(?:fuzzing|gate)$/.test(name))
-      .map(sightingOf),
-  ];
+  const own = checklist.filter(({ kind, name }) => kind === 'run' && /^(?:fuzzing|gate)$/.test(name));
+  const items = [...(campaign === undefined ? [] : campaignItems(campaign)), ...own];
+  const sightings = inOrderOfKinds([...counted.flatMap(sightingsInTest), ...items.map(sightingOf)]);
   const titleOf = (goal: Goal): string =>
     goal.kind === 'fault' && campaign && isTimedFault(goal.name, campaign.plan)
       ? 'Faults timed at Raft events take effect'
       : goalTitle(goal);
-  const known = (campaign?.findings ?? []).flatMap(({ signature, accepted, trials }): Guarantee[] =>
-    accepted === undefined
-      ? []
-      : [
-          {
-            text: `Known finding ${signature}`,
-            status: 'accepted',
-            evidence: `in ${plural(trials, 'trial')}; ${accepted}`,
-          },
-        ],
+  const known = (campaign?.findings ?? []).flatMap(({ signature, accepted, trials }): StatusRow[] => {
+    const detail = `in ${plural(trials, 'trial')}; ${accepted}`;
+    return accepted === undefined ? [] : [{ name: `Known finding ${signature}`, status: 'accepted', detail }];
+  });
+  const rows = [...groupBy(sightings, titleOf)].map(([name, group]) =>
+    combined(name, group, known.length > 0),
   );
-  const rows = [...groupBy(inOrderOfKinds(sightings), titleOf)].map(([text, group]) =>
-    combined(text, group, known.length > 0),
-  );
-  const omitted = omissionsByReason(omissions).map(
-    ({ what, why, isPhrase }): Guarantee => ({
-      text: isPhrase ? what.charAt(0).toUpperCase() + what.slice(1) : `Tests of ${what}`,
-      status: 'not checked',
-      evidence: why,
-    }),
-  );
-  return [...rows, ...known, ...omitted, ...requirementsOf(gate.policy, tests, campaign)]
-    .sort((a, b) => rankOf(a) - rankOf(b))
-    .map(({ text, status, evidence }) => ({
-      name: text,
-      look: { ...looks[status], word: status },
-      detail: evidence,
-    }));
+  const omitted = omissionsByReason(omissions).map(({ what, why, isPhrase }): StatusRow => {
+    return { name: isPhrase ? capitalized(what) : `Tests of ${what}`, status: 'not checked', detail: why };
+  });
+  return worstFirst([...rows, ...known, ...omitted, ...requirementsOf(gate.policy, tests, campaign)]);
 }
 
-function rankOf({ status }: Pick<Guarantee, 'status'>): number {
-  return Object.keys(looks).indexOf(status);
-}
-
-function sightingOf({ kind, name, status, detail }: ChecklistItem): Sighting {
-  return { kind, name, detail, status: status === 'not-shown' ? 'not shown' : status };
+function sightingOf(item: ChecklistItem): Sighting {
+  return { kind: item.kind, ...statusRow(item, item.name) };
 }
 
 /** Thresholds have their own rows, as requirements. After a harness failure, the other items of a test say nothing about the system. */
@@ -119,9 +72,8 @@ function sightingsInTest(test: TestOutcome): readonly Sighting[] {
 }
 
 /** The worst sighting decides, because every test and the campaign must meet their own lists. */
-function combined(text: string, group: readonly Sighting[], hasKnownFindings: boolean): Guarantee {
-  const worst = group.reduce((a, b) => (rankOf(b) < rankOf(a) ? b : a));
-  const { status, detail } = worst;
+function combined(name: string, group: readonly Sighting[], hasKnownFindings: boolean): StatusRow {
+  const { status, detail } = worstFirst(group)[0] as Sighting;
   const alike = group.filter((sighting) => sighting.status === status);
   const countTests = (some: readonly Sighting[]): number =>
     new Set(some.flatMap(({ test }) => test ?? [])).size;
@@ -129,8 +81,9 @@ function combined(text: string, group: readonly Sighting[], hasKnownFindings: bo
   const fuzzing = status === 'met' && hasKnownFindings ? 'fuzzing, apart from its known findings' : 'fuzzing';
   const places = [
     ...(count === 0 ? [] : [`${count === all ? '' : `${count} of `}${plural(all, 'test')}`]),
-    ...(alike.some(({ test, name }) => test === undefined && name !== 'gate') ? [fuzzing] : []),
+    ...(alike.some((each) => each.test === undefined && each.name !== 'gate') ? [fuzzing] : []),
   ].join(' and ');
-  if (places === '') return { text, status, evidence: detail };
-  return { text, status, evidence: status === 'met' ? `in ${places}` : `in ${places}: ${detail}` };
+  if (places === '') return { name, status, detail };
+  const brief = status === 'violated' && { brief: `in ${places}` };
+  return { name, status, detail: status === 'met' ? `in ${places}` : `in ${places}: ${detail}`, ...brief };
 }

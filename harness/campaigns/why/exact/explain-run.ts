@@ -19,6 +19,7 @@ import {
   followedViolation,
   occurredAt,
   type RunViolation,
+  storyOf,
   violationsIn,
 } from '../../runner/run-violation.ts';
 import { type FaultFreeReruns, faultNeedText } from '../fault-need.ts';
@@ -60,7 +61,7 @@ export async function explainRun(
 ): Promise<MinimalRun | NotReproduced> {
   const { config, plan, rerunner, onStep } = options;
   const wanted = mainViolation(original);
-  const follow = follower(original);
+  let best: FailingRun | undefined;
   const pinned = pinnedConfig(config, plan);
   let faultFree: FaultFreeReruns = { runs: 0 };
   const attempt = async (
@@ -70,7 +71,8 @@ export async function explainRun(
   ): Promise<FailingRun | undefined> => {
     const isControl = stage === 'faults' && schedule.injections.length === 0;
     const rerun = await rerunner.run(configOf(pinned, schedule));
-    const failure = follow(rerun, schedule, stage === 'faults');
+    const failure = failureOf(rerun, schedule, original, best);
+    best = failure ?? best;
     if (failure === undefined && isControl) faultFree = withRerun(faultFree, rerun, wanted ?? {});
     if (rerun.outcome !== 'canceled') onStep(`${step}: ${failure ? 'still fails' : outcomeText(rerun)}`);
     return failure;
@@ -78,20 +80,19 @@ export async function explainRun(
   // Scripted operations have no schedule to vary.
   const canVary = plan.script === undefined;
   const whole = scheduleOf(original, config, plan);
-  let first: FailingRun | undefined;
   for (const endMs of canVary ? earlyEnds(whole, wanted?.atMs) : [])
-    first ??= await attempt(cutAt(whole, endMs), `cut at ${momentText(endMs * nanosPerMs, 2)}`);
-  if (first === undefined) {
+    best ??= await attempt(cutAt(whole, endMs), `cut at ${momentText(endMs * nanosPerMs, 2)}`);
+  if (best === undefined) {
     const replay = await rerunner.run(config, { isKept: true });
     if (replay.outcome !== 'violation') return replay;
-    first = follow(replay, scheduleOf(replay.run, config, plan), true);
-    if (first === undefined) return { outcome: 'no violation', directory: replay.directory };
+    best = failureOf(replay, scheduleOf(replay.run, config, plan), original);
+    if (best === undefined) return { outcome: 'no violation', directory: replay.directory };
     onStep('the exact run: reproduced');
   }
   const hasBudget = (stage: Stage): boolean => rerunner.runsLeft(maxTrials[stage]) >= 1;
   const { smallest, withFullLoad, hasTriedEachFault } = canVary
-    ? await minimizeRun(first, { attempt, hasBudget })
-    : { smallest: first, withFullLoad: first, hasTriedEachFault: false };
+    ? await minimizeRun(best, { attempt, hasBudget })
+    : { smallest: best, withFullLoad: best, hasTriedEachFault: false };
   await rerunner.discardAllBut(smallest.directory);
   rememberStart(['plan', identityOf(parseSavedConfig(smallest.run.plan.config))]);
   const sentence = stepsSentence(smallest.run, smallest.violation);
@@ -123,30 +124,30 @@ function findingOf(run: FocusedRun, config: SavedConfig, original: TestPlan): Ke
   return findingOfRun(run, { ...recording, lengthMs }, { ...withoutSchedule(config), warmUpMs });
 }
 
-/** Returns a function that finds the run's violation again in each rerun, and from then on follows it there. */
-function follower(original: FocusedRun) {
-  const wanted = mainViolation(original);
-  const others = violationsIn(original).filter(
-    (each) => each.counterexample && each.sentence !== wanted?.sentence,
-  );
-  let followed: Partial<RunViolation> = wanted ?? {};
-  return (rerun: Rerun, schedule: Schedule, mayMove: boolean): FailingRun | undefined => {
-    if (rerun.outcome !== 'violation') return undefined;
-    const violation = followedViolation(
-      violationsIn(rerun.run),
-      followed,
-      mayMove ? others : undefined,
-    );
-    followed = violation ?? followed;
-    return violation && failureOf(rerun, violation, schedule);
-  };
-}
-
+/**
+ * A report tells one story, so a rerun must have the violation with the same operations. One with others counts only if the run is much
+ * simpler, or once the operations have changed anyway. Another violation of the original run never does.
+ */
 function failureOf(
-  { directory, run }: Pick<FailingRun, 'directory' | 'run'>,
-  violation: RunViolation,
+  rerun: Rerun,
   schedule: Schedule,
-): FailingRun {
+  original: FocusedRun,
+  best?: FailingRun,
+): FailingRun | undefined {
+  if (rerun.outcome !== 'violation') return undefined;
+  const { directory, run } = rerun;
+  const known = violationsIn(original).map(storyOf);
+  const wanted: Partial<RunViolation> = best?.violation ?? mainViolation(original) ?? {};
+  const [before, left] = [best?.schedule.injections.length ?? Infinity, schedule.injections.length];
+  const isSimpler = left < before && (left === 0 || before - left > 1);
+  const isShorter = schedule.endMs < Math.min(best?.schedule.endMs ?? 0, wanted.atMs ?? 0);
+  const mayChange = isSimpler || isShorter || !known.includes(storyOf(wanted));
+  const violation = followedViolation(
+    violationsIn(run),
+    wanted,
+    (each) => mayChange && !known.includes(storyOf(each)),
+  );
+  if (violation === undefined) return undefined;
   const { atMs, counterexample } = violation;
   const occurred = occurredAt(run, violation);
   const times = defined({
