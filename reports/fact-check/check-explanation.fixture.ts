@@ -37,6 +37,7 @@ import {
   transactionLines,
   transactionObservations,
 } from './transaction-forms.fixture.ts';
+import { writerRemarks } from './writer-forms.fixture.ts';
 
 const objectHeadlines = [
   ...registerHeadlines,
@@ -154,8 +155,7 @@ function explanationOf(run: TestRun, found: Counterexample): string {
     result: { validity: 'invalid', summary: '', counterexamples: [found] },
   });
   const [headline, _title, _diagram, ...body] = text.split('\n\n');
-  // A remark on two leaders is about the run, and not about this violation.
-  return [headline?.replace(/\n.*If only a leader should, there were two\.$/, ''), ...body].join('\n');
+  return [headline, ...body].join('\n');
 }
 
 function findProblems(text: string, key: string | undefined, evidence: Evidence, isKv: boolean): string[] {
@@ -175,7 +175,7 @@ function findProblems(text: string, key: string | undefined, evidence: Evidence,
     ),
     ...blocks.flatMap((block) => {
       const [title = '', ...items] = block.split('\n  - ');
-      if (items.length === 0) return check(reductions, title);
+      if (items.length === 0) return check([...writerRemarks, ...reductions], title);
       const heading = title.slice(0, -1);
       const forms = (isKv ? kvSections : sections).find(([name]) => name.test(heading))?.[1] ?? [];
       const clauses = items.map(clauseOf);

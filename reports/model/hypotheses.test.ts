@@ -208,7 +208,7 @@ describe('hypotheses', () => {
   });
 });
 
-it('a write in progress whose value was read is drawn, and suggests a missing write-back', () => {
+it('a write in progress whose value was read is drawn, and suggests a missing write-back unless the store has a leader', () => {
   const write = { process: 0, f: 'write', key: 'x', value: 2 };
   const read = { f: 'read', key: 'x' };
   const history = History.of([
@@ -233,6 +233,8 @@ it('a write in progress whose value was read is drawn, and suggests a missing wr
   expect(explanationText(run)).toContain(
     'Missing write-back: operation 1 had not completed when operation 3 began',
   );
+  const leaders = [{ time: 0, wallMs: 0, node: 'n1', term: 1 }];
+  expect(explanationText({ ...run, watched: { leaders, logs: [] } })).not.toContain('write-back');
 });
 
 it('blames no majority, follower or leader in a system of one node', () => {

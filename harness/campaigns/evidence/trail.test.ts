@@ -39,6 +39,8 @@ const power = (time: number, sizeBefore: number, sizeAfter: number) =>
     losses: `${JSON.stringify({ kind: 'content', path, sizeBefore, sizeAfter, ranges: [[sizeAfter, sizeBefore]] })}\n`,
   });
 
+const killed = event(70, 'end', { signal: 9 });
+
 const claimsOf = ({ moments }: Trail) => moments.map(({ text, call }) => ({ text, time: call.time }));
 
 /** Two concurrent writes, of which the one of 7 is lost, and a later read. */
@@ -119,9 +121,18 @@ it.each([
     write(30, 'k=7;', 0),
     event(start, 'sync', sync),
     event(40, 'synced', { ...sync, result }),
+    power(70, 4, 4),
   ]);
   expect(moments).toContain(expected);
   expect(moments.some((text) => text.includes('failed with EIO'))).toBe(result < 0);
+});
+
+it.each([
+  ['a missing sync', 'a kill', [write(30, 'k=7;', 0), killed]],
+  ['a missing sync', 'no fault', [write(30, 'k=7;', 0)]],
+  ['a missing write', 'no fault', [write(5, 'k=1;', 0)]],
+])('does not blame %s after %s, which cannot expose it', (_, __, between) => {
+  expect(follow(between).moments).toEqual(['db acknowledged operation 1', 'db answered operation 3']);
 });
 
 it('a short write that the next one completes has not failed', () => {
@@ -136,7 +147,7 @@ it('marks whatever suggests a cause as a guess, since a correct system may do th
       text.replace(/ \(k: .*?\)/, ''),
       isGuess,
     ]);
-  expect(guessesIn([write(5, 'k=1;', 0)])).toEqual([
+  expect(guessesIn([write(5, 'k=1;', 0), killed])).toEqual([
     ['db acknowledged operation 1 without writing or syncing a file', true],
     ['db answered operation 3', false],
   ]);

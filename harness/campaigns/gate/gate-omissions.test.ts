@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { campaignOf, validTrial } from '../fuzz/campaign.fixture.ts';
+import { campaignOf, invalidTrial, plan, validTrial } from '../fuzz/campaign.fixture.ts';
 import { concludeGate } from './conclude-gate.ts';
 import { attempt, gateOf, testCase } from './gate.fixture.ts';
 import type { Gate } from './gate.ts';
-import { gateJunit } from './reports/formats.fixture.ts';
+import { gateJunit, gatePage, gateSummary, gateText } from './reports/formats.fixture.ts';
 import { guaranteesOf } from './reports/guarantees.ts';
 
 const valid = attempt('valid');
@@ -65,4 +65,28 @@ it('a gate without a simulator names its system first, and ends with the reason'
       'UNKNOWN: the gate needs the simulator, which cannot run here (system: ./store.mjs). Reason: ptrace is denied; allow it',
     reason: 'the gate needs the simulator, which cannot run here. Reason: ptrace is denied; allow it',
   });
+});
+
+it.each([gateText, gateSummary, gateJunit, gatePage])(
+  'every format says what the gate left out (%#)',
+  (format) => {
+    const omissions = [{ kind: 'other', name: 'your own system', why: 'no adapter is configured' }] as const;
+    const verdict = concludeGate(gateOf([[testCase('a'), valid]], { omissions }), '2026-01-02');
+    expect(format(verdict)).toMatch(/Your own system.*not checked.*no adapter is configured/is);
+  },
+);
+
+it("the terminal counts the simulator's timed faults, and leaves unmeasured functions to the files", () => {
+  const space = { faults: ['kill', 'late-kind', 'cut-at-handover', 'cut-leader'] };
+  const campaign = campaignOf([invalidTrial(1, 'stale-read', { faults: ['late-kind'] })], {
+    plan: { ...plan, system: 'register', space },
+    functions: [
+      { name: 'node', source: 'interpreter', groups: [] },
+      { name: 'libz.so.1', source: 'symbols', groups: [] },
+    ],
+  });
+  const verdict = concludeGate(gateOf([], { fuzz: {}, campaign }), '2026-01-02');
+  expect(gateText(verdict)).not.toMatch(/late-kind|cut-at-handover|functions:/);
+  expect(gateText(verdict)).toContain('2 faults timed at Raft events: not checked');
+  expect(gateSummary(verdict)).toMatch(/not measured.*libz/s);
 });

@@ -1,11 +1,13 @@
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdir, mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { campaignOf, invalidTrial, validTrial } from '../fuzz/campaign.fixture.ts';
+import { concludeGate } from './conclude-gate.ts';
 import { attempt, gateOf, testCase } from './gate.fixture.ts';
 import { writeGate } from './gate-directory.ts';
-import { seriesResult } from './gate-results.ts';
+import { listResults, seriesResult } from './gate-results.ts';
+import { gateJunit } from './reports/formats.fixture.ts';
 
 it.each([
   ['local', invalidTrial(1, 'lost-write'), 'fuzz/runs/seed-1'],
@@ -21,3 +23,18 @@ it.each([
     expect(relative(directory, (await seriesResult(directory)).run ?? '')).toBe(expected);
   },
 );
+
+it('a gate is listed with the faults that ran, and its campaign is named after them in JUnit', async () => {
+  const root = await mkdtemp(join(tmpdir(), 'faultline-gate-'));
+  onTestFinished(() => rm(root, { recursive: true }));
+  const directory = join(root, 'gate', '2026');
+  await mkdir(directory, { recursive: true });
+  const campaign = campaignOf([validTrial(1, { faults: ['kill', 'pause'], unusedFaults: ['pause'] })]);
+  const notRun = [testCase('b', { faults: ['power'] }), undefined] as const;
+  const gate = gateOf([[testCase('a'), attempt('valid')], notRun], { fuzz: {}, campaign });
+  writeGate(directory, gate);
+  expect((await listResults(root)).map(({ faults }) => faults)).toEqual([['partition', 'kill']]);
+  expect(gateJunit(concludeGate(gate, '2026-01-02'))).toMatch(
+    /<testsuite name="fuzz: [^"]*, sim, kill, seed 1"/,
+  );
+});

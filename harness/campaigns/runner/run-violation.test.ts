@@ -19,14 +19,16 @@ const run: TestRun = {
 };
 
 it('finds the violation with the wanted signature, although others come first', () => {
-  expect(followedViolation(violationsIn(run), { shape: 'stale-read' })?.counterexample).toBe(counterexample);
+  expect(followedViolation(violationsIn(run), { shape: 'stale-read', counterexample })?.counterexample).toBe(
+    counterexample,
+  );
   expect(
     followedViolation(violationsIn(run), { shape: 'crashes', signature: 'crash: SIGSEGV' })?.sentence,
   ).toBe('n2 crashed');
 });
 
 it('does not take another violation for the wanted one', () => {
-  expect(followedViolation(violationsIn(run), { shape: 'lost-write' })).toBeUndefined();
+  expect(followedViolation(violationsIn(run), { shape: 'lost-write' }, () => true)).toBeUndefined();
   expect(
     followedViolation(violationsIn(run), { shape: 'crashes', signature: 'crash: SIGABRT' }),
   ).toBeUndefined();

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { History } from '../../../checkers/history/history.ts';
-import { runOf } from '../../../reports/testdata/synthetic-run.ts';
+import { runOf, staleRun } from '../../../reports/testdata/synthetic-run.ts';
 import { faultBands } from '../../run/nemesis/registry.ts';
-import { faultsOfViolation } from './finding-of-run.ts';
+import { faultsOfViolation, hasViolationOf } from './finding-of-run.ts';
 
 const ms = 1_000_000;
 const grudge = { n1: ['n2', 'n3'], n2: ['n1'], n3: ['n1'] };
@@ -25,4 +25,12 @@ it('targets the leader, even if its leadership was observed a moment later', () 
   expect(partitionOf(-10)).toBe('leader');
   expect(partitionOf(500)).toBe('leader');
   expect(partitionOf(3000)).toEqual(grudge);
+});
+
+it.each([
+  ['stale-read', true],
+  ['reads-disagree', false],
+])('a rerun with the violation %s shows a stale read again: %s', async (shape, isSame) => {
+  const rerun = { conclusion: 'violation', sentence: '', violations: [{ shape, sentence: '' }] } as const;
+  expect(await hasViolationOf(staleRun(), rerun, 'unused')).toBe(isSame);
 });

@@ -46,7 +46,7 @@ it.skipIf(process.platform !== 'linux')(
       '--system ./store.mjs --nodes 1 --nemesis kill --seeds 1 --start-timeout 15s --retry-harness 0';
     const { stdout, stderr } = await place.start('gate', 'register', ...flags.split(' '));
     expect(stderr).toContain('seed 1: still starting: n1: nothing is listening on port');
-    expect(stdout).toMatch(/Log of n1:\n {2}> serving at \d+/);
+    expect(stdout).toMatch(/Log of n1:\n {4}> serving at \d+/);
     expect(stdout).not.toContain('✓');
   },
 );

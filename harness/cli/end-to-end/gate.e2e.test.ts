@@ -36,7 +36,7 @@ describe('a gate', { timeout: 300_000 }, () => {
     await writeFile(join(place.path, 'faultline.config.json'), JSON.stringify({ tests }));
     const env = { GITHUB_ACTIONS: 'true', GITHUB_STEP_SUMMARY: join(place.path, 'step.md') };
     const { exitCode, stdout, stderr } = await place.startWith(env, 'gate', '-j', '2', '--out', 'all');
-    expect(stdout).toContain('INVALID: 4 tests: 1 invalid, 1 harness failure, 1 unknown, 1 valid');
+    expect(stdout).toMatch(/^4 tests: 1 invalid, 1 harness failure, 1 unknown, 1 valid\n\nINVALID: /m);
     expect(exitCode).toBe(exitCodes.violation);
     expect(stderr.match(/^::error title=fails/gm)).toHaveLength(1);
     expect(stderr.match(/^::warning title=/gm)).toHaveLength(2);

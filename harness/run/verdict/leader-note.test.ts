@@ -35,10 +35,8 @@ test('notes leader faults that caused no failover, with the flag that makes them
   );
 });
 
-test('a leader that was only inferred is not stated as a fact', () => {
-  expect(leaderNote(plan, killed('n2'), [{ ...claim(0, 'n2', 0), isInferred: true }])).toMatch(
-    /^n2 seems to have been .*leaderless: true/,
-  );
+test('a leader that was only inferred may be a fixed primary, and gets no note', () => {
+  expect(leaderNote(plan, killed('n2'), [{ ...claim(0, 'n2', 0), isInferred: true }])).toBeUndefined();
 });
 
 test('there is no note if a leader changed, none was seen, none was hit, or no other node could lead', () => {

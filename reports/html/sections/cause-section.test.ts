@@ -1,8 +1,13 @@
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, it } from 'vitest';
-import { explanationFile, readExplanation } from '../../../harness/run/observers/explanation.ts';
+import { describe, expect, it } from 'vitest';
+import type { Counterexample } from '../../../checkers/counterexample.ts';
+import type { TestRun } from '../../../harness/run/finished-run.ts';
+import { explanationFile, noEvidence, readExplanation } from '../../../harness/run/observers/explanation.ts';
+import { causeSentence } from '../../model/cause-sentence.ts';
+import { asSentence } from '../../model/describe-violation.ts';
+import { renderAll } from '../../registry.ts';
 import { staleRun } from '../../testdata/synthetic-run.ts';
 import { htmlReport } from '../html-report.ts';
 
@@ -66,4 +71,44 @@ it('a damaged explanation is left out, with a warning', async () => {
   const warnings: string[] = [];
   expect(await read(stored.slice(0, 100), warnings)).toBeUndefined();
   expect(warnings).toEqual([expect.stringContaining('explanation.json is invalid')]);
+});
+
+describe('a report tells one story', () => {
+  const run = staleRun();
+  const [own] = run.result.counterexamples as [Counterexample];
+  const logs = [{ title: 'The log', lines: ['a line'] }];
+  const explained = (sentence: string) =>
+    ({ ...noEvidence, format: 1, directory: '1', sentence, logs }) as const;
+  const pageOf = (more: Partial<TestRun>): string =>
+    String(renderAll({ ...run, ...more }, [htmlReport]).files[0]?.content);
+  const minimizedTo = (sentence: string): string =>
+    pageOf({
+      watched: {
+        leaders: [],
+        logs: [],
+        minimized: { format: 1, path: 'a', explanation: explained(sentence) },
+      },
+    });
+  const leadOf = (page: string): string | undefined => /<p class="lead"><strong>(.*?)</.exec(page)?.[1];
+
+  it("the cause begins with the headline's operations, and says if the minimized run has others", () => {
+    const [same, other] = [minimizedTo(causeSentence(run, own)), minimizedTo('read 999 at n9: a stale read')];
+    expect(leadOf(same)).toBe(asSentence(causeSentence(run, own)));
+    expect(leadOf(other)).toBe(leadOf(same));
+    expect([same, other].map((page) => page.includes('The rest of this section'))).toEqual([false, true]);
+  });
+
+  it('the diagram comes before the logs', () => {
+    expect(minimizedTo('any')).toMatch(/<section id="violation".*<section id="cause-logs".*a line/s);
+  });
+
+  it('a minimized run leads with the violation that why followed', () => {
+    const first = { ...own, shape: 'lost-write', sentence: 'another violation' } as const;
+    const page = pageOf({
+      verdict: { conclusion: 'violation', sentence: `INVALID: ${first.sentence}`, partial: false },
+      result: { ...run.result, counterexamples: [first, own] },
+      watched: { leaders: [], logs: [], explanation: explained(causeSentence(run, own)) },
+    });
+    expect(/<title>(.*?)</.exec(page)?.[1]).toBe(`INVALID: ${own.sentence}`);
+  });
 });

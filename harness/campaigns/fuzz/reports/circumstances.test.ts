@@ -15,12 +15,10 @@ it('keeps and shows a run for each value of a setting', () => {
   const saved = lines.map((line) => [tally.isExample(line), tally.add(line)][0]);
   expect(saved).toEqual([true, false, true]);
   expect([...tally.keptRuns()]).toEqual(['runs/seed-1', 'runs/seed-3']);
-  expect(campaignText(campaignOf(lines), 'out')).toContain(`
-  under power (2 trials), disk-error (1 trial)
-  with sync=lazy (2 trials), as in seed 1 (power)
-    out/runs/seed-1
-  with sync=always (1 trial), as in seed 3 (disk-error)
-    out/runs/seed-3
+  expect(campaignText(campaignOf(lines), 'out').replaceAll(/\n {6}/g, ' ')).toContain(`
+    - under power (2 trials), disk-error (1 trial)
+    - with sync=lazy (2 trials), as in seed 1 (power); see out/runs/seed-1/report.html
+    - with sync=always (1 trial), as in seed 3 (disk-error); see out/runs/seed-3/report.html
 `);
 });
 

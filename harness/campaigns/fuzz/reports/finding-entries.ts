@@ -33,7 +33,8 @@ export function findingEntries(findings: readonly CampaignFinding[], place: Plac
   const entries = groupFindings(findings).map((group) => entryOf(group, place));
   if (findings.every(({ accepted }) => accepted !== undefined)) return entries;
   // An artifact has the contents of the uploaded directory, without its path.
-  const [name, parent] = [{ code: basename(place.directory) }, { code: dirname(place.directory) }];
+  const results = place.directory.replace(/\/fuzz$/, '');
+  const [name, parent] = [{ code: basename(results) }, { code: dirname(results) }];
   const start = "To run these commands on your machine, download the job's artifact, and move its directory ";
   return [
     ...entries,

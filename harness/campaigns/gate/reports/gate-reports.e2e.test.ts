@@ -124,19 +124,20 @@ it('the guarantees come first, with each requirement and its status', () => {
   const inPage = rows.map(([text, status, result = '']) => [text, status, asSentence(result)]);
   expect(shown('Guarantees')).toEqual(inPage.slice(0, 3));
   expect(shown('Guarantees: met')).toEqual(expect.arrayContaining(inPage.slice(3)));
-  for (const row of rows) expect(gateSummary(concluded)).toContain(`| ${row.join(' | ')} |`);
+  const summary = gateSummary(concluded).replaceAll(/[❌✅➖] /gu, '');
+  for (const row of rows) expect(summary).toContain(`| ${row.join(' | ')} |`);
 });
 
 it('the summary has the verdict, the violation and its command', () => {
   const summary = gateSummary(verdict);
-  expect(summary).toContain('## ❌ INVALID: 4 tests: 1 invalid');
+  expect(summary).toMatch(/^## ❌ INVALID: the built-in register has a violation.*\n\n4 tests: 1 invalid/);
   expect(summary).toContain('Repeat: `faultline test register --env sim --seed 1`');
   expect(summary).not.toContain('<b>');
 });
 
 it('the text fits 80 columns, except for paths and commands', () => {
   const lines = gateText(verdict, 'faultline-runs/gate/2026').split('\n');
-  const long = lines.filter((line) => line.length > 80 && !/^ *(Report|Repeat): /.test(line));
+  const long = lines.filter((line) => line.length > 80 && !/^ *(Report|Cause|Repeat): /.test(line));
   expect(long).toEqual([]);
   expect(lines.at(-1)).toBe('Report: faultline-runs/gate/2026/report.html');
 });

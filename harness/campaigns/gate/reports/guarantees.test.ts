@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { type Checklist, met, notShown, violated } from '../../../../checkers/checklist.ts';
+import { outageWords } from '../../../../checkers/coverage/outages.ts';
+import { tableRows } from '../../../../reports/testdata/table-rows.ts';
 import { campaignOf, invalidTrial, validTrial } from '../../fuzz/campaign.fixture.ts';
 import { campaignPage } from '../../fuzz/reports/formats.fixture.ts';
 import { concludeGate } from '../conclude-gate.ts';
@@ -73,15 +75,36 @@ describe('the guarantees of a gate', () => {
   });
 
   it('close the terminal output', () => {
-    expect(
-      gateText(concluded(gateOf([passed, failed], { commits })), 'g')
-        .split('\n')
-        .slice(-6, -3),
-    ).toEqual([
-      'my-store at 1a2b3c4 loses writes in a test with partition faults',
+    const lines = gateText(concluded(gateOf([passed, failed], { commits })), 'g').split('\n');
+    expect(lines.slice(-8, -1)).toEqual([
+      'Guarantees:',
       '  ✗ Linearizability: violated in 1 of 2 tests',
       '  ✓ 1 met: No crashes',
+      '',
+      '2 tests: 1 invalid, 1 valid',
+      '',
+      'INVALID: my-store at 1a2b3c4 loses writes in a test with partition faults',
     ]);
+  });
+
+  it('begin with what held if the gate is valid, and count its outages in one line', () => {
+    const outage = (faults: string) => {
+      const sentence = `${outageWords} ${faults} faults`;
+      return { excuse: 'tolerated', signature: sentence, sentence, reason: 'it may', count: 2 };
+    };
+    const excused = [outage('kill'), outage('pause')];
+    const omissions = [{ kind: 'fault', name: 'power', why: 'no time' }] as const;
+    const verdict = concluded(
+      gateOf([[test('a'), attempt('valid', { checklist: held, excused })]], { omissions }),
+    );
+    expect(tableRows(gatePage(verdict), 'Guarantees').map(({ Status }) => Status)).toEqual([
+      'met',
+      'met',
+      'not checked',
+    ]);
+    expect(gateText(verdict)).toMatch(
+      /Excused:\n {2}- 4 outages during faults.*\n\nGuarantees:\n {2}✓ 2 met/,
+    );
   });
 });
 
