@@ -88,8 +88,7 @@ function inline(text: Text): Content {
     if ('code' in each) return code(shortened(each.code, 200));
     const { run, text: label = 'its report', badge: look } = each;
     const content = look === undefined ? prose(label) : badge(look);
-    return run === undefined
-      ? content
-      : html`<a href="${reportAddress(run)}" aria-label="${label}">${content}</a>`;
+    const name = look && html` aria-label="${label}"`;
+    return run === undefined ? content : html`<a href="${reportAddress(run)}"${name}>${content}</a>`;
   });
 }

@@ -21,7 +21,7 @@ export function safeText(text: string): string {
 
 /** GitHub Actions takes `##[` anywhere in a line for the start of a command. In JSON, the escape keeps the value. */
 export function withoutLogCommands(text: string): string {
-  return text.replaceAll('##[', '##\\u005b');
+  return text.replaceAll(/##\[/g, '##\\u005b');
 }
 
 /** Safe text on one line. */

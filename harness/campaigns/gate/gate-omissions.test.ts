@@ -77,9 +77,10 @@ it.each([gateText, gateSummary, gateJunit, gatePage])(
 );
 
 it("the terminal counts the simulator's timed faults, and leaves unmeasured functions to the files", () => {
-  const space = { faults: ['kill', 'late-kind', 'cut-at-handover', 'cut-leader'] };
+  const faults = { 'late-kind': 1, 'cut-at-handover': 0, 'cut-leader': 0 };
   const campaign = campaignOf([invalidTrial(1, 'stale-read', { faults: ['late-kind'] })], {
-    plan: { ...plan, system: 'register', space },
+    plan: { ...plan, system: 'register' },
+    exercised: { faults },
     functions: [
       { name: 'node', source: 'interpreter', groups: [] },
       { name: 'libz.so.1', source: 'symbols', groups: [] },

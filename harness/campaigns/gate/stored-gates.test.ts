@@ -9,9 +9,9 @@ const stored = (name: string) => readGate(join(import.meta.dirname, 'testdata', 
 const today = '2027-01-01';
 
 it('opens a gate that had no simulator as unknown', async () => {
-  const { conclusion, blockedBy } = concludeGate(await stored('blocked-gate'), today);
+  const { conclusion, gate } = concludeGate(await stored('blocked-gate'), today);
   expect(conclusion).toBe('unknown');
-  expect(blockedBy).toContain('SYS_PTRACE');
+  expect(gate.blockedBy).toContain('SYS_PTRACE');
 });
 
 it('opens a gate with its omissions, and with the faults and settings of its finding', async () => {
