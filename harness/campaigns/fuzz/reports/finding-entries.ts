@@ -99,16 +99,16 @@ function occurrence(finding: CampaignFinding, { campaign, prefix }: Place, isMai
     repeats !== undefined && `${rerun} ${repeats ? 'was identical' : 'differed'}`,
     accepted ?? expired,
   ];
-  return [
-    [
-      `${isMain ? '' : `also as ${signature}: `}${trials} of ${plural(campaign.trials, 'trial')}; first with `,
-      link(first),
-      ...(first.seed === shortest.seed ? [] : ['; shortest with ', link(shortest)]),
-      shortest.operations === undefined ? '' : ` (${plural(shortest.operations, 'operation')})`,
-      ...remarks.flatMap((remark) => (isMain && remark ? `; ${remark}` : [])),
-    ],
-    ...circumstancesOf(finding, campaign, prefix),
+  const trialsText = [
+    `${trials} of ${plural(campaign.trials, 'trial')}; first with `,
+    link(first),
+    ...(first.seed === shortest.seed ? [] : ['; shortest with ', link(shortest)]),
+    shortest.operations === undefined ? '' : ` (${plural(shortest.operations, 'operation')})`,
   ];
+  const circumstances = circumstancesOf(finding, campaign, prefix);
+  return isMain
+    ? [[...trialsText, ...remarks.flatMap((remark) => (remark ? `; ${remark}` : []))], ...circumstances]
+    : [[`also as ${signature}: `, ...trialsText, ...circumstances.flatMap((each) => ['; ', each].flat())]];
 }
 
 /** The next step comes first. */
