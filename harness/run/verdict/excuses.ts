@@ -1,5 +1,4 @@
 // The table of excuses: everything that a run may see go wrong without calling it a violation. The first row that applies decides.
-// reports/model/excuse-texts.ts describes each row for users.
 
 import { exitKind } from '../../core/process/exit-kind.ts';
 import { isFarMore } from '../liveness/call-errors.ts';

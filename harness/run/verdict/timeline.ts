@@ -204,7 +204,5 @@ function sightOf({ outcome }: FaultCall, node: NodeName): { readonly [member: st
 
 /** To a node that is held up, or whose clock jumps, its leases and requests have timed out. */
 function isDelay(kind: FaultOfNode['kind'], fault: string): boolean {
-  return (
-    kind === 'paused' || kind === 'clock' || ['slow-cpu', 'slow-thread', ...slowDiskFaults].includes(fault)
-  );
+  return ['paused', 'clock'].includes(kind) || ['slow-cpu', 'slow-thread', ...slowDiskFaults].includes(fault);
 }
