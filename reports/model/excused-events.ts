@@ -44,11 +44,3 @@ export function fewEvents(events: readonly ListedEvent[]): {
     rest: more > 0 ? [`${plural(more, 'more excused event')} in the report.`] : [],
   };
 }
-
-/** Each line names the report to look at, if the event has a run. */
-export function excusedLines(events: readonly ListedEvent[], directory: string): readonly string[] {
-  return listedEvents(events).map(
-    (event) =>
-      excusedLine(event) + (event.run === undefined ? '' : ` See ${directory}/${event.run}/report.html`),
-  );
-}

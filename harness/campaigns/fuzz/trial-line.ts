@@ -4,8 +4,9 @@ import * as v from 'valibot';
 import { defined } from '../../core/defined.ts';
 import type { TestRun } from '../../run/finished-run.ts';
 import { reasonOf } from '../../run/verdict/verdict-sentence.ts';
-import { checklistShape, excusedShape, goalsShape } from '../runner/checklist-shape.ts';
-import { failedNodeLog, nodeLogShape } from '../runner/failed-node-log.ts';
+import { outcomeShape, violationShape } from '../runner/attempt.ts';
+import { goalsShape } from '../runner/checklist-shape.ts';
+import { failedNodeLog } from '../runner/failed-node-log.ts';
 import { findingShape } from './corpus.ts';
 
 const optional = v.exactOptional;
@@ -34,19 +35,9 @@ export const campaignPlanShape = v.object({
 
 export type CampaignPlan = Readonly<v.InferOutput<typeof campaignPlanShape>>;
 
-const violationShape = v.object({
+const trialViolationShape = v.object({
+  ...v.omit(violationShape, ['key']).entries,
   signature: v.string(),
-  /** Its other signatures in earlier releases. */
-  formerSignatures: optional(v.pipe(v.array(v.string()), v.readonly())),
-  /** The first of `formerSignatures`. It may be present without them. */
-  formerSignature: optional(v.string()),
-  /** The kind, for `expectedViolations`. */
-  shape: optional(v.string()),
-  sentence: v.string(),
-  /** For a watch: what it missed, or should not have delivered. */
-  event: optional(
-    v.object({ type: v.picklist(['put', 'delete', 'progress']), revision: optional(v.string()) }),
-  ),
   /** Set if the configuration accepts it: until when, and why. */
   accepted: optional(v.string()),
   /** Set if the configuration accepted it until an earlier day. */
@@ -64,17 +55,12 @@ export const trialLineShape = v.object({
   /** The worst violation, or a harness failure. */
   finding: optional(findingShape),
   /** One for each signature. */
-  violations: optional(v.pipe(v.array(violationShape), v.readonly())),
-  /** Its run's checklist. Absent if it left no run, and in lines of earlier versions. */
-  checklist: optional(checklistShape),
-  /** What went wrong without being a violation. */
-  excused: optional(excusedShape),
+  violations: optional(v.pipe(v.array(trialViolationShape), v.readonly())),
+  ...v.pick(outcomeShape, ['checklist', 'excused', 'log', 'image']).entries,
   /** Why the trial has no verdict. */
   note: optional(v.string()),
   /** Equal, but for its numbers, in trials that have no verdict for the same reason. Defaults to `note`. */
   cause: optional(v.string()),
-  /** Of the node that made it a harness failure. */
-  log: optional(nodeLogShape),
   /** The path of its copy in the corpus. */
   kept: optional(v.string()),
   /** Its run directory, relative to the campaign's. Only the examples of a campaign remain there. */
@@ -89,8 +75,6 @@ export const trialLineShape = v.object({
   /** When it ended, counted from the start of the campaign. */
   atMs: optional(v.number()),
   workload: optional(v.string()),
-  /** The name and ID of the container image that its nodes ran. */
-  image: optional(v.string()),
   faults: optional(v.pipe(v.array(v.string()), v.readonly())),
   /** The drawn faults that never took effect, for example because the trial ended early. */
   unusedFaults: optional(v.pipe(v.array(v.string()), v.readonly())),
@@ -109,7 +93,7 @@ export const trialLineShape = v.object({
 });
 
 export type TrialLine = Readonly<v.InferOutput<typeof trialLineShape>>;
-export type TrialViolation = Readonly<v.InferOutput<typeof violationShape>>;
+export type TrialViolation = Readonly<v.InferOutput<typeof trialViolationShape>>;
 
 /** A trial counts once for a finding, even if an earlier release had several signatures for it. */
 export function violationsOf({ violations = [] }: TrialLine): readonly TrialViolation[] {

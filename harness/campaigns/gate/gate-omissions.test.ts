@@ -1,16 +1,16 @@
 import { expect, it } from 'vitest';
-import { campaignOf, validTrial } from '../fuzz/campaign.fixture.ts';
+import { campaignOf, invalidTrial, plan, validTrial } from '../fuzz/campaign.fixture.ts';
 import { concludeGate } from './conclude-gate.ts';
 import { attempt, gateOf, testCase } from './gate.fixture.ts';
 import type { Gate } from './gate.ts';
-import { gateJunit } from './reports/gate-junit.ts';
+import { gateJunit, gatePage, gateSummary, gateText } from './reports/formats.fixture.ts';
 import { guaranteesOf } from './reports/guarantees.ts';
 
 const valid = attempt('valid');
 const notChecked = (gate: Gate): readonly string[] =>
   guaranteesOf(concludeGate(gate, '2026-01-02'))
     .filter(({ status }) => status === 'not checked')
-    .map(({ text, evidence }) => `${text}: ${evidence}`);
+    .map(({ name, detail }) => `${name}: ${detail}`);
 
 it('lists the tests that the budget skipped', () => {
   const gate = gateOf(
@@ -53,7 +53,7 @@ it('a missing simulator hides no violation, and is named in the JUnit file', () 
   );
   const verdict = concludeGate(gate, '2026-01-02');
   expect(verdict.sentence).toMatch(/^INVALID: .*1 invalid.*ptrace is denied/);
-  expect(gateJunit(gate, verdict)).toMatch(
+  expect(gateJunit(verdict)).toMatch(
     /<error [^>]*not run: the gate needs the simulator, which cannot run here\. Reason: ptrace is denied/,
   );
 });
@@ -65,4 +65,29 @@ it('a gate without a simulator names its system first, and ends with the reason'
       'UNKNOWN: the gate needs the simulator, which cannot run here (system: ./store.mjs). Reason: ptrace is denied; allow it',
     reason: 'the gate needs the simulator, which cannot run here. Reason: ptrace is denied; allow it',
   });
+});
+
+it.each([gateText, gateSummary, gateJunit, gatePage])(
+  'every format says what the gate left out (%#)',
+  (format) => {
+    const omissions = [{ kind: 'other', name: 'your own system', why: 'no adapter is configured' }] as const;
+    const verdict = concludeGate(gateOf([[testCase('a'), valid]], { omissions }), '2026-01-02');
+    expect(format(verdict)).toMatch(/Your own system.*not checked.*no adapter is configured/is);
+  },
+);
+
+it("the terminal counts the simulator's timed faults, and leaves unmeasured functions to the files", () => {
+  const faults = { 'late-kind': 1, 'cut-at-handover': 0, 'cut-leader': 0 };
+  const campaign = campaignOf([invalidTrial(1, 'stale-read', { faults: ['late-kind'] })], {
+    plan: { ...plan, system: 'register' },
+    exercised: { faults },
+    functions: [
+      { name: 'node', source: 'interpreter', groups: [] },
+      { name: 'libz.so.1', source: 'symbols', groups: [] },
+    ],
+  });
+  const verdict = concludeGate(gateOf([], { fuzz: {}, campaign }), '2026-01-02');
+  expect(gateText(verdict)).not.toMatch(/late-kind|cut-at-handover|functions:/);
+  expect(gateText(verdict)).toContain('2 faults timed at Raft events: not checked');
+  expect(gateSummary(verdict)).toMatch(/not measured.*libz/s);
 });

@@ -1,57 +1,73 @@
-// What a campaign keeps of a run: its verdict and figures, from results.json.
+// The outcome of a run, and the names of its violations.
 
+import * as v from 'valibot';
 import type { NamedViolation, Validity } from '../../../checkers/checker.ts';
-import { type Checklist } from '../../../checkers/checklist.ts';
-import type { WatchEvidence, WatchRow } from '../../../checkers/counterexample.ts';
-import type { ExcusedEvent } from '../../../checkers/excused-event.ts';
+import type { WatchEvidence } from '../../../checkers/counterexample.ts';
 import { defined } from '../../core/defined.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { stableLine } from '../../core/process/crash-site.ts';
-import type { Conclusion, HarnessProblem, VerdictSentence } from '../../run/finished-run.ts';
+import { conclusions } from '../../run/exit-codes.ts';
+import type { TestRun } from '../../run/finished-run.ts';
 import { namesWrongResult, signatureIn } from '../../run/verdict/signatures.ts';
 import { verdictSentence } from '../../run/verdict/verdict-sentence.ts';
 import { withFormerLossSignatures } from '../released/lost-transactions.ts';
-import { type FailedNodeLog, failedNodeLog } from './failed-node-log.ts';
+import { checklistShape, excusedShape } from './checklist-shape.ts';
+import { failedNodeLog, nodeLogShape } from './failed-node-log.ts';
 
-/** One run of a test. A gate makes another attempt after a harness failure. */
-export interface Attempt extends VerdictSentence {
-  readonly conclusion: Conclusion;
-  readonly ms: number;
-  /** Relative to the campaign's directory; absent if the run did not begin. */
-  readonly folder?: string;
-  readonly violations: readonly Violation[];
-  /** Absent if the run did not begin, and in gates of earlier versions. */
-  readonly checklist?: Checklist;
-  readonly excused?: readonly ExcusedEvent[];
-  /** What to change for a definite verdict. */
-  readonly advice?: string;
-  /** The message of a test that ended with an error in the adapter or in its arguments. */
-  readonly usageError?: string;
-  /** Of the node that made it a harness failure. */
-  readonly log?: FailedNodeLog;
-  /** The share of operations that were answered, from 0 to 1. */
-  readonly availability?: number;
-  /** The longest time from a heal until the system answered as before the fault. */
-  readonly recoveryMs?: number;
-  /** Name and ID of the Docker image that the nodes ran, and of the one on which it was built. */
-  readonly image?: string;
-}
+const optional = v.exactOptional;
 
-export interface Violation {
-  readonly key?: string;
+export const violationShape = v.object({
+  key: optional(v.string()),
   /** Its kind, as in `results.json`, such as `stale-read`; for transactions, the anomaly's name; otherwise the check's name. */
-  readonly shape?: string;
+  shape: optional(v.string()),
   /** Present if it says more than `shape`; see {@link signatureOf}. */
-  readonly signature?: string;
+  signature: optional(v.string()),
   /** Its other signatures in earlier releases. */
-  readonly formerSignatures?: readonly string[];
+  formerSignatures: optional(v.pipe(v.array(v.string()), v.readonly())),
   /** The first of `formerSignatures`. It may be present without them. */
-  readonly formerSignature?: string;
+  formerSignature: optional(v.string()),
   /** For a watch: what it missed, or should not have delivered. */
-  readonly event?: Pick<WatchRow, 'type' | 'revision'>;
-  readonly sentence: string;
-}
+  event: optional(
+    v.object({ type: v.picklist(['put', 'delete', 'progress']), revision: optional(v.string()) }),
+  ),
+  sentence: v.string(),
+});
 
+/** The outcome of a run. Gates, campaigns, scorecards and `why` keep the parts of it that they need. */
+export const outcomeShape = v.object({
+  conclusion: v.picklist(conclusions),
+  sentence: v.string(),
+  reason: v.optional(v.string()),
+  violations: v.pipe(v.array(violationShape), v.readonly()),
+  /** Absent if the run did not begin, and in the results of earlier versions. */
+  checklist: optional(checklistShape),
+  /** What went wrong without being a violation. */
+  excused: optional(excusedShape),
+  /** What to change for a definite verdict. */
+  advice: optional(v.string()),
+  /** Of the node that made it a harness failure. */
+  log: optional(nodeLogShape),
+  /** Name and ID of the Docker image that the nodes ran, and of the one on which it was built. */
+  image: optional(v.string()),
+});
+
+/** One run of a test in a worker. A gate makes another attempt after a harness failure. */
+export const attemptShape = v.object({
+  ...outcomeShape.entries,
+  ms: v.number(),
+  /** Relative to the campaign's directory; absent if the run did not begin. */
+  folder: optional(v.string()),
+  /** The message of a test that ended with an error in the adapter or in its arguments. */
+  usageError: optional(v.string()),
+  /** The share of operations that were answered, from 0 to 1. */
+  availability: optional(v.number()),
+  /** The longest time from a heal until the system answered as before the fault. */
+  recoveryMs: optional(v.number()),
+});
+
+export type RunOutcome = Readonly<v.InferOutput<typeof outcomeShape>>;
+export type Attempt = Readonly<v.InferOutput<typeof attemptShape>>;
+export type Violation = Readonly<v.InferOutput<typeof violationShape>>;
 export type ViolationName = Pick<Violation, 'shape' | 'signature' | 'formerSignature' | 'formerSignatures'>;
 
 interface CheckedPart {
@@ -68,43 +84,24 @@ interface CheckedPart {
   readonly parts?: Readonly<Record<string, CheckedPart>>;
 }
 
-interface Results extends VerdictSentence {
-  readonly verdict: Conclusion;
-  readonly advice?: readonly string[];
-  readonly checklist?: Checklist;
-  readonly excused?: readonly ExcusedEvent[];
-  readonly result: CheckedPart;
-  readonly problems?: readonly HarnessProblem[];
-  readonly versions: { readonly image?: string; readonly 'base image'?: string };
-  readonly availability?: { readonly answered?: number; readonly longestRecoveryMs?: number };
+export function outcomeOf(run: Pick<TestRun, 'verdict' | 'result' | 'problems' | 'versions'>): RunOutcome {
+  const { conclusion, sentence, reason, checklist, excused, advice: [advice] = [] } = run.verdict;
+  const log = conclusion === 'harness-failure' ? failedNodeLog(run.problems) : undefined;
+  const more = defined({ reason, checklist, excused, advice, log, image: testedImage(run.versions) });
+  return { conclusion, sentence, violations: violationsOf(run.result), ...more };
 }
 
-/** `directory` is the run directory, relative to the campaign's directory. */
-export function attemptOf(resultsJson: string, directory: string, ms: number): Attempt {
-  const { verdict, sentence, reason, advice, checklist, excused, result, versions, availability, problems } =
-    JSON.parse(resultsJson) as Results;
-  return {
-    conclusion: verdict,
-    sentence,
-    ms,
-    folder: directory,
-    violations: violationsOf(result),
-    ...defined({
-      reason,
-      checklist,
-      excused,
-      advice: advice?.[0],
-      log: verdict === 'harness-failure' ? failedNodeLog(problems ?? []) : undefined,
-      availability: availability?.answered,
-      recoveryMs: availability?.longestRecoveryMs,
-      image: testedImage(versions),
-    }),
-  };
+/** `folder` is the run directory, relative to the campaign's directory. */
+export function attemptOf(resultsJson: string, folder: string, ms: number): Attempt {
+  const { verdict: conclusion, problems = [], ...results } = JSON.parse(resultsJson);
+  const { answered: availability, longestRecoveryMs: recoveryMs } = results.availability ?? {};
+  const outcome = outcomeOf({ ...results, problems, verdict: { ...results, conclusion } });
+  return { ...outcome, ms, folder, ...defined({ availability, recoveryMs }) };
 }
 
 /** The name and ID of the image that a run's nodes ran, and of the one on which it was built. */
-export function testedImage(versions: Results['versions']): string | undefined {
-  const images = [versions.image, versions['base image']].filter((image) => image !== undefined);
+export function testedImage(versions: TestRun['versions']): string | undefined {
+  const images = [versions['image'], versions['base image']].filter((image) => image !== undefined);
   return images.length === 0 ? undefined : images.join(' on ');
 }
 
@@ -142,7 +139,7 @@ export function reproduces(wanted: ViolationName, found: ViolationName): boolean
 }
 
 /** Whether the attempt reproduces a finding with these kinds. A crash often comes with wrong results, which matter more. */
-export function reproducesKinds({ conclusion, violations }: Attempt, kinds: readonly string[]): boolean {
+export function reproducesKinds({ conclusion, violations }: RunOutcome, kinds: readonly string[]): boolean {
   if (conclusion !== 'violation') return false;
   const all = kinds.map((shape) => ({ shape }));
   const wanted = all.some(isWrongResult) ? all.filter(isWrongResult) : all;

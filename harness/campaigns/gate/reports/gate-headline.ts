@@ -20,7 +20,7 @@ export function gateHeadline(verdict: GateVerdict): string {
   const [first, ...others] = breakagesOf(verdict);
   if (first !== undefined) return `${subjectOf([first.system], verdict)} ${breakageText(first, others)}`;
   const subject = subjectOf(verdict.systems, verdict);
-  const whole = verdict.isRepetition ? 'the repeated test' : 'the gate';
+  const whole = verdict.gate.isRepetition ? 'the repeated test' : 'the gate';
   if (conclusion === 'violation') return `${subject} failed ${whole}`;
   if (conclusion !== 'valid') return `No verdict on ${subject}`;
   const untested = omissionsText(verdict.omissions.filter(({ isOfMachine }) => isOfMachine));
@@ -30,7 +30,7 @@ export function gateHeadline(verdict: GateVerdict): string {
 }
 
 /** The commit is the project's, so it says nothing about the built-in register. */
-function subjectOf(systems: readonly string[], { commits }: GateVerdict): string {
+function subjectOf(systems: readonly string[], { gate: { commits = [] } }: GateVerdict): string {
   const names = systems.map(systemText);
   const hashes = commits.map((commit) => commit.replace(/^([\da-f]{7})[\da-f]+/, '$1'));
   const hasCommit = hashes.length > 0 && systems.some((name) => name !== 'register');

@@ -12,13 +12,14 @@ import type { KeptFinding } from '../../../plan/faults/saved-finding.ts';
 import type { TestRun } from '../../../run/finished-run.ts';
 import { countInvocations } from '../../../run/run-state.ts';
 import type { TestPlan } from '../../../run/test-plan.ts';
-import { reproduces, signatureOf, type ViolationName } from '../../runner/attempt.ts';
+import { reproduces, type ViolationName } from '../../runner/attempt.ts';
 import { type FocusedRun, mainViolation } from '../../runner/main-violation.ts';
 import {
   bystandersOf,
-  firstOfKind,
+  followedViolation,
   occurredAt,
   type RunViolation,
+  storyOf,
   violationsIn,
 } from '../../runner/run-violation.ts';
 import { type FaultFreeReruns, faultNeedText } from '../fault-need.ts';
@@ -60,6 +61,7 @@ export async function explainRun(
 ): Promise<MinimalRun | NotReproduced> {
   const { config, plan, rerunner, onStep } = options;
   const wanted = mainViolation(original);
+  let best: FailingRun | undefined;
   const pinned = pinnedConfig(config, plan);
   let faultFree: FaultFreeReruns = { runs: 0 };
   const attempt = async (
@@ -69,7 +71,8 @@ export async function explainRun(
   ): Promise<FailingRun | undefined> => {
     const isControl = stage === 'faults' && schedule.injections.length === 0;
     const rerun = await rerunner.run(configOf(pinned, schedule));
-    const failure = failureOf(rerun, wanted ?? {}, schedule);
+    const failure = failureOf(rerun, schedule, original, best);
+    best = failure ?? best;
     if (failure === undefined && isControl) faultFree = withRerun(faultFree, rerun, wanted ?? {});
     if (rerun.outcome !== 'canceled') onStep(`${step}: ${failure ? 'still fails' : outcomeText(rerun)}`);
     return failure;
@@ -77,27 +80,19 @@ export async function explainRun(
   // Scripted operations have no schedule to vary.
   const canVary = plan.script === undefined;
   const whole = scheduleOf(original, config, plan);
-  let first: FailingRun | undefined;
   for (const endMs of canVary ? earlyEnds(whole, wanted?.atMs) : [])
-    first ??= await attempt(cutAt(whole, endMs), `cut at ${momentText(endMs * nanosPerMs, 2)}`);
-  if (first === undefined) {
+    best ??= await attempt(cutAt(whole, endMs), `cut at ${momentText(endMs * nanosPerMs, 2)}`);
+  if (best === undefined) {
     const replay = await rerunner.run(config, { isKept: true });
     if (replay.outcome !== 'violation') return replay;
-    first = failureOf(replay, wanted ?? {}, scheduleOf(replay.run, config, plan));
-    if (first === undefined) return { outcome: 'no violation', directory: replay.directory };
+    best = failureOf(replay, scheduleOf(replay.run, config, plan), original);
+    if (best === undefined) return { outcome: 'no violation', directory: replay.directory };
     onStep('the exact run: reproduced');
   }
   const hasBudget = (stage: Stage): boolean => rerunner.runsLeft(maxTrials[stage]) >= 1;
-  const {
-    smallest: found,
-    withFullLoad,
-    hasTriedEachFault,
-  } = canVary
-    ? await minimizeRun(first, { attempt, hasBudget })
-    : { smallest: first, withFullLoad: first, hasTriedEachFault: false };
-  // The search follows the earliest violation, but the report leads with the checker's first.
-  const shown = violationsIn(found.run).find((each) => signatureOf(each) === signatureOf(found.violation));
-  const smallest = { ...found, violation: shown ?? found.violation };
+  const { smallest, withFullLoad, hasTriedEachFault } = canVary
+    ? await minimizeRun(best, { attempt, hasBudget })
+    : { smallest: best, withFullLoad: best, hasTriedEachFault: false };
   await rerunner.discardAllBut(smallest.directory);
   rememberStart(['plan', identityOf(parseSavedConfig(smallest.run.plan.config))]);
   const sentence = stepsSentence(smallest.run, smallest.violation);
@@ -129,10 +124,29 @@ function findingOf(run: FocusedRun, config: SavedConfig, original: TestPlan): Ke
   return findingOfRun(run, { ...recording, lengthMs }, { ...withoutSchedule(config), warmUpMs });
 }
 
-function failureOf(rerun: Rerun, kind: ViolationName, schedule: Schedule): FailingRun | undefined {
+/**
+ * A report tells one story, so a rerun must have the violation with the same operations. One with others counts only if the run is much
+ * simpler, or once the operations have changed anyway. Another violation of the original run never does.
+ */
+function failureOf(
+  rerun: Rerun,
+  schedule: Schedule,
+  original: FocusedRun,
+  best?: FailingRun,
+): FailingRun | undefined {
   if (rerun.outcome !== 'violation') return undefined;
   const { directory, run } = rerun;
-  const violation = firstOfKind(run, kind);
+  const known = violationsIn(original).map(storyOf);
+  const wanted: Partial<RunViolation> = best?.violation ?? mainViolation(original) ?? {};
+  const [before, left] = [best?.schedule.injections.length ?? Infinity, schedule.injections.length];
+  const isSimpler = left < before && (left === 0 || before - left > 1);
+  const isShorter = schedule.endMs < Math.min(best?.schedule.endMs ?? 0, wanted.atMs ?? 0);
+  const mayChange = isSimpler || isShorter || !known.includes(storyOf(wanted));
+  const violation = followedViolation(
+    violationsIn(run),
+    wanted,
+    (each) => mayChange && !known.includes(storyOf(each)),
+  );
   if (violation === undefined) return undefined;
   const { atMs, counterexample } = violation;
   const occurred = occurredAt(run, violation);

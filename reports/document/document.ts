@@ -1,0 +1,108 @@
+// What a gate or a campaign reports, without any markup. Text is raw: each renderer in this directory escapes it for its own format.
+
+import type { Conclusion } from '../../harness/run/finished-run.ts';
+import type { RunCase } from '../files/junit-xml.ts';
+import type { Html } from '../html/escape.ts';
+import type { Look } from '../html/icons.ts';
+import type { StatusRow } from '../html/status-list.ts';
+import type { Column } from '../html/table.ts';
+
+/** A `run` is a directory with a report, relative to the document's. Only the page has badges and links, so other formats spell out a run without a text. */
+export type Inline =
+  | { readonly code: string }
+  | { readonly run: string | undefined; readonly text?: string; readonly badge?: Look };
+
+export type Text = string | readonly (string | Inline)[];
+
+/** `ci` stands for summary.md and junit.xml. */
+export type Medium = 'terminal' | 'ci' | 'page';
+
+/** For details. A violation, and what was left out, are shown everywhere. */
+export const inFiles = { only: ['ci', 'page'] } as const;
+export const onPage = { only: ['page'] } as const;
+
+export type Block = { readonly only?: readonly Medium[] } & Readonly<
+  | { kind: 'paragraph'; text: Text; isQuiet?: boolean }
+  | { kind: 'list'; rows: readonly Text[] }
+  | { kind: 'facts'; facts: Readonly<Record<string, string | number>> }
+  | { kind: 'statuses'; subject: string; rows: readonly StatusRow[] }
+  | { kind: 'table'; caption: string; columns: readonly Column[]; rows: readonly (readonly Text[])[] }
+  /** `portable` replaces the command for readers on another machine. */
+  | { kind: 'command'; label: string; text: string; portable?: string }
+  | { kind: 'report'; run: string }
+  | { kind: 'log'; node: string; lines: readonly string[] }
+  | { kind: 'picture'; draw: () => Html | undefined }
+  /** The page collapses these blocks. Other formats show them without the summary. */
+  | { kind: 'details'; summary: Text; blocks: Blocks }
+  /** A test or a finding, under its own heading. */
+  | { kind: 'entry'; title: Text; look: Look; blocks: Blocks }
+>;
+
+/** A string is a paragraph. */
+export type Blocks = readonly (Block | string | false | undefined)[];
+
+/** One with nothing to show is omitted. */
+export type DocumentSection = Readonly<{ id: string; title: string; blocks: Blocks; isFolded?: boolean }>;
+
+/** A JUnit test case, whose text is that of its blocks. */
+export interface DocumentCase extends Omit<RunCase, 'result' | 'output'> {
+  readonly result?: Omit<NonNullable<RunCase['result']>, 'text'> | undefined;
+  readonly blocks?: Blocks;
+}
+
+export interface Document {
+  readonly directory: string;
+  /** Such as `gate · 2 January 2026`. */
+  readonly origin: string;
+  readonly conclusion: Conclusion;
+  /** What the result means for the system's users. */
+  readonly headline: string;
+  /** What the verdict rests on. */
+  readonly reason: string;
+  /** The verdict in one line, which contains the headline or the reason. */
+  readonly sentence: string;
+  /** Such as `part 1 of 2`, if other documents have the rest. */
+  readonly part?: string | undefined;
+  /** Notes and advice. */
+  readonly remarks: readonly string[];
+  /** What stands beside the verdict. */
+  readonly lead: Blocks;
+  /** The most important first. */
+  readonly sections: readonly DocumentSection[];
+  readonly cases: readonly DocumentCase[];
+}
+
+const maxEntries = { terminal: 5, ci: 20, page: Infinity };
+
+/** What the medium shows of them. Blocks without rows are left out, and so are too many entries. */
+export function blocksFor(medium: Medium, blocks: Blocks): readonly Block[] {
+  const shown = blocks
+    .flatMap((each) => each || [])
+    .map((each) => (typeof each === 'string' ? paragraph(each) : each))
+    .filter((each) => (each.only?.includes(medium) ?? true) && (!('rows' in each) || each.rows.length > 0));
+  const omitted = new Set<Block>(shown.filter(({ kind }) => kind === 'entry').slice(maxEntries[medium]));
+  const more = omitted.size === 0 ? [] : [paragraph(`${omitted.size} more in the report.`)];
+  return [...shown.filter((block) => !omitted.has(block)), ...more];
+}
+
+function paragraph(text: string): Block {
+  return { kind: 'paragraph', text };
+}
+
+/** What the text formats show below the verdict's line. */
+export function besideVerdict({ sentence, reason, remarks, lead }: Document): Blocks {
+  return [!sentence.includes(reason) && reason, ...remarks, ...lead];
+}
+
+type Spell = (text: string) => string;
+
+/** The text without links and badges. `directory` is the document's. */
+export function joinText(text: Text, directory: string, words: Spell = String, code: Spell = String): string {
+  const pieces = [text].flat().map((each) => {
+    if (typeof each === 'string') return words(each);
+    if ('code' in each) return code(each.code);
+    if (each.badge !== undefined) return '';
+    return each.text === undefined ? code(`${directory}/${each.run}/report.html`) : words(each.text);
+  });
+  return pieces.join('');
+}
