@@ -24,6 +24,7 @@ import { awaitLeader } from './nemesis/await-leader.ts';
 import { needsRareCode } from './nemesis/await-rare-code.ts';
 import { composeNemesis, type NamedNemesis } from './nemesis/compose.ts';
 import { type FaultContext, nodeNames } from './nemesis/fault-context.ts';
+import { logMarks } from './nemesis/files/log-marks.ts';
 import type { Fault, Nemesis } from './nemesis/nemesis.ts';
 import { linkRules } from './nemesis/network/link-rules.ts';
 import { outagesOf } from './nemesis/outages.ts';
@@ -194,7 +195,7 @@ function watchInternals({ plan, environment, state, assertions }: Running): Inte
     known: plan.continueAfter ?? [],
     history: () => state.history(),
     exits: () => state.crashes,
-    assertions: () => assertions.peek(),
+    assertions: () => assertions.peek(logMarks(state.history())),
     onViolation: (sentence) => state.endForViolation(sentence),
   });
 }

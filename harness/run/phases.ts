@@ -4,6 +4,7 @@
 import { recheckMark } from '../../checkers/actions/steps.ts';
 import { finalTimeoutMark } from '../../checkers/faults/final-timeout.ts';
 import type { Stream } from '../core/random.ts';
+import { awaitingWrites } from './await-write.ts';
 import { type OpGenerator, pipe, type Wrapper } from './generator/generator.ts';
 import { concat, informed, phases } from './generator/order.ts';
 import { any, during } from './generator/parallel.ts';
@@ -81,7 +82,7 @@ export function runPhases(options: ScheduleOptions): OpGenerator {
       (lap === undefined || isStalled?.() === false ? none : onNemesis(closingLaps)).next(context),
     update: () => laps,
   };
-  const main = concat(pipe(script, onNemesis, overtimeOf(options)), laps);
+  const main = concat(pipe(script, onNemesis, waitsOf(options), overtimeOf(options)), laps);
   const work = phases(during(main, traffic(workload.generator)), pipe(mark('final'), onNemesis));
   return withEnding(work, workload.lapGenerator && during(laps, traffic(workload.lapGenerator)), options);
 }
@@ -112,6 +113,11 @@ function randomCalls({ faults, outages }: ScheduleOptions): OpGenerator {
   return outages === undefined
     ? any(...faults.map((fault) => fault.generator))
     : outageSchedule(faults, outages);
+}
+
+function waitsOf({ schedule, overtimeMs = 0, workload }: ScheduleOptions): Wrapper {
+  if (schedule === undefined) return (same) => same;
+  return awaitingWrites(workload.progressCalls ?? workload.required, overtimeMs);
 }
 
 function overtimeOf({

@@ -10,6 +10,7 @@ import { realTime } from '../core/time/run-time.ts';
 import { AssertionCollector } from './assertions/assertion-collector.ts';
 import type { HarnessMeasures } from './finished-run.ts';
 import { ExitWatch } from './lifecycle/exit-watch.ts';
+import { logMarks } from './nemesis/files/log-marks.ts';
 import { parseProcessTarget } from './nemesis/process/named-process-fault.ts';
 import { faultNeeds, needsOfRunning } from './nemesis/registry.ts';
 import { watchLogs } from './observers/watch-logs.ts';
@@ -76,8 +77,8 @@ export async function recordHistory(plan: TestPlan, state: RunState): Promise<Ha
       // A server that shuts down may wait for its clients.
       plan.system.closeConnections?.();
       const isKept = plan.keep && !state.isCutOff;
-      if (!isKept) await state.stage('system down', () => stopAll(running));
-      else for (const line of (await environment.keep?.()) ?? []) state.observer.note?.(line);
+      if (isKept) for (const line of (await environment.keep?.()) ?? []) state.observer.note?.(line);
+      else if (!plan.killAtEnd) await state.stage('system down', () => stopAll(running));
       const { eventLoopLagMs, achievedRate, lateReplies } = report;
       return { eventLoopLagMs, achievedRate, lateReplies };
     });
@@ -145,7 +146,7 @@ async function startClients(running: Running): Promise<Disposable | undefined> {
 }
 
 async function readAssertions({ assertions: collector, state }: Running): Promise<void> {
-  const { assertions, problems, warnings } = await collector.collect();
+  const { assertions, problems, warnings } = await collector.collect(logMarks(state.history()));
   if (assertions.length > 0) state.seen.assertions = assertions;
   for (const message of problems) state.problem('assertions', message);
   for (const message of warnings) state.warn(message);

@@ -92,6 +92,8 @@ export interface TestPlan {
   readonly isControl?: true;
   /** A crash of a node ends the run. */
   readonly stopOnCrash?: boolean;
+  /** The nodes are not asked to stop. The environment kills them. */
+  readonly killAtEnd?: boolean;
   readonly checkTimeoutMs: number;
   readonly checkMemoryBytes: number;
   /** Root of the run directories. */

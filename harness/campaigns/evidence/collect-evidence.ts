@@ -30,13 +30,13 @@ export async function collectEvidence(
   inspector: Inspector,
 ): Promise<Evidence> {
   const since = (violation.counterexample?.from ?? -Infinity) - maxLookBack;
-  const replay = await inspector.replay({ since, savesCalls: true });
+  const replay = await inspector.identicalReplay({ since, savesCalls: true });
   if (replay === undefined) return noEvidence;
   if (!replay.isIdentical)
     return {
       ...noEvidence,
       gaps: [
-        'A replay of this run differed from it, so this store is not fully deterministic, and its calls cannot be shown.',
+        'Two replays that recorded the calls of this run differed from it, so its calls cannot be shown. "faultline replay" tells whether the run repeats without recording.',
       ],
     };
   const { journal } = replay;

@@ -18,6 +18,7 @@ const maxSavedTrials = 5;
 
 export class CampaignRecorder {
   timing: Campaign['timing'];
+  missedOpening: Campaign['missedOpening'];
   usageError: string | undefined;
   /** In addition to the target's omissions. */
   readonly omissions: Omission[] = [];
@@ -80,7 +81,12 @@ export class CampaignRecorder {
       format: campaignFormat,
       startedAt: this.#startedAt,
       plan: this.#plan,
-      ...defined({ ended, timing: this.timing, usageError: this.usageError }),
+      ...defined({
+        ended,
+        timing: this.timing,
+        missedOpening: this.missedOpening,
+        usageError: this.usageError,
+      }),
       missing: [],
       notes: [...this.#target.notes],
       ...(omissions.length > 0 && { omissions }),

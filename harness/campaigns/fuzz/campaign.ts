@@ -20,6 +20,7 @@ import { nodeLogShape } from '../runner/failed-node-log.ts';
 import { omissionShape } from '../runner/omission.ts';
 import { functionCoverageShape } from './coverage/function-coverage.ts';
 import { groupFindings } from './finding-groups.ts';
+import { missedOpeningShape } from './missed-opening.ts';
 import { systemTimingShape } from './system-timing.ts';
 import { campaignPlanShape } from './trial-line.ts';
 
@@ -101,6 +102,8 @@ export const campaignShape = v.object({
   notes: v.array(v.string()),
   /** Absent if it left out nothing, and in earlier versions. */
   omissions: v.exactOptional(v.array(omissionShape)),
+  /** Absent if it had time for its whole opening, and in versions up to 0.5.0. */
+  missedOpening: optional(missedOpeningShape),
   elapsedMs: v.number(),
   simulatedMs: v.number(),
   trials: v.number(),

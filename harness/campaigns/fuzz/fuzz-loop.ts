@@ -1,22 +1,31 @@
-// Runs the corpus and then one trial for each seed, until the seeds or the time are used up. Trials are reported in the order
-// in which they were drawn.
+// Runs the corpus, the opening and then one trial for each seed, until the seeds or the time are used up. Trials are reported in the
+// order in which they were drawn.
 
 import { mapConcurrently } from '../../core/workers/concurrently.ts';
 import type { Campaign } from './campaign.ts';
 import type { FuzzPlan } from './fuzz-plan.ts';
 import type { FinishedTrial, PlannedTrial, TrialSource } from './fuzz-target.ts';
+import { missingVerdict } from './trial-checklist.ts';
 import { type TrialLine, violationsOf } from './trial-line.ts';
 
 export interface LoopHooks {
   readonly signal: AbortSignal;
   /** Called when a trial starts. The result is disposed of when it ends. */
   readonly onStart: (seed: number) => Disposable;
-  /** Called with the first seed that the time limit leaves out. */
-  readonly onTimeUp?: (seed: number) => void;
+  readonly onTimeUp?: (left: LeftOut) => void;
   /** Marks the violations that the configuration accepts. */
   readonly withAcceptance: (line: TrialLine) => TrialLine;
   /** Called in order, for each trial that counts. */
   readonly record: (trial: FinishedTrial, line: TrialLine, isFromCorpus: boolean) => Promise<void>;
+}
+
+/** What the time limit leaves out. */
+export interface LeftOut {
+  /** The first seed of the range that did not run, if there is one. */
+  readonly seed: number | undefined;
+  /** The trials up to the end of the opening, divided into those that have started and the others. */
+  readonly started: readonly PlannedTrial[];
+  readonly waiting: readonly PlannedTrial[];
 }
 
 type LoopPlan = Pick<FuzzPlan, 'firstSeed' | 'lastSeed' | 'shard' | 'jobs' | 'timeLimitMs' | 'untilFailure'>;
@@ -24,52 +33,26 @@ type LoopPlan = Pick<FuzzPlan, 'firstSeed' | 'lastSeed' | 'shard' | 'jobs' | 'ti
 interface Scheduled {
   readonly trial: PlannedTrial;
   readonly isFromCorpus: boolean;
+  /** It is the trial of a seed in the campaign's range. */
+  readonly isDrawn?: true;
 }
 
-/** If this many first trials all fail in the harness, the rest would too. After a probe that did not start, one is enough. */
+/** If this many first trials all fail in the harness, the rest would too. After a first trial that did not start, one is enough. */
 const maxInitialFailures = 3;
 /** A store that crashes during startup in this many drawn trials, and never starts, has a wrong command rather than a bug. */
 const maxInitialCrashes = 8;
 
+/** Enough to draw each named fault, unless only a larger cluster has its target. */
+const maxEarlySeeds = 12;
+
 type Ending = NonNullable<Campaign['ended']>;
-
-/**
- * A violation that the probe found counts as one more trial, unless drawn trials find it with the same settings. If a trial throws, the others are
- * stopped and their violations recorded first.
- */
-export async function fuzz(source: TrialSource, plan: LoopPlan, hooks: LoopHooks): Promise<Ending> {
-  await using probe = source.failedProbe;
-  if (probe === undefined) return await runTrials(source, plan, hooks);
-  const unseen = new Set(sightings(hooks.withAcceptance(probe.line)));
-  let trials = 0;
-  const record: LoopHooks['record'] = (trial, ran, isFromCorpus) => {
-    trials++;
-    for (const sighting of sightings(ran)) unseen.delete(sighting);
-    return hooks.record(trial, ran, isFromCorpus);
-  };
-  let ended: Ending = 'failure';
-  try {
-    if (!plan.untilFailure) ended = await runTrials(source, plan, { ...hooks, record });
-  } finally {
-    if (unseen.size > 0) {
-      const line = hooks.withAcceptance((await probe.repeated?.()) ?? probe.line);
-      await hooks.record(probe, ended === 'finished' ? { ...line, totalTrials: trials + 1 } : line, false);
-    }
-  }
-  return ended;
-}
-
-function sightings(line: TrialLine): readonly string[] {
-  return newSignatures(line).flatMap((signature) =>
-    (line.settings ?? ['']).map((setting) => `${signature} ${setting}`),
-  );
-}
 
 function newSignatures(line: TrialLine): readonly string[] {
   return violationsOf(line).flatMap(({ signature, accepted }) => (accepted === undefined ? signature : []));
 }
 
-async function runTrials(
+/** If a trial throws, the others are stopped and their violations recorded first. */
+export async function fuzz(
   source: TrialSource,
   plan: LoopPlan,
   { signal, onStart, onTimeUp, withAcceptance, record }: LoopHooks,
@@ -82,11 +65,13 @@ async function runTrials(
   const errors: unknown[] = [];
   let isExhausted = false;
   let ended: Campaign['ended'];
+  const { head, nextSeed } = scheduleHead(source, plan);
   function* remaining(): Generator<Scheduled> {
-    for (const scheduled of schedule(source, plan)) {
-      if (stop.aborted) return;
-      if (performance.now() > deadline) {
-        onTimeUp?.(scheduled.isFromCorpus ? plan.firstSeed : scheduled.trial.seed);
+    for (const scheduled of schedule(source, plan, head, nextSeed)) {
+      const hasEnded = scheduled.trial === source.first;
+      if (stop.aborted && !hasEnded) return;
+      if (performance.now() > deadline && !hasEnded) {
+        onTimeUp?.(leftOut(head, counts.started, scheduled, nextSeed, plan));
         break;
       }
       counts.started++;
@@ -111,8 +96,9 @@ async function runTrials(
       await using finished = ran.finished;
       const line = withAcceptance(finished.line);
       const violations = violationsOf(line);
-      // A violation counts even if its trial was interrupted.
-      if (ended !== undefined || (wasCut && violations.length === 0)) continue;
+      // An interrupted trial counts if it has found a violation, or had already reached its verdict.
+      if (ended !== undefined || (wasCut && violations.length === 0 && missingVerdict(line) !== undefined))
+        continue;
       counts.recorded++;
       const isLast = isExhausted && !wasCut && counts.recorded === counts.started;
       await record(finished, isLast ? { ...line, totalTrials: counts.recorded } : line, isFromCorpus);
@@ -132,17 +118,64 @@ async function runTrials(
   return ended ?? (isExhausted && counts.recorded === counts.started ? 'finished' : 'interrupted');
 }
 
-/** This shard's share of the corpus, and then of the seeds. */
-function* schedule(
+function keyOf({ seed, features }: PlannedTrial): string {
+  return JSON.stringify([seed, features.toSorted()]);
+}
+
+/**
+ * This shard's trials up to the end of the opening. A campaign must show what the user named, so the seeds that draw the rest of that
+ * come before the opening, which may use up the time.
+ */
+function scheduleHead(
   source: TrialSource,
   { firstSeed, lastSeed, shard: { index, count } }: LoopPlan,
-): Generator<Scheduled> {
-  const keyOf = ({ seed, features }: PlannedTrial): string => JSON.stringify([seed, features.toSorted()]);
-  const saved = source.corpus.filter((_, i) => i % count === index - 1);
-  const tried = new Set(saved.map(keyOf));
-  for (const trial of saved) yield { trial, isFromCorpus: true };
-  for (let seed = firstSeed + index - 1; seed <= lastSeed; seed += count) {
-    const trial = source.draw(seed);
-    if (!tried.has(keyOf(trial))) yield { trial, isFromCorpus: false };
+): { readonly head: readonly Scheduled[]; readonly nextSeed: number } {
+  const { first, corpus, opening = [] } = source;
+  const saved = new Set(corpus.map(keyOf));
+  const head: Scheduled[] = [
+    ...(first ? [{ trial: first, isFromCorpus: saved.has(keyOf(first)) }] : []),
+    ...corpus
+      .filter((trial, i) => i % count === index - 1 && keyOf(trial) !== (first && keyOf(first)))
+      .map((trial) => ({ trial, isFromCorpus: true })),
+  ];
+  let nextSeed = firstSeed + index - 1;
+  const lastEarlySeed = Math.min(lastSeed, nextSeed + (maxEarlySeeds - 1) * count);
+  for (let { unopened = [] } = source; unopened.length > 0 && nextSeed <= lastEarlySeed; nextSeed += count) {
+    const trial = source.draw(nextSeed);
+    unopened = unopened.filter((name) => trial.faults?.includes(name) !== true);
+    if (!head.some((each) => keyOf(each.trial) === keyOf(trial)))
+      head.push({ trial, isFromCorpus: false, isDrawn: true });
   }
+  const unsaved = opening.filter((trial) => !saved.has(keyOf(trial)));
+  return { head: [...head, ...unsaved.map((trial) => ({ trial, isFromCorpus: false }))], nextSeed };
+}
+
+function* schedule(
+  source: TrialSource,
+  { lastSeed, shard: { count } }: LoopPlan,
+  head: readonly Scheduled[],
+  nextSeed: number,
+): Generator<Scheduled> {
+  const tried = new Set(head.map(({ trial }) => keyOf(trial)));
+  yield* head;
+  for (let seed = nextSeed; seed <= lastSeed; seed += count) {
+    const trial = source.draw(seed);
+    if (!tried.has(keyOf(trial))) yield { trial, isFromCorpus: false, isDrawn: true };
+  }
+}
+
+function leftOut(
+  head: readonly Scheduled[],
+  startedCount: number,
+  next: Scheduled,
+  nextSeed: number,
+  { lastSeed }: LoopPlan,
+): LeftOut {
+  const waiting = head.slice(startedCount);
+  const seed = [next, ...waiting].find(({ isDrawn }) => isDrawn)?.trial.seed ?? nextSeed;
+  return {
+    seed: seed <= lastSeed ? seed : undefined,
+    started: head.slice(0, startedCount).map(({ trial }) => trial),
+    waiting: waiting.map(({ trial }) => trial),
+  };
 }

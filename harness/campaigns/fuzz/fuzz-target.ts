@@ -23,9 +23,13 @@ export interface FuzzTarget extends AsyncDisposable {
 
 export interface TrialSource {
   readonly timing?: SystemTiming;
-  /** The run that measured the system, if it found a new violation. */
-  readonly failedProbe?: FinishedTrial;
-  /** The system did not start for the run that was to measure it. */
+  /** The trial that measured the system, if it counts. It has ended, so its `run` resolves at once, and must be called. */
+  readonly first?: PlannedTrial;
+  /** This shard's trials of the opening that have not run yet. */
+  readonly opening?: readonly PlannedTrial[];
+  /** The faults and targets that the user named, and that no trial of the opening has. */
+  readonly unopened?: readonly string[];
+  /** The system did not start for the trial that was to measure it. */
   readonly didNotStart?: boolean;
   /** The trials in the corpus. */
   readonly corpus: readonly PlannedTrial[];
@@ -36,6 +40,12 @@ export interface PlannedTrial {
   readonly seed: number;
   /** All that was drawn, such as `nemesis=kill`. Trials with the same seed and features are the same test. */
   readonly features: readonly string[];
+  /** The names of the opening's parts that it runs. */
+  readonly opening?: readonly string[];
+  /** Its faults, with and without their targets. */
+  readonly faults?: readonly string[];
+  /** For how long its clients are expected to run. */
+  readonly lengthMs?: number;
   /** Several trials run at once. `signal` ends this one early. */
   run(signal: AbortSignal): Promise<FinishedTrial>;
 }
@@ -45,8 +55,6 @@ export interface FinishedTrial extends AsyncDisposable {
   readonly line: TrialLine;
   /** Which of the store's functions ran. Only the simulator measures it. */
   readonly functions?: FunctionCoverage;
-  /** Reruns the trial's violation, and resolves to the line that says whether it repeated. Absent if `line` says that already. */
-  readonly repeated?: () => Promise<TrialLine>;
   /** Resolves to the path in the corpus. Absent if there is nothing to save. */
   readonly addToCorpus?: () => Promise<string>;
   /** Writes the run and its reports to a new directory. Absent if the trial left no run. */

@@ -16,6 +16,7 @@ import { fuzz } from './fuzz-loop.ts';
 import { type FuzzOptions, flagNeedingSystem } from './fuzz-options.ts';
 import { type FuzzPlan, fuzzPlan } from './fuzz-plan.ts';
 import type { FuzzTarget } from './fuzz-target.ts';
+import { missedOpening, openingOmissions } from './missed-opening.ts';
 import { type CampaignPlan, type TrialLine } from './trial-line.ts';
 
 /** A campaign whose options are valid, and that has not started. */
@@ -83,16 +84,20 @@ export async function runCampaign(
     return campaign;
   };
   try {
-    const deadline = performance.now() + maxMs;
+    const begunMs = performance.now();
     const source = await target.start(signal, status.print);
     recorder.timing = source.timing;
     if (source.corpus.length > 0)
       status.print(`starting with the corpus: ${source.corpus.length} in ${plan.corpus}`);
-    const limited = { ...plan, timeLimitMs: Math.min(plan.timeLimitMs, deadline - performance.now()) };
+    const limited = { ...plan, timeLimitMs: Math.min(plan.timeLimitMs, begunMs + maxMs - performance.now()) };
     const ended = await fuzz(source, limited, {
       signal,
       onStart: progress.onStart,
-      onTimeUp: (seed) => void recorder.omissions.push(...lostToTime(plan, seed, maxMs)),
+      onTimeUp({ seed, started, waiting }) {
+        if (seed !== undefined) recorder.omissions.push(...lostToTime(plan, seed, maxMs));
+        recorder.missedOpening = missedOpening(started, waiting, performance.now() - begunMs);
+        for (const note of omissionNotes(openingOmissions(recorder.missedOpening))) status.print(note);
+      },
       withAcceptance: (line) => withAcceptance(line, prepared),
       async record(trial, ran, isFromCorpus) {
         const { line, fresh } = await recorder.record(trial, ran, isFromCorpus);
@@ -108,8 +113,9 @@ export async function runCampaign(
           news.push(problem);
         const repeats =
           line.repeats === undefined ? '' : line.repeats ? ' [reproducible]' : ' [the rerun differed]';
+        const parts = line.opening === undefined ? '' : ` (opening: ${line.opening.join(', ')})`;
         for (const text of news)
-          status.print(`seed ${line.seed}: ${safeLine(shortened(text, 400))}${repeats}`);
+          status.print(`seed ${line.seed}${parts}: ${safeLine(shortened(text, 400))}${repeats}`);
       },
     });
     return await finish(ended);

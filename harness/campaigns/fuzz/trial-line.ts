@@ -55,6 +55,8 @@ const violationShape = v.object({
 
 export const trialLineShape = v.object({
   seed: v.number(),
+  /** The parts of the campaign's opening that it ran. Absent for a trial that its seed drew. */
+  opening: optional(v.pipe(v.array(v.string()), v.readonly())),
   /** Equal for identical runs; empty in real time. */
   digest: v.string(),
   simulatedMs: v.optional(v.number(), 0),

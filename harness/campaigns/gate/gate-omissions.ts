@@ -4,6 +4,7 @@ import { plural } from '../../../checkers/plural.ts';
 import { ignoredFlagIn } from '../../plan/settings/ignored-settings.ts';
 import { unknownLeader } from '../../run/verdict/excuses.ts';
 import { decidedTrials } from '../fuzz/campaign.ts';
+import { openingOmissions } from '../fuzz/missed-opening.ts';
 import { distinctOmissions, type Omission } from '../runner/omission.ts';
 import type { Gate, TestCase } from './gate.ts';
 import type { TestOutcome } from './test-outcome.ts';
@@ -17,6 +18,7 @@ export function omissionsOf(gate: Gate, tests: readonly TestOutcome[]): readonly
     ...unexercised(gate, ran),
     ...(gate.omissions ?? []),
     ...(gate.campaign?.omissions ?? []),
+    ...openingOmissions(gate.campaign?.missedOpening),
     // If no test ran, the gate is unknown.
     ...(ran.length === 0 ? [] : skippedTests(gate, left)),
     ...ignoredFlags(gate.cells),

@@ -96,6 +96,12 @@ export class Inspector implements AsyncDisposable {
     return { journal: await readJournal(inspection, origin, requests.since ?? -Infinity, mask), isIdentical };
   }
 
+  /** Tries again if the replay differs. The simulator interrupts long computations by real time, which can change one replay. */
+  async identicalReplay(requests: Requests): Promise<InspectedReplay | undefined> {
+    const first = await this.replay(requests);
+    return first?.isIdentical === false ? this.replay(requests) : first;
+  }
+
   async [Symbol.asyncDispose](): Promise<void> {
     if (this.#place !== undefined) await rm(this.#place, { recursive: true, force: true });
   }

@@ -11,7 +11,7 @@ export interface WarmSimulation extends RecordedSimulation {
 }
 
 /**
- * An adapter can keep state between runs, in a module that it imports or in `crypto`'s generator. One run of a reused controller
+ * An adapter can keep state between runs, in a module that it imports or in the random numbers of TLS. One run of a reused controller
  * is therefore compared with a cold one. If they differ, it is replaced, and all later runs are cold.
  */
 export class WarmRuns implements AsyncDisposable {

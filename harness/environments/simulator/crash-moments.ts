@@ -38,11 +38,12 @@ const stallChoices: readonly Choice[] = [
   [['rare-disk-calls', 4, 1500], anyDiskCall],
 ];
 
-/** During a write that can be torn, which small records rarely are, and as a reply leaves while nothing syncs. */
-const powerChoices: readonly Choice[] = [
-  [['multi-sector-writes', 1, 1000]],
-  [['unsynced-replies', 1, shortWaitMs]],
-];
+/** As a reply leaves while nothing syncs. */
+const unsyncedReply: Choice = [['unsynced-replies', 1, shortWaitMs]];
+
+/** A write can be torn only if it crosses a sector. Small records take seconds to fill one. */
+const tearableWrite: Choice = [['multi-sector-writes', 1, 3000]];
+const powerLossesPerTearableWrite = 3;
 
 export interface Crash {
   readonly node: NodeName;
@@ -67,10 +68,12 @@ export class SharedMoment {
     if (this.#drawn === undefined) {
       const choices = [
         ...basicChoices,
-        ...(losesPower ? powerChoices : []),
+        ...(losesPower ? [unsyncedReply] : []),
         ...(hasUsedDisk ? stallChoices : []),
       ];
-      this.#drawn = (choices[randomBelow(choices.length)] ?? []).map(([event, maxCount, timeoutMs]) => ({
+      const mayTear = losesPower && hasUsedDisk && randomBelow(powerLossesPerTearableWrite) === 0;
+      const choice = mayTear ? tearableWrite : (choices[randomBelow(choices.length)] ?? []);
+      this.#drawn = choice.map(([event, maxCount, timeoutMs]) => ({
         event: `${node} ${event} ${1 + randomBelow(maxCount)}`,
         timeoutMs,
       }));

@@ -101,7 +101,7 @@ export interface EndedSimulation {
   readonly exitCode: number;
   /** Absent if the simulator was killed. */
   readonly facts?: SimulationFacts;
-  /** Set if its controller had made other runs before. */
+  /** Whether its controller had made other runs before. Absent if the controller was started for this run alone. */
   readonly wasWarm?: boolean;
   /** The simulator's coverage file, if one was requested. After a warm run, it includes that simulator's earlier runs. */
   readonly coverage?: string;
@@ -199,7 +199,12 @@ async function launchIn(root: string, simulation: Simulation): Promise<EndedSimu
   };
   if (facts !== undefined) replaceJson(join(runDirectory, factsFile), facts);
   const coverage = await takeFile(`${request.summary}.coverage`);
-  return { exitCode, ...(facts && { facts }), ...(wasWarm && { wasWarm }), ...(coverage && { coverage }) };
+  return {
+    exitCode,
+    ...(facts && { facts }),
+    ...(wasWarm !== undefined && { wasWarm }),
+    ...(coverage && { coverage }),
+  };
 }
 
 /** Under Yarn's Plug'n'Play, the adapter's imports resolve only through the hooks that Yarn puts in NODE_OPTIONS. */

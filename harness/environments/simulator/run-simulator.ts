@@ -29,8 +29,8 @@ export interface RunRequest {
 
 export interface RunOutcome {
   readonly exitCode: number;
-  /** Whether the controller had made other runs before. */
-  readonly wasWarm: boolean;
+  /** Whether the controller had made other runs before. Absent if it was started for this run alone. */
+  readonly wasWarm?: boolean;
 }
 
 export async function runCold(
@@ -54,5 +54,5 @@ export async function runCold(
   });
   if (child.pid !== undefined) onSpawn?.(child.pid, () => child.kill('SIGKILL'));
   for await (const line of createInterface({ input: child.stderr })) onLine(line);
-  return { exitCode: (await child).exitCode ?? 1, wasWarm: false };
+  return { exitCode: (await child).exitCode ?? 1 };
 }

@@ -9,7 +9,12 @@ import type { Json } from '../../../checkers/json.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
 import { UsageError } from '../../core/errors.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
+import { awaitWriteCall } from '../../run/await-write.ts';
+import type { OpGenerator } from '../../run/generator/generator.ts';
+import { phases } from '../../run/generator/order.ts';
 import { script } from '../../run/generator/script.ts';
+import { sequence } from '../../run/generator/sources.ts';
+import { sleep } from '../../run/generator/timing.ts';
 import type { TestPlan } from '../../run/test-plan.ts';
 import { jsonOf } from '../config/json-text.ts';
 import type { SavedConfig } from '../config/saved-config.ts';
@@ -94,13 +99,13 @@ const callsShape = v.array(
 
 function parseFaultCalls(
   text: string,
-  { faults, summary }: TestPlan,
-): Pick<TestPlan, 'faultCalls' | 'summary'> {
+  { faults, summary, warmUpMs, overtimeMs = 0 }: TestPlan,
+): Pick<TestPlan, 'faultCalls' | 'schedule' | 'summary'> {
   const parsed = v.safeParse(callsShape, jsonOf(text, '--fault-calls'));
   if (!parsed.success)
     throw new UsageError('--fault-calls: expected a list such as [[1200,"kill",["n1"]],[2500,"start"]]');
   const known = recordedBands({ faults }).flatMap(({ from, to }) => [...from, ...to]);
-  const unknown = parsed.output.find(([, f]) => !known.includes(callBegunBy(f) ?? f));
+  const unknown = parsed.output.find(([, f]) => f !== awaitWriteCall && !known.includes(callBegunBy(f) ?? f));
   if (unknown !== undefined)
     throw new UsageError(
       `--fault-calls: no fault in --nemesis has the call "${unknown[1]}"; allowed: ${known.join(', ') || 'none'}`,
@@ -109,6 +114,14 @@ function parseFaultCalls(
   const targets = summary.targets?.filter((target) =>
     parsed.output.some(([, , value]) => isAimedAt(target, value)),
   );
+  const aimed = { ...summary, ...(targets && { targets }) };
+  if (parsed.output.some(([, f]) => f === awaitWriteCall)) {
+    if (overtimeMs === 0)
+      throw new UsageError(
+        `--fault-calls: "${awaitWriteCall}" waits for up to --overtime; add --overtime 30s`,
+      );
+    return { schedule: inSequence(parsed.output, warmUpMs, summary.timeLimitMs), summary: aimed };
+  }
   const faultCalls = script(
     parsed.output.map(([atMs, f, value]) => ({
       time: Math.round(atMs * nanosPerMs),
@@ -116,5 +129,19 @@ function parseFaultCalls(
       call: { f, ...(value !== undefined && { value }) },
     })),
   );
-  return { faultCalls, summary: { ...summary, ...(targets && { targets }) } };
+  return { faultCalls, summary: aimed };
+}
+
+/** The times of a list with waits leave out how long the waits and the calls take, and so does the time limit. */
+function inSequence(entries: v.InferOutput<typeof callsShape>, startMs: number, endMs: number): OpGenerator {
+  const sorted = entries.filter(([atMs]) => atMs <= endMs).toSorted(([a], [b]) => a - b);
+  const pauseUntil = (atMs: number, index: number): OpGenerator =>
+    sleep(Math.max(0, atMs - Math.max(startMs, sorted[index - 1]?.[0] ?? 0)));
+  return phases(
+    ...sorted.flatMap(([atMs, f, value], index) => [
+      pauseUntil(atMs, index),
+      sequence([{ f, ...(value !== undefined && { value }) }]),
+    ]),
+    pauseUntil(endMs, sorted.length),
+  );
 }

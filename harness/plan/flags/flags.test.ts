@@ -149,6 +149,7 @@ const flags: Readonly<
   reseed: ['--env sim --system etcd --reseed 7@1s', { reseeds: [{ seed: 7, atMs: 1_000 }] }],
   overtime: ['--overtime 2s', { overtimeMs: 2_000 }],
   'continue-after': ['--continue-after ["a,b"]', { continueAfter: ['a,b'] }],
+  'kill-at-end': ['--kill-at-end', { killAtEnd: true }],
   'stop-on-crash': ['--stop-on-crash', { stopOnCrash: true }],
   'fail-fast': ['--fail-fast', { failFast: true, liveChecker: expect.anything() }],
   consistency: [

@@ -428,6 +428,13 @@ const checkAndOutput = {
     usedBy: [scope.allTests],
     copyToPlan: true,
   },
+  killAtEnd: {
+    flag: 'kill-at-end',
+    type: type.boolean,
+    help: 'kill the nodes when the history has ended, instead of testing their shutdown',
+    usedBy: [scope.allTests],
+    copyToPlan: true,
+  },
   continueAfter: {
     flag: 'continue-after',
     type: type.sentences,

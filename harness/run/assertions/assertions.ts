@@ -20,14 +20,24 @@ export type Assertion = {
   /** How often the condition was true and false. Both are 0 if the assertion was only declared. */
   readonly passes: number;
   readonly failures: number;
-  /** The first failure of an `always` or an `unreachable`. */
-  readonly example?: { readonly node: string; readonly details: string };
+  /** The first failure of an `always` or an `unreachable` that no disk fault excuses. */
+  readonly example?: Failure;
+  /** Its first failure on a node that a disk fault had reached. Versions up to 0.5.0 counted that as `example`. */
+  readonly afterDiskFault?: Failure;
 };
+
+type Failure = { readonly node: string; readonly details: string };
+
+/** For each node that a disk fault has reached, the messages of the assertions that it had failed before. */
+export type FailureMarks = ReadonlyMap<string, { readonly failedAssertions?: readonly string[] }>;
 
 const maxDetailsLength = 300;
 
 /** `malformed` has a sentence for each node whose output was not fully understood. */
-export function collectAssertions(outputs: ReadonlyMap<string, string>): {
+export function collectAssertions(
+  outputs: ReadonlyMap<string, string>,
+  marks: FailureMarks = new Map(),
+): {
   readonly assertions: readonly Assertion[];
   readonly malformed: readonly string[];
 } {
@@ -38,7 +48,8 @@ export function collectAssertions(outputs: ReadonlyMap<string, string>): {
     if (problem !== undefined) malformed.push(`${node} ${problem}`);
     for (const line of lines) {
       const id = `${kindOf(line)} ${line.id || line.message}`;
-      byId.set(id, withLine(byId.get(id), line, node));
+      const isExcused = marks.has(node) && !marks.get(node)?.failedAssertions?.includes(line.message);
+      byId.set(id, withLine(byId.get(id), line, node, isExcused ? 'afterDiskFault' : 'example'));
     }
   }
   return { assertions: [...byId.values()], malformed };
@@ -49,7 +60,12 @@ function kindOf({ assert_type: type, must_hit: mustHit, condition }: AssertionLi
   return (mustHit ?? condition) ? 'reachable' : 'unreachable';
 }
 
-function withLine(before: Assertion | undefined, line: AssertionLine, node: string): Assertion {
+function withLine(
+  before: Assertion | undefined,
+  line: AssertionLine,
+  node: string,
+  member: 'example' | 'afterDiskFault',
+): Assertion {
   const { message, hit, condition, location, details } = line;
   const kind = kindOf(line);
   const place = location?.file ? { location: `${location.file}:${location.begin_line ?? 0}` } : {};
@@ -58,14 +74,20 @@ function withLine(before: Assertion | undefined, line: AssertionLine, node: stri
   if (kind === 'reachable' || (kind !== 'unreachable' && condition))
     return { ...known, passes: known.passes + 1 };
   const failed = { ...known, failures: known.failures + 1 };
-  if (isCoverage(known) || known.example !== undefined) return failed;
+  if (isCoverage(known) || known[member] !== undefined) return failed;
   const text = JSON.stringify(details ?? {}).slice(0, maxDetailsLength);
-  return { ...failed, ...place, example: { node, details: text === '{}' ? '' : text } };
+  return { ...failed, ...place, [member]: { node, details: text === '{}' ? '' : text } };
 }
 
 /** Coverage assertions describe states that a test should reach. They are never violations. */
 export function isCoverage({ kind }: Pick<Assertion, 'kind'>): boolean {
   return kind === 'sometimes' || kind === 'reachable';
+}
+
+export function failureSentence({ kind, message, location }: Assertion, { node, details }: Failure): string {
+  const what = kind === 'always' ? 'failed the assertion' : 'reached the unreachable assertion';
+  const where = location === undefined ? '' : ` (${location})`;
+  return `${node} ${what} "${message}"${where}${details && `: ${details}`}`;
 }
 
 /** `allow` names the assertions that may fail. */
@@ -76,13 +98,11 @@ export function assertionChecker(assertions: readonly Assertion[], allow: readon
       const allowed = allow
         .filter((kind) => kind.startsWith(assertionPrefix))
         .map((kind) => assertionName(kind.slice(assertionPrefix.length)));
-      const failed = assertions.flatMap(({ kind, message, location, example }) => {
-        if (example === undefined) return [];
-        const what = kind === 'always' ? 'failed the assertion' : 'reached the unreachable assertion';
-        const where = location === undefined ? '' : ` (${location})`;
-        const sentence = `${example.node} ${what} "${message}"${where}${example.details && `: ${example.details}`}`;
-        return [{ name: assertionName(message), sentence }];
-      });
+      const failed = assertions.flatMap((each) =>
+        each.example
+          ? { name: assertionName(each.message), sentence: failureSentence(each, each.example) }
+          : [],
+      );
       const violations = distinctViolations(failed.filter(({ name }) => !allowed.includes(name)));
       if (violations.length === 0)
         return validResult(
@@ -117,9 +137,12 @@ function validResult(assertions: readonly Assertion[], allowedFailures: readonly
     allowedFailures.length === 0
       ? undefined
       : `failed but allowed: ${[...new Set(allowedFailures)].join(', ')}`;
+  const exception = assertions.some(({ afterDiskFault }) => afterDiskFault)
+    ? ', except after disk faults'
+    : '';
   return {
     validity: 'valid',
-    summary: `${caveat ?? 'no assertion failed'}${coverage}`,
+    summary: `${caveat ?? `no assertion failed${exception}`}${coverage}`,
     ...(caveat !== undefined && { caveat }),
     details: assertions,
   };

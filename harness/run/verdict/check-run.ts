@@ -14,6 +14,7 @@ import { stableLine } from '../../core/process/crash-site.ts';
 import { type System } from '../../core/system.ts';
 import { forbiddenPatterns } from '../../core/system-roles.ts';
 import { type Assertion, assertionChecker, assertionsPart } from '../assertions/assertions.ts';
+import { excusedFailures } from '../assertions/excused-failures.ts';
 import type { PlanSummary } from '../finished-run.ts';
 import { releasedRules } from '../released/facts.ts';
 import { invariantChecker, invariants } from '../status/invariant-checker.ts';
@@ -116,7 +117,7 @@ export async function checkRun(history: History, checks: RunChecks, budget: Budg
   );
   const costs = costsOf(resultsOf(judgements), history, { ...plan, messageCounts: checks.messageCounts });
   if (costs) judgements.push(asOneCheck('costs', costs));
-  const result = addUpJudgements(judgements, harmlessEvents(run));
+  const result = addUpJudgements(judgements, [...harmlessEvents(run), ...excusedFailures(assertions)]);
   return checks.verdictOnly === true
     ? result
     : withConsistency(result, history, { model: plan.model, isPartial }, budget);

@@ -16,9 +16,10 @@ import { asOneCheck, excusedEvent, itemOfFailure, type Judgement } from './judge
 import { withPowerDamage } from './power-damage.ts';
 import type { RecordedExit } from './recorded-facts.ts';
 
-/** A job that completes before clients start does as planned. */
-function unplannedExits({ exits }: JudgedRun): readonly RecordedExit[] {
-  return exits.filter((exit) => !(isCompletion(exit) && exit.stage === 'startup'));
+/** A job that completes before clients start does as planned, and so does a node that gives up while the run shuts down. */
+function unplannedExits(run: JudgedRun): readonly RecordedExit[] {
+  const isShutdown = (exit: RecordedExit) => exit.stage === 'shutdown' && excuseExit(exit, run) !== undefined;
+  return run.exits.filter((exit) => !(isCompletion(exit) && exit.stage === 'startup') && !isShutdown(exit));
 }
 
 export function crashesOf(run: JudgedRun): readonly RecordedExit[] {

@@ -7,7 +7,7 @@ import { createInterface } from 'node:readline';
 import { stableLine } from '../../core/process/crash-site.ts';
 import type { ForbiddenLine, RecordedFacts } from './recorded-facts.ts';
 
-/** What a node had logged when a fault gave it a reason to panic.  */
+/** What a node had logged when a fault gave it a reason to panic. */
 export interface LogMark {
   /** The size of log.txt. */
   readonly logBytes: number;

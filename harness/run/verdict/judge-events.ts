@@ -8,13 +8,12 @@ import { loggedException, slowShutdown, unknownLeader } from './excuses.ts';
 import { excusedEvent } from './judgement.ts';
 
 export function harmlessEvents(run: JudgedRun): readonly ExcusedEvent[] {
-  const { loggedExceptions = [], hungAtEnd = [], plan } = run;
-  const { calls } = run.timeline;
+  const { loggedExceptions = [], hungAtEnd = [], plan, timeline } = run;
   const hung = plan.faults
-    .flatMap((band) => faultsOnNodes(calls, band))
+    .flatMap((band) => faultsOnNodes(timeline.calls, band))
     .flatMap(({ node, injection }) => (injection['neededSigkill'] === true ? node : []));
   const unaimed = plan.faults.filter(({ from }) => {
-    const bases = calls.flatMap(
+    const bases = timeline.calls.flatMap(
       ({ f, outcome }) => (from.includes(f) && outcome.evidence['leaderBasis']) || [],
     );
     return bases.length > 0 && bases.every((basis) => basis === 'none');

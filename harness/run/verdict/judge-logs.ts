@@ -11,11 +11,10 @@ import type { ForbiddenLine, RecordedFacts } from './recorded-facts.ts';
 
 /** Empty if the system declares no forbidden lines. */
 export function judgeLogs(
-  facts: RecordedFacts,
+  { forbiddenLines, linesAfterDiskFaults = [] }: RecordedFacts,
   crashes: readonly UnexpectedExit[],
   nodes: readonly string[],
 ): Judgement[] {
-  const { forbiddenLines, linesAfterDiskFaults = [] } = facts;
   if (forbiddenLines === undefined) return [];
   const isOwn = (line: ForbiddenLine): boolean => !isOfCrash(line, crashes);
   const ruling = { ...afterDiskFault, reason: 'a store may log errors after its disk has failed' };

@@ -12,6 +12,7 @@ import { type Campaign, campaignFormat, concludeCampaign } from '../campaign.ts'
 import { copyRun, runNamer, trialsFile, writeFinishedCampaign } from '../campaign-directory.ts';
 import { readTrial } from '../corpus.ts';
 import { mergeCoverage } from '../coverage/function-coverage.ts';
+import { mergeMissedOpenings } from '../missed-opening.ts';
 import { TrialRunner } from '../register/trial/trial-runner.ts';
 import { Tally } from '../tally.ts';
 import type { TrialLine } from '../trial-line.ts';
@@ -68,7 +69,10 @@ export async function mergeCampaigns(shards: readonly ShardResult[], directory: 
     ],
     elapsedMs,
     ...totals,
-    ...defined({ timing: timings[0] }),
+    ...defined({
+      timing: timings[0],
+      missedOpening: mergeMissedOpenings(shards.flatMap((each) => each.campaign?.missedOpening ?? [])),
+    }),
     ...(functions.length > 0 && { functions }),
   });
   await writeFinishedCampaign(directory, campaign);

@@ -2,8 +2,8 @@
 
 import { median } from '../../../../checkers/median.ts';
 
-/** Even the smallest limit is enough to start a database. */
-const probe = { share: 1 / 5, minMs: 60_000, maxMs: 300_000 };
+/** Even the smallest limit is enough to start a database twice. */
+const probe = { share: 1 / 5, minMs: 120_000, maxMs: 300_000 };
 const initialTrialMs = 120_000;
 const minTrialMs = 30_000;
 /** The median trial is short. A longer one gets a multiple of its limit. */
@@ -13,7 +13,7 @@ export function probeCpuLimitMs(campaignMs: number): number {
   return Math.min(probe.maxMs, Math.max(probe.minMs, probe.share * campaignMs));
 }
 
-/** Follows the cost of the runs that have finished, of which the first is the probe. */
+/** Follows the cost of the runs that have finished, of which the first is the campaign's first trial. */
 export function trialCpuLimitMs([probeMs, ...trialsMs]: readonly number[], lengthMs: number): number {
   const factor = Math.min(maxLengthFactor, Math.max(1, Math.round(lengthMs / ordinaryLengthMs)));
   if (probeMs === undefined) return factor * probe.maxMs;

@@ -51,10 +51,6 @@ const shapes: readonly Shape[] = [
   { faults: 1, maxDisruptive: 1, themes: ['membership'] },
 ];
 
-/** Every third trial is a blackout, if the campaign can have them. They are short. */
-const blackoutPeriod = 3;
-const blackoutShape: Shape = { faults: 1, maxDisruptive: 1 };
-
 /** Enough for all pairs of about 20 faults. */
 const blockSize = 12 * shapes.length;
 const candidatesPerTrial = 6;
@@ -120,14 +116,11 @@ class Block {
 
   #draw(index: number): Combination {
     const { settings = {}, nodes } = this.#search;
-    const isBlackout = index % blackoutPeriod === 1 && canHaveTheme(this.#search, 'blackout');
-    // Blackouts come between the shapes, which keep their order.
-    const otherTrials = this.#trials.filter(({ theme }) => theme?.name !== 'blackout').length;
-    const shape = isBlackout ? blackoutShape : (shapes[otherTrials % shapes.length] as Shape);
+    const shape = shapes[index % shapes.length] as Shape;
     const random = this.#stream.fork(index).source();
     // These are the same for all candidates, since the candidate with the most features would always win.
     const isLarge = random.next() < (shape.largeShare ?? 0);
-    const theme = isBlackout ? 'blackout' : shape.themes?.find((each) => canHaveTheme(this.#search, each));
+    const theme = shape.themes?.find((each) => canHaveTheme(this.#search, each));
     const workload = workloadOfTheme(this.#search, theme) ?? this.#nextWorkload(random);
     const choices = Object.entries(settings).map(
       ([name, values]) => [name, this.#valuesAt(index, name, values, theme)] as const,
@@ -168,9 +161,7 @@ class Block {
   /** The workload that is furthest behind its share. Choosing by new pairs would give all of them the same share. */
   #nextWorkload(random: Random): SearchedWorkload {
     // The trials of a theme with its own workload come on top of that share.
-    const shared = this.#trials.filter(
-      ({ theme }) => theme?.name !== 'membership' && theme?.name !== 'blackout',
-    );
+    const shared = this.#trials.filter(({ theme }) => theme?.name !== 'membership');
     const trialsOf = (workload: SearchedWorkload): number =>
       shared.filter((trial) => trial.workload === workload).length;
     return maxBy(
@@ -206,7 +197,7 @@ class Block {
   ): readonly string[] {
     const smallest = smallestOf(values);
     if (smallest === undefined) return values;
-    if (theme === 'membership' || theme === 'blackout') return [smallest];
+    if (theme === 'membership') return [smallest];
     const group = Math.floor(index / 3);
     const larger = group === 0 ? 1 : this.#stream.fork(`setting ${name}`).integer(group, 3);
     return values.filter((value) => (value === smallest) !== (index % 3 === larger));
@@ -214,7 +205,7 @@ class Block {
 }
 
 /** Undefined unless the values are several different numbers. */
-function smallestOf(values: readonly string[]): string | undefined {
+export function smallestOf(values: readonly string[]): string | undefined {
   const numbers = values.map(Number);
   if (new Set(values).size < 2 || !values.every((value) => /^-?[\d.]+$/.test(value))) return undefined;
   return values[numbers.indexOf(Math.min(...numbers))];

@@ -4,13 +4,18 @@ import { defined } from '../../../core/defined.ts';
 import type { Stream } from '../../../core/random.ts';
 import type { SavedConfig } from '../../../plan/config/saved-config.ts';
 import { settings } from '../../../plan/settings/settings.ts';
-import { faultBands, faultTraits } from '../../../run/nemesis/registry.ts';
+import { faultTraits } from '../../../run/nemesis/registry.ts';
 import type { SystemTiming } from '../system-timing.ts';
 import type { Combination } from './draw-combination.ts';
 import { isTransactional, nodeCount, type StoreSearch } from './search-space.ts';
 
 /** For a store that could not be measured. Common Raft libraries are about this fast. */
-const assumedTiming: SystemTiming = { startMs: 2_000, latencyMs: 10, failoverMs: 1_500, recoveryMs: 1_000 };
+export const assumedTiming: SystemTiming = {
+  startMs: 2_000,
+  latencyMs: 10,
+  failoverMs: 1_500,
+  recoveryMs: 1_000,
+};
 
 interface Shape {
   /** The longest fault, in multiples of the time that the store needs to get over one. */
@@ -27,7 +32,7 @@ const shapes = {
   burst: { interval: [0.5], minIntervalMs: 300, length: 5, minLengthMs: 3_000, operations: 1_500 },
   /** Faults that just outlast a failover, one after the other. */
   dense: { interval: [1.5, 2], minIntervalMs: 300, length: 4, minLengthMs: 3_000, operations: 1_200 },
-  /** Outlasts timeouts that the probe did not meet, and keeps a new leader's log shorter than the old leader's. */
+  /** Outlasts timeouts that the first trial did not meet, and keeps a new leader's log shorter than the old leader's. */
   sparse: { interval: [2, 3], minIntervalMs: 3_000, length: 6, minLengthMs: 20_000, operations: 700 },
   /** Leaves time for many kinds of faults. */
   long: { interval: [1.5], minIntervalMs: 2_000, length: 10, minLengthMs: 30_000, operations: 1_400 },
@@ -41,8 +46,6 @@ const shapes = {
   outages: { interval: [1], minIntervalMs: 1_000, length: 4, minLengthMs: 40_000, operations: 600 },
   /** Faults are so short that a retry succeeds before the client gives up. */
   retries: { interval: [0.5], minIntervalMs: 300, length: 20, minLengthMs: 8_000, operations: 800 },
-  /** The crash ends it. Stores that sync in the background commonly do so once a second. */
-  blackout: { interval: [0], minIntervalMs: 2_000, length: 1, minLengthMs: 2_000, operations: 200 },
 } satisfies Record<string, Shape>;
 
 /** Trials take these limits in turn: for sessions and retries, for leases and locks, and for the slowest common timers. */
@@ -102,7 +105,6 @@ export function drawLoad(
     warmUpMs,
     timeLimitMs: warmUpMs + Math.round(rounds * Math.max(lengthMs, outageTrialLength * limitMs)),
     ...(limitMs > 0 && { maxOutageMs: limitMs }),
-    ...(name === 'blackout' && blackoutCalls(faults, warmUpMs, lengthMs, stream)),
     shortestWaitMs: 10,
     nemesisIntervalMs: intervalMs,
     rate,
@@ -114,16 +116,6 @@ export function drawLoad(
     opTimeoutMs: Math.round(Math.max(opTimeoutMs, minOpTimeoutMs, 8 * timing.latencyMs)),
     ...timeoutsFor(timing, limitMs),
   } satisfies Partial<SavedConfig>;
-}
-
-/** One crash, in the second half of the trial. Another would cost as much as the cluster's start, and may keep it from returning. */
-function blackoutCalls(faults: readonly string[], warmUpMs: number, lengthMs: number, stream: Stream) {
-  const atMs = warmUpMs + Math.round(lengthMs * (0.5 + 0.4 * stream.fork('blackout').draw(0)));
-  const calls = faultBands(faults).flatMap(({ from, to }) => [
-    [atMs, from[0], 'all'],
-    [atMs, to[0]],
-  ]);
-  return { faultCalls: JSON.stringify(calls) };
 }
 
 /** The user's limit replaces the longest one, and caps the others. */
@@ -148,7 +140,7 @@ function disruptionOf(
 }
 
 /** Timeouts are only raised, for a store that is too slow for their defaults, or after a long outage. */
-function timeoutsFor(
+export function timeoutsFor(
   { startMs, latencyMs, failoverMs = 0, recoveryMs = 0 }: SystemTiming,
   maxOutageMs: number,
 ) {

@@ -52,7 +52,6 @@ function entriesInTheme(
   // Of three nodes, either the damaged one has led, or the next leader needs its vote.
   if (name === 'damage' && failoverFaults(search).includes(fault) && targeted?.[fault] === undefined)
     return [`${fault}:leader`];
-  if (name === 'blackout') return [`${fault}:all`];
   const sparesServices = name === 'outages' && turn % 2 === 0 && killsProcess(fault);
   const aimed = backends
     .map((role) => `${fault}:${role}`)

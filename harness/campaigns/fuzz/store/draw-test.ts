@@ -16,7 +16,7 @@ import {
   type TrialConfig,
 } from './search-space.ts';
 
-/** The settings that a seed or the probe chooses. None of them names code or files. */
+/** The settings that a seed or the opening chooses. None of them names code or files. */
 export const drawnSettings = [
   'nodes',
   'nemesis',
@@ -42,6 +42,7 @@ export const drawnSettings = [
   'followLeader',
   'keepConnections',
   'avoidRefusals',
+  'killAtEnd',
 ] as const;
 
 export type DrawnSettings = Pick<SavedConfig, (typeof drawnSettings)[number]>;
@@ -62,8 +63,7 @@ export function drawTest(search: StoreSearch, seed: number): TrialConfig {
   // When most writes are the last one of their key, a lost one stays visible.
   const rereads = workload.name === 'register' && !waits && load !== 'burst' && load !== 'dense';
   // Stores detect a conflict on a new row differently than on an old one.
-  const inserts =
-    ['append', 'wr'].includes(workload.name) && (load === 'blackout' || chance('short-lived keys', 1 / 2));
+  const inserts = ['append', 'wr'].includes(workload.name) && chance('short-lived keys', 1 / 2);
   return trialConfig(search, workload, seed, {
     nodes,
     nemesis: nemesis.length === 0 ? ['none'] : nemesis,
@@ -72,6 +72,7 @@ export function drawTest(search: StoreSearch, seed: number): TrialConfig {
     ...(settings.length > 0 && { settings: settings.map((entry) => entry.join('=')).join(',') }),
     skipCalls: skipped,
     ...(nodeCount(nodes) > 1 && { avoidRefusals: true }),
+    ...(!faults.includes('terminate') && { killAtEnd: true }),
     ...(waits && { waitForResume: true }),
     ...(inserts && { opsPerKey: 3 }),
     ...(rereads && { opsPerKey: 4, rereadKeys: true }),

@@ -4,10 +4,12 @@ import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { readMany } from '../../../core/read-many.ts';
 import { testOfRun } from '../../../plan/config/test-of-run.ts';
+import { awaitWriteCall } from '../../../run/await-write.ts';
 import { readSavedPlan } from '../../../run/run-directory/read-run.ts';
 import { allowsTarget } from './draw-targets.ts';
 import { type DrawnSettings, drawnSettings, drawTest, trialConfig } from './draw-test.ts';
 import {
+  isPacedByUser,
   mayKeepConnections,
   type SearchedWorkload,
   type StoreSearch,
@@ -50,6 +52,7 @@ function isWithin(search: StoreSearch, workload: SearchedWorkload, drawn: DrawnS
     nemesis?.every((entry) => entry === 'none' || allowsTarget(allowed, entry)) === true &&
     (search.nodes === undefined || String(drawn.nodes) === String(search.nodes)) &&
     (drawn.maxOutageMs ?? 0) <= (search.maxOutageMs ?? Infinity) &&
+    (drawn.faultCalls?.includes(awaitWriteCall) !== true || !isPacedByUser(search)) &&
     (drawn.followLeader !== true || search.canFollowLeader === true) &&
     (drawn.keepConnections !== true || mayKeepConnections(search, workload)) &&
     skipCalls.every((f) => workload.skippableCalls?.includes(f)) &&

@@ -1,4 +1,4 @@
-// Reads a store's timing from the run of a probe.
+// Reads a store's timing from the run of its first trial.
 
 import { type FaultSpan, faultSpans } from '../../../../checkers/faults/fault-spans.ts';
 import type { History } from '../../../../checkers/history/history.ts';

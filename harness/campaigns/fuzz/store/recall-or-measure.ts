@@ -1,56 +1,45 @@
-// Gets a store's measurement from the corpus, or else runs the probe and saves its result there.
+// Gets a store's measurement from the corpus, or else from its first trial, and saves it there.
 
-import { defined } from '../../../core/defined.ts';
 import type { System } from '../../../core/system.ts';
+import { missingVerdict } from '../trial-checklist.ts';
 import { type Measurement, measureStore } from './measure-store.ts';
-import { probeTest } from './probe.ts';
+import type { OpeningSearch } from './opening/aims.ts';
+import { firstTest, type OpeningTest } from './opening/opening-tests.ts';
 import { RememberedProbe } from './remembered-probe.ts';
-import type { StoreSearch, TrialConfig } from './search-space.ts';
 import type { StoreTrial } from './store-trial.ts';
 
-interface Probing {
-  readonly search: StoreSearch;
+interface Measuring {
+  readonly search: OpeningSearch;
   readonly system: System;
   /** Undefined if the store must be measured each time. */
   readonly corpus: string | undefined;
-  /** Adds what the campaign gives to each test. */
-  readonly complete: (test: TrialConfig) => TrialConfig;
-  readonly run: (test: TrialConfig) => Promise<StoreTrial>;
+  /** What else decides the store's timing, such as the IDs of its images. */
+  readonly inputs: readonly string[];
+  readonly run: (test: OpeningTest) => Promise<StoreTrial>;
   readonly signal: AbortSignal;
   readonly say: (text: string) => void;
 }
 
-export async function recallOrMeasure(probing: Probing): Promise<Measurement> {
-  const { search, system, corpus, complete, run, signal, say } = probing;
+/** A recalled measurement has no trial. */
+export async function recallOrMeasure(
+  measuring: Measuring,
+): Promise<Measurement | (Pick<Measurement, 'measured'> & { readonly trial?: undefined })> {
+  const { search, system, corpus, inputs, run, signal, say } = measuring;
   const memory =
     corpus === undefined
       ? undefined
-      : await RememberedProbe.of(complete(probeTest(search, system.roles)), corpus, process.cwd());
+      : await RememberedProbe.of(firstTest(search).config, corpus, process.cwd(), inputs);
   const recalled = await memory?.recall();
   if (recalled !== undefined) {
     say(`the store has not changed since it was measured (${memory?.path})`);
-    return recalled;
+    return { measured: recalled };
   }
-  say('measuring the store with a short run');
-  const runs: StoreTrial[] = [];
-  const measurement = await measureStore(search, system, async (test) => {
-    const trial = await run(complete(test));
-    runs.push(trial);
-    return trial;
-  });
-  const { timing, stretch, diskCalls, failed, problem } = measurement;
-  const isWhole = !signal.aborted && runs.every((trial) => trial.programs && trial.problem === undefined);
-  if (memory === undefined || timing === undefined || problem !== undefined || !isWhole) return measurement;
-  const programs = runs.flatMap((trial) => trial.programs ?? []);
-  const save = await memory.prepare({ timing, ...defined({ stretch, diskCalls }) }, programs);
-  if (failed === undefined) {
-    await save();
-    return measurement;
-  }
-  // The next campaign must not miss the violation. When the probe is disposed of, a trial with that violation is in the corpus.
-  const dispose = async (): Promise<void> => {
-    await failed[Symbol.asyncDispose]();
-    await save();
-  };
-  return { ...measurement, failed: { ...failed, [Symbol.asyncDispose]: dispose } };
+  say('measuring the store with the first trial');
+  const measurement = await measureStore(search, system, run);
+  const { measured, trial, isPatient } = measurement;
+  const { timing } = measured;
+  // With a recalled measurement, the next campaign runs the usual first trial, which must then reach a verdict.
+  if (timing !== undefined && !isPatient && !signal.aborted && missingVerdict(trial.line) === undefined)
+    await memory?.save({ ...measured, timing }, trial.programs ?? []);
+  return measurement;
 }

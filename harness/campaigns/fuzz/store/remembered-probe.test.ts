@@ -27,7 +27,7 @@ beforeEach(async () => {
   write('project/src/a/b/c/log.py', 'timeout = 1');
   write('bin/server', 'version 1');
   vi.stubEnv('PATH', `${root}/first:${root}/bin`);
-  await (await (await memory())?.prepare(measured, [join(root, 'bin/server')]))?.();
+  await (await memory())?.save(measured, [join(root, 'bin/server')]);
 });
 
 afterEach(() => {
@@ -57,7 +57,7 @@ describe("a probe's result", () => {
   });
 
   it('is not recalled if it would keep disk faults out of a campaign', async () => {
-    await (await (await memory())?.prepare({ ...measured, diskCalls: { n1: 0 } }, []))?.();
+    await (await memory())?.save({ ...measured, diskCalls: { n1: 0 } }, []);
     expect(await recall()).toBeUndefined();
   });
 

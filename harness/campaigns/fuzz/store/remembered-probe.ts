@@ -1,4 +1,5 @@
-// What the probe measured, saved in the corpus. The next campaign skips the probe unless the store or the probe's test has changed.
+// What a campaign's first trial measured, saved in the corpus. Unless the store or that test has changed, the next campaign need not
+// wait for it, and only one of its shards runs it.
 
 import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
@@ -21,6 +22,7 @@ const fileShape = v.object({
   measured: v.object({
     timing: systemTimingShape,
     stretch: v.exactOptional(v.pipe(v.number(), v.minValue(1))),
+    callsPerSecond: v.exactOptional(v.pipe(v.number(), v.minValue(1))),
     diskCalls: v.exactOptional(v.record(v.string(), v.number())),
   }),
 });
@@ -32,7 +34,7 @@ export function isDiskless({ diskCalls }: Pick<Partial<Measured>, 'diskCalls'>):
   return diskCalls !== undefined && Object.values(diskCalls).every((count) => count === 0);
 }
 
-/** Only for a simulated store without images. Other runs depend on more than the files of this machine. */
+/** Only for a simulated store. Other runs depend on more than files and images. */
 export class RememberedProbe {
   readonly path: string;
   readonly #project: string;
@@ -42,6 +44,7 @@ export class RememberedProbe {
     probe: TrialConfig,
     corpus: string,
     workingDirectory: string,
+    inputs: readonly string[] = [],
   ): Promise<RememberedProbe | undefined> {
     const modules = [probe.system, probe.workload]
       .filter((file) => isSystemFile(file))
@@ -50,7 +53,7 @@ export class RememberedProbe {
     const roots = modules.length === 0 ? [] : [workingDirectory, ...modules.map((file) => dirname(file))];
     const project = await digestOfProject(roots, resolve(corpus));
     if (project === undefined) return undefined;
-    const test = JSON.stringify([version(), process.version, process.arch, probe]);
+    const test = JSON.stringify([version(), process.version, process.arch, probe, ...inputs]);
     const name = createHash('sha256').update(test).digest('hex').slice(0, 16);
     return new RememberedProbe(join(corpus, '.probes', `${name}.json`), project);
   }
@@ -69,8 +72,8 @@ export class RememberedProbe {
       : undefined;
   }
 
-  /** Reads the programs now, and returns a function that writes the file. If that fails, it only costs the next campaign a probe. */
-  async prepare(measured: Measured, programs: readonly string[]): Promise<() => Promise<void>> {
+  /** If this fails, the next campaign measures the store again. */
+  async save(measured: Measured, programs: readonly string[]): Promise<void> {
     // A binary's name may lead to another file once the PATH has changed.
     const words = [...new Set(programs.flatMap((word) => [word, basename(word)]))];
     const saved: Saved = {
@@ -79,7 +82,7 @@ export class RememberedProbe {
       programs: { words, digest: await digestOfPrograms(words) },
       measured,
     };
-    return () => writeTrial(this.path, saved).catch(() => {});
+    await writeTrial(this.path, saved).catch(() => {});
   }
 }
 

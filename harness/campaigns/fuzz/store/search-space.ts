@@ -54,6 +54,13 @@ export interface StoreSearch {
   readonly maxOutageMs?: number;
   /** Multiplies the length of trials. */
   readonly stretch?: number;
+  /** The system calls of all nodes in a simulated second. Absent in real time. */
+  readonly callsPerSecond?: number;
+}
+
+/** The opening's own lengths, pauses and waits would override the user's. */
+export function isPacedByUser({ fixed }: StoreSearch): boolean {
+  return (fixed.timeLimitMs ?? fixed.nemesisIntervalMs) !== undefined || fixed.overtimeMs === 0;
 }
 
 export const largeClusterSize = 5;

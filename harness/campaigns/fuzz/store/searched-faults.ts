@@ -68,7 +68,7 @@ export function searchedFaults(
   };
 }
 
-/** Faultline chooses which nodes with `syncsLater` lose power, so that fault takes no target, in the probe either. */
+/** Faultline chooses which nodes with `syncsLater` lose power, so that fault takes no target, in the opening either. */
 function systemTargets(system: System, faults: readonly string[]): StoreSearch['targeted'] {
   if (system.roles !== undefined) return roleTargets(system, faults);
   return roleTraitsOf(system).syncsLater === true && faults.includes('power')

@@ -13,7 +13,7 @@ import { WarmRuns } from '../../simulation/warm-runs.ts';
 import { parseCoverage } from '../coverage/function-coverage.ts';
 import type { FuzzPlan } from '../fuzz-plan.ts';
 import { probeCpuLimitMs, trialCpuLimitMs } from './cpu-limits.ts';
-import { probeSeeds } from './probe.ts';
+import { firstSeed, isOpeningSeed } from './opening/opening-tests.ts';
 import type { TrialConfig } from './search-space.ts';
 import { type Execution, type TrialExecutor, TrialStopped } from './store-trial.ts';
 
@@ -37,10 +37,9 @@ export class SimulatedTrials implements TrialExecutor {
   }
 
   async run({ seed }: TrialConfig, plan: TestPlan, scratch: string, signal: AbortSignal): Promise<Execution> {
-    const isProbe = probeSeeds.some((each) => each === seed);
     const maxCpuMs =
       this.#maxCpuMs ??
-      (isProbe
+      (seed === firstSeed
         ? probeCpuLimitMs(this.#campaignMs)
         : trialCpuLimitMs(this.#finishedCpuMs, plan.summary.timeLimitMs));
     let lastLine = '';
@@ -61,6 +60,7 @@ export class SimulatedTrials implements TrialExecutor {
       facts,
       coverage,
       isRepeated,
+      wasWarm,
       programs,
     } = await this.#warm.simulate({
       ...simulation,
@@ -73,8 +73,9 @@ export class SimulatedTrials implements TrialExecutor {
     if (exitCode === exitCodes.usage) throw new UsageError(usageMessage ?? lastLine);
     const isOverLimit = limit.signal.aborted;
     const usedMs = limit.usedMs();
-    const isRepeatedProbe = isProbe && this.#finishedCpuMs.length > 0;
-    if (!isOverLimit && !isRepeatedProbe) this.#finishedCpuMs.push(usedMs);
+    // The opening's trials are shorter than those that the limit is for.
+    const isTypical = !isOpeningSeed(seed) || this.#finishedCpuMs.length === 0;
+    if (!isOverLimit && isTypical) this.#finishedCpuMs.push(usedMs);
     const stopped = `stopped at the CPU limit of ${formatDurationMs(maxCpuMs)}; raise it with --trial-cpu`;
     if (directory === undefined && isOverLimit) throw new TrialStopped(stopped);
     if (directory === undefined)
@@ -112,6 +113,7 @@ export class SimulatedTrials implements TrialExecutor {
       ...(isOverLimit ? { stopped } : programs && { programs }),
       ...(coverage !== undefined && { functions: parseCoverage(coverage) }),
       repeat,
+      sharesController: wasWarm !== undefined,
     };
   }
 

@@ -5,26 +5,24 @@ import type { System } from '../../../core/system.ts';
 import { requireSimulator } from '../../../environments/simulator/launch.ts';
 import { parseSavedConfig } from '../../../plan/config/saved-config.ts';
 import { planConfig } from '../../../plan/plan-config.ts';
-import { flagsFromConfig } from '../../../plan/settings/config-flags.ts';
 import { ignoredFlagIn } from '../../../plan/settings/ignored-settings.ts';
 import { imagesOf } from '../../../plan/system-image.ts';
-import { isWrongResult } from '../../runner/attempt.ts';
-import { acceptedNames, type ExpectedViolation, isAbout, today } from '../../runner/expected-violations.ts';
+import type { ExpectedViolation } from '../../runner/expected-violations.ts';
 import type { Omission } from '../../runner/omission.ts';
+import type { Shard } from '../../runner/shard.ts';
 import { unpackStoreImages } from '../../simulation/store-images.ts';
 import type { FuzzPlan } from '../fuzz-plan.ts';
-import type { FinishedTrial, FuzzTarget, PlannedTrial } from '../fuzz-target.ts';
+import type { FuzzTarget, TrialSource } from '../fuzz-target.ts';
+import { missingVerdict } from '../trial-checklist.ts';
 import { drawTest } from './draw-test.ts';
 import { keptTests } from './kept-seeds.ts';
+import type { OpeningSearch } from './opening/aims.ts';
+import { firstTest, laterTests } from './opening/opening-tests.ts';
 import { recallOrMeasure } from './recall-or-measure.ts';
-import { isDiskless } from './remembered-probe.ts';
-import { aimedAtStorage } from './role-targets.ts';
-import { faultOf, type SearchOptions, type StoreSearch, type TrialConfig } from './search-space.ts';
-import { pointlessWithoutDisk } from './searched-faults.ts';
+import { faultOf, type SearchOptions, type StoreSearch } from './search-space.ts';
 import { SimulatedTrials } from './simulated-trials.ts';
 import { storeSearch } from './store-search.ts';
-import { runStoreTrial, type StoreTrial } from './store-trial.ts';
-import { withNamedTargets } from './trial-coverage.ts';
+import { StoreTrials } from './store-trials.ts';
 import { WorkerTrials } from './worker-trials.ts';
 
 /** Throws UsageError if no test of the store can be planned, and EnvironmentError if it cannot be simulated here. */
@@ -33,91 +31,110 @@ export async function storeTarget(
   plan: FuzzPlan,
   expected: readonly ExpectedViolation[],
 ): Promise<FuzzTarget> {
-  let search = await storeSearch(options);
-  const { plan: first, warnings } = await planConfig(drawTest(search, 1));
-  const system = first.summary.system.name;
-  const isSimulated = first.environment.simulatesController === true;
-  const restrictions = isSimulated ? await requireSimulator(imagesOf(first.system).length > 0) : [];
-  const executor = isSimulated ? new SimulatedTrials(plan) : new WorkerTrials();
+  const searched = await storeSearch(options);
+  const { plan: example, warnings } = await planConfig(drawTest(searched, 1));
+  const isSimulated = example.environment.simulatesController === true;
+  const restrictions = isSimulated ? await requireSimulator(imagesOf(example.system).length > 0) : [];
   // Whether a setting has an effect depends on what a trial draws.
   const notes = [...restrictions, ...warnings.filter((warning) => ignoredFlagIn(warning) === undefined)];
-  const omissions = [...(search.leftOut ?? []), ...overriddenExceptions(options, search)];
-  /** The signatures of the crashes, invariants and assertions that an open-ended campaign has found. */
-  const found = new Set<string>();
-  const continuing = (test: TrialConfig): TrialConfig => continuingAfterKnown(test, system, expected, found);
-  /** Some faults turn out to be impossible only once the environment is up. Unless the user named them, they are dropped. */
-  const withoutImpossibleFault = (trial: StoreTrial): FinishedTrial => {
-    const { impossibleFault: fault, message: note = '' } = trial.problem ?? {};
-    if (fault === undefined || options.nemesis !== undefined || !trial.line.faults?.includes(fault))
-      return trial;
-    if (search.faults.includes(fault))
-      omissions.push({ kind: 'fault', name: fault, why: note, isOfMachine: true });
-    search = { ...search, faults: search.faults.filter((name) => name !== fault) };
-    const { finding: _, checklist: _checklist, workload: _workload, ...line } = trial.line;
-    return { ...trial, line: { ...line, isUnknown: true, note } };
-  };
-  const trials = trialRunner(executor, plan.corpus);
-  const planned = (test: TrialConfig): PlannedTrial => ({
-    seed: test.seed,
-    features: featuresOf(test),
-    async run(signal) {
-      const trial = await trials.run(continuing(test), signal);
-      // A fixed range of seeds draws the same trials whatever it finds.
-      const violations = plan.lastSeed === Infinity ? (trial.line.violations ?? []) : [];
-      for (const violation of violations) if (!isWrongResult(violation)) found.add(violation.signature);
-      return withoutImpossibleFault({ ...trial, line: withNamedTargets(trial.line, options.nemesis ?? []) });
-    },
+  const roles = (example.system.roles ?? []).map(({ system, ...role }) => ({
+    ...role,
+    ...(system.syncsLater && { syncsLater: true }),
+  }));
+  const search = { ...searched, nodeNames: example.summary.nodes, roles };
+  const executor = isSimulated ? new SimulatedTrials(plan) : new WorkerTrials();
+  const trials = new StoreTrials(search, {
+    options,
+    plan,
+    expected,
+    executor,
+    system: example.summary.system.name,
   });
+  trials.omissions.push(...(search.leftOut ?? []), ...overriddenExceptions(options, search));
   return {
-    system,
-    ...prebuiltImage(first.system),
-    ...defined({ variables: first.system.compose?.shardVariables }),
+    system: example.summary.system.name,
+    ...prebuiltImage(example.system),
+    ...defined({ variables: example.system.compose?.shardVariables }),
     space: spaceOf(search),
     notes,
-    omissions,
+    omissions: trials.omissions,
     async start(signal, say) {
       // Trials print nothing, so a long build would look like a hang. The first run reports an image that is not available.
-      if (isSimulated)
-        await unpackStoreImages(parseSavedConfig(first.summary.config), { note: say, signal }).catch(
-          () => {},
-        );
+      const images = isSimulated
+        ? await unpackStoreImages(parseSavedConfig(example.summary.config), { note: say, signal }).catch(
+            () => undefined,
+          )
+        : undefined;
       if (executor instanceof WorkerTrials) executor.onNote = say;
-      const measured = await recallOrMeasure({
-        search,
-        system: first.system,
-        corpus: isSimulated && imagesOf(first.system).length === 0 ? plan.corpus : undefined,
-        complete: continuing,
-        // A drawn trial usually takes the probe's place in the report, and its rerun is then not needed.
-        run: (test) => trials.run(test, signal, true),
-        signal,
-        say,
-      });
-      const { timing, stretch, failed, problem, diskCalls } = measured;
-      trials.hasServed ||= timing !== undefined;
+      const measure = () =>
+        recallOrMeasure({
+          search: trials.search,
+          system: example.system,
+          corpus: images && plan.corpus,
+          inputs: [
+            ...(images ?? []).map(({ id }) => id),
+            JSON.stringify(example.system.compose?.shardVariables ?? {}),
+          ],
+          run: (test) => trials.run(test, signal),
+          signal,
+          say,
+        });
+      let measurement = await measure();
+      if (trials.search.faults.length < search.faults.length) {
+        // Its fault has turned out to be impossible here.
+        await measurement.trial?.[Symbol.asyncDispose]();
+        measurement = await measure();
+      }
       if (executor instanceof WorkerTrials) executor.onNote = undefined;
-      const [violation] = failed?.line.violations ?? [];
-      if (violation !== undefined) say(`the short run found a violation: ${violation.sentence}`);
+      const { measured, trial } = measurement;
+      const problem = trial?.problem;
       const didNotStart = problem?.stage === 'system up';
-      if (didNotStart) say(`the short run did not start, so one trial checks again: ${problem.message}`);
-      const targeted =
-        search.targeted && aimedAtStorage(search.targeted, first.system.roles ?? [], diskCalls ?? {});
-      const skipped =
-        isDiskless(measured) && options.nemesis === undefined ? pointlessWithoutDisk(search) : [];
-      const why = 'no node wrote to its disk when the store was measured; --nemesis can name them';
-      for (const name of skipped) omissions.push({ kind: 'fault', name, why });
-      const faults = search.faults.filter((fault) => !skipped.includes(fault));
-      search = { ...search, faults, ...defined({ timing, stretch, targeted }) };
+      if (didNotStart) say(`the first trial did not start, so it is tried again: ${problem.message}`);
       if (problem !== undefined) notes.push(`measuring the store failed: ${problem.message}`);
-      else if (timing === undefined && !signal.aborted)
+      else if (measured.timing === undefined && !signal.aborted)
         notes.push('no write succeeded when the store was measured, so trials have a default timing');
+      const unmeasured = trials.search;
+      trials.learn(measured, example.system);
       return {
-        ...defined({ timing, failedProbe: failed }),
+        ...defined({ timing: measured.timing }),
+        ...(await openingOf(trials, unmeasured, measurement, options, plan)),
         didNotStart,
-        corpus: (await keptTests(plan.corpus, search)).map(planned),
-        draw: (seed) => planned(drawTest(search, seed)),
+        corpus: (await keptTests(plan.corpus, trials.search)).map((config) => trials.planned({ config })),
+        draw: (seed) => trials.planned({ config: drawTest(trials.search, seed) }),
       };
     },
     [Symbol.asyncDispose]: () => executor[Symbol.asyncDispose](),
+  };
+}
+
+/**
+ * Every shard measures the store, but the first trial counts in only one, unless it has found something. If it reached no verdict,
+ * it runs again with what was measured. A single seed asks for its own trial, and gets no more of the opening.
+ */
+async function openingOf(
+  trials: StoreTrials,
+  unmeasured: OpeningSearch,
+  measurement: Awaited<ReturnType<typeof recallOrMeasure>>,
+  { nemesis = [] }: SearchOptions,
+  { shard, firstSeed, lastSeed }: FuzzPlan,
+): Promise<Pick<TrialSource, 'first' | 'opening' | 'unopened'>> {
+  const { search } = trials;
+  const { trial } = measurement;
+  const test = firstTest(trial === undefined ? unmeasured : search);
+  // Without a fault, it would only count toward --min-trials.
+  const isWanted = shard.index === 1 && (test.config.nemesis?.[0] !== 'none' || search.faults.length === 0);
+  const counts =
+    trial?.hasNewViolation === true ||
+    (isWanted && trial !== undefined && missingVerdict(trial.line) === undefined);
+  if (!counts) await trial?.[Symbol.asyncDispose]();
+  const later = (of: Shard) => (firstSeed === lastSeed ? [] : laterTests(search, of));
+  const opened = [test, ...later({ index: 1, count: 1 })].flatMap(
+    (each) => trials.planned(each).faults ?? [],
+  );
+  return {
+    ...(counts && trial && { first: { ...trials.planned(measurement.test), run: async () => trial } }),
+    opening: [...(isWanted && !counts ? [test] : []), ...later(shard)].map((each) => trials.planned(each)),
+    unopened: nemesis.filter((entry) => search.faults.includes(faultOf(entry)) && !opened.includes(entry)),
   };
 }
 
@@ -126,27 +143,6 @@ function overriddenExceptions({ except = [] }: SearchOptions, { faults }: StoreS
   return both === ''
     ? []
     : [{ kind: 'other', name: `applying --except ${both}`, why: '--nemesis names the same' }];
-}
-
-/** A trial must not stop at a known violation, or it would hide those after it. */
-function continuingAfterKnown(
-  test: TrialConfig,
-  system: string,
-  expected: readonly ExpectedViolation[],
-  found: ReadonlySet<string>,
-): TrialConfig {
-  const { workload, environment = 'sim', nemesis = [], settings = '' } = test;
-  const known = expected.filter((entry) =>
-    isAbout(entry, {
-      system,
-      environment,
-      workload,
-      faults: nemesis.map(faultOf),
-      settings: settings.split(','),
-    }),
-  );
-  const continueAfter = [...new Set([...acceptedNames(known, today()), ...found])];
-  return continueAfter.length === 0 ? test : { ...test, continueAfter };
 }
 
 function prebuiltImage({ software }: System): Pick<FuzzTarget, 'image'> {
@@ -163,25 +159,4 @@ function spaceOf({ faults, workloads, settings = {} }: StoreSearch): FuzzTarget[
     workloads: workloads.map(({ name, nameInRuns = name }) => nameInRuns),
     settings: Object.entries(settings).flatMap(([name, values]) => values.map((value) => `${name}=${value}`)),
   };
-}
-
-function featuresOf(config: TrialConfig): readonly string[] {
-  const flags = { workload: config.workload, ...flagsFromConfig(config) };
-  return Object.entries(flags).map(([flag, value]) => `${flag}=${value}`);
-}
-
-/** A store that has not served in any run has failed to start, which a run reports unless it stops on crashes. */
-function trialRunner(executor: SimulatedTrials | WorkerTrials, corpus: FuzzPlan['corpus']) {
-  const runner = {
-    hasServed: false,
-    async run(test: TrialConfig, signal: AbortSignal, defersRerun = false): Promise<StoreTrial> {
-      const trial = await runStoreTrial(test, executor, corpus, signal, { defersRerun });
-      const { crashedAtStartup = false, finding } = trial.line;
-      runner.hasServed ||= !crashedAtStartup && finding?.kind !== 'harness';
-      if (runner.hasServed || !crashedAtStartup || signal.aborted) return trial;
-      await trial[Symbol.asyncDispose]();
-      return runStoreTrial({ ...test, stopOnCrash: false }, executor, corpus, signal, { defersRerun });
-    },
-  };
-  return runner;
 }

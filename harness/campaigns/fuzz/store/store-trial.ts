@@ -13,7 +13,7 @@ import { EnvironmentError } from '../../../core/errors.ts';
 import { planConfig } from '../../../plan/plan-config.ts';
 import { isCoverage } from '../../../run/assertions/assertions.ts';
 import type { HarnessProblem, TestRun } from '../../../run/finished-run.ts';
-import { readSavedAssertions, readSavedRun } from '../../../run/run-directory/read-run.ts';
+import { readSavedAssertions, readSavedRun, type SavedRun } from '../../../run/run-directory/read-run.ts';
 import { makeRunDirectory, openRunDirectory } from '../../../run/run-directory/run-directory.ts';
 import { countInvocations } from '../../../run/run-state.ts';
 import type { TestPlan } from '../../../run/test-plan.ts';
@@ -57,28 +57,47 @@ export interface Execution extends Pick<TrialLine, 'digest' | 'simulatedMs' | 'e
   readonly programs?: readonly string[];
   /** Why the executor stopped the test. */
   readonly stopped?: string;
+  /** It ran in a controller that serves many runs. After a rerun that differed, the executor no longer uses one. */
+  readonly sharesController?: boolean;
   /** Reruns a test with these new violations. Resolves to whether the rerun was identical, or to undefined if there was none. */
   readonly repeat?: (signatures: readonly string[]) => Promise<boolean | undefined>;
 }
 
-export interface StoreTrial extends FinishedTrial, Pick<Execution, 'diskCalls' | 'programs'> {
+export interface StoreTrial
+  extends FinishedTrial,
+    Pick<Execution, 'diskCalls' | 'programs' | 'sharesController'> {
   /** Why the trial is a harness failure, if it left a run. */
   readonly problem?: HarnessProblem;
   /** It has a violation that its config does not continue after. */
   readonly hasNewViolation?: boolean;
   /** Absent if the trial left no run. */
-  readonly readRun?: () => Promise<TestRun>;
+  readonly readRun?: () => Promise<SavedRun>;
 }
 
 const maxRarePlaces = 5;
 
-/** With `defersRerun`, a new violation is repeated only by the trial's `repeated`. */
+/** A finding that only a shared controller gave cannot be replayed, so the same test in a new one takes its place, unless that finds nothing. */
 export async function runStoreTrial(
   config: TrialConfig,
   executor: TrialExecutor,
   corpus: string,
   signal: AbortSignal,
-  { defersRerun = false }: { readonly defersRerun?: boolean } = {},
+): Promise<StoreTrial> {
+  const trial = await runOnce(config, executor, corpus, signal);
+  if (trial.line.repeats !== false || trial.sharesController !== true) return trial;
+  // An error in this run must not hide the violation.
+  const again = await runOnce(config, executor, corpus, signal).catch(() => undefined);
+  const [kept, dropped] =
+    again?.hasNewViolation === true && again.line.repeats !== false ? [again, trial] : [trial, again];
+  await dropped?.[Symbol.asyncDispose]();
+  return kept;
+}
+
+async function runOnce(
+  config: TrialConfig,
+  executor: TrialExecutor,
+  corpus: string,
+  signal: AbortSignal,
 ): Promise<StoreTrial> {
   const { plan } = await planConfig(config);
   const scratch = await mkdtemp(join(tmpdir(), 'faultline-fuzz-'));
@@ -91,7 +110,8 @@ export async function runStoreTrial(
   };
   try {
     const execution = await executor.run(config, plan, scratch, signal);
-    const { directory, digest, simulatedMs, events, functions, diskCalls, programs } = execution;
+    const { directory, digest, simulatedMs, events, functions, diskCalls, programs, sharesController } =
+      execution;
     const line = {
       ...drawn,
       digest,
@@ -101,7 +121,10 @@ export async function runStoreTrial(
       ...(await coverageOf(directory)),
       ...defined({ image: await imageOf(directory) }),
     };
-    const observed = defined({ functions, diskCalls, programs });
+    const observed = {
+      ...defined({ functions, diskCalls, programs, sharesController }),
+      readRun: () => readSavedRun(directory),
+    };
     const check = () => checkTrial(directory, plan, execution.cpuLeftMs ?? Infinity, signal);
     const saveChecked = async (to: string, { inCopy }: CheckedTrial): Promise<void> => {
       await copyRun(directory, to);
@@ -110,7 +133,6 @@ export async function runStoreTrial(
     if (execution.isValid)
       return {
         line: { ...line, ...(await validOutcome(directory)) },
-        readRun: async () => (await check()).run,
         saveRun: async (to) => saveChecked(to, await check()),
         ...observed,
         ...removal,
@@ -126,15 +148,9 @@ export async function runStoreTrial(
       await saveRun(to);
       return to;
     };
-    const lineWith = async (signatures: readonly string[]): Promise<TrialLine> => ({
-      ...line,
-      ...(await outcomeOf(run, execution, signatures)),
-    });
     return {
-      line: await lineWith(defersRerun ? [] : newSignatures),
-      ...(defersRerun && { repeated: () => lineWith(newSignatures) }),
+      line: { ...line, ...(await outcomeOf(run, execution, newSignatures)) },
       hasNewViolation: newSignatures.length > 0,
-      readRun: async () => run,
       ...(run.verdict.conclusion === 'harness-failure' && defined({ problem: run.problems[0] })),
       saveRun,
       addToCorpus,

@@ -10,9 +10,8 @@ import { nodeCount, type SearchedWorkload, type StoreSearch } from './search-spa
  * - `damage`: a minority loses data and leaders fail, so that a damaged node leads or completes a quorum.
  * - `membership`: nodes leave and rejoin, while others crash and are cut off.
  * - `retries`: connections between services break, and no other fault leaves calls undecided that could explain a duplicate.
- * - `blackout`: all nodes crash at once under load, so that replication cannot make up for a write that no node has synced.
  */
-export type Theme = 'outages' | 'churn' | 'damage' | 'membership' | 'retries' | 'blackout';
+export type Theme = 'outages' | 'churn' | 'damage' | 'membership' | 'retries';
 
 const crashes = ['kill', 'kill', 'power', 'terminate'];
 
@@ -22,16 +21,14 @@ const faultGroups: Readonly<Record<Exclude<Theme, 'damage'>, readonly (readonly 
   churn: [crashes, ['partition']],
   membership: [['membership'], crashes, ['partition', 'partition', 'snapshot', 'transfer']],
   retries: [['reset']],
-  // In order of preference. A power loss destroys all that a kill does, and also what was written but not synced.
-  blackout: [['power', 'kill']],
 };
 
 export function faultsOfTheme(theme: Theme, search: StoreSearch, random: Random): readonly string[] {
   if (theme === 'damage') return [random.pick(damagingFaults(search)), random.pick(failoverFaults(search))];
   return faultGroups[theme]
-    .map((group) => group.filter((fault) => isAvailable(search, theme, fault)))
+    .map((group) => group.filter((fault) => search.faults.includes(fault)))
     .filter((group) => group.length > 0)
-    .map((group) => (theme === 'blackout' ? (group[0] as string) : random.pick(group)));
+    .map((group) => random.pick(group));
 }
 
 function damagingFaults({
@@ -49,35 +46,19 @@ export function failoverFaults({
   return [...faults, ...undrawnFaults].filter((fault) => ['kill', 'pause', 'partition'].includes(fault));
 }
 
-function isAvailable({ faults, targeted, syncsLater }: StoreSearch, theme: Theme, fault: string): boolean {
-  if (theme !== 'blackout') return faults.includes(fault);
-  return (
-    faults.includes(fault) && targeted?.[fault] === undefined && !(fault === 'power' && syncsLater === true)
-  );
-}
-
-/** Only a split cluster and a lost write have a workload in which they show soonest. */
+/** Only a split cluster has a workload in which it shows soonest. */
 export function workloadOfTheme(
   { workloads }: StoreSearch,
   theme: Theme | undefined,
 ): SearchedWorkload | undefined {
-  const names = theme === 'membership' ? ['register'] : theme === 'blackout' ? ['append', 'wr'] : [];
-  return names.flatMap((name) => workloads.filter((workload) => workload.name === name))[0];
+  return theme === 'membership' ? workloads.find(({ name }) => name === 'register') : undefined;
 }
 
 export function canHaveTheme(search: StoreSearch, theme: Theme): boolean {
-  const { faults, fixed, timing, maxOutageMs, backends = [], stretch = 1, nodes = 3 } = search;
+  const { faults, fixed, timing, maxOutageMs, backends = [], nodes = 3 } = search;
   if (theme === 'damage')
     return nodeCount(nodes) >= 3 && damagingFaults(search).length > 0 && failoverFaults(search).length > 0;
-  if (!faultGroups[theme].flat().some((fault) => isAvailable(search, theme, fault))) return false;
-  // Other stores get so many trials that mixed faults soon crash all nodes.
-  if (theme === 'blackout')
-    return (
-      stretch > 1 &&
-      nodeCount(nodes) > 1 &&
-      workloadOfTheme(search, theme) !== undefined &&
-      (fixed.timeLimitMs ?? fixed.warmUpMs ?? fixed.nemesisIntervalMs) === undefined
-    );
+  if (!faultGroups[theme].flat().some((fault) => faults.includes(fault))) return false;
   if (theme === 'membership') return faults.includes('membership');
   if (theme === 'retries') return backends.length > 0;
   const isWaitingCheap = traitsOf(fixed.environment ?? 'sim').hasVirtualTime;

@@ -43,18 +43,26 @@ export function startOf([first]: Injection): number {
 }
 
 /** The schedule that repeats the run. */
-export function scheduleOf(run: TestRun, config: SavedConfig, { environment }: TestPlan): Schedule {
+export function scheduleOf(run: TestRun, config: SavedConfig, { environment, schedule }: TestPlan): Schedule {
   const calls = invokedFaultCalls(run.history, environment.simulatesController ? nanosPerMs : nanosPerUs);
   const { stopClients = [], stopKeys = [], reseed = [] } = config;
   // Recorded faults end the main phase themselves.
   const endMs = config.faults === undefined ? undefined : phaseStartMs(run, 'recovery');
   return {
     injections: recordedInjections({ ...faultRecording(run.plan, run.history), calls }),
-    endMs: endMs ?? run.plan.timeLimitMs,
+    // A list of calls with waits outlasts the time limit.
+    endMs: endMs ?? (schedule === undefined ? run.plan.timeLimitMs : mainEndMs(run)),
     stopClients,
     stopKeys,
     reseed,
   };
+}
+
+/** A run that was stopped at its violation has no recovery phase. */
+function mainEndMs(run: TestRun): number {
+  const { history, plan } = run;
+  const lastMs = history.length === 0 ? 0 : history.time(history.length - 1) / nanosPerMs;
+  return phaseStartMs(run, 'recovery') ?? Math.max(plan.timeLimitMs, lastMs);
 }
 
 function phaseStartMs({ history }: TestRun, phase: string): number | undefined {

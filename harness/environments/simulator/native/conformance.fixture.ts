@@ -8,6 +8,7 @@ const differences = {
   ioUring: '[Function not implemented]',
   priorityInheritance: '[Function not implemented]',
   missingCpu: '0 0 1',
+  missingOptions: '[Protocol not available] [Protocol not available]',
   // Linux may skip a row of a long table while other processes close sockets.
   longSocketTable: '7 1 ;',
   // As on ext4; the host's temporary directory may be in memory.
@@ -20,7 +21,7 @@ function byProbe(lines: readonly string[]): Record<string, string> {
 
 export function expectConformance(realLines: readonly string[], simulatedLines: readonly string[]): void {
   const real = byProbe(realLines);
-  expect(Object.keys(real)).toHaveLength(31);
+  expect(Object.keys(real)).toHaveLength(36);
   // A host may have IPv6 turned off.
   if (real['dualStack'] === 'no IPv6') real['dualStack'] = '0 0 ::ffff:127.0.0.1';
   if (real['ipv6Loopback']?.startsWith('[') === true) real['ipv6Loopback'] = '0 0 ::1 [Connection refused]';

@@ -81,7 +81,7 @@ describe.skipIf(!canSimulate()).each(builds)('processes on simulated nodes%s', (
       ['epoll 1', 'took 3', 'signal 10', 'epoll 0', 'took 2', 'poll 1', 'read 10', 'read 10'],
     ],
     ['changedDescriptors', Array.from({ length: 5 }, () => 'waited 1')],
-    ['busyThreads', ['others go on 1', 'few reads 1']],
+    ['busyThreads', ['others go on 1', 'few reads 1', 'few yields 1']],
     ['busyController', ['work took 0', 'spinning took 50']],
     ['locks', ['waited 4']],
     ['systemFiles', ['wrong texts 0']],

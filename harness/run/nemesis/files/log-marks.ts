@@ -1,5 +1,5 @@
-// A panic is a correct response to damaged data or a failed disk call. These marks separate what a node logged before
-// that from what it logged afterwards.
+// A panic is a correct response to damaged data or a failed disk call. These marks separate what a node logged and
+// asserted before that from what it did afterwards.
 
 import { stat } from 'node:fs/promises';
 import * as v from 'valibot';
@@ -8,6 +8,7 @@ import { faultCalls } from '../../../../checkers/faults/fault-spans.ts';
 import type { History } from '../../../../checkers/history/history.ts';
 import type { Node } from '../../../core/environment.ts';
 import { systemOfNode } from '../../../core/system-roles.ts';
+import { collectAssertions, type FailureMarks } from '../../assertions/assertions.ts';
 import { tailOfLog } from '../../run-directory/keep-files.ts';
 import { type LogMark, matchingLines } from '../../verdict/forbidden-lines.ts';
 import type { Details, FaultContext } from '../fault-context.ts';
@@ -22,10 +23,22 @@ const diskFaults = [
 const markSchema = v.object({
   logBytes: v.optional(v.number(), 0),
   forbiddenLines: v.optional(v.array(v.string()), []),
+  failedAssertions: v.exactOptional(v.array(v.string())),
 });
 
 /** Evidence for the injection of such a fault. */
-export async function markLogs(node: Node, { system }: FaultContext): Promise<Details> {
+export async function markLogs(node: Node, context: FaultContext): Promise<Details> {
+  return { ...(await markLines(node, context)), ...(await markAssertions(node, context)) };
+}
+
+async function markAssertions(node: Node, { system }: FaultContext): Promise<Details> {
+  const output = (await system.assertionOutput?.(node).catch(() => '')) ?? '';
+  const { assertions } = collectAssertions(new Map([[node.name, output]]));
+  const failedAssertions = assertions.flatMap(({ message, example }) => (example ? message : []));
+  return failedAssertions.length === 0 ? {} : { failedAssertions };
+}
+
+async function markLines(node: Node, { system }: FaultContext): Promise<Details> {
   const { logs } = systemOfNode(system, node.name);
   if (logs?.never === undefined) return {};
   const logBytes = (await stat(node.logFiles[0] ?? '').catch(() => undefined))?.size ?? 0;
@@ -45,7 +58,7 @@ export function markFirstError(node: Node, { system }: FaultContext): Details {
 }
 
 /** For each node that may panic, the mark of the first fault that reached it. */
-export function logMarks(history: History): ReadonlyMap<string, LogMark> {
+export function logMarks(history: History): ReadonlyMap<string, LogMark> & FailureMarks {
   const calls = faultCalls(history);
   const reached = diskFaults
     .flatMap((band) => faultsOnNodes(calls, band))

@@ -10,6 +10,9 @@
 // Detecting a loop without system calls takes about 40 ms of real time.
 #define MIN_LOOP_REST (3 * MILLISECONDS)
 #define MAX_LOOP_REST (24 * MILLISECONDS)
+// A thread that keeps yielding waits for another one, or for time to pass. Its rests double.
+#define FIRST_YIELD_REST (8 * MICROSECONDS)
+enum { FREE_YIELDS = 2, MAX_YIELD_DOUBLINGS = 6 };
 enum { WAIT_PER_BUSY_TIME = 16 }; // waiting this many times as long cancels busy time
 
 /** The virtual time between two rests. */
@@ -39,14 +42,20 @@ u64 beginTurn(Thread *thread) {
   return now() + (slice > pace->sinceRest ? slice - pace->sinceRest : 0);
 }
 
-void paceThread(Thread *thread) {
+void paceThread(Thread *thread, bool isYield) {
   Pace *pace = &thread->pace;
   pace->busyTime += now() - pace->countedUntil;
   pace->sinceRest += now() - pace->countedUntil;
   pace->countedUntil = now();
   // Otherwise it would retake a lock, such as Python's GIL, before the threads that it has woken.
   if (pace->busyTime >= FREE_TIME) thread->yields = true;
-  if (pace->sinceRest >= sliceOf(pace)) rest(thread, REST);
+  pace->yieldCount = isYield ? pace->yieldCount + 1 : 0;
+  if (pace->sinceRest >= sliceOf(pace)) {
+    rest(thread, REST);
+  } else if (pace->yieldCount > FREE_YIELDS) {
+    const unsigned doublings = pace->yieldCount - FREE_YIELDS - 1;
+    rest(thread, FIRST_YIELD_REST << (doublings < MAX_YIELD_DOUBLINGS ? doublings : MAX_YIELD_DOUBLINGS));
+  }
 }
 
 void restAfterLoop(Thread *thread) {

@@ -9,7 +9,7 @@
 /** Called before the thread runs. Returns the time at which it must rest if it is still running. */
 u64 beginTurn(Thread *thread);
 /** Called before each of its system calls is handled. */
-void paceThread(Thread *thread);
+void paceThread(Thread *thread, bool isYield);
 /** Called when it was interrupted in a loop without system calls. */
 void restAfterLoop(Thread *thread);
 bool isResting(const Thread *thread);

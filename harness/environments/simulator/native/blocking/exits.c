@@ -42,6 +42,30 @@ static void noticeHangUps(const Machine *machine) {
   }
 }
 
+/** The living process that can wait for this one: its parent, or else the nearest subreaper. NULL: none is simulated. */
+static Process *reaperOf(const Process *child) {
+  Process *reaper = child->parent;
+  if (reaper != NULL && reaper->isAlive) return reaper;
+  while (reaper != NULL && !(reaper->isAlive && reaper->isSubreaper)) reaper = reaper->parent;
+  return reaper;
+}
+
+static void notifyReaper(const Process *child) {
+  Process *reaper = reaperOf(child);
+  if (reaper == NULL) return;
+  for (int i = 0; i < threadCount; i++)
+    if (threads[i]->process == reaper && threads[i]->state == ON_CHILD) wakeToRepeat(threads[i]);
+  noticeSignal(reaper, NULL, SIGCHLD);
+}
+
+/** A subreaper also adopts the children that have ended, and that their parent has not waited for. */
+static void handOverZombies(const Process *parent) {
+  for (int i = 0; i < processCount; i++) {
+    const Process *child = processes[i];
+    if (child->parent == parent && !child->isAlive && kill(child->pid, 0) == 0) notifyReaper(child);
+  }
+}
+
 static void noticeEnd(Process *process) {
   if (!process->isAlive) return;
   process->isAlive = false;
@@ -49,13 +73,9 @@ static void noticeEnd(Process *process) {
   close(process->pidfd);
   releaseVforkParent(process);
   traceProcess(process, "ended");
-  Process *parent = process->parent;
-  if (parent != NULL && parent->isAlive) {
-    for (int i = 0; i < threadCount; i++)
-      if (threads[i]->process == parent && threads[i]->state == ON_CHILD) wakeToRepeat(threads[i]);
-    noticeSignal(parent, NULL, SIGCHLD);
-  }
+  notifyReaper(process);
   signalOrphans(process);
+  handOverZombies(process);
   noticeHangUps(process->machine);
 }
 

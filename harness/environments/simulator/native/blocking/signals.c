@@ -289,5 +289,6 @@ void callThreadKill(Thread *thread) {
 
 void callPrctl(Thread *thread) {
   ARGUMENTS(thread, option, value);
+  if (args.option == PR_SET_CHILD_SUBREAPER) thread->process->isSubreaper = args.value != 0;
   if (args.option == PR_SET_PDEATHSIG) thread->process->parentDeathSignal = (int)args.value;
 }

@@ -30,6 +30,7 @@ typedef struct Process {
   bool isAlive;
   bool isStopped; // by SIGSTOP
   bool usesSignalfd, usesTerminal;
+  bool isSubreaper; // adopts the orphans among its descendants
   int parentDeathSignal;
   Thread *vforkParent; // waits until this process calls exec or ends
   int threadCount, livingThreads;
@@ -68,7 +69,8 @@ typedef struct {
   u64 busyTime; // reduced by time spent blocked
   u64 sinceRest;
   u64 countedUntil, restsUntil;
-  bool hasParked; // since its last turn
+  unsigned yieldCount; // since its last other call
+  bool hasParked;      // since its last turn
 } Pace;
 
 struct Thread {

@@ -137,6 +137,7 @@ static void reportLoss(const File *file, const Outcome *outcome, off_t sizeBefor
 
 void loseContent(const File *file, Text *report) {
   if (file->changeCount == 0) return;
+  makeWritable(file);
   const off_t sizeBefore = lseek(file->descriptor, 0, SEEK_END);
   Outcome outcome = drawOutcome(file);
   for (int i = file->changeCount - 1; i >= 0; i--) undoChange(file, &outcome, i);

@@ -11,6 +11,7 @@
 #include "disk/failed-writeback.h"
 #include "disk/space.h"
 #include "support/fail.h"
+#include "support/posix.h"
 
 enum { CHUNK = 1 << 16, MAX_COMPARED = 64 << 20 };
 
@@ -35,17 +36,32 @@ static struct stat statusOf(const File *file) {
   return status;
 }
 
-/** Opens the file again, since the process's descriptor may be write-only or in append mode. */
+/**
+ * Opens the file again, since the process's descriptor may be write-only. Closing a writable descriptor would look like
+ * another write to inotify, long after the real one.
+ */
 static bool activate(File *file, int descriptor) {
   char path[64];
   if (file->descriptor >= 0) return true;
   snprintf(path, sizeof path, "/proc/self/fd/%d", descriptor);
-  file->descriptor = open(path, O_RDWR | O_CLOEXEC);
+  file->descriptor = open(path, O_RDONLY | O_CLOEXEC);
   if (file->descriptor < 0) return false; // its mode forbids it
   Disk *disk = file->disk;
   disk->files = grow(disk->files, disk->fileCount, sizeof(File *));
   disk->files[disk->fileCount++] = file;
   return true;
+}
+
+void makeWritable(const File *file) {
+  char path[64];
+  if ((fcntl(file->descriptor, F_GETFL) & O_ACCMODE) == O_RDWR) return;
+  snprintf(path, sizeof path, "/proc/self/fd/%d", file->descriptor);
+  const mode_t mode = statusOf(file).st_mode & 07777;
+  const bool isReadOnly = (mode & S_IWUSR) == 0; // it has become so since it was written
+  if (isReadOnly) fchmod(file->descriptor, mode | S_IWUSR);
+  CLOSED_AT_END writable = open(path, O_RDWR | O_CLOEXEC);
+  if (isReadOnly) fchmod(file->descriptor, mode);
+  if (writable < 0 || dup3(writable, file->descriptor, O_CLOEXEC) < 0) failCall("open a node's file for writing");
 }
 
 /** Bytes beyond the end of the file are zeros. */

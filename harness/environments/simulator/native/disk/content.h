@@ -43,6 +43,9 @@ void endChange(off_t length, bool overlapsSync);
 /** Like `endChange`, for a truncation or an allocation. */
 void endJournaledChange(off_t length);
 
+/** Call this before writing to `file->descriptor`. */
+void makeWritable(const File *file);
+
 void trackMapping(File *file, int descriptor);
 /** Adds the stores through mappings since the last call to the changes. */
 void findMappedWrites(File *file, Range range);

@@ -80,6 +80,7 @@ static Failure *beginFailure(File *file, off_t sizeOnDisk) {
   if (failure == NULL) {
     failure = file->failure = allocate(sizeof *failure);
     *failure = (Failure){.file = file, .sizeOnDisk = sizeOnDisk, .next = file->disk->failures};
+    makeWritable(file);
     if ((failure->descriptor = fcntl(file->descriptor, F_DUPFD_CLOEXEC, 0)) < 0) failCall("keep a node's file");
     file->disk->failures = failure;
   }

@@ -13,6 +13,7 @@ typedef struct {
   u64 writtenAt; // the virtual time of its last write
   bool isSpared; // a node writes it outside its disk
   bool isMapped; // shared and writable
+  bool isWatched; // by inotify
   int hiddenLinks;   // names under which the simulator keeps the file while its removal is unsynced
   struct File *file; // NULL: a power loss does not affect its content
 } Inode;

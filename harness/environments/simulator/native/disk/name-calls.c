@@ -64,14 +64,29 @@ static SavedEntry takeRemoved(void) {
   return removed;
 }
 
+/** The kernel reports the end of a watched file only once the simulator has let go of it, so its removal is synced at once. */
+static void addRemoval(Disk *disk, NameChange change) {
+  change.removed = takeRemoved();
+  addNameChange(disk, change);
+  if (!change.removed.exists || !change.removed.inode->isWatched) return;
+  syncAllNames(disk, disk->lastSequence);
+  releaseCleanFiles(disk);
+}
+
+void callAddWatch(Thread *thread) {
+  ARGUMENTS(thread, inotify, path);
+  struct stat status;
+  CLOSED_AT_END file = openPathArgument(thread, AT_FDCWD, args.path);
+  if (diskOf(thread) != NULL && fstat(file, &status) == 0 && S_ISREG(status.st_mode)) inodeFor(&status)->isWatched = true;
+}
+
 static void finishRemoveName(Thread *thread, long result) {
   if (result == 0) {
     if (pending.unlinked.st_nlink > 0) markChanged(thread->process->machine, inodeFor(&pending.unlinked));
     NameChange change = {.kind = REMOVED, .syncedBy = {modifyParent(thread, &pending.path)}};
     if (!pending.path.isOnDisk) return;
     change.path = strdup(pending.path.canonical);
-    change.removed = takeRemoved();
-    addNameChange(thread->process->machine->disk, change);
+    addRemoval(thread->process->machine->disk, change);
   }
   discardEntry(&pending.removed);
 }
@@ -106,8 +121,7 @@ static void recordRename(const Thread *thread) {
   if (!pending.path.isOnDisk || !pending.target.isOnDisk) return;
   change.path = strdup(pending.path.canonical);
   change.target = strdup(pending.target.canonical);
-  change.removed = takeRemoved();
-  addNameChange(machine->disk, change);
+  addRemoval(machine->disk, change);
 }
 
 static void finishRename(Thread *thread, long result) {

@@ -17,6 +17,7 @@ void trackOpen(Thread *thread);
 
 /** `mkdir`, `mknod`, `link`, `symlink` and their `…at` forms. */
 void callMakeName(Thread *thread);
+void callAddWatch(Thread *thread);
 void callRemoveName(Thread *thread);
 void callRename(Thread *thread);
 

@@ -47,8 +47,10 @@ static void recordWrite(const Thread *thread, File *file, int borrowed, const Bu
   const size_t size = (size_t)(range.end - range.start);
   char *bytes = allocate(size);
   beginChange(file, borrowed, range);
-  if (file->descriptor >= 0 && copyFromBuffers(thread, buffers, bytes, size))
+  if (file->descriptor >= 0 && copyFromBuffers(thread, buffers, bytes, size)) {
+    makeWritable(file);
     endChange(pwrite(file->descriptor, bytes, size, range.start), false);
+  }
   free(bytes);
 }
 

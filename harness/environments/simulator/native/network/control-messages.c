@@ -6,6 +6,7 @@
 
 #include "network/interfaces.h"
 #include "tracing/tracee.h"
+#include "tracing/unsupported.h"
 
 /** The default of `net.core.optmem_max` in Linux 6.1. */
 enum { MAX_SENT_CONTROL = 20480 };
@@ -46,6 +47,10 @@ long readPacketHeader(const Thread *thread, const Socket *socket, u64 message, P
   for (size_t at = 0; at + sizeof control <= buffer.size; at += CMSG_ALIGN(control.size)) {
     memcpy(&control, bytes + at, sizeof control);
     if (control.size < sizeof control || control.size > buffer.size - at) return -EINVAL;
+    if (control.level == IPPROTO_UDP) {
+      noteUnsupported(thread, "sendmsg with UDP_SEGMENT", EINVAL);
+      return -EINVAL;
+    }
     int *field = fieldOf(header, control, level);
     if (field == NULL) continue;
     const bool isByte = control.type == IP_TOS && control.size == CMSG_LEN(1);

@@ -3,12 +3,15 @@
 #include <errno.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "network/connection.h"
+#include "network/known-options.h"
 #include "network/socket-state.h"
 #include "support/posix.h"
 #include "tracing/tracee.h"
+#include "tracing/unsupported.h"
 
 enum {
   MIN_BUFFER_OPTION = 2304,
@@ -38,6 +41,7 @@ static bool isValid(const SocketOption *option) {
   if (option->level != IPPROTO_TCP) return true;
   if (name == TCP_KEEPIDLE || name == TCP_KEEPINTVL) return value >= 1 && value <= 32767;
   if (name == TCP_KEEPCNT) return value >= 1 && value <= 127;
+  if (name == TCP_SYNCNT) return value >= 1 && value <= 127;
   return name != TCP_USER_TIMEOUT || value >= 0;
 }
 
@@ -57,6 +61,13 @@ static long applyOption(Socket *socket, int borrowed, SocketOption option) {
   return 0;
 }
 
+/** Behaves like a kernel without the option. */
+static void refuseOption(Thread *thread, const char *call, int level, int name) {
+  char what[80];
+  snprintf(what, sizeof what, "%s with option %d of level %d", call, name, level);
+  refuseUnsupported(thread, what, ENOPROTOOPT);
+}
+
 void callSetsockopt(Thread *thread) {
   ARGUMENTS(thread, descriptor, level, name, value, size);
   SocketOption option = {(int)args.level, (int)args.name, {0, 0}};
@@ -65,7 +76,10 @@ void callSetsockopt(Thread *thread) {
   if (socket == NULL || isKeptByKernel(option.level, option.name)) return;
   const size_t size = (socklen_t)args.size < sizeof option.value ? (socklen_t)args.size : sizeof option.value;
   const bool isReadable = size == 0 || readMemory(thread, args.value, option.value, size);
-  answerCall(thread, isReadable ? applyOption(socket, borrowed, option) : -EFAULT);
+  if (isReadable && !canSetOption(&option))
+    refuseOption(thread, "setsockopt", option.level, option.name);
+  else
+    answerCall(thread, isReadable ? applyOption(socket, borrowed, option) : -EFAULT);
 }
 
 static int segmentSize(const End *end) {
@@ -89,6 +103,10 @@ void callGetsockopt(Thread *thread) {
   CLOSED_AT_END borrowed = borrowDescriptor(thread, (int)args.descriptor);
   Socket *socket = socketOf(borrowed);
   if (socket == NULL || isKeptByKernel(level, name)) return;
+  if (!canGetOption(level, name)) {
+    refuseOption(thread, "getsockopt", level, name);
+    return;
+  }
   union {
     int numbers[2];
     char text[16];
@@ -107,6 +125,8 @@ void callGetsockopt(Thread *thread) {
     const SocketOption *linger = findOption(socket, level, name);
     if (linger != NULL) memcpy(value.numbers, linger->value, sizeof value.numbers);
     size = sizeof value.numbers;
+  } else if (level == IPPROTO_IP && name == IP_OPTIONS) {
+    size = 0;
   } else {
     value.numbers[0] = numericOption(socket, borrowed, level, name);
   }

@@ -63,6 +63,16 @@ void callBind(Thread *thread) {
   answerCall(thread, result);
 }
 
+// The kernel makes the socket listen. Unlike an Internet socket, it would not take a free port.
+void callListen(Thread *thread) {
+  ARGUMENTS(thread, descriptor);
+  SocketAddress address;
+  CLOSED_AT_END borrowed = borrowDescriptor(thread, (int)args.descriptor);
+  const Socket *socket = socketOf(borrowed);
+  if (socket != NULL && socket->kind == INTERNET_STREAM && socket->end == NULL && !localAddress(borrowed, &address))
+    bindSocket(thread->process->machine, socket, borrowed, address);
+}
+
 void callConnect(Thread *thread) {
   ARGUMENTS(thread, descriptor, address, size);
   SocketAddress address;

@@ -6,6 +6,7 @@
 
 void callSocket(Thread *thread);
 void callBind(Thread *thread);
+void callListen(Thread *thread);
 void callConnect(Thread *thread);
 void callAccept(Thread *thread);
 /** `getsockname` and `getpeername`. */

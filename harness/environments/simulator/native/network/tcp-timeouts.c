@@ -8,7 +8,6 @@
 #include "cluster/trace.h"
 #include "network/connection.h"
 
-#define CONNECT_TIMEOUT (127 * SECONDS)        // tcp_syn_retries
 #define RETRANSMISSION_TIMEOUT (924 * SECONDS) // tcp_retries2
 #define FIRST_RETRANSMISSION (200 * MILLISECONDS)
 
@@ -41,10 +40,17 @@ static u64 unacknowledgedSince(const End *end) {
   return FOREVER;
 }
 
+/** The wait after each SYN doubles, from one second up to two minutes. */
+static u64 connectTimeout(const End *end) {
+  u64 seconds = 0;
+  for (u64 i = 0; i <= tcpOption(end, TCP_SYNCNT); i++) seconds += i < 7 ? 1u << i : 120;
+  return seconds * SECONDS;
+}
+
 static u64 retransmissionDeadline(const End *end, u64 userTimeout) {
   const Connection *connection = end->connection;
   if (end == &connection->ends[CLIENT] && !connection->isOpen)
-    return connection->startedAt + (userTimeout > 0 ? userTimeout + FIRST_RETRANSMISSION : CONNECT_TIMEOUT);
+    return connection->startedAt + (userTimeout > 0 ? userTimeout + FIRST_RETRANSMISSION : connectTimeout(end));
   u64 since = unacknowledgedSince(end);
   if (userTimeout > 0 && end->stalledSince != 0) since = earlier(since, end->stalledSince);
   if (since == FOREVER) return FOREVER;
@@ -104,5 +110,5 @@ void expectAck(End *end, bool isLost) {
   if (userTimeout > 0)
     checkBy(end, now() + userTimeout);
   else if (isLost)
-    checkBy(end, now() + CONNECT_TIMEOUT / 2); // early enough for either default
+    checkBy(end, now() + earlier(connectTimeout(end), RETRANSMISSION_TIMEOUT) / 2); // early enough for either timeout
 }

@@ -141,7 +141,7 @@ static const Call calls[] = {
     HANDLED(futex, callFutex), HANDLED(sched_yield, callYield), HANDLED(wait4, callWait4), HANDLED(waitid, callWaitid),
     HANDLED(exit, callExit), HANDLED(exit_group, letKernel), HANDLED(execve, letKernel), HANDLED(execveat, letKernel),
     HANDLED(set_tid_address, callSetTidAddress), HANDLED(clone, callClone), HANDLED(clone3, callClone),
-    ONLY(prctl, callPrctl, 0, IS, PR_SET_PDEATHSIG),
+    ONLY(prctl, callPrctl, 0, IS, PR_SET_PDEATHSIG), ONLY(prctl, callPrctl, 0, IS, PR_SET_CHILD_SUBREAPER),
     // signals
     HANDLED(rt_sigaction, callSigaction), HANDLED(rt_sigsuspend, callSigsuspend),
     HANDLED(rt_sigtimedwait, callSigtimedwait), HANDLED(signalfd4, callSignalfd), HANDLED(kill, callKill),
@@ -156,6 +156,7 @@ static const Call calls[] = {
     HANDLED(epoll_pwait2, callEpollWait),
     // network
     HANDLED(socket, callSocket), HANDLED(bind, callBind), HANDLED(connect, callConnect), HANDLED(accept, callAccept),
+    HANDLED(listen, callListen),
     HANDLED(accept4, callAccept), HANDLED(getsockname, callGetsockname), HANDLED(getpeername, callGetsockname),
     HANDLED(setsockopt, callSetsockopt), HANDLED(getsockopt, callGetsockopt), HANDLED(recvfrom, callRead),
     HANDLED(recvmsg, callRead), HANDLED(sendto, callWrite), HANDLED(sendmsg, callWrite), HANDLED(recvmmsg, callRead),
@@ -176,6 +177,7 @@ static const Call calls[] = {
     HANDLED(fchown, callSetAttribute), HANDLED(fchownat, callSetAttribute), HANDLED(setxattr, callSetAttribute),
     HANDLED(lsetxattr, callSetAttribute), HANDLED(fsetxattr, callSetAttribute), HANDLED(removexattr, callSetAttribute),
     HANDLED(lremovexattr, callSetAttribute), HANDLED(fremovexattr, callSetAttribute),
+    HANDLED(inotify_add_watch, callAddWatch),
     // the machine
     HANDLED(getrandom, callGetrandom), HANDLED(getcpu, callGetcpu), HANDLED(sched_getaffinity, callGetaffinity),
     HANDLED(sched_setaffinity, callSetaffinity), HANDLED(sched_setscheduler, callSetScheduling),
@@ -223,7 +225,7 @@ static const struct {
 } harmless[] = {
     KERNEL(close), KERNEL(lseek), KERNEL(mmap), KERNEL(mprotect), KERNEL(munmap), KERNEL(brk), KERNEL(rt_sigprocmask),
     KERNEL(rt_sigreturn), KERNEL(ioctl), KERNEL(pread64), KERNEL(mremap), KERNEL(mincore), KERNEL(madvise),
-    KERNEL(shmget), KERNEL(shmat), KERNEL(shmctl), KERNEL(dup), KERNEL(getpid), KERNEL(shutdown), KERNEL(listen),
+    KERNEL(shmget), KERNEL(shmat), KERNEL(shmctl), KERNEL(dup), KERNEL(getpid), KERNEL(shutdown),
     KERNEL(socketpair), KERNEL(semget), KERNEL(semctl), KERNEL(shmdt), KERNEL(msgget), KERNEL(msgctl), KERNEL(fcntl),
     KERNEL(getcwd), KERNEL(chdir), KERNEL(fchdir), KERNEL(umask), KERNEL(getrlimit), KERNEL(getuid), KERNEL(getgid),
     KERNEL(setuid), KERNEL(setgid), KERNEL(geteuid), KERNEL(getegid), KERNEL(setpgid), KERNEL(getppid), KERNEL(setsid),
@@ -237,7 +239,7 @@ static const struct {
     KERNEL(listxattr), KERNEL(llistxattr), KERNEL(flistxattr), KERNEL(io_setup), KERNEL(fadvise64),
     KERNEL(clock_getres), KERNEL(epoll_ctl), KERNEL(mbind), KERNEL(set_mempolicy), KERNEL(get_mempolicy),
     KERNEL(mq_open), KERNEL(mq_unlink), KERNEL(mq_getsetattr), KERNEL(ioprio_set), KERNEL(ioprio_get),
-    KERNEL(inotify_add_watch), KERNEL(inotify_rm_watch), KERNEL(faccessat), KERNEL(set_robust_list),
+    KERNEL(inotify_rm_watch), KERNEL(faccessat), KERNEL(set_robust_list),
     KERNEL(get_robust_list), KERNEL(sync_file_range), KERNEL(eventfd2), KERNEL(epoll_create1), KERNEL(pipe2),
     KERNEL(inotify_init1), KERNEL(preadv), KERNEL(prlimit64), KERNEL(name_to_handle_at), KERNEL(process_vm_readv),
     KERNEL(process_vm_writev), KERNEL(kcmp), KERNEL(sched_getattr), KERNEL(seccomp), KERNEL(memfd_create),
@@ -339,7 +341,7 @@ void handleCall(Thread *thread) {
   } else {
     passTime(COST_OF_CALL);
     callCount++;
-    paceThread(thread);
+    paceThread(thread, number == SYS_sched_yield);
     traceCall(thread, (int)number, call == NULL ? callName(number) : call->name);
     countCallOfExecutable(thread);
     delayIfSlow(thread);

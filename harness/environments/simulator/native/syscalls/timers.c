@@ -38,6 +38,7 @@ typedef struct {
   int expiryClockId;    // relative timers ignore changes of the wall clock
   u64 expiry, interval; // expiry 0: disarmed
   u64 generation;       // events of earlier generations are stale
+  int descriptor;       // the number that a timer descriptor has in `process`
 } Timer;
 
 static PER_RUN Timer **timers;
@@ -54,6 +55,16 @@ static Timer *findTimer(const Process *process, TimerKind kind, int id) {
   for (int i = timerCount - 1; i >= 0; i--)
     if (timers[i]->process == process && timers[i]->kind == kind && timers[i]->id == id) return timers[i];
   return NULL;
+}
+
+/** Whether a living process has the timer. A timer descriptor passes to one that has inherited it. */
+static bool findOwner(Timer *timer) {
+  for (int i = 0; i < processCount && timer->kind == DESCRIPTOR && !timer->process->isAlive; i++) {
+    Process *heir = processes[i];
+    if (!heir->isAlive || heir->machine != timer->process->machine) continue;
+    if (syscall(SYS_kcmp, getpid(), heir->pid, KCMP_FILE, timer->id, timer->descriptor) == 0) timer->process = heir;
+  }
+  return timer->process->isAlive;
 }
 
 static u64 readTimerClock(const Timer *timer) {
@@ -99,8 +110,8 @@ static void sendTimerSignal(Timer *timer, u64 expirations) {
 
 static void expire(void *subject, u64 generation) {
   Timer *timer = subject;
+  if (timer->generation != generation || timer->kind == DELETED || !findOwner(timer)) return;
   Process *process = timer->process;
-  if (timer->generation != generation || timer->kind == DELETED || !process->isAlive) return;
   if (timer->cpuTime != NULL && remainingTime(timer) > 0) {
     scheduleTimer(timer);
     return;
@@ -131,7 +142,7 @@ static void setTimer(Timer *timer, u64 time, u64 interval, bool isAbsolute) {
 
 void rescheduleTimers(const Machine *machine) {
   for (int i = 0; i < timerCount; i++)
-    if (timers[i]->process->machine == machine && timers[i]->process->isAlive) scheduleTimer(timers[i]);
+    if (timers[i]->process->machine == machine && findOwner(timers[i])) scheduleTimer(timers[i]);
 }
 
 /** NULL: `which` is invalid. */
@@ -189,7 +200,7 @@ static void finishTimerfdCreate(Thread *thread, long result) {
   ARGUMENTS(thread, clockId);
   if (result < 0) return;
   const int copy = borrowDescriptor(thread, (int)result);
-  addTimer((Timer){.kind = DESCRIPTOR, .process = thread->process, .id = copy, .clockId = (int)args.clockId});
+  addTimer((Timer){DESCRIPTOR, thread->process, copy, (int)args.clockId, .descriptor = (int)result});
 }
 
 // An `eventfd` is read, polled and inherited in the same way, and takes the same flags.
@@ -255,6 +266,8 @@ void callTimerSettime(Thread *thread) {
   const bool isAbsolute = (args.flags & TIMER_ABSTIME) != 0;
   setTimer(timer, nanosecondsOf(setting.it_value), nanosecondsOf(setting.it_interval), isAbsolute);
   if (timer->kind != DESCRIPTOR) return;
+  timer->process = thread->process;
+  timer->descriptor = (int)args.id;
   u64 unread;
   struct pollfd descriptor = {timer->id, POLLIN, 0};
   if (poll(&descriptor, 1, 0) > 0 && read(timer->id, &unread, sizeof unread) < 0) failCall("timerfd");

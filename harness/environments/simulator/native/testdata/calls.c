@@ -1048,9 +1048,12 @@ static void spinningThreads(void) {
   pthread_create(&watcher, NULL, readClock, NULL);
   waitFor(300);
   const long start = milliseconds(CLOCK_MONOTONIC);
-  for (int i = 0; i < 1000; i++) sched_yield();
+  for (int i = 0; i < 1000; i++) close(open("/dev/null", O_RDONLY));
   say("others go on", milliseconds(CLOCK_MONOTONIC) - start < 10);
   say("few reads", reads < 50000);
+  int yields = 0;
+  for (const long end = milliseconds(CLOCK_MONOTONIC) + 5; milliseconds(CLOCK_MONOTONIC) < end; yields++) sched_yield();
+  say("few yields", yields < 50);
   _exit(0);
 }
 

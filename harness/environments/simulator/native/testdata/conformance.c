@@ -18,7 +18,9 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/epoll.h>
+#include <sys/inotify.h>
 #include <sys/mman.h>
+#include <sys/prctl.h>
 #include <sys/resource.h>
 #include <sys/sendfile.h>
 #include <sys/socket.h>
@@ -624,6 +626,72 @@ static void diskFeatures(void) {
   result(write(open("zeroed", O_WRONLY | O_DIRECT), "abc", 3));
 }
 
+static void unknownOptions(void) {
+  const int stream = socket(AF_INET, SOCK_STREAM, 0);
+  result(setOption(stream, IPPROTO_TCP, 250, 1));
+  result(getsockopt(stream, SOL_SOCKET, 250, &(int){0}, &(socklen_t){sizeof(int)}));
+  result(setOption(stream, SOL_SOCKET, SO_RCVLOWAT, 1));
+  result(setOption(stream, IPPROTO_TCP, TCP_SYNCNT, 0));
+}
+
+static void missingOptions(void) {
+  enum { SEGMENT = 103 };
+  result(setOption(socket(AF_INET, SOCK_DGRAM, 0), IPPROTO_UDP, SEGMENT, 1000));
+  result(setOption(socket(AF_INET, SOCK_STREAM, 0), SOL_SOCKET, SO_RCVLOWAT, 100));
+}
+
+static void listenUnbound(void) {
+  struct sockaddr_in address;
+  const int listener = socket(AF_INET, SOCK_STREAM, 0);
+  result(listen(listener, 8));
+  getsockname(listener, (void *)&address, &(socklen_t){sizeof address});
+  address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
+  result(connectTo(socket(AF_INET, SOCK_STREAM, 0), &address));
+}
+
+/** A daemon gets a running timer from a parent that exits. Then it exits too, and a subreaper collects it. */
+static void orphans(void) {
+  int status = 0;
+  prctl(PR_SET_CHILD_SUBREAPER, 1);
+  fflush(stdout);
+  const pid_t parent = fork();
+  if (parent == 0) {
+    const int timer = timerfd_create(CLOCK_MONOTONIC, 0);
+    timerfd_settime(timer, 0, &(struct itimerspec){{0, 0}, {0, 100000000}}, NULL);
+    _exit(fork() == 0 && awaitEvents(timer, POLLIN) == POLLIN ? 7 : 0);
+  }
+  waitpid(parent, NULL, 0);
+  while (WEXITSTATUS(status) != 7 && wait(&status) > 0) continue;
+  result(WEXITSTATUS(status));
+  prctl(PR_SET_CHILD_SUBREAPER, 0);
+}
+
+static void showEvents(int watcher) {
+  struct {
+    struct inotify_event event;
+    char name[16];
+  } next;
+  // Events without a name take half of this.
+  for (ssize_t size; (size = read(watcher, &next, sizeof next)) > 0;) {
+    show("%x", next.event.mask);
+    if (next.event.len == 0 && size == sizeof next) show("%x", ((struct inotify_event *)next.name)->mask);
+  }
+  show(";");
+}
+
+static void fileEvents(void) {
+  const int watcher = inotify_init1(IN_NONBLOCK);
+  mkdir("watched", 0700);
+  inotify_add_watch(watcher, "watched", IN_CLOSE_WRITE);
+  const int file = open("watched/file", O_WRONLY | O_CREAT, 0600);
+  result(write(file, "a", 1));
+  close(file);
+  showEvents(watcher);
+  inotify_add_watch(watcher, "watched/file", IN_DELETE_SELF);
+  unlink("watched/file");
+  showEvents(watcher);
+}
+
 static int runOnMachine(char *self) {
   int status;
   close(open("/sim/machines n1", O_RDONLY));
@@ -655,7 +723,9 @@ int main(int count, char **arguments) {
       PROBE(robustMutex),       PROBE(namedPipe),
       PROBE(cpuTime),           PROBE(invalidArguments),
       PROBE(missingCpu),        PROBE(longSocketTable),
-      PROBE(unusualMessages),
+      PROBE(unusualMessages),   PROBE(unknownOptions),
+      PROBE(missingOptions),    PROBE(listenUnbound),
+      PROBE(orphans),           PROBE(fileEvents),
   };
   if (count > 1) return runOnMachine(arguments[0]);
   for (size_t i = 0; i < sizeof probes / sizeof *probes; i++) {

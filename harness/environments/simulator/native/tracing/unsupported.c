@@ -16,15 +16,15 @@ static const char *errorName(int error) {
     case ENOSYS: return "ENOSYS";
     case EPERM: return "EPERM";
     case EAFNOSUPPORT: return "EAFNOSUPPORT";
+    case ENOPROTOOPT: return "ENOPROTOOPT";
     default: return "EINVAL";
   }
 }
 
-void refuseUnsupported(Thread *thread, const char *what, int error) {
+void noteUnsupported(const Thread *thread, const char *what, int error) {
   const Machine *machine = thread->process->machine;
   char buffer[1024];
   Text entry = {buffer, sizeof buffer, 0};
-  answerCall(thread, -error);
   if (isControllerMachine(machine)) return;
   appendText(&entry, "{\"node\":");
   appendQuoted(&entry, machine->name);
@@ -35,6 +35,11 @@ void refuseUnsupported(Thread *thread, const char *what, int error) {
     if (strcmp(entries[i], buffer) == 0) return;
   entries = grow(entries, entryCount, sizeof *entries);
   entries[entryCount++] = strdup(buffer);
+}
+
+void refuseUnsupported(Thread *thread, const char *what, int error) {
+  answerCall(thread, -error);
+  noteUnsupported(thread, what, error);
 }
 
 void writeUnsupported(FILE *file) {

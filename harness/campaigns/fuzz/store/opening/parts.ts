@@ -1,0 +1,181 @@
+// What the opening of every campaign does: a few short scripts, each aimed at one class of bugs. They are in the order in which they
+// found the most bugs in other stores. Pure.
+
+import { settings } from '../../../../plan/settings/settings.ts';
+import { awaitWriteCall } from '../../../../run/await-write.ts';
+import { smallestOf } from '../draw-combination.ts';
+import { assumedTiming } from '../draw-load.ts';
+import { canHaveTheme } from '../trial-themes.ts';
+import {
+  type Aim,
+  atAll,
+  atAnyNode,
+  atBackend,
+  atFollower,
+  atLeader,
+  atRole,
+  firstAim,
+  type OpeningSearch,
+} from './aims.ts';
+
+/** A pause in milliseconds, a wait until a write succeeds, an injection, or its heal. */
+export type Step = number | typeof awaitWriteCall | { readonly inject: Aim } | { readonly heal: Aim };
+
+export interface Script {
+  /** Empty if the system or the user's flags do not allow the part. */
+  readonly steps: readonly Step[];
+  /** The workloads that show its bugs soonest, the best first. */
+  readonly workloads?: readonly string[];
+  /** Its settings have their smallest values instead of their defaults. */
+  readonly hasSmallThresholds?: boolean;
+  readonly opTimeoutMs?: number;
+  readonly outageMs?: number;
+}
+
+export interface Part {
+  /** As results name it. */
+  readonly name: string;
+  readonly script: (search: OpeningSearch) => Script;
+}
+
+/** A power loss destroys all that a kill does, and also what was written but not synced. */
+const losses = ['power', 'kill'];
+const crashes = ['kill', 'power', 'terminate'];
+/** A node that goes silent takes longest to detect, and a power loss also shows a restart. */
+const measuringFaults = ['power', 'pause', 'freeze', 'kill', 'terminate', 'partition'];
+/** Their last reads show every write. */
+export const lossWorkloads = ['append', 'wr', 'log', 'kv', 'set'];
+
+/** Long enough for clients to try their calls. */
+const briefMs = 300;
+/** Stores that sync in the background commonly do so once a second. */
+const loadMs = 1_200;
+/** Long enough for a client of the old leader to give up on a write, and to read. */
+const twoLeadersMs = 2_500;
+/** A store whose first election took this long may need longer for a failover than the first trial waited. */
+const slowStartMs = 5_000;
+/** A service may retry at once, lose a lease meanwhile, or back off. */
+const downtimesMs = [briefMs, 3_000, 100, 2_500, 1_000, 3_500];
+const outagesMs = { min: 15_000, max: 45_000 };
+const rounds = { min: 2, max: 6 };
+/** The system calls of the nodes that a part may cost. That is about 20 s of CPU time. */
+const callsPerPart = 120_000;
+const realTimePartMs = 15_000;
+
+/** Keeps the fault in force during the steps, and waits for the store to serve again. */
+function strike(aim: Aim | undefined, ...during: readonly Step[]): readonly Step[] {
+  return aim === undefined ? [] : [{ inject: aim }, ...during, { heal: aim }, awaitWriteCall];
+}
+
+function affordableMs({ callsPerSecond }: OpeningSearch): number {
+  return callsPerSecond === undefined ? realTimePartMs : (1_000 * callsPerPart) / callsPerSecond;
+}
+
+/** As many rounds as the store's cost allows. Each waits for the store to get over a fault. */
+function repeated(search: OpeningSearch, round: (index: number) => readonly Step[]): readonly Step[] {
+  const count = Math.floor((affordableMs(search) / lengthOf(search, [...round(0), ...round(1)])) * 2);
+  const length = Math.min(rounds.max, Math.max(rounds.min, count));
+  return Array.from({ length }, (_, index) => round(index)).flat();
+}
+
+/** An estimate, with the waits. */
+export function lengthOf({ timing = assumedTiming }: OpeningSearch, steps: readonly Step[]): number {
+  const { startMs, recoveryMs = startMs, failoverMs = recoveryMs } = timing;
+  const msOf = (step: Step): number =>
+    typeof step === 'number' ? step : step === awaitWriteCall ? (failoverMs + recoveryMs) / 2 : 0;
+  return steps.reduce<number>((sum, step) => sum + msOf(step), 0);
+}
+
+function blackout(search: OpeningSearch): readonly Step[] {
+  const aim = firstAim(search, losses, atAll);
+  return aim === undefined ? [] : [loadMs, ...strike(aim, briefMs)];
+}
+
+/** The aim of the first fault of the first trial, from which the campaign measures a failover and a recovery. */
+export function measuringAim(search: OpeningSearch): Aim | undefined {
+  return firstAim(
+    search,
+    measuringFaults,
+    (_, fault) => atLeader(search, fault) ?? atBackend(search, fault) ?? atAnyNode(search, fault),
+  );
+}
+
+export function isAtLeader(aim: Aim | undefined): boolean {
+  return aim?.entry.endsWith(':leader') === true;
+}
+
+/** It runs before anything is known about the store. No replica can make up for a write that none of them has synced. */
+export const firstPart: Part = {
+  name: 'power loss',
+  script(search) {
+    const aim = measuringAim(search);
+    const steps = [...strike(aim, isAtLeader(aim) ? awaitWriteCall : briefMs), ...blackout(search)];
+    return { steps, workloads: lossWorkloads };
+  },
+};
+
+function isolatedLeader(search: OpeningSearch): Script {
+  const { startMs, failoverMs } = search.timing ?? assumedTiming;
+  const mayFailOver = search.nodeNames.length >= 3 && (failoverMs !== undefined || startMs >= slowStartMs);
+  const aim = mayFailOver ? firstAim(search, ['partition'], atLeader) : undefined;
+  return { steps: strike(aim, awaitWriteCall, twoLeadersMs), workloads: ['register', 'kv'] };
+}
+
+/** A store without failovers gets only the restarts. Its services get theirs in another part. */
+function leaderChanges(search: OpeningSearch): Script {
+  const aims = [crashes, ['partition'], losses, ['pause']].flatMap(
+    (faults) => (search.timing?.failoverMs !== undefined && firstAim(search, faults, atLeader)) || [],
+  );
+  if (aims.length > 0)
+    return { steps: repeated(search, (i) => [...strike(aims[i % aims.length], awaitWriteCall), briefMs]) };
+  const aim = search.roles.length < 2 ? firstAim(search, losses, atAnyNode) : undefined;
+  const steps = aim === undefined ? [] : repeated(search, () => [briefMs, ...strike(aim, 0)]);
+  return { steps, workloads: ['set', ...lossWorkloads] };
+}
+
+/** A small threshold may also be a lax one, such as how often the store syncs. */
+function smallThresholds(search: OpeningSearch): Script {
+  const hasSmallThresholds = Object.values(search.settings ?? {}).some(
+    (values) => (smallestOf(values) ?? values[0]) !== values[0],
+  );
+  const lagging = strike(firstAim(search, ['catch-up'], atFollower), 2_000);
+  return hasSmallThresholds
+    ? { steps: [...lagging, ...blackout(search)], hasSmallThresholds, workloads: lossWorkloads }
+    : { steps: lagging };
+}
+
+/** Resets come first. They leave no call undecided, which could explain a duplicate. */
+function failingDependencies(search: OpeningSearch): Script {
+  const { backends = [] } = search;
+  const onEach = (faults: readonly string[], round: (aim: Aim, index: number) => readonly Step[]) => {
+    const aims = backends.flatMap((role) => firstAim(search, faults, atRole(role)) ?? []);
+    return aims.length === 0 ? [] : repeated(search, (i) => aims.flatMap((aim) => round(aim, i)));
+  };
+  const reset = (aim: Aim): readonly Step[] => [...strike(aim, 20), 100];
+  return {
+    steps: [
+      ...onEach(['reset'], (aim) => [...reset(aim), ...reset(aim), ...reset(aim)]),
+      ...onEach(crashes, (aim, i) => [...strike(aim, downtimesMs[i] ?? briefMs), loadMs]),
+    ],
+    opTimeoutMs: settings.opTimeoutMs.default,
+  };
+}
+
+function longOutage(search: OpeningSearch): Script {
+  const { backends = [], maxOutageMs = Infinity } = search;
+  const affordable = Math.min(outagesMs.max, Math.max(outagesMs.min, 2 * affordableMs(search)));
+  const outageMs = Math.round(Math.min(maxOutageMs, affordable));
+  const aim =
+    backends.length > 0 ? firstAim(search, crashes, atAll) : firstAim(search, ['partition'], atLeader);
+  const steps = canHaveTheme(search, 'outages') ? strike(aim, outageMs) : [];
+  // Each call that timed out would make the history more ambiguous, and its check slower.
+  return { steps: steps.length === 0 ? [] : [...steps, loadMs], outageMs, opTimeoutMs: outageMs / 3 };
+}
+
+export const laterParts: readonly Part[] = [
+  { name: 'isolated leader', script: isolatedLeader },
+  { name: 'failing dependencies', script: failingDependencies },
+  { name: 'leader changes and restarts', script: leaderChanges },
+  { name: 'small thresholds and catching up', script: smallThresholds },
+  { name: 'long outage', script: longOutage },
+];

@@ -1,0 +1,130 @@
+// Runs the trials of one campaign of a store, and applies what it learns from each to the later ones.
+
+import { defined } from '../../../core/defined.ts';
+import type { System } from '../../../core/system.ts';
+import { flagsFromConfig } from '../../../plan/settings/config-flags.ts';
+import { isWrongResult } from '../../runner/attempt.ts';
+import { acceptedNames, type ExpectedViolation, isAbout, today } from '../../runner/expected-violations.ts';
+import type { Omission } from '../../runner/omission.ts';
+import type { FuzzPlan } from '../fuzz-plan.ts';
+import type { PlannedTrial } from '../fuzz-target.ts';
+import type { OpeningSearch } from './opening/aims.ts';
+import type { OpeningTest } from './opening/opening-tests.ts';
+import { isDiskless, type Measured } from './remembered-probe.ts';
+import { aimedAtStorage } from './role-targets.ts';
+import { faultOf, type SearchOptions, type TrialConfig } from './search-space.ts';
+import { pointlessWithoutDisk } from './searched-faults.ts';
+import { runStoreTrial, type StoreTrial, type TrialExecutor } from './store-trial.ts';
+import { withNamedTargets } from './trial-coverage.ts';
+
+interface Setup {
+  /** The system's name. */
+  readonly system: string;
+  readonly options: SearchOptions;
+  readonly plan: FuzzPlan;
+  readonly expected: readonly ExpectedViolation[];
+  readonly executor: TrialExecutor;
+}
+
+type Test = Pick<OpeningTest, 'config'> & Partial<OpeningTest>;
+
+export class StoreTrials {
+  search: OpeningSearch;
+  readonly omissions: Omission[] = [];
+  readonly #setup: Setup;
+  /** The signatures of the crashes, invariants and assertions that an open-ended campaign has found. */
+  readonly #found = new Set<string>();
+  #hasServed = false;
+
+  constructor(search: OpeningSearch, setup: Setup) {
+    this.search = search;
+    this.#setup = setup;
+  }
+
+  learn({ diskCalls, ...figures }: Partial<Measured>, { roles = [] }: System): void {
+    const { search } = this;
+    this.#hasServed ||= figures.timing !== undefined;
+    const targeted = search.targeted && aimedAtStorage(search.targeted, roles, diskCalls ?? {});
+    const isDefault = this.#setup.options.nemesis === undefined;
+    const skipped = isDefault && isDiskless(defined({ diskCalls })) ? pointlessWithoutDisk(search) : [];
+    const why = 'no node wrote to its disk when the store was measured; --nemesis can name them';
+    for (const name of skipped) this.omissions.push({ kind: 'fault', name, why });
+    const faults = search.faults.filter((fault) => !skipped.includes(fault));
+    this.search = { ...search, ...figures, faults, ...defined({ targeted }) };
+  }
+
+  planned(test: Test): PlannedTrial {
+    const { config, parts, lengthMs = config.timeLimitMs } = test;
+    return {
+      seed: config.seed,
+      features: featuresOf(config),
+      faults: (config.nemesis ?? []).flatMap((entry) => [entry, faultOf(entry)]),
+      ...defined({ opening: parts, lengthMs }),
+      run: (signal) => this.run(test, signal),
+    };
+  }
+
+  async run({ config, parts }: Test, signal: AbortSignal): Promise<StoreTrial> {
+    const { system, expected, options, plan } = this.#setup;
+    const trial = await this.#execute(continuingAfterKnown(config, system, expected, this.#found), signal);
+    // A fixed range of seeds draws the same trials whatever it finds.
+    const violations = plan.lastSeed === Infinity ? (trial.line.violations ?? []) : [];
+    for (const violation of violations) if (!isWrongResult(violation)) this.#found.add(violation.signature);
+    const line = { ...withNamedTargets(trial.line, options.nemesis ?? []), ...defined({ opening: parts }) };
+    return this.#withoutImpossibleFault({ ...trial, line });
+  }
+
+  /** A store that has not served in any run has failed to start, which a run reports unless it stops on crashes. */
+  async #execute(config: TrialConfig, signal: AbortSignal): Promise<StoreTrial> {
+    const { executor, plan } = this.#setup;
+    const trial = await runStoreTrial(config, executor, plan.corpus, signal);
+    const { crashedAtStartup = false, finding } = trial.line;
+    this.#hasServed ||= !crashedAtStartup && finding?.kind !== 'harness';
+    if (this.#hasServed || !crashedAtStartup || signal.aborted) return trial;
+    await trial[Symbol.asyncDispose]();
+    return runStoreTrial({ ...config, stopOnCrash: false }, executor, plan.corpus, signal);
+  }
+
+  /** Some faults turn out to be impossible only once the environment is up. Unless the user named them, they are dropped. */
+  #withoutImpossibleFault(trial: StoreTrial): StoreTrial {
+    const { search } = this;
+    const { impossibleFault: fault, message: note = '' } = trial.problem ?? {};
+    if (
+      fault === undefined ||
+      this.#setup.options.nemesis !== undefined ||
+      !trial.line.faults?.includes(fault)
+    )
+      return trial;
+    if (search.faults.includes(fault))
+      this.omissions.push({ kind: 'fault', name: fault, why: note, isOfMachine: true });
+    this.search = { ...search, faults: search.faults.filter((name) => name !== fault) };
+    const { finding: _, checklist: _checklist, workload: _workload, ...line } = trial.line;
+    return { ...trial, line: { ...line, isUnknown: true, note } };
+  }
+}
+
+/** A trial must not stop at a known violation, or it would hide those after it. */
+function continuingAfterKnown(
+  test: TrialConfig,
+  system: string,
+  expected: readonly ExpectedViolation[],
+  found: ReadonlySet<string>,
+): TrialConfig {
+  const { workload, environment = 'sim', nemesis = [], settings = '' } = test;
+  const known = expected.filter((entry) =>
+    isAbout(entry, {
+      system,
+      environment,
+      workload,
+      faults: nemesis.map(faultOf),
+      settings: settings.split(','),
+    }),
+  );
+  const continueAfter = [...new Set([...acceptedNames(known, today()), ...found])];
+  return continueAfter.length === 0 ? test : { ...test, continueAfter };
+}
+
+function featuresOf(config: TrialConfig): readonly string[] {
+  const flags = { workload: config.workload, ...flagsFromConfig(config) };
+  return Object.entries(flags).map(([flag, value]) => `${flag}=${value}`);
+}
