@@ -2,7 +2,7 @@ import { setImmediate } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
 import { Stream } from '../../core/random.ts';
 import { invalidTrial, validTrial } from './campaign.fixture.ts';
-import { fuzz } from './fuzz-loop.ts';
+import { fuzz, type LeftOut } from './fuzz-loop.ts';
 import type { PlannedTrial } from './fuzz-target.ts';
 import type { TrialLine } from './trial-line.ts';
 
@@ -17,21 +17,25 @@ type Options = Partial<Parameters<typeof fuzz>[1]> & {
   readonly corpus?: readonly number[];
   /** Interrupts the campaign when this seed starts. */
   readonly interruptAt?: number;
-  readonly probe?: TrialLine;
-  readonly repeated?: () => Promise<TrialLine>;
+  readonly first?: number;
+  readonly opening?: readonly number[];
+  readonly unopened?: readonly string[];
   readonly didNotStart?: boolean;
 };
 
 /** By default, the seeds 1 to 8. Even seeds finish before the odd seed ahead of them. */
 async function campaign(
   lineOf: (seed: number) => TrialLine,
-  { corpus = [], interruptAt, probe, repeated, didNotStart = false, ...changes }: Options = {},
+  { corpus = [], interruptAt, first, opening = [], unopened = [], didNotStart = false, ...changes }: Options = {},
 ) {
   const interruption = new AbortController();
   const lines: TrialLine[] = [];
+  const fromCorpus: number[] = [];
+  const timeUps: LeftOut[] = [];
   const draw = (seed: number): PlannedTrial => ({
     seed,
     features: ['workload=register', `nemesis=${faultOf(seed)}`],
+    faults: [faultOf(seed) ?? ''],
     async run() {
       if (seed === interruptAt) interruption.abort();
       for (let turn = 0; turn < (seed % 2 === 0 ? 1 : 5); turn++) await setImmediate();
@@ -51,23 +55,23 @@ async function campaign(
       corpus: corpus.map(draw),
       draw,
       didNotStart,
-      ...(probe && {
-        failedProbe: {
-          line: probe,
-          ...(repeated && { repeated }),
-          [Symbol.asyncDispose]: () => Promise.resolve(),
-        },
-      }),
+      opening: opening.map(draw),
+      unopened,
+      ...(first !== undefined && { first: draw(first) }),
     },
     { ...plan, ...changes },
     {
       signal: interruption.signal,
       onStart: () => ({ [Symbol.dispose]() {} }),
       withAcceptance: (line) => line,
-      record: async (_, line) => void lines.push(line),
+      onTimeUp: (left) => void timeUps.push(left),
+      async record(_, line, isFromCorpus) {
+        lines.push(line);
+        if (isFromCorpus) fromCorpus.push(line.seed);
+      },
     },
   );
-  return { ended, lines, seeds: lines.map(({ seed }) => seed) };
+  return { ended, lines, fromCorpus, left: timeUps[0], seeds: lines.map(({ seed }) => seed) };
 }
 
 describe('the fuzz loop', () => {
@@ -93,7 +97,7 @@ describe('the fuzz loop', () => {
     ]);
   });
 
-  it('counts an interrupted trial only if it found a violation', async () => {
+  it('counts an interrupted trial only if it found a violation, or had reached its verdict', async () => {
     expect(await campaign(only([1, 3], broken), { interruptAt: 3 })).toMatchObject({
       ended: 'interrupted',
       seeds: [2],
@@ -101,9 +105,10 @@ describe('the fuzz loop', () => {
     const { seeds, lines } = await campaign(only([3], violation), { interruptAt: 3 });
     expect(seeds).toEqual([2, 3]);
     expect(lines.at(-1)?.totalTrials).toBeUndefined();
+    expect((await campaign(validTrial, { interruptAt: 3 })).seeds).toEqual([1, 2, 3]);
   });
 
-  it('needs only one trial to confirm a probe that did not start', async () => {
+  it('needs only one trial to confirm a first trial that did not start', async () => {
     const probed = { didNotStart: true };
     expect(await campaign(broken, probed)).toMatchObject({ ended: 'cannot-start', seeds: [1] });
     expect((await campaign(only([2, 3], broken), probed)).ended).toBe('finished');
@@ -126,20 +131,38 @@ describe('the fuzz loop', () => {
   });
 });
 
-it('a violation in the probe counts, unless a drawn trial has it too', async () => {
-  const options = { lastSeed: 2, probe: violation(0) };
-  const { lines } = await campaign(validTrial, options);
-  expect(lines.map(({ seed }) => seed)).toEqual([1, 2, 0]);
-  expect(lines.at(-1)?.totalTrials).toBe(3);
-  expect((await campaign(only([2], violation), options)).lines).toHaveLength(2);
-  expect(await campaign(validTrial, { ...options, untilFailure: true })).toMatchObject({
-    ended: 'failure',
-    lines: [{ seed: 0 }],
+describe('the opening', () => {
+  const opened = { first: 0, opening: [101, 102], lastSeed: 3 };
+
+  it('follows the first trial and the corpus, and repeats neither', async () => {
+    expect((await campaign(validTrial, opened)).seeds).toEqual([0, 101, 102, 1, 2, 3]);
+    const { seeds, fromCorpus, lines } = await campaign(validTrial, { ...opened, corpus: [102, 0, 9] });
+    expect(seeds).toEqual([0, 102, 9, 101, 1, 2, 3]);
+    expect(fromCorpus).toEqual([0, 102, 9]);
+    expect(lines.at(-1)?.totalTrials).toBe(7);
+  });
+
+  it('waits for the seeds that draw a named fault which it lacks', async () => {
+    const last = [1, 2, 3, 4, 5, 6, 7, 8].find((seed) => faultOf(seed) === 'clock') ?? 0;
+    const { seeds } = await campaign(validTrial, { ...opened, lastSeed: 9, unopened: ['clock'] });
+    expect(seeds.slice(last, last + 3)).toEqual([last, 101, 102]);
+    expect(seeds.filter((seed) => seed < 100)).toEqual([0, 1, 2, 3, 4, 5, 6, 7, 8, 9]);
+  });
+
+  it('counts its first trial even if that has used up the time, and tells what is left', async () => {
+    const { seeds, ended, left } = await campaign(validTrial, { ...opened, timeLimitMs: -1 });
+    expect([ended, seeds, left?.seed]).toEqual(['finished', [0], 1]);
+    expect(left?.waiting.map(({ seed }) => seed)).toEqual([101, 102]);
+  });
+
+  it('ends at a violation of its first trial with --until-failure', async () => {
+    const { ended, seeds } = await campaign(only([0], violation), { ...opened, untilFailure: true });
+    expect([ended, seeds]).toEqual(['failure', [0]]);
   });
 });
 
 describe('a trial that throws', () => {
-  it('stops the campaign, and hides no violation of the probe or of a running trial', async () => {
+  it('stops the campaign, and hides no violation of the first trial or of a running trial', async () => {
     const drawn: number[] = [];
     const recorded: number[] = [];
     const finished = (line: TrialLine) => ({ line, [Symbol.asyncDispose]: () => Promise.resolve() });
@@ -154,7 +177,7 @@ describe('a trial that throws', () => {
       },
     });
     const ended = fuzz(
-      { corpus: [], draw, failedProbe: finished(invalidTrial(0, 'lost-write')) },
+      { corpus: [], draw, first: { seed: 0, features: [], run: async () => finished(invalidTrial(0, 'lost-write')) } },
       {
         firstSeed: 1,
         lastSeed: 8,
@@ -171,25 +194,7 @@ describe('a trial that throws', () => {
       },
     );
     await expect(ended).rejects.toThrow('the adapter is wrong');
-    expect({ drawn, recorded }).toEqual({ drawn: [1, 2], recorded: [2, 0] });
+    expect({ drawn, recorded }).toEqual({ drawn: [1, 2], recorded: [0, 2] });
   });
 });
 
-it("keeps the probe's violation if drawn trials have it only with other settings", async () => {
-  const lost = (seed: number, sync: string) =>
-    invalidTrial(seed, 'lost-write', { settings: [`sync=${sync}`] });
-  const seedsWith = async (sync: string) =>
-    (await campaign((seed) => lost(seed, sync), { lastSeed: 1, probe: lost(0, 'always') })).lines.map(
-      ({ seed }) => seed,
-    );
-  expect([await seedsWith('lazy'), await seedsWith('always')]).toEqual([[1, 0], [1]]);
-});
-
-it("reruns the probe's violation only if no drawn trial has it", async () => {
-  let reruns = 0;
-  const repeated = async (): Promise<TrialLine> => ({ ...violation(0), repeats: ++reruns > 0 });
-  await campaign(only([3], violation), { probe: violation(0), repeated });
-  expect(reruns).toBe(0);
-  const { lines } = await campaign(validTrial, { probe: violation(0), repeated });
-  expect(lines.at(-1)).toMatchObject({ seed: 0, repeats: true });
-});

@@ -1,5 +1,7 @@
+import * as v from 'valibot';
 import { expect, it } from 'vitest';
 import { campaignOf, validTrial } from '../fuzz/campaign.fixture.ts';
+import { missedOpeningShape } from '../fuzz/missed-opening.ts';
 import { concludeGate } from './conclude-gate.ts';
 import { attempt, gateOf, testCase } from './gate.fixture.ts';
 import type { Gate } from './gate.ts';
@@ -41,6 +43,15 @@ it('lists the faults that neither fuzzing nor a test exercised', () => {
   ]);
   const tested = [testCase('a', { faults: ['pause', 'clock'] }), valid] as const;
   expect(notChecked(gateOf([tested], { fuzz: {}, campaign }))).toEqual([]);
+});
+
+it('lists what of the opening did not fit, as campaign.json stores it, and still passes', () => {
+  const stored = '{"parts":["long outage"],"neededMs":240000}';
+  const missedOpening = v.parse(missedOpeningShape, JSON.parse(stored));
+  const campaign = campaignOf([validTrial(1, { faults: ['kill', 'pause', 'clock'] })], { missedOpening });
+  const gate = gateOf([], { fuzz: {}, campaign });
+  expect(notChecked(gate)).toEqual([expect.stringMatching(/opening's "long outage": .* --for 4m would cover/)]);
+  expect(concludeGate(gate, '2026-01-02').conclusion).toBe('valid');
 });
 
 it('a missing simulator hides no violation, and is named in the JUnit file', () => {

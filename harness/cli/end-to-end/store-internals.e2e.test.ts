@@ -96,6 +96,7 @@ describe.skipIf(!canSimulate)('the internals of a store', { timeout: 600_000 }, 
       'mode=crash',
       '--seeds',
       '1',
+      '--until-failure',
       '--json',
     ];
     const { stdout, stderr, exitCode } = await place.start(...argv);

@@ -10,8 +10,10 @@ import { isAtLeader, measuringAim } from './opening/parts.ts';
 import type { Measured } from './remembered-probe.ts';
 import type { StoreTrial } from './store-trial.ts';
 
-/** The system calls of a first trial above which starting the store dominates a trial. Unlike CPU time, they are the same on every shard. */
-const cheapTrialCalls = 130_000;
+/** The system calls above which starting the store dominates a trial. Unlike CPU time, they are the same on every shard. */
+const cheapStartCalls = 70_000;
+/** They are counted until this long after the first write, which includes a restart. */
+const earlyMs = 10_000;
 const maxStretch = 3;
 
 export interface Measurement {
@@ -40,7 +42,7 @@ export async function measureStore(
       ...defined({ diskCalls: trial.diskCalls }),
     };
     const isTooSlow = saved !== undefined && !timing && !saved.partial && hasTimeouts(saved.history);
-    return { test, trial, isTooSlow, measured: { ...measured, ...costOf(search, trial) } };
+    return { test, trial, isTooSlow, measured: { ...measured, ...costOf(search, trial, timing?.startMs) } };
   };
   const quick = await measure(firstTest(search));
   if (!quick.isTooSlow || quick.trial.hasNewViolation === true) return quick;
@@ -50,12 +52,13 @@ export async function measureStore(
 
 function costOf(
   { fixed }: OpeningSearch,
-  { line }: StoreTrial,
+  { line: { events, simulatedMs }, checkpoints = [] }: StoreTrial,
+  startMs = 0,
 ): Pick<Measured, 'stretch' | 'callsPerSecond'> {
-  const { events, simulatedMs } = line;
   if (!traitsOf(fixed.environment ?? 'sim').runsLocally) return { stretch: maxStretch };
+  const earlyCalls = checkpoints.find(({ ms }) => ms >= startMs + earlyMs)?.calls ?? events;
   return {
-    stretch: Math.min(maxStretch, Math.max(1, Math.round(events / cheapTrialCalls))),
+    stretch: Math.min(maxStretch, Math.max(1, Math.round(earlyCalls / cheapStartCalls))),
     ...(events > 0 && simulatedMs > 0 && { callsPerSecond: Math.ceil((1_000 * events) / simulatedMs) }),
   };
 }

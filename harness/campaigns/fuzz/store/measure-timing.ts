@@ -29,9 +29,10 @@ export function measureTiming(
     successes.find(({ invoked, isWrite }) => isWrite && invoked > index)?.completed;
   const first = firstWriteAfter(-1);
   if (first === undefined) return undefined;
-  const [fault] = faultSpans(history, plan.faults);
+  const spans = faultSpans(history, plan.faults);
+  const fault = spans.at(-1);
   const startMs = (stages.find(({ stage }) => stage === 'system up')?.ms ?? 0) + ms(first);
-  const calm = successes.filter(({ completed }) => completed < (fault?.startIndex ?? Infinity));
+  const calm = successes.filter(({ completed }) => completed < (spans[0]?.startIndex ?? Infinity));
   const latencies = calm.map(({ invoked, completed }) => ms(completed) - ms(invoked)).sort((a, b) => a - b);
   const timing = {
     startMs: rounded(startMs),

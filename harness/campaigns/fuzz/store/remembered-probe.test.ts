@@ -66,6 +66,14 @@ describe("a probe's result", () => {
     expect(await recall({ settings: 'sync=never' })).toBeUndefined();
   });
 
+  it('belongs to the images that the nodes ran', async () => {
+    const probe = { workload: 'register', system: 'etcd', seed: 0 };
+    const of = (id: string) => RememberedProbe.of(probe, join(root, 'cache'), root, [id]);
+    await (await of('sha256:1'))?.save(measured, []);
+    expect(await (await of('sha256:1'))?.recall()).toEqual(measured);
+    expect(await (await of('sha256:2'))?.recall()).toBeUndefined();
+  });
+
   it('is not remembered for an adapter that reads a variable', async () => {
     vi.stubEnv('STORE_SIZE', '9');
     expect(await memory()).toBeUndefined();

@@ -109,6 +109,7 @@ export class SimulatedTrials implements TrialExecutor {
       simulatedMs: facts?.simulatedMs ?? 0,
       events: facts?.calls ?? 0,
       cpuLeftMs: Math.min(maxCpuMs - usedMs, this.#maxCpuMs ?? Math.max(minCheckMs, usedMs)),
+      ...(facts && { checkpoints: facts.checkpoints }),
       ...(facts?.diskCalls && { diskCalls: facts.diskCalls }),
       ...(isOverLimit ? { stopped } : programs && { programs }),
       ...(coverage !== undefined && { functions: parseCoverage(coverage) }),

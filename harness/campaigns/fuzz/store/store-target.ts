@@ -109,7 +109,7 @@ export async function storeTarget(
 
 /**
  * Every shard measures the store, but the first trial counts in only one, unless it has found something. If it reached no verdict,
- * it runs again with what was measured. A single seed asks for its own trial, and gets no more of the opening.
+ * it runs again with what was measured. A single seed asks for its own trial, and gets no opening.
  */
 async function openingOf(
   trials: StoreTrials,
@@ -121,13 +121,15 @@ async function openingOf(
   const { search } = trials;
   const { trial } = measurement;
   const test = firstTest(trial === undefined ? unmeasured : search);
+  const isOpened = firstSeed !== lastSeed;
   // Without a fault, it would only count toward --min-trials.
-  const isWanted = shard.index === 1 && (test.config.nemesis?.[0] !== 'none' || search.faults.length === 0);
+  const hasPoint = test.config.nemesis?.[0] !== 'none' || search.faults.length === 0;
+  const isWanted = isOpened && hasPoint && shard.index === 1;
   const counts =
     trial?.hasNewViolation === true ||
     (isWanted && trial !== undefined && missingVerdict(trial.line) === undefined);
   if (!counts) await trial?.[Symbol.asyncDispose]();
-  const later = (of: Shard) => (firstSeed === lastSeed ? [] : laterTests(search, of));
+  const later = (of: Shard) => (isOpened ? laterTests(search, of) : []);
   const opened = [test, ...later({ index: 1, count: 1 })].flatMap(
     (each) => trials.planned(each).faults ?? [],
   );

@@ -55,6 +55,8 @@ export interface Execution extends Pick<TrialLine, 'digest' | 'simulatedMs' | 'e
   readonly diskCalls?: Readonly<Record<string, number>>;
   /** The commands and binaries of this machine that the nodes ran. Only the simulator knows, and only if it did not stop the test. */
   readonly programs?: readonly string[];
+  /** How many system calls the nodes had made by each second. Only the simulator knows. */
+  readonly checkpoints?: readonly { readonly ms: number; readonly calls: number }[];
   /** Why the executor stopped the test. */
   readonly stopped?: string;
   /** It ran in a controller that serves many runs. After a rerun that differed, the executor no longer uses one. */
@@ -65,7 +67,7 @@ export interface Execution extends Pick<TrialLine, 'digest' | 'simulatedMs' | 'e
 
 export interface StoreTrial
   extends FinishedTrial,
-    Pick<Execution, 'diskCalls' | 'programs' | 'sharesController'> {
+    Pick<Execution, 'diskCalls' | 'checkpoints' | 'programs' | 'sharesController'> {
   /** Why the trial is a harness failure, if it left a run. */
   readonly problem?: HarnessProblem;
   /** It has a violation that its config does not continue after. */
@@ -122,7 +124,7 @@ async function runOnce(
       ...defined({ image: await imageOf(directory) }),
     };
     const observed = {
-      ...defined({ functions, diskCalls, programs, sharesController }),
+      ...defined({ functions, diskCalls, checkpoints: execution.checkpoints, programs, sharesController }),
       readRun: () => readSavedRun(directory),
     };
     const check = () => checkTrial(directory, plan, execution.cpuLeftMs ?? Infinity, signal);

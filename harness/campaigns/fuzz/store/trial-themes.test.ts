@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { withDefaults } from '../../../plan/config/test-config.ts';
 import { flagsFromFuzzOptions, fuzzOptionsFromFlags, testSettingsOf } from '../fuzz-options.ts';
 import { drawTest } from './draw-test.ts';
-import { probeTest } from './probe.ts';
+import { firstTest } from './opening/opening-tests.ts';
 import type { StoreSearch, TrialConfig } from './search-space.ts';
 import { pointlessWithoutDisk } from './searched-faults.ts';
 
@@ -40,46 +40,6 @@ describe('trials with a theme', () => {
     expect(damage({ faults: ['power', 'pause'], syncsLater: true })).toEqual(['power', 'pause:leader']);
     expect(damage({ faults: ['power', 'pause'] })).toHaveLength(1);
     expect(damage({ faults: ['corrupt', 'pause'], nodes: 1 })).toHaveLength(1);
-  });
-
-  describe('that crash all nodes at once', () => {
-    const costly = {
-      stretch: 2,
-      workloads: [{ name: 'bank' }, { name: 'append' }],
-      settings: { flush: ['1', '0'] },
-    };
-    const blackouts = (changes: Partial<StoreSearch>) =>
-      trials({ ...costly, ...changes }, 9).filter(({ faultCalls }) => faultCalls !== undefined);
-
-    it('are every third trial of a database whose start is expensive', () => {
-      const drawn = blackouts({});
-      expect(drawn.map(({ seed }) => seed)).toEqual([2, 5, 8]);
-      for (const { faultCalls = '', warmUpMs = 0, timeLimitMs = 0, ...trial } of drawn) {
-        expect(trial).toMatchObject({ workload: 'append', nemesis: ['kill:all'], settings: 'flush=0' });
-        const calls = JSON.parse(faultCalls) as [atMs: number, ...call: string[]][];
-        expect(calls.map(([, ...call]) => call.join(' '))).toEqual(['kill all', 'start']);
-        expect(calls[0]?.[0]).toBeGreaterThanOrEqual(warmUpMs + 1_000);
-        expect(calls[0]?.[0]).toBeLessThan(timeLimitMs);
-      }
-    });
-
-    it('cut the power, unless the store may lose data then', () => {
-      const faults = ['kill', 'power'];
-      expect(blackouts({ faults }).flatMap(({ nemesis }) => nemesis)).toEqual(Array(3).fill('power:all'));
-      expect(blackouts({ faults, syncsLater: true })[0]?.nemesis).toEqual(['kill:all']);
-    });
-
-    it.each<Partial<StoreSearch>>([
-      { stretch: 1 },
-      { nodes: 1 },
-      { workloads: [{ name: 'bank' }] },
-      { faults: ['partition'] },
-      { faults: ['power'], syncsLater: true },
-      { targeted: { kill: ['kill:leader'] } },
-      { fixed: { timeLimitMs: 1_000 } },
-    ])('are left out with %j', (changes) => {
-      expect(blackouts(changes)).toEqual([]);
-    });
   });
 
   it('leave a client that backs off time to return', () => {
@@ -127,7 +87,7 @@ describe('the timing flags of a campaign', () => {
     for (const trial of trials({ fixed })) expect(trial).toEqual({ ...trial, ...expected });
     for (const { timeLimitMs, warmUpMs = 0 } of [
       ...trials({ fixed }),
-      probeTest({ ...search, fixed }, undefined),
+      firstTest({ ...search, fixed, nodeNames: ['n1', 'n2', 'n3'], roles: [] }).config,
     ])
       expect(timeLimitMs).toBeGreaterThan(warmUpMs);
   });

@@ -48,7 +48,7 @@ const rates = { min: 15, max: 100 };
 /** It measures the store, so it keeps its own length and waits, whatever the user's flags say. */
 export function firstTest(search: OpeningSearch, load = firstLoad): OpeningTest {
   const { timeLimitMs: _limit, overtimeMs: _overtime, rate = Infinity, ...fixed } = search.fixed;
-  const script = firstPart.script(search);
+  const script = firstPart(search);
   const isSimulated = traitsOf(fixed.environment ?? 'sim').hasVirtualTime;
   const config = configOf({ ...search, fixed }, script, chooseWorkload(search, script, []), firstSeed, {
     ...(search.timing && timeoutsFor(search.timing, 0)),
@@ -56,13 +56,13 @@ export function firstTest(search: OpeningSearch, load = firstLoad): OpeningTest 
     opTimeoutMs: Math.max(load.opTimeoutMs, 8 * (search.timing?.latencyMs ?? 0)),
     rate: Math.min(rate, load.rate),
   });
-  return { parts: [firstPart.name], config, lengthMs: lengthOf(search, [defaultWarmUpMs, ...script.steps]) };
+  return { parts: [script.name], config, lengthMs: lengthOf(search, [defaultWarmUpMs, ...script.steps]) };
 }
 
 /** A shard's tests after the first. If a cluster is expensive to start, the parts with the same settings share one. */
 export function laterTests(search: OpeningSearch, { index, count }: Shard): readonly OpeningTest[] {
   if (isPacedByUser(search)) return [];
-  const used = [chooseWorkload(search, firstPart.script(search), [])];
+  const used = [chooseWorkload(search, firstPart(search), [])];
   const parts = laterParts.flatMap(({ name, script: write }, number) => {
     const script = write(search);
     if (script.steps.length === 0) return [];

@@ -91,7 +91,7 @@ function blackout(search: OpeningSearch): readonly Step[] {
   return aim === undefined ? [] : [loadMs, ...strike(aim, briefMs)];
 }
 
-/** The aim of the first fault of the first trial, from which the campaign measures a failover and a recovery. */
+/** The aim of the last fault of the first trial, from which the campaign measures a failover and a recovery. */
 export function measuringAim(search: OpeningSearch): Aim | undefined {
   return firstAim(
     search,
@@ -104,15 +104,17 @@ export function isAtLeader(aim: Aim | undefined): boolean {
   return aim?.entry.endsWith(':leader') === true;
 }
 
-/** It runs before anything is known about the store. No replica can make up for a write that none of them has synced. */
-export const firstPart: Part = {
-  name: 'power loss',
-  script(search) {
-    const aim = measuringAim(search);
-    const steps = [...strike(aim, isAtLeader(aim) ? awaitWriteCall : briefMs), ...blackout(search)];
-    return { steps, workloads: lossWorkloads };
-  },
-};
+/**
+ * It runs before anything is known about the store. All nodes fail at once, so that no replica can make up for a write that none of
+ * them has synced. Then the leader stays away until another node has taken over.
+ */
+export function firstPart(search: OpeningSearch): Script & Pick<Part, 'name'> {
+  const aim = measuringAim(search);
+  const measuring = aim === undefined ? [] : [briefMs, ...strike(aim, isAtLeader(aim) ? awaitWriteCall : briefMs)];
+  const loss = firstAim(search, losses, atAll)?.entry;
+  const name = loss === undefined ? 'first fault' : loss.startsWith('power') ? 'power loss' : 'crash of all nodes';
+  return { name, steps: [...blackout(search), ...measuring], workloads: lossWorkloads };
+}
 
 function isolatedLeader(search: OpeningSearch): Script {
   const { startMs, failoverMs } = search.timing ?? assumedTiming;

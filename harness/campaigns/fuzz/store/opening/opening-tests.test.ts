@@ -1,0 +1,143 @@
+import { describe, expect, it } from 'vitest';
+import { planTest } from '../../../../plan/plan-test.ts';
+import type { TrialConfig } from '../search-space.ts';
+import type { OpeningSearch } from './aims.ts';
+import { firstTest, isOpeningSeed, laterTests } from './opening-tests.ts';
+
+const cluster: OpeningSearch = {
+  fixed: { environment: 'sim' },
+  workloads: [{ name: 'register' }, { name: 'set' }],
+  faults: ['partition', 'reset', 'catch-up', 'pause', 'kill', 'power', 'clock'],
+  settings: { sync: ['lazy', 'always'], snapshotEntries: ['1000', '10'] },
+  timing: { startMs: 1_000, latencyMs: 5, failoverMs: 2_000, recoveryMs: 500 },
+  callsPerSecond: 2_000,
+  nodeNames: ['n1', 'n2', 'n3'],
+  roles: [],
+};
+
+const services: Partial<OpeningSearch> = {
+  faults: ['reset', 'kill', 'power'],
+  settings: {},
+  timing: { startMs: 1_000, latencyMs: 5, recoveryMs: 500 },
+  nodeNames: ['app', 'db', 'cache'],
+  roles: [
+    { name: 'app', nodes: ['app'], clientNodes: ['app'] },
+    { name: 'db', nodes: ['db'], clientNodes: [] },
+    { name: 'cache', nodes: ['cache'], clientNodes: [], syncsLater: true },
+  ],
+  backends: ['db', 'cache'],
+  targeted: {
+    reset: ['reset'],
+    kill: ['kill', 'kill:app', 'kill:db', 'kill:cache'],
+    power: ['power', 'power:app', 'power:db', 'power:cache'],
+  },
+};
+
+const first = (changes: Partial<OpeningSearch> = {}) => firstTest({ ...cluster, ...changes });
+const later = (changes: Partial<OpeningSearch> = {}, shard = { index: 1, count: 1 }) =>
+  laterTests({ ...cluster, ...changes }, shard);
+const part = (name: string, changes: Partial<OpeningSearch> = {}) =>
+  later(changes).find(({ parts }) => parts.includes(name))?.config;
+const names = (changes: Partial<OpeningSearch> = {}) => later(changes).map(({ parts }) => parts.join(' + '));
+
+function callsOf(config: TrialConfig | undefined): readonly string[] {
+  const calls = JSON.parse(config?.faultCalls ?? '[]') as [number, string, unknown?][];
+  return calls.map(([, f, value]) =>
+    value === undefined ? f : `${f} ${typeof value === 'string' ? value : Object.values(Object(value)).join(':')}`,
+  );
+}
+
+const injectionsOf = (config: TrialConfig | undefined) => callsOf(config).filter((call) => call.includes(' '));
+
+describe('the first trial', () => {
+  it('cuts the power of all nodes with the default settings, and then keeps the leader away', () => {
+    const { config, parts } = first();
+    expect(parts).toEqual(['power loss']);
+    expect(config).toMatchObject({ workload: 'set', settings: 'sync=lazy,snapshotEntries=1000', seed: 0 });
+    expect(callsOf(config)).toEqual([
+      ...['power-off all', 'power-on', 'await-write'],
+      ...['power-off primaries', 'await-write', 'power-on', 'await-write'],
+    ]);
+  });
+
+  it.each<[string, Partial<OpeningSearch>, readonly string[]]>([
+    ['kills where it cannot cut the power', { faults: ['kill', 'pause'] }, ['kill all', 'pause primaries']],
+    [
+      'leaves a majority of nodes that sync later their data',
+      { syncsLater: true, targeted: { power: ['power'] } },
+      ['kill all', 'power-off one'],
+    ],
+    ['keeps to the named targets', { faults: ['kill'], targeted: { kill: ['kill:n2'] } }, ['kill n2']],
+    ['uses no fault that the campaign lacks', { faults: ['clock'] }, []],
+    ['hits the roles that hold data', services, ['power-off db', 'power-off db:one']],
+  ])('%s', (_, changes, calls) => {
+    expect(injectionsOf(first(changes).config)).toEqual(calls);
+  });
+
+  it('ends at its first violation, as other trials do', () => {
+    const { config } = first({ workloads: [{ name: 'register', endsEarly: true }] });
+    expect(config).toMatchObject({ failFast: true, stopOnCrash: true, killAtEnd: true });
+  });
+});
+
+describe('the rest of the opening', () => {
+  it('has a trial for each class of bugs that the system can have', () => {
+    expect(names()).toEqual([
+      'isolated leader',
+      'leader changes and restarts',
+      'small thresholds and catching up',
+      'long outage',
+    ]);
+    expect(names(services)).toEqual(['failing dependencies', 'long outage']);
+    expect(names({ faults: ['clock'] })).toEqual([]);
+    expect(names({ fixed: { environment: 'local' } })).not.toContain('long outage');
+    expect(names({ maxOutageMs: 0 })).not.toContain('long outage');
+  });
+
+  it('consists of tests that can be planned, with seeds of their own', () => {
+    const configs = [first(), ...later()].map(({ config }) => config);
+    for (const { settings: _, ...config } of configs)
+      expect(planTest({ ...config, system: 'etcd' }).schedule).toBeDefined();
+    expect(new Set(configs.map(({ seed }) => seed).filter(isOpeningSeed)).size).toBe(configs.length);
+  });
+
+  it('keeps the leader cut off until another node has taken over, also if that takes half a minute', () => {
+    const config = part('isolated leader');
+    expect(callsOf(config)).toEqual(['start-partition leader', 'await-write', 'stop-partition', 'await-write']);
+    expect(config?.overtimeMs).toBeGreaterThan(30_000);
+    expect(config?.workload).toBe('register');
+  });
+
+  it('has small thresholds only where a node must catch up', () => {
+    expect(later().map(({ config }) => config.settings?.split(',')[1])).toEqual(
+      [1000, 1000, 10, 1000].map((value) => `snapshotEntries=${value}`),
+    );
+  });
+
+  it('makes each dependency fail many times in a row', () => {
+    const calls = injectionsOf(part('failing dependencies', services));
+    for (const call of ['start-reset db:one', 'start-reset cache:one', 'kill db:one', 'kill cache:one'])
+      expect(calls.filter((each) => each === call).length).toBeGreaterThan(3);
+  });
+
+  it('is shorter for a store that costs more, and shares a cluster that is expensive to start', () => {
+    const rounds = (callsPerSecond: number) =>
+      injectionsOf(part('leader changes and restarts', { callsPerSecond })).length;
+    expect([rounds(1_000), rounds(50_000)]).toEqual([6, 2]);
+    expect(names({ stretch: 2 })).toEqual([
+      'isolated leader + leader changes and restarts + long outage',
+      'small thresholds and catching up',
+    ]);
+  });
+
+  it.each([2, 3, 7])('is divided among %i shards', (count) => {
+    const shares = Array.from({ length: count }, (_, i) => later({}, { index: i + 1, count }));
+    expect(shares.flat().toSorted((a, b) => a.config.seed - b.config.seed)).toEqual(later());
+    expect(shares.filter((share) => share.length > 0).length).toBeGreaterThan(1);
+  });
+
+  it.each([{ timeLimitMs: 5_000 }, { nemesisIntervalMs: 20_000 }, { overtimeMs: 0 }])(
+    'gives way to the timing %j',
+    (fixed) => expect(names({ fixed })).toEqual([]),
+  );
+});
