@@ -1,19 +1,18 @@
 // Tells from the outcomes of writes which node leads: the one that acknowledges them while others refuse them. Pure.
 
+import { isAnsweredNo } from '../../../checkers/history/answers-no.ts';
 import type { Op, Process } from '../../../checkers/history/operation.ts';
 import { isRead } from '../../../checkers/history/reads.ts';
 import type { NodeName } from '../../core/environment.ts';
 
 /** Many adapters list no definite errors, so a follower's "not the leader" is an ordinary error. */
 const refusalCodes: readonly unknown[] = ['refused', 'not-acknowledged', 'store-error'];
-/** A lock that is held, or an action that says no, is an answer that any node may pass on. */
-const answeredNo = /^(?:acquire|release|put|transfer|it) returned false$/;
 
 /** The nodes that turned a call away. A client may have passed it on from its own node to others. */
 export function refusingNodes(invocation: Op, { node, error, ext }: Op): readonly NodeName[] {
   if (Array.isArray(ext?.['refusedBy'])) return ext['refusedBy'].map(String);
   const own = node === invocation.node ? [] : [invocation.node];
-  const isRefusal = refusalCodes.includes(error?.code) && !answeredNo.test(error?.message ?? '');
+  const isRefusal = refusalCodes.includes(error?.code) && !isAnsweredNo(error);
   return [...own, ...(isRefusal ? [node] : [])].flatMap((each) => each ?? []);
 }
 
@@ -28,6 +27,8 @@ export class WriteEvidence {
   lastWriter: NodeName | undefined;
   readonly #reads: readonly string[] | undefined;
   readonly #openWrites = new Map<Process, Op>();
+  /** When each node's latest acknowledged write began. */
+  readonly #writeStarts = new Map<NodeName, number>();
   readonly #latest = new Map<NodeName, Acknowledgments | 'refused'>();
 
   constructor(reads?: readonly string[]) {
@@ -46,7 +47,13 @@ export class WriteEvidence {
     if (type !== 'ok' || node === undefined) return;
     const before = this.#latest.get(node);
     this.#latest.set(node, { first: typeof before === 'object' ? before.first : time, last: time });
+    this.#writeStarts.set(node, invocation.time);
     this.lastWriter = node;
+  }
+
+  /** The nodes whose latest acknowledged write began after this time. */
+  writersSince(time: number): readonly NodeName[] {
+    return [...this.#writeStarts].flatMap(([node, start]) => (start > time ? node : []));
   }
 
   /** The only one of these nodes that has acknowledged writes since it began to, if another refuses them. Followers that forward writes hide it. */
