@@ -13,7 +13,10 @@ const at = (ms: number): Context => ({
 });
 const op = (type: Op['type'], f: string, node: string, process: Op['process'] = 0, value: unknown = 1) =>
   ({ type, f, node, process, value, time: nanosPerMs, index: 0 }) as Op;
-const write = (node: string, type: Op['type'] = 'ok') => [op('invoke', 'write', node), op(type, 'write', node)];
+const write = (node: string, type: Op['type'] = 'ok') => [
+  op('invoke', 'write', node),
+  op(type, 'write', node),
+];
 const cut = op('info', 'start-partition', '', 'nemesis', {
   evidence: { grudge: { n1: ['n2', 'n3'], n2: ['n1'], n3: ['n1'] } },
 });

@@ -26,7 +26,15 @@ type Options = Partial<Parameters<typeof fuzz>[1]> & {
 /** By default, the seeds 1 to 8. Even seeds finish before the odd seed ahead of them. */
 async function campaign(
   lineOf: (seed: number) => TrialLine,
-  { corpus = [], interruptAt, first, opening = [], unopened = [], didNotStart = false, ...changes }: Options = {},
+  {
+    corpus = [],
+    interruptAt,
+    first,
+    opening = [],
+    unopened = [],
+    didNotStart = false,
+    ...changes
+  }: Options = {},
 ) {
   const interruption = new AbortController();
   const lines: TrialLine[] = [];
@@ -177,7 +185,11 @@ describe('a trial that throws', () => {
       },
     });
     const ended = fuzz(
-      { corpus: [], draw, first: { seed: 0, features: [], run: async () => finished(invalidTrial(0, 'lost-write')) } },
+      {
+        corpus: [],
+        draw,
+        first: { seed: 0, features: [], run: async () => finished(invalidTrial(0, 'lost-write')) },
+      },
       {
         firstSeed: 1,
         lastSeed: 8,
@@ -197,4 +209,3 @@ describe('a trial that throws', () => {
     expect({ drawn, recorded }).toEqual({ drawn: [1, 2], recorded: [0, 2] });
   });
 });
-

@@ -50,7 +50,9 @@ it('lists what of the opening did not fit, as campaign.json stores it, and still
   const missedOpening = v.parse(missedOpeningShape, JSON.parse(stored));
   const campaign = campaignOf([validTrial(1, { faults: ['kill', 'pause', 'clock'] })], { missedOpening });
   const gate = gateOf([], { fuzz: {}, campaign });
-  expect(notChecked(gate)).toEqual([expect.stringMatching(/opening's "long outage": .* --for 4m would cover/)]);
+  expect(notChecked(gate)).toEqual([
+    expect.stringMatching(/opening's "long outage": .* --for 4m would cover/),
+  ]);
   expect(concludeGate(gate, '2026-01-02').conclusion).toBe('valid');
 });
 

@@ -100,7 +100,7 @@ describe('a gate', { timeout: 300_000 }, () => {
           rate: 30,
         },
       },
-      fuzz: { seeds: '1..2', minTrials: 3, nemesis: ['kill'] },
+      fuzz: { seeds: '1..2', minTrials: 30, nemesis: ['kill'] },
     };
     await writeFile(join(place.path, 'short.json'), JSON.stringify(config));
     const gate = (...flags: string[]) => place.start('gate', '--out', 'short', ...flags);

@@ -12,7 +12,13 @@ it.each<[string, readonly string[], FailureMarks, string, number]>([
   ['is excused once a disk fault has reached its node', ['n1'], new Map([['n1', {}]]), 'valid', 1],
   ['counts without a disk fault', ['n1'], new Map(), 'invalid', 0],
   ['counts on another node', ['n1', 'n2'], new Map([['n1', {}]]), 'invalid', 1],
-  ['counts if it came first', ['n1'], new Map([['n1', { failedAssertions: ['write failed'] }]]), 'invalid', 0],
+  [
+    'counts if it came first',
+    ['n1'],
+    new Map([['n1', { failedAssertions: ['write failed'] }]]),
+    'invalid',
+    0,
+  ],
 ])('a failed assertion %s', async (_, nodes, marks, validity, excused) => {
   const { assertions } = collectAssertions(new Map(nodes.map((node) => [node, failure])), marks);
   const result = await assertionChecker(assertions).check(History.of([]), budget({}));

@@ -5,6 +5,7 @@ import { History } from '../../../checkers/history/history.ts';
 import type { Json } from '../../../checkers/json.ts';
 import { faultBands } from '../nemesis/registry.ts';
 import { judgedRun } from './check-run.ts';
+import { judgeExits } from './crashes.ts';
 import { excuseExit, excuseOpenCall, excuseOutage, excuses } from './excuses.ts';
 import { harmlessEvents } from './judge-events.ts';
 import type { JudgedPlan, NodeReturn, RecordedExit, RecordedFacts } from './recorded-facts.ts';
@@ -66,6 +67,16 @@ function rulings(calls: readonly Call[], exits: readonly RecordedExit[], plan: P
   const { run } = runOf(calls, { exits }, plan);
   return exits.map((exit) => excuseExit(exit, run)?.id ?? 'crash');
 }
+
+it("an exit during the run's own shutdown is not listed, unless it is a crash", () => {
+  const judged = (facts: object) => judgeExits(runOf([], { exits: [exitAt(1, facts)] }).run, []);
+  expect(judged({ isRequested: true }).excused).toHaveLength(1);
+  expect(judged({ isRequested: true, stage: 'shutdown' })).toMatchObject({
+    excused: [],
+    result: { validity: 'valid' },
+  });
+  expect(judged({ isRequested: true, stage: 'shutdown', signal: 'SIGSEGV' }).result.validity).toBe('invalid');
+});
 
 it('a planned exit is excused, unless it is a memory fault or exits are strict', () => {
   const own = { isSupervised: undefined, code: null, signal: 'SIGUSR1' };

@@ -43,11 +43,14 @@ const names = (changes: Partial<OpeningSearch> = {}) => later(changes).map(({ pa
 function callsOf(config: TrialConfig | undefined): readonly string[] {
   const calls = JSON.parse(config?.faultCalls ?? '[]') as [number, string, unknown?][];
   return calls.map(([, f, value]) =>
-    value === undefined ? f : `${f} ${typeof value === 'string' ? value : Object.values(Object(value)).join(':')}`,
+    value === undefined
+      ? f
+      : `${f} ${typeof value === 'string' ? value : Object.values(Object(value)).join(':')}`,
   );
 }
 
-const injectionsOf = (config: TrialConfig | undefined) => callsOf(config).filter((call) => call.includes(' '));
+const injectionsOf = (config: TrialConfig | undefined) =>
+  callsOf(config).filter((call) => call.includes(' '));
 
 describe('the first trial', () => {
   it('cuts the power of all nodes with the default settings, and then keeps the leader away', () => {
@@ -103,7 +106,12 @@ describe('the rest of the opening', () => {
 
   it('keeps the leader cut off until another node has taken over, also if that takes half a minute', () => {
     const config = part('isolated leader');
-    expect(callsOf(config)).toEqual(['start-partition leader', 'await-write', 'stop-partition', 'await-write']);
+    expect(callsOf(config)).toEqual([
+      'start-partition leader',
+      'await-write',
+      'stop-partition',
+      'await-write',
+    ]);
     expect(config?.overtimeMs).toBeGreaterThan(30_000);
     expect(config?.workload).toBe('register');
   });

@@ -110,9 +110,11 @@ export function isAtLeader(aim: Aim | undefined): boolean {
  */
 export function firstPart(search: OpeningSearch): Script & Pick<Part, 'name'> {
   const aim = measuringAim(search);
-  const measuring = aim === undefined ? [] : [briefMs, ...strike(aim, isAtLeader(aim) ? awaitWriteCall : briefMs)];
+  const measuring =
+    aim === undefined ? [] : [briefMs, ...strike(aim, isAtLeader(aim) ? awaitWriteCall : briefMs)];
   const loss = firstAim(search, losses, atAll)?.entry;
-  const name = loss === undefined ? 'first fault' : loss.startsWith('power') ? 'power loss' : 'crash of all nodes';
+  const name =
+    loss === undefined ? 'first fault' : loss.startsWith('power') ? 'power loss' : 'crash of all nodes';
   return { name, steps: [...blackout(search), ...measuring], workloads: lossWorkloads };
 }
 
