@@ -9,6 +9,7 @@ const at = (ms: number): Context => ({
   time: ms * nanosPerMs,
   threads: ['nemesis'],
   free: ['nemesis'],
+  processOf: () => 'nemesis',
   threadOf: () => 'nemesis',
 });
 const op = (type: Op['type'], f: string, node: string, process: Op['process'] = 0, value: unknown = 1) =>

@@ -41,14 +41,11 @@ function randomInt(...bounds: number[]): number {
 }
 
 /** Node's function checks the arguments, and its result is replaced. A callback gets the new result. */
-function replacing<Args extends unknown[]>(
-  original: (...args: never[]) => unknown,
-  seeded: (...args: Args) => unknown,
-) {
+function replacing(original: (...args: never[]) => unknown, seeded: (...args: never[]) => unknown) {
   return (...given: unknown[]): unknown => {
     const callback = typeof given.at(-1) === 'function' ? (given.pop() as Callback) : undefined;
     original(...(given as never[]));
-    const result = seeded(...(given as Args));
+    const result = seeded(...(given as never[]));
     return callback === undefined ? result : void setImmediate(callback, null, result);
   };
 }

@@ -3,9 +3,9 @@ import { probeCpuLimitMs, trialCpuLimitMs } from './cpu-limits.ts';
 
 const minute = 60_000;
 
-it('gives the probe a fifth of the campaign, between one and five minutes', () => {
+it('gives the first trial a fifth of the campaign, between two and five minutes', () => {
   const limits = [1, 5, 10, 60, Infinity].map((minutes) => probeCpuLimitMs(minutes * minute) / minute);
-  expect(limits).toEqual([1, 1, 2, 5, 5]);
+  expect(limits).toEqual([2, 2, 2, 5, 5]);
 });
 
 it('gives a trial five times the cost of the median one, and a long trial more', () => {

@@ -58,8 +58,13 @@ describe('the first trial', () => {
     expect(parts).toEqual(['power loss']);
     expect(config).toMatchObject({ workload: 'set', settings: 'sync=lazy,snapshotEntries=1000', seed: 0 });
     expect(callsOf(config)).toEqual([
-      ...['power-off all', 'power-on', 'await-write'],
-      ...['power-off primaries', 'await-write', 'power-on', 'await-write'],
+      'power-off all',
+      'power-on',
+      'await-write',
+      'power-off primaries',
+      'await-write',
+      'power-on',
+      'await-write',
     ]);
   });
 

@@ -43,7 +43,7 @@ const firstLoad = { rate: 40, opTimeoutMs: 1_000 };
 /** For stores that are too slow for the first trial's timeout. */
 export const patientLoad = { rate: 5, opTimeoutMs: 10_000 };
 const operationsPerPart = 400;
-const rates = { min: 15, max: 100 };
+const rates = { min: 10, max: 100 };
 
 /** It measures the store, so it keeps its own length and waits, whatever the user's flags say. */
 export function firstTest(search: OpeningSearch, load = firstLoad): OpeningTest {
@@ -91,13 +91,13 @@ function loadOf(search: OpeningSearch, scripts: readonly Script[], lengthMs: num
   const timeouts = timeoutsFor(timing, outageMs);
   // Clients slow down during an outage that has its own trial.
   const isOutage = outageMs > 0 && scripts.length === 1;
-  const rate = (1_000 * operationsPerPart * scripts.length) / (lengthMs - (isOutage ? outageMs : 0));
+  const rate = (1_000 * operationsPerPart * scripts.length) / lengthMs;
   return {
     ...timeouts,
     ...(isOutage && { maxOutageMs: outageMs }),
     overtimeMs: Math.max(maxFailoverMs, timeouts.overtimeMs),
     opTimeoutMs: Math.round(Math.max(scripts[0]?.opTimeoutMs ?? 500, 8 * timing.latencyMs)),
-    rate: Math.round(Math.min(rates.max, Math.max(rates.min, isOutage ? rate / 2 : rate))),
+    rate: Math.round(Math.min(rates.max, Math.max(rates.min, rate))),
   };
 }
 
