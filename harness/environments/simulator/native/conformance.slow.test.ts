@@ -53,6 +53,12 @@ describe.skipIf(!canSimulate()).each(builds)('system calls in the simulator%s', 
     expect(simulated.facts.unsupportedCalls).toEqual([
       { node: 'n1', program: 'conformance', call: 'io_uring_setup', error: 'ENOSYS' },
       { node: 'n1', program: 'conformance', call: 'futex with priority inheritance', error: 'ENOSYS' },
+      ...[
+        'setsockopt with option 250 of level 6',
+        'getsockopt with option 250 of level 1',
+        'setsockopt with option 103 of level 17',
+        'setsockopt with option 18 of level 1',
+      ].map((call) => ({ node: 'n1', program: 'conformance', call, error: 'ENOPROTOOPT' })),
     ]);
   });
 });
