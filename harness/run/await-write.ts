@@ -1,4 +1,4 @@
-// The entry `await-write` of --fault-calls: holds back the calls after it until the store has got over the calls before it. Pure.
+// The entry `await-write` of --fault-calls: holds back the calls after it until the store has got over the calls before it.
 
 import type { Op, Process } from '../../checkers/history/operation.ts';
 import { isRead } from '../../checkers/history/reads.ts';

@@ -1,4 +1,4 @@
-// The targets of the opening's faults, as far as the system and `--nemesis` allow them. Pure.
+// The targets of the opening's faults, as far as the system and `--nemesis` allow them.
 
 import type { Json } from '../../../../../checkers/json.ts';
 import type { NodeName } from '../../../../core/environment.ts';

@@ -1,4 +1,4 @@
-// Turns the parts of the opening into tests. They are the same for all campaigns of a store, whatever their seeds. Pure.
+// Turns the parts of the opening into tests. They are the same for all campaigns of a store, whatever their seeds.
 
 import type { Json } from '../../../../../checkers/json.ts';
 import { defined } from '../../../../core/defined.ts';

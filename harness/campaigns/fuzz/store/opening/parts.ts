@@ -1,5 +1,5 @@
 // What the opening of every campaign does: a few short scripts, each aimed at one class of bugs. They are in the order in which they
-// found the most bugs in other stores. Pure.
+// found the most bugs in other stores.
 
 import { settings } from '../../../../plan/settings/settings.ts';
 import { awaitWriteCall } from '../../../../run/await-write.ts';
