@@ -150,6 +150,7 @@ const flags: Readonly<
   'failover-timeout': ['--failover-timeout 1m', { failoverTimeoutMs: 60_000 }],
   overtime: ['--overtime 2s', { overtimeMs: 2_000 }],
   'continue-after': ['--continue-after ["a,b"]', { continueAfter: ['a,b'] }],
+  'kill-at-end': ['--kill-at-end', { killAtEnd: true }],
   'stop-on-crash': ['--stop-on-crash', { stopOnCrash: true }],
   'fail-fast': ['--fail-fast', { failFast: true, liveChecker: expect.anything() }],
   consistency: [

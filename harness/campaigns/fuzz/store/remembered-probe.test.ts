@@ -27,7 +27,7 @@ beforeEach(async () => {
   write('project/src/a/b/c/log.py', 'timeout = 1');
   write('bin/server', 'version 1');
   vi.stubEnv('PATH', `${root}/first:${root}/bin`);
-  await (await (await memory())?.prepare(measured, [join(root, 'bin/server')]))?.();
+  await (await memory())?.save(measured, [join(root, 'bin/server')]);
 });
 
 afterEach(() => {
@@ -57,13 +57,21 @@ describe("a probe's result", () => {
   });
 
   it('is not recalled if it would keep disk faults out of a campaign', async () => {
-    await (await (await memory())?.prepare({ ...measured, diskCalls: { n1: 0 } }, []))?.();
+    await (await memory())?.save({ ...measured, diskCalls: { n1: 0 } }, []);
     expect(await recall()).toBeUndefined();
   });
 
   it('belongs to one test', async () => {
     expect(await recall({ nodes: 5 })).toBeUndefined();
     expect(await recall({ settings: 'sync=never' })).toBeUndefined();
+  });
+
+  it('belongs to the images that the nodes ran', async () => {
+    const probe = { workload: 'register', system: 'etcd', seed: 0 };
+    const of = (id: string) => RememberedProbe.of(probe, join(root, 'cache'), root, [id]);
+    await (await of('sha256:1'))?.save(measured, []);
+    expect(await (await of('sha256:1'))?.recall()).toEqual(measured);
+    expect(await (await of('sha256:2'))?.recall()).toBeUndefined();
   });
 
   it('is not remembered for an adapter that reads a variable', async () => {
