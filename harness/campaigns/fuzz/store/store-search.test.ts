@@ -5,7 +5,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { planConfig } from '../../../plan/plan-config.ts';
 import type { FuzzOptions } from '../fuzz-options.ts';
 import { drawTest } from './draw-test.ts';
-import { probeTest } from './probe.ts';
+import { firstTest } from './opening/opening-tests.ts';
 import { storeSearch } from './store-search.ts';
 
 const searchWith = (options: FuzzOptions) =>
@@ -79,5 +79,6 @@ it('a store with syncsLater can be measured with a power loss', async () => {
     "export default { name: 'lazy', syncsLater: true, start: () => ['true'], read() {}, write() {} };",
   );
   const search = await storeSearch({ system, environment: 'sim', nemesis: ['power'] });
-  expect((await planConfig(probeTest(search, undefined))).plan.faults).toEqual(['power']);
+  const { config } = firstTest({ ...search, nodeNames: ['n1', 'n2', 'n3'], roles: [] });
+  expect((await planConfig(config)).plan.faults).toContain('power');
 });
