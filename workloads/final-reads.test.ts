@@ -18,7 +18,7 @@ function endWith(shows: (node: number, seconds: number) => boolean, hasVirtualTi
     { nodes: 2, concurrency: 2, hasVirtualTime },
     { firstRound: eachThread(sequence([read])), writes: ['add'], readsOf: (keys) => keys.map(() => read) },
   );
-  const limit = finalTimeLimit(() => 30_000, onNemesis(sequence([{ f: 'timeout' }])));
+  const limit = finalTimeLimit!(() => 30_000, onNemesis(sequence([{ f: 'timeout' }])));
   const add = onClients(sequence([{ f: 'add', key: 's', value: 1 }]));
   const ops = simulate(informed(add, pipe(finalGenerator, onClients, limit, withNodes)), {
     reply: ({ f, process, time }) => ({
@@ -29,11 +29,11 @@ function endWith(shows: (node: number, seconds: number) => boolean, hasVirtualTi
       },
     }),
   });
-  const last = ops.at(-1);
+  const last = ops.at(-1)!;
   return last.f === 'timeout' ? `timeout after ${Math.round(last.time / 1e9)} s` : 'complete';
 }
 
-const syncsAfter = (delay) => (node, seconds) => node === 0 || seconds >= delay;
+const syncsAfter = (delay: number) => (node: number, seconds: number) => node === 0 || seconds >= delay;
 
 it.each([
   [100, false, 'complete'],

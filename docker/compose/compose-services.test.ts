@@ -12,5 +12,5 @@ it.each(['Dockerfile', 'dockerfile'])('finds a build file named %s, as Docker do
     { services: { db: { build: { context, dockerfile: 'Dockerfile' } } } },
     new Map(),
   );
-  expect(readFileSync(service.build.dockerfile, 'utf8')).toBe('FROM scratch');
+  expect(readFileSync(service?.build?.dockerfile ?? '', 'utf8')).toBe('FROM scratch');
 });

@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
+import type { Op } from '../../checkers/history/operation.ts';
 import { beginsAtExit } from './control-run.ts';
 
-const errors = { x: 'connection refused', q: 'the quota is used up' };
+const errors: Record<string, string> = { x: 'connection refused', q: 'the quota is used up' };
 
 /** One character for each second: a success, an exit, or one of the errors. */
 it.each([
@@ -12,10 +13,11 @@ it.each([
   ['!qqq', true],
 ])('an outage in %s begins at an exit: %s', (events, expected) => {
   const timed = events.split('').map((event, time) => ({ event, time }));
-  const calls = timed.flatMap(({ event, time }) => {
-    const error = errors[event] && { code: 'store-error', message: errors[event] };
-    return event === '!' ? [] : { time, node: 'n1', f: 'write', type: error ? 'info' : 'ok', error };
+  const calls = timed.flatMap(({ event, time }): Op[] => {
+    const [message, call] = [errors[event], { index: time, time, process: 0, node: 'n1', f: 'write' }];
+    if (message !== undefined) return [{ ...call, type: 'info', error: { code: 'store-error', message } }];
+    return event === '!' ? [] : [{ ...call, type: 'ok' }];
   });
   const exits = timed.flatMap(({ event, time }) => (event === '!' ? { at: time } : []));
-  expect(beginsAtExit(`all calls fail: ${errors.q}`, calls, exits)).toBe(expected);
+  expect(beginsAtExit(`all calls fail: ${errors['q']}`, calls, exits)).toBe(expected);
 });

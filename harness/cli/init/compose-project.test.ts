@@ -15,7 +15,7 @@ it.each(['compose.prod.yml', 'deploy/docker-compose.yaml'])(
     process.chdir(directory);
     mkdirSync(dirname(file), { recursive: true });
     writeFileSync(file, 'services: {}');
-    const notes = [];
+    const notes: string[] = [];
     expect(await describeComposeProject((note) => notes.push(note))).toBeUndefined();
     expect(notes).toEqual([expect.stringContaining(`compose: './${file}'`)]);
   },

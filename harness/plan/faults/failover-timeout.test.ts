@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { withDefaults } from '../config/test-config.ts';
+import { type TestConfig, withDefaults } from '../config/test-config.ts';
 import { failoverTimeoutOf } from './failover-timeout.ts';
 
-it.each([
+it.each<[Partial<TestConfig>, number]>([
   [{ timeLimitMs: 20_000 }, 9_000],
   [{ timeLimitMs: 600_000 }, 20_000],
   [{ timeLimitMs: 10_000 }, 0],
