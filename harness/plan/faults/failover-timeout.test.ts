@@ -7,7 +7,7 @@ it.each<[Partial<TestConfig>, number]>([
   [{ timeLimitMs: 600_000 }, 20_000],
   [{ timeLimitMs: 10_000 }, 0],
   [{ nemesisIntervalMs: 5_000 }, 0],
-  [{ atMost: ['failed=10%'] }, 0],
+  [{ atMost: 'failed=10%' }, 0],
   [{ workload: 'actions' }, 0],
   [{ failoverTimeoutMs: 0 }, 0],
   [{ failoverTimeoutMs: 40_000, nemesisIntervalMs: 5_000 }, 40_000],
