@@ -19,11 +19,11 @@ const diskFaultNames = failingDiskFaults.map((name) => `\`${name}\``).join(', ')
 
 // biome-ignore format: a row is one line, as in the manual
 export const excuseTexts: Readonly<Record<(typeof excuses)[number]['id'], Row>> = {
-  'disk-error': ['Any exit, and forbidden log lines', 'A node whose disk has failed a call', 'Exits: until the heal, or for the life of the process that got the error. Lines: from then on.', 'A store may stop on purpose after an I/O error.'],
+  'disk-error': ['Any exit, forbidden log lines, and assertions that it had not failed before', 'A node whose disk has failed a call', 'Exits: until the heal, or for the life of the process that got the error. Lines and assertions: from then on.', 'A store may stop on purpose after an I/O error.'],
   'damaged-data': ['Any exit, and staying down', 'A node whose data a fault has damaged', 'The rest of the run', 'Refusing to run on damaged data is correct.'],
   joining: ['Giving up', 'A joining node, while another fault hits it, its peers or its links', `Until ${graceSeconds} s after that fault`, 'A join cannot succeed without the cluster, and is tried again.'],
   removed: ['Giving up, and staying down', 'A node that is being removed from the cluster', 'From the request until its join begins', 'A removed node has no work.'],
-  stopping: ['Any exit after SIGTERM, and giving up under a restart policy while the cluster stops', 'A node that is being stopped', 'Until it has stopped', 'A shutdown may interrupt work, and all nodes are stopped at once.'],
+  stopping: ['Any exit after SIGTERM, and giving up under a restart policy while the cluster stops', 'A node that is being stopped', 'Until it has stopped', 'A shutdown may interrupt work, and all nodes are stopped at once. Exits during the run’s own shutdown are not listed.'],
   startup: ['Giving up, and other uncaught errors', 'A node with a restart policy', 'Until the cluster is ready', 'It may start before the services or tables that it needs.'],
   'service-down': ['Giving up', 'A node with a restart policy, if a fault or an exit hit a service that it uses, or the link to it, or if a fault paused it, slowed it or changed its clock', `Until ${graceSeconds} s after that service is back`, 'Crash-only software leaves retries to its supervisor.'],
   'idle-connection': ['Giving up once more', 'The same nodes', 'At any later time', 'An idle connection fails only when it is next used.'],
