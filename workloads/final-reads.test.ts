@@ -12,10 +12,14 @@ const withNodes = wrapper(undefined, {
 });
 
 /** Adds one element, and says how the final reads of two nodes end, with a final timeout of 30 s. */
-function endWith(shows: (node: number, seconds: number) => boolean, hasVirtualTime: boolean) {
+function endWith(
+  shows: (node: number, seconds: number) => boolean,
+  hasVirtualTime: boolean,
+  allowsStale = false,
+) {
   const read = { f: 'read', key: 's' };
   const { finalGenerator = none, finalTimeLimit } = readsOnEachNode(
-    { nodes: 2, concurrency: 2, hasVirtualTime },
+    { nodes: 2, concurrency: 2, hasVirtualTime, allowsStale },
     { firstRound: eachThread(sequence([read])), writes: ['add'], readsOf: (keys) => keys.map(() => read) },
   );
   const limit = finalTimeLimit!(() => 30_000, onNemesis(sequence([{ f: 'timeout' }])));
@@ -46,4 +50,8 @@ it.each([
 
 it('waits no longer for a write that no node has', () => {
   expect(endWith(() => false, true)).toBe('timeout after 30 s');
+});
+
+it('waits longer for nodes that are all behind where stale reads are allowed', () => {
+  expect(endWith((_, seconds) => seconds >= 50, false, true)).toBe('complete');
 });

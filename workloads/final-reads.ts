@@ -30,9 +30,12 @@ interface FinalReads {
 
 /** A replica whose answers keep changing is catching up, so the final timeout counts from its last change. */
 export function readsOnEachNode(
-  { nodes, concurrency, hasVirtualTime }: Pick<WorkloadSize, 'nodes' | 'concurrency' | 'hasVirtualTime'>,
+  size: Pick<WorkloadSize, 'nodes' | 'concurrency' | 'hasVirtualTime' | 'allowsStale'>,
   { firstRound, writes, readsOf, isOnce = false }: FinalReads,
 ): Pick<WorkloadParts, 'finalGenerator' | 'finalSeesAll' | 'finalTimeLimit'> {
+  const { nodes, concurrency, hasVirtualTime, allowsStale } = size;
+  // With stale reads, the nodes that serve clients may all be behind.
+  const agreedFactor = allowsStale ? repairFactors.real : 1;
   const nodeOf = (process: Op['process']): number => (Number(process) % concurrency) % nodes;
   const next = (completions: readonly Op[], earlier: readonly Op[]): OpGenerator | undefined => {
     const final = completions.map(asTransaction);
@@ -62,7 +65,7 @@ export function readsOnEachNode(
     finalSeesAll: true,
     finalTimeLimit: (timeoutMs, onTimeout) =>
       whileProgressing(writes, timeoutMs, onTimeout, valuesRead, (newest) =>
-        disagree(newest) ? repairFactors[hasVirtualTime ? 'virtual' : 'real'] : 1,
+        disagree(newest) ? repairFactors[hasVirtualTime ? 'virtual' : 'real'] : agreedFactor,
       ),
   };
 }

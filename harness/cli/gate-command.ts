@@ -18,6 +18,7 @@ import { gateProgress } from '../campaigns/gate/gate-progress.ts';
 import { reportToGithub } from '../campaigns/gate/report-to-github.ts';
 import { gateDocument } from '../campaigns/gate/reports/gate-document.ts';
 import { gatePlan } from '../campaigns/gate/reports/gate-plan.ts';
+import { requiredOfCampaign } from '../campaigns/gate/requirements.ts';
 import { finishGate, runGate } from '../campaigns/gate/run-gate.ts';
 import { omissionsByReason } from '../campaigns/runner/omission.ts';
 import { defined } from '../core/defined.ts';
@@ -87,7 +88,13 @@ export async function gateCommand(args: GateArguments): Promise<number> {
           progress.end();
           using status = new StatusLine();
           await rm(campaignDirectoryOf(directory), { recursive: true, force: true });
-          return await runCampaign(prepared, campaignDirectoryOf(directory), { signal, status, maxMs });
+          const required = requiredOfCampaign(gate);
+          return await runCampaign(prepared, campaignDirectoryOf(directory), {
+            signal,
+            status,
+            maxMs,
+            required,
+          });
         },
       },
     });

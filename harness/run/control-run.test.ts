@@ -10,9 +10,10 @@ it.each([
   ['.!x..qqq', false],
   ['..qq!xqq', false],
   ['..!xqqq', true],
+  ['..q!qq', true],
   ['!qqq', true],
 ])('an outage in %s begins at an exit: %s', (events, expected) => {
-  const timed = events.split('').map((event, time) => ({ event, time }));
+  const timed = events.split('').map((event, second) => ({ event, time: second * 1e9 }));
   const calls = timed.flatMap(({ event, time }): Op[] => {
     const [message, call] = [errors[event], { index: time, time, process: 0, node: 'n1', f: 'write' }];
     if (message !== undefined) return [{ ...call, type: 'info', error: { code: 'store-error', message } }];

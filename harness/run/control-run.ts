@@ -58,7 +58,7 @@ export async function readControl(directory: string): Promise<Control> {
   };
 }
 
-/** Whether a node exited between the first call with the outage's error and the success before it. The load may then be innocent. */
+/** Whether a node exited between the first call with the outage's error and the success before it. An exit may be noticed a second late. */
 export function beginsAtExit(
   signature: string,
   calls: readonly Op[],
@@ -67,7 +67,7 @@ export function beginsAtExit(
   const first = calls.find((op) => op.error !== undefined && signature.endsWith(errorKind(op)));
   const { time: to = Infinity, node, f } = first ?? {};
   const last = calls.findLast((op) => op.type === 'ok' && op.node === node && op.f === f && op.time < to);
-  return exits.some(({ at = -1 }) => (last?.time ?? 0) <= at && at <= to);
+  return exits.some(({ at = -1 }) => (last?.time ?? 0) <= at && at <= to + 1_000 * nanosPerMs);
 }
 
 /** The plan of the control run for a run that is not simulated. */

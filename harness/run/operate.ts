@@ -25,7 +25,7 @@ import { awaitLeader } from './nemesis/await-leader.ts';
 import { needsRareCode } from './nemesis/await-rare-code.ts';
 import { composeNemesis, type NamedNemesis } from './nemesis/compose.ts';
 import { type FaultContext, nodeNames } from './nemesis/fault-context.ts';
-import { logMarks } from './nemesis/files/log-marks.ts';
+import { assertionExcuses } from './nemesis/files/log-marks.ts';
 import type { Fault, Nemesis } from './nemesis/nemesis.ts';
 import { linkRules } from './nemesis/network/link-rules.ts';
 import { outagesOf } from './nemesis/outages.ts';
@@ -206,7 +206,7 @@ function watchInternals({ plan, environment, state, assertions }: Running): Inte
     known: plan.continueAfter ?? [],
     history: () => state.history(),
     exits: () => state.crashes,
-    assertions: () => assertions.peek(logMarks(state.history())),
+    assertions: () => assertions.peek(assertionExcuses(state.history())),
     onViolation: (sentence) => state.endForViolation(sentence),
   });
 }

@@ -10,7 +10,7 @@ import { realTime } from '../core/time/run-time.ts';
 import { AssertionCollector } from './assertions/assertion-collector.ts';
 import type { HarnessMeasures } from './finished-run.ts';
 import { ExitWatch } from './lifecycle/exit-watch.ts';
-import { logMarks } from './nemesis/files/log-marks.ts';
+import { assertionExcuses } from './nemesis/files/log-marks.ts';
 import { parseProcessTarget } from './nemesis/process/named-process-fault.ts';
 import { faultNeeds, needsOfRunning } from './nemesis/registry.ts';
 import { watchLogs } from './observers/watch-logs.ts';
@@ -146,7 +146,7 @@ async function startClients(running: Running): Promise<Disposable | undefined> {
 }
 
 async function readAssertions({ assertions: collector, state }: Running): Promise<void> {
-  const { assertions, problems, warnings } = await collector.collect(logMarks(state.history()));
+  const { assertions, problems, warnings } = await collector.collect(assertionExcuses(state.history()));
   if (assertions.length > 0) state.seen.assertions = assertions;
   for (const message of problems) state.problem('assertions', message);
   for (const message of warnings) state.warn(message);

@@ -19,7 +19,7 @@ const diskFaultNames = failingDiskFaults.map((name) => `\`${name}\``).join(', ')
 
 // biome-ignore format: a row is one line, as in the manual
 export const excuseTexts: Readonly<Record<(typeof excuses)[number]['id'], Row>> = {
-  'disk-error': ['Any exit, forbidden log lines, and assertions that it had not failed before', 'A node whose disk has failed a call', 'Exits: until the heal, or for the life of the process that got the error. Lines and assertions: from then on.', 'A store may stop on purpose after an I/O error.'],
+  'disk-error': ['Any exit, forbidden log lines, and assertions that it had not failed before', 'A node whose disk has failed a call', 'Exits: until the heal, or for the life of the process that got the error. Assertions: until the heal. Lines: from then on.', 'A store may stop on purpose after an I/O error.'],
   'damaged-data': ['Any exit, and staying down', 'A node whose data a fault has damaged', 'The rest of the run', 'Refusing to run on damaged data is correct.'],
   joining: ['Giving up', 'A joining node, while another fault hits it, its peers or its links', `Until ${graceSeconds} s after that fault`, 'A join cannot succeed without the cluster, and is tried again.'],
   removed: ['Giving up, and staying down', 'A node that is being removed from the cluster', 'From the request until its join begins', 'A removed node has no work.'],

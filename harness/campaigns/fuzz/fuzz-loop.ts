@@ -140,9 +140,15 @@ function scheduleHead(
   ];
   let nextSeed = firstSeed + index - 1;
   const lastEarlySeed = Math.min(lastSeed, nextSeed + (maxEarlySeeds - 1) * count);
-  for (let { unopened = [] } = source; unopened.length > 0 && nextSeed <= lastEarlySeed; nextSeed += count) {
+  const without = (names: readonly string[], trial: PlannedTrial | undefined): readonly string[] =>
+    names.filter((name) => ![...(trial?.faults ?? []), ...(trial?.features ?? [])].includes(name));
+  for (
+    let unopened = without(source.unopened ?? [], first);
+    unopened.length > 0 && nextSeed <= lastEarlySeed;
+    nextSeed += count
+  ) {
     const trial = source.draw(nextSeed);
-    unopened = unopened.filter((name) => trial.faults?.includes(name) !== true);
+    unopened = without(unopened, trial);
     if (!head.some((each) => keyOf(each.trial) === keyOf(trial)))
       head.push({ trial, isFromCorpus: false, isDrawn: true });
   }

@@ -27,7 +27,7 @@ export interface TrialSource {
   readonly first?: PlannedTrial;
   /** This shard's trials of the opening that have not run yet. */
   readonly opening?: readonly PlannedTrial[];
-  /** The faults and targets that the user named, and that no trial of the opening has. */
+  /** The faults and targets that the user named, and that no trial of the opening has, and what a gate requires of its campaign. */
   readonly unopened?: readonly string[];
   /** The system did not start for the trial that was to measure it. */
   readonly didNotStart?: boolean;

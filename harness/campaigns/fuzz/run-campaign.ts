@@ -33,6 +33,8 @@ export interface CampaignRun {
   readonly status: StatusLine;
   /** Replaces the plan's time limit if it is shorter. */
   readonly maxMs?: number;
+  /** Faults, and workloads as `workload=NAME`, that the campaign must reach even if its opening would use up the time. */
+  readonly required?: readonly string[];
   readonly onTrial?: (line: TrialLine) => void;
 }
 
@@ -69,7 +71,7 @@ async function targetOf(
 export async function runCampaign(
   prepared: PreparedCampaign,
   directory: string,
-  { signal, status, maxMs = Infinity, onTrial }: CampaignRun,
+  { signal, status, maxMs = Infinity, onTrial, required = [] }: CampaignRun,
 ): Promise<Campaign> {
   const { plan, target, described } = prepared;
   const recorder = new CampaignRecorder(directory, described, target);
@@ -91,7 +93,7 @@ export async function runCampaign(
     if (source.corpus.length > 0)
       status.print(`starting with the corpus: ${source.corpus.length} in ${plan.corpus}`);
     const limited = { ...plan, timeLimitMs: Math.min(plan.timeLimitMs, begunMs + maxMs - performance.now()) };
-    const ended = await fuzz(source, limited, {
+    const ended = await fuzz({ ...source, unopened: [...(source.unopened ?? []), ...required] }, limited, {
       signal,
       onStart: progress.onStart,
       onTimeUp({ seed, started, waiting }) {

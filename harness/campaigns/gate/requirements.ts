@@ -6,7 +6,7 @@ import { type Campaign, newFindings } from '../fuzz/campaign.ts';
 import { groupFindings } from '../fuzz/finding-groups.ts';
 import { type ExpectedViolation, isAbout } from '../runner/expected-violations.ts';
 import { hasVerdict, imagesOf, missingImage, trialsAcceptedBy, trialsWith } from './conclude-gate.ts';
-import type { Policy } from './gate.ts';
+import type { Gate, Policy } from './gate.ts';
 import { percentText, type TestOutcome } from './test-outcome.ts';
 
 export function requirementsOf(
@@ -123,4 +123,14 @@ function exception(
     ...(isFuzzed ? [`${trials} of ${plural(campaign.trials, 'fuzz trial')}`] : []),
   ];
   return { name, status: 'met', detail: `occurred in ${counts.join(' and ')}` };
+}
+
+/** The required faults and workloads that no test has, as a campaign names them. */
+export function requiredOfCampaign({ policy, cells }: Pick<Gate, 'policy' | 'cells'>): readonly string[] {
+  const { requiredFaults = [], requiredWorkloads = [] } = policy;
+  const workloads = requiredWorkloads.filter((name) => cells.every(({ workload }) => workload !== name));
+  return [
+    ...requiredFaults.filter((name) => cells.every(({ faults }) => !faults.includes(name))),
+    ...workloads.map((name) => `workload=${name}`),
+  ];
 }

@@ -8,7 +8,7 @@ export function unsupportedCallsNote(all: readonly UnsupportedCall[]): string | 
   // Programs such as Node.js probe for io_uring, and do without it.
   const calls = all.filter(({ call }) => call !== 'io_uring_setup');
   if (calls.length === 0) return undefined;
-  return `these system calls are not simulated and returned an error: ${listCalls(calls)}. If a node needs one of them, use --env local or --env docker`;
+  return `these system calls are not simulated, and failed or were ignored: ${listCalls(calls)}. If a node needs one of them, use --env local or --env docker`;
 }
 
 /** Adds the calls that the failed node made, or all of them if the problem names no node. */

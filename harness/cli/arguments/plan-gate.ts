@@ -75,7 +75,9 @@ export async function planGate(args: GateArguments, { rounds, shard }: GateSetti
   });
   const plan = async (planned: readonly Matrix[]): Promise<readonly TestCase[]> => {
     const complete = await Promise.all(
-      planned.map((matrix) => withDefaultEnvironment(withFlags(matrix, args), args, loaded)),
+      planned.map((matrix) =>
+        withDefaultEnvironment(withFlags(withinThresholds(matrix, loaded), args), args, loaded),
+      ),
     );
     return planTests(withDrawnSeeds(complete, shard !== undefined, drawn), rounds);
   };
@@ -120,6 +122,13 @@ export async function planGate(args: GateArguments, { rounds, shard }: GateSetti
     ...(notes.length > 0 && { notes }),
     results: {},
   };
+}
+
+/** The first failover may be a long outage, which would count against the gate's thresholds. */
+function withinThresholds(matrix: Matrix, loaded: LoadedConfig | undefined): Matrix {
+  const { leastAvailability, longestRecoveryMs } = loaded === undefined ? {} : policyOf(loaded.config);
+  if ((leastAvailability ?? longestRecoveryMs) === undefined) return matrix;
+  return { ...matrix, flags: { 'failover-timeout': '0s', ...matrix.flags } };
 }
 
 /** `--skip-calls` asks for tests beside the campaign, unless they would test another system than it does. */
@@ -203,11 +212,8 @@ function matricesOf(
   const workloadNames = allWorkloads.map(({ name }) => name);
   const unknown = workloads.find((name) => !workloadNames.includes(name));
   if (unknown !== undefined) throw unknownName('gate', unknown, [...Object.keys(tests), ...workloadNames]);
-  // The first failover may be a long outage, which would count against these thresholds.
-  const { leastAvailability, longestRecoveryMs } = policyOf(loaded.config);
-  const defaults = (leastAvailability ?? longestRecoveryMs) === undefined ? {} : { failoverTimeoutMs: 0 };
   const configured = (name: string): Matrix =>
-    matrixOf(name, { ...defaults, ...tests[name] }, (system) => systemFromHere(system, dirname(loaded.path)));
+    matrixOf(name, tests[name] ?? {}, (system) => systemFromHere(system, dirname(loaded.path)));
   const named = testNames.map(configured);
   if (workloads.length === 0) return named;
   if (Object.keys(tests).length === 0) return [fuzzedSystemMatrix(args, loaded)];

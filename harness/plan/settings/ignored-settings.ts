@@ -11,9 +11,10 @@ import type { TestTraits } from './scopes.ts';
 /** One line for each setting that the test does not use. */
 export function ignoredSettingWarnings(config: TestConfig): readonly string[] {
   const traits = traitsOf(config);
-  return givenSettings(config).flatMap(({ setting, value }) => {
+  return givenSettings(config).flatMap(({ name, setting, value }) => {
+    const isOff = value === false || (name === 'failoverTimeoutMs' && value === 0);
     const reason = setting.usedBy.map((scope) => scope.whyIgnored(traits)).find((why) => why !== false);
-    return value === false || reason === undefined ? [] : [`--${setting.flag} has no effect: ${reason}`];
+    return isOff || reason === undefined ? [] : [`--${setting.flag} has no effect: ${reason}`];
   });
 }
 

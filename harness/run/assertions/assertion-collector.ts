@@ -6,7 +6,7 @@ import { errorText } from '../../core/error-text.ts';
 import type { System } from '../../core/system.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
 import { runsInContainer, setAssertionFilesAside } from './assertion-files.ts';
-import { type Assertion, collectAssertions, type FailureMarks } from './assertions.ts';
+import { type Assertion, collectAssertions, type IsExcused } from './assertions.ts';
 import { SampledOutput } from './sampled-output.ts';
 
 const localIntervalMs = 100;
@@ -60,14 +60,14 @@ export class AssertionCollector {
   }
 
   /** The assertions so far, of the nodes on which a visit has found any. */
-  async peek(marks?: FailureMarks): Promise<readonly Assertion[]> {
+  async peek(isExcused?: IsExcused): Promise<readonly Assertion[]> {
     const outputs = new Map<string, string>();
     for (const [node, { hasFiles, sampled }] of this.#visits)
       if (hasFiles) outputs.set(node.name, sampled.restore((await this.#read?.(node).catch(() => '')) ?? ''));
-    return collectAssertions(outputs, marks).assertions;
+    return collectAssertions(outputs, isExcused).assertions;
   }
 
-  async collect(marks?: FailureMarks): Promise<CollectedAssertions> {
+  async collect(isExcused?: IsExcused): Promise<CollectedAssertions> {
     const unreadable: string[] = [];
     const read = async ([node, { pending, sampled }]: readonly [Node, Visits]): Promise<
       readonly [string, string]
@@ -80,7 +80,7 @@ export class AssertionCollector {
     };
     const { assertions, malformed } = collectAssertions(
       new Map(await Promise.all([...this.#visits].map(read))),
-      marks,
+      isExcused,
     );
     const writesAssertions =
       assertions.length > 0 || [...this.#visits.values()].some(({ hasFiles }) => hasFiles);

@@ -22,21 +22,21 @@ export type Assertion = {
   readonly failures: number;
   /** The first failure of an `always` or an `unreachable` that no disk fault excuses. */
   readonly example?: Failure;
-  /** Its first failure on a node that a disk fault had reached. Versions up to 0.5.0 counted that as `example`. */
+  /** Its first failure on a node during a disk fault. Versions up to 0.5.0 counted that as `example`. */
   readonly afterDiskFault?: Failure;
 };
 
 type Failure = { readonly node: string; readonly details: string };
 
-/** For each node that a disk fault has reached, the messages of the assertions that it had failed before. */
-export type FailureMarks = ReadonlyMap<string, { readonly failedAssertions?: readonly string[] }>;
+/** Whether a disk fault excuses that this node failed the assertion with this message. */
+export type IsExcused = (node: string, message: string) => boolean;
 
 const maxDetailsLength = 300;
 
 /** `malformed` has a sentence for each node whose output was not fully understood. */
 export function collectAssertions(
   outputs: ReadonlyMap<string, string>,
-  marks: FailureMarks = new Map(),
+  isExcused: IsExcused = () => false,
 ): {
   readonly assertions: readonly Assertion[];
   readonly malformed: readonly string[];
@@ -48,8 +48,8 @@ export function collectAssertions(
     if (problem !== undefined) malformed.push(`${node} ${problem}`);
     for (const line of lines) {
       const id = `${kindOf(line)} ${line.id || line.message}`;
-      const isExcused = marks.has(node) && !marks.get(node)?.failedAssertions?.includes(line.message);
-      byId.set(id, withLine(byId.get(id), line, node, isExcused ? 'afterDiskFault' : 'example'));
+      const member = isExcused(node, line.message) ? 'afterDiskFault' : 'example';
+      byId.set(id, withLine(byId.get(id), line, node, member));
     }
   }
   return { assertions: [...byId.values()], malformed };
@@ -138,7 +138,7 @@ function validResult(assertions: readonly Assertion[], allowedFailures: readonly
       ? undefined
       : `failed but allowed: ${[...new Set(allowedFailures)].join(', ')}`;
   const exception = assertions.some(({ afterDiskFault }) => afterDiskFault)
-    ? ', except after disk faults'
+    ? ', except during disk faults'
     : '';
   return {
     validity: 'valid',

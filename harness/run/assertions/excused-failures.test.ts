@@ -1,26 +1,39 @@
 import { expect, it } from 'vitest';
 import { budget } from '../../../checkers/checker.ts';
 import { History } from '../../../checkers/history/history.ts';
-import { assertionChecker, collectAssertions, type FailureMarks } from './assertions.ts';
+import type { Json } from '../../../checkers/json.ts';
+import { assertionExcuses } from '../nemesis/files/log-marks.ts';
+import { assertionChecker, collectAssertions } from './assertions.ts';
 import { excusedFailures } from './excused-failures.ts';
 
 const failure = JSON.stringify({
   antithesis_assert: { message: 'write failed', assert_type: 'always', condition: false },
 });
 
-it.each<[string, readonly string[], FailureMarks, string, number]>([
-  ['is excused once a disk fault has reached its node', ['n1'], new Map([['n1', {}]]), 'valid', 1],
-  ['counts without a disk fault', ['n1'], new Map(), 'invalid', 0],
-  ['counts on another node', ['n1', 'n2'], new Map([['n1', {}]]), 'invalid', 1],
-  [
-    'counts if it came first',
-    ['n1'],
-    new Map([['n1', { failedAssertions: ['write failed'] }]]),
-    'invalid',
-    0,
-  ],
-])('a failed assertion %s', async (_, nodes, marks, validity, excused) => {
-  const { assertions } = collectAssertions(new Map(nodes.map((node) => [node, failure])), marks);
+const failed = { failedAssertions: ['write failed'] };
+
+/** A full disk on n1, with the evidence of its injection and, if it has one, of its heal. */
+function diskFull(...marks: readonly Record<string, Json>[]): History {
+  const ops = marks.flatMap((mark, i) => {
+    const call = { process: 'nemesis', f: i % 2 === 0 ? 'fill-disk' : 'free-disk' } as const;
+    const value = { status: 'applied', evidence: { nodes: { n1: { status: 'applied', ...mark } } } };
+    return [{ ...call, type: 'invoke' } as const, { ...call, type: 'info', value } as const];
+  });
+  return History.of(ops.map((op, index) => ({ ...op, index, time: index })));
+}
+
+it.each<[string, readonly string[], History, string, number]>([
+  ['is excused between a disk fault and its heal', ['n1'], diskFull({}, failed), 'valid', 1],
+  ['is excused while the fault lasts', ['n1'], diskFull({}), 'valid', 1],
+  ['counts without a disk fault', ['n1'], diskFull(), 'invalid', 0],
+  ['counts on another node', ['n1', 'n2'], diskFull({}, failed), 'invalid', 1],
+  ['counts if it came first', ['n1'], diskFull(failed, failed), 'invalid', 0],
+  ['counts after the heal', ['n1'], diskFull({}, {}), 'invalid', 0],
+  ['counts between two faults', ['n1'], diskFull({}, {}, failed, failed), 'invalid', 0],
+  ['counts if it may have come first', ['n1'], diskFull({ failedAssertions: null }, failed), 'invalid', 0],
+])('a failed assertion %s', async (_, nodes, history, validity, excused) => {
+  const outputs = new Map(nodes.map((node) => [node, failure]));
+  const { assertions } = collectAssertions(outputs, assertionExcuses(history));
   const result = await assertionChecker(assertions).check(History.of([]), budget({}));
   expect([result.validity, excusedFailures(assertions).length]).toEqual([validity, excused]);
 });

@@ -72,7 +72,7 @@ export function drawTest(search: StoreSearch, seed: number): TrialConfig {
     ...(settings.length > 0 && { settings: settings.map((entry) => entry.join('=')).join(',') }),
     skipCalls: skipped,
     ...(nodeCount(nodes) > 1 && { avoidRefusals: true }),
-    ...(!faults.includes('terminate') && { killAtEnd: true }),
+    ...(!faults.includes('terminate') && !search.checksLogs && { killAtEnd: true }),
     ...(waits && { waitForResume: true }),
     ...(inserts && { opsPerKey: 3 }),
     ...(rereads && { opsPerKey: 4, rereadKeys: true }),

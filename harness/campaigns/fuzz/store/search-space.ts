@@ -46,6 +46,8 @@ export interface StoreSearch {
   readonly canFollowLeader?: boolean;
   /** The store supports `--keep-connections`. */
   readonly canKeepConnections?: boolean;
+  /** It has forbidden log lines, which a killed node may still hold in a buffer. */
+  readonly checksLogs?: boolean;
   /** Its clients leave no transaction open after an error. */
   readonly rollsBack?: boolean;
   /** Absent until the store has been measured, and if that failed. */

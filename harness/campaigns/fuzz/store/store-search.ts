@@ -50,6 +50,9 @@ async function plannedSearch(options: SearchOptions, defaultNodes?: number): Pro
       .map(({ name }) => name),
     canFollowLeader: options.consistency === undefined && (await isStoreFile(options.system)),
     canKeepConnections: system.openKeptClient !== undefined,
+    ...([{ system }, ...(system.roles ?? [])].some((each) => each.system.logs?.never) && {
+      checksLogs: true,
+    }),
     ...(system.rollsBack === true && { rollsBack: true }),
     settings: settingChoices(system, options.settings),
   };

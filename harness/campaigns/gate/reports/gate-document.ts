@@ -9,6 +9,7 @@ import { excusedLine, listedEvents } from '../../../../reports/model/excused-eve
 import { durationText, momentOfDay } from '../../../../reports/text/time-text.ts';
 import { defined } from '../../../core/defined.ts';
 import { shellWords } from '../../../core/process/shell-words.ts';
+import { isSystemFile } from '../../../plan/user-files/system-file.ts';
 import { verdictSentence } from '../../../run/verdict/verdict-sentence.ts';
 import { campaignKind } from '../../fuzz/campaign-directory.ts';
 import { fuzzOptionsFromFlags } from '../../fuzz/fuzz-options.ts';
@@ -117,13 +118,18 @@ function entryOf(test: TestOutcome, directory: string) {
     .filter(({ sentence }) => !attempt?.sentence.includes(sentence))
     .map(({ key, sentence }) => `${key === undefined ? '' : `key ${key}: `}${sentence}`);
   const why = shellWords(['faultline', 'why', `${directory}/${folder}`]);
+  // On another machine, a run's adapter is loaded only if the command names it.
+  const [, adapter] = testCase.words.flatMap((word, i, words) =>
+    word === '--system' ? words.slice(i, i + 2) : [],
+  );
+  const portable = isSystemFile(adapter) ? `${why} ${shellWords(['--system', adapter])}` : why;
   const blocks: Blocks = [
     // The run of a test that missed a threshold is valid, so its own sentence would mislead.
     ...explanationOf(test).slice(state === 'missed-limit' ? 1 : 0),
     { kind: 'list', rows, ...inFiles },
     log && { kind: 'log', ...log },
     folder && { kind: 'report', run: folder },
-    folder && state === 'violation' && { kind: 'command', label: 'Cause', text: why },
+    folder && state === 'violation' && { kind: 'command', label: 'Cause', text: why, portable },
     { kind: 'command', label: 'Repeat', text: commandOf(testCase) },
     ...entryLines(test.entries).map((text) => ({ ...acceptCommand, text })),
   ];

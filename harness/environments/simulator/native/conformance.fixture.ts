@@ -8,7 +8,7 @@ const differences = {
   ioUring: '[Function not implemented]',
   priorityInheritance: '[Function not implemented]',
   missingCpu: '0 0 1',
-  missingOptions: '[Protocol not available] [Protocol not available]',
+  missingOptions: '[Protocol not available] 0',
   // Linux may skip a row of a long table while other processes close sockets.
   longSocketTable: '7 1 ;',
   // As on ext4; the host's temporary directory may be in memory.

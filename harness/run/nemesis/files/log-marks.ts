@@ -3,12 +3,12 @@
 
 import { stat } from 'node:fs/promises';
 import * as v from 'valibot';
-import { faultsOnNodes } from '../../../../checkers/faults/fault-effects.ts';
+import { type FaultOnNode, faultsOnNodes } from '../../../../checkers/faults/fault-effects.ts';
 import { faultCalls } from '../../../../checkers/faults/fault-spans.ts';
 import type { History } from '../../../../checkers/history/history.ts';
 import type { Node } from '../../../core/environment.ts';
 import { systemOfNode } from '../../../core/system-roles.ts';
-import { collectAssertions, type FailureMarks } from '../../assertions/assertions.ts';
+import { collectAssertions, type IsExcused } from '../../assertions/assertions.ts';
 import { tailOfLog } from '../../run-directory/keep-files.ts';
 import { type LogMark, matchingLines } from '../../verdict/forbidden-lines.ts';
 import type { Details, FaultContext } from '../fault-context.ts';
@@ -24,7 +24,6 @@ const damagingCalls = [
 const markSchema = v.object({
   logBytes: v.optional(v.number(), 0),
   forbiddenLines: v.optional(v.array(v.string()), []),
-  failedAssertions: v.exactOptional(v.array(v.string())),
 });
 
 /** Evidence for the injection of such a fault. */
@@ -32,9 +31,11 @@ export async function markLogs(node: Node, context: FaultContext): Promise<Detai
   return { ...(await markLines(node, context)), ...(await markAssertions(node, context)) };
 }
 
-async function markAssertions(node: Node, { system }: FaultContext): Promise<Details> {
-  const output = (await system.assertionOutput?.(node).catch(() => '')) ?? '';
-  const { assertions } = collectAssertions(new Map([[node.name, output]]));
+/** The assertions that a node has failed so far. An injection and its heal both record them. */
+export async function markAssertions(node: Node, { system }: FaultContext): Promise<Details> {
+  const output = await system.assertionOutput?.(node).catch(() => null);
+  if (output === null) return { failedAssertions: null };
+  const { assertions } = collectAssertions(new Map([[node.name, output ?? '']]));
   const failedAssertions = assertions.flatMap(({ message, example }) => (example ? message : []));
   return failedAssertions.length === 0 ? {} : { failedAssertions };
 }
@@ -58,14 +59,39 @@ export function markFirstError(node: Node, { system }: FaultContext): Details {
   return logBytes === undefined ? {} : { logBytes };
 }
 
-/** For each node that may panic, the mark of the first fault that reached it. */
-export function logMarks(history: History): ReadonlyMap<string, LogMark> & FailureMarks {
+/** Newest first. */
+function damagingFaults(history: History): readonly FaultOnNode[] {
   const calls = faultCalls(history);
-  const reached = damagingCalls
+  return damagingCalls
     .flatMap((band) => faultsOnNodes(calls, band))
     .filter(({ heal }) => heal?.['affectedCalls'] !== 0)
     .toSorted((a, b) => b.call.index - a.call.index);
+}
+
+/** For each node that may panic, the mark of the first fault that reached it. */
+export function logMarks(history: History): ReadonlyMap<string, LogMark> {
   return new Map(
-    reached.map(({ node, injection, heal }) => [node, v.parse(markSchema, { ...injection, ...heal })]),
+    damagingFaults(history).map(({ node, injection, heal }) => [
+      node,
+      v.parse(markSchema, { ...injection, ...heal }),
+    ]),
   );
+}
+
+/** Excuses the assertions that a node first failed between a fault and its heal. Corrupt data stays corrupt after the heal. */
+export function assertionExcuses(history: History): IsExcused {
+  const faults = damagingFaults(history);
+  // A mark is null if the assertions could not be read. It then excuses nothing.
+  const lists = (
+    { failedAssertions = [] }: FaultOnNode['injection'],
+    message: string,
+  ): boolean | undefined =>
+    Array.isArray(failedAssertions) ? failedAssertions.includes(message) : undefined;
+  return (name, message) =>
+    faults.some(
+      ({ node, call, injection, heal }) =>
+        node === name &&
+        lists(injection, message) === false &&
+        (heal === undefined || call.f === 'corrupt' || lists(heal, message) === true),
+    );
 }

@@ -4,7 +4,7 @@ import { defined } from '../../../core/defined.ts';
 import type { Node } from '../../../core/environment.ts';
 import { type FaultType, reasonOf } from '../fault-context.ts';
 import { checkReach } from '../files/fault-reach.ts';
-import { markFirstError, markLogs } from '../files/log-marks.ts';
+import { markAssertions, markFirstError, markLogs } from '../files/log-marks.ts';
 import { restoreOrder } from '../nemesis.ts';
 import { Postponed } from '../process/await-replication.ts';
 import { type NodeCall, nodeFault } from '../process/node-fault.ts';
@@ -52,7 +52,13 @@ const actions: Readonly<Record<DiskFaultName, Record<'inject' | 'heal', Omit<Nod
         if ((affectedCalls ?? 0) > 0 && (await node.state()) === 'running')
           await context.timer.sleep(SHUTDOWN_MS, signal);
         const started = await restartIfDead(node, context, signal);
-        return { ...seen, ...defined({ affectedCalls }), ...markFirstError(node, context), ...started };
+        return {
+          ...seen,
+          ...defined({ affectedCalls }),
+          ...markFirstError(node, context),
+          ...started,
+          ...(await markAssertions(node, context)),
+        };
       },
     },
   },
@@ -81,7 +87,12 @@ const actions: Readonly<Record<DiskFaultName, Record<'inject' | 'heal', Omit<Nod
         const started = await restartIfDead(node, context, signal);
         // A failed sync can leave a hole in a log, and refusing to start on it is correct.
         if ((await node.state()) === 'dead') context.nodeStates.set(node.name, 'damaged', true);
-        return { ...healed, ...markFirstError(node, context), ...started };
+        return {
+          ...healed,
+          ...markFirstError(node, context),
+          ...started,
+          ...(await markAssertions(node, context)),
+        };
       },
     },
   },
@@ -104,7 +115,11 @@ const actions: Readonly<Record<DiskFaultName, Record<'inject' | 'heal', Omit<Nod
         const disk = requireCapability(node, 'disk');
         await killIfAlive(node);
         const seen = verifyDisk('writable', await disk.setReadOnly(false));
-        return { ...seen, ...(await restartIfDead(node, context, signal)) };
+        return {
+          ...seen,
+          ...(await restartIfDead(node, context, signal)),
+          ...(await markAssertions(node, context)),
+        };
       },
     },
   },

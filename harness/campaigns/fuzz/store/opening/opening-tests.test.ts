@@ -86,6 +86,10 @@ describe('the first trial', () => {
     const { config } = first({ workloads: [{ name: 'register', endsEarly: true }] });
     expect(config).toMatchObject({ failFast: true, stopOnCrash: true, killAtEnd: true });
   });
+
+  it('lets a store with forbidden log lines flush its output', () => {
+    expect(first({ checksLogs: true }).config.killAtEnd).toBeUndefined();
+  });
 });
 
 describe('the rest of the opening', () => {

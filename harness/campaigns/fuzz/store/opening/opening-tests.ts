@@ -136,7 +136,7 @@ function configOf(
     warmUpMs,
     timeLimitMs: Math.max(endMs, warmUpMs + defaultWarmUpMs * Number(calls.length === 0)) + 1,
     concurrency: 12,
-    killAtEnd: true,
+    ...(!search.checksLogs && { killAtEnd: true }),
     ...load,
     ...defined({
       faultCalls: calls.length === 0 ? undefined : JSON.stringify(calls),

@@ -5,7 +5,7 @@
 #include <netinet/tcp.h>
 
 // Some C libraries lack these.
-enum { NAPI_ID = 56, MULTICAST_ALL_IPV6 = 29, RECEIVE_OFFLOAD = 104, STRICT_CHECKS = 12 };
+enum { MULTICAST_ALL_IPV6 = 29, RECEIVE_OFFLOAD = 104, STRICT_CHECKS = 12 };
 
 typedef struct {
   int level, name;
@@ -46,10 +46,6 @@ static const Name harmless[] = {
 static const Name fixed[] = {
     SOCKET(SO_RCVLOWAT), SOCKET(SO_OOBINLINE), SOCKET(SO_TIMESTAMP), IP(IP_FREEBIND), IP(IP_TRANSPARENT), IP(IP_OPTIONS),
 };
-
-static const Name readOnly[] = {
-    SOCKET(SO_ERROR), SOCKET(SO_DOMAIN), SOCKET(SO_PROTOCOL), SOCKET(SO_SNDLOWAT), SOCKET(NAPI_ID), TCP(TCP_INFO),
-};
 // clang-format on
 
 static bool contains(const Name *names, size_t count, int level, int name) {
@@ -66,7 +62,7 @@ bool canSetOption(const SocketOption *option) {
   return IS_IN(modeled, level, name) || IS_IN(harmless, level, name);
 }
 
-bool canGetOption(int level, int name) {
-  return IS_IN(modeled, level, name) || IS_IN(harmless, level, name) || IS_IN(fixed, level, name) ||
-         IS_IN(readOnly, level, name);
-}
+/** From this number on, Linux has only options that change how UDP divides data into datagrams, such as UDP_SEGMENT. */
+enum { FIRST_REFUSED = 100 };
+
+bool isRefusedOption(int level, int name) { return name >= FIRST_REFUSED && !IS_IN(harmless, level, name); }

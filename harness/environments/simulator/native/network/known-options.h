@@ -1,4 +1,4 @@
-// The socket options that a process may use. Others fail, since ignoring an option would change what a program does.
+// The socket options that the simulator models, or that change nothing. The run's summary lists the others that nodes set.
 #ifndef NETWORK_KNOWN_OPTIONS_H
 #define NETWORK_KNOWN_OPTIONS_H
 
@@ -6,6 +6,7 @@
 
 /** Whether the simulator models the option with this value, or behaves as Linux can with it. */
 bool canSetOption(const SocketOption *option);
-bool canGetOption(int level, int name);
+/** Whether an option that is not modeled must fail. Others are ignored, since most programs give up if an option fails. */
+bool isRefusedOption(int level, int name);
 
 #endif

@@ -61,11 +61,19 @@ static long applyOption(Socket *socket, int borrowed, SocketOption option) {
   return 0;
 }
 
-/** Behaves like a kernel without the option. */
-static void refuseOption(Thread *thread, const char *call, int level, int name) {
+/** `error` is 0 if the option is ignored. */
+static void noteOption(Thread *thread, const char *call, int level, int name, int error) {
   char what[80];
   snprintf(what, sizeof what, "%s with option %d of level %d", call, name, level);
-  refuseUnsupported(thread, what, ENOPROTOOPT);
+  noteUnsupported(thread, what, error);
+}
+
+/** Behaves like a kernel without the option. False if it is not refused. */
+static bool refuseOption(Thread *thread, const char *call, int level, int name) {
+  if (!isRefusedOption(level, name)) return false;
+  answerCall(thread, -ENOPROTOOPT);
+  noteOption(thread, call, level, name, ENOPROTOOPT);
+  return true;
 }
 
 void callSetsockopt(Thread *thread) {
@@ -76,10 +84,9 @@ void callSetsockopt(Thread *thread) {
   if (socket == NULL || isKeptByKernel(option.level, option.name)) return;
   const size_t size = (socklen_t)args.size < sizeof option.value ? (socklen_t)args.size : sizeof option.value;
   const bool isReadable = size == 0 || readMemory(thread, args.value, option.value, size);
-  if (isReadable && !canSetOption(&option))
-    refuseOption(thread, "setsockopt", option.level, option.name);
-  else
-    answerCall(thread, isReadable ? applyOption(socket, borrowed, option) : -EFAULT);
+  if (isReadable && refuseOption(thread, "setsockopt", option.level, option.name)) return;
+  if (isReadable && !canSetOption(&option)) noteOption(thread, "setsockopt", option.level, option.name, 0);
+  answerCall(thread, isReadable ? applyOption(socket, borrowed, option) : -EFAULT);
 }
 
 static int segmentSize(const End *end) {
@@ -103,10 +110,7 @@ void callGetsockopt(Thread *thread) {
   CLOSED_AT_END borrowed = borrowDescriptor(thread, (int)args.descriptor);
   Socket *socket = socketOf(borrowed);
   if (socket == NULL || isKeptByKernel(level, name)) return;
-  if (!canGetOption(level, name)) {
-    refuseOption(thread, "getsockopt", level, name);
-    return;
-  }
+  if (refuseOption(thread, "getsockopt", level, name)) return;
   union {
     int numbers[2];
     char text[16];

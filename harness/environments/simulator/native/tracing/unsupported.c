@@ -13,6 +13,7 @@ static PER_RUN int entryCount;
 
 static const char *errorName(int error) {
   switch (error) {
+    case 0: return "ignored";
     case ENOSYS: return "ENOSYS";
     case EPERM: return "EPERM";
     case EAFNOSUPPORT: return "EAFNOSUPPORT";

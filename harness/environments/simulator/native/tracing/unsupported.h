@@ -8,7 +8,7 @@
 
 /** Answers the call with this error and records it. `what` names the call. */
 void refuseUnsupported(Thread *thread, const char *what, int error);
-/** Only records it. */
+/** Only records it. An `error` of 0 means that the call succeeded, but was ignored. */
 void noteUnsupported(const Thread *thread, const char *what, int error);
 /** Writes a JSON list with one entry for each machine, program and call. */
 void writeUnsupported(FILE *file);
