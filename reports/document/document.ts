@@ -91,7 +91,8 @@ function paragraph(text: string): Block {
 
 /** What the text formats show below the verdict's line. */
 export function besideVerdict({ sentence, reason, remarks, lead }: Document): Blocks {
-  return [!sentence.includes(reason) && reason, ...remarks, ...lead];
+  const isSaid = sentence.replace(/ \(systems?: [^)]*\)/, '').includes(reason);
+  return [!isSaid && reason, ...remarks, ...lead];
 }
 
 type Spell = (text: string) => string;

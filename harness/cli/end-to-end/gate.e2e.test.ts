@@ -74,13 +74,13 @@ describe('a gate', { timeout: 300_000 }, () => {
     expect(stdout).toMatch(/^INTERRUPTED: part 1 of 2: 3 tests: .*not run\s\(system/m);
     expect(exitCode).toBe(exitCodes.interrupted);
     const resumed = await place.start('gate', '--resume', '--out', 'one');
-    expect(resumed.stdout).toMatch(/ 3 tests: /);
+    expect(resumed.stdout).toMatch(/\b3 tests: /);
     expect(resumed.stderr).not.toMatch(/^1\/3/m);
     await place.start('gate', ...flags, '--shard', '2/2', '--out', 'two');
     const alone = await runIn(place.path, ['merge', 'two', '--out', 'merged']);
     expect(alone.stdout).toMatch(/^UNKNOWN: 5 tests: .*3 not run\s\(system/m);
     const merged = await runIn(place.path, ['merge', 'one', 'two', '--out', 'merged']);
-    expect(merged.stdout).toMatch(/ 5 tests: /);
+    expect(merged.stdout).toMatch(/\b5 tests: /);
     expect(merged.stdout).not.toContain('not run');
     const { results } = JSON.parse(await latest('merged', 'gate.json')) as Gate;
     for (const { attempts } of Object.values(results)) {
@@ -135,7 +135,7 @@ describe('a gate', { timeout: 300_000 }, () => {
     // The default tests would take a minute.
     const quick = `${command} --env sim --seeds 1 --time-limit 3s --rate 50 --fuzz none`;
     const { stdout, exitCode } = await execa('bash', ['-e', '-c', quick], inProject);
-    expect(stdout).toMatch(/^[A-Z]+: 1 test: 1 (valid|unknown)/m);
+    expect(stdout).toMatch(/^(?:1 test: 1 valid\n\nVALID: |UNKNOWN: 1 test: 1 unknown)/m);
     expect([exitCodes.valid, exitCodes.unknown]).toContain(exitCode);
     const [, kept = ''] = /path: \|\s+(\S+)/.exec(workflow) ?? [];
     expect(await realpath(join(project, kept, 'latest/report.html'))).toContain(project);

@@ -32,8 +32,9 @@ it.each(["environment: 'sim'", "nemesis: ['slow-disk']"])(
     await using place = await project(fuzz);
     const { exitCode, stdout } = await place.startWith(withoutDocker, 'gate');
     expect(oneLine(stdout)).toMatch(
-      /^UNKNOWN: the gate needs the simulator, which cannot run here .* Reason: .* darwin .* tried Docker instead, which also failed: no Docker engine/,
+      / UNKNOWN: the gate needs the simulator, which cannot run here .* Reason: .* darwin .* tried Docker instead, which also failed: no Docker engine/,
     );
+    expect(stdout.match(/Reason:/g)).toHaveLength(1);
     expect(exitCode).toBe(exitCodes.unknown);
     const gate = JSON.parse(await readFile(join(place.path, 'faultline-runs/gate/latest/gate.json'), 'utf8'));
     expect([gate.verdict.conclusion, gate.campaign]).toEqual(['unknown', undefined]);
