@@ -95,7 +95,10 @@ describe.skipIf(!canRun)('a store with an injected bug', { timeout: 900_000 }, (
     }
 
     const { stdout, stderr } = await start('why');
-    const [, , first = ''] = stdout.trim().split('\n\n');
+    const [, , first = ''] = stdout
+      .trim()
+      .split('\n\n')
+      .filter((text) => !text.startsWith('The smaller run has other'));
     expect(first.replaceAll('\n', ' '), stdout + stderr).toMatch(says);
     expect(first).toContain(` at ${line}\n`);
     // The compiler has inlined this function, and it has returned before the reply to the read.

@@ -3,7 +3,6 @@
 import type { Json } from '../../../checkers/json.ts';
 import type { Node, NodeName } from '../../core/environment.ts';
 import { EnvironmentError } from '../../core/errors.ts';
-import { eventually } from '../../core/process/os-process.ts';
 import type { SyscallFault, SyscallFaults } from '../../core/syscall-faults.ts';
 import { randomBelow, sendCommand } from './commands.ts';
 import { takeHolds } from './simulated-rare-code.ts';
@@ -30,19 +29,14 @@ const counterOf: Readonly<Record<Kind, keyof Counters>> = {
 
 /** More calls than any run makes. */
 const unlimited = 1e9;
-/** A fault is aimed at syncs only if the node has made one this recently. */
+/** A fault is aimed at syncs or at new blocks only if the node has needed one this recently. */
 const recentMs = 2000;
-/** A write is cut short only at the end of a block, which small records take seconds to fill. */
-const blockFillMs = 5000;
-const refusalMs = 1000;
 
 export class SimulatedSyscallFaults implements SyscallFaults {
   readonly #node: NodeName;
   /** For each active fault, its counter's value at the injection. */
   readonly #active = new Map<Kind, number>();
   #hasHadFault = false;
-  /** The disk is full, but the last block of each file can still be filled. */
-  #hasRoomInBlocks = false;
 
   constructor(node: NodeName) {
     this.#node = node;
@@ -91,28 +85,17 @@ export class SimulatedSyscallFaults implements SyscallFaults {
   readonly disk: NonNullable<Node['disk']> = {
     fill: (): Promise<Json> => {
       // A copy-on-write file system needs space for overwrites too.
-      const copyOnWrite = randomBelow(2) === 0 || this.#counters().msSinceAllocation >= blockFillMs;
-      this.#hasRoomInBlocks = !copyOnWrite;
+      const copyOnWrite = randomBelow(2) === 0 || this.#counters().msSinceAllocation >= recentMs;
       this.#begin('disk-full');
       this.#setDisk('full', copyOnWrite ? 2 : 1);
       return Promise.resolve({ writable: false, copyOnWrite });
     },
-    free: async (): Promise<Json> => {
-      if (this.#hasRoomInBlocks) await this.#awaitFailedWrite();
-      this.#hasRoomInBlocks = false;
+    free: (): Promise<Json> => {
       this.#setDisk('full', 0);
-      return { writable: true, affectedCalls: this.#end('disk-full') };
+      return Promise.resolve({ writable: true, affectedCalls: this.#end('disk-full') });
     },
     setReadOnly: () => Promise.reject(new EnvironmentError('simulated disks cannot be made read-only')),
   };
-
-  /** Keeps the disk full until a write has reached the end of its block, or else refuses the next one. */
-  async #awaitFailedWrite(): Promise<void> {
-    const hasFailed = (): boolean => this.failedCalls() > (this.#active.get('disk-full') ?? 0);
-    if (await eventually(hasFailed, blockFillMs)) return;
-    this.#setDisk('full', 2);
-    await eventually(hasFailed, refusalMs);
-  }
 
   #begin(kind: Kind): void {
     this.#hasHadFault = true;
