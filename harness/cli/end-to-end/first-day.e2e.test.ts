@@ -51,7 +51,7 @@ describe.skipIf(!canSimulate())('a store in which only the leader serves', { tim
     expect(output).toContain('INVALID: ');
     expect(output).toContain('Reproducible: the same seed');
     const replay = await run('test register', adapter, '--env sim --rate 10 --faults faultline-runs/latest');
-    const verdictOf = (text) => /INVALID: .*/.exec(text)?.[0];
+    const verdictOf = (text: string) => /INVALID: .*/.exec(text)?.[0];
     expect(verdictOf(replay.output)).toBe(verdictOf(output));
     const without = await run('test register', adapter, `${flags} --failover-timeout 0`);
     expect(without.exitCode, without.output).toBe(exitCodes.valid);
