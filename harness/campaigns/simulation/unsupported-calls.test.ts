@@ -11,7 +11,7 @@ describe('calls that are not simulated', () => {
   it('are listed once in a note, with their nodes', () => {
     expect(
       unsupportedCallsNote([...calls, { node: 'n1', program: 'proxy', call: 'splice', error: 'EINVAL' }]),
-    ).toContain('an error: splice (EINVAL for proxy on n1, n2).');
+    ).toContain('were ignored: splice (EINVAL for proxy on n1, n2).');
     expect(unsupportedCallsNote(calls.slice(0, 2))).toBeUndefined();
   });
 
