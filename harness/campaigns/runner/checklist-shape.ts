@@ -20,6 +20,7 @@ const exceptionShape = v.object({
   node: v.string(),
   message: v.string(),
   kind: v.picklist(exceptionKinds),
+  recurs: v.exactOptional(v.boolean()),
   frames: v.pipe(v.array(v.pick(frameSchema, ['function', 'file', 'line'])), v.readonly()),
 });
 
