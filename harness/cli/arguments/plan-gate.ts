@@ -76,7 +76,7 @@ export async function planGate(args: GateArguments, { rounds, shard }: GateSetti
   const plan = async (planned: readonly Matrix[]): Promise<readonly TestCase[]> => {
     const complete = await Promise.all(
       planned.map((matrix) =>
-        withDefaultEnvironment(withFlags(withinThresholds(matrix, loaded), args), args, loaded),
+        withDefaultEnvironment(withinThresholds(withFlags(matrix, args), loaded), args, loaded),
       ),
     );
     return planTests(withDrawnSeeds(complete, shard !== undefined, drawn), rounds);
@@ -124,10 +124,11 @@ export async function planGate(args: GateArguments, { rounds, shard }: GateSetti
   };
 }
 
-/** The first failover may be a long outage, which would count against the gate's thresholds. */
+/** The first failover may be a long outage, which would count against the gate's thresholds. The built-in register has none. */
 function withinThresholds(matrix: Matrix, loaded: LoadedConfig | undefined): Matrix {
   const { leastAvailability, longestRecoveryMs } = loaded === undefined ? {} : policyOf(loaded.config);
-  if ((leastAvailability ?? longestRecoveryMs) === undefined) return matrix;
+  const system = matrix.axes['system'] ?? matrix.flags['system'] ?? matrix.flags['bin'];
+  if ((leastAvailability ?? longestRecoveryMs) === undefined || system === undefined) return matrix;
   return { ...matrix, flags: { 'failover-timeout': '0s', ...matrix.flags } };
 }
 
