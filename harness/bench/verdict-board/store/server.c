@@ -55,8 +55,9 @@ static bool mark(const char *directory, const char *name) {
   return file >= 0 && close(file) == 0;
 }
 
+/** The witness outlives a run, so a rerun must not notice whether its file exists. */
 static bool fires(const char *bug) {
-  if (has(bug)) mark(witness, bug);
+  if (has(bug)) close(openIn(witness, bug, O_CREAT));
   return has(bug);
 }
 
