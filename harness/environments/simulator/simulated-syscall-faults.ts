@@ -87,7 +87,8 @@ export class SimulatedSyscallFaults implements SyscallFaults {
       // A copy-on-write file system needs space for overwrites too.
       const copyOnWrite = randomBelow(2) === 0 || this.#counters().msSinceAllocation >= recentMs;
       this.#begin('disk-full');
-      this.#setDisk('full', copyOnWrite ? 2 : 1);
+      // With blocks as small as sectors, even a short fault cuts one of a store's small records in two.
+      this.#setDisk('full', copyOnWrite ? 2 : 3);
       return Promise.resolve({ writable: false, copyOnWrite });
     },
     free: (): Promise<Json> => {

@@ -33,6 +33,16 @@ describe.skipIf(!canSimulate()).each(builds)('system call faults in the simulato
     expect(await linesOf('fullDisk')).toEqual(real.stdout.split('\n'));
   });
 
+  it.each([
+    ['full 1', ['200', '200', '200']],
+    ['full 3', ['200', '112', noSpace]],
+  ])('"%s" cuts an append where its block ends, unless it is preallocated', async (fault, results) => {
+    expect(await linesOf('stepWithFault', `${fault}:appendRecords`)).toEqual([
+      ...results.map((result) => `file: ${result}`),
+      ...Array(3).fill('log: 200'),
+    ]);
+  });
+
   it('a full copy-on-write disk refuses overwrites too', async () => {
     expect(await linesOf('fullDisk', 'copy-on-write')).toEqual(
       expect.arrayContaining([

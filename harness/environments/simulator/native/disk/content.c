@@ -129,7 +129,7 @@ static void stopTracking(File *file) {
 static void compareWithShadow(File *file, Range range, bool logsChanges) {
   if (file->shadow < 0) return;
   const off_t size = statusOf(file).st_size, last = minOffset(range.end, size);
-  const off_t end = minOffset((last + SECTOR - 1) / SECTOR * SECTOR, size);
+  const off_t end = minOffset(endOfSector(last), size);
   off_t compared = 0;
   // Skip holes: they were never written, and often make up most of a mapped file.
   for (off_t at = range.start / SECTOR * SECTOR; at < end;) {

@@ -19,7 +19,7 @@ bool setDiskFault(Disk *disk, const char *kind, u64 amount) {
   if (strcmp(kind, "slow") == 0) {
     faults->maxSyncTime = amount * MILLISECONDS;
     if (amount == 0) hurrySyncs(disk->machine);
-  } else if (strcmp(kind, "full") == 0 && amount <= NO_WRITES) {
+  } else if (strcmp(kind, "full") == 0 && amount <= NO_NEW_SECTORS) {
     faults->space = (Space)amount;
   } else if (strcmp(kind, "write-errors") == 0) {
     faults->writeErrors = amount;
@@ -46,13 +46,14 @@ static bool refuse(Thread *thread, int error) {
 static bool failWrite(Thread *thread, Disk *disk) {
   ARGUMENTS(thread, descriptor, data, size);
   Range range;
-  const File *file = findWrittenRange(thread, &range);
+  off_t fileSize;
+  const File *file = findWrittenRange(thread, &range, &fileSize);
   if (file == NULL || range.start == range.end) return false;
   if (disk->faults.writeErrors > 0) {
     disk->faults.writeErrors--;
     return refuse(thread, EIO);
   }
-  const off_t limit = endOfSpace(file, range.start);
+  const off_t limit = endOfSpaceForWrite(file, range.start, fileSize);
   if (range.end <= limit) return false;
   if (range.start >= limit || (callNumber(thread) != SYS_write && callNumber(thread) != SYS_pwrite64))
     return refuse(thread, ENOSPC);

@@ -10,7 +10,8 @@
  *
  * - `slow MS`: syncs take between half of this time and all of it.
  * - `full 1`: writes that need a new block fail with ENOSPC. `full 2`: so do overwrites, as with
- *   copy-on-write. Writes to preallocated blocks succeed in both.
+ *   copy-on-write. `full 3`: like `full 1` on a file system whose blocks are sectors, so that small appends soon reach the end of one.
+ *   Writes to preallocated blocks succeed in all three.
  * - `write-errors N`, `sync-errors N`: the next N writes, or syncs of dirty pages, fail with EIO.
  */
 bool setDiskFault(Disk *disk, const char *kind, u64 amount);

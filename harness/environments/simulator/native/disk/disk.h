@@ -7,7 +7,7 @@
 
 #include "cluster/machine.h"
 
-typedef enum { HAS_SPACE, NO_NEW_BLOCKS, NO_WRITES } Space;
+typedef enum { HAS_SPACE, NO_NEW_BLOCKS, NO_WRITES, NO_NEW_SECTORS } Space;
 
 /** See disk-faults.h. */
 typedef struct {

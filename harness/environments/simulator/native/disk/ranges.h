@@ -28,6 +28,11 @@ static inline off_t maxOffset(off_t a, off_t b) {
   return a > b ? a : b;
 }
 
+/** The first sector boundary from `offset` on. */
+static inline off_t endOfSector(off_t offset) {
+  return (offset + SECTOR - 1) / SECTOR * SECTOR;
+}
+
 /** Empty if `start` is not below `end`. */
 static inline Range intersect(Range a, Range b) {
   return (Range){maxOffset(a.start, b.start), minOffset(a.end, b.end)};

@@ -5,6 +5,12 @@ off_t endOfSpace(const File *file, off_t offset) {
   return space == HAS_SPACE ? INT64_MAX : firstGap(space == NO_WRITES ? &file->preallocated : &file->allocated, offset);
 }
 
+off_t endOfSpaceForWrite(const File *file, off_t offset, off_t fileSize) {
+  const off_t end = endOfSpace(file, offset);
+  if (file->disk->faults.space != NO_NEW_SECTORS) return end;
+  return minOffset(end, maxOffset(endOfSector(fileSize), firstGap(&file->preallocated, offset)));
+}
+
 bool isAllocated(const File *file, Range range) {
   return firstGap(&file->allocated, range.start) >= range.end;
 }

@@ -70,12 +70,13 @@ static Range rangeOf(const Write *write, int borrowed, int openFlags, const stru
   return (Range){offset, minOffset(offset, INT64_MAX - size) + size};
 }
 
-File *findWrittenRange(const Thread *thread, Range *range) {
+File *findWrittenRange(const Thread *thread, Range *range, off_t *fileSize) {
   const Write write = describeWrite(thread);
   struct stat status;
   CLOSED_AT_END borrowed = borrowDescriptor(thread, write.descriptor);
   if (fstat(borrowed, &status) != 0 || !S_ISREG(status.st_mode)) return NULL;
   *range = rangeOf(&write, borrowed, fcntl(borrowed, F_GETFL), &status);
+  *fileSize = status.st_size;
   return inodeFor(&status)->file;
 }
 
@@ -98,6 +99,7 @@ static void finishWrite(Thread *thread, long result) {
   if (result <= 0) return;
   const Range written = {pending.offset, pending.offset + result};
   allocateWritten(pending.inode->file, written);
+  if (written.end > endOfSector(pending.sizeBefore)) pending.inode->file->disk->lastAllocationAt = now();
   endChange(result, isSyncing(machine, pending.inode));
   noticeEvent(machine, WRITES);
   if (pending.offset / SECTOR != (pending.offset + result - 1) / SECTOR) noticeEvent(machine, MULTI_SECTOR_WRITES);
@@ -113,6 +115,7 @@ static void beginWrite(Thread *thread) {
   const Range range = rangeOf(&write, borrowed, openFlags, &status);
   pending.inode = inodeFor(&status);
   pending.offset = range.start;
+  pending.sizeBefore = status.st_size;
   pending.isSynchronous = isSynchronous(openFlags, write.flags);
   beginChange(modifyFile(thread, &status), borrowed, range);
   finishCall(thread, finishWrite);

@@ -15,7 +15,7 @@ void callTruncate(Thread *thread);
 void callFallocate(Thread *thread);
 
 /** The bytes that a write would change, and their file. Returns NULL unless a disk tracks that file. */
-File *findWrittenRange(const Thread *thread, Range *range);
+File *findWrittenRange(const Thread *thread, Range *range, off_t *fileSize);
 /** Whether a write returns only when it is durable. `writeFlags`: RWF_…. */
 bool isSynchronous(int openFlags, u64 writeFlags);
 /** Updates the file's times, and returns it if a power loss of the thread's machine can undo the change. */

@@ -99,6 +99,15 @@ static void fullDisk(void) {
   runStep("useFullDisk");
 }
 
+/** Makes `file` end 200 bytes into a sector, and appends records of that size to it and to the preallocated `log`. */
+static void appendRecords(void) {
+  static const char record[200];
+  const int file = open("file", O_WRONLY | O_APPEND), log = open("log", O_WRONLY | O_APPEND);
+  if (ftruncate(file, sizeof record) != 0) exit(2);
+  for (int i = 0; i < 3; i++) show("file", write(file, record, sizeof record));
+  for (int i = 0; i < 3; i++) show("log", write(log, record, sizeof record));
+}
+
 /** Each character of the argument is a call: a digit writes `b` to that page, `x` changes one byte, and `s` syncs. */
 static void makeCalls(void) {
   const int file = open("file", O_RDWR);
@@ -273,6 +282,7 @@ int main(int count, char **arguments) {
       PROGRAM(failingDisk),  PROGRAM(timeSync),     PROGRAM(slowDisk),    PROGRAM(runSenders),
       PROGRAM(slowActivity), PROGRAM(logAndRename), PROGRAM(stall),      PROGRAM(createFiles),
       PROGRAM(useMapping),   PROGRAM(submitWrites), PROGRAM(stepWithFault), PROGRAM(syncThroughSeveralFiles),
+      PROGRAM(appendRecords),
   };
   self = arguments[0];
   argument = count > 2 ? arguments[2] : "";
