@@ -3,9 +3,11 @@
 import { cp, lstat, rm } from 'node:fs/promises';
 import { openFile } from '../../checkers/open-file.ts';
 
-const chunkBytes = 64 * 1024;
-const zeros = Buffer.alloc(chunkBytes);
+const holeBytes = 64 * 1024;
+const zeros = Buffer.alloc(holeBytes);
 const minSparseBytes = 1024 * 1024;
+/** Preallocated logs have hundreds of megabytes, and each read is a round trip to another thread. */
+const chunkBytes = 16 * holeBytes;
 
 /** Leaves out sockets and pipes, which cannot be copied. Zeros in large files, such as preallocated logs, take no space in the copy. */
 export async function copyDirectory(from: string, to: string): Promise<void> {
@@ -28,7 +30,11 @@ async function copySparse(from: string, to: string, mode: number): Promise<void>
   for (let position = 0; ; ) {
     const { bytesRead } = await source.read(chunk, 0, chunkBytes, position);
     if (bytesRead === 0) return await target.truncate(position);
-    const isHole = zeros.compare(chunk, 0, bytesRead, 0, bytesRead) === 0;
-    position += isHole ? bytesRead : (await target.write(chunk, 0, bytesRead, position)).bytesWritten;
+    for (let at = 0; at < bytesRead; ) {
+      const size = Math.min(holeBytes, bytesRead - at);
+      const isHole = zeros.compare(chunk, at, at + size, 0, size) === 0;
+      at += isHole ? size : (await target.write(chunk, at, size, position + at)).bytesWritten;
+    }
+    position += bytesRead;
   }
 }
