@@ -40,11 +40,13 @@ async function campaign(
   const lines: TrialLine[] = [];
   const fromCorpus: number[] = [];
   const timeUps: LeftOut[] = [];
+  const started: number[] = [];
   const draw = (seed: number): PlannedTrial => ({
     seed,
     features: ['workload=register', `nemesis=${faultOf(seed)}`],
     faults: [faultOf(seed) ?? ''],
     async run() {
+      started.push(seed);
       if (seed === interruptAt) interruption.abort();
       for (let turn = 0; turn < (seed % 2 === 0 ? 1 : 5); turn++) await setImmediate();
       return { line: lineOf(seed), [Symbol.asyncDispose]: () => Promise.resolve() };
@@ -79,7 +81,7 @@ async function campaign(
       },
     },
   );
-  return { ended, lines, fromCorpus, left: timeUps[0], seeds: lines.map(({ seed }) => seed) };
+  return { ended, lines, fromCorpus, started, left: timeUps[0], seeds: lines.map(({ seed }) => seed) };
 }
 
 describe('the fuzz loop', () => {
@@ -93,6 +95,11 @@ describe('the fuzz loop', () => {
       ended: 'failure',
       seeds: [1, 2, 3],
     });
+  });
+
+  it('starts no trial after the one that ends it', async () => {
+    const { started } = await campaign(only([3], violation), { jobs: 1, untilFailure: true });
+    expect(started).toEqual([1, 2, 3]);
   });
 
   it('starts with the corpus, and divides it and the seeds among shards', async () => {

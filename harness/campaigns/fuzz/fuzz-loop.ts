@@ -64,12 +64,16 @@ export async function fuzz(
   const maxFailures = source.didNotStart === true ? 1 : maxInitialFailures;
   const errors: unknown[] = [];
   let isExhausted = false;
+  /** A trial that ends the campaign has finished. Saving it takes seconds, in which no other should start. */
+  let isDecided = false;
+  const endsCampaign = (line: TrialLine): boolean =>
+    plan.untilFailure && (line.finding?.kind === 'harness' || newSignatures(line).length > 0);
   let ended: Campaign['ended'];
   const { head, nextSeed } = scheduleHead(source, plan);
   function* remaining(): Generator<Scheduled> {
     for (const scheduled of schedule(source, plan, head, nextSeed)) {
       const hasEnded = scheduled.trial === source.first;
-      if (stop.aborted && !hasEnded) return;
+      if ((stop.aborted || isDecided) && !hasEnded) return;
       if (performance.now() > deadline && !hasEnded) {
         onTimeUp?.(leftOut(head, counts.started, scheduled, nextSeed, plan));
         break;
@@ -82,7 +86,10 @@ export async function fuzz(
   const run = async (scheduled: Scheduled) => {
     using _ = onStart(scheduled.trial.seed);
     try {
-      return { ...scheduled, finished: await scheduled.trial.run(stop), wasCut: stop.aborted };
+      const finished = await scheduled.trial.run(stop);
+      const line = withAcceptance(finished.line);
+      isDecided ||= endsCampaign(line);
+      return { ...scheduled, finished, line, wasCut: stop.aborted };
     } catch (error) {
       errors.push(error);
       enough.abort();
@@ -92,9 +99,8 @@ export async function fuzz(
   try {
     for await (const ran of mapConcurrently(remaining(), plan.jobs, run)) {
       if (ran === undefined) continue;
-      const { isFromCorpus, wasCut } = ran;
+      const { isFromCorpus, line, wasCut } = ran;
       await using finished = ran.finished;
-      const line = withAcceptance(finished.line);
       const violations = violationsOf(line);
       // An interrupted trial counts if it has found a violation, or had already reached its verdict.
       if (ended !== undefined || (wasCut && violations.length === 0 && missingVerdict(line) !== undefined))
@@ -102,13 +108,12 @@ export async function fuzz(
       counts.recorded++;
       const isLast = isExhausted && !wasCut && counts.recorded === counts.started;
       await record(finished, isLast ? { ...line, totalTrials: counts.recorded } : line, isFromCorpus);
-      const isFailure = line.finding?.kind === 'harness';
-      if (isFailure) counts.failures++;
+      if (line.finding?.kind === 'harness') counts.failures++;
       else if (line.crashedAtStartup !== true) counts.working++;
       else if (!isFromCorpus) counts.startupCrashes++;
       const isHopeless = counts.failures >= maxFailures || counts.startupCrashes >= maxInitialCrashes;
       if (counts.working === 0 && isHopeless) ended = 'cannot-start';
-      else if (plan.untilFailure && (isFailure || newSignatures(line).length > 0)) ended = 'failure';
+      else if (endsCampaign(line)) ended = 'failure';
       if (ended !== undefined) enough.abort();
     }
   } finally {
