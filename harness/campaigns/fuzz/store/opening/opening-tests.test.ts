@@ -125,6 +125,25 @@ describe('the rest of the opening', () => {
     expect(config?.workload).toBe('register');
   });
 
+  it('waits no longer than the measured store needs in its other parts', () => {
+    expect(part('small thresholds and catching up')?.overtimeMs).toBeLessThan(15_000);
+  });
+
+  it('restarts a single node after crashes and disk errors in turn', () => {
+    const single = { nodes: 1, nodeNames: ['n1'], timing: { startMs: 1_000, latencyMs: 5 } };
+    const calls = (faults: string[]) =>
+      injectionsOf(part('leader changes and restarts', { ...single, faults })).map(
+        (call) => call.split(' ')[0],
+      );
+    expect(calls(['power', 'disk-error']).slice(0, 3)).toEqual(['power-off', 'break-disk', 'power-off']);
+    expect(new Set(calls(['kill']))).toEqual(new Set(['kill']));
+  });
+
+  it('repeats the outage behind services, whose replicas hide one that is stuck', () => {
+    expect(injectionsOf(part('long outage', services))).toEqual(Array(3).fill('kill db:cache'));
+    expect(injectionsOf(part('long outage'))).toEqual(['start-partition leader']);
+  });
+
   it('has small thresholds only where a node must catch up', () => {
     expect(later().map(({ config }) => config.settings?.split(',')[1])).toEqual(
       [1000, 1000, 10, 1000].map((value) => `snapshotEntries=${value}`),

@@ -95,7 +95,9 @@ function loadOf(search: OpeningSearch, scripts: readonly Script[], lengthMs: num
   return {
     ...timeouts,
     ...(isOutage && { maxOutageMs: outageMs }),
-    overtimeMs: Math.max(maxFailoverMs, timeouts.overtimeMs),
+    ...(scripts.some((script) => script.awaitsSlowFailover) && {
+      overtimeMs: Math.max(maxFailoverMs, timeouts.overtimeMs),
+    }),
     opTimeoutMs: Math.round(Math.max(scripts[0]?.opTimeoutMs ?? 500, 8 * timing.latencyMs)),
     rate: Math.round(Math.min(rates.max, Math.max(rates.min, rate))),
   };

@@ -30,6 +30,8 @@ export interface Script {
   readonly hasSmallThresholds?: boolean;
   readonly opTimeoutMs?: number;
   readonly outageMs?: number;
+  /** It waits for a failover that may be slower than the first trial has shown. */
+  readonly awaitsSlowFailover?: boolean;
 }
 
 export interface Part {
@@ -122,18 +124,23 @@ function isolatedLeader(search: OpeningSearch): Script {
   const { startMs, failoverMs } = search.timing ?? assumedTiming;
   const mayFailOver = search.nodeNames.length >= 3 && (failoverMs !== undefined || startMs >= slowStartMs);
   const aim = mayFailOver ? firstAim(search, ['partition'], atLeader) : undefined;
-  return { steps: strike(aim, awaitWriteCall, twoLeadersMs), workloads: ['register', 'kv'] };
+  const steps = strike(aim, awaitWriteCall, twoLeadersMs);
+  return { steps, workloads: ['register', 'kv'], awaitsSlowFailover: true };
 }
 
-/** A store without failovers gets only the restarts. Its services get theirs in another part. */
+/**
+ * A store without failovers gets only restarts, and its services get theirs in another part. A write that is acknowledged before it is
+ * stored is lost only if a crash strikes in between, but whenever the disk fails it.
+ */
 function leaderChanges(search: OpeningSearch): Script {
   const aims = [crashes, ['partition'], losses, ['pause']].flatMap(
     (faults) => (search.timing?.failoverMs !== undefined && firstAim(search, faults, atLeader)) || [],
   );
   if (aims.length > 0)
     return { steps: repeated(search, (i) => [...strike(aims[i % aims.length], awaitWriteCall), briefMs]) };
-  const aim = search.roles.length < 2 ? firstAim(search, losses, atAnyNode) : undefined;
-  const steps = aim === undefined ? [] : repeated(search, () => [briefMs, ...strike(aim, 0)]);
+  const [crash, diskError] = [losses, ['disk-error']].map((faults) => firstAim(search, faults, atAnyNode));
+  const round = [briefMs, ...strike(crash, 0), ...strike(diskError, briefMs)];
+  const steps = crash === undefined || search.roles.length > 1 ? [] : repeated(search, () => round);
   return { steps, workloads: ['set', ...lossWorkloads] };
 }
 
@@ -171,9 +178,13 @@ function longOutage(search: OpeningSearch): Script {
   const outageMs = Math.round(Math.min(maxOutageMs, affordable));
   const aim =
     backends.length > 0 ? firstAim(search, crashes, atAll) : firstAim(search, ['partition'], atLeader);
-  const steps = canHaveTheme(search, 'outages') ? strike(aim, outageMs) : [];
+  // Whether a service gets stuck depends on what it was doing, and its other replicas hide that until they are stuck too.
+  const shortMs = Math.min(outageMs, outagesMs.min);
+  const lengthsMs = backends.length > 0 ? [outageMs, shortMs, shortMs] : [outageMs];
+  const isPossible = aim !== undefined && canHaveTheme(search, 'outages');
+  const steps = isPossible ? lengthsMs.flatMap((ms) => [...strike(aim, ms), loadMs]) : [];
   // Each call that timed out would make the history more ambiguous, and its check slower.
-  return { steps: steps.length === 0 ? [] : [...steps, loadMs], outageMs, opTimeoutMs: outageMs / 3 };
+  return { steps, outageMs, opTimeoutMs: outageMs / 3 };
 }
 
 export const laterParts: readonly Part[] = [
