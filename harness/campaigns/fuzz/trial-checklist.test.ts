@@ -1,8 +1,10 @@
+import * as v from 'valibot';
 import { expect, it } from 'vitest';
 import { type ChecklistItem, met, notShown, violated } from '../../../checkers/checklist.ts';
 import { recoveryGoal } from '../../../checkers/faults/liveness.ts';
 import { campaignOf, invalidTrial, plan, validTrial } from './campaign.fixture.ts';
 import { Tally } from './tally.ts';
+import { trialLineShape } from './trial-line.ts';
 
 const recovered = met(recoveryGoal, 'it served');
 const undecided = (seed: number, faults: string[], item = notShown(recoveryGoal, 'too slow')) =>
@@ -17,6 +19,24 @@ it('a fault that never reached a verdict makes a campaign and a shard unknown, u
     'unknown',
   );
   expect(campaignOf([...lines, validTrial(3, { faults: ['clock'] })]).verdict.conclusion).toBe('valid');
+});
+
+it('an undecided trial of the opening is counted, but leaves open only what the user named, or a stall', () => {
+  const opened = (item?: ChecklistItem) => [
+    { ...undecided(4_000_000_003, ['clock'], item), opening: ['long outage'] },
+    validTrial(1),
+  ];
+  expect(campaignOf(opened()).verdict.sentence).toBe('VALID: no findings in 2 trials; 1 reached no verdict');
+  const goals = [{ kind: 'fault', name: 'clock' } as const];
+  expect(campaignOf(opened(), { plan: { ...plan, goals } }).verdict.conclusion).toBe('unknown');
+  const stall = notShown(recoveryGoal, 'did not recover', 'stall');
+  expect(campaignOf(opened(stall)).verdict.conclusion).toBe('unknown');
+});
+
+it('reads a trial of the opening as trials.jsonl stores it', () => {
+  const stored =
+    '{"seed":4000000003,"workload":"set","faults":["power"],"digest":"2d66994fca41d3d3","simulatedMs":30334,"events":28727,"isUnknown":false,"opening":["leader changes and restarts"],"atMs":9120}';
+  expect(v.parse(trialLineShape, JSON.parse(stored)).opening).toEqual(['leader changes and restarts']);
 });
 
 it('keeps the run that an open item points to', () => {

@@ -60,7 +60,10 @@ export function missingVerdict(line: TrialLine): MissingTrialVerdict | undefined
   };
 }
 
-/** Only a trial with a verdict meets anything. One without leaves open what it tried, until another trial shows that. */
+/**
+ * Only a trial with a verdict meets anything. One without leaves open what it tried, until another trial shows that. The opening does not,
+ * since the user's seeds may never draw what it added.
+ */
 export function contributionOf(line: TrialLine): Checklist {
   const items = decidingItems(line);
   const place = line.run ?? `seed ${line.seed}`;
@@ -70,7 +73,7 @@ export function contributionOf(line: TrialLine): Checklist {
   if (missingVerdict(line) !== undefined)
     return [
       ...failures,
-      ...triedBy(line).map((goal) =>
+      ...(line.opening === undefined ? triedBy(line) : []).map((goal) =>
         notShown(goal, `no trial with ${goal.name} reached a verdict (see ${place})`),
       ),
     ];

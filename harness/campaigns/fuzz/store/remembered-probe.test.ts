@@ -84,6 +84,13 @@ describe("a probe's result", () => {
     expect(await recall()).toBeUndefined();
   });
 
+  it("is read with the store's cost", async () => {
+    const saved = await readProbeFile(
+      fileURLToPath(new URL('testdata/probe-with-cost.json', import.meta.url)),
+    );
+    expect(saved?.measured).toMatchObject({ stretch: 1, callsPerSecond: 558 });
+  });
+
   it('is read from a file of format 1', async () => {
     const saved = await readProbeFile(
       fileURLToPath(new URL('testdata/probe-format-1.json', import.meta.url)),
