@@ -129,14 +129,12 @@ describe('the rest of the opening', () => {
     expect(part('small thresholds and catching up')?.overtimeMs).toBeLessThan(15_000);
   });
 
-  it('restarts a single node after crashes and disk errors in turn', () => {
-    const single = { nodes: 1, nodeNames: ['n1'], timing: { startMs: 1_000, latencyMs: 5 } };
-    const calls = (faults: string[]) =>
-      injectionsOf(part('leader changes and restarts', { ...single, faults })).map(
-        (call) => call.split(' ')[0],
-      );
-    expect(calls(['power', 'disk-error']).slice(0, 3)).toEqual(['power-off', 'break-disk', 'power-off']);
-    expect(new Set(calls(['kill']))).toEqual(new Set(['kill']));
+  it('fails the disk of a single node again and again, in a trial of its own', () => {
+    const faults = ['power', 'disk-error'];
+    const single = { faults, nodes: 1, nodeNames: ['n1'], timing: { startMs: 1_000, latencyMs: 5 } };
+    expect(injectionsOf(part('disk errors', single))).toEqual(Array(6).fill('break-disk one'));
+    expect(part('leader changes and restarts', single)?.nemesis).toEqual(['power']);
+    expect(names({ faults })).not.toContain('disk errors');
   });
 
   it('repeats the outage behind services, whose replicas hide one that is stuck', () => {

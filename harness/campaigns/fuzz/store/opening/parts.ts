@@ -128,20 +128,29 @@ function isolatedLeader(search: OpeningSearch): Script {
   return { steps, workloads: ['register', 'kv'], awaitsSlowFailover: true };
 }
 
-/**
- * A store without failovers gets only restarts, and its services get theirs in another part. A write that is acknowledged before it is
- * stored is lost only if a crash strikes in between, but whenever the disk fails it.
- */
+/** Services get their restarts in another part. */
+function restarts(search: OpeningSearch, faults: readonly string[], faultMs: number): Script {
+  const aim = search.roles.length < 2 ? firstAim(search, faults, atAnyNode) : undefined;
+  const steps = aim === undefined ? [] : repeated(search, () => [briefMs, ...strike(aim, faultMs)]);
+  return { steps, workloads: ['set', ...lossWorkloads] };
+}
+
+/** A store without failovers gets only the restarts. */
 function leaderChanges(search: OpeningSearch): Script {
   const aims = [crashes, ['partition'], losses, ['pause']].flatMap(
     (faults) => (search.timing?.failoverMs !== undefined && firstAim(search, faults, atLeader)) || [],
   );
-  if (aims.length > 0)
-    return { steps: repeated(search, (i) => [...strike(aims[i % aims.length], awaitWriteCall), briefMs]) };
-  const [crash, diskError] = [losses, ['disk-error']].map((faults) => firstAim(search, faults, atAnyNode));
-  const round = [briefMs, ...strike(crash, 0), ...strike(diskError, briefMs)];
-  const steps = crash === undefined || search.roles.length > 1 ? [] : repeated(search, () => round);
-  return { steps, workloads: ['set', ...lossWorkloads] };
+  return aims.length === 0
+    ? restarts(search, losses, 0)
+    : { steps: repeated(search, (i) => [...strike(aims[i % aims.length], awaitWriteCall), briefMs]) };
+}
+
+/**
+ * A write that is acknowledged before it is stored is lost only if a crash strikes in between, but whenever the disk fails it. Replicas
+ * would hide that.
+ */
+function diskErrors(search: OpeningSearch): Script {
+  return search.nodeNames.length === 1 ? restarts(search, ['disk-error'], briefMs) : { steps: [] };
 }
 
 /** A small threshold may also be a lax one, such as how often the store syncs. */
@@ -191,6 +200,7 @@ export const laterParts: readonly Part[] = [
   { name: 'isolated leader', script: isolatedLeader },
   { name: 'failing dependencies', script: failingDependencies },
   { name: 'leader changes and restarts', script: leaderChanges },
+  { name: 'disk errors', script: diskErrors },
   { name: 'small thresholds and catching up', script: smallThresholds },
   { name: 'long outage', script: longOutage },
 ];
