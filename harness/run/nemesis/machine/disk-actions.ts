@@ -15,6 +15,8 @@ import { drawMs, heal, inject } from './syscall-faults.ts';
 import { verifyDisk } from './verify-machine.ts';
 
 const SHUTDOWN_MS = 1000;
+/** A store may read its whole log before it refuses to start. This is still within the time limit of a fault's call. */
+const LOG_CHECK_MS = 20_000;
 
 function requireUsedDisk(node: Node): void {
   if (!requireCapability(node, 'syscallFaults').hasUsedDisk())
@@ -84,7 +86,10 @@ const actions: Readonly<Record<DiskFaultName, Record<'inject' | 'heal', Omit<Nod
         // Killed first: once the disk works, a process that retries could still save what it has lost.
         await killIfAlive(node);
         const healed = await heal(node, 'disk-error');
-        const started = await restartIfDead(node, context, signal);
+        // A longer wait would hold back the heals of other faults.
+        const isOnlyFault = context.activeFaults?.().every((fault) => fault === 'disk-error') === true;
+        const wait = isOnlyFault && healed.affectedCalls > 0 && { readyTimeoutMs: LOG_CHECK_MS };
+        const started = await restartIfDead(node, { ...context, ...wait }, signal);
         // A failed sync can leave a hole in a log, and refusing to start on it is correct.
         if ((await node.state()) === 'dead') context.nodeStates.set(node.name, 'damaged', true);
         return {

@@ -27,3 +27,16 @@ it('a node may refuse to start after disk errors', async () => {
   expect(context.nodeStates.has('n2', 'damaged')).toBe(true);
   expect(cluster.journal).not.toContain('ENDED UNEXCUSED n2');
 });
+
+it.each([
+  [['disk-error'], 20_000],
+  [['disk-error', 'partition'], 3_000],
+])('with %j active, a node has %i ms to refuse to start', async (active, ms) => {
+  const cluster = new FakeCluster(3);
+  cluster.ready.clear();
+  const { nemesis } = makeFault('disk-error', cluster.context({ activeFaults: () => active }));
+  await nemesis.invoke({ f: 'break-disk', value: ['n2'] }, never);
+  expect(await nemesis.invoke({ f: 'fix-disk' }, never)).toMatchObject({
+    evidence: { nodes: { n2: { ready: false, ms } } },
+  });
+});
