@@ -17,7 +17,7 @@ import { missingVerdict } from '../trial-checklist.ts';
 import { drawTest } from './draw-test.ts';
 import { keptTests } from './kept-seeds.ts';
 import type { OpeningSearch } from './opening/aims.ts';
-import { firstTest, laterTests } from './opening/opening-tests.ts';
+import { firstTest, laterTests, withParts } from './opening/opening-tests.ts';
 import { recallOrMeasure } from './recall-or-measure.ts';
 import { faultOf, type SearchOptions, type StoreSearch } from './search-space.ts';
 import { SimulatedTrials } from './simulated-trials.ts';
@@ -99,7 +99,9 @@ export async function storeTarget(
         ...defined({ timing: measured.timing }),
         ...(await openingOf(trials, unmeasured, measurement, options, plan)),
         didNotStart,
-        corpus: (await keptTests(plan.corpus, trials.search)).map((config) => trials.planned({ config })),
+        corpus: (await keptTests(plan.corpus, trials.search)).map((config) =>
+          trials.planned(withParts(trials.search, config)),
+        ),
         draw: (seed) => trials.planned({ config: drawTest(trials.search, seed) }),
       };
     },
@@ -129,10 +131,8 @@ async function openingOf(
     trial?.hasNewViolation === true ||
     (isWanted && trial !== undefined && missingVerdict(trial.line) === undefined);
   if (!counts) await trial?.[Symbol.asyncDispose]();
-  const later = (of: Shard) => (isOpened ? laterTests(search, of) : []);
-  const opened = [test, ...later({ index: 1, count: 1 })].flatMap(
-    (each) => trials.planned(each).faults ?? [],
-  );
+  const later = (of?: Shard) => (isOpened ? laterTests(search, of) : []);
+  const opened = [test, ...later()].flatMap((each) => trials.planned(each).faults ?? []);
   return {
     ...(counts && trial && { first: { ...trials.planned(measurement.test), run: async () => trial } }),
     opening: [...(isWanted && !counts ? [test] : []), ...later(shard)].map((each) => trials.planned(each)),

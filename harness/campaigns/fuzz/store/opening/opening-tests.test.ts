@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { planTest } from '../../../../plan/plan-test.ts';
 import type { TrialConfig } from '../search-space.ts';
 import type { OpeningSearch } from './aims.ts';
-import { firstTest, isOpeningSeed, laterTests } from './opening-tests.ts';
+import { firstTest, isOpeningSeed, laterTests, withParts } from './opening-tests.ts';
 
 const cluster: OpeningSearch = {
   fixed: { environment: 'sim' },
@@ -162,6 +162,12 @@ describe('the rest of the opening', () => {
       'isolated leader + leader changes and restarts + long outage',
       'small thresholds and catching up',
     ]);
+  });
+
+  it('knows its own trials in the corpus, and not a drawn one with the same seed', () => {
+    for (const { config, parts } of [first(), ...later()])
+      expect(withParts(cluster, config).parts).toEqual(parts);
+    expect(withParts(cluster, { workload: 'set', seed: 0 }).parts).toBeUndefined();
   });
 
   it.each([2, 3, 7])('is divided among %i shards', (count) => {

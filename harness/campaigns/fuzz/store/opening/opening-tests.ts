@@ -42,6 +42,7 @@ const firstTimeouts = {
 const firstLoad = { rate: 40, opTimeoutMs: 1_000 };
 /** For stores that are too slow for the first trial's timeout. */
 export const patientLoad = { rate: 5, opTimeoutMs: 10_000 };
+const whole: Shard = { index: 1, count: 1 };
 const operationsPerPart = 400;
 const rates = { min: 10, max: 100 };
 
@@ -60,7 +61,7 @@ export function firstTest(search: OpeningSearch, load = firstLoad): OpeningTest 
 }
 
 /** A shard's tests after the first. If a cluster is expensive to start, the parts with the same settings share one. */
-export function laterTests(search: OpeningSearch, { index, count }: Shard): readonly OpeningTest[] {
+export function laterTests(search: OpeningSearch, { index, count }: Shard = whole): readonly OpeningTest[] {
   if (isPacedByUser(search)) return [];
   const used = [chooseWorkload(search, firstPart(search), [])];
   const parts = laterParts.flatMap(({ name, script: write }, number) => {
@@ -83,6 +84,16 @@ export function laterTests(search: OpeningSearch, { index, count }: Shard): read
     const config = configOf(search, script, workload, seed, loadOf(search, scripts, lengthMs));
     return { parts: group.map(({ name }) => name), config, lengthMs };
   });
+}
+
+/** A test from the corpus keeps its parts if the opening found it. */
+export function withParts(
+  search: OpeningSearch,
+  config: TrialConfig,
+): Pick<OpeningTest, 'config'> & Partial<Pick<OpeningTest, 'parts'>> {
+  // Only the opening scripts its faults.
+  const tests = config.faultCalls === undefined ? [] : [firstTest(search), ...laterTests(search)];
+  return { config, ...defined({ parts: tests.find((test) => test.config.seed === config.seed)?.parts }) };
 }
 
 function loadOf(search: OpeningSearch, scripts: readonly Script[], lengthMs: number): DrawnSettings {
