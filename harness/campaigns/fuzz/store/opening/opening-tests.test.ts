@@ -139,6 +139,16 @@ describe('the rest of the opening', () => {
 
   it('repeats the outage behind services, whose replicas hide one that is stuck', () => {
     expect(injectionsOf(part('long outage', services))).toEqual(Array(3).fill('kill db:cache'));
+    const withShutdown = {
+      ...services,
+      faults: ['kill', 'terminate'],
+      targeted: { ...services.targeted, terminate: ['terminate', 'terminate:db'] },
+    };
+    expect(injectionsOf(part('long outage', withShutdown))).toEqual([
+      'terminate db',
+      'terminate db',
+      'kill db:cache',
+    ]);
     expect(injectionsOf(part('long outage'))).toEqual(['start-partition leader']);
   });
 

@@ -58,6 +58,8 @@ const twoLeadersMs = 2_500;
 const slowStartMs = 5_000;
 /** A service may retry at once, lose a lease meanwhile, or back off. */
 const downtimesMs = [briefMs, 3_000, 100, 2_500, 1_000, 3_500];
+/** Long enough for a service to reconnect, and to work off what has piled up. */
+const settlingMs = 4_000;
 const outagesMs = { min: 15_000, max: 45_000 };
 const rounds = { min: 2, max: 6 };
 /** The system calls of the nodes that a part may cost. That is about 20 s of CPU time. */
@@ -181,17 +183,26 @@ function failingDependencies(search: OpeningSearch): Script {
   };
 }
 
+/**
+ * Whether a service gets stuck depends on what it was doing, and its other replicas hide that until they are stuck too. A crash waits
+ * for a busy moment, so the shutdowns are more likely to meet a service that is idle.
+ */
+function backendOutages(search: OpeningSearch, outageMs: number): readonly Step[] {
+  const shutdown = firstAim(search, ['terminate', ...crashes], atAll);
+  const short = strike(shutdown, Math.min(outageMs, outagesMs.min));
+  const long = strike(firstAim(search, crashes, atAll), outageMs);
+  return long.length === 0 ? [] : [short, short, long].flatMap((outage) => [settlingMs, ...outage]);
+}
+
 function longOutage(search: OpeningSearch): Script {
   const { backends = [], maxOutageMs = Infinity } = search;
   const affordable = Math.min(outagesMs.max, Math.max(outagesMs.min, 2 * affordableMs(search)));
   const outageMs = Math.round(Math.min(maxOutageMs, affordable));
-  const aim =
-    backends.length > 0 ? firstAim(search, crashes, atAll) : firstAim(search, ['partition'], atLeader);
-  // Whether a service gets stuck depends on what it was doing, and its other replicas hide that until they are stuck too.
-  const shortMs = Math.min(outageMs, outagesMs.min);
-  const lengthsMs = backends.length > 0 ? [outageMs, shortMs, shortMs] : [outageMs];
-  const isPossible = aim !== undefined && canHaveTheme(search, 'outages');
-  const steps = isPossible ? lengthsMs.flatMap((ms) => [...strike(aim, ms), loadMs]) : [];
+  const outages =
+    backends.length > 0
+      ? backendOutages(search, outageMs)
+      : strike(firstAim(search, ['partition'], atLeader), outageMs);
+  const steps = outages.length > 0 && canHaveTheme(search, 'outages') ? [...outages, loadMs] : [];
   // Each call that timed out would make the history more ambiguous, and its check slower.
   return { steps, outageMs, opTimeoutMs: outageMs / 3 };
 }
