@@ -30,7 +30,7 @@ export async function collectEvidence(
   inspector: Inspector,
 ): Promise<Evidence> {
   const since = (violation.counterexample?.from ?? -Infinity) - maxLookBack;
-  const replay = await inspector.identicalReplay({ since, savesCalls: true });
+  const replay = await inspector.replay({ since, savesCalls: true });
   if (replay === undefined)
     return { ...noEvidence, gaps: ['There are no steps, because the search was stopped.'] };
   if (!replay.isIdentical)

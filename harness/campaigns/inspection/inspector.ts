@@ -70,8 +70,16 @@ export class Inspector implements AsyncDisposable {
     this.#run = run;
   }
 
-  /** Undefined if the replay was canceled or cut short. */
+  /**
+   * Undefined if the replay was canceled or cut short. Tries again if it differs, since the simulator interrupts long computations by
+   * real time, which can change one replay.
+   */
   async replay(requests: Requests): Promise<InspectedReplay | undefined> {
+    const first = await this.#replayOnce(requests);
+    return first?.isIdentical === false ? this.#replayOnce(requests) : first;
+  }
+
+  async #replayOnce(requests: Requests): Promise<InspectedReplay | undefined> {
     const { directory, plan, signal, parent = tmpdir() } = this.#run;
     if (signal.aborted) return undefined;
     this.#place ??= await mkdtemp(resolve(parent, 'faultline-inspection-'));
@@ -94,12 +102,6 @@ export class Inspector implements AsyncDisposable {
     if (isIdentical && requests.savesCalls) await saveCalls(trace, directory);
     const mask = await secretMaskOf(parseSavedConfig(plan.config));
     return { journal: await readJournal(inspection, origin, requests.since ?? -Infinity, mask), isIdentical };
-  }
-
-  /** Tries again if the replay differs. The simulator interrupts long computations by real time, which can change one replay. */
-  async identicalReplay(requests: Requests): Promise<InspectedReplay | undefined> {
-    const first = await this.replay(requests);
-    return first?.isIdentical === false ? this.replay(requests) : first;
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
