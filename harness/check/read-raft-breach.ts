@@ -8,7 +8,7 @@ import { circumstancesOf } from '../run/raft/circumstances.ts';
 import { readRaftRecording } from '../run/raft/recording-file.ts';
 import type { StatusLine } from '../run/status/status-file.ts';
 import { judgedRun } from '../run/verdict/check-run.ts';
-import { undeclaredRaft } from '../run/verdict/excuses.ts';
+import { undeclaredRaft } from '../run/verdict/listed-excuses.ts';
 import { raftCheck } from '../run/verdict/signatures.ts';
 
 /** Undefined unless the run's result has a breach, as a violation or as a warning. */

@@ -11,8 +11,8 @@ import { callsBetween, errorShares, kindsAmong, lostSignature } from './liveness
 import { readSavedRun, type SavedRun } from './run-directory/read-run.ts';
 import type { TestPlan } from './test-plan.ts';
 import { judgedRun } from './verdict/check-run.ts';
+import { withoutControl } from './verdict/end-excuses.ts';
 import type { JudgedRun } from './verdict/excuse.ts';
-import { withoutControl } from './verdict/excuses.ts';
 import type { Control } from './verdict/recorded-facts.ts';
 import { failuresAtEnd } from './verdict/recovery.ts';
 

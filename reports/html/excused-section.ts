@@ -1,8 +1,9 @@
 // The table of excused events on the page of a run.
 
+import { excuses } from '../../harness/run/verdict/excuses.ts';
 import { exitExcuses } from '../../harness/run/verdict/exit-excuses.ts';
 import { asSentence, capitalized } from '../model/describe-violation.ts';
-import { excuseColumns, excuseTexts } from '../model/excuse-texts.ts';
+import { excuseCells, excuseColumns } from '../model/excuse-texts.ts';
 import { excusedTitle, type ListedEvent, listedEvents } from '../model/excused-events.ts';
 import { countText, shortened } from '../text/safe-text.ts';
 import { type Html, html, prose } from './escape.ts';
@@ -23,15 +24,17 @@ export function excusedIntroduction(events: readonly ListedEvent[]): string {
   return `A correct system may do this, so it is not a violation.${hasExit ? ' To count excused exits as crashes, pass --strict-exits.' : ''}`;
 }
 
+const withoutMarkdown = (text: string): string => text.replaceAll(/\[(.*?)\]\(.*?\)|`/g, '$1');
+
 function excusedTable(events: readonly ListedEvent[]): Html {
   const rows = listedEvents(events).map(({ sentence, count, reason }) => [
     prose(shortened(sentence, 600)),
     countText(count),
     prose(asSentence(shortened(reason, 400))),
   ]);
-  const limits = Object.entries(excuseTexts)
-    .filter(([id]) => events.some(({ excuse }) => excuse === id))
-    .map(([id, texts]) => [id, ...texts.map((text) => text.replaceAll(/\[(.*?)\]\(.*?\)|`/g, '$1'))]);
+  const limits = excuses
+    .filter(({ id }) => events.some(({ excuse }) => excuse === id))
+    .map((row) => [row.id, ...excuseCells(row).map(withoutMarkdown)]);
   const columns = ['What happened', ...numbers('Times'), 'Why it is excused'];
   return html`<p class="quiet">${excusedIntroduction(events)}</p>
 ${table('Excused events', columns, rows, { captioned: false, stacked: true, limit: 200 })}

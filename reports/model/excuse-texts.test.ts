@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { excuses } from '../../harness/run/verdict/excuses.ts';
 import { excusedSection } from '../html/excused-section.ts';
 import { tableRows } from '../testdata/table-rows.ts';
-import { excuseColumns, excuseTexts } from './excuse-texts.ts';
+import { excuseCells, excuseColumns } from './excuse-texts.ts';
 
 const verdicts = { valid: 'can be valid', unknown: 'unknown', stall: 'unknown, also its campaign' };
 const line = (cells: readonly string[]): string => `| ${cells.join(' | ')} |\n`;
@@ -16,7 +16,7 @@ it("generates the manual's table", async () => {
   const [before, rest] = readFileSync(path, 'utf8').split(header);
   expect(rest).toBeDefined();
   const rows = excuses.map((row) =>
-    line([`\`${row.id}\``, ...excuseTexts[row.id], verdicts['effect' in row ? row.effect : 'valid']]),
+    line([`\`${row.id}\``, ...excuseCells(row), verdicts[row.effect ?? 'valid']]),
   );
   await expect(`${before}${header}${rows.join('')}${rest?.replace(/^(?:\|.*\n)*/, '')}`).toMatchFileSnapshot(
     path,

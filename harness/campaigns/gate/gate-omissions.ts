@@ -2,7 +2,7 @@
 
 import { plural } from '../../../checkers/plural.ts';
 import { ignoredFlagIn } from '../../plan/settings/ignored-settings.ts';
-import { unaimedFault, unknownLeader } from '../../run/verdict/excuses.ts';
+import { unaimedFault, unknownLeader } from '../../run/verdict/listed-excuses.ts';
 import { decidedTrials } from '../fuzz/campaign.ts';
 import { openingOmissions } from '../fuzz/missed-opening.ts';
 import { exercisedNames, isTimedFault, namedFaults } from '../fuzz/reports/campaign-facts.ts';

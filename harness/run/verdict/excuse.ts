@@ -51,9 +51,18 @@ export interface EndFailure {
 /** Returns why the event is excused, as a clause that fits after "because". */
 export type Rule<Event> = (event: Event, run: JudgedRun) => string | false | undefined;
 
+/** Describes an excuse for users. The manual's table is generated from these texts, so they are in its Markdown. */
+export interface ExcuseText {
+  readonly what: string;
+  readonly nodes: string;
+  readonly howLong: string;
+  /** Why a correct system may do that. */
+  readonly why: string;
+}
+
 export interface Excuse {
-  /** Its key in reports/model/excuse-texts.ts, which says what it covers and why a correct system may do that. */
   readonly id: string;
+  readonly text: ExcuseText;
   /** `valid`, the default: the run can pass. `unknown`: it cannot, but a campaign's other trials can make up for it. `stall`: they cannot. */
   readonly effect?: 'valid' | 'unknown' | 'stall';
   readonly exit?: Rule<RecordedExit>;

@@ -5,7 +5,13 @@ import { exitKind, hasGivenUp } from '../../core/process/exit-kind.ts';
 import { failingDiskFaults } from '../nemesis/machine/disk-faults.ts';
 import { type Excuse, has } from './excuse.ts';
 import type { RecordedExit } from './recorded-facts.ts';
-import { currentOutage, outagesBefore, outageText, unnoticedOutage } from './service-outages.ts';
+import {
+  currentOutage,
+  graceSeconds,
+  outagesBefore,
+  outageText,
+  unnoticedOutage,
+} from './service-outages.ts';
 
 const restarted = 'and its restart policy started it again';
 const isRetried = (exit: RecordedExit): boolean => exit.isSupervised === true && hasGivenUp(exit);
@@ -24,6 +30,14 @@ function hadDiskError(exit: RecordedExit): boolean {
 export const afterDiskFault = {
   id: 'disk-error',
   effect: 'valid',
+  text: {
+    what: 'Any exit, forbidden log lines, and assertions that it had not failed before',
+    nodes: 'A node whose disk has failed a call',
+    howLong:
+      'Exits: until the heal, or for the life of the process that got the error. Assertions: until the ' +
+      'heal. Lines: from then on.',
+    why: 'A store may stop on purpose after an I/O error.',
+  },
   exit: (exit) => hadDiskError(exit) && 'a store may stop after an I/O error',
 } as const satisfies Excuse;
 
@@ -31,11 +45,23 @@ export const exitExcuses = [
   afterDiskFault,
   {
     id: 'damaged-data',
+    text: {
+      what: 'Any exit, and staying down',
+      nodes: 'A node whose data a fault has damaged',
+      howLong: 'The rest of the run',
+      why: 'Refusing to run on damaged data is correct.',
+    },
     exit: (exit) => has(exit, 'damaged') && 'a fault damaged its data',
     outage: (outage) => has(outage, 'damaged') && 'a fault damaged its data',
   },
   {
     id: 'joining',
+    text: {
+      what: 'Giving up',
+      nodes: 'A joining node, while another fault hits it, its peers or its links',
+      howLong: `Until ${graceSeconds} s after that fault`,
+      why: 'A join cannot succeed without the cluster, and is tried again.',
+    },
     exit(exit, run) {
       if (!has(exit, 'joining') || !hasGivenUp(exit)) return false;
       const others = outagesBefore(exit, run, [exit.node, ...(exit.uses ?? [])]).filter(
@@ -48,6 +74,12 @@ export const exitExcuses = [
   },
   {
     id: 'removed',
+    text: {
+      what: 'Giving up, and staying down',
+      nodes: 'A node that is being removed from the cluster',
+      howLong: 'From the request until its join begins',
+      why: 'A removed node has no work.',
+    },
     exit: (exit) =>
       has(exit, 'removed') && !has(exit, 'joining') && hasGivenUp(exit) && 'it was removed from the cluster',
     outage: (outage) =>
@@ -55,11 +87,25 @@ export const exitExcuses = [
   },
   {
     id: 'stopping',
+    text: {
+      what: 'Any exit after SIGTERM, and giving up under a restart policy while the cluster stops',
+      nodes: 'A node that is being stopped',
+      howLong: 'Until it has stopped',
+      why:
+        'A shutdown may interrupt work, and all nodes are stopped at once. Exits during the run’s own ' +
+        'shutdown are not listed.',
+    },
     exit: (exit) =>
       (exit.isRequested === true || (exit.stage === 'shutdown' && isRetried(exit))) && 'it was being stopped',
   },
   {
     id: 'startup',
+    text: {
+      what: 'Giving up, and other uncaught errors',
+      nodes: 'A node with a restart policy',
+      howLong: 'Until the cluster is ready',
+      why: 'It may start before the services or tables that it needs.',
+    },
     exit: (exit) =>
       exit.stage === 'startup' &&
       exit.isSupervised &&
@@ -68,6 +114,14 @@ export const exitExcuses = [
   },
   {
     id: 'service-down',
+    text: {
+      what: 'Giving up',
+      nodes:
+        'A node with a restart policy, if a fault or an exit hit a service that it uses, or the link to ' +
+        'it, or if a fault paused it, slowed it or changed its clock',
+      howLong: `Until ${graceSeconds} s after that service is back`,
+      why: 'Crash-only software leaves retries to its supervisor.',
+    },
     exit(exit, run) {
       const outage = isRetried(exit) && currentOutage(exit, outagesBefore(exit, run));
       return outage && `it gave up during ${outageText(outage)}, ${restarted}`;
@@ -75,6 +129,12 @@ export const exitExcuses = [
   },
   {
     id: 'idle-connection',
+    text: {
+      what: 'Giving up once more',
+      nodes: 'The same nodes',
+      howLong: 'At any later time',
+      why: 'An idle connection fails only when it is next used.',
+    },
     exit(exit, run) {
       const outage = isRetried(exit) && unnoticedOutage(exit, run);
       return outage && `it may only then have noticed ${outageText(outage)}, ${restarted}`;
@@ -83,6 +143,12 @@ export const exitExcuses = [
   {
     id: 'job-or-worker',
     effect: 'stall',
+    text: {
+      what: 'Exit code 0',
+      nodes: 'A service that may be a job, after a fault on a service that it uses',
+      howLong: 'The rest of the run',
+      why: 'It may have finished, or be a worker that gave up. Set `oneShot` on its role.',
+    },
     exit(exit, run) {
       const outage =
         isCompletion(exit) && outagesBefore(exit, run).findLast(({ node }) => node !== exit.node);
@@ -92,6 +158,12 @@ export const exitExcuses = [
   },
   {
     id: 'job',
+    text: {
+      what: 'Exit code 0, and giving up under a restart policy before that',
+      nodes: 'A service that may be a job',
+      howLong: 'Until it has completed',
+      why: 'Few Compose files mark their jobs.',
+    },
     exit(exit, { exits, isPartial }) {
       if (isCompletion(exit))
         return 'it was taken for a job; set oneShot on its role to true if it is one, or to false if not';
@@ -103,15 +175,33 @@ export const exitExcuses = [
   },
   {
     id: 'recycling',
+    text: {
+      what: 'Exit code 0, unless the log ends with an exception',
+      nodes: 'A node whose restart policy starts it again after that code',
+      howLong: 'The whole run. A node that keeps exiting at once has not come back.',
+      why: 'A worker may exit after some jobs to free its memory.',
+    },
     exit: (exit) => isRecycling(exit) && `it reported no error, ${restarted}`,
   },
   {
     id: 'orchestrator',
+    text: {
+      what: 'Any exit',
+      nodes: 'A node of a running cluster that other tooling restarts',
+      howLong: 'The whole run',
+      why: 'That tooling may stop it for reasons of its own, such as a failed probe.',
+    },
     exit: ({ restartedBy }) =>
       restartedBy !== undefined && `other tooling restarts it, with the policy "${restartedBy}"`,
   },
   {
     id: 'planned',
+    text: {
+      what: 'Any exit',
+      nodes: 'A node of a `System` whose own code [announces the exit](library.md#deprecated-members)',
+      howLong: 'As long as that code says',
+      why: 'The system or its fault has stopped the node on purpose.',
+    },
     exit: ({ plannedBecause }) =>
       plannedBecause !== undefined && `the system had planned it (${plannedBecause})`,
   },

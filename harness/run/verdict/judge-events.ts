@@ -4,8 +4,8 @@ import { type ExcusedEvent, exceptionText } from '../../../checkers/excused-even
 import { faultsOnNodes } from '../../../checkers/faults/fault-effects.ts';
 import { exceptionKey } from '../../core/process/summarize-exception.ts';
 import { type JudgedRun, roleOf } from './excuse.ts';
-import { loggedException, slowShutdown, unaimedFault, unknownLeader } from './excuses.ts';
 import { excusedEvent } from './judgement.ts';
+import { loggedException, slowShutdown, unaimedFault, unknownLeader } from './listed-excuses.ts';
 
 export function harmlessEvents(run: JudgedRun): readonly ExcusedEvent[] {
   const { loggedExceptions = [], hungAtEnd = [], plan, timeline } = run;

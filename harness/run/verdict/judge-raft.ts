@@ -14,8 +14,8 @@ import { circumstancesOf } from '../raft/circumstances.ts';
 import { raftLogVariable } from '../raft/file-source.ts';
 import type { StatusLine } from '../status/status-file.ts';
 import type { JudgedRun } from './excuse.ts';
-import { undeclaredRaft } from './excuses.ts';
 import { asOneCheck, excusedEvent, type Judgement } from './judgement.ts';
+import { undeclaredRaft } from './listed-excuses.ts';
 import { raftCheck } from './signatures.ts';
 
 export function raftFindingsOf(

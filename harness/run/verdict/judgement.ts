@@ -14,7 +14,8 @@ import { outageWords } from '../../../checkers/coverage/outages.ts';
 import { uncheckedWords } from '../../../checkers/evidence/evidence.ts';
 import { distinctEvents, type ExcusedEvent } from '../../../checkers/excused-event.ts';
 import { stableLine } from '../../core/process/crash-site.ts';
-import { type Ruling, tolerated } from './excuses.ts';
+import { type Ruling } from './excuses.ts';
+import { tolerated } from './listed-excuses.ts';
 
 export interface Judgement {
   /** The name of its part in `results.json`. */

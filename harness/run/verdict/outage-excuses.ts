@@ -8,6 +8,8 @@ import { failingDiskFaults } from '../nemesis/machine/disk-faults.ts';
 import { type Excuse, type JudgedRun, type Outage, withUsed } from './excuse.ts';
 import { dispensableNodes } from './intact-majority.ts';
 
+const diskFaultNames = failingDiskFaults.map((name) => `\`${name}\``).join(', ');
+
 /** The nodes and those that they use, without the damaged ones that an intact majority has to do without. */
 function withNeeded(outage: Outage, run: JudgedRun): readonly NodeName[] {
   const dispensable = dispensableNodes(outage.nodes, run);
@@ -17,6 +19,12 @@ function withNeeded(outage: Outage, run: JudgedRun): readonly NodeName[] {
 export const allowedStall = {
   id: 'allowed',
   effect: 'unknown',
+  text: {
+    what: 'Not serving, and a missed deadline',
+    nodes: 'Every node',
+    howLong: 'The whole run',
+    why: 'You passed `--allow liveness`.',
+  },
   outage: (_, { plan }) => plan.allow?.includes(liveness) === true && `--allow ${liveness} accepts it`,
 } as const satisfies Excuse;
 
@@ -25,6 +33,14 @@ export const outageExcuses = [
   {
     id: 'needs-operator',
     effect: 'unknown',
+    text: {
+      what: 'Not serving',
+      nodes:
+        `A node that ${diskFaultNames} or \`corrupt\` has reached, and its users. After \`corrupt\`, not ` +
+        '[an intact majority](faults.md#an-intact-majority).',
+      howLong: 'The rest of the run',
+      why: 'A store may need an operator after its disk has failed.',
+    },
     outage(outage, run) {
       const hit =
         run.timeline.firstHit(failingDiskFaults, withUsed(outage.nodes, run)) ??
@@ -35,6 +51,14 @@ export const outageExcuses = [
   {
     id: 'lost-state',
     effect: 'unknown',
+    text: {
+      what: 'Not serving',
+      nodes:
+        'A node with `syncsLater` that has lost power, a Maelstrom node that was killed, and their users. ' +
+        'After a power loss, not [an intact majority](faults.md#an-intact-majority).',
+      howLong: 'The rest of the run',
+      why: 'Such a node does not claim to keep its state.',
+    },
     outage(outage, run) {
       const needed = (node: NodeName): boolean => withNeeded(outage, run).includes(node);
       const [hit] = (run.plan.stateLosses ?? []).flatMap(
@@ -46,6 +70,12 @@ export const outageExcuses = [
   {
     id: 'known-crash',
     effect: 'unknown',
+    text: {
+      what: 'Not serving',
+      nodes: 'A node that a crash keeps down, and its users',
+      howLong: 'While it is down',
+      why: 'The crash is reported by itself.',
+    },
     outage(outage, run) {
       const down = withUsed(outage.nodes, run).find((node) => run.crashedNodes?.includes(node));
       return down && `a crash keeps ${down} down`;
@@ -54,11 +84,23 @@ export const outageExcuses = [
   {
     id: 'untried',
     effect: 'unknown',
+    text: {
+      what: 'Accepting no write',
+      nodes: 'A cluster with a node that still serves reads, and that no writer called',
+      howLong: 'The whole run',
+      why: 'That node may be the leader.',
+    },
     outage: ({ untried = [] }) => untried.length > 0 && `no write was attempted on ${untried.join(', ')}`,
   },
   {
     id: 'clock',
     effect: 'stall',
+    text: {
+      what: 'Not serving, and a missed deadline',
+      nodes: `A node whose clock was wrong by more than ${maxClockErrorMs / 60_000} minutes, and its users`,
+      howLong: 'The rest of the run',
+      why: 'Deadlines grow by a clock’s error only up to that limit.',
+    },
     outage(outage, run) {
       const nodes = outage.nodes.length === 0 ? run.plan.nodes : withUsed(outage.nodes, run);
       const hit = run.timeline.firstHit(['clock', 'monotonic'], nodes);
@@ -69,6 +111,12 @@ export const outageExcuses = [
   {
     id: 'real-time',
     effect: 'stall',
+    text: {
+      what: 'Not serving, and a missed deadline',
+      nodes: 'Every node outside of the simulator, unless it answers in time and only some of its calls fail',
+      howLong: 'The whole run',
+      why: 'A slow machine looks like a stuck system.',
+    },
     outage: ({ isPrompt }, { plan }) =>
       !traitsOf(plan.environment).hasVirtualTime &&
       isPrompt !== true &&
@@ -77,6 +125,12 @@ export const outageExcuses = [
   {
     id: 'cut-short',
     effect: 'stall',
+    text: {
+      what: 'Accepting no write',
+      nodes: 'A cluster whose run was stopped, as by a trial’s CPU limit',
+      howLong: 'Until the recovery timeout',
+      why: 'It might still have recovered.',
+    },
     outage: ({ isCutShort }) => isCutShort === true && 'the run was stopped before the recovery timeout',
   },
 ] as const satisfies readonly Excuse[];

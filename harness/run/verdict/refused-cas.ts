@@ -6,8 +6,8 @@ import type { ExcusedEvent } from '../../../checkers/excused-event.ts';
 import type { History } from '../../../checkers/history/history.ts';
 import { builtInChecker } from '../../../checkers/registry.ts';
 import type { PlanSummary } from '../finished-run.ts';
-import { refusedCas } from './excuses.ts';
 import { excusedEvent } from './judgement.ts';
+import { refusedCas } from './listed-excuses.ts';
 
 export const refusedCasCheck = 'refused-cas';
 

@@ -19,10 +19,9 @@ import { errorKind, errorOf } from '../liveness/call-errors.ts';
 import type { JudgedRun, OpenCall } from './excuse.ts';
 import { excuseOpenCall } from './excuses.ts';
 import { excusedEvent, type Judgement, withOpenItems } from './judgement.ts';
+import { minHealthyActions } from './open-call-excuses.ts';
 import { failuresAtEnd } from './recovery.ts';
 
-/** A node is healthy again once this many actions in a row have succeeded on it. */
-export const minHealthyActions = 5;
 const maxMessageLength = 200;
 const outageCodes = ['store-error', 'timeout', 'no-client'];
 

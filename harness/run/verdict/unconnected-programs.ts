@@ -3,8 +3,8 @@
 import { resultOf, type Step, stepText } from '../../../checkers/actions/steps.ts';
 import type { ExcusedEvent } from '../../../checkers/excused-event.ts';
 import type { History } from '../../../checkers/history/history.ts';
-import { unconnectedProgram } from './excuses.ts';
 import { excusedEvent } from './judgement.ts';
+import { unconnectedProgram } from './listed-excuses.ts';
 
 const sentences = {
   none: 'passed without connecting to any node',

@@ -1,0 +1,85 @@
+// The rows of the table of excuses for a failure that only the end of a run shows.
+
+import { isFarMore } from '../liveness/call-errors.ts';
+import type { EndFailure, Excuse } from './excuse.ts';
+
+/** A control run can excuse these. It can only make the others unknown. */
+const isSymptom = ({ kind }: EndFailure): boolean => kind === 'errors' || kind === 'stale';
+
+export const withoutControl = {
+  id: 'no-control',
+  effect: 'stall',
+  text: {
+    what: 'What `without-faults` would excuse',
+    nodes: 'Every node',
+    howLong: 'If the control run did not reach its end',
+    why: 'Nothing shows that a fault caused it.',
+  },
+  endFailure: (failure, { control, plan }) =>
+    (control === undefined
+      ? failure.kind !== 'hang' && !plan.isAttached
+      : control.isPartial && isSymptom(failure)) &&
+    'no control run shows whether it also happens without faults',
+} as const satisfies Excuse;
+
+export const endExcuses = [
+  {
+    id: 'without-faults',
+    text: {
+      what:
+        'A failure after the quiet time, a call that keeps failing in part, an action that is always ' +
+        'refused, a property that one node never answers, and a node that lacks writes',
+      nodes: 'Every node',
+      howLong: 'If the run had no faults, or its [control run](#the-control-run) fails in the same way',
+      why: 'Records and sessions expire, caches are stale, and some checks can pass only once.',
+    },
+    endFailure(failure, { control, timeline }) {
+      const usualShare = control?.errorShares[failure.signature];
+      const isUsual = usualShare !== undefined && !isFarMore(failure.share ?? 1, usualShare);
+      const isSame = !timeline.hasFaults || control?.failures.includes(failure.signature) === true || isUsual;
+      return isSymptom(failure) && isSame && 'it also happens without faults';
+    },
+  },
+  {
+    id: 'load',
+    effect: 'stall',
+    text: {
+      what: 'Answering every call with an error',
+      nodes: 'Every node',
+      howLong: 'If the control run ends with the same error, and none of its nodes exited',
+      why: 'The load may have used up a quota.',
+    },
+    endFailure: ({ kind, signature }, { control }) =>
+      kind === 'outage' &&
+      control?.failures.includes(signature) &&
+      'the load alone has the same effect, as with a quota; raise that limit, or lower --rate or --time-limit',
+  },
+  {
+    id: 'late-work',
+    effect: 'stall',
+    text: {
+      what: 'A missed deadline',
+      nodes: 'Every node in the simulator',
+      howLong: 'If the property took even longer to hold in the control run',
+      why: 'The work may wait for a slow timer.',
+    },
+    endFailure({ signature, wait }, { control }) {
+      const { totalMs = 0, unchangedMs = 0 } = control?.waits?.[signature] ?? {};
+      if (wait === undefined || totalMs <= wait.totalMs || unchangedMs < wait.unchangedMs) return false;
+      // A restart may set a timer back, so the advice leaves a margin.
+      return `without faults the work is only late, and done after ${Math.ceil(totalMs / 1000)} s; use --final-timeout ${Math.ceil(totalMs / 30_000)}m`;
+    },
+  },
+  {
+    id: 'running-cluster',
+    text: {
+      what: 'What `without-faults` would excuse',
+      nodes: 'A [running cluster](environments.md#running-clusters)',
+      howLong: 'The whole run',
+      why: 'It cannot be started again for a control run.',
+    },
+    endFailure: (failure, { plan }) =>
+      isSymptom(failure) && plan.isAttached && 'a running cluster gets no control run',
+  },
+  withoutControl,
+] as const satisfies readonly Excuse[];

@@ -1,0 +1,105 @@
+// The rows of the table of excuses that have no rule, because they cover all events of their kind.
+
+import type { Excuse } from './excuse.ts';
+
+export const slowShutdown = {
+  id: 'slow-shutdown',
+  effect: 'valid',
+  text: {
+    what: 'A shutdown that needed SIGKILL',
+    nodes: 'A node that is being stopped',
+    howLong: 'The whole run',
+    why: 'A shutdown may wait for peers or clients.',
+  },
+} as const satisfies Excuse;
+
+export const loggedException = {
+  id: 'logged-exception',
+  effect: 'valid',
+  text: {
+    what: 'A [logged exception](#logged-exceptions)',
+    nodes: 'Every node',
+    howLong:
+      'The whole run. It is listed if it first appears after a fault, and still occurs after the last heal.',
+    why: 'Servers log the errors that they handle.',
+  },
+} as const satisfies Excuse;
+
+export const unknownLeader = {
+  id: 'unknown-leader',
+  effect: 'valid',
+  text: {
+    what: 'A fault for the leader that only hit random nodes',
+    nodes: 'A system without `leads`, if nothing else [showed its leader](faults.md#who-leads)',
+    howLong: 'The whole run. A gate lists the fault as not checked.',
+    why: 'The system may have no leader.',
+  },
+} as const satisfies Excuse;
+
+export const undeclaredRaft = {
+  id: 'undeclared-raft',
+  effect: 'valid',
+  text: {
+    what: 'A breach of [Raft’s rules](guarantees.md#raft)',
+    nodes: 'A store without `raft: true`',
+    howLong: 'The whole run',
+    why: 'It may use the paper’s names for another protocol.',
+  },
+} as const satisfies Excuse;
+
+export const refusedCas = {
+  id: 'refused-cas',
+  effect: 'valid',
+  text: {
+    what: 'A `cas` that returned `false` although the value matched',
+    nodes: 'A store without `strictCas: true`',
+    howLong: 'The whole run',
+    why: 'A `cas` that is built on versions may refuse after any concurrent change.',
+  },
+} as const satisfies Excuse;
+
+export const unaimedFault = {
+  id: 'unaimed-fault',
+  effect: 'valid',
+  text: {
+    what: 'A `crash-voter` fault that never struck between two vote requests',
+    nodes: 'Every node, if [its messages](guarantees.md#raft) cannot be read, or no election went that way',
+    howLong: 'The whole run. A gate lists the fault as not checked.',
+    why: 'The system did nothing wrong: the fault missed its moment.',
+  },
+} as const satisfies Excuse;
+
+export const unconnectedProgram = {
+  id: 'unconnected-program',
+  effect: 'valid',
+  text: {
+    what: 'A test program that passes without a connection to a node, or whose address Faultline cannot follow',
+    nodes: 'Every node',
+    howLong: 'The whole run, unless no action uses the nodes',
+    why: 'A program may check only what the actions have collected.',
+  },
+} as const satisfies Excuse;
+
+export const tolerated = {
+  id: 'tolerated',
+  effect: 'valid',
+  text: {
+    what:
+      'What a check notes without forbidding it, such as an outage during a fault, a finding that ' +
+      '`--allow` accepts, or a node that another has replaced',
+    nodes: 'Every node',
+    howLong: 'The whole run',
+    why: 'A system may fail while it is disturbed, and a standby need not serve.',
+  },
+} as const satisfies Excuse;
+
+export const listedExcuses = [
+  slowShutdown,
+  loggedException,
+  unknownLeader,
+  unaimedFault,
+  undeclaredRaft,
+  refusedCas,
+  unconnectedProgram,
+  tolerated,
+] as const;
