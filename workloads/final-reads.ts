@@ -9,18 +9,12 @@ import { type OpGenerator, pipe } from '../harness/run/generator/generator.ts';
 import { any } from '../harness/run/generator/parallel.ts';
 import { sequence } from '../harness/run/generator/sources.ts';
 import { onThreads } from '../harness/run/generator/threads.ts';
+import { extendedWaitMs, repairFactors } from '../harness/run/liveness/replica-wait.ts';
 import { whileProgressing } from './backlog.ts';
 import { furtherRounds } from './further-rounds.ts';
 import type { WorkloadParts, WorkloadSize } from './registry.ts';
 
-/**
- * Only time tells a replica that has stopped from one that reconnects or repairs itself on a timer, so replicas that disagree get
- * this many final timeouts. Idle time costs little in the simulator.
- */
-const repairFactors = { real: 4, virtual: 20 };
-/** In the simulator, the wait then goes on for as long as it is cheap. */
-const maxIdleWait = { ms: 24 * 3_600_000, systemCalls: 500_000 };
-/** A pause of that wait, as a share of its length so far. A day then takes about eighty rounds. */
+/** A pause of the simulator's extended wait, as a share of its length so far. A day then takes about eighty rounds. */
 const idlePauseShare = 1 / 10;
 
 interface FinalReads {
@@ -68,8 +62,7 @@ export function readsOnEachNode(
       : Math.round(idlePauseShare * (unchangedMs(final) - repairFactors.virtual * idleWait.finalTimeoutMs));
   const waitMs = (newest: ReturnType<typeof valuesRead>, timeoutMs: number, systemCalls: number): number => {
     const factor = disagree(newest) ? repairFactors[hasVirtualTime ? 'virtual' : 'real'] : agreedFactor;
-    const isCheap = factor > 1 && idleWait !== undefined && systemCalls < maxIdleWait.systemCalls;
-    return Math.max(factor * timeoutMs, isCheap ? maxIdleWait.ms : 0);
+    return extendedWaitMs(factor * timeoutMs, factor > 1 && idleWait !== undefined ? systemCalls : undefined);
   };
   return {
     finalGenerator: pipe(

@@ -96,6 +96,7 @@ export async function checkRunDirectory(
       measures,
       messageCounts,
       heldAtEnd: saved.heldAtEnd,
+      laggingFollowers: saved.laggingFollowers,
       usedNodes: saved.usedNodes,
       mayNotRepeat: saved.mayNotRepeat,
     }),

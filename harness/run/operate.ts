@@ -21,6 +21,7 @@ import type { ExitWatch } from './lifecycle/exit-watch.ts';
 import { NodeLifecycle } from './lifecycle/node-lifecycle.ts';
 import { awaitRecovery } from './liveness/await-recovery.ts';
 import { lapSize } from './liveness/laps.ts';
+import { recordFollowers } from './liveness/record-followers.ts';
 import { awaitLeader } from './nemesis/await-leader.ts';
 import { needsRareCode } from './nemesis/await-rare-code.ts';
 import { composeNemesis, type NamedNemesis } from './nemesis/compose.ts';
@@ -42,7 +43,7 @@ import type { RaftWatch } from './raft/raft-watch.ts';
 import type { RunState } from './run-state.ts';
 import { runStreams } from './run-streams.ts';
 import { type StatusSampler, sampleStatus } from './status/sample-status.ts';
-import { statusWriter } from './status/status-file.ts';
+import { isSample, type StatusSample, statusWriter } from './status/status-file.ts';
 import type { TestPlan } from './test-plan.ts';
 import { clientsWaitForResume, resumingLate } from './wait-for-resume.ts';
 
@@ -108,7 +109,8 @@ export async function operate(running: Running): Promise<InterpreterReport> {
   const watch = recordLeaders(running, context, clock);
   const internals = watchInternals(running);
   const exceptions = new ExceptionWatch(nodes, plan.summary.faults);
-  const sampler = startSampler(running, clock, internals);
+  const samples: StatusSample[] = [];
+  const sampler = startSampler(running, clock, internals, samples);
   const recorder: OpObserver = { observe: (op) => state.record(op) };
   // Those after the recorder read the history, and need the event in it.
   const observers: readonly (OpObserver | undefined)[] = [
@@ -162,7 +164,15 @@ export async function operate(running: Running): Promise<InterpreterReport> {
     await restore(nemesis, state);
     await unwatched;
     await sampler?.stop();
-    await lifecycle.finish();
+    await lifecycle.finish(() =>
+      recordFollowers(running, {
+        clock,
+        sampler,
+        samples,
+        extraMs: deadlines.extraMs,
+        isGone: (node) => lifecycle.isGone(node),
+      }),
+    );
     const reader = { listsOutage: plan.system.listsOutage, mask: plan.maskSecrets ?? String };
     const logged = exceptions.collect(reader, state.exits);
     if (logged.length > 0) state.seen.loggedExceptions = logged;
@@ -222,6 +232,7 @@ function startSampler(
   { plan, environment, time, slowing, state }: Running,
   clock: Clock,
   internals: InternalsWatch | undefined,
+  samples: StatusSample[],
 ): StatusSampler | undefined {
   const { status } = plan.system;
   if (status === undefined || state.directory.path === undefined) return undefined;
@@ -235,6 +246,7 @@ function startSampler(
     write(line) {
       write(line);
       internals?.addSample(line);
+      if (isSample(line)) samples.push(line);
     },
     onAdapterError: report,
   });

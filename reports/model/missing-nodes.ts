@@ -1,23 +1,17 @@
 // Marks the nodes that did not come back, so that a chart does not draw them as running.
 
-import { staleNodesOf } from '../../checkers/consistency/stale-nodes.ts';
 import type { NodeSpan } from '../../checkers/faults/node-faults.ts';
 import type { History } from '../../checkers/history/history.ts';
 import { isJsonObject } from '../../checkers/json.ts';
 import type { TestRun } from '../../harness/run/finished-run.ts';
-import { nodesCheck } from '../../harness/run/verdict/recovery.ts';
+import { type NodesDetails, nodesCheck } from '../../harness/run/verdict/recovery.ts';
 import type { NodeStrip } from './node-timelines.ts';
 
-export function withMissingNodes(
-  strips: readonly NodeStrip[],
-  { history, result, plan }: TestRun,
-): NodeStrip[] {
-  const { down = [] } = Object(result.parts?.[nodesCheck]?.details) as { readonly down?: readonly string[] };
+export function withMissingNodes(strips: readonly NodeStrip[], { history, result }: TestRun): NodeStrip[] {
+  const { down = [], behind = [] } = Object(result.parts?.[nodesCheck]?.details) as Partial<NodesDetails>;
   const end = history.length === 0 ? 0 : history.time(history.length - 1);
-  // A replica that lacks writes is listed too, but it served the final reads.
-  const stale = down.length === 0 ? [] : staleNodesOf(history, plan.workload).map(({ node }) => node);
   return strips.map((strip) =>
-    down.includes(strip.node) && !stale.includes(strip.node)
+    down.includes(strip.node) && !behind.includes(strip.node)
       ? withoutReturn(strip, lastSignOfLife(strip, history, result), end)
       : strip,
   );

@@ -101,8 +101,8 @@ export class NodeLifecycle {
     });
   }
 
-  /** Call this once all faults are healed. A run that was cut short records no returns. */
-  async finish(): Promise<void> {
+  /** Call this once all faults are healed. A run that was cut short records no returns. `afterReturns` runs while exits are still watched. */
+  async finish(afterReturns: () => Promise<void>): Promise<void> {
     const { plan, state, exits, context, extraMs } = this.#run;
     const isCutShort = () => state.ending.aborted || state.problems.length > 0;
     this.#faultCall?.end();
@@ -117,7 +117,10 @@ export class NodeLifecycle {
         isGone: (node: NodeName) => this.isGone(node),
       };
       const returns = await awaitReturns(cluster, state.ending);
-      if (!isCutShort()) state.seen.nodeReturns = returns;
+      if (!isCutShort()) {
+        state.seen.nodeReturns = returns;
+        await afterReturns();
+      }
     }
     await this.#supervisor?.stop();
     await exits.endOperations();

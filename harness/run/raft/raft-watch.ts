@@ -110,6 +110,16 @@ export class RaftWatch {
     this.#files?.removeFiles();
     if (this.#error !== undefined) throw this.#error;
     await this.#files?.readContainers();
+    return this.#recording();
+  }
+
+  /** The messages so far; undefined unless they can be seen as they are sent. */
+  peek(): RaftRecording | undefined {
+    this.#read();
+    return this.isLive ? this.#recording() : undefined;
+  }
+
+  #recording(): RaftRecording | undefined {
     const source = this.#source();
     if (source === undefined) return undefined;
     const origin = this.#origin ?? this.#time.now();

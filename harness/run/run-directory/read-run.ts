@@ -16,7 +16,13 @@ import type { Assertion } from '../assertions/assertions.ts';
 import type { HarnessMeasures, HarnessProblem, PlanSummary, StageTiming } from '../finished-run.ts';
 import type { CountedException } from '../observers/watch-exceptions.ts';
 import { releasedExits } from '../released/facts.ts';
-import type { BrokenCheck, ForbiddenLine, NodeReturn, RecordedExit } from '../verdict/recorded-facts.ts';
+import type {
+  BrokenCheck,
+  ForbiddenLine,
+  LaggingFollower,
+  NodeReturn,
+  RecordedExit,
+} from '../verdict/recorded-facts.ts';
 import { reasonOf } from '../verdict/verdict-sentence.ts';
 import { fileInDirectory } from './file-in-directory.ts';
 
@@ -138,6 +144,7 @@ const runSchema = v.object({
   /** Absent if the system declares no forbidden log lines. */
   forbiddenLines: v.exactOptional(listOf<ForbiddenLine>()),
   nodeReturns: v.exactOptional(listOf<NodeReturn>()),
+  laggingFollowers: v.exactOptional(listOf<LaggingFollower>()),
   assertions: v.exactOptional(listOf<Assertion>()),
   messageCounts: v.exactOptional(listOf<MessageCount>()),
   heldAtEnd: v.exactOptional(v.array(v.string())),

@@ -28,6 +28,8 @@ export interface StatusSampler {
   observe(op: Op): void;
   /** Takes a last sample, when the nodes are idle and most likely at the same index. Never rejects. */
   stop(): Promise<void>;
+  /** Takes another sample after `stop`. Never rejects. */
+  sampleAgain(): Promise<void>;
 }
 
 export function sampleStatus({
@@ -82,8 +84,14 @@ export function sampleStatus({
     }
   }
 
+  async function sampleAgain(): Promise<void> {
+    sampleAll();
+    await Promise.all(inFlight.values());
+  }
+
   const looping = loop();
   return {
+    sampleAgain,
     observe({ process, type, f }) {
       if (process !== 'nemesis' || type === 'invoke' || f === 'phase') return;
       intervalMs = minIntervalMs;
@@ -93,8 +101,7 @@ export function sampleStatus({
       isStopped = true;
       wake.abort('stopped');
       await looping;
-      sampleAll();
-      await Promise.all(inFlight.values());
+      await sampleAgain();
     },
   };
 }

@@ -22,6 +22,8 @@ export interface Outage {
   readonly untried?: readonly NodeName[] | undefined;
   /** The node answers all calls in time, but some with an error. */
   readonly isPrompt?: boolean;
+  /** The node is up, and only its position in the log is behind. */
+  readonly isFollower?: boolean;
   /** The run was stopped before the recovery timeout. */
   readonly isCutShort?: boolean;
 }

@@ -28,7 +28,8 @@ export const allowedStall = {
   outage: (_, { plan }) => plan.allow?.includes(liveness) === true && `--allow ${liveness} accepts it`,
 } as const satisfies Excuse;
 
-export const outageExcuses = [
+/** These follow from what was done to the system, or from what the user accepts. */
+const faultExcuses: readonly Excuse[] = [
   allowedStall,
   {
     id: 'needs-operator',
@@ -108,6 +109,25 @@ export const outageExcuses = [
       return `${hit} may have postponed its timers beyond any deadline`;
     },
   },
+];
+
+export const outageExcuses = [
+  {
+    id: 'disturbed-follower',
+    text: {
+      what: 'A position in the log that [stays behind](#every-node-must-catch-up)',
+      nodes: 'A node that serves no stale reads, and that one of the next six rows covers',
+      howLong: 'As long as that row says',
+      why: 'The cluster serves without it, and it may need an operator.',
+    },
+    outage(outage, run) {
+      if (outage.isFollower !== true) return false;
+      return faultExcuses
+        .map((row) => row.outage?.(outage, run))
+        .find((reason) => typeof reason === 'string');
+    },
+  },
+  ...faultExcuses,
   {
     id: 'real-time',
     effect: 'stall',

@@ -36,6 +36,17 @@ export interface NodeReturn {
   readonly conditions?: readonly ExitCondition[];
 }
 
+/** A node whose position in the log stayed behind what was committed at the last heal. */
+export interface LaggingFollower {
+  readonly node: NodeName;
+  readonly index: number;
+  readonly owed: number;
+  /** For how long it did not advance. */
+  readonly waitedMs: number;
+  /** How many snapshots it got in that time, if they ended the wait. */
+  readonly snapshots?: number;
+}
+
 export interface ForbiddenLine {
   readonly node: string;
   /** Relative to the run directory. */
@@ -77,6 +88,7 @@ export interface RecordedFacts {
   readonly linesAfterDiskFaults?: readonly ForbiddenLine[];
   /** Absent if the run ended early, in the built-in simulator, and in runs of earlier versions. */
   readonly nodeReturns?: readonly NodeReturn[];
+  readonly laggingFollowers?: readonly LaggingFollower[];
   /** By node, the nodes that it used at the end of the run. Absent: every node uses all others. */
   readonly usedNodes?: Readonly<Record<NodeName, readonly NodeName[]>>;
   /** The nodes that a crash had left down at the end of the run. */

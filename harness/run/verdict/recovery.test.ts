@@ -83,3 +83,23 @@ it.each<[string, object, Partial<RecordedFacts>, Partial<JudgedPlan>, string, st
   const { nodes } = judgeRecovery(run);
   expect([nodes?.items[0]?.status, nodes?.excused?.[0]?.excuse]).toEqual([status, excuse]);
 });
+
+const followerStays = { control: { failures: [], errorShares: { 'a node lacks committed entries': 1 } } };
+
+it.each<[string, Partial<RecordedFacts>, Partial<JudgedPlan>, string, string?]>([
+  ['after a fault', clean, {}, 'violated'],
+  ['without faults too', followerStays, {}, 'met', 'without-faults'],
+  ['in real time', clean, local, 'not-shown', 'real-time'],
+  ['while a crash keeps another node down', { crashedNodes: ['n2'] }, {}, 'met', 'disturbed-follower'],
+])('a follower that stays behind %s', (_, facts, more, status, excuse) => {
+  const seen: RecordedFacts = {
+    exits: [],
+    nodeReturns: [{ node: 'n1', role: 'node', state: 'back', detail: 'it is running' }],
+    laggingFollowers: [{ node: 'n1', index: 205, owed: 566, waitedMs: 600_000 }],
+    ...facts,
+  };
+  const history = History.of(nemesis('kill', 'applied'));
+  const { nodes } = judgeRecovery(judgedRun({ ...plan, nodes: ['n1', 'n2'], ...more }, history, seen, false));
+  expect(nodes?.items[0]?.detail).toContain('n1 did not catch up: it stayed at index 205 for 600 s');
+  expect([nodes?.items[0]?.status, nodes?.excused?.[0]?.excuse]).toEqual([status, excuse]);
+});

@@ -20,11 +20,18 @@ import { type EndFailure, type JudgedRun, type Outage, roleOf, withUsed } from '
 import { excuseEndFailure, excuseOutage, type Ruling } from './excuses.ts';
 import { excusedEvent, itemOfFailure, type Judgement } from './judgement.ts';
 import { withPowerDamage } from './power-damage.ts';
-import type { NodeReturn } from './recorded-facts.ts';
+import type { LaggingFollower, NodeReturn } from './recorded-facts.ts';
 import type { Lap } from './timeline.ts';
 
 /** The name of the check of single nodes, and of its kind of violation. */
 export const nodesCheck = 'nodes';
+
+export type NodesDetails = {
+  /** The nodes that did not come back, or did not catch up. */
+  readonly down: readonly string[];
+  /** Those of them that are up, and did not catch up. Absent if there are none. */
+  readonly behind?: readonly string[];
+};
 
 export const nodeGoal = (name: string): Goal => ({ kind: 'node', name });
 
@@ -41,7 +48,7 @@ export interface Recovery {
 }
 
 /** Without a node, it is the stall of the whole cluster. */
-interface Failure extends EndFailure, Pick<Outage, 'isPrompt' | 'untried' | 'isCutShort'> {
+interface Failure extends EndFailure, Pick<Outage, 'isPrompt' | 'isFollower' | 'untried' | 'isCutShort'> {
   readonly node?: string;
   readonly detail: string;
   readonly evidence?: StallEvidence;
@@ -49,6 +56,7 @@ interface Failure extends EndFailure, Pick<Outage, 'isPrompt' | 'untried' | 'isC
 
 /** A shorter silence may be an ordinary failover. */
 const minStallMs = 5_000;
+const slowSyncAdvice = 'if replicas sync more slowly, raise --final-timeout';
 const hang = { kind: 'hang', signature: '' } as const;
 
 /** What was wrong when the time was up, before any excuse. */
@@ -69,7 +77,24 @@ export function failuresAtEnd(run: JudgedRun): { all: readonly Failure[]; lost: 
       detail: `its last reads still lack ${missing} of ${plural(writes, 'acknowledged write')} at the final timeout${i === length - 1 ? '; if replicas sync more slowly, raise --final-timeout' : ''}`,
     }),
   );
-  return { all: [...stall, ...lost.map((each) => nodeFailure(each, run)), ...stale], lost };
+  const followers = (run.laggingFollowers ?? [])
+    .filter(({ node }) => !stale.some((failure) => failure.node === node))
+    .map((follower) => followerFailure(follower, run));
+  return { all: [...stall, ...lost.map((each) => nodeFailure(each, run)), ...stale, ...followers], lost };
+}
+
+function followerFailure(follower: LaggingFollower, run: JudgedRun): Failure {
+  const { node, index, owed, waitedMs, snapshots } = follower;
+  const remark =
+    snapshots === undefined ? slowSyncAdvice : `it was sent a snapshot ${snapshots} times in that time`;
+  return {
+    node,
+    kind: 'stale',
+    isFollower: true,
+    signature: `${roleOf(node, run)} lacks committed entries`,
+    share: 1,
+    detail: `it stayed at index ${index} for ${Math.floor(waitedMs / 1000)} s, although index ${owed} was committed before the last heal; ${remark}`,
+  };
 }
 
 function stallEvidence(lap: Lap, { plan, timeline }: JudgedRun): StallEvidence {
@@ -176,12 +201,22 @@ function judgeReturn(seen: NodeReturn, all: readonly Failure[], ruleOn: RuleOn, 
     );
     // A system that serves, but with data missing, has no excuse in the faults.
     const outageRuling = kind === 'outage' || kind === 'hang' ? ruling : undefined;
-    return { state, outageRuling, excused, item: itemOfFailure(nodeGoal(node), sentence, ruling) };
+    return {
+      state,
+      isBehind: kind === 'stale',
+      outageRuling,
+      excused,
+      item: itemOfFailure(nodeGoal(node), sentence, ruling),
+    };
   });
   const [worst] = ['violated', 'not-shown', 'met'].flatMap((status) =>
     judged.filter(({ item }) => item.status === status),
   );
-  const back = { outageRuling: undefined, item: met(nodeGoal(node), `${node}: ${seen.detail}`) };
+  const back = {
+    isBehind: false,
+    outageRuling: undefined,
+    item: met(nodeGoal(node), `${node}: ${seen.detail}`),
+  };
   return { ...seen, ...back, ...worst, excused: judged.flatMap(({ excused }) => excused) };
 }
 
@@ -205,7 +240,9 @@ function judgeStall({ detail, evidence }: Failure, ruling: Ruling | undefined): 
 function judgeNodes(returns: readonly ReturnType<typeof judgeReturn>[], isPartOfStall: boolean): Judgement {
   const items = returns.map(({ item }) => item);
   const open = items.flatMap(({ status, detail }) => (status === 'met' ? [] : detail));
-  const details = { down: returns.filter(({ state }) => state !== 'back').map(({ node }) => node) };
+  const down = returns.filter(({ state }) => state !== 'back').map(({ node }) => node);
+  const behind = returns.filter(({ isBehind }) => isBehind).map(({ node }) => node);
+  const details: NodesDetails = { down, ...(behind.length > 0 && { behind }) };
   const violated = returns.filter(({ item }) => item.status === 'violated');
   const violations = distinctViolations(
     violated.map(({ role, item }) => ({ name: role, sentence: item.detail })),

@@ -1,0 +1,59 @@
+// The rule for a node's position: one that kept up before the faults must reach what was committed at the last heal. Pure.
+
+import { groupBy } from '../../core/group-by.ts';
+import { nanosPerMs } from '../../core/time/clock.ts';
+import type { LogPositions, NodePosition } from './positions.ts';
+
+/** A node that is this far behind the others still keeps up. */
+const usualLagMs = 1_000;
+
+/** On the history's clock. */
+interface FaultTimes {
+  readonly warmUpEndsAt: number;
+  readonly healedAt: number;
+}
+
+export interface Lag {
+  readonly node: string;
+  /** Its last known position, and when it was seen there. */
+  readonly index: number;
+  readonly seenAt: number;
+  /** The index that it has to reach. */
+  readonly owed: number;
+  /** When it first reached the highest position that it has had since the heal. */
+  readonly advancedAt: number;
+}
+
+export function lagsIn(log: LogPositions, { warmUpEndsAt, healedAt }: FaultTimes): readonly Lag[] {
+  const byNode = groupBy(log, ({ node }) => node);
+  const lastPositions = [...byNode.values()].flatMap((own) => own.slice(-1));
+  const committed = maxCommitted(log, healedAt);
+  // A failover may have discarded entries, which the workload's checker judges.
+  const owed = Math.min(committed, maxIndex(lastPositions.filter(({ time }) => time >= healedAt)));
+  const usual = maxCommitted(log, warmUpEndsAt - usualLagMs * nanosPerMs);
+  const lags: Lag[] = [];
+  for (const [node, own] of byNode) {
+    const before = own.filter(({ time }) => time < healedAt);
+    const since = own.filter(({ time }) => time >= healedAt);
+    const last = since.at(-1);
+    const highest = maxIndex(since);
+    if (last === undefined || highest >= owed || !hasKeptUp(before, usual)) continue;
+    const advancedAt = since.find(({ index }) => index === highest)?.time ?? last.time;
+    lags.push({ node, index: last.index, seenAt: last.time, owed, advancedAt });
+  }
+  return lags;
+}
+
+/** A witness never advances, and a delayed replica stays behind on purpose. */
+function hasKeptUp(own: LogPositions, usual: number): boolean {
+  const highest = maxIndex(own);
+  return highest >= usual && highest > (own[0]?.index ?? Infinity);
+}
+
+function maxCommitted(log: LogPositions, until: number): number {
+  return maxIndex(log.filter(({ time, isCommitted }) => isCommitted && time <= until));
+}
+
+function maxIndex(positions: readonly NodePosition[]): number {
+  return positions.reduce((max, { index }) => Math.max(max, index), 0);
+}

@@ -1,0 +1,99 @@
+// Where each node is in its replicated log, as its status or its Raft messages show. Pure.
+
+import { dialectOf, inPaperTerms } from '../../../checkers/raft/dialect.ts';
+import { type AppendReply, endOf, type RaftEvent } from '../../../checkers/raft/events.ts';
+import { is, type MessageStep, type Step, stepsByGroup } from '../../../checkers/raft/steps.ts';
+import { groupBy } from '../../core/group-by.ts';
+import { isLeader } from '../status/invariants.ts';
+import type { StatusSample } from '../status/status-file.ts';
+
+export interface NodePosition {
+  readonly node: string;
+  /** On the history's clock, in nanoseconds. */
+  readonly time: number;
+  readonly index: number;
+  /** Whether the entries up to this index are known to be committed. */
+  readonly isCommitted: boolean;
+}
+
+/** The positions in one log, in order of time. */
+export type LogPositions = readonly NodePosition[];
+
+/** Without a leader, a commit index or a hash, each node's applied index may count something of its own. */
+function showsSharedLog(sample: StatusSample): boolean {
+  return isLeader(sample) || sample.commitIndex !== undefined || sample.hash !== undefined;
+}
+
+export function positionsInStatus(samples: readonly StatusSample[]): readonly LogPositions[] {
+  const logs: LogPositions[] = [];
+  for (const group of groupBy(samples, (sample) => sample.group).values()) {
+    if (!group.some(showsSharedLog)) continue;
+    // Some entries are never applied, so the two indexes are not compared with each other.
+    const field = group.some(({ appliedIndex }) => appliedIndex !== undefined)
+      ? 'appliedIndex'
+      : 'commitIndex';
+    const positions: NodePosition[] = [];
+    for (const { node, time, [field]: index } of group)
+      if (index !== undefined) positions.push({ node, time, index, isCommitted: true });
+    if (positions.length > 0) logs.push(positions);
+  }
+  return logs;
+}
+
+export function positionsInMessages(events: readonly RaftEvent[]): readonly LogPositions[] {
+  return [...stepsByGroup(events).values()].map(positionsInGroup);
+}
+
+/** A leader is at its commit index. A follower is at the highest index that it may have acknowledged. */
+function positionsInGroup(steps: readonly Step[]): LogPositions {
+  const dialect = dialectOf(steps);
+  const offered = new Map<string, number>();
+  const reached = new Map<string, number>();
+  const positions: NodePosition[] = [];
+  for (const original of steps) {
+    const step = inPaperTerms(original, dialect);
+    const { node, time } = step;
+    if (is(step, 'receive', 'append', 'snapshot')) {
+      offered.set(node, Math.max(offered.get(node) ?? 0, endOf(step.message)?.index ?? 0));
+    } else if (is(step, 'send', 'append')) {
+      const { commit = 0 } = step.message;
+      if (commit <= 0) continue;
+      reached.set(node, Math.max(reached.get(node) ?? 0, commit));
+      positions.push({ node, time, index: commit, isCommitted: true });
+    } else if (is(step, 'send', 'append-reply')) {
+      const acknowledged = maxAcknowledged(step, offered.get(node) ?? 0);
+      // The reply to a bare heartbeat says nothing about the log.
+      if (acknowledged === 0 && step.message.success !== false) continue;
+      const index = Math.max(reached.get(node) ?? 0, acknowledged);
+      reached.set(node, index);
+      positions.push({ node, time, index, isCommitted: false });
+    }
+  }
+  return positions;
+}
+
+/** `maxOffered` stands in for the requests if they are not known. */
+function maxAcknowledged({ message, requests }: MessageStep<AppendReply>, maxOffered: number): number {
+  if (message.success === false) return 0;
+  if (requests === undefined) return maxOffered;
+  let index = message.matchIndex ?? 0;
+  for (const { message: request } of requests)
+    if (request.type !== 'vote') index = Math.max(index, endOf(request)?.index ?? 0);
+  return index;
+}
+
+/** How often the node has received a snapshot since then, and gone on to refuse entries. The chunks of one transfer count once. */
+export function futileSnapshots(events: readonly RaftEvent[], node: string, since: number): number {
+  let count = 0;
+  let hasSnapshot = false;
+  for (const event of events) {
+    if (event.kind === 'start' || event.node !== node || event.time < since) continue;
+    const { kind, message } = event;
+    if (kind === 'receive' && message.type === 'snapshot') hasSnapshot = true;
+    if (hasSnapshot && kind === 'send' && message.type === 'append-reply' && message.success === false) {
+      count++;
+      hasSnapshot = false;
+    }
+  }
+  return count;
+}
