@@ -187,6 +187,8 @@ export interface Counterexample {
   readonly happened?: string;
   /** The history does not show whether the write that was missed is lost, or was only missed. */
   readonly mayBeLost?: boolean;
+  /** @internal Its shape without the final reads, under which users may have accepted it. */
+  readonly formerShape?: ViolationShape;
   /** The observations in chronological order, one sentence each. */
   readonly observed: readonly string[];
   /** Why no order explains them, one clause each: the order that real time forces, and what contradicts it. */

@@ -4,26 +4,24 @@
 // never read the node's stale state.
 
 import type { Json } from '../checkers/json.ts';
-import { processLimit, untilOk } from '../harness/run/generator/feedback.ts';
+import { processLimit } from '../harness/run/generator/feedback.ts';
 import { type OpGenerator, pipe } from '../harness/run/generator/generator.ts';
 import { concurrentKeys } from '../harness/run/generator/keys.ts';
 import { limit, phases } from '../harness/run/generator/order.ts';
 import { mix } from '../harness/run/generator/parallel.ts';
-import { fromFunction, repeat } from '../harness/run/generator/sources.ts';
+import { repeat } from '../harness/run/generator/sources.ts';
 import { reserve } from '../harness/run/generator/threads.ts';
 import { answerOfEachClient } from './final-answers.ts';
 import { readsOnEachNode } from './final-reads.ts';
 import { registerWrites, type ValueMode } from './register-writes.ts';
 import type { WorkloadParts, WorkloadSize } from './registry.ts';
 import { rereading } from './reread-keys.ts';
+import { isWriteOnceKey, readingBack, withWriteOnceKeys } from './write-once-keys.ts';
 
 const LONG_LIVED_KEYS = ['long-1', 'long-2'];
 /** Operations on rotating keys per operation on a long-lived key. */
 const ROTATING_SHARE = 4;
 const PROCESSES_PER_KEY = 20;
-/** After a restart that lost everything, clients may overwrite each key in use before they read it. This key is written first, and read last. */
-const WITNESS_KEY = 'k0';
-const MAX_WITNESS_WRITES = 50;
 
 interface Bounds {
   readonly ops: number;
@@ -36,11 +34,6 @@ const LONG_LIVED: Bounds = { ops: 5000, processes: 100, values: 'unique' };
 
 const read = { f: 'read' };
 const reads = repeat(read);
-const witnessWrites = pipe(
-  fromFunction((n) => ({ f: 'write', key: WITNESS_KEY, value: n + 1 })),
-  limit(MAX_WITNESS_WRITES),
-  untilOk,
-);
 
 export function registerWorkload(size: WorkloadSize): WorkloadParts {
   const { nodes, concurrency, opsPerKey, stream, calls } = size;
@@ -69,22 +62,29 @@ export function registerWorkload(size: WorkloadSize): WorkloadParts {
   );
   const fresh = onKeys('rotating', (n) => `k${n + 1}`, rotating);
   const plan = size.rereadKeys === true ? pipe(fresh, rereading('k', stream.fork('reread'))) : fresh;
-  const hasWitness = size.hasWitnessKey === true;
-  const finalKeys = [...LONG_LIVED_KEYS, ...(hasWitness ? [WITNESS_KEY] : [])];
   const weight = ROTATING_SHARE * longLived.length;
-  const witness = hasWitness ? [{ weight: weight / 2, plan: witnessWrites }] : [];
-  const finalGenerator = phases(...finalKeys.map((key) => answerOfEachClient({ ...read, key })));
+  const generator = mix(stream.fork('mix'), { weight, plan }, ...longLived);
+  const finalReadsOf = (key: string) => answerOfEachClient({ ...read, key });
+  const finalGenerator = phases(...LONG_LIVED_KEYS.map(finalReadsOf));
   // Otherwise a stale read is a violation, whatever later reads return.
-  const waits = size.maxDelayMs !== undefined && (size.allowsStale === true || size.isEventual === true);
+  const mayLag = size.allowsStale === true || size.isEventual === true;
+  const waits = size.maxDelayMs !== undefined && mayLag;
+  // Where lost writes are accepted and replicas may lag, nothing would read those keys.
+  const hasWriteOnceKeys = size.hasWitnessKey === true && (waits || !mayLag);
   const firstRound: OpGenerator = {
     next: (context) => finalGenerator.next(context),
     update: () => firstRound,
   };
   const readsOf = (keys: readonly Json[]) =>
-    finalKeys.filter((key) => keys.includes(key)).map((key) => ({ ...read, key }));
+    [...LONG_LIVED_KEYS.filter((key) => keys.includes(key)), ...keys.filter(isWriteOnceKey)].map((key) => ({
+      ...read,
+      key,
+    }));
   return {
-    generator: mix(stream.fork('mix'), { weight, plan }, ...longLived, ...witness),
+    generator: hasWriteOnceKeys ? withWriteOnceKeys(generator) : generator,
     finalGenerator,
+    finalReadsOf,
+    ...(hasWriteOnceKeys && !waits && { closingGenerator: readingBack() }),
     ...(waits && readsOnEachNode(size, { firstRound, writes: ['write', 'cas'], readsOf })),
     checker: { checker: 'linearizable', model: 'cas-register' },
     required: ['read', 'write', ...(hasCas ? ['cas'] : [])],

@@ -57,7 +57,7 @@ export function faultCoverage(
 }
 
 function whyUnreached({ outcome: { evidence } }: FaultCall): string | undefined {
-  return evidence['unreached'] === true ? 'it only hit services that the workload never reached' : undefined;
+  return evidence.unreached === true ? 'it only hit services that the workload never reached' : undefined;
 }
 
 function countCalls(calls: readonly FaultCall[], whyIneffective: WhyIneffective): FaultCounts {

@@ -26,6 +26,6 @@ export function isAimedAt({ value: wanted }: NamedTarget, called: Json | undefin
 export function sparedNodes({ value }: NamedTarget, calls: readonly FaultCall[]): readonly string[] {
   const nodes = Array.isArray(value) ? value.filter((node) => typeof node === 'string') : [];
   const wasSkipped = (node: string, { outcome }: FaultCall): boolean =>
-    [outcome.evidence['targets']].flat().includes(node) && ![affectedTargets(outcome)].flat().includes(node);
+    outcome.evidence.targets?.includes(node) === true && !affectedTargets(outcome)?.includes(node);
   return nodes.filter((node) => calls.every((call) => wasSkipped(node, call)));
 }

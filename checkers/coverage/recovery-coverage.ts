@@ -11,9 +11,7 @@ const served = met(recoveryGoal, 'the system served clients after the last fault
 
 export function recoveryItem(history: History, spans: readonly FaultSpan[]): CoverageItem {
   if (
-    faultCalls(history).some(
-      ({ f, outcome }) => f === awaitRecoveryCall && outcome.evidence['crashed'] === true,
-    )
+    faultCalls(history).some(({ f, outcome }) => f === awaitRecoveryCall && outcome.evidence.crashed === true)
   )
     return { ...notShown(recoveryGoal, 'writes stalled after a crash'), lacks: [{ of: 'recovery' }] };
   if (spans.length === 0) return met(recoveryGoal, 'there was no fault to recover from');

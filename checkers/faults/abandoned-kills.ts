@@ -1,6 +1,6 @@
 // A corruption kills its node first. If the other nodes then fail to converge, it is undone and skipped, but the node has been down.
 
-import { isJsonObject, type Json } from '../json.ts';
+import type { Evidence } from './fault-record.ts';
 
 export interface AbandonedKill {
   readonly node: string;
@@ -11,14 +11,8 @@ export interface AbandonedKill {
 }
 
 /** The nodes that a call killed before it skipped them. */
-export function abandonedKills({
-  nodes,
-}: {
-  readonly [subject: string]: Json;
-} = {}): readonly AbandonedKill[] {
-  return Object.entries(isJsonObject(nodes) ? nodes : {}).flatMap(([node, seen]) =>
-    isJsonObject(seen) && seen.status === 'skipped' && typeof seen.downMs === 'number'
-      ? { node, downMs: seen.downMs, staysDown: seen.now === 'dead' }
-      : [],
+export function abandonedKills({ nodes = {} }: Evidence): readonly AbandonedKill[] {
+  return Object.entries(nodes).flatMap(([node, { status, downMs, now }]) =>
+    status === 'skipped' && downMs !== undefined ? { node, downMs, staysDown: now === 'dead' } : [],
   );
 }

@@ -1,7 +1,6 @@
 // How wrong a run's clocks have been. A timer or a timestamp from that time may be off by as much, so deadlines grow by it. Pure.
 
 import type { History } from '../history/history.ts';
-import { isJsonObject, type Json } from '../json.ts';
 import { faultCalls } from './fault-spans.ts';
 
 /** No run waits longer than this for a clock. */
@@ -11,19 +10,15 @@ export const maxClockErrorMs = 900_000;
 export function clockErrorMs(history: History): number {
   const calls = faultCalls(history).filter(({ outcome }) => 'clock-offsets' in outcome.evidence);
   const offsetsMs = calls.flatMap(({ outcome: { evidence }, index }, place) => {
-    const readings = membersOf(evidence['clock-offsets']).map((seconds) => 1000 * Number(seconds));
+    const readings = Object.values(evidence['clock-offsets'] ?? {}).map((seconds) => 1000 * seconds);
     // The next call reads a drifting clock only after it has changed it.
     const driftingMs =
       (history.time(calls[place + 1]?.completion ?? history.length - 1) - history.time(index)) / 1e6;
-    const unread = membersOf(evidence['nodes']).flatMap((seen) => {
-      const { offsetMs = 0, deltaMs = 0, rate = 1 } = Object(seen) as Partial<Record<string, number>>;
+    const unread = Object.values(evidence.nodes ?? {}).flatMap((seen) => {
+      const { offsetMs = 0, deltaMs = 0, rate = 1 } = seen;
       return [offsetMs + deltaMs, offsetMs - deltaMs, offsetMs + (rate - 1) * driftingMs];
     });
     return [...readings, ...unread];
   });
   return Math.round(Math.max(0, ...offsetsMs) - Math.min(0, ...offsetsMs));
-}
-
-function membersOf(json: Json | undefined): readonly (Json | undefined)[] {
-  return isJsonObject(json) ? Object.values(json) : [];
 }

@@ -1,18 +1,17 @@
 // Decides from a fault's evidence on each node whether it reached the store. A disk that fails while the store does not use
 // it tests nothing.
 
-import { isJsonObject, type Json } from '../json.ts';
+import type { NodeEvidence } from './fault-record.ts';
 import { type FaultBandLike, type FaultCall } from './fault-spans.ts';
 
-type Evidence = { readonly [subject: string]: Json | undefined };
 type Band = Pick<FaultBandLike, 'from' | 'to'>;
 
 export interface FaultOnNode {
   readonly call: FaultCall;
   readonly node: string;
-  readonly injection: Evidence;
+  readonly injection: NodeEvidence;
   /** Absent if the fault was never healed there. */
-  readonly heal: Evidence | undefined;
+  readonly heal: NodeEvidence | undefined;
 }
 
 /** Each node on which one of the band's injections was not skipped. `calls` are sorted by completion. */
@@ -46,8 +45,8 @@ export function ineffectiveCalls(calls: readonly FaultCall[], band: Band): Reado
 }
 
 function whyUnaffected({ injection: { unused }, heal }: FaultOnNode): string | undefined {
-  if (heal?.['affectedCalls'] === 0) return 'the store made no system call that it affects';
-  return typeof unused === 'string' ? unused : undefined;
+  if (heal?.affectedCalls === 0) return 'the store made no system call that it affects';
+  return unused;
 }
 
 /** The first node on which the fault could not reach files that the store was writing. */
@@ -57,21 +56,16 @@ export function sparedFiles(
 ): { readonly node: string; readonly files: readonly string[] } | undefined {
   for (const { node, injection } of faultsOnNodes(calls, band)) {
     const { spared } = injection;
-    if (Array.isArray(spared)) return { node, files: spared.filter((file) => typeof file === 'string') };
+    if (spared !== undefined) return { node, files: spared };
   }
   return undefined;
 }
 
 /** Whether the fault only stopped processes, in an environment that cannot discard unsynced data. */
 export function keptUnsyncedData(calls: readonly FaultCall[], band: Band): boolean {
-  return faultsOnNodes(calls, band).some(({ injection }) => injection['keepsUnsyncedData'] === true);
+  return faultsOnNodes(calls, band).some(({ injection }) => injection.keepsUnsyncedData === true);
 }
 
-function evidenceByNode({ outcome: { evidence } }: FaultCall): ReadonlyMap<string, Evidence> {
-  const entries = isJsonObject(evidence['nodes']) ? Object.entries(evidence['nodes']) : [];
-  return new Map(
-    entries.flatMap(([node, seen]) =>
-      isJsonObject(seen) && seen['status'] !== 'skipped' ? [[node, seen]] : [],
-    ),
-  );
+function evidenceByNode({ outcome: { evidence } }: FaultCall): ReadonlyMap<string, NodeEvidence> {
+  return new Map(Object.entries(evidence.nodes ?? {}).filter(([, { status }]) => status !== 'skipped'));
 }

@@ -3,7 +3,7 @@
 
 import type { History } from '../history/history.ts';
 import type { Json } from '../json.ts';
-import { isJsonObject } from '../json.ts';
+import { type FaultRecord, parseFaultRecord } from './fault-record.ts';
 
 /** A fault's calls, and its color in reports. */
 export interface FaultBandLike {
@@ -11,13 +11,6 @@ export interface FaultBandLike {
   readonly from: readonly string[];
   readonly to: readonly string[];
   readonly colour: string;
-}
-
-/** The value of a nemesis op's completion. */
-interface FaultOutcomeLike {
-  readonly status: 'applied' | 'skipped' | 'failed';
-  readonly reason?: string;
-  readonly evidence: { readonly [subject: string]: Json };
 }
 
 export interface FaultSpan {
@@ -38,7 +31,7 @@ export interface FaultSpan {
   readonly endIndex?: number;
   /** The argument of the call. */
   readonly value?: Json;
-  readonly outcome: FaultOutcomeLike;
+  readonly outcome: FaultRecord;
 }
 
 /** A completed nemesis call, whatever its outcome. */
@@ -46,21 +39,14 @@ export interface FaultCall {
   readonly f: string;
   readonly index: number;
   readonly completion: number;
-  readonly outcome: FaultOutcomeLike;
+  readonly outcome: FaultRecord;
 }
 
 /**
  * Why an applied fault had no effect: the system does not use these links. Such a fault has a span like any other.
  */
-export function whyWithoutEffect({
-  status,
-  evidence,
-}: {
-  readonly status: FaultOutcomeLike['status'];
-  readonly evidence: { readonly [subject: string]: Json | undefined };
-}): string | undefined {
-  const { unused } = evidence;
-  return status === 'applied' && typeof unused === 'string' ? unused : undefined;
+export function whyWithoutEffect({ status, evidence }: FaultRecord): string | undefined {
+  return status === 'applied' ? evidence.unused : undefined;
 }
 
 const nanosPerMs = 1_000_000;
@@ -72,17 +58,15 @@ export function hadBegun(history: History, { index, completion, outcome }: Fault
   const { status, evidence } = outcome;
   if (status !== 'skipped') return status === 'failed';
   // It is known to have left each of these nodes alone.
-  if (evidence['nodes'] !== undefined) return false;
-  return evidence['unfinished'] === true || history.time(completion) - history.time(index) >= minBegunNanos;
+  if (evidence.nodes !== undefined) return false;
+  return evidence.unfinished === true || history.time(completion) - history.time(index) >= minBegunNanos;
 }
 
 /** The targets of a call, without those that it skipped or failed on. Undefined if the evidence names no targets. */
-export function affectedTargets({ evidence: { targets, nodes } }: FaultOutcomeLike): Json | undefined {
-  if (!Array.isArray(targets) || !isJsonObject(nodes)) return targets;
-  return (targets as readonly Json[]).filter((name) => {
-    const seen = typeof name === 'string' ? nodes[name] : undefined;
-    return !isJsonObject(seen) || (seen.status !== 'skipped' && seen.status !== 'failed');
-  });
+export function affectedTargets({
+  evidence: { targets, nodes },
+}: FaultRecord): readonly string[] | undefined {
+  return targets?.filter((name) => nodes?.[name]?.status !== 'skipped' && nodes?.[name]?.status !== 'failed');
 }
 
 const beginPrefix = 'begin-';
@@ -113,9 +97,9 @@ function findCalls(history: History): readonly FaultCall[] {
   for (let completion = 0; completion < history.length; completion++) {
     const index = history.partner(completion);
     if (!history.isNemesis(completion) || index === -1 || index > completion) continue;
-    const [f, outcome] = [history.f(completion), outcomeOf(history.value(completion))];
+    const [f, outcome] = [history.f(completion), parseFaultRecord(history.value(completion))];
     if (outcome === undefined) continue;
-    const begun = outcome.evidence['underway'] === undefined ? undefined : callBegunBy(f);
+    const begun = outcome.evidence.underway === undefined ? undefined : callBegunBy(f);
     if (begun === undefined) calls.push({ f, index: underway.get(f)?.index ?? index, completion, outcome });
     else underway.set(begun, { f: begun, index, completion: history.length - 1, outcome: unfinished });
     underway.delete(f);
@@ -123,7 +107,7 @@ function findCalls(history: History): readonly FaultCall[] {
   return [...calls, ...underway.values()];
 }
 
-const unfinished: FaultOutcomeLike = {
+const unfinished: FaultRecord = {
   status: 'skipped',
   reason: 'the run ended first',
   evidence: { unfinished: true },
@@ -144,8 +128,8 @@ export function faultSpans(history: History, bands: readonly FaultBandLike[]): F
     .sort((a, b) => a.startIndex - b.startIndex || a.appliedIndex - b.appliedIndex);
 }
 
-function sawNothingLeft({ status, evidence }: FaultOutcomeLike): boolean {
-  return status === 'skipped' && evidence['nothingLeft'] === true;
+function sawNothingLeft({ status, evidence }: FaultRecord): boolean {
+  return status === 'skipped' && evidence.nothingLeft === true;
 }
 
 function spansOf(history: History, band: FaultBandLike, calls: readonly FaultCall[]): FaultSpan[] {
@@ -155,10 +139,10 @@ function spansOf(history: History, band: FaultBandLike, calls: readonly FaultCal
     .map((start) => {
       const heal = healOf(start, history, band, calls);
       const value = history.value(start.index);
-      const { waitedMs } = start.outcome.evidence;
+      const { waitedMs = 0 } = start.outcome.evidence;
       return {
         fault: band.name,
-        from: history.time(start.index) + (typeof waitedMs === 'number' ? waitedMs * nanosPerMs : 0),
+        from: history.time(start.index) + waitedMs * nanosPerMs,
         to: heal === undefined ? endOfHistory : history.time(heal.completion),
         startIndex: start.index,
         appliedIndex: start.completion,
@@ -175,17 +159,17 @@ export function spansByHeal(history: History, bands: readonly FaultBandLike[]): 
   return faultSpans(history, bands).flatMap((span) => {
     const { outcome, appliedIndex, healIndex = Infinity } = span;
     const targets = affectedTargets(outcome);
-    if (!Array.isArray(targets) || !isJsonObject(outcome.evidence['nodes'])) return span;
-    const only = (nodes: readonly Json[]): FaultSpan => ({
+    if (targets === undefined || outcome.evidence.nodes === undefined) return span;
+    const only = (nodes: readonly string[]): FaultSpan => ({
       ...span,
       outcome: { ...outcome, evidence: { ...outcome.evidence, targets: nodes } },
     });
     const heals = bands.find(({ name }) => name === span.fault)?.to ?? [];
-    let left = targets as readonly Json[];
+    let left = targets;
     const earlier = calls
       .filter(({ f, index }) => heals.includes(f) && index > appliedIndex && index < healIndex)
       .flatMap(({ index, completion, outcome: heal }) => {
-        const healed = left.filter((node) => [affectedTargets(heal)].flat().includes(node));
+        const healed = left.filter((node) => affectedTargets(heal)?.includes(node));
         left = left.filter((node) => !healed.includes(node));
         const end = { to: history.time(completion), healIndex: index, endIndex: completion };
         return healed.length === 0 ? [] : { ...only(healed), ...end };
@@ -201,31 +185,16 @@ function healOf(
   band: FaultBandLike,
   calls: readonly FaultCall[],
 ): FaultCall | undefined {
-  const targets = affectedTargets(start.outcome);
-  let left =
-    Array.isArray(targets) && isJsonObject(start.outcome.evidence['nodes'])
-      ? (targets as readonly Json[])
-      : [];
+  let left = (start.outcome.evidence.nodes && affectedTargets(start.outcome)) ?? [];
   return calls.find(({ f, index, outcome }) => {
     if (index <= start.completion) return false;
-    if (!band.to.includes(f)) return band.from.includes(f) && outcome.evidence['replaces'] === true;
+    if (!band.to.includes(f)) return band.from.includes(f) && outcome.evidence.replaces === true;
     // A word such as `one` heals only the nodes that it chose.
     const value = history.value(index) ?? 'all';
-    const named = value === 'all' || Array.isArray(value) ? value : outcome.evidence['targets'];
+    const named = value === 'all' || Array.isArray(value) ? value : outcome.evidence.targets;
     left = Array.isArray(named) ? left.filter((node) => !named.includes(node)) : [];
     return left.length === 0;
   });
-}
-
-function outcomeOf(value: Json | undefined): FaultOutcomeLike | undefined {
-  if (!isJsonObject(value)) return undefined;
-  const { status, reason, evidence } = value;
-  if (status !== 'applied' && status !== 'skipped' && status !== 'failed') return undefined;
-  return {
-    status,
-    ...(typeof reason === 'string' ? { reason } : {}),
-    evidence: isJsonObject(evidence) ? evidence : {},
-  };
 }
 
 type PhaseName = 'warm-up' | 'main' | 'recovery' | 'final';

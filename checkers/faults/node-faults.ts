@@ -1,9 +1,8 @@
 // Each node's faults over the run, derived from the nemesis's evidence with the widest possible time spans.
 
 import type { History } from '../history/history.ts';
-import type { Json } from '../json.ts';
-import { isJsonObject } from '../json.ts';
-import { cutOf } from './cut-nodes.ts';
+import { cutOffNodes, lostPeers } from './connectivity.ts';
+import type { Evidence, NodeEvidence } from './fault-record.ts';
 import { type FaultBandLike, type FaultCall, faultCalls, whyWithoutEffect } from './fault-spans.ts';
 
 /**
@@ -100,30 +99,45 @@ type Hit = Pick<FaultOfNode, 'node' | 'kind' | 'what' | 'short'>;
 /** The nodes affected by a call. A call that failed as a whole may still have affected some. */
 function hitBy({ outcome }: FaultCall, nodes: readonly string[], band: FaultBandLike): Hit[] {
   const { evidence, status } = outcome;
-  const observations = evidence['nodes'];
-  if (isJsonObject(observations)) {
+  const observations = evidence.nodes;
+  if (observations !== undefined) {
     return nodes.flatMap((node) => {
       const seen = observations[node];
       // Running another version does not impair a node.
-      if (!isJsonObject(seen) || seen.status !== 'applied' || typeof seen.version === 'string') return [];
-      return [{ node, ...sightKind(seen, 'clock-offsets' in evidence, band.name) }];
+      if (seen?.status !== 'applied' || seen.version !== undefined) return [];
+      return [{ node, ...sightKind(seen, evidence['clock-offsets'] !== undefined, band.name) }];
     });
   }
   if (status !== 'applied') return [];
-  const grudge = evidence['grudge'];
-  if (isJsonObject(grudge)) return cutOf(grudge, nodes, evidence['clients'], evidence['minority']);
-  const targets = namesIn(evidence['targets'], nodes);
-  const kind = isJsonObject(evidence['links']) ? 'links' : 'other';
-  return targets.map((node) => ({ node, kind, what: band.name }));
+  if (evidence.grudge !== undefined) return cutOf(evidence, nodes);
+  const kind = evidence.links === undefined ? 'other' : 'links';
+  return nodes
+    .filter((node) => evidence.targets?.includes(node))
+    .map((node) => ({ node, kind, what: band.name }));
 }
 
-function sightKind(
-  seen: { readonly [member: string]: Json | undefined },
-  isClock: boolean,
-  fault: string,
-): Omit<Hit, 'node'> {
+/** The nodes whose links a partition blocks. */
+export function cutOf(partition: Evidence, nodes: readonly string[]): Hit[] {
+  const cutOff = cutOffNodes(partition, nodes);
+  return nodes.flatMap((node): Hit[] => {
+    const lost = lostPeers(partition, node, nodes);
+    if (lost.length === 0) return [];
+    const isAlone = lost.length === nodes.length - 1;
+    const clients = partition.clients?.includes(node) ? ' and its clients' : '';
+    return [
+      {
+        node,
+        kind: cutOff.includes(node) ? 'cut-off' : 'links',
+        what: `cut from ${isAlone ? 'all nodes' : lost.join(', ')}${clients}`,
+        short: isAlone ? 'isolated' : lost.join(','),
+      },
+    ];
+  });
+}
+
+function sightKind(seen: NodeEvidence, isClock: boolean, fault: string): Omit<Hit, 'node'> {
   if (isClock) return { kind: 'clock', ...clockChange(seen) };
-  if (typeof seen.program === 'string') return { kind: 'other', what: `${fault} ${seen.program}` };
+  if (seen.program !== undefined) return { kind: 'other', what: `${fault} ${seen.program}` };
   if (seen.now === 'dead')
     return fault === 'kill'
       ? { kind: 'dead', what: 'down' }
@@ -132,22 +146,16 @@ function sightKind(
   return { kind: 'other', what: fault };
 }
 
-function clockChange({
-  byMs,
-  rate,
-  deltaMs,
-}: {
-  readonly [member: string]: Json | undefined;
-}): Pick<Hit, 'what' | 'short'> {
-  if (typeof byMs === 'number') {
+function clockChange({ byMs, rate, deltaMs }: NodeEvidence): Pick<Hit, 'what' | 'short'> {
+  if (byMs !== undefined) {
     const [direction, sign] = byMs < 0 ? ['back', '−'] : ['ahead', '+'];
     return {
       what: `clock ${direction} by ${Math.abs(byMs) / 1000} s`,
       short: sign + roundedSeconds(Math.abs(byMs)),
     };
   }
-  if (typeof rate === 'number') return { what: `clock at ${rate} times normal speed`, short: `×${rate}` };
-  if (typeof deltaMs === 'number')
+  if (rate !== undefined) return { what: `clock at ${rate} times normal speed`, short: `×${rate}` };
+  if (deltaMs !== undefined)
     return { what: `clock back and forth by ${deltaMs / 1000} s`, short: `±${roundedSeconds(deltaMs)}` };
   return { what: 'clock changed' };
 }
@@ -165,11 +173,11 @@ function ends(call: FaultCall, band: FaultBandLike, hit: Hit): boolean {
     // A new partition or clock setting replaces the previous one.
     return hit.kind === 'clock'
       ? seen?.status === 'applied'
-      : status === 'applied' && evidence['replaces'] === true;
+      : status === 'applied' && evidence.replaces === true;
   }
   if (!band.to.includes(call.f)) return false;
   // A heal without evidence for single nodes applies to all.
-  return isJsonObject(evidence['nodes']) ? seen?.status === 'applied' : status === 'applied';
+  return (evidence.nodes === undefined ? status : seen?.status) === 'applied';
 }
 
 function isStopped({ kind }: Hit): boolean {
@@ -177,15 +185,6 @@ function isStopped({ kind }: Hit): boolean {
 }
 
 /** What the call observed on the node. */
-function sightOf(
-  { outcome }: FaultCall,
-  node: string,
-): { readonly [member: string]: Json | undefined } | undefined {
-  const observations = outcome.evidence['nodes'];
-  const seen = isJsonObject(observations) ? observations[node] : undefined;
-  return isJsonObject(seen) ? seen : undefined;
-}
-
-function namesIn(value: Json | undefined, nodes: readonly string[]): readonly string[] {
-  return Array.isArray(value) ? nodes.filter((node) => (value as readonly Json[]).includes(node)) : [];
+function sightOf({ outcome }: FaultCall, node: string): NodeEvidence | undefined {
+  return outcome.evidence.nodes?.[node];
 }

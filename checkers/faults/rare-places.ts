@@ -1,11 +1,9 @@
 // The rare code in which faults hit nodes, from the faults' evidence.
 
-import { isJsonObject, type Json } from '../json.ts';
+import type { Evidence } from './fault-record.ts';
 
 /** For an injection, where its node was. For a heal, the last places where the fault had held threads. */
-export function rarePlacesIn(evidence: Json | undefined): readonly string[] {
-  if (!isJsonObject(evidence)) return [];
-  const nodes = isJsonObject(evidence['nodes']) ? Object.values(evidence['nodes']) : [];
-  const held = nodes.flatMap((seen) => (isJsonObject(seen) ? seen['heldIn'] : []));
-  return [...new Set([evidence['reached'], ...held].filter((place) => typeof place === 'string'))];
+export function rarePlacesIn({ reached, nodes = {} }: Evidence = {}): readonly string[] {
+  const held = Object.values(nodes).flatMap(({ heldIn = [] }) => heldIn);
+  return [...new Set(reached === undefined ? held : [reached, ...held])];
 }

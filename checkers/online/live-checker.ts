@@ -8,6 +8,8 @@ export interface OnlineVerdict {
   readonly key?: string;
   /** The index of the invocation of the operation whose completion made the violation certain. */
   readonly operation?: number;
+  /** @internal The violation is a missed write, which a later read may show to be lost. */
+  readonly mayBeLost?: true;
   /** For a violation, the sentence of its counterexample. */
   readonly sentence: string;
 }

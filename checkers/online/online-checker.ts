@@ -158,6 +158,7 @@ export class OnlineChecker<State> implements LiveChecker {
       const { model, size } = subhistory;
       const found = explain({ history, model, key, all: subhistory.operations(), size, shrunk });
       this.#stop('invalid', found.sentence, key, ops[found.culprit]?.index);
+      if (found.mayBeLost === true) this.#verdict = { ...this.#verdict, mayBeLost: true };
       break;
     }
   }

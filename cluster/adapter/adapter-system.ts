@@ -123,6 +123,7 @@ export function adapterSystem<Connection = StoreNode>(
     },
     checkHealth: checkClientPort,
     hasServed: (node) => cluster.hasServed(node),
+    lostFirstWrite: () => cluster.lostFirstWrite,
     closeConnections: () => cluster.closeConnections(),
     warnings: (nodes, signal) => formationWarnings(store, cluster, nodes, signal),
 
@@ -150,6 +151,7 @@ function declaredTraits<Connection>(store: Store<Connection>): Partial<RoleSyste
     ...(store.syncsLater && { syncsLater: true }),
     ...(store.leaderless && { leaderless: true }),
     ...(store.raft === true && { raft: true }),
+    ...((store.availableWithMajority ?? store.raft) === true && { availableWithMajority: true }),
     ...(store.strictCas && { strictCas: true }),
     ...(store.raftMessage && {
       raftMessage: (message, label) => store.raftMessage?.(Object(message), label) as Json | undefined,

@@ -140,6 +140,11 @@ export interface Store<Connection = StoreNode> {
    * precedes it. If this returns nothing, the JSON is read as it is.
    */
   raftMessage?(message: Readonly<Record<string, unknown>>, label: string): object | undefined;
+  /**
+   * Set if the store must acknowledge a write within the recovery timeout while a majority is up and connected, and the other
+   * nodes are down or cut off. Default: `true` with `raft: true`.
+   */
+  readonly availableWithMajority?: boolean;
   /** Set if `cas` returns `false` only when the value differs, so that any other refusal is a violation. */
   readonly strictCas?: boolean;
   /** `false` blocks every route out of the run's network in Docker, so that nodes reach only each other. Default: `true`. */

@@ -56,7 +56,7 @@ export interface WorkloadSize {
   readonly opsPerKey: number;
   /** Registers that were replaced are read again. */
   readonly rereadKeys?: boolean;
-  /** One key is written only at the start, and read at the end. Off for the built-in register, whose seeds give the same runs in every version. */
+  /** Some keys are written only once, and read at the end. Off for the built-in register, whose seeds give the same runs in every version. */
   readonly hasWitnessKey?: boolean;
   /** Nodes may disagree for a while, so the final reads must ask each of them. */
   readonly isEventual?: boolean;

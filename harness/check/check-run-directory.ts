@@ -19,6 +19,7 @@ import {
 import { customChecker } from '../plan/user-files/custom-checker.ts';
 import type { HarnessProblem, PlanSummary, TestRun } from '../run/finished-run.ts';
 import { readRaftRecording } from '../run/raft/recording-file.ts';
+import { readLeaders } from '../run/run-directory/read-leaders.ts';
 import { readSavedRun, type SavedRun } from '../run/run-directory/read-run.ts';
 import { countInvocations } from '../run/run-state.ts';
 import { readStatusLines } from '../run/status/status-file.ts';
@@ -56,6 +57,7 @@ export async function checkRunDirectory(
         },
         isPartial: saved.partial,
         statusLines: await readStatusLines(path),
+        leaderLines: await readLeaders(path),
         raftRecording: await readRaftRecording(path),
       },
       budgetOf(options, listener),

@@ -37,6 +37,8 @@ export interface RunnableNodes extends Omit<api.RunnableNodes, Defaulted | 'excu
   closeConnections?(): void;
   /** A `cas` is refused only if the value differs. */
   readonly strictCas?: true;
+  /** Says what happened if the store lost the write with which its start was checked. */
+  lostFirstWrite?(): string | undefined;
   /** Whether the node has begun to serve, although it may not be ready yet. */
   hasServed?(node: NodeName): boolean;
   /** The ports on which the node with this number listens, and at which the others expect it on their own localhost. */
@@ -55,6 +57,8 @@ export interface RoleSystem extends RunnableNodes, RoleTraits {}
 export interface RoleTraits extends api.RoleTraits {
   /** The nodes declare that they implement Raft. */
   readonly raft?: true;
+  /** A majority of these nodes serves without the others. */
+  readonly availableWithMajority?: true;
   /** Maps a message between nodes to the Raft paper's names. Undefined: it is read as it is. */
   readonly raftMessage?: (message: Json, label: string) => Json | undefined;
 }

@@ -13,6 +13,7 @@ import { localhostOptions } from '../core/localhost-routes.ts';
 import { Salt, Stream } from '../core/random.ts';
 import { clientNodes } from '../core/roles.ts';
 import type { System } from '../core/system.ts';
+import { rolesOf } from '../core/system-roles.ts';
 import { entryNamed } from '../core/unknown-name.ts';
 import { attachedSystem } from '../environments/attach/attached-system.ts';
 import type { PlanSummary } from '../run/finished-run.ts';
@@ -38,7 +39,7 @@ import {
 } from './config/test-config.ts';
 import { environmentOf, environments } from './environments.ts';
 import { defaultFaultsOf } from './faults/default-faults.ts';
-import { failoverTimeoutOf } from './faults/failover-timeout.ts';
+import { canShowFailover, failoverTimeoutOf } from './faults/failover-timeout.ts';
 import { losesUnsyncedData } from './faults/first-start.ts';
 import { simulatedTiming } from './faults/simulated-timing.ts';
 import { stateLossesOf } from './faults/state-losses.ts';
@@ -109,6 +110,7 @@ function planUnvaried(given: TestConfig, salt: Salt): TestPlan {
   const spec = requiredChecker(checkerSpecOf(workload), config);
   const mutant = config.mutant === undefined ? undefined : mutantNamed(config.mutant);
   const settings = resolveSettings(system, config.settings);
+  const failoverTimeoutMs = failoverTimeoutOf(config, (entry ?? own).isBuiltIn === true);
   // The memory budget is validated last, as in released versions: scripts pass an invalid one to check a config without running it.
   validateValues(given);
   return {
@@ -123,6 +125,7 @@ function planUnvaried(given: TestConfig, salt: Salt): TestPlan {
       ...(config.strictExits && { strictExits: true }),
       ...claimsOf({ system, nodes, faults, keepsNoState: bin !== undefined }),
       ...callsOf(workload, recovery),
+      ...(canShowFailover({ ...planned, nodes }) && { failoverTimeoutMs }),
       ...(environment.attached !== undefined && { isAttached: true }),
       environment: environment.name,
       system: { ...system.description, ...settings, name: system.name },
@@ -158,7 +161,7 @@ function planUnvaried(given: TestConfig, salt: Salt): TestPlan {
     faults,
     faultTargets: withUpgrade(wanted.targets, upgrade),
     ...timingOf(config),
-    failoverTimeoutMs: failoverTimeoutOf(config, (entry ?? own).isBuiltIn === true),
+    failoverTimeoutMs,
     ...recovery,
     ...(config.failFast &&
       defined({ liveChecker: liveCheckerOf(workload, spec, system, config.continueAfter) })),
@@ -170,8 +173,15 @@ function planUnvaried(given: TestConfig, salt: Salt): TestPlan {
 /** What the system claims about its nodes. */
 function claimsOf(
   test: Parameters<typeof stateLossesOf>[0],
-): Pick<PlanSummary, 'declaresRaft' | 'strictCas' | 'stateLosses' | 'unsyncedNodes'> {
+): Pick<
+  PlanSummary,
+  'declaresRaft' | 'strictCas' | 'stateLosses' | 'unsyncedNodes' | 'nodesAvailableWithMajority'
+> {
+  const available = rolesOf(test.system, test.nodes).flatMap(({ system, nodes }) =>
+    system.availableWithMajority ? nodes : [],
+  );
   return {
+    ...(available.length > 0 && { nodesAvailableWithMajority: available }),
     ...(declaresRaft(test.system, test.nodes) && { declaresRaft: true }),
     ...(test.system.strictCas && { strictCas: true }),
     ...stateLossesOf(test),
@@ -185,9 +195,13 @@ function systemEntry({ system }: ResolvedConfig): SystemEntry | undefined {
 function callsOf(
   { required, progressCalls, reads, lapCalls = required }: Workload,
   { recovery, returnTimeoutMs }: ReturnType<typeof recoveryOf>,
-): Pick<PlanSummary, 'required' | 'progressCalls' | 'reads' | 'lapCalls'> {
+): Pick<PlanSummary, 'required' | 'progressCalls' | 'reads' | 'lapCalls' | 'recoveryTimeoutMs'> {
   const hasLaps = recovery !== undefined && returnTimeoutMs !== undefined;
-  return { required, ...defined({ progressCalls, reads }), ...(hasLaps && { lapCalls }) };
+  return {
+    required,
+    ...defined({ progressCalls, reads, recoveryTimeoutMs: recovery?.timeoutMs }),
+    ...(hasLaps && { lapCalls }),
+  };
 }
 
 function timingOf(config: ResolvedConfig) {

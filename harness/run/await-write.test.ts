@@ -19,12 +19,15 @@ const write = (node: string, type: Op['type'] = 'ok') => [
   op(type, 'write', node),
 ];
 const cut = op('info', 'start-partition', '', 'nemesis', {
+  status: 'applied',
   evidence: { grudge: { n1: ['n2', 'n3'], n2: ['n1'], n3: ['n1'] } },
 });
 
 /** The call that follows the wait at this time, after the events before and during the wait. */
 function callAfter(before: readonly Op[], during: readonly Op[], ms = 2): string | undefined {
-  let generator = awaitingWrites(['write'], 5_000)(sequence([{ f: awaitWriteCall }, { f: 'heal' }]));
+  let generator = awaitingWrites({ nodes: ['n1', 'n2', 'n3'], writes: ['write'], timeoutMs: 5_000 })(
+    sequence([{ f: awaitWriteCall }, { f: 'heal' }]),
+  );
   for (const event of before) generator = generator.update(at(0), event);
   const waiting = generator.next(at(0));
   if (waiting.kind !== 'pending') throw new Error('it did not wait');

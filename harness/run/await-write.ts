@@ -1,13 +1,22 @@
-// The entry `await-write` of --fault-calls: holds back the calls after it until the store has got over the calls before it.
+// The entry `await-write` of a script of faults: holds back the calls after it until the store has got over the calls before it.
 
+import { cutOffNodes } from '../../checkers/faults/connectivity.ts';
+import { evidenceIn } from '../../checkers/faults/fault-record.ts';
 import type { Op, Process } from '../../checkers/history/operation.ts';
 import { isRead } from '../../checkers/history/reads.ts';
 import type { NodeName } from '../core/environment.ts';
 import { nanosPerMs } from '../core/time/clock.ts';
 import { pending, type Wrapper, wrapper } from './generator/generator.ts';
 
-/** It never reaches the nemesis or the history. */
+/** It never reaches the nemesis or the history. A number as its value is its own timeout, in milliseconds. */
 export const awaitWriteCall = 'await-write';
+
+export interface WaitOptions {
+  readonly nodes: readonly NodeName[];
+  /** The functions that may change the store. */
+  readonly writes: readonly string[];
+  readonly timeoutMs: number;
+}
 
 interface Wait {
   readonly deadline: number;
@@ -21,28 +30,31 @@ interface State {
   readonly wait?: Wait;
 }
 
-/** Wraps the nemesis's script, and needs the events of all threads. `writes` are the functions that may change the store. */
-export function awaitingWrites(writes: readonly string[], maxMs: number): Wrapper {
+/** Wraps the nemesis's script, and needs the events of all threads. */
+export function awaitingWrites(options: WaitOptions): Wrapper {
   return wrapper<State>(
     { cutOff: [] },
     {
       next(self, context) {
         const next = self.inner.next(context);
         if (next.kind !== 'op' || next.op.call.f !== awaitWriteCall) return self.pass(next);
-        const { cutOff, wait = { deadline: context.time + maxMs * nanosPerMs, writers: [] } } = self.state;
+        const { value } = next.op.call;
+        const timeoutMs = typeof value === 'number' ? value : options.timeoutMs;
+        const { cutOff, wait = { deadline: context.time + timeoutMs * nanosPerMs, writers: [] } } =
+          self.state;
         return context.time >= wait.deadline
           ? self.around(next.rest, { cutOff }).next(context)
-          : pending(self.around(self.inner, { cutOff, wait }), wait.deadline);
+          : pending(self.around(next.kept ?? self.inner, { cutOff, wait }), wait.deadline);
       },
       update: (self, context, event) =>
-        self.around(self.inner.update(context, event), stateAfter(self.state, event, writes)),
+        self.around(self.inner.update(context, event), stateAfter(self.state, event, options)),
     },
   );
 }
 
-function stateAfter(state: State, op: Op, writes: readonly string[]): State {
+function stateAfter(state: State, op: Op, { nodes, writes }: WaitOptions): State {
   const { cutOff, wait } = state;
-  if (op.process === 'nemesis') return { ...state, cutOff: cutOffBy(op) };
+  if (op.process === 'nemesis') return { ...state, cutOff: cutOffBy(op, nodes) };
   if (wait === undefined) return state;
   const others = wait.writers.filter((process) => process !== op.process);
   if (op.type === 'invoke') {
@@ -53,12 +65,8 @@ function stateAfter(state: State, op: Op, writes: readonly string[]): State {
   return { cutOff, wait: { deadline: isOver ? op.time : wait.deadline, writers: others } };
 }
 
-/** With roles, a partition names its minority. Otherwise those are the nodes that hear the fewest others. */
-function cutOffBy({ value }: Op): readonly NodeName[] {
-  const { grudge = {}, minority } = Object(Object(value).evidence) as {
-    readonly grudge?: Readonly<Record<NodeName, readonly NodeName[]>>;
-    readonly minority?: readonly NodeName[];
-  };
-  const fewest = Math.min(...Object.values(grudge).map(({ length }) => length));
-  return minority ?? Object.entries(grudge).flatMap(([node, { length }]) => (length > fewest ? node : []));
+/** If no side has a majority, as with two nodes, a write on any of them counts. */
+function cutOffBy({ value }: Op, nodes: readonly NodeName[]): readonly NodeName[] {
+  const cutOff = cutOffNodes(evidenceIn(value), nodes);
+  return cutOff.length < nodes.length ? cutOff : [];
 }

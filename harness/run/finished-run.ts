@@ -24,6 +24,12 @@ export interface PlanSummary extends api.PlanSummary {
   readonly declaresRaft?: true;
   /** The adapter declares that a `cas` is refused only if the value differs. */
   readonly strictCas?: true;
+  /** Present if the test can show a failover: how long its first one waits, or 0 if it begins with none. */
+  readonly failoverTimeoutMs?: number;
+  /** How long a healthy majority may serve nothing. Versions up to 0.6.0 did not store it. */
+  readonly recoveryTimeoutMs?: number;
+  /** The nodes of the roles that declare `availableWithMajority`. */
+  readonly nodesAvailableWithMajority?: readonly string[];
   /** Other tooling has started the cluster. */
   readonly isAttached?: true;
 }

@@ -1,6 +1,7 @@
 // Runs the clients, the nemesis and the observers on a cluster that is up.
 
 import { clockErrorMs, maxClockErrorMs } from '../../checkers/faults/clock-error.ts';
+import { evidenceIn } from '../../checkers/faults/fault-record.ts';
 import { faultSpans } from '../../checkers/faults/fault-spans.ts';
 import { rarePlacesIn } from '../../checkers/faults/rare-places.ts';
 import type { Op } from '../../checkers/history/operation.ts';
@@ -105,6 +106,7 @@ export async function operate(running: Running): Promise<InterpreterReport> {
   const refused = plan.avoidRefusals ? new RefusedCalls(nodeOf, plan.workload.reads) : undefined;
   const outages = outagesOf(plan, environment, streams.faults);
   const nodesByName = new Map(nodes.map((node) => [node.name, node]));
+  const doubtedKey = state.failFast?.doubtedKey;
   const watch = recordLeaders(running, context, clock);
   const internals = watchInternals(running);
   const exceptions = new ExceptionWatch(nodes, plan.summary.faults);
@@ -128,7 +130,16 @@ export async function operate(running: Running): Promise<InterpreterReport> {
     return await interpret({
       generator:
         plan.script ??
-        runPhases({ ...plan.summary, ...plan, faults, stream, outages, ...deadlines, ...restrained }),
+        runPhases({
+          ...plan.summary,
+          ...plan,
+          faults,
+          stream,
+          outages,
+          ...deadlines,
+          ...restrained,
+          doubtedKey,
+        }),
       threads: plan.summary.concurrency,
       ...(isHermetic && { stream: stream.fork('threads'), hasThreadStreams: true }),
       isLeftOut: (planned, now) => isStopped?.(planned, now) === true || refused?.isLeftOut(planned) === true,
@@ -158,6 +169,7 @@ export async function operate(running: Running): Promise<InterpreterReport> {
     });
   } finally {
     state.ending.removeEventListener('abort', healEarly);
+    state.failFast?.end();
     const unwatched = watch?.stop();
     await restore(nemesis, state);
     await unwatched;
@@ -312,7 +324,7 @@ function maxStopGraceMs({ nodes }: Environment): number {
 
 async function restore(nemesis: Nemesis, state: RunState): Promise<void> {
   const outcome = await nemesis.restore();
-  const heldIn = Object.values(outcome.evidence).flatMap((each) => rarePlacesIn(Object(each).evidence));
+  const heldIn = Object.values(outcome.evidence).flatMap((each) => rarePlacesIn(evidenceIn(each)));
   if (heldIn.length > 0) state.seen.heldAtEnd = heldIn;
   // The reason of an aborted run has been reported already.
   if (outcome.status === 'failed' && !state.isAborted)

@@ -22,6 +22,7 @@ function phaseStarts(succeeds: (f: string, ms: number) => boolean, overtimeMs = 
       required: ['read', 'write'],
       progressCalls: ['write'],
     },
+    nodes: ['n1'],
     faults: [],
     faultCalls: repeat({ f: 'harm' }, 1),
     rate: 1_000,

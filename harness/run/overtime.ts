@@ -1,9 +1,9 @@
 // --overtime: a phase that has not yet seen the successes that it needs runs longer.
 
+import { parseFaultRecord } from '../../checkers/faults/fault-record.ts';
 import { awaitLeaderCall } from '../../checkers/faults/liveness.ts';
 import type { Op, Process } from '../../checkers/history/operation.ts';
 import { isRead } from '../../checkers/history/reads.ts';
-import { isJsonObject } from '../../checkers/json.ts';
 import { nanosPerMs } from '../core/time/clock.ts';
 import { type Next, pending, type Wrapper, wrapper } from './generator/generator.ts';
 
@@ -70,7 +70,7 @@ function trackNemesis(state: State, { f, type, value }: Op, { required, writes }
     const succeeded = required.filter((each) => !state.missing.includes(each));
     return waitingFor('first-fault', [], succeeded);
   }
-  const isApplied = f !== 'phase' && isJsonObject(value) && value['status'] === 'applied';
+  const isApplied = f !== 'phase' && parseFaultRecord(value)?.status === 'applied';
   if (state.awaits !== 'first-fault' || !isApplied || working.length < required.length) return state;
   return waitingFor('any-write', writes, working);
 }

@@ -26,6 +26,7 @@ const fault: Fault = {
 function run(faults: readonly Fault[]): Op[] {
   const reply = (): Reply => ({ afterNanos: 100_000, outcome: { type: 'ok' } });
   const plan = runPhases({
+    nodes: ['n1'],
     workload: {
       name: 'ping',
       generator: repeat({ f: 'ping' }),

@@ -3,6 +3,7 @@
 
 import { recheckMark } from '../../checkers/actions/steps.ts';
 import { finalTimeoutMark } from '../../checkers/faults/final-timeout.ts';
+import { type NodeName } from '../core/environment.ts';
 import type { Stream } from '../core/random.ts';
 import { awaitingWrites } from './await-write.ts';
 import { endingOnStall } from './end-on-stall.ts';
@@ -12,6 +13,7 @@ import { any, during } from './generator/parallel.ts';
 import { none, repeat } from './generator/sources.ts';
 import { onClients, onNemesis } from './generator/threads.ts';
 import { sleep, stagger, timeLimit } from './generator/timing.ts';
+import { switchingTo } from './last-look.ts';
 import { backingOff } from './liveness/back-off.ts';
 import { closingLaps, inLaps, type LapSize } from './liveness/laps.ts';
 import type { Fault } from './nemesis/nemesis.ts';
@@ -24,6 +26,7 @@ export type Phase = 'warm-up' | 'main' | 'recovery' | 'final';
 
 export interface ScheduleOptions {
   readonly workload: Workload;
+  readonly nodes: readonly NodeName[];
   readonly faults: readonly Fault[];
   /**
    * The nemesis's calls for the main phase, which lasts until they end. By default, each fault follows its own random
@@ -54,10 +57,15 @@ export interface ScheduleOptions {
   readonly isStalled?: (() => boolean) | undefined;
   /** How much longer than `finalMs` the final phase may take. Known once all faults are healed. */
   readonly extraMs?: () => number;
+  /** The key on which --fail-fast has found a missed write that may be lost, once it has. */
+  readonly doubtedKey?: (() => string | undefined) | undefined;
   readonly stream: Stream;
   /** Holds back client calls. It receives all events. */
   readonly restraint?: Wrapper;
 }
+
+/** The time in which a deposed leader that is connected again learns of its successor, and gets its writes. */
+const stepDownMs = 2_000;
 
 export function runPhases(options: ScheduleOptions): OpGenerator {
   const {
@@ -77,10 +85,7 @@ export function runPhases(options: ScheduleOptions): OpGenerator {
     sleep(warmUpMs),
     mark('main'),
     options.schedule ?? faultsFor(mainMs, options),
-    ...faults.flatMap((fault) => fault.finish ?? []),
-    mark('recovery'),
-    ...faults.map((fault) => fault.recovery),
-    repeat({ f: 'await-leader' }, 1),
+    ...healing(faults),
     // The first closing lap is the last part of the calm time.
     sleep(lap === undefined || isStalled !== undefined ? calmMs : Math.max(0, calmMs - lap.lengthMs)),
   );
@@ -103,7 +108,30 @@ export function runPhases(options: ScheduleOptions): OpGenerator {
   };
   const main = concat(pipe(script, onNemesis, stallOf(options), waitsOf(options), overtimeOf(options)), laps);
   const work = phases(during(main, traffic(workload.generator)), pipe(mark('final'), onNemesis));
-  return withEnding(work, workload.lapGenerator && during(laps, traffic(workload.lapGenerator)), options);
+  const all = withEnding(
+    work,
+    workload.lapGenerator && during(laps, traffic(workload.lapGenerator)),
+    options,
+  );
+  return pipe(all, lastLookOf(options));
+}
+
+function healing(faults: readonly Fault[]): readonly OpGenerator[] {
+  return [
+    ...faults.flatMap((fault) => fault.finish ?? []),
+    mark('recovery'),
+    ...faults.map((fault) => fault.recovery),
+    repeat({ f: 'await-leader' }, 1),
+  ];
+}
+
+function lastLookOf({ doubtedKey, faults, workload: { finalReadsOf } }: ScheduleOptions): Wrapper {
+  if (doubtedKey === undefined || finalReadsOf === undefined) return (same) => same;
+  const heal = onNemesis(phases(...healing(faults), sleep(stepDownMs), mark('final')));
+  return switchingTo(() => {
+    const key = doubtedKey();
+    return key === undefined ? undefined : phases(heal, onClients(finalReadsOf(key)));
+  });
 }
 
 function withEnding(
@@ -141,9 +169,19 @@ function faultsFor(
   return failover ? phases(failover(failoverTimeoutMs), random) : random;
 }
 
-function waitsOf({ schedule, overtimeMs = 0, workload }: ScheduleOptions): Wrapper {
-  if (schedule === undefined) return (same) => same;
-  return awaitingWrites(workload.progressCalls ?? workload.required, overtimeMs);
+function waitsOf({
+  schedule,
+  failoverTimeoutMs = 0,
+  overtimeMs = 0,
+  workload,
+  nodes,
+}: ScheduleOptions): Wrapper {
+  if (schedule === undefined && failoverTimeoutMs === 0) return (same) => same;
+  return awaitingWrites({
+    nodes,
+    writes: workload.progressCalls ?? workload.required,
+    timeoutMs: overtimeMs,
+  });
 }
 
 function stallOf({

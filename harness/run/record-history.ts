@@ -20,10 +20,12 @@ import { operate, type Running, servingNodes } from './operate.ts';
 import { RaftWatch } from './raft/raft-watch.ts';
 import { writeRaftRecording } from './raft/recording-file.ts';
 import { upWithExcuseExits } from './released/excuse-exits.ts';
+import { findNodesWithoutFiles } from './run-directory/empty-data.ts';
 import { keepCrashedData, keepLogs } from './run-directory/keep-files.ts';
 import type { RunState } from './run-state.ts';
 import { startCluster } from './start-cluster.ts';
 import type { TestPlan } from './test-plan.ts';
+import { killingFaults } from './verdict/kills-without-files.ts';
 
 export async function recordHistory(plan: TestPlan, state: RunState): Promise<HarnessMeasures> {
   const { usualPorts, fixedPorts, software, folder: directory } = plan.system;
@@ -74,6 +76,8 @@ export async function recordHistory(plan: TestPlan, state: RunState): Promise<Ha
           onError: (node, text) => state.observer.startError?.(node, text),
         });
       });
+      const sentence = plan.system.lostFirstWrite?.();
+      if (sentence !== undefined) state.seen.brokenChecks = [{ check: 'first-write', sentence }];
       rejectUnknownProcesses(plan);
       for (const text of await plan.system.warnings(environment.nodes, state.ending)) state.warn(text);
       state.addVersions(await plan.system.versions(environment.nodes));
@@ -103,6 +107,7 @@ export async function recordHistory(plan: TestPlan, state: RunState): Promise<Ha
     const note = (text: string): void => state.observer.note?.(text);
     if (state.directory.path !== undefined && !state.isAborted) {
       await readAssertions(running);
+      await noteEmptyData(running);
       await saveRaftMessages(running, state.directory.path);
       await keepLogs(plan.system, environment.nodes, state.directory.path, note);
       const { crashes } = state;
@@ -162,6 +167,13 @@ async function saveRaftMessages({ plan, state, raft }: Running, directory: strin
     if (plan.summary.declaresRaft) state.problem('Raft messages', error);
     else state.warn(`Raft's rules were not checked: ${errorText(error)}`);
   }
+}
+
+async function noteEmptyData({ plan, environment, state }: Running): Promise<void> {
+  const { summary, system } = plan;
+  if (killingFaults(summary).length === 0 || summary.isAttached || system.isBuiltIn || state.isCutOff) return;
+  const empty = await findNodesWithoutFiles(environment.nodes, plan.environment.simulatesController === true);
+  if (empty.length > 0) state.seen.nodesWithoutFiles = empty;
 }
 
 async function readAssertions({ assertions: collector, state }: Running): Promise<void> {

@@ -79,7 +79,7 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
   readonly #history = new HistoryBuilder();
   readonly #loss = new AbortController();
   readonly #crash = new AbortController();
-  readonly #failFast: FailFast | undefined;
+  readonly failFast: FailFast | undefined;
   readonly #uncaught: UncaughtErrors | undefined;
   readonly #clientBugs = new ClientBugs();
   readonly #madeAt = new Date();
@@ -96,13 +96,18 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
     this.observer = observer;
     this.signal = signal;
     this.onEnvironment = onEnvironment ?? (() => {});
-    this.#failFast = plan.failFast === true ? failFast(plan.liveChecker, note) : undefined;
+    // The built-in register's simulator must replay stored runs event by event.
+    const canLookAgain =
+      plan.workload.finalReadsOf !== undefined &&
+      plan.script === undefined &&
+      plan.environment.epochMs === undefined;
+    this.failFast = plan.failFast === true ? failFast(plan.liveChecker, note, canLookAgain) : undefined;
     this.#uncaught = uncaught;
     if (uncaught !== undefined) uncaught.onNote = note;
     if (uncaught !== undefined && plan.summary.checker?.checker === actions)
       uncaught.onFailedAssertion = (text) =>
         this.problem('operations', `an assertion failed, but no action or property awaited it: ${text}`);
-    const ends = [signal, this.#loss.signal, this.#crash.signal, this.#failFast?.signal, uncaught?.bug];
+    const ends = [signal, this.#loss.signal, this.#crash.signal, this.failFast?.signal, uncaught?.bug];
     this.ending = AbortSignal.any(ends.filter((end) => end !== undefined));
     if (!traitsOf(plan.summary.environment).hasVirtualTime && plan.summary.isAttached !== true)
       this.#stopListening = addAbortListener(signal, () => {
@@ -128,7 +133,7 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
     this.lastOpTime = op.time;
     this.directory.record?.(op);
     this.observer.op?.(op);
-    this.#failFast?.watch(op);
+    this.failFast?.watch(op);
   }
 
   history(): History {
@@ -256,7 +261,7 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
 
   /** With --fail-fast, ends operations because of a violation that the history does not show. */
   endForViolation(sentence: string): void {
-    if (!this.ending.aborted) this.#failFast?.stop(sentence);
+    if (!this.ending.aborted) this.failFast?.stop(sentence);
   }
 
   finish(
@@ -272,7 +277,7 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
     const interrupted = this.signal.aborted;
     const partial = this.ending.aborted || measures === undefined;
     this.#isComplete = !partial;
-    const endedEarly = this.#failFast?.found();
+    const endedEarly = this.failFast?.found();
     const verdict = conclude({
       result,
       problems: this.problems,

@@ -22,6 +22,7 @@ import { hiddenReadProblems } from './verdict/client-bugs.ts';
 import type { JudgedRun } from './verdict/excuse.ts';
 import { faultProblems } from './verdict/fault-problems.ts';
 import { findAllForbiddenLines } from './verdict/forbidden-lines.ts';
+import { idleNodesNote } from './verdict/idle-nodes.ts';
 import { leaderNote } from './verdict/leader-note.ts';
 import { withoutTimings } from './verdict/without-timings.ts';
 
@@ -81,10 +82,12 @@ export async function runAndKeep<Keeper extends RunKeeper>(
   for (const problem of faultProblems(history)) state.problems.push(problem);
   state.problems.push(...hiddenReadProblems(history, plan.summary));
   const { summary, checkTimeoutMs, checkMemoryBytes: memoryBytes } = plan;
+  const leaderLines = state.directory.path === undefined ? [] : await readLeaders(state.directory.path);
   const decision = {
     plan: { ...summary, required: plan.workload.required },
     ...state.facts,
     statusLines: state.directory.path === undefined ? undefined : await readStatusLines(state.directory.path),
+    leaderLines,
     raftRecording: state.raftRecording,
     checker: plan.checker,
     isPartial: measures === undefined || state.ending.aborted,
@@ -116,8 +119,8 @@ export async function runAndKeep<Keeper extends RunKeeper>(
     checked = await checkRun(history, { ...decision, control }, budget({ timeMs, memoryBytes }));
   }
   const result = plan.environment.epochMs === undefined ? checked : withoutTimings(checked);
-  const leaders = state.directory.path === undefined ? [] : await readLeaders(state.directory.path);
-  if (result.validity !== 'invalid') notes.push(leaderNote(plan.summary, history, leaders));
+  if (result.validity !== 'invalid')
+    notes.push(leaderNote(summary, history, leaderLines), idleNodesNote(summary, history));
   const run = state.finish(
     history,
     result,

@@ -2,8 +2,8 @@
 // timed out and closed their connections by then, and the process would learn that it was deposed before accepting new
 // ones.
 
+import { evidenceIn } from '../../checkers/faults/fault-record.ts';
 import type { Op } from '../../checkers/history/operation.ts';
-import { isJsonObject } from '../../checkers/json.ts';
 import type { NodeName } from '../core/environment.ts';
 import type { Timer } from '../core/time/clock.ts';
 import { pending, type Thread, type Wrapper, wrapper } from './generator/generator.ts';
@@ -40,10 +40,9 @@ export function clientsWaitForResume(nodeOf: (thread: number) => NodeName): Wrap
 function pausedAfter(paused: Paused, { process, type, f, value }: Op): Paused {
   if (process !== 'nemesis') return paused;
   if (f === 'resume') return type === 'invoke' ? { ...paused, areResuming: true } : nonePaused;
-  const evidence = f === 'pause' && isJsonObject(value) ? value['evidence'] : undefined;
-  const seen = isJsonObject(evidence) ? evidence['nodes'] : undefined;
-  if (!isJsonObject(seen)) return paused;
-  const stopped = Object.entries(seen).filter(([, node]) => isJsonObject(node) && node['now'] === 'paused');
+  const { nodes } = evidenceIn(value);
+  if (f !== 'pause' || nodes === undefined) return paused;
+  const stopped = Object.entries(nodes).filter(([, { now }]) => now === 'paused');
   return { nodes: [...paused.nodes, ...stopped.map(([name]) => name)], areResuming: false };
 }
 

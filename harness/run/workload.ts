@@ -8,6 +8,8 @@ export interface Workload extends api.Workload {
   readonly lapGenerator?: OpGenerator;
   /** The functions that must do as well at the end of a run as before its faults. Default: the required ones. */
   readonly lapCalls?: readonly string[];
+  /** The reads that show what has become of a key, for a run that stops at a missed write. */
+  readonly finalReadsOf?: (key: string) => OpGenerator;
   /** Ends the final phase, and `recheck`. Default: a fixed time limit. */
   readonly finalTimeLimit?: (timeoutMs: () => number, onTimeout: OpGenerator) => Wrapper;
 }

@@ -3,7 +3,6 @@
 import { abandonedKills } from '../../checkers/faults/abandoned-kills.ts';
 import { type FaultCall, faultCalls } from '../../checkers/faults/fault-spans.ts';
 import type { History } from '../../checkers/history/history.ts';
-import { isJsonObject } from '../../checkers/json.ts';
 import { nanosPerMs } from '../../harness/core/time/clock.ts';
 
 /** Times are nanoseconds since the start of the run. */
@@ -31,11 +30,8 @@ export function abandonedOutages(history: History, since: number, until: number)
 
 /** Whether the call restarted or resumed the node. */
 export function revives({ outcome: { evidence } }: FaultCall, node: string): boolean {
-  const seen = isJsonObject(evidence['nodes']) ? evidence['nodes'][node] : undefined;
+  const seen = evidence.nodes?.[node];
   return (
-    isJsonObject(seen) &&
-    seen.status === 'applied' &&
-    seen.now === 'running' &&
-    (seen.was === 'dead' || seen.was === 'paused')
+    seen?.status === 'applied' && seen.now === 'running' && (seen.was === 'dead' || seen.was === 'paused')
   );
 }

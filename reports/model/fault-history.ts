@@ -2,7 +2,9 @@
 // in imported histories may have any value. A value that is not a Faultline outcome is shown unchanged, with
 // the status unknown.
 
+import { cutOffNodes, partitionedNodes } from '../../checkers/faults/connectivity.ts';
 import { ineffectiveCalls } from '../../checkers/faults/fault-effects.ts';
+import { evidenceIn, parseFaultRecord } from '../../checkers/faults/fault-record.ts';
 import {
   affectedTargets,
   type FaultSpan,
@@ -88,21 +90,20 @@ function askedFor(value: Json | undefined): string {
 
 /** The actual targets, if the call named only a kind of target. */
 function targetsOf(outcome: Json | undefined): string {
-  if (!isJsonObject(outcome) || !isJsonObject(outcome.evidence)) return '';
-  return wordsOf(outcome.evidence.targets);
+  return wordsOf(evidenceIn(outcome).targets);
 }
 
 function readOutcome(
   value: Json | undefined,
   whyIneffective?: string,
 ): { status: FaultStatus; evidence: string[] } {
-  if (!isJsonObject(value))
+  const record = parseFaultRecord(value);
+  if (record === undefined || !isJsonObject(value))
     return { status: 'unknown', evidence: value === undefined ? [] : [wordsOf(value)] };
-  const { status, reason, evidence } = value;
-  if (status !== 'applied' && status !== 'skipped' && status !== 'failed')
-    return { status: 'unknown', evidence: [wordsOf(value)] };
-  const unused =
-    whyIneffective ?? (isJsonObject(evidence) ? whyWithoutEffect({ status, evidence }) : undefined);
+  const { status, reason } = record;
+  // The table shows all that was recorded, whatever its type.
+  const { evidence } = value;
+  const unused = whyIneffective ?? whyWithoutEffect(record);
   const lines = [reason, unused]
     .filter((text) => typeof text === 'string')
     .map((text) => safeLine(shortened(text, 300)));
@@ -234,7 +235,7 @@ export function shadedSpans(history: History, bands: readonly FaultBand[]): read
         stages: withStage(
           before.stages ?? [{ from: before.from, to: before.to, targets: before.targets }],
           { from, to, targets },
-          outcome.evidence['replaces'] === true,
+          outcome.evidence.replaces === true,
         ),
       };
       continue;
@@ -292,33 +293,23 @@ function describeTargets(outcome: FaultSpan['outcome']): string[] {
   const { note, program } = outcome.evidence;
   const text = wordsOf(affectedTargets(outcome) ?? note, 200);
   if (text === '') return [];
-  return [typeof program === 'string' ? `${wordsOf(program)} on ${text}` : text];
+  return [program === undefined ? text : `${wordsOf(program)} on ${text}`];
 }
 
 function targetNames(outcome: FaultSpan['outcome']): string[] {
-  const { grudge, shape, minority } = outcome.evidence;
-  // In a system with roles, the shape does not say where the partition is.
-  const unnamed = minority === undefined ? [shape] : Object.keys(Object(grudge));
-  const targets = isJsonObject(grudge) ? (isolatedNodes(grudge) ?? unnamed) : [affectedTargets(outcome)];
-  return targets
-    .flat()
-    .filter((name) => typeof name === 'string')
-    .map((name) => safeLine(shortened(name, 40)));
+  const names = outcome.evidence.grudge ? partitionNames(outcome.evidence) : affectedTargets(outcome);
+  return (names ?? []).map((name) => safeLine(shortened(name, 40)));
 }
 
-/** The nodes that lose the most peers, if they are fewer than the others. `grudge` lists the blocked senders of each node. */
-function isolatedNodes(grudge: { readonly [node: string]: Json | undefined }): Json[] | undefined {
-  const lostPeers = new Map<Json, Set<Json>>();
-  const cut = (node: Json, peer: Json) => lostPeers.set(node, (lostPeers.get(node) ?? new Set()).add(peer));
-  for (const [node, senders] of Object.entries(grudge)) {
-    for (const sender of Array.isArray(senders) ? (senders as readonly Json[]) : []) {
-      cut(node, sender);
-      cut(sender, node);
-    }
-  }
-  const max = Math.max(...[...lostPeers.values()].map(({ size }) => size));
-  const worst = [...lostPeers].filter(([, peers]) => peers.size === max).map(([node]) => node);
-  return worst.length > 0 && worst.length * 2 < lostPeers.size ? worst : undefined;
+/** The nodes that are cut off, if they are fewer than the others. Otherwise the shape. */
+function partitionNames(partition: FaultSpan['outcome']['evidence']): readonly string[] {
+  const { grudge = {}, shape, minority } = partition;
+  const nodes = partitionedNodes(partition);
+  const cutOff = cutOffNodes({ grudge }, nodes);
+  if (cutOff.length > 0 && 2 * cutOff.length < nodes.length) return cutOff;
+  // In a system with roles, the shape does not say where the partition is.
+  if (minority !== undefined) return Object.keys(grudge);
+  return [shape].flat().filter((name) => typeof name === 'string');
 }
 
 /** `partition: n1 is alone (12.6 s to 14.8 s)`. */

@@ -100,7 +100,7 @@ function lengthText(nanos: number): string {
 
 /** The moment that the fault was timed for, as a clause with a leading space; empty if there was none. */
 function placeText(span: FaultSpan, calls: readonly FaultCall[], { heldAtEnd = [] }: TestRun): string {
-  if (span.outcome.evidence['replyInFlight'] !== undefined) return ' between a request and its reply';
+  if (span.outcome.evidence.replyInFlight !== undefined) return ' between a request and its reply';
   const [reached] = rarePlacesIn(span.outcome.evidence);
   if (reached !== undefined) return ` as it reaches ${reached}`;
   const heal = calls.find(({ index }) => index === span.healIndex);

@@ -1,15 +1,14 @@
 // Says what a fault did, from the evidence that its call recorded: "cut n1 from n2 and n3", and not "partition".
 
-import { affectedTargets, type FaultCall } from '../../checkers/faults/fault-spans.ts';
+import { sidesOf } from '../../checkers/faults/connectivity.ts';
+import { type Evidence, type FaultRecord } from '../../checkers/faults/fault-record.ts';
+import { affectedTargets } from '../../checkers/faults/fault-spans.ts';
 import { isJsonObject, type Json } from '../../checkers/json.ts';
 import { list } from '../../checkers/linearizability/explain/describe-operation.ts';
 import { pushTo } from '../../checkers/push-to.ts';
 import { nanosPerMs } from '../../harness/core/time/clock.ts';
 import { diskFaults } from '../../harness/run/nemesis/machine/disk-faults.ts';
 import { durationText } from '../text/time-text.ts';
-
-type Outcome = FaultCall['outcome'];
-type Evidence = Outcome['evidence'];
 
 /** Every text is an imperative clause. */
 export interface FaultWords {
@@ -23,7 +22,7 @@ export interface FaultWords {
   /** The nodes do not answer until they are restarted or resumed. */
   readonly stopsNodes?: true;
   /** Undefined if the heal changed nothing. */
-  readonly heal: (nodes: readonly string[], outcome: Outcome) => string | undefined;
+  readonly heal: (nodes: readonly string[], outcome: FaultRecord) => string | undefined;
 }
 
 /** `who` names the `nodes` in a sentence. */
@@ -34,8 +33,8 @@ type Describe = (
 ) => Partial<FaultWords> & { harm: string };
 
 /** `f` is the call that injected the fault. Only a fault that an adapter defines is described by its name. */
-export function faultWords(f: string, fault: string, outcome: Outcome): FaultWords {
-  const nodes = textsOf(affectedTargets(outcome));
+export function faultWords(f: string, fault: string, outcome: FaultRecord): FaultWords {
+  const nodes = affectedTargets(outcome) ?? [];
   const { evidence } = outcome;
   const describe: Describe =
     descriptions.get(f) ??
@@ -45,19 +44,24 @@ export function faultWords(f: string, fault: string, outcome: Outcome): FaultWor
 }
 
 /** For a call that began and was never confirmed. If it recorded no targets, its `argument` may name them. */
-export function attemptText(f: string, fault: string, outcome: Outcome, argument: Json | undefined): string {
-  const targets = outcome.evidence['targets'] ?? textsOf(argument);
+export function attemptText(
+  f: string,
+  fault: string,
+  outcome: FaultRecord,
+  argument: Json | undefined,
+): string {
+  const targets = outcome.evidence.targets ?? textsOf(argument);
   const { harm, next = [] } = faultWords(f, fault, {
     ...outcome,
     // It was tried on all of them, whatever became of each.
-    evidence: { ...outcome.evidence, targets, nodes: null },
+    evidence: { ...outcome.evidence, targets, nodes: {} },
   });
   return `try to ${[harm, ...next].join(' and ')}`;
 }
 
 function whoText(nodes: readonly string[], { program }: Evidence): string {
   const names = nodes.length === 0 ? 'a node' : list(nodes);
-  return typeof program === 'string' ? `${program} on ${names}` : names;
+  return program === undefined ? names : `${program} on ${names}`;
 }
 
 /** `%` stands for the nodes. */
@@ -74,8 +78,8 @@ const healNetwork = (): string => 'heal the network';
 
 /** The node stays down until the others have converged, which may take seconds. */
 const corrupt: Describe = (who, evidence, [node = '']) => {
-  const { ms, readyMs } = Object(Object(evidence['nodes'])[node]) as Evidence;
-  const afterMs = typeof ms === 'number' ? ms - (typeof readyMs === 'number' ? readyMs : 0) : 0;
+  const { ms, readyMs = 0 } = evidence.nodes?.[node] ?? {};
+  const afterMs = ms === undefined ? 0 : ms - readyMs;
   return {
     harm: `kill ${who} and corrupt a file`,
     selfHeal: { text: `restart ${who}`, afterNanos: afterMs * nanosPerMs },
@@ -85,25 +89,12 @@ const corrupt: Describe = (who, evidence, [node = '']) => {
 
 const partition: Describe = (_, { grudge }) => ({ ...cutWords(grudge), heal: healNetwork });
 
-function cutWords(grudge: Json | undefined): Pick<FaultWords, 'nodes' | 'harm'> {
-  if (!isJsonObject(grudge) || Object.keys(grudge).length === 0) return { nodes: [], harm: 'cut links' };
-  const [alone, others] = sidesOf(grudge) ?? [];
+function cutWords(grudge: Evidence['grudge'] = {}): Pick<FaultWords, 'nodes' | 'harm'> {
+  if (Object.keys(grudge).length === 0) return { nodes: [], harm: 'cut links' };
+  const [alone, others] = sidesOf({ grudge }) ?? [];
   if (alone && others) return { nodes: alone, harm: `cut ${list(alone)} from ${list(others)}` };
-  const blocked = Object.entries(grudge).map(([to, from]) => `${list(textsOf(from))} to ${to}`);
+  const blocked = Object.entries(grudge).map(([to, from]) => `${list(from)} to ${to}`);
   return { nodes: [], harm: `cut the links from ${blocked.join(' and from ')}` };
-}
-
-/** The two sides of a partition that cuts all links between them, the smaller one first; undefined for other shapes. */
-function sidesOf(grudge: Json | undefined): readonly [readonly string[], readonly string[]] | undefined {
-  if (!isJsonObject(grudge)) return undefined;
-  const senders = new Map(Object.entries(grudge).map(([to, from]) => [to, textsOf(from).toSorted()]));
-  const [first = []] = senders.values();
-  const second = senders.get(first[0] ?? '') ?? [];
-  const sides = first.length <= second.length ? ([first, second] as const) : ([second, first] as const);
-  const isComplete = [...senders].every(([to, from]) =>
-    sides.some((side, i) => side.includes(to) && from.join() === sides[1 - i]?.join()),
-  );
-  return isComplete && senders.size === first.length + second.length ? sides : undefined;
 }
 
 /** The sender and the receiver of each link in evidence such as `{"n1→n2": …}`. */
@@ -112,24 +103,24 @@ function linksIn(links: Json | undefined): readonly (readonly string[])[] {
 }
 
 /** `%` stands for the links. If other faults hold its targets' links, the fault takes the remaining ones. */
-function onLinks(harm: string | ((rule: Evidence) => string), heal: string): Describe {
-  return (who, { links, between, rule }, nodes) => {
+function onLinks(harm: string | ((rule: NonNullable<Evidence['rule']>) => string), heal: string): Describe {
+  return (who, { links, between = [], rule = {} }, nodes) => {
     const ends = linksIn(links).flat();
     const isElsewhere = ends.length > 0 && !ends.some((node) => nodes.includes(node));
-    const groups = Array.isArray(between) ? between.map((group) => list(textsOf(group))) : [];
+    const groups = between.map((group) => list(group));
     const where = isElsewhere
       ? `between ${list([...new Set(ends)].toSorted())}`
       : groups.length > 0
         ? `between ${groups.join(' and ')}`
         : `to and from ${who}`;
-    const text = typeof harm === 'string' ? harm : harm(Object(rule));
+    const text = typeof harm === 'string' ? harm : harm(rule);
     return { harm: text.replace('%', () => where), heal: () => heal, ...(isElsewhere && { nodes: [] }) };
   };
 }
 
 const delay = onLinks(
   ({ delayMs }) =>
-    `delay messages %${typeof delayMs === 'number' ? ` by ${durationText(delayMs * nanosPerMs)}` : ''}`,
+    `delay messages %${delayMs === undefined ? '' : ` by ${durationText(delayMs * nanosPerMs)}`}`,
   'end the delay',
 );
 
@@ -141,7 +132,7 @@ const crashVoter: Describe = (who, { cut, programs, candidates }) => {
       next:
         candidates === undefined
           ? []
-          : [`kill and restart ${who} between the vote requests of ${list(textsOf(candidates))}`],
+          : [`kill and restart ${who} between the vote requests of ${list(candidates)}`],
       heal: healNetwork,
     };
   const grudge = new Map<string, string[]>();
@@ -160,26 +151,23 @@ const crashVoter: Describe = (who, { cut, programs, candidates }) => {
 const catchUp: Describe = (who) => ({
   harm: `cut ${who} from the other nodes`,
   heal(_, { evidence: { restarted, struck } }) {
-    const [first, later] = [appliedIn(Object(restarted).killed), appliedIn(Object(struck).killed)];
+    const [first, later] = [appliedIn(restarted?.killed), appliedIn(struck?.killed)];
     const reconnect =
       first.length === 0 ? `reconnect ${who}` : `kill and restart ${list(first)} before reconnecting ${who}`;
     if (later.length > 0) return `${reconnect} and then kill and restart ${list(later)}`;
-    return Object(struck).strike === 'cut-again'
-      ? `${reconnect} and then briefly cut it off again`
-      : reconnect;
+    return struck?.strike === 'cut-again' ? `${reconnect} and then briefly cut it off again` : reconnect;
   },
 });
 
-const addBack: FaultWords['heal'] = (_, { evidence: { rejoined } }) =>
-  textsOf(rejoined).length === 0 ? undefined : `add ${list(textsOf(rejoined))} back as a new member`;
+const addBack: FaultWords['heal'] = (_, { evidence: { rejoined = [] } }) =>
+  rejoined.length === 0 ? undefined : `add ${list(rejoined)} back as a new member`;
 
 const remove: Describe = (who) => ({ harm: `remove ${who} from the cluster`, heal: addBack });
 
 /** Without a leader that can be cut off, the call removes a node in the ordinary way. */
 const removeWhileCutOff: Describe = (who, evidence, nodes) => {
-  const { isolated, voters, ms } = evidence;
-  if (isolated === undefined && voters !== undefined) return remove(who, evidence, nodes);
-  const leader = typeof isolated === 'string' ? isolated : undefined;
+  const { isolated: leader, voters, ms } = evidence;
+  if (leader === undefined && voters !== undefined) return remove(who, evidence, nodes);
   return {
     nodes: [],
     harm: `cut the leader${leader === undefined ? '' : ` ${leader}`} from the other nodes`,
@@ -193,8 +181,8 @@ const resetClock = (): string => 'reset the clocks';
 
 const bumpClock: Describe = (who, evidence, nodes) => {
   const jumps = nodes.flatMap((node) => {
-    const byMs: unknown = Object(Object(evidence['nodes'])[node]).byMs;
-    if (typeof byMs !== 'number') return [];
+    const byMs = evidence.nodes?.[node]?.byMs;
+    if (byMs === undefined) return [];
     return `${node} ${byMs < 0 ? 'back' : 'forward'} by ${durationText(Math.abs(byMs) * nanosPerMs)}`;
   });
   const isKnown = jumps.length > 0 && jumps.length === nodes.length;
@@ -205,12 +193,12 @@ const bumpClock: Describe = (who, evidence, nodes) => {
 };
 
 const changeVersion: Describe = (who, { version }) => ({
-  harm: `restart ${who} with ${typeof version === 'string' ? `version ${version}` : 'another version'}`,
+  harm: `restart ${who} with ${version === undefined ? 'another version' : `version ${version}`}`,
 });
 
 /** `group 2`, or `a group` if the call recorded no number. */
-const numbered = (noun: string, number: Json | undefined): string =>
-  typeof number === 'number' ? `${noun} ${number}` : `a ${noun}`;
+const numbered = (noun: string, number: number | undefined): string =>
+  number === undefined ? `a ${noun}` : `${noun} ${number}`;
 
 /** By the call that injects the fault. */
 const descriptions: ReadonlyMap<string, Describe> = new Map(
@@ -271,8 +259,8 @@ function namesIn(byName: Json | undefined): readonly string[] {
   return isJsonObject(byName) ? Object.keys(byName) : [];
 }
 
-function appliedIn(byNode: Json | undefined): readonly string[] {
-  return namesIn(byNode).filter((node) => Object(Object(byNode)[node]).status === 'applied');
+function appliedIn(byNode: Evidence['nodes'] = {}): readonly string[] {
+  return Object.keys(byNode).filter((node) => byNode[node]?.status === 'applied');
 }
 
 function textsOf(names: Json | undefined): readonly string[] {

@@ -7,7 +7,7 @@ import type { LeaderBasis } from '../../harness/run/leaders/find-leaders.ts';
 /** Empty if it knew none, or inferred one and did not record from what. */
 export function leaderBases({ history, watched }: TestRun): readonly LeaderBasis[] {
   const lines = (watched?.leaders ?? []).filter(({ term }) => term !== undefined);
-  const recorded = faultCalls(history).map(({ outcome }) => outcome.evidence['leaderBasis']);
+  const recorded = faultCalls(history).map(({ outcome }) => outcome.evidence.leaderBasis);
   const inferred = (['writes', 'traffic'] as const).filter((basis) => recorded.includes(basis));
   return lines.some(({ isInferred }) => !isInferred) ? ['claim', ...inferred] : inferred;
 }

@@ -2,7 +2,6 @@
 // Timestamps come from the node's own clock, which a fault may have changed.
 
 import { faultCalls } from '../../checkers/faults/fault-spans.ts';
-import { isJsonObject } from '../../checkers/json.ts';
 import type { TestRun } from '../../harness/run/finished-run.ts';
 import type { LogLine } from '../../harness/run/observers/watched-nodes.ts';
 
@@ -17,9 +16,8 @@ export interface ClockSample {
 /** A node's clock samples, by time. Empty if no fault read the clock, which is then assumed to be correct. */
 export function clockOf({ history }: Pick<TestRun, 'history'>, node: string): ClockSample[] {
   return faultCalls(history).flatMap(({ index, outcome }) => {
-    const offsets = outcome.evidence['clock-offsets'];
-    const ahead = isJsonObject(offsets) ? offsets[node] : undefined;
-    return typeof ahead === 'number' ? [{ since: history.time(index), aheadMs: ahead * 1000 }] : [];
+    const ahead = outcome.evidence['clock-offsets']?.[node];
+    return ahead === undefined ? [] : { since: history.time(index), aheadMs: ahead * 1000 };
   });
 }
 

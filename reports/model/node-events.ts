@@ -33,12 +33,12 @@ export function nodeEvents({ history, result }: Pick<TestRun, 'history' | 'resul
 
 function membershipChanges(history: History): readonly NodeEvent[] {
   return faultCalls(history).flatMap(({ f, completion, outcome: { status, evidence } }) => {
-    const [change, targets] = [changes.get(f), evidence['targets']];
-    if (change === undefined || !Array.isArray(targets)) return [];
+    const [change, targets] = [changes.get(f), evidence.targets];
+    if (change === undefined || targets === undefined) return [];
     const time = history.time(completion);
-    return targets.map(String).map(
+    return targets.map(
       (node): NodeEvent =>
-        status === 'applied' && evidence['isolated'] === undefined
+        status === 'applied' && evidence.isolated === undefined
           ? { kind: change, node, time, text: `${node} was ${change}` }
           : {
               kind: 'unconfirmed',

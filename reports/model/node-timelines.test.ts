@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { cutOf } from '../../checkers/faults/cut-nodes.ts';
+import { cutOf } from '../../checkers/faults/node-faults.ts';
 import { History, type NewOp } from '../../checkers/history/history.ts';
 import type { Json } from '../../checkers/json.ts';
 import { clockOf } from './log-times.ts';
@@ -109,12 +109,12 @@ describe('the state of each node', () => {
   });
 
   it('one blocked direction separates two nodes, and a ring leaves every node a majority', () => {
-    expect(cutOf({ n1: ['n2', 'n3', 'n4', 'n5'] }, nodes, ['n1'])).toEqual([
+    expect(cutOf({ grudge: { n1: ['n2', 'n3', 'n4', 'n5'] }, clients: ['n1'] }, nodes)).toEqual([
       { node: 'n1', kind: 'cut-off', what: 'cut from all nodes and its clients', short: 'isolated' },
       ...['n2', 'n3', 'n4', 'n5'].map((node) => ({ node, kind: 'links', what: 'cut from n1', short: 'n1' })),
     ]);
     const ring = { n1: ['n3', 'n4'], n2: ['n4', 'n5'], n3: ['n5', 'n1'], n4: ['n1', 'n2'], n5: ['n2', 'n3'] };
-    expect(new Set(cutOf(ring, nodes, undefined).map(({ kind }) => kind))).toEqual(new Set(['links']));
+    expect(new Set(cutOf({ grudge: ring }, nodes).map(({ kind }) => kind))).toEqual(new Set(['links']));
   });
 
   it('a link rule is shown for its target nodes', () => {

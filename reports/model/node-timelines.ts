@@ -5,7 +5,6 @@
 import { faultCalls } from '../../checkers/faults/fault-spans.ts';
 import { type NodeSpan, nodeFaults } from '../../checkers/faults/node-faults.ts';
 import type { History } from '../../checkers/history/history.ts';
-import { isJsonObject } from '../../checkers/json.ts';
 import { defined } from '../../harness/core/defined.ts';
 import type { Role } from '../../harness/core/roles.ts';
 import type { TestRun } from '../../harness/run/finished-run.ts';
@@ -83,10 +82,10 @@ function headingOf({ name, clientNodes, isOneShot }: Role): string {
 /** From the evidence of the fault `upgrade`. */
 function versionsOf(node: string, history: History, end: number): VersionSpan[] {
   const changes = faultCalls(history).flatMap(({ completion, outcome }) => {
-    const { nodes } = outcome.evidence;
-    const seen = isJsonObject(nodes) ? nodes[node] : undefined;
-    if (!isJsonObject(seen) || typeof seen.version !== 'string' || typeof seen.before !== 'string') return [];
-    return [{ at: history.time(completion), before: seen.before, version: seen.version }];
+    const { before, version } = outcome.evidence.nodes?.[node] ?? {};
+    return before === undefined || version === undefined
+      ? []
+      : { at: history.time(completion), before, version };
   });
   const [first] = changes;
   if (first === undefined) return [];

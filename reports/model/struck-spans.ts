@@ -8,7 +8,6 @@ import {
   faultSpans,
 } from '../../checkers/faults/fault-spans.ts';
 import type { History } from '../../checkers/history/history.ts';
-import { isJsonObject } from '../../checkers/json.ts';
 import type { TestRun } from '../../harness/run/finished-run.ts';
 import type { NodeStrip } from './node-timelines.ts';
 
@@ -43,9 +42,10 @@ export function withStruckSpans(
 
 function struckAt(history: History, { from, startIndex, appliedIndex, outcome }: FaultSpan): number {
   const [targets, { nodes }] = [affectedTargets(outcome), outcome.evidence];
-  if (!Array.isArray(targets) || !isJsonObject(nodes)) return from;
-  const killed = targets.filter((name) => Object(nodes[String(name)]).now === 'dead');
+  if (targets === undefined || nodes === undefined) return from;
+  const killed = targets.filter((name) => nodes[name]?.now === 'dead');
   for (let index = appliedIndex; index > startIndex && killed.length > 0; index--)
-    if (history.type(index) === 'ok' && killed.includes(history.op(index).node)) return history.time(index);
+    if (history.type(index) === 'ok' && killed.includes(history.node(index) ?? ''))
+      return history.time(index);
   return from;
 }

@@ -1,6 +1,7 @@
 // Violation patterns of registers, and of any object whose calls each need or leave one specific state.
 
 import { maxOf } from '../../extremes.ts';
+import { phases } from '../../faults/fault-spans.ts';
 import type { Operation } from '../../history/operation.ts';
 import type { Json } from '../../json.ts';
 import { operationRef } from '../../operation-reference.ts';
@@ -90,7 +91,9 @@ function explainStaleValue<State>(input: ExplanationInput<State>, newer: Operati
   const because = [whyOverwritten(input, newer)];
   const { isLost, foundBy, context = [] } = fateOf(input, newer);
   if (isLost === true) {
+    const isShownLater = !isFinal(input, culprit) && isFinal(input, foundBy.at(-1) ?? culprit);
     return {
+      ...(isShownLater && { formerShape: 'stale-read' }),
       shape: 'lost-write',
       title: 'lost write',
       happened: `${acted(culprit)}, and ${confirmed(input, newer, culprit)} is gone`,
@@ -217,7 +220,13 @@ function fateOf<State>(input: ExplanationInput<State>, newer: Operation): WriteF
   // A node that has not been read since may still have it.
   const nodesRead = new Set(foundBy.map(({ node }) => node));
   const isGone = foundBy.length > 1 && all.every(({ node }) => nodesRead.has(node));
-  return isGone ? { isLost: true, foundBy } : { foundBy };
+  // Nodes that refuse reads cannot be asked. What no client finds once all faults are healed is lost.
+  return isGone || isFinal(input, latest) ? { isLost: true, foundBy } : { foundBy };
+}
+
+/** Whether the operation began in the final phase of a run. */
+function isFinal<State>({ history }: ExplanationInput<State>, { invokedAt }: Operation): boolean {
+  return phases(history).some(({ name, index }) => name === 'final' && index < invokedAt);
 }
 
 /** The operations that could have written the value that the culprit observed. */

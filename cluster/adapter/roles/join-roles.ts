@@ -46,6 +46,7 @@ export function joinRoles(roles: readonly SystemRole[]): Joined {
     closeConnections() {
       for (const system of systems) system.closeConnections?.();
     },
+    lostFirstWrite: () => systems.map((system) => system.lostFirstWrite?.()).find(Boolean),
     stop: (node) => systemOf(node).stop(node),
     warnings: async (nodes, signal) =>
       (await each(nodes, (system, its) => system.warnings(its, signal))).flat(),

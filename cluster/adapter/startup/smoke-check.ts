@@ -26,6 +26,8 @@ export interface EarlierTries {
   mayHaveWritten: boolean;
   /** Called when the store has completed a call. */
   readonly onAnswer?: () => void;
+  /** Called if the store has lost the first write, and kept a second one, which shows that the adapter is right. */
+  readonly onLoss?: (sentence: string) => void;
 }
 
 /** A single try. Throws CallError for errors of the functions, and UsageError for results that are impossible in an empty store. */
@@ -59,8 +61,8 @@ export async function smokeCheck<Connection>(
       );
     }
   };
-  const call = ({ f, value }: Call, fresh: AbortSignal): unknown =>
-    calls[f]?.(connection as Connection, { f, key, value }, fresh);
+  const call = (one: Call, fresh: AbortSignal): unknown =>
+    calls[one.f]?.(connection as Connection, { f: one.f, key: one.key ?? key, value: one.value }, fresh);
   const look = (one: Call) => within(one.f, async (fresh) => valueOf(await call(one, fresh), one.f).value);
   const usageError = (what: string) => new AdapterError(store.name, what);
   try {
@@ -92,17 +94,23 @@ export async function smokeCheck<Connection>(
       if (undo !== undefined) await within(undo.f, (fresh) => call(undo, fresh));
       return;
     }
-    const startedAt = performance.now();
-    for (let value = await look(first.look); !shows(value); value = await look(first.look)) {
-      if (performance.now() - startedAt > visibleMs) {
-        const { f } = first.look;
+    const { look: reading } = first;
+    const awaitChange = (ofKey: string) =>
+      awaitValue(() => look({ ...reading, key: ofKey }), shows, time, signal);
+    const miss = await awaitChange(key);
+    if (miss !== undefined) {
+      const seen = `${at.node} acknowledged the ${change.f} of 1 to ${key}, but ${reading.f} returns ${miss} ${visibleMs / 1000} s later, with no fault active`;
+      const secondKey = `${key}-2`;
+      await look({ ...change, key: secondKey });
+      if ((await awaitChange(secondKey)) !== undefined)
         throw usageError(
-          `${at.node} acknowledged the ${change.f} of 1 to ${key}, but ${f} returns ` +
-            `${value === undefined ? 'nothing' : JSON.stringify(value)} ${visibleMs / 1000} s later, with no fault active: ` +
-            `either the adapter's ${f} or ${change.f} is wrong, or the store lost the ${change.f}; expected ${expected}`,
+          `${seen}: either the adapter's ${reading.f} or ${change.f} is wrong, or the store lost the ${change.f}; expected ${expected}`,
         );
-      }
-      await time.sleep(pollMs, signal);
+      // A replica that was slow to start has it by now.
+      if ((await awaitChange(key)) !== undefined)
+        tries.onLoss?.(
+          `lost write before the test: ${seen}, while a later ${change.f} to ${secondKey} was read back`,
+        );
     }
     if (calls['cas'] !== undefined && object === 'register') {
       const cas = (to: number) =>
@@ -115,6 +123,21 @@ export async function smokeCheck<Connection>(
   } finally {
     await disconnect(store, connection, time);
   }
+}
+
+/** Undefined once the value shows the change. Otherwise the last value, as text. */
+async function awaitValue(
+  look: () => Promise<Json | undefined>,
+  shows: (value: Json | undefined) => boolean,
+  time: RunTime,
+  signal: AbortSignal,
+): Promise<string | undefined> {
+  const startedAt = performance.now();
+  for (let value = await look(); !shows(value); value = await look()) {
+    if (performance.now() - startedAt > visibleMs) return JSON.stringify(value) ?? 'nothing';
+    await time.sleep(pollMs, signal);
+  }
+  return undefined;
 }
 
 function unawaited(f: string): string {

@@ -37,6 +37,8 @@ export class StoreCluster<Connection> {
   settings: SettingValues;
   /** The executables and absolute paths in the commands so far. */
   readonly commandWords = new Set<string>();
+  /** What happened, if the store lost the write of the smoke check. */
+  lostFirstWrite: string | undefined;
   readonly #epochs = new WeakMap<Node, Epoch>();
   readonly #store: Store<Connection>;
   readonly #polls: PollConnections<Connection>;
@@ -139,6 +141,7 @@ export class StoreCluster<Connection> {
     this.#haveListened.delete(node.name);
     this.#hasAnswered = false;
     this.#hasPassedCheck = false;
+    this.lostFirstWrite = undefined;
   }
 
   async start(node: Node, signal: AbortSignal = timeoutSignal(preparationMs)): Promise<void> {
@@ -203,6 +206,7 @@ export class StoreCluster<Connection> {
       await untilDone(store, time, signal, isComplete(store, view), { onError });
     const tries = {
       mayHaveWritten: !this.#wereEmptied.has(node),
+      onLoss: (sentence: string) => void (this.lostFirstWrite = sentence),
       onAnswer: () => void (this.#hasAnswered = true),
     };
     // In stores where only the leader takes writes, one node that serves is enough.

@@ -6,7 +6,11 @@ import { registerSystem } from '../system/register-system.ts';
 import { primaryBackupFlag } from './run-primary-backup.ts';
 
 export function primaryBackupSystem(): System {
-  const { administration: _fixedNodes, ...system } = registerSystem({ flags: [primaryBackupFlag] });
+  const {
+    administration: _fixedNodes,
+    availableWithMajority: _noConsensus,
+    ...system
+  } = registerSystem({ flags: [primaryBackupFlag] });
   const replication = 'state transfer from a primary to asynchronous backups, without consensus';
   return { ...system, name: 'primary-backup', description: { ...system.description, replication } };
 }

@@ -77,6 +77,7 @@ export function registerSystem(options: RegisterSystemOptions = {}): RoleSystem 
   const joined = new Set<string>();
   const system: RoleSystem = {
     ...commonMembers,
+    availableWithMajority: true,
     name: reads !== undefined ? `register-${reads}` : groups > 1 ? 'register-sharded' : 'register',
     ports: ['client', 'peer'],
     dataFiles: ['**/*.seg', '**/*.snap'],

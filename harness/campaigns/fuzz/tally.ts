@@ -4,6 +4,7 @@
 import { addUp, type Checklist, type ChecklistItem } from '../../../checkers/checklist.ts';
 import { eventKey } from '../../../checkers/excused-event.ts';
 import { defined } from '../../core/defined.ts';
+import { withoutCheckedFailover } from '../../run/verdict/judge-failover.ts';
 import {
   type Campaign,
   type CampaignFinding,
@@ -134,7 +135,9 @@ export class Tally {
           (a.firstMs ?? 0) - (b.firstMs ?? 0),
       ),
       withoutVerdict: [...this.#withoutVerdict.values()].sort((a, b) => b.trials - a.trials),
-      excused: [...this.#excused.values()].sort((a, b) => b.trials - a.trials),
+      excused: withoutCheckedFailover([...this.#excused.values()], this.#shown).toSorted(
+        (a, b) => b.trials - a.trials,
+      ),
       exercised: Object.fromEntries(dimensions.filter(([, counts]) => Object.keys(counts).length > 0)),
     };
   }

@@ -6,6 +6,7 @@ import { plural } from '../../../checkers/plural.ts';
 import type { ListedEvent } from '../../../reports/model/excused-events.ts';
 import { defined } from '../../core/defined.ts';
 import type { Conclusion } from '../../run/finished-run.ts';
+import { withoutCheckedFailover } from '../../run/verdict/judge-failover.ts';
 import { verdictSentence } from '../../run/verdict/verdict-sentence.ts';
 import { type Campaign, campaignClaim, excusedOf } from '../fuzz/campaign.ts';
 import { campaignKind } from '../fuzz/campaign-directory.ts';
@@ -100,12 +101,14 @@ export function concludeGate(gate: Gate, today: string): GateVerdict {
 
 function excusedIn({ results, campaign }: Gate): readonly ListedEvent[] {
   const attempts = Object.values(results).flatMap((result) => result.attempts);
-  return distinctEvents([
+  const events = distinctEvents([
     ...attempts.flatMap(({ excused = [], folder }) =>
       excused.map((event) => ({ ...event, ...defined({ run: folder }) })),
     ),
     ...(campaign === undefined ? [] : excusedOf(campaign, `${campaignKind}/`)),
   ]);
+  const items = [...attempts, campaign?.verdict].flatMap((each) => each?.checklist ?? []);
+  return withoutCheckedFailover(events, items);
 }
 
 /** `planned` includes the runs that a finding's failure made unnecessary. */

@@ -75,6 +75,7 @@ interface CheckedPart {
   readonly summary?: string;
   readonly violations?: readonly NamedViolation[];
   readonly counterexamples?: readonly (Violation & {
+    readonly formerShape?: string;
     readonly evidence?: {
       readonly kind?: string;
       readonly anomaly?: string;
@@ -155,13 +156,14 @@ export function violationsOf(
 ): readonly Violation[] {
   const found = [
     ...withFormerLossSignatures(
-      counterexamples.map(({ key, shape, sentence, evidence }) => {
+      counterexamples.map(({ key, shape, formerShape, sentence, evidence }) => {
         // All anomalies of transactions have the same shape.
         const kind = shape === 'cycle' ? (evidence?.anomaly ?? shape) : shape;
         // Several guarantees of watches share a shape, and different bugs break them.
         const signature = evidence?.watch && `watch: ${evidence.watch.problem}`;
         const event = evidence?.watch && wrongEvent(evidence.watch);
-        return { ...defined({ key, shape: kind, signature, event }), sentence };
+        const formerSignatures = formerShape === undefined ? undefined : [formerShape];
+        return { ...defined({ key, shape: kind, signature, formerSignatures, event }), sentence };
       }),
     ),
     ...Object.entries(parts).flatMap(([part, result]) => violationsOf(result, part)),

@@ -97,7 +97,7 @@ function roundOf({ span, earliest, latest, strips, successes, history }: RoundIn
   const { recoveredMs } = recoveryOf(remaining, moments);
   return {
     fault: span.fault,
-    target: [wordsOf(span.value), wordsOf(span.outcome.evidence['targets'] ?? span.outcome.evidence['note'])]
+    target: [wordsOf(span.value), wordsOf(span.outcome.evidence.targets ?? span.outcome.evidence.note)]
       .filter((text) => text !== '')
       .join(': '),
     hasMajority,

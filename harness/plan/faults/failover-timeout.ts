@@ -1,10 +1,13 @@
 // Decides whether a test begins its faults with a failover, and how long that may take.
 
 import { actions } from '../../../checkers/actions/steps.ts';
+import { rolesOf } from '../../core/system-roles.ts';
+import { canFailOver, mayHaveLeader } from '../../run/leaders/may-have-leader.ts';
+import { type TestPlan } from '../../run/test-plan.ts';
 import type { ResolvedConfig } from '../config/test-config.ts';
 
-/** A store with a fixed primary always waits this long, so short tests wait less. Some stores take up to 15 seconds to notice that their leader is gone. */
-const defaultTimeout = { share: 0.45, maxMs: 20_000 };
+/** Some stores take up to 15 seconds to notice that their leader is gone. A fixed primary always uses up the wait, so it is no longer than the test. */
+const maxDefaultMs = 20_000;
 const minTimeLimitMs = 15_000;
 
 /**
@@ -15,9 +18,18 @@ const minTimeLimitMs = 15_000;
 export function failoverTimeoutOf(config: ResolvedConfig, isBuiltIn: boolean): number {
   const { nemesisIntervalMs, shortestWaitMs, maxOutageMs, timeLimitMs, atMost, workload } = config;
   const isTuned = (nemesisIntervalMs ?? shortestWaitMs ?? maxOutageMs ?? atMost) !== undefined;
-  const isLeftAlone = isTuned || timeLimitMs < minTimeLimitMs || workload === actions || isBuiltIn;
-  return (
-    config.failoverTimeoutMs ??
-    (isLeftAlone ? 0 : Math.min(defaultTimeout.maxMs, defaultTimeout.share * timeLimitMs))
-  );
+  const isScripted = (config.faultCalls ?? config.faults) !== undefined;
+  const isLeftAlone =
+    isTuned || isScripted || timeLimitMs < minTimeLimitMs || workload === actions || isBuiltIn;
+  return config.failoverTimeoutMs ?? (isLeftAlone ? 0 : Math.min(maxDefaultMs, timeLimitMs));
+}
+
+/** Whether the test has partitions and writes, and nodes of which one could take over from another. */
+export function canShowFailover(
+  test: Pick<TestPlan, 'system' | 'workload' | 'faults'> & { readonly nodes: readonly string[] },
+): boolean {
+  const { system, workload, faults, nodes } = test;
+  if (!faults.includes('partition') || workload.progressCalls === undefined || workload.name === actions)
+    return false;
+  return rolesOf(system, nodes).some((role) => mayHaveLeader(role) && canFailOver(role));
 }

@@ -1,6 +1,7 @@
 // A run's faults as a timed list of calls. Another run can replay all or some of them.
 
 import { abandonedKills } from '../../../checkers/faults/abandoned-kills.ts';
+import { parseFaultRecord } from '../../../checkers/faults/fault-record.ts';
 import { callBegunBy } from '../../../checkers/faults/fault-spans.ts';
 import type { History } from '../../../checkers/history/history.ts';
 import type { Call } from '../../../checkers/history/operation.ts';
@@ -69,17 +70,17 @@ export function faultRecording(plan: PlanSummary, history: History): FaultRecord
       isMain = value === 'main';
       if (isMain) start = time;
     } else if (isMain && f !== 'phase') {
-      const { status, evidence } = value as { status?: string; evidence?: Readonly<Record<string, Json>> };
+      const { status, evidence = {} } = parseFaultRecord(value) ?? {};
       const beginning = calls.findLastIndex((call) => (callBegunBy(call.f) ?? call.f) === f);
       const wasBegun = beginning !== -1 && calls[beginning]?.f !== f;
-      const wasCutShort = evidence?.['unfinished'] === true || abandonedKills(evidence).length > 0;
+      const wasCutShort = evidence.unfinished === true || abandonedKills(evidence).length > 0;
       if (status === 'skipped' && !wasBegun && !wasCutShort) continue;
       // A fault in rare code has to wait for that code again.
       const targets =
-        evidence?.['reached'] === undefined
-          ? (evidence?.['grudge'] ?? evidence?.['between'] ?? evidence?.['targets'])
+        evidence.reached === undefined
+          ? (evidence.grudge ?? evidence.between ?? evidence.targets)
           : history.value(history.partner(index));
-      const how = defined({ program: evidence?.['program'], force: evidence?.['force'] });
+      const how = defined({ program: evidence.program, force: evidence.force });
       const chosen = targets === undefined || Object.keys(how).length === 0 ? targets : { targets, ...how };
       // The beginning of a call in the background chooses its nodes.
       if (wasBegun && chosen !== undefined)

@@ -13,15 +13,20 @@ export function dueEndMs(plan: PlanSummary, config: SavedConfig, history: Histor
   return limitMs + (hasRandomFaults ? failoverMs(history, limitMs) : 0);
 }
 
-/** A random fault waits before its first call, so only the failover's comes at the very start of the main phase. */
+/** A random fault waits before its first call, so only the failover's come at the very start of the main phase, and right after each other. */
 function failoverMs(history: History, limitMs: number): number {
   const [main, recovery] = ['main', 'recovery'].map((phase) =>
     phases(history).find(({ name }) => name === phase),
   );
-  const [cut, heal] = faultCalls(history).filter(({ f }) => f !== 'phase');
-  if (main === undefined || cut?.f !== 'start-partition' || history.time(cut.index) - main.time >= nanosPerMs)
-    return 0;
-  const tookMs = (history.time(heal?.completion ?? history.length - 1) - main.time) / nanosPerMs;
+  if (main === undefined) return 0;
+  const calls = faultCalls(history).filter(({ f }) => f !== 'phase');
+  let endedAt = main.time;
+  for (let place = 0; place < calls.length; place += 2) {
+    const [cut, heal] = [calls[place], calls[place + 1]];
+    if (cut?.f !== 'start-partition' || history.time(cut.index) - endedAt >= nanosPerMs) break;
+    endedAt = history.time(heal?.completion ?? history.length - 1);
+  }
+  const tookMs = (endedAt - main.time) / nanosPerMs;
   // Up to version 0.6.0, the failover counted toward the limit.
   const overrunMs = (recovery?.time ?? Infinity) / nanosPerMs - limitMs;
   return Math.max(0, Math.floor(Math.min(tookMs, overrunMs)));

@@ -358,7 +358,7 @@ const faults = {
   failoverTimeoutMs: {
     flag: 'failover-timeout',
     type: type.durationOrZero,
-    defaultText: '45% of the time limit, at most 20s; 0 in short or tuned tests',
+    defaultText: 'the time limit, at most 20s; 0 in short or tuned tests',
     help: 'before the random faults, isolate the leader until another node takes over, for up to this; 0 turns this off',
     link: 'faults.md#the-first-failover',
     usedBy: [scope.testsWithFaults],

@@ -9,3 +9,11 @@ const minQuorumNodes = 3;
 export function mayHaveLeader({ system, clientNodes }: Pick<SystemRole, 'system' | 'clientNodes'>): boolean {
   return system.leaders !== undefined || (!system.leaderless && clientNodes.length >= minQuorumNodes);
 }
+
+/** Whether another node could take over from a leader that is cut off. */
+export function canFailOver(role: {
+  readonly system: Pick<SystemRole['system'], 'leaderless'>;
+  readonly nodes: readonly unknown[];
+}): boolean {
+  return role.nodes.length >= minQuorumNodes && role.system.leaderless !== true;
+}

@@ -27,8 +27,6 @@ export class WriteEvidence {
   lastWriter: NodeName | undefined;
   readonly #reads: readonly string[] | undefined;
   readonly #openWrites = new Map<Process, Op>();
-  /** When each node's latest acknowledged write began. */
-  readonly #writeStarts = new Map<NodeName, number>();
   readonly #latest = new Map<NodeName, Acknowledgments | 'refused'>();
 
   constructor(reads?: readonly string[]) {
@@ -47,13 +45,7 @@ export class WriteEvidence {
     if (type !== 'ok' || node === undefined) return;
     const before = this.#latest.get(node);
     this.#latest.set(node, { first: typeof before === 'object' ? before.first : time, last: time });
-    this.#writeStarts.set(node, invocation.time);
     this.lastWriter = node;
-  }
-
-  /** The nodes whose latest acknowledged write began after this time. */
-  writersSince(time: number): readonly NodeName[] {
-    return [...this.#writeStarts].flatMap(([node, start]) => (start > time ? node : []));
   }
 
   /** The only one of these nodes that has acknowledged writes since it began to, if another refuses them. Followers that forward writes hide it. */

@@ -1,6 +1,7 @@
 // The schedule of laps. A lap is a fixed number of the workload's calls, in bursts from all clients at once, so that it reaches every
 // thread and pooled connection. One ends the warm-up, and others follow the last heal.
 
+import { evidenceIn } from '../../../checkers/faults/fault-record.ts';
 import { awaitRecoveryCall, lapValue } from '../../../checkers/faults/liveness.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
 import type { PlanSummary } from '../finished-run.ts';
@@ -66,7 +67,7 @@ export const closingLaps: OpGenerator = fromState<number | undefined>(0, {
     time === undefined ? undefined : { call: { f: awaitRecoveryCall, value: lapValue }, time },
   update(due, { type, f, value, time }) {
     if (type === 'invoke' || f !== awaitRecoveryCall) return due;
-    const { pauseMs } = Object(Object(value).evidence) as { readonly pauseMs?: number };
+    const { pauseMs } = evidenceIn(value);
     return pauseMs === undefined ? undefined : time + pauseMs * nanosPerMs;
   },
 });

@@ -1,5 +1,6 @@
 // A fault's schedule, which alternates between injecting and healing it. Each fault has its own independent schedule.
 
+import { evidenceIn, parseFaultRecord } from '../../../checkers/faults/fault-record.ts';
 import { callBegunBy } from '../../../checkers/faults/fault-spans.ts';
 import type { Call, Op } from '../../../checkers/history/operation.ts';
 import type { Json } from '../../../checkers/json.ts';
@@ -10,7 +11,7 @@ import { pickWeighted } from '../generator/parallel.ts';
 import { sequence } from '../generator/sources.ts';
 import { aimInjections } from './aim-injections.ts';
 import type { FaultContext } from './fault-context.ts';
-import type { Fault, FaultOutcome } from './nemesis.ts';
+import type { Fault } from './nemesis.ts';
 
 /** One way to inject a fault, with a relative weight. */
 export interface Injection {
@@ -191,12 +192,8 @@ function afterCall(options: ScheduleOptions, state: State, event: Op): State {
   return { ...after, left, count: state.count + (isInjected ? 0 : 1), isInjected, due: retryAt };
 }
 
-function evidenceOf({ value }: Op): FaultOutcome['evidence'] {
-  return (Object(value) as Partial<FaultOutcome>).evidence ?? {};
-}
-
 function awaitsCalm(event: Op): boolean {
-  return evidenceOf(event)['awaitsCalm'] === true;
+  return evidenceIn(event.value).awaitsCalm === true;
 }
 
 /** A call that other faults have hindered gets its next attempt without new injections, or it might never complete. */
@@ -217,10 +214,10 @@ function afterChange(options: ScheduleOptions, state: State, event: Op): State {
   if (event.process !== 'nemesis' || event.type === 'invoke') return state;
   const { duringChanges = 'waits', stream, strikeShare = 0 } = options;
   const { underway = [], due = event.time, isInjected, delays = 0 } = state;
-  const evidence = evidenceOf(event);
+  const evidence = evidenceIn(event.value);
   const draws = stream.fork('changes').fork(Math.floor(event.time / nanosPerMs));
   const soon = Math.min(due, event.time + Math.round(maxStrikeDelayMs ** draws.draw(1)) * nanosPerMs);
-  if (evidence['underway'] === true) {
+  if (evidence.underway === true) {
     const strikes = duringChanges !== 'waits' && !isInjected && delays === 0 && draws.draw(0) < strikeShare;
     const begun = callBegunBy(event.f) ?? event.f;
     return { ...state, underway: [...underway, begun], ...(strikes && { due: soon }) };
@@ -249,8 +246,8 @@ function nextInjection(options: ScheduleOptions, state: State): Required<Pick<St
 
 /** An injection leaves the round once it has hit all of its nodes. Until then it goes to the back. */
 function roundAfter({ left = [], current }: State, { value }: Op): readonly Injection[] {
-  const { status, evidence = {} } = Object(value) as Partial<FaultOutcome>;
-  const sparedNode = Object.values(evidence.nodes ?? {}).some((seen) => Object(seen).status === 'skipped');
+  const { status, evidence = {} } = parseFaultRecord(value) ?? {};
+  const sparedNode = Object.values(evidence.nodes ?? {}).some((seen) => seen.status === 'skipped');
   const hasMissed = status === 'skipped' || evidence.unused !== undefined || sparedNode;
   return [
     ...left.filter((each) => each !== current),

@@ -1,20 +1,14 @@
 // The fault injection interfaces. A nemesis executes calls such as {f: "start-partition"}, and a fault adds a schedule for
 // injecting and healing.
 
+import { type FaultRecord } from '../../../checkers/faults/fault-record.ts';
 import type { FaultBandLike } from '../../../checkers/faults/fault-spans.ts';
 import type { Call } from '../../../checkers/history/operation.ts';
 import type { OpGenerator } from '../generator/generator.ts';
 import type { FaultEvidence } from './fault-evidence.ts';
 import type { FaultTraits } from './fault-traits.ts';
 
-/**
- * - `applied`: a probe confirmed the requested state.
- * - `skipped`: there was nothing to do (for example the node was already dead), or the run was interrupted before it.
- * - `failed`: it was tried and not confirmed. This is a failure of the harness, not of the system under test.
- */
-export interface FaultOutcome {
-  readonly status: 'applied' | 'skipped' | 'failed';
-  readonly reason?: string;
+export interface FaultOutcome extends FaultRecord {
   readonly evidence: FaultEvidence;
 }
 

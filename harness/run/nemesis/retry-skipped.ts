@@ -1,5 +1,6 @@
 // For faults with a fixed sequence of steps: repeats a step that was skipped, for example because another fault held its node.
 
+import { evidenceIn } from '../../../checkers/faults/fault-record.ts';
 import type { Call, Op } from '../../../checkers/history/operation.ts';
 import { exhausted, type OpGenerator, pending, rewrap, type Wrapper } from '../generator/generator.ts';
 import { isSkipped, retryDelayNanos } from './fault-schedule.ts';
@@ -41,5 +42,5 @@ export function retrySkipped(fs: readonly string[], intervalMs: number): Wrapper
 }
 
 function isWorthRetrying(event: Op): boolean {
-  return isSkipped(event) && Object(Object(event.value).evidence).done !== true;
+  return isSkipped(event) && evidenceIn(event.value).done !== true;
 }

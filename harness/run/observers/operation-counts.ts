@@ -1,9 +1,10 @@
 // Live counts for a run in progress, from its operations as they are recorded.
 
+import { evidenceIn, parseFaultRecord } from '../../../checkers/faults/fault-record.ts';
 import { awaitLeaderCall, awaitRecoveryCall } from '../../../checkers/faults/liveness.ts';
 import type { Op } from '../../../checkers/history/operation.ts';
 import type { Json } from '../../../checkers/json.ts';
-import type { FaultBand, FaultOutcome } from '../nemesis/nemesis.ts';
+import type { FaultBand } from '../nemesis/nemesis.ts';
 
 const shownSeconds = 120;
 const shownCalls = 8;
@@ -64,8 +65,8 @@ export class OperationCounts {
       f === 'phase'
         ? { status: 'applied', subject: typeof value === 'string' ? value : '' }
         : outcomeOf(value);
-    const { awaitsCalm, nodes, waitedMs } = Object(Object(value).evidence) as FaultOutcome['evidence'];
-    const observed = Object.entries(Object(nodes) as Readonly<Record<string, FaultOutcome>>);
+    const { awaitsCalm, nodes = {}, waitedMs } = evidenceIn(value);
+    const observed = Object.entries(nodes);
     const healed: string[] = [];
     for (const { name, from, to } of this.#bands) {
       const before = this.#nodes.get(name) ?? [];
@@ -133,7 +134,7 @@ export class OperationCounts {
 
 /** The status of a fault, and in a few words what it hit or why not. */
 function outcomeOf(value: Json | undefined): { readonly status: string; readonly subject: string } {
-  const { status = '', reason, evidence } = Object(value) as Partial<FaultOutcome>;
+  const { status = '', reason, evidence } = parseFaultRecord(value) ?? {};
   const { unused, shape, targets, minority, note } = evidence ?? {};
   if (reason !== undefined) return { status, subject: `(${reason})` };
   if (unused !== undefined)

@@ -5,6 +5,7 @@ import { closeSync, openSync, readSync, statSync } from 'node:fs';
 import { StringDecoder } from 'node:string_decoder';
 import { stripVTControlCharacters } from 'node:util';
 import type { LoggedException } from '../../../checkers/excused-event.ts';
+import { parseFaultRecord } from '../../../checkers/faults/fault-record.ts';
 import { callBegunBy, type FaultBandLike } from '../../../checkers/faults/fault-spans.ts';
 import type { Op } from '../../../checkers/history/operation.ts';
 import type { Node, UnexpectedExit } from '../../core/environment.ts';
@@ -46,7 +47,8 @@ export class ExceptionWatch {
   observe({ process, f, value }: Pick<Op, 'process' | 'f' | 'value'>): void {
     if (process !== 'nemesis') return;
     const isOfFault = this.#faults.some(({ from, to }) => [...from, ...to].includes(f));
-    if (isOfFault && Object(value).status === 'applied') this.#lastMarks = this.#nodes.map(sizeOfLog);
+    if (isOfFault && parseFaultRecord(value)?.status === 'applied')
+      this.#lastMarks = this.#nodes.map(sizeOfLog);
     if (this.#faults.some(({ from }) => from.includes(callBegunBy(f) ?? f)))
       this.#marks ??= this.#nodes.map(sizeOfLog);
   }

@@ -45,11 +45,8 @@ function hits(
   calls: readonly FaultCall[],
   from: readonly string[],
 ): readonly { node: NodeName; call: FaultCall }[] {
-  const targeted = calls.flatMap((call) => {
-    const { targets } = call.outcome.evidence;
-    return from.includes(call.f) && Array.isArray(targets)
-      ? targets.map((node) => ({ node: String(node), call }))
-      : [];
-  });
+  const targeted = calls
+    .filter(({ f }) => from.includes(f))
+    .flatMap((call) => (call.outcome.evidence.targets ?? []).map((node) => ({ node, call })));
   return [...faultsOnNodes(calls, { from, to: [] }), ...targeted];
 }

@@ -130,6 +130,7 @@ const runSchema = v.object({
     }),
   ),
   loggedExceptions: v.exactOptional(listOf<CountedException>()),
+  nodesWithoutFiles: v.exactOptional(v.array(v.string())),
   hungAtEnd: v.exactOptional(v.array(v.string())),
   mayNotRepeat: v.exactOptional(v.boolean()),
   /** Why the simulator may have caused a crash. */

@@ -1,8 +1,8 @@
 // The invariant that nodes agree on the members, from the comparisons that the membership fault has recorded in a history.
 
+import { type Evidence } from '../../../checkers/faults/fault-record.ts';
 import { faultCalls } from '../../../checkers/faults/fault-spans.ts';
 import type { History } from '../../../checkers/history/history.ts';
-import { isJsonObject, type Json } from '../../../checkers/json.ts';
 import { list } from '../../../checkers/linearizability/explain/describe-operation.ts';
 import { groupBy } from '../../core/group-by.ts';
 import type { BrokenInvariant } from './invariants.ts';
@@ -19,15 +19,15 @@ export function memberComparisons(history: History): MemberComparisons {
   return {
     count: compared.length,
     broken: compared.flatMap(({ outcome, completion }) =>
-      disagreementIn(outcome.evidence['disagreement'], history.time(completion)),
+      disagreementIn(outcome.evidence.disagreement, history.time(completion)),
     ),
   };
 }
 
-function disagreementIn(recorded: Json | undefined, time: number): readonly BrokenInvariant[] {
-  if (!isJsonObject(recorded) || !isJsonObject(recorded['members'])) return [];
+function disagreementIn(recorded: Evidence['disagreement'], time: number): readonly BrokenInvariant[] {
+  if (recorded?.members === undefined) return [];
   const { members, ms } = recorded;
-  const textOf = (node: string): string => `[${[members[node]].flat().map(String).join(', ')}]`;
+  const textOf = (node: string): string => `[${members[node]?.join(', ')}]`;
   const camps = [...groupBy(Object.keys(members), textOf)].sort(([, a], [, b]) => a.length - b.length);
   const views = camps.map(
     ([text, nodes]) => `${list(nodes)} ${nodes.length === 1 ? 'lists' : 'list'} ${text}`,

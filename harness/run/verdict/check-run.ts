@@ -17,6 +17,7 @@ import { forbiddenPatterns } from '../../core/system-roles.ts';
 import { type Assertion, assertionChecker, assertionsPart } from '../assertions/assertions.ts';
 import { excusedFailures } from '../assertions/excused-failures.ts';
 import type { PlanSummary } from '../finished-run.ts';
+import { type LeaderLine } from '../observers/watch-leaders.ts';
 import { declaresRaft } from '../raft/raft-watch.ts';
 import { releasedRules } from '../released/facts.ts';
 import { invariantChecker, invariants } from '../status/invariant-checker.ts';
@@ -27,7 +28,9 @@ import { crashesOf, judgeExits } from './crashes.ts';
 import type { JudgedRun } from './excuse.ts';
 import { judgeActions } from './judge-actions.ts';
 import { harmlessEvents } from './judge-events.ts';
+import { judgeFailover } from './judge-failover.ts';
 import { judgeLogs } from './judge-logs.ts';
+import { judgeMajority } from './judge-majority.ts';
 import { judgeRaft, raftFindingsOf, raftWarnings } from './judge-raft.ts';
 import {
   addUpJudgements,
@@ -36,7 +39,9 @@ import {
   excusedEvent,
   type Judgement,
   resultsOf,
+  withItems,
 } from './judgement.ts';
+import { withKillsFirst } from './kills-without-files.ts';
 import type { BrokenCheck, JudgedPlan, RecordedFacts } from './recorded-facts.ts';
 import { judgeRecovery, type Recovery } from './recovery.ts';
 import { listedRefusals, refusalChecker, refusedCasCheck } from './refused-cas.ts';
@@ -55,6 +60,8 @@ export interface RunChecks extends RecordedFacts {
   readonly verdictOnly?: boolean;
   /** Absent if the system has no `status`. */
   readonly statusLines?: readonly StatusLine[] | undefined;
+  /** Absent if the run has no directory. */
+  readonly leaderLines?: readonly LeaderLine[] | undefined;
   /** Absent if no message of Raft was seen. */
   readonly raftRecording?: RaftRecording | undefined;
   /** Absent if the store wrote none. */
@@ -98,7 +105,8 @@ export async function checkRun(history: History, checks: RunChecks, budget: Budg
   const deadlineExcuse = checker.name === actions || rules ? recovery.deadline : undefined;
   const check = (each: Checker) => checkSafely(each, history, budget, { isPartial, deadlineExcuse });
   const judgements: Judgement[] = [];
-  const judge = async (each: Checker) => judgeWorkload(partName(each), await check(each), recovery);
+  const judge = async (each: Checker) =>
+    judgeWorkload(partName(each), withKillsFirst(await check(each), run), recovery);
   for (const each of [checker, ...besides])
     judgements.push(
       await (each.name === actions && plan.checker?.checker === actions
@@ -118,6 +126,9 @@ export async function checkRun(history: History, checks: RunChecks, budget: Budg
     ...ofNodes.flatMap((each) => each ?? []),
     ...judgeLogs(run, crashes, nodes),
   );
+  // A system that never recovered is reported as that.
+  const majority = recovery.stall?.result.validity === 'invalid' ? {} : judgeMajority(run);
+  if (majority.judgement) judgements.push(majority.judgement);
   if (statusLines || memberComparisons(history).count > 0)
     judgements.push(asOneCheck(invariants, await check(invariantChecker(statusLines, plan.allow ?? []))));
   const raft = raftFindingsOf(checks.raftRecording, run, statusLines);
@@ -125,9 +136,10 @@ export async function checkRun(history: History, checks: RunChecks, budget: Budg
   const warnings = raft && !plan.declaresRaft ? raftWarnings(raft, judgements[0]?.result) : [];
   if (assertions)
     judgements.push(asOneCheck(assertionsPart, await check(assertionChecker(assertions, plan.allow ?? []))));
+  const failover = judgeFailover(run, checks.leaderLines ?? []);
   judgements.push(
     asOneCheck('stats', await check(stats())),
-    asItems('coverage', await check(coverage(plan, recovery.stall?.items[0]))),
+    withItems(asItems('coverage', await check(coverage(plan, recovery.stall?.items[0]))), failover.items),
     ...(checks.brokenChecks ?? []).map(judgeBroken),
   );
   const costs = costsOf(resultsOf(judgements), history, { ...plan, messageCounts: checks.messageCounts });
@@ -135,6 +147,8 @@ export async function checkRun(history: History, checks: RunChecks, budget: Budg
   const result = addUpJudgements(judgements, [
     ...warnings,
     ...(refusals && !plan.strictCas ? listedRefusals(refusals) : []),
+    ...(majority.events ?? []),
+    ...failover.events,
     ...harmlessEvents(run),
     ...excusedFailures(assertions),
   ]);

@@ -11,10 +11,10 @@ export function harmlessEvents(run: JudgedRun): readonly ExcusedEvent[] {
   const { loggedExceptions = [], hungAtEnd = [], plan, timeline } = run;
   const hung = plan.faults
     .flatMap((band) => faultsOnNodes(timeline.calls, band))
-    .flatMap(({ node, injection }) => (injection['neededSigkill'] === true ? node : []));
+    .flatMap(({ node, injection }) => (injection.neededSigkill === true ? node : []));
   const unaimed = plan.faults.filter(({ from }) => {
     const bases = timeline.calls.flatMap(
-      ({ f, outcome }) => (from.includes(f) && outcome.evidence['leaderBasis']) || [],
+      ({ f, outcome }) => (from.includes(f) && outcome.evidence.leaderBasis) || [],
     );
     return bases.length > 0 && bases.every((basis) => basis === 'none');
   });
@@ -56,7 +56,7 @@ function missedMoments({ plan, timeline }: JudgedRun): readonly ExcusedEvent[] {
     const applied = timeline.calls.filter(
       ({ f, outcome }) => from.includes(f) && outcome.status === 'applied',
     );
-    const [reason, ...others] = applied.map(({ outcome }) => outcome.evidence['unaimed']);
+    const [reason, ...others] = applied.map(({ outcome }) => outcome.evidence.unaimed);
     if (typeof reason !== 'string' || others.includes(undefined)) return [];
     const sentence = `${name} could not aim, so no voter is known to have crashed between two vote requests`;
     return excusedEvent(`${name} between two vote requests`, sentence, { ...unaimedFault, reason });

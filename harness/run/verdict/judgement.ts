@@ -50,6 +50,10 @@ export function asItems(name: string, result: CheckResult): Judgement {
     : { name, result, items: result.checklist };
 }
 
+export function withItems(judgement: Judgement, more: Checklist): Judgement {
+  return { ...judgement, items: [...judgement.items, ...more] };
+}
+
 /** The item for something that went wrong, under its excuse if it has one. */
 export function itemOfFailure(goal: Goal, sentence: string, ruling: Ruling | undefined): ChecklistItem {
   if (ruling === undefined) return violated(goal, sentence);

@@ -36,6 +36,28 @@ export const unknownLeader = {
   },
 } as const satisfies Excuse;
 
+export const noFailover = {
+  id: 'no-failover',
+  effect: 'valid',
+  text: {
+    what: 'A test with partitions that has not been through a [failover](faults.md#the-first-failover)',
+    nodes: 'A system of three or more nodes, without `leaderless: true`',
+    howLong: 'The whole run. In a gate or a campaign, one run with a failover is enough.',
+    why: 'The system may have a fixed primary.',
+  },
+} as const satisfies Excuse;
+
+export const majorityOutage = {
+  id: 'majority-outage',
+  effect: 'valid',
+  text: {
+    what: 'A [healthy majority](guarantees.md#a-majority-serves) that serves nothing',
+    nodes: 'A system without `availableWithMajority: true`',
+    howLong: 'Until the last heal',
+    why: 'A system may need one particular node, or all of them.',
+  },
+} as const satisfies Excuse;
+
 export const undeclaredRaft = {
   id: 'undeclared-raft',
   effect: 'valid',
@@ -97,6 +119,8 @@ export const listedExcuses = [
   slowShutdown,
   loggedException,
   unknownLeader,
+  noFailover,
+  majorityOutage,
   unaimedFault,
   undeclaredRaft,
   refusedCas,

@@ -9,8 +9,8 @@ const maxLosses = 5;
 export function powerDamage(history: History, node: string, until = Infinity): string | undefined {
   const last = faultCalls(history)
     .flatMap(({ completion, outcome }) => {
-      const lost: unknown = Object(Object(outcome.evidence['nodes'])[node]).lost;
-      return Array.isArray(lost) ? { completion, lost: lost.map(String) } : [];
+      const lost = outcome.evidence.nodes?.[node]?.lost;
+      return lost === undefined ? [] : { completion, lost };
     })
     .findLast(({ completion }) => history.time(completion) <= until);
   if (last === undefined || hasServed(history, node, last.completion, until)) return undefined;

@@ -47,7 +47,7 @@ export interface ForbiddenLine {
   readonly context: readonly string[];
 }
 
-/** A rule that only the built-in simulator can check, such as one of Raft's, and that the run broke. */
+/** A rule that the run broke outside its history: one that only the built-in simulator can check, or that of the first write. */
 export interface BrokenCheck {
   readonly check: string;
   /** Absent if the check has only one rule. */
@@ -84,6 +84,8 @@ export interface RecordedFacts {
   readonly loggedExceptions?: readonly CountedException[];
   /** The nodes that did not stop in time at the end of the run. */
   readonly hungAtEnd?: readonly NodeName[];
+  /** The nodes with an empty data directory at the end of a run that may kill nodes. */
+  readonly nodesWithoutFiles?: readonly NodeName[];
   readonly brokenChecks?: readonly BrokenCheck[];
   /** Absent if the run needed no control run. */
   readonly control?: Control;

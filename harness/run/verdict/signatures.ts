@@ -4,6 +4,7 @@ import { actions, stepPrefixes } from '../../../checkers/actions/steps.ts';
 import { assertionPrefix } from '../assertions/assertions.ts';
 
 export const raftCheck = 'raft-rules';
+export const majorityCheck = 'healthy-majority';
 
 /** Each is also the kind of its violations. */
 export const internalChecks: readonly string[] = [
@@ -13,6 +14,7 @@ export const internalChecks: readonly string[] = [
   'nodes',
   'invariants',
   raftCheck,
+  majorityCheck,
   'assertions',
   actions,
 ];

@@ -1,12 +1,14 @@
 // A run's faults, phases, laps and exits in time, built once from its history. Pure.
 
+import { hears } from '../../../checkers/faults/connectivity.ts';
 import { affectedNodes } from '../../../checkers/faults/fault-effects.ts';
+import { type NodeEvidence } from '../../../checkers/faults/fault-record.ts';
 import { callBegunBy, type FaultCall, faultCalls } from '../../../checkers/faults/fault-spans.ts';
 import { awaitLeaderCall, lapValue } from '../../../checkers/faults/liveness.ts';
 import { type FaultOfNode, nodeFaults } from '../../../checkers/faults/node-faults.ts';
 import type { History } from '../../../checkers/history/history.ts';
+import { type Op } from '../../../checkers/history/operation.ts';
 import { isRead } from '../../../checkers/history/reads.ts';
-import { isJsonObject, type Json } from '../../../checkers/json.ts';
 import type { NodeName } from '../../core/environment.ts';
 import { slowDiskFaults } from '../nemesis/machine/disk-faults.ts';
 import type { JudgedPlan, RecordedExit } from './recorded-facts.ts';
@@ -81,6 +83,19 @@ export class Timeline {
     return -Infinity;
   }
 
+  /** The completions of the writes that began and ended between these indexes, with any outcome. */
+  writesBetween(from: number, to: number): readonly Op[] {
+    const { history } = this;
+    const writes: Op[] = [];
+    for (let index = from; index < to; index++) {
+      const invocation = history.partner(index);
+      if (invocation < from || invocation > index || !this.#plan.progressCalls?.includes(history.f(index)))
+        continue;
+      if (!isRead(history.op(invocation), [])) writes.push(history.op(index));
+    }
+    return writes;
+  }
+
   /** For how long the healed cluster had accepted no write when its history ended. 0 if it never had, or the final phase has begun. */
   get stalledAtEndMs(): number {
     const { length } = this.history;
@@ -97,7 +112,7 @@ export class Timeline {
   get lastLaps(): readonly Lap[] {
     const laps = this.calls.filter(({ index }) => this.history.value(index) === lapValue);
     return laps.flatMap(({ index, outcome: { evidence } }) => {
-      const since = this.#timeAt(index) - (Number(evidence['timeoutMs']) / 4) * nanosPerMs;
+      const since = this.#timeAt(index) - (Number(evidence.timeoutMs) / 4) * nanosPerMs;
       const first = laps.find((each) => this.#timeAt(each.index) >= since);
       return first ? this.lapAt(first.index, Object(evidence)) : [];
     });
@@ -117,7 +132,7 @@ export class Timeline {
   }
 
   /** The node that led after the last heal, if more than the traffic shows that. */
-  get finalLeader(): Json | undefined {
+  get finalLeader(): NodeName | undefined {
     const { leader, leaderBasis } =
       this.calls.findLast(({ f }) => f === awaitLeaderCall)?.outcome.evidence ?? {};
     return leaderBasis === 'traffic' ? undefined : leader;
@@ -154,14 +169,13 @@ export class Timeline {
       .map(({ appliedIndex, healIndex }) => ({ from: timeOf(appliedIndex), to: timeOf(healIndex) }));
     const afterExits = this.#exits.flatMap(({ node: exited, at, isSupervised }) => {
       if (exited !== node || at === undefined || isSupervised === true) return [];
-      const isUp = (call: FaultCall) =>
-        timeOf(call.completion) > at && sightOf(call, node)['now'] === 'running';
+      const isUp = (call: FaultCall) => timeOf(call.completion) > at && sightOf(call, node).now === 'running';
       return { from: at, to: timeOf(this.calls.find(isUp)?.index) };
     });
     // A damaged node stays down while the others converge. Half of that wait leaves a margin for the steps around it.
     const waits = this.calls.flatMap((call) => {
       const { ms, readyMs, othersLeftAloneMs: waitMs } = sightOf(call, node);
-      if (typeof ms !== 'number' || typeof readyMs !== 'number' || typeof waitMs !== 'number') return [];
+      if (ms === undefined || readyMs === undefined || waitMs === undefined) return [];
       const startedAt = timeOf(call.index) + (ms - readyMs) * nanosPerMs;
       return { from: startedAt - 0.75 * waitMs * nanosPerMs, to: startedAt - 0.25 * waitMs * nanosPerMs };
     });
@@ -180,26 +194,25 @@ export class Timeline {
     const { history } = this;
     const calls = new Map(this.calls.map((call) => [call.index, call]));
     const group = [...new Set([...used, user])];
-    const hasMember = (side: Json | undefined) =>
-      Array.isArray(side) && group.some((each) => side.includes(each));
+    const hasMember = (side: readonly NodeName[]) => group.some((each) => side.includes(each));
     const isFelt = ({ node, kind, fault, startIndex }: FaultOfNode): boolean => {
-      const { grudge, between } = calls.get(startIndex)?.outcome.evidence ?? {};
-      if (isJsonObject(grudge)) return hasMember(grudge[node]);
-      if (Array.isArray(between)) return between.filter(hasMember).length > 1;
+      const evidence = calls.get(startIndex)?.outcome.evidence ?? {};
+      if (evidence.grudge) return group.some((sender) => !hears(evidence, node, sender));
+      if (evidence.between) return evidence.between.filter(hasMember).length > 1;
       return used.includes(node) || (kind === 'links' && used.length > 0) || isDelay(kind, fault);
     };
     const upgrades = this.calls.flatMap(({ index, completion, outcome: { evidence } }) => {
-      const { version, targets } = evidence;
+      const { version, targets = [] } = evidence;
       const span = { fault: 'upgrade', from: history.time(index), to: history.time(completion) };
-      const changed = version !== undefined && Array.isArray(targets) ? targets : [];
+      const changed = version === undefined ? [] : targets;
       return used.flatMap((node) => (changed.includes(node) ? { ...span, node } : []));
     });
     return [...nodeFaults(history, this.#plan.faults, group, Infinity).filter(isFelt), ...upgrades];
   }
 }
 
-function sightOf({ outcome }: FaultCall, node: NodeName): { readonly [member: string]: unknown } {
-  return Object(Object(outcome.evidence['nodes'])[node]) as Record<string, unknown>;
+function sightOf({ outcome }: FaultCall, node: NodeName): NodeEvidence {
+  return outcome.evidence.nodes?.[node] ?? {};
 }
 
 /** To a node that is held up, or whose clock jumps, its leases and requests have timed out. */

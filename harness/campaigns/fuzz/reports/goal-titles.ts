@@ -2,7 +2,7 @@
 
 import type { Checklist, Goal } from '../../../../checkers/checklist.ts';
 import { type Situation, situations } from '../../../../checkers/raft/situations.ts';
-import { raftCheck } from '../../../run/verdict/signatures.ts';
+import { majorityCheck, raftCheck } from '../../../run/verdict/signatures.ts';
 import type { Campaign } from '../campaign.ts';
 
 const checkNames = new Map([
@@ -11,6 +11,7 @@ const checkNames = new Map([
   ['logs', 'No forbidden log lines'],
   ['invariants', 'Node invariants'],
   [raftCheck, "Raft's rules"],
+  [majorityCheck, 'A healthy majority serves'],
   ['assertions', "The store's assertions"],
   ['stats', 'Operations succeed'],
 ]);

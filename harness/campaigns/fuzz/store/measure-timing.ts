@@ -1,9 +1,9 @@
 // Reads a store's timing from the run of its first trial.
 
+import { evidenceIn } from '../../../../checkers/faults/fault-record.ts';
 import { type FaultSpan, faultSpans } from '../../../../checkers/faults/fault-spans.ts';
 import type { History } from '../../../../checkers/history/history.ts';
 import { isRead } from '../../../../checkers/history/reads.ts';
-import { isJsonObject } from '../../../../checkers/json.ts';
 import { defined } from '../../../core/defined.ts';
 import { nanosPerMs } from '../../../core/time/clock.ts';
 import type { TestRun } from '../../../run/finished-run.ts';
@@ -49,7 +49,7 @@ export function measureTiming(
   };
   // The fault has a note if it hit a random node for lack of a known leader.
   const minFailoverMs =
-    !isLeaderless && fault.outcome.evidence['note'] !== undefined ? assumedFailoverMs(startMs) : 0;
+    !isLeaderless && fault.outcome.evidence.note !== undefined ? assumedFailoverMs(startMs) : 0;
   // A heal does not wait long for a node that starts slowly.
   const minRecoveryMs = leftNodesStarting(history, fault) ? startMs : 0;
   return {
@@ -75,8 +75,8 @@ function successesOf(history: History, reads: readonly string[] | undefined): re
 }
 
 function leftNodesStarting(history: History, { endIndex = 0 }: FaultSpan): boolean {
-  const { nodes = {} } = Object(Object(history.value(endIndex)).evidence) as { readonly nodes?: object };
-  return Object.values(nodes).some((node) => isJsonObject(node) && node['ready'] === false);
+  const { nodes = {} } = evidenceIn(history.value(endIndex));
+  return Object.values(nodes).some(({ ready }) => ready === false);
 }
 
 export function hasTimeouts(history: History): boolean {

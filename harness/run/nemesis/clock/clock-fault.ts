@@ -123,7 +123,7 @@ class NodeClocks {
       evidence: {
         targets,
         ...choice,
-        nodes: Object.fromEntries(outcomes) as Details,
+        nodes: Object.fromEntries(outcomes),
         'clock-offsets': Object.fromEntries(offsets),
         ms: elapsedMs(this.#context.timer, startedAt),
       },

@@ -4,60 +4,71 @@
 import type { Call } from '../../../../checkers/history/operation.ts';
 import type { NodeName } from '../../../core/environment.ts';
 import { nanosPerMs } from '../../../core/time/clock.ts';
-import { exhausted, type OpGenerator, pending } from '../../generator/generator.ts';
+import { awaitWriteCall } from '../../await-write.ts';
+import type { OpGenerator } from '../../generator/generator.ts';
 import { phases } from '../../generator/order.ts';
 import { none, sequence } from '../../generator/sources.ts';
 import { sleep } from '../../generator/timing.ts';
-import type { WriteEvidence } from '../../leaders/write-evidence.ts';
 
 export interface FailoverSteps {
-  /** The call that isolates the leader. Undefined while nothing shows that the system has one. */
-  readonly cut: () => Call | undefined;
+  /** The call that isolates a node which may lead, after these nodes have had their turn. Undefined if no such node is left. */
+  readonly cut: (tried: readonly NodeName[]) => Call | undefined;
   readonly heal: Call;
   /** The nodes that are cut off from the majority. */
   readonly isolated: () => readonly NodeName[];
-  readonly writes: Pick<WriteEvidence, 'writersSince'>;
   /** Gets the failover's length once it is over. */
   readonly duration?: { tookMs: number } | undefined;
 }
 
 /** The time in which clients can read from the old leader what its successor has overwritten. */
 const twoLeadersMs = 2_000;
-/** The nemesis gets no events of clients. */
-const pollMs = 100;
 
-/** `timeoutMs` limits the wait for a successor. */
-export function failover(
-  { cut, heal, isolated, writes, duration }: FailoverSteps,
-  timeoutMs: number,
-): OpGenerator {
-  const awaitSuccessor = (cutAt: number): OpGenerator => {
-    const deadline = cutAt + timeoutMs * nanosPerMs;
-    const self: OpGenerator = {
-      next(context) {
-        if (isolated().length === 0 || context.time >= deadline) return exhausted;
-        const hasSuccessor = writes.writersSince(cutAt).some((node) => !isolated().includes(node));
-        return hasSuccessor
-          ? sleep(twoLeadersMs).next(context)
-          : pending(self, Math.min(deadline, context.time + pollMs * nanosPerMs));
-      },
-      update: () => self,
-    };
-    return self;
-  };
-  return deferred((startedAt) => {
-    const call = cut();
+/** `timeoutMs` limits each wait for a write on the other nodes. A wait that runs out is the last. */
+export function failover({ cut, heal, isolated, duration }: FailoverSteps, timeoutMs: number): OpGenerator {
+  const healing = sequence([heal]);
+  const awaitWrite = sequence([{ f: awaitWriteCall, value: timeoutMs }]);
+
+  function attempt(tried: readonly NodeName[]): OpGenerator {
+    const call = cut(tried);
     if (call === undefined) return none;
+    return phases(
+      sequence([call]),
+      deferred((cutAt) => whileCut(cutAt, tried)),
+    );
+  }
+
+  function whileCut(cutAt: number, earlier: readonly NodeName[]): OpGenerator {
+    if (isolated().length === 0) return healing;
+    const tried = [...earlier, ...isolated()];
+    const goOn = phases(
+      sleep(twoLeadersMs),
+      healing,
+      deferred(() => attempt(tried)),
+    );
+    return phases(
+      awaitWrite,
+      deferred((time) => (time < cutAt + timeoutMs * nanosPerMs ? goOn : healing)),
+    );
+  }
+
+  return deferred((startedAt) => {
     const end = deferred((endedAt) => {
       if (duration !== undefined) duration.tookMs = (endedAt - startedAt) / nanosPerMs;
       return none;
     });
-    return phases(sequence([call]), deferred(awaitSuccessor), sequence([heal]), end);
+    return phases(attempt([]), end);
   });
 }
 
 /** Makes its generator when it is first asked for a call. */
 function deferred(make: (time: number) => OpGenerator): OpGenerator {
-  const self: OpGenerator = { next: (context) => make(context.time).next(context), update: () => self };
+  const self: OpGenerator = {
+    next(context) {
+      const made = make(context.time);
+      const next = made.next(context);
+      return next.kind === 'op' ? { ...next, kept: next.kept ?? made } : next;
+    },
+    update: () => self,
+  };
   return self;
 }

@@ -8,6 +8,7 @@ import type { Random, Stream } from '../../../core/random.ts';
 import { rareCodeTarget } from '../../../core/rare-code.ts';
 import { clientNodes } from '../../../core/roles.ts';
 import { elapsedMs } from '../../../core/time/clock.ts';
+import { canFailOver } from '../../leaders/may-have-leader.ts';
 import { aimInjections } from '../aim-injections.ts';
 import {
   callKey,
@@ -86,6 +87,7 @@ function make(context: FaultContext): Fault {
   const served = clientNodes({ nodes, roles: context.system.roles });
   let invocations = 0;
   let minority: readonly NodeName[] = [];
+  let hasHitLeader = false;
 
   async function start(
     shape: Shape,
@@ -130,6 +132,7 @@ function make(context: FaultContext): Fault {
     const moment = isTimed ? {} : await sometimesAwaitReply(context, refusedLinks(grudge), random);
     if (signal.aborted) return skipped('interrupted', chosen);
     minority = isolated;
+    hasHitLeader = shape === 'leader' && focus.nodes.length > 0;
     return changeNet(
       timer,
       () => links.cut(grudge, clients),
@@ -147,15 +150,15 @@ function make(context: FaultContext): Fault {
     return wasCut ? outcome : { ...outcome, status: 'skipped', reason: 'no partition was active' };
   }
 
-  const { writes } = context;
   const heal = { f: 'stop-partition' };
-  const cut = () => leaderCall(context, stream);
+  const cut = (tried: readonly NodeName[]): Call | undefined => {
+    if (tried.length === 0) return leaderCall(context, stream);
+    return hasHitLeader ? undefined : nextNodeCall(context, tried);
+  };
   const isolated = () => (links.areCut() ? minority : []);
   return {
     ...description,
-    failover:
-      writes &&
-      ((timeoutMs) => failover({ cut, heal, isolated, writes, duration: context.firstFailover }, timeoutMs)),
+    failover: (timeoutMs) => failover({ cut, heal, isolated, duration: context.firstFailover }, timeoutMs),
     nemesis: {
       fs: ['start-partition', 'stop-partition'],
       restoreOrder: restoreOrder.net,
@@ -174,17 +177,23 @@ function make(context: FaultContext): Fault {
   };
 }
 
-/** The call that isolates a leader, if the user's targets allow it. A leader that only the traffic suggests is often a fixed primary. */
+/** The call that isolates a leader, if the user's targets allow it. */
 function leaderCall(context: FaultContext, stream: Stream): Call | undefined {
   const { injections: allowed } = aimInjections(context, injectionsIn(context), stream.fork('failover'));
   return allowed.find(({ call }) => {
     const { role, target = call.value } = parseRoleTarget(call.value) ?? {};
     if (target !== 'leader') return false;
-    const { system, environment, writes } = role === undefined ? context : withinRole(context, role);
-    const nodes = nodeNames(environment);
-    const isKnown = (system.leaders ?? system.status ?? writes?.leaderAmong(nodes)) !== undefined;
-    return nodes.length >= 3 && system.leaderless !== true && isKnown;
+    const { system, environment } = role === undefined ? context : withinRole(context, role);
+    return canFailOver({ system, nodes: environment.nodes });
   })?.call;
+}
+
+/** While nothing shows the leader, each node is isolated in turn. With roles, that would cut it from the services that it uses too. */
+function nextNodeCall(context: FaultContext, tried: readonly NodeName[]): Call | undefined {
+  const nodes = nodeNames(context.environment);
+  const next = nodes.find((node) => !tried.includes(node));
+  if (next === undefined || distinctRoles(context).length > 0) return undefined;
+  return { f: 'start-partition', value: [[next], nodes.filter((node) => node !== next)] };
 }
 
 function injectionsIn(context: FaultContext): readonly Injection[] {

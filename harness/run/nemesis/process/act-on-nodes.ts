@@ -1,7 +1,6 @@
 // Performs one action on several nodes at the same time. A node is skipped if its state does not allow the action, and the action
 // counts only if the operating system shows the requested state.
 
-import type { Json } from '../../../../checkers/json.ts';
 import type { Node, ProcessState } from '../../../core/environment.ts';
 import { hasRestartPolicy } from '../../../core/system-roles.ts';
 import { elapsedMs } from '../../../core/time/clock.ts';
@@ -12,6 +11,7 @@ import {
   type NodeOutcome,
   reasonOf,
 } from '../fault-context.ts';
+import { type EvidenceByNode } from '../fault-evidence.ts';
 import { failingDiskFaults } from '../machine/disk-faults.ts';
 import type { FaultOutcome } from '../nemesis.ts';
 import { Postponed } from './await-replication.ts';
@@ -31,7 +31,7 @@ export interface Action {
 }
 
 export interface NodesOutcome extends Omit<FaultOutcome, 'evidence'> {
-  readonly seen: { readonly [node: string]: Json };
+  readonly seen: EvidenceByNode;
   /** The heal was skipped because another fault's heal had already restored all nodes. */
   readonly nothingLeft?: true;
 }
@@ -55,7 +55,7 @@ export async function actOnNodes(
   const nothingLeft = outcomes.length > 0 && outcomes.every(([, { isHealthy }]) => isHealthy === true);
   return {
     ...joinOutcomes(outcomes),
-    seen: Object.fromEntries(seen) as NodesOutcome['seen'],
+    seen: Object.fromEntries(seen),
     ...(nothingLeft ? { nothingLeft } : {}),
   };
 }

@@ -1,7 +1,7 @@
 // Tracks which roles the workload reaches, because a fault on an idle service, such as a dashboard, tests nothing.
 
+import { partitionedNodes } from '../../../../checkers/faults/connectivity.ts';
 import { affectedTargets } from '../../../../checkers/faults/fault-spans.ts';
-import { isJsonObject } from '../../../../checkers/json.ts';
 import type { Link, NodeName } from '../../../core/environment.ts';
 import type { Role } from '../../../core/roles.ts';
 import type { FaultContext } from '../fault-context.ts';
@@ -55,7 +55,5 @@ export function markingUnreached(fault: Fault, { reachedNodes }: FaultContext): 
 }
 
 function nodesHit(outcome: FaultOutcome): readonly NodeName[] {
-  const { grudge } = outcome.evidence;
-  const nodes = isJsonObject(grudge) ? Object.entries(grudge).flat(2) : [affectedTargets(outcome)].flat();
-  return nodes.filter((node) => typeof node === 'string');
+  return outcome.evidence.grudge ? partitionedNodes(outcome.evidence) : (affectedTargets(outcome) ?? []);
 }

@@ -1,12 +1,11 @@
 // Converts the history of a run to a scenario that repeats it. The random choices of faults (targets, amounts) become
 // explicit arguments, so that a call keeps its meaning when earlier calls are removed.
 
+import { type Evidence, parseFaultRecord } from '../../../../../checkers/faults/fault-record.ts';
 import type { History } from '../../../../../checkers/history/history.ts';
 import type { Json } from '../../../../../checkers/json.ts';
 import { nanosPerMs } from '../../../../core/time/clock.ts';
 import type { Scenario, ScenarioCall } from '../trial/scenario.ts';
-
-type Fields = { readonly [field: string]: Json | undefined };
 
 /** Nemesis calls without effect on the cluster. */
 const idle = new Set(['phase', 'await-leader', 'await-recovery', 'settle-leader', 'settle-snapshots']);
@@ -58,28 +57,26 @@ function explicitSteps(
     ...(value !== undefined && { value }),
   });
   if (idle.has(f)) return keepsWaits && f === 'await-leader' ? [step(asked)] : [];
-  const result = fieldsOf(outcome);
-  const evidence = fieldsOf(result?.['evidence']);
-  const { grudge, targets, nodes } = evidence ?? {};
-  if (grudge !== undefined) return result?.['status'] === 'skipped' ? [] : [step(grudge)];
-  if (!Array.isArray(targets)) return result?.['status'] === 'skipped' ? [] : [step(asked)];
+  const { status, evidence = {} } = parseFaultRecord(outcome) ?? {};
+  const { grudge, targets, nodes } = evidence;
+  if (grudge !== undefined) return status === 'skipped' ? [] : [step(grudge)];
+  if (targets === undefined) return status === 'skipped' ? [] : [step(asked)];
   // A fault that started but did not complete also has targets, and may have had an effect.
-  if (targets.length === 0 || (result?.['status'] === 'skipped' && nodes !== undefined)) return [];
-  const amounts = clockAmounts(f, targets, fieldsOf(nodes));
+  if (targets.length === 0 || (status === 'skipped' && nodes !== undefined)) return [];
+  const amounts = clockAmounts(f, targets, nodes);
   return amounts === undefined ? [step(targets)] : amounts.map(step);
 }
 
 /** One step per clock, because each clock had its own random amount. Undefined for other faults. */
 function clockAmounts(
   f: string,
-  targets: readonly Json[],
-  nodes: Fields | undefined,
+  targets: readonly string[],
+  nodes: Evidence['nodes'],
 ): readonly Json[] | undefined {
   const isStrobe = f === 'strobe-clock';
   if (!isStrobe && !['bump-clock', 'rate-clock', 'rate-monotonic'].includes(f)) return undefined;
   return targets.flatMap((target): Json[] => {
-    const seen = fieldsOf(typeof target === 'string' ? nodes?.[target] : undefined);
-    const { byMs, rate, deltaMs, periodMs, durationMs } = seen ?? {};
+    const { byMs, rate, deltaMs, periodMs, durationMs } = nodes?.[target] ?? {};
     if (isStrobe && deltaMs !== undefined && periodMs !== undefined && durationMs !== undefined) {
       return [{ targets: [target], strobe: { deltaMs, periodMs, durationMs } }];
     }
@@ -87,8 +84,4 @@ function clockAmounts(
     if (rate !== undefined) return [{ targets: [target], rate }];
     return [];
   });
-}
-
-function fieldsOf(value: Json | undefined): Fields | undefined {
-  return typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as Fields) : undefined;
 }

@@ -1,6 +1,7 @@
 // What the nemesis did in a trial. A saved trial repeats these calls, since another version may draw others from its seed.
 
 import * as v from 'valibot';
+import { parseFaultRecord } from '../../../../../checkers/faults/fault-record.ts';
 import type { History } from '../../../../../checkers/history/history.ts';
 import type { Json } from '../../../../../checkers/json.ts';
 import { plural } from '../../../../../checkers/plural.ts';
@@ -34,7 +35,7 @@ export function faultsIn(history: History): SavedFaults {
     if (f === 'phase' && value === 'recovery') break;
     if (f === 'phase') continue;
     const completion = history.partner(index);
-    const applied = completion >= 0 && Object(history.value(completion)).status === 'applied';
+    const applied = completion >= 0 && parseFaultRecord(history.value(completion))?.status === 'applied';
     calls.push({ atMs: time / nanosPerMs, f, ...(value !== undefined && { value }), applied });
   }
   return calls;

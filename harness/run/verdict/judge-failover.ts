@@ -1,0 +1,110 @@
+// Decides whether a run has been through a failover: another node acknowledged a write while the leader was cut off. Pure.
+
+import { type Checklist, type Goal, met } from '../../../checkers/checklist.ts';
+import type { ExcusedEvent } from '../../../checkers/excused-event.ts';
+import { cutOffNodes } from '../../../checkers/faults/connectivity.ts';
+import { type FaultSpan, faultSpans, whyWithoutEffect } from '../../../checkers/faults/fault-spans.ts';
+import { list } from '../../../checkers/linearizability/explain/describe-operation.ts';
+import type { NodeName } from '../../core/environment.ts';
+import { nanosPerSecond } from '../../core/time/clock.ts';
+import type { LeaderLine } from '../observers/watch-leaders.ts';
+import { liveClaims } from '../run-directory/live-leaders.ts';
+import type { JudgedRun } from './excuse.ts';
+import { excusedEvent } from './judgement.ts';
+import { noFailover } from './listed-excuses.ts';
+
+export const failoverGoal: Goal = { kind: 'situation', name: 'failover' };
+
+interface Isolation {
+  readonly nodes: readonly NodeName[];
+  readonly hasLeader: boolean;
+  readonly seconds: number;
+  /** A node that acknowledged a write meanwhile, and was not cut off. */
+  readonly writer: NodeName | undefined;
+}
+
+/** An item if the run had a failover, and otherwise an event that says why not. Neither changes the verdict. */
+export function judgeFailover(
+  run: JudgedRun,
+  leaders: readonly LeaderLine[],
+): { readonly items: Checklist; readonly events: readonly ExcusedEvent[] } {
+  const { plan, timeline, isPartial } = run;
+  if (plan.failoverTimeoutMs === undefined) return { items: [], events: [] };
+  const partitions = plan.faults.filter(({ name }) => name === 'partition');
+  const isolations = faultSpans(timeline.history, partitions)
+    .filter(({ outcome }) => whyWithoutEffect(outcome) === undefined)
+    .map((span) => isolationOf(span, run, leaders));
+  const isLeaderKnown = liveClaims(leaders).isWatched || isolations.some(({ hasLeader }) => hasLeader);
+  const shown = isLeaderKnown ? leaderReplaced(isolations) : eachNodeSpared(isolations, plan.nodes);
+  if (shown !== undefined) return { items: [met(failoverGoal, shown)], events: [] };
+  // A run that was stopped has not tried all that it would have.
+  if (isPartial) return { items: [], events: [] };
+  const reason = whyNot(isolations, isLeaderKnown, plan.failoverTimeoutMs);
+  return {
+    items: [],
+    events: excusedEvent('failover', 'failover was not checked', { ...noFailover, reason }),
+  };
+}
+
+/** For many runs, of which one with a failover is enough. `items` are those of all runs. */
+export function withoutCheckedFailover<Event extends Pick<ExcusedEvent, 'excuse'>>(
+  events: readonly Event[],
+  items: Checklist,
+): readonly Event[] {
+  const isChecked = items.some(({ kind, name }) => kind === failoverGoal.kind && name === failoverGoal.name);
+  return events.filter(({ excuse }) => !isChecked || excuse !== noFailover.id);
+}
+
+function isolationOf(
+  span: FaultSpan,
+  { plan, timeline }: JudgedRun,
+  leaders: readonly LeaderLine[],
+): Isolation {
+  const { from, to, appliedIndex, healIndex = timeline.history.length, outcome } = span;
+  const nodes = cutOffNodes(outcome.evidence, plan.nodes);
+  const { shape, leaderBasis = 'none' } = outcome.evidence;
+  const isAimed = shape === 'leader' && leaderBasis !== 'none';
+  const peers =
+    plan.roles?.find((role) => role.nodes.some((node) => nodes.includes(node)))?.nodes ?? plan.nodes;
+  const claims = liveClaims(leaders.filter(({ time }) => time <= from)).now.filter(({ node }) =>
+    peers.includes(node),
+  );
+  // If a connected node claims leadership too, the isolated one may have been deposed already.
+  const isClaimed = claims.length > 0 && claims.every(({ node }) => nodes.includes(node));
+  const write = timeline
+    .writesBetween(appliedIndex, healIndex)
+    .find(({ type, node = '' }) => type === 'ok' && !nodes.includes(node));
+  return {
+    nodes,
+    hasLeader: isAimed || isClaimed,
+    seconds: (to - from) / nanosPerSecond,
+    writer: write?.node,
+  };
+}
+
+function leaderReplaced(isolations: readonly Isolation[]): string | undefined {
+  const found = isolations.find(({ hasLeader, writer }) => hasLeader && writer !== undefined);
+  return (
+    found &&
+    `${found.writer} acknowledged a write while a partition of ${list(found.nodes)} cut off the leader`
+  );
+}
+
+/** Whichever node leads, if any does, it has been cut off. */
+function eachNodeSpared(isolations: readonly Isolation[], nodes: readonly NodeName[]): string | undefined {
+  const spared = isolations.flatMap((each) => (each.writer === undefined ? [] : each.nodes));
+  if (!nodes.every((node) => spared.includes(node))) return undefined;
+  return 'no leader was known, and each node was cut off in turn while another acknowledged a write';
+}
+
+function whyNot(isolations: readonly Isolation[], isLeaderKnown: boolean, timeoutMs: number): string {
+  const [longest] = isolations
+    .filter(({ nodes, hasLeader, writer }) => (isLeaderKnown ? hasLeader : nodes.length === 1 && !writer))
+    .toSorted((a, b) => b.seconds - a.seconds);
+  const advice = timeoutMs > 0 ? 'raise --failover-timeout' : 'use --failover-timeout 20s in a test';
+  if (longest !== undefined)
+    return `no other node acknowledged a write while a partition cut off ${list(longest.nodes)} for ${longest.seconds.toFixed(1)} s; if a failover takes longer, ${advice}`;
+  if (!isLeaderKnown)
+    return 'nothing showed which node leads; add `leads` to the adapter, or set `leaderless: true`';
+  return `no partition cut off the leader${timeoutMs > 0 ? '' : `; ${advice}`}`;
+}

@@ -1,0 +1,115 @@
+// Checks that a healthy majority acknowledges a write within the recovery timeout. Pure.
+
+import type { CheckResult } from '../../../checkers/checker.ts';
+import type { ExcusedEvent } from '../../../checkers/excused-event.ts';
+import type { Op } from '../../../checkers/history/operation.ts';
+import { list } from '../../../checkers/linearizability/explain/describe-operation.ts';
+import { plural } from '../../../checkers/plural.ts';
+import { clientNodes } from '../../core/roles.ts';
+import { nanosPerMs, nanosPerSecond } from '../../core/time/clock.ts';
+import { refusingNodes } from '../leaders/write-evidence.ts';
+import { isAnswer } from '../liveness/call-errors.ts';
+import type { JudgedRun } from './excuse.ts';
+import { excuseOutage } from './excuses.ts';
+import { type HealthyPeriod, healthyPeriods } from './healthy-periods.ts';
+import { asOneCheck, excusedEvent, itemOfFailure, type Judgement } from './judgement.ts';
+import { majorityOutage } from './listed-excuses.ts';
+import { allowedStall } from './outage-excuses.ts';
+import { majorityCheck } from './signatures.ts';
+
+interface Outage {
+  readonly period: HealthyPeriod;
+  /** Nanoseconds since the start of the run. */
+  readonly from: number;
+  readonly to: number;
+  readonly attempts: number;
+}
+
+interface MajorityOutcome {
+  readonly judgement?: Judgement;
+  readonly events?: readonly ExcusedEvent[];
+}
+
+const signature = 'a healthy majority served nothing';
+
+/** Says nothing about a run in which no such period outlasted the timeout. */
+export function judgeMajority(run: JudgedRun): MajorityOutcome {
+  const { recoveryTimeoutMs, nodesAvailableWithMajority: declaring = [] } = run.plan;
+  if (recoveryTimeoutMs === undefined) return {};
+  const timeoutNanos = recoveryTimeoutMs * nanosPerMs;
+  const isDeclared = ({ down, cutOff }: HealthyPeriod): boolean =>
+    declaring.length > 0 && [...down, ...cutOff].every((node) => declaring.includes(node));
+  const periods = healthyPeriods(run, timeoutNanos).filter(
+    // Two nodes have no majority but both, which is the same as having no fault.
+    ({ majority, down, cutOff }) => majority.length + down.length + cutOff.length > 2,
+  );
+  const outages = periods.flatMap((period) => outageIn(period, timeoutNanos, run) ?? []);
+  const owed = outages.find(({ period }) => isDeclared(period));
+  if (owed !== undefined) return judgeOutage(owed, timeoutNanos, run);
+  const reason =
+    'a system may be unavailable during a fault; `availableWithMajority: true` in the adapter makes this a violation';
+  const events = outages.flatMap((each) =>
+    excusedEvent(signature, outageText(each), { ...majorityOutage, reason }),
+  );
+  const served = periods.find((period) => isDeclared(period) && hasServedWithoutOthers(period, run));
+  if (served === undefined) return { events };
+  const summary = `writes were acknowledged while ${sidesText(served)}`;
+  return { judgement: asOneCheck(majorityCheck, { validity: 'valid', summary }), events };
+}
+
+function hasServedWithoutOthers({ from, to, down, cutOff }: HealthyPeriod, { timeline }: JudgedRun): boolean {
+  return (
+    down.length + cutOff.length > 0 && timeline.writesBetween(from, to).some(({ type }) => type === 'ok')
+  );
+}
+
+/** The first time that the period went without an acknowledged write for this long, although every member was asked. */
+function outageIn(period: HealthyPeriod, timeoutNanos: number, run: JudgedRun): Outage | undefined {
+  const { history } = run.timeline;
+  // A write that began just before the period shows that the store served too.
+  const writes = run.timeline.writesBetween(0, period.to).filter(({ index }) => index > period.from);
+  const servedAt = writes.filter(({ type }) => type === 'ok').map(({ time }) => time);
+  const members = clientNodes(run.plan).filter((node) => period.majority.includes(node));
+  let from = history.time(period.from);
+  for (const to of [...servedAt, history.time(period.to)]) {
+    if (to - from >= timeoutNanos) {
+      const failed = writes.filter((op) => from < op.time && op.time <= to && !isAnswer(op));
+      // Any member may lead by now, so each must have failed a write late in the outage.
+      const asked = failed.filter(({ time }) => time > from + timeoutNanos / 2).flatMap(askedNodes);
+      if (members.every((node) => asked.includes(node))) return { period, from, to, attempts: failed.length };
+    }
+    from = to;
+  }
+  return undefined;
+}
+
+function askedNodes(completion: Op): readonly (string | undefined)[] {
+  return [completion.node, ...refusingNodes(completion, completion)];
+}
+
+function judgeOutage(outage: Outage, timeoutNanos: number, run: JudgedRun): MajorityOutcome {
+  const sentence = outageText(outage);
+  const ruling = excuseOutage({ nodes: [] }, run);
+  const events = excusedEvent(signature, sentence, ruling);
+  // Unlike after a stall at the end of a run, everything else has been checked.
+  if (ruling?.id === allowedStall.id) return { events };
+  const item = itemOfFailure({ kind: 'check', name: majorityCheck }, sentence, ruling);
+  const violations = [{ name: signature, sentence, time: outage.from + timeoutNanos }];
+  const result: CheckResult = ruling
+    ? { validity: 'unknown', summary: item.detail }
+    : { validity: 'invalid', summary: sentence, violations };
+  return { judgement: { name: majorityCheck, result, items: [item] }, events };
+}
+
+function outageText({ period, from, to, attempts }: Outage): string {
+  const [since, length] = [from, to - from].map((nanos) => (nanos / nanosPerSecond).toFixed(1));
+  return `${signature} for ${length} s from ${since} s on: ${sidesText(period)}, and none of ${plural(attempts, 'write')} succeeded`;
+}
+
+function sidesText({ majority, down, cutOff }: HealthyPeriod): string {
+  const state = (nodes: readonly string[], text: string): readonly string[] =>
+    nodes.length === 0 ? [] : [`${list(nodes)} ${nodes.length === 1 ? 'was' : 'were'} ${text}`];
+  return [...state(majority, 'up and connected'), ...state(down, 'down'), ...state(cutOff, 'cut off')].join(
+    ', ',
+  );
+}
