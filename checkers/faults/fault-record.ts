@@ -164,6 +164,8 @@ const evidenceMembers = {
   timeoutMs: number,
   pauseMs: number,
   crashed: flag,
+  /** The kinds of calls that were still far slower at the timeout, with their medians in the warm-up and then. */
+  slowdowns: listOf(objectOf({ f: text, usualMs: number, ms: number })),
 } as const;
 
 /** What a call observed on one node. */

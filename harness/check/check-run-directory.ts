@@ -98,7 +98,6 @@ export async function checkRunDirectory(
       measures,
       messageCounts,
       heldAtEnd: saved.heldAtEnd,
-      laggingFollowers: saved.laggingFollowers,
       usedNodes: saved.usedNodes,
       mayNotRepeat: saved.mayNotRepeat,
     }),

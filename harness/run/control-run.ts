@@ -7,7 +7,8 @@ import type { Op } from '../../checkers/history/operation.ts';
 import { copyDirectory } from '../core/copy-directory.ts';
 import { nanosPerMs } from '../core/time/clock.ts';
 import { errorKind, isRefusal } from './liveness/call-errors.ts';
-import { callsBetween, errorShares, kindsAmong, lostSignature } from './liveness/compare-laps.ts';
+import { callsBetween } from './liveness/ended-calls.ts';
+import { lostSignature, UsualErrors } from './liveness/usual-errors.ts';
 import { readSavedRun, type SavedRun } from './run-directory/read-run.ts';
 import type { TestPlan } from './test-plan.ts';
 import { judgedRun } from './verdict/check-run.ts';
@@ -72,7 +73,7 @@ function controlOf(saved: SavedRun): Control {
   const signatures = failures.flatMap(({ kind, signature }) => (kind === 'stale' ? [] : signature));
   return {
     failures: [...new Set([...signatures, ...refusals])],
-    errorShares: { ...errorShares(calls, kindsAmong(calls)), ...Object.fromEntries(stale) },
+    errorShares: { ...new UsualErrors(calls).shares, ...Object.fromEntries(stale) },
     ...(spec && { waits: waitsOf(history, spec) }),
   };
 }

@@ -4,6 +4,7 @@
 import { firstIndex } from '../../checkers/first-index.ts';
 import type { History } from '../../checkers/history/history.ts';
 import { type LapPlan, lapCallsIn } from '../../harness/run/liveness/lap-calls.ts';
+import { lastingSlowdowns } from '../../harness/run/liveness/slowdowns.ts';
 import type { FaultBand } from '../../harness/run/nemesis/nemesis.ts';
 import { type ShadedSpan, shadedSpans } from './fault-history.ts';
 import type { RunFacts } from './run-facts.ts';
@@ -137,10 +138,13 @@ export function runAvailability(
 ): RunAvailability {
   const answers = answerTimes(history, facts);
   const spans = shadedSpans(history, plan.faults);
+  const isSlowAtEnd = lastingSlowdowns(history).length > 0;
   const recoveries = faultImpacts(answers, spans, facts.end).flatMap(({ span, before, recovered }) => {
     if (!span.isHealed || before === undefined) return [];
     const next = Math.min(facts.end, ...spans.filter(({ from }) => from >= span.to).map(({ from }) => from));
-    return [recovered ?? next - span.to];
+    // A system that stays slow may still keep up with a low rate, but it has not recovered from the last fault.
+    const staysSlow = isSlowAtEnd && next === facts.end;
+    return [(staysSlow ? undefined : recovered) ?? next - span.to];
   });
   const isInLap = lapCallsIn(history, plan);
   const completions = [...facts.invocations]

@@ -40,13 +40,23 @@ interface Cluster {
 export function awaitRecovery(size: LapSize, cluster: Cluster): NamedNemesis & { observe(op: Op): void } {
   const { clock, timer, opTimeoutMs } = cluster;
   const open = new Map<Process, number>();
-  let [calls, from, withErrors, passed, isDown] = [0, 0, 0, 0, false];
+  /** The calls of the current lap, and the index at which it began. */
+  let calls = 0;
+  let from = 0;
+  /** The laps in which some calls failed, and the laps that have passed since the last one that did not. */
+  let withErrors = 0;
+  let passed = 0;
+  let isDown = false;
   return {
     name: awaitRecoveryCall,
     observe({ process, type, index }) {
-      if (process === 'nemesis') [calls, from] = [0, index];
-      else if (type === 'invoke') open.set(process, ++calls && index);
-      else open.delete(process);
+      if (process === 'nemesis') {
+        calls = 0;
+        from = index;
+      } else if (type === 'invoke') {
+        calls++;
+        open.set(process, index);
+      } else open.delete(process);
     },
     nemesis: {
       fs: [awaitRecoveryCall],
@@ -56,19 +66,24 @@ export function awaitRecovery(size: LapSize, cluster: Cluster): NamedNemesis & {
     },
   };
 
-  async function awaitLap(signal: AbortSignal): Promise<FaultOutcome> {
-    const startedAt = clock.now();
-    const endsAt = startedAt + (size.lengthMs + maxOverrunMs) * nanosPerMs;
+  /** Waits until the lap's calls have been made, and have completed. */
+  async function awaitCalls(signal: AbortSignal): Promise<void> {
+    const endsAt = clock.now() + (size.lengthMs + maxOverrunMs) * nanosPerMs;
     await timer.sleep(size.lengthMs, signal);
     const isMade = (): boolean => calls >= size.calls || clock.now() >= endsAt;
     while (!signal.aborted && !isMade()) await timer.sleep(pollMs, signal);
     const last = Math.max(...open.values());
     while (!signal.aborted && Math.min(...open.values()) <= last) await timer.sleep(pollMs, signal);
+  }
+
+  async function awaitLap(signal: AbortSignal): Promise<FaultOutcome> {
+    const startedAt = clock.now();
+    await awaitCalls(signal);
     if (signal.aborted) return skipped('interrupted');
     const { plan, timeline } = cluster.judgedSoFar();
     const facts = { ...cluster.facts(), to: timeline.history.length };
     const lap = timeline.lapAt(from, facts);
-    const { stall, lost, isIncomplete } = shortfallOf(lap, plan, timeline);
+    const { stall, lost, isIncomplete, slowdowns = [] } = shortfallOf(lap, plan, timeline);
     if (cluster.hasCrashed()) return skipped('a node crashed', stall ? { crashed: true } : {});
     const timeoutMs = cluster.timeoutMs();
     const since = timeline.recoveringSince(lap, stall !== undefined);
@@ -82,8 +97,11 @@ export function awaitRecovery(size: LapSize, cluster: Cluster): NamedNemesis & {
     if (passed > 0 && isIncomplete && !isLast) return again('some calls were left out', 0);
     // A lap may miss a broken worker by luck, so each lap that met one takes another to make up for it.
     if (passed > Math.min(withErrors, maxConfirmations)) {
+      // A slow lap is no failure, so its pauses grow faster.
+      if (slowdowns.length > 0 && !isLast)
+        return again('far slower than the warm-up', Math.min(ms, timeoutMs - ms));
       withErrors = passed = 0;
-      return { status: 'applied', evidence: { ...facts, ms } };
+      return { status: 'applied', evidence: { ...facts, ms, ...(slowdowns.length > 0 && { slowdowns }) } };
     }
     if (passed > 0) return again('confirming', Math.min(ms / 4, maxPauseMs));
     if (!isLast) return again('not yet', Math.min(ms / 4, timeoutMs - ms));

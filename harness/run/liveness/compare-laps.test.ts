@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { History } from '../../../checkers/history/history.ts';
 import type { Op } from '../../../checkers/history/operation.ts';
 import { judgedRun } from '../verdict/check-run.ts';
+import type { RecordedExit } from '../verdict/recorded-facts.ts';
 import { errorKind } from './call-errors.ts';
 import { shortfallOf } from './compare-laps.ts';
 
@@ -43,10 +44,24 @@ function lap(words: string, offset: number) {
   ).flat();
 }
 
-function shortfall(opening: string, closing: string, facts = {}) {
-  const before = [...lap(opening, 0), ...nemesis('phase', 'main'), ...nemesis('await-leader')];
+interface More {
+  readonly main?: ReturnType<typeof lap>;
+  readonly healed?: ReturnType<typeof lap>;
+  readonly exits?: readonly RecordedExit[];
+}
+
+/** `more` has the calls before the heal and after it, and the exits. */
+function shortfall(opening: string, closing: string, facts = {}, more: More = {}) {
+  const { main = [], healed = [], exits = [] } = more;
+  const before = [
+    ...lap(opening, 0),
+    ...nemesis('phase', 'main'),
+    ...main,
+    ...nemesis('await-leader'),
+    ...healed,
+  ];
   const history = History.of([...before, ...lap(closing, 24)].map((op, time) => ({ ...op, time })));
-  const { timeline } = judgedRun(plan, history, { exits: [] }, false);
+  const { timeline } = judgedRun(plan, history, { exits }, false);
   const last = timeline.lapAt(before.length, {
     to: history.length,
     gone: [],
@@ -67,6 +82,12 @@ it.each([
   ['a node sheds load as it did before', '++- +', '+-+ +', ''],
   ['errors vary as they did before', '++* +', '+*+ +', ''],
   ['a rare error becomes frequent', '+++!|+ +', '+!!! +', 'a: HTTP 500'],
+  ['one mishap before the faults excuses no steady errors', '+++!|+ +', '+++! +', 'a: HTTP 500'],
+  ['one mishap before the faults excuses no broken thread', '+++!|+ +', '+++++++! +', 'a: HTTP 500'],
+  ['a mishap recurs once', '+++!|+ +', '++++++!|+ +', ''],
+  ['no node takes over', '+ ?', '? ?', 'stall'],
+  ['the leader changed just before the first fault', `${'+'.repeat(22)}|- ${'-'.repeat(22)}|+`, '- +', ''],
+  ['a call that often fails begins to time out', '+- +-', '+ ?', 'b: timeout'],
   ['a node that shed two calls in five sheds nine in ten', '+-+-+ +', '+--------- +', 'a: HTTP 503'],
   ['shedding load hides no other error', '++- +', '+-+! +', 'a: HTTP 500'],
   ['errors before the first success are not usual', '----|+ +', '+- +', 'a: HTTP 503'],
@@ -78,6 +99,19 @@ it.each([
   ['the leader changed during the warm-up', '++++++|- ------|+', '- +', ''],
 ])('%s', (_, opening, closing, expected) => {
   expect(shortfall(opening, closing)).toBe(expected);
+});
+
+const exit: RecordedExit = { node: 'a', code: 1, signal: null, lastWords: '', stage: 'operations', at: 20 };
+
+it.each<[string, string, string, More, string]>([
+  ['errors after an exit are not usual', '++++++|+! +', '+! +', { exits: [exit] }, 'a: HTTP 500'],
+  ['the same errors without an exit are', '++++++|+! +', '+! +', {}, ''],
+  ['a node stops serving without a fault', '+ +', '+ -', { main: lap('+ -', 48) }, 'b: HTTP 503'],
+  ['a success before the last heal does not count', '+ +', '- -', { main: lap('+ +', 48) }, 'stall'],
+  ['a node fails again after a success', '+ +', '+ -', { healed: lap('+ +', 48) }, 'b: HTTP 503'],
+  ['errors that end were part of the recovery', '+ +', '+ +', { healed: lap('+! -', 48) }, ''],
+])('%s', (_, opening, closing, more, expected) => {
+  expect(shortfall(opening, closing, {}, more)).toBe(expected);
 });
 
 it('asks nothing of a node that need not come back', () => {
@@ -114,7 +148,59 @@ it('judges a call that a lap leaves out by its last outcome, and waits for one t
     const facts = { to: history.length, gone: [], keepsCrashing: false };
     return shortfallOf(timeline.lapAt(before.length, facts), both, timeline);
   };
-  expect(judge()).toEqual({ lost: [], isIncomplete: true });
-  expect(judge(...calls('list', '+'))).toEqual({ lost: [], isIncomplete: false });
+  expect(judge()).toMatchObject({ lost: [], isIncomplete: true });
+  expect(judge(...calls('list', '+'))).toMatchObject({ lost: [], isIncomplete: false });
+  // The workload no longer makes that call.
+  expect(judge(...lap('+ +', 2))).toMatchObject({ lost: [], isIncomplete: false });
   expect(judge(...calls('list', '!')).lost).toEqual([{ node: 'a', f: 'list', error: 'HTTP 500' }]);
+});
+
+/** Each call is a node, the only step of its transaction, how it ends, and how many milliseconds it takes. */
+type Txn = readonly [node: 'a' | 'b', step: 'r' | 'w', sign?: string, ms?: number];
+
+function shortfallOfTransactions(opening: readonly Txn[], closing: readonly Txn[]) {
+  let time = 0;
+  let turn = 0;
+  const eventsOf = ([node, step, sign = '+', ms = 1]: Txn) => {
+    const call = { process: nodes.indexOf(node) + 2 * turn++, f: 'txn', node, value: [[step, 1, null]] };
+    return [
+      { ...call, type: 'invoke' as const, time },
+      { ...call, type: 'ok' as const, ...completions[sign]?.(0), time: (time += ms * 1e6) },
+    ];
+  };
+  const rounds = (calls: readonly Txn[]) => [...calls, ...calls, ...calls].flatMap(eventsOf);
+  const marks = () =>
+    [...nemesis('phase', 'main'), ...nemesis('await-leader')].map((op) => ({ ...op, time }));
+  const before = [...rounds(opening), ...marks()];
+  const history = History.of([...before, ...rounds(closing)]);
+  const ofTxn = { ...plan, progressCalls: ['txn'], lapCalls: ['txn'] };
+  const { timeline } = judgedRun(ofTxn, history, { exits: [] }, false);
+  const facts = { to: history.length, gone: [], keepsCrashing: false };
+  return shortfallOf(timeline.lapAt(before.length, facts), ofTxn, timeline);
+}
+
+it('asks a standby only for the transactions that read', () => {
+  const primary: Txn[] = [
+    ['a', 'w'],
+    ['a', 'r'],
+    ['b', 'w', '-'],
+  ];
+  const lostWith = (sign: string) =>
+    shortfallOfTransactions([...primary, ['b', 'r']], [...primary, ['b', 'r', sign]]).lost;
+  expect(lostWith('+')).toEqual([]);
+  expect(lostWith('-')).toEqual([{ node: 'b', f: 'txn', error: 'HTTP 503' }]);
+});
+
+it.each([
+  [17, 566, true],
+  [17, 180, false],
+  [1, 90, false],
+  [200, 900, false],
+])('writes that took %d ms, and now take %d ms on one node', (usualMs, ms, isSlow) => {
+  const writes = (onB: number): Txn[] => [
+    ['a', 'w', '+', usualMs],
+    ['b', 'w', '+', onB],
+  ];
+  const { slowdowns } = shortfallOfTransactions(writes(usualMs), writes(ms));
+  expect(slowdowns).toEqual(isSlow ? [{ f: 'txn', usualMs, ms }] : []);
 });

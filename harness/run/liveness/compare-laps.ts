@@ -3,62 +3,18 @@
 // standby take over.
 
 import type { LostService } from '../../../checkers/faults/liveness.ts';
-import type { History } from '../../../checkers/history/history.ts';
 import type { Op } from '../../../checkers/history/operation.ts';
-import { isRead } from '../../../checkers/history/reads.ts';
 import { groupBy } from '../../core/group-by.ts';
-import { clientNodes, homeNodes } from '../../core/roles.ts';
+import { clientNodes } from '../../core/roles.ts';
 import type { JudgedPlan } from '../verdict/recorded-facts.ts';
 import type { Lap, Timeline } from '../verdict/timeline.ts';
-import { errorKind, errorOf, isAnswer, isFarMore, isRefusal, isTimeout } from './call-errors.ts';
+import { errorKind, errorOf, isAnswer, isRefusal, isTimeout } from './call-errors.ts';
+import { callsBetween, type Ended, kindOfCall, serviceOf, writesAmong } from './ended-calls.ts';
+import { type Slowdown, slowdownsOf } from './slowdowns.ts';
+import { errorsAmong, UsualErrors } from './usual-errors.ts';
 
-/** A completion, with the node to which its client belongs. */
-export type Ended = Op & { readonly node: string; readonly isReadOnly: boolean };
-
-export function callsBetween(history: History, plan: JudgedPlan, from: number, to: number): readonly Ended[] {
-  const homeOf = homeNodes(plan);
-  const calls: Ended[] = [];
-  for (let index = from; index < Math.min(to, history.length); index++) {
-    if (history.isNemesis(index) || history.type(index) === 'invoke') continue;
-    const [op, call] = [history.op(index), history.op(history.partner(index))];
-    calls.push({ ...op, node: homeOf(op.process), isReadOnly: isRead(call, []) });
-  }
-  return calls;
-}
-
-export function writesAmong(calls: readonly Ended[], { progressCalls = [] }: JudgedPlan): readonly Ended[] {
-  return calls.filter(({ f, isReadOnly }) => progressCalls.includes(f) && !isReadOnly);
-}
-
-/** A standby may serve the transactions that only read, and refuse all others. */
-const serviceOf = ({ node, f, isReadOnly }: Ended): string => `${node} ${f} ${isReadOnly}`;
-
-type Loss = Pick<LostService, 'f' | 'refusal'> & { readonly partial?: { readonly kind: string } };
-
-export function lostSignature({ f, partial, refusal }: Loss): string {
-  if (refusal !== undefined) return `"${f}" is always refused: ${refusal}`;
-  return partial === undefined ? `"${f}" is no longer served` : `"${f}" fails: ${partial.kind}`;
-}
-
-const errorsAmong = (calls: readonly Ended[]): readonly Ended[] => calls.filter((op) => !isAnswer(op));
-
-/** Errors that never repeat among these calls, because their messages have names or tokens, are one kind. */
-export function kindsAmong(calls: readonly Ended[]): (op: Op) => string {
-  const byKind = groupBy(errorsAmong(calls), errorKind);
-  return (op) => (byKind.get(errorKind(op))?.length === 1 ? 'various errors' : errorKind(op));
-}
-
-/** By signature, the highest share of a node's calls that got the error, once that node had begun to serve. */
-export function errorShares(calls: readonly Ended[], kindOf: (op: Op) => string): Record<string, number> {
-  const shares: Record<string, number> = {};
-  for (const own of groupBy(calls, serviceOf).values()) {
-    const served = own.some(isAnswer) ? own.slice(own.findIndex(isAnswer)) : [];
-    const signatureOf = (op: Op): string => lostSignature({ f: op.f, partial: { kind: kindOf(op) } });
-    for (const [signature, { length }] of groupBy(errorsAmong(served), signatureOf))
-      shares[signature] = Math.max(shares[signature] ?? 0, length / served.length);
-  }
-  return shares;
-}
+/** A kind of call that has not come in this many times its usual interval is one that the workload no longer makes. */
+const maxIntervals = 8;
 
 export interface Shortfall {
   /** The last write, if none in the lap succeeded. */
@@ -66,85 +22,158 @@ export interface Shortfall {
   readonly lost: readonly LostService[];
   /** A node has not yet got a kind of call that it served before. */
   readonly isIncomplete?: boolean;
+  readonly slowdowns?: readonly Slowdown[];
+}
+
+interface Comparison {
+  readonly lap: Lap;
+  readonly plan: JudgedPlan;
+  /** The calls with which the lap is compared. */
+  readonly before: readonly Ended[];
+  readonly usual: UsualErrors;
 }
 
 export function shortfallOf(lap: Lap, plan: JudgedPlan, timeline: Timeline): Shortfall {
-  const between = (from: number, to: number) => callsBetween(timeline.history, plan, from, to);
-  const healed = between(lap.isLate ? timeline.indexOf('recheck') : timeline.healIndex, lap.to);
+  const healedFrom = lap.isLate ? timeline.indexOf('recheck') : timeline.healIndex;
+  const healed = callsBetween(timeline.history, plan, healedFrom, lap.to);
   const calls = healed.filter(({ index }) => index >= lap.from);
-  // An application may refuse an action by its own rules, as when stock has run out. A store has no such reason to refuse a write.
-  const isDeclined = (op: Op): boolean => plan.checker?.checker === 'actions' && isRefusal(op);
-  const writes = [...writesAmong(calls, plan), ...writesAmong(healed, plan).slice(-1)];
-  const stall = writes.some(({ type }) => type === 'ok') ? undefined : writes.at(-1);
-  if (stall && !lap.isLate && !isDeclined(stall) && timeline.lastWriteAt(lap.from) > -Infinity)
-    return { stall, lost: [] };
-  // An exit disturbs a system as a fault does, so errors after one are not usual.
-  const before = between(0, timeline.baselineEnd).filter(
-    (op) => isAnswer(op) || op.time < timeline.firstExitAt,
-  );
-  const kindOf = kindsAmong([...before, ...healed]);
-  const usual = errorShares(before, kindOf);
-  // A client's first calls may meet a stale connection, or an election.
-  const clients = groupBy(calls, ({ process }) => Number(process) % (plan.concurrency ?? 1));
-  const settled = [...clients.values()].flatMap((own) => own.slice(Math.max(0, own.findIndex(isAnswer))));
-  // A kind of call that the lap happened to leave out is judged by its last outcome.
-  const [made, lastCalls] = [
-    new Set(settled.map(serviceOf)),
-    new Map(healed.map((op) => [serviceOf(op), op])),
-  ];
-  const counted = [...settled, ...[...lastCalls].flatMap(([service, op]) => (made.has(service) ? [] : op))];
-  const isCompared = ({ node, f }: Ended) => !lap.gone.includes(node) && plan.lapCalls?.includes(f);
-  const failuresOf = (own: readonly Ended[]): readonly LostService[] => {
-    const lost = (op: Ended): LostService => ({
-      node: op.node,
-      f: op.f,
-      ...(!isTimeout(op) && { error: errorOf(op) }),
-      ...(lap.isLate && { isLate: true }),
-    });
-    const failed = errorsAmong(own);
-    const frequent = [...groupBy(failed, kindOf)].flatMap(([kind, errors]) => {
-      const last = errors.at(-1) as Ended;
-      const timedOut = failed.some(isTimeout) && { hasTimedOut: true as const };
-      const partial = { failures: errors.length, calls: own.length, kind, ...timedOut };
-      const share = usual[lostSignature({ f: last.f, partial })] ?? (isRefusal(last) ? 0 : undefined);
-      // A lap has few calls for each node, so one expected error is always allowed.
-      return share === undefined || isFarMore((errors.length - 1) / own.length, share)
-        ? { ...lost(last), partial }
-        : [];
-    });
-    const last = failed.at(-1);
-    if (last === undefined || frequent.length === 0 || own.some(isAnswer))
-      return lap.keepsCrashing ? [] : frequent;
-    return [{ ...lost(last), ...(isDeclined(last) && { refusal: errorKind(last) }) }];
+
+  const stall = lastWriteIfNoneSucceeded(calls, healed, plan);
+  const hasWrittenBefore = timeline.lastWriteAt(lap.from) > -Infinity;
+  if (stall && hasWrittenBefore && !lap.isLate && !isDeclined(stall, plan)) return { stall, lost: [] };
+
+  const before = baselineOf(timeline, plan);
+  const comparison = { lap, plan, before, usual: new UsualErrors(before, healed) };
+  const judged = judgedCalls(calls, healed, plan).filter((op) => isCompared(op, comparison));
+  // A property may read all the data, which grows.
+  const timed = calls.filter((op) => isCompared(op, comparison) && !plan.reads?.includes(op.f));
+  return {
+    lost: lostServices(judged, comparison),
+    isIncomplete: awaitsCalls(healed, comparison),
+    slowdowns: slowdownsOf(before, timed),
   };
-  const roles = plan.roles?.map((role) => role.clientNodes) ?? [clientNodes(plan)];
-  const lost = roles.flatMap((nodes) => {
-    const compared = counted.filter((op) => nodes.includes(op.node) && isCompared(op));
-    const present = new Set(compared.map(({ node }) => node));
-    return [...groupBy(compared, (op) => serviceOf({ ...op, node: '' })).values()].flatMap((same) => {
-      const { f, isReadOnly } = same[0] as Ended;
-      const serving = servingNodes(
-        before.filter((op) => nodes.includes(op.node) && op.f === f && op.isReadOnly === isReadOnly),
-      );
-      const short = [...groupBy(same, ({ node }) => node).values()]
-        .map(failuresOf)
-        .filter(({ length }) => length > 0);
-      const spare = Math.max(0, present.size - serving.length);
-      const down = short.flat().filter(({ partial }) => partial === undefined);
-      // A leader that another has replaced is not to blame for its successor.
-      const isBlamed = ({ node, partial }: LostService): boolean =>
-        partial !== undefined || (down.length > spare && serving.includes(node));
-      return short.length > spare ? short.flat().filter(isBlamed) : [];
-    });
-  });
-  const isUntried = (op: Ended) => isCompared(op) && isAnswer(op) && !lastCalls.has(serviceOf(op));
-  return { lost, isIncomplete: before.some(isUntried) };
+}
+
+/** A lap without a write is judged by the last one before it. */
+function lastWriteIfNoneSucceeded(
+  calls: readonly Ended[],
+  healed: readonly Ended[],
+  plan: JudgedPlan,
+): Ended | undefined {
+  const last = writesAmong(healed, plan).at(-1);
+  const hasSuccess = last?.type === 'ok' || writesAmong(calls, plan).some(({ type }) => type === 'ok');
+  return hasSuccess ? undefined : last;
+}
+
+/** An application may refuse an action by its own rules, as when stock has run out. A store has no such reason to refuse a write. */
+function isDeclined(op: Op, plan: JudgedPlan): boolean {
+  return plan.checker?.checker === 'actions' && isRefusal(op);
+}
+
+function isCompared({ node, f }: Ended, { lap, plan }: Comparison): boolean {
+  return !lap.gone.includes(node) && plan.lapCalls?.includes(f) === true;
+}
+
+/** An exit disturbs a system as a fault does, so errors after one are not usual. */
+function baselineOf(timeline: Timeline, plan: JudgedPlan): readonly Ended[] {
+  const calls = callsBetween(timeline.history, plan, 0, timeline.baselineEnd);
+  return calls.filter((op) => isAnswer(op) || op.time < timeline.firstExitAt);
+}
+
+function judgedCalls(calls: readonly Ended[], healed: readonly Ended[], plan: JudgedPlan): readonly Ended[] {
+  const judged: Ended[] = [];
+  // A client's first calls may meet a stale connection, or an election.
+  for (const own of groupBy(calls, ({ process }) => Number(process) % (plan.concurrency ?? 1)).values())
+    judged.push(...own.slice(Math.max(0, own.findIndex(isAnswer))));
+  // A kind of call that the lap happened to leave out is judged by its last outcome.
+  const made = new Set(judged.map(serviceOf));
+  for (const [service, own] of groupBy(healed, serviceOf))
+    if (!made.has(service)) judged.push(...own.slice(-1));
+  return judged;
+}
+
+/** Whether a node may yet get a kind of call that it served before, and has not got since the heal. */
+function awaitsCalls(healed: readonly Ended[], comparison: Comparison): boolean {
+  const { before } = comparison;
+  const made = new Set(healed.map(serviceOf));
+  const served = before.filter((op) => isCompared(op, comparison) && isAnswer(op));
+  for (const [service, own] of groupBy(served, serviceOf)) {
+    const usualInterval = before.length / own.length;
+    if (!made.has(service) && healed.length < maxIntervals * usualInterval) return true;
+  }
+  return false;
+}
+
+function lostServices(judged: readonly Ended[], comparison: Comparison): readonly LostService[] {
+  const { plan, before } = comparison;
+  const lost: LostService[] = [];
+  for (const nodes of plan.roles?.map((role) => role.clientNodes) ?? [clientNodes(plan)]) {
+    const isInRole = ({ node }: Ended): boolean => nodes.includes(node);
+    const ofRole = judged.filter(isInRole);
+    const nodeCount = new Set(ofRole.map(({ node }) => node)).size;
+    const beforeByKind = groupBy(before.filter(isInRole), kindOfCall);
+    for (const [kind, calls] of groupBy(ofRole, kindOfCall)) {
+      const serving = servingNodes(beforeByKind.get(kind) ?? []);
+      const byNode = [...groupBy(calls, ({ node }) => node).values()];
+      const failures = byNode.map((own) => failuresOfNode(own, comparison));
+      lost.push(...blamedFailures(failures, serving, Math.max(0, nodeCount - serving.length)));
+    }
+  }
+  return lost;
 }
 
 /** The nodes that served these calls side by side, which a leader and its successor did not. */
 function servingNodes(calls: readonly Ended[]): readonly string[] {
-  const byNode = [...groupBy(calls, ({ node }) => node)];
-  const begun = byNode.map(([, own]) => (own.findIndex(isAnswer) > 0 && own.find(isAnswer)?.index) || 0);
-  const takeover = Math.max(0, ...begun);
-  return byNode.flatMap(([node, own]) => ((own.findLast(isAnswer)?.index ?? -1) >= takeover ? node : []));
+  const byNode = groupBy(calls, ({ node }) => node);
+  let takeover = 0;
+  for (const own of byNode.values()) {
+    const firstAnswer = own.find(isAnswer);
+    if (firstAnswer !== undefined && firstAnswer !== own[0]) takeover = Math.max(takeover, firstAnswer.index);
+  }
+  const serving: string[] = [];
+  for (const [node, own] of byNode)
+    if (own.some((op) => isAnswer(op) && op.index >= takeover)) serving.push(node);
+  return serving;
+}
+
+/** `spare` nodes did not serve before, so as many may fall short now. */
+function blamedFailures(
+  failuresByNode: readonly (readonly LostService[])[],
+  serving: readonly string[],
+  spare: number,
+): readonly LostService[] {
+  if (failuresByNode.filter((own) => own.length > 0).length <= spare) return [];
+  const failures = failuresByNode.flat();
+  const isTooManyDown = failures.filter(({ partial }) => partial === undefined).length > spare;
+  // A leader that another has replaced is not to blame for its successor.
+  return failures.filter(
+    ({ node, partial }) => partial !== undefined || (isTooManyDown && serving.includes(node)),
+  );
+}
+
+/** For one kind of call on one node: its unusual errors, or a single failure if it answered nothing. */
+function failuresOfNode(own: readonly Ended[], comparison: Comparison): readonly LostService[] {
+  const { lap, plan } = comparison;
+  const unusual = unusualErrors(own, comparison);
+  if (unusual.length === 0) return [];
+  if (own.some(isAnswer)) return lap.keepsCrashing ? [] : unusual;
+  const last = own.at(-1) as Ended;
+  return [{ ...lostService(last, lap), ...(isDeclined(last, plan) && { refusal: errorKind(last) }) }];
+}
+
+function unusualErrors(own: readonly Ended[], { lap, usual }: Comparison): readonly LostService[] {
+  const failed = errorsAmong(own);
+  const timedOut = failed.some(isTimeout) && { hasTimedOut: true as const };
+  const unusual: LostService[] = [];
+  for (const [kind, errors] of groupBy(failed, (op) => usual.kindOf(op))) {
+    const last = errors.at(-1) as Ended;
+    if (usual.allows(last, errors.length, own.length)) continue;
+    const partial = { failures: errors.length, calls: own.length, kind, ...timedOut };
+    unusual.push({ ...lostService(last, lap), partial });
+  }
+  return unusual;
+}
+
+function lostService(op: Ended, { isLate }: Lap): LostService {
+  return { node: op.node, f: op.f, ...(!isTimeout(op) && { error: errorOf(op) }), ...(isLate && { isLate }) };
 }

@@ -1,4 +1,4 @@
-// Tells the calls of laps from the test's own load, which is all that a threshold measures.
+// Tells the calls of laps and the final reads from the test's own load, which is all that a threshold measures.
 
 import { lapValue } from '../../../checkers/faults/liveness.ts';
 import { firstIndex } from '../../../checkers/first-index.ts';
@@ -9,7 +9,7 @@ import { lapSize } from './laps.ts';
 
 export type LapPlan = Partial<Pick<PlanSummary, 'lapCalls' | 'concurrency' | 'rate'>>;
 
-/** Returns whether the call that was invoked at an index of the history belongs to a lap. */
+/** Returns whether the call that was invoked at an index of the history belongs to a lap or to the final phase. */
 export function lapCallsIn(
   history: History,
   { lapCalls, concurrency, rate }: LapPlan,
@@ -21,6 +21,7 @@ export function lapCallsIn(
     if (!history.isNemesis(index) || history.type(index) !== 'invoke') continue;
     const [value, completion] = [history.value(index), history.partner(index)];
     if (value === lapValue) laps.push([index, completion === -1 ? Infinity : completion]);
+    if (value === 'final' && history.f(index) === 'phase') laps.push([index, Infinity]);
     if (value !== 'main' || history.f(index) !== 'phase') continue;
     const opensAt = history.time(index) - lengthNanos;
     laps.push([firstIndex(index, (each) => history.time(each) >= opensAt), index]);

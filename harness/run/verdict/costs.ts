@@ -8,6 +8,7 @@ import type { CostLimits } from '../../api/run.ts';
 import { defined } from '../../core/defined.ts';
 import type { MessageCount } from '../../core/environment.ts';
 import { type LapPlan, lapCallsIn } from '../liveness/lap-calls.ts';
+import { lastingSlowdowns } from '../liveness/slowdowns.ts';
 
 interface Costed extends LapPlan {
   readonly faults: readonly FaultBandLike[];
@@ -45,6 +46,7 @@ export function costsOf(parts: Parts, history: History, costed: Costed): CheckRe
     [`median latency${latency.to}`, latency.medianMs, costLimits.medianMs, inMs],
     [`max latency${latency.to}`, latency.highestMs, costLimits.highestMs, inMs],
     ['unsuccessful operations', failed, costLimits.failed, percent],
+    ...(latency.to === '' ? slowdownCosts(history, costLimits) : []),
   ];
   const duringFaults = sent === undefined ? undefined : sentDuringFaults / operations.duringFaults;
   const details = defined({
@@ -82,6 +84,16 @@ const inMs: Unit = (value) => `${rounded(value)} ms`;
 const percent: Unit = (value) => `${rounded(100 * value)} %`;
 const rounded = (value: number): number => Math.round(value * 100) / 100;
 
+/** Laps are not measured, unless they stay slow: the system would then miss the limit from now on. */
+function slowdownCosts(history: History, { medianMs = Infinity, highestMs = Infinity }: CostLimits): Cost[] {
+  return lastingSlowdowns(history).map(({ f, ms }) => [
+    `median latency of "${f}" in the last closing lap`,
+    ms,
+    Math.min(medianMs, highestMs),
+    inMs,
+  ]);
+}
+
 /** The time from an element's acknowledgment until every read includes it. */
 function elementLatency(parts: Parts): Latency | undefined {
   for (const { details } of Object.values(parts)) {
@@ -94,7 +106,7 @@ function elementLatency(parts: Parts): Latency | undefined {
   return undefined;
 }
 
-/** Calls of laps are not measured. They are among `all`, because their messages cannot be told from the others. */
+/** Calls of laps and final reads are not measured. They are among `all`, because their messages cannot be told from the others. */
 function countOperations(history: History, costed: Costed) {
   const spans = faultSpans(history, costed.faults);
   const isInLap = lapCallsIn(history, costed);

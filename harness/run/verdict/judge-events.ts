@@ -3,9 +3,10 @@
 import { type ExcusedEvent, exceptionText } from '../../../checkers/excused-event.ts';
 import { faultsOnNodes } from '../../../checkers/faults/fault-effects.ts';
 import { exceptionKey } from '../../core/process/summarize-exception.ts';
+import { lastingSlowdowns } from '../liveness/slowdowns.ts';
 import { type JudgedRun, roleOf } from './excuse.ts';
 import { excusedEvent } from './judgement.ts';
-import { loggedException, slowShutdown, unaimedFault, unknownLeader } from './listed-excuses.ts';
+import { loggedException, slowLap, slowShutdown, unaimedFault, unknownLeader } from './listed-excuses.ts';
 
 export function harmlessEvents(run: JudgedRun): readonly ExcusedEvent[] {
   const { loggedExceptions = [], hungAtEnd = [], plan, timeline } = run;
@@ -32,6 +33,7 @@ export function harmlessEvents(run: JudgedRun): readonly ExcusedEvent[] {
       ),
     ),
     ...missedMoments(run),
+    ...slowCalls(run),
     ...loggedExceptions.map(({ count, ...exception }) => ({
       excuse: loggedException.id,
       signature: `${roleOf(exception.node, run)} logged ${exceptionKey(exception)}${exception.recurs === false ? ', before the last heal' : ''}`,
@@ -48,6 +50,18 @@ export function harmlessEvents(run: JudgedRun): readonly ExcusedEvent[] {
       ),
     ),
   ];
+}
+
+function slowCalls({ timeline }: JudgedRun): readonly ExcusedEvent[] {
+  const reason =
+    'only a limit makes that a violation; set one with --at-most, or with maxRecoveryMs in a gate';
+  return lastingSlowdowns(timeline.history).flatMap(({ f, usualMs, ms }) =>
+    excusedEvent(
+      `"${f}" stayed slow`,
+      `"${f}" stayed slow until the recovery timeout: its median was ${usualMs} ms in the warm-up, and ${ms} ms in the last closing lap`,
+      { ...slowLap, reason },
+    ),
+  );
 }
 
 /** Faults that wait for a message, and never got the one that they need. */

@@ -13,6 +13,17 @@ export const slowShutdown = {
   },
 } as const satisfies Excuse;
 
+export const slowLap = {
+  id: 'slow-lap',
+  effect: 'valid',
+  text: {
+    what: 'A kind of call that [stays far slower](#the-closing-lap) than in the warm-up',
+    nodes: 'Every node',
+    howLong: 'The whole run, unless it exceeds a latency limit of `--at-most` or a gate’s `maxRecoveryMs`',
+    why: 'A system may slow down as its data grows.',
+  },
+} as const satisfies Excuse;
+
 export const loggedException = {
   id: 'logged-exception',
   effect: 'valid',
@@ -117,6 +128,7 @@ export const tolerated = {
 
 export const listedExcuses = [
   slowShutdown,
+  slowLap,
   loggedException,
   unknownLeader,
   noFailover,

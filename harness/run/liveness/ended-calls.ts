@@ -1,0 +1,36 @@
+// The completed calls of a part of a run, as laps compare them.
+
+import type { History } from '../../../checkers/history/history.ts';
+import type { Op } from '../../../checkers/history/operation.ts';
+import { isRead } from '../../../checkers/history/reads.ts';
+import { homeNodes } from '../../core/roles.ts';
+import type { JudgedPlan } from '../verdict/recorded-facts.ts';
+
+/** A completion, with the node to which its client belongs. */
+export type Ended = Op & { readonly node: string; readonly isReadOnly: boolean; readonly nanos: number };
+
+export function callsBetween(history: History, plan: JudgedPlan, from: number, to: number): readonly Ended[] {
+  const homeOf = homeNodes(plan);
+  const calls: Ended[] = [];
+  for (let index = from; index < Math.min(to, history.length); index++) {
+    if (history.isNemesis(index) || history.type(index) === 'invoke') continue;
+    const op = history.op(index);
+    const call = history.op(history.partner(index));
+    calls.push({ ...op, node: homeOf(op.process), isReadOnly: isRead(call, []), nanos: op.time - call.time });
+  }
+  return calls;
+}
+
+export function writesAmong(calls: readonly Ended[], { progressCalls = [] }: JudgedPlan): readonly Ended[] {
+  return calls.filter(({ f, isReadOnly }) => progressCalls.includes(f) && !isReadOnly);
+}
+
+/** A standby may serve the transactions that only read, and refuse all others. */
+export function kindOfCall({ f, isReadOnly }: Ended): string {
+  return `${f} ${isReadOnly}`;
+}
+
+/** A kind of call on one node. */
+export function serviceOf(op: Ended): string {
+  return `${op.node} ${kindOfCall(op)}`;
+}
