@@ -38,6 +38,9 @@ it('a command or path stays on one line and keeps its blanks', () => {
 
 it("breaks up GitHub's older commands, and keeps the value of JSON", () => {
   expect(singleLine('a ##[error]b')).toBe('a ##\\u005berror]b');
+  expect(singleLine('##vso[task.complete] ##teamcity[message]')).toBe(
+    '##vso\\u005btask.complete] ##teamcity\\u005bmessage]',
+  );
   const json = withoutLogCommands(JSON.stringify(['###[a', '\\##[b']));
   expect(json).not.toContain('##[');
   expect(JSON.parse(json)).toEqual(['###[a', '\\##[b']);
