@@ -168,7 +168,8 @@ describe('an extra field', () => {
     ['swapped', 'FALSE', /^INVALID/],
     ['swapped', 'true', /^VALID/],
     ['result', 'false', /^INVALID/],
-    ['if_version', '7', /^refused: h:3: the cas has if_version/],
+    ['if_version', '7', /^VALID.*not checked: field if_version/],
+    ['ttl', '7', /^refused: h:3: the cas has ttl/],
   ])('in a table: %s is %s', async (column, cell, expected) => {
     const rows = [
       `op,value,${column},start_ms,end_ms`,

@@ -50,13 +50,17 @@ export async function suggestIndefinite(
   ];
 }
 
-/** The failed writes whose effect a counterexample shows. */
+/** The failed writes whose effect the first such counterexample shows. Another one may be a real violation. */
 function shownFailures({ counterexamples = [] }: CheckResult, history: History): readonly FailedWrite[] {
-  return counterexamples
-    .flatMap(({ failed, operations }) => (failed === undefined ? operations.map(({ id }) => id) : failed))
-    .map((id) => history.partner(id))
-    .filter((end) => history.type(end) === 'fail' && history.found(end) === undefined && isTakenAsFailed(end))
-    .map((end) => failedWrite(history, end));
+  for (const { failed, operations } of counterexamples) {
+    const ends = (failed === undefined ? operations.map(({ id }) => id) : [failed])
+      .map((id) => history.partner(id))
+      .filter(
+        (end) => history.type(end) === 'fail' && history.found(end) === undefined && isTakenAsFailed(end),
+      );
+    if (ends.length > 0) return ends.map((end) => failedWrite(history, end));
+  }
+  return [];
 
   /** A failed cas or acquire can also be an observation, which is then the culprit or contradicts it. */
   function isTakenAsFailed(end: number): boolean {
