@@ -135,6 +135,11 @@ export function distinctViolations(violations: readonly NamedViolation[]): reado
   return [...byName.values()];
 }
 
+/** @internal */
+export function withCaveat(result: CheckResult, text: string): CheckResult {
+  return { ...result, caveat: result.caveat === undefined ? text : `${result.caveat}; ${text}` };
+}
+
 export function isOutOfBudget({ validity, lacks = [] }: CheckResult): boolean {
   return validity === 'unknown' && lacks.some(({ of }) => of === 'time' || of === 'memory' || of === 'heap');
 }

@@ -1,8 +1,10 @@
 // Continues a workload's final reads until every node that serves reads has shown the acknowledged writes.
 
-import { asTransaction, owedWrites, refusesReads } from '../checkers/consistency/stale-nodes.ts';
+import { asTransaction } from '../checkers/consistency/final-reads.ts';
+import { owedWrites, refusesReads } from '../checkers/consistency/stale-nodes.ts';
 import type { Call, Op } from '../checkers/history/operation.ts';
 import { canonicalJson, type Json } from '../checkers/json.ts';
+import { AcknowledgedWrites } from '../checkers/transactions/missing-writes.ts';
 import { nanosPerMs } from '../harness/core/time/clock.ts';
 import { until } from '../harness/run/generator/feedback.ts';
 import { type OpGenerator, pipe } from '../harness/run/generator/generator.ts';
@@ -38,7 +40,7 @@ export function readsOnEachNode(
   const nodeOf = (process: Op['process']): number => (Number(process) % concurrency) % nodes;
   const next = (completions: readonly Op[], earlier: readonly Op[]): OpGenerator | undefined => {
     const final = completions.map(asTransaction);
-    const owedBy = owedWrites(earlier.map(asTransaction), final);
+    const owedBy = owedWrites(new AcknowledgedWrites(earlier.map(asTransaction)), final);
     const unread = owedBy(final).filter(({ read }) => read === undefined);
     const rounds = Array.from({ length: Math.min(nodes, concurrency) }, (_, node) => {
       const own = final.filter(({ process }) => nodeOf(process) === node);

@@ -72,6 +72,8 @@ export function consistencyReport(
 function verdictOf(checked: ReturnType<typeof findWrongReads>, isPartial: boolean): GuaranteeVerdict {
   if ('reason' in checked) return { verdict: 'unknown', reason: checked.reason };
   if (checked.wrong.length > 0) return { verdict: 'broken' };
+  if (checked.overtaken?.length)
+    return { verdict: 'unknown', reason: 'only overtaken writes with an unknown outcome explain some reads' };
   return isPartial ? { verdict: 'unknown', reason: 'the history is partial' } : { verdict: 'holds' };
 }
 

@@ -1,6 +1,6 @@
 // The checker for systems that guarantee less than linearizability.
 
-import type { Budget, Checker, CheckResult } from '../checker.ts';
+import { type Budget, type Checker, type CheckResult, withCaveat } from '../checker.ts';
 import { countWrites } from '../evidence/count-writes.ts';
 import { requireEvidence } from '../evidence/evidence.ts';
 import { objectCalls } from '../evidence/object-calls.ts';
@@ -15,16 +15,17 @@ import type { History } from '../history/history.ts';
 import type { Json } from '../json.ts';
 import { isLinearizable } from '../linearizability/check.ts';
 import { withoutNilReads } from '../linearizability/explain/nil-reads.ts';
-import { objectChecker, requireFinalRead } from '../objects/object-checker.ts';
+import { objectChecker } from '../objects/object-checker.ts';
 import { modelNamed } from '../objects/registry.ts';
 import { plural } from '../plural.ts';
 import { checkGuarantees } from './check-guarantees.ts';
 import { convergedObjects } from './converged-objects.ts';
+import { describeDisagreement } from './disagreeing-nodes.ts';
 import { explainBroken } from './explain-broken.ts';
 import { findViolation, type Violation } from './find-violation.ts';
 import { objectKind } from './object-kind.ts';
 import { type Objects, objectsOf, type RecordingSettings } from './objects.ts';
-import { checkReadAfterWrite } from './read-after-write.ts';
+import { checkReadAfterWrite, requireTimelyReads } from './read-after-write.ts';
 import { checkReadings } from './unknown-start.ts';
 
 const consistencyChecker = 'consistency';
@@ -51,19 +52,26 @@ export function keepsLevel(
     name: consistencyChecker,
     async check(history, budget) {
       const result = await decideLevel(history, model, level, settings, budget);
-      const calls = objectCalls[model];
-      if (calls === undefined || result.validity !== 'valid') return result;
-      const counts = countWrites(
-        settings.nilReads === 'unknown' ? withoutNilReads(history) : history,
-        calls,
-        settings,
-      );
-      // Only this guarantee promises that the final reads have every acknowledged write.
-      return level === readAfterWrite
-        ? requireFinalRead(result, history, counts)
-        : requireEvidence(result, () => counts);
+      if (result.validity !== 'valid') return result;
+      const read = settings.nilReads === 'unknown' ? withoutNilReads(history) : history;
+      const judged =
+        level === readAfterWrite
+          ? requireTimelyReads(result, history, model, settings)
+          : requireReads(result, read, model, settings);
+      const disagreement = objectKind(model) === 'register' ? describeDisagreement(read) : undefined;
+      return disagreement === undefined ? judged : withCaveat(judged, disagreement);
     },
   };
+}
+
+function requireReads(
+  result: CheckResult,
+  history: History,
+  model: string,
+  settings: RecordingSettings,
+): CheckResult {
+  const calls = objectCalls[model];
+  return calls === undefined ? result : requireEvidence(result, () => countWrites(history, calls, settings));
 }
 
 async function decideLevel(

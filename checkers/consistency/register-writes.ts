@@ -12,7 +12,8 @@ interface Origins {
   /** Of the acknowledged writes, the one that ends last. */
   source?: number;
   failed?: number;
-  isUnknown?: true;
+  /** Of the writes with an unknown outcome, the one that its client gave up last. */
+  unknown?: number;
 }
 
 export class RegisterWrites {
@@ -50,7 +51,14 @@ export class RegisterWrites {
       this.#previous[write] = this.#recent[key + 1]!;
       this.#recent[key + 1] = write;
     } else if (outcome === FAIL) this.#indexed(key, value).failed = write;
-    else this.#indexed(key, value).isUnknown = true;
+    else {
+      const origins = this.#indexed(key, value);
+      if (this.#gaveUpAt(write) > this.#gaveUpAt(origins.unknown)) origins.unknown = write;
+    }
+  }
+
+  #gaveUpAt(write: number | undefined): number {
+    return write === undefined ? -1 : Math.max(write, this.#columns.partner[write]!);
   }
 
   acknowledge(write: number): void {
@@ -67,14 +75,14 @@ export class RegisterWrites {
     return this.#value[write]!;
   }
 
-  /** Whether a write of this value ends after the position, or never. */
+  /** Whether a write of this value was acknowledged, or given up, after the position. */
   endsAfter(key: number, value: number, position: number): boolean {
     const { partner } = this.#columns;
     let write = this.#recent[key + 1]!;
     for (let tried = 0; write !== -1 && tried < maxRecent; tried++, write = this.#previous[write]!) {
       if (this.#value[write] === value && partner[write]! > position) return true;
     }
-    if (this.#indexed(key, value).isUnknown === true) return true;
+    if (this.#gaveUpAt(this.#indexed(key, value).unknown) > position) return true;
     const { source } = this.origins(key, value);
     return source !== undefined && partner[source]! > position;
   }

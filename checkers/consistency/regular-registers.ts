@@ -8,7 +8,7 @@ import { ABSENT, NO_PAIR } from '../history/value-dictionary.ts';
 import { findUnsupportedCall } from './object-kind.ts';
 import type { RecordingSettings } from './objects.ts';
 import { RegisterWrites } from './register-writes.ts';
-import type { CheckedReads, WrongRead } from './wrong-read.ts';
+import type { CheckedReads, OvertakenRead, WrongRead } from './wrong-read.ts';
 
 /** Returns the reason if the history cannot be checked, as a clause that fits after "because". */
 export function checkRegularRegisters(
@@ -49,12 +49,13 @@ export function checkRegularRegisters(
       else registers.observe(id, seen, newestAt[id]!);
     }
   }
-  return { operations, wrong: [...registers.wrong.values()] };
+  return { operations, wrong: [...registers.wrong.values()], overtaken: registers.overtaken };
 }
 
 /** Keys and values are dictionary numbers. */
 class Registers {
   readonly wrong = new Map<WrongRead['kind'], WrongRead>();
+  readonly overtaken: OvertakenRead[] = [];
   readonly writes: RegisterWrites;
   readonly #history: History;
   readonly #key: Int32Array;
@@ -78,6 +79,8 @@ class Registers {
     if (missed !== -1 && this.#key[missed] === key && this.writes.valueOf(missed) === value)
       this.#noteWitness(read);
     if (this.writes.endsAfter(key, value, newer)) return;
+    const { unknown } = this.writes.origins(key, value);
+    if (unknown !== undefined) return void this.overtaken.push({ read, write: unknown });
     if (newer === -1 && this.#initial === undefined && !this.#initialByKey.has(key))
       this.#initialByKey.set(key, { read, value });
     const isInitial = value === (this.#initial ?? this.#initialByKey.get(key)?.value ?? value);

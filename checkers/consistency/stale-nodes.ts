@@ -1,23 +1,16 @@
-// Finds the nodes whose own final reads lack acknowledged writes. Below linearizability, any single read may be stale, so no
-// consistency level notices a replica that has stopped following. Pure.
+// The one rule for acknowledged writes that final reads lack, on all nodes or on some. Below linearizability, any single read may be
+// stale, so no consistency level notices a loss, or a replica that has stopped following. Pure.
 
-import { timedOutFinalPhase } from '../faults/final-timeout.ts';
+import type { Checkpoint } from '../budget/checkpoint.ts';
 import type { History } from '../history/history.ts';
 import type { Op } from '../history/operation.ts';
 import type { Json } from '../json.ts';
-import { type MissingWrite, missingWrites } from '../transactions/missing-writes.ts';
+import { pushTo } from '../push-to.ts';
+import { AcknowledgedWrites, type MissingWrite, type ReadOptions } from '../transactions/missing-writes.ts';
+import { type DataKind, type FinalReads, transactionsOf } from './final-reads.ts';
 
-const checkedWorkloads: readonly unknown[] = ['register', 'set', 'append', 'wr'];
 /** A single failure may be bad luck, and a node that has served may only be shedding load. */
 const minRefusals = { withoutSuccess: 2, afterSuccess: 10 };
-
-/** A call of a register or a set as a transaction with one step. */
-export function asTransaction(op: Op): Op {
-  const { f, key = '', value = null } = op;
-  if (f === 'txn' || op.process === 'nemesis') return op;
-  const name = f === 'read' ? 'r' : f === 'add' ? 'append' : 'w';
-  return { ...op, value: [[name, key, f === 'cas' ? ((value as readonly Json[])[1] ?? null) : value]] };
-}
 
 export function refusesReads(own: readonly Op[]): boolean {
   const last = own.findLastIndex(({ type }) => type === 'ok');
@@ -34,41 +27,64 @@ export interface OwedWrite extends MissingWrite {
  * Replicas may agree on an older value of a register, as when the last write wins by a skewed clock, so that is not owed.
  */
 export function owedWrites(
-  earlier: readonly Op[],
+  writes: AcknowledgedWrites,
   final: readonly Op[],
-  options?: Parameters<typeof missingWrites>[2],
+  options: ReadOptions = {},
 ): (own: readonly Op[]) => readonly OwedWrite[] {
-  const idOf = ({ writer, write }: MissingWrite): string => JSON.stringify([writer.index, write]);
-  const nowhere = new Set(missingWrites(earlier, final, options).map(idOf));
-  return (own) =>
-    missingWrites(earlier, own, options)
-      .map((each) => ({ ...each, isElsewhere: !nowhere.has(idOf(each)) }))
-      .filter(({ isElsewhere, writer, read }) => isElsewhere || !isRegister(writer) || read?.found === null);
+  const nowhere = new Set(writes.missingFrom(final, options).map(({ write }) => write));
+  return (own) => {
+    const owed: OwedWrite[] = [];
+    for (const missing of writes.missingFrom(own, options)) {
+      const isElsewhere = !nowhere.has(missing.write);
+      const isRegister = missing.writer.f === 'write' || missing.writer.f === 'cas';
+      if (isElsewhere || !isRegister || missing.read?.isUnwritten) owed.push({ ...missing, isElsewhere });
+    }
+    return owed;
+  };
 }
 
-const isRegister = ({ f }: Op): boolean => f === 'write' || f === 'cas';
+/** A write that a final read of its key lacks. */
+export type LackedWrite = Required<OwedWrite>;
 
 export interface StaleNode {
   readonly node: string;
-  readonly missing: number;
-  /** The number of acknowledged writes. */
-  readonly writes: number;
+  readonly missing: readonly LackedWrite[];
 }
 
-/** The nodes that still served stale reads at a run's final timeout. A list or a set that no node has in full is its checker's concern. */
-export function staleNodesOf(history: History, workload: string | undefined): readonly StaleNode[] {
-  const start = checkedWorkloads.includes(workload) ? timedOutFinalPhase(history) : undefined;
-  if (start === undefined) return [];
-  const ops = [...history].map(asTransaction);
-  const earlier = ops.slice(0, start);
-  const final = ops.slice(start).filter(({ type, process }) => type !== 'invoke' && process !== 'nemesis');
-  const owedBy = owedWrites(earlier, final);
-  const { length: writes } = missingWrites(earlier, []);
-  return [...new Set(final.flatMap(({ node }) => node ?? []))].sort().flatMap((node) => {
-    const own = final.filter((op) => op.node === node);
-    const { length: missing } = (refusesReads(own) ? [] : owedBy(own)).filter(
-      ({ read, isElsewhere, writer }) => read !== undefined && (isElsewhere || isRegister(writer)),
-    );
-    return missing === 0 ? [] : { node, missing, writes };
-  });
+export interface FinalState {
+  /** The number of acknowledged writes. */
+  readonly writes: number;
+  /** The writes that no node has shown. */
+  readonly lost: readonly LackedWrite[];
+  /** The nodes that serve reads and lack writes, including the lost ones. */
+  readonly staleNodes: readonly StaleNode[];
+}
+
+export interface FinalStateOptions {
+  readonly kind: DataKind;
+  /** The value of a register that was never written. */
+  readonly initial?: Json | undefined;
+  readonly checkpoint?: Checkpoint;
+}
+
+/** The history must have only the calls of its kind. */
+export function finalStateOf(history: History, final: FinalReads, options: FinalStateOptions): FinalState {
+  const { kind, initial, checkpoint = () => {} } = options;
+  const writes = new AcknowledgedWrites(transactionsOf(history, kind, 0, checkpoint), final.start);
+  const completions: Op[] = [];
+  const byNode = new Map<string, Op[]>();
+  for (const op of transactionsOf(history, kind, final.start, checkpoint)) {
+    if (op.type === 'invoke') continue;
+    completions.push(op);
+    if (op.node !== undefined) pushTo(byNode, op.node, op);
+  }
+  const owedBy = owedWrites(writes, completions, { isFinal: final.isFinal, initial, checkpoint });
+  const lackedBy = (own: readonly Op[]) => owedBy(own).filter((each): each is LackedWrite => !!each.read);
+  const staleNodes: StaleNode[] = [];
+  for (const node of [...byNode.keys()].sort()) {
+    const own = byNode.get(node) ?? [];
+    const missing = refusesReads(own) ? [] : lackedBy(own);
+    if (missing.length > 0) staleNodes.push({ node, missing });
+  }
+  return { writes: writes.count, lost: lackedBy(completions), staleNodes };
 }

@@ -27,11 +27,19 @@ export type WrongRead = {
   | { readonly kind: 'unwritten' | 'duplicated' | 'initial' }
 );
 
+/** A read that only a write with an unknown outcome explains, although a later write had been acknowledged. Both are invocations. */
+export interface OvertakenRead {
+  readonly read: number;
+  readonly write: number;
+}
+
 export interface CheckedReads {
   /** The operations that may have taken effect, or that observed something. */
   readonly operations: number;
   /** One of each kind, so that accepting one kind of violation hides no other. */
   readonly wrong: readonly WrongRead[];
+  /** Only for registers. */
+  readonly overtaken?: readonly OvertakenRead[];
 }
 
 export function isLostElement(read: WrongRead): boolean {

@@ -1,115 +1,138 @@
-// Checks durability apart from isolation: an acknowledged write that is still missing from the final reads is lost.
+// Checks durability apart from isolation and consistency: an acknowledged write that is still missing from the final reads is lost.
 
-import type { CheckResult } from '../checker.ts';
+import { BudgetError, checkpointOf } from '../budget/checkpoint.ts';
+import { type Budget, type CheckResult, withCaveat } from '../checker.ts';
+import { type DataKind, type FinalReads, finalReadsOf } from '../consistency/final-reads.ts';
+import {
+  type FinalState,
+  finalStateOf,
+  type LackedWrite,
+  type StaleNode,
+} from '../consistency/stale-nodes.ts';
 import type { Counterexample } from '../counterexample.ts';
-import { phases } from '../faults/fault-spans.ts';
-import { timedOutFinalPhase } from '../faults/final-timeout.ts';
+import { faultsOnNodes } from '../faults/fault-effects.ts';
+import { faultCalls } from '../faults/fault-spans.ts';
 import type { History } from '../history/history.ts';
-import type { Op } from '../history/operation.ts';
 import type { Json } from '../json.ts';
 import { list } from '../linearizability/explain/describe-operation.ts';
 import { operationRef } from '../operation-reference.ts';
 import { plural } from '../plural.ts';
 import { keyName, keyText, listText } from './explain/value-text.ts';
-import { type MissingWrite, missingWrites } from './missing-writes.ts';
 
 /** The name of this kind of violation in `--allow`. */
 export const lost = 'lost';
 
 interface Options {
+  /** By default transactions. */
+  readonly kind?: DataKind;
   readonly allow?: readonly string[] | undefined;
   /** The value of a register that was never written. */
   readonly initial?: Json | undefined;
-}
-
-interface FinalReads {
-  /** The index at which they begin. */
-  readonly start: number;
-  readonly isFinal: (completion: Op) => boolean;
-  /** Whether a write that they lack can no longer appear. */
-  readonly haveWaited: boolean;
-  readonly when: string;
-  readonly isMarked?: true;
-}
-
-/** A run marks its final phase and that phase's timeout. Other recorders mark single reads, which they make once the system has settled. */
-function finalReadsOf(history: History): FinalReads | undefined {
-  const phase = phases(history).find(({ name }) => name === 'final');
-  if (phase !== undefined) {
-    const haveWaited = timedOutFinalPhase(history) !== undefined;
-    return { start: phase.index, isFinal: () => true, haveWaited, when: 'after all faults were healed' };
-  }
-  const marked = new Set<number>();
-  let start = Infinity;
-  for (const [index, fields] of history.raw.ext) {
-    if (fields['final?'] !== true || history.isNemesis(index)) continue;
-    const partner = history.partner(index);
-    marked.add(index).add(partner);
-    start = Math.min(start, index, partner === -1 ? index : partner);
-  }
-  if (marked.size === 0) return undefined;
-  return {
-    start,
-    isFinal: ({ index }) => marked.has(index),
-    haveWaited: true,
-    when: 'at the end',
-    isMarked: true,
-  };
+  /** The history is checked without its run. A run judges its nodes itself, since it knows their excuses. */
+  readonly isFile?: boolean;
 }
 
 /** A history without final reads keeps its result. */
 export function withLostWrites(
   result: CheckResult,
   history: History,
-  { allow = [], initial }: Options,
+  options: Options,
+  budget: Budget,
 ): CheckResult {
+  const { kind = 'transactions', initial } = options;
   const final = finalReadsOf(history);
   if (final === undefined) return result;
-  const ops = [...history];
-  const [earlier, later] = [ops.slice(0, final.start), ops.slice(final.start)];
-  const lacking = (reads: readonly Op[]): readonly Required<MissingWrite>[] =>
-    missingWrites(earlier, reads, { ...final, initial }).filter(
-      (each): each is Required<MissingWrite> => each.read !== undefined,
-    );
-  const everywhere = lacking(later);
-  // A run checks its nodes itself, since it knows their excuses.
-  const nodes =
-    everywhere.length > 0 || !final.isMarked
-      ? []
-      : [...new Set(later.flatMap(({ node }) => node ?? []))].sort();
-  const behind = nodes
-    .map((node) => ({ node, missing: lacking(later.filter((op) => op.node === node)) }))
-    .filter(({ missing }) => missing.length > 0);
-  const losses = behind[0]?.missing ?? everywhere;
+  try {
+    const state = finalStateOf(history, final, { kind, initial, checkpoint: checkpointOf(budget) });
+    return withFinalState(result, history, final, state, options);
+  } catch (error) {
+    if (!(error instanceof BudgetError)) throw error;
+    return result.validity === 'valid' ? outOfBudget(error, budget) : result;
+  }
+}
+
+function outOfBudget({ reason }: BudgetError, budget: Budget): CheckResult {
+  if (reason === 'interrupted') return { validity: 'unknown', summary: 'the check was interrupted' };
+  const limit = budget.allowance?.(reason);
+  return {
+    validity: 'unknown',
+    summary: `the check of the final reads ran out of ${reason}${limit === undefined ? '' : ` (${limit})`}`,
+    lacks: [{ of: budget.wasHeapFull?.() === true ? 'heap' : reason }],
+  };
+}
+
+function withFinalState(
+  result: CheckResult,
+  history: History,
+  final: FinalReads,
+  state: FinalState,
+  { kind = 'transactions', allow = [], isFile = false }: Options,
+): CheckResult {
+  const judgesNodes = state.lost.length === 0 && final.haveWaited && (isFile || final.isMarked);
+  const behind = judgesNodes ? undamaged(state.staleNodes, history) : [];
+  const losses = behind[0]?.missing ?? state.lost;
   const [first] = losses.toSorted((a, b) => a.writer.index - b.writer.index);
   if (first === undefined) return result;
   const writes = `${plural(losses.length, 'acknowledged write')} ${losses.length === 1 ? 'was' : 'were'}`;
-  const noting = (text: string): CheckResult => ({
-    ...result,
-    caveat: result.caveat === undefined ? text : `${result.caveat}; ${text}`,
-  });
-  if (!final.haveWaited) return noting(`${writes} missing from the final reads, which did not wait`);
-  const count =
-    behind.length === 0
-      ? `${writes} lost`
-      : `the final reads lack ${list(behind.map(({ node, missing }) => `${plural(missing.length, 'acknowledged write')} at ${node}`))}`;
-  if (allow.includes(lost)) return noting(`${count}, which --allow ${lost} accepts`);
-  const counterexample = explainLoss(first, history, final.when, behind[0]?.node);
-  const { caveat: _, lacks: __, ...rest } = result;
-  return {
+  if (!final.haveWaited)
+    return withCaveat(result, `${writes} missing from the final reads, which did not wait`);
+  const lacks = behind.map(
+    ({ node, missing }) => `${plural(missing.length, 'acknowledged write')} at ${node}`,
+  );
+  const count = behind.length === 0 ? `${writes} lost` : `the final reads lack ${list(lacks)}`;
+  if (allow.includes(lost)) return withCaveat(result, `${count}, which --allow ${lost} accepts`);
+  // The run itself has only listed this, as a trait of the system.
+  const isAboutNodes = behind.length > 0 || kind !== 'transactions';
+  if (isAboutNodes && !final.isMarked && !hasFaults(history))
+    return withCaveat(result, `${count}, in a run without faults`);
+
+  const { caveat: _, lacks: __, claim: ___, ...rest } = result;
+  const others = result.validity === 'invalid' ? [result.summary] : [];
+  const invalid = (sentence: string): CheckResult => ({
     ...rest,
     validity: 'invalid',
-    summary: [
-      counterexample.sentence,
-      count,
-      ...(result.validity === 'invalid' ? [result.summary] : []),
-    ].join('; '),
+    summary: [sentence, count, ...others].join('; '),
+  });
+  const node = behind[0]?.node;
+  if (kind !== 'transactions') {
+    const sentence = describeLoss(first, history, node);
+    const name = node === undefined ? 'lost write' : 'did not catch up';
+    return { ...invalid(sentence), violations: [{ name, sentence }] };
+  }
+  const when = final.isMarked ? 'at the end' : 'after all faults were healed';
+  const counterexample = explainLoss(first, history, when, node);
+  return {
+    ...invalid(counterexample.sentence),
     counterexamples: [counterexample, ...(result.counterexamples ?? [])],
   };
 }
 
+function hasFaults(history: History): boolean {
+  return faultCalls(history).some(({ f }) => f !== 'phase' && !f.startsWith('await-'));
+}
+
+/** A node whose data a fault has damaged owes nothing. */
+function undamaged(nodes: readonly StaleNode[], history: History): readonly StaleNode[] {
+  const damaged = faultsOnNodes(faultCalls(history), { from: ['corrupt'], to: [] });
+  return nodes.filter(({ node }) => !damaged.some((hit) => hit.node === node));
+}
+
+/** For a register, a set or a list. */
+function describeLoss(
+  { write, writer, read }: LackedWrite,
+  history: History,
+  node: string | undefined,
+): string {
+  const [from, to] = [history.partner(writer.index), history.partner(read.reader.index)];
+  const title =
+    node === undefined ? 'lost write' : `${/^\d/.test(node) ? 'node ' : ''}${node} did not catch up`;
+  const key = write.key === '' ? '' : ` on key ${String(write.key)}`;
+  const missed = `the acknowledged ${writer.f} of ${keyText(write.value)}${key} (${operationRef(from)})`;
+  return `${title}: ${node === undefined ? 'the' : 'its'} last final read (${operationRef(to)}) lacks ${missed}`;
+}
+
 function explainLoss(
-  { write, writer, read: { reader, found } }: Required<MissingWrite>,
+  { write, writer, read: { reader, found } }: LackedWrite,
   history: History,
   when: string,
   node: string | undefined,

@@ -3,7 +3,7 @@ import { budget } from '../checker.ts';
 import * as fc from '../fast-check.fixture.ts';
 import { History, type NewOp } from '../history/history.ts';
 import type { Json } from '../json.ts';
-import { missingWrites } from './missing-writes.ts';
+import { AcknowledgedWrites } from './missing-writes.ts';
 import { transactional } from './transactional.ts';
 
 const txn = (value: Json, type: 'ok' | 'info' | 'fail' = 'ok', process = 0): NewOp[] => [
@@ -43,7 +43,9 @@ it.each(['append', 'w'])('agrees with a store that drops some of its writes: %s'
       const dropped = writes.flatMap(({ key, keeps, isAcknowledged }, i) =>
         isAcknowledged && !keeps && !isHidden(key, i) ? i : [],
       );
-      const found = missingWrites(ops.slice(0, -2), ops.slice(-1)).map((each) => Number(each.write.value));
+      const found = new AcknowledgedWrites(ops.slice(0, -2))
+        .missingFrom(ops.slice(-1))
+        .map((each) => Number(each.write.value));
       expect(found.toSorted((a, b) => a - b)).toEqual(dropped);
     }),
   );
@@ -85,5 +87,5 @@ it('takes a value that was written twice for the later write', () => {
   const ops = [
     ...History.of([...txn([['w', 1, 1]]), ...txn([['w', 1, 2]]), ...txn([['w', 1, 1]], 'info'), ...read(1)]),
   ];
-  expect(missingWrites(ops.slice(0, -2), ops.slice(-1))).toEqual([]);
+  expect(new AcknowledgedWrites(ops.slice(0, -2)).missingFrom(ops.slice(-1))).toEqual([]);
 });

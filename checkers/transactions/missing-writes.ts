@@ -1,6 +1,6 @@
-// Finds the acknowledged writes that a run's final reads have not shown. Below strict serializability, those reads may be ordered
-// before every write, so no isolation level notices a loss. Pure.
+// Finds the acknowledged writes that some final reads have not shown. Pure.
 
+import type { Checkpoint } from '../budget/checkpoint.ts';
 import { maxOf } from '../extremes.ts';
 import type { Op, Process } from '../history/operation.ts';
 import { canonicalJson, type Json, sameValue } from '../json.ts';
@@ -10,7 +10,7 @@ import { type MicroOperation, microOperations } from './micro-operation.ts';
 export interface MissingWrite {
   readonly write: MicroOperation;
   /** The completion of its transaction. */
-  readonly writer: Op;
+  readonly writer: Pick<Op, 'index' | 'process' | 'f'>;
   /** The last final read of its key. Absent if none has succeeded. */
   readonly read?: FinalRead;
 }
@@ -18,42 +18,97 @@ export interface MissingWrite {
 interface FinalRead {
   readonly reader: Op;
   readonly found: Json;
+  /** It found what the key held before any write. */
+  readonly isUnwritten: boolean;
 }
 
 interface Written extends MissingWrite {
   readonly invokedAt: number;
 }
 
-interface Options {
+export interface ReadOptions {
   /** Any later read can show a write, but only a final one can miss it. By default all are final. */
   readonly isFinal?: (completion: Op) => boolean;
   /** The value of a register that was never written. */
   readonly initial?: Json | undefined;
+  readonly checkpoint?: Checkpoint;
 }
 
-/** `earlier` has the events before the final phase, and `final` its completions. In order of acknowledgement, for each key. */
-export function missingWrites(
-  earlier: readonly Op[],
-  final: readonly Op[],
-  { isFinal = () => true, initial = null }: Options = {},
-): readonly MissingWrite[] {
-  const reads = byKey(
-    final.flatMap((reader) => stepsOf(reader).map((step) => ({ step, reader }))),
-    ({ step }) => step.key,
-  );
-  const attempts = countAttempts([...earlier, ...final]);
-  return [...byKey(acknowledgedWrites(earlier), ({ write }) => write.key)].flatMap(([key, writes]) => {
-    const own = (reads.get(key) ?? []).filter(({ step }) => step.name === 'r');
-    const last = own.findLast(({ reader }) => isFinal(reader));
-    if (last === undefined) return writes;
-    const found = own.map(({ step }) => step.value);
-    const attemptsOf = (value: Json): number => attempts.get(canonicalJson([last.step.key, value])) ?? 0;
-    const missing =
-      writes[0]?.write.name === 'append'
-        ? missingElements(writes, found)
-        : missingValues(writes, found, initial, attemptsOf);
-    return missing.map((each) => ({ ...each, read: { reader: last.reader, found: last.step.value } }));
-  });
+export class AcknowledgedWrites {
+  readonly count: number = 0;
+  /** By key, in order of acknowledgement. */
+  readonly #writes = new Map<string, Written[]>();
+  /** By key and value, how many transactions have tried to write it to a register. */
+  readonly #attempts = new Map<string, number>();
+  /** The keys that an operation has tried to delete. A read of nothing then misses no write. */
+  readonly #deleted = new Set<string>();
+
+  /** All calls are transactions. Only the writes that were acknowledged before the index `end` count. */
+  constructor(ops: Iterable<Op>, end = Infinity) {
+    const invocations = new Map<Process, number>();
+    for (const op of ops) {
+      const { type, index, process, f } = op;
+      if (process === 'nemesis') continue;
+      if (type === 'invoke') {
+        invocations.set(process, index);
+        this.#countAttempts(op);
+      }
+      if (index >= end) continue;
+      const [writer, invokedAt] = [{ index, process, f }, invocations.get(process) ?? -1];
+      for (const write of stepsOf(op)) {
+        if (write.name === 'r') continue;
+        pushTo(this.#writes, canonicalJson(write.key), { write, writer, invokedAt });
+        this.count++;
+      }
+    }
+  }
+
+  #countAttempts({ f, key = '', value, index }: Op): void {
+    const steps = microOperations(value, index);
+    if (steps.length === 0 && (f === 'write' || f === 'cas')) this.#deleted.add(canonicalJson(key));
+    for (const step of steps) {
+      if (step.name !== 'w') continue;
+      const id = canonicalJson([step.key, step.value]);
+      this.#attempts.set(id, (this.#attempts.get(id) ?? 0) + 1);
+    }
+  }
+
+  /** `final` has completions. A key that they have not read lacks all of its writes. */
+  missingFrom(final: readonly Op[], options: ReadOptions = {}): readonly MissingWrite[] {
+    const { isFinal = () => true, initial = null, checkpoint } = options;
+    const readsByKey = new Map<string, { readonly step: MicroOperation; readonly reader: Op }[]>();
+    for (const reader of final) {
+      checkpoint?.();
+      for (const step of stepsOf(reader))
+        if (step.name === 'r') pushTo(readsByKey, canonicalJson(step.key), { step, reader });
+    }
+    const missing: MissingWrite[] = [];
+    for (const [key, writes] of this.#writes) {
+      const reads = readsByKey.get(key) ?? [];
+      const last = reads.findLast(({ reader }) => isFinal(reader));
+      const found = last?.step.value ?? null;
+      const read = last && { reader: last.reader, found, isUnwritten: isUnwritten(found, initial) };
+      const values = reads.map(({ step }) => step.value);
+      for (const each of read === undefined ? writes : this.#unseen(writes, values, initial)) {
+        checkpoint?.();
+        missing.push(read === undefined ? each : { ...each, read });
+      }
+    }
+    return missing;
+  }
+
+  #unseen(writes: readonly Written[], values: readonly Json[], initial: Json): readonly Written[] {
+    const { name, key } = (writes[0] as Written).write;
+    if (name === 'append') return missingElements(writes, values);
+    const deletes = Number(this.#deleted.has(canonicalJson(key)));
+    const attemptsOf = (value: Json): number =>
+      value === null ? deletes : (this.#attempts.get(canonicalJson([key, value])) ?? 0);
+    return missingValues(writes, values, initial, attemptsOf);
+  }
+}
+
+function isUnwritten(value: Json, initial: Json): boolean {
+  return value === null || sameValue(value, initial);
 }
 
 function missingElements(appends: readonly Written[], lists: readonly Json[]): readonly Written[] {
@@ -74,46 +129,15 @@ function missingValues(
     writes.map(({ write, writer }) => [canonicalJson(write.value), writer.index]),
   );
   const writtenBy = (value: Json): number => {
-    const isUnwritten = value === null || sameValue(value, initial);
+    const isInitial = isUnwritten(value, initial);
     // A value that was written twice, or that is also the initial one, may be the later write's.
-    if (attemptsOf(value) > (isUnwritten ? 0 : 1)) return Infinity;
-    return isUnwritten ? -1 : (acknowledgedAt.get(canonicalJson(value)) ?? Infinity);
+    if (attemptsOf(value) > (isInitial ? 0 : 1)) return Infinity;
+    return isInitial ? -1 : (acknowledgedAt.get(canonicalJson(value)) ?? Infinity);
   };
   const newest = maxOf(values.map(writtenBy));
   return writes.filter(({ invokedAt }) => invokedAt > newest);
 }
 
-/** By key and value, how many transactions have tried to write it to a register. */
-function countAttempts(ops: readonly Op[]): ReadonlyMap<string, number> {
-  const attempts = new Map<string, number>();
-  for (const { type, process, value, index } of ops) {
-    if (type !== 'invoke' || process === 'nemesis') continue;
-    for (const step of microOperations(value, index)) {
-      if (step.name === 'r' || step.name === 'append') continue;
-      const id = canonicalJson([step.key, step.value]);
-      attempts.set(id, (attempts.get(id) ?? 0) + 1);
-    }
-  }
-  return attempts;
-}
-
-function acknowledgedWrites(ops: Iterable<Op>): readonly Written[] {
-  const invocations = new Map<Process, number>();
-  const writes: Written[] = [];
-  for (const op of ops) {
-    if (op.type === 'invoke') invocations.set(op.process, op.index);
-    const invokedAt = invocations.get(op.process) ?? -1;
-    for (const write of stepsOf(op)) if (write.name !== 'r') writes.push({ write, writer: op, invokedAt });
-  }
-  return writes;
-}
-
 function stepsOf({ type, process, value, index }: Op): readonly MicroOperation[] {
   return type === 'ok' && process !== 'nemesis' ? microOperations(value, index) : [];
-}
-
-function byKey<T>(items: readonly T[], keyOf: (item: T) => Json): ReadonlyMap<string, readonly T[]> {
-  const groups = new Map<string, T[]>();
-  for (const item of items) pushTo(groups, canonicalJson(keyOf(item)), item);
-  return groups;
 }

@@ -52,6 +52,7 @@ function checkHistory(history: History, options: TransactionOptions, budget: Bud
       requireEvidence(result, () => countTransactionWrites(table)),
       history,
       options,
+      budget,
     );
   } catch (error) {
     if (!(error instanceof TransactionError)) throw error;

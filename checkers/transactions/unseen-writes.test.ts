@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { done, info, invoke, ok, type ScriptedOp, scripted } from '../history/scripted-history.fixture.ts';
 import type { Json } from '../json.ts';
-import { missingWrites } from './missing-writes.ts';
+import { AcknowledgedWrites } from './missing-writes.ts';
 import { tableOfHistory } from './table-of-history.ts';
 import { unseenWrites } from './unseen-writes.ts';
 
@@ -46,5 +46,5 @@ it.each<[string, Ops, number[]]>([
 
 it('a register may have very many final reads', () => {
   const [begun, written, , read] = scripted(...txn(['w', 'x', 1]), ...txn(['r', 'x', null]));
-  expect(missingWrites([begun!, written!], Array(140_000).fill(read))).toHaveLength(1);
+  expect(new AcknowledgedWrites([begun!, written!]).missingFrom(Array(140_000).fill(read))).toHaveLength(1);
 });

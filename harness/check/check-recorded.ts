@@ -34,6 +34,7 @@ import { inputName } from '../plan/flags/input-name.ts';
 import type { TestRun } from '../run/finished-run.ts';
 import { budgetOf, type CheckFileOptions, type CheckListener } from './check-file-options.ts';
 import { checkLoadedHistory } from './check-loaded-history.ts';
+import { judgingFinalReads } from './judge-final-reads.ts';
 import { type NotedResult, noteUnseenWrites } from './note-unseen-writes.ts';
 import { bankFrom, hasVersions, isModelFile, modelOf, requestedModel, startOf } from './requested-model.ts';
 import { suggestIndefinite } from './suggest-indefinite.ts';
@@ -181,7 +182,13 @@ async function prepare(
     initial !== undefined || orders !== undefined || ('allow' in spec && spec.allow?.join() !== 'duplicated');
   const checker =
     spec.checker === 'consistency' || hasOwnFlags ? exact : suggestingWeakerCheck(exact, object);
-  return { loaded, spec, checker, name: model?.name ?? checker.name, options };
+  return {
+    loaded,
+    spec,
+    checker: judgingFinalReads(checker, spec, options),
+    name: model?.name ?? checker.name,
+    options,
+  };
 }
 
 /** Linearizability, read-after-write and eventual consistency have their own rules for missing writes. */

@@ -89,10 +89,16 @@ export async function checkLoadedTransactions(
       const analysis = runCheck(table, isolationLevel(options), budget);
       const history = loaded.history.withTimes();
       const isolation = verdictOf(history, table, analysis, options);
-      const result = withLostWrites(isolation, history, {
-        allow: options.allow,
-        initial: initialOf(options, listener),
-      });
+      const result = withLostWrites(
+        isolation,
+        history,
+        {
+          allow: options.allow,
+          initial: initialOf(options, listener),
+          isFile: true,
+        },
+        budget,
+      );
       const isInDoubt = result.validity === 'invalid' && phases(loaded.history).length === 0;
       const start = isInDoubt ? possibleStart(table, options) : undefined;
       if (start !== undefined) askAboutValue(reading, start);
@@ -115,10 +121,16 @@ export async function checkLoadedTransactions(
         runCheck(changed, isolationLevel(options), limit),
         options,
       );
-      return withLostWrites(isolation, history, {
-        allow: options.allow,
-        initial: initialOf(options, listener),
-      });
+      return withLostWrites(
+        isolation,
+        history,
+        {
+          allow: options.allow,
+          initial: initialOf(options, listener),
+          isFile: true,
+        },
+        limit,
+      );
     },
   );
   const noted = hasLosses ? { result } : withUnseenWrites(result, table, options);

@@ -18,20 +18,17 @@ function eventual(model: string): WeakerCheck {
   };
 }
 
-function readAfterWrite(model: string): WeakerCheck {
-  return {
-    spec: { checker: 'consistency', model, level: 'read-after-write' },
-    advice:
-      'no read missed an acknowledged write: if that is all the system guarantees, use --consistency read-after-write',
-  };
-}
+/** Not for registers, where one write that timed out makes any number of stale reads legal at that level. */
+const readAfterWrite: WeakerCheck = {
+  spec: { checker: 'consistency', model: 'set', level: 'read-after-write' },
+  advice:
+    'no read missed an acknowledged write: if that is all the system guarantees, use --consistency read-after-write',
+};
 
 /** Keyed by the name of a model or of an object's checker. The strongest comes first. */
 const weakerChecks: Readonly<Record<string, readonly WeakerCheck[]>> = {
   counter: [eventual('counter')],
-  set: [readAfterWrite('set'), eventual('set')],
-  register: [readAfterWrite('register')],
-  'cas-register': [readAfterWrite('cas-register')],
+  set: [readAfterWrite, eventual('set')],
   'versioned-register': [
     {
       spec: { checker: 'linearizable', model: 'revision-register' },

@@ -41,11 +41,51 @@ describe.skipIf(!canSimulate)('a failure after the quiet time', () => {
 describe.skipIf(!canSimulate)('the closing lap', () => {
   it.each([
     ['half-broken,sheds', /^INVALID: n1 did not come back: .* now \d+ of \d+ such calls fail: HTTP 500/],
+    ['slips,one-thread-broken', /^INVALID: n1 did not come back: .* such calls fail: HTTP 500/],
+    ['drags', /^VALID[^]*"mail" stayed slow .* \d\d? ms in the warm-up, and 4\d\d ms in the last/],
+    ['runs-out', /^UNKNOWN.*did not recover.*the load alone has the same effect, as with a quota/],
     ['wedges', /^INVALID: n1 did not come back: .* after the quiet time these calls fail: HTTP 401/],
     ['sheds', /^VALID[^]*"mail" failed while no fault was active: HTTP 503 \(\d+ times\)/],
     ['logs-out', /^VALID[^]*HTTP 401 .*it also happens without faults/],
   ])('of a service that %s', async (habits, verdict) => {
     expect((await test(habits, '--nemesis kill')).stdout).toMatch(verdict);
+  });
+});
+
+describe.skipIf(!canSimulate)('a service that stays slow', () => {
+  it('is a violation under a latency limit', async () => {
+    const { stdout } = await test(
+      'drags',
+      '--nemesis kill --quiet-time 0s --recovery-timeout 5s --at-most median=300ms',
+    );
+    expect(stdout).toMatch(/^INVALID.*median latency of "mail" in the last closing lap is 4\d\d ms/);
+  });
+});
+
+describe.skipIf(!canSimulate)('a replica that stops following after a restart', () => {
+  it.each([
+    ['reads', /^INVALID: n2 did not catch up: its last reads still lack/, /^INVALID: n2 did not catch up/],
+    ['status', /^INVALID: n2 did not catch up: it stayed at index \d+ for \d+ s/, /^VALID/],
+  ])('is noticed by its %s', async (shows, ofRun, ofHistory) => {
+    await using place = await workplace();
+    await cp(join(import.meta.dirname, 'testdata/replica'), place.path, { recursive: true });
+    const level = ['--consistency', 'monotonic-writes'];
+    const flags =
+      '--system ./store.mjs --env sim --nodes 2 --seed 1 --time-limit 3s --nemesis kill --final-timeout 1s';
+    const calls = ['--fault-calls', '[[1500,"kill",["n2"]],[1800,"start"]]'];
+    const { stdout } = await place.startWith(
+      { SHOWS: shows },
+      'test',
+      'set',
+      ...flags.split(' '),
+      ...level,
+      ...calls,
+    );
+    expect(stdout).toMatch(ofRun);
+    expect((await place.start('check', 'faultline-runs/latest')).stdout).toMatch(ofRun);
+    expect((await place.start('check', 'faultline-runs/latest/history.jsonl', ...level)).stdout).toMatch(
+      ofHistory,
+    );
   });
 });
 

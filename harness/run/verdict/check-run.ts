@@ -26,6 +26,7 @@ import type { StatusLine } from '../status/status-file.ts';
 import { costsOf } from './costs.ts';
 import { crashesOf, judgeExits } from './crashes.ts';
 import type { JudgedRun } from './excuse.ts';
+import { idleReplicas } from './idle-replicas.ts';
 import { judgeActions } from './judge-actions.ts';
 import { harmlessEvents } from './judge-events.ts';
 import { judgeFailover } from './judge-failover.ts';
@@ -150,6 +151,7 @@ export async function checkRun(history: History, checks: RunChecks, budget: Budg
     ...(majority.events ?? []),
     ...failover.events,
     ...harmlessEvents(run),
+    ...idleReplicas(run, recovery.behind),
     ...excusedFailures(assertions),
   ]);
   return checks.verdictOnly === true

@@ -24,6 +24,17 @@ export const slowLap = {
   },
 } as const satisfies Excuse;
 
+export const idleReplica = {
+  id: 'idle-replica',
+  effect: 'valid',
+  text: {
+    what: 'A replica that may [catch up only with the next write](#every-node-must-catch-up)',
+    nodes: 'A node that may serve stale reads',
+    howLong: 'From a heal until the next write',
+    why: 'It may have been waiting for a timer instead.',
+  },
+} as const satisfies Excuse;
+
 export const loggedException = {
   id: 'logged-exception',
   effect: 'valid',
@@ -129,6 +140,7 @@ export const tolerated = {
 export const listedExcuses = [
   slowShutdown,
   slowLap,
+  idleReplica,
   loggedException,
   unknownLeader,
   noFailover,

@@ -2,7 +2,6 @@
 
 import { type CheckResult, type DeadlineExcuse, distinctViolations } from '../../../checkers/checker.ts';
 import { type Goal, met } from '../../../checkers/checklist.ts';
-import { staleNodesOf } from '../../../checkers/consistency/stale-nodes.ts';
 import {
   type LostService,
   liveness,
@@ -23,6 +22,7 @@ import { excuseEndFailure, excuseOutage, type Ruling } from './excuses.ts';
 import { excusedEvent, itemOfFailure, type Judgement } from './judgement.ts';
 import { withPowerDamage } from './power-damage.ts';
 import type { LaggingFollower, NodeReturn } from './recorded-facts.ts';
+import { staleReplicasOf } from './stale-replicas.ts';
 import type { Lap } from './timeline.ts';
 
 /** The name of the check of single nodes, and of its kind of violation. */
@@ -45,6 +45,8 @@ export interface Recovery {
   /** Present if no node accepted a write. */
   readonly stall?: Judgement | undefined;
   readonly nodes?: Judgement | undefined;
+  /** The nodes that did not catch up. */
+  readonly behind: readonly string[];
   /** Why work that is late at the end of the run is no violation. */
   readonly deadline?: (Ruling & DeadlineExcuse) | undefined;
 }
@@ -69,20 +71,22 @@ export function failuresAtEnd(run: JudgedRun): { all: readonly Failure[]; lost: 
   const lost = [...recorded.lost, ...laps.flatMap((each) => each.lost)];
   const { lap, stall: lastWrite } = laps.find(({ stall }) => stall !== undefined) ?? {};
   const stall = stallFailure(lap ? stallEvidence(lap, run) : recorded.stall, lastWrite?.error, run);
-  const isChecked = plan.lapCalls !== undefined && plan.checker?.checker !== 'linearizable';
-  const stale = (isChecked ? staleNodesOf(timeline.history, plan.workload) : []).map(
-    ({ node, missing, writes }, i, { length }): Failure => ({
-      node,
-      kind: 'stale',
-      signature: `${roleOf(node, run)} lacks acknowledged writes`,
-      share: missing / writes,
-      detail: `its last reads still lack ${missing} of ${plural(writes, 'acknowledged write')} at the final timeout${i === length - 1 ? '; if replicas sync more slowly, raise --final-timeout' : ''}`,
-    }),
-  );
+  const stale = staleFailures(run);
   const followers = (run.laggingFollowers ?? [])
     .filter(({ node }) => !stale.some((failure) => failure.node === node))
     .map((follower) => followerFailure(follower, run));
   return { all: [...stall, ...lost.map((each) => nodeFailure(each, run)), ...stale, ...followers], lost };
+}
+
+function staleFailures(run: JudgedRun): readonly Failure[] {
+  const replicas = staleReplicasOf(run.timeline.history, run.plan);
+  return replicas.map(({ node, missing, writes }, i) => ({
+    node,
+    kind: 'stale',
+    signature: `${roleOf(node, run)} lacks acknowledged writes`,
+    share: missing / writes,
+    detail: `its last reads still lack ${missing} of ${plural(writes, 'acknowledged write')} at the final timeout${i === replicas.length - 1 ? `; ${slowSyncAdvice}` : ''}`,
+  }));
 }
 
 function followerFailure(follower: LaggingFollower, run: JudgedRun): Failure {
@@ -177,6 +181,7 @@ export function judgeRecovery(
   return {
     stall: stall && judgeStall(stall, stallRuling),
     nodes: returns && judgeNodes(returns, stall !== undefined && stallRuling === undefined),
+    behind: all.flatMap(({ kind, node }) => (kind === 'stale' ? (node ?? []) : [])),
     deadline: deadline && { ...deadline, isStall: deadline.effect === 'stall' },
   };
 }

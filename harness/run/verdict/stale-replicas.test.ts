@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { History } from '../history/history.ts';
-import { staleNodesOf } from './stale-nodes.ts';
+import { History } from '../../../checkers/history/history.ts';
+import { staleReplicasOf } from './stale-replicas.ts';
 
 type Read = readonly [node: string, result: readonly number[] | 'refused'];
 
@@ -23,7 +23,10 @@ const refusals = (count: number) => Array.from({ length: count }, (): Read => ['
 function staleAfter(reads: readonly Read[], end = phase('final-timeout')) {
   const writes = [...add(1, 'ok'), ...add(2, 'ok'), ...add(3, 'info')];
   const ops = [...writes, ...phase('final'), ...[['n1', [1, 2]] as const, ...reads].flatMap(read), ...end];
-  return staleNodesOf(History.of(ops.map((op, time) => ({ ...op, time }))), 'set');
+  return staleReplicasOf(History.of(ops.map((op, time) => ({ ...op, time }))), {
+    workload: 'set',
+    lapCalls: [],
+  });
 }
 
 it.each<[string, Read[], number]>([
