@@ -7,7 +7,9 @@ import { linearizable } from '../checkers/linearizability/linearizable.ts';
 import { casRegister } from '../checkers/objects/register/cas-register-model.ts';
 import { Stream } from '../harness/core/random.ts';
 import { pipe } from '../harness/run/generator/generator.ts';
+import { informed } from '../harness/run/generator/order.ts';
 import { invocations, type Reply, simulate } from '../harness/run/generator/simulate.ts';
+import { none } from '../harness/run/generator/sources.ts';
 import { onClients } from '../harness/run/generator/threads.ts';
 import { stagger, timeLimit } from '../harness/run/generator/timing.ts';
 import { registerWorkload } from './register.ts';
@@ -198,15 +200,59 @@ describe('the register workload', () => {
   });
 });
 
-it.each([1, 2, 3])('leaves one early write for the final reads, with seed %i', (seed) => {
-  const { generator, finalGenerator } = registerWorkload(
-    size({ nodes: 1, concurrency: 12, hasWitnessKey: true, stream: Stream.of(seed) }),
-  );
-  const keysOf = (plan = generator) =>
-    invocations(simulate(pipe(plan, onClients), { threads: 12, maxOps: 400 })).map(
-      ({ f, key }) => `${f} ${key}`,
+describe('keys that are written once', () => {
+  /** Two seconds of calls on three nodes, and the reads at the end. */
+  function callsOn(reply: (op: Op, turn: number) => Reply, changes: Partial<WorkloadSize> = {}) {
+    const { generator, closingGenerator = none } = registerWorkload(
+      size({ nodes: 3, concurrency: 6, hasWitnessKey: true, ...changes }),
     );
-  expect(keysOf().slice(0, 40)).toContain('write k0');
-  expect(keysOf().slice(40)).not.toContain('write k0');
-  expect(keysOf(finalGenerator)).toContain('read k0');
+    const traffic = pipe(generator, stagger(5, Stream.of(1)), timeLimit(2_000));
+    const ops = simulate(onClients(informed(traffic, closingGenerator)), { threads: 6, reply });
+    const of = (f: string, type: string) =>
+      ops.filter((op) => op.f === f && op.type === type && op.key?.startsWith('once-'));
+    return { ops, of, keys: (f: string, type: string) => of(f, type).map(({ key }) => key) };
+  }
+  const refusal: Reply = { afterNanos: 1e6, outcome: { type: 'fail', error: { code: 'refused' } } };
+
+  it('are written throughout by the writers, and each is read once at the end', () => {
+    const { of, keys } = callsOn(store());
+    const writes = of('write', 'ok');
+    expect(new Set(keys('write', 'invoke')).size).toBe(writes.length);
+    expect([writes[0]?.time, writes.at(-1)?.time].map((time = NaN) => Math.round(time / 1e9))).toEqual([
+      0, 2,
+    ]);
+    expect(writes.every(({ process }) => Number(process) >= 3)).toBe(true);
+    expect(keys('read', 'invoke').toSorted()).toEqual(keys('write', 'ok').toSorted());
+  });
+
+  it('are all read although only one node serves', () => {
+    const leader = store();
+    const { keys } = callsOn((op, turn) => (Number(op.process) % 3 === 0 ? leader(op, turn) : refusal));
+    expect(keys('write', 'ok').length).toBeGreaterThan(5);
+    expect(keys('read', 'ok').toSorted()).toEqual(keys('write', 'ok').toSorted());
+  });
+
+  it('show a lost write, which every client then looks for', async () => {
+    const correct = store();
+    const acknowledged: Reply = { afterNanos: 1e6, outcome: { type: 'ok', value: 3 } };
+    const { ops, keys } = callsOn((op, turn) =>
+      op.f === 'write' && op.key === 'once-3' ? acknowledged : correct(op, turn),
+    );
+    expect(keys('read', 'ok').filter((key) => key === 'once-3')).toHaveLength(7);
+    const result = await linearizable({ model: casRegister() }).check(
+      History.of(ops),
+      budget({ timeMs: 60_000 }),
+    );
+    expect(result.counterexamples).toMatchObject([{ key: 'once-3', shape: 'lost-write' }]);
+  });
+
+  it('are not read for ever if no node serves at the end', () => {
+    const correct = store();
+    const { keys } = callsOn((op, turn) => (op.time > 1e9 ? refusal : correct(op, turn)));
+    expect(keys('read', 'invoke')).toHaveLength(12);
+  });
+
+  it('are left out for the built-in register', () => {
+    expect(callsOn(store(), { hasWitnessKey: false }).keys('write', 'invoke')).toEqual([]);
+  });
 });

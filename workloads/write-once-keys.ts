@@ -29,7 +29,9 @@ export function isWriteOnceKey(key: unknown): key is string {
 }
 
 interface Writing {
-  readonly attempts: number;
+  readonly keys: number;
+  /** The number of a key whose write has certainly failed, and that is therefore still new. */
+  readonly spare?: number | undefined;
   readonly acknowledged: number;
   /** The number of other writes that come first. */
   readonly others: number;
@@ -38,7 +40,7 @@ interface Writing {
 
 /** Adds a write to a new key before some of the generator's writes, on the same thread. */
 export const withWriteOnceKeys: Wrapper = wrapper<Writing>(
-  { attempts: 0, acknowledged: 0, others: 0, dueAt: 0 },
+  { keys: 0, acknowledged: 0, others: 0, dueAt: 0 },
   {
     next(self, context) {
       const { state } = self;
@@ -46,13 +48,16 @@ export const withWriteOnceKeys: Wrapper = wrapper<Writing>(
       if (next.kind !== 'op' || next.op.call.f === 'read') return self.pass(next);
       if (state.others > 0 || context.time < state.dueAt)
         return self.pass(next, { ...state, others: state.others - 1 });
-      const attempts = state.attempts + 1;
-      const call = { f: 'write', key: `${prefix}${attempts}`, value: attempts };
-      const rest = self.around(next.kept ?? self.inner, { ...state, attempts, others: otherWrites });
+      const number = state.spare ?? state.keys + 1;
+      const call = { f: 'write', key: `${prefix}${number}`, value: number };
+      const after = { ...state, keys: Math.max(state.keys, number), spare: undefined, others: otherWrites };
+      const rest = self.around(next.kept ?? self.inner, after);
       return { kind: 'op', op: { ...next.op, call }, rest };
     },
     update(self, context, event) {
       const inner = self.inner.update(context, event);
+      if (event.type === 'fail' && isWriteOnceKey(event.key))
+        return self.around(inner, { ...self.state, spare: Number(event.key.slice(prefix.length)) });
       if (!isAcknowledged(event)) return self.around(inner);
       const acknowledged = self.state.acknowledged + 1;
       const dueAt = event.time + acknowledged * pauseGrowthMs * nanosPerMs;

@@ -8,8 +8,8 @@ export interface OnlineVerdict {
   readonly key?: string;
   /** The index of the invocation of the operation whose completion made the violation certain. */
   readonly operation?: number;
-  /** @internal The violation is a missed write, which a later read may show to be lost. */
-  readonly mayBeLost?: true;
+  /** @internal The violation is a missed write, and a later read may show whether it is lost. */
+  readonly isMissedWrite?: true;
   /** For a violation, the sentence of its counterexample. */
   readonly sentence: string;
 }

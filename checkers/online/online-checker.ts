@@ -158,7 +158,8 @@ export class OnlineChecker<State> implements LiveChecker {
       const { model, size } = subhistory;
       const found = explain({ history, model, key, all: subhistory.operations(), size, shrunk });
       this.#stop('invalid', found.sentence, key, ops[found.culprit]?.index);
-      if (found.mayBeLost === true) this.#verdict = { ...this.#verdict, mayBeLost: true };
+      if (found.mayBeLost === true || found.shape === 'lost-write')
+        this.#verdict = { ...this.#verdict, isMissedWrite: true };
       break;
     }
   }

@@ -76,7 +76,6 @@ function planUnvaried(given: TestConfig, salt: Salt): TestPlan {
   // Comes from the operating system. This is the only random choice that the seed does not determine.
   const seed = config.seed ?? crypto.getRandomValues(new Uint32Array(1))[0] ?? 0;
   const stream = Stream.of(seed, salt);
-  const named = environments.find(({ name }) => name === config.environment);
   const nemesis = config.nemesis ?? defaultFaultsOf(config);
   const wanted = splitTargets((nemesis.length === 0 ? ['none'] : nemesis).join(','), nodes, roles);
   const { bin, timeLimitMs, rate } = config;
@@ -85,10 +84,7 @@ function planUnvaried(given: TestConfig, salt: Salt): TestPlan {
   const environment = program?.environment ?? provider;
   const own = withConnections(program?.system ?? systemOf(config, entry), config);
   refuseUnusableImage(config, own);
-  const faults = parseFaultNames(wanted.names, {
-    ...(named?.all && { all: named.all }),
-    own: Object.keys(own.faults),
-  });
+  const faults = faultNamesOf(wanted.names, config, own);
   const upgrade = faults.includes('upgrade') ? versionPair(own, wanted.targets['upgrade']) : undefined;
   const served = clientNodes({ nodes, roles }).length;
   const concurrency = concurrencyOf(String(config.concurrency), served);
@@ -186,6 +182,11 @@ function claimsOf(
     ...(test.system.strictCas && { strictCas: true }),
     ...stateLossesOf(test),
   };
+}
+
+function faultNamesOf(list: string, config: ResolvedConfig, system: System): readonly string[] {
+  const { all } = environments.find(({ name }) => name === config.environment) ?? {};
+  return parseFaultNames(list, { ...(all && { all }), own: Object.keys(system.faults) });
 }
 
 function systemEntry({ system }: ResolvedConfig): SystemEntry | undefined {

@@ -12,6 +12,7 @@ import { forbiddenPatterns, rolesOf, systemOfNode } from '../core/system-roles.t
 import { type Clock, nanosPerMs } from '../core/time/clock.ts';
 import { clockFromNow, type RunTime } from '../core/time/run-time.ts';
 import type { AssertionCollector } from './assertions/assertion-collector.ts';
+import { type OpGenerator } from './generator/generator.ts';
 import { type InterpreterReport, interpret } from './interpreter/interpreter.ts';
 import { RefusedCalls } from './interpreter/refused-calls.ts';
 import { stoppedCalls } from './interpreter/stopped-calls.ts';
@@ -38,7 +39,7 @@ import type { SlowingTimer } from './observers/slowing-timer.ts';
 import { ExceptionWatch } from './observers/watch-exceptions.ts';
 import { hasInternalChecks, InternalsWatch } from './observers/watch-internals.ts';
 import { leaderLines, watchLeaders } from './observers/watch-leaders.ts';
-import { runPhases } from './phases.ts';
+import { runPhases, type ScheduleOptions } from './phases.ts';
 import type { RaftWatch } from './raft/raft-watch.ts';
 import type { RunState } from './run-state.ts';
 import { runStreams } from './run-streams.ts';
@@ -101,12 +102,11 @@ export async function operate(running: Running): Promise<InterpreterReport> {
   const healEarly = () => void restore(nemesis, state);
   state.ending.addEventListener('abort', healEarly);
   const nodeOf = (thread: number) => served[thread % served.length]?.name ?? '';
-  const restrained = plan.waitForResume && { restraint: clientsWaitForResume(nodeOf) };
+  const restraint = plan.waitForResume ? clientsWaitForResume(nodeOf) : undefined;
   const isStopped = plan.stopped && stoppedCalls(plan.stopped);
   const refused = plan.avoidRefusals ? new RefusedCalls(nodeOf, plan.workload.reads) : undefined;
   const outages = outagesOf(plan, environment, streams.faults);
   const nodesByName = new Map(nodes.map((node) => [node.name, node]));
-  const doubtedKey = state.failFast?.doubtedKey;
   const watch = recordLeaders(running, context, clock);
   const internals = watchInternals(running);
   const exceptions = new ExceptionWatch(nodes, plan.summary.faults);
@@ -128,18 +128,13 @@ export async function operate(running: Running): Promise<InterpreterReport> {
   ];
   try {
     return await interpret({
-      generator:
-        plan.script ??
-        runPhases({
-          ...plan.summary,
-          ...plan,
-          faults,
-          stream,
-          outages,
-          ...deadlines,
-          ...restrained,
-          doubtedKey,
-        }),
+      generator: generatorOf(running, {
+        faults,
+        stream,
+        outages,
+        ...deadlines,
+        ...(restraint && { restraint }),
+      }),
       threads: plan.summary.concurrency,
       ...(isHermetic && { stream: stream.fork('threads'), hasThreadStreams: true }),
       isLeftOut: (planned, now) => isStopped?.(planned, now) === true || refused?.isLeftOut(planned) === true,
@@ -179,6 +174,15 @@ export async function operate(running: Running): Promise<InterpreterReport> {
     const logged = exceptions.collect(reader, state.exits);
     if (logged.length > 0) state.seen.loggedExceptions = logged;
   }
+}
+
+function generatorOf(
+  { plan, state }: Running,
+  ofRun: Pick<ScheduleOptions, 'faults' | 'stream'> & Partial<ScheduleOptions>,
+): OpGenerator {
+  return (
+    plan.script ?? runPhases({ ...plan.summary, ...plan, ...ofRun, doubtedKey: state.failFast?.doubtedKey })
+  );
 }
 
 function watchRecovery(running: Running, clock: Clock, isGone: (node: string) => boolean) {

@@ -13,7 +13,7 @@ import { any, during } from './generator/parallel.ts';
 import { none, repeat } from './generator/sources.ts';
 import { onClients, onNemesis } from './generator/threads.ts';
 import { sleep, stagger, timeLimit } from './generator/timing.ts';
-import { switchingTo } from './last-look.ts';
+import { withLastLook } from './last-look.ts';
 import { backingOff } from './liveness/back-off.ts';
 import { closingLaps, inLaps, type LapSize } from './liveness/laps.ts';
 import type { Fault } from './nemesis/nemesis.ts';
@@ -57,7 +57,7 @@ export interface ScheduleOptions {
   readonly isStalled?: (() => boolean) | undefined;
   /** How much longer than `finalMs` the final phase may take. Known once all faults are healed. */
   readonly extraMs?: () => number;
-  /** The key on which --fail-fast has found a missed write that may be lost, once it has. */
+  /** The key on which --fail-fast has found a missed write, once it has. */
   readonly doubtedKey?: (() => string | undefined) | undefined;
   readonly stream: Stream;
   /** Holds back client calls. It receives all events. */
@@ -108,12 +108,10 @@ export function runPhases(options: ScheduleOptions): OpGenerator {
   };
   const main = concat(pipe(script, onNemesis, stallOf(options), waitsOf(options), overtimeOf(options)), laps);
   const work = phases(during(main, traffic(workload.generator)), pipe(mark('final'), onNemesis));
-  const all = withEnding(
-    work,
-    workload.lapGenerator && during(laps, traffic(workload.lapGenerator)),
-    options,
-  );
-  return pipe(all, lastLookOf(options));
+  const lateLap = workload.lapGenerator && during(laps, traffic(workload.lapGenerator));
+  const all = pipe(withEnding(work, lateLap, options), lastLookOf(options));
+  const { closingGenerator } = workload;
+  return closingGenerator === undefined ? all : informed(all, pipe(closingGenerator, onClients));
 }
 
 function healing(faults: readonly Fault[]): readonly OpGenerator[] {
@@ -128,10 +126,7 @@ function healing(faults: readonly Fault[]): readonly OpGenerator[] {
 function lastLookOf({ doubtedKey, faults, workload: { finalReadsOf } }: ScheduleOptions): Wrapper {
   if (doubtedKey === undefined || finalReadsOf === undefined) return (same) => same;
   const heal = onNemesis(phases(...healing(faults), sleep(stepDownMs), mark('final')));
-  return switchingTo(() => {
-    const key = doubtedKey();
-    return key === undefined ? undefined : phases(heal, onClients(finalReadsOf(key)));
-  });
+  return withLastLook(doubtedKey, (keys) => phases(heal, onClients(phases(...keys.map(finalReadsOf)))));
 }
 
 function withEnding(
@@ -139,7 +134,7 @@ function withEnding(
   lateLap: OpGenerator | undefined,
   { workload, finalMs, extraMs }: ScheduleOptions,
 ): OpGenerator {
-  const { finalGenerator = none, finalTimeLimit = timeLimit, recheck, closingGenerator } = workload;
+  const { finalGenerator = none, finalTimeLimit = timeLimit, recheck } = workload;
   const timedOut = pipe(mark(finalTimeoutMark), onNemesis);
   const limited = (calls: OpGenerator): OpGenerator =>
     pipe(
@@ -153,7 +148,7 @@ function withEnding(
     all = informed(quiet, limited(recheck.generator));
     if (lateLap !== undefined) all = informed(all, lateLap);
   }
-  return closingGenerator === undefined ? all : informed(all, pipe(closingGenerator, onClients));
+  return all;
 }
 
 /** The first failover comes on top of the time. */

@@ -28,7 +28,7 @@ function callsWith(paused: readonly string[]) {
     threads: 3,
     reply: ({ f }) => ({
       afterNanos: f === 'resume' ? 100e6 : 10,
-      outcome: { type: 'ok', ...(f === 'pause' && { value: { evidence: { nodes } } }) },
+      outcome: { type: 'ok', ...(f === 'pause' && { value: { status: 'applied', evidence: { nodes } } }) },
     }),
   });
   const reads = ops.filter(({ type, f }) => type === 'invoke' && f === 'read');

@@ -20,6 +20,7 @@ import {
   neverPut,
   timeAt,
 } from './explanation.ts';
+import { findSurvivingWrite } from './surviving-write.ts';
 
 /** Undefined for a model without moves, and for violations that need more than two operations and match no pattern. */
 export function explainMoves<State>(input: ExplanationInput<State>): Explanation | undefined {
@@ -89,11 +90,11 @@ function explainNeverWritten<State>(input: ExplanationInput<State>): Explanation
 function explainStaleValue<State>(input: ExplanationInput<State>, newer: Operation): Explanation {
   const { culprit, shape } = input.shrunk;
   const because = [whyOverwritten(input, newer)];
-  const { isLost, foundBy, context = [] } = fateOf(input, newer);
+  const { isLost, foundBy, context = [], survivor } = finalFateOf(input, newer);
+  const wasLost = seemedLost(input, newer);
   if (isLost === true) {
-    const isShownLater = !isFinal(input, culprit) && isFinal(input, foundBy.at(-1) ?? culprit);
     return {
-      ...(isShownLater && { formerShape: 'stale-read' }),
+      ...(wasLost === false && { formerShape: 'stale-read' }),
       shape: 'lost-write',
       title: 'lost write',
       happened: `${acted(culprit)}, and ${confirmed(input, newer, culprit)} is gone`,
@@ -112,6 +113,10 @@ function explainStaleValue<State>(input: ExplanationInput<State>, newer: Operati
         : `the write took effect: ${saw}`,
     );
   }
+  if (survivor !== undefined)
+    because.push(
+      `the store had not gone back for good: a write to ${survivor.call.key} that followed the old value (${operationRef(survivor.id)}) was still there at the end`,
+    );
   if (shape === 'reads-backwards') {
     const open = explainBothOrders(input, newer);
     if (open !== undefined) return open;
@@ -121,7 +126,16 @@ function explainStaleValue<State>(input: ExplanationInput<State>, newer: Operati
   const happened = `${acted(culprit)} and missed ${confirmed(input, newer, culprit)}`;
   const mayBeLost = isLost !== false;
   const caveat = mayBeLost ? ', which may be lost: no later read returned it' : '';
-  return { shape, title: 'stale read', happened: `${happened}${caveat}`, because, context, mayBeLost };
+  const former = wasLost === true && { formerShape: 'lost-write' as const };
+  return {
+    shape,
+    title: 'stale read',
+    happened: `${happened}${caveat}`,
+    because,
+    context,
+    mayBeLost,
+    ...former,
+  };
 }
 
 /** Explains two observations by both orders of the writes that they saw, if these overlapped; otherwise undefined. */
@@ -159,6 +173,8 @@ interface WriteFate {
   readonly foundBy: readonly Operation[];
   /** Operations that together show that only some replicas had the old value. */
   readonly context?: readonly Operation[];
+  /** A later write to another key, which was not lost. */
+  readonly survivor?: Operation;
 }
 
 const notLost: WriteFate = { isLost: false, foundBy: [] };
@@ -221,12 +237,37 @@ function fateOf<State>(input: ExplanationInput<State>, newer: Operation): WriteF
   const nodesRead = new Set(foundBy.map(({ node }) => node));
   const isGone = foundBy.length > 1 && all.every(({ node }) => nodesRead.has(node));
   // Nodes that refuse reads cannot be asked. What no client finds once all faults are healed is lost.
-  return isGone || isFinal(input, latest) ? { isLost: true, foundBy } : { foundBy };
+  return isGone || latest.invokedAt > finalIndexOf(input) ? { isLost: true, foundBy } : { foundBy };
 }
 
-/** Whether the operation began in the final phase of a run. */
-function isFinal<State>({ history }: ExplanationInput<State>, { invokedAt }: Operation): boolean {
-  return phases(history).some(({ name, index }) => name === 'final' && index < invokedAt);
+/** Unless a final read or a cas has found the old value, the keys that a run writes only once show more than this one. */
+function finalFateOf<State>(input: ExplanationInput<State>, newer: Operation): WriteFate {
+  const fate = fateOf(input, newer);
+  const finalIndex = finalIndexOf(input);
+  const isShown = fate.foundBy.some(({ call, invokedAt }) => call.f !== 'read' || invokedAt > finalIndex);
+  if (fate.isLost === false || isShown || finalIndex === Infinity) return fate;
+  // A store that is back at the old value has lost every write since.
+  const sources = possibleSources(input);
+  const isMissed = (one: Operation): boolean =>
+    isDone(one) &&
+    stateKeys(input.model, one).leaves !== undefined &&
+    sources.every((old) => isBefore(old, one));
+  const firstMissed = input.all.find(isMissed) ?? newer;
+  const survivor = findSurvivingWrite(input.history, finalIndex, firstMissed, input.shrunk.culprit);
+  return survivor === undefined ? fate : { ...notLost, survivor };
+}
+
+/** Whether the write looked lost before the final reads of a run. Undefined without those, or if the violation is one of them. */
+function seemedLost<State>(input: ExplanationInput<State>, newer: Operation): boolean | undefined {
+  const finalIndex = finalIndexOf(input);
+  if (finalIndex === Infinity || input.shrunk.culprit.invokedAt > finalIndex) return undefined;
+  const all = input.all.filter(({ invokedAt }) => invokedAt < finalIndex);
+  return fateOf({ ...input, all }, newer).isLost === true;
+}
+
+/** Where the final phase of a run begins; Infinity for any other history. */
+function finalIndexOf<State>({ history }: ExplanationInput<State>): number {
+  return phases(history).find(({ name }) => name === 'final')?.index ?? Infinity;
 }
 
 /** The operations that could have written the value that the culprit observed. */

@@ -91,6 +91,16 @@ export function joinRoles(roles: readonly SystemRole[]): Joined {
     commandWords: () => systems.flatMap((system) => system.commandWords()),
     logs: { files: (node) => systemOf(node).logs?.files?.(node) ?? [] },
     faults: Object.fromEntries(systems.flatMap(({ faults }) => Object.entries(faults))),
+    ...programsAndSettings(systems, front, systemOf),
+  };
+}
+
+function programsAndSettings(
+  systems: readonly RoleSystem[],
+  front: RoleSystem,
+  systemOf: (node: Node) => System,
+): Pick<System, 'programs' | 'settings'> {
+  return {
     programs: {
       names: () => [...new Set(systems.flatMap(({ programs }) => programs?.names() ?? []))],
       async act(node, program, action) {

@@ -77,7 +77,6 @@ export function registerSystem(options: RegisterSystemOptions = {}): RoleSystem 
   const joined = new Set<string>();
   const system: RoleSystem = {
     ...commonMembers,
-    availableWithMajority: true,
     name: reads !== undefined ? `register-${reads}` : groups > 1 ? 'register-sharded' : 'register',
     ports: ['client', 'peer'],
     dataFiles: ['**/*.seg', '**/*.snap'],
@@ -174,9 +173,11 @@ async function logEndsOf(node: Node, groups: number, signal: AbortSignal): Promi
 }
 
 /** The members that do not depend on any option. */
-const commonMembers: SystemDefaults & Pick<RoleSystem, 'isBuiltIn' | 'leaders' | 'wallClockMs' | 'stop'> = {
+const commonMembers: SystemDefaults &
+  Pick<RoleSystem, 'isBuiltIn' | 'availableWithMajority' | 'leaders' | 'wallClockMs' | 'stop'> = {
   ...systemDefaults,
   isBuiltIn: true,
+  availableWithMajority: true,
 
   async leaders(nodes, signal) {
     const claims = await Promise.all(

@@ -9,6 +9,12 @@ test.each([
   ['kill', 'kill', 'leader', 'primaries'],
   ['kill', 'kill', 'primaries', 'primaries'],
   ['kill', 'kill', ['n2'], ['n2']],
+  ['kill', 'kill', { targets: 'leader', program: 'agent' }, { targets: 'primaries', program: 'agent' }],
+  ['kill', 'kill', { role: 'db', target: 'leader' }, { role: 'db', target: 'primaries' }],
+  ['clock', 'bump-clock', { targets: 'n2', byMs: 5 }, { targets: ['n2'], byMs: 5 }],
+  ['snapshot', 'take-snapshot', 'leader', 'primaries'],
+  ['transfer', 'transfer-leader', 'n3', ['n3']],
+  ['membership', 'shrink', 'leader', 'primaries'],
   ['kill', 'start', undefined, undefined],
   ['partition', 'start-partition', 'leader', 'leader'],
   ['partition', 'start-partition', 'each-leader', 'each-leader'],
@@ -19,5 +25,11 @@ test.each([
 test('a misspelled target is refused with the nearest word', () => {
   expect(() => callValue({ faults: ['kill'], nodes }, 'kill', 'leeder')).toThrow(
     /"kill" cannot target 'leeder'.*leader/,
+  );
+});
+
+test('a malformed force is refused', () => {
+  expect(() => callValue({ faults: ['kill'], nodes }, 'kill', { targets: 'all', force: 'yes' })).toThrow(
+    /"kill" cannot take .*"force":true/,
   );
 });

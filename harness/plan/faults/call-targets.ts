@@ -1,42 +1,63 @@
 // Reads the target of a call in `--fault-calls` before the test, so that a wrong one costs no run.
 
-import * as v from 'valibot';
-import type { Json } from '../../../checkers/json.ts';
+import { isJsonObject, type Json } from '../../../checkers/json.ts';
 import { UsageError } from '../../core/errors.ts';
 import { allowedInstead } from '../../core/nearest-word.ts';
-import { nodeTargetWords } from '../../run/nemesis/fault-targets.ts';
-import { shapeNames } from '../../run/nemesis/network/partition-shapes.ts';
-import { faultBands, faultNames, faultTraits } from '../../run/nemesis/registry.ts';
-import { parseRoleTarget, twoRoles } from '../../run/nemesis/roles/role-target.ts';
-
-/** These faults have words of their own besides. */
-const withOwnWords = ['membership'];
-
-const forcedSchema = v.strictObject({ targets: v.string(), force: v.boolean() });
+import { parseClockCall } from '../../run/nemesis/clock/clock-amounts.ts';
+import { targetWordsOf } from '../../run/nemesis/fault-targets.ts';
+import type { FaultTraits } from '../../run/nemesis/fault-traits.ts';
+import { parseShape } from '../../run/nemesis/network/partition-shapes.ts';
+import { parseProcessTarget } from '../../run/nemesis/process/named-process-fault.ts';
+import { faultBands, faultTraits } from '../../run/nemesis/registry.ts';
+import { twoRoles } from '../../run/nemesis/roles/role-target.ts';
+import { parseForced } from '../../run/nemesis/targets.ts';
 
 interface Cluster {
   readonly faults: readonly string[];
   readonly nodes: readonly string[];
 }
 
-/** The value as the fault takes it: a target of `--nemesis`, such as `leader` or `n1`, works here too. Throws UsageError for an unknown word. */
-export function callValue(cluster: Cluster, f: string, value: Json | undefined): Json | undefined {
-  const { faults, nodes } = cluster;
-  if (v.is(forcedSchema, value)) return { ...value, targets: callValue(cluster, f, value.targets) ?? null };
+interface Place {
+  readonly f: string;
+  readonly kind: FaultTraits['targets'];
+  readonly nodes: readonly string[];
+}
+
+/** The value as the fault takes it: a target of `--nemesis`, such as `leader` or `n1`, works here too. Throws UsageError. */
+export function callValue({ faults, nodes }: Cluster, f: string, value: Json | undefined): Json | undefined {
   const fault = faultBands(faults).find(({ from }) => from.includes(f))?.name;
-  const inRole = parseRoleTarget(value);
-  const word = inRole === undefined ? value : inRole.target;
-  if (fault === undefined || typeof word !== 'string' || word === twoRoles) return value;
+  if (fault === undefined || value === undefined) return value;
   const kind = faultTraits(fault).targets;
-  if (kind === 'none' || kind === 'versions') return value;
-  const words =
-    kind === 'partitions' ? Object.fromEntries(shapeNames.map((name) => [name, name])) : nodeTargetWords;
-  const target = Object.hasOwn(words, word)
-    ? words[word]
-    : Object.values(words).find((each) => each === word);
-  if (target !== undefined) return inRole === undefined ? target : { ...inRole, target };
-  if (word === value && kind !== 'partitions' && nodes.includes(word)) return [word];
-  if (withOwnWords.includes(fault) || !faultNames.includes(fault)) return value;
+  if (kind === 'versions') return value;
+  const place = { f, kind, nodes };
+  if (!isJsonObject(value) || value['targets'] === undefined) return targetsValue(value, place);
+  const whole = { ...value, targets: targetsValue(value['targets'], place) };
+  const isKnown =
+    parseForced(whole) ?? parseProcessTarget(whole) ?? parseClockCall(whole) ?? parseShape(whole);
+  if (isKnown !== undefined || kind === 'none') return whole;
+  throw new UsageError(
+    `--fault-calls: "${f}" cannot take ${JSON.stringify(value)}; expected an object such as {"targets":"leader","force":true}`,
+  );
+}
+
+function targetsValue(value: Json, place: Place): Json {
+  if (typeof value === 'string')
+    return place.kind !== 'partitions' && isNodeName(value, place) ? [value] : wordValue(value, place);
+  if (isJsonObject(value) && typeof value['target'] === 'string')
+    return { ...value, target: wordValue(value['target'], place) };
+  return value;
+}
+
+function isNodeName(word: string, { kind, nodes }: Place): boolean {
+  return nodes.includes(word) && !Object.hasOwn(targetWordsOf(kind), word);
+}
+
+function wordValue(word: string, { f, kind }: Place): string {
+  const words = targetWordsOf(kind);
+  const known = Object.hasOwn(words, word) ? words[word] : Object.values(words).find((each) => each === word);
+  if (known !== undefined) return known;
+  // A fault that takes no target in `--nemesis` may have words of its own.
+  if (kind === 'none' || word === twoRoles) return word;
   throw new UsageError(
     `--fault-calls: "${f}" cannot target '${word}'; ${allowedInstead(word, Object.keys(words))}`,
   );

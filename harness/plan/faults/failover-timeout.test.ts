@@ -3,7 +3,9 @@ import { type TestConfig, withDefaults } from '../config/test-config.ts';
 import { failoverTimeoutOf } from './failover-timeout.ts';
 
 it.each<[Partial<TestConfig>, number]>([
-  [{ timeLimitMs: 20_000 }, 9_000],
+  [{ timeLimitMs: 20_000 }, 20_000],
+  [{ timeLimitMs: 15_000 }, 15_000],
+  [{ faultCalls: '[]' }, 0],
   [{ timeLimitMs: 600_000 }, 20_000],
   [{ timeLimitMs: 10_000 }, 0],
   [{ nemesisIntervalMs: 5_000 }, 0],

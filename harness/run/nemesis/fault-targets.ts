@@ -6,7 +6,7 @@ import type { NodeName } from '../../core/environment.ts';
 import { UsageError } from '../../core/errors.ts';
 import { allowedInstead } from '../../core/nearest-word.ts';
 import type { Role } from '../../core/roles.ts';
-import { hitsOnlyLinks } from './fault-traits.ts';
+import { type FaultTraits, hitsOnlyLinks } from './fault-traits.ts';
 import { shapeNames } from './network/partition-shapes.ts';
 import { faultNames, faultTraits } from './registry.ts';
 import { namedOnly, targetWords } from './targets.ts';
@@ -14,11 +14,15 @@ import { namedOnly, targetWords } from './targets.ts';
 /** The targets of the faults that have some, as values of their calls. */
 export type FaultTargets = { readonly [fault: string]: readonly Json[] };
 
-/** Maps the names that users type to call values. */
-export const nodeTargetWords: Readonly<Record<string, string>> = Object.fromEntries(
+const nodeTargetWords: Readonly<Record<string, string>> = Object.fromEntries(
   ['primaries', ...namedOnly, ...targetWords].map((word) => [word === 'primaries' ? 'leader' : word, word]),
 );
 const shapes: Readonly<Record<string, string>> = Object.fromEntries(shapeNames.map((name) => [name, name]));
+
+/** Maps the words that users type to call values. */
+export function targetWordsOf(kind: FaultTraits['targets']): Readonly<Record<string, string>> {
+  return kind === 'partitions' ? shapes : nodeTargetWords;
+}
 
 /** Stands in for a version pair, and makes a gate try all pairs. */
 export const everyPair = 'pairs';
@@ -77,7 +81,7 @@ function targetOf(fault: string, text: string, nodes: readonly NodeName[], roles
       `--nemesis: ${fault} cannot target a single process; remove '/${program}', or use ${able.toSorted().join(' or ')}`,
     );
   }
-  const words = kind === 'partitions' ? shapes : nodeTargetWords;
+  const words = targetWordsOf(kind);
   const word = Object.hasOwn(words, text) ? words[text] : undefined;
   if (word !== undefined) return word;
   const [, role, inside] = /^([^:]*):(.*)$/s.exec(text) ?? [];

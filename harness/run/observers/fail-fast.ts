@@ -9,7 +9,7 @@ export interface FailFast {
   readonly signal: AbortSignal;
   /** A description of the violation; undefined if there was none. */
   found(): string | undefined;
-  /** The key of a missed write that may be lost. The run reads it again, and then calls `end`. */
+  /** The key of a missed write. The run reads it again, and then calls `end`. */
   readonly doubtedKey: () => string | undefined;
   end(): void;
   /** Never throws: if the checker fails, it stops and the run continues. */
@@ -30,13 +30,13 @@ export function failFast(
   let isBroken = false;
   let isUnknown = false;
 
-  function readVerdict({ validity, sentence, key, mayBeLost }: OnlineVerdict): void {
+  function readVerdict({ validity, sentence, key, isMissedWrite }: OnlineVerdict): void {
     if (validity === 'unknown' && !isUnknown) {
       isUnknown = true;
       note(`--fail-fast: ${sentence}`);
     }
     if (validity !== 'invalid') return;
-    if (canLookAgain && mayBeLost === true) doubtedKey = key;
+    if (canLookAgain && isMissedWrite === true) doubtedKey = key;
     stop(sentence);
   }
 

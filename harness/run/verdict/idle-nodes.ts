@@ -1,4 +1,4 @@
-// Names the nodes that never served a client. No history shows whether such a node works. Pure.
+// Names the nodes that never served a client. No history shows whether such a node works.
 
 import type { History } from '../../../checkers/history/history.ts';
 import { list } from '../../../checkers/linearizability/explain/describe-operation.ts';

@@ -1,4 +1,4 @@
-// Decides whether a run has been through a failover: another node acknowledged a write while the leader was cut off. Pure.
+// Decides whether a run has been through a failover: another node acknowledged a write while the leader was cut off.
 
 import { type Checklist, type Goal, met } from '../../../checkers/checklist.ts';
 import type { ExcusedEvent } from '../../../checkers/excused-event.ts';

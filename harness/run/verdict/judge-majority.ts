@@ -1,4 +1,4 @@
-// Checks that a healthy majority acknowledges a write within the recovery timeout. Pure.
+// Checks that a healthy majority acknowledges a write within the recovery timeout.
 
 import type { CheckResult } from '../../../checkers/checker.ts';
 import type { ExcusedEvent } from '../../../checkers/excused-event.ts';

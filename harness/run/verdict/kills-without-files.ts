@@ -1,4 +1,4 @@
-// Explains wrong results of a store that keeps nothing on disk, and whose nodes the test has killed. Pure.
+// Explains wrong results of a store that keeps nothing on disk, and whose nodes the test has killed.
 
 import type { CheckResult } from '../../../checkers/checker.ts';
 import { list } from '../../../checkers/linearizability/explain/describe-operation.ts';

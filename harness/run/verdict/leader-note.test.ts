@@ -48,28 +48,7 @@ test('there is no note if a leader changed, none was seen, none was hit, or no o
   expect(leaderNote({ ...plan, faults: [] }, killed('n2'), one)).toBeUndefined();
 });
 
-test('notes partitions that all ended before a failover, although the leader changed at other times', () => {
-  const history = new HistoryBuilder();
-  const evidence = { grudge: { n1: ['n2'], n2: ['n1', 'n3'], n3: ['n2'] } };
-  for (const [f, at] of [
-    ['start-partition', 5],
-    ['stop-partition', 8],
-  ] as const) {
-    history.append({ time: at * second, process: 'nemesis', f, type: 'invoke', value: null });
-    history.append({
-      time: at * second,
-      process: 'nemesis',
-      f,
-      type: 'info',
-      value: { status: 'applied', evidence },
-    });
-  }
-  const built = history.build();
-  const noteOn = (...lines: ReturnType<typeof claim>[]) =>
-    leaderNote({ ...plan, faults: faultBands(['partition']) }, built, lines);
-  expect(noteOn(claim(0, 'n2', 1), claim(9, 'n3', 2))).toMatch(
-    /^no other node took over .* 3\.0 s; .*--nemesis-interval/,
-  );
-  expect(noteOn(claim(0, 'n2', 1), claim(7, 'n3', 2))).toBeUndefined();
-  expect(noteOn(claim(0, 'n1', 1), claim(9, 'n3', 2))).toBeUndefined();
+test('a test with partitions gets no note, since it lists a missing failover', () => {
+  const faults = faultBands(['partition', 'kill']);
+  expect(leaderNote({ ...plan, faults }, killed('n2'), [claim(0, 'n2', 1)])).toBeUndefined();
 });

@@ -1,0 +1,79 @@
+// What a run says about failovers, healthy majorities and lost writes, with a small store that has a fixed leader.
+
+import { cp, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { canSimulate } from '../../environments/simulator/native/simulator.fixture.ts';
+import { exitCodes } from '../../run/exit-codes.ts';
+import { type Workplace, workplace } from './compiled-tool.fixture.ts';
+
+let place: Workplace;
+beforeAll(async () => {
+  place = await workplace();
+  await cp(join(import.meta.dirname, 'testdata/first-day'), place.path, { recursive: true });
+});
+afterAll(() => place[Symbol.asyncDispose]());
+
+/** n1 leads, and the other nodes have this role. */
+async function run(others: string, fields: string, flags: string) {
+  const adapter = `import { post, storeWith } from './store.mjs';
+export default { ...storeWith(({ number }) => (number === 1 ? 'leader' : '${others}')), ${fields} };`;
+  await writeFile(join(place.path, 'adapter.mjs'), adapter);
+  const words = `test register --system ./adapter.mjs --nodes 3 --env sim --seed 1 --rate 20 ${flags}`;
+  const { exitCode, stdout } = await place.start(...words.split(' '));
+  return { exitCode, stdout };
+}
+
+describe.skipIf(!canSimulate())('a store with a fixed leader', { timeout: 400_000 }, () => {
+  it('passes, and is told once that it had no failover, and which nodes never served', async () => {
+    const { exitCode, stdout } = await run(
+      'follower',
+      '',
+      '--time-limit 3s --nemesis partition --failover-timeout 2s',
+    );
+    expect(stdout.match(/failover was not checked.*/g)).toEqual([
+      expect.stringMatching(/no other node acknowledged a write while a partition cut off n1 for 2\.0 s/),
+    ]);
+    expect(stdout).toContain('n2 and n3 never served a client');
+    expect(exitCode).toBe(exitCodes.valid);
+  });
+
+  it('is invalid during a pause of the leader only if it claims that a majority serves', async () => {
+    const flags =
+      '--time-limit 8s --recovery-timeout 4s --nemesis pause --fault-calls [[1500,"pause","leader"]]';
+    const silent = await run('follower', '', flags);
+    expect(silent.stdout).toMatch(/a healthy majority served nothing .*availableWithMajority: true/);
+    expect(silent.exitCode).toBe(exitCodes.valid);
+    const claiming = await run('follower', 'availableWithMajority: true', flags);
+    expect(claiming.stdout).toMatch(
+      /INVALID: a healthy majority served nothing .* n2 and n3 were up and connected, n1 was down/,
+    );
+    expect((await place.start('check', 'faultline-runs/latest')).exitCode).toBe(exitCodes.violation);
+  });
+
+  it('has lost a write after a kill, and is told first that it keeps no files', async () => {
+    const flags =
+      '--time-limit 4s --fail-fast --nemesis kill --fault-calls [[2000,"kill","leader"],[2100,"start"]]';
+    expect((await run('follower', '', flags)).stdout).toMatch(
+      /INVALID: n1 was killed, and has no file in its data directory .*--nemesis none\); lost write/,
+    );
+  });
+
+  it('has a stale read, and no lost write, if a cache misses a write during a partition', async () => {
+    const flags =
+      '--time-limit 20s --fail-fast --nemesis partition --fault-calls [[2000,"start-partition",[["n2"],["n1","n3"]]]]';
+    const { stdout } = await run('cache', 'clientsFollowLeader: false', flags);
+    expect(stdout).toMatch(/INVALID: stale read .*the run stopped at its first violation/);
+    expect(stdout).not.toContain('may be lost');
+  });
+
+  it('is invalid if it loses the write before the test, and refused if it loses all', async () => {
+    const losing = (keys: string) =>
+      `write: ({ url }, key, value, signal) => post(url, ${keys}.test(key) ? { key } : { key, value }, signal)`;
+    const flags = '--time-limit 1s --nemesis none';
+    expect((await run('follower', losing('/canary-n1$/'), flags)).stdout).toContain(
+      'INVALID: lost write before the test',
+    );
+    expect((await run('follower', losing('/canary/'), flags)).exitCode).toBe(exitCodes.usage);
+  });
+});

@@ -1,0 +1,64 @@
+import { expect, test } from 'vitest';
+import { judgeFailover, withoutCheckedFailover } from './judge-failover.ts';
+import { isolate, type Step, scriptedRun } from './scripted-run.fixture.ts';
+
+const leads = (node: string, seconds = 0) => ({ time: seconds * 1e9, wallMs: 0, node, term: 1 });
+const heal: Step = [10, 'stop-partition', {}];
+const outcomeOf = (
+  steps: readonly Step[],
+  acknowledges: (node: string, at: number) => boolean,
+  leaders = [leads('n1')],
+) => judgeFailover(scriptedRun(steps, acknowledges, { failoverTimeoutMs: 8_000 }), leaders);
+
+test('a write on another node while the leader is cut off is a failover', () => {
+  expect(outcomeOf([isolate(2, 'n1'), heal], (node, at) => node === 'n3' && at > 5)).toMatchObject({
+    items: [{ name: 'failover', status: 'met', detail: expect.stringMatching(/^n3 acknowledged a write/) }],
+    events: [],
+  });
+});
+
+test.each<[string, Step, (node: string, at: number) => boolean, RegExp]>([
+  [
+    'only the old leader acknowledges',
+    isolate(2, 'n1'),
+    (node) => node === 'n1',
+    /cut off n1 for 8.0 s; .*raise --failover-timeout/,
+  ],
+  [
+    'another node takes over after the heal',
+    isolate(2, 'n1'),
+    (_, at) => at > 10,
+    /no other node acknowledged/,
+  ],
+  ['a follower is cut off', isolate(2, 'n2'), () => true, /^no partition cut off the leader/],
+  [
+    'the system does not use the links',
+    isolate(2, 'n1', { unused: 'no traffic' }),
+    () => true,
+    /^no partition/,
+  ],
+])('there is none if %s', (_, cut, acknowledges, reason) => {
+  expect(outcomeOf([cut, heal], acknowledges)).toMatchObject({
+    items: [],
+    events: [{ sentence: 'failover was not checked', reason: expect.stringMatching(reason) }],
+  });
+});
+
+test('a node that had been deposed already is not the leader', () => {
+  expect(outcomeOf([isolate(2, 'n1'), heal], () => true, [leads('n1'), leads('n2', 1)]).items).toEqual([]);
+});
+
+test('without a known leader, each node must have been cut off', () => {
+  const cuts = [isolate(2, 'n1'), isolate(5, 'n2'), isolate(8, 'n3')];
+  expect(outcomeOf(cuts, () => true, []).items).toHaveLength(1);
+  expect(outcomeOf(cuts.slice(0, 2), () => true, []).events).toMatchObject([
+    { reason: expect.stringMatching(/^nothing showed which node leads/) },
+  ]);
+});
+
+test('among many runs, one failover is enough', () => {
+  const { events } = outcomeOf([], () => true);
+  const { items } = outcomeOf([isolate(2, 'n1'), heal], () => true);
+  expect(withoutCheckedFailover(events, [])).toHaveLength(1);
+  expect(withoutCheckedFailover(events, items)).toEqual([]);
+});
