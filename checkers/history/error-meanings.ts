@@ -159,10 +159,32 @@ export function errorText(error: OpError): string {
 
 const maxSubjectLength = 60;
 
-/** A word for the error on the command line, such as `no-rows`. Errors that differ only in numbers, or in the call's key, share one. */
+/**
+ * A word for the error on the command line, such as `no-rows`. Errors that differ only in the call's key, or in numbers other than
+ * error codes, share one.
+ */
 export function errorSubject(error: OpError, key = ''): string {
+  const parts = errorName(error).split(errorCode);
+  const name = parts.map((part, i) => (i % 2 === 1 ? part : part.replaceAll(numbers, 'N'))).join('');
+  return subjectOf(parts.length === 1 ? withoutNumbers(errorName(error)) : name, key);
+}
+
+/** The word for all errors with this text, whatever their codes, such as `sqlstate-n`. */
+export function errorFamily(error: OpError, key = ''): string {
+  return subjectOf(withoutNumbers(errorName(error)), key);
+}
+
+const codeWord = String.raw`\b(?:sql_?state|state|(?:err(?:or)?|status|result)?[_ ]?code|err(?:or|no)?|status|http)\W{0,4}`;
+/** Without such a word, a code begins the text, a bracket or a clause, or has a prefix such as `ORA-`. */
+const codePlace = String.raw`^|[([]|: |\b[a-z]{2,4}-(?=\d{5})`;
+const unit = String.raw`\s?(?:[mµun]?s|sec\w*|milli\w*|bytes)\b`;
+const errorCode = new RegExp(
+  String.raw`((?<=${codeWord})[a-z]{0,2}\d[\da-z]{0,5}|(?<=${codePlace})[a-z]{0,2}\d[\da-z]\w\d{0,2})(?<!\d[mun]?s)\b(?![.:]\d|${unit})`,
+  'i',
+);
+
+function subjectOf(name: string, key: string): string {
   const dashed = (text: string): string => `-${text.toLowerCase().replaceAll(/[^\p{L}\p{N}]+/gu, '-')}-`;
-  const name = withoutNumbers(errorName(error));
   const keyWords = dashed(withoutNumbers(key)).replaceAll(/-+/g, '-');
   const words = keyWords === '-' ? dashed(name) : dashed(name).replace(keyWords, '-key-');
   const subject = words.replaceAll(/^-+|-+$/g, '') || 'error';

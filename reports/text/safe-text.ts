@@ -19,9 +19,12 @@ export function safeText(text: string): string {
     });
 }
 
-/** GitHub Actions takes `##[` anywhere in a line for the start of a command. In JSON, the escape keeps the value. */
+/**
+ * GitHub Actions takes `##[` anywhere in a line for the start of a command, Azure Pipelines `##vso[`, and TeamCity `##teamcity[`. In
+ * JSON, the escape keeps the value.
+ */
 export function withoutLogCommands(text: string): string {
-  return text.replaceAll(/##\[/g, '##\\u005b');
+  return text.replaceAll(/(##(?:vso|teamcity)?)\[/gi, '$1\\u005b');
 }
 
 /** Safe text on one line. */

@@ -1,12 +1,12 @@
 // No table knows every error that leaves a write's outcome open, so the user can name any error of the file.
 
 import { FAIL } from '../../history/columns.ts';
-import { errorSubject } from '../../history/error-meanings.ts';
+import { errorFamily, errorSubject } from '../../history/error-meanings.ts';
 import type { History } from '../../history/history.ts';
 import type { LoadedHistory } from '../../history/history-reader.ts';
 import type { OpError } from '../../history/operation.ts';
 import { isRead } from '../../history/reads.ts';
-import { type Answers, nameOf, type QuestionId } from '../../readings/questions.ts';
+import { type Answers, nameOf, type QuestionId, subjectOf } from '../../readings/questions.ts';
 
 /** The word for a failure that was recorded without an error. */
 const noError = 'no-error';
@@ -32,6 +32,27 @@ export function failedWrites(history: History): FailedWrite[] {
       failed.push(failedWrite(history, end));
   }
   return failed;
+}
+
+/** Replaces an answer about a family of errors, such as `indefinite:sqlstate-n`, with one for each of its errors in the history. */
+export function answersByError(answers: Answers, history: History): Answers {
+  const ids = Object.keys(answers) as QuestionId[];
+  if (ids.every((id) => subjectOf(id) === undefined)) return answers;
+  const families = new Map<string, string>();
+  for (const end of history.raw.errors) {
+    const [error, key] = [history.error(end) as OpError, history.key(end)];
+    families.set(errorSubject(error, key), errorFamily(error, key));
+  }
+  const resolved: Record<string, boolean | undefined> = {};
+  for (const id of ids) {
+    const members = [...families.keys()].filter((subject) => families.get(subject) === subjectOf(id));
+    if (members.length === 0) resolved[id] = answers[id];
+    for (const subject of members) {
+      const own: QuestionId = `${nameOf(id)}:${subject}`;
+      resolved[own] = answers[own] ?? answers[id];
+    }
+  }
+  return resolved as Answers;
 }
 
 /** Applies each answer `indefinite:ERROR`. */

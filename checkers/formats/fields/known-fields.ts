@@ -138,12 +138,14 @@ function rejectUnsupported(history: History, { name, values }: ExtraField): void
   }
 }
 
-/** False for a default such as a TTL of 0, and for the expected value of a cas that also has it in its pair. */
+/** False for a default such as a TTL of 0, and for a further condition of a cas that has its pair, unless it contradicts that pair. */
 function isModifier(name: string, value: Json, f: string, argument: Json | undefined): boolean {
   if (value === null || value === false || value === '' || value === 'false') return false;
   if (/^(?:ttl|expir|priority)/.test(plainName(name))) return !(Number(value) <= 0);
-  const from = f === 'cas' && isPair(argument) ? argument[0] : undefined;
-  return !sameValue(from, value) && textOf(from) !== value;
+  if (f !== 'cas' || !isPair(argument)) return true;
+  const [from] = argument;
+  const isExpectedValue = /^(?:expect|expected|prev|previous|old)(?:_val|_value)?$/.test(plainName(name));
+  return isExpectedValue && !sameValue(from, value) && textOf(from) !== value;
 }
 
 function contradiction(history: History, index: number, name: string, value: Json | undefined): HistoryError {

@@ -134,7 +134,7 @@ function isGeneral(spec: HistoryChecker): spec is LinearizableChecker | Transact
 
 function answersOf(text: string): Answers {
   const answers = new Map<QuestionId, boolean>();
-  for (const word of text.split(',').map((each) => withErrorWord(each.trim()))) {
+  for (const word of splitAnswers(text).map((each) => withErrorWord(each.trim()))) {
     const known = assumeWords(/:(.+)/.exec(word)?.[1]);
     const [id, answer] = known.get(word) ?? [];
     if (id === undefined || answer === undefined) throw unknownName('--assume', word, [...known.keys()]);
@@ -145,6 +145,19 @@ function answersOf(text: string): Answers {
     answers.set(id, answer);
   }
   return Object.fromEntries(answers);
+}
+
+/** A comma belongs to the text of an error, unless an answer follows it, or it stands between two words of the flag's own form. */
+function splitAnswers(text: string): readonly string[] {
+  const answers: string[] = [];
+  for (const part of text.split(',')) {
+    const last = answers.at(-1) ?? '';
+    const isAnswer = assumeWords(/:(.+)/.exec(part.trim())?.[1]).has(part.trim());
+    const isText = /[^\p{Ll}\p{Lo}\p{N}:-]/u.test(last.trim() + part);
+    if (last.includes(':') && isText && !isAnswer) answers[answers.length - 1] = `${last},${part}`;
+    else answers.push(part);
+  }
+  return answers;
 }
 
 /** An error may also be given as the file has it. */
