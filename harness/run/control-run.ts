@@ -35,23 +35,13 @@ export function controlTiming({ timeline }: JudgedRun) {
   };
 }
 
-export interface ControlOutcome {
-  readonly control: Control;
-  /** For the run's notes. */
-  readonly note?: string;
-}
-
 /** Reads the control run in `directory`. One with a violation of its own is copied into the directory of the run that it is for. */
-export async function takeControl(directory: string, ofRun: string | undefined): Promise<ControlOutcome> {
+export async function takeControl(directory: string, ofRun: string | undefined): Promise<Control> {
   const saved = await readSavedRun(directory);
-  const control = controlOf(saved);
-  if (saved.violation === undefined) return { control };
+  const { violation } = saved;
+  if (violation === undefined) return controlOf(saved);
   if (ofRun !== undefined) await copyDirectory(directory, join(ofRun, 'control'));
-  const place = ofRun === undefined ? '' : ", and is saved in this run's directory as control/";
-  return {
-    control,
-    note: `the control run without faults had a violation of its own${place}: ${saved.violation}`,
-  };
+  return { ...controlOf(saved), violation };
 }
 
 function controlOf(saved: SavedRun): Control {

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { budget, withMaxPolls } from '../../checkers/checker.ts';
 import { ImpossibleFaultError, UsageError } from '../core/errors.ts';
 import { forbiddenPatterns } from '../core/system-roles.ts';
-import { type ControlOutcome, controlPlan, needsControl, takeControl } from './control-run.ts';
+import { controlPlan, needsControl, takeControl } from './control-run.ts';
 import type { HarnessMeasures, TestRun } from './finished-run.ts';
 import { logMarks } from './nemesis/files/log-marks.ts';
 import { recordHistory } from './record-history.ts';
@@ -24,6 +24,7 @@ import { faultProblems } from './verdict/fault-problems.ts';
 import { findAllForbiddenLines } from './verdict/forbidden-lines.ts';
 import { idleNodesNote } from './verdict/idle-nodes.ts';
 import { leaderNote } from './verdict/leader-note.ts';
+import { type Control } from './verdict/recorded-facts.ts';
 import { withoutTimings } from './verdict/without-timings.ts';
 
 /** Beside one for each op. A search polls its budget every few milliseconds. */
@@ -103,7 +104,6 @@ export async function runAndKeep<Keeper extends RunKeeper>(
       ? withMaxPolls(SIMULATED_CHECK_POLLS + history.length, timed)
       : timed;
   let checked = await state.stage('check', () => checkRun(history, decision, limit));
-  const notes: (string | undefined)[] = [];
   // A simulated store gets its control run from outside the simulation.
   if (
     needsControl(checked.excused) &&
@@ -111,16 +111,17 @@ export async function runAndKeep<Keeper extends RunKeeper>(
     !plan.isControl &&
     !state.isCutOff
   ) {
-    const { control, note } = await state.stage('control run', () =>
+    const control = await state.stage('control run', () =>
       runControl(plan, state.judgedSoFar(), state.directory.path, options),
     );
-    notes.push(note);
     state.seen.control = control;
     checked = await checkRun(history, { ...decision, control }, budget({ timeMs, memoryBytes }));
   }
   const result = plan.environment.epochMs === undefined ? checked : withoutTimings(checked);
-  if (result.validity !== 'invalid')
-    notes.push(leaderNote(summary, history, leaderLines), idleNodesNote(summary, history));
+  const notes =
+    result.validity === 'invalid'
+      ? []
+      : [leaderNote(summary, history, leaderLines), idleNodesNote(summary, history)];
   const run = state.finish(
     history,
     result,
@@ -135,7 +136,7 @@ async function runControl(
   run: JudgedRun,
   ofRun: string | undefined,
   options: RunOptions,
-): Promise<ControlOutcome> {
+): Promise<Control> {
   const directory = await mkdtemp(join(tmpdir(), 'faultline-control-'));
   try {
     const control = await runTest(

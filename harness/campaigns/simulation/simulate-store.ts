@@ -22,6 +22,7 @@ import { parseSavedConfig, type SavedConfig } from '../../plan/config/saved-conf
 import { identityOf } from '../../plan/config/test-of-run.ts';
 import { faultFileText, recordedFaults } from '../../plan/faults/recorded-faults.ts';
 import { toArgv } from '../../plan/flags/config-command.ts';
+import { settings } from '../../plan/settings/settings.ts';
 import { systemOfConfig } from '../../plan/system-image.ts';
 import { projectVariable } from '../../plan/user-files/compose-file.ts';
 import { variablesNamedIn } from '../../plan/user-files/named-variables.ts';
@@ -66,17 +67,14 @@ export async function simulateStore(simulation: StoreSimulation): Promise<Record
   const { folder, exitCode } = ended;
   const { plan, directory, signal, isRepetition, onLine, onSpawn } = simulation;
   if (folder === undefined || exitCode === exitCodes.valid || isRepetition) return ended;
-  const shown = await simulateControl(folder, async (config, out) => {
+  const control = await simulateControl(folder, async (config, out) => {
     if (signal.aborted) return undefined;
     onLine('repeating the run without faults …');
     const common = { directory, signal, ...(onSpawn && { onSpawn }), onLine: () => {} };
     return (await simulateOnce({ ...common, plan: { ...plan, config }, out })).folder;
   });
-  if (shown === undefined) return ended;
-  changeRun(folder, ({ notes = [] }) => ({
-    control: shown.control,
-    ...(shown.note !== undefined && { notes: [...notes, shown.note] }),
-  }));
+  if (control === undefined) return ended;
+  changeRun(folder, () => ({ control }));
   return { ...ended, exitCode: await renewVerdict(folder) };
 }
 
@@ -214,12 +212,17 @@ function loopNote({ loopOn, loopAtMs = 0 }: SimulationFacts): string | undefined
 }
 
 /** Checks a recorded simulation within the budgets of its plan. */
-export function checkSimulation(
-  directory: string,
-  { checkTimeoutMs: timeMs, checkMemoryBytes: memoryBytes }: TestPlan,
-): Promise<TestRun> {
+export async function checkSimulation(directory: string, plan: TestPlan): Promise<TestRun> {
+  const { violation } = await readSavedRun(directory);
+  const timeMs = violation === undefined ? plan.checkTimeoutMs : confirmationMs(plan);
+  const memoryBytes = plan.checkMemoryBytes;
   const note = (text: string): void => void process.stderr.write(`${directory}: ${text}\n`);
   return checkRecording(directory, { read: {}, timeMs, memoryBytes }, { note });
+}
+
+/** The time limit for checking a violation again that a run has recorded. A short limit must not make it unknown. */
+export function confirmationMs({ checkTimeoutMs }: TestPlan): number {
+  return Math.max(checkTimeoutMs, settings.checkTimeoutMs.default);
 }
 
 type SavedMembers = Pick<TestRun, 'versions' | 'notes'> &

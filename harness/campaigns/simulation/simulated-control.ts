@@ -7,15 +7,10 @@ import { doubtsOf } from '../../../checkers/actions/doubts.ts';
 import { actions } from '../../../checkers/actions/steps.ts';
 import { EnvironmentError } from '../../core/errors.ts';
 import { parseSavedConfig, type SavedConfig } from '../../plan/config/saved-config.ts';
-import {
-  type ControlOutcome,
-  controlTiming,
-  needsControl,
-  takeControl,
-  unfinishedControl,
-} from '../../run/control-run.ts';
+import { controlTiming, needsControl, takeControl, unfinishedControl } from '../../run/control-run.ts';
 import { readSavedExcused, readSavedRun, type SavedRun } from '../../run/run-directory/read-run.ts';
 import { judgedRun } from '../../run/verdict/check-run.ts';
+import { type Control } from '../../run/verdict/recorded-facts.ts';
 
 /** Simulates a test in a directory under `out`, and resolves to that directory. */
 type Simulate = (config: SavedConfig, out: string) => Promise<string | undefined>;
@@ -25,17 +20,14 @@ const minLongWaitMs = 600_000;
 const waitFactor = 5;
 
 /** Undefined if the run in `directory` needs no control run. */
-export async function simulateControl(
-  directory: string,
-  simulate: Simulate,
-): Promise<ControlOutcome | undefined> {
+export async function simulateControl(directory: string, simulate: Simulate): Promise<Control | undefined> {
   if (!needsControl(await readSavedExcused(directory))) return undefined;
   const out = await mkdtemp(join(tmpdir(), 'faultline-control-'));
   try {
     const folder = await simulate(withoutFaults(await readSavedRun(directory)), out);
-    return folder === undefined ? { control: unfinishedControl } : await takeControl(folder, directory);
+    return folder === undefined ? unfinishedControl : await takeControl(folder, directory);
   } catch (error) {
-    if (error instanceof EnvironmentError) return { control: unfinishedControl };
+    if (error instanceof EnvironmentError) return unfinishedControl;
     throw error;
   } finally {
     await rm(out, { recursive: true, force: true });

@@ -5,7 +5,9 @@ import { appendFile, cp, readFile, realpath, utimes, writeFile } from 'node:fs/p
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { describe, expect, it } from 'vitest';
+import { changeRun } from '../../campaigns/simulation/simulate-store.ts';
 import { canSimulate } from '../../environments/simulator/native/simulator.fixture.ts';
+import { takeControl } from '../../run/control-run.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
 import { eventually, type Workplace, workplace } from './compiled-tool.fixture.ts';
 
@@ -61,7 +63,7 @@ describe.skipIf(!canSimulate())('a store that does not repeat its runs', { timeo
     await place.start(...fuzz);
     const [first, second] = await trialsIn(place);
     expect(second.seed).toBe(first.seed);
-    expect(first.violations).toMatchObject([{ signature: 'stale-read' }]);
+    expect(first.violations).toMatchObject([{ signature: 'lost-write' }]);
     expect(second.violations).toContainEqual(expect.objectContaining({ signature: 'crash: SIGABRT' }));
   });
 
@@ -101,6 +103,24 @@ describe.skipIf(!canSimulate())('a store that does not repeat its runs', { timeo
     for (const trace of ['calls.txt.gz', 'rerun/calls.txt.gz'])
       expect(existsSync(join(run, trace))).toBe(true);
     expect(await readFile(join(run, 'report.html'), 'utf8')).toContain('Seed 1 may not repeat this run');
+  });
+
+  it('keeps a violation that the time limit of the check is too short for', async () => {
+    await using place = await project({ 1: 'forgets' });
+    const { exitCode, stdout } = await place.start(...test, '--check-timeout', '1ms');
+    expect(exitCode, stdout).toBe(exitCodes.violation);
+  });
+
+  it('keeps a control run that has a violation, and lists it', async () => {
+    await using place = await project({ 1: 'forgets' });
+    const directoryOfRun = async () => JSON.parse((await place.start(...test, '--json')).stdout).directory;
+    const [invalid, valid] = [await directoryOfRun(), await directoryOfRun()];
+    const control = await takeControl(invalid, valid);
+    changeRun(valid, () => ({ control }));
+    expect(oneLine((await place.start('check', valid)).stdout)).toContain(
+      'the control run without faults had a violation of its own: ',
+    );
+    expect((await place.start('check', join(valid, 'control'))).exitCode).toBe(exitCodes.violation);
   });
 
   it('does not say that an interrupted rerun differed', async () => {

@@ -132,6 +132,7 @@ const runSchema = v.object({
       waits: v.exactOptional(
         v.record(v.string(), v.object({ totalMs: v.number(), unchangedMs: v.number() })),
       ),
+      violation: v.exactOptional(v.string()),
       isPartial: v.exactOptional(v.literal(true)),
     }),
   ),

@@ -6,7 +6,14 @@ import { exceptionKey } from '../../core/process/summarize-exception.ts';
 import { lastingSlowdowns } from '../liveness/slowdowns.ts';
 import { type JudgedRun, roleOf } from './excuse.ts';
 import { excusedEvent } from './judgement.ts';
-import { loggedException, slowLap, slowShutdown, unaimedFault, unknownLeader } from './listed-excuses.ts';
+import {
+  controlViolation,
+  loggedException,
+  slowLap,
+  slowShutdown,
+  unaimedFault,
+  unknownLeader,
+} from './listed-excuses.ts';
 
 export function harmlessEvents(run: JudgedRun): readonly ExcusedEvent[] {
   const { loggedExceptions = [], hungAtEnd = [], plan, timeline } = run;
@@ -33,6 +40,7 @@ export function harmlessEvents(run: JudgedRun): readonly ExcusedEvent[] {
       ),
     ),
     ...missedMoments(run),
+    ...violationOfControl(run),
     ...slowCalls(run),
     ...loggedExceptions.map(({ count, ...exception }) => ({
       excuse: loggedException.id,
@@ -75,4 +83,11 @@ function missedMoments({ plan, timeline }: JudgedRun): readonly ExcusedEvent[] {
     const sentence = `${name} could not aim, so no voter is known to have crashed between two vote requests`;
     return excusedEvent(`${name} between two vote requests`, sentence, { ...unaimedFault, reason });
   });
+}
+
+function violationOfControl({ control }: JudgedRun): readonly ExcusedEvent[] {
+  if (control?.violation === undefined) return [];
+  const signature = 'the control run without faults had a violation of its own';
+  const reason = "that is another run; it is saved in this run's directory as control/";
+  return excusedEvent(signature, `${signature}: ${control.violation}`, { ...controlViolation, reason });
 }

@@ -69,6 +69,17 @@ export const majorityOutage = {
   },
 } as const satisfies Excuse;
 
+export const controlViolation = {
+  id: 'control-violation',
+  effect: 'valid',
+  text: {
+    what: 'A violation in [the control run](#the-control-run)',
+    nodes: 'Every node',
+    howLong: 'The whole run. The control run is saved in its directory as `control/`.',
+    why: 'It happened in another run, which has a verdict of its own.',
+  },
+} as const satisfies Excuse;
+
 export const undeclaredRaft = {
   id: 'undeclared-raft',
   effect: 'valid',
@@ -131,6 +142,7 @@ export const listedExcuses = [
   slowLap,
   loggedException,
   unknownLeader,
+  controlViolation,
   noFailover,
   majorityOutage,
   unaimedFault,

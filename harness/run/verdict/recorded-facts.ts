@@ -74,6 +74,8 @@ export interface Control {
   readonly errorShares: Readonly<Record<string, number>>;
   /** By property, how long it took to hold. */
   readonly waits?: Readonly<Record<string, Wait>>;
+  /** The reason for its verdict, if that was a violation. */
+  readonly violation?: string;
   /** It did not reach its end, and so shows nothing. */
   readonly isPartial?: true;
 }

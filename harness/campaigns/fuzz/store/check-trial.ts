@@ -3,6 +3,7 @@
 import { checkRunDirectory } from '../../../check/check-run-directory.ts';
 import type { TestRun } from '../../../run/finished-run.ts';
 import type { TestPlan } from '../../../run/test-plan.ts';
+import { confirmationMs } from '../../simulation/simulate-store.ts';
 
 /** A trial that was stopped may have recorded a violation, and most checks need less than this. */
 const graceMs = 3_000;
@@ -19,7 +20,7 @@ interface Recorded {
   readonly cpuLeftMs?: number;
 }
 
-/** No limit of the campaign may turn a recorded violation into an unknown trial, so confirming one gets the test's own limit. */
+/** No limit of the campaign may turn a recorded violation into an unknown trial. */
 export async function checkTrial(
   { directory, isInvalid = false, cpuLeftMs = Infinity }: Recorded,
   plan: TestPlan,
@@ -34,7 +35,7 @@ export async function checkTrial(
     () => signal.aborted && performance.now() > graceEnd,
   );
   if (!isInvalid || checked.run.verdict.conclusion === 'violation') return checked;
-  return checkWithin(directory, plan, plan.checkTimeoutMs, () => false);
+  return checkWithin(directory, plan, confirmationMs(plan), () => false);
 }
 
 async function checkWithin(
