@@ -4,7 +4,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { fc } from '../../checkers/fast-check.fixture.ts';
+import * as fc from '../../checkers/fast-check.fixture.ts';
 import type { Call, Outcome } from '../../checkers/history/operation.ts';
 import type { Json } from '../../checkers/json.ts';
 import { simEnvironment } from '../../cluster/built-in/simulator/simulated-environment.ts';

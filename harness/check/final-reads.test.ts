@@ -27,7 +27,7 @@ const sequential = ['--consistency', 'sequential'];
 const regular = ['--consistency', 'read-after-write'];
 
 describe.each<[string, string, unknown, unknown, string[]]>([
-  ['a set', 'add', [1], [1, 2], sequential],
+  ['a set', 'add', [1], [1, 2], ['--model', 'set', ...sequential]],
   ['a set that may be stale', 'add', [1], [1, 2], ['--workload', 'set', '--allow', 'stale']],
   ['a list', 'append', [1], [1, 2], sequential],
   ['a register', 'write', 1, 2, sequential],
@@ -104,7 +104,7 @@ describe('a write that timed out', () => {
 
 describe.each([
   ['SQLSTATE 40003', 'SQLSTATE 40001'],
-  ['ERROR 1213 (40001): try again, or give up', 'ERROR 1205 (40001): try again, or give up'],
+  ['ERROR 1213 (40001): no, never', 'ERROR 1205 (40001): no, never'],
   ['pq: 40P01', 'pq: 40P02'],
   ['ORA-00060', 'ORA-00061'],
 ])('the errors %j and %j', (first, second) => {

@@ -40,7 +40,10 @@ export async function suggestIndefinite(
           withDeadline(timeoutMs, budget),
           recheck,
         );
-  const errors = [...new Map(writes.map(({ subject, error }) => [subject, error]))].slice(0, maxErrors);
+  const inCycle = writes.filter(({ end }) => isInCycle(history.partner(end), result));
+  // Another failed write may be a real violation.
+  const named = inCycle.length > 0 ? inCycle : writes;
+  const errors = [...new Map(named.map(({ subject, error }) => [subject, error]))].slice(0, maxErrors);
   if (errors.length === 0) return [];
   const assumed = Object.fromEntries(errors.map(([subject]) => [`indefiniteTimeouts:${subject}`, true]));
   const flag = shellWords(['--assume', answerWords({ ...answers, ...assumed }).join(',')]);
@@ -50,17 +53,19 @@ export async function suggestIndefinite(
   ];
 }
 
-/** The failed writes whose effect the first such counterexample shows. Another one may be a real violation. */
+/** Whether the transaction is in the cycle that the verdict shows. */
+function isInCycle(id: number, { counterexamples = [] }: CheckResult): boolean {
+  const evidence = counterexamples[0]?.evidence;
+  return evidence?.kind === 'cycle' && evidence.steps.some(({ from }) => from === id);
+}
+
+/** The failed writes whose effect a counterexample shows. */
 function shownFailures({ counterexamples = [] }: CheckResult, history: History): readonly FailedWrite[] {
-  for (const { failed, operations } of counterexamples) {
-    const ends = (failed === undefined ? operations.map(({ id }) => id) : [failed])
-      .map((id) => history.partner(id))
-      .filter(
-        (end) => history.type(end) === 'fail' && history.found(end) === undefined && isTakenAsFailed(end),
-      );
-    if (ends.length > 0) return ends.map((end) => failedWrite(history, end));
-  }
-  return [];
+  return counterexamples
+    .flatMap(({ failed, operations }) => (failed === undefined ? operations.map(({ id }) => id) : failed))
+    .map((id) => history.partner(id))
+    .filter((end) => history.type(end) === 'fail' && history.found(end) === undefined && isTakenAsFailed(end))
+    .map((end) => failedWrite(history, end));
 
   /** A failed cas or acquire can also be an observation, which is then the culprit or contradicts it. */
   function isTakenAsFailed(end: number): boolean {

@@ -61,7 +61,7 @@ function pausesAfterHeals({ timeline: { history }, plan }: JudgedRun): readonly 
 
 function nextWrite(history: History, from: number): number | undefined {
   for (let index = from; index < history.length; index++) {
-    if (history.type(index) === 'invoke' && !history.isNemesis(index) && !isRead(history.op(index), []))
+    if (history.type(index) === 'invoke' && !history.isNemesis(index) && !isRead(history.op(index)))
       return index;
   }
   return undefined;
