@@ -126,7 +126,7 @@ function describeLoss(
   const [from, to] = [history.partner(writer.index), history.partner(read.reader.index)];
   const title =
     node === undefined ? 'lost write' : `${/^\d/.test(node) ? 'node ' : ''}${node} did not catch up`;
-  const key = write.key === '' ? '' : ` on key ${String(write.key)}`;
+  const key = write.key === '' ? '' : ` on key ${keyText(write.key)}`;
   const missed = `the acknowledged ${writer.f} of ${keyText(write.value)}${key} (${operationRef(from)})`;
   return `${title}: ${node === undefined ? 'the' : 'its'} last final read (${operationRef(to)}) lacks ${missed}`;
 }

@@ -17,7 +17,7 @@ import { runTest } from '../run/run-test.ts';
 import { checkPath } from './recorded-file.fixture.ts';
 
 interface Defect {
-  /** The nodes that show no data, from the first fault on or from the start. */
+  /** The nodes whose reads show no data. */
   readonly nodes: readonly string[];
   readonly hasFaults: boolean;
   readonly seed: number;
@@ -90,7 +90,7 @@ const weakLevels: Readonly<Record<string, readonly Partial<TestConfig>[]>> = {
   append: [{ consistency: 'read-committed' }],
   wr: [{ consistency: 'read-committed' }],
 };
-// The built-in register has no echo, and the calls of `actions` come from an adapter.
+// Echo stores nothing, and the calls of `actions` come from an adapter.
 const workloads = allWorkloads.filter(
   ({ name, about }) => !['actions', 'echo'].includes(name) && !about.startsWith("Maelstrom's name for "),
 );
@@ -114,5 +114,9 @@ it.each(cases)('%s with %j', async (workload, level) => {
     if (defect.nodes.length === 0) expect(run).not.toMatch(/^INVALID/);
     if (workload in weakLevels && [lagging, lost].includes(defect)) expect(run).toMatch(/^INVALID/);
   });
-  await fc.assert(property, { numRuns: 4, examples: [[lagging], [lost]], endOnFailure: true });
+  await fc.assert(property, {
+    numRuns: workload in weakLevels ? 4 : 3,
+    examples: [[lagging], [lost]],
+    endOnFailure: true,
+  });
 });

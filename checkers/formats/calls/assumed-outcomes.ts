@@ -52,7 +52,7 @@ export function answersByError(answers: Answers, history: History): Answers {
       resolved[own] = answers[own] ?? answers[id];
     }
   }
-  return resolved as Answers;
+  return resolved;
 }
 
 /** Applies each answer `indefinite:ERROR`. */
