@@ -1,5 +1,5 @@
 // Finds the registers on which two nodes never agree in the final reads. Concurrent writes leave either value legal, so no node lacks a
-// write, and no weaker level objects. Pure.
+// write, and no weaker level objects.
 
 import type { History } from '../history/history.ts';
 import { canonicalJson, type Json } from '../json.ts';

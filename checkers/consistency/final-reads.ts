@@ -1,5 +1,4 @@
 // Finds the final reads of a run or a file, and presents the calls of every object as transactions, so that one rule can judge them.
-// Pure.
 
 import type { Checkpoint } from '../budget/checkpoint.ts';
 import { phases } from '../faults/fault-spans.ts';

@@ -1,5 +1,5 @@
 // The one rule for acknowledged writes that final reads lack, on all nodes or on some. Below linearizability, any single read may be
-// stale, so no consistency level notices a loss, or a replica that has stopped following. Pure.
+// stale, so no consistency level notices a loss, or a replica that has stopped following.
 
 import type { Checkpoint } from '../budget/checkpoint.ts';
 import type { History } from '../history/history.ts';

@@ -45,7 +45,7 @@ import type { RaftWatch } from './raft/raft-watch.ts';
 import type { RunState } from './run-state.ts';
 import { runStreams } from './run-streams.ts';
 import { type StatusSampler, sampleStatus } from './status/sample-status.ts';
-import { isSample, type StatusSample, statusWriter } from './status/status-file.ts';
+import { statusWriter } from './status/status-file.ts';
 import type { TestPlan } from './test-plan.ts';
 import { clientsWaitForResume, resumingLate } from './wait-for-resume.ts';
 
@@ -111,8 +111,7 @@ export async function operate(running: Running): Promise<InterpreterReport> {
   const watch = recordLeaders(running, context, clock);
   const internals = watchInternals(running);
   const exceptions = new ExceptionWatch(nodes, plan.summary.faults);
-  const samples: StatusSample[] = [];
-  const sampler = startSampler(running, clock, internals, samples);
+  const sampler = startSampler(running, clock, internals);
   const recorder: OpObserver = { observe: (op) => state.record(op) };
   // Those after the recorder read the history, and need the event in it.
   const observers: readonly (OpObserver | undefined)[] = [
@@ -171,15 +170,7 @@ export async function operate(running: Running): Promise<InterpreterReport> {
     await restore(nemesis, state);
     await unwatched;
     await sampler?.stop();
-    await lifecycle.finish(() =>
-      recordFollowers(running, {
-        clock,
-        sampler,
-        samples,
-        extraMs: deadlines.extraMs,
-        isGone: (node) => lifecycle.isGone(node),
-      }),
-    );
+    await lifecycle.finish(() => recordFollowers(running, { ...deadlines, clock, sampler, lifecycle }));
     const reader = { listsOutage: plan.system.listsOutage, mask: plan.maskSecrets ?? String };
     const logged = exceptions.collect(reader, state.exits);
     if (logged.length > 0) state.seen.loggedExceptions = logged;
@@ -248,7 +239,6 @@ function startSampler(
   { plan, environment, time, slowing, state }: Running,
   clock: Clock,
   internals: InternalsWatch | undefined,
-  samples: StatusSample[],
 ): StatusSampler | undefined {
   const { status } = plan.system;
   if (status === undefined || state.directory.path === undefined) return undefined;
@@ -262,7 +252,6 @@ function startSampler(
     write(line) {
       write(line);
       internals?.addSample(line);
-      if (isSample(line)) samples.push(line);
     },
     onAdapterError: report,
   });

@@ -1,4 +1,4 @@
-// The rule for a node's position: one that kept up before the faults must reach what was committed at the last heal. Pure.
+// The rule for a node's position: one that kept up before the faults must reach what was committed at the last heal.
 
 import { groupBy } from '../../core/group-by.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';

@@ -1,4 +1,4 @@
-// Where each node is in its replicated log, as its status or its Raft messages show. Pure.
+// Where each node is in its replicated log, as its status or its Raft messages show.
 
 import { dialectOf, inPaperTerms } from '../../../checkers/raft/dialect.ts';
 import { type AppendReply, endOf, type RaftEvent } from '../../../checkers/raft/events.ts';

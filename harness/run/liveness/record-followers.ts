@@ -4,10 +4,10 @@ import { awaitRecoveryCall } from '../../../checkers/faults/liveness.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
 import type { Clock } from '../../core/time/clock.ts';
 import type { RunTime } from '../../core/time/run-time.ts';
+import type { NodeLifecycle } from '../lifecycle/node-lifecycle.ts';
 import type { RaftWatch } from '../raft/raft-watch.ts';
 import type { RunState } from '../run-state.ts';
 import type { StatusSampler } from '../status/sample-status.ts';
-import type { StatusSample } from '../status/status-file.ts';
 import type { TestPlan } from '../test-plan.ts';
 import { awaitFollowers } from './await-followers.ts';
 import { futileSnapshots, type LogPositions, positionsInMessages, positionsInStatus } from './positions.ts';
@@ -23,15 +23,13 @@ interface Observers {
   /** The clock of the history. */
   readonly clock: Clock;
   readonly sampler: StatusSampler | undefined;
-  /** The sampler adds to it. */
-  readonly samples: readonly StatusSample[];
   readonly extraMs: () => number;
-  readonly isGone: (node: string) => boolean;
+  readonly lifecycle: Pick<NodeLifecycle, 'isGone'>;
 }
 
 export async function recordFollowers(
   { plan, time, state, raft }: Run,
-  { clock, sampler, samples, extraMs, isGone }: Observers,
+  { clock, sampler, extraMs, lifecycle }: Observers,
 ): Promise<void> {
   const { declaresRaft, environment } = plan.summary;
   if (sampler === undefined && declaresRaft !== true) return;
@@ -40,7 +38,7 @@ export async function recordFollowers(
   if (timeline.calls.some(({ f, outcome }) => f === awaitRecoveryCall && outcome.status === 'failed')) return;
   const messages = () => (declaresRaft === true ? (raft.peek()?.events ?? []) : []);
   const positions = (): readonly LogPositions[] => {
-    const logs = positionsInStatus(samples);
+    const logs = positionsInStatus(sampler?.samples ?? []);
     return logs.length === 0 ? positionsInMessages(messages()) : logs;
   };
   const isBack = (node: string): boolean =>
@@ -56,7 +54,7 @@ export async function recordFollowers(
       positions,
       futileSnapshots: (node, since) => futileSnapshots(messages(), node, since),
       refresh: async () => sampler?.sampleAgain(),
-      isGone: (node) => !isBack(node) || isGone(node),
+      isGone: (node) => !isBack(node) || lifecycle.isGone(node),
     },
     state.ending,
   );

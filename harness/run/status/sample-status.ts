@@ -6,7 +6,7 @@ import { errorText } from '../../core/error-text.ts';
 import { UsageError } from '../../core/errors.ts';
 import type { System } from '../../core/system.ts';
 import { type Clock, type Timer, withTimeout } from '../../core/time/clock.ts';
-import type { StatusLine } from './status-file.ts';
+import type { StatusLine, StatusSample } from './status-file.ts';
 
 const minIntervalMs = 40;
 const maxIntervalMs = 1_000;
@@ -24,6 +24,8 @@ interface SamplerOptions {
 }
 
 export interface StatusSampler {
+  /** All so far, in order. */
+  readonly samples: readonly StatusSample[];
   /** Must receive every event of the history. */
   observe(op: Op): void;
   /** Takes a last sample, when the nodes are idle and most likely at the same index. Never rejects. */
@@ -42,6 +44,7 @@ export function sampleStatus({
 }: SamplerOptions): StatusSampler {
   /** One request at a time for each node, so that its samples are in order. */
   const inFlight = new Map<Node, Promise<void>>();
+  const samples: StatusSample[] = [];
   const failed = new Set<Node>();
   let wake = new AbortController();
   let intervalMs = maxIntervalMs;
@@ -52,7 +55,9 @@ export function sampleStatus({
     try {
       const reported = await withTimeout(timer, timeoutMs, (late) => status(node, late));
       if (reported === undefined) throw new Error(`no answer within ${timeoutMs} ms`);
-      write({ time: clock.now(), node: node.name, ...reported });
+      const taken = { time: clock.now(), node: node.name, ...reported };
+      samples.push(taken);
+      write(taken);
     } catch (error) {
       if (error instanceof UsageError && !isBroken) onAdapterError(error);
       isBroken ||= error instanceof UsageError;
@@ -91,6 +96,7 @@ export function sampleStatus({
 
   const looping = loop();
   return {
+    samples,
     sampleAgain,
     observe({ process, type, f }) {
       if (process !== 'nemesis' || type === 'invoke' || f === 'phase') return;
