@@ -52,3 +52,8 @@ function valueAfter({ type, f, value, found }: Op): Json | undefined {
   if (f === 'write') return value;
   return f === 'cas' && Array.isArray(value) ? (value[1] as Json) : undefined;
 }
+
+/** A value for the n-th of many keys, each of which is written once. */
+export function nthValue(mode: ValueMode, n: number): number {
+  return mode === 'unique' ? n : n % SMALL;
+}

@@ -203,11 +203,11 @@ describe('the register workload', () => {
 describe('keys that are written once', () => {
   /** Two seconds of calls on three nodes, and the reads at the end. */
   function callsOn(reply: (op: Op, turn: number) => Reply, changes: Partial<WorkloadSize> = {}) {
-    const { generator, closingGenerator = none } = registerWorkload(
+    const { generator, readBack = none } = registerWorkload(
       size({ nodes: 3, concurrency: 6, hasWitnessKey: true, ...changes }),
     );
     const traffic = pipe(generator, stagger(5, Stream.of(1)), timeLimit(2_000));
-    const ops = simulate(onClients(informed(traffic, closingGenerator)), { threads: 6, reply });
+    const ops = simulate(onClients(informed(traffic, readBack)), { threads: 6, reply });
     const of = (f: string, type: string) =>
       ops.filter((op) => op.f === f && op.type === type && op.key?.startsWith('once-'));
     return { ops, of, keys: (f: string, type: string) => of(f, type).map(({ key }) => key) };
@@ -249,7 +249,14 @@ describe('keys that are written once', () => {
   it('are not read for ever if no node serves at the end', () => {
     const correct = store();
     const { keys } = callsOn((op, turn) => (op.time > 1e9 ? refusal : correct(op, turn)));
-    expect(keys('read', 'invoke')).toHaveLength(12);
+    expect(keys('read', 'invoke')).toHaveLength(24);
+  });
+
+  it('get small values if those are asked for', () => {
+    const values = callsOn(store(), { values: 'small' })
+      .of('write', 'ok')
+      .map(({ value }) => value);
+    expect(new Set(values)).toEqual(new Set([0, 1, 2, 3, 4]));
   });
 
   it('are left out for the built-in register', () => {

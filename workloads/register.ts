@@ -4,10 +4,11 @@
 // never read the node's stale state.
 
 import type { Json } from '../checkers/json.ts';
+import { isWriteOnceKey } from '../checkers/objects/register/write-once-keys.ts';
 import { processLimit } from '../harness/run/generator/feedback.ts';
 import { type OpGenerator, pipe } from '../harness/run/generator/generator.ts';
 import { concurrentKeys } from '../harness/run/generator/keys.ts';
-import { limit, phases } from '../harness/run/generator/order.ts';
+import { informed, limit, phases } from '../harness/run/generator/order.ts';
 import { mix } from '../harness/run/generator/parallel.ts';
 import { repeat } from '../harness/run/generator/sources.ts';
 import { reserve } from '../harness/run/generator/threads.ts';
@@ -16,7 +17,7 @@ import { readsOnEachNode } from './final-reads.ts';
 import { registerWrites, type ValueMode } from './register-writes.ts';
 import type { WorkloadParts, WorkloadSize } from './registry.ts';
 import { rereading } from './reread-keys.ts';
-import { isWriteOnceKey, readingBack, withWriteOnceKeys } from './write-once-keys.ts';
+import { readingBack, withWriteOnceKeys } from './write-once-keys.ts';
 
 const LONG_LIVED_KEYS = ['long-1', 'long-2'];
 /** Operations on rotating keys per operation on a long-lived key. */
@@ -71,20 +72,21 @@ export function registerWorkload(size: WorkloadSize): WorkloadParts {
   const waits = size.maxDelayMs !== undefined && mayLag;
   // Where lost writes are accepted and replicas may lag, nothing would read those keys.
   const hasWriteOnceKeys = size.hasWitnessKey === true && (waits || !mayLag);
-  const firstRound: OpGenerator = {
+  const longLivedRound: OpGenerator = {
     next: (context) => finalGenerator.next(context),
-    update: () => firstRound,
+    update: () => longLivedRound,
   };
+  const firstRound = hasWriteOnceKeys ? informed(longLivedRound, readingBack(true)) : longLivedRound;
   const readsOf = (keys: readonly Json[]) =>
     [...LONG_LIVED_KEYS.filter((key) => keys.includes(key)), ...keys.filter(isWriteOnceKey)].map((key) => ({
       ...read,
       key,
     }));
   return {
-    generator: hasWriteOnceKeys ? withWriteOnceKeys(generator) : generator,
+    generator: hasWriteOnceKeys ? pipe(generator, withWriteOnceKeys(size.values)) : generator,
     finalGenerator,
     finalReadsOf,
-    ...(hasWriteOnceKeys && !waits && { closingGenerator: readingBack() }),
+    ...(hasWriteOnceKeys && !waits && { readBack: readingBack(false) }),
     ...(waits && readsOnEachNode(size, { firstRound, writes: ['write', 'cas'], readsOf })),
     checker: { checker: 'linearizable', model: 'cas-register' },
     required: ['read', 'write', ...(hasCas ? ['cas'] : [])],

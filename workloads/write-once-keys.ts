@@ -2,6 +2,7 @@
 // anyone reads it.
 
 import type { Call, Op } from '../checkers/history/operation.ts';
+import { isWriteOnceKey, writeOncePrefix as prefix } from '../checkers/objects/register/write-once-keys.ts';
 import { nanosPerMs } from '../harness/core/time/clock.ts';
 import {
   exhausted,
@@ -13,20 +14,16 @@ import {
 } from '../harness/run/generator/generator.ts';
 import { phases } from '../harness/run/generator/order.ts';
 import { answerOfEachClient } from './final-answers.ts';
+import { nthValue, type ValueMode } from './register-writes.ts';
 
-const prefix = 'once-';
 /** The number of other writes between two of these. */
 const otherWrites = 2;
 /** The pause grows by this with each acknowledged key, so that a minute has about 250 of them to read, and an hour 1,900. */
 const pauseGrowthMs = 2;
 /** A client whose reads fail this often in a row leaves the rest to the others, since followers in some stores refuse all reads. */
-const maxFailures = 2;
+const maxFailures = 4;
 /** Each missing key takes up to a second, and a store that has lost everything has hundreds. */
 const maxMissing = 10;
-
-export function isWriteOnceKey(key: unknown): key is string {
-  return typeof key === 'string' && key.startsWith(prefix);
-}
 
 interface Writing {
   readonly keys: number;
@@ -39,50 +36,61 @@ interface Writing {
 }
 
 /** Adds a write to a new key before some of the generator's writes, on the same thread. */
-export const withWriteOnceKeys: Wrapper = wrapper<Writing>(
-  { keys: 0, acknowledged: 0, others: 0, dueAt: 0 },
-  {
-    next(self, context) {
-      const { state } = self;
-      const next = self.inner.next(context);
-      if (next.kind !== 'op' || next.op.call.f === 'read') return self.pass(next);
-      if (state.others > 0 || context.time < state.dueAt)
-        return self.pass(next, { ...state, others: state.others - 1 });
-      const number = state.spare ?? state.keys + 1;
-      const call = { f: 'write', key: `${prefix}${number}`, value: number };
-      const after = { ...state, keys: Math.max(state.keys, number), spare: undefined, others: otherWrites };
-      const rest = self.around(next.kept ?? self.inner, after);
-      return { kind: 'op', op: { ...next.op, call }, rest };
+export function withWriteOnceKeys(values: ValueMode): Wrapper {
+  return wrapper<Writing>(
+    { keys: 0, acknowledged: 0, others: 0, dueAt: 0 },
+    {
+      next(self, context) {
+        const { state } = self;
+        const next = self.inner.next(context);
+        if (next.kind !== 'op' || next.op.call.f === 'read') return self.pass(next);
+        if (state.others > 0 || context.time < state.dueAt)
+          return self.pass(next, { ...state, others: state.others - 1 });
+        const number = state.spare ?? state.keys + 1;
+        const call = { f: 'write', key: `${prefix}${number}`, value: nthValue(values, number) };
+        const after = { ...state, keys: Math.max(state.keys, number), spare: undefined, others: otherWrites };
+        const rest = self.around(next.kept ?? self.inner, after);
+        return { kind: 'op', op: { ...next.op, call }, rest };
+      },
+      update(self, context, event) {
+        const inner = self.inner.update(context, event);
+        if (event.type === 'fail' && isWriteOnceKey(event.key))
+          return self.around(inner, { ...self.state, spare: Number(event.key.slice(prefix.length)) });
+        if (!isAcknowledged(event)) return self.around(inner);
+        const acknowledged = self.state.acknowledged + 1;
+        const dueAt = event.time + acknowledged * pauseGrowthMs * nanosPerMs;
+        return self.around(inner, { ...self.state, acknowledged, dueAt });
+      },
     },
-    update(self, context, event) {
-      const inner = self.inner.update(context, event);
-      if (event.type === 'fail' && isWriteOnceKey(event.key))
-        return self.around(inner, { ...self.state, spare: Number(event.key.slice(prefix.length)) });
-      if (!isAcknowledged(event)) return self.around(inner);
-      const acknowledged = self.state.acknowledged + 1;
-      const dueAt = event.time + acknowledged * pauseGrowthMs * nanosPerMs;
-      return self.around(inner, { ...self.state, acknowledged, dueAt });
-    },
-  },
-);
+  );
+}
 
 function isAcknowledged(op: Op): op is Op & { readonly key: string } {
   return op.type === 'ok' && op.f === 'write' && isWriteOnceKey(op.key);
 }
 
-/** Reads each acknowledged key once, and a missing one through every client. It needs all earlier events. */
-export function readingBack(keys: readonly string[] = []): OpGenerator {
+/**
+ * Reads each acknowledged key once. It needs all earlier events. A key that is missing is read through every client, unless
+ * replicas `mayLag`, since later rounds then wait for it.
+ */
+export function readingBack(mayLag: boolean, keys: readonly string[] = []): OpGenerator {
   const self: OpGenerator = {
     next: (context) =>
-      reading({ unread: keys, open: 0, failures: new Map(), missing: [], missingLeft: maxMissing }).next(
-        context,
-      ),
-    update: (_context, event) => (isAcknowledged(event) ? readingBack([...keys, event.key]) : self),
+      reading({
+        mayLag,
+        unread: keys,
+        open: 0,
+        failures: new Map(),
+        missing: [],
+        missingLeft: maxMissing,
+      }).next(context),
+    update: (_context, event) => (isAcknowledged(event) ? readingBack(mayLag, [...keys, event.key]) : self),
   };
   return self;
 }
 
 interface Reading {
+  readonly mayLag: boolean;
   readonly unread: readonly string[];
   /** The number of reads in flight. */
   readonly open: number;
@@ -116,7 +124,7 @@ function reading(state: Reading): OpGenerator {
         unread: isOk ? unread : [...unread, key],
         open: open - 1,
         failures: new Map(failures).set(thread, isOk ? 0 : (failures.get(thread) ?? 0) + 1),
-        missing: isOk && value === null ? [...missing, key] : missing,
+        missing: isOk && value === null && !state.mayLag ? [...missing, key] : missing,
       });
     },
   };

@@ -12,7 +12,7 @@ import { concat, informed, phases } from './generator/order.ts';
 import { any, during } from './generator/parallel.ts';
 import { none, repeat } from './generator/sources.ts';
 import { onClients, onNemesis } from './generator/threads.ts';
-import { sleep, stagger, timeLimit } from './generator/timing.ts';
+import { delay, sleep, stagger, timeLimit } from './generator/timing.ts';
 import { withLastLook } from './last-look.ts';
 import { backingOff } from './liveness/back-off.ts';
 import { closingLaps, inLaps, type LapSize } from './liveness/laps.ts';
@@ -110,8 +110,13 @@ export function runPhases(options: ScheduleOptions): OpGenerator {
   const work = phases(during(main, traffic(workload.generator)), pipe(mark('final'), onNemesis));
   const lateLap = workload.lapGenerator && during(laps, traffic(workload.lapGenerator));
   const all = pipe(withEnding(work, lateLap, options), lastLookOf(options));
-  const { closingGenerator } = workload;
-  return closingGenerator === undefined ? all : informed(all, pipe(closingGenerator, onClients));
+  return withClosing(all, options);
+}
+
+function withClosing(earlier: OpGenerator, { workload, rate, finalMs }: ScheduleOptions): OpGenerator {
+  const { readBack, closingGenerator = readBack && pipe(readBack, delay(1000 / rate), timeLimit(finalMs)) } =
+    workload;
+  return closingGenerator === undefined ? earlier : informed(earlier, onClients(closingGenerator));
 }
 
 function healing(faults: readonly Fault[]): readonly OpGenerator[] {

@@ -10,6 +10,8 @@ export interface Workload extends api.Workload {
   readonly lapCalls?: readonly string[];
   /** The reads that show what has become of a key, for a run that stops at a missed write. */
   readonly finalReadsOf?: (key: string) => OpGenerator;
+  /** Further reads after the final phase, at the rate of the test and for up to the final timeout. They get all earlier events. */
+  readonly readBack?: OpGenerator;
   /** Ends the final phase, and `recheck`. Default: a fixed time limit. */
   readonly finalTimeLimit?: (timeoutMs: () => number, onTimeout: OpGenerator) => Wrapper;
 }

@@ -252,7 +252,11 @@ function finalFateOf<State>(input: ExplanationInput<State>, newer: Operation): W
     isDone(one) &&
     stateKeys(input.model, one).leaves !== undefined &&
     sources.every((old) => isBefore(old, one));
-  const firstMissed = input.all.find(isMissed) ?? newer;
+  const [firstMissed, second] = input.all.filter(
+    (one) => isMissed(one) && isBefore(one, input.shrunk.culprit),
+  );
+  // Other keys say nothing about a store that has dropped a single write.
+  if (firstMissed === undefined || second === undefined) return fate;
   const survivor = findSurvivingWrite(input.history, finalIndex, firstMissed, input.shrunk.culprit);
   return survivor === undefined ? fate : { ...notLost, survivor };
 }

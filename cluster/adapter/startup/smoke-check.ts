@@ -101,6 +101,8 @@ export async function smokeCheck<Connection>(
     if (miss !== undefined) {
       const seen = `${at.node} acknowledged the ${change.f} of 1 to ${key}, but ${reading.f} returns ${miss} ${visibleMs / 1000} s later, with no fault active`;
       const secondKey = `${key}-2`;
+      // As with the first key, whose absence a cache may have kept.
+      await look({ ...reading, key: secondKey });
       await look({ ...change, key: secondKey });
       if ((await awaitChange(secondKey)) !== undefined)
         throw usageError(

@@ -15,11 +15,11 @@ beforeAll(async () => {
 afterAll(() => place[Symbol.asyncDispose]());
 
 /** n1 leads, and the other nodes have this role. */
-async function run(others: string, fields: string, flags: string) {
+async function run(others: string, fields: string, flags: string, nodes = 3) {
   const adapter = `import { post, storeWith } from './store.mjs';
 export default { ...storeWith(({ number }) => (number === 1 ? 'leader' : '${others}')), ${fields} };`;
   await writeFile(join(place.path, 'adapter.mjs'), adapter);
-  const words = `test register --system ./adapter.mjs --nodes 3 --env sim --seed 1 --rate 20 ${flags}`;
+  const words = `test register --system ./adapter.mjs --nodes ${nodes} --env sim --seed 1 --rate 20 ${flags}`;
   const { exitCode, stdout } = await place.start(...words.split(' '));
   return { exitCode, stdout };
 }
@@ -32,7 +32,9 @@ describe.skipIf(!canSimulate())('a store with a fixed leader', { timeout: 400_00
       '--time-limit 3s --nemesis partition --failover-timeout 2s',
     );
     expect(stdout.match(/failover was not checked.*/g)).toEqual([
-      expect.stringMatching(/no other node acknowledged a write while a partition cut off n1 for 2\.0 s/),
+      expect.stringMatching(
+        /no other node took over and acknowledged a write while a partition cut off n1 for 2\.0 s/,
+      ),
     ]);
     expect(stdout).toContain('n2 and n3 never served a client');
     expect(exitCode).toBe(exitCodes.valid);
@@ -40,7 +42,7 @@ describe.skipIf(!canSimulate())('a store with a fixed leader', { timeout: 400_00
 
   it('is invalid during a pause of the leader only if it claims that a majority serves', async () => {
     const flags =
-      '--time-limit 8s --recovery-timeout 4s --nemesis pause --fault-calls [[1500,"pause","leader"]]';
+      '--time-limit 8s --recovery-timeout 5s --nemesis pause --fault-calls [[1500,"pause","leader"]]';
     const silent = await run('follower', '', flags);
     expect(silent.stdout).toMatch(/a healthy majority served nothing .*availableWithMajority: true/);
     expect(silent.exitCode).toBe(exitCodes.valid);
@@ -65,6 +67,24 @@ describe.skipIf(!canSimulate())('a store with a fixed leader', { timeout: 400_00
     const { stdout } = await run('cache', 'clientsFollowLeader: false', flags);
     expect(stdout).toMatch(/INVALID: stale read .*the run stopped at its first violation/);
     expect(stdout).not.toContain('may be lost');
+  });
+
+  it('cannot hide a loss behind a weaker level', async () => {
+    const flags =
+      '--time-limit 4s --consistency read-your-writes --final-timeout 1s --nemesis kill --fault-calls [[2000,"kill","leader"],[2100,"start"]]';
+    const { exitCode, stdout } = await run('follower', '', flags, 1);
+    expect(stdout).toMatch(/INVALID: .*(once-|acknowledged writes)/);
+    expect(exitCode).toBe(exitCodes.violation);
+  });
+
+  it('says how many of the keys that were written once it had no time to read', async () => {
+    const { exitCode, stdout } = await run(
+      'follower',
+      '',
+      '--time-limit 10s --final-timeout 300ms --nemesis none',
+    );
+    expect(stdout).toMatch(/\d+ of the \d+ keys that were written once were not checked/);
+    expect(exitCode).toBe(exitCodes.valid);
   });
 
   it('is invalid if it loses the write before the test, and refused if it loses all', async () => {

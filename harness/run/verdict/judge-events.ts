@@ -2,6 +2,7 @@
 
 import { type ExcusedEvent, exceptionText } from '../../../checkers/excused-event.ts';
 import { faultsOnNodes } from '../../../checkers/faults/fault-effects.ts';
+import { countWriteOnceKeys } from '../../../checkers/objects/register/write-once-keys.ts';
 import { exceptionKey } from '../../core/process/summarize-exception.ts';
 import { lastingSlowdowns } from '../liveness/slowdowns.ts';
 import { type JudgedRun, roleOf } from './excuse.ts';
@@ -13,6 +14,7 @@ import {
   slowShutdown,
   unaimedFault,
   unknownLeader,
+  unreadKeys,
 } from './listed-excuses.ts';
 
 export function harmlessEvents(run: JudgedRun): readonly ExcusedEvent[] {
@@ -40,6 +42,7 @@ export function harmlessEvents(run: JudgedRun): readonly ExcusedEvent[] {
       ),
     ),
     ...missedMoments(run),
+    ...keysLeftUnread(run),
     ...violationOfControl(run),
     ...slowCalls(run),
     ...loggedExceptions.map(({ count, ...exception }) => ({
@@ -90,4 +93,13 @@ function violationOfControl({ control }: JudgedRun): readonly ExcusedEvent[] {
   const signature = 'the control run without faults had a violation of its own';
   const reason = "that is another run; it is saved in this run's directory as control/";
   return excusedEvent(signature, `${signature}: ${control.violation}`, { ...controlViolation, reason });
+}
+
+function keysLeftUnread({ plan, timeline, isPartial }: JudgedRun): readonly ExcusedEvent[] {
+  if (plan.workload !== 'register' || isPartial) return [];
+  const { written, unread } = countWriteOnceKeys(timeline.history);
+  if (unread === 0) return [];
+  const sentence = `${unread} of the ${written} keys that were written once were not checked for lost writes`;
+  const reason = 'the last reads failed, or reached --final-timeout';
+  return excusedEvent('keys that were written once were not read', sentence, { ...unreadKeys, reason });
 }

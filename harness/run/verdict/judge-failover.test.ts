@@ -3,6 +3,7 @@ import { judgeFailover, withoutCheckedFailover } from './judge-failover.ts';
 import { isolate, type Step, scriptedRun } from './scripted-run.fixture.ts';
 
 const leads = (node: string, seconds = 0) => ({ time: seconds * 1e9, wallMs: 0, node, term: 1 });
+const replaced = [leads('n1'), leads('n3', 5)];
 const heal: Step = [10, 'stop-partition', {}];
 const outcomeOf = (
   steps: readonly Step[],
@@ -11,7 +12,7 @@ const outcomeOf = (
 ) => judgeFailover(scriptedRun(steps, acknowledges, { failoverTimeoutMs: 8_000 }), leaders);
 
 test('a write on another node while the leader is cut off is a failover', () => {
-  expect(outcomeOf([isolate(2, 'n1'), heal], (node, at) => node === 'n3' && at > 5)).toMatchObject({
+  expect(outcomeOf([isolate(2, 'n1'), heal], (node, at) => node === 'n3' && at > 5, replaced)).toMatchObject({
     items: [{ name: 'failover', status: 'met', detail: expect.stringMatching(/^n3 acknowledged a write/) }],
     events: [],
   });
@@ -24,12 +25,8 @@ test.each<[string, Step, (node: string, at: number) => boolean, RegExp]>([
     (node) => node === 'n1',
     /cut off n1 for 8.0 s; .*raise --failover-timeout/,
   ],
-  [
-    'another node takes over after the heal',
-    isolate(2, 'n1'),
-    (_, at) => at > 10,
-    /no other node acknowledged/,
-  ],
+  ['another node takes over after the heal', isolate(2, 'n1'), (_, at) => at > 10, /no other node took over/],
+  ['clients are redirected to the old leader', isolate(2, 'n1'), () => true, /no other node took over/],
   ['a follower is cut off', isolate(2, 'n2'), () => true, /^no partition cut off the leader/],
   [
     'the system does not use the links',
@@ -58,7 +55,7 @@ test('without a known leader, each node must have been cut off', () => {
 
 test('among many runs, one failover is enough', () => {
   const { events } = outcomeOf([], () => true);
-  const { items } = outcomeOf([isolate(2, 'n1'), heal], () => true);
+  const { items } = outcomeOf([isolate(2, 'n1'), heal], () => true, replaced);
   expect(withoutCheckedFailover(events, [])).toHaveLength(1);
   expect(withoutCheckedFailover(events, items)).toEqual([]);
 });

@@ -15,6 +15,9 @@ import { noFailover } from './listed-excuses.ts';
 
 export const failoverGoal: Goal = { kind: 'situation', name: 'failover' };
 
+/** Nodes are asked twice a second whether they lead. */
+const claimDelayNanos = nanosPerSecond;
+
 interface Isolation {
   readonly nodes: readonly NodeName[];
   readonly hasLeader: boolean;
@@ -71,9 +74,17 @@ function isolationOf(
   );
   // If a connected node claims leadership too, the isolated one may have been deposed already.
   const isClaimed = claims.length > 0 && claims.every(({ node }) => nodes.includes(node));
+  // A client may have followed a redirect to the old leader, so a system that reports its leader must report a new one.
+  const isReplaced =
+    claims.length === 0 ||
+    leaders.some(({ isInferred }) => isInferred) ||
+    leaders.some(
+      ({ node = '', term, time }) =>
+        term !== undefined && !nodes.includes(node) && from < time && time <= to + claimDelayNanos,
+    );
   const write = timeline
     .writesBetween(appliedIndex, healIndex)
-    .find(({ type, node = '' }) => type === 'ok' && !nodes.includes(node));
+    .find(({ type, node = '' }) => isReplaced && type === 'ok' && !nodes.includes(node));
   return {
     nodes,
     hasLeader: isAimed || isClaimed,
@@ -103,7 +114,7 @@ function whyNot(isolations: readonly Isolation[], isLeaderKnown: boolean, timeou
     .toSorted((a, b) => b.seconds - a.seconds);
   const advice = timeoutMs > 0 ? 'raise --failover-timeout' : 'use --failover-timeout 20s in a test';
   if (longest !== undefined)
-    return `no other node acknowledged a write while a partition cut off ${list(longest.nodes)} for ${longest.seconds.toFixed(1)} s; if a failover takes longer, ${advice}`;
+    return `no other node took over and acknowledged a write while a partition cut off ${list(longest.nodes)} for ${longest.seconds.toFixed(1)} s; if a failover takes longer, ${advice}`;
   if (!isLeaderKnown)
     return 'nothing showed which node leads; add `leads` to the adapter, or set `leaderless: true`';
   return `no partition cut off the leader${timeoutMs > 0 ? '' : `; ${advice}`}`;

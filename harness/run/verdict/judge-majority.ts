@@ -30,13 +30,16 @@ interface MajorityOutcome {
   readonly events?: readonly ExcusedEvent[];
 }
 
+/** A recovery timeout may have been chosen without an election in mind. */
+const minTimeoutMs = 5_000;
+
 const signature = 'a healthy majority served nothing';
 
 /** Says nothing about a run in which no such period outlasted the timeout. */
 export function judgeMajority(run: JudgedRun): MajorityOutcome {
   const { recoveryTimeoutMs, nodesAvailableWithMajority: declaring = [] } = run.plan;
   if (recoveryTimeoutMs === undefined) return {};
-  const timeoutNanos = recoveryTimeoutMs * nanosPerMs;
+  const timeoutNanos = Math.max(minTimeoutMs, recoveryTimeoutMs) * nanosPerMs;
   const isDeclared = ({ down, cutOff }: HealthyPeriod): boolean =>
     declaring.length > 0 && [...down, ...cutOff].every((node) => declaring.includes(node));
   const periods = healthyPeriods(run, timeoutNanos).filter(

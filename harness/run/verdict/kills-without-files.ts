@@ -11,12 +11,16 @@ export function killingFaults({ faults }: Pick<JudgedPlan, 'faults'>): readonly 
   return faults.map(({ name }) => name).filter((name) => faultTraits(name).effect === 'kills');
 }
 
-/** Puts that before the summary of a violation, unless a killed node has a file, or the violation came before the first kill. */
+/** Puts that before the summary of a violation, unless a node of a killed role has a file, or the violation came before the first kill. */
 export function withKillsFirst(result: CheckResult, run: JudgedRun): CheckResult {
   const { plan, timeline, nodesWithoutFiles = [] } = run;
   const kills = killingFaults(plan);
   const killed: readonly NodeName[] = plan.nodes.filter((node) => timeline.firstHit(kills, [node]));
-  if (killed.length === 0 || !killed.every((node) => nodesWithoutFiles.includes(node))) return result;
+  // A node without files may only pass calls on to a peer that has them.
+  const peers = killed.flatMap(
+    (node) => plan.roles?.find(({ nodes }) => nodes.includes(node))?.nodes ?? plan.nodes,
+  );
+  if (killed.length === 0 || !peers.every((node) => nodesWithoutFiles.includes(node))) return result;
   const injections = plan.faults.filter(({ name }) => kills.includes(name)).flatMap(({ from }) => from);
   const killedAt = timeline.calls.find(({ f }) => injections.includes(f))?.index ?? Infinity;
   const [first] = result.counterexamples ?? [];

@@ -91,6 +91,17 @@ export const controlViolation = {
   },
 } as const satisfies Excuse;
 
+export const unreadKeys = {
+  id: 'unread-keys',
+  effect: 'valid',
+  text: {
+    what: 'Keys that were [written once](workloads.md#register), and could not be read back',
+    nodes: 'Every node',
+    howLong: 'The end of the run',
+    why: 'A store may be too slow to serve them all within `--final-timeout`.',
+  },
+} as const satisfies Excuse;
+
 export const undeclaredRaft = {
   id: 'undeclared-raft',
   effect: 'valid',
@@ -154,6 +165,7 @@ export const listedExcuses = [
   idleReplica,
   loggedException,
   unknownLeader,
+  unreadKeys,
   controlViolation,
   noFailover,
   majorityOutage,

@@ -151,7 +151,7 @@ static int simulate(void) {
   const int status = runUntilEnd(first);
   for (int i = 0; i < machineCount; i++) killMachine(&machines[i]);
   passOutput();
-  traceMappedFiles();
+  traceRememberedFiles();
   closeTrace();
   closeInspection();
   saveUnfinishedRun();

@@ -67,6 +67,8 @@ describe.skipIf(!canSimulate()).each(builds)('a run of a node%s', (build) => {
     ['toLog', true],
     ['toFile', true],
     ['toMapping', true],
+    ['toCopy', true],
+    ['toName', true],
     ['toResult', false],
   ])('has another hash if one byte differs: %s', async (program, hasSameCourse) => {
     const file = join(binary.directory, 'input');

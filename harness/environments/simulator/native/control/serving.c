@@ -78,7 +78,7 @@ bool finishServedRun(int exitCode) {
   if (!hasRun) return false;
   hasRun = false;
   killAllButController();
-  traceMappedFiles();
+  traceRememberedFiles();
   closeTrace();
   writeSummary(summary, seed, exitCode);
   moveRunFiles(root, out);

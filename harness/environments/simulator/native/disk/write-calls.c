@@ -122,11 +122,15 @@ static void beginWrite(Thread *thread) {
   finishCall(thread, finishWrite);
 }
 
+/** Whether the bytes go from one file to another without passing through the process. */
+static bool isCopy(const Thread *thread) {
+  return callNumber(thread) == SYS_sendfile || callNumber(thread) == SYS_copy_file_range;
+}
+
 /** tmpfs accepts misaligned direct writes, but real disks do not. */
 static bool isMisaligned(const Thread *thread, int borrowed, const struct stat *status) {
   const int openFlags = fcntl(borrowed, F_GETFL);
-  if ((openFlags & O_DIRECT) == 0 || callNumber(thread) == SYS_sendfile || callNumber(thread) == SYS_copy_file_range)
-    return false;
+  if ((openFlags & O_DIRECT) == 0 || isCopy(thread)) return false;
   const Write write = describeWrite(thread);
   const Range range = rangeOf(&write, borrowed, openFlags, status);
   return range.end > range.start && (range.start % SECTOR != 0 || range.end % SECTOR != 0);
@@ -134,6 +138,7 @@ static bool isMisaligned(const Thread *thread, int borrowed, const struct stat *
 
 void trackWrite(Thread *thread, int borrowed, const struct stat *status) {
   traceWrite(thread);
+  if (isCopy(thread)) traceFileAtEnd(thread, borrowed);
   if (isMisaligned(thread, borrowed, status))
     answerCall(thread, -EINVAL);
   else if (modifyFile(thread, status) != NULL)
@@ -224,7 +229,7 @@ void trackSharedMapping(Thread *thread) {
   if (fstat(borrowed, &status) != 0) return;
   Inode *inode = inodeFor(&status);
   inode->isMapped = true;
-  rememberMappedFile(thread, borrowed);
+  traceFileAtEnd(thread, borrowed);
   if (inode->file == NULL) return;
   noticeMappedDescription(borrowed);
   trackMapping(inode->file, borrowed);

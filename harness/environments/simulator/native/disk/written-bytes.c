@@ -16,10 +16,10 @@
 typedef struct {
   const Machine *machine;
   char *path;
-} MappedFile;
+} RememberedFile;
 
-static PER_RUN MappedFile *mappedFiles;
-static PER_RUN int mappedFileCount;
+static PER_RUN RememberedFile *rememberedFiles;
+static PER_RUN int rememberedFileCount;
 static char bytes[1 << 16];
 
 void traceBuffers(const Thread *thread, const Buffers *buffers, bool isLog) {
@@ -46,13 +46,13 @@ void traceWrite(const Thread *thread) {
   traceBuffers(thread, &(Buffers){.isVector = isVector, .data = args.data, .count = args.count}, isLog);
 }
 
-void rememberMappedFile(const Thread *thread, int borrowed) {
+void traceFileAtEnd(const Thread *thread, int borrowed) {
   char path[PATH_SIZE];
   if (isOnController(thread) || !findDiskPath(thread, borrowed, path)) return;
-  for (int i = 0; i < mappedFileCount; i++)
-    if (strcmp(mappedFiles[i].path, path) == 0) return;
-  mappedFiles = grow(mappedFiles, mappedFileCount, sizeof *mappedFiles);
-  mappedFiles[mappedFileCount++] = (MappedFile){thread->process->machine, strdup(path)};
+  for (int i = 0; i < rememberedFileCount; i++)
+    if (strcmp(rememberedFiles[i].path, path) == 0) return;
+  rememberedFiles = grow(rememberedFiles, rememberedFileCount, sizeof *rememberedFiles);
+  rememberedFiles[rememberedFileCount++] = (RememberedFile){thread->process->machine, strdup(path)};
 }
 
 /** Leaves out blocks of zeros, which may or may not be holes. */
@@ -67,11 +67,11 @@ static u64 hashOfFile(int file) {
   return hash;
 }
 
-void traceMappedFiles(void) {
-  for (const MappedFile *mapped = mappedFiles; mapped < mappedFiles + mappedFileCount; mapped++) {
+void traceRememberedFiles(void) {
+  for (const RememberedFile *each = rememberedFiles; each < rememberedFiles + rememberedFileCount; each++) {
     struct stat status;
-    CLOSED_AT_END file = open(mapped->path, O_RDONLY | O_NONBLOCK | O_NOFOLLOW | O_CLOEXEC);
+    CLOSED_AT_END file = open(each->path, O_RDONLY | O_NONBLOCK | O_NOFOLLOW | O_CLOEXEC);
     if (fstat(file, &status) == 0 && S_ISREG(status.st_mode))
-      traceContent(mapped->machine->name, "leaves a mapped file with", (size_t)status.st_size, hashOfFile(file));
+      traceContent(each->machine->name, "leaves a file with", (size_t)status.st_size, hashOfFile(file));
   }
 }

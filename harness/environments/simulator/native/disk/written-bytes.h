@@ -9,8 +9,8 @@
 void traceBuffers(const Thread *thread, const Buffers *buffers, bool isLog);
 /** Traces the bytes of the thread's call, if that is a form of `write` or `pwrite`. */
 void traceWrite(const Thread *thread);
-/** Stores to a shared mapping make no call, so the file's content is traced when the run ends. `borrowed` stays the caller's. */
-void rememberMappedFile(const Thread *thread, int borrowed);
-void traceMappedFiles(void);
+/** For a file whose bytes no call shows, as with a shared mapping or a copy in the kernel. `borrowed` stays the caller's. */
+void traceFileAtEnd(const Thread *thread, int borrowed);
+void traceRememberedFiles(void);
 
 #endif

@@ -78,11 +78,18 @@ static void traceOpen(const Thread *thread, const char *path) {
   traceProcess(thread->process, "opens %s", shown);
 }
 
+/** The name of a file is part of what a node writes, with its numbers. */
+static void traceCreatedName(const Thread *thread, const char *path) {
+  const char *slash = strrchr(path, '/'), *name = slash == NULL ? path : slash + 1;
+  traceContent(thread->process->machine->name, "names a file with", strlen(name), hashOf(name, strlen(name)));
+}
+
 void callOpen(Thread *thread) {
   static char path[MAX_PATH], text[MAX_SYSTEM_FILE];
   const OpenArguments call = openArguments(thread);
   if (!readText(thread, call.path, path, sizeof path)) return;
   if (!isOnController(thread)) traceOpen(thread, path);
+  if (!isOnController(thread) && (call.flags & O_CREAT) != 0) traceCreatedName(thread, path);
   const int size = readOrExecute(thread, path, call, text);
   if (size >= 0)
     openText(thread, text, size);

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
+#include <sys/sendfile.h>
 #include <sys/stat.h>
 #include <sys/uio.h>
 #include <sys/wait.h>
@@ -139,6 +140,16 @@ static void toFile(void) {
   if (pwrite(creat("data", 0644), &(char){input()}, 1, 0) != 1) exit(1);
 }
 
+static void toCopy(void) {
+  if (sendfile(creat("data", 0644), open(argument, O_RDONLY), NULL, 1) != 1) exit(1);
+}
+
+static void toName(void) {
+  char name[16];
+  snprintf(name, sizeof name, "wal-%d", input());
+  if (creat(name, 0644) < 0) exit(1);
+}
+
 static void toMapping(void) {
   const int file = open("data", O_RDWR | O_CREAT, 0644);
   if (ftruncate(file, 1 << 20) != 0) exit(1);
@@ -166,7 +177,8 @@ int main(int count, char **arguments) {
   } programs[] = {
       PROGRAM(computations), PROGRAM(spinAfterComputing), PROGRAM(spinInPoll), PROGRAM(largeProcesses),
       PROGRAM(randomness),   PROGRAM(procFiles),          PROGRAM(fileTimes),  PROGRAM(toLog),
-      PROGRAM(toFile),       PROGRAM(toMapping),          PROGRAM(toResult),
+      PROGRAM(toFile),       PROGRAM(toMapping),          PROGRAM(toResult),   PROGRAM(toCopy),
+      PROGRAM(toName),
   };
   self = arguments[0];
   argument = count > 2 ? arguments[2] : "";
