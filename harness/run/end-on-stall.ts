@@ -1,10 +1,11 @@
-// Ends a trial's scripted faults once the store is stalled without any, since each further wait would only run out too.
+// Shortens the trial of a stalled store, in which each further wait would only run out too.
 
+import { awaitRecoveryCall } from '../../checkers/faults/liveness.ts';
 import type { Op } from '../../checkers/history/operation.ts';
 import { isRead } from '../../checkers/history/reads.ts';
+import { isJsonObject } from '../../checkers/json.ts';
 import { nanosPerMs } from '../core/time/clock.ts';
-import { awaitWriteCall } from './await-write.ts';
-import { type Next, type Wrapper, wrapper } from './generator/generator.ts';
+import { exhausted, type OpGenerator, type Wrapper, wrapper } from './generator/generator.ts';
 
 export interface StallOptions {
   /** The calls that inject each fault, and those that heal it. */
@@ -12,47 +13,68 @@ export interface StallOptions {
   /** The functions that may change the store. */
   readonly writes: readonly string[];
   /** How long a wait for a write lasts. */
-  readonly maxMs: number;
+  readonly timeoutMs: number;
 }
 
-interface State {
+interface Progress {
+  readonly isInMain: boolean;
   /** The places in `bands` of the faults that have not been healed. */
   readonly active: readonly number[];
-  /** The time of the last fault call or acknowledged write. */
+  /** When the last fault call ended, or the last write was acknowledged. */
   readonly since: number;
-  readonly isStalled: boolean;
 }
 
-/** Wraps the nemesis's script inside its waits, and needs the events of all threads. Leaves out the calls up to the next phase. */
-export function endingOnStall(options: StallOptions): Wrapper {
-  return wrapper<State>(
-    { active: [], since: 0, isStalled: false },
+/**
+ * Replaces the rest of the nemesis's script with `recovery` once no write has succeeded for the whole timeout, with no fault active.
+ * Wraps the script outside its waits, and needs the events of all threads.
+ */
+export function recoveringOnStall(options: StallOptions, recovery: OpGenerator): Wrapper {
+  return wrapper<Progress>(
+    { isInMain: false, active: [], since: 0 },
     {
       next(self, context) {
-        const { active, since } = self.state;
-        const next = self.inner.next(context);
-        const isOverdue = active.length === 0 && context.time >= since + options.maxMs * nanosPerMs;
-        const isStalled = self.state.isStalled || (isOverdue && isCall(next, awaitWriteCall));
-        if (!isStalled || next.kind !== 'op') return self.pass(next);
-        if (isCall(next, 'phase')) return self.pass(next, { ...self.state, isStalled: false });
-        return self.around(next.rest, { ...self.state, isStalled }).next(context);
+        const { isInMain, active, since } = self.state;
+        const isLeftAlone = isInMain && active.length === 0 && context.free.includes('nemesis');
+        const isStalled = isLeftAlone && context.time >= since + options.timeoutMs * nanosPerMs;
+        return isStalled ? recovery.next(context) : self.pass(self.inner.next(context));
       },
+      // A wait counts from the context's time, which may be rounded down from the event's.
       update: (self, context, event) =>
-        self.around(self.inner.update(context, event), stateAfter(self.state, event, options)),
+        self.around(
+          self.inner.update(context, event),
+          progressAfter(self.state, event, context.time, options),
+        ),
     },
   );
 }
 
-function isCall(next: Next, f: string): boolean {
-  return next.kind === 'op' && next.op.call.f === f;
+function progressAfter(progress: Progress, op: Op, time: number, { bands, writes }: StallOptions): Progress {
+  if (op.process !== 'nemesis') {
+    const isWritten = op.type === 'ok' && writes.includes(op.f) && !isRead(op, []);
+    return isWritten ? { ...progress, since: time } : progress;
+  }
+  const isInMain = op.f === 'phase' && op.type === 'invoke' ? op.value === 'main' : progress.isInMain;
+  const active = bands.flatMap(({ from, to }, place) =>
+    from.includes(op.f) || (progress.active.includes(place) && !to.includes(op.f)) ? place : [],
+  );
+  return { isInMain, active, since: time };
 }
 
-function stateAfter(state: State, op: Op, { bands, writes }: StallOptions): State {
-  const since = op.time;
-  if (op.process !== 'nemesis')
-    return op.type === 'ok' && writes.includes(op.f) && !isRead(op, []) ? { ...state, since } : state;
-  const active = bands.flatMap(({ from, to }, place) =>
-    from.includes(op.f) || (state.active.includes(place) && !to.includes(op.f)) ? place : [],
-  );
-  return { ...state, active, since };
+/** `silent`: no call has succeeded since the recovery began. `down`: that was still so when it failed. */
+type Service = 'serving' | 'silent' | 'down' | 'ended';
+
+/** Leaves out the calls of the final phase if the recovery has failed without a single answer. Needs the events of all threads. */
+export const endingIfSilent: Wrapper = wrapper<Service>('serving', {
+  next: (self, context) => (self.state === 'ended' ? exhausted : self.pass(self.inner.next(context))),
+  update: (self, context, event) =>
+    self.around(self.inner.update(context, event), serviceAfter(self.state, event)),
+});
+
+function serviceAfter(service: Service, { process, type, f, value }: Op): Service {
+  if (service === 'ended') return service;
+  if (process !== 'nemesis') return type === 'ok' ? 'serving' : service;
+  if (f === 'phase' && value === 'recovery') return 'silent';
+  if (f === 'phase' && value === 'final' && service === 'down') return 'ended';
+  const hasFailed = f === awaitRecoveryCall && isJsonObject(value) && value['status'] === 'failed';
+  return hasFailed && service === 'silent' ? 'down' : service;
 }

@@ -5,7 +5,7 @@ import { recheckMark } from '../../checkers/actions/steps.ts';
 import { finalTimeoutMark } from '../../checkers/faults/final-timeout.ts';
 import type { Stream } from '../core/random.ts';
 import { awaitingWrites } from './await-write.ts';
-import { endingOnStall } from './end-on-stall.ts';
+import { endingIfSilent, recoveringOnStall } from './end-on-stall.ts';
 import { type OpGenerator, pipe, type Wrapper } from './generator/generator.ts';
 import { concat, informed, phases } from './generator/order.ts';
 import { any, during } from './generator/parallel.ts';
@@ -44,8 +44,10 @@ export interface ScheduleOptions {
   readonly calmMs: number;
   readonly finalMs: number;
   readonly overtimeMs?: number;
-  /** The run is a campaign's trial, whose `schedule` ends if the store stalls. */
+  /** The run is a campaign's trial, and makes no final calls to a store that is down. */
   readonly stopOnCrash?: boolean | undefined;
+  /** The rest of `schedule` is left out if the store stalls. */
+  readonly endsOnStall?: true;
   /** If positive, a failover comes before the faults' own schedules. */
   readonly failoverTimeoutMs?: number;
   /** Absent: the run has no laps. */
@@ -77,10 +79,7 @@ export function runPhases(options: ScheduleOptions): OpGenerator {
     sleep(warmUpMs),
     mark('main'),
     options.schedule ?? faultsFor(mainMs, options),
-    ...faults.flatMap((fault) => fault.finish ?? []),
-    mark('recovery'),
-    ...faults.map((fault) => fault.recovery),
-    repeat({ f: 'await-leader' }, 1),
+    ...recoverySteps(faults),
     // The first closing lap is the last part of the calm time.
     sleep(lap === undefined || isStalled !== undefined ? calmMs : Math.max(0, calmMs - lap.lengthMs)),
   );
@@ -101,15 +100,24 @@ export function runPhases(options: ScheduleOptions): OpGenerator {
       (lap === undefined || isStalled?.() === false ? none : onNemesis(closingLaps)).next(context),
     update: () => laps,
   };
-  const main = concat(pipe(script, onNemesis, stallOf(options), waitsOf(options), overtimeOf(options)), laps);
+  const main = concat(pipe(script, onNemesis, waitsOf(options), overtimeOf(options), stallOf(options)), laps);
   const work = phases(during(main, traffic(workload.generator)), pipe(mark('final'), onNemesis));
   return withEnding(work, workload.lapGenerator && during(laps, traffic(workload.lapGenerator)), options);
+}
+
+function recoverySteps(faults: readonly Fault[]): readonly OpGenerator[] {
+  return [
+    ...faults.flatMap((fault) => fault.finish ?? []),
+    mark('recovery'),
+    ...faults.map((fault) => fault.recovery),
+    repeat({ f: 'await-leader' }, 1),
+  ];
 }
 
 function withEnding(
   work: OpGenerator,
   lateLap: OpGenerator | undefined,
-  { workload, finalMs, extraMs }: ScheduleOptions,
+  { workload, finalMs, extraMs, stopOnCrash }: ScheduleOptions,
 ): OpGenerator {
   const { finalGenerator = none, finalTimeLimit = timeLimit, recheck, closingGenerator } = workload;
   const timedOut = pipe(mark(finalTimeoutMark), onNemesis);
@@ -125,6 +133,7 @@ function withEnding(
     all = informed(quiet, limited(recheck.generator));
     if (lateLap !== undefined) all = informed(all, lateLap);
   }
+  if (stopOnCrash === true) all = endingIfSilent(all);
   return closingGenerator === undefined ? all : informed(all, pipe(closingGenerator, onClients));
 }
 
@@ -146,16 +155,11 @@ function waitsOf({ schedule, overtimeMs = 0, workload }: ScheduleOptions): Wrapp
   return awaitingWrites(workload.progressCalls ?? workload.required, overtimeMs);
 }
 
-function stallOf({
-  schedule,
-  stopOnCrash,
-  faults,
-  overtimeMs: maxMs = 0,
-  workload,
-}: ScheduleOptions): Wrapper {
-  if (schedule === undefined || stopOnCrash !== true || maxMs === 0) return (same) => same;
+function stallOf({ endsOnStall, faults, overtimeMs: timeoutMs = 0, workload }: ScheduleOptions): Wrapper {
+  if (endsOnStall === undefined) return (same) => same;
   const writes = workload.progressCalls ?? workload.required;
-  return endingOnStall({ bands: faults.map(({ band }) => band), writes, maxMs });
+  const recovery = onNemesis(phases(...recoverySteps(faults)));
+  return recoveringOnStall({ bands: faults.map(({ band }) => band), writes, timeoutMs }, recovery);
 }
 
 function overtimeOf({

@@ -5,6 +5,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { budget, withMaxPolls } from '../../checkers/checker.ts';
+import { liveness } from '../../checkers/faults/liveness.ts';
 import { ImpossibleFaultError, UsageError } from '../core/errors.ts';
 import { forbiddenPatterns } from '../core/system-roles.ts';
 import { type ControlOutcome, controlPlan, needsControl, takeControl } from './control-run.ts';
@@ -117,7 +118,9 @@ export async function runAndKeep<Keeper extends RunKeeper>(
   }
   const result = plan.environment.epochMs === undefined ? checked : withoutTimings(checked);
   const leaders = state.directory.path === undefined ? [] : await readLeaders(state.directory.path);
-  if (result.validity !== 'invalid') notes.push(leaderNote(plan.summary, history, leaders));
+  // Longer faults would not help a cluster that did not recover from these.
+  if (result.validity !== 'invalid' && result.parts?.[liveness] === undefined)
+    notes.push(leaderNote(plan.summary, history, leaders));
   const run = state.finish(
     history,
     result,

@@ -94,6 +94,8 @@ export interface TestPlan {
   readonly isControl?: true;
   /** A crash of a node ends the run. */
   readonly stopOnCrash?: boolean;
+  /** The rest of `schedule` is left out once one of its waits has run out with no fault active. */
+  readonly endsOnStall?: true;
   /** The nodes are not asked to stop. The environment kills them. */
   readonly killAtEnd?: boolean;
   readonly checkTimeoutMs: number;

@@ -112,8 +112,8 @@ export function firstFaultCallMs({ faultCalls = '[]' }: TestConfig): number {
 
 function parseFaultCalls(
   text: string,
-  { faults, summary, warmUpMs, overtimeMs = 0 }: TestPlan,
-): Pick<TestPlan, 'faultCalls' | 'schedule' | 'summary'> {
+  { faults, summary, warmUpMs, overtimeMs = 0, stopOnCrash }: TestPlan,
+): Pick<TestPlan, 'faultCalls' | 'schedule' | 'endsOnStall' | 'summary'> {
   const entries = entriesOf(text).map(([atMs, f, value]): [number, string, Json | undefined] => [
     atMs,
     f,
@@ -136,7 +136,11 @@ function parseFaultCalls(
         `--fault-calls: "${awaitWriteCall}" waits for up to --overtime; add --overtime 30s`,
       );
     const endMs = summary.timeLimitMs + (summary.addedWarmUpMs ?? 0);
-    return { schedule: inSequence(entries, warmUpMs, endMs), summary: aimed };
+    return {
+      schedule: inSequence(entries, warmUpMs, endMs),
+      ...(stopOnCrash && { endsOnStall: true }),
+      summary: aimed,
+    };
   }
   const faultCalls = script(
     entries.map(([atMs, f, value]) => ({
