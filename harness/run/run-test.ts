@@ -119,8 +119,8 @@ export async function runAndKeep<Keeper extends RunKeeper>(
   const result = plan.environment.epochMs === undefined ? checked : withoutTimings(checked);
   const leaders = state.directory.path === undefined ? [] : await readLeaders(state.directory.path);
   // Longer faults would not help a cluster that did not recover from these.
-  if (result.validity !== 'invalid' && result.parts?.[liveness] === undefined)
-    notes.push(leaderNote(plan.summary, history, leaders));
+  const isStalled = result.parts?.[liveness]?.lacks?.some(({ of }) => of === 'recovery') === true;
+  if (result.validity !== 'invalid' && !isStalled) notes.push(leaderNote(plan.summary, history, leaders));
   const run = state.finish(
     history,
     result,

@@ -22,7 +22,9 @@ import { BackgroundCalls } from './background-call.ts';
 const COMMAND_TIMEOUT_MS = 10_000;
 
 /** The reason of a command without an answer. */
-export const timedOut = 'timed out, and may have taken effect';
+export function timedOut({ replaysStoredRuns }: FaultContext): string {
+  return replaysStoredRuns ? 'timed out' : 'timed out, and may have taken effect';
+}
 
 export interface AdminCommands {
   /** The call that starts the fault. If it runs in the background, other faults wait until it calls `release`. */
@@ -103,7 +105,9 @@ export async function runAdminCommand(
     return { status: 'applied', evidence: { ...evidence, ms: elapsedMs(timer, begun) } };
   };
   try {
-    return (await withTimeout(timer, COMMAND_TIMEOUT_MS, command, signal)) ?? skipped(timedOut, evidence);
+    return (
+      (await withTimeout(timer, COMMAND_TIMEOUT_MS, command, signal)) ?? skipped(timedOut(context), evidence)
+    );
   } catch (error) {
     return skipped(reasonOf(error), evidence);
   }

@@ -27,7 +27,8 @@ import type { FaultOutcome } from '../nemesis.ts';
 import { actOnNodes } from '../process/act-on-nodes.ts';
 import { startProcess } from '../process/start-process.ts';
 import { chooseTargets, parseTargets, type TargetSpec } from '../targets.ts';
-import { type AdminCommands, commandFault } from './command-fault.ts';
+import { awaitElection, maxElectionWaitMs } from './await-election.ts';
+import { type AdminCommands, commandFault, timedOut } from './command-fault.ts';
 
 /** How long the node stays down while clients keep writing. */
 const DOWN_MS = 1_000;
@@ -63,7 +64,7 @@ export const snapshot: FaultType = commandFault(
     return snapshots && new SnapshotCommands(context, snapshots);
   },
   {
-    timeoutMs: () => TIMEOUT_MS,
+    timeoutMs: () => maxElectionWaitMs + TIMEOUT_MS,
     inBackground: ['install-snapshot', 'take-snapshot'],
     injections: () => [
       { call: { f: 'install-snapshot' }, weight: 6 },
@@ -134,7 +135,7 @@ class SnapshotCommands implements AdminCommands {
         return { before, after: (await this.#snapshots.index?.(node, timeoutSignal)) ?? before };
       };
       const indexes = await withTimeout(this.#context.timer, TAKE_TIMEOUT_MS, act, signal).catch(reasonOf);
-      return [node.name, indexes ?? 'timed out'];
+      return [node.name, indexes ?? timedOut(this.#context)];
     });
     return Object.fromEntries(await Promise.all(taken));
   }
@@ -146,7 +147,7 @@ class SnapshotCommands implements AdminCommands {
     release?: () => void,
   ): Promise<FaultOutcome> {
     const nodes = runningNodes(this.#context);
-    const leaders = await runningLeaders(this.#context, signal);
+    const leaders = await (spec === 'primaries' ? awaitElection : runningLeaders)(this.#context, signal);
     const names = nodes.map(({ name }) => name);
     const { nodes: targets, note } = chooseTargets(spec, names, leaders, random);
     const refused = await recordIntent(this.#context, { f: 'take-snapshot', targets });
@@ -157,7 +158,11 @@ class SnapshotCommands implements AdminCommands {
     const advanced = nodesWithSnapshot(taken);
     const evidence = { targets: advanced, snapshots: taken, ...(note !== undefined && { note }) };
     if (advanced.length > 0) return { status: 'applied', evidence };
-    return skipped('no node took a newer snapshot', evidence);
+    const errors = Object.entries(taken).flatMap(([name, seen]) =>
+      typeof seen === 'string' ? `${name}: ${seen}` : [],
+    );
+    const isExplained = errors.length > 0 && this.#context.replaysStoredRuns === undefined;
+    return skipped(isExplained ? errors.join('; ') : 'no node took a newer snapshot', evidence);
   }
 
   /**
@@ -170,7 +175,8 @@ class SnapshotCommands implements AdminCommands {
     release?: () => void,
   ): Promise<FaultOutcome> {
     const startedAt = this.#context.timer.now();
-    const [leader] = await runningLeaders(this.#context, signal);
+    // The kill must not race with another fault, so the wait releases none.
+    const [leader] = await awaitElection(this.#context, signal);
     const up = runningMembers(this.#context);
     const size = this.#context.environment.nodes.length;
     const node = up.find(({ name }) => names.includes(name) && name !== leader);

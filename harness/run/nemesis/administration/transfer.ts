@@ -1,35 +1,16 @@
 // Transfers leadership between nodes. This interrupts operations on the old leader, and tests whether the new one serves
 // requests too early.
 
-import type { NodeName } from '../../../core/environment.ts';
+import { mentionsTimeout } from '../../../../checkers/history/error-meanings.ts';
 import { roleTraitsOf } from '../../../core/system-roles.ts';
-import { elapsedMs } from '../../../core/time/clock.ts';
-import {
-  type FaultContext,
-  type FaultType,
-  runningLeaders,
-  runningMembers,
-  skipped,
-} from '../fault-context.ts';
+import { type FaultType, runningLeaders, runningMembers, skipped } from '../fault-context.ts';
 import { commandTraits } from '../fault-traits.ts';
 import { parseTargets } from '../targets.ts';
-import { commandFault, runAdminCommand, timedOut } from './command-fault.ts';
+import { awaitElection, maxElectionWaitMs } from './await-election.ts';
+import { commandFault, runAdminCommand } from './command-fault.ts';
 
-const LEADER_TIMEOUT_MS = 5_000;
-const POLL_MS = 200;
-
-/** Waits for an election, unless too few nodes are running for one. */
-async function awaitSomeLeader(context: FaultContext, signal: AbortSignal): Promise<NodeName | undefined> {
-  const { timer, environment } = context;
-  const begun = timer.now();
-  for (;;) {
-    const [leader] = await runningLeaders(context, signal);
-    const canElect = 2 * runningMembers(context).length > environment.nodes.length;
-    const mayWait = canElect && context.replaysStoredRuns !== true && !signal.aborted;
-    if (leader !== undefined || !mayWait || elapsedMs(timer, begun) >= LEADER_TIMEOUT_MS) return leader;
-    await timer.sleep(POLL_MS, signal);
-  }
-}
+/** Enough for the command, and for asking who leads before and after it. */
+const TIMEOUT_MS = 20_000;
 
 /** Calls: `{f: 'transfer-leader', value?: [to]}` and `{f: 'settle-leader'}`, which reports the leaders. */
 export const transfer: FaultType = commandFault(
@@ -49,7 +30,7 @@ export const transfer: FaultType = commandFault(
     return (
       administration?.handOver && {
         async inject({ f, value }, random, signal, release) {
-          const leader = await awaitSomeLeader(context, signal);
+          const [leader] = await awaitElection(context, signal, release);
           const running = runningMembers(context);
           const spec = parseTargets(value, 'one');
           const isAllowed = (name: string) => !Array.isArray(spec) || spec.includes(name);
@@ -67,8 +48,9 @@ export const transfer: FaultType = commandFault(
           };
           const evidence = { targets: [to.name], from: leader };
           const outcome = await runAdminCommand(context, f, evidence, signal, command);
-          if (outcome.reason !== timedOut || signal.aborted || context.replaysStoredRuns === true)
-            return outcome;
+          // The store's own timeout leaves the outcome as open as Faultline's.
+          const hasTimedOut = outcome.status === 'skipped' && mentionsTimeout({ code: outcome.reason ?? '' });
+          if (!hasTimedOut || signal.aborted || context.replaysStoredRuns === true) return outcome;
           const leaders = await runningLeaders(context, signal);
           // Unless another fault has stopped the leader, it has stepped down since the call.
           const hasEffect = !leaders.includes(leader) && context.nodeStates.state(leader) === 'running';
@@ -83,5 +65,5 @@ export const transfer: FaultType = commandFault(
       }
     );
   },
-  { inBackground: ['transfer-leader'] },
+  { inBackground: ['transfer-leader'], timeoutMs: () => maxElectionWaitMs + TIMEOUT_MS },
 );

@@ -5,6 +5,7 @@ import type { Random } from '../../../core/random.ts';
 import type { Administration, Membership } from '../../../core/system.ts';
 import { roleTraitsOf } from '../../../core/system-roles.ts';
 import { elapsedMs, withTimeout } from '../../../core/time/clock.ts';
+import { awaitElection, maxElectionWaitMs } from '../administration/await-election.ts';
 import { type AdminCommands, commandFault } from '../administration/command-fault.ts';
 import { type FaultContext, type FaultType, failed, skipped } from '../fault-context.ts';
 import type { Injection } from '../fault-schedule.ts';
@@ -63,7 +64,7 @@ export const membership: FaultType = commandFault(
     return changesMembers(administration) ? new MembershipCommands(context, administration) : undefined;
   },
   {
-    timeoutMs: (context) => TIMEOUT_MS + agreementTimeoutMs(context),
+    timeoutMs: (context) => maxElectionWaitMs + TIMEOUT_MS + agreementTimeoutMs(context),
     inBackground: ['shrink', 'shrink-twice', 'grow'],
     injections: ({ environment, system }) =>
       [
@@ -141,6 +142,8 @@ class MembershipCommands implements AdminCommands {
       if (outcome.status !== 'applied' || random.next() >= comparedCutOffShare) return outcome;
       return { ...outcome, evidence: { ...outcome.evidence, ...(await this.#comparison.compare(signal)) } };
     }
+    const { context, release } = this.#roster;
+    if (context.replaysStoredRuns === undefined) await awaitElection(context, signal, release);
     const remove = (late: AbortSignal) =>
       (f === 'shrink-twice' ? shrinkTwice : shrink)(this.#roster, value, random, late);
     return skipOnFailure(await this.#withTimeout(SHRINK_TIMEOUT_MS, remove, signal));
