@@ -15,3 +15,14 @@ it('counts errors with one code by their message, whatever keys and ports it nam
     '1 status 503',
   ]);
 });
+
+it("shows each node's reason for a call that all of them refused, whichever was asked last", () => {
+  const refusals = { n3: 'not the leader', n1: 'not the leader', n2: 'transfer in progress' };
+  const ops = Object.values(refusals).flatMap((message) => [
+    invoke(0, 'write'),
+    { ...fail(0, 'write'), error: { code: 'refused', message }, ext: { refusals } },
+  ]);
+  expect(runFacts(scripted(...ops)).errors).toMatchObject([
+    { count: 3, example: 'n2: transfer in progress; n1, n3: not the leader' },
+  ]);
+});

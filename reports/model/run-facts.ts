@@ -4,7 +4,9 @@ import { FAIL, INFO, INVOKE, NEMESIS } from '../../checkers/history/columns.ts';
 import type { History } from '../../checkers/history/history.ts';
 import type { OpType } from '../../checkers/history/operation.ts';
 import { ABSENT } from '../../checkers/history/value-dictionary.ts';
+import { isJsonObject } from '../../checkers/json.ts';
 import { traitsOf } from '../../harness/core/environment-traits.ts';
+import { groupBy } from '../../harness/core/group-by.ts';
 
 /** The number of operations by outcome. `info` includes those without a completion, whose outcome is unknown too. */
 export interface OutcomeCounts {
@@ -113,15 +115,27 @@ function messagePattern(message: string): string {
   return message.slice(0, 200).replaceAll(/\b(?![45]\d\d\b)\w*\d\w*/g, 'N');
 }
 
+/** The reasons of a call that every node refused, if they differ. The rarest comes first, since the leader is one node. */
+function refusalsAt(history: History, completion: number): string | undefined {
+  const refusals = history.raw.ext.get(completion)?.['refusals'];
+  if (!isJsonObject(refusals)) return undefined;
+  const byReason = groupBy(Object.keys(refusals).toSorted(), (node) => refusals[node]);
+  return [...byReason]
+    .toSorted(([, a], [, b]) => a.length - b.length)
+    .map(([reason, nodes]) => `${nodes.join(', ')}: ${typeof reason === 'string' ? reason : ''}`)
+    .join('; ');
+}
+
 function countError(errors: Map<string, ErrorCount>, history: History, index: number): void {
   const [f, completion] = [history.f(index), history.partner(index)];
   const outcome = outcomeAt(history, completion) === 'fail' ? 'fail' : 'info';
   const error = completion === -1 ? undefined : history.error(completion);
   const code = completion === -1 ? 'no completion recorded' : (error?.code ?? 'no code');
-  const name = `${outcome} ${f} ${code} ${messagePattern(error?.message ?? '')}`;
+  const message = refusalsAt(history, completion) ?? error?.message ?? '';
+  const name = `${outcome} ${f} ${code} ${messagePattern(message)}`;
   const known = errors.get(name);
   if (known !== undefined) known.count++;
-  else errors.set(name, { f, outcome, code, count: 1, ...(error?.message && { example: error.message }) });
+  else errors.set(name, { f, outcome, code, count: 1, ...(message !== '' && { example: message }) });
 }
 
 /** The share of ok operations, and the median number of operations per key. */

@@ -102,6 +102,21 @@ describe('a client that follows the leader', () => {
     expect(asked).toEqual(['n1', 'n2', 'n3']);
   });
 
+  it("keeps each node's reason if they refuse for different ones", async () => {
+    const { client } = await cluster([409, 409, 409]);
+    expect(await client.invoke(write, never)).not.toHaveProperty('refusals');
+    servers[1]?.close().closeAllConnections();
+    await client.invoke(write, never);
+    expect(await client.invoke(write, never)).toMatchObject({
+      error: { message: 'not the leader' },
+      refusals: {
+        n1: 'not the leader',
+        n2: expect.stringContaining('nothing is listening'),
+        n3: 'not the leader',
+      },
+    });
+  });
+
   it('takes a no for an answer: another node would not give the lock either', async () => {
     const { client, asked } = await cluster([423, 200, 200], undefined, 'lock');
     const acquire = { f: 'acquire', key: 'k', value: 'me' };

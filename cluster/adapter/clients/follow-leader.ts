@@ -16,6 +16,8 @@ export type StoreOutcome = Outcome & {
   readonly isAnswer?: true;
   /** The nodes that were tried, if all of them refused the call. */
   readonly refusedBy?: readonly string[];
+  /** By node, why it refused. Absent if all of them gave the same reason. */
+  readonly refusals?: Readonly<Record<string, string>>;
 };
 
 type Open = (at: StoreNode, signal: AbortSignal) => Promise<Client>;
@@ -68,23 +70,20 @@ export function followingClient(
     startupMs: () =>
       [...clients.values()].reduce((sum, client) => sum + (client.startupMs?.() ?? 0), closedStartupMs),
     async invoke(call, signal): Promise<StoreOutcome> {
-      const tried: StoreNode[] = [];
+      const reasons = new Map<StoreNode, string>();
       const kind = isRead(call) ? 'read' : 'write';
       for (let at = lastLeader !== undefined && refusals.holdsBack(kind) ? lastLeader : nodes[0]; ; ) {
         if (at === undefined) throw new Error('a client needs a node');
         const { leader, isAnswer = false, ...outcome } = await callAt(at, call, signal);
-        tried.push(at);
         const isElsewhere = !isAnswer && outcome.type === 'fail' && ofNode.includes(outcome.error.code);
         if (at === nodes[0]) refusals.record(kind, isElsewhere);
         if (outcome.type === 'ok') lastLeader = at;
         else if (at === lastLeader && (isElsewhere || outcome.type === 'info')) lastLeader = undefined;
         if (!isElsewhere || signal.aborted) return { node: at.name, ...outcome };
+        reasons.set(at, outcome.error.message ?? outcome.error.code);
         const named = leader === undefined ? undefined : nodeAt(leader);
-        const next = [named, lastLeader, ...nodes].find(
-          (node) => node !== undefined && !tried.includes(node),
-        );
-        if (next === undefined)
-          return { node: at.name, ...outcome, refusedBy: tried.map(({ name }) => name) };
+        const next = [named, lastLeader, ...nodes].find((node) => node !== undefined && !reasons.has(node));
+        if (next === undefined) return { node: at.name, ...outcome, ...refusalsOf(reasons) };
         at = next;
       }
     },
@@ -92,4 +91,10 @@ export function followingClient(
       await Promise.all([...clients.values()].map((client) => client.close()));
     },
   };
+}
+
+function refusalsOf(reasons: ReadonlyMap<StoreNode, string>): Pick<StoreOutcome, 'refusedBy' | 'refusals'> {
+  const refusals = Object.fromEntries([...reasons].map(([{ name }, reason]) => [name, reason]));
+  const refusedBy = [...reasons.keys()].map(({ name }) => name);
+  return new Set(reasons.values()).size > 1 ? { refusedBy, refusals } : { refusedBy };
 }

@@ -3,7 +3,7 @@
 
 import { testBugCode } from '../../../checkers/actions/steps.ts';
 import type { Call, Op, OpError, Outcome } from '../../../checkers/history/operation.ts';
-import { type Json, sameValue } from '../../../checkers/json.ts';
+import { isJsonObject, type Json, sameValue } from '../../../checkers/json.ts';
 import { isJson, shown } from '../generator/validate.ts';
 import type { FaultOutcome } from '../nemesis/nemesis.ts';
 import type { Workload } from '../workload.ts';
@@ -84,8 +84,9 @@ function completed(call: Call, hasAnswer: boolean, outcome: Outcome): Completion
   if (outcome.type === 'info') return unknown(call, outcome.error);
   const found = outcome.found === undefined ? {} : { found: outcome.found };
   // A client that follows the leader lists the nodes that it tried in vain.
-  const { refusedBy } = outcome as { readonly refusedBy?: unknown };
-  const ext = Array.isArray(refusedBy) ? { ext: { refusedBy: refusedBy.map(String) } } : {};
+  const { refusedBy, refusals } = outcome as { readonly refusedBy?: unknown; readonly refusals?: Json };
+  const reasons = isJsonObject(refusals) && { refusals };
+  const ext = Array.isArray(refusedBy) ? { ext: { refusedBy: refusedBy.map(String), ...reasons } } : {};
   return { ...failed(call, outcome.error), ...found, ...ext };
 }
 

@@ -26,7 +26,8 @@ async function send(url, options) {
 async function sendToLeader({ nodes, reach }, what, signal) {
   const urls = nodes.map(({ client }) => `${reach(client).url}/raft/${what}`);
   const replies = await Promise.allSettled(urls.map((url) => send(url, { method: 'POST', signal })));
-  if (!replies.some(({ status }) => status === 'fulfilled')) throw replies[0].reason;
+  if (replies.some(({ status }) => status === 'fulfilled')) return;
+  throw new Error(replies.map(({ reason }, i) => `${nodes[i].name}: ${reason.message}`).join('; '));
 }
 
 export default {
