@@ -158,6 +158,8 @@ describe('the rest of the opening', () => {
     const config = part('healthy majority', { fixed: { environment: 'local', recoveryTimeoutMs: 90_000 } });
     expect(callsOf(config)).toEqual(['kill primaries', 'await-write', 'start', 'await-write']);
     expect(config?.overtimeMs).toBe(95_000);
+    expect(config?.timeLimitMs).toBeLessThan(3_000);
+    expect(part('healthy majority')).toMatchObject({ timeLimitMs: 16_001, overtimeMs: 65_000 });
     expect(injectionsOf(part('healthy majority', { faults: ['partition'] }))).toEqual([
       'start-partition leader',
     ]);

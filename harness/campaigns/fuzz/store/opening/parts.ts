@@ -217,10 +217,15 @@ function longOutage(search: OpeningSearch): Script {
   return { steps, outageMs, opTimeoutMs: outageMs / 3 };
 }
 
-/** The other nodes are healthy and connected, so they have no excuse for not serving. */
+/**
+ * The other nodes are healthy and connected, so they have no excuse for not serving. The wait comes last, so that it also outlasts a
+ * stall that begins after the failover, as when the queue for the absent node is full.
+ */
 function healthyMajority(search: OpeningSearch): Script {
-  const aim = search.nodeNames.length >= 3 ? firstAim(search, ['kill', 'partition'], atLeader) : undefined;
-  return { steps: strike(aim, awaitWriteCall, loadMs), awaitsRecovery: true };
+  const { nodeNames, maxOutageMs = Infinity } = search;
+  const aim = nodeNames.length >= 3 ? firstAim(search, ['kill', 'partition', 'power'], atLeader) : undefined;
+  const outageMs = canHaveTheme(search, 'outages') ? Math.min(maxOutageMs, outagesMs.min) : loadMs;
+  return { steps: strike(aim, outageMs, awaitWriteCall), awaitsRecovery: true };
 }
 
 /** Each setting has the value at this place among those under which no other part cuts the power, if it has that many. */
