@@ -94,7 +94,7 @@ export async function gateCommand(args: GateArguments): Promise<number> {
             status,
             maxMs,
             required,
-            awaitsMinTrials: true,
+            isInGate: true,
           });
         },
       },

@@ -1,10 +1,11 @@
 // Runs the corpus, the opening and then one trial for each seed, until the seeds or the time are used up. Trials are reported in the
 // order in which they were drawn.
 
+import { defined } from '../../core/defined.ts';
 import { mapConcurrently } from '../../core/workers/concurrently.ts';
 import type { Campaign } from './campaign.ts';
 import type { FuzzPlan } from './fuzz-plan.ts';
-import type { PlannedTrial, TrialResult, TrialSource } from './fuzz-target.ts';
+import type { FinishedTrial, PlannedTrial, TrialResult, TrialSource } from './fuzz-target.ts';
 import { missingVerdict } from './trial-checklist.ts';
 import { type TrialLine, violationsOf } from './trial-line.ts';
 
@@ -14,6 +15,8 @@ export interface LoopHooks {
   readonly onStart: (seed: number) => Disposable;
   /** Called when the time is up, before each trial. If it returns true, that trial starts nevertheless. */
   readonly needsMore?: () => boolean;
+  /** Stops the running trials, but does not interrupt the campaign. */
+  readonly timeUp?: AbortSignal;
   readonly onTimeUp?: (left: LeftOut) => void;
   /** Marks the violations that the configuration accepts. */
   readonly withAcceptance: (line: TrialLine) => TrialLine;
@@ -57,7 +60,7 @@ function newSignatures(line: TrialLine): readonly string[] {
 export async function fuzz(
   source: TrialSource,
   plan: LoopPlan,
-  { signal, onStart, needsMore, onTimeUp, withAcceptance, record }: LoopHooks,
+  { signal, onStart, needsMore, timeUp, onTimeUp, withAcceptance, record }: LoopHooks,
 ): Promise<Ending> {
   const deadline = performance.now() + plan.timeLimitMs;
   const enough = new AbortController();
@@ -101,7 +104,7 @@ export async function fuzz(
   const run = async (scheduled: Scheduled) => {
     using _ = onStart(scheduled.trial.seed);
     try {
-      const finished = await scheduled.trial.run(stop);
+      const finished = await runUntil(scheduled.trial, stop, timeUp);
       const results = [finished, ...(finished.reruns ?? [])].map((result) => ({
         result,
         line: withAcceptance(result.line),
@@ -132,11 +135,7 @@ export async function fuzz(
       const lines = results.map(({ line }) => line);
       // What has ended the campaign must not hide its only violation.
       const isNews = counts.invalid === 0 && lines.some((line) => newSignatures(line).length > 0);
-      // An interrupted trial counts if it has found a violation, or had already reached its verdict.
-      const isVoid = lines.every(
-        (line) => violationsOf(line).length === 0 && missingVerdict(line) !== undefined,
-      );
-      if ((ended !== undefined && !isNews) || (wasCut && isVoid)) continue;
+      if ((ended !== undefined && !isNews) || (wasCut && lines.every(isVoid))) continue;
       counts.recorded++;
       counts.reruns += results.length - 1;
       const totalTrials = counts.recorded + counts.reruns;
@@ -151,6 +150,28 @@ export async function fuzz(
   }
   if (errors.length > 0) throw errors[0];
   return ended ?? (isExhausted && counts.recorded === counts.started ? 'finished' : 'interrupted');
+}
+
+/** A trial that the time limit has cut short shows nothing, and leaves nothing open. What it saw before is still listed. */
+async function runUntil(
+  trial: PlannedTrial,
+  stop: AbortSignal,
+  timeUp?: AbortSignal,
+): Promise<FinishedTrial> {
+  const finished = await trial.run(timeUp === undefined ? stop : AbortSignal.any([stop, timeUp]));
+  if (timeUp?.aborted !== true || !isVoid(finished.line)) return finished;
+  const { seed, digest, simulatedMs, events, opening, excused } = finished.line;
+  const note = "stopped when the campaign's time was up";
+  return {
+    line: { seed, digest, simulatedMs, events, isUnknown: true, note, ...defined({ opening, excused }) },
+    ...defined({ reruns: finished.reruns }),
+    [Symbol.asyncDispose]: () => finished[Symbol.asyncDispose](),
+  };
+}
+
+/** An interrupted trial counts if it has found a violation, or had already reached its verdict. */
+function isVoid(line: TrialLine): boolean {
+  return violationsOf(line).length === 0 && missingVerdict(line) !== undefined;
 }
 
 function keyOf({ seed, features }: PlannedTrial): string {

@@ -15,7 +15,7 @@ export interface FuzzPlan {
   readonly firstSeed: number;
   /** May be infinite. */
   readonly lastSeed: number;
-  /** No trial starts after this time. May be infinite. */
+  /** The length of the campaign, with its first trial. May be infinite. */
   readonly timeLimitMs: number;
   /** With fewer trials that reach a verdict, in all shards together, the campaign is unknown. */
   readonly minTrials: number;

@@ -8,11 +8,11 @@ import type { StatusLine } from '../../terminal/status-line.ts';
 import { acceptanceOf, type ExpectedViolation, isAbout, today } from '../runner/expected-violations.ts';
 import { type Omission, omissionNotes } from '../runner/omission.ts';
 import { type Campaign, trialCounts } from './campaign.ts';
+import { CampaignClock, type Standing } from './campaign-clock.ts';
 import { writeFinishedCampaign } from './campaign-directory.ts';
 import { describeCampaign } from './campaign-identity.ts';
 import { CampaignProgress } from './campaign-progress.ts';
 import { CampaignRecorder } from './campaign-recorder.ts';
-import { extendedLimitMs, extraTimeNote } from './extra-time.ts';
 import { fuzz } from './fuzz-loop.ts';
 import { type FuzzOptions, flagNeedingSystem } from './fuzz-options.ts';
 import { type FuzzPlan, fuzzPlan } from './fuzz-plan.ts';
@@ -34,8 +34,8 @@ export interface CampaignRun {
   readonly status: StatusLine;
   /** Replaces the plan's time limit if it is shorter. */
   readonly maxMs?: number;
-  /** When its time is up, the campaign goes on until enough trials have reached a verdict. */
-  readonly awaitsMinTrials?: boolean;
+  /** A gate's campaign may take much longer than its time to get its trials. */
+  readonly isInGate?: boolean;
   /** Faults, and workloads as `workload=NAME`, that the campaign must reach even if its opening would use up the time. */
   readonly required?: readonly string[];
   readonly onTrial?: (line: TrialLine) => void;
@@ -74,7 +74,7 @@ async function targetOf(
 export async function runCampaign(
   prepared: PreparedCampaign,
   directory: string,
-  { signal, status, maxMs = Infinity, onTrial, required = [], awaitsMinTrials = false }: CampaignRun,
+  { signal, status, maxMs = Infinity, onTrial, required = [], isInGate = false }: CampaignRun,
 ): Promise<Campaign> {
   const { plan, target, described } = prepared;
   const recorder = new CampaignRecorder(directory, described, target);
@@ -95,19 +95,22 @@ export async function runCampaign(
     recorder.timing = source.timing;
     if (source.corpus.length > 0)
       status.print(`starting with the corpus: ${source.corpus.length} in ${plan.corpus}`);
-    const limited = { ...plan, timeLimitMs: Math.min(plan.timeLimitMs, begunMs + maxMs - performance.now()) };
-    let isExtended = false;
-    const needsMore = (): boolean => {
-      const counts = { ...trialCounts(recorder.result()), elapsedMs: performance.now() - begunMs };
-      const note = extraTimeNote(counts, extendedLimitMs(plan.timeLimitMs, maxMs));
-      if (note !== undefined && !isExtended) status.print(note);
-      isExtended ||= note !== undefined;
-      return note !== undefined;
-    };
+    const measuringMs = performance.now() - begunMs;
+    const clock = new CampaignClock({
+      timeLimitMs: plan.timeLimitMs,
+      budgetMs: maxMs,
+      measuringMs,
+      isInGate,
+    });
+    const standing = (): Standing =>
+      standingOf(recorder.result('finished'), required, performance.now() - begunMs);
+    using overtime = watchTime(clock, standing, status.print);
+    const limited = { ...plan, timeLimitMs: clock.limitMs - measuringMs };
     const ended = await fuzz({ ...source, unopened: [...(source.unopened ?? []), ...required] }, limited, {
       signal,
       onStart: progress.onStart,
-      ...(awaitsMinTrials && { needsMore }),
+      needsMore: overtime.needsMore,
+      timeUp: overtime.timeUp,
       onTimeUp({ seed, started, waiting }) {
         if (seed !== undefined) recorder.omissions.push(...lostToTime(plan, seed, maxMs));
         recorder.missedOpening = missedOpening(started, waiting, performance.now() - begunMs);
@@ -141,6 +144,32 @@ export async function runCampaign(
     process.off('exit', writeAtExit);
     status.clear();
   }
+}
+
+function standingOf(campaign: Campaign, required: readonly string[], elapsedMs: number): Standing {
+  const { faults = {}, workloads = {} } = campaign.exercised;
+  const isExercised = (name: string): boolean =>
+    (faults[name] ?? workloads[name.replace(/^workload=/, '')] ?? 0) > 0;
+  const { conclusion } = campaign.verdict;
+  const isUnknown = conclusion === 'unknown' || (conclusion === 'valid' && !required.every(isExercised));
+  return { ...trialCounts(campaign), elapsedMs, isUnknown };
+}
+
+/** Says once why the campaign takes longer than its time. */
+function watchTime(clock: CampaignClock, standing: () => Standing, say: (text: string) => void) {
+  const stop = new AbortController();
+  const timer = setInterval(() => clock.mustStop(standing()) && stop.abort(), 1_000);
+  let hasSaid = false;
+  return {
+    timeUp: stop.signal,
+    needsMore(this: void): boolean {
+      const why = stop.signal.aborted ? undefined : clock.whyLonger(standing());
+      if (why !== undefined && !hasSaid) say(why);
+      hasSaid ||= why !== undefined;
+      return why !== undefined;
+    },
+    [Symbol.dispose]: () => clearInterval(timer),
+  };
 }
 
 /** The seeds or the time that were asked for, and that the campaign did not get to. */
