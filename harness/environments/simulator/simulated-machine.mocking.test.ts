@@ -32,13 +32,24 @@ async function killInterruptedBy(signal: NodeJS.Signals) {
   });
   await machine.start({ argv: ['sleep', '600'] });
   await machine.signal('SIGKILL');
-  return { exits, commands };
+  return { machine, exits, commands };
 }
 
 it('reports a crash that comes before the moment of a kill, and disarms the kill', async () => {
   const { exits, commands } = await killInterruptedBy('SIGUSR2');
   expect(exits).toMatchObject([{ node: 'n1', signal: 'SIGUSR2' }]);
   expect(commands).toContainEqual(['kill', 'n1']);
+});
+
+it('drops all unsynced data in its first power loss, and leaves later ones to the seed', async () => {
+  const { machine, commands } = await killInterruptedBy('SIGKILL');
+  vi.mocked(sendCommand).mockImplementation((...argv: unknown[]) => {
+    commands.push(argv.map(String));
+    return argv[0] === 'counters' ? '{}' : '';
+  });
+  for (let loss = 0; loss < 2; loss++) await machine.power.off();
+  const names = commands.map(([name]) => name).filter((name) => name === 'lose-all' || name === 'losses');
+  expect(names).toEqual(['lose-all', 'losses', 'losses']);
 });
 
 it('does not report the kill itself', async () => {

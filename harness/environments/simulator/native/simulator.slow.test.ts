@@ -224,6 +224,14 @@ describe.skipIf(!canSimulate()).each(builds)('processes on simulated nodes%s', (
     expect(await run('power', 1)).toEqual(runs[0]);
   });
 
+  it.each([1, 2, 3, 4])(
+    'after lose-all, a power loss takes all that was not synced (seed %i)',
+    async (seed) => {
+      const { lines } = await run('loseAll', seed);
+      expect(lines).toEqual(['n1 10.0.0.1', 'log: line 4', 'state: line 1', 'removed: line 1']);
+    },
+  );
+
   it('works in a container, where namespaces cannot be made', async () => {
     const root = join(directory, 'root');
     await mkdir(root);

@@ -815,6 +815,19 @@ static void power(void) {
   say("again", endOf(startOn("n1", "leaveFile")));
 }
 
+static void loseAll(void) {
+  command("machines n1");
+  command("disk n1");
+  const pid_t child = startOn("n1", "store");
+  waitFor(1000);
+  command("lose-all n1");
+  command("power n1 off");
+  endOf(child);
+  show("log");
+  show("state");
+  show("removed");
+}
+
 /** Nothing but the flag syncs the file and its name. */
 static void writeSynced(void) {
   const int file = open("journal.new", O_WRONLY | O_CREAT | O_DSYNC, 0600);
@@ -1099,7 +1112,7 @@ int main(int count, char **arguments) {
       PROGRAM(signalDescriptor), PROGRAM(cutStream), PROGRAM(lossyStream),
       PROGRAM(receiveNumbers), PROGRAM(sendNumbers), PROGRAM(configure),
       PROGRAM(mapFile), PROGRAM(interfaces), PROGRAM(calculation), PROGRAM(children), PROGRAM(asynchronousFiles), PROGRAM(namedPipe),
-      PROGRAM(goMonitor), PROGRAM(writeSynced), PROGRAM(syncMapped), PROGRAM(otherSyncs),
+      PROGRAM(goMonitor), PROGRAM(writeSynced), PROGRAM(syncMapped), PROGRAM(otherSyncs), PROGRAM(loseAll),
       PROGRAM(endlessLoop), PROGRAM(busyThreads), PROGRAM(spinningThreads), PROGRAM(busyController),
       PROGRAM(endlessCalls), PROGRAM(changedDescriptors),
       PROGRAM(pausedServer), PROGRAM(heartbeats), PROGRAM(pauses), PROGRAM(goTimers), PROGRAM(edgeClient), PROGRAM(edges),
