@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { History } from '../../checkers/history/history.ts';
 import type { Op } from '../../checkers/history/operation.ts';
 import type { Json } from '../../checkers/json.ts';
@@ -100,4 +100,18 @@ it('logs a simulated kill at the time that it struck, as the report does', () =>
   const lines: string[] = [];
   logSimulatedFaults({ plan: summary, history }, (line) => lines.push(line));
   expect(lines).toEqual(['   4.2 s  kill n1']);
+});
+
+it('logs a slow start that has no error to show, until the operations begin', () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const lines: string[] = [];
+  const stream = { write: (line: string) => lines.push(line) } as unknown as NodeJS.WriteStream;
+  const display = progress({ ...summary, environment: 'local' }, stream, false);
+  display.stage?.('system up');
+  vi.advanceTimersByTime(30_000);
+  display.stage?.('operations');
+  vi.advanceTimersByTime(30_000);
+  display.end();
+  expect(lines.slice(1)).toEqual(['starting nodes … 15s\n', 'starting nodes … 30s\n']);
 });

@@ -9,6 +9,7 @@ import type { PlanSummary, TestRun } from '../run/finished-run.ts';
 import type { NemesisEvent } from '../run/observers/operation-counts.ts';
 import type { RunObserver } from '../run/test-plan.ts';
 import { testedSystem } from '../run/tested-system.ts';
+import { heartbeat } from './heartbeat.ts';
 import { RunStatus } from './run-status.ts';
 import { quietMs, StartErrors } from './start-errors.ts';
 import { StatusLine } from './status-line.ts';
@@ -117,14 +118,21 @@ function plainProgress(plan: PlanSummary, stream: NodeJS.WriteStream, isVerbose:
     : eventLog(isSim, write);
   say(heading(plan));
   let timer: NodeJS.Timeout | undefined = setInterval(sayTotals, LINE_MS).unref();
+  const starting = isInside ? undefined : heartbeat((elapsed) => say(`${status.line(Infinity)} ${elapsed}`));
+  const sayOfStart = (text: string): void => {
+    starting?.postpone();
+    say(text);
+  };
   return {
     say,
-    note: say,
-    ...(!isInside && { startError: startErrorLog((text) => timer && say(text)) }),
+    note: sayOfStart,
+    ...(!isInside && { startError: startErrorLog((text) => timer && sayOfStart(text)) }),
     folder(path) {
       if (!isInside) say(`run directory ${path}`);
     },
     stage(name) {
+      status.stage = name;
+      if (name === 'operations') starting?.[Symbol.dispose]();
       if (isVerbose) say(name);
     },
     op(op) {
@@ -132,6 +140,7 @@ function plainProgress(plan: PlanSummary, stream: NodeJS.WriteStream, isVerbose:
       if (event !== undefined && (isVerbose || !isInside)) sayEvent(event);
     },
     end() {
+      starting?.[Symbol.dispose]();
       if (timer !== undefined) sayTotals();
       clearInterval(timer);
       timer = undefined;

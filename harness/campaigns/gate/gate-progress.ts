@@ -2,6 +2,7 @@
 
 import { plural } from '../../../checkers/plural.ts';
 import { formatDurationMs } from '../../plan/flags/duration.ts';
+import { heartbeat } from '../../terminal/heartbeat.ts';
 import { StatusLine } from '../../terminal/status-line.ts';
 import { stateNames } from './conclude-gate.ts';
 import type { TestCase } from './gate.ts';
@@ -18,11 +19,13 @@ export function gateProgress(tests: number, hasCampaign: boolean, directory: str
     const seconds = Math.floor((performance.now() - begun) / 1000);
     line.wait(`${plural(finished, 'test')} finished, ${formatDurationMs(seconds * 1000)}`);
   }, 1000);
+  const beat = heartbeat((elapsed) => line.show(`${plural(finished, 'test')} finished, ${elapsed}`));
   return {
     say: (text: string) => line.print(text),
     testNoted: (testCase: TestCase, text: string) => line.print(`${testName(testCase)}: ${text}`),
     testEnded({ testCase, state, attempt }: TestOutcome, done: number, all: number) {
       finished++;
+      beat.postpone();
       const seconds = ((attempt?.ms ?? 0) / 1000).toFixed(1);
       line.print(
         `${String(done).padStart(String(all).length)}/${all}  ${stateNames[state]}: ${testName(testCase)} (${seconds} s)`,
@@ -30,6 +33,7 @@ export function gateProgress(tests: number, hasCampaign: boolean, directory: str
     },
     end() {
       clearInterval(timer);
+      beat[Symbol.dispose]();
       line.clear();
     },
   };

@@ -12,6 +12,7 @@ import type { TestRun } from '../../run/finished-run.ts';
 import { withLeaders } from '../../run/run-directory/read-leaders.ts';
 import { locationOf } from '../../run/run-directory/result-location.ts';
 import { openRunDirectory } from '../../run/run-directory/run-directory.ts';
+import { heartbeat } from '../../terminal/heartbeat.ts';
 import { onInterrupt } from '../../terminal/interrupt.ts';
 import { printVerdict } from '../../terminal/print-verdict.ts';
 import { logSimulatedFaults } from '../../terminal/progress.ts';
@@ -37,11 +38,7 @@ export async function simulatedTest(
   const scratch = await mkdtemp(join(tmpdir(), 'faultline-traces-'));
   const common = { plan: plan.summary, directory: process.cwd(), signal: interruption.signal };
   try {
-    const recorded = await simulateTraced(scratch, {
-      ...common,
-      out: plan.directory,
-      onLine: (text) => (text.startsWith('faultline: ') ? status.print(text) : status.show(text)),
-    });
+    const recorded = await simulateWithProgress(scratch, { ...common, out: plan.directory }, status);
     const { folder: directory, facts, exitCode } = recorded;
     status.clear();
     if (directory === undefined || exitCode === exitCodes.usage) return exitCode;
@@ -70,6 +67,23 @@ export async function simulatedTest(
     interruption.release();
     await rm(scratch, { recursive: true, force: true });
   }
+}
+
+/** The simulation prints its progress by virtual time, which stands almost still while a large store starts. */
+async function simulateWithProgress(
+  scratch: string,
+  simulation: Pick<StoreSimulation, 'plan' | 'directory' | 'signal' | 'out'>,
+  status: StatusLine,
+): Promise<TracedSimulation> {
+  using beat = heartbeat((elapsed) => isLive(process.stderr) || status.print(`simulating … ${elapsed}`));
+  return await simulateTraced(scratch, {
+    ...simulation,
+    onLine(text) {
+      beat.postpone();
+      if (text.startsWith('faultline: ')) status.print(text);
+      else status.show(text);
+    },
+  });
 }
 
 /** Reruns a violation, as a campaign does. Returns what that adds to the run's description. */

@@ -1,0 +1,24 @@
+// Keeps a log from looking hung. A terminal has its live line instead.
+
+import { formatDurationMs } from '../plan/flags/duration.ts';
+
+const silenceMs = 15_000;
+
+export interface Heartbeat extends Disposable {
+  /** Call this whenever something else is printed. */
+  readonly postpone: () => void;
+}
+
+/** Calls `say` after each silence, with the time since the start, such as `30s`. */
+export function heartbeat(say: (elapsed: string) => void): Heartbeat {
+  const begunMs = performance.now();
+  const beat = (): void => say(formatDurationMs(Math.round((performance.now() - begunMs) / 1_000) * 1_000));
+  let timer: NodeJS.Timeout | undefined = setInterval(beat, silenceMs).unref();
+  return {
+    postpone: () => void timer?.refresh(),
+    [Symbol.dispose]() {
+      clearInterval(timer);
+      timer = undefined;
+    },
+  };
+}
