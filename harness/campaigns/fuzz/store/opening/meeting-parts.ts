@@ -5,7 +5,16 @@ import type { NodeName } from '../../../../core/environment.ts';
 import { awaitWriteCall } from '../../../../run/await-write.ts';
 import { assumedTiming } from '../draw-load.ts';
 import { type Aim, atLeader, firstAim, type OpeningSearch } from './aims.ts';
-import { briefMs, hasSmallerValues, type Part, repeated, type Script, type Step, strike } from './parts.ts';
+import {
+  awaitMajority,
+  briefMs,
+  hasSmallerValues,
+  type Part,
+  repeated,
+  type Script,
+  type Step,
+  strike,
+} from './parts.ts';
 
 /** Long enough for a node to install a snapshot. */
 const installMs = 1_500;
@@ -58,7 +67,7 @@ function snapshotForDeposedLeader(search: OpeningSearch): Script {
   return { steps, hasSmallThresholds: hasSmallerValues(search), concurrency: 30 };
 }
 
-/** The leader is deposed while its calls are pending. What they leave behind shows only when that node leads again. */
+/** The leader must give up on its calls, and is then deposed. What they leave behind shows only when that node leads again. */
 function unfinishedTransfers(search: OpeningSearch): Script {
   const [absent = '', ...others] = search.nodeNames;
   const [cut, toAbsent] = [cutOff(search, absent), transferTo(search, [absent])];
@@ -70,7 +79,7 @@ function unfinishedTransfers(search: OpeningSearch): Script {
     awaitWriteCall,
     briefMs,
   ]);
-  const calls = [...toAbsent, 100, ...toAbsent, 100];
+  const calls = [...toAbsent, 100, ...toAbsent, 100, awaitMajority] as const;
   return {
     steps: [...toAbsent, ...strike(cut, awaitWriteCall, briefMs, ...calls, ...deposal, briefMs), ...turns],
   };

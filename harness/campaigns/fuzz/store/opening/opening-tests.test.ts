@@ -43,7 +43,7 @@ const names = (changes: Partial<OpeningSearch> = {}) => later(changes).map(({ pa
 function callsOf(config: TrialConfig | undefined): readonly string[] {
   const calls = JSON.parse(config?.faultCalls ?? '[]') as [number, string, unknown?][];
   return calls.map(([, f, value]) =>
-    value === undefined
+    value === undefined || f === 'await-write'
       ? f
       : `${f} ${typeof value === 'string' ? value : Object.values(Object(value)).join(':')}`,
   );
@@ -156,10 +156,14 @@ describe('the rest of the opening', () => {
 
   it('keeps the leader away for longer than the majority may take to recover, also in real time', () => {
     const config = part('healthy majority', { fixed: { environment: 'local', recoveryTimeoutMs: 90_000 } });
-    expect(callsOf(config)).toEqual(['kill primaries', 'await-write', 'start', 'await-write']);
-    expect(config?.overtimeMs).toBe(95_000);
-    expect(config?.timeLimitMs).toBeLessThan(3_000);
-    expect(part('healthy majority')).toMatchObject({ timeLimitMs: 16_001, overtimeMs: 65_000 });
+    const callsAround = (awayMs: number, waitMs: number) => [
+      [1_000, 'kill', 'primaries'],
+      [1_000 + awayMs, 'await-write', waitMs],
+      [1_000 + awayMs, 'start'],
+      [1_000 + awayMs, 'await-write'],
+    ];
+    expect(JSON.parse(config?.faultCalls ?? '')).toEqual(callsAround(1_200, 95_000));
+    expect(JSON.parse(part('healthy majority')?.faultCalls ?? '')).toEqual(callsAround(15_000, 65_000));
     expect(injectionsOf(part('healthy majority', { faults: ['partition'] }))).toEqual([
       'start-partition leader',
     ]);
@@ -176,12 +180,14 @@ describe('the rest of the opening', () => {
   });
 
   it('asks for transfers to a node that is cut off, and then lets each node lead', () => {
-    const calls = injectionsOf(part('unfinished transfers', { faults: ['partition', 'transfer'] }));
+    const config = part('unfinished transfers', { faults: ['partition', 'transfer'] });
+    const calls = injectionsOf(config);
     expect(calls.map((call) => call.replace('transfer-leader', 'to'))).toEqual([
       'to n1',
       'start-partition n1:n2,n3',
       ...['n1', 'n1', 'n2', 'n3', 'n1', 'n2', 'n3'].map((node) => `to ${node}`),
     ]);
+    expect(config?.faultCalls).toMatch(/"await-write",65000\],\[\d+,"stop-partition"/);
   });
 
   it('lets every sixth seed repeat a part in which faults meet, with pauses of its own', () => {

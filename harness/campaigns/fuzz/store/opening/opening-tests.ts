@@ -16,6 +16,7 @@ import { faultOf, isPacedByUser, type SearchedWorkload, type TrialConfig } from 
 import type { OpeningSearch } from './aims.ts';
 import { meetingParts } from './meeting-parts.ts';
 import {
+  awaitMajority,
   firstPart,
   laterParts,
   lengthOf,
@@ -141,12 +142,7 @@ function loadOf(search: OpeningSearch, scripts: readonly Script[], lengthMs: num
   // Clients slow down during an outage that has its own trial.
   const isOutage = outageMs > 0 && scripts.length === 1;
   const rate = (1_000 * operationsPerPart * scripts.length) / lengthMs;
-  const { recoveryTimeoutMs = timeouts.recoveryTimeoutMs ?? allSettings.recoveryTimeoutMs.default } =
-    search.fixed;
-  const waitsMs = scripts.flatMap(({ awaitsSlowFailover, awaitsRecovery }) => [
-    awaitsSlowFailover ? maxFailoverMs : 0,
-    awaitsRecovery ? recoveryTimeoutMs + recoveryMarginMs : 0,
-  ]);
+  const waitsMs = scripts.map(({ awaitsSlowFailover }) => (awaitsSlowFailover ? maxFailoverMs : 0));
   return {
     ...timeouts,
     ...(isOutage && { maxOutageMs: outageMs }),
@@ -180,7 +176,8 @@ function configOf(
 ): TrialConfig {
   const { nodes = 3, fixed, nodeNames } = search;
   const { warmUpMs = defaultWarmUpMs } = fixed;
-  const { calls, endMs } = callsOf(steps, warmUpMs);
+  const { recoveryTimeoutMs = load.recoveryTimeoutMs ?? allSettings.recoveryTimeoutMs.default } = fixed;
+  const { calls, endMs } = callsOf(steps, warmUpMs, recoveryTimeoutMs + recoveryMarginMs);
   const settings = Object.entries(search.settings ?? {}).map(
     ([name, values]) =>
       `${name}=${chosen[name] ?? ((hasSmallThresholds && smallestOf(values)) || values[0])}`,
@@ -207,12 +204,13 @@ function configOf(
 }
 
 /** The list for `--fault-calls`. */
-function callsOf(steps: readonly Step[], startMs: number) {
+function callsOf(steps: readonly Step[], startMs: number, majorityMs: number) {
   const calls: Json[] = [];
   let atMs = startMs;
   for (const step of steps) {
     if (typeof step === 'number') atMs += step;
     else if (step === awaitWriteCall) calls.push([atMs, step]);
+    else if (step === awaitMajority) calls.push([atMs, awaitWriteCall, majorityMs]);
     else {
       const { entry, value } = 'inject' in step ? step.inject : step.heal;
       for (const { from, to } of faultBands([faultOf(entry)]))

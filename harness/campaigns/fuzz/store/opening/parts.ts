@@ -19,8 +19,16 @@ import {
   type OpeningSearch,
 } from './aims.ts';
 
+/** A wait for a write that outlasts the recovery timeout, since a healthy majority owes one. */
+export const awaitMajority = 'await-majority';
+
 /** A pause in milliseconds, a wait until a write succeeds, an injection, or its heal. */
-export type Step = number | typeof awaitWriteCall | { readonly inject: Aim } | { readonly heal: Aim };
+export type Step =
+  | number
+  | typeof awaitWriteCall
+  | typeof awaitMajority
+  | { readonly inject: Aim }
+  | { readonly heal: Aim };
 
 export interface Script {
   /** Empty if the system or the user's flags do not allow the part. */
@@ -36,8 +44,6 @@ export interface Script {
   readonly outageMs?: number;
   /** It waits for a failover that may be slower than the first trial has shown. */
   readonly awaitsSlowFailover?: boolean;
-  /** Its waits outlast the recovery timeout. */
-  readonly awaitsRecovery?: boolean;
 }
 
 export interface Part {
@@ -96,7 +102,7 @@ export function repeated(search: OpeningSearch, round: (index: number) => readon
 export function lengthOf({ timing = assumedTiming }: OpeningSearch, steps: readonly Step[]): number {
   const { startMs, recoveryMs = startMs, failoverMs = recoveryMs } = timing;
   const msOf = (step: Step): number =>
-    typeof step === 'number' ? step : step === awaitWriteCall ? (failoverMs + recoveryMs) / 2 : 0;
+    typeof step === 'number' ? step : typeof step === 'string' ? (failoverMs + recoveryMs) / 2 : 0;
   return steps.reduce<number>((sum, step) => sum + msOf(step), 0);
 }
 
@@ -225,7 +231,7 @@ function healthyMajority(search: OpeningSearch): Script {
   const { nodeNames, maxOutageMs = Infinity } = search;
   const aim = nodeNames.length >= 3 ? firstAim(search, ['kill', 'partition', 'power'], atLeader) : undefined;
   const outageMs = canHaveTheme(search, 'outages') ? Math.min(maxOutageMs, outagesMs.min) : loadMs;
-  return { steps: strike(aim, outageMs, awaitWriteCall), awaitsRecovery: true };
+  return { steps: strike(aim, outageMs, awaitMajority) };
 }
 
 /** Each setting has the value at this place among those under which no other part cuts the power, if it has that many. */
