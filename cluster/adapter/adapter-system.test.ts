@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Server } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import type { Node } from '../../harness/core/environment.ts';
 import type { System } from '../../harness/core/system.ts';
 import type { Store, StoreNode } from './adapter.ts';
@@ -112,6 +112,22 @@ describe("the nodes of a user's store", () => {
     await system.start(node, nodes, signal);
     await system.awaitReady(node, signal);
     expect(calls).toBe(3);
+  });
+
+  it('keep running afterStart when nobody waits for a restarted node any more', async () => {
+    const { nodes } = cluster(['a']);
+    const [node] = nodes as [Node];
+    let [canUnseal, unseals] = [true, 0];
+    const afterStart = () => {
+      if (!canUnseal) throw new Error('still starting');
+      unseals++;
+    };
+    const system = await up({ ...small, afterStart }, nodes);
+    canUnseal = false;
+    await system.start(node, nodes);
+    await expect(system.awaitReady(node, AbortSignal.timeout(100))).rejects.toBeDefined();
+    canUnseal = true;
+    await vi.waitUntil(() => unseals === 2, { timeout: 20_000 });
   });
 
   it('are prepared in order, the others once the first one serves', async () => {

@@ -97,9 +97,11 @@ export function adapterSystem<Connection = StoreNode>(
     }),
     programs: {
       names: () => cluster.programs,
-      act(node, program, action) {
+      async act(node, program, action) {
         if (action === 'start') cluster.countStart(node);
-        return actOnProcess(node, program, action);
+        const result = await actOnProcess(node, program, action);
+        if (action === 'start') cluster.followRestart(node);
+        return result;
       },
     },
     assertionOutput: readAssertionOutput,

@@ -10,6 +10,7 @@ import { assertionFile, assertionVariable } from '../../../harness/run/assertion
 import { raftLogFile, raftLogVariable } from '../../../harness/run/raft/file-source.ts';
 import type { Store, StoreNode } from '../adapter.ts';
 import type { AdapterSoftware } from '../adapter-images.ts';
+import { untilAborted } from '../clients/fresh-signal.ts';
 import { type Poll, PollConnections } from '../clients/poll-connections.ts';
 import { type StartFacts, storeNode } from '../nodes/store-node.ts';
 import { awaitListening } from './await-listening.ts';
@@ -48,6 +49,8 @@ export class StoreCluster<Connection> {
   readonly #placement: Placement | undefined;
   /** The nodes whose `afterStart` has not succeeded since they last started. */
   readonly #justStarted = new WeakSet<Node>();
+  /** The latest `afterStart` of each restarted node. A fault waits only briefly for its node, so it runs by itself. */
+  readonly #restarts = new Map<Node, { readonly done: Promise<void>; readonly stop: AbortController }>();
   /** Nodes that have been ready before. After a restart, they only need to be listening. */
   readonly #haveServed = new WeakSet<Node>();
   /** Nodes that this run has wiped. Others may hold data from earlier runs. */
@@ -91,12 +94,24 @@ export class StoreCluster<Connection> {
   /** Call this before one of the node's processes starts. */
   countStart(node: Node, isWiped = false): void {
     this.#justStarted.add(node);
+    this.#restarts.get(node)?.stop.abort();
+    this.#restarts.delete(node);
     const { generation, incarnation } = this.epochOf(node);
     const mayHaveLostData = isWiped || this.#store.syncsLater === true;
     this.#epochs.set(node, {
       generation: generation + Number(mayHaveLostData),
       incarnation: incarnation + 1,
     });
+  }
+
+  /** Call this after one of the node's processes has started. */
+  followRestart(node: Node): void {
+    if (this.#store.afterStart === undefined || !this.#haveServed.has(node)) return;
+    const stop = new AbortController();
+    const done = this.#awaitListening(node, stop.signal).then(() => this.#afterStart(node, stop.signal));
+    // Whoever waits for the node gets the error.
+    done.catch(() => {});
+    this.#restarts.set(node, { done, stop });
   }
 
   viewOf(node: Node, start: Partial<StartFacts> = {}): StoreNode {
@@ -124,6 +139,8 @@ export class StoreCluster<Connection> {
 
   closeConnections(): void {
     this.#polls.close();
+    for (const { stop } of this.#restarts.values()) stop.abort();
+    this.#restarts.clear();
   }
 
   async setUp(node: Node, nodes: readonly Node[]): Promise<void> {
@@ -156,6 +173,7 @@ export class StoreCluster<Connection> {
       this.#haveStarted.add(node);
     }
     await this.#startProcesses(node, view);
+    this.followRestart(node);
   }
 
   /** Prepares and starts a node that has left the cluster. Resolves when it serves. */
@@ -180,6 +198,8 @@ export class StoreCluster<Connection> {
     };
     await untilDone(this.#store, node.time ?? realTime, signal, prepareAgain, { timeoutMs: preparationMs });
     await this.#startProcesses(node, view);
+    if (this.#store.afterStart !== undefined) await this.#awaitListening(node, signal);
+    await this.#afterStart(node, signal);
     await this.#finishJoin(this.#store.finishRejoin ? 'finishRejoin' : 'finishJoin', node, view, signal);
     await this.awaitReady(node, signal);
   }
@@ -194,6 +214,8 @@ export class StoreCluster<Connection> {
     const time = node.time ?? realTime;
     await this.#awaitListening(node, signal, onError);
     this.#haveListened.add(node.name);
+    const restart = this.#restarts.get(node);
+    if (restart !== undefined) await untilAborted(signal, () => restart.done);
     if (this.#haveServed.has(node)) return this.#afterStart(node, signal, onError);
     if (store.prepare !== undefined) await (this.#isPrepared ??= this.#prepare(node, signal));
     await this.#afterStart(node, signal, onError);
