@@ -182,8 +182,7 @@ const hashicorpRaftBugs: readonly KnownBug[] = [
   {
     number: 20,
     about: '#697: a deposed leader installs snapshots forever',
-    matches: (found) =>
-      had(found, 'catch-up', 'snapshot', 'partition') && is(found, 'invariant: appliedIndex-decreased'),
+    matches: (found) => printed(found, /did not catch up.* was sent a snapshot/),
   },
 ];
 

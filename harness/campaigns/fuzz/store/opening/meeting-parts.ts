@@ -62,27 +62,31 @@ function snapshotForDeposedLeader(search: OpeningSearch): Script {
   const aim = firstAim(search, ['catch-up'], atLeader);
   const round = (pauseMs: number): readonly Step[] =>
     aim === undefined ? [] : [...strike(aim, awaitWriteCall, pauseMs), installMs];
-  const steps = [...round(0), ...round(briefMs)];
-  // Each of the old leader's clients leaves an entry there, and its log should outgrow the snapshot.
-  return { steps, hasSmallThresholds: hasSmallerValues(search), concurrency: 30 };
+  // The successor must write more entries than it keeps behind a snapshot, and fewer than the old leader has.
+  const steps = [100, 200, 300].flatMap(round);
+  // Each of the old leader's clients leaves an entry there.
+  return { steps, hasSmallThresholds: hasSmallerValues(search), concurrency: 30, minRate: 40 };
 }
 
-/** The leader must give up on its calls, and is then deposed. What they leave behind shows only when that node leads again. */
-function unfinishedTransfers(search: OpeningSearch): Script {
-  const [absent = '', ...others] = search.nodeNames;
+/** The leader must give up on one call, and is deposed right after another. What that leaves behind shows only when that node leads again. */
+function unfinishedTransfersTo(search: OpeningSearch, absent: NodeName): readonly Step[] {
+  const others = search.nodeNames.filter((node) => node !== absent);
   const [cut, toAbsent] = [cutOff(search, absent), transferTo(search, [absent])];
-  if (cut === undefined || toAbsent.length === 0) return { steps: [] };
+  if (cut === undefined || toAbsent.length === 0) return [];
   const pause = aimAt(search, 'pause', 'primaries');
   const deposal = pause === undefined ? [] : [{ inject: pause }, electionMs(search), { heal: pause }];
-  const turns = [...others, ...search.nodeNames].flatMap((node): readonly Step[] => [
+  const turns = [...others, absent, ...others].flatMap((node): readonly Step[] => [
     ...transferTo(search, [node]),
     awaitWriteCall,
     briefMs,
   ]);
-  const calls = [...toAbsent, 100, ...toAbsent, 100, awaitMajority] as const;
-  return {
-    steps: [...toAbsent, ...strike(cut, awaitWriteCall, briefMs, ...calls, ...deposal, briefMs), ...turns],
-  };
+  const calls = [...toAbsent, awaitMajority, ...toAbsent, 100] as const;
+  return [...toAbsent, ...strike(cut, awaitWriteCall, briefMs, ...calls, ...deposal, briefMs), ...turns];
+}
+
+/** Two rounds, since the outcome depends on what the leader was sending to the node when it was cut off. */
+function unfinishedTransfers(search: OpeningSearch): Script {
+  return { steps: search.nodeNames.slice(0, 2).flatMap((node) => unfinishedTransfersTo(search, node)) };
 }
 
 /** The node hears the leader again while it is still storing the term of its own election. */

@@ -185,9 +185,11 @@ describe('the rest of the opening', () => {
     expect(calls.map((call) => call.replace('transfer-leader', 'to'))).toEqual([
       'to n1',
       'start-partition n1:n2,n3',
-      ...['n1', 'n1', 'n2', 'n3', 'n1', 'n2', 'n3'].map((node) => `to ${node}`),
+      ...['n1', 'n1', 'n2', 'n3', 'n1', 'n2', 'n3', 'n2'].map((node) => `to ${node}`),
+      'start-partition n2:n1,n3',
+      ...['n2', 'n2', 'n1', 'n3', 'n2', 'n1', 'n3'].map((node) => `to ${node}`),
     ]);
-    expect(config?.faultCalls).toMatch(/"await-write",65000\],\[\d+,"stop-partition"/);
+    expect(config?.faultCalls).toMatch(/"await-write",65000\],\[\d+,"transfer-leader",\["n1"\]/);
   });
 
   it('lets every sixth seed repeat a part in which faults meet, with pauses of its own', () => {

@@ -148,7 +148,9 @@ function loadOf(search: OpeningSearch, scripts: readonly Script[], lengthMs: num
     ...(isOutage && { maxOutageMs: outageMs }),
     overtimeMs: Math.max(timeouts.overtimeMs, ...waitsMs),
     opTimeoutMs: Math.round(Math.max(scripts[0]?.opTimeoutMs ?? 500, 8 * timing.latencyMs)),
-    rate: Math.round(Math.min(rates.max, Math.max(rates.min, rate))),
+    rate: Math.round(
+      Math.min(rates.max, Math.max(...scripts.map(({ minRate = rates.min }) => minRate), rate)),
+    ),
   };
 }
 

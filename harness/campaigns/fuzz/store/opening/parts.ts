@@ -40,6 +40,7 @@ export interface Script {
   /** These settings have these values. */
   readonly settings?: Readonly<Record<string, string>>;
   readonly concurrency?: number;
+  readonly minRate?: number;
   readonly opTimeoutMs?: number;
   readonly outageMs?: number;
   /** It waits for a failover that may be slower than the first trial has shown. */
