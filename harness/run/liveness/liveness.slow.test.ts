@@ -87,6 +87,25 @@ it('a cluster that stops committing is a violation, although it answers reads', 
   expect((await again(['liveness'])).verdict.conclusion).toBe('unknown');
 });
 
+it('a trial of a stalled store skips its other faults and waits, and its final reads', async () => {
+  const round = (atMs: number) => [
+    [atMs, 'pause', ['n1']],
+    [atMs + 100, 'resume'],
+    [atMs + 100, 'await-write'],
+  ];
+  const faultCalls = JSON.stringify([...round(3000), ...round(3500)]);
+  const config = { nemesis: ['pause'], faultCalls, warmUpMs: 1000, overtimeMs: 30_000, stopOnCrash: true };
+  const { run } = await runOn(
+    stalling(() => true),
+    config,
+  );
+  expect(run.verdict.sentence).toMatch(/^INVALID: did not recover/);
+  const calls = [...run.history].filter(({ type }) => type === 'invoke');
+  expect(calls.filter(({ f }) => f === 'pause')).toHaveLength(1);
+  expect(calls.at(-1)).toMatchObject({ f: 'phase', value: 'final' });
+  expect(calls.at(-1)?.time).toBeLessThan(60e9);
+});
+
 it('a slow recovery is valid', async () => {
   const { run } = await runOn(stalling(writes, 8000));
   expect(run.verdict.conclusion, run.verdict.sentence).toBe('valid');
