@@ -46,7 +46,9 @@ export async function checkHistoryFile(
 }
 
 function withAnswersFor({ history }: LoadedHistory, options: CheckFileOptions): CheckFileOptions {
-  return options.assume === undefined ? options : { ...options, assume: answersByError(options.assume, history) };
+  return options.assume === undefined
+    ? options
+    : { ...options, assume: answersByError(options.assume, history) };
 }
 
 async function readRecorded(path: string, options: CheckFileOptions): Promise<LoadedHistory> {

@@ -40,7 +40,10 @@ export async function suggestIndefinite(
           withDeadline(timeoutMs, budget),
           recheck,
         );
-  const errors = [...new Map(writes.map(({ subject, error }) => [subject, error]))].slice(0, maxErrors);
+  const inCycle = writes.filter(({ end }) => isInCycle(history.partner(end), result));
+  // Another failed write may be a real violation.
+  const named = inCycle.length > 0 ? inCycle : writes;
+  const errors = [...new Map(named.map(({ subject, error }) => [subject, error]))].slice(0, maxErrors);
   if (errors.length === 0) return [];
   const assumed = Object.fromEntries(errors.map(([subject]) => [`indefiniteTimeouts:${subject}`, true]));
   const flag = shellWords(['--assume', answerWords({ ...answers, ...assumed }).join(',')]);
@@ -48,6 +51,12 @@ export async function suggestIndefinite(
   return [
     `the violation rests on a write that failed with ${causes}: if such a write can take effect, record it as info, or use ${flag}`,
   ];
+}
+
+/** Whether the transaction is in the cycle that the verdict shows. */
+function isInCycle(id: number, { counterexamples = [] }: CheckResult): boolean {
+  const evidence = counterexamples[0]?.evidence;
+  return evidence?.kind === 'cycle' && evidence.steps.some(({ from }) => from === id);
 }
 
 /** The failed writes whose effect a counterexample shows. */
