@@ -95,15 +95,7 @@ export function adapterSystem<Connection = StoreNode>(
         },
       },
     }),
-    programs: {
-      names: () => cluster.programs,
-      async act(node, program, action) {
-        if (action === 'start') cluster.countStart(node);
-        const result = await actOnProcess(node, program, action);
-        if (action === 'start') cluster.followRestart(node);
-        return result;
-      },
-    },
+    programs: programsOf(cluster),
     assertionOutput: readAssertionOutput,
     commandWords: () => [...cluster.commandWords],
     ...storeAdministration(store, cluster, seen.leaders),
@@ -145,6 +137,18 @@ export function adapterSystem<Connection = StoreNode>(
     },
   };
   return withActions(system, written, { adapter: given, cluster, placement, directory });
+}
+
+function programsOf<Connection>(cluster: StoreCluster<Connection>): NonNullable<RoleSystem['programs']> {
+  return {
+    names: () => cluster.programs,
+    async act(node, program, action) {
+      if (action === 'start') cluster.countStart(node);
+      const result = await actOnProcess(node, program, action);
+      if (action === 'start') cluster.followRestart(node);
+      return result;
+    },
+  };
 }
 
 function declaredTraits<Connection>(store: Store<Connection>): Partial<RoleSystem> {

@@ -36,7 +36,7 @@ it.each([
   ['the faults have not begun', [phase('warm-up')], 5_000, 'script'],
   ['the recovery has begun', [...healed, phase('recovery')], 5_000, 'script'],
 ])('goes to recovery only if the store is stalled: %s', (_, events, ms, expected) => {
-  const options = { bands: [{ from: ['kill'], to: ['start'] }], writes: ['write', 'read'], timeoutMs: 5_000 };
+  const options = { bands: [{ from: ['kill'], to: ['start'] }], writes: ['write'], timeoutMs: 5_000 };
   const script = recoveringOnStall(options, repeat({ f: 'recover' }))(repeat({ f: 'script' }));
   expect(nextAfter(script, events, ms)).toBe(expected);
 });
