@@ -6,7 +6,7 @@ import { finalTimeoutMark } from '../../checkers/faults/final-timeout.ts';
 import { type NodeName } from '../core/environment.ts';
 import type { Stream } from '../core/random.ts';
 import { awaitingWrites } from './await-write.ts';
-import { endingOnStall } from './end-on-stall.ts';
+import { endingIfSilent, recoveringOnStall } from './end-on-stall.ts';
 import { type OpGenerator, pipe, type Wrapper } from './generator/generator.ts';
 import { concat, informed, phases } from './generator/order.ts';
 import { any, during } from './generator/parallel.ts';
@@ -47,8 +47,10 @@ export interface ScheduleOptions {
   readonly calmMs: number;
   readonly finalMs: number;
   readonly overtimeMs?: number;
-  /** The run is a campaign's trial, whose `schedule` ends if the store stalls. */
+  /** The run is a campaign's trial, and makes no final calls to a store that is down. */
   readonly stopOnCrash?: boolean | undefined;
+  /** The rest of `schedule` is left out if the store stalls. */
+  readonly endsOnStall?: true;
   /** If positive, a failover comes before the faults' own schedules. */
   readonly failoverTimeoutMs?: number;
   /** Absent: the run has no laps. */
@@ -106,7 +108,7 @@ export function runPhases(options: ScheduleOptions): OpGenerator {
       (lap === undefined || isStalled?.() === false ? none : onNemesis(closingLaps)).next(context),
     update: () => laps,
   };
-  const main = concat(pipe(script, onNemesis, stallOf(options), waitsOf(options), overtimeOf(options)), laps);
+  const main = concat(pipe(script, onNemesis, waitsOf(options), overtimeOf(options), stallOf(options)), laps);
   const work = phases(during(main, traffic(workload.generator)), pipe(mark('final'), onNemesis));
   const lateLap = workload.lapGenerator && during(laps, traffic(workload.lapGenerator));
   const all = pipe(withEnding(work, lateLap, options), lastLookOf(options));
@@ -137,7 +139,7 @@ function lastLookOf({ doubtedKey, faults, workload: { finalReadsOf } }: Schedule
 function withEnding(
   work: OpGenerator,
   lateLap: OpGenerator | undefined,
-  { workload, finalMs, extraMs }: ScheduleOptions,
+  { workload, finalMs, extraMs, stopOnCrash }: ScheduleOptions,
 ): OpGenerator {
   const { finalGenerator = none, finalTimeLimit = timeLimit, recheck } = workload;
   const timedOut = pipe(mark(finalTimeoutMark), onNemesis);
@@ -153,7 +155,7 @@ function withEnding(
     all = informed(quiet, limited(recheck.generator));
     if (lateLap !== undefined) all = informed(all, lateLap);
   }
-  return all;
+  return stopOnCrash === true ? endingIfSilent(all) : all;
 }
 
 /** The first failover comes on top of the time. */
@@ -184,16 +186,11 @@ function waitsOf({
   });
 }
 
-function stallOf({
-  schedule,
-  stopOnCrash,
-  faults,
-  overtimeMs: maxMs = 0,
-  workload,
-}: ScheduleOptions): Wrapper {
-  if (schedule === undefined || stopOnCrash !== true || maxMs === 0) return (same) => same;
+function stallOf({ endsOnStall, faults, overtimeMs: timeoutMs = 0, workload }: ScheduleOptions): Wrapper {
+  if (endsOnStall === undefined) return (same) => same;
   const writes = workload.progressCalls ?? workload.required;
-  return endingOnStall({ bands: faults.map(({ band }) => band), writes, maxMs });
+  const recovery = onNemesis(phases(...healing(faults)));
+  return recoveringOnStall({ bands: faults.map(({ band }) => band), writes, timeoutMs }, recovery);
 }
 
 function overtimeOf({

@@ -5,6 +5,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { budget, withMaxPolls } from '../../checkers/checker.ts';
+import { liveness } from '../../checkers/faults/liveness.ts';
 import { ImpossibleFaultError, UsageError } from '../core/errors.ts';
 import { forbiddenPatterns } from '../core/system-roles.ts';
 import { controlPlan, needsControl, takeControl } from './control-run.ts';
@@ -118,8 +119,10 @@ export async function runAndKeep<Keeper extends RunKeeper>(
     checked = await checkRun(history, { ...decision, control }, budget({ timeMs, memoryBytes }));
   }
   const result = plan.environment.epochMs === undefined ? checked : withoutTimings(checked);
+  // Longer faults would not help a cluster that did not recover from these.
+  const isStalled = result.parts?.[liveness]?.lacks?.some(({ of }) => of === 'recovery') === true;
   const notes =
-    result.validity === 'invalid'
+    result.validity === 'invalid' || isStalled
       ? []
       : [leaderNote(summary, history, leaderLines), idleNodesNote(summary, history)];
   const run = state.finish(
