@@ -6,13 +6,13 @@ import { finalTimeoutMark } from '../../checkers/faults/final-timeout.ts';
 import { type NodeName } from '../core/environment.ts';
 import type { Stream } from '../core/random.ts';
 import { awaitingWrites } from './await-write.ts';
-import { endingOnStall } from './end-on-stall.ts';
+import { endingIfSilent, recoveringOnStall } from './end-on-stall.ts';
 import { type OpGenerator, pipe, type Wrapper } from './generator/generator.ts';
 import { concat, informed, phases } from './generator/order.ts';
 import { any, during } from './generator/parallel.ts';
 import { none, repeat } from './generator/sources.ts';
 import { onClients, onNemesis } from './generator/threads.ts';
-import { sleep, stagger, timeLimit } from './generator/timing.ts';
+import { delay, sleep, stagger, timeLimit } from './generator/timing.ts';
 import { withLastLook } from './last-look.ts';
 import { backingOff } from './liveness/back-off.ts';
 import { closingLaps, inLaps, type LapSize } from './liveness/laps.ts';
@@ -47,8 +47,10 @@ export interface ScheduleOptions {
   readonly calmMs: number;
   readonly finalMs: number;
   readonly overtimeMs?: number;
-  /** The run is a campaign's trial, whose `schedule` ends if the store stalls. */
+  /** The run is a campaign's trial, and makes no final calls to a store that is down. */
   readonly stopOnCrash?: boolean | undefined;
+  /** The rest of `schedule` is left out if the store stalls. */
+  readonly endsOnStall?: true;
   /** If positive, a failover comes before the faults' own schedules. */
   readonly failoverTimeoutMs?: number;
   /** Absent: the run has no laps. */
@@ -106,12 +108,17 @@ export function runPhases(options: ScheduleOptions): OpGenerator {
       (lap === undefined || isStalled?.() === false ? none : onNemesis(closingLaps)).next(context),
     update: () => laps,
   };
-  const main = concat(pipe(script, onNemesis, stallOf(options), waitsOf(options), overtimeOf(options)), laps);
+  const main = concat(pipe(script, onNemesis, waitsOf(options), overtimeOf(options), stallOf(options)), laps);
   const work = phases(during(main, traffic(workload.generator)), pipe(mark('final'), onNemesis));
   const lateLap = workload.lapGenerator && during(laps, traffic(workload.lapGenerator));
   const all = pipe(withEnding(work, lateLap, options), lastLookOf(options));
-  const { closingGenerator } = workload;
-  return closingGenerator === undefined ? all : informed(all, pipe(closingGenerator, onClients));
+  return withClosing(all, options);
+}
+
+function withClosing(earlier: OpGenerator, { workload, rate, finalMs }: ScheduleOptions): OpGenerator {
+  const { readBack, closingGenerator = readBack && pipe(readBack, delay(1000 / rate), timeLimit(finalMs)) } =
+    workload;
+  return closingGenerator === undefined ? earlier : informed(earlier, onClients(closingGenerator));
 }
 
 function healing(faults: readonly Fault[]): readonly OpGenerator[] {
@@ -132,7 +139,7 @@ function lastLookOf({ doubtedKey, faults, workload: { finalReadsOf } }: Schedule
 function withEnding(
   work: OpGenerator,
   lateLap: OpGenerator | undefined,
-  { workload, finalMs, extraMs }: ScheduleOptions,
+  { workload, finalMs, extraMs, stopOnCrash }: ScheduleOptions,
 ): OpGenerator {
   const { finalGenerator = none, finalTimeLimit = timeLimit, recheck } = workload;
   const timedOut = pipe(mark(finalTimeoutMark), onNemesis);
@@ -148,7 +155,7 @@ function withEnding(
     all = informed(quiet, limited(recheck.generator));
     if (lateLap !== undefined) all = informed(all, lateLap);
   }
-  return all;
+  return stopOnCrash === true ? endingIfSilent(all) : all;
 }
 
 /** The first failover comes on top of the time. */
@@ -179,16 +186,11 @@ function waitsOf({
   });
 }
 
-function stallOf({
-  schedule,
-  stopOnCrash,
-  faults,
-  overtimeMs: maxMs = 0,
-  workload,
-}: ScheduleOptions): Wrapper {
-  if (schedule === undefined || stopOnCrash !== true || maxMs === 0) return (same) => same;
+function stallOf({ endsOnStall, faults, overtimeMs: timeoutMs = 0, workload }: ScheduleOptions): Wrapper {
+  if (endsOnStall === undefined) return (same) => same;
   const writes = workload.progressCalls ?? workload.required;
-  return endingOnStall({ bands: faults.map(({ band }) => band), writes, maxMs });
+  const recovery = onNemesis(phases(...healing(faults)));
+  return recoveringOnStall({ bands: faults.map(({ band }) => band), writes, timeoutMs }, recovery);
 }
 
 function overtimeOf({
