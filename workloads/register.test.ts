@@ -193,7 +193,7 @@ describe('the register workload', () => {
     });
     const plan = pipe(finalGenerator, timeLimit(30_000), onClients);
     const ops = simulate(plan, { threads: 2, reply: followersRefuse });
-    const answered = ops.filter(({ type }) => type === 'ok').map(({ key }) => key);
+    const answered = ops.filter(({ type }) => type === 'ok').map(({ key = '' }) => key);
     expect(answered).toEqual(answers ? ['long-1', 'long-2'] : []);
     expect(ops.at(-1)?.time).toBeGreaterThan((seconds - 0.3) * 1e9);
     expect(ops.at(-1)?.time).toBeLessThan((seconds + 0.5) * 1e9);

@@ -23,7 +23,7 @@ function callsWith(
     update(self, context, op) {
       if (op.process !== 'nemesis')
         return self.around(self.inner.update(context, { ...op, node: nodeOf(op) }));
-      if (op.type === 'invoke') cutOff = op.f === 'cut' && hasEffect ? [String(op.value)] : [];
+      if (op.type === 'invoke') cutOff = op.f === 'cut' && hasEffect ? [op.value as string] : [];
       const value = { status: 'applied', evidence: { minority: cutOff } };
       return self.around(self.inner.update(context, { ...op, value }));
     },
