@@ -1,9 +1,9 @@
 // Shortens the trial of a stalled store, in which each further wait would only run out too.
 
+import { parseFaultRecord } from '../../checkers/faults/fault-record.ts';
 import { awaitRecoveryCall } from '../../checkers/faults/liveness.ts';
 import type { Op } from '../../checkers/history/operation.ts';
 import { isRead } from '../../checkers/history/reads.ts';
-import { isJsonObject } from '../../checkers/json.ts';
 import { nanosPerMs } from '../core/time/clock.ts';
 import { exhausted, type OpGenerator, type Wrapper, wrapper } from './generator/generator.ts';
 
@@ -75,6 +75,6 @@ function serviceAfter(service: Service, { process, type, f, value }: Op): Servic
   if (process !== 'nemesis') return type === 'ok' ? 'serving' : service;
   if (f === 'phase' && value === 'recovery') return 'silent';
   if (f === 'phase' && value === 'final' && service === 'down') return 'ended';
-  const hasFailed = f === awaitRecoveryCall && isJsonObject(value) && value['status'] === 'failed';
+  const hasFailed = f === awaitRecoveryCall && parseFaultRecord(value)?.status === 'failed';
   return hasFailed && service === 'silent' ? 'down' : service;
 }

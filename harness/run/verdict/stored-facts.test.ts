@@ -65,3 +65,16 @@ it('leaves late work unknown by its control run, and lists a recurring exception
   );
   expect(JSON.stringify(excused)).toContain('still occurred after the last heal');
 });
+
+it('convicts a healthy majority that served nothing, and knows of its missing files and failover', async () => {
+  const { reason, excused } = await verdictOf(join(import.meta.dirname, 'testdata/majority-run'));
+  expect(reason).toMatch(
+    /^n1 was killed, and has no file .*lost write on key once-.*a healthy majority served nothing/,
+  );
+  expect(excused?.map(({ excuse }) => excuse)).toContain('no-failover');
+});
+
+it('convicts a follower that stayed behind', async () => {
+  const { conclusion, reason } = await verdictOf(join(import.meta.dirname, 'testdata/follower-run'));
+  expect([conclusion, reason]).toEqual(['violation', expect.stringContaining('it stayed at index')]);
+});
