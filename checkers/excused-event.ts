@@ -59,10 +59,12 @@ export function exceptionText({ node, message, kind, frames: [frame] }: LoggedEx
   return `${kind === 'dead-thread' ? `a thread of ${node} died of an exception` : `${node} logged an exception`}${place}: ${message}`;
 }
 
-/** What a violation's verdict says about the exception that most likely explains it. Outage errors are expected after a fault. */
+/** What a violation's verdict says about the exception that most likely explains it. Outage errors are expected after a fault, and others may have ceased. */
 export function leadingException(events: readonly ExcusedEvent[] = []): string | undefined {
   const [first] = mostTellingFirst(
-    events.filter(({ exception }) => (exception?.kind ?? 'outage') !== 'outage'),
+    events.filter(
+      ({ exception }) => (exception?.kind ?? 'outage') !== 'outage' && exception?.recurs !== false,
+    ),
   );
   return (
     first && `after a fault, ${first.sentence}${first.count === 1 ? '' : ` (${plural(first.count, 'time')})`}`

@@ -15,7 +15,7 @@ interface NodeCalls {
 /** A single failed call may be bad luck. */
 const minUnanswered = 2;
 
-/** Undefined if there is no such node. The result is valid, because in some stores a deposed leader rightly refuses all calls. One that does so as followers always did is left out. */
+/** Undefined if there is no such node. The result is valid, because in some stores a deposed leader rightly refuses all calls. One that refuses as followers do is left out. */
 export function unrecoveredNodesResult(history: History): CheckResult | undefined {
   const nodes = new Map<string, NodeCalls>();
   let healedAt = Infinity;
@@ -40,7 +40,9 @@ export function unrecoveredNodesResult(history: History): CheckResult | undefine
     const { code, message = '' } = history.error(completion) ?? {};
     const refusal = `${code} ${message.replaceAll(/\S*\d\S*/g, '')}`;
     if (isWarmUp && message !== '') usual.add(refusal);
-    if (history.time(index) >= healedAt && !usual.has(refusal)) calls.unanswered++;
+    // The adapter lists a follower's refusal as definite.
+    const isOfFollower = code === 'refused' || usual.has(refusal);
+    if (history.time(index) >= healedAt && !isOfFollower) calls.unanswered++;
   }
   const end = history.length === 0 ? 0 : history.time(history.length - 1);
   const stuck = [...nodes].flatMap(([node, { answeredAt = Infinity, unanswered }]) =>

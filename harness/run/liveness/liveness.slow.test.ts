@@ -18,7 +18,11 @@ import { runTest } from '../run-test.ts';
 import { runChecklist } from '../verdict/run-checklist.ts';
 
 /** The built-in register, which refuses some calls from its 100th on, for `outageMs`. */
-function stalling(refuses: (call: Call, node: string) => boolean, outageMs = Infinity): System {
+function stalling(
+  refuses: (call: Call, node: string) => boolean,
+  outageMs = Infinity,
+  code = 'refused',
+): System {
   const system = registerSystem();
   let calls = 0;
   let stalledAt = Infinity;
@@ -32,7 +36,7 @@ function stalling(refuses: (call: Call, node: string) => boolean, outageMs = Inf
           const ms = (node.time?.now() ?? 0) / 1e6;
           if (++calls === 100) stalledAt = ms;
           const isRefused = ms >= stalledAt && ms - stalledAt < outageMs && refuses(call, node.name);
-          return isRefused ? { type: 'fail', error: { code: 'refused' } } : client.invoke(call, signal);
+          return isRefused ? { type: 'fail', error: { code } } : client.invoke(call, signal);
         },
       };
     },
@@ -133,12 +137,18 @@ it('a wrong clock extends the deadline, and excuses nothing', async () => {
 });
 
 it('one node that accepts writes is enough, and the verdict names the others', async () => {
-  const { run } = await runOn(stalling((_, node) => node !== 'n2'));
+  const { run } = await runOn(stalling((_, node) => node !== 'n2', Infinity, 'store-error'));
   expect(run.verdict.conclusion, run.verdict.sentence).toBe('valid');
   expect(run.verdict.excused?.[0]?.sentence.match(/n\d(?= never served again)/g)?.sort()).toEqual([
     'n1',
     'n3',
   ]);
+});
+
+it('nodes that refuse calls as followers do are not said to have stopped serving', async () => {
+  const { run } = await runOn(stalling((_, node) => node !== 'n2'));
+  expect(run.verdict.conclusion, run.verdict.sentence).toBe('valid');
+  expect(JSON.stringify(run.verdict)).not.toContain('never served again');
 });
 
 it('accepting a stall covers the calls that it kept from succeeding', async () => {

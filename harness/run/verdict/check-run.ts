@@ -98,7 +98,7 @@ export function judgedRun(
 }
 
 export async function checkRun(history: History, checks: RunChecks, budget: Budget): Promise<CheckResult> {
-  const { plan, checker, besides = [], statusLines, assertions, isPartial } = checks;
+  const { plan, checker, besides = [], statusLines, assertions, isPartial, leaderLines = [] } = checks;
   const run = judgedRun(plan, history, checks, isPartial);
   const rules = checks.isReleased === true ? releasedRules(run, plan.checker) : undefined;
   const recovery = judgeRecovery(run, rules);
@@ -137,7 +137,7 @@ export async function checkRun(history: History, checks: RunChecks, budget: Budg
   const warnings = raft && !plan.declaresRaft ? raftWarnings(raft, judgements[0]?.result) : [];
   if (assertions)
     judgements.push(asOneCheck(assertionsPart, await check(assertionChecker(assertions, plan.allow ?? []))));
-  const failover = judgeFailover(run, checks.leaderLines ?? []);
+  const failover = judgeFailover(run, leaderLines);
   judgements.push(
     asOneCheck('stats', await check(stats())),
     withItems(asItems('coverage', await check(coverage(plan, recovery.stall?.items[0]))), failover.items),
@@ -150,7 +150,10 @@ export async function checkRun(history: History, checks: RunChecks, budget: Budg
     ...(refusals && !plan.strictCas ? listedRefusals(refusals) : []),
     ...(majority.events ?? []),
     ...failover.events,
-    ...harmlessEvents(run),
+    ...harmlessEvents(
+      run,
+      leaderLines.some(({ node }) => node !== undefined),
+    ),
     ...idleReplicas(run, recovery.behind),
     ...excusedFailures(assertions),
   ]);

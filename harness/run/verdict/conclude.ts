@@ -49,7 +49,7 @@ function reasonOf(conclusion: Conclusion, checklist: Checklist, ending: Ending):
         ...(result.excused ?? []).flatMap(({ mayBeCause, sentence }) =>
           mayBeCause ? `possible cause: ${sentence}` : [],
         ),
-        ...[leadingException(result.excused) ?? []].flat(),
+        ...[(hasFailingCalls(result) && leadingException(result.excused)) || []].flat(),
         ...Object.values(result.parts ?? {}).flatMap(
           ({ validity, caveat }) => (partial && validity === 'invalid' && caveat) || [],
         ),
@@ -64,6 +64,11 @@ function reasonOf(conclusion: Conclusion, checklist: Checklist, ending: Ending):
       if (conclusion === 'harness-failure' && ending.operations === 0) return `${openDetails(checklist)[0]}`;
       return `${openDetails(checklist)[0]}; no violation ${partial ? 'in what was recorded' : 'was found'}`;
   }
+}
+
+/** An exception that a node still logs may be why its calls fail, but it explains no wrong answer and no crash. */
+function hasFailingCalls({ parts = {} }: CheckResult): boolean {
+  return [liveness, nodesCheck].some((name) => parts[name]?.validity === 'invalid');
 }
 
 /** A call that the environment lacks can end a process, and keep it down, but it explains no wrong answer. */

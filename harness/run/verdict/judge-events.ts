@@ -17,7 +17,7 @@ import {
   unreadKeys,
 } from './listed-excuses.ts';
 
-export function harmlessEvents(run: JudgedRun): readonly ExcusedEvent[] {
+export function harmlessEvents(run: JudgedRun, hasNamedLeader = false): readonly ExcusedEvent[] {
   const { loggedExceptions = [], hungAtEnd = [], plan, timeline } = run;
   const hung = plan.faults
     .flatMap((band) => faultsOnNodes(timeline.calls, band))
@@ -30,7 +30,9 @@ export function harmlessEvents(run: JudgedRun): readonly ExcusedEvent[] {
   });
   const noLeader = {
     ...unknownLeader,
-    reason: 'the store may have no leader; add `leads` to its adapter, or set `leaderless: true`',
+    reason: hasNamedLeader
+      ? 'no leader was known at that moment; add `leads` to the adapter'
+      : 'the store may have no leader; add `leads` to its adapter, or set `leaderless: true`',
   };
   const waits = { ...slowShutdown, reason: 'a shutdown may wait for peers or clients' };
   return [
