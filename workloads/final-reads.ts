@@ -8,6 +8,7 @@ import { AcknowledgedWrites } from '../checkers/transactions/missing-writes.ts';
 import { nanosPerMs } from '../harness/core/time/clock.ts';
 import { until } from '../harness/run/generator/feedback.ts';
 import { type OpGenerator, pipe } from '../harness/run/generator/generator.ts';
+import { concat } from '../harness/run/generator/order.ts';
 import { any } from '../harness/run/generator/parallel.ts';
 import { sequence } from '../harness/run/generator/sources.ts';
 import { onThreads } from '../harness/run/generator/threads.ts';
@@ -47,14 +48,23 @@ export function readsOnEachNode(
       const owed = refusesReads(own)
         ? unread
         : owedBy(own).filter(({ read }) => !isOnce || read === undefined);
-      const calls = readsOf([...new Set(owed.map(({ write }) => write.key))]);
-      return calls.length === 0
-        ? []
-        : pipe(
-            sequence(calls),
-            until(({ type }) => type === 'fail' || type === 'info'),
-            onThreads((thread) => thread === node),
-          );
+      const keys = (isRead: boolean) => [
+        ...new Set(owed.flatMap(({ write, read }) => ((read !== undefined) === isRead ? [write.key] : []))),
+      ];
+      const [first, again] = [readsOf(keys(false)), readsOf(keys(true))];
+      if (first.length + again.length === 0) return [];
+      return pipe(
+        // One register that is still missing shows that the node has not caught up, and there may be hundreds.
+        concat(
+          sequence(first),
+          pipe(
+            sequence(again),
+            until(({ value = null }) => value === null),
+          ),
+        ),
+        until(({ type }) => type === 'fail' || type === 'info'),
+        onThreads((thread) => thread === node),
+      );
     }).flat();
     return rounds.length === 0 ? undefined : any(...rounds);
   };

@@ -31,13 +31,15 @@ export function owedWrites(
   final: readonly Op[],
   options: ReadOptions = {},
 ): (own: readonly Op[]) => readonly OwedWrite[] {
-  const nowhere = new Set(writes.missingFrom(final, options).map(({ write }) => write));
+  const nowhere = new Map(writes.missingFrom(final, options).map((missing) => [missing.write, missing]));
   return (own) => {
     const owed: OwedWrite[] = [];
     for (const missing of writes.missingFrom(own, options)) {
       const isElsewhere = !nowhere.has(missing.write);
       const isRegister = missing.writer.f === 'write' || missing.writer.f === 'cas';
-      if (isElsewhere || !isRegister || missing.read?.isUnwritten) owed.push({ ...missing, isElsewhere });
+      // If other nodes have found nothing, only a read on this one can show whether the write is lost.
+      const { isUnwritten } = missing.read ?? nowhere.get(missing.write)?.read ?? {};
+      if (isElsewhere || !isRegister || isUnwritten) owed.push({ ...missing, isElsewhere });
     }
     return owed;
   };

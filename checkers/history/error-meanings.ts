@@ -175,11 +175,13 @@ export function errorFamily(error: OpError, key = ''): string {
 }
 
 const codeWord = String.raw`\b(?:sql_?state|state|(?:err(?:or)?|status|result)?[_ ]?code|err(?:or|no)?|status|http)\W{0,4}`;
-/** Without such a word, a code begins the text, a bracket or a clause, or has a prefix such as `ORA-`. */
-const codePlace = String.raw`^|[([]|: |\b[a-z]{2,4}-(?=\d{5})`;
+/** Without such a word, a code begins the text or a bracket, or has a prefix such as `ORA-`. */
+const codePlace = String.raw`^|[([]|\b[a-z]{2,4}-(?=\d{5})`;
+/** The classes of SQLSTATE that a write may end in. Such a code counts anywhere, unless the text calls it something else. */
+const sqlState = String.raw`(?<=\s)(?<!(?:port|id|txn?|transaction)\s)(?:08|23|25|40|53|55|57)[0p]\d\d`;
 const unit = String.raw`\s?(?:[mµun]?s|sec\w*|milli\w*|bytes)\b`;
 const errorCode = new RegExp(
-  String.raw`((?<=${codeWord})[a-z]{0,2}\d[\da-z]{0,5}|(?<=${codePlace})[a-z]{0,2}\d[\da-z]\w\d{0,2})(?<!\d[mun]?s)\b(?![.:]\d|${unit})`,
+  String.raw`((?<=${codeWord})[a-z]{0,2}\d[\da-z]{0,5}|(?<=${codePlace})[a-z]{0,2}\d[\da-z]\w\d{0,2}|${sqlState})(?<!\d[mun]?s)\b(?![.:]\d|${unit})`,
   'i',
 );
 

@@ -38,23 +38,23 @@ export class AcknowledgedWrites {
   readonly count: number = 0;
   /** By key, in order of acknowledgement. */
   readonly #writes = new Map<string, Written[]>();
-  /** By key and value, how many transactions have tried to write it to a register. */
+  /** By key and value, how many transactions may have written it to a register. */
   readonly #attempts = new Map<string, number>();
   /** The keys that an operation has tried to delete. A read of nothing then misses no write. */
   readonly #deleted = new Set<string>();
 
   /** All calls are transactions. Only the writes that were acknowledged before the index `end` count. */
   constructor(ops: Iterable<Op>, end = Infinity) {
-    const invocations = new Map<Process, number>();
+    const invocations = new Map<Process, Op>();
     for (const op of ops) {
       const { type, index, process, f } = op;
       if (process === 'nemesis') continue;
-      if (type === 'invoke') {
-        invocations.set(process, index);
-        this.#countAttempts(op);
-      }
+      if (type === 'invoke') invocations.set(process, op);
+      const invocation = invocations.get(process);
+      if (type === 'invoke') this.#countAttempts(op, 1);
+      else if (type === 'fail' && invocation !== undefined) this.#countAttempts(invocation, -1);
       if (index >= end) continue;
-      const [writer, invokedAt] = [{ index, process, f }, invocations.get(process) ?? -1];
+      const [writer, invokedAt] = [{ index, process, f }, invocation?.index ?? -1];
       for (const write of stepsOf(op)) {
         if (write.name === 'r') continue;
         pushTo(this.#writes, canonicalJson(write.key), { write, writer, invokedAt });
@@ -63,13 +63,13 @@ export class AcknowledgedWrites {
     }
   }
 
-  #countAttempts({ f, key = '', value, index }: Op): void {
+  #countAttempts({ f, key = '', value, index }: Op, change: 1 | -1): void {
     const steps = microOperations(value, index);
     if (steps.length === 0 && (f === 'write' || f === 'cas')) this.#deleted.add(canonicalJson(key));
     for (const step of steps) {
       if (step.name !== 'w') continue;
       const id = canonicalJson([step.key, step.value]);
-      this.#attempts.set(id, (this.#attempts.get(id) ?? 0) + 1);
+      this.#attempts.set(id, (this.#attempts.get(id) ?? 0) + change);
     }
   }
 

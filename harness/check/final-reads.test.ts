@@ -106,6 +106,7 @@ describe.each([
   ['SQLSTATE 40003', 'SQLSTATE 40001'],
   ['ERROR 1213 (40001): no, never', 'ERROR 1205 (40001): no, never'],
   ['pq: 40P01', 'pq: 40P02'],
+  ['commit failed with 40003', 'commit failed with 40001'],
   ['ORA-00060', 'ORA-00061'],
 ])('the errors %j and %j', (first, second) => {
   const append = (key: string, after = {}): Line => [

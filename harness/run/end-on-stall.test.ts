@@ -28,15 +28,21 @@ function nextAfter(generator: OpGenerator, events: readonly Op[], ms: number): s
 const healed = [phase('main'), fault('kill'), fault('start')];
 
 it.each([
-  ['no fault is active', healed, 5_000, 'recover'],
-  ['only a read has succeeded', [...healed, answer('read')], 5_000, 'recover'],
+  ['no fault is active', healed, 9_000, 'recover'],
+  ['it may still recover', healed, 5_000, 'pending'],
+  ['only a read has succeeded', [...healed, answer('read')], 9_000, 'recover'],
   ['the wait has time left', healed, 4_999, 'script'],
   ['a fault is active', [phase('main'), fault('kill')], 5_000, 'script'],
   ['a write has succeeded', [...healed, answer('write')], 5_000, 'script'],
   ['the faults have not begun', [phase('warm-up')], 5_000, 'script'],
   ['the recovery has begun', [...healed, phase('recovery')], 5_000, 'script'],
 ])('goes to recovery only if the store is stalled: %s', (_, events, ms, expected) => {
-  const options = { bands: [{ from: ['kill'], to: ['start'] }], writes: ['write'], timeoutMs: 5_000 };
+  const options = {
+    bands: [{ from: ['kill'], to: ['start'] }],
+    writes: ['write'],
+    timeoutMs: 5_000,
+    recoveryTimeoutMs: 9_000,
+  };
   const script = recoveringOnStall(options, repeat({ f: 'recover' }))(repeat({ f: 'script' }));
   expect(nextAfter(script, events, ms)).toBe(expected);
 });

@@ -5,7 +5,7 @@ import { awaitRecoveryCall } from '../../checkers/faults/liveness.ts';
 import type { Op } from '../../checkers/history/operation.ts';
 import { isRead } from '../../checkers/history/reads.ts';
 import { nanosPerMs } from '../core/time/clock.ts';
-import { exhausted, type OpGenerator, type Wrapper, wrapper } from './generator/generator.ts';
+import { exhausted, type OpGenerator, pending, type Wrapper, wrapper } from './generator/generator.ts';
 
 export interface StallOptions {
   /** The calls that inject each fault, and those that heal it. */
@@ -14,6 +14,7 @@ export interface StallOptions {
   readonly writes: readonly string[];
   /** How long a wait for a write lasts. */
   readonly timeoutMs: number;
+  readonly recoveryTimeoutMs: number;
 }
 
 interface Progress {
@@ -25,8 +26,8 @@ interface Progress {
 }
 
 /**
- * Replaces the rest of the nemesis's script with `recovery` once no write has succeeded for the whole timeout, with no fault active.
- * Wraps the script outside its waits, and needs the events of all threads.
+ * Holds back the nemesis's script once no write has succeeded for a whole wait, with no fault active. The script goes on after the
+ * next write. If the recovery timeout passes first, `recovery` replaces it. Wraps the script outside its waits, and needs the events of all threads.
  */
 export function recoveringOnStall(options: StallOptions, recovery: OpGenerator): Wrapper {
   return wrapper<Progress>(
@@ -36,7 +37,9 @@ export function recoveringOnStall(options: StallOptions, recovery: OpGenerator):
         const { isInMain, active, since } = self.state;
         const isLeftAlone = isInMain && active.length === 0 && context.free.includes('nemesis');
         const isStalled = isLeftAlone && context.time >= since + options.timeoutMs * nanosPerMs;
-        return isStalled ? recovery.next(context) : self.pass(self.inner.next(context));
+        if (!isStalled) return self.pass(self.inner.next(context));
+        const deadline = since + options.recoveryTimeoutMs * nanosPerMs;
+        return context.time < deadline ? pending(self, deadline) : recovery.next(context);
       },
       // A wait counts from the context's time, which may be rounded down from the event's.
       update: (self, context, event) =>

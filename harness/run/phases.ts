@@ -51,6 +51,7 @@ export interface ScheduleOptions {
   readonly stopOnCrash?: boolean | undefined;
   /** The rest of `schedule` is left out if the store stalls. */
   readonly endsOnStall?: true;
+  readonly recoveryTimeoutMs?: number;
   /** If positive, a failover comes before the faults' own schedules. */
   readonly failoverTimeoutMs?: number;
   /** Absent: the run has no laps. */
@@ -186,11 +187,13 @@ function waitsOf({
   });
 }
 
-function stallOf({ endsOnStall, faults, overtimeMs: timeoutMs = 0, workload }: ScheduleOptions): Wrapper {
+function stallOf(options: ScheduleOptions): Wrapper {
+  const { endsOnStall, faults, overtimeMs: timeoutMs = 0, recoveryTimeoutMs = 0, workload } = options;
   if (endsOnStall === undefined) return (same) => same;
   const writes = workload.progressCalls ?? workload.required;
   const recovery = onNemesis(phases(...healing(faults)));
-  return recoveringOnStall({ bands: faults.map(({ band }) => band), writes, timeoutMs }, recovery);
+  const bands = faults.map(({ band }) => band);
+  return recoveringOnStall({ bands, writes, timeoutMs, recoveryTimeoutMs }, recovery);
 }
 
 function overtimeOf({

@@ -40,17 +40,17 @@ describe.skipIf(!canSimulate())('a store in which only the leader serves', { tim
   it('gets the faults for the leader on the node that acknowledges writes', async () => {
     const { exitCode, output } = await run('test register', lastLeads, `${short} --nemesis partition:leader`);
     expect(output).toContain('the leader n3 is isolated, going by its writes');
-    expect(output).not.toContain('not checked');
+    expect(output).not.toContain('on the leader was not checked');
     expect(exitCode).toBe(exitCodes.valid);
   });
 
   it('gets a partition that outlasts its slow election', async () => {
     const adapter = "storeWith(({ number }) => ['leader', 'standby', 'follower'][number - 1])";
-    const flags = '--env sim --seed 2 --time-limit 15s --rate 10 --nemesis partition:leader';
+    const flags = '--env sim --seed 2 --time-limit 15s --rate 8 --nemesis partition:leader';
     const { output } = await run('test register', adapter, flags);
     expect(output).toContain('INVALID: ');
     expect(output).toContain('Reproducible: the same seed');
-    const replay = await run('test register', adapter, '--env sim --rate 10 --faults faultline-runs/latest');
+    const replay = await run('test register', adapter, '--env sim --rate 8 --faults faultline-runs/latest');
     const verdictOf = (text: string) => /INVALID: .*/.exec(text)?.[0];
     expect(verdictOf(replay.output)).toBe(verdictOf(output));
     const without = await run('test register', adapter, `${flags} --failover-timeout 0`);

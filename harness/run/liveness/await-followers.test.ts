@@ -69,6 +69,7 @@ it.each<[string, Parameters<typeof waitFor>]>([
   ['keeps up', [(seconds) => leaderAt(seconds) - 5]],
   ['is a witness', [() => 0]],
   ['was far behind before the faults', [(seconds) => Math.min(seconds, 9)]],
+  ['only copies the log when it starts', [(seconds) => (seconds < 7 ? 0 : 70)]],
   ['has been removed', [frozen, { isGone: () => true }]],
   ['may count entries of its own', [frozen, {}, 'peer']],
 ])('does not wait for a node that %s', async (_, given) => {

@@ -2,6 +2,7 @@
 // frequent than in the warm-up, and as many nodes of each role as served then must not fall short. Counting nodes lets a new leader or a
 // standby take over.
 
+import { actions } from '../../../checkers/actions/steps.ts';
 import type { LostService } from '../../../checkers/faults/liveness.ts';
 import type { Op } from '../../../checkers/history/operation.ts';
 import { groupBy } from '../../core/group-by.ts';
@@ -46,7 +47,8 @@ export function shortfallOf(lap: Lap, plan: JudgedPlan, timeline: Timeline): Sho
   const comparison = { lap, plan, before, usual: new UsualErrors(before, healed) };
   const judged = judgedCalls(calls, healed, plan).filter((op) => isCompared(op, comparison));
   // A property may read all the data, which grows.
-  const timed = calls.filter((op) => isCompared(op, comparison) && !plan.reads?.includes(op.f));
+  const properties = plan.checker?.checker === actions ? plan.reads : [];
+  const timed = calls.filter((op) => isCompared(op, comparison) && !properties?.includes(op.f));
   return {
     lost: lostServices(judged, comparison),
     isIncomplete: awaitsCalls(healed, comparison),

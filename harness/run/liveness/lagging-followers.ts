@@ -37,17 +37,17 @@ export function lagsIn(log: LogPositions, { warmUpEndsAt, healedAt }: FaultTimes
     const since = own.filter(({ time }) => time >= healedAt);
     const last = since.at(-1);
     const highest = maxIndex(since);
-    if (last === undefined || highest >= owed || !hasKeptUp(before, usual)) continue;
+    if (last === undefined || highest >= owed || !hasKeptUp(before, usual, warmUpEndsAt)) continue;
     const advancedAt = since.find(({ index }) => index === highest)?.time ?? last.time;
     lags.push({ node, index: last.index, seenAt: last.time, owed, advancedAt });
   }
   return lags;
 }
 
-/** A witness never advances, and a delayed replica stays behind on purpose. */
-function hasKeptUp(own: LogPositions, usual: number): boolean {
-  const highest = maxIndex(own);
-  return highest >= usual && highest > (own[0]?.index ?? Infinity);
+/** A witness never advances, and a delayed replica stays behind on purpose. A short warm-up may have too few samples to show an advance. */
+function hasKeptUp(own: LogPositions, usual: number, warmUpEndsAt: number): boolean {
+  const afterWarmUp = maxIndex(own.filter(({ time }) => time <= warmUpEndsAt));
+  return afterWarmUp >= usual && maxIndex(own) > (own[0]?.index ?? Infinity);
 }
 
 function maxCommitted(log: LogPositions, until: number): number {

@@ -46,7 +46,7 @@ export function costsOf(parts: Parts, history: History, costed: Costed): CheckRe
     [`median latency${latency.to}`, latency.medianMs, costLimits.medianMs, inMs],
     [`max latency${latency.to}`, latency.highestMs, costLimits.highestMs, inMs],
     ['unsuccessful operations', failed, costLimits.failed, percent],
-    ...(latency.to === '' ? slowdownCosts(history, costLimits) : []),
+    ...(latency.to === '' && costed.faults.length > 0 ? slowdownCosts(history, costLimits) : []),
   ];
   const duringFaults = sent === undefined ? undefined : sentDuringFaults / operations.duringFaults;
   const details = defined({
@@ -84,7 +84,7 @@ const inMs: Unit = (value) => `${rounded(value)} ms`;
 const percent: Unit = (value) => `${rounded(100 * value)} %`;
 const rounded = (value: number): number => Math.round(value * 100) / 100;
 
-/** Laps are not measured, unless they stay slow: the system would then miss the limit from now on. */
+/** Laps are not measured, unless they stay slow after faults: the system would then miss the limit from now on. */
 function slowdownCosts(history: History, { medianMs = Infinity, highestMs = Infinity }: CostLimits): Cost[] {
   return lastingSlowdowns(history).map(({ f, ms }) => [
     `median latency of "${f}" in the last closing lap`,

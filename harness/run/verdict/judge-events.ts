@@ -66,8 +66,7 @@ export function harmlessEvents(run: JudgedRun, hasNamedLeader = false): readonly
 }
 
 function slowCalls({ timeline }: JudgedRun): readonly ExcusedEvent[] {
-  const reason =
-    'only a limit makes that a violation; set one with --at-most, or with maxRecoveryMs in a gate';
+  const reason = "only a limit makes that a violation: --at-most, or a gate's maxRecoveryMs";
   return lastingSlowdowns(timeline.history).flatMap(({ f, usualMs, ms }) =>
     excusedEvent(
       `"${f}" stayed slow`,

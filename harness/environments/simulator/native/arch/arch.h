@@ -98,7 +98,7 @@ bool isBreakpoint(Opcode opcode);
 bool isEndOfStep(const siginfo_t *cause);
 /** After a single step: whether it was over a system call that has left the flag for single steps in a register. */
 bool savedStepFlag(const Registers *registers);
-/** Executes the thread's next instruction in its place if that cannot succeed in a single step. Returns whether it did. */
+/** Executes the thread's next instruction in its place if a single step would change its result. Returns whether it did. */
 bool emulateUnsteppable(pid_t tid);
 
 /** Call this after `exec`. Replaces the CPU state that the kernel has chosen at random. */

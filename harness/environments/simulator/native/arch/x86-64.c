@@ -99,9 +99,16 @@ bool savedStepFlag(const Registers *registers) {
   return (long)registers->orig_rax >= 0;
 }
 
+// `pushf` would save the flag for single steps, and a later `popf` would then end the process with SIGTRAP. ptrace hides that flag.
 bool emulateUnsteppable(pid_t tid) {
-  (void)tid;
-  return false;
+  enum { PUSHF = 0x9c };
+  Registers registers;
+  unsigned char opcode;
+  if (!loadRegisters(tid, &registers) || !readProcess(tid, registers.rip, &opcode, 1) || opcode != PUSHF) return false;
+  const u64 flags = registers.eflags;
+  registers.rsp -= sizeof flags;
+  registers.rip += sizeof opcode;
+  return writeProcess(tid, registers.rsp, &flags, sizeof flags) && storeRegisters(tid, &registers);
 }
 
 void resetRandomCpuState(pid_t tid) {

@@ -45,10 +45,18 @@ static void computeInMemory(void) {
   }
 }
 
+/** As OpenSSL's ciphers do. */
+static void computeWithSavedFlags(void) {
+#ifdef __x86_64__
+  for (int i = 0; i < 5000000; i++) __asm__ volatile("sub $128, %%rsp; pushfq; nop; popfq; add $128, %%rsp" : : : "cc");
+#endif
+}
+
 static void computations(void) {
   const long start = microseconds();
   computeInVectors();
   computeInMemory();
+  computeWithSavedFlags();
   printf("took %ld\n", (microseconds() - start) / 1000);
 }
 
