@@ -237,7 +237,10 @@ function fateOf<State>(input: ExplanationInput<State>, newer: Operation): WriteF
   const nodesRead = new Set(foundBy.map(({ node }) => node));
   const isGone = foundBy.length > 1 && all.every(({ node }) => nodesRead.has(node));
   // Nodes that refuse reads cannot be asked. What no client finds once all faults are healed is lost.
-  return isGone || latest.invokedAt > finalIndexOf(input) ? { isLost: true, foundBy } : { foundBy };
+  const finalIndex = finalIndexOf(input);
+  const atEnd = seen.filter(({ invokedAt }) => invokedAt > finalIndex);
+  const isGoneAtEnd = atEnd.length > 0 && atEnd.every((one) => needsOf(input, one) === old);
+  return isGone || isGoneAtEnd ? { isLost: true, foundBy } : { foundBy };
 }
 
 /** Unless a final read or a cas has found the old value, the keys that a run writes only once show more than this one. */

@@ -103,7 +103,7 @@ export async function smokeCheck<Connection>(
       const secondKey = `${key}-2`;
       // As with the first key, whose absence a cache may have kept.
       await look({ ...reading, key: secondKey });
-      await look({ ...change, key: secondKey });
+      await within(change.f, (fresh) => call({ ...change, key: secondKey }, fresh));
       if ((await awaitChange(secondKey)) !== undefined)
         throw usageError(
           `${seen}: either the adapter's ${reading.f} or ${change.f} is wrong, or the store lost the ${change.f}; expected ${expected}`,
