@@ -27,6 +27,8 @@ const maxMissing = 10;
 
 interface Writing {
   readonly keys: number;
+  /** Each has a value of its own, since a store may refuse some values. */
+  readonly attempts: number;
   /** The number of a key whose write has certainly failed, and that is therefore still new. */
   readonly spare?: number | undefined;
   readonly acknowledged: number;
@@ -38,7 +40,7 @@ interface Writing {
 /** Adds a write to a new key before some of the generator's writes, on the same thread. */
 export function withWriteOnceKeys(values: ValueMode): Wrapper {
   return wrapper<Writing>(
-    { keys: 0, acknowledged: 0, others: 0, dueAt: 0 },
+    { keys: 0, attempts: 0, acknowledged: 0, others: 0, dueAt: 0 },
     {
       next(self, context) {
         const { state } = self;
@@ -47,8 +49,15 @@ export function withWriteOnceKeys(values: ValueMode): Wrapper {
         if (state.others > 0 || context.time < state.dueAt)
           return self.pass(next, { ...state, others: state.others - 1 });
         const number = state.spare ?? state.keys + 1;
-        const call = { f: 'write', key: `${prefix}${number}`, value: nthValue(values, number) };
-        const after = { ...state, keys: Math.max(state.keys, number), spare: undefined, others: otherWrites };
+        const attempts = state.attempts + 1;
+        const call = { f: 'write', key: `${prefix}${number}`, value: nthValue(values, attempts) };
+        const after = {
+          ...state,
+          keys: Math.max(state.keys, number),
+          attempts,
+          spare: undefined,
+          others: otherWrites,
+        };
         const rest = self.around(next.kept ?? self.inner, after);
         return { kind: 'op', op: { ...next.op, call }, rest };
       },

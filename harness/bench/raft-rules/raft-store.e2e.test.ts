@@ -13,7 +13,7 @@ beforeEach(async () => {
 });
 afterEach(() => place[Symbol.asyncDispose]());
 
-const flags = '--nodes 3 --rate 20 --seed 1 --time-limit 6s --nemesis-interval 1s'.split(' ');
+const flags = '--nodes 3 --rate 20 --seed 3 --time-limit 6s --nemesis-interval 1s'.split(' ');
 const run = (bug: string, adapter: string, ...more: readonly string[]) =>
   place.startWith({ RAFT_BUG: bug }, 'test', 'register', '--system', adapter, ...flags, ...more);
 const crashingVoters = ['--env', 'sim', '--nemesis', 'crash-voter'];
