@@ -222,14 +222,14 @@ describe('keys that are written once', () => {
       0, 2,
     ]);
     expect(writes.every(({ process }) => Number(process) >= 3)).toBe(true);
-    expect(keys('read', 'invoke').toSorted()).toEqual(keys('write', 'ok').toSorted());
+    expect(keys('read', 'invoke')).toEqual(keys('write', 'ok'));
   });
 
   it('are all read although only one node serves', () => {
     const leader = store();
     const { keys } = callsOn((op, turn) => (Number(op.process) % 3 === 0 ? leader(op, turn) : refusal));
     expect(keys('write', 'ok').length).toBeGreaterThan(5);
-    expect(keys('read', 'ok').toSorted()).toEqual(keys('write', 'ok').toSorted());
+    expect(new Set(keys('read', 'ok'))).toEqual(new Set(keys('write', 'ok')));
   });
 
   it('show a lost write, which every client then looks for', async () => {

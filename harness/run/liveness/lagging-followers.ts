@@ -4,8 +4,10 @@ import { groupBy } from '../../core/group-by.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
 import type { LogPositions, NodePosition } from './positions.ts';
 
-/** A node that is this far behind the others still keeps up. */
-const usualLagMs = 1_000;
+/** A node that is this far behind the others still keeps up. Samples are about a second apart. */
+const usualLagMs = 900;
+/** A sample that was due at the end of the warm-up may arrive a little later. */
+const sampleDelayMs = 100;
 
 /** On the history's clock. */
 interface FaultTimes {
@@ -30,14 +32,13 @@ export function lagsIn(log: LogPositions, { warmUpEndsAt, healedAt }: FaultTimes
   const committed = maxCommitted(log, healedAt);
   // A failover may have discarded entries, which the workload's checker judges.
   const owed = Math.min(committed, maxIndex(lastPositions.filter(({ time }) => time >= healedAt)));
-  const usual = maxCommitted(log, warmUpEndsAt - usualLagMs * nanosPerMs);
   const lags: Lag[] = [];
   for (const [node, own] of byNode) {
     const before = own.filter(({ time }) => time < healedAt);
     const since = own.filter(({ time }) => time >= healedAt);
     const last = since.at(-1);
     const highest = maxIndex(since);
-    if (last === undefined || highest >= owed || !hasKeptUp(before, usual, warmUpEndsAt)) continue;
+    if (last === undefined || highest >= owed || !hasKeptUp(before, log, warmUpEndsAt)) continue;
     const advancedAt = since.find(({ index }) => index === highest)?.time ?? last.time;
     lags.push({ node, index: last.index, seenAt: last.time, owed, advancedAt });
   }
@@ -45,9 +46,10 @@ export function lagsIn(log: LogPositions, { warmUpEndsAt, healedAt }: FaultTimes
 }
 
 /** A witness never advances, and a delayed replica stays behind on purpose. A short warm-up may have too few samples to show an advance. */
-function hasKeptUp(own: LogPositions, usual: number, warmUpEndsAt: number): boolean {
-  const afterWarmUp = maxIndex(own.filter(({ time }) => time <= warmUpEndsAt));
-  return afterWarmUp >= usual && maxIndex(own) > (own[0]?.index ?? Infinity);
+function hasKeptUp(own: LogPositions, log: LogPositions, warmUpEndsAt: number): boolean {
+  const last = own.findLast(({ time }) => time <= warmUpEndsAt + sampleDelayMs * nanosPerMs);
+  const wasBehind = last !== undefined && last.index < maxCommitted(log, last.time - usualLagMs * nanosPerMs);
+  return !wasBehind && maxIndex(own) > (own[0]?.index ?? Infinity);
 }
 
 function maxCommitted(log: LogPositions, until: number): number {
