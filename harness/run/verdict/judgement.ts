@@ -16,6 +16,7 @@ import { distinctEvents, type ExcusedEvent } from '../../../checkers/excused-eve
 import { stableLine } from '../../core/process/crash-site.ts';
 import { type Ruling } from './excuses.ts';
 import { tolerated } from './listed-excuses.ts';
+import { majorityCheck } from './signatures.ts';
 
 export interface Judgement {
   /** The name of its part in `results.json`. */
@@ -103,10 +104,13 @@ export function addUpJudgements(
   judgements: readonly Judgement[],
   events: readonly ExcusedEvent[] = [],
 ): CheckResult {
-  const excused = distinctEvents([
+  const all = distinctEvents([
     ...judgements.flatMap(({ excused = [], result }) => [...excused, ...toleratedIn(result)]),
     ...events,
   ]);
+  // An outage during a fault is not excused where it is the violation.
+  const isOutageInvalid = resultsOf(judgements)[majorityCheck]?.validity === 'invalid';
+  const excused = all.filter(({ sentence }) => !isOutageInvalid || !sentence.startsWith(outageWords));
   return {
     ...join(resultsOf(judgements)),
     checklist: judgements.flatMap(({ items }) => items),
