@@ -5,6 +5,7 @@ import type { Op } from '../checkers/history/operation.ts';
 import { type Json, sameValue } from '../checkers/json.ts';
 import { linearizable } from '../checkers/linearizability/linearizable.ts';
 import { casRegister } from '../checkers/objects/register/cas-register-model.ts';
+import { isWriteOnceKey } from '../checkers/objects/register/write-once-keys.ts';
 import { Stream } from '../harness/core/random.ts';
 import { pipe } from '../harness/run/generator/generator.ts';
 import { informed } from '../harness/run/generator/order.ts';
@@ -209,7 +210,7 @@ describe('keys that are written once', () => {
     const traffic = pipe(generator, stagger(5, Stream.of(1)), timeLimit(2_000));
     const ops = simulate(onClients(informed(traffic, readBack)), { threads: 6, reply });
     const of = (f: string, type: string) =>
-      ops.filter((op) => op.f === f && op.type === type && op.key?.startsWith('once-'));
+      ops.filter((op) => op.f === f && op.type === type && isWriteOnceKey(op.key));
     return { ops, of, keys: (f: string, type: string) => of(f, type).map(({ key }) => key) };
   }
   const refusal: Reply = { afterNanos: 1e6, outcome: { type: 'fail', error: { code: 'refused' } } };

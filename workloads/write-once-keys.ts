@@ -2,7 +2,7 @@
 // anyone reads it.
 
 import type { Call, Op } from '../checkers/history/operation.ts';
-import { isWriteOnceKey, writeOncePrefix as prefix } from '../checkers/objects/register/write-once-keys.ts';
+import { isWriteOnceKey, writeOnceKey } from '../checkers/objects/register/write-once-keys.ts';
 import { nanosPerMs } from '../harness/core/time/clock.ts';
 import {
   exhausted,
@@ -29,8 +29,8 @@ interface Writing {
   readonly keys: number;
   /** Each has a value of its own, since a store may refuse some values. */
   readonly attempts: number;
-  /** The number of a key whose write has certainly failed, and that is therefore still new. */
-  readonly spare?: number | undefined;
+  /** A key whose write has certainly failed, and that is therefore still new. */
+  readonly spare?: string | undefined;
   readonly acknowledged: number;
   /** The number of other writes that come first. */
   readonly others: number;
@@ -48,12 +48,16 @@ export function withWriteOnceKeys(values: ValueMode): Wrapper {
         if (next.kind !== 'op' || next.op.call.f === 'read') return self.pass(next);
         if (state.others > 0 || context.time < state.dueAt)
           return self.pass(next, { ...state, others: state.others - 1 });
-        const number = state.spare ?? state.keys + 1;
+        const keys = state.spare === undefined ? state.keys + 1 : state.keys;
         const attempts = state.attempts + 1;
-        const call = { f: 'write', key: `${prefix}${number}`, value: nthValue(values, attempts) };
+        const call = {
+          f: 'write',
+          key: state.spare ?? writeOnceKey(keys),
+          value: nthValue(values, attempts),
+        };
         const after = {
           ...state,
-          keys: Math.max(state.keys, number),
+          keys,
           attempts,
           spare: undefined,
           others: otherWrites,
@@ -64,7 +68,7 @@ export function withWriteOnceKeys(values: ValueMode): Wrapper {
       update(self, context, event) {
         const inner = self.inner.update(context, event);
         if (event.type === 'fail' && isWriteOnceKey(event.key))
-          return self.around(inner, { ...self.state, spare: Number(event.key.slice(prefix.length)) });
+          return self.around(inner, { ...self.state, spare: event.key });
         if (!isAcknowledged(event)) return self.around(inner);
         const acknowledged = self.state.acknowledged + 1;
         const dueAt = event.time + acknowledged * pauseGrowthMs * nanosPerMs;

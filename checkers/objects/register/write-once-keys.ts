@@ -2,10 +2,17 @@
 
 import type { History } from '../../history/history.ts';
 
-export const writeOncePrefix = 'once-';
+const prefix = 'once-';
+/** Released versions have only this one, so scripts may know its name. */
+const firstKey = 'k0';
+
+/** `number` counts from 1. */
+export function writeOnceKey(number: number): string {
+  return number === 1 ? firstKey : `${prefix}${number}`;
+}
 
 export function isWriteOnceKey(key: unknown): key is string {
-  return typeof key === 'string' && key.startsWith(writeOncePrefix);
+  return typeof key === 'string' && (key === firstKey || key.startsWith(prefix));
 }
 
 /** How many of them were acknowledged, and how many of those no read has looked at. */
