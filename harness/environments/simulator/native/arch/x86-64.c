@@ -99,16 +99,24 @@ bool savedStepFlag(const Registers *registers) {
   return (long)registers->orig_rax >= 0;
 }
 
-// `pushf` would save the flag for single steps, and a later `popf` would then end the process with SIGTRAP. ptrace hides that flag.
+// The flag for single steps would outlive them, and end the process with SIGTRAP: `pushf` saves it, and after `popf` the kernel
+// takes it for the program's own. ptrace hides the flag.
 bool emulateUnsteppable(pid_t tid) {
-  enum { PUSHF = 0x9c };
+  enum { PUSHF = 0x9c, POPF = 0x9d };
   Registers registers;
   unsigned char opcode;
-  if (!loadRegisters(tid, &registers) || !readProcess(tid, registers.rip, &opcode, 1) || opcode != PUSHF) return false;
-  const u64 flags = registers.eflags;
-  registers.rsp -= sizeof flags;
+  if (!loadRegisters(tid, &registers) || !readProcess(tid, registers.rip, &opcode, sizeof opcode)) return false;
+  if (opcode == PUSHF) {
+    registers.rsp -= sizeof registers.eflags;
+    if (!writeProcess(tid, registers.rsp, &registers.eflags, sizeof registers.eflags)) return false;
+  } else if (opcode == POPF) {
+    if (!readProcess(tid, registers.rsp, &registers.eflags, sizeof registers.eflags)) return false;
+    registers.rsp += sizeof registers.eflags;
+  } else {
+    return false;
+  }
   registers.rip += sizeof opcode;
-  return writeProcess(tid, registers.rsp, &flags, sizeof flags) && storeRegisters(tid, &registers);
+  return storeRegisters(tid, &registers);
 }
 
 void resetRandomCpuState(pid_t tid) {

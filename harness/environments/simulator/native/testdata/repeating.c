@@ -48,7 +48,7 @@ static void computeInMemory(void) {
 /** As OpenSSL's ciphers do. */
 static void computeWithSavedFlags(void) {
 #ifdef __x86_64__
-  for (int i = 0; i < 5000000; i++) __asm__ volatile("sub $128, %%rsp; pushfq; nop; popfq; add $128, %%rsp" : : : "cc");
+  for (int i = 0; i < 50000000; i++) __asm__ volatile("sub $128, %%rsp; pushfq; nop; popfq; add $128, %%rsp" : : : "cc");
 #endif
 }
 
