@@ -119,6 +119,7 @@ export async function runCampaign(
       async record(trial, ran, isFromCorpus) {
         const { line, fresh } = await recorder.record(trial, ran, isFromCorpus);
         onTrial?.(line);
+        overtime.announce();
         const news = fresh.map(
           ({ sentence, accepted }) =>
             `${accepted === undefined ? 'violation' : 'known violation'}: ${sentence}`,
@@ -159,14 +160,19 @@ function standingOf(campaign: Campaign, required: readonly string[], elapsedMs: 
 function watchTime(clock: CampaignClock, standing: () => Standing, say: (text: string) => void) {
   const stop = new AbortController();
   const timer = setInterval(() => clock.mustStop(standing()) && stop.abort(), 1_000);
-  let hasSaid = false;
+  let [isExtended, hasSaid] = [false, false];
   return {
     timeUp: stop.signal,
     needsMore(this: void): boolean {
-      const why = stop.signal.aborted ? undefined : clock.whyLonger(standing());
-      if (why !== undefined && !hasSaid) say(why);
-      hasSaid ||= why !== undefined;
-      return why !== undefined;
+      isExtended = !stop.signal.aborted && clock.whyLonger(standing()) !== undefined;
+      return isExtended;
+    },
+    /** Call this once a trial has been counted. */
+    announce(): void {
+      const why = isExtended && !hasSaid ? clock.whyLonger(standing()) : undefined;
+      if (why === undefined) return;
+      hasSaid = true;
+      say(why);
     },
     [Symbol.dispose]: () => clearInterval(timer),
   };
