@@ -215,9 +215,10 @@ test('signals do not reach another process with the same name', { timeout: 60_00
   expect(await run('find_program; list_ambiguous | wc -l')).toEqual(['0', '0']);
   const other = spawn(join(directory, program), ['601'], { stdio: 'ignore' });
   await expect.poll(processes).toHaveLength(2);
-  expect(await run('find_program; list_ambiguous')).toEqual([
+  // The shell lists PIDs as text, so 10011 comes before 9963. Sort by the command instead.
+  expect(await run('find_program; list_ambiguous | sort -k 3')).toEqual([
     expect.stringContaining(inner),
-    expect.stringContaining('601'),
+    `command ${other.pid}: ${join(directory, program)} 601 `,
     '0',
   ]);
   expect(await run('signal_program KILL dead 1000')).toEqual([expect.stringMatching(/^ambiguous/), '0']);
