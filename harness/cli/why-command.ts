@@ -9,6 +9,7 @@ import { safeLine, shortened, singleLine } from '../../reports/text/safe-text.ts
 import { wrappedText } from '../../reports/text/wrap-text.ts';
 import { exceptionsOf } from '../campaigns/evidence/log-evidence.ts';
 import { trialFileOf } from '../campaigns/fuzz/corpus.ts';
+import { showCauseInSeries } from '../campaigns/gate/show-cause.ts';
 import { trustedConfig } from '../campaigns/replay/trusted-config.ts';
 import { isWrongResult, signatureOf } from '../campaigns/runner/attempt.ts';
 import { type FocusedRun, focused, mainViolation, signaturesIn } from '../campaigns/runner/main-violation.ts';
@@ -282,11 +283,13 @@ function guessesOf({ run, violation, sentence, directory }: Answer, evidence: Ev
 
 /** The original run may be read-only, such as an artifact from CI. */
 async function showOnOriginalPage(original: OriginalRun, minimized: string): Promise<void> {
-  await linkCause(original, minimized).catch(({ message }: Error) => {
-    process.stderr.write(
-      `${singleLine(`The cause could not be added to the report in ${original.directory}: ${message}`)}\n`,
-    );
-  });
+  try {
+    await linkCause(original, minimized);
+    await showCauseInSeries(original.directory);
+  } catch (error) {
+    const text = `The cause could not be added to the report in ${original.directory}: ${(error as Error).message}`;
+    process.stderr.write(`${singleLine(text)}\n`);
+  }
 }
 
 function printParagraph(text: string): void {

@@ -3,7 +3,7 @@
 
 import type { TestRun } from '../../harness/run/finished-run.ts';
 import { counterexampleTitle } from '../model/describe-violation.ts';
-import { excusedLine, listedEvents } from '../model/excused-events.ts';
+import { eventLines } from '../model/excused-events.ts';
 import { incidentParts, violationParts } from '../model/verdict-parts.ts';
 import { plainLines } from '../model/verdict-text.ts';
 import type { Report } from '../report.ts';
@@ -37,7 +37,7 @@ function caseOf(run: TestRun): RunCase {
       report: 'report.html',
       ...(plan.mutant === undefined ? {} : { mutant: plan.mutant }),
     },
-    output: [...listedEvents(verdict.excused ?? []).map(excusedLine), ...notes].join('\n'),
+    output: [...eventLines(verdict.excused ?? []), ...notes].join('\n'),
   };
 }
 

@@ -1,5 +1,6 @@
 // Markdown for CI job summaries. Recorded text never becomes markup.
 
+import { withCodeSpans } from '../text/code-spans.ts';
 import { safeLine, shortened } from '../text/safe-text.ts';
 
 const maxCharacters = 60_000;
@@ -27,9 +28,13 @@ export function fittingMarkdown(parts: readonly string[]): string {
   return `${kept.join('\n\n')}\n`;
 }
 
-/** Escapes text for one line without markup. */
+/** Escapes text for one line, whose only markup is the names in backticks. */
 export function escapedMarkdown(text: string): string {
-  return safeLine(text)
+  return withCodeSpans(safeLine(text), escapedWords, inCode);
+}
+
+function escapedWords(text: string): string {
+  return text
     .replace(/[&<>]/g, (character) => ({ '&': '&amp;', '<': '&lt;', '>': '&gt;' })[character] ?? '')
     .replace(/[\\`*_[\]|~#$]/g, '\\$&');
 }

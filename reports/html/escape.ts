@@ -1,6 +1,7 @@
 // The only way to convert text to markup. `html` escapes every value that is not already Html, in content and in quoted
 // attributes, so input from users, stores or nodes cannot become markup.
 
+import { withCodeSpans } from '../text/code-spans.ts';
 import { withNpx } from '../text/npx-commands.ts';
 import { safeText } from '../text/safe-text.ts';
 
@@ -43,9 +44,11 @@ function markupOf(content: Content): string {
 const rightToLeft = String.raw`[\p{Script=Hebrew}\p{Script=Arabic}\p{Script=Syriac}\p{Script=Thaana}\p{Script=Nko}]`;
 const rightToLeftRun = new RegExp(`${rightToLeft}(?:[^"<>&]*${rightToLeft})?\\p{Mark}*`, 'gu');
 
-/** Text with isolated right-to-left runs, so that they do not reorder the text around them. */
+/** Text with its names in backticks as code, and with isolated right-to-left runs, so that they do not reorder the text around them. */
 export function prose(text: string): Html {
-  return new Html(escaped(text).replace(rightToLeftRun, (run) => `<bdi>${run}</bdi>`));
+  const words = (piece: string): string =>
+    escaped(piece).replace(rightToLeftRun, (run) => `<bdi>${run}</bdi>`);
+  return new Html(withCodeSpans(text, words, (piece) => code(piece).markup));
 }
 
 /** Formats prose for an SVG `text` element. */

@@ -11,7 +11,8 @@ import { folded } from './folded.ts';
 import type { Section } from './section.ts';
 import { numbers, table } from './table.ts';
 
-export function excusedSection(events: readonly ListedEvent[]): Section {
+export function excusedSection(all: readonly ListedEvent[]): Section {
+  const events = listedEvents(all);
   return {
     id: 'excused',
     title: excusedTitle,
@@ -27,7 +28,7 @@ export function excusedIntroduction(events: readonly ListedEvent[]): string {
 const withoutMarkdown = (text: string): string => text.replaceAll(/\[(.*?)\]\(.*?\)|`/g, '$1');
 
 function excusedTable(events: readonly ListedEvent[]): Html {
-  const rows = listedEvents(events).map(({ sentence, count, reason }) => [
+  const rows = events.map(({ sentence, count, reason }) => [
     prose(shortened(sentence, 600)),
     countText(count),
     prose(asSentence(shortened(reason, 400))),

@@ -5,6 +5,7 @@
 import { liveness } from '../../checkers/faults/liveness.ts';
 import type { Conclusion, TestRun } from '../../harness/run/finished-run.ts';
 import { nodesCheck } from '../../harness/run/verdict/recovery.ts';
+import { isRoutine, listedEvents } from '../model/excused-events.ts';
 import { isImported } from '../model/run-facts.ts';
 import type { Report } from '../report.ts';
 import { shortened } from '../text/safe-text.ts';
@@ -101,8 +102,9 @@ function openSections({ verdict, result }: TestRun): readonly string[] {
   const isNodeDown = (result.parts?.[nodesCheck]?.validity ?? 'valid') !== 'valid';
   const logs = result.parts?.[liveness] !== undefined || isNodeDown ? ['logs'] : [];
   const details = result.counterexamples === undefined ? overviewSections : evidenceSections;
+  const excused = listedEvents(verdict.excused ?? []).every(isRoutine) ? [] : ['excused'];
   const orders: Record<Conclusion, readonly string[]> = {
-    valid: ['raft', 'excused', 'properties', ...overviewSections],
+    valid: ['raft', ...excused, 'properties', ...overviewSections],
     violation: [
       'cause',
       'properties',
@@ -111,12 +113,12 @@ function openSections({ verdict, result }: TestRun): readonly string[] {
       'steps',
       'cause-logs',
       ...violated,
-      'excused',
+      ...excused,
       ...details.slice(0, 2),
       ...logs,
       ...details.slice(2),
     ],
-    unknown: ['raft', 'excused', 'properties', ...diagnosisSections, ...logs],
+    unknown: ['raft', ...excused, 'properties', ...diagnosisSections, ...logs],
     'harness-failure': ['harness', ...overviewSections],
     interrupted: overviewSections,
   };

@@ -24,6 +24,8 @@ export interface StatusRow {
   readonly detail: string;
   /** Replaces the detail in plain text, if that describes it elsewhere. */
   readonly brief?: string;
+  /** It describes what the tests did, and not the system. */
+  readonly isCoverage?: boolean;
 }
 
 export function statusRow({ status, detail }: ChecklistItem, name: string): StatusRow {

@@ -1,7 +1,9 @@
 // The words for excused events, which every report of a run, a campaign or a gate lists.
 
+import { outageWords } from '../../checkers/coverage/outages.ts';
 import { type ExcusedEvent, mostTellingFirst } from '../../checkers/excused-event.ts';
 import { plural } from '../../checkers/plural.ts';
+import { gapExcuses } from '../../harness/run/verdict/listed-excuses.ts';
 import { safeLine, shortened } from '../text/safe-text.ts';
 
 export interface ListedEvent extends ExcusedEvent {
@@ -19,8 +21,33 @@ export function excusedLine({ sentence, count, reason }: ExcusedEvent): string {
   );
 }
 
-/** The most telling first. Logged exceptions that were over by the last heal become one event, and only JSON results list them. */
-export function listedEvents(events: readonly ListedEvent[]): readonly ListedEvent[] {
+/** The events that say what a test has not shown. Reports list them as not checked, and not as excused. */
+export function uncheckedEvents(events: readonly ListedEvent[]): readonly ListedEvent[] {
+  return events.filter(({ excuse }) => gapExcuses.some(({ id }) => id === excuse));
+}
+
+/** Such as `failover (no partition cut off the leader)`. */
+export function uncheckedLine({ signature, reason }: ExcusedEvent): string {
+  return safeLine(`${shortened(signature, 200)} (${shortened(reason, 300)})`);
+}
+
+/** A line for each event, for a format without sections. */
+export function eventLines(events: readonly ListedEvent[]): readonly string[] {
+  return [
+    ...listedEvents(events).map(excusedLine),
+    ...uncheckedEvents(events).map((event) => `Not checked: ${uncheckedLine(event)}`),
+  ];
+}
+
+/** An outage during a fault, which almost every run has. */
+export function isRoutine({ signature }: ExcusedEvent): boolean {
+  return signature.startsWith(outageWords);
+}
+
+/** What the system did, the most telling first. Logged exceptions that were over by the last heal become one event, and only JSON results list them. */
+export function listedEvents(all: readonly ListedEvent[]): readonly ListedEvent[] {
+  const gaps = uncheckedEvents(all);
+  const events = all.filter((event) => !gaps.includes(event));
   const over = events.filter(({ exception }) => exception?.recurs === false);
   const counted = over.slice(0, 1).map(({ exception: _exception, ...first }) => ({
     ...first,
@@ -37,7 +64,7 @@ export function fewEvents(events: readonly ListedEvent[]): {
   readonly shown: readonly ListedEvent[];
   readonly rest: readonly string[];
 } {
-  const listed = listedEvents(events);
+  const listed = listedEvents(events).filter((event) => !isRoutine(event));
   const more = listed.length - maxShown;
   return {
     shown: listed.slice(0, maxShown),

@@ -184,6 +184,8 @@ export interface ShadedSpan {
   /** The end of the history if no heal was confirmed. */
   readonly to: number;
   readonly isHealed: boolean;
+  /** The system was not using what it hit, so the verdict does not count it. */
+  readonly hasNoEffect?: boolean;
   /** The number of calls that injected the fault during this time. */
   readonly harms: number;
   /** The distinct targets or shapes of the fault. */
@@ -222,6 +224,7 @@ export function shadedSpans(history: History, bands: readonly FaultBand[]): read
     const descriptions = describeTargets(outcome);
     const targets = targetNames(outcome);
     const isHealed = endIndex !== undefined;
+    const hasNoEffect = whyWithoutEffect(outcome) !== undefined;
     const at = last.get(fault);
     const before = at === undefined ? undefined : shaded[at];
     if (at !== undefined && before !== undefined && from <= before.to) {
@@ -229,6 +232,7 @@ export function shadedSpans(history: History, bands: readonly FaultBand[]): read
         ...before,
         to: Math.max(to, before.to),
         isHealed: before.isHealed && isHealed,
+        hasNoEffect: before.hasNoEffect === true && hasNoEffect,
         harms: before.harms + 1,
         met: [...new Set([...before.met, ...descriptions])],
         targets: [...new Set([...before.targets, ...targets])],
@@ -242,7 +246,17 @@ export function shadedSpans(history: History, bands: readonly FaultBand[]): read
     }
     last.set(fault, shaded.length);
     const colour = bands.find((band) => band.name === fault)?.colour ?? '';
-    shaded.push({ name: fault, colour, from, to, isHealed, harms: 1, met: descriptions, targets });
+    shaded.push({
+      name: fault,
+      colour,
+      from,
+      to,
+      isHealed,
+      harms: 1,
+      met: descriptions,
+      targets,
+      ...(hasNoEffect && { hasNoEffect }),
+    });
   }
   const periods = spansByHeal(history, bands);
   return shaded.map((span) => withoutHealed(span, periods));

@@ -7,7 +7,14 @@ import type { TestRun } from '../../harness/run/finished-run.ts';
 import { workloadSummary } from '../../harness/run/verdict/conclude.ts';
 import { countText, safeLine, shortened } from '../text/safe-text.ts';
 import { asSentence, reductionText, type ViolationSection, violationSections } from './describe-violation.ts';
-import { excusedLine, excusedTitle, fewEvents, listedEvents } from './excused-events.ts';
+import {
+  excusedLine,
+  excusedTitle,
+  fewEvents,
+  listedEvents,
+  uncheckedEvents,
+  uncheckedLine,
+} from './excused-events.ts';
 import { faultActions, faultTotals } from './fault-history.ts';
 import { forbiddenLogExcerpts } from './forbidden-lines.ts';
 import { rivalWriters } from './rival-writers.ts';
@@ -43,8 +50,12 @@ export function verdictParts(run: TestRun): Part[] {
   ];
 }
 
+export function uncheckedLines(run: TestRun, maxLines = 200): string[] {
+  return [...uncheckedEvents(run.verdict.excused ?? []).map(uncheckedLine), ...ignoredLines(run, maxLines)];
+}
+
 /** What the check left out, unless the verdict names all of it. */
-export function uncheckedLines({ verdict, result }: TestRun, maxLines = 200): string[] {
+function ignoredLines({ verdict, result }: TestRun, maxLines: number): string[] {
   const lines = ignoredIn(result).map(ignoredLine);
   if (lines.every((line) => verdict.sentence.includes(line))) return [];
   const more = lines.length > maxLines ? [`and ${lines.length - maxLines} more, which --json lists`] : [];
@@ -90,7 +101,7 @@ export function incidentParts(run: TestRun, isBrief = false): Part[] {
       ),
     ),
     ...problems.flatMap(({ node, log = [] }) => excerptOf(safeLine(node ?? ''), log)),
-    ...(excused.length === 0 ? [] : [{ title: excusedTitle, lines: [...shown.map(excusedLine), ...rest] }]),
+    ...(shown.length === 0 ? [] : [{ title: excusedTitle, lines: [...shown.map(excusedLine), ...rest] }]),
     ...list('Notes', [...notes, ...unconnectedNodes(run)]),
   ];
 }

@@ -7,10 +7,12 @@ import { copyDirectory } from '../../core/copy-directory.ts';
 import { UsageError } from '../../core/errors.ts';
 import { jsonOf, shaped } from '../../plan/config/json-text.ts';
 import { replaceJson } from '../../run/run-directory/series-directory.ts';
+import { readCauses } from '../runner/found-causes.ts';
 import { writeDocument } from '../runner/write-document.ts';
 import { type Campaign, campaignFormat, campaignShape } from './campaign.ts';
 import { campaignDocument } from './reports/campaign-document.ts';
-import { type FindingPictures, findingPictures } from './reports/finding-pictures.ts';
+import { shownTrial } from './reports/campaign-facts.ts';
+import { findingPictures, type RunDetails } from './reports/finding-pictures.ts';
 
 /** The directory that holds campaigns below the results, and the campaign's directory in a gate's. */
 export const campaignKind = 'fuzz';
@@ -22,14 +24,26 @@ export function isCampaignDirectory(path: string): boolean {
 }
 
 /** Writes campaign.json and the reports. Synchronous, so that it also works after a second Ctrl-C. */
-export function writeCampaign(directory: string, campaign: Campaign, pictures?: FindingPictures): void {
+export function writeCampaign(directory: string, campaign: Campaign, details?: RunDetails): void {
   replaceJson(join(directory, campaignFile), campaign);
-  writeDocument(campaignDocument(campaign, directory, pictures));
+  writeDocument(campaignDocument(campaign, directory, details));
 }
 
-/** Like `writeCampaign`, with the pictures of its findings. */
+/** Like `writeCampaign`, with the pictures and causes of its findings. */
 export async function writeFinishedCampaign(directory: string, campaign: Campaign): Promise<void> {
-  writeCampaign(directory, campaign, await findingPictures(campaign, directory));
+  writeCampaign(directory, campaign, await readRunDetails(campaign, directory));
+}
+
+export async function readRunDetails(campaign: Campaign, directory: string): Promise<RunDetails> {
+  return {
+    pictures: await findingPictures(campaign, directory),
+    causes: await readCauses(directory, runsOfFindings(campaign)),
+  };
+}
+
+/** The runs that the reports show, relative to the campaign's directory. */
+export function runsOfFindings({ findings }: Pick<Campaign, 'findings'>): readonly string[] {
+  return findings.flatMap((finding) => shownTrial(finding).run ?? []);
 }
 
 /** Throws UsageError. */

@@ -78,7 +78,10 @@ export async function runCampaign(
 ): Promise<Campaign> {
   const { plan, target, described } = prepared;
   const recorder = new CampaignRecorder(directory, described, target);
-  for (const line of introduction(prepared, directory)) status.print(line);
+  // A gate has named its directory, and its result says what was exercised, so a terminal need not keep these lines.
+  const say = (text: string): void => (isInGate ? status.show(text) : status.print(text));
+  for (const line of introduction(prepared, directory)) say(line);
+  for (const note of [...target.notes, ...omissionNotes(target.omissions)]) status.print(note);
   using progress = new CampaignProgress(status, () => recorder.result());
   // A second Ctrl-C exits at once.
   const writeAtExit = (): void => void recorder.write(signal.aborted ? 'interrupted' : undefined);
@@ -91,7 +94,7 @@ export async function runCampaign(
   };
   try {
     const begunMs = performance.now();
-    const source = await target.start(signal, status.print);
+    const source = await target.start(signal, say);
     recorder.timing = source.timing;
     if (source.corpus.length > 0)
       status.print(`starting with the corpus: ${source.corpus.length} in ${plan.corpus}`);
@@ -193,8 +196,6 @@ function introduction({ plan, target }: PreparedCampaign, directory: string): re
   return [
     `Fuzzing ${safeLine(target.system)} (${plan.environment}); results in ${directory}`,
     `workloads: ${workloads.join(', ')}; faults: ${namedFaults(faults, target).join(', ') || 'none'}`,
-    ...target.notes,
-    ...omissionNotes(target.omissions),
   ];
 }
 

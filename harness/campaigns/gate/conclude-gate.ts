@@ -52,7 +52,8 @@ export function concludeGate(gate: Gate, today: string): GateVerdict {
     ({ testCase, state }) => state !== 'not-run' || !failed.has(testCase.finding?.name ?? ''),
   );
   const { shard, campaign, policy, blockedBy } = gate;
-  const omissions = omissionsOf(gate, tests);
+  const excused = excusedIn(gate);
+  const omissions = omissionsOf(gate, tests, excused);
   const untested = omissionsText(omissions.filter(({ isOfMachine }) => isOfMachine));
   const missing = [
     ...missingNames('workload', policy.requiredWorkloads, tests, ({ workload }) => [workload], campaign),
@@ -85,7 +86,7 @@ export function concludeGate(gate: Gate, today: string): GateVerdict {
     gate,
     conclusion,
     checklist,
-    excused: excusedIn(gate),
+    excused,
     ...(part !== undefined && { part }),
     sentence: withBlockedReason(sentence, blockedBy),
     reason: withBlockedReason(reason, blockedBy),

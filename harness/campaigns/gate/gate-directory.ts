@@ -9,8 +9,10 @@ import { jsonOf, shaped } from '../../plan/config/json-text.ts';
 import { locatedJson } from '../../run/run-directory/result-location.ts';
 import { replaceJson } from '../../run/run-directory/series-directory.ts';
 import { campaignShape } from '../fuzz/campaign.ts';
-import { campaignKind } from '../fuzz/campaign-directory.ts';
+import { campaignKind, runsOfFindings } from '../fuzz/campaign-directory.ts';
+import { findingPictures, type RunDetails } from '../fuzz/reports/finding-pictures.ts';
 import { attemptShape } from '../runner/attempt.ts';
+import { readCauses } from '../runner/found-causes.ts';
 import { omissionShape } from '../runner/omission.ts';
 import { type Gate, gateFormat } from './gate.ts';
 
@@ -51,6 +53,17 @@ const gateSchema = v.looseObject({
 
 export function campaignDirectoryOf(gateDirectory: string): string {
   return join(gateDirectory, campaignKind);
+}
+
+export async function readGateDetails({ results, campaign }: Gate, directory: string): Promise<RunDetails> {
+  const tests = Object.values(results).flatMap(({ attempts }) =>
+    attempts.flatMap(({ folder }) => folder ?? []),
+  );
+  const trials = runsOfFindings(campaign ?? { findings: [] }).map((run) => `${campaignKind}/${run}`);
+  return {
+    pictures: await findingPictures(campaign, campaignDirectoryOf(directory)),
+    causes: await readCauses(directory, [...tests, ...trials]),
+  };
 }
 
 export function writeGate(directory: string, gate: Gate): void {

@@ -1,8 +1,8 @@
 // Everything that a gate was asked to test and did not, for its closing list.
 
 import { plural } from '../../../checkers/plural.ts';
+import { type ListedEvent, uncheckedEvents } from '../../../reports/model/excused-events.ts';
 import { ignoredFlagIn } from '../../plan/settings/ignored-settings.ts';
-import { unaimedFault, unknownLeader } from '../../run/verdict/listed-excuses.ts';
 import { decidedTrials } from '../fuzz/campaign.ts';
 import { openingOmissions } from '../fuzz/missed-opening.ts';
 import { exercisedNames, isTimedFault, namedFaults } from '../fuzz/reports/campaign-facts.ts';
@@ -13,7 +13,12 @@ import type { TestOutcome } from './test-outcome.ts';
 
 const maxNamedTests = 3;
 
-export function omissionsOf(gate: Gate, tests: readonly TestOutcome[]): readonly Omission[] {
+/** `events` are those of all of its runs. */
+export function omissionsOf(
+  gate: Gate,
+  tests: readonly TestOutcome[],
+  events: readonly ListedEvent[],
+): readonly Omission[] {
   const ran = tests.filter(({ state }) => state !== 'not-run').map(({ testCase }) => testCase);
   const left = tests.filter(({ state }) => state === 'not-run').map(({ testCase }) => testCase);
   return distinctOmissions([
@@ -24,7 +29,7 @@ export function omissionsOf(gate: Gate, tests: readonly TestOutcome[]): readonly
     // If no test ran, the gate is unknown.
     ...(ran.length === 0 ? [] : skippedTests(gate, left)),
     ...ignoredFlags(gate.cells),
-    ...unaimedFaults(gate, tests),
+    ...gapsInRuns(events),
     ...unreachedSituations([
       ...tests.flatMap(({ checklist }) => checklist),
       ...(gate.campaign?.verdict.checklist ?? []),
@@ -32,14 +37,12 @@ export function omissionsOf(gate: Gate, tests: readonly TestOutcome[]): readonly
   ]);
 }
 
-function unaimedFaults({ campaign }: Gate, tests: readonly TestOutcome[]): readonly Omission[] {
-  const why =
-    'in some runs, no leader was known and a random node was hit; add `leads` to the adapter, or set `leaderless: true`';
-  const events = [...tests.flatMap(({ attempt }) => attempt?.excused ?? []), ...(campaign?.excused ?? [])];
-  return events.flatMap(({ excuse, signature: name, reason }): readonly Omission[] => {
-    if (excuse === unaimedFault.id) return [{ kind: 'other', name, why: `in some runs, ${reason}` }];
-    return excuse === unknownLeader.id ? [{ kind: 'other', name, why }] : [];
-  });
+function gapsInRuns(events: readonly ListedEvent[]): readonly Omission[] {
+  return uncheckedEvents(events).map(({ signature, reason }) => ({
+    kind: 'other',
+    name: signature,
+    why: reason,
+  }));
 }
 
 /** The warnings of the tests, which only their workers print. Those about flags are omissions. */

@@ -1,4 +1,4 @@
-// Prints a gate's progress to stderr: one line per test, plus a live status line on a terminal.
+// Prints a gate's progress to stderr: one line per test. A terminal has a live status line, and keeps only those that are not valid.
 
 import { plural } from '../../../checkers/plural.ts';
 import { formatDurationMs } from '../../plan/flags/duration.ts';
@@ -27,9 +27,9 @@ export function gateProgress(tests: number, hasCampaign: boolean, directory: str
       finished++;
       beat.postpone();
       const seconds = ((attempt?.ms ?? 0) / 1000).toFixed(1);
-      line.print(
-        `${String(done).padStart(String(all).length)}/${all}  ${stateNames[state]}: ${testName(testCase)} (${seconds} s)`,
-      );
+      const text = `${String(done).padStart(String(all).length)}/${all}  ${stateNames[state]}: ${testName(testCase)} (${seconds} s)`;
+      if (state === 'valid') line.show(text);
+      else line.print(text);
     },
     end() {
       clearInterval(timer);

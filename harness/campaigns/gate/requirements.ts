@@ -25,6 +25,7 @@ export function requirementsOf(
       name,
       status: runs.length > 0 ? 'met' : 'not met',
       detail: `${runs.join(' and ') || 'no test'} with a verdict`,
+      isCoverage: true,
     };
   };
   return [
@@ -95,6 +96,7 @@ function imageRequirement(image: string, tests: readonly TestOutcome[], campaign
     name: `Only the image ${image} is tested`,
     status: missingImage(image, tests, campaign).length === 0 ? 'met' : 'not met',
     detail: `tested: ${imagesOf(tests, campaign).join(', ') || 'no image'}`,
+    isCoverage: true,
   };
 }
 

@@ -3,14 +3,14 @@
 import { defined } from '../../core/defined.ts';
 import { gitCommit } from '../../run/run-directory/provenance.ts';
 import type { Campaign } from '../fuzz/campaign.ts';
-import { type FindingPictures, findingPictures } from '../fuzz/reports/finding-pictures.ts';
+import { type RunDetails } from '../fuzz/reports/finding-pictures.ts';
 import { type Attempt } from '../runner/attempt.ts';
 import { today } from '../runner/expected-violations.ts';
 import { defaultJobs, TestRunner } from '../runner/test-runner.ts';
 import { writeDocument } from '../runner/write-document.ts';
 import { concludeGate, type GateVerdict, shardOf } from './conclude-gate.ts';
 import type { Gate, TestCase, TestResult } from './gate.ts';
-import { campaignDirectoryOf, writeGate } from './gate-directory.ts';
+import { readGateDetails, writeGate } from './gate-directory.ts';
 import { gateDocument } from './reports/gate-document.ts';
 import { runTests, type Schedule } from './run-tests.ts';
 import { continuingAfterAccepted, type TestOutcome, testOutcome } from './test-outcome.ts';
@@ -99,16 +99,16 @@ async function testedCommits({ commits, results, campaign }: Gate): Promise<read
   return [...new Set([...(hasResults ? (commits ?? []) : []), commit])];
 }
 
-/** Writes the verdict and the reports, with the pictures of the campaign's findings. */
+/** Writes the verdict and the reports, with the pictures and causes of its violations. */
 export async function finishGate(gate: Gate, directory: string): Promise<GateVerdict> {
-  return closeGate(gate, directory, await findingPictures(gate.campaign, campaignDirectoryOf(directory)));
+  return closeGate(gate, directory, await readGateDetails(gate, directory));
 }
 
 /** Synchronous, so that it also works after a second signal. */
-function closeGate(gate: Gate, directory: string, pictures?: FindingPictures): GateVerdict {
+function closeGate(gate: Gate, directory: string, details?: RunDetails): GateVerdict {
   const verdict = concludeGate(gate, today());
   const { conclusion, sentence, reason, excused } = verdict;
   writeGate(directory, { ...gate, verdict: { conclusion, sentence, reason, excused } });
-  writeDocument(gateDocument(verdict, directory, pictures));
+  writeDocument(gateDocument(verdict, directory, details));
   return verdict;
 }

@@ -14,3 +14,8 @@ export function writeDocument(document: Document): void {
   for (const [file, render] of Object.entries(renderers))
     replaceFile(join(document.directory, file), render(document));
 }
+
+/** Leaves the files that a CI server may already have read as they are. */
+export function writePage(document: Document): void {
+  replaceFile(join(document.directory, 'report.html'), pageText(document));
+}

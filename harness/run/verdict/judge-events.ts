@@ -22,7 +22,8 @@ export function harmlessEvents(run: JudgedRun, hasNamedLeader = false): readonly
   const hung = plan.faults
     .flatMap((band) => faultsOnNodes(timeline.calls, band))
     .flatMap(({ node, injection }) => (injection.neededSigkill === true ? node : []));
-  const unaimed = plan.faults.filter(({ from }) => {
+  // Between two leaders, there is none to aim at even with `leads`.
+  const unaimed = (hasNamedLeader ? [] : plan.faults).filter(({ from }) => {
     const bases = timeline.calls.flatMap(
       ({ f, outcome }) => (from.includes(f) && outcome.evidence.leaderBasis) || [],
     );
@@ -30,9 +31,7 @@ export function harmlessEvents(run: JudgedRun, hasNamedLeader = false): readonly
   });
   const noLeader = {
     ...unknownLeader,
-    reason: hasNamedLeader
-      ? 'no leader was known at that moment; add `leads` to the adapter'
-      : 'the store may have no leader; add `leads` to its adapter, or set `leaderless: true`',
+    reason: 'nothing showed which node leads; add `leads` to the adapter, or set `leaderless: true`',
   };
   const waits = { ...slowShutdown, reason: 'a shutdown may wait for peers or clients' };
   return [
@@ -101,6 +100,6 @@ function keysLeftUnread({ plan, timeline, isPartial }: JudgedRun): readonly Excu
   const { written, unread } = countWriteOnceKeys(timeline.history);
   if (unread === 0) return [];
   const sentence = `${unread} of the ${written} keys that were written once were not checked for lost writes`;
-  const reason = 'the last reads failed, or reached --final-timeout';
-  return excusedEvent('keys that were written once were not read', sentence, { ...unreadKeys, reason });
+  const reason = `the last reads of ${unread} of these ${written} keys failed, or reached --final-timeout`;
+  return excusedEvent('some keys that were written once', sentence, { ...unreadKeys, reason });
 }

@@ -33,10 +33,10 @@ export function judgeFailover(
 ): { readonly items: Checklist; readonly events: readonly ExcusedEvent[] } {
   const { plan, timeline, isPartial } = run;
   if (plan.failoverTimeoutMs === undefined) return { items: [], events: [] };
-  const partitions = plan.faults.filter(({ name }) => name === 'partition');
-  const isolations = faultSpans(timeline.history, partitions)
-    .filter(({ outcome }) => whyWithoutEffect(outcome) === undefined)
-    .map((span) => isolationOf(span, run, leaders));
+  const spans = faultSpans(timeline.history, plan.faults);
+  const isolations = spans
+    .filter(({ fault, outcome }) => fault === 'partition' && whyWithoutEffect(outcome) === undefined)
+    .map((span) => isolationOf(span, spans, run, leaders));
   const isLeaderKnown = liveClaims(leaders).isWatched || isolations.some(({ hasLeader }) => hasLeader);
   const shown = isLeaderKnown ? leaderReplaced(isolations) : eachNodeSpared(isolations, plan.nodes);
   if (shown !== undefined) return { items: [met(failoverGoal, shown)], events: [] };
@@ -60,6 +60,7 @@ export function withoutCheckedFailover<Event extends Pick<ExcusedEvent, 'excuse'
 
 function isolationOf(
   span: FaultSpan,
+  allSpans: readonly FaultSpan[],
   { plan, timeline }: JudgedRun,
   leaders: readonly LeaderLine[],
 ): Isolation {
@@ -74,10 +75,15 @@ function isolationOf(
   );
   // If a connected node claims leadership too, the isolated one may have been deposed already.
   const isClaimed = claims.length > 0 && claims.every(({ node }) => nodes.includes(node));
+  const isInferred = leaderBasis !== 'none' || leaders.some((line) => line.isInferred);
+  // Another fault changes the traffic, so that a follower can look like the leader.
+  const isDisturbed = allSpans.some(
+    (other) => other.fault !== span.fault && other.from <= from && from <= other.to,
+  );
   // A client may have followed a redirect to the old leader, so a system that reports its leader must report a new one.
   const isReplaced =
     claims.length === 0 ||
-    leaders.some(({ isInferred }) => isInferred) ||
+    isInferred ||
     leaders.some(
       ({ node = '', term, time }) =>
         term !== undefined && !nodes.includes(node) && from < time && time <= to + claimDelayNanos,
@@ -87,7 +93,7 @@ function isolationOf(
     .find(({ type, node = '' }) => isReplaced && type === 'ok' && !nodes.includes(node));
   return {
     nodes,
-    hasLeader: isAimed || isClaimed,
+    hasLeader: (isAimed || isClaimed) && !(isInferred && isDisturbed),
     seconds: (to - from) / nanosPerSecond,
     writer: write?.node,
   };
@@ -112,10 +118,13 @@ function whyNot(isolations: readonly Isolation[], isLeaderKnown: boolean, timeou
   const [longest] = isolations
     .filter(({ nodes, hasLeader, writer }) => (isLeaderKnown ? hasLeader : nodes.length === 1 && !writer))
     .toSorted((a, b) => b.seconds - a.seconds);
-  const advice = timeoutMs > 0 ? 'raise --failover-timeout' : 'use --failover-timeout 20s in a test';
   if (longest !== undefined)
-    return `no other node took over and acknowledged a write while a partition cut off ${list(longest.nodes)} for ${longest.seconds.toFixed(1)} s; if a failover takes longer, ${advice}`;
+    return `no other node took over while ${nodesText(longest.nodes)} cut off for ${longest.seconds.toFixed(1)} s; see --failover-timeout`;
   if (!isLeaderKnown)
     return 'nothing showed which node leads; add `leads` to the adapter, or set `leaderless: true`';
-  return `no partition cut off the leader${timeoutMs > 0 ? '' : `; ${advice}`}`;
+  return `no partition cut off the leader${timeoutMs > 0 ? '' : '; use --failover-timeout 20s in a test'}`;
+}
+
+function nodesText(nodes: readonly NodeName[]): string {
+  return `${list(nodes)} ${nodes.length === 1 ? 'was' : 'were'}`;
 }

@@ -49,10 +49,9 @@ export function judgeMajority(run: JudgedRun): MajorityOutcome {
   const outages = periods.flatMap((period) => outageIn(period, timeoutNanos, run) ?? []);
   const owed = outages.find(({ period }) => isDeclared(period));
   if (owed !== undefined) return judgeOutage(owed, timeoutNanos, run);
-  const reason =
-    'a system may be unavailable during a fault; `availableWithMajority: true` in the adapter makes this a violation';
+  const reason = 'the adapter lacks `availableWithMajority: true`';
   const events = outages.flatMap((each) =>
-    excusedEvent(signature, outageText(each), { ...majorityOutage, reason }),
+    excusedEvent(signature, briefText(each), { ...majorityOutage, reason }),
   );
   const served = periods.find((period) => isDeclared(period) && hasServedWithoutOthers(period, run));
   if (served === undefined) return { events };
@@ -102,6 +101,12 @@ function judgeOutage(outage: Outage, timeoutNanos: number, run: JudgedRun): Majo
     ? { validity: 'unknown', summary: item.detail }
     : { validity: 'invalid', summary: sentence, violations };
   return { judgement: { name: majorityCheck, result, items: [item] }, events };
+}
+
+function briefText({ period, from, to }: Outage): string {
+  const without = [...period.down, ...period.cutOff];
+  const seconds = ((to - from) / nanosPerSecond).toFixed(1);
+  return `${signature} for ${seconds} s${without.length === 0 ? '' : ` without ${list(without)}`}`;
 }
 
 function outageText({ period, from, to, attempts }: Outage): string {

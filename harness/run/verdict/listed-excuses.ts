@@ -52,8 +52,8 @@ export const unknownLeader = {
   effect: 'valid',
   text: {
     what: 'A fault for the leader that only hit random nodes',
-    nodes: 'A system without `leads`, if nothing else [showed its leader](faults.md#who-leads)',
-    howLong: 'The whole run. A gate lists the fault as not checked.',
+    nodes: 'A system without `leads`, if nothing else [showed its leader](faults.md#who-leads) at any time',
+    howLong: 'The whole run',
     why: 'The system may have no leader.',
   },
 } as const satisfies Excuse;
@@ -130,7 +130,7 @@ export const unaimedFault = {
   text: {
     what: 'A `crash-voter` fault that never struck between two vote requests',
     nodes: 'Every node, if [its messages](guarantees.md#raft) cannot be read, or no election went that way',
-    howLong: 'The whole run. A gate lists the fault as not checked.',
+    howLong: 'The whole run',
     why: 'The system did nothing wrong: the fault missed its moment.',
   },
 } as const satisfies Excuse;
@@ -158,6 +158,9 @@ export const tolerated = {
     why: 'A system may fail while it is disturbed, and a standby need not serve.',
   },
 } as const satisfies Excuse;
+
+/** These are about what the test did not show, and not about what the system did. Reports list them as not checked. */
+export const gapExcuses: readonly Excuse[] = [unknownLeader, noFailover, unaimedFault, unreadKeys];
 
 export const listedExcuses = [
   slowShutdown,

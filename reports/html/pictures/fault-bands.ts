@@ -14,6 +14,8 @@ export interface Band {
   readonly targets: readonly string[];
   readonly from: number;
   readonly to: number;
+  /** It is drawn as an outline. */
+  readonly hasNoEffect?: boolean;
   /** If the targets changed meanwhile, each stage gets its own bar. */
   readonly stages?: readonly Pick<Band, 'from' | 'to' | 'targets'>[];
 }
@@ -45,7 +47,7 @@ export function faultBands(bands: readonly Band[], placement: BandPlacement, isS
   const names = laneNames(spans);
   // If one bar is too short for its name, all names are next to the lanes, for a consistent look.
   const namesBeside = spans.some((span) => !laneLabel(span, placement).startsWith(span.name));
-  return html`${isShaded ? spans.map((span) => shade(span, placement)) : undefined}${names.map(
+  return html`${isShaded ? spans.filter((span) => !span.hasNoEffect).map((span) => shade(span, placement)) : undefined}${names.map(
     (name, lane) => {
       const top = placement.top + lane * laneHeight;
       const bars = spans.filter((span) => span.name === name);
@@ -80,8 +82,9 @@ function laneLabel({ name, targets, from, to }: Band, placement: BandPlacement):
 function laneBar(span: Band, top: number, placement: BandPlacement): Html {
   const x = placement.x(span.from);
   const width = Math.max(3, placement.x(span.to) - x);
-  const tip = `${[span.name, ...span.targets].join(' ')}, ${durationText(span.to - span.from)}`;
-  return html`<g><title>${tip}</title><rect x="${place(x)}" y="${top + 2}" width="${place(width)}" height="${laneHeight - 4}" rx="3" fill="${faultColor(span.colour)}" fill-opacity="0.38" stroke="${faultColor(span.colour)}"/><text x="${place(x + 3)}" y="${top + 13}" font-size="11" ${paint({ fill: 'text' })}>${svgProse(laneLabel(span, placement))}</text></g>`;
+  const tip = `${[span.name, ...span.targets].join(' ')}, ${durationText(span.to - span.from)}${span.hasNoEffect ? ', no effect' : ''}`;
+  const look = span.hasNoEffect ? html`fill-opacity="0" stroke-dasharray="2 2"` : html`fill-opacity="0.38"`;
+  return html`<g><title>${tip}</title><rect x="${place(x)}" y="${top + 2}" width="${place(width)}" height="${laneHeight - 4}" rx="3" fill="${faultColor(span.colour)}" ${look} stroke="${faultColor(span.colour)}"/><text x="${place(x + 3)}" y="${top + 13}" font-size="11" ${paint({ fill: 'text' })}>${svgProse(laneLabel(span, placement))}</text></g>`;
 }
 
 export function fitting(text: string, characters: number): string {

@@ -56,7 +56,7 @@ function nodeStates(view: RunView): Html | undefined {
   };
   return html`${view.overTime(picture)}
 ${nodesLegend(picture)}
-<p class="quiet">${shown.length < strips.length ? `${shown.length} of ${strips.length} nodes. ` : ''}Each fault is drawn from its injection until it was healed. ${leadershipText(run)}</p>`;
+<p class="quiet">${shown.length < strips.length ? `${shown.length} of ${strips.length} nodes. ` : ''}Each fault is drawn from its injection until it was healed. ${view.spans.some(({ hasNoEffect }) => hasNoEffect) ? 'A dashed outline is a fault that had no effect, and is not counted. ' : ''}${leadershipText(run)}</p>`;
 }
 
 const basisTexts = {

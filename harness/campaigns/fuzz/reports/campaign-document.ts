@@ -11,6 +11,7 @@ import {
 import { excusedEvents } from '../../../../reports/document/excused-events.ts';
 import { conclusionLooks } from '../../../../reports/html/icons.ts';
 import { statusRow } from '../../../../reports/html/status-list.ts';
+import { uncheckedEvents, uncheckedLine } from '../../../../reports/model/excused-events.ts';
 import { countText } from '../../../../reports/text/safe-text.ts';
 import { durationText, momentOfDay } from '../../../../reports/text/time-text.ts';
 import { defined } from '../../../core/defined.ts';
@@ -24,19 +25,19 @@ import { namedFaults, notesOf, scopeBlocks, subjectText } from './campaign-facts
 import { coverageDetails } from './coverage-facts.ts';
 import { discoveryPicture } from './discovery-picture.ts';
 import { findingCases, findingEntries } from './finding-entries.ts';
-import type { FindingPictures } from './finding-pictures.ts';
+import type { RunDetails } from './finding-pictures.ts';
 import { campaignItems, goalTitle } from './goal-titles.ts';
 
 /** `prefix` leads from `directory` to the campaign's, if that is a gate's. */
 export function campaignDocument(
   campaign: Campaign,
   directory: string,
-  pictures?: FindingPictures,
+  details: RunDetails = {},
   prefix = '',
 ): Document {
   const { verdict, plan, startedAt, findings, ended, usageError, trials, ineffectiveFaults = [] } = campaign;
   const { conclusion, sentence } = verdict;
-  const place = { campaign, directory, prefix, pictures };
+  const place = { campaign, directory, prefix, ...details };
   const known = findings.filter(({ accepted }) => accepted !== undefined);
   // Otherwise the verdict has the reason, and nothing was exercised.
   const hasBegun = ended === 'cannot-start' ? findings.length > 0 : usageError === undefined || trials > 0;
@@ -46,7 +47,12 @@ export function campaignDocument(
     ...openingOmissions(campaign.missedOpening),
     ...unreachedSituations(campaign.verdict.checklist ?? []),
   ];
-  const leftOut = [...omissionNotes(omissions), ...(ineffectiveFaults.length > 0 ? [tried] : [])];
+  const gaps = uncheckedEvents(campaign.excused ?? []);
+  const leftOut = [
+    ...omissionNotes(omissions),
+    ...gaps.map((gap) => `not checked: ${uncheckedLine(gap)}`),
+    ...(ineffectiveFaults.length > 0 ? [tried] : []),
+  ];
   // A gate has one row for all nodes, and one for all calls.
   const rows = campaignItems(campaign).map((item) =>
     statusRow(
@@ -100,13 +106,18 @@ export function campaignDocument(
       },
       ...findingCases(place),
     ],
-    leftOut: omissionsByReason(omissions).map(({ what, why }) => ({ name: what, detail: why })),
+    leftOut: [
+      ...omissionsByReason(omissions).map(({ what, why }) => ({ name: what, detail: why })),
+      ...gaps.map(({ signature, reason }) => ({ name: signature, detail: reason })),
+    ],
   };
 }
 
+/** The verdict counts them, which is enough for the terminal if they did not matter. */
 function undecidedTrials({ withoutVerdict, verdict }: Campaign, prefix: string): Blocks {
   return withoutVerdict.map(({ trials, isHarnessFailure, example: { seed, sentence, log, run } }) => ({
     kind: 'entry',
+    ...(verdict.conclusion === 'valid' && !isHarnessFailure && inFiles),
     title: `${plural(trials, 'trial')}, such as seed ${seed}`,
     look: conclusionLooks[isHarnessFailure ? 'harness-failure' : 'unknown'],
     blocks: [

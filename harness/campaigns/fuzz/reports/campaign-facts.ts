@@ -35,8 +35,16 @@ export function exercisedNames(campaign: Campaign, dimension: string, isExercise
 /** What was exercised. */
 export function scopeBlocks(campaign: Campaign): Blocks {
   const { exercised, functions = [] } = campaign;
-  const lines = (executables: typeof functions): readonly string[] => [
-    ...Object.keys(exercised).map((name) => dimensionText(campaign, name)),
+  const dimensions = Object.keys(exercised);
+  // "1 of 1" is not worth a line in the terminal.
+  const telling = dimensions.filter(
+    (name) =>
+      name === 'images' ||
+      Object.keys(exercised[name] ?? {}).length > 1 ||
+      exercisedNames(campaign, name, false).length > 0,
+  );
+  const lines = (names: readonly string[], executables: typeof functions): readonly string[] => [
+    ...names.map((name) => dimensionText(campaign, name)),
     ...executables.map((each) => `functions: ${coverageSentence(each)}`),
   ];
   const rows = Object.entries(exercised).flatMap(([dimension, counts]) =>
@@ -47,8 +55,8 @@ export function scopeBlocks(campaign: Campaign): Blocks {
   const columns = ['Dimension', 'Name', { title: 'Trials with a verdict', numeric: true }] as const;
   const blocks = [{ kind: 'table', caption: 'What was exercised', columns, rows }] as const;
   return [
-    { kind: 'list', rows: lines(functions.filter(isOwnCoverage)), only: ['terminal'] },
-    { kind: 'list', rows: [subjectText(campaign), ...lines(functions)], ...inFiles },
+    { kind: 'list', rows: lines(telling, functions.filter(isOwnCoverage)), only: ['terminal'] },
+    { kind: 'list', rows: [subjectText(campaign), ...lines(dimensions, functions)], ...inFiles },
     { kind: 'details', summary: 'How many trials exercised each', blocks, ...onPage },
   ];
 }

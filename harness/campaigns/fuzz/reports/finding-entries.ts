@@ -8,25 +8,24 @@ import { defined } from '../../../core/defined.ts';
 import { traitsOf } from '../../../core/environment-traits.ts';
 import { shellWords } from '../../../core/process/shell-words.ts';
 import { findingName } from '../../runner/finding-name.ts';
+import { causeBlocks } from '../../runner/found-causes.ts';
 import type { Campaign, CampaignFinding } from '../campaign.ts';
 import { type FindingGroup, groupFindings } from '../finding-groups.ts';
 import { shownTrial } from './campaign-facts.ts';
 import { circumstancesOf, commonSettings } from './circumstances.ts';
-import { type FindingPictures, pictureOf } from './finding-pictures.ts';
+import { pictureOf, type RunDetails } from './finding-pictures.ts';
 
 export const acceptCommand = { kind: 'command', label: 'To accept it, add to expectedViolations' } as const;
 
 /** How long the suggested `expectedViolations` entry lasts. */
 const acceptedDays = 30;
 
-interface Place {
+interface Place extends RunDetails {
   readonly campaign: Campaign;
   /** The document's directory. */
   readonly directory: string;
   /** From there to the campaign's: empty, or a relative path that ends in a slash. */
   readonly prefix: string;
-  /** Absent while the campaign runs. */
-  readonly pictures: FindingPictures | undefined;
 }
 
 export function findingEntries(findings: readonly CampaignFinding[], place: Place): Blocks {
@@ -76,6 +75,7 @@ function entryOf(group: FindingGroup, place: Place) {
   const more = { kind: 'details', summary: 'More commands' } as const;
   const blocks: Blocks = [
     shownTrial(finding).sentence,
+    ...causeBlocks(place.causes, place.prefix + shownTrial(finding).run, finding.signature),
     { kind: 'picture', draw: () => pictureOf(finding, place) },
     { kind: 'list', rows: group.flatMap((each) => occurrence(each, place, each === finding)) },
     isNew && next,

@@ -7,12 +7,19 @@ import { violationPicture } from '../../../../reports/html/sections/violation.ts
 import { checkRecording } from '../../../check/check-recording.ts';
 import { defined } from '../../../core/defined.ts';
 import { isWrongResult, signatureOf, violationsOf } from '../../runner/attempt.ts';
+import { type FoundCauses } from '../../runner/found-causes.ts';
 import { type Campaign, type CampaignFinding, newFindings } from '../campaign.ts';
 import { groupFindings } from '../finding-groups.ts';
 import { shownTrial } from './campaign-facts.ts';
 
 /** By signature. */
-export type FindingPictures = ReadonlyMap<string, Html>;
+type FindingPictures = ReadonlyMap<string, Html>;
+
+/** What a page takes from the saved runs. It is absent while they are still being written. */
+export interface RunDetails {
+  readonly pictures?: FindingPictures;
+  readonly causes?: FoundCauses;
+}
 
 /** Each picture needs another check of its run. */
 const maxPictures = 10;
@@ -49,7 +56,7 @@ async function drawFinding(finding: CampaignFinding, directory: string): Promise
 /** With its links leading into the run's report. */
 export function pictureOf(
   finding: CampaignFinding,
-  { prefix, pictures }: { readonly prefix: string; readonly pictures?: FindingPictures | undefined },
+  { prefix, pictures }: RunDetails & { readonly prefix: string },
 ): Html | undefined {
   const markup = pictures?.get(finding.signature)?.markup;
   const report = escaped(`${prefix}${shownTrial(finding).run}/report.html`);

@@ -36,6 +36,13 @@ export function goalTitle({ kind, name }: Goal): string {
   return goalTitles[kind](name);
 }
 
+const systemKinds: readonly Goal['kind'][] = ['check', 'property', 'action', 'recovery', 'node'];
+
+/** Whether the goal is about the tests, and not about the system. */
+export function isCoverageGoal({ kind }: Goal): boolean {
+  return !systemKinds.includes(kind);
+}
+
 export function inOrderOfKinds<Item extends Goal>(items: readonly Item[]): readonly Item[] {
   const kinds = Object.keys(goalTitles);
   return items.toSorted((a, b) => kinds.indexOf(a.kind) - kinds.indexOf(b.kind));

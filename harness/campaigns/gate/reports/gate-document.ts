@@ -5,7 +5,7 @@ import { inFiles } from '../../../../reports/document/document.ts';
 import { excusedEvents } from '../../../../reports/document/excused-events.ts';
 import { conclusionLooks, type Look } from '../../../../reports/html/icons.ts';
 import { statusLooks } from '../../../../reports/html/status-list.ts';
-import { excusedLine, listedEvents } from '../../../../reports/model/excused-events.ts';
+import { eventLines } from '../../../../reports/model/excused-events.ts';
 import { durationText, momentOfDay } from '../../../../reports/text/time-text.ts';
 import { defined } from '../../../core/defined.ts';
 import { shellWords } from '../../../core/process/shell-words.ts';
@@ -16,8 +16,9 @@ import { fuzzOptionsFromFlags } from '../../fuzz/fuzz-options.ts';
 import { mutantClause } from '../../fuzz/reports/breakage.ts';
 import { campaignDocument } from '../../fuzz/reports/campaign-document.ts';
 import { acceptCommand } from '../../fuzz/reports/finding-entries.ts';
-import type { FindingPictures } from '../../fuzz/reports/finding-pictures.ts';
+import type { RunDetails } from '../../fuzz/reports/finding-pictures.ts';
 import { entryLines } from '../../runner/expected-violations.ts';
+import { causeBlocks } from '../../runner/found-causes.ts';
 import { blockedClause, withBlockedReason } from '../blocked-text.ts';
 import { type GateVerdict, imagesOf, stateNames, testsNotValid } from '../conclude-gate.ts';
 import type { Gate } from '../gate.ts';
@@ -34,17 +35,20 @@ const looks: Readonly<Record<TestState, Omit<Look, 'word'>>> = {
   'not-run': statusLooks['not checked'],
 };
 
-export function gateDocument(verdict: GateVerdict, directory: string, pictures?: FindingPictures): Document {
+export function gateDocument(verdict: GateVerdict, directory: string, details: RunDetails = {}): Document {
   const { gate, conclusion, reason, part, tests, campaign } = verdict;
   const headline = gateHeadline(verdict);
   const isDecided = conclusion === 'valid' || conclusion === 'violation';
-  const fuzzed = campaign && campaignDocument(campaign, directory, pictures, `${campaignKind}/`);
+  const fuzzed = campaign && campaignDocument(campaign, directory, details, `${campaignKind}/`);
   const ofCampaign = (id: string): Blocks => fuzzed?.sections.find((each) => each.id === id)?.blocks ?? [];
   const entries = (isExpected: boolean): Blocks =>
     testsNotValid(tests).map(
-      (test) => (test.state === 'expected') === isExpected && entryOf(test, directory),
+      (test) => (test.state === 'expected') === isExpected && entryOf(test, directory, details),
     );
-  const guarantees = { kind: 'statuses', subject: 'Guarantee', rows: guaranteesOf(verdict) } as const;
+  const rows = guaranteesOf(verdict);
+  // What the tests had to cover matters for the verdict only if they did not.
+  const covered = rows.filter(({ isCoverage, status }) => isCoverage && status === 'met');
+  const guarantees = rows.filter((row) => !covered.includes(row));
   const link = fuzzed && ({ kind: 'report', run: campaignKind, ...inFiles } as const);
   return {
     directory,
@@ -62,7 +66,11 @@ export function gateDocument(verdict: GateVerdict, directory: string, pictures?:
     ],
     lead: leadOf(verdict),
     sections: [
-      { id: 'guarantees', title: 'Guarantees', blocks: [guarantees] },
+      {
+        id: 'guarantees',
+        title: 'Guarantees',
+        blocks: [{ kind: 'statuses', subject: 'Guarantee', rows: guarantees }],
+      },
       { id: 'failures', title: 'Failures', blocks: entries(false) },
       { id: 'findings', title: 'Found by fuzzing', blocks: ofCampaign('findings') },
       excusedEvents(verdict.excused),
@@ -74,9 +82,15 @@ export function gateDocument(verdict: GateVerdict, directory: string, pictures?:
         blocks: [...(fuzzed?.lead ?? []), ...ofCampaign('exercised'), link],
       },
       { id: 'tests', title: gate.isRepetition ? 'All runs' : 'All tests', blocks: [testTable(tests)] },
+      {
+        id: 'coverage',
+        title: 'What was tested',
+        blocks: [{ kind: 'statuses', subject: 'Item', rows: covered, ...inFiles }],
+        isFolded: true,
+      },
     ],
     cases: [...tests.map((test) => caseOf(test, gate, directory)), ...(fuzzed?.cases ?? unfuzzed(gate))],
-    leftOut: guarantees.rows.filter(({ status }) => status === 'not checked'),
+    leftOut: guarantees.filter(({ status }) => status === 'not checked'),
   };
 }
 
@@ -112,7 +126,7 @@ function testTable(tests: readonly TestOutcome[]): Block {
   return { kind: 'table', caption: 'Runs by combination', columns, rows };
 }
 
-function entryOf(test: TestOutcome, directory: string) {
+function entryOf(test: TestOutcome, directory: string, { causes }: RunDetails = {}) {
   const { testCase, state, attempt } = test;
   const { violations = [], folder, log } = attempt ?? {};
   const rows = violations
@@ -127,6 +141,7 @@ function entryOf(test: TestOutcome, directory: string) {
   const blocks: Blocks = [
     // The run of a test that missed a threshold is valid, so its own sentence would mislead.
     ...explanationOf(test).slice(state === 'missed-limit' ? 1 : 0),
+    ...(folder === undefined ? [] : causeBlocks(causes, folder)),
     { kind: 'list', rows, ...inFiles },
     log && { kind: 'log', ...log },
     folder && { kind: 'report', run: folder },
@@ -144,7 +159,7 @@ function caseOf(test: TestOutcome, gate: Gate, directory: string): DocumentCase 
   const attempts = gate.results[testCase.name]?.attempts ?? [];
   const kind = state === 'expected' ? 'skipped' : looks[state].tone === 'bad' ? 'failure' : 'error';
   const message = state === 'violation' ? sentence : (note ?? sentence);
-  const rows = attempts.flatMap(({ excused = [] }) => listedEvents(excused).map(excusedLine));
+  const rows = attempts.flatMap(({ excused = [] }) => eventLines(excused));
   const report = folder && `${folder}/report.html`;
   return {
     ...testCase,

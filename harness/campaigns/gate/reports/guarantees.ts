@@ -7,7 +7,7 @@ import { capitalized } from '../../../../reports/model/describe-violation.ts';
 import { groupBy } from '../../../core/group-by.ts';
 import { harnessGoal } from '../../../run/verdict/run-checklist.ts';
 import { isTimedFault } from '../../fuzz/reports/campaign-facts.ts';
-import { campaignItems, goalTitle, inOrderOfKinds } from '../../fuzz/reports/goal-titles.ts';
+import { campaignItems, goalTitle, inOrderOfKinds, isCoverageGoal } from '../../fuzz/reports/goal-titles.ts';
 import { omissionsByReason } from '../../runner/omission.ts';
 import type { GateVerdict } from '../conclude-gate.ts';
 import { requirementsOf } from '../requirements.ts';
@@ -36,9 +36,10 @@ export function guaranteesOf(verdict: GateVerdict): readonly StatusRow[] {
     const detail = `in ${plural(trials, 'trial')}; ${accepted}`;
     return accepted === undefined ? [] : [{ name: `Known finding ${signature}`, status: 'accepted', detail }];
   });
-  const rows = [...groupBy(sightings, titleOf)].map(([name, group]) =>
-    combined(name, group, known.length > 0),
-  );
+  const rows = [...groupBy(sightings, titleOf)].map(([name, group]) => ({
+    ...combined(name, group, known.length > 0),
+    isCoverage: group.every(isCoverageGoal),
+  }));
   const omitted = omissionsByReason(omissions).map(({ what, why, isPhrase }): StatusRow => {
     return { name: isPhrase ? capitalized(what) : `Tests of ${what}`, status: 'not checked', detail: why };
   });

@@ -109,14 +109,14 @@ function make(context: FaultContext): Fault {
     const planned = planPartition(shape, role?.nodes ?? nodes, focus.nodes[0], random, isRunning);
     const grudge = role ? extendToOtherRoles(context, role, planned, random) : planned.grudge;
     const hasRoles = distinctRoles(context).length > 0;
-    const note = hasRoles
-      ? describeGrudge(grudge)
-      : planned.note?.concat(basisText[(focus.nodes.length > 0 && focus.leaderBasis) || 'none']);
+    // An inferred leader that is down cannot be aimed at.
+    const leaderBasis = focus.leaderBasis && (focus.nodes.length > 0 ? focus.leaderBasis : 'none');
+    const note = hasRoles ? describeGrudge(grudge) : planned.note?.concat(basisText[leaderBasis ?? 'none']);
     const isolated = withoutQuorum(context, grudge);
     const clients = context.cutClients === true ? isolated.filter((node) => served.includes(node)) : [];
     const chosen = {
       shape,
-      ...defined({ reached: focus.reached, waitedMs: focus.waitedMs, leaderBasis: focus.leaderBasis }),
+      ...defined({ reached: focus.reached, waitedMs: focus.waitedMs, leaderBasis }),
       ...(hasRoles && { minority: isolated }),
       ...(note === undefined ? {} : { note }),
       grudge: grudgeJson(grudge),
