@@ -187,6 +187,8 @@ export interface Counterexample {
   readonly happened?: string;
   /** The history does not show whether the write that was missed is lost, or was only missed. */
   readonly mayBeLost?: boolean;
+  /** An operation of the proof, by id, that returned normally after this HTTP error. The adapter may be at fault. */
+  readonly ignoredStatus?: { readonly operation: number; readonly status: number };
   /** @internal Its shape without the final reads, under which users may have accepted it. */
   readonly formerShape?: ViolationShape;
   /** The observations in chronological order, one sentence each. */

@@ -4,6 +4,7 @@
 import type { Json } from '../json.ts';
 import { type Columns, FAIL, INVOKE, NEMESIS, types } from './columns.ts';
 import { ColumnsBuilder, type NewOp, type RareFields } from './columns-builder.ts';
+import { httpStatusField } from './http-status.ts';
 import type { Call, Op, OpError, Operation, OpType, Process, Result } from './operation.ts';
 import { ABSENT, type Dictionary } from './value-dictionary.ts';
 
@@ -262,7 +263,12 @@ export class History implements Iterable<Op> {
     if (result !== undefined) operation.result = result;
     if (this.#rare.showsFields === true) {
       operation.call = { ...this.#rare.ext.get(index), ...operation.call };
-      const { mismatch: _mismatch, untold: _untold, ...fields } = this.#rare.ext.get(completion) ?? {};
+      const {
+        mismatch: _mismatch,
+        untold: _untold,
+        [httpStatusField]: _status,
+        ...fields
+      } = this.#rare.ext.get(completion) ?? {};
       if (result !== undefined) operation.result = { ...fields, ...result };
     }
     return operation;

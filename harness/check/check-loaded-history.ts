@@ -7,6 +7,7 @@ import type { ExcusedEvent } from '../../checkers/excused-event.ts';
 import type { History } from '../../checkers/history/history.ts';
 import type { LoadedHistory } from '../../checkers/history/history-reader.ts';
 import { ignoredIn } from '../../checkers/ignored.ts';
+import { withIgnoredStatusFirst } from '../../checkers/ignored-statuses.ts';
 import { answerWords } from '../../checkers/readings/questions.ts';
 import type { TransactionChecker } from '../../checkers/registry.ts';
 import { stats } from '../../checkers/stats.ts';
@@ -49,8 +50,10 @@ export async function checkLoadedHistory(
   if (truncated !== undefined) {
     listener.note('the last line is truncated and was ignored', truncated.line);
   }
-  const judge = async (each: Checker) =>
-    asOneCheck(each.name, withFailedReads(await checkSafely(each, history, budget, { isPartial: partial })));
+  const judge = async (each: Checker) => {
+    const found = await checkSafely(each, history, budget, { isPartial: partial });
+    return asOneCheck(each.name, withIgnoredStatusFirst(withFailedReads(found), history));
+  };
   const checked = addUpJudgements([await judge(checker), await judge(stats())], remarks.excused);
   const { initial, nilReads } = options;
   const settings = { initial, nilReads, areClientsUnknown };

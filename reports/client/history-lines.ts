@@ -1,5 +1,6 @@
 // Exports the page's history as JSON lines that `faultline check` can read.
 
+import { httpStatusField } from '../../checkers/history/http-status.ts';
 import type { Operations } from '../timeline/operations.ts';
 
 interface Event {
@@ -23,6 +24,7 @@ export function historyLines(operations: Operations): string[] {
       time: end[op]! * 1000,
       ...common,
       ...operations.answer(op),
+      [httpStatusField]: operations.httpStatus(op),
     };
     events.push({ index: index + columns.span[op]!, ...completion });
   }

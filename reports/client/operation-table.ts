@@ -4,7 +4,7 @@ import { html } from '../html/escape.ts';
 import { numbers, table } from '../html/table.ts';
 import { countText } from '../text/safe-text.ts';
 import { durationText, momentText } from '../text/time-text.ts';
-import { operationLabel } from '../timeline/operation-labels.ts';
+import { labelWithStatus } from '../timeline/operation-labels.ts';
 import { formatAddress } from './address.ts';
 import { createElement, parseElement } from './elements.ts';
 import type { ViewState } from './view-state.ts';
@@ -24,7 +24,7 @@ export function operationTable(state: ViewState): Node[] {
     const number = html`<a href="${formatAddress({ op: operations.number(op), isKeyView })}">${operations.number(op)}</a>`;
     return [
       op === selected ? html`<strong>${number}</strong>` : number,
-      operationLabel(operations, op),
+      labelWithStatus(operations, op),
       operations.key(op) ?? '',
       columns.process[op],
       operations.node(op) ?? '',

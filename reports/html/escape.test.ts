@@ -27,6 +27,11 @@ describe('the conversion of text to markup', () => {
     expect(svgProse('א→1').markup).toBe('<tspan unicode-bidi="isolate">א</tspan>→1');
   });
 
+  it('a name in backticks is code, and any other backtick is text', () => {
+    expect(prose('set `raft: true`.').markup).toBe('set <code><bdi>raft: true</bdi></code>.');
+    expect(prose('a`b`c `<i>` `').markup).toBe('a`b`c `&lt;i&gt;` `');
+  });
+
   it('isolation never breaks an entity or adds other markup', () => {
     assert(
       property(array(constantFrom('א', 'ب', '&', '<', '"', ' ', 'a', ';', '#39')), (parts) => {

@@ -89,6 +89,8 @@ describe('the fault schedule', () => {
     const outcome = { status: 'applied', evidence: { unused } };
     const actions = faultActions(History.of(call('start-partition', 0, 1, 'one', outcome)), bands);
     expect(actions[0]).toMatchObject({ status: 'skipped', evidence: [unused] });
+    const history = History.of(call('start-partition', 10, 20, null, outcome));
+    expect(shadedSpans(history, bands)).toMatchObject([{ hasNoEffect: true }]);
     expect(faultTotals(actions, bands)[0]).toMatchObject({ name: 'partition', applied: 0, skipped: 1 });
   });
 

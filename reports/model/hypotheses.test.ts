@@ -254,3 +254,57 @@ it('suspects unconnected copies only if every partition found its links unused',
   expect(said([...unused, ...nemesis('start-partition', second, {})])).toBe(false);
   expect(said([])).toBe(false);
 });
+
+describe('a missed write after kills', () => {
+  const op = (type: NewOp['type'], process: number, f: string, time: number, more: object): NewOp => ({
+    type,
+    process,
+    f,
+    key: 'x',
+    time: time * second,
+    ...more,
+  });
+  function guessesAfter(killedAt: number, targets: string[], over: Partial<Counterexample> = {}) {
+    const nodes = Object.fromEntries(
+      targets.map((node) => [node, { status: 'applied', was: 'running', now: 'dead' }]),
+    );
+    const history = History.of(
+      [
+        op('invoke', 1, 'write', 10, { value: 1, node: 'n1' }),
+        op('ok', 1, 'write', 11, { value: 1, node: 'n1' }),
+        ...nemesis('kill', killedAt * second, { targets, nodes }),
+        ...nemesis('start', (killedAt + 1) * second, { targets }),
+        op('invoke', 2, 'read', 30, { node: 'n2' }),
+        op('ok', 2, 'read', 31, { node: 'n2' }),
+      ].sort((a, b) => a.time - b.time),
+    );
+    const operations = history.operations();
+    const { run, found } = stale([], {
+      operations,
+      culprit: operations.at(-1)?.id ?? 0,
+      from: 10 * second,
+      to: 31 * second,
+      ...over,
+    });
+    return hypotheses({ ...run, history, plan: { ...run.plan, nodes: ['n1', 'n2', 'n3'] } }, found).join(' ');
+  }
+
+  it('is not put down to stale state if every node has restarted since', () => {
+    expect(guessesAfter(15, ['n1', 'n2', 'n3'])).toMatch(
+      /\. The write was acknowledged before it was on disk[^.]*\.$/,
+    );
+    expect(guessesAfter(15, ['n1', 'n3'])).toContain('stale state');
+    expect(guessesAfter(1, ['n1', 'n2', 'n3'])).toContain('stale state');
+  });
+
+  it('is not put down to the disk if a later read found it', () => {
+    expect(guessesAfter(15, ['n1', 'n2', 'n3'], { context: [0] })).toMatch(
+      /\. A node answered after the restart[^.]*\.$/,
+    );
+  });
+
+  it('is not put down to a restart that was over before the write', () => {
+    expect(guessesAfter(15, ['n3'], { shape: 'lost-write' })).toContain('on disk');
+    expect(guessesAfter(1, ['n3'], { shape: 'lost-write' })).not.toContain('on disk');
+  });
+});

@@ -1,6 +1,8 @@
 // Guesses the possible causes of a counterexample from its shape and from the state of its nodes. Every report marks them as guesses.
 
 import type { Counterexample, ViolationShape } from '../../checkers/counterexample.ts';
+import { faultSpans } from '../../checkers/faults/fault-spans.ts';
+import { nodeFaults } from '../../checkers/faults/node-faults.ts';
 import { isRead } from '../../checkers/history/reads.ts';
 import { losesAcknowledgedWrite } from '../../checkers/known-violations.ts';
 import { operationRef } from '../../checkers/operation-reference.ts';
@@ -17,6 +19,11 @@ import { unconnectedNodes } from './unconnected-nodes.ts';
 
 /** One sentence for each cause, the most likely first. */
 export function hypotheses(run: TestRun, counterexample: Counterexample, states: NodeStates): string[] {
+  const { ignoredStatus } = counterexample;
+  if (ignoredStatus !== undefined)
+    return [
+      `The adapter may not check the HTTP status: ${operationRef(ignoredStatus.operation)} received ${ignoredStatus.status}, and did not throw.`,
+    ];
   const unconnected = unconnectedNodes(run);
   if (unconnected.length > 0) return unconnected;
   const explanation = run.watched?.explanation ?? run.watched?.minimized?.explanation;
@@ -34,6 +41,8 @@ function guesses(run: TestRun, counterexample: Counterexample, states: NodeState
   // The usual causes of a loss are about an acknowledgement that came too early.
   if (counterexample.shape === 'lost-element' && !losesAcknowledgedWrite(counterexample)) return [];
   if (run.plan.nodes.length === 1 && !isImported(run)) return causesOnSingleNode(run, counterexample);
+  if (isMissing(counterexample) && wereAllKilled(run, counterexample))
+    return [causeAfterRestart(counterexample)];
   const specific = [
     ...missingWriteBack(run, counterexample),
     ...causesOnNodes(counterexample, states, run.plan.reads),
@@ -56,11 +65,36 @@ const replicationShapes: readonly ViolationShape[] = [
 ];
 
 function causesOnSingleNode(run: TestRun, counterexample: Counterexample): readonly string[] {
-  const { shape } = counterexample;
-  const isMissing = lostShapes.includes(shape) || staleShapes.includes(shape);
-  if (isMissing && mayHave('restart', run, counterexample))
-    return ['The write was acknowledged before it was on disk, or it was not recovered after the restart.'];
-  return replicationShapes.includes(shape) ? [] : commonCauses(counterexample, run);
+  if (isMissing(counterexample) && mayHave('restart', run, counterexample))
+    return [causeAfterRestart(counterexample)];
+  return replicationShapes.includes(counterexample.shape) ? [] : commonCauses(counterexample, run);
+}
+
+function isMissing({ shape }: Counterexample): boolean {
+  return lostShapes.includes(shape) || staleShapes.includes(shape);
+}
+
+/** No node then has anything in its memory from before, and none can have been a stale leader all along. */
+function wereAllKilled({ history, plan }: TestRun, { operations, culprit }: Counterexample): boolean {
+  const since = Math.max(
+    -1,
+    ...operations.flatMap(({ id, completedAt }) => (completedAt < culprit ? id : [])),
+  );
+  const kills = nodeFaults(history, plan.faults, plan.nodes, Infinity).filter(
+    ({ kind, appliedIndex }) => kind === 'dead' && since < appliedIndex && appliedIndex < culprit,
+  );
+  return (
+    since !== -1 &&
+    plan.nodes.length > 0 &&
+    plan.nodes.every((node) => kills.some((kill) => kill.node === node))
+  );
+}
+
+function causeAfterRestart({ shape, mayBeLost, context = [] }: Counterexample): string {
+  // A later read has found the write, so it was on disk.
+  if (shape === 'stale-read' && mayBeLost !== true && context.length > 0)
+    return 'A node answered after the restart, before it had recovered the write.';
+  return 'The write was acknowledged before it was on disk, or it was not recovered after the restart.';
 }
 
 function noFault(run: TestRun, counterexample: Counterexample): string[] {
@@ -90,7 +124,7 @@ function mayRestart(fault: string): boolean {
 }
 
 /** False only if the run rules it out. Imported histories record neither faults nor leaders. */
-function mayHave(premise: Premise, run: TestRun, { to }: Counterexample): boolean {
+function mayHave(premise: Premise, run: TestRun, counterexample: Counterexample): boolean {
   if (isImported(run)) return true;
   if (premise === 'leader' || premise === 'failover') {
     const lines = run.watched?.leaders ?? [];
@@ -101,9 +135,14 @@ function mayHave(premise: Premise, run: TestRun, { to }: Counterexample): boolea
   }
   // An injection that failed may still have had an effect.
   const injected = faultActions(run.history, run.plan.faults).filter(
-    ({ kind, from }) => kind === 'harm' && from <= to,
+    ({ kind, from }) => kind === 'harm' && from <= counterexample.to,
   );
-  return injected.some(({ band }) => premise === 'fault' || mayRestart(band?.name ?? ''));
+  if (premise === 'fault') return injected.length > 0;
+  // A restart that was over before the first operation has lost nothing of these operations.
+  const over = faultSpans(run.history, run.plan.faults).filter(({ to }) => to < counterexample.from);
+  return injected.some(
+    ({ band, index }) => mayRestart(band?.name ?? '') && !over.some(({ startIndex }) => startIndex === index),
+  );
 }
 
 const staleShapes: readonly ViolationShape[] = ['stale-read', 'reads-backwards', 'wrongly-empty'];

@@ -19,6 +19,12 @@ export function operationLabel(operations: Operations, op: number, limit = 60): 
   return error === undefined || found !== undefined ? text : `${text}, ${error.code.slice(0, limit)}`;
 }
 
+/** `write 2 → ok (HTTP 200)`. */
+export function labelWithStatus(operations: Operations, op: number): string {
+  const status = operations.httpStatus(op);
+  return `${operationLabel(operations, op)}${status === undefined ? '' : ` (HTTP ${status})`}`;
+}
+
 export function operationSentence(operations: Operations, op: number): string {
   const [node, key] = [operations.node(op), operations.key(op)];
   const [begin, end] = [operations.begin[op] as number, operations.end[op] as number];
@@ -28,5 +34,5 @@ export function operationSentence(operations: Operations, op: number): string {
     ...(key === undefined ? [] : [`key ${key}`]),
   ].join(', ');
   const took = operations.isCompleted(op) ? `took ${durationText((end - begin) * 1000)}` : 'never completed';
-  return `Operation ${operations.number(op)}, ${where}: ${operationLabel(operations, op)}; started at ${momentText(begin * 1000, 6)}, ${took}`;
+  return `Operation ${operations.number(op)}, ${where}: ${labelWithStatus(operations, op)}; started at ${momentText(begin * 1000, 6)}, ${took}`;
 }

@@ -39,6 +39,8 @@ export interface OperationColumns {
    */
   readonly call: Column;
   readonly answer: Column;
+  /** 0 if the client saw no HTTP response. */
+  readonly httpStatus: Column;
 }
 
 /** One order of the operations on a key. */
@@ -142,6 +144,10 @@ export class Operations {
 
   answer(op: number): OpData {
     return this.#data(this.columns.answer[op] ?? 0);
+  }
+
+  httpStatus(op: number): number | undefined {
+    return this.columns.httpStatus[op] || undefined;
   }
 
   #data(number: number): OpData {

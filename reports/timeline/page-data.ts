@@ -1,6 +1,7 @@
 // Collects the operations of a run for its page.
 
 import type { History } from '../../checkers/history/history.ts';
+import { httpStatusOf } from '../../checkers/history/http-status.ts';
 import type { Op } from '../../checkers/history/operation.ts';
 import { ABSENT } from '../../checkers/history/value-dictionary.ts';
 import { counterexampleLines } from '../files/counterexample-file.ts';
@@ -122,6 +123,7 @@ function columnsOf(history: History, invocations: Int32Array): Pick<PageData, 'c
     outcome: column((_, end) => outcomes.indexOf(outcomeAt(history, end))),
     call: column(dataAt),
     answer: column((_, end) => (end === -1 ? 0 : dataAt(end))),
+    httpStatus: column((index) => httpStatusOf(history, index) ?? 0),
   };
   return { columns, names: names.values, data: data.values };
 }

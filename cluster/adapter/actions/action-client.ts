@@ -8,11 +8,12 @@ import {
   stepText,
 } from '../../../checkers/actions/steps.ts';
 import { returnedFalse } from '../../../checkers/history/answers-no.ts';
-import type { Outcome } from '../../../checkers/history/operation.ts';
+import type { Call, Outcome } from '../../../checkers/history/operation.ts';
 import type { ActionContext, ActionFields } from '../../../harness/api/adapter-actions.ts';
 import { clientCode } from '../../../harness/core/client-code.ts';
 import { defined } from '../../../harness/core/defined.ts';
 import type { Node } from '../../../harness/core/environment.ts';
+import { withHttpStatus } from '../../../harness/core/http-responses.ts';
 import { Stream } from '../../../harness/core/random.ts';
 import type { Client } from '../../../harness/core/system.ts';
 import { nanosPerMs } from '../../../harness/core/time/clock.ts';
@@ -93,35 +94,37 @@ export async function openActionClient<Connection>(
     return waitTime.measure(() => programs.run(step.kind, body, context, signal));
   }
 
+  async function invoke({ f, value }: Call, signal: AbortSignal): Promise<Outcome> {
+    if (f === awaitUnfinishedCall) {
+      const left = await waitTime.measure(() => running.awaitAll(time, Number(value), signal));
+      return { type: 'ok', value: { ...left, ...running.takeLateFailures() } };
+    }
+    const declared = steps.get(f) as DeclaredStep;
+    const end = running.begin(declared.step);
+    using data = declared.step.kind === 'eventually' ? new ReceivedData(signal) : undefined;
+    let outcome: Outcome;
+    try {
+      const result = await withFreshSignal(signal, (fresh) => run(declared, value as StepInput, fresh));
+      outcome = Object.keys(result).length === 0 ? { type: 'ok' } : { type: 'ok', value: result };
+    } catch (error) {
+      // Even a failed assertion may have left a transaction open.
+      isSpent = !(error instanceof RefusedError);
+      outcome = outcomeOfError(error, declared.step, adapter, signal.aborted);
+    }
+    const result = (outcome.type === 'ok' ? (outcome.value ?? {}) : {}) as StepResult;
+    end(signal.aborted ? result.failure : undefined);
+    const late = outcome.type === 'ok' && !signal.aborted ? running.takeLateFailures() : {};
+    const more = { ...late, ...defined({ received: result.failure && data?.digest() }) };
+    return Object.keys(more).length === 0 ? outcome : { type: 'ok', value: { ...result, ...more } };
+  }
+
   return {
     // A test program has a timeout of its own, and so has the wait for unfinished calls.
     startupMs: () => waitTime.totalMs,
     get isSpent() {
       return isSpent;
     },
-    async invoke({ f, value }, signal) {
-      if (f === awaitUnfinishedCall) {
-        const left = await waitTime.measure(() => running.awaitAll(time, Number(value), signal));
-        return { type: 'ok', value: { ...left, ...running.takeLateFailures() } };
-      }
-      const declared = steps.get(f) as DeclaredStep;
-      const end = running.begin(declared.step);
-      using data = declared.step.kind === 'eventually' ? new ReceivedData(signal) : undefined;
-      let outcome: Outcome;
-      try {
-        const result = await withFreshSignal(signal, (fresh) => run(declared, value as StepInput, fresh));
-        outcome = Object.keys(result).length === 0 ? { type: 'ok' } : { type: 'ok', value: result };
-      } catch (error) {
-        // Even a failed assertion may have left a transaction open.
-        isSpent = !(error instanceof RefusedError);
-        outcome = outcomeOfError(error, declared.step, adapter, signal.aborted);
-      }
-      const result = (outcome.type === 'ok' ? (outcome.value ?? {}) : {}) as StepResult;
-      end(signal.aborted ? result.failure : undefined);
-      const late = outcome.type === 'ok' && !signal.aborted ? running.takeLateFailures() : {};
-      const more = { ...late, ...defined({ received: result.failure && data?.digest() }) };
-      return Object.keys(more).length === 0 ? outcome : { type: 'ok', value: { ...result, ...more } };
-    },
+    invoke: (call, signal) => withHttpStatus(() => invoke(call, signal)),
     close: async () => void (await adapter.disconnect?.(connection)),
   };
 }

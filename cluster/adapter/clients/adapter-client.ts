@@ -4,6 +4,7 @@ import { failureText } from '../../../checkers/actions/steps.ts';
 import type { Call, Outcome } from '../../../checkers/history/operation.ts';
 import { errorText } from '../../../harness/core/error-text.ts';
 import { failedAssertionCode } from '../../../harness/core/failed-assertion.ts';
+import { withHttpStatus } from '../../../harness/core/http-responses.ts';
 import { acceptsConnections } from '../../../harness/core/process/accepts-connections.ts';
 import type { Client } from '../../../harness/core/system.ts';
 import type { RunTime } from '../../../harness/core/time/run-time.ts';
@@ -67,36 +68,39 @@ export async function openStoreClient<Connection>(
   const signals = new CallSignals();
   let isSpent = false;
   let errorsInARow = 0;
+
+  async function invoke(call: Call, late: AbortSignal): Promise<StoreOutcome> {
+    const does = Object.hasOwn(calls, call.f) ? calls[call.f] : undefined;
+    if (does === undefined) return failure(call, 'bad-request', `${store.name} does not support ${call.f}`);
+    if (call.f === 'write') written.add(kindOf(call.value));
+    try {
+      const outcome = await invokeStore(does, connection, call, object, signals.next(late));
+      if (outcome.type === 'ok' && outcome.value !== undefined)
+        refuseOtherKind(outcome.value, object, call.f, written);
+      errorsInARow = 0;
+      const node = store.answeredBy?.(connection);
+      return node === undefined ? outcome : { ...outcome, node };
+    } catch (error) {
+      const definite = isDefinite(error, store.definite);
+      // A node that rejects a call is evidently up, and without `connect` there is no connection to replace.
+      const isKept = store.connect === undefined || (keepsConnection && ++errorsInARow <= maxKeptErrors);
+      const isRefusal = definite && isKept && !systemError.test(errorText(error));
+      isSpent = !(error instanceof RefusedError || isRefusal);
+      const place = placeOfCall(store, object, call.f);
+      const outcome = outcomeOfError(call, error, { gaveUp: late.aborted, definite, place, object });
+      if (store.clientsFollowLeader !== true) return outcome;
+      if (error instanceof NoError) return { ...outcome, isAnswer: true };
+      const { leader } = Object(error) as { readonly leader?: unknown };
+      return typeof leader === 'string' ? { ...outcome, leader } : outcome;
+    }
+  }
+
   return {
     ...(connection instanceof ClientProcess && { startupMs: startupFromNow(connection) }),
     get isSpent() {
       return isSpent;
     },
-    async invoke(call, late): Promise<StoreOutcome> {
-      const does = Object.hasOwn(calls, call.f) ? calls[call.f] : undefined;
-      if (does === undefined) return failure(call, 'bad-request', `${store.name} does not support ${call.f}`);
-      if (call.f === 'write') written.add(kindOf(call.value));
-      try {
-        const outcome = await invokeStore(does, connection, call, object, signals.next(late));
-        if (outcome.type === 'ok' && outcome.value !== undefined)
-          refuseOtherKind(outcome.value, object, call.f, written);
-        errorsInARow = 0;
-        const node = store.answeredBy?.(connection);
-        return node === undefined ? outcome : { ...outcome, node };
-      } catch (error) {
-        const definite = isDefinite(error, store.definite);
-        // A node that rejects a call is evidently up, and without `connect` there is no connection to replace.
-        const isKept = store.connect === undefined || (keepsConnection && ++errorsInARow <= maxKeptErrors);
-        const isRefusal = definite && isKept && !systemError.test(errorText(error));
-        isSpent = !(error instanceof RefusedError || isRefusal);
-        const place = placeOfCall(store, object, call.f);
-        const outcome = outcomeOfError(call, error, { gaveUp: late.aborted, definite, place, object });
-        if (store.clientsFollowLeader !== true) return outcome;
-        if (error instanceof NoError) return { ...outcome, isAnswer: true };
-        const { leader } = Object(error) as { readonly leader?: unknown };
-        return typeof leader === 'string' ? { ...outcome, leader } : outcome;
-      }
-    },
+    invoke: (call, late) => withHttpStatus(() => invoke(call, late)),
     async close() {
       signals[Symbol.dispose]();
       stream?.[Symbol.dispose]();

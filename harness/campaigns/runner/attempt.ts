@@ -30,6 +30,8 @@ export const violationShape = v.object({
   event: optional(
     v.object({ type: v.picklist(['put', 'delete', 'progress']), revision: optional(v.string()) }),
   ),
+  /** An HTTP error after which one of its operations returned normally, so the adapter may be at fault. */
+  httpStatus: optional(v.number()),
   sentence: v.string(),
 });
 
@@ -76,6 +78,7 @@ interface CheckedPart {
   readonly violations?: readonly NamedViolation[];
   readonly counterexamples?: readonly (Violation & {
     readonly formerShape?: string;
+    readonly ignoredStatus?: { readonly status: number };
     readonly evidence?: {
       readonly kind?: string;
       readonly anomaly?: string;
@@ -156,14 +159,15 @@ export function violationsOf(
 ): readonly Violation[] {
   const found = [
     ...withFormerLossSignatures(
-      counterexamples.map(({ key, shape, formerShape, sentence, evidence }) => {
+      counterexamples.map(({ key, shape, formerShape, sentence, evidence, ignoredStatus }) => {
         // All anomalies of transactions have the same shape.
         const kind = shape === 'cycle' ? (evidence?.anomaly ?? shape) : shape;
         // Several guarantees of watches share a shape, and different bugs break them.
         const signature = evidence?.watch && `watch: ${evidence.watch.problem}`;
         const event = evidence?.watch && wrongEvent(evidence.watch);
         const formerSignatures = formerShape === undefined ? undefined : [formerShape];
-        return { ...defined({ key, shape: kind, signature, formerSignatures, event }), sentence };
+        const httpStatus = ignoredStatus?.status;
+        return { ...defined({ key, shape: kind, signature, formerSignatures, event, httpStatus }), sentence };
       }),
     ),
     ...Object.entries(parts).flatMap(([part, result]) => violationsOf(result, part)),

@@ -31,10 +31,8 @@ describe.skipIf(!canSimulate())('a store with a fixed leader', { timeout: 400_00
       '',
       '--time-limit 3s --nemesis partition --failover-timeout 2s',
     );
-    expect(stdout.match(/failover was not checked.*/g)).toEqual([
-      expect.stringMatching(
-        /no other node took over and acknowledged a write while a partition cut off n1 for 2\.0 s/,
-      ),
+    expect(stdout.match(/.*\n.*failover \(.*/g)).toEqual([
+      'Not checked:\n  - failover (no other node took over while n1 was cut off for 2.0 s; see --failover-timeout)',
     ]);
     expect(stdout).toContain('n2 and n3 never served a client');
     expect(exitCode).toBe(exitCodes.valid);

@@ -2,6 +2,7 @@
 // effect and are recorded as `fail`.
 
 import { testBugCode } from '../../../checkers/actions/steps.ts';
+import { httpStatusField } from '../../../checkers/history/http-status.ts';
 import type { Call, Op, OpError, Outcome } from '../../../checkers/history/operation.ts';
 import { isJsonObject, type Json, sameValue } from '../../../checkers/json.ts';
 import { isJson, shown } from '../generator/validate.ts';
@@ -65,12 +66,19 @@ function ofOutcome(call: Call, { answers, findReplyMismatch }: ReplyRules, given
   }
   const hasAnswer = isPure(call) || answers?.includes(call.f) === true;
   const clientIsSpent = outcome.type === 'info';
-  const completion = completed(call, hasAnswer, outcome);
+  const completion = withStatus(completed(call, hasAnswer, outcome), outcome);
   return {
     completion: outcome.node === undefined ? completion : { ...completion, node: outcome.node },
     clientIsSpent,
     ...(completion.error?.code === testBugCode && { problem: new Error(completion.error.message) }),
   };
+}
+
+/** The client of an adapter reports the last HTTP status that the call received. */
+function withStatus(completion: Completion, outcome: Outcome): Completion {
+  const { httpStatus } = outcome as { readonly httpStatus?: unknown };
+  if (!Number.isInteger(httpStatus)) return completion;
+  return { ...completion, ext: { ...completion.ext, [httpStatusField]: httpStatus as number } };
 }
 
 function malformed(call: Call, reason: string, message: string): RecordedCall {

@@ -8,6 +8,7 @@ import { coverage } from '../../../checkers/coverage/coverage.ts';
 import { liveness } from '../../../checkers/faults/liveness.ts';
 import { unrecoveredNodesResult } from '../../../checkers/faults/unrecovered-nodes.ts';
 import type { History } from '../../../checkers/history/history.ts';
+import { withIgnoredStatusFirst } from '../../../checkers/ignored-statuses.ts';
 import type { RaftRecording } from '../../../checkers/raft/events.ts';
 import { stats } from '../../../checkers/stats.ts';
 import type { MessageCount } from '../../core/environment.ts';
@@ -107,7 +108,11 @@ export async function checkRun(history: History, checks: RunChecks, budget: Budg
   const check = (each: Checker) => checkSafely(each, history, budget, { isPartial, deadlineExcuse });
   const judgements: Judgement[] = [];
   const judge = async (each: Checker) =>
-    judgeWorkload(partName(each), withKillsFirst(await check(each), run), recovery);
+    judgeWorkload(
+      partName(each),
+      withIgnoredStatusFirst(withKillsFirst(await check(each), run), history),
+      recovery,
+    );
   for (const each of [checker, ...besides])
     judgements.push(
       await (each.name === actions && plan.checker?.checker === actions
@@ -115,7 +120,7 @@ export async function checkRun(history: History, checks: RunChecks, budget: Budg
         : judge(each)),
     );
   const ofRefusals = refusalChecker(plan, history, judgements[0]?.result);
-  const refusals = ofRefusals && (await check(ofRefusals));
+  const refusals = ofRefusals && withIgnoredStatusFirst(await check(ofRefusals), history);
   // The workload's own check has counted the operations, so a valid result adds nothing.
   if (plan.strictCas && refusals && refusals.validity !== 'valid')
     judgements.push(asOneCheck(refusedCasCheck, refusals));

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { judgeFailover, withoutCheckedFailover } from './judge-failover.ts';
-import { isolate, type Step, scriptedRun } from './scripted-run.fixture.ts';
+import { isolate, kill, type Step, scriptedRun } from './scripted-run.fixture.ts';
 
 const leads = (node: string, seconds = 0) => ({ time: seconds * 1e9, wallMs: 0, node, term: 1 });
 const replaced = [leads('n1'), leads('n3', 5)];
@@ -23,7 +23,7 @@ test.each<[string, Step, (node: string, at: number) => boolean, RegExp]>([
     'only the old leader acknowledges',
     isolate(2, 'n1'),
     (node) => node === 'n1',
-    /cut off n1 for 8.0 s; .*raise --failover-timeout/,
+    /n1 was cut off for 8.0 s; see --failover-timeout/,
   ],
   ['another node takes over after the heal', isolate(2, 'n1'), (_, at) => at > 10, /no other node took over/],
   ['clients are redirected to the old leader', isolate(2, 'n1'), () => true, /no other node took over/],
@@ -43,6 +43,13 @@ test.each<[string, Step, (node: string, at: number) => boolean, RegExp]>([
 
 test('a node that had been deposed already is not the leader', () => {
   expect(outcomeOf([isolate(2, 'n1'), heal], () => true, [leads('n1'), leads('n2', 1)]).items).toEqual([]);
+});
+
+test('a guess at the leader counts only if no other fault may have misled it', () => {
+  const aimed = isolate(2, 'n1', { shape: 'leader', leaderBasis: 'traffic' });
+  const guessed = [{ ...leads('n1'), isInferred: true }];
+  expect(outcomeOf([aimed, heal], () => true, guessed).items).toHaveLength(1);
+  expect(outcomeOf([kill(1, 'n2'), aimed, heal], () => true, guessed).items).toEqual([]);
 });
 
 test('without a known leader, each node must have been cut off', () => {

@@ -62,13 +62,13 @@ const faultEvents = new Map([
 ]);
 
 export function breakagesIn(campaign: Campaign): readonly Breakage[] {
-  return groupFindings(newFindings(campaign)).map(([{ signature, commonFaults: all = [] }]) => {
+  return groupFindings(newFindings(campaign)).map(([{ signature, httpStatus, commonFaults: all = [] }]) => {
     const commonFaults = all.some((name) => isTimedFault(name, campaign.plan)) ? [] : all;
     // A trial ends at its violation, so the faults that took effect in it came first.
     const event = commonFaults.length === 1 ? faultEvents.get(commonFaults[0] ?? '') : undefined;
     return {
       system: campaign.plan.system,
-      what: symptomOf(signature),
+      what: symptomOf(signature, httpStatus),
       circumstances: `${event === undefined ? faultsClause('fuzzing', commonFaults) : ` after ${event}`}${mutantClause(campaign.plan.mutant)}`,
     };
   });
@@ -86,7 +86,9 @@ export function systemText(name: string): string {
   return name === 'register' ? 'the built-in register' : shortened(name, 80);
 }
 
-export function symptomOf(signature: string): string {
+/** `httpStatus` is an error that the adapter passed for an answer. */
+export function symptomOf(signature: string, httpStatus?: number): string {
+  if (httpStatus !== undefined) return `has an adapter that may ignore HTTP ${httpStatus}`;
   const [pattern = '', text = ''] = symptoms.find(([each]) => each.test(signature)) ?? [];
   return shortened(signature, 120).replace(pattern, text);
 }

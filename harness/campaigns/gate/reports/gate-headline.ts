@@ -46,6 +46,7 @@ function breakagesOf({ tests, campaign }: GateVerdict): readonly Breakage[] {
       // The entries name the violations that are not accepted yet.
       what: symptomOf(
         entries?.[0]?.signature ?? entries?.[0]?.kind ?? signatureOf(attempt?.violations[0] ?? {}),
+        attempt?.violations[0]?.httpStatus,
       ),
       circumstances: faultsClause('a test', testCase.faults) + mutantClause(mutantOf(testCase)),
     }));

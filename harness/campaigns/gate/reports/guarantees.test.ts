@@ -8,7 +8,7 @@ import { concludeGate } from '../conclude-gate.ts';
 import { attempt, gateOf, testCase } from '../gate.fixture.ts';
 import type { Gate } from '../gate.ts';
 import { mergedGate } from '../merge-gates.ts';
-import { gatePage, gateText } from './formats.fixture.ts';
+import { gatePage, gateSummary, gateText } from './formats.fixture.ts';
 import { gateAdvice } from './gate-advice.ts';
 import { gateHeadline } from './gate-headline.ts';
 import { guaranteesOf } from './guarantees.ts';
@@ -102,13 +102,53 @@ describe('the guarantees of a gate', () => {
       'met',
       'not checked',
     ]);
-    expect(gateText(verdict)).toMatch(
-      /Excused:\n {2}- 4 outages during faults.*\n\nGuarantees:\n {2}✓ 2 met/,
+    expect(gateSummary(verdict)).toContain('- 4 outages during faults');
+    expect(gateText(verdict)).toMatch(/1 valid\n\nGuarantees:\n {2}✓ 2 met/);
+  });
+
+  it('are about the system, unless the tests did not cover what they had to', () => {
+    const kill = { kind: 'fault', name: 'kill' } as const;
+    const pageWith = (item: Checklist[number]) =>
+      gatePage(concluded(gateOf([[test('a'), attempt('valid', { checklist: [...held, item] })]])));
+    const covered = pageWith(met(kill, 'applied'));
+    expect(tableRows(covered, 'Guarantees').map(({ Guarantee }) => Guarantee)).toEqual([
+      'Linearizability',
+      'No crashes',
+    ]);
+    expect(tableRows(covered, 'Items')).toMatchObject([{ Item: 'Fault kill takes effect' }]);
+    expect(tableRows(pageWith(notShown(kill, 'never')), 'Guarantees')).toMatchObject([
+      { Guarantee: 'Fault kill takes effect', Status: 'not shown' },
+    ]);
+  });
+
+  it('list a missing failover once, as not checked, with its names as code', () => {
+    const reason = 'add `leads` to the adapter';
+    const excused = [{ excuse: 'no-failover', signature: 'failover', sentence: 's', reason, count: 1 }];
+    const run = attempt('valid', { checklist: held, excused });
+    const verdict = concluded(
+      gateOf([
+        [test('a'), run],
+        [test('b'), run],
+      ]),
     );
+    expect(gateText(verdict).match(/.*leads.*/g)).toEqual([`  - Failover: not checked (${reason})`]);
+    expect(gateSummary(verdict)).toContain(reason);
+    expect(gatePage(verdict)).toContain('Add <code><bdi>leads</bdi></code> to the adapter');
+    expect(gatePage(verdict)).not.toContain('Excused');
   });
 });
 
 describe('the headline of a gate', () => {
+  it('does not blame the store if its adapter ignored an HTTP error in every trial', () => {
+    const violations = [{ signature: 'lost-write', sentence: 's', httpStatus: 503 }];
+    const ignored = invalidTrial(1, 'lost-write', { violations });
+    const headline = (...trials: ReturnType<typeof validTrial>[]) =>
+      gateHeadline(concluded(gateOf([passed], { campaign: campaignOf(trials) })));
+    expect(headline(ignored)).toContain('has an adapter that may ignore HTTP 503');
+    expect(headline(ignored, invalidTrial(2, 'lost-write'))).toContain('loses writes');
+    expect(headline(invalidTrial(2, 'lost-write'), ignored)).toContain('loses writes');
+  });
+
   it('names the system, the commit and what broke', () => {
     expect(gateHeadline(concluded(fuzzed))).toBe('my-store at 1a2b3c4 loses writes after a power loss');
     expect(gateHeadline(concluded(gateOf([passed], { commits })))).toBe(

@@ -1,6 +1,7 @@
 // A lightweight `fetch` for simulated clients, where a test's duration depends only on CPU time. Node's implementation
 // accounts for a third of that for a small store. This one handles plain HTTP requests, and delegates all others.
 
+import { noteHttpStatus } from '../../../core/http-responses.ts';
 import { BufferedResponse } from './buffered-response.ts';
 import { ConnectionPool } from './connection-pool.ts';
 import { plainRequest } from './plain-request.ts';
@@ -18,6 +19,7 @@ export function lightFetch(nodeFetch: typeof fetch): typeof fetch {
     const request = hasSettings || init === null ? undefined : plainRequest(input, init);
     if (request === undefined) return nodeFetch(input, init);
     const { head, body } = await pool.send(request, init.signal);
+    noteHttpStatus(head.status);
     const location = redirections.includes(head.status) ? headerOf(head, 'location') : undefined;
     const { url } = request;
     if (location === undefined) return new BufferedResponse(url.href.split('#')[0] ?? '', head, body);

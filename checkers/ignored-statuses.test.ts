@@ -1,0 +1,67 @@
+import { expect, test } from 'vitest';
+import { budget } from './checker.ts';
+import { withConsistency } from './consistency/with-consistency.ts';
+import { History, type NewOp } from './history/history.ts';
+import { withIgnoredStatusFirst } from './ignored-statuses.ts';
+import { type Json } from './json.ts';
+import { linearizable } from './linearizability/linearizable.ts';
+import { casRegister } from './objects/register/cas-register-model.ts';
+
+/** The field is spelled out, since stored histories have it. */
+function call(f: string, value: Json | undefined, status: number, completion = {}): NewOp[] {
+  const op = { process: 1, f, key: 'x', node: 'n2', ...(value !== undefined && { value }) };
+  return [
+    { ...op, type: 'invoke' },
+    { ...op, type: 'ok', ...completion, ext: { 'faultline/http-status': status } },
+  ];
+}
+
+async function checked(...calls: NewOp[][]) {
+  const history = History.of(calls.flat().map((op, time) => ({ ...op, time })));
+  const result = withIgnoredStatusFirst(
+    await linearizable({ model: casRegister() }).check(history, budget({ timeMs: 60_000 })),
+    history,
+  );
+  expect(result.validity).toBe('invalid');
+  return withConsistency(
+    { ...result, parts: { linearizable: result } },
+    history,
+    { model: 'cas-register' },
+    budget({ timeMs: 60_000 }),
+  );
+}
+
+const refused = { type: 'fail', error: { code: 'cas-mismatch' } };
+
+test.each([
+  ['write', 503, [call('write', 1, 503), call('read', undefined, 404)]],
+  ['write', 421, [call('write', 1, 421), call('read', undefined, 200)]],
+  ['read', 500, [call('write', 1, 200), call('read', undefined, 500)]],
+  [
+    'cas',
+    502,
+    [call('write', 1, 200), call('cas', [1, 2], 502, refused), call('read', undefined, 200, { value: 2 })],
+  ],
+])('a violation says first that a %s returned after HTTP %i', async (f, status, calls) => {
+  const { summary, consistency } = await checked(...calls);
+  expect(summary).toMatch(
+    new RegExp(`^the adapter may ignore an error: its ${f} on n2 returned normally after HTTP ${status}; `),
+  );
+  expect(consistency).toBeUndefined();
+});
+
+test.each([
+  ['an absent key', [call('write', 1, 200), call('read', undefined, 404)]],
+  [
+    'a refused cas',
+    [call('write', 1, 200), call('cas', [1, 2], 409, refused), call('read', undefined, 200, { value: 2 })],
+  ],
+  [
+    'a write that the proof does not need',
+    [call('write', 7, 503), call('write', 1, 200), call('read', undefined, 200, { value: 9 })],
+  ],
+])('the status of %s does not blame the adapter', async (_, calls) => {
+  const { summary, consistency } = await checked(...calls);
+  expect(summary).not.toContain('adapter');
+  expect(consistency).toBeDefined();
+});

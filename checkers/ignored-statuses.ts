@@ -1,0 +1,47 @@
+// Explains a violation that rests on a call which returned as usual although the store had answered with an HTTP error. Pure.
+
+import type { CheckResult } from './checker.ts';
+import type { Counterexample } from './counterexample.ts';
+import type { History } from './history/history.ts';
+import { httpStatusOf } from './history/http-status.ts';
+import { referencedIds } from './operation-reference.ts';
+
+/** Says so before each such violation's sentence, wherever the result has that sentence. */
+export function withIgnoredStatusFirst(result: CheckResult, history: History): CheckResult {
+  const { counterexamples, parts } = result;
+  if (result.validity !== 'invalid') return result;
+  const explained = counterexamples?.map((each) => explain(each, history));
+  const [before, after] = [counterexamples?.[0]?.sentence, explained?.[0]?.sentence];
+  const explainedParts = Object.entries(parts ?? {}).map(([name, part]) => [
+    name,
+    withIgnoredStatusFirst(part, history),
+  ]);
+  return {
+    ...result,
+    ...(before !== undefined && { summary: result.summary.replace(before, () => after ?? before) }),
+    ...(explained && { counterexamples: explained }),
+    ...(parts && { parts: Object.fromEntries(explainedParts) }),
+  };
+}
+
+function explain(counterexample: Counterexample, history: History): Counterexample {
+  const { operations, observed, because, sentence } = counterexample;
+  const ids = [...operations.map(({ id }) => id), ...[...observed, ...because].flatMap(referencedIds)];
+  const id = ids.find((each) => hasIgnoredStatus(history, each));
+  const status = id === undefined ? undefined : httpStatusOf(history, id);
+  if (id === undefined || status === undefined) return counterexample;
+  const node = history.node(id);
+  const call = `${history.f(id)}${node === undefined ? '' : ` on ${node}`}`;
+  const clause = `the adapter may ignore an error: its ${call} returned normally after HTTP ${status}`;
+  return { ...counterexample, sentence: `${clause}; ${sentence}`, ignoredStatus: { operation: id, status } };
+}
+
+function hasIgnoredStatus(history: History, id: number): boolean {
+  const status = httpStatusOf(history, id) ?? 0;
+  const completion = history.partner(id);
+  // 404 is the usual answer for an absent key.
+  if (status < 400 || status === 404) return false;
+  if (history.type(completion) === 'ok') return true;
+  // A status such as 409 or 412 is the usual answer for a `cas` whose value differs.
+  return status >= 500 && history.error(completion)?.code === 'cas-mismatch';
+}
