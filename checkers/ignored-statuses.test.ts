@@ -9,7 +9,7 @@ import { casRegister } from './objects/register/cas-register-model.ts';
 
 /** The field is spelled out, since stored histories have it. */
 function call(f: string, value: Json | undefined, status: number, completion = {}): NewOp[] {
-  const op = { process: 1, f, key: 'x', node: 'n2', ...(value !== undefined && { value }) };
+  const op = { time: 0, process: 1, f, key: 'x', node: 'n2', ...(value !== undefined && { value }) };
   return [
     { ...op, type: 'invoke' },
     { ...op, type: 'ok', ...completion, ext: { 'faultline/http-status': status } },

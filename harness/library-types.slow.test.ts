@@ -107,6 +107,7 @@ describe('the compiler', { timeout: 300_000 }, () => {
     ),
     adapter('connect() { return { n: this.name.length }; }, read: ({ n }) => n'),
     'declare const given: Parameters<typeof run>[0]; const config: TestConfig = given',
+    "declare const system: Adapter; const config: Parameters<typeof run>[0] = { workload: 'set', system }; run.call(undefined, config)",
     `declare const ports: string[]; ${adapter('ports, start: ({ listen }) => [listen.admin]')}`,
     `declare const words: (node: StoreNode) => string[]; ${adapter('start: (node) => words(node), logFiles: words')}`,
     `declare const base: Adapter; ${adapter('').replace("name: 'kv',", '...base, start: ({ listen, settings }) => [listen.admin, `${settings.size}`]')}`,

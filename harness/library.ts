@@ -104,9 +104,11 @@ export function run(
   config: TestConfig | AdapterConfig,
   options?: RunOptions,
 ): Promise<{ readonly run: TestRun; readonly folder: string }>;
-// `Parameters<typeof run>` gives the last signature, and programs use its configuration as a `TestConfig`.
-export function run(
-  config: TestConfig,
+// `Parameters<typeof run>` and generic wrappers get the last signature, with `unknown` for `Erased`. Programs both give its
+// configuration an adapter, and use it as a `TestConfig`, which only `any` allows. A direct call has `never` there.
+export function run<Erased = never>(
+  // oxlint-disable-next-line no-explicit-any
+  config: Omit<TestConfig, 'system'> & { readonly system?: unknown extends Erased ? any : never },
   options?: RunOptions,
 ): Promise<{ readonly run: TestRun; readonly folder: string }>;
 export async function run(

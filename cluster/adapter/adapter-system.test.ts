@@ -98,13 +98,13 @@ describe("the nodes of a user's store", () => {
     await expect(up({ ...small, write }, cluster(['n1', 'n2']).nodes)).resolves.toBeDefined();
   });
 
-  it('run afterStart once after each start, until it succeeds', async () => {
+  it('run afterEveryStart once after each start, until it succeeds', async () => {
     const { nodes } = cluster(['a']);
     let calls = 0;
-    const afterStart = () => {
+    const afterEveryStart = () => {
       if (++calls === 1) throw new Error('still sealed');
     };
-    const system = await up({ ...small, afterStart }, nodes);
+    const system = await up({ ...small, afterEveryStart }, nodes);
     const [node] = nodes as [Node];
     const signal = AbortSignal.timeout(10_000);
     await system.awaitReady(node, signal);
@@ -114,15 +114,15 @@ describe("the nodes of a user's store", () => {
     expect(calls).toBe(3);
   });
 
-  it('keep running afterStart when nobody waits for a restarted node any more', async () => {
+  it('keep running afterEveryStart when nobody waits for a restarted node any more', async () => {
     const { nodes } = cluster(['a']);
     const [node] = nodes as [Node];
     let [canUnseal, unseals] = [true, 0];
-    const afterStart = () => {
+    const afterEveryStart = () => {
       if (!canUnseal) throw new Error('still starting');
       unseals++;
     };
-    const system = await up({ ...small, afterStart }, nodes);
+    const system = await up({ ...small, afterEveryStart }, nodes);
     canUnseal = false;
     await system.start(node, nodes);
     await expect(system.awaitReady(node, AbortSignal.timeout(100))).rejects.toBeDefined();

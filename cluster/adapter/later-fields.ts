@@ -97,7 +97,7 @@ export const laterFields: Readonly<Record<LaterField, Shape>> = {
   setUp: aFunction,
   join: aFunction,
   prepare: aFunction,
-  afterStart: aFunction,
+  afterEveryStart: aFunction,
   finishJoin: aFunction,
   prepareLeader: aFunction,
   isComplete: aFunction,

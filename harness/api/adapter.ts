@@ -132,9 +132,9 @@ export interface Store<Connection = StoreNode> {
   readonly syncsLater?: boolean;
   /**
    * `true` declares that the nodes implement Raft, so that a breach of its rules in their messages is a violation.
-   * An object is taken for the adapter's own member.
+   * Any other type is taken for the adapter's own member.
    */
-  readonly raft?: boolean | object;
+  readonly raft?: boolean | object | string | number;
   /**
    * Maps JSON that a node sends to another to the names in the Raft paper. `label` is the path of its HTTP request, or a word that
    * precedes it. If this returns nothing, the JSON is read as it is.
@@ -177,7 +177,7 @@ export interface Store<Connection = StoreNode> {
    */
   finishJoin?(node: StoreNode, signal: AbortSignal): unknown;
   /** Runs after each start of a node, once it listens and `prepare` has returned, for example to unseal it. Retried until it succeeds. */
-  afterStart?(node: StoreNode, signal: AbortSignal): unknown;
+  afterEveryStart?(node: StoreNode, signal: AbortSignal): unknown;
   /** Called once after `prepare`, with the first node for which `leads` returns true. */
   prepareLeader?(node: StoreNode, signal: AbortSignal): unknown;
   /** Whether the cluster has fully formed, with this node in it. */

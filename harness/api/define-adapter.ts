@@ -18,7 +18,7 @@ type NodeFunction =
   | 'setUp'
   | 'join'
   | 'prepare'
-  | 'afterStart'
+  | 'afterEveryStart'
   | 'finishJoin'
   | 'prepareLeader'
   | 'isComplete'

@@ -2,17 +2,24 @@
 
 import type { History } from '../../history/history.ts';
 
-const prefix = 'once-';
 /** Released versions have only this one, so scripts may know its name. */
 const firstKey = 'k0';
+/** Adapters may map the digits of a key to a number, so these keys look like the rotating ones, which never get this far. */
+const offset = 1_000_000;
+const laterKey = /^k1\d{6}$/;
 
 /** `number` counts from 1. */
 export function writeOnceKey(number: number): string {
-  return number === 1 ? firstKey : `${prefix}${number}`;
+  return number === 1 ? firstKey : `k${offset + number}`;
 }
 
 export function isWriteOnceKey(key: unknown): key is string {
-  return typeof key === 'string' && (key === firstKey || key.startsWith(prefix));
+  return key === firstKey || isLaterWriteOnceKey(key);
+}
+
+/** One of those that are written throughout the run. */
+export function isLaterWriteOnceKey(key: unknown): boolean {
+  return typeof key === 'string' && laterKey.test(key);
 }
 
 /** How many of them were acknowledged, and how many of those no read has looked at. */

@@ -14,7 +14,7 @@ export {
 export const nodeHooks = [
   'join',
   'prepare',
-  'afterStart',
+  'afterEveryStart',
   'finishJoin',
   'prepareLeader',
   'isComplete',

@@ -47,9 +47,9 @@ export class StoreCluster<Connection> {
   readonly #ports: readonly string[];
   /** Absent if the adapter has no roles. */
   readonly #placement: Placement | undefined;
-  /** The nodes whose `afterStart` has not succeeded since they last started. */
+  /** The nodes whose `afterEveryStart` has not succeeded since they last started. */
   readonly #justStarted = new WeakSet<Node>();
-  /** The latest `afterStart` of each restarted node. A fault waits only briefly for its node, so it runs by itself. */
+  /** The latest `afterEveryStart` of each restarted node. A fault waits only briefly for its node, so it runs by itself. */
   readonly #restarts = new Map<Node, { readonly done: Promise<void>; readonly stop: AbortController }>();
   /** Nodes that have been ready before. After a restart, they only need to be listening. */
   readonly #haveServed = new WeakSet<Node>();
@@ -106,9 +106,9 @@ export class StoreCluster<Connection> {
 
   /** Call this after one of the node's processes has started. */
   followRestart(node: Node): void {
-    if (this.#store.afterStart === undefined || !this.#haveServed.has(node)) return;
+    if (this.#store.afterEveryStart === undefined || !this.#haveServed.has(node)) return;
     const stop = new AbortController();
-    const done = this.#awaitListening(node, stop.signal).then(() => this.#afterStart(node, stop.signal));
+    const done = this.#awaitListening(node, stop.signal).then(() => this.#afterEveryStart(node, stop.signal));
     // Whoever waits for the node gets the error.
     done.catch(() => {});
     this.#restarts.set(node, { done, stop });
@@ -198,8 +198,8 @@ export class StoreCluster<Connection> {
     };
     await untilDone(this.#store, node.time ?? realTime, signal, prepareAgain, { timeoutMs: preparationMs });
     await this.#startProcesses(node, view);
-    if (this.#store.afterStart !== undefined) await this.#awaitListening(node, signal);
-    await this.#afterStart(node, signal);
+    if (this.#store.afterEveryStart !== undefined) await this.#awaitListening(node, signal);
+    await this.#afterEveryStart(node, signal);
     await this.#finishJoin(this.#store.finishRejoin ? 'finishRejoin' : 'finishJoin', node, view, signal);
     await this.awaitReady(node, signal);
   }
@@ -216,9 +216,9 @@ export class StoreCluster<Connection> {
     this.#haveListened.add(node.name);
     const restart = this.#restarts.get(node);
     if (restart !== undefined) await untilAborted(signal, () => restart.done);
-    if (this.#haveServed.has(node)) return this.#afterStart(node, signal, onError);
+    if (this.#haveServed.has(node)) return this.#afterEveryStart(node, signal, onError);
     if (store.prepare !== undefined) await (this.#isPrepared ??= this.#prepare(node, signal));
-    await this.#afterStart(node, signal, onError);
+    await this.#afterEveryStart(node, signal, onError);
     if (store.finishJoin !== undefined && this.#wereEmptied.has(node))
       await (this.#haveJoined ??= this.#finishFirstJoins(node, signal));
     if (store.prepareLeader !== undefined)
@@ -243,11 +243,11 @@ export class StoreCluster<Connection> {
     this.#haveServed.add(node);
   }
 
-  async #afterStart(node: Node, signal: AbortSignal, onError?: OnStartError): Promise<void> {
+  async #afterEveryStart(node: Node, signal: AbortSignal, onError?: OnStartError): Promise<void> {
     const store = this.#store;
-    if (store.afterStart === undefined || !this.#justStarted.has(node)) return;
+    if (store.afterEveryStart === undefined || !this.#justStarted.has(node)) return;
     const run = async (fresh: AbortSignal, call: AdapterCall) => {
-      await call('afterStart', () => store.afterStart?.(this.viewOf(node), fresh));
+      await call('afterEveryStart', () => store.afterEveryStart?.(this.viewOf(node), fresh));
     };
     await untilDone(store, node.time ?? realTime, signal, run, { timeoutMs: preparationMs, onError });
     this.#justStarted.delete(node);

@@ -71,7 +71,7 @@ describe.skipIf(!canSimulate())('a store with a fixed leader', { timeout: 400_00
     const flags =
       '--time-limit 4s --consistency read-your-writes --final-timeout 1s --nemesis kill --fault-calls [[2000,"kill","leader"],[2100,"start"]]';
     const { exitCode, stdout } = await run('follower', '', flags, 1);
-    expect(stdout).toMatch(/INVALID: .*(k0|once-|acknowledged writes)/);
+    expect(stdout).toMatch(/INVALID: .*(k0|k10000|acknowledged writes)/);
     expect(exitCode).toBe(exitCodes.violation);
   });
 

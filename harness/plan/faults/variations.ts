@@ -114,10 +114,12 @@ function parseFaultCalls(
   text: string,
   { faults, summary, warmUpMs, overtimeMs = 0, stopOnCrash }: TestPlan,
 ): Pick<TestPlan, 'faultCalls' | 'schedule' | 'endsOnStall' | 'summary'> {
+  const endMs = summary.timeLimitMs + (summary.addedWarmUpMs ?? 0);
   const entries = entriesOf(text).map(([atMs, f, value]): [number, string, Json | undefined] => [
     atMs,
     f,
-    callValue({ faults, nodes: summary.nodes }, f, value),
+    // A call after the end is never made.
+    atMs > endMs + overtimeMs ? value : callValue({ faults, nodes: summary.nodes }, f, value),
   ]);
   const known = recordedBands({ faults }).flatMap(({ from, to }) => [...from, ...to]);
   const unknown = entries.find(([, f]) => f !== awaitWriteCall && !known.includes(callBegunBy(f) ?? f));
@@ -135,7 +137,6 @@ function parseFaultCalls(
       throw new UsageError(
         `--fault-calls: "${awaitWriteCall}" waits for up to --overtime; add --overtime 30s`,
       );
-    const endMs = summary.timeLimitMs + (summary.addedWarmUpMs ?? 0);
     return {
       schedule: inSequence(entries, warmUpMs, endMs),
       ...(stopOnCrash && { endsOnStall: true }),

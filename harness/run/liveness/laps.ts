@@ -3,6 +3,7 @@
 
 import { evidenceIn } from '../../../checkers/faults/fault-record.ts';
 import { awaitRecoveryCall, lapValue } from '../../../checkers/faults/liveness.ts';
+import { traitsOf } from '../../core/environment-traits.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
 import type { PlanSummary } from '../finished-run.ts';
 import { type OpGenerator, pending, Wrapped, type Wrapper } from '../generator/generator.ts';
@@ -10,6 +11,9 @@ import { fromState } from '../generator/sources.ts';
 
 const minCalls = 48;
 const minBursts = 6;
+/** In real time, a low rate makes a lap smaller instead of longer, down to `minRealBursts`. */
+const maxRealSeconds = 5;
+const minRealBursts = 2;
 
 export interface LapSize {
   readonly clients: number;
@@ -18,8 +22,16 @@ export interface LapSize {
   readonly lengthMs: number;
 }
 
-export function lapSize({ concurrency: clients, rate }: Pick<PlanSummary, 'concurrency' | 'rate'>): LapSize {
-  const calls = clients * Math.max(minBursts, Math.ceil(minCalls / clients));
+export function lapSize({
+  concurrency: clients,
+  rate,
+  environment,
+}: Pick<PlanSummary, 'concurrency' | 'rate' | 'environment'>): LapSize {
+  const bursts = Math.max(minBursts, Math.ceil(minCalls / clients));
+  const maxBursts = traitsOf(environment).hasVirtualTime
+    ? Infinity
+    : Math.max(minRealBursts, Math.floor((maxRealSeconds * rate) / clients));
+  const calls = clients * Math.min(bursts, maxBursts);
   return { clients, calls, lengthMs: Math.floor((1000 * calls) / rate) };
 }
 

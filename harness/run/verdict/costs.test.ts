@@ -61,6 +61,18 @@ it('gives no latency for elements that never reached all nodes, and passes no li
   expect(costs({ highestMs: 600 }, true, details).validity).toBe('unknown');
 });
 
+it('lets the calls that Faultline adds lower a figure, but never raise it', () => {
+  const write = (key: string, type: 'ok' | 'fail') => [
+    { ...invoke(0, 'write', 1), key },
+    { ...invoke(0, 'write', 1), key, type, ...(type === 'fail' && { error: { code: 'refused' } }) },
+  ];
+  const plan = { faults: [], costLimits: { failed: 1 }, concurrency: 1, rate: 1, lapCalls: ['write'] };
+  const failedIn = (...ops: ReturnType<typeof write>[]) =>
+    costsOf({}, scripted(...ops.flat()), plan)?.details;
+  expect(failedIn(write('k1', 'ok'), write('k1000002', 'fail'))).toMatchObject({ failed: 0 });
+  expect(failedIn(write('k1', 'fail'), write('k1000002', 'ok'))).toMatchObject({ failed: 0.5 });
+});
+
 it('leaves the calls of laps out', () => {
   const failedRead = [invoke(1, 'read'), fail(1, 'read')];
   const lap = { process: 'nemesis', f: awaitRecoveryCall, value: lapValue } as const;

@@ -7,7 +7,7 @@ import { quantiles } from '../../../checkers/quantiles.ts';
 import type { CostLimits } from '../../api/run.ts';
 import { defined } from '../../core/defined.ts';
 import type { MessageCount } from '../../core/environment.ts';
-import { type LapPlan, lapCallsIn } from '../liveness/lap-calls.ts';
+import { addedCallsIn, type LapPlan } from '../liveness/added-calls.ts';
 import { lastingSlowdowns } from '../liveness/slowdowns.ts';
 
 interface Costed extends LapPlan {
@@ -32,15 +32,12 @@ export function costsOf(parts: Parts, history: History, costed: Costed): CheckRe
   const { messageCounts, costLimits = {} } = costed;
   if (messageCounts === undefined && Object.keys(costLimits).length === 0) return undefined;
   const operations = countOperations(history, costed);
-  if (operations.measured === 0)
-    return { validity: 'unknown', summary: 'there are no operations to measure' };
-  const [medianMs = 0, highestMs = 0] =
-    operations.okMs.length === 0 ? [] : quantiles(operations.okMs, [0.5, 1]).map(rounded);
+  if (operations.all === 0) return { validity: 'unknown', summary: 'there are no operations to measure' };
+  const { medianMs, highestMs, failed } = bestFigures(operations.outcomes);
   const latency = elementLatency(parts) ?? { medianMs, highestMs, to: '', unpropagated: 0 };
   const sent = messageCounts?.reduce((sum, { count }) => sum + count, 0);
   const sentDuringFaults = messageCounts?.reduce((sum, { duringFaults }) => sum + duringFaults, 0) ?? 0;
   const messages = sent === undefined ? undefined : sent / operations.all;
-  const failed = 1 - operations.okMs.length / operations.measured;
   const found: readonly Cost[] = [
     ['messages per operation', messages, costLimits.messages, plain],
     [`median latency${latency.to}`, latency.medianMs, costLimits.medianMs, inMs],
@@ -84,7 +81,7 @@ const inMs: Unit = (value) => `${rounded(value)} ms`;
 const percent: Unit = (value) => `${rounded(100 * value)} %`;
 const rounded = (value: number): number => Math.round(value * 100) / 100;
 
-/** Laps are not measured, unless they stay slow after faults: the system would then miss the limit from now on. */
+/** A system whose laps stay slow after faults would then miss the limit from now on. */
 function slowdownCosts(history: History, { medianMs = Infinity, highestMs = Infinity }: CostLimits): Cost[] {
   return lastingSlowdowns(history).map(({ f, ms }) => [
     `median latency of "${f}" in the last closing lap`,
@@ -106,20 +103,44 @@ function elementLatency(parts: Parts): Latency | undefined {
   return undefined;
 }
 
-/** Calls of laps and final reads are not measured. They are among `all`, because their messages cannot be told from the others. */
+interface Measured {
+  /** Absent unless the call succeeded. */
+  readonly okMs: number | undefined;
+  readonly isAdded: boolean;
+}
+
 function countOperations(history: History, costed: Costed) {
   const spans = faultSpans(history, costed.faults);
-  const isInLap = lapCallsIn(history, costed);
-  const counts = { all: 0, measured: 0, duringFaults: 0, okMs: [] as number[] };
+  const isAdded = addedCallsIn(history, costed);
+  const outcomes: Measured[] = [];
+  let duringFaults = 0;
   for (let index = 0; index < history.length; index++) {
     if (history.type(index) !== 'invoke' || history.isNemesis(index)) continue;
     const [time, completion] = [history.time(index), history.partner(index)];
-    counts.all++;
-    if (spans.some(({ from, to }) => time >= from && time <= to)) counts.duringFaults++;
-    if (isInLap(index)) continue;
-    counts.measured++;
-    if (completion !== -1 && history.type(completion) === 'ok')
-      counts.okMs.push((history.time(completion) - time) / 1e6);
+    if (spans.some(({ from, to }) => time >= from && time <= to)) duringFaults++;
+    const isOk = completion !== -1 && history.type(completion) === 'ok';
+    outcomes.push({
+      okMs: isOk ? (history.time(completion) - time) / 1e6 : undefined,
+      isAdded: isAdded(index),
+    });
   }
-  return counts;
+  return { all: outcomes.length, duringFaults, outcomes };
+}
+
+/** Each figure is measured with and without the calls that Faultline adds, and the lower one counts. Users have set their limits by both. */
+function bestFigures(
+  all: readonly Measured[],
+): Readonly<Record<'medianMs' | 'highestMs' | 'failed', number>> {
+  const figures = [all, all.filter(({ isAdded }) => !isAdded)]
+    .filter((calls) => calls.length > 0)
+    .map((calls) => {
+      const okMs = calls.flatMap((call) => call.okMs ?? []);
+      const [medianMs = 0, highestMs = 0] = okMs.length === 0 ? [] : quantiles(okMs, [0.5, 1]).map(rounded);
+      return { medianMs, highestMs, failed: 1 - okMs.length / calls.length };
+    });
+  return {
+    medianMs: Math.min(...figures.map(({ medianMs }) => medianMs)),
+    highestMs: Math.min(...figures.map(({ highestMs }) => highestMs)),
+    failed: Math.min(...figures.map(({ failed }) => failed)),
+  };
 }

@@ -24,6 +24,8 @@ export interface Outage {
   readonly isPrompt?: boolean;
   /** The node is up, and only its position in the log is behind. */
   readonly isFollower?: boolean;
+  /** The node is up, and its reads lack only keys that were written once, and that other nodes have. */
+  readonly lacksOnlyOldKeys?: boolean;
   /** The run was stopped before the recovery timeout. */
   readonly isCutShort?: boolean;
 }

@@ -116,7 +116,7 @@ export const outageExcuses = [
     id: 'disturbed-follower',
     text: {
       what: 'A position in the log that [stays behind](#every-node-must-catch-up)',
-      nodes: 'A node that serves no stale reads, and that one of the next six rows covers',
+      nodes: 'A node that serves no stale reads, and that one of the rows from `allowed` to `clock` covers',
       howLong: 'As long as that row says',
       why: 'The cluster serves without it, and it may need an operator.',
     },
@@ -126,6 +126,20 @@ export const outageExcuses = [
         .map((row) => row.outage?.(outage, run))
         .find((reason) => typeof reason === 'string');
     },
+  },
+  {
+    id: 'slow-repair',
+    text: {
+      what: 'A position in the log that stays behind, or missing keys that were [written once](workloads.md#register)',
+      nodes: 'Every node outside of the simulator, without `raft: true`, if another node has the data',
+      howLong: 'The whole run',
+      why: 'It may be repaired on a timer that a test in real time cannot wait for.',
+    },
+    outage: ({ isFollower, lacksOnlyOldKeys }, { plan }) =>
+      (isFollower === true || lacksOnlyOldKeys === true) &&
+      !traitsOf(plan.environment).hasVirtualTime &&
+      plan.declaresRaft !== true &&
+      'it may be repaired on a slow timer; --env sim can wait for that',
   },
   ...faultExcuses,
   {

@@ -89,7 +89,14 @@ const followerStays = { control: { failures: [], errorShares: { 'a node lacks co
 it.each<[string, Partial<RecordedFacts>, Partial<JudgedPlan>, string, string?]>([
   ['after a fault', clean, {}, 'violated'],
   ['without faults too', followerStays, {}, 'met', 'without-faults'],
-  ['in real time', clean, local, 'not-shown', 'real-time'],
+  ['in real time', clean, local, 'met', 'slow-repair'],
+  [
+    'in real time, although it claims Raft',
+    clean,
+    { ...local, declaresRaft: true },
+    'not-shown',
+    'real-time',
+  ],
   ['while a crash keeps another node down', { crashedNodes: ['n2'] }, {}, 'met', 'disturbed-follower'],
 ])('a follower that stays behind %s', (_, facts, more, status, excuse) => {
   const seen: RecordedFacts = {

@@ -52,7 +52,9 @@ export interface Recovery {
 }
 
 /** Without a node, it is the stall of the whole cluster. */
-interface Failure extends EndFailure, Pick<Outage, 'isPrompt' | 'isFollower' | 'untried' | 'isCutShort'> {
+interface Failure
+  extends EndFailure,
+    Pick<Outage, 'isPrompt' | 'isFollower' | 'lacksOnlyOldKeys' | 'untried' | 'isCutShort'> {
   readonly node?: string;
   readonly detail: string;
   readonly evidence?: StallEvidence;
@@ -80,8 +82,9 @@ export function failuresAtEnd(run: JudgedRun): { all: readonly Failure[]; lost: 
 
 function staleFailures(run: JudgedRun): readonly Failure[] {
   const replicas = staleReplicasOf(run.timeline.history, run.plan);
-  return replicas.map(({ node, missing, writes }, i) => ({
+  return replicas.map(({ node, missing, writes, lacksOnlyOldKeys }, i) => ({
     node,
+    lacksOnlyOldKeys,
     kind: 'stale',
     signature: `${roleOf(node, run)} lacks acknowledged writes`,
     share: missing / writes,

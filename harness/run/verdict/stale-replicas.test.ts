@@ -51,7 +51,9 @@ it.each<[string, Read[], number]>([
   ['serves no reads', refusals(2), 0],
   ['has stopped serving reads', [['n2', [1]], ...refusals(10)], 0],
 ])('a replica that %s', (_, reads, missing) => {
-  expect(staleAfter(reads)).toEqual(missing === 0 ? [] : [{ node: 'n2', missing, writes: 2 }]);
+  expect(staleAfter(reads)).toEqual(
+    missing === 0 ? [] : [{ node: 'n2', missing, writes: 2, lacksOnlyOldKeys: false }],
+  );
 });
 
 it('convicts no replica before the final timeout', () => {

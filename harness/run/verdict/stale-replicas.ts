@@ -4,6 +4,7 @@ import { type DataKind, finalReadsOf } from '../../../checkers/consistency/final
 import { finalStateOf } from '../../../checkers/consistency/stale-nodes.ts';
 import { guarantees } from '../../../checkers/guarantees.ts';
 import type { History } from '../../../checkers/history/history.ts';
+import { isLaterWriteOnceKey } from '../../../checkers/objects/register/write-once-keys.ts';
 import type { JudgedPlan } from './recorded-facts.ts';
 
 const kindsByWorkload = new Map<unknown, DataKind>([
@@ -18,6 +19,8 @@ export interface StaleReplica {
   readonly missing: number;
   /** The number of acknowledged writes. */
   readonly writes: number;
+  /** All that it lacks are keys that were written once, and that other nodes have. */
+  readonly lacksOnlyOldKeys: boolean;
 }
 
 type Plan = Pick<JudgedPlan, 'workload' | 'checker' | 'lapCalls'>;
@@ -36,8 +39,11 @@ export function staleReplicasOf(history: History, plan: Plan): readonly StaleRep
   const { writes, staleNodes } = finalStateOf(history, final, { kind });
   const countsLosses = kind === 'register' || ignoresLosses(plan);
   return staleNodes.flatMap(({ node, missing }) => {
-    const { length } = missing.filter(({ isElsewhere }) => isElsewhere || countsLosses);
-    return length === 0 ? [] : { node, missing: length, writes };
+    const owed = missing.filter(({ isElsewhere }) => isElsewhere || countsLosses);
+    const lacksOnlyOldKeys = owed.every(
+      ({ isElsewhere, write }) => isElsewhere && isLaterWriteOnceKey(write.key),
+    );
+    return owed.length === 0 ? [] : { node, missing: owed.length, writes, lacksOnlyOldKeys };
   });
 }
 

@@ -42,7 +42,9 @@ describe.skipIf(!canSimulate()).each(builds)('a run of a node%s', (build) => {
 
   it('sees no measurement of the real machine in /proc, by whatever path', async () => {
     expect((await binary.simulate(['procFiles'])).lines).toEqual([
-      ...['interrupts', 'self/fdinfo/0', 'sys/fs/inode-nr'].flatMap((name) => [`${name}: `, 'hidden']),
+      'interrupts: ',
+      'self/fdinfo/0: ',
+      'sys/fs/inode-nr: 0 0',
       './vmstat: ',
       'version: Linux version 6.1.0',
       'self/comm: repeating',

@@ -1,4 +1,5 @@
 #include "syscalls/system-files.h"
+#include <fcntl.h>
 
 #include <stdio.h>
 #include <string.h>
@@ -251,14 +252,34 @@ static bool isOwnState(const char *name) {
   return false;
 }
 
-/** A file that is not listed here may hold measurements of the real machine, so it is hidden. */
-static int unlistedFile(const Thread *thread, const char *path) {
+/** Writes a zero for each number of a file that is a single line of them, and nothing for any other file. */
+static int writeZeros(const char *path, Text *text) {
+  char line[256] = "";
+  const int file = open(path, O_RDONLY | O_NONBLOCK | O_CLOEXEC);
+  if (file < 0) return NO_SUCH_FILE;
+  const ssize_t length = read(file, line, sizeof line - 1);
+  close(file);
+  if (length <= 1 || (ssize_t)strspn(line, "0123456789- \t") != length - 1) return 0;
+  for (const char *at = line + strspn(line, " \t"); *at != '\n' && *at != '\0'; at += strspn(at, " \t")) {
+    appendText(text, text->length == 0 ? "0" : " 0");
+    at += strcspn(at, " \t\n");
+  }
+  appendText(text, "\n");
+  return text->length;
+}
+
+/** A file that is not listed here may hold measurements of the real machine. It exists, as programs expect, but shows none. */
+static int unlistedFile(const Thread *thread, const char *path, Text *text) {
   struct stat status;
-  if (stat(path, &status) == 0 && S_ISDIR(status.st_mode)) return REAL_FILE;
+  if (stat(path, &status) != 0) return NO_SUCH_FILE;
+  if (S_ISDIR(status.st_mode)) return REAL_FILE;
   // The kernel's settings are the writable ones. Stores check them at startup, and they seldom change.
-  const bool isSetting = startsWith(path, "/proc/sys/") && stat(path, &status) == 0 && (status.st_mode & S_IWUSR) != 0;
-  if (isSetting && !isOnController(thread)) noteInput(thread, path);
-  return isSetting ? REAL_FILE : NO_SUCH_FILE;
+  if (startsWith(path, "/proc/sys/") && (status.st_mode & S_IWUSR) != 0) {
+    if (!isOnController(thread)) noteInput(thread, path);
+    return REAL_FILE;
+  }
+  // Reading a file that only root may read, such as /proc/kmsg, can consume it.
+  return (status.st_mode & S_IROTH) != 0 ? writeZeros(path, text) : 0;
 }
 
 /** `/proc/PID/…` and `/proc/self/…`. `/proc/net` is a link into the latter. */
@@ -268,7 +289,7 @@ static int processFile(Thread *thread, const char *path, Text *text) {
   if (start == 0) sscanf(path, "/proc/self/%n", &start);
   if (start == 0) sscanf(path, "/proc/thread-self/%n", &start);
   if (start == 0) sscanf(path, "/proc/%d/%n", &pid, &start);
-  if (start == 0) return unlistedFile(thread, path);
+  if (start == 0) return unlistedFile(thread, path, text);
   sscanf(path + start, "task/%*d/%n", &inTask);
   const char *name = path + start + inTask;
   if (inTask > 0 && strcmp(name, "comm") == 0) return REAL_FILE;
@@ -285,7 +306,7 @@ static int processFile(Thread *thread, const char *path, Text *text) {
   }
   char real[4400];
   snprintf(real, sizeof real, "/proc/%d/%s", pid, path + start);
-  return isOwnState(name) ? REAL_FILE : unlistedFile(thread, real);
+  return isOwnState(name) ? REAL_FILE : unlistedFile(thread, real, text);
 }
 
 int systemFile(Thread *thread, const char *path, char *to, int size) {

@@ -1,21 +1,22 @@
-// Tells the calls of laps and the final reads from the test's own load, which is all that a threshold measures.
+// Tells the calls that Faultline adds to a test from the test's own load. They never make it miss a threshold.
 
 import { lapValue } from '../../../checkers/faults/liveness.ts';
 import { firstIndex } from '../../../checkers/first-index.ts';
 import type { History } from '../../../checkers/history/history.ts';
+import { isLaterWriteOnceKey } from '../../../checkers/objects/register/write-once-keys.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
 import type { PlanSummary } from '../finished-run.ts';
 import { lapSize } from './laps.ts';
 
-export type LapPlan = Partial<Pick<PlanSummary, 'lapCalls' | 'concurrency' | 'rate'>>;
+export type LapPlan = Partial<Pick<PlanSummary, 'lapCalls' | 'concurrency' | 'rate' | 'environment'>>;
 
-/** Returns whether the call that was invoked at an index of the history belongs to a lap or to the final phase. */
-export function lapCallsIn(
+/** Returns whether the call that was invoked at an index of the history belongs to a lap or to the final phase, or writes a key only once. */
+export function addedCallsIn(
   history: History,
-  { lapCalls, concurrency, rate }: LapPlan,
+  { lapCalls, concurrency, rate, environment = 'sim' }: LapPlan,
 ): (index: number) => boolean {
   if (lapCalls === undefined || concurrency === undefined || rate === undefined) return () => false;
-  const lengthNanos = lapSize({ concurrency, rate }).lengthMs * nanosPerMs;
+  const lengthNanos = lapSize({ concurrency, rate, environment }).lengthMs * nanosPerMs;
   const laps: (readonly [from: number, to: number])[] = [];
   for (let index = 0; index < history.length; index++) {
     if (!history.isNemesis(index) || history.type(index) !== 'invoke') continue;
@@ -26,5 +27,6 @@ export function lapCallsIn(
     const opensAt = history.time(index) - lengthNanos;
     laps.push([firstIndex(index, (each) => history.time(each) >= opensAt), index]);
   }
-  return (index) => laps.some(([from, to]) => from <= index && index < to);
+  return (index) =>
+    isLaterWriteOnceKey(history.key(index)) || laps.some(([from, to]) => from <= index && index < to);
 }
