@@ -4,7 +4,7 @@
 //   --cross  also compiles the native binaries for other architectures
 //   --lazy   leaves the simulator to be compiled on first use
 
-import { copyFileSync, readdirSync, utimesSync } from 'node:fs';
+import { copyFileSync, readdirSync, readFileSync, utimesSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import esbuild from 'esbuild';
 import { compileModules, sources } from './compile.mjs';
@@ -49,10 +49,28 @@ function bundleReportScript() {
   });
 }
 
+/**
+ * Users' TypeScript files are transpiled by a copy of the compiler. As a dependency, it would be seven times as large, and could
+ * replace the `tsc` of their project.
+ */
+async function copyCompiler() {
+  const [from, to] = [join(root, 'node_modules/typescript'), join(dist, 'vendor/typescript.cjs')];
+  if (
+    modifiedAt(to) > Math.max(modifiedAt(import.meta.filename), modifiedAt(join(root, 'package-lock.json')))
+  )
+    return;
+  const read = (file) => readFileSync(join(from, file), 'utf8');
+  writeFile(
+    join(dist, 'vendor/LICENSES.txt'),
+    ['LICENSE.txt', 'ThirdPartyNoticeText.txt'].map(read).join('\n'),
+  );
+  writeFile(to, (await esbuild.transform(read('lib/typescript.js'), { minify: true })).code);
+}
+
 await step('modules', async () => {
   compileModules();
   copyFileSync(join(root, schema), join(dist, schema));
-  await Promise.all([import('./bundle.mjs'), bundleReportScript()]);
+  await Promise.all([import('./bundle.mjs'), bundleReportScript(), copyCompiler()]);
 });
 if (process.argv.includes('--types')) await step('types', () => import('./declarations.mjs'));
 await import('../dist/harness/core/clock-skew/build-binary.js');

@@ -2,7 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { appendFile, mkdir, readFile, writeFile } from 'node:fs/promises';
-import { dirname, resolve } from 'node:path';
+import { dirname } from 'node:path';
 import { systems } from '../../cluster/systems/registry.ts';
 import { localImageConfig } from '../../docker/images/store-image.ts';
 import { configIn } from '../campaigns/gate/load-config.ts';
@@ -12,7 +12,6 @@ import { scriptPath } from '../core/process/script-path.ts';
 import { unknownName } from '../core/unknown-name.ts';
 import type { ArgumentsOf } from '../plan/flags/parse-args.ts';
 import { imagesOf, systemOfConfig } from '../plan/system-image.ts';
-import { whyNoTypeScript } from '../plan/user-files/load-typescript.ts';
 import { adapterHere } from '../plan/user-files/system-file.ts';
 import { exitCodes } from '../run/exit-codes.ts';
 import { actionsFile, adapterFile } from '../templates/adapter-file.ts';
@@ -123,8 +122,6 @@ async function initAdapter(args: InitArguments): Promise<void> {
   await writeFiles(files);
   await ignore(['node_modules/', ...results, ...(client?.outputs ?? [])]);
   if (args.ci !== undefined && !project.listsFaultline) adviseInstallation();
-  const problem = language === 'typescript' ? whyNoTypeScript(resolve(adapter.path)) : undefined;
-  if (problem !== undefined) note(problem);
   if (!isExample)
     process.stdout.write(
       `First: edit ${compose ? 'clients' : 'start'} and the client calls in ${adapter.path}\n`,

@@ -1,6 +1,6 @@
 // Tests a user's store: an adapter for a small HTTP server.
 
-import { chmod, copyFile, readFile, symlink, writeFile } from 'node:fs/promises';
+import { chmod, copyFile, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -90,11 +90,6 @@ describe("a user's store", { timeout: 400_000 }, () => {
   });
 
   it('can be in TypeScript, and errors name their line', async () => {
-    // Older versions of Node use the compiler of the project.
-    await symlink(
-      fileURLToPath(new URL('../../../node_modules', import.meta.url)),
-      join(place.path, 'node_modules'),
-    );
     await writeFile(
       join(place.path, 'typed.ts'),
       'const name: string = "x"; export default { name, start() {} };',

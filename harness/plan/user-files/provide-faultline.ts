@@ -1,13 +1,11 @@
 // Resolves a user's import of the package where it is installed only globally.
 
-import module, { createRequire, register } from 'node:module';
+import { createRequire } from 'node:module';
+import { installHooks } from './module-hooks.ts';
 
 type Resolve = (specifier: string, context: object) => unknown;
 
 const ownSpecifier = /^faultline(?:\/|$)/;
-
-/** From this version on, `register` prints a deprecation warning. */
-const hasOnlySynchronousHooks = Number.parseInt(process.versions.node, 10) >= 26;
 
 /** A package may import itself by name. */
 function resolve(specifier: string, context: object, next: Resolve): unknown {
@@ -29,12 +27,7 @@ export function provideFaultline(path: string): void {
   try {
     if (!isProvided) createRequire(path).resolve('faultline');
   } catch {
-    if (hasOnlySynchronousHooks)
-      (module as unknown as { registerHooks(hooks: object): void }).registerHooks({ resolve });
-    else
-      register(`data:text/javascript,${encodeURIComponent(hooks)}`, import.meta.url, {
-        data: import.meta.url,
-      });
+    installHooks({ resolve }, `data:text/javascript,${encodeURIComponent(hooks)}`, import.meta.url);
     isProvided = true;
   }
 }

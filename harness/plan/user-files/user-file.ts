@@ -7,11 +7,14 @@ import { pathToFileURL } from 'node:url';
 import { placesOf } from '../../core/error-place.ts';
 import { errorText } from '../../core/error-text.ts';
 import { UsageError } from '../../core/errors.ts';
-import { prepareTypeScript } from './load-typescript.ts';
+import { scriptPath } from '../../core/process/script-path.ts';
+import { installHooks } from './module-hooks.ts';
 import { provideFaultline } from './provide-faultline.ts';
+import { isTypeScript, load, resolve as resolveTypeScript } from './typescript-hooks.ts';
 
 let hasLoaded = false;
 let reloads = 0;
+let loadsTypeScript = false;
 
 /** Makes later imports evaluate an ES module again. The modules that it imports stay as they are. */
 export function reloadUserFiles(): void {
@@ -27,15 +30,27 @@ export function hasLoadedUserCode(): boolean {
 export async function defaultExportOf(path: string, flag: string): Promise<unknown> {
   if (!existsSync(path)) throw new UsageError(`${flag} ${path}: does not exist`);
   hasLoaded = true;
-  if (isTypeScript(path)) prepareTypeScript(resolve(path), flag);
   try {
-    if (/^import (?!type\b)[^;'"]*['"]faultline['"]/m.test(readFileSync(path, 'utf8')))
-      provideFaultline(resolve(path));
+    const text = readFileSync(path, 'utf8');
+    if (isTypeScript(path) || /\b(?:from|import)[\s(]*['"][^'"\n]+\.[cm]?ts['"]/.test(text))
+      enableTypeScript();
+    if (/^import (?!type\b)[^;'"]*['"]faultline['"]/m.test(text)) provideFaultline(resolve(path));
     const url = `${pathToFileURL(resolve(path)).href}${reloads === 0 ? '' : `?reload=${reloads}`}`;
     return ((await import(url)) as { default?: unknown }).default;
   } catch (error) {
     throw new UsageError(`${flag} ${path}${whyNotLoaded(path, error)}`, { cause: error });
   }
+}
+
+/** Only when it is needed, because hooks slow down every import. */
+function enableTypeScript(): void {
+  if (loadsTypeScript) return;
+  installHooks(
+    { resolve: resolveTypeScript, load },
+    pathToFileURL(scriptPath('harness/plan/user-files/typescript-hooks.ts')),
+  );
+  process.setSourceMapsEnabled(true);
+  loadsTypeScript = true;
 }
 
 /** The reason, with the line where it is known. */
@@ -62,8 +77,4 @@ function syntaxErrorLine(path: string, { stack = '' }: SyntaxError): number | un
 /** Node reports the line of a syntax error in JavaScript only on stderr. It cannot check TypeScript. */
 function checkedByNode(path: string): string {
   return spawnSync(process.execPath, ['--check', resolve(path)], { encoding: 'utf8' }).stderr;
-}
-
-function isTypeScript(path: string): boolean {
-  return /\.m?ts$/.test(path);
 }

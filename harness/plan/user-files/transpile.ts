@@ -1,0 +1,39 @@
+// Turns one TypeScript file into JavaScript, with the copy of the compiler that the build puts into the package.
+// Libraries that only strip types leave `using` and decorators in place, which not every supported Node.js can run.
+
+import { createRequire } from 'node:module';
+import type TypeScript from 'typescript';
+import { scriptPath } from '../../core/process/script-path.ts';
+
+export interface Transpiled {
+  readonly format: 'module' | 'commonjs';
+  /** With an inline source map. */
+  readonly source: string;
+}
+
+/** Throws SyntaxError, whose stack begins with `path:line`. */
+export function transpile(path: string, text: string): Transpiled {
+  const ts = createRequire(import.meta.url)(scriptPath('vendor/typescript.cjs')) as typeof TypeScript;
+  const { outputText: source, diagnostics = [] } = ts.transpileModule(text, {
+    fileName: path,
+    compilerOptions: {
+      module: ts.ModuleKind.Preserve,
+      target: ts.ScriptTarget.ES2022,
+      inlineSourceMap: true,
+    },
+    reportDiagnostics: true,
+  });
+  const [diagnostic] = diagnostics;
+  if (diagnostic !== undefined) {
+    const error = new SyntaxError(ts.flattenDiagnosticMessageText(diagnostic.messageText, ' '));
+    const { line = 0 } = diagnostic.file?.getLineAndCharacterOfPosition(diagnostic.start ?? 0) ?? {};
+    error.stack = `${path}:${line + 1}\n${error.stack}`;
+    throw error;
+  }
+  // A project's `type` does not decide, because it describes what the project's own build writes.
+  const isCommonJs = path.endsWith('.ts')
+    ? /\brequire\(|\bexports\b/.test(source) &&
+      !ts.isExternalModule(ts.createSourceFile('output.js', source, ts.ScriptTarget.Latest))
+    : path.endsWith('.cts');
+  return { format: isCommonJs ? 'commonjs' : 'module', source };
+}
