@@ -60,7 +60,7 @@ export function projectView(options: ViewOptions): ProjectView {
 }
 
 /** The directory itself, then each one above it. */
-function ancestorsOf(directory: string): readonly string[] {
+export function ancestorsOf(directory: string): readonly string[] {
   return directory === dirname(directory) ? [directory] : [directory, ...ancestorsOf(dirname(directory))];
 }
 

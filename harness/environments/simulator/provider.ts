@@ -2,7 +2,7 @@
 // is virtual. launch.ts starts Faultline there.
 
 import { mkdir } from 'node:fs/promises';
-import { resolve } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import type { Address, Capability, Environment, EnvironmentProvider } from '../../core/environment.ts';
 import { EnvironmentError, throwIfAborted } from '../../core/errors.ts';
 import { imagesOfNode } from '../../core/images/node-container.ts';
@@ -12,6 +12,7 @@ import { type RunTime, realTime } from '../../core/time/run-time.ts';
 import { mappingsVariable, sendCommand, simulationDirectory } from './commands.ts';
 import { SharedMoment } from './crash-moments.ts';
 import { type ShownImages, takeImages } from './images/image-view.ts';
+import { showProjectAbove } from './project-above-nodes.ts';
 import type { PathMapping } from './project-view.ts';
 import { leadersByTraffic, simulatedLinks } from './simulated-links.ts';
 import { SimulatedMachine } from './simulated-machine.ts';
@@ -49,7 +50,8 @@ async function up({
   signal,
   onUnexpectedExit,
 }: Parameters<EnvironmentProvider['up']>[0]): Promise<Environment> {
-  if (simulationDirectory() === undefined)
+  const controller = simulationDirectory();
+  if (controller === undefined)
     throw new EnvironmentError('this command cannot simulate your own store; use faultline test … --env sim');
   throwIfAborted(signal);
   const hosts = new Map(
@@ -72,6 +74,7 @@ async function up({
   const moment = new SharedMoment();
   const tap = new SimulatedTap(names, moment);
   const mappings = takeMappings();
+  showProjectAbove([dirname(resolve(directory)), controller], mappings);
   const shown = takeImages();
   const containers = typeof software === 'object' ? software.containers : undefined;
   const imagesOf = (name: string): ShownImages | undefined => {
