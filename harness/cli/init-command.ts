@@ -110,7 +110,7 @@ async function initAdapter(args: InitArguments): Promise<void> {
     ...(client === undefined ? [] : [client]),
     {
       path: 'faultline.config.mjs',
-      text: configFile(`./${adapter.path}`, isExample ? 'local' : 'docker', compose?.nodes),
+      text: configFile(`./${adapter.path}`, !isExample, compose?.nodes),
     },
     ...(args.ci === undefined ? [] : [workflowFile(args.ci, { ...project, build, needsDocker: !isExample })]),
   ];
@@ -197,7 +197,7 @@ async function initGate(ci: CiServer, system: string | undefined, force: boolean
   if (config === undefined)
     files.push({
       path: 'faultline.config.mjs',
-      text: configFile(adapter, needsDocker ? 'docker' : 'local', nodes),
+      text: configFile(adapter, needsDocker, nodes),
     });
   else if (system !== undefined) note(`--system has no effect: the workflow runs the tests in ${config}`);
   if (configText !== undefined && !/["']sim["']/.test(configText))

@@ -29,6 +29,12 @@ export async function hasImage(config: Pick<SavedConfig, 'system' | 'image'>): P
   return config.image !== undefined || imagesOf(system ?? {}).length > 0;
 }
 
+/** False if the adapter is invalid, which planning reports. */
+export async function hasLocalhostPorts(config: Pick<SavedConfig, 'system'>): Promise<boolean> {
+  const system = await systemOfConfig(config).catch(() => undefined);
+  return system !== undefined && usesLocalhostPorts(system);
+}
+
 /** An image runs in Docker by default, and a store with fixed ports of localhost in the simulator. */
 export function withImageEnvironment(config: TestConfig, system: TestConfig['system']): TestConfig {
   const hasImage = config.image !== undefined || (typeof system === 'object' && imagesOf(system).length > 0);

@@ -1,17 +1,21 @@
 // The configuration file that `faultline init` writes.
 
 /** `system`: the path of an adapter. `composeNodes`: how many nodes its Compose file or its roles keep running, or 0 if that is not known. The file imports nothing, so that it also works in projects without npm packages. */
-export function configFile(system: string | undefined, environment = 'local', composeNodes?: number): string {
+export function configFile(system: string | undefined, needsDocker: boolean, composeNodes?: number): string {
+  // The default follows the adapter, which may get `localhostPorts` after this file is written.
+  const environment = needsDocker
+    ? "environment: 'docker',"
+    : '// Without `environment`, nodes run as local processes, or in the simulator if the adapter has `localhostPorts`.';
   const tested =
     system === undefined
-      ? `    // The built-in register. To test your own system, set system: './store.mjs', environment: 'local'
+      ? `    // The built-in register. To test your own system, set system: './store.mjs', and remove environment
     register: {
       workload: 'register',
       environment: ['sim', 'local'],`
       : `    store: {
       // Without \`workload\`, it runs every workload that the adapter supports.
       system: ${JSON.stringify(system)},
-      environment: '${environment}',`;
+      ${environment}`;
   const fuzz =
     system === undefined
       ? "  fuzz: { for: '5m', minTrials: 10 },"

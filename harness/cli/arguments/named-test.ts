@@ -13,8 +13,9 @@ import { unknownName } from '../../core/unknown-name.ts';
 import { flagsToArgv } from '../../plan/flags/flag-values.ts';
 import { parseArgs } from '../../plan/flags/parse-args.ts';
 import { type TestArguments, testSyntax } from '../../plan/flags/test-options.ts';
-import { hasImage } from '../../plan/system-image.ts';
+import { hasImage, hasLocalhostPorts } from '../../plan/system-image.ts';
 import { isSystemFile } from '../../plan/user-files/system-file.ts';
+import { withLocalhostEnvironment } from './localhost-environment.ts';
 import { announceConfig } from './plan-gate.ts';
 import { fuzzedSystemFlags, unconfiguredAdapter, warnOfUntestedAdapter } from './project-adapter.ts';
 
@@ -59,7 +60,7 @@ async function projectTest(args: TestArguments, argv: readonly string[]): Promis
       'test: the workload is missing, and there is no project here; create one with "faultline init", or try "faultline test register"',
     );
   const image = args.image ?? fuzzed.image;
-  const env = args.env ?? ((await hasImage(defined({ system, image }))) ? 'docker' : 'local');
+  const env = args.env ?? (await defaultEnvironment(system, image));
   const nodes = args.nodes ?? fuzzed.nodes;
   const [workload = ''] = await servedWorkloads({
     workloads: undefined,
@@ -69,6 +70,11 @@ async function projectTest(args: TestArguments, argv: readonly string[]): Promis
   });
   const nemesis = args.nemesis ?? (args.faults === undefined ? fuzzed.nemesis : undefined);
   return { ...args, ...defined({ workload, system, image, env, nodes, nemesis }) };
+}
+
+async function defaultEnvironment(system: string, image: string | undefined): Promise<string> {
+  if (await hasImage(defined({ system, image }))) return 'docker';
+  return (await hasLocalhostPorts({ system })) ? 'sim' : 'local';
 }
 
 interface ConfiguredTest {
@@ -85,7 +91,11 @@ async function configuredTest(
   argv: readonly string[],
 ): Promise<TestArguments> {
   announceConfig(path);
-  const matrix = matrixOf(name, test, (system) => systemFromHere(system, dirname(path)));
+  const written = matrixOf(name, test, (system) => systemFromHere(system, dirname(path)));
+  const matrix =
+    (args.env ?? test.environment) === undefined
+      ? await withLocalhostEnvironment(written, listOf(args.system))
+      : written;
   // Whether the faults suit the test is decided later, with all flags.
   const axes = {
     ...matrix.axes,

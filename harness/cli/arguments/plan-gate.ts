@@ -35,6 +35,7 @@ import {
 } from './gate-arguments.ts';
 import { gateFuzzOptions, testOnlyFlags, unfollowedFlags } from './gate-fuzz-options.ts';
 import { inRealTime, simulationsOf } from './gate-simulator.ts';
+import { withLocalhostEnvironment } from './localhost-environment.ts';
 import { fuzzedSystemFlags } from './project-adapter.ts';
 
 export interface LoadedConfig {
@@ -154,7 +155,7 @@ function untestedAdapterWarnings(
   ];
 }
 
-/** A store with its own image runs in Docker, unless an environment is named. */
+/** A store with its own image runs in Docker, and one with fixed ports of localhost in the simulator, unless an environment is named. */
 async function withDefaultEnvironment(
   matrix: Matrix,
   { env }: GateArguments,
@@ -164,7 +165,9 @@ async function withDefaultEnvironment(
   const image = matrix.flags['image'] === undefined ? undefined : String(matrix.flags['image']);
   const systems = matrix.axes.system ?? ['register'];
   const withImage = await Promise.all(systems.map((system) => hasImage(defined({ system, image }))));
-  return withImage.includes(false) ? matrix : { ...matrix, axes: { ...matrix.axes, env: ['docker'] } };
+  return withImage.includes(false)
+    ? withLocalhostEnvironment(matrix)
+    : { ...matrix, axes: { ...matrix.axes, env: ['docker'] } };
 }
 
 /** `image` replaces the one that the finding was saved with. The built-in register, which has no `system`, takes none. */
