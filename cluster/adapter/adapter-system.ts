@@ -34,7 +34,7 @@ import { checkClientPort } from './startup/await-listening.ts';
 import { type Asked, findApart } from './startup/find-apart.ts';
 import type { Placement } from './startup/placement.ts';
 import { StoreCluster } from './startup/store-cluster.ts';
-import { unknownFieldWarnings } from './unknown-fields.ts';
+import { misspelledFields, unknownFieldWarnings } from './unknown-fields.ts';
 
 interface AdapterOptions {
   readonly directory?: string | undefined;
@@ -79,6 +79,7 @@ export function adapterSystem<Connection = StoreNode>(
       ...misshapenFieldWarnings(`the adapter ${store.name}`, written),
       ...(placement === undefined ? [...unknownFieldWarnings(written), ...ignoredRoleWarnings(written)] : []),
     ],
+    misspelledFields: misspelledFields(written),
     ...(store.versions && {
       releases: {
         versions: releases.versions,

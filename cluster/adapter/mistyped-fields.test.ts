@@ -109,3 +109,34 @@ it.each([
   if (isOwn) expect(load).not.toThrow();
   else expect(load).toThrow('has an invalid definite');
 });
+
+it.each<[string, unknown]>([
+  ['neverlogged', ['fatal']],
+  ['NeverLogged', /fatal/],
+  ['strictCAS', true],
+  ['Raft', true],
+  ['Egress', false],
+])('refuses %s, which differs from a check only in case', (field, value) => {
+  expect(() => systemOf({ [field]: value })).toThrow(`has the unknown field '${field}'; write '`);
+  expect(() => systemOf(withRole({}, { [field]: value }))).toThrow(`has the unknown field '${field}'`);
+});
+
+it.each<[object, readonly string[]]>([
+  [{ neverlogged: ['a'], neverLogged: ['b'] }, []],
+  [
+    {
+      neverlogged: ['a'],
+      isQuiet(this: { neverlogged: string[] }) {
+        return this.neverlogged.length === 0;
+      },
+    },
+    [],
+  ],
+  [{ Status: { leader: 1 } }, ['Status']],
+  [{ Status: class {} }, ['Status']],
+  [{ Dockerfile: './Dockerfile' }, ['Dockerfile']],
+  [{ neverLoged: ['a'], 'status (': 1 }, ['neverLoged', 'status (']],
+])('accepts %o, and lists %j as misspelled', (fields, listed) => {
+  for (const adapter of [fields, withRole({}, fields)])
+    expect(systemOf(adapter).misspelledFields?.map(({ name }) => name)).toEqual(listed);
+});

@@ -1,8 +1,9 @@
-// A field that sets a check or a guard must not be ignored for its shape, since the test could then pass without it. Its value is
+// A field that sets a check or a guard must not be ignored for its shape or its case, since the test could then pass without it. Its value is
 // taken for the adapter's own state or helper only if it is made of something else than the field would be, or its functions read it.
 
 import { isRecord, laterFields, laterRoleFields, misshapenFields } from './later-fields.ts';
 import { readsMember } from './own-members.ts';
+import { misspelledFields } from './unknown-fields.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 type LooksSet = (value: unknown, owner: Fields) => boolean;
@@ -16,6 +17,7 @@ const membersOf = (value: unknown): readonly unknown[] =>
 const isText = (value: unknown): boolean => typeof value === 'string';
 const isPattern = (value: unknown): boolean => isText(value) || value instanceof RegExp;
 const isFunction = (value: unknown): boolean => typeof value === 'function';
+const isClass = (value: unknown): boolean => isFunction(value) && /^class\b/.test(String(value));
 
 /** Also in a `Map`, and in a list of objects such as `{ pattern, reason }`. */
 const holdsPattern = (value: unknown): boolean =>
@@ -51,6 +53,24 @@ const checksAndGuards: Readonly<Record<string, LooksSet>> = {
   // The service's own policy would excuse its exits.
   restart: (value) => value === false,
 };
+
+/** These turn on a check too, but a value of another shape is no attempt to set them. */
+const otherChecks = ['strictCas', 'raft', 'availableWithMajority', 'status'];
+
+/** Such as `the field neverlogged; …`, for a member that differs from a check or a guard only in case. */
+export function findMiscasedField(adapter: object): string | undefined {
+  const owner = adapter as Fields;
+  const field = misspelledFields(adapter).find(({ name, meant }) => {
+    const [value, looksSet] = [owner[name], checksAndGuards[meant]];
+    const isCheck = looksSet !== undefined || otherChecks.includes(meant);
+    if (!isCheck || name.toLowerCase() !== meant.toLowerCase() || isClass(value)) return false;
+    return laterRoleFields[meant]?.matches(value, owner) === true || looksSet?.(value, owner) === true;
+  });
+  return (
+    field &&
+    `the unknown field '${field.name}'; write '${field.meant}', or choose another name if it is the adapter's own`
+  );
+}
 
 /** Such as `an invalid egress; expected true or false`. */
 export function findMistypedField(adapter: object): string | undefined {

@@ -11,8 +11,9 @@ export function rememberSource(adapter: unknown, text: string): void {
 
 /** Whether it has code such as `this.definite` or `kv.definite.has(code)`. */
 export function readsMember(adapter: object, name: string): boolean {
-  // The loaded adapter inherits from the one that its file exports.
-  const owners = [adapter, Object(Object.getPrototypeOf(adapter)) as object];
+  // Only such a name can follow a dot, and stand in the patterns below.
+  if (!/^\w+$/.test(name)) return false;
+  const owners = inheritanceOf(adapter);
   const members = owners.flatMap((each): unknown[] => Object.values(each));
   const nested = members.flatMap(membersOf);
   const functions = [adapter.constructor, ...members, ...nested, ...nested.flatMap(membersOf)];
@@ -20,6 +21,11 @@ export function readsMember(adapter: object, name: string): boolean {
     functions.some((each) => typeof each === 'function' && readsInFunction(codeOf(String(each)), name)) ||
     owners.some((each) => readsInFile(codeOf(sources.get(each) ?? ''), name))
   );
+}
+
+/** The loaded adapter inherits from the one that its file exports, and a role from the loaded one. */
+function inheritanceOf(adapter: object | null): readonly object[] {
+  return adapter === null ? [] : [adapter, ...inheritanceOf(Object.getPrototypeOf(adapter) as object | null)];
 }
 
 const membersOf = (value: unknown): readonly unknown[] =>

@@ -1,9 +1,11 @@
-// Warns about misspelled adapter fields. Other unknown members are allowed, because adapters may keep their own state and helpers.
+// Finds misspelled adapter fields. Other unknown members are allowed, because adapters may keep their own state and helpers.
 
 import { nearestWord } from '../../harness/core/nearest-word.ts';
+import type { MisspelledField } from '../../harness/core/system.ts';
 import { actionFields, ignoredPropertyWarnings } from './actions/declared-steps.ts';
 import type { Store } from './adapter.ts';
 import { firstFunctions, laterFields } from './later-fields.ts';
+import { readsMember } from './own-members.ts';
 
 export const adapterFields: readonly string[] = [
   'name',
@@ -22,19 +24,27 @@ const synonyms: Readonly<Record<string, keyof Store>> = {
   compareAndSwap: 'cas',
 };
 
-export function unknownFieldWarnings(store: Pick<Store, 'name'>): readonly string[] {
-  const fields = 'actions' in store ? [...commonFields, ...actionFields] : commonFields;
-  const unset = fields.filter((field) => !(field in store));
-  const warnings = [...ignoredPropertyWarnings(store)];
+/** The members that resemble a field which is not set, and that the adapter's own code does not read. */
+export function misspelledFields(adapter: object): readonly MisspelledField[] {
+  const fields = 'actions' in adapter ? [...commonFields, ...actionFields] : commonFields;
+  const found: MisspelledField[] = [];
   // Includes inherited members, since the runtime wraps an adapter by inheriting from it.
-  for (const name in store) {
+  for (const name in adapter) {
     if (fields.includes(name) || Object.hasOwn(laterFields, name) || name.length < 4) continue;
     const similar = fields.filter((field) => field[0] === name[0]?.toLowerCase());
     const meant = Object.hasOwn(synonyms, name) ? synonyms[name] : nearestWord(name, similar);
-    if (meant !== undefined && unset.includes(meant))
-      warnings.push(
-        `the adapter ${store.name} has the unknown field '${name}', which is ignored; did you mean '${meant}'?`,
-      );
+    if (meant !== undefined && !(meant in adapter) && !readsMember(adapter, name))
+      found.push({ name, meant });
   }
-  return warnings;
+  return found;
+}
+
+export function unknownFieldWarnings(store: Pick<Store, 'name'>): readonly string[] {
+  return [
+    ...ignoredPropertyWarnings(store),
+    ...misspelledFields(store).map(
+      ({ name, meant }) =>
+        `the adapter ${store.name} has the unknown field '${name}', which is ignored; did you mean '${meant}'?`,
+    ),
+  ];
 }

@@ -4,7 +4,7 @@ import { isImageName } from '../../harness/core/images/image-name.ts';
 import { declaresActions, findActionError } from './actions/declared-steps.ts';
 import { isImageVersion } from './adapter-images.ts';
 import { firstFunctions, laterFields, misshapenFields } from './later-fields.ts';
-import { findMistypedField } from './mistyped-fields.ts';
+import { findMiscasedField, findMistypedField } from './mistyped-fields.ts';
 import { findFaultError } from './nodes/store-faults.ts';
 import { withRecognizedFields } from './recognized-fields.ts';
 
@@ -29,7 +29,7 @@ export function validateStore(exported: unknown): string | undefined {
   const store = withRecognizedFields(exported) as Fields;
   if (typeof store['name'] !== 'string' || store['name'] === '')
     return `must have a name that is a string; ${expected}`;
-  const mistyped = findMistypedField(exported);
+  const mistyped = findMistypedField(exported) ?? findMiscasedField(exported);
   if (mistyped !== undefined) return `has ${mistyped}`;
   const servesOthers =
     store['objects'] !== undefined || store['client'] !== undefined || declaresActions(exported);

@@ -32,11 +32,18 @@ export interface SystemDefaults extends Required<Pick<api.RunnableNodes, Default
 /** Gets an error that a starting node retries. An error of a call has a rank, which is higher the more it says about why the start fails. */
 export type OnStartError = (text: string, rank?: number) => void;
 
+/** A member of an adapter that is ignored, and the field that its name resembles. */
+export interface MisspelledField {
+  readonly name: string;
+  readonly meant: string;
+}
+
 export interface RunnableNodes extends Omit<api.RunnableNodes, Defaulted | 'excuseExit'>, SystemDefaults {
   /** Closes the connections that `leaders` and `status` have kept. */
   closeConnections?(): void;
   /** A `cas` is refused only if the value differs. */
   readonly strictCas?: true;
+  readonly misspelledFields?: readonly MisspelledField[];
   /** Says what happened if the store lost the write with which its start was checked. */
   lostFirstWrite?(): string | undefined;
   /** Whether the node has begun to serve, although it may not be ready yet. */

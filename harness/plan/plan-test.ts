@@ -171,12 +171,19 @@ function claimsOf(
   test: Parameters<typeof stateLossesOf>[0],
 ): Pick<
   PlanSummary,
-  'declaresRaft' | 'strictCas' | 'stateLosses' | 'unsyncedNodes' | 'nodesAvailableWithMajority'
+  | 'declaresRaft'
+  | 'strictCas'
+  | 'misspelledFields'
+  | 'stateLosses'
+  | 'unsyncedNodes'
+  | 'nodesAvailableWithMajority'
 > {
   const available = rolesOf(test.system, test.nodes).flatMap(({ system, nodes }) =>
     system.availableWithMajority ? nodes : [],
   );
+  const { misspelledFields = [] } = test.system;
   return {
+    ...(misspelledFields.length > 0 && { misspelledFields }),
     ...(available.length > 0 && { nodesAvailableWithMajority: available }),
     ...(declaresRaft(test.system, test.nodes) && { declaresRaft: true }),
     ...(test.system.strictCas && { strictCas: true }),

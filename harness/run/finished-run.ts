@@ -3,6 +3,7 @@
 
 import type { CheckResult } from '../../checkers/checker.ts';
 import type * as api from '../api/run.ts';
+import type { MisspelledField } from '../core/system.ts';
 import type { WatchedNodes } from './observers/watched-nodes.ts';
 
 export type { Conclusion } from '../../checkers/checklist.ts';
@@ -24,6 +25,8 @@ export interface PlanSummary extends api.PlanSummary {
   readonly declaresRaft?: true;
   /** The adapter declares that a `cas` is refused only if the value differs. */
   readonly strictCas?: true;
+  /** Absent if the adapter has none. */
+  readonly misspelledFields?: readonly MisspelledField[];
   /** Present if the test can show a failover: how long its first one waits, or 0 if it begins with none. */
   readonly failoverTimeoutMs?: number;
   /** How long a healthy majority may serve nothing. Versions up to 0.6.0 did not store it. */

@@ -9,7 +9,7 @@ import { adapterSystem } from '../adapter-system.ts';
 import { laterRoleFields, misshapenFieldWarnings } from '../later-fields.ts';
 import { withRecognizedRoleFields } from '../recognized-fields.ts';
 import type { Placement } from '../startup/placement.ts';
-import { unknownFieldWarnings } from '../unknown-fields.ts';
+import { misspelledFields, unknownFieldWarnings } from '../unknown-fields.ts';
 import { validateStore } from '../validate-adapter.ts';
 import { dependenciesOf } from './dependencies.ts';
 import { joinRoles } from './join-roles.ts';
@@ -80,6 +80,7 @@ export function rolesSystem(
       ),
       ...unknownFieldWarnings(adapter),
     ],
+    misspelledFields: misspelledFields(adapter),
     ...(software && { software }),
     fixedPorts: Object.fromEntries(
       layouts.map((node) => [node.name, joined.adapterSteps ? reachablePorts(node) : node.ports]),

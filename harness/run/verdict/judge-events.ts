@@ -10,6 +10,7 @@ import { excusedEvent } from './judgement.ts';
 import {
   controlViolation,
   loggedException,
+  misspelledField,
   slowLap,
   slowShutdown,
   unaimedFault,
@@ -43,6 +44,7 @@ export function harmlessEvents(run: JudgedRun, hasNamedLeader = false): readonly
       ),
     ),
     ...missedMoments(run),
+    ...ignoredFields(run),
     ...keysLeftUnread(run),
     ...violationOfControl(run),
     ...slowCalls(run),
@@ -85,6 +87,14 @@ function missedMoments({ plan, timeline }: JudgedRun): readonly ExcusedEvent[] {
     if (typeof reason !== 'string' || others.includes(undefined)) return [];
     const sentence = `${name} could not aim, so no voter is known to have crashed between two vote requests`;
     return excusedEvent(`${name} between two vote requests`, sentence, { ...unaimedFault, reason });
+  });
+}
+
+function ignoredFields({ plan }: JudgedRun): readonly ExcusedEvent[] {
+  return (plan.misspelledFields ?? []).flatMap(({ name, meant }) => {
+    const signature = `the adapter's field '${name}'`;
+    const reason = `there is no such field; rename it if you meant '${meant}'`;
+    return excusedEvent(signature, `${signature} was not checked or used`, { ...misspelledField, reason });
   });
 }
 

@@ -146,6 +146,17 @@ export const unconnectedProgram = {
   },
 } as const satisfies Excuse;
 
+export const misspelledField = {
+  id: 'misspelled-field',
+  effect: 'valid',
+  text: {
+    what: 'An ignored member of the adapter whose name [resembles a field](adapter-reference.md#bugs-in-the-adapter)',
+    nodes: 'Every node',
+    howLong: 'The whole run',
+    why: 'An adapter may have members of its own.',
+  },
+} as const satisfies Excuse;
+
 export const tolerated = {
   id: 'tolerated',
   effect: 'valid',
@@ -160,7 +171,13 @@ export const tolerated = {
 } as const satisfies Excuse;
 
 /** These are about what the test did not show, and not about what the system did. Reports list them as not checked. */
-export const gapExcuses: readonly Excuse[] = [unknownLeader, noFailover, unaimedFault, unreadKeys];
+export const gapExcuses: readonly Excuse[] = [
+  unknownLeader,
+  noFailover,
+  unaimedFault,
+  unreadKeys,
+  misspelledField,
+];
 
 export const listedExcuses = [
   slowShutdown,
@@ -176,5 +193,6 @@ export const listedExcuses = [
   undeclaredRaft,
   refusedCas,
   unconnectedProgram,
+  misspelledField,
   tolerated,
 ] as const;
