@@ -46,13 +46,15 @@ import { print } from '../terminal/runnable-commands.ts';
 import { StatusLine } from '../terminal/status-line.ts';
 import { outputWidth } from '../terminal/terminal.ts';
 import { chosenRun } from './arguments/chosen-run.ts';
+import { enterProject } from './arguments/results-directory.ts';
 import type { KeepArguments } from './arguments/run-arguments.ts';
 import { requireSimulatorFor } from './container/simulate-somewhere.ts';
 
 /** The most runs that measure how often a finding reproduces, unless `--tries` is given. */
 const maxMeasuredRuns = 100;
 
-export async function keepCommand(args: KeepArguments): Promise<number> {
+export async function keepCommand(given: KeepArguments): Promise<number> {
+  const args = enterProject(given);
   const tries = args.tries === undefined ? undefined : integerInRange('tries', args.tries, 1, maxTries);
   const directory = findingsDirectory(process.cwd());
   const run = await smallestRun(await chosenRun(args), args);

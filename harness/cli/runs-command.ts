@@ -9,9 +9,12 @@ import type { RunListing } from '../run/run-directory/list-runs.ts';
 import { locationOf } from '../run/run-directory/result-location.ts';
 import { print, printJson, runnable } from '../terminal/runnable-commands.ts';
 import { outputWidth } from '../terminal/terminal.ts';
+import { listedDirectory } from './arguments/results-directory.ts';
 import type { RunsArguments } from './arguments/run-arguments.ts';
 
-export async function runsCommand({ out, verdict, limit, json }: RunsArguments): Promise<number> {
+export async function runsCommand(args: RunsArguments): Promise<number> {
+  const { verdict, limit, json } = args;
+  const out = listedDirectory(args.out);
   if (!Number.isInteger(limit) || limit < 0) {
     const given = Number.isNaN(limit) ? 'not a number' : limit;
     throw new UsageError(`--limit: ${given}; must be a non-negative integer (0 lists all)`);

@@ -5,9 +5,12 @@ import { EnvironmentError } from '../core/errors.ts';
 import { integerInRange } from '../plan/flags/flag-values.ts';
 import { serveRuns } from '../serve/run-server.ts';
 import { eraseKeyPress } from '../terminal/terminal.ts';
+import { listedDirectory } from './arguments/results-directory.ts';
 import type { ServeArguments } from './arguments/run-arguments.ts';
 
-export async function serveCommand({ out, port }: ServeArguments): Promise<number> {
+export async function serveCommand(args: ServeArguments): Promise<number> {
+  const { port } = args;
+  const out = listedDirectory(args.out);
   const server = await serveRuns(out, integerInRange('port', port, 0, 65_535)).catch((error: unknown) => {
     const { code, message } = error as NodeJS.ErrnoException;
     const why = code === 'EADDRINUSE' ? 'the port is in use; use --port 0 for any free port' : message;

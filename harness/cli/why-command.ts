@@ -48,6 +48,7 @@ import { print, printJson, printToStderr } from '../terminal/runnable-commands.t
 import { StatusLine } from '../terminal/status-line.ts';
 import { outputWidth } from '../terminal/terminal.ts';
 import { chosenRun } from './arguments/chosen-run.ts';
+import { enterProject } from './arguments/results-directory.ts';
 import { type WhyArguments, whySyntax } from './arguments/run-arguments.ts';
 import { cleanUp } from './clean-command.ts';
 import { requireSimulatorFor } from './container/simulate-somewhere.ts';
@@ -62,7 +63,7 @@ type Arguments = Pick<WhyArguments, 'run' | 'out' | 'time-budget' | 'repeat' | '
 
 export async function whyCommand(args: Arguments): Promise<number> {
   if (args.json) printToStderr();
-  const result = await minimize(args);
+  const result = await minimize(enterProject(args));
   if (args.json) printJson(`${JSON.stringify(result, undefined, 2)}\n`);
   return exitCodeOf(result.verdict);
 }

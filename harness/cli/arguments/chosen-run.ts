@@ -5,15 +5,10 @@ import { join, resolve, sep } from 'node:path';
 import { safeLine } from '../../../reports/text/safe-text.ts';
 import { isSeriesDirectory, latestResult, seriesResult } from '../../campaigns/gate/gate-results.ts';
 import { UsageError } from '../../core/errors.ts';
-import { defaults } from '../../plan/flags/test-options.ts';
-
-interface Choice {
-  readonly run?: string | undefined;
-  readonly out?: string | undefined;
-}
+import { type RunChoice, resultsDirectory } from './results-directory.ts';
 
 /** The run directory. A gate or a campaign stands for its first failing run. Throws UsageError. */
-export async function chosenRun(choice: Choice): Promise<string> {
+export async function chosenRun(choice: RunChoice): Promise<string> {
   const directory = await chosenResult(choice);
   if (!isSeriesDirectory(directory)) return directory;
   const { kind, verdict, run } = await seriesResult(directory);
@@ -28,7 +23,7 @@ export async function chosenRun(choice: Choice): Promise<string> {
 }
 
 /** The directory whose report should be shown. If the newest result is a failed gate, that is its first failing run. Throws UsageError. */
-export async function chosenReport(choice: Choice): Promise<string> {
+export async function chosenReport(choice: RunChoice): Promise<string> {
   const directory = await chosenResult(choice);
   if (choice.run !== undefined || !isSeriesDirectory(directory)) return directory;
   const { kind, verdict, run = directory } = await seriesResult(directory);
@@ -36,8 +31,8 @@ export async function chosenReport(choice: Choice): Promise<string> {
 }
 
 /** The directory of a run, a gate or a campaign, or the path of a file. Throws UsageError. */
-export async function chosenResult({ run, out }: Choice): Promise<string> {
-  const root = out ?? defaults.out;
+export async function chosenResult({ run, out }: RunChoice): Promise<string> {
+  const root = resultsDirectory({ run, out });
   if (run === undefined) return latestResult(root);
   if (run === '')
     throw new UsageError('run: the name is empty; allowed: a run directory, or nothing for the latest');
