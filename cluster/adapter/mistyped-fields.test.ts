@@ -133,7 +133,7 @@ it.each<[object, readonly string[]]>([
     [],
   ],
   [{ Status: { leader: 1 } }, ['Status']],
-  [{ Status: class {} }, ['Status']],
+  [{ Status: class extends Error {} }, ['Status']],
   [{ Dockerfile: './Dockerfile' }, ['Dockerfile']],
   [{ neverLoged: ['a'], 'status (': 1 }, ['neverLoged', 'status (']],
 ])('accepts %o, and lists %j as misspelled', (fields, listed) => {
