@@ -2,7 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { appendFile, mkdir, readFile, writeFile } from 'node:fs/promises';
-import { dirname, resolve } from 'node:path';
+import { dirname } from 'node:path';
 import { systems } from '../../cluster/systems/registry.ts';
 import { localImageConfig } from '../../docker/images/store-image.ts';
 import { configIn } from '../campaigns/gate/load-config.ts';
@@ -12,7 +12,6 @@ import { scriptPath } from '../core/process/script-path.ts';
 import { unknownName } from '../core/unknown-name.ts';
 import type { ArgumentsOf } from '../plan/flags/parse-args.ts';
 import { imagesOf, systemOfConfig } from '../plan/system-image.ts';
-import { whyNoTypeScript } from '../plan/user-files/load-typescript.ts';
 import { adapterHere } from '../plan/user-files/system-file.ts';
 import { exitCodes } from '../run/exit-codes.ts';
 import { actionsFile, adapterFile } from '../templates/adapter-file.ts';
@@ -111,7 +110,7 @@ async function initAdapter(args: InitArguments): Promise<void> {
     ...(client === undefined ? [] : [client]),
     {
       path: 'faultline.config.mjs',
-      text: configFile(`./${adapter.path}`, isExample ? 'local' : 'docker', compose?.nodes),
+      text: configFile(`./${adapter.path}`, !isExample, compose?.nodes),
     },
     ...(args.ci === undefined ? [] : [workflowFile(args.ci, { ...project, build, needsDocker: !isExample })]),
   ];
@@ -123,8 +122,6 @@ async function initAdapter(args: InitArguments): Promise<void> {
   await writeFiles(files);
   await ignore(['node_modules/', ...results, ...(client?.outputs ?? [])]);
   if (args.ci !== undefined && !project.listsFaultline) adviseInstallation();
-  const problem = language === 'typescript' ? whyNoTypeScript(resolve(adapter.path)) : undefined;
-  if (problem !== undefined) note(problem);
   if (!isExample)
     process.stdout.write(
       `First: edit ${compose ? 'clients' : 'start'} and the client calls in ${adapter.path}\n`,
@@ -200,7 +197,7 @@ async function initGate(ci: CiServer, system: string | undefined, force: boolean
   if (config === undefined)
     files.push({
       path: 'faultline.config.mjs',
-      text: configFile(adapter, needsDocker ? 'docker' : 'local', nodes),
+      text: configFile(adapter, needsDocker, nodes),
     });
   else if (system !== undefined) note(`--system has no effect: the workflow runs the tests in ${config}`);
   if (configText !== undefined && !/["']sim["']/.test(configText))
