@@ -28,7 +28,7 @@ import { storeAdministration } from './nodes/store-administration.ts';
 import { systemFaults } from './nodes/store-faults.ts';
 import { actOnProcess } from './nodes/store-processes.ts';
 import { parseStatus } from './nodes/store-status.ts';
-import { withRecognizedFields } from './recognized-fields.ts';
+import { ownSwitchWarnings, withRecognizedFields } from './recognized-fields.ts';
 import { ignoredRoleWarnings } from './roles/role-fields.ts';
 import { checkClientPort } from './startup/await-listening.ts';
 import { type Asked, findApart } from './startup/find-apart.ts';
@@ -77,6 +77,7 @@ export function adapterSystem<Connection = StoreNode>(
     ...seen,
     definitionWarnings: [
       ...misshapenFieldWarnings(`the adapter ${store.name}`, written),
+      ...ownSwitchWarnings(`the adapter ${store.name}`, written),
       ...(placement === undefined ? [...unknownFieldWarnings(written), ...ignoredRoleWarnings(written)] : []),
     ],
     misspelledFields: misspelledFields(written),

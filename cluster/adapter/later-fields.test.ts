@@ -64,3 +64,18 @@ it('applies the rule to roles, and warns once', () => {
     "the role db has a field 'restart'",
   ]);
 });
+
+it('takes a switch that the adapter reads for its own, and says so', () => {
+  const reading = systemOf({
+    ...plain,
+    strictCas: true,
+    start(this: { strictCas: boolean }) {
+      return ['kv', String(this.strictCas)];
+    },
+  });
+  expect(reading.strictCas).toBeUndefined();
+  expect(reading.definitionWarnings).toEqual([
+    expect.stringContaining("reads its member 'strictCas' itself"),
+  ]);
+  expect(systemOf({ ...plain, strictCas: true })).toMatchObject({ strictCas: true, definitionWarnings: [] });
+});

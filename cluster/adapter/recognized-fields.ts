@@ -1,11 +1,28 @@
-// Hides the fields that are ignored for their shape from the harness, but not from the adapter's own functions.
+// Hides the fields that are ignored, for their shape or as the adapter's own members, from the harness, but not from the adapter's own functions.
 
 import { isLabelled } from './label-calls.ts';
 import { firstFunctions, laterFields, laterRoleFields, misshapenFields } from './later-fields.ts';
+import { readsMember } from './own-members.ts';
 import type { StoreWithRoles } from './roles/role-fields.ts';
 
+/** An adapter may have had a switch of its own under these names before they were fields. */
+const plausibleSwitches = ['raft', 'strictCas', 'availableWithMajority'];
+
+function ownSwitches(adapter: object): readonly string[] {
+  return plausibleSwitches.filter(
+    (field) => Reflect.get(adapter, field) === true && readsMember(adapter, field),
+  );
+}
+
+export function ownSwitchWarnings(subject: string, adapter: object): readonly string[] {
+  return ownSwitches(adapter).map(
+    (field) =>
+      `${subject} reads its member '${field}' itself, so Faultline ignores it; to set the field, do not read it`,
+  );
+}
+
 export function withRecognizedFields<Adapter extends object>(adapter: Adapter): Adapter {
-  const ignored = misshapenFields(adapter);
+  const ignored = [...misshapenFields(adapter), ...ownSwitches(adapter)];
   if (ignored.length === 0) return adapter;
   // A function may read an ignored member through `this`. Labelled functions are bound already.
   const bound = [...firstFunctions, ...Object.keys(laterFields)].flatMap((field) => {

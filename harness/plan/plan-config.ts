@@ -1,11 +1,13 @@
 // Plans a test whose config may name files or a running cluster: loads the adapter, the workload and recorded faults, and finds the nodes.
 
+import { defined } from '../core/defined.ts';
 import { UsageError } from '../core/errors.ts';
 import type { PlanSummary } from '../run/finished-run.ts';
 import type { TestPlan } from '../run/test-plan.ts';
 import { toSavedConfig } from './config/saved-config.ts';
 import { type TestConfig, withDefaults } from './config/test-config.ts';
 import { egressWarnings } from './egress-warnings.ts';
+import { callValue } from './faults/call-targets.ts';
 import { type FaultRecording, recordedSchedule, recordedScript } from './faults/fault-recording.ts';
 import { otherSystemWarnings, recordedFaults } from './faults/recorded-faults.ts';
 import { toCommand } from './flags/config-command.ts';
@@ -65,9 +67,15 @@ export async function planConfig(asked: TestConfig): Promise<PlannedTest> {
     throw new UsageError(
       `--faults ${given.faults}: was recorded on the nodes ${recording.nodes.join(', ')}, but this test has ${nodes.join(', ')}`,
     );
-  const script = recordedScript(recording);
+  const cluster = { flag: `--faults ${given.faults}`, faults: plan.faults, nodes };
+  const calls = recording.calls.map((call) => ({
+    ...call,
+    ...defined({ value: callValue(cluster, call.f, call.value) }),
+  }));
+  const aimed = { ...recording, calls };
+  const script = recordedScript(aimed);
   const summary = { ...plan.summary, ...(recording.isFinding && { isOnceEnough: true as const }) };
-  const repeated = { ...plan, summary, schedule: recordedSchedule(recording), ...(script && { script }) };
+  const repeated = { ...plan, summary, schedule: recordedSchedule(aimed), ...(script && { script }) };
   return { plan: repeated, warnings, recording };
 }
 

@@ -92,3 +92,13 @@ it.skipIf(!canSimulate())(
     expect(exitCode).toBe(exitCodes.valid);
   },
 );
+
+it('runs an unused import if Node.js itself would', async () => {
+  await write({
+    'lib/effect.ts': "console.log('the effect ran');\nexport const unused = 1;",
+    'effect.ts': `import { unused } from './lib/effect.ts';\nimport { Only } from 'only-types';\n${adapter('./lib/name')}`,
+  });
+  const { exitCode, output } = await test('effect.ts', briefly);
+  expect(output.includes('the effect ran')).toBe(Boolean(Reflect.get(process.features, 'typescript')));
+  expect(exitCode).toBe(exitCodes.valid);
+});

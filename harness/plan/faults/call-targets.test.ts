@@ -19,17 +19,17 @@ test.each([
   ['partition', 'start-partition', 'leader', 'leader'],
   ['partition', 'start-partition', 'each-leader', 'each-leader'],
 ])('%s: the call %s takes %j as %j', (fault, f, value, expected) => {
-  expect(callValue({ faults: [fault], nodes }, f, value)).toEqual(expected);
+  expect(callValue({ flag: '--fault-calls', faults: [fault], nodes }, f, value)).toEqual(expected);
 });
 
 test('a misspelled target is refused with the nearest word', () => {
-  expect(() => callValue({ faults: ['kill'], nodes }, 'kill', 'leeder')).toThrow(
+  expect(() => callValue({ flag: '--fault-calls', faults: ['kill'], nodes }, 'kill', 'leeder')).toThrow(
     /"kill" cannot target 'leeder'.*leader/,
   );
 });
 
 test('a malformed force is refused', () => {
-  expect(() => callValue({ faults: ['kill'], nodes }, 'kill', { targets: 'all', force: 'yes' })).toThrow(
-    /"kill" cannot take .*"force":true/,
-  );
+  expect(() =>
+    callValue({ flag: '--fault-calls', faults: ['kill'], nodes }, 'kill', { targets: 'all', force: 'yes' }),
+  ).toThrow(/"kill" cannot take .*"force":true/);
 });

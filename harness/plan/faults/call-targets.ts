@@ -1,4 +1,4 @@
-// Reads the target of a call in `--fault-calls` before the test, so that a wrong one costs no run.
+// Reads the target of a call in `--fault-calls` or `--faults` before the test, so that a wrong one costs no run.
 
 import { isJsonObject, type Json } from '../../../checkers/json.ts';
 import { UsageError } from '../../core/errors.ts';
@@ -13,30 +13,36 @@ import { twoRoles } from '../../run/nemesis/roles/role-target.ts';
 import { parseForced } from '../../run/nemesis/targets.ts';
 
 interface Cluster {
+  readonly flag: string;
   readonly faults: readonly string[];
   readonly nodes: readonly string[];
 }
 
 interface Place {
+  readonly flag: string;
   readonly f: string;
   readonly kind: FaultTraits['targets'];
   readonly nodes: readonly string[];
 }
 
 /** The value as the fault takes it: a target of `--nemesis`, such as `leader` or `n1`, works here too. Throws UsageError. */
-export function callValue({ faults, nodes }: Cluster, f: string, value: Json | undefined): Json | undefined {
+export function callValue(
+  { flag, faults, nodes }: Cluster,
+  f: string,
+  value: Json | undefined,
+): Json | undefined {
   const fault = faultBands(faults).find(({ from }) => from.includes(f))?.name;
   if (fault === undefined || value === undefined) return value;
   const kind = faultTraits(fault).targets;
   if (kind === 'versions') return value;
-  const place = { f, kind, nodes };
+  const place = { flag, f, kind, nodes };
   if (!isJsonObject(value) || value['targets'] === undefined) return targetsValue(value, place);
   const whole = { ...value, targets: targetsValue(value['targets'], place) };
   const isKnown =
     parseForced(whole) ?? parseProcessTarget(whole) ?? parseClockCall(whole) ?? parseShape(whole);
   if (isKnown !== undefined || kind === 'none') return whole;
   throw new UsageError(
-    `--fault-calls: "${f}" cannot take ${JSON.stringify(value)}; expected an object such as {"targets":"leader","force":true}`,
+    `${flag}: "${f}" cannot take ${JSON.stringify(value)}; expected an object such as {"targets":"leader","force":true}`,
   );
 }
 
@@ -52,13 +58,13 @@ function isNodeName(word: string, { kind, nodes }: Place): boolean {
   return nodes.includes(word) && !Object.hasOwn(targetWordsOf(kind), word);
 }
 
-function wordValue(word: string, { f, kind }: Place): string {
+function wordValue(word: string, { flag, f, kind }: Place): string {
   const words = targetWordsOf(kind);
   const known = Object.hasOwn(words, word) ? words[word] : Object.values(words).find((each) => each === word);
   if (known !== undefined) return known;
   // A fault that takes no target in `--nemesis` may have words of its own.
   if (kind === 'none' || word === twoRoles) return word;
   throw new UsageError(
-    `--fault-calls: "${f}" cannot target '${word}'; ${allowedInstead(word, Object.keys(words))}`,
+    `${flag}: "${f}" cannot target '${word}'; ${allowedInstead(word, Object.keys(words))}`,
   );
 }

@@ -1,10 +1,11 @@
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { History, type NewOp } from '../../../checkers/history/history.ts';
 import type { PlanSummary } from '../../run/finished-run.ts';
 import { faultBands } from '../../run/nemesis/registry.ts';
+import { planConfig } from '../plan-config.ts';
 import { faultRecording, recordedInjections, withInjections } from './fault-recording.ts';
 import { aimedAtRoles } from './fault-roles.ts';
 import { faultFileText, otherSystemWarnings, recordedFaults } from './recorded-faults.ts';
@@ -140,4 +141,21 @@ test('warns if the faults were recorded on another system or mutant', () => {
   ]);
   expect(otherSystemWarnings({ ...plan, system: { name: 'etcd' } }, register)).toHaveLength(1);
   expect(otherSystemWarnings(register, register)).toEqual([]);
+});
+
+test('a schedule takes the targets of --nemesis, and a wrong one is refused before the test', async () => {
+  const directory = await mkdtemp(join(tmpdir(), 'faultline-'));
+  onTestFinished(() => rm(directory, { recursive: true }));
+  const planKill = async (value: string) => {
+    const faults = join(directory, 'schedule.json');
+    const calls = [{ atMs: 100, f: 'kill', value }];
+    const nodes = ['n1', 'n2', 'n3'];
+    await writeFile(
+      faults,
+      JSON.stringify({ format: 1, nodes, faults: ['kill'], seed: 1, lengthMs: 900, calls }),
+    );
+    return planConfig({ workload: 'register', environment: 'sim', nodes: 3, faults });
+  };
+  await expect(planKill('leader')).resolves.toBeDefined();
+  await expect(planKill('leadr')).rejects.toThrow(/schedule.json: "kill" cannot target 'leadr'/);
 });

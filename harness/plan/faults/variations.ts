@@ -119,7 +119,9 @@ function parseFaultCalls(
     atMs,
     f,
     // A call after the end is never made.
-    atMs > endMs + overtimeMs ? value : callValue({ faults, nodes: summary.nodes }, f, value),
+    atMs > endMs + overtimeMs
+      ? value
+      : callValue({ flag: '--fault-calls', faults, nodes: summary.nodes }, f, value),
   ]);
   const known = recordedBands({ faults }).flatMap(({ from, to }) => [...from, ...to]);
   const unknown = entries.find(([, f]) => f !== awaitWriteCall && !known.includes(callBegunBy(f) ?? f));

@@ -11,6 +11,8 @@ export interface Transpiled {
   readonly source: string;
 }
 
+const stripsTypes = Boolean((process.features as { typescript?: unknown }).typescript);
+
 /** Throws SyntaxError, whose stack begins with `path:line`. */
 export function transpile(path: string, text: string): Transpiled {
   const ts = createRequire(import.meta.url)(scriptPath('vendor/typescript.cjs')) as typeof TypeScript;
@@ -22,6 +24,7 @@ export function transpile(path: string, text: string): Transpiled {
       inlineSourceMap: true,
     },
     reportDiagnostics: true,
+    transformers: { before: stripsTypes ? [keepImportEffects(ts, path)] : [] },
   });
   const [diagnostic] = diagnostics;
   if (diagnostic !== undefined) {
@@ -36,4 +39,32 @@ export function transpile(path: string, text: string): Transpiled {
       !ts.isExternalModule(ts.createSourceFile('output.js', source, ts.ScriptTarget.Latest))
     : path.endsWith('.cts');
   return { format: isCommonJs ? 'commonjs' : 'module', source };
+}
+
+/** The compiler removes an import that no value uses. Where Node.js strips types itself, it loads that module, and files rely on it. */
+function keepImportEffects(
+  ts: typeof TypeScript,
+  path: string,
+): TypeScript.TransformerFactory<TypeScript.SourceFile> {
+  const effectOf = (statement: TypeScript.Statement): TypeScript.Statement[] => {
+    if (!ts.isImportDeclaration(statement) || statement.importClause?.phaseModifier !== undefined) return [];
+    const { moduleSpecifier, attributes } = statement;
+    if (!ts.isStringLiteral(moduleSpecifier) || !isLoadable(moduleSpecifier.text, path)) return [];
+    return [ts.factory.createImportDeclaration(undefined, undefined, moduleSpecifier, attributes)];
+  };
+  return () => (file) =>
+    ts.factory.updateSourceFile(
+      file,
+      file.statements.flatMap((statement) => [...effectOf(statement), statement]),
+    );
+}
+
+/** False for a package that has only types. */
+function isLoadable(specifier: string, from: string): boolean {
+  try {
+    createRequire(from).resolve(specifier);
+    return true;
+  } catch {
+    return false;
+  }
 }

@@ -6,6 +6,7 @@ import { faultColor, paint } from '../palette.ts';
 import { place } from './time-axis.ts';
 
 const laneHeight = 18;
+const characterWidth = 6.2;
 
 /** The period during which a fault was active, in nanoseconds. */
 export interface Band {
@@ -51,10 +52,28 @@ export function faultBands(bands: readonly Band[], placement: BandPlacement, isS
     (name, lane) => {
       const top = placement.top + lane * laneHeight;
       const bars = spans.filter((span) => span.name === name);
-      return html`${namesBeside ? html`<text x="${placement.left - 8}" y="${top + 13}" text-anchor="end" font-size="11" ${paint({ fill: 'muted' })}>${svgProse(fitting(name, 17))}</text>` : undefined}
+      return html`${namesBeside ? laneName(name, bars, top, placement) : undefined}
 ${bars.map((span) => laneBar(span, top, placement))}`;
     },
   )}`;
+}
+
+/** Left of the lane. In a picture without such a margin, it is in the first gap between the bars that is wide enough. */
+function laneName(
+  name: string,
+  bars: readonly Band[],
+  top: number,
+  placement: BandPlacement,
+): Html | undefined {
+  const { left, right, x } = placement;
+  const text = fitting(name, 17);
+  const width = text.length * characterWidth + 8;
+  const isFree = (end: number): boolean =>
+    end - width >= 0 && end <= right && bars.every(({ from, to }) => x(from) >= end || x(to) <= end - width);
+  const ends = [left, ...bars.flatMap(({ from, to }) => [x(from), x(to) + width + 4])];
+  const end = ends.find(isFree);
+  if (end === undefined) return undefined;
+  return html`<text x="${place(end - 8)}" y="${top + 13}" text-anchor="end" font-size="11" ${paint({ fill: 'muted' })}>${svgProse(text)}</text>`;
 }
 
 function shade(span: Band, placement: BandPlacement): Html {
@@ -66,7 +85,7 @@ function shade(span: Band, placement: BandPlacement): Html {
 
 /** The longest label that fits: `kill n2 n5`, `n2 n5`, `n2,5`, `2 nodes` or `n2+1`. */
 function laneLabel({ name, targets, from, to }: Band, placement: BandPlacement): string {
-  const room = (placement.x(to) - placement.x(from) - 4) / 6.2;
+  const room = (placement.x(to) - placement.x(from) - 4) / characterWidth;
   const [first, ...others] = targets;
   const shorter =
     first === undefined
