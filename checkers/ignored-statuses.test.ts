@@ -45,7 +45,9 @@ test.each([
 ])('a violation says first that a %s returned after HTTP %i', async (f, status, calls) => {
   const { summary, consistency } = await checked(...calls);
   expect(summary).toMatch(
-    new RegExp(`^the adapter may ignore an error: its ${f} on n2 returned normally after HTTP ${status}; `),
+    new RegExp(
+      `^the adapter may have ignored an error: its ${f} on n2 returned normally after HTTP ${status}; `,
+    ),
   );
   expect(consistency).toBeUndefined();
 });

@@ -32,7 +32,7 @@ function explain(counterexample: Counterexample, history: History): Counterexamp
   if (id === undefined || status === undefined) return counterexample;
   const node = history.node(id);
   const call = `${history.f(id)}${node === undefined ? '' : ` on ${node}`}`;
-  const clause = `the adapter may ignore an error: its ${call} returned normally after HTTP ${status}`;
+  const clause = `the adapter may have ignored an error: its ${call} returned normally after HTTP ${status}`;
   return { ...counterexample, sentence: `${clause}; ${sentence}`, ignoredStatus: { operation: id, status } };
 }
 

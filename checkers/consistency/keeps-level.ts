@@ -57,14 +57,14 @@ export function keepsLevel(
       const judged =
         level === readAfterWrite
           ? requireTimelyReads(result, history, model, settings)
-          : requireReads(result, read, model, settings);
+          : requireShownWrites(result, read, model, settings);
       const disagreement = objectKind(model) === 'register' ? describeDisagreement(read) : undefined;
       return disagreement === undefined ? judged : withCaveat(judged, disagreement);
     },
   };
 }
 
-function requireReads(
+function requireShownWrites(
   result: CheckResult,
   history: History,
   model: string,

@@ -86,7 +86,7 @@ export function requireTimelyReads(
   model: string,
   settings: RecordingSettings,
 ): CheckResult {
-  const judged = requireReads(result, history, model, settings);
+  const judged = requireFinalReads(result, history, model, settings);
   if (overtaken.length === 0 || judged.validity !== 'valid') return judged;
   const remark = describeOvertaken(overtaken);
   const reads = overtaken.filter(({ read }) => history.f(read) === 'read');
@@ -94,13 +94,13 @@ export function requireTimelyReads(
     reads.map(({ read }) => history.partner(read)),
     'info',
   );
-  const { validity, afterFailedReads: _, ...counted } = requireReads(result, others, model, settings);
+  const { validity, afterFailedReads: _, ...counted } = requireFinalReads(result, others, model, settings);
   if (validity === 'valid') return withCaveat({ ...judged, ...counted }, remark);
   return { validity: 'unknown', summary: `too little was checked: ${remark}` };
 }
 
 /** Only this guarantee promises that the final reads have every acknowledged write. */
-function requireReads(
+function requireFinalReads(
   result: CheckResult,
   history: History,
   model: string,

@@ -91,7 +91,7 @@ function wereAllKilled({ history, plan }: TestRun, { operations, culprit }: Coun
 }
 
 function causeAfterRestart({ shape, mayBeLost, context = [] }: Counterexample): string {
-  // A later read has found the write, so it was on disk.
+  // Later reads show that the store had not gone back for good.
   if (shape === 'stale-read' && mayBeLost !== true && context.length > 0)
     return 'A node answered after the restart, before it had recovered the write.';
   return 'The write was acknowledged before it was on disk, or it was not recovered after the restart.';

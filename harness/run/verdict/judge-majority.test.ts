@@ -43,6 +43,14 @@ test('without the declaration, the outage is listed with the field', () => {
   ]);
 });
 
+test('an election may take five seconds, however short the recovery timeout is', () => {
+  const validityWithWritesEvery = (seconds: number) =>
+    outcomeOf([kill(2, 'n1'), restart], (node, at) => node === 'n2' && at % seconds === 0, {
+      recoveryTimeoutMs: 1_000,
+    }).judgement?.result.validity;
+  expect([4, 7].map(validityWithWritesEvery)).toEqual(['valid', 'invalid']);
+});
+
 test('in real time, a miss is unknown', () => {
   const { judgement } = outcomeOf([kill(2, 'n1'), restart], never, { environment: 'local' });
   expect(judgement?.items).toMatchObject([{ status: 'not-shown', obstacle: 'stall' }]);

@@ -56,6 +56,20 @@ it.each<[string, Read[], number]>([
   );
 });
 
+it.each([
+  ['k1000002', true],
+  ['long-1', false],
+])('a replica that lacks only %s lacks only old keys: %s', (key, lacksOnlyOldKeys) => {
+  const call = (node: string, f: string, value?: number) =>
+    (['invoke', 'ok'] as const).map((type) => ({ process: 0, node, f, key, type, ...(value && { value }) }));
+  const finalReads = [...call('n1', 'read', 1), ...call('n2', 'read')];
+  const ops = [...call('n1', 'write', 1), ...phase('final'), ...finalReads, ...phase('final-timeout')];
+  const history = History.of(ops.map((op, time) => ({ ...op, time })));
+  expect(staleReplicasOf(history, { workload: 'register', lapCalls: [] })).toEqual([
+    { node: 'n2', missing: 1, writes: 1, lacksOnlyOldKeys },
+  ]);
+});
+
 it('convicts no replica before the final timeout', () => {
   expect(staleAfter([['n2', [1]]], [])).toEqual([]);
 });

@@ -78,3 +78,9 @@ it('convicts a follower that stayed behind', async () => {
   const { conclusion, reason } = await verdictOf(join(import.meta.dirname, 'testdata/follower-run'));
   expect([conclusion, reason]).toEqual(['violation', expect.stringContaining('it stayed at index')]);
 });
+
+it('knows the HTTP statuses, the added warm-up and the misspelled field of a run', async () => {
+  const { reason, excused } = await verdictOf(join(import.meta.dirname, 'testdata/ignored-status-run'));
+  expect(reason).toMatch(/^the adapter may have ignored an error: .* HTTP 503; lost write on key k1000014/);
+  expect(excused?.map(({ excuse }) => excuse)).toContain('misspelled-field');
+});

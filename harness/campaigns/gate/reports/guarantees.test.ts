@@ -144,7 +144,7 @@ describe('the headline of a gate', () => {
     const ignored = invalidTrial(1, 'lost-write', { violations });
     const headline = (...trials: ReturnType<typeof validTrial>[]) =>
       gateHeadline(concluded(gateOf([passed], { campaign: campaignOf(trials) })));
-    expect(headline(ignored)).toContain('has an adapter that may ignore HTTP 503');
+    expect(headline(ignored)).toContain('has an adapter that may have ignored HTTP 503');
     expect(headline(ignored, invalidTrial(2, 'lost-write'))).toContain('loses writes');
     expect(headline(invalidTrial(2, 'lost-write'), ignored)).toContain('loses writes');
   });
