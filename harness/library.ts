@@ -106,6 +106,7 @@ export function run(
 ): Promise<{ readonly run: TestRun; readonly folder: string }>;
 // `Parameters<typeof run>` and generic wrappers get the last signature, with `unknown` for `Erased`. Programs both give its
 // configuration an adapter, and use it as a `TestConfig`, which only `any` allows. A direct call has `never` there.
+// oxlint-disable-next-line no-unnecessary-type-parameters
 export function run<Erased = never>(
   // oxlint-disable-next-line no-explicit-any
   config: Omit<TestConfig, 'system'> & { readonly system?: unknown extends Erased ? any : never },

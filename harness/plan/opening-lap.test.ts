@@ -6,7 +6,7 @@ import { runPhases } from '../run/phases.ts';
 import type { TestConfig } from './config/test-config.ts';
 import { planTest } from './plan-test.ts';
 
-/** When the main phase begins and ends, and how many calls come before it. A lap has 48 calls. */
+/** When the main phase begins and ends, and how many calls come before it. A lap has 48 calls, or 20 at a rate of 4. */
 function scheduleOf(config: Partial<TestConfig>) {
   const timing = { concurrency: 4, nodes: 1, warmUpMs: 2000, timeLimitMs: 6000, seed: 1 };
   const plan = planTest({ workload: 'set', nemesis: ['none'], ...timing, ...config });
@@ -22,8 +22,8 @@ const startAt = (ms: number) => ({ nemesis: ['kill'], faultCalls: `[[${ms},"star
 
 it.each<[string, Partial<TestConfig>, from: number, to: number]>([
   ['ends the warm-up if it fits', { rate: 48 }, 2, 6],
-  ['comes on top of the time limit if it does not', { rate: 4 }, 14, 18],
-  ['does so before a late fault call too', { rate: 4, ...startAt(14_000) }, 14, 18],
+  ['comes on top of the time limit if it does not', { rate: 4 }, 7, 11],
+  ['does so before a late fault call too', { rate: 4, ...startAt(7000) }, 7, 11],
   ['ends early for an earlier one', { rate: 4, ...startAt(3000) }, 2, 6],
 ])("the opening lap %s, and keeps the test's rate", (_, config, from, to) => {
   const { calls, ...main } = scheduleOf(config);
