@@ -36,6 +36,8 @@ const refused = { type: 'fail', error: { code: 'cas-mismatch' } };
 test.each([
   ['write', 503, [call('write', 1, 503), call('read', undefined, 404)]],
   ['write', 421, [call('write', 1, 421), call('read', undefined, 200)]],
+  ['write', 307, [call('write', 1, 307), call('read', undefined, 200)]],
+  ['write', 404, [call('write', 1, 404), call('read', undefined, 200)]],
   ['read', 500, [call('write', 1, 200), call('read', undefined, 500)]],
   [
     'cas',
@@ -54,6 +56,7 @@ test.each([
 
 test.each([
   ['an absent key', [call('write', 1, 200), call('read', undefined, 404)]],
+  ['an absent key, if it is 400,', [call('write', 1, 200), call('read', undefined, 400)]],
   [
     'a refused cas',
     [call('write', 1, 200), call('cas', [1, 2], 409, refused), call('read', undefined, 200, { value: 2 })],

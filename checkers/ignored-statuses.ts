@@ -4,6 +4,7 @@ import type { CheckResult } from './checker.ts';
 import type { Counterexample } from './counterexample.ts';
 import type { History } from './history/history.ts';
 import { httpStatusOf } from './history/http-status.ts';
+import { isRead } from './history/reads.ts';
 import { referencedIds } from './operation-reference.ts';
 
 /** Says so before each such violation's sentence, wherever the result has that sentence. */
@@ -38,10 +39,10 @@ function explain(counterexample: Counterexample, history: History): Counterexamp
 
 function hasIgnoredStatus(history: History, id: number): boolean {
   const status = httpStatusOf(history, id) ?? 0;
-  const completion = history.partner(id);
-  // 404 is the usual answer for an absent key.
-  if (status < 400 || status === 404) return false;
-  if (history.type(completion) === 'ok') return true;
-  // A status such as 409 or 412 is the usual answer for a `cas` whose value differs.
-  return status >= 500 && history.error(completion)?.code === 'cas-mismatch';
+  if (status < 300) return false;
+  const [call, completion] = [history.op(id), history.op(history.partner(id))];
+  const isWrite = call.value !== undefined && !isRead(call);
+  if (isWrite && completion.type === 'ok') return true;
+  // Stores answer with a status such as 404 or 409 if a key is absent, or if the value of a `cas` differs.
+  return status >= 500 && (completion.type === 'ok' || completion.error?.code === 'cas-mismatch');
 }

@@ -18,7 +18,8 @@ export function summarySentences(report: Omit<ConsistencyReport, 'summary'>, has
   return [
     'Not linearizable: the results differ from those of a single copy of the data.',
     ...(hasLostData ? ['Acknowledged data was lost.'] : guaranteeSentences(report.guarantees)),
-    ...ageSentences(report),
+    // The reads that found a write lost have no age.
+    ...ageSentences(report, hasLostData ? 'Other reads' : 'Reads'),
     ...convergenceSentences(report),
   ];
 }
@@ -61,7 +62,7 @@ function strongest(verdicts: GuaranteeVerdicts): readonly Guarantee[] {
     : [first];
 }
 
-function ageSentences({ staleReads }: Omit<ConsistencyReport, 'summary'>): string[] {
+function ageSentences({ staleReads }: Omit<ConsistencyReport, 'summary'>, subject: string): string[] {
   if (staleReads === undefined) return [];
   const { count, ms, versions, atIsolatedNodes, byNode } = staleReads;
   const number =
@@ -77,7 +78,7 @@ function ageSentences({ staleReads }: Omit<ConsistencyReport, 'summary'>): strin
           : '';
   const distance = `${number} version${versions.max === 1 ? '' : 's'}`;
   const age = ms === undefined ? distance : `${ageText(ms.max)} (${distance})`;
-  return [`Reads were up to ${age} old${where}.`];
+  return [`${subject} were up to ${age} old${where}.`];
 }
 
 function ageText(ms: number): string {

@@ -28,7 +28,7 @@ import { storeAdministration } from './nodes/store-administration.ts';
 import { systemFaults } from './nodes/store-faults.ts';
 import { actOnProcess } from './nodes/store-processes.ts';
 import { parseStatus } from './nodes/store-status.ts';
-import { ownSwitchWarnings, withRecognizedFields } from './recognized-fields.ts';
+import { ownSwitches, ownSwitchWarnings, withRecognizedFields } from './recognized-fields.ts';
 import { ignoredRoleWarnings } from './roles/role-fields.ts';
 import { checkClientPort } from './startup/await-listening.ts';
 import { type Asked, findApart } from './startup/find-apart.ts';
@@ -80,7 +80,10 @@ export function adapterSystem<Connection = StoreNode>(
       ...ownSwitchWarnings(`the adapter ${store.name}`, written),
       ...(placement === undefined ? [...unknownFieldWarnings(written), ...ignoredRoleWarnings(written)] : []),
     ],
-    misspelledFields: misspelledFields(written),
+    misspelledFields: [
+      ...misspelledFields(written),
+      ...ownSwitches(written).map((name) => ({ name, meant: name })),
+    ],
     ...(store.versions && {
       releases: {
         versions: releases.versions,

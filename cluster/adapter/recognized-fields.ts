@@ -8,7 +8,7 @@ import type { StoreWithRoles } from './roles/role-fields.ts';
 /** An adapter may have had a switch of its own under these names before they were fields. */
 const plausibleSwitches = ['raft', 'strictCas', 'availableWithMajority'];
 
-function ownSwitches(adapter: object): readonly string[] {
+export function ownSwitches(adapter: object): readonly string[] {
   return plausibleSwitches.filter(
     (field) => Reflect.get(adapter, field) === true && readsMember(adapter, field),
   );

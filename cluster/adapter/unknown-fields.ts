@@ -30,13 +30,22 @@ export function misspelledFields(adapter: object): readonly MisspelledField[] {
   const found: MisspelledField[] = [];
   // Includes inherited members, since the runtime wraps an adapter by inheriting from it.
   for (const name in adapter) {
-    if (fields.includes(name) || Object.hasOwn(laterFields, name) || name.length < 4) continue;
-    const similar = fields.filter((field) => field[0] === name[0]?.toLowerCase());
-    const meant = Object.hasOwn(synonyms, name) ? synonyms[name] : nearestWord(name, similar);
+    if (fields.includes(name) || Object.hasOwn(laterFields, name)) continue;
+    const meant = fieldMeantBy(name, fields);
     if (meant !== undefined && !(meant in adapter) && !readsMember(adapter, name))
       found.push({ name, meant });
   }
   return found;
+}
+
+function fieldMeantBy(name: string, fields: readonly string[]): string | undefined {
+  if (Object.hasOwn(synonyms, name)) return synonyms[name];
+  // Any short name is near some field.
+  if (name.length < 4) return fields.find((field) => field === name.toLowerCase());
+  return nearestWord(
+    name,
+    fields.filter((field) => field[0] === name[0]?.toLowerCase()),
+  );
 }
 
 export function unknownFieldWarnings(store: Pick<Store, 'name'>): readonly string[] {

@@ -3,7 +3,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterAll, expect, test } from 'vitest';
 import { lightFetch } from '../environments/simulator/fetch/light-fetch.ts';
-import { withHttpStatus } from './http-responses.ts';
+import { httpStatusBehind, withHttpStatus } from './http-responses.ts';
 
 const server = createServer(({ url = '' }, response) => {
   response.writeHead(Number(url.slice(1)), { location: '/201' }).end();
@@ -20,11 +20,11 @@ test.each([
   ["the simulator's fetch", lightFetch(fetch)],
 ])('concurrent calls that share connections of %s each get their last status', async (_, send) => {
   const statusAfter = async (...paths: number[]) => {
-    const { httpStatus } = await withHttpStatus(async () => {
+    const outcome = await withHttpStatus(async () => {
       for (const path of paths) await (await send(`http://127.0.0.1:${port}/${path}`)).text();
       return {};
     });
-    return httpStatus;
+    return httpStatusBehind(outcome);
   };
   for (let round = 0; round < 3; round++) {
     const calls = [statusAfter(503), statusAfter(503, 200), statusAfter(307), statusAfter()];

@@ -4,7 +4,7 @@ import { AsyncLocalStorage } from 'node:async_hooks';
 import { subscribe } from 'node:diagnostics_channel';
 
 interface Responses {
-  lastStatus?: number;
+  lastStatus?: number | undefined;
 }
 
 const ofCall = new AsyncLocalStorage<Responses>();
@@ -28,11 +28,19 @@ export function noteHttpStatus(status: number): void {
   if (responses !== undefined) responses.lastStatus = status;
 }
 
-/** Adds `httpStatus` to the outcome if the call received a response. */
-export async function withHttpStatus<Outcome extends object>(
-  call: () => Promise<Outcome>,
-): Promise<Outcome & { readonly httpStatus?: number }> {
+/** Outcomes are public, and programs compare them whole, so the status is kept beside them. */
+const ofOutcome = new WeakMap<object, number>();
+
+/** Remembers the last status that the call received. A call within another one, such as its try at another node, replaces that one's. */
+export async function withHttpStatus<Outcome extends object>(call: () => Promise<Outcome>): Promise<Outcome> {
+  const outer = ofCall.getStore();
   const responses: Responses = {};
   const outcome = await ofCall.run(responses, call);
-  return responses.lastStatus === undefined ? outcome : { ...outcome, httpStatus: responses.lastStatus };
+  if (responses.lastStatus !== undefined) ofOutcome.set(outcome, responses.lastStatus);
+  if (outer !== undefined) outer.lastStatus = responses.lastStatus;
+  return outcome;
+}
+
+export function httpStatusBehind(outcome: object): number | undefined {
+  return ofOutcome.get(outcome);
 }

@@ -32,7 +32,7 @@ export interface SystemDefaults extends Required<Pick<api.RunnableNodes, Default
 /** Gets an error that a starting node retries. An error of a call has a rank, which is higher the more it says about why the start fails. */
 export type OnStartError = (text: string, rank?: number) => void;
 
-/** A member of an adapter that is ignored, and the field that its name resembles. */
+/** A member of an adapter that is ignored, and the field that its name resembles. They are equal for a switch of the adapter's own. */
 export interface MisspelledField {
   readonly name: string;
   readonly meant: string;

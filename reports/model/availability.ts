@@ -3,7 +3,7 @@
 
 import { firstIndex } from '../../checkers/first-index.ts';
 import type { History } from '../../checkers/history/history.ts';
-import { addedCallsIn, type LapPlan } from '../../harness/run/liveness/added-calls.ts';
+import { isMeasured, type LapPlan, lapCallsIn } from '../../harness/run/liveness/added-calls.ts';
 import { lastingSlowdowns } from '../../harness/run/liveness/slowdowns.ts';
 import type { FaultBand } from '../../harness/run/nemesis/nemesis.ts';
 import { type ShadedSpan, shadedSpans } from './fault-history.ts';
@@ -122,7 +122,7 @@ function firstAt(sortedTimes: Float64Array, bound: number): number {
 
 /** The two figures that a release's thresholds apply to. */
 export interface RunAvailability {
-  /** The share of operations that got an answer, from 0 to 1, with or without those that Faultline adds, whichever is higher; absent without operations. */
+  /** The share of operations that got an answer, from 0 to 1, with or without the laps and the final reads, whichever is higher; absent without operations. */
   readonly answered?: number;
   /**
    * The longest time from a heal until answers reached 90 % of the rate before the fault, or until the next fault began if
@@ -146,14 +146,15 @@ export function runAvailability(
     const staysSlow = isSlowAtEnd && next === facts.end;
     return [(staysSlow ? undefined : recovered) ?? next - span.to];
   });
-  const isAdded = addedCallsIn(history, plan);
-  const completions = [...facts.invocations]
-    .filter((index) => !isAdded(index))
-    .map((index) => history.partner(index));
-  const answered = completions.filter((index) => index !== -1 && isAnswer(history, index));
-  const ownShare = completions.length === 0 ? 0 : answered.length / completions.length;
+  const isInLap = lapCallsIn(history, plan);
+  const measured = [...facts.invocations].filter((index) => isMeasured(history, index));
+  const shares = [measured, measured.filter((index) => !isInLap(index))].flatMap((calls) => {
+    const completions = calls.map((index) => history.partner(index));
+    const answered = completions.filter((index) => index !== -1 && isAnswer(history, index));
+    return calls.length === 0 ? [] : answered.length / calls.length;
+  });
   return {
-    ...(facts.operations === 0 ? {} : { answered: Math.max(ownShare, answers.length / facts.operations) }),
+    ...(shares.length === 0 ? {} : { answered: Math.max(...shares) }),
     ...(recoveries.length === 0 ? {} : { longestRecoveryMs: Math.round(Math.max(...recoveries) / 1e6) }),
   };
 }

@@ -72,7 +72,8 @@ export function faultSteps(
     return [...injected, ...ended.map((heal) => ({ ...heal, isHeal: true as const }))];
   });
   const omitted = all.length - spans.length;
-  const others = omitted === 0 ? [] : [{ at: all[0]?.from ?? 0, text: `${omitted} other faults` }];
+  const others =
+    omitted === 0 ? [] : [{ at: all[0]?.from ?? 0, text: `the first of ${omitted} other faults` }];
   const abandoned = abandonedOutages(history, since, until).flatMap(({ node, from, to }): TimedStep[] => [
     { at: from, text: `kill ${node} (for a corruption that was then skipped)` },
     ...(to < until

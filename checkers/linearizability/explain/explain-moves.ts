@@ -125,7 +125,8 @@ function explainStaleValue<State>(input: ExplanationInput<State>, newer: Operati
   }
   const happened = `${acted(culprit)} and missed ${confirmed(input, newer, culprit)}`;
   const mayBeLost = isLost !== false;
-  const caveat = mayBeLost ? ', which may be lost: no later read returned it' : '';
+  const isSeenMeanwhile = witness !== undefined && !isBefore(witness, culprit);
+  const caveat = mayBeLost && !isSeenMeanwhile ? ', which may be lost: no later read returned it' : '';
   const former = wasLost === true && { formerShape: 'lost-write' as const };
   return {
     shape,

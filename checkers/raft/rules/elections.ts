@@ -33,7 +33,12 @@ export function electionRules(knowledge: Knowledge): Rule {
     const restart = knowledge.restartAfter(voter, first.at);
     const name = ({ candidate }: CastVote): string => (candidate === voter ? 'itself' : candidate);
     const between = restart === undefined ? 'and then' : 'restarted, and then';
-    const fact = `in term ${term}, ${voter} voted for ${name(first)}, ${between} voted for ${name(vote)}`;
+    // A candidate's own vote shows only when it leads, so it may have come first.
+    const votesText =
+      restart === undefined && vote.candidate === voter
+        ? `voted both for itself and for ${name(first)}`
+        : `voted for ${name(first)}, ${between} voted for ${name(vote)}`;
+    const fact = `in term ${term}, ${voter} ${votesText}`;
     return finding('two-votes', fact, [first.at, ...(restart === undefined ? [] : [restart])]);
   }
 

@@ -1,6 +1,7 @@
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterEach, describe, expect, it } from 'vitest';
+import { httpStatusBehind } from '../../../harness/core/http-responses.ts';
 import { realTime } from '../../../harness/core/time/run-time.ts';
 import type { Store, StoreNode } from '../adapter.ts';
 import { openStoreClient } from './adapter-client.ts';
@@ -64,7 +65,9 @@ async function cluster(statuses: readonly number[], names?: number, object?: str
 describe('a client that follows the leader', () => {
   it('goes to the node that the refusal names, and says who answered', async () => {
     const { client, asked } = await cluster([409, 200, 200], 3);
-    expect(await client.invoke(write, never)).toEqual({ type: 'ok', node: 'n3', httpStatus: 200 });
+    const outcome = await client.invoke(write, never);
+    expect(outcome).toEqual({ type: 'ok', node: 'n3' });
+    expect(httpStatusBehind(outcome)).toBe(200);
     expect(asked).toEqual(['n1', 'n3']);
   });
 
@@ -78,7 +81,7 @@ describe('a client that follows the leader', () => {
   it('starts only every sixth call at its own node while that keeps refusing', async () => {
     const { client, asked } = await cluster([409, 200, 200], 3);
     for (let call = 0; call < 3 + 12; call++)
-      expect(await client.invoke(write, never)).toEqual({ type: 'ok', node: 'n3', httpStatus: 200 });
+      expect(await client.invoke(write, never)).toEqual({ type: 'ok', node: 'n3' });
     expect(asked.filter((node) => node === 'n1')).toHaveLength(3 + 2);
   });
 
@@ -87,7 +90,7 @@ describe('a client that follows the leader', () => {
     const { client } = await cluster(statuses);
     for (let call = 0; call < 3; call++) await client.invoke(write, never);
     statuses.reverse();
-    expect(await client.invoke(write, never)).toEqual({ type: 'ok', node: 'n1', httpStatus: 200 });
+    expect(await client.invoke(write, never)).toEqual({ type: 'ok', node: 'n1' });
   });
 
   it('sends no call again that may have happened', async () => {

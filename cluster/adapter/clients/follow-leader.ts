@@ -3,6 +3,7 @@
 import type { Call, Outcome } from '../../../checkers/history/operation.ts';
 import { isRead } from '../../../checkers/history/reads.ts';
 import { errorText } from '../../../harness/core/error-text.ts';
+import { withHttpStatus } from '../../../harness/core/http-responses.ts';
 import { RefusalStreaks } from '../../../harness/core/refusal-streaks.ts';
 import type { Client } from '../../../harness/core/system.ts';
 import { failedOutcome } from '../../built-in/client/exchange.ts';
@@ -66,27 +67,29 @@ export function followingClient(
     return outcome;
   }
 
+  async function invoke(call: Call, signal: AbortSignal): Promise<StoreOutcome> {
+    const reasons = new Map<StoreNode, string>();
+    const kind = isRead(call) ? 'read' : 'write';
+    for (let at = lastLeader !== undefined && refusals.holdsBack(kind) ? lastLeader : nodes[0]; ; ) {
+      if (at === undefined) throw new Error('a client needs a node');
+      const { leader, isAnswer = false, ...outcome } = await callAt(at, call, signal);
+      const isElsewhere = !isAnswer && outcome.type === 'fail' && ofNode.includes(outcome.error.code);
+      if (at === nodes[0]) refusals.record(kind, isElsewhere);
+      if (outcome.type === 'ok') lastLeader = at;
+      else if (at === lastLeader && (isElsewhere || outcome.type === 'info')) lastLeader = undefined;
+      if (!isElsewhere || signal.aborted) return { node: at.name, ...outcome };
+      reasons.set(at, outcome.error.message ?? outcome.error.code);
+      const named = leader === undefined ? undefined : nodeAt(leader);
+      const next = [named, lastLeader, ...nodes].find((node) => node !== undefined && !reasons.has(node));
+      if (next === undefined) return { node: at.name, ...outcome, ...refusalsOf(reasons) };
+      at = next;
+    }
+  }
+
   return {
     startupMs: () =>
       [...clients.values()].reduce((sum, client) => sum + (client.startupMs?.() ?? 0), closedStartupMs),
-    async invoke(call, signal): Promise<StoreOutcome> {
-      const reasons = new Map<StoreNode, string>();
-      const kind = isRead(call) ? 'read' : 'write';
-      for (let at = lastLeader !== undefined && refusals.holdsBack(kind) ? lastLeader : nodes[0]; ; ) {
-        if (at === undefined) throw new Error('a client needs a node');
-        const { leader, isAnswer = false, ...outcome } = await callAt(at, call, signal);
-        const isElsewhere = !isAnswer && outcome.type === 'fail' && ofNode.includes(outcome.error.code);
-        if (at === nodes[0]) refusals.record(kind, isElsewhere);
-        if (outcome.type === 'ok') lastLeader = at;
-        else if (at === lastLeader && (isElsewhere || outcome.type === 'info')) lastLeader = undefined;
-        if (!isElsewhere || signal.aborted) return { node: at.name, ...outcome };
-        reasons.set(at, outcome.error.message ?? outcome.error.code);
-        const named = leader === undefined ? undefined : nodeAt(leader);
-        const next = [named, lastLeader, ...nodes].find((node) => node !== undefined && !reasons.has(node));
-        if (next === undefined) return { node: at.name, ...outcome, ...refusalsOf(reasons) };
-        at = next;
-      }
-    },
+    invoke: (call, signal) => withHttpStatus(() => invoke(call, signal)),
     async close() {
       await Promise.all([...clients.values()].map((client) => client.close()));
     },

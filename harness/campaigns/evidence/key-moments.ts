@@ -36,11 +36,13 @@ const staleShapes: readonly ViolationShape[] = ['stale-read', 'reads-backwards',
 
 /** `others` are searched, in their order, only if the counterexample's own operations show nothing remarkable. */
 export function keyMoments(
-  { shape, culprit }: Counterexample,
+  { shape, culprit, ignoredStatus }: Counterexample,
   shown: readonly FollowedOperation[],
   others: Iterable<FollowedOperation>,
   scene: Scene,
 ): readonly KeyMoment[] {
+  // The node may have refused what the history calls acknowledged.
+  if (ignoredStatus !== undefined) return [];
   const answered = shown.find(({ operation }) => operation.id === culprit);
   const writes = shown.filter(({ operation }) => !operation.isRead).reverse();
   const acknowledged = writes.find((each) => each !== answered && each.operation.outcome === 'ok');
@@ -57,7 +59,8 @@ export function keyMoments(
     each.operation.outcome === 'ok' ? diskMoment(each, scene) : undefined;
   const onDisk =
     firstOf(diskMoment, writes) ?? (isLoss || isStale ? undefined : firstOf(ofAcknowledged, others));
-  const answer = answered && replyMoment(answered, scene);
+  // If a write is lost, no other node could have given the right answer.
+  const answer = answered && replyMoment(answered, scene, !isLoss);
   const write = onDisk?.followed ?? acknowledged;
   const acknowledgment = write?.operation.outcome === 'ok' ? replyMoment(write, scene) : undefined;
   const wasStopped = acknowledgment !== undefined && hasStopped(acknowledgment.call, scene);
@@ -73,9 +76,17 @@ function eventsAfter({ node, time }: Call, { traffic, until }: Scene): readonly 
 }
 
 function hasStopped(call: Call, scene: Scene): boolean {
-  return eventsAfter(call, scene).some(
-    (event) => event.kind === 'power' || (event.kind === 'end' && event.process === call.process),
-  );
+  return eventsAfter(call, scene).some((event) => isStop(event, call));
+}
+
+function isStop(event: Activity, { process }: Call): boolean {
+  return event.kind === 'power' || (event.kind === 'end' && event.process === process);
+}
+
+/** A node that has written since its reply may have stored the operation then. */
+function hasStoppedBeforeWriting(call: Call, scene: Scene): boolean {
+  const next = eventsAfter(call, scene).find((event) => isDataWrite(event) || isStop(event, call));
+  return next !== undefined && isStop(next, call);
 }
 
 /** A write for the operation that failed, whose sync failed, or that a power loss dropped. The node that replied comes first. */
@@ -122,7 +133,7 @@ export function replyOf({ calls }: FollowedOperation): Transfer | undefined {
   return [...calls.keys()].findLast(isReply);
 }
 
-function replyMoment(followed: FollowedOperation, scene: Scene): KeyMoment | undefined {
+function replyMoment(followed: FollowedOperation, scene: Scene, needsPeers = true): KeyMoment | undefined {
   const reply = replyOf(followed);
   if (reply === undefined) return undefined;
   const { operation, calls } = followed;
@@ -142,9 +153,9 @@ function replyMoment(followed: FollowedOperation, scene: Scene): KeyMoment | und
     isAcknowledgment &&
       !hasWritten &&
       keepsData &&
-      hasStopped(reply, scene) &&
+      hasStoppedBeforeWriting(reply, scene) &&
       'without writing or syncing a file',
-    scene.nodeCount > 1 && !hasHeard && 'without hearing from another node',
+    needsPeers && scene.nodeCount > 1 && !hasHeard && 'without hearing from another node',
   ].filter(Boolean);
   const text = `${reply.node} ${isAcknowledgment ? 'acknowledged' : 'answered'} ${scene.nameOf(followed)} ${remarks.join(' and ')}`;
   return { text: text.trim(), call: reply, followed, ...(remarks.length > 0 && { isGuess: true }) };

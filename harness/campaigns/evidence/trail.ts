@@ -65,6 +65,8 @@ export class Tracker {
   #ofCounterexample(counterexample: Counterexample, scene: Scene): Pick<Trail, 'operations' | 'moments'> {
     const { culprit, key, context = [] } = counterexample;
     const ids = drawnOperations(counterexample, counterexample.operations, this.#run.history)
+      // A write to another key only shows that the store had not gone back.
+      .filter(({ call }) => key === undefined || (call.key ?? key) === key)
       .map(({ id }) => id)
       .filter((id) => id !== culprit && !context.includes(id));
     const wanted = new Set([...ids.slice(1 - maxOperations), culprit]);

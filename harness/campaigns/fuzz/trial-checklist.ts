@@ -77,7 +77,9 @@ export function contributionOf(line: TrialLine): Checklist {
         notShown(goal, `no trial with ${goal.name} reached a verdict (see ${place})`),
       ),
     ];
-  const shown = [...triedBy(line), ...(conclusionOf(items) === 'valid' ? items : [])];
+  // A violation does not undo a situation that the trial has reached, such as a failover.
+  const reached = items.filter(({ kind, status }) => kind === 'situation' && status === 'met');
+  const shown = [...triedBy(line), ...(conclusionOf(items) === 'valid' ? items : reached)];
   return [...failures, ...shown.map((goal) => met(goal, `first shown by seed ${line.seed}`))];
 }
 

@@ -15,8 +15,9 @@ const maxDepth = 3;
 
 /** Only the pages change. Rejects if one cannot be written. */
 export async function showCauseInSeries(runDirectory: string): Promise<void> {
-  // The pages have commands with these paths, so they stay relative, as they were.
-  let directory = relative('.', await realpath(runDirectory));
+  // The pages have commands with these paths, which are relative inside the project.
+  const absolute = await realpath(runDirectory);
+  let directory = relative('.', absolute).startsWith('..') ? absolute : relative('.', absolute);
   for (let depth = 0; depth < maxDepth; depth++) {
     directory = join(directory, '..');
     if (isCampaignDirectory(directory)) await rewriteCampaignPage(directory);

@@ -27,8 +27,8 @@ export function causeBlocks(causes: FoundCauses | undefined, run: string, signat
   const sentences = [explanation.sentence, explanation.faultNeed ?? []].flat();
   const text = [
     { code: 'faultline why' },
-    ` found the cause in a smaller run: ${sentences.map((each) => asSentence(shortened(each, 1_000))).join(' ')} `,
-    { run: normalize(join(run, path)), text: 'Open the minimized run' },
+    ` has found this cause: ${sentences.map((each) => asSentence(shortened(each, 1_000))).join(' ')} `,
+    { run: normalize(join(run, path)), text: 'Open its report' },
   ];
   return [{ kind: 'paragraph', text, ...onPage }];
 }

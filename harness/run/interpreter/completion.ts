@@ -5,6 +5,7 @@ import { testBugCode } from '../../../checkers/actions/steps.ts';
 import { httpStatusField } from '../../../checkers/history/http-status.ts';
 import type { Call, Op, OpError, Outcome } from '../../../checkers/history/operation.ts';
 import { isJsonObject, type Json, sameValue } from '../../../checkers/json.ts';
+import { httpStatusBehind } from '../../core/http-responses.ts';
 import { isJson, shown } from '../generator/validate.ts';
 import type { FaultOutcome } from '../nemesis/nemesis.ts';
 import type { Workload } from '../workload.ts';
@@ -74,11 +75,10 @@ function ofOutcome(call: Call, { answers, findReplyMismatch }: ReplyRules, given
   };
 }
 
-/** The client of an adapter reports the last HTTP status that the call received. */
 function withStatus(completion: Completion, outcome: Outcome): Completion {
-  const { httpStatus } = outcome as { readonly httpStatus?: unknown };
-  if (!Number.isInteger(httpStatus)) return completion;
-  return { ...completion, ext: { ...completion.ext, [httpStatusField]: httpStatus as number } };
+  const httpStatus = httpStatusBehind(outcome);
+  if (httpStatus === undefined) return completion;
+  return { ...completion, ext: { ...completion.ext, [httpStatusField]: httpStatus } };
 }
 
 function malformed(call: Call, reason: string, message: string): RecordedCall {

@@ -10,8 +10,8 @@ import { lapSize } from './laps.ts';
 
 export type LapPlan = Partial<Pick<PlanSummary, 'lapCalls' | 'concurrency' | 'rate' | 'environment'>>;
 
-/** Returns whether the call that was invoked at an index of the history belongs to a lap or to the final phase, or writes a key only once. */
-export function addedCallsIn(
+/** Returns whether the call that was invoked at an index of the history belongs to a lap or to the final phase. */
+export function lapCallsIn(
   history: History,
   { lapCalls, concurrency, rate, environment = 'sim' }: LapPlan,
 ): (index: number) => boolean {
@@ -27,6 +27,10 @@ export function addedCallsIn(
     const opensAt = history.time(index) - lengthNanos;
     laps.push([firstIndex(index, (each) => history.time(each) >= opensAt), index]);
   }
-  return (index) =>
-    isLaterWriteOnceKey(history.key(index)) || laps.some(([from, to]) => from <= index && index < to);
+  return (index) => laps.some(([from, to]) => from <= index && index < to);
+}
+
+/** Whether a threshold may look at the call at all. Users have set their limits without the keys that are written once. */
+export function isMeasured(history: History, index: number): boolean {
+  return !isLaterWriteOnceKey(history.key(index));
 }

@@ -1,6 +1,7 @@
 // Live counts for a run in progress, from its operations as they are recorded.
 
 import { evidenceIn, parseFaultRecord } from '../../../checkers/faults/fault-record.ts';
+import { affectedTargets } from '../../../checkers/faults/fault-spans.ts';
 import { awaitLeaderCall, awaitRecoveryCall } from '../../../checkers/faults/liveness.ts';
 import type { Op } from '../../../checkers/history/operation.ts';
 import type { Json } from '../../../checkers/json.ts';
@@ -134,13 +135,15 @@ export class OperationCounts {
 
 /** The status of a fault, and in a few words what it hit or why not. */
 function outcomeOf(value: Json | undefined): { readonly status: string; readonly subject: string } {
-  const { status = '', reason, evidence } = parseFaultRecord(value) ?? {};
-  const { unused, shape, targets, minority, note } = evidence ?? {};
+  const record = parseFaultRecord(value);
+  const { status = '', reason, evidence } = record ?? {};
+  const { unused, shape, minority, note } = evidence ?? {};
   if (reason !== undefined) return { status, subject: `(${reason})` };
   if (unused !== undefined)
     return { status, subject: `with no effect (${typeof unused === 'string' ? unused : 'unused'})` };
   // The shape does not say where a partition is.
   if ((minority ?? shape) !== undefined && typeof note === 'string') return { status, subject: `(${note})` };
-  const words = [shape, ...(Array.isArray(targets) ? (targets as readonly Json[]) : [])];
+  const targets = record && (status === 'applied' ? affectedTargets(record) : record.evidence.targets);
+  const words = [shape, ...(targets ?? [])];
   return { status, subject: words.filter((word) => typeof word === 'string').join(' ') };
 }

@@ -88,6 +88,11 @@ export function checkGoals(system: System, nodes: readonly string[]): readonly G
   return names.map((name) => ({ kind: 'check', name }));
 }
 
+/** Whether the verdict begins with a cause that needs no broken rule of Raft. */
+function hasPlainCause(result: CheckResult, run: JudgedRun): boolean {
+  return result.counterexamples?.[0]?.ignoredStatus !== undefined || withKillsFirst(result, run) !== result;
+}
+
 /** What the table of excuses looks at. A running test passes what it has recorded so far. */
 export function judgedRun(
   plan: JudgedPlan,
@@ -139,7 +144,8 @@ export async function checkRun(history: History, checks: RunChecks, budget: Budg
     judgements.push(asOneCheck(invariants, await check(invariantChecker(statusLines, plan.allow ?? []))));
   const raft = raftFindingsOf(checks.raftRecording, run, statusLines);
   if (plan.declaresRaft) judgements.push(judgeRaft(raft, run));
-  const warnings = raft && !plan.declaresRaft ? raftWarnings(raft, judgements[0]?.result) : [];
+  const unexplained = judgements.slice(0, 1).find(({ result }) => !hasPlainCause(result, run))?.result;
+  const warnings = raft && !plan.declaresRaft ? raftWarnings(raft, unexplained) : [];
   if (assertions)
     judgements.push(asOneCheck(assertionsPart, await check(assertionChecker(assertions, plan.allow ?? []))));
   const failover = judgeFailover(run, leaderLines);

@@ -61,7 +61,7 @@ it('gives no latency for elements that never reached all nodes, and passes no li
   expect(costs({ highestMs: 600 }, true, details).validity).toBe('unknown');
 });
 
-it('lets the calls that Faultline adds lower a figure, but never raise it', () => {
+it('leaves the keys that are written once out', () => {
   const write = (key: string, type: 'ok' | 'fail') => [
     { ...invoke(0, 'write', 1), key },
     { ...invoke(0, 'write', 1), key, type, ...(type === 'fail' && { error: { code: 'refused' } }) },
@@ -70,10 +70,10 @@ it('lets the calls that Faultline adds lower a figure, but never raise it', () =
   const failedIn = (...ops: ReturnType<typeof write>[]) =>
     costsOf({}, scripted(...ops.flat()), plan)?.details;
   expect(failedIn(write('k1', 'ok'), write('k1000002', 'fail'))).toMatchObject({ failed: 0 });
-  expect(failedIn(write('k1', 'fail'), write('k1000002', 'ok'))).toMatchObject({ failed: 0.5 });
+  expect(failedIn(write('k1', 'fail'), write('k1000002', 'ok'))).toMatchObject({ failed: 1 });
 });
 
-it('leaves the calls of laps out', () => {
+it('lets the calls of laps lower a figure, but never raise it', () => {
   const failedRead = [invoke(1, 'read'), fail(1, 'read')];
   const lap = { process: 'nemesis', f: awaitRecoveryCall, value: lapValue } as const;
   const withLaps = scripted(
@@ -92,4 +92,9 @@ it('leaves the calls of laps out', () => {
   const plan = { faults: [], costLimits: { failed: 1 }, concurrency: 1, rate: 24_000 };
   expect(costsOf({}, withLaps, { ...plan, lapCalls: ['read'] })?.details).toMatchObject({ failed: 0.25 });
   expect(costsOf({}, withLaps, plan)?.details).toMatchObject({ failed: 0.5 });
+  const withGoodLap = scripted(...failedRead, { ...lap, type: 'invoke' }, ...done(0, 'add', 1), {
+    ...lap,
+    type: 'info',
+  });
+  expect(costsOf({}, withGoodLap, { ...plan, lapCalls: ['read'] })?.details).toMatchObject({ failed: 0.5 });
 });

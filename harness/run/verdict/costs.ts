@@ -7,7 +7,7 @@ import { quantiles } from '../../../checkers/quantiles.ts';
 import type { CostLimits } from '../../api/run.ts';
 import { defined } from '../../core/defined.ts';
 import type { MessageCount } from '../../core/environment.ts';
-import { addedCallsIn, type LapPlan } from '../liveness/added-calls.ts';
+import { isMeasured, type LapPlan, lapCallsIn } from '../liveness/added-calls.ts';
 import { lastingSlowdowns } from '../liveness/slowdowns.ts';
 
 interface Costed extends LapPlan {
@@ -32,7 +32,8 @@ export function costsOf(parts: Parts, history: History, costed: Costed): CheckRe
   const { messageCounts, costLimits = {} } = costed;
   if (messageCounts === undefined && Object.keys(costLimits).length === 0) return undefined;
   const operations = countOperations(history, costed);
-  if (operations.all === 0) return { validity: 'unknown', summary: 'there are no operations to measure' };
+  if (operations.outcomes.length === 0)
+    return { validity: 'unknown', summary: 'there are no operations to measure' };
   const { medianMs, highestMs, failed } = bestFigures(operations.outcomes);
   const latency = elementLatency(parts) ?? { medianMs, highestMs, to: '', unpropagated: 0 };
   const sent = messageCounts?.reduce((sum, { count }) => sum + count, 0);
@@ -106,32 +107,34 @@ function elementLatency(parts: Parts): Latency | undefined {
 interface Measured {
   /** Absent unless the call succeeded. */
   readonly okMs: number | undefined;
-  readonly isAdded: boolean;
+  readonly isInLap: boolean;
 }
 
 function countOperations(history: History, costed: Costed) {
   const spans = faultSpans(history, costed.faults);
-  const isAdded = addedCallsIn(history, costed);
+  const isInLap = lapCallsIn(history, costed);
   const outcomes: Measured[] = [];
-  let duringFaults = 0;
+  let [all, duringFaults] = [0, 0];
   for (let index = 0; index < history.length; index++) {
     if (history.type(index) !== 'invoke' || history.isNemesis(index)) continue;
     const [time, completion] = [history.time(index), history.partner(index)];
     if (spans.some(({ from, to }) => time >= from && time <= to)) duringFaults++;
+    all++;
+    if (!isMeasured(history, index)) continue;
     const isOk = completion !== -1 && history.type(completion) === 'ok';
     outcomes.push({
       okMs: isOk ? (history.time(completion) - time) / 1e6 : undefined,
-      isAdded: isAdded(index),
+      isInLap: isInLap(index),
     });
   }
-  return { all: outcomes.length, duringFaults, outcomes };
+  return { all, duringFaults, outcomes };
 }
 
-/** Each figure is measured with and without the calls that Faultline adds, and the lower one counts. Users have set their limits by both. */
+/** Each figure is measured with and without the laps and the final reads, and the lower one counts. Users have set their limits by both. */
 function bestFigures(
   all: readonly Measured[],
 ): Readonly<Record<'medianMs' | 'highestMs' | 'failed', number>> {
-  const figures = [all, all.filter(({ isAdded }) => !isAdded)]
+  const figures = [all, all.filter(({ isInLap }) => !isInLap)]
     .filter((calls) => calls.length > 0)
     .map((calls) => {
       const okMs = calls.flatMap((call) => call.okMs ?? []);

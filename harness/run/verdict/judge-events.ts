@@ -93,7 +93,10 @@ function missedMoments({ plan, timeline }: JudgedRun): readonly ExcusedEvent[] {
 function ignoredFields({ plan }: JudgedRun): readonly ExcusedEvent[] {
   return (plan.misspelledFields ?? []).flatMap(({ name, meant }) => {
     const signature = `the adapter's field '${name}'`;
-    const reason = `there is no such field; rename it if you meant '${meant}'`;
+    const reason =
+      name === meant
+        ? 'its own code reads it, so it counts as a switch of its own'
+        : `there is no such field; rename it if you meant '${meant}'`;
     return excusedEvent(signature, `${signature} was not checked or used`, { ...misspelledField, reason });
   });
 }
@@ -110,6 +113,6 @@ function keysLeftUnread({ plan, timeline, isPartial }: JudgedRun): readonly Excu
   const { written, unread } = countWriteOnceKeys(timeline.history);
   if (unread === 0) return [];
   const sentence = `${unread} of the ${written} keys that were written once were not checked for lost writes`;
-  const reason = `the last reads of ${unread} of these ${written} keys failed, or reached --final-timeout`;
+  const reason = `${unread} of ${written} were not read; reading ends after ten missing keys, after repeated errors, or at --final-timeout`;
   return excusedEvent('some keys that were written once', sentence, { ...unreadKeys, reason });
 }

@@ -25,8 +25,18 @@ test.each<[string, Step, (node: string, at: number) => boolean, RegExp]>([
     (node) => node === 'n1',
     /n1 was cut off for 8.0 s; see --failover-timeout/,
   ],
-  ['another node takes over after the heal', isolate(2, 'n1'), (_, at) => at > 10, /no other node took over/],
-  ['clients are redirected to the old leader', isolate(2, 'n1'), () => true, /no other node took over/],
+  [
+    'another node takes over after the heal',
+    isolate(2, 'n1'),
+    (_, at) => at > 10,
+    /no new leader acknowledged a write/,
+  ],
+  [
+    'clients are redirected to the old leader',
+    isolate(2, 'n1'),
+    () => true,
+    /no new leader acknowledged a write/,
+  ],
   ['a follower is cut off', isolate(2, 'n2'), () => true, /^no partition cut off the leader/],
   [
     'the system does not use the links',
@@ -49,7 +59,10 @@ test('a guess at the leader counts only if no other fault may have misled it', (
   const aimed = isolate(2, 'n1', { shape: 'leader', leaderBasis: 'traffic' });
   const guessed = [{ ...leads('n1'), isInferred: true }];
   expect(outcomeOf([aimed, heal], () => true, guessed).items).toHaveLength(1);
-  expect(outcomeOf([kill(1, 'n2'), aimed, heal], () => true, guessed).items).toEqual([]);
+  expect(outcomeOf([kill(1, 'n2'), aimed, heal], () => true, guessed)).toMatchObject({
+    items: [],
+    events: [{ reason: expect.stringMatching(/^the leader was only inferred/) }],
+  });
 });
 
 test('without a known leader, each node must have been cut off', () => {

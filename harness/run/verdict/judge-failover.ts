@@ -21,6 +21,8 @@ const claimDelayNanos = nanosPerSecond;
 interface Isolation {
   readonly nodes: readonly NodeName[];
   readonly hasLeader: boolean;
+  /** It cut off a node that seemed to lead while another fault was active. */
+  readonly isDoubtful: boolean;
   readonly seconds: number;
   /** A node that acknowledged a write meanwhile, and was not cut off. */
   readonly writer: NodeName | undefined;
@@ -94,6 +96,7 @@ function isolationOf(
   return {
     nodes,
     hasLeader: (isAimed || isClaimed) && !(isInferred && isDisturbed),
+    isDoubtful: (isAimed || isClaimed) && isInferred && isDisturbed,
     seconds: (to - from) / nanosPerSecond,
     writer: write?.node,
   };
@@ -119,7 +122,9 @@ function whyNot(isolations: readonly Isolation[], isLeaderKnown: boolean, timeou
     .filter(({ nodes, hasLeader, writer }) => (isLeaderKnown ? hasLeader : nodes.length === 1 && !writer))
     .toSorted((a, b) => b.seconds - a.seconds);
   if (longest !== undefined)
-    return `no other node took over while ${nodesText(longest.nodes)} cut off for ${longest.seconds.toFixed(1)} s; see --failover-timeout`;
+    return `no new leader acknowledged a write while ${nodesText(longest.nodes)} cut off for ${longest.seconds.toFixed(1)} s; see --failover-timeout`;
+  if (isolations.some(({ isDoubtful }) => isDoubtful))
+    return 'the leader was only inferred, and was cut off only during other faults; add `leads` to the adapter';
   if (!isLeaderKnown)
     return 'nothing showed which node leads; add `leads` to the adapter, or set `leaderless: true`';
   return `no partition cut off the leader${timeoutMs > 0 ? '' : '; use --failover-timeout 20s in a test'}`;

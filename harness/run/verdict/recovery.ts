@@ -149,7 +149,7 @@ function nodeFailure(lost: LostService, run: JudgedRun): Failure {
   const { node, f, error, partial, isLate, refusal } = lost;
   const calls = partial === undefined ? 'these calls' : `${partial.failures} of ${partial.calls} such calls`;
   const how = error === undefined ? 'time out' : `fail: ${error}`;
-  const detail = `it served "${f}" before the faults, but ${isLate ? 'after the quiet time' : 'now'} ${calls} ${how}`;
+  const detail = `its clients got answers to "${f}" before the faults, but ${isLate ? 'after the quiet time' : 'now'} ${calls} ${how}`;
   if ((partial ?? isLate ?? refusal) === undefined)
     return { ...outageFailure(error === undefined ? undefined : { code: error }, run), node, detail };
   const isPrompt = partial !== undefined && partial.hasTimedOut === undefined;

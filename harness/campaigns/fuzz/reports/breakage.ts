@@ -88,7 +88,8 @@ export function systemText(name: string): string {
 
 /** `httpStatus` is an error that the adapter passed for an answer. */
 export function symptomOf(signature: string, httpStatus?: number): string {
-  if (httpStatus !== undefined) return `has an adapter that may have ignored HTTP ${httpStatus}`;
+  if (httpStatus !== undefined)
+    return `has an adapter that ignores HTTP ${httpStatus}, or it ${symptomOf(signature)}`;
   const [pattern = '', text = ''] = symptoms.find(([each]) => each.test(signature)) ?? [];
   return shortened(signature, 120).replace(pattern, text);
 }

@@ -61,8 +61,8 @@ export function gateDocument(verdict: GateVerdict, directory: string, details: R
     part,
     remarks: [
       ...gateAdvice(verdict).map((line) => `To get a verdict: ${line}`),
-      ...verdict.notes.map((note) => `Note: ${note}`),
-      ...(fuzzed?.remarks ?? []),
+      // The tests and the campaign have the same warnings about an adapter.
+      ...new Set([...verdict.notes.map((note) => `Note: ${note}`), ...(fuzzed?.remarks ?? [])]),
     ],
     lead: leadOf(verdict),
     sections: [

@@ -108,6 +108,7 @@ it('the guarantees come first, with each requirement and its status', () => {
     'guarantees',
     'failures',
     'tests',
+    'coverage',
   ]);
   const rows = [
     ['Fault clock is tested', 'not met', 'no test with a verdict'],
@@ -123,7 +124,8 @@ it('the guarantees come first, with each requirement and its status', () => {
   const shown = (caption: string) => tableRows(page, caption).map((row) => Object.values(row));
   const inPage = rows.map(([text, status, result = '']) => [text, status, asSentence(result)]);
   expect(shown('Guarantees')).toEqual(inPage.slice(0, 3));
-  expect(shown('Guarantees: met')).toEqual(expect.arrayContaining(inPage.slice(3)));
+  expect(shown('Items')).toContainEqual(inPage[3]);
+  expect(shown('Guarantees: met')).toContainEqual(inPage[4]);
   const summary = gateSummary(concluded).replaceAll(/[❌✅➖] /gu, '');
   for (const row of rows) expect(summary).toContain(`| ${row.join(' | ')} |`);
 });

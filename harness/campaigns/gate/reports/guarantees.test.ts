@@ -144,9 +144,9 @@ describe('the headline of a gate', () => {
     const ignored = invalidTrial(1, 'lost-write', { violations });
     const headline = (...trials: ReturnType<typeof validTrial>[]) =>
       gateHeadline(concluded(gateOf([passed], { campaign: campaignOf(trials) })));
-    expect(headline(ignored)).toContain('has an adapter that may have ignored HTTP 503');
-    expect(headline(ignored, invalidTrial(2, 'lost-write'))).toContain('loses writes');
-    expect(headline(invalidTrial(2, 'lost-write'), ignored)).toContain('loses writes');
+    expect(headline(ignored)).toContain('has an adapter that ignores HTTP 503, or it loses writes');
+    expect(headline(ignored, invalidTrial(2, 'lost-write'))).toContain('my-store loses writes');
+    expect(headline(invalidTrial(2, 'lost-write'), ignored)).toContain('my-store loses writes');
   });
 
   it('names the system, the commit and what broke', () => {
