@@ -79,3 +79,14 @@ it('takes a switch that the adapter reads for its own, and says so', () => {
   ]);
   expect(systemOf({ ...plain, strictCas: true })).toMatchObject({ strictCas: true, definitionWarnings: [] });
 });
+
+it('calls no getter to find out whether a member is read', () => {
+  const adapter = {
+    ...plain,
+    isLeader: false,
+    get token(): string {
+      throw new Error('TOKEN is not set');
+    },
+  };
+  expect(systemOf(adapter).definitionWarnings).toEqual([expect.stringContaining("'isLeader'")]);
+});

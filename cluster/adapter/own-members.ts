@@ -14,7 +14,7 @@ export function readsMember(adapter: object, name: string): boolean {
   // Only such a name can follow a dot, and stand in the patterns below.
   if (!/^\w+$/.test(name)) return false;
   const owners = inheritanceOf(adapter);
-  const members = owners.flatMap((each): unknown[] => Object.values(each));
+  const members = owners.flatMap(ownValues);
   const nested = members.flatMap(membersOf);
   const functions = [adapter.constructor, ...members, ...nested, ...nested.flatMap(membersOf)];
   return (
@@ -29,7 +29,14 @@ function inheritanceOf(adapter: object | null): readonly object[] {
 }
 
 const membersOf = (value: unknown): readonly unknown[] =>
-  isRecord(value) || Array.isArray(value) ? Object.values(value) : [];
+  isRecord(value) || Array.isArray(value) ? ownValues(value) : [];
+
+/** A getter is not called, since it may throw. Its code counts instead. */
+function ownValues(owner: object): readonly unknown[] {
+  return Object.values(Object.getOwnPropertyDescriptors(owner)).flatMap((each): unknown =>
+    each.enumerable === true ? [Reflect.get(each, 'get') ?? each.value] : [],
+  );
+}
 
 /** Without comments and quoted strings. */
 function codeOf(text: string): string {

@@ -147,7 +147,7 @@ export function runAvailability(
     return [(staysSlow ? undefined : recovered) ?? next - span.to];
   });
   const isInLap = lapCallsIn(history, plan);
-  const measured = [...facts.invocations].filter((index) => isMeasured(history, index));
+  const measured = [...facts.invocations].filter((index) => isMeasured(history, plan, index));
   const shares = [measured, measured.filter((index) => !isInLap(index))].flatMap((calls) => {
     const completions = calls.map((index) => history.partner(index));
     const answered = completions.filter((index) => index !== -1 && isAnswer(history, index));

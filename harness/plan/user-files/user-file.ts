@@ -32,8 +32,8 @@ export async function defaultExportOf(path: string, flag: string): Promise<unkno
   hasLoaded = true;
   try {
     const text = readFileSync(path, 'utf8');
-    if (isTypeScript(path) || /\b(?:from|import)[\s(]*['"][^'"\n]+\.[cm]?ts['"]/.test(text))
-      enableTypeScript();
+    // A file that calls `import()` may have registered a loader of its own by then.
+    if (isTypeScript(path) || /\b(?:from|import)\s*['"][^'"\n]+\.[cm]?ts['"]/.test(text)) enableTypeScript();
     if (/^import (?!type\b)[^;'"]*['"]faultline['"]/m.test(text)) provideFaultline(resolve(path));
     const url = `${pathToFileURL(resolve(path)).href}${reloads === 0 ? '' : `?reload=${reloads}`}`;
     return ((await import(url)) as { default?: unknown }).default;

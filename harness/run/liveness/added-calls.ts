@@ -8,7 +8,9 @@ import { nanosPerMs } from '../../core/time/clock.ts';
 import type { PlanSummary } from '../finished-run.ts';
 import { lapSize } from './laps.ts';
 
-export type LapPlan = Partial<Pick<PlanSummary, 'lapCalls' | 'concurrency' | 'rate' | 'environment'>>;
+export type LapPlan = Partial<
+  Pick<PlanSummary, 'lapCalls' | 'concurrency' | 'rate' | 'environment' | 'workload'>
+>;
 
 /** Returns whether the call that was invoked at an index of the history belongs to a lap or to the final phase. */
 export function lapCallsIn(
@@ -31,6 +33,6 @@ export function lapCallsIn(
 }
 
 /** Whether a threshold may look at the call at all. Users have set their limits without the keys that are written once. */
-export function isMeasured(history: History, index: number): boolean {
-  return !isLaterWriteOnceKey(history.key(index));
+export function isMeasured(history: History, { workload }: LapPlan, index: number): boolean {
+  return workload !== 'register' || !isLaterWriteOnceKey(history.key(index));
 }

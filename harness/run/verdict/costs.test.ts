@@ -66,7 +66,14 @@ it('leaves the keys that are written once out', () => {
     { ...invoke(0, 'write', 1), key },
     { ...invoke(0, 'write', 1), key, type, ...(type === 'fail' && { error: { code: 'refused' } }) },
   ];
-  const plan = { faults: [], costLimits: { failed: 1 }, concurrency: 1, rate: 1, lapCalls: ['write'] };
+  const plan = {
+    faults: [],
+    costLimits: { failed: 1 },
+    concurrency: 1,
+    rate: 1,
+    lapCalls: ['write'],
+    workload: 'register',
+  };
   const failedIn = (...ops: ReturnType<typeof write>[]) =>
     costsOf({}, scripted(...ops.flat()), plan)?.details;
   expect(failedIn(write('k1', 'ok'), write('k1000002', 'fail'))).toMatchObject({ failed: 0 });

@@ -120,7 +120,7 @@ function countOperations(history: History, costed: Costed) {
     const [time, completion] = [history.time(index), history.partner(index)];
     if (spans.some(({ from, to }) => time >= from && time <= to)) duringFaults++;
     all++;
-    if (!isMeasured(history, index)) continue;
+    if (!isMeasured(history, costed, index)) continue;
     const isOk = completion !== -1 && history.type(completion) === 'ok';
     outcomes.push({
       okMs: isOk ? (history.time(completion) - time) / 1e6 : undefined,
