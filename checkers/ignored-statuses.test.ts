@@ -51,7 +51,7 @@ test.each([
       `^the adapter may have ignored an error: its ${f} on n2 returned normally after HTTP ${status}; `,
     ),
   );
-  expect(consistency).toBeUndefined();
+  expect(consistency?.summary).toContain('may misrepresent');
 });
 
 test.each([
@@ -68,5 +68,5 @@ test.each([
 ])('the status of %s does not blame the adapter', async (_, calls) => {
   const { summary, consistency } = await checked(...calls);
   expect(summary).not.toContain('adapter');
-  expect(consistency).toBeDefined();
+  expect(consistency?.summary).toMatch(/^Not linearizable/);
 });

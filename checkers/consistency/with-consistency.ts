@@ -20,8 +20,6 @@ export async function withConsistency(
 ): Promise<CheckResult> {
   const isViolated = linearizabilityCheckers.some((name) => result.parts?.[name]?.validity === 'invalid');
   if (!isViolated) return result;
-  // These would be claims about the store, from a history that may misrepresent it.
-  if (result.counterexamples?.[0]?.ignoredStatus !== undefined) return result;
   if (history.length > maxEventsAfterDeadline && budget.giveUp(0) !== undefined) return result;
   // Loaded lazily, because most histories are valid.
   const { consistencyReport } = await import('./consistency-report.ts');
@@ -35,5 +33,8 @@ export async function withConsistency(
     { ...input, missedWrites, loss },
     withDeadline(maxMs, budget),
   );
-  return consistency === undefined ? result : { ...result, consistency };
+  if (consistency === undefined) return result;
+  if (result.counterexamples?.[0]?.ignoredStatus === undefined) return { ...result, consistency };
+  const summary = 'The history is not linearizable, but it may misrepresent what the store answered.';
+  return { ...result, consistency: { ...consistency, summary } };
 }

@@ -61,6 +61,8 @@ const nodeMembers = {
   affectedCalls: number,
   /** The files that the store was writing, and that the fault could not reach. */
   spared: texts,
+  /** A kill or a power loss waited for its moment, and struck only as the call ended. */
+  struckAtEnd: flag,
   /** What a power loss dropped, or that it could drop nothing. */
   lost: texts,
   keepsUnsyncedData: flag,

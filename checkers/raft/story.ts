@@ -91,7 +91,7 @@ function scenesAt(
       before !== undefined && after !== undefined && knowledge.logs.conflict(before, after);
     const loss =
       isOverwritten && is(step, 'send', 'append-reply')
-        ? `, and no longer has its entries up to ${before.index} of term ${before.term}`
+        ? `, and no longer has entry ${before.index} of term ${before.term}`
         : '';
     moments.push({ step, loss, states: nodes.map((node) => ({ node, ...views.of(node) })) });
   }

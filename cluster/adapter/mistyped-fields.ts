@@ -55,7 +55,7 @@ const checksAndGuards: Readonly<Record<string, LooksSet>> = {
 };
 
 /** These turn on a check too, but a value of another shape is no attempt to set them. */
-const otherChecks = ['strictCas', 'raft', 'availableWithMajority', 'status'];
+const otherChecks = ['strictCas', 'raft', 'availableWithMajority'];
 
 /** Such as `the field neverlogged; …`, for a member that differs from a check or a guard only in case. */
 export function findMiscasedField(adapter: object): string | undefined {

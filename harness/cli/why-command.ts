@@ -204,7 +204,7 @@ function notReplayed(run: TestRun, directory: string, isInterrupted: boolean): W
 }
 
 function stopText(isInterrupted: boolean): string {
-  return isInterrupted ? 'Interrupted' : 'The time budget ran out';
+  return isInterrupted ? 'Interrupted' : "The search's share of the time budget ran out";
 }
 
 function notSeenAgain(run: TestRun, runs: number, isInterrupted: boolean): WhyResult {
@@ -231,7 +231,7 @@ async function printMinimalRun(
     printParagraph(
       `The smaller run has other operations. In the original one: ${violationSentence(original, false)}`,
     );
-  if (search.aborted) printParagraph('The search was stopped early, so this is the best result so far.');
+  if (search.aborted) printParagraph('The search ended early, so this is the best result so far.');
   await printEvidence(minimal, evidence);
   printCommands(minimal.directory, ['replay', minimal.directory]);
 }

@@ -8,7 +8,10 @@ export type * from '../api/environment.ts';
 export type * from '../api/network.ts';
 export type * from '../api/node.ts';
 
-export interface Node extends Omit<PublicNode, 'excuseExits'> {}
+export interface Node extends Omit<PublicNode, 'excuseExits'> {
+  /** A kill or a power loss may wait for a moment that puts data at risk, and takes no time after it. */
+  readonly waitsToCrash?: true;
+}
 
 export interface UnexpectedExit extends api.UnexpectedExit {
   /** Why the user's own system or fault says that this exit is planned. */

@@ -89,10 +89,9 @@ function nearestFaults(
 function timingOf(
   history: History,
   { invokedAt, completedAt }: Operation,
-  { startIndex, appliedIndex, healIndex = Infinity, endIndex = Infinity }: FaultOfNode,
+  { from, startIndex, appliedIndex, healIndex = Infinity, endIndex = Infinity }: FaultOfNode,
 ): Pick<FaultAtOperation, 'timing' | 'gap'> {
-  if (completedAt < startIndex)
-    return { timing: 'before', gap: history.time(startIndex) - history.time(completedAt) };
+  if (completedAt < startIndex) return { timing: 'before', gap: from - history.time(completedAt) };
   if (invokedAt > endIndex) return { timing: 'after', gap: history.time(invokedAt) - history.time(endIndex) };
   if (completedAt < appliedIndex) return { timing: 'injecting', gap: 0 };
   if (invokedAt > healIndex) return { timing: 'healing', gap: 0 };

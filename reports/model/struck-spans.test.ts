@@ -4,8 +4,8 @@ import { struckSpans } from './struck-spans.ts';
 
 const bands = [{ name: 'power', from: ['power-off'], to: ['power-on'], colour: '' }];
 
-function startWithWriteAt(node: string): number | undefined {
-  const value = { status: 'applied', evidence: { targets: ['db'], nodes: { db: { now: 'dead' } } } };
+function startWithWriteAt(node: string, seen = {}): number | undefined {
+  const value = { status: 'applied', evidence: { targets: ['db'], nodes: { db: { now: 'dead', ...seen } } } };
   const ops: NewOp[] = [
     { process: 'nemesis', type: 'invoke', f: 'power-off', time: 10 },
     { process: 0, node, type: 'invoke', f: 'write', value: 1, time: 20 },
@@ -14,6 +14,10 @@ function startWithWriteAt(node: string): number | undefined {
   ];
   return struckSpans(History.of(ops), bands)[0]?.from;
 }
+
+it('one that waited for its moment begins when its call ends', () => {
+  expect(startWithWriteAt('app', { struckAtEnd: true })).toBe(40);
+});
 
 it('a power loss begins after the last answer of its node', () => {
   expect(startWithWriteAt('db')).toBe(30);

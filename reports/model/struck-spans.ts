@@ -44,6 +44,8 @@ function struckAt(history: History, { from, startIndex, appliedIndex, outcome }:
   const [targets, { nodes }] = [affectedTargets(outcome), outcome.evidence];
   if (targets === undefined || nodes === undefined) return from;
   const killed = targets.filter((name) => nodes[name]?.now === 'dead');
+  if (killed.length > 0 && killed.every((name) => nodes[name]?.struckAtEnd))
+    return history.time(appliedIndex);
   for (let index = appliedIndex; index > startIndex && killed.length > 0; index--)
     if (history.type(index) === 'ok' && killed.includes(history.node(index) ?? ''))
       return history.time(index);

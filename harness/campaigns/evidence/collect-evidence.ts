@@ -32,7 +32,10 @@ export async function collectEvidence(
   const since = (violation.counterexample?.from ?? -Infinity) - maxLookBack;
   const replay = await inspector.replay({ since, savesCalls: true });
   if (replay === undefined)
-    return { ...noEvidence, gaps: ['There are no steps, because the search was stopped.'] };
+    return {
+      ...noEvidence,
+      gaps: ['There are no steps, because `why` was interrupted or had no time left.'],
+    };
   if (!replay.isIdentical)
     return {
       ...noEvidence,
@@ -120,7 +123,9 @@ async function captureStacks(
   });
   if (replay?.isIdentical) return resolveStacks(symbols, replay.journal);
   const reason =
-    replay === undefined ? 'the search was stopped' : 'the replay that captures them differed from the run';
+    replay === undefined
+      ? '`why` was interrupted or had no time left'
+      : 'the replay that captures them differed from the run';
   return { stacks: new Map(), gaps: [`There are no stacks, because ${reason}.`] };
 }
 

@@ -40,7 +40,10 @@ describe.skipIf(!canSimulate)('a failure after the quiet time', () => {
 
 describe.skipIf(!canSimulate)('the closing lap', () => {
   it.each([
-    ['half-broken,sheds', /^INVALID: n1 did not come back: .* now \d+ of \d+ such calls fail: HTTP 500/],
+    [
+      'half-broken,sheds',
+      /^INVALID: n1 did not come back: .* in the closing lap \d+ of \d+ such calls fail: HTTP 500/,
+    ],
     ['slips,one-thread-broken', /^INVALID: n1 did not come back: .* such calls fail: HTTP 500/],
     ['drags', /^VALID[^]*"mail" stayed slow .* \d\d? ms in the warm-up, and 4\d\d ms in the last/],
     ['runs-out', /^UNKNOWN.*did not recover.*the load alone has the same effect, as with a quota/],

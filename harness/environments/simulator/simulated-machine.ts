@@ -70,6 +70,7 @@ interface MachineParts {
 }
 
 export class SimulatedMachine implements Node {
+  readonly waitsToCrash = true;
   readonly name: NodeName;
   readonly dataDirectory: string;
   readonly logFiles: readonly string[];

@@ -97,6 +97,7 @@ export class OperationCounts {
     // A kill may wait for its moment, and has not struck while its nodes still answer.
     const struckAt = Math.max(
       this.#invokedAt + (typeof waitedMs === 'number' ? waitedMs * 1e6 : 0),
+      ...observed.flatMap(([, seen]) => (seen.struckAtEnd ? time : [])),
       ...observed.flatMap(
         ([node, seen]) => (Object(seen).now === 'dead' && this.#lastSuccessAt.get(node)) || [],
       ),

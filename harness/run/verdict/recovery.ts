@@ -58,6 +58,8 @@ interface Failure
   readonly node?: string;
   readonly detail: string;
   readonly evidence?: StallEvidence;
+  /** The node served nothing in the last lap, but did after it. */
+  readonly hasServedLater?: boolean;
 }
 
 /** A shorter silence may be an ordinary failover. */
@@ -73,11 +75,19 @@ export function failuresAtEnd(run: JudgedRun): { all: readonly Failure[]; lost: 
   const lost = [...recorded.lost, ...laps.flatMap((each) => each.lost)];
   const { lap, stall: lastWrite } = laps.find(({ stall }) => stall !== undefined) ?? {};
   const stall = stallFailure(lap ? stallEvidence(lap, run) : recorded.stall, lastWrite?.error, run);
+  const later = callsBetween(timeline.history, plan, laps.at(-1)?.lap.to ?? Infinity, Infinity).filter(
+    isAnswer,
+  );
+  const nodes = lost.map((each) => ({
+    ...nodeFailure(each, run),
+    hasServedLater:
+      each.partial === undefined && later.some(({ node, f }) => node === each.node && f === each.f),
+  }));
   const stale = staleFailures(run);
   const followers = (run.laggingFollowers ?? [])
     .filter(({ node }) => !stale.some((failure) => failure.node === node))
     .map((follower) => followerFailure(follower, run));
-  return { all: [...stall, ...lost.map((each) => nodeFailure(each, run)), ...stale, ...followers], lost };
+  return { all: [...stall, ...nodes, ...stale, ...followers], lost };
 }
 
 function staleFailures(run: JudgedRun): readonly Failure[] {
@@ -149,7 +159,7 @@ function nodeFailure(lost: LostService, run: JudgedRun): Failure {
   const { node, f, error, partial, isLate, refusal } = lost;
   const calls = partial === undefined ? 'these calls' : `${partial.failures} of ${partial.calls} such calls`;
   const how = error === undefined ? 'time out' : `fail: ${error}`;
-  const detail = `its clients got answers to "${f}" before the faults, but ${isLate ? 'after the quiet time' : 'now'} ${calls} ${how}`;
+  const detail = `its clients got answers to "${f}" before the faults, but ${isLate ? 'after the quiet time' : 'in the closing lap'} ${calls} ${how}`;
   if ((partial ?? isLate ?? refusal) === undefined)
     return { ...outageFailure(error === undefined ? undefined : { code: error }, run), node, detail };
   const isPrompt = partial !== undefined && partial.hasTimedOut === undefined;
@@ -201,8 +211,9 @@ function judgeReturn(seen: NodeReturn, all: readonly Failure[], ruleOn: RuleOn, 
     const state: NodeReturn['state'] = seen.state === 'crashed' ? 'crashed' : 'down';
     const ruling = ruleOn(failure, seen.state === 'back' ? { ...seen, state, detail } : seen);
     const why = state === 'down' ? withPowerDamage(detail, timeline.history, node) : detail;
+    const inTime = 'hasServedLater' in failure && failure.hasServedLater === true ? ' in time' : '';
     const sentence =
-      kind === 'stale' ? `${node} did not catch up: ${why}` : `${node} did not come back: ${why}`;
+      kind === 'stale' ? `${node} did not catch up: ${why}` : `${node} did not come back${inTime}: ${why}`;
     // A crash is reported by itself.
     const excused = excusedEvent(
       `${role} ${signature || 'did not come back'}`,

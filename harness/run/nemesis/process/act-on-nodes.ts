@@ -60,6 +60,9 @@ export async function actOnNodes(
   };
 }
 
+/** A crash without a wait takes a few milliseconds. */
+const minWaitMs = 20;
+
 async function actOnNode(
   { nodeStates: states, system, timer }: FaultContext,
   node: Node,
@@ -92,12 +95,15 @@ async function actOnNode(
     states.observe(node.name, now);
     const pid = before ?? node.pid();
     const cameBack = allowed.to === 'dead' && now === 'running' && node.restartsItself === true;
+    const ms = elapsedMs(timer, startedAt);
+    const hasWaited = allowed.to === 'dead' && node.waitsToCrash === true && ms >= minWaitMs;
     const evidence = {
       was,
       now,
       ...(cameBack ? { cameBack } : {}),
       ...(pid === undefined ? {} : { pid }),
-      ms: elapsedMs(timer, startedAt),
+      ...(hasWaited && { struckAtEnd: true }),
+      ms,
       ...mismatch,
       ...details,
     };
