@@ -211,7 +211,7 @@ function judgeReturn(seen: NodeReturn, all: readonly Failure[], ruleOn: RuleOn, 
     const state: NodeReturn['state'] = seen.state === 'crashed' ? 'crashed' : 'down';
     const ruling = ruleOn(failure, seen.state === 'back' ? { ...seen, state, detail } : seen);
     const why = state === 'down' ? withPowerDamage(detail, timeline.history, node) : detail;
-    const inTime = 'hasServedLater' in failure && failure.hasServedLater === true ? ' in time' : '';
+    const inTime = 'hasServedLater' in failure && failure.hasServedLater ? ' in time' : '';
     const sentence =
       kind === 'stale' ? `${node} did not catch up: ${why}` : `${node} did not come back${inTime}: ${why}`;
     // A crash is reported by itself.
