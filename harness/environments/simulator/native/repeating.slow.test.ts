@@ -44,15 +44,18 @@ describe.skipIf(!canSimulate()).each(builds)('a run of a node%s', (build) => {
     expect((await binary.simulate(['procFiles'])).lines).toEqual([
       'interrupts: ',
       'self/fdinfo/0: ',
-      'sys/fs/inode-nr: 0 0',
-      './vmstat: ',
+      'sys/fs/inode-nr: 0\t0',
+      './vmstat: nr_free_pages 0',
+      'net/sockstat: sockets: used 0',
+      'self/io: ',
+      'hidden',
       'version: Linux version 6.1.0',
       'self/comm: repeating',
       'self/fd: directory',
     ]);
   });
 
-  it("sees a fixed time on the project's files, and the real one on installed files, however new", async () => {
+  it('sees the real time on a file from before the run, however new, so that it can tell a stale build', async () => {
     const project = join(binary.directory, 'project');
     const timesOf = async (file: string, seconds: number): Promise<readonly string[]> => {
       await writeFile(file, '');
@@ -62,7 +65,7 @@ describe.skipIf(!canSimulate()).each(builds)('a run of a node%s', (build) => {
     await mkdir(project);
     const now = Math.floor(Date.now() / 1000 - 0.02);
     expect(await timesOf(join(binary.directory, 'installed'), now)).toEqual([`${now} ${now} ${now}`]);
-    expect(await timesOf(join(project, 'source'), 1234)).toEqual(['1700000000 1700000000 1700000000']);
+    expect(await timesOf(join(project, 'source'), 1234)).toEqual(['1234 1234 1234']);
   });
 
   it.each([

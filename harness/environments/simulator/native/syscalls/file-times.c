@@ -7,7 +7,6 @@
 
 #include "disk/paths.h"
 #include "support/posix.h"
-#include "syscalls/project-files.h"
 #include "tracing/tracee.h"
 
 static struct timespec realStart;
@@ -28,14 +27,12 @@ static int openSubject(const Thread *thread) {
   return hasName ? openPathArgument(thread, (int)args.descriptor, args.name) : borrowDescriptor(thread, (int)args.descriptor);
 }
 
-/** Installed files keep their time, because caches such as Python's bytecode are valid only with it. */
-static bool isInstalled(const Thread *thread) {
-  char path[PATH_SIZE];
+/** Stored files keep their time, because `make` and Python's bytecode cache rely on it. The kernel's own files do not. */
+static bool isStored(const Thread *thread) {
   struct statfs system;
   if (isOnController(thread)) return true;
   CLOSED_AT_END file = openSubject(thread);
-  if (fstatfs(file, &system) != 0 || system.f_type == PROC_SUPER_MAGIC || system.f_type == SYSFS_MAGIC) return false;
-  return thread->process->container != NULL || (readPathOf(file, path, sizeof path) && !hasFixedTime(path));
+  return fstatfs(file, &system) == 0 && system.f_type != PROC_SUPER_MAGIC && system.f_type != SYSFS_MAGIC;
 }
 
 static struct timespec timeOr(u64 simulated, struct timespec initial) {
@@ -44,7 +41,7 @@ static struct timespec timeOr(u64 simulated, struct timespec initial) {
 
 // Until the run changes them, all four are equal. Reads do not update the access time, as with the mount option noatime.
 FileTimes timesOf(const Thread *thread, const Inode *inode, mode_t mode, struct timespec modified) {
-  const bool keepsTime = inode->createdAt == 0 && S_ISREG(mode) && isBeforeStart(modified) && isInstalled(thread);
+  const bool keepsTime = inode->createdAt == 0 && S_ISREG(mode) && isBeforeStart(modified) && isStored(thread);
   const struct timespec initial = keepsTime ? modified : timespecOf(WALL_START);
   return (FileTimes){timeOr(inode->createdAt, initial), timeOr(inode->accessedAt, initial),
                      timeOr(inode->modifiedAt, initial), timeOr(inode->changedAt, initial)};

@@ -31,14 +31,10 @@ static bool isInProject(const char *path) {
   return isWithin(path, view) || (project != NULL && isWithin(path, project));
 }
 
-// A virtual environment is too slow without its bytecode, which Python accepts only with the real times of the sources.
-bool hasFixedTime(const char *path) {
-  return isInProject(path) && strstr(path, "/lib/python") == NULL;
-}
-
+// A virtual environment is too slow without its bytecode.
 bool isHiddenCache(const Thread *thread, const char *path) {
-  return !isOnController(thread) && thread->process->container == NULL && strstr(path, "/__pycache__/") != NULL &&
-         hasFixedTime(path);
+  return !isOnController(thread) && thread->process->container == NULL && isInProject(path) &&
+         strstr(path, "/__pycache__/") != NULL && strstr(path, "/lib/python") == NULL;
 }
 
 static Listing *listingOf(const Thread *thread) {

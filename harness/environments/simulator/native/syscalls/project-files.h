@@ -1,4 +1,4 @@
-// The user's project, which is another checkout on each machine. Nodes see only what checkouts have in common, and the
+// The user's project, which is another checkout on each machine. Nodes do not see its bytecode cache, and the
 // summary lists the files that were opened, so that a replay that differs can name the one that has changed.
 #ifndef SYSCALLS_PROJECT_FILES_H
 #define SYSCALLS_PROJECT_FILES_H
@@ -10,8 +10,6 @@
 /** The project's real directory, which may be NULL. Processes also reach it below `host` in the simulation's root. */
 void setProject(const char *directory, const char *root);
 
-/** Whether nodes see a fixed time for this file instead of that of its checkout. */
-bool hasFixedTime(const char *path);
 /** Whether it is Python's cache of the project's code, which comes and goes although no source changes. */
 bool isHiddenCache(const Thread *thread, const char *path);
 

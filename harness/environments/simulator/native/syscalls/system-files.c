@@ -1,5 +1,4 @@
 #include "syscalls/system-files.h"
-#include <fcntl.h>
 
 #include <stdio.h>
 #include <string.h>
@@ -128,7 +127,6 @@ static const struct {
     {"/proc/filesystems", "nodev\tproc\nnodev\ttmpfs\n", NULL},
     {"/proc/mounts", "tmpfs / tmpfs rw 0 0\n", NULL},
     // Monitoring libraries expect these tables, but no particular row.
-    {"/proc/vmstat", "", NULL},
     {"/proc/diskstats", "", NULL},
     {"/proc/partitions", "major minor  #blocks  name\n\n", NULL},
     {"/proc/swaps", "Filename\tType\tSize\tUsed\tPriority\n", NULL},
@@ -225,7 +223,7 @@ static int writeMappings(const Thread *reader, const Process *process, Text *tex
   return text->length;
 }
 
-/** Per-process files with fixed contents. */
+/** Per-process files with fixed contents. NULL hides one, as a kernel without that accounting does. */
 static const struct {
   const char *name, *text;
 } processFiles[] = {
@@ -237,8 +235,11 @@ static const struct {
                 "bytes packets errs drop fifo colls carrier compressed\n"},
     {"net/route", "Iface\tDestination\tGateway \tFlags\tRefCnt\tUse\tMetric\tMask\t\tMTU\tWindow\tIRTT\n"},
     {"net/if_inet6", ""},
-    {"net/snmp", ""},
-    {"net/netstat", ""},
+    {"io", NULL},
+    {"sched", NULL},
+    {"schedstat", NULL},
+    {"smaps", NULL},
+    {"smaps_rollup", NULL},
 };
 
 /** Whether the kernel's entry shows only what the process was given, or leads out of /proc. */
@@ -252,19 +253,40 @@ static bool isOwnState(const char *name) {
   return false;
 }
 
-/** Writes a zero for each number of a file that is a single line of them, and nothing for any other file. */
-static int writeZeros(const char *path, Text *text) {
-  char line[256] = "";
-  const int file = open(path, O_RDONLY | O_NONBLOCK | O_CLOEXEC);
-  if (file < 0) return NO_SUCH_FILE;
-  const ssize_t length = read(file, line, sizeof line - 1);
-  close(file);
-  if (length <= 1 || (ssize_t)strspn(line, "0123456789- \t") != length - 1) return 0;
-  for (const char *at = line + strspn(line, " \t"); *at != '\n' && *at != '\0'; at += strspn(at, " \t")) {
-    appendText(text, text->length == 0 ? "0" : " 0");
-    at += strcspn(at, " \t\n");
+/** Whether the file has named counters, which only another kernel changes. The rows of other tables come and go. */
+static bool hasFixedRows(const char *path) {
+  static const char *const names[] = {"/vmstat", "/pressure/", "/cgroups", "/net/snmp", "/net/netstat", "/net/sockstat"};
+  for (size_t i = 0; i < sizeof names / sizeof *names; i++)
+    if (strstr(path, names[i]) != NULL) return true;
+  return false;
+}
+
+/** Padding depends on the width of the numbers, so one separator stands for it. */
+static void writeLineWithZeros(const char *line, Text *text) {
+  for (const char *at = line + strspn(line, " \t"); *at != '\0'; at += strspn(at, " \t=")) {
+    const size_t length = strcspn(at, " \t=");
+    if (strspn(at, "0123456789-.") == length)
+      appendText(text, "0");
+    else
+      appendText(text, "%.*s", (int)length, at);
+    at += length;
+    appendText(text, "%.1s", at);
   }
   appendText(text, "\n");
+}
+
+/** Copies a file with fixed rows or a single line of numbers, with a zero for each number. Writes nothing for any other. */
+static int writeZeros(const char *path, Text *text) {
+  static char real[32768];
+  const int length = readFile(path, real, hasFixedRows(path) ? (int)sizeof real : 256);
+  if (length < 0) return NO_SUCH_FILE;
+  const bool isLineOfNumbers = length > 1 && (int)strspn(real, "0123456789- \t") == length - 1;
+  if (!isLineOfNumbers && !hasFixedRows(path)) return 0;
+  for (char *line = strtok(real, "\n"); line != NULL; line = strtok(NULL, "\n")) {
+    // ICMP has a column for each type of message that the machine has seen.
+    if (startsWith(line, "IcmpMsg") || (startsWith(line, "Icmp6") && strstr(line, "Type") != NULL)) continue;
+    writeLineWithZeros(line, text);
+  }
   return text->length;
 }
 
@@ -301,6 +323,7 @@ static int processFile(Thread *thread, const char *path, Text *text) {
   if (strcmp(name, "maps") == 0) return writeMappings(thread, process, text);
   for (size_t i = 0; i < sizeof processFiles / sizeof *processFiles; i++) {
     if (strcmp(name, processFiles[i].name) != 0) continue;
+    if (processFiles[i].text == NULL) return NO_SUCH_FILE;
     appendText(text, "%s", processFiles[i].text);
     return text->length;
   }

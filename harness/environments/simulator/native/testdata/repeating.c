@@ -124,7 +124,8 @@ static void show(int directory, const char *name) {
 
 static void procFiles(void) {
   const int proc = open("/proc", O_RDONLY);
-  const char *const names[] = {"interrupts", "self/fdinfo/0", "sys/fs/inode-nr", "./vmstat", "version", "self/comm", "self/fd"};
+  const char *const names[] = {"interrupts", "self/fdinfo/0", "sys/fs/inode-nr", "./vmstat", "net/sockstat",
+                               "self/io", "version", "self/comm", "self/fd"};
   for (size_t i = 0; i < sizeof names / sizeof *names; i++) show(proc, names[i]);
 }
 
