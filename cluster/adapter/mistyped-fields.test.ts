@@ -100,6 +100,9 @@ it.each([
   ['const isBusy = (code) => kv.definite.has(code); export default kv;', true],
   ['const { definite } = kv;\nexport default kv;', true],
   ['const isBusy = (code) => definite.has(code); export default { definite };', true],
+  ['const codes = (own) => own.definite; export default { start() { return codes(this); } };', true],
+  ['function codes(own) { return own.definite; } codes(kv); export default kv;', true],
+  ['const isBusy = (error) => error.definite; register(kv); export default kv;', false],
   ['const definite = new Set(); export default { definite };', false],
   ['// See kv.definite.\nconst isBusy = (error) => error.definite; export default kv;', false],
 ])('the file %j reads its own definite: %s', (source, isOwn) => {
@@ -114,7 +117,6 @@ it.each<[string, unknown]>([
   ['neverlogged', ['fatal']],
   ['NeverLogged', /fatal/],
   ['strictCAS', true],
-  ['Raft', true],
   ['Egress', false],
 ])('refuses %s, which differs from a check only in case', (field, value) => {
   expect(() => systemOf({ [field]: value })).toThrow(`has the unknown field '${field}'; write '`);
@@ -132,6 +134,7 @@ it.each<[object, readonly string[]]>([
     },
     [],
   ],
+  [{ Raft: true }, ['Raft']],
   [{ Status: { leader: 1 } }, ['Status']],
   [{ Status: class extends Error {} }, ['Status']],
   [{ Dockerfile: './Dockerfile' }, ['Dockerfile']],

@@ -54,8 +54,8 @@ const checksAndGuards: Readonly<Record<string, LooksSet>> = {
   restart: (value) => value === false,
 };
 
-/** These turn on a check too, but a value of another shape is no attempt to set them. */
-const otherChecks = ['strictCas', 'raft', 'availableWithMajority'];
+/** These turn on a check too, but a value of another shape is no attempt to set them. `Raft` is a plausible name of an adapter's own. */
+const otherChecks = ['strictCas', 'availableWithMajority'];
 
 /** Such as `the field neverlogged; …`, for a member that differs from a check or a guard only in case. */
 export function findMiscasedField(adapter: object): string | undefined {

@@ -57,11 +57,23 @@ function readsInFunction(code: string, name: string): boolean {
   return readers(code, name).some((each) => /^(?:this|self|adapter|store)$/.test(each) || isOuter(each));
 }
 
-/** Through the exported variable, or through one that is the member, as in `{ definite }`. */
+/** Through the exported variable, a helper's parameter that gets the adapter, or a variable that is the member, as in `{ definite }`. */
 function readsInFile(code: string, name: string): boolean {
   const [, exported = ''] = /(?:export\s+default|module\.exports\s*=)\s*(\w+)/.exec(code) ?? [];
+  const aliases = [exported, ...parametersGiven(code, ['this', exported])];
   return (
-    readers(code, name).includes(exported) ||
+    readers(code, name).some((each) => aliases.includes(each)) ||
     new RegExp(`(?<![\\w.])${name}\\.(?:has|includes|test|some)\\(`).test(code)
   );
+}
+
+/** The first parameters of the functions that are called with one of these variables, as in `flags(this)`. */
+function parametersGiven(code: string, variables: readonly string[]): readonly string[] {
+  const parameters: string[] = [];
+  for (const [, helper, argument = ''] of code.matchAll(/\b(\w+)\((\w+)[,)]/g)) {
+    if (!variables.includes(argument)) continue;
+    const declaration = new RegExp(`(?:function\\s+${helper}|\\b${helper}\\s*=(?:\\s*async)?)\\s*\\(?(\\w+)`);
+    parameters.push(...(declaration.exec(code)?.slice(1) ?? []));
+  }
+  return parameters;
 }
