@@ -68,6 +68,21 @@ describe('runTests', () => {
     });
   });
 
+  it.each([
+    ['partition', 'pause', 1500, undefined],
+    ['partition', 'pause', 900, 'budget'],
+    ['partition', 'partition', 1500, 'budget'],
+    ['kill', 'pause', 1500, 'budget'],
+  ])(
+    'leaves failovers out of the budget for a new fault: %s, then %s in %d ms',
+    async (first, second, budgetMs, ended) => {
+      const tests = [first, second].map((fault, i) =>
+        testCase(`t${i}`, { faults: [fault], timeLimitMs: 20_000 }),
+      );
+      expect((await ran(tests, { budgetMs })).ended).toBe(ended);
+    },
+  );
+
   it('stops when onResult returns true', async () => {
     expect(await ran([a, b, c], {}, 'b')).toEqual({
       ended: 'failure',

@@ -2,6 +2,7 @@
 
 import { traitsOf } from '../../core/environment-traits.ts';
 import { forEachConcurrently } from '../../core/workers/concurrently.ts';
+import { defaultFailoverTimeoutMs } from '../../plan/faults/failover-timeout.ts';
 import { type Attempt } from '../runner/attempt.ts';
 import type { Gate, TestCase, TestResult } from './gate.ts';
 
@@ -24,6 +25,11 @@ export interface TestCallbacks {
   readonly onResult: (testCase: TestCase, result: TestResult) => boolean;
 }
 
+interface FinishedTest {
+  readonly testCase: TestCase;
+  readonly ms: number;
+}
+
 /** Resolves to the reason why some tests have no result, if any. */
 export async function runTests(
   tests: readonly TestCase[],
@@ -31,7 +37,7 @@ export async function runTests(
   { run, isNeedless = () => false, onResult }: TestCallbacks,
 ): Promise<Gate['ended']> {
   const waiting = [...tests];
-  const finished: { readonly testCase: TestCase; readonly ms: number }[] = [];
+  const finished: FinishedTest[] = [];
   let ended: Gate['ended'];
 
   const next = (): TestCase | undefined => {
@@ -39,7 +45,7 @@ export async function runTests(
     if (ended === 'interrupted' || ended === 'failure') return undefined;
     while (waiting[0] !== undefined && isNeedless(waiting[0])) waiting.shift();
     const leftMs = schedule.budgetMs - schedule.now();
-    const testCase = waiting.find((each) => expectedMs(each, finished) <= leftMs);
+    const testCase = waiting.find((each) => fits(each, finished, leftMs));
     ended = testCase === undefined && waiting.length > 0 ? 'budget' : undefined;
     return testCase;
   };
@@ -75,10 +81,25 @@ export async function runTests(
   return ended;
 }
 
+/** The first failover comes on top of a test, so it must not cost the gate its only test of a fault. */
+function fits(next: TestCase, finished: readonly FinishedTest[], leftMs: number): boolean {
+  const isTested = (fault: string): boolean =>
+    finished.some(({ testCase }) => testCase.faults.includes(fault));
+  if (next.faults.every(isTested)) return expectedMs(next, finished) <= leftMs;
+  const addedMs = finished.reduce((sum, test) => sum + maxFailoverMs(test), 0);
+  const withoutFailovers = finished.map((test) => ({ ...test, ms: test.ms - maxFailoverMs(test) }));
+  return expectedMs(next, withoutFailovers) <= leftMs + addedMs;
+}
+
+/** A failover is no longer than the rest of its test, which also bounds its cost in virtual time. */
+function maxFailoverMs({ testCase: { faults, timeLimitMs }, ms }: FinishedTest): number {
+  return faults.includes('partition') ? Math.min(defaultFailoverTimeoutMs(timeLimitMs), ms / 2) : 0;
+}
+
 /** Estimates the duration from the slowest similar test so far. Without one, uses the time limit, or 0 in virtual time. */
 function expectedMs(
   { workload, environment, timeLimitMs }: TestCase,
-  finished: readonly { readonly testCase: TestCase; readonly ms: number }[],
+  finished: readonly FinishedTest[],
 ): number {
   const similar = finished.filter(
     ({ testCase }) =>

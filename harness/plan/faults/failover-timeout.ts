@@ -19,9 +19,12 @@ export function failoverTimeoutOf(config: ResolvedConfig, isBuiltIn: boolean): n
   const { nemesisIntervalMs, shortestWaitMs, maxOutageMs, timeLimitMs, atMost, workload } = config;
   const isTuned = (nemesisIntervalMs ?? shortestWaitMs ?? maxOutageMs ?? atMost) !== undefined;
   const isScripted = (config.faultCalls ?? config.faults) !== undefined;
-  const isLeftAlone =
-    isTuned || isScripted || timeLimitMs < minTimeLimitMs || workload === actions || isBuiltIn;
-  return config.failoverTimeoutMs ?? (isLeftAlone ? 0 : Math.min(maxDefaultMs, timeLimitMs));
+  const isLeftAlone = isTuned || isScripted || workload === actions || isBuiltIn;
+  return config.failoverTimeoutMs ?? (isLeftAlone ? 0 : defaultFailoverTimeoutMs(timeLimitMs));
+}
+
+export function defaultFailoverTimeoutMs(timeLimitMs: number): number {
+  return timeLimitMs < minTimeLimitMs ? 0 : Math.min(maxDefaultMs, timeLimitMs);
 }
 
 /** Whether the test has partitions and writes, and nodes of which one could take over from another. */
