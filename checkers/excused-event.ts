@@ -59,6 +59,12 @@ export function exceptionText({ node, message, kind, frames: [frame] }: LoggedEx
   return `${kind === 'dead-thread' ? `a thread of ${node} died of an exception` : `${node} logged an exception`}${place}: ${message}`;
 }
 
+/** An exception's sentence names one node, but the count is that of its whole role. */
+export function timesText({ count, exception }: ExcusedEvent): string {
+  if (count === 1) return 'once';
+  return `${plural(count, 'time')}${exception === undefined ? '' : ', counting any replicas'}`;
+}
+
 /** What a violation's verdict says about the exception that most likely explains it. Outage errors are expected after a fault, and others may have ceased. */
 export function leadingException(events: readonly ExcusedEvent[] = []): string | undefined {
   const [first] = mostTellingFirst(
@@ -66,7 +72,5 @@ export function leadingException(events: readonly ExcusedEvent[] = []): string |
       ({ exception }) => (exception?.kind ?? 'outage') !== 'outage' && exception?.recurs !== false,
     ),
   );
-  return (
-    first && `after a fault, ${first.sentence}${first.count === 1 ? '' : ` (${plural(first.count, 'time')})`}`
-  );
+  return first && `after a fault, ${first.sentence}${first.count === 1 ? '' : ` (${timesText(first)})`}`;
 }

@@ -229,7 +229,7 @@ async function printMinimalRun(
   printParagraph(`${minimal.faultNeed} ${minimal.reduction}`);
   if (storyOf(minimal.violation) !== storyOf(mainViolation(original) ?? {}))
     printParagraph(
-      `The smaller run has other operations. In the original one: ${violationSentence(original, false)}`,
+      `The smaller run has other operations, and may have another cause. In the original one: ${violationSentence(original, false)}`,
     );
   if (search.aborted) printParagraph('The search ended early, so this is the best result so far.');
   await printEvidence(minimal, evidence);

@@ -63,7 +63,7 @@ export function checkCause(run: TestRun, found: Counterexample, sentence: string
   const results = shown.filter((call) => call === culprit || !['write', 'add'].includes(call.f));
   const shownAt = Math.min(found.to, Math.max(...results.map(({ endTime }) => endTime)));
   let earliest = 0;
-  for (const step of steps.filter((each) => !/^\d+ other /.test(each))) {
+  for (const step of steps.filter((each) => !/^(?:the first of )?\d+ other /.test(each))) {
     const matches = [
       ...involved.filter((call) => namesCall(step, call, culprit)),
       ...nemesis.filter((call) => call.startTime <= shownAt && describes(step, call, run)),

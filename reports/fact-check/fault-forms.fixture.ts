@@ -130,10 +130,10 @@ const term = pattern(/(?: \(term (\d+)\))?/, ([, number = '0']) => Number(number
 
 export const nodeLines: readonly Form[] = [
   form`${word} answered ${operation} ${time} before a fault hit it${fault}`(
-    (_, node, call, is, periods) =>
+    (evidence, node, call, is, periods) =>
       call.node === node &&
       periods(node).some(
-        ({ injection }) => precedes(call, injection) && is(injection.startTime - call.endTime),
+        ({ injection }) => call.end < injection.end && is(struckTime(evidence, injection) - call.endTime),
       ),
   ),
   form`${word} answered ${operation} while a fault was being injected${fault}`(

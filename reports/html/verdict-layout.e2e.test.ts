@@ -77,7 +77,7 @@ it('the header explains why fewer operations were checked than recorded', async 
     ...call(0, 'read', 1),
   ];
   expect(headerOf(await checked(ops, register))).toContain(
-    'Of the 4 operations, 2 were rejected, had no effect and need no check. 1 key had no result to check.',
+    'Of the 4 operations, 2 failed without effect and need no check. 1 key had no result to check.',
   );
   expect(headerOf(await checked(call(0, 'write', 1), register))).not.toContain('rejected');
 });

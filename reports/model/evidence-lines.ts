@@ -143,7 +143,7 @@ export function evidenceLines(evidence: Evidence, directory: string, width: numb
   const moment = highlights.find(({ step }) => step.code !== undefined)?.step.moment;
   return [
     ...highlights.flatMap(({ text, step }) => [...paragraph(`${text}.`), ...codeLines(step)]),
-    ...(elections.length === 0 ? [] : paragraph('Elections during the violation:')),
+    ...(elections.length === 0 ? [] : paragraph('Elections that Faultline saw during the violation:')),
     ...elections.map(
       ({ time, from, text }) => `  ${(time / 1e9).toFixed(3)} s  ${safeLine(`${from} ${text}`)}`,
     ),

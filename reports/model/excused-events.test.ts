@@ -22,6 +22,6 @@ it('a violation names a logged exception, unless that is an outage error', () =>
   const others = [event('refused', 1, 'outage'), event('exit', 1)];
   expect(leadingException(others)).toBeUndefined();
   expect(leadingException([...others, event('ValueError', 1, 'error'), event('KeyError', 9, 'bug')])).toBe(
-    'after a fault, KeyError (9 times)',
+    'after a fault, KeyError (9 times, counting any replicas)',
   );
 });

@@ -1,7 +1,7 @@
 // The words for excused events, which every report of a run, a campaign or a gate lists.
 
 import { outageWords } from '../../checkers/coverage/outages.ts';
-import { type ExcusedEvent, mostTellingFirst } from '../../checkers/excused-event.ts';
+import { type ExcusedEvent, mostTellingFirst, timesText } from '../../checkers/excused-event.ts';
 import { plural } from '../../checkers/plural.ts';
 import { gapExcuses } from '../../harness/run/verdict/listed-excuses.ts';
 import { safeLine, shortened } from '../text/safe-text.ts';
@@ -14,10 +14,10 @@ export interface ListedEvent extends ExcusedEvent {
 export const excusedTitle = 'Excused';
 
 /** Such as `app exited with code 1: lost the database (3 times). Excused because it gave up during kill on db.` */
-export function excusedLine({ sentence, count, reason }: ExcusedEvent): string {
-  const times = count === 1 ? 'once' : plural(count, 'time');
+export function excusedLine(event: ExcusedEvent): string {
+  const { sentence, reason } = event;
   return safeLine(
-    `${shortened(sentence, 400).replace(/\.$/, '')} (${times}). Excused because ${shortened(reason, 300)}.`,
+    `${shortened(sentence, 400).replace(/\.$/, '')} (${timesText(event)}). Excused because ${shortened(reason, 300)}.`,
   );
 }
 

@@ -96,8 +96,14 @@ describe('hypotheses', () => {
     expect(guesses(nemesis('pause', 9 * second, others))).not.toContain('paused');
   });
 
-  it('do not call a node down that answered before its kill was confirmed', () => {
-    const killed = { nodes: { n3: { status: 'applied', was: 'running', now: 'dead' } } };
+  it.each([
+    [{}, /^n3 answered operation 2 while a fault was being injected \(kill\)\.$/],
+    [{ struckAtEnd: true }, /^n3 answered operation 2 9\.50? ms before a fault hit it/],
+  ])('do not call a node down that answered before its kill was confirmed: %o', (timing, sentence) => {
+    const killed = {
+      targets: ['n3'],
+      nodes: { n3: { status: 'applied', was: 'running', now: 'dead', ...timing } },
+    };
     const { run, found } = stale([], { shape: 'lost-write' });
     const [begin, confirmation] = nemesis('kill', 10 * second + 2.5 * ms, killed) as [NewOp, NewOp];
     const ops = [...run.history].map(({ index: _index, ...op }): NewOp => op);
@@ -106,7 +112,7 @@ describe('hypotheses', () => {
     expect(
       hypotheses({ ...run, history }, { ...found, operations, culprit: operations[2]?.id ?? 0 }),
     ).toEqual([
-      'n3 answered operation 2 while a fault was being injected (kill).',
+      expect.stringMatching(sentence),
       'n3 may have acknowledged the write before it was replicated or written to disk.',
     ]);
   });

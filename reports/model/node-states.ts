@@ -91,7 +91,10 @@ function timingOf(
   { invokedAt, completedAt }: Operation,
   { from, startIndex, appliedIndex, healIndex = Infinity, endIndex = Infinity }: FaultOfNode,
 ): Pick<FaultAtOperation, 'timing' | 'gap'> {
-  if (completedAt < startIndex) return { timing: 'before', gap: from - history.time(completedAt) };
+  // A kill that waits for a busy moment strikes long after its call began.
+  const isWaiting = from === history.time(appliedIndex) && history.time(completedAt) < from;
+  if (completedAt < startIndex || isWaiting)
+    return { timing: 'before', gap: from - history.time(completedAt) };
   if (invokedAt > endIndex) return { timing: 'after', gap: history.time(invokedAt) - history.time(endIndex) };
   if (completedAt < appliedIndex) return { timing: 'injecting', gap: 0 };
   if (invokedAt > healIndex) return { timing: 'healing', gap: 0 };

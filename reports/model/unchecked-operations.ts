@@ -19,7 +19,7 @@ export function uncheckedText({ result, verdict, history }: TestRun): string | u
   const idleKeys =
     isJsonObject(keys) && typeof keys['total'] === 'number' ? facts.byKey.length - keys['total'] : 0;
   return [
-    `Of the ${plural(facts.operations, 'operation')}, ${countText(rejected)} ${rejected === 1 ? 'was rejected, had no effect and needs' : 'were rejected, had no effect and need'} no check.`,
+    `Of the ${plural(facts.operations, 'operation')}, ${countText(rejected)} failed without effect and ${rejected === 1 ? 'needs' : 'need'} no check.`,
     ...(mismatches > 0
       ? [
           `${plural(mismatches, 'other')} failed on a condition and ${mismatches === 1 ? 'was' : 'were'} checked.`,

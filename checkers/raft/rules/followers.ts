@@ -33,7 +33,7 @@ function unmatchedAppend(
   const { prev } = first.message;
   // It may succeed in part, and say how far its log matches.
   if (!requests.every(isUnmatched) || (message.matchIndex ?? Infinity) < prev.index) return undefined;
-  const fact = `${node} accepted entries from ${peer} that follow ${entryText(prev)}, which it had never received`;
+  const fact = `${node} accepted entries from ${peer} that follow ${entryText(prev)}, although no message had put that entry at that position in its log`;
   return finding('unmatched-append', fact, [first.number], prev.index);
 }
 

@@ -82,9 +82,10 @@ export async function untilDone(
       const prefix = running === undefined ? '' : `${running}: `;
       // After an abort, the error comes from the abort, not from the store.
       if (signal.aborted) last ??= running && `${running} did not return in time`;
-      else last = limit.aborted ? `${prefix}no result after ${timeoutMs / 1000} s` : errorText(error);
-      if (last !== undefined)
-        onError?.(last, error instanceof CallError && !aborted.aborted ? error.rank : undefined);
+      else {
+        last = limit.aborted ? `${prefix}no result after ${timeoutMs / 1000} s` : errorText(error);
+        onError?.(last, error instanceof CallError && !limit.aborted ? error.rank : undefined);
+      }
       if (error instanceof CallError && isUserBug(error.cause)) {
         const toleratedMs = error.cause instanceof ClientProcessError ? clientProcessGraceMs : adapterGraceMs;
         if (performance.now() - startedAt > toleratedMs) throw new AdapterError(store.name, error.message);

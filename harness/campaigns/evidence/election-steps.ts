@@ -13,10 +13,10 @@ export async function electionSteps(directory: string, from: number, to: number)
   const claims = (await readLeaders(directory)).filter(({ term }) => term !== undefined);
   return claims
     .filter(({ time, node }, i) => from <= time && time <= to && i > 0 && node !== claims[i - 1]?.node)
-    .map(({ time, node = '', term }) => ({
+    .map(({ time, node = '', term, isInferred }) => ({
       time,
       kind: 'log',
       from: node,
-      text: `is now the leader${term ? ` of term ${term}` : ''}`,
+      text: isInferred ? 'seems to be the leader now' : `is now the leader${term ? ` of term ${term}` : ''}`,
     }));
 }

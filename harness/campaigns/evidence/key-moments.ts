@@ -59,8 +59,8 @@ export function keyMoments(
     each.operation.outcome === 'ok' ? diskMoment(each, scene) : undefined;
   const onDisk =
     firstOf(diskMoment, writes) ?? (isLoss || isStale ? undefined : firstOf(ofAcknowledged, others));
-  // If a write is lost, no other node could have given the right answer.
-  const answer = answered && replyMoment(answered, scene, !isLoss);
+  // If a write is lost, or the replicas have diverged, no other node could have given the right answer.
+  const answer = answered && replyMoment(answered, scene, !isLoss && shape !== 'reads-disagree');
   const write = onDisk?.followed ?? acknowledged;
   const acknowledgment = write?.operation.outcome === 'ok' ? replyMoment(write, scene) : undefined;
   const wasStopped = acknowledgment !== undefined && hasStopped(acknowledgment.call, scene);

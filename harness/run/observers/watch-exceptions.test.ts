@@ -142,6 +142,12 @@ it('leaves the exception that ended a process to its exit', () => {
   ]);
 });
 
+it('leaves a Go panic to its exit', () => {
+  const lastWords = 'panic: EOF\n\ngoroutine 7 [running]:\nmain.restore(0x20)\n\t/srv/main.go:40 +0x656';
+  expect(watched('', lastWords)).toHaveLength(1);
+  expect(watched('', lastWords, { exits: [{ node: 'app', code: 2, signal: null, lastWords }] })).toEqual([]);
+});
+
 it('counts exactly in a log of several chunks, and finds a rare bug among many outage errors', () => {
   const outages = Array.from({ length: 30 }, (_, i) => python('TimeoutError: timed out', 100 + i));
   const log = [

@@ -24,6 +24,8 @@ const maxExceptionLines = 1_000;
 const carriedCharacters = 4_096;
 const maxOfKind = 20;
 const maxRemembered = 500;
+/** Go's runtime prints this only for a panic that was not recovered. */
+const goPanic = /^(?:panic|fatal error): /;
 
 export interface CountedException extends LoggedException {
   readonly count: number;
@@ -78,8 +80,9 @@ export class ExceptionWatch {
 }
 
 function fatalKey(exit: UnexpectedExit, reader: ExceptionReader): string {
-  const text = exceptionOf(exit) && splitExceptions(excerptParts(exit.lastWords).lines).found.at(-1);
-  const exception = text && summarizeException(text, exit.node, reader);
+  const text = splitExceptions(excerptParts(exit.lastWords).lines).found.at(-1);
+  const isFatal = exceptionOf(exit) !== undefined || goPanic.test(text?.lines[0] ?? '');
+  const exception = text && isFatal ? summarizeException(text, exit.node, reader) : undefined;
   return exception === undefined ? '' : exceptionKey(exception);
 }
 

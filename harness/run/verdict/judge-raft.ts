@@ -42,7 +42,8 @@ export function raftWarnings(
   { breaches }: RaftFindings,
   ofClients: CheckResult | undefined,
 ): readonly ExcusedEvent[] {
-  const violatedAt = ofClients?.counterexamples?.[0]?.to;
+  // A store that had a violation before the breach needs none to have another.
+  const [violatedAt] = (ofClients?.counterexamples ?? []).map(({ to }) => to).toSorted((a, b) => a - b);
   const ruling = {
     ...undeclaredRaft,
     reason: 'the store is not declared with `raft: true`, which makes this a violation',
