@@ -237,14 +237,14 @@ describe('keys that are written once', () => {
     const correct = store();
     const acknowledged: Reply = { afterNanos: 1e6, outcome: { type: 'ok', value: 3 } };
     const { ops, keys } = callsOn((op, turn) =>
-      op.f === 'write' && op.key === 'k1000003' ? acknowledged : correct(op, turn),
+      op.f === 'write' && op.key === 'k1025403' ? acknowledged : correct(op, turn),
     );
-    expect(keys('read', 'ok').filter((key) => key === 'k1000003')).toHaveLength(7);
+    expect(keys('read', 'ok').filter((key) => key === 'k1025403')).toHaveLength(7);
     const result = await linearizable({ model: casRegister() }).check(
       History.of(ops),
       budget({ timeMs: 60_000 }),
     );
-    expect(result.counterexamples).toMatchObject([{ key: 'k1000003', shape: 'lost-write' }]);
+    expect(result.counterexamples).toMatchObject([{ key: 'k1025403', shape: 'lost-write' }]);
   });
 
   it('are not read for ever if no node serves at the end', () => {

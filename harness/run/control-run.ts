@@ -8,12 +8,14 @@ import { copyDirectory } from '../core/copy-directory.ts';
 import { nanosPerMs } from '../core/time/clock.ts';
 import { errorKind, isRefusal } from './liveness/call-errors.ts';
 import { callsBetween } from './liveness/ended-calls.ts';
+import { lastingSlowdowns, slowSignature } from './liveness/slowdowns.ts';
 import { lostSignature, UsualErrors } from './liveness/usual-errors.ts';
 import { readSavedRun, type SavedRun } from './run-directory/read-run.ts';
 import type { TestPlan } from './test-plan.ts';
 import { judgedRun } from './verdict/check-run.ts';
 import { withoutControl } from './verdict/end-excuses.ts';
 import type { JudgedRun } from './verdict/excuse.ts';
+import { slowLap } from './verdict/listed-excuses.ts';
 import type { Control } from './verdict/recorded-facts.ts';
 import { failuresAtEnd } from './verdict/recovery.ts';
 
@@ -21,7 +23,7 @@ import { failuresAtEnd } from './verdict/recovery.ts';
 export const unfinishedControl: Control = { failures: [], errorShares: {}, isPartial: true };
 
 export function needsControl(excused: readonly ExcusedEvent[] = []): boolean {
-  return excused.some(({ excuse }) => excuse === withoutControl.id);
+  return excused.some(({ excuse }) => excuse === withoutControl.id || excuse === slowLap.id);
 }
 
 /** Faults make a run longer, so the control gets the run's actual times. Its records and sessions are then at least as old. */
@@ -62,7 +64,7 @@ function controlOf(saved: SavedRun): Control {
   const stale = all.flatMap(({ signature, kind, share }) => (kind === 'stale' ? [[signature, share]] : []));
   const signatures = failures.flatMap(({ kind, signature }) => (kind === 'stale' ? [] : signature));
   return {
-    failures: [...new Set([...signatures, ...refusals])],
+    failures: [...new Set([...signatures, ...refusals, ...lastingSlowdowns(history).map(slowSignature)])],
     errorShares: { ...new UsualErrors(calls).shares, ...Object.fromEntries(stale) },
     ...(spec && { waits: waitsOf(history, spec) }),
   };

@@ -38,7 +38,7 @@ function results(run: TestRun): object {
     excused: run.verdict.excused,
     startedAt: run.startedAt,
     operations: { total: operations, ...outcomes },
-    availability: runAvailability(run.history, facts, run.plan),
+    availability: runAvailability(run, facts),
     latencyMs: run.plan.timeless ? undefined : latencyMs(run, facts),
     // If the advice applies, it is part of the verdict.
     plan: { ...run.plan, mutantAdvice: undefined },

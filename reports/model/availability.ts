@@ -3,9 +3,9 @@
 
 import { firstIndex } from '../../checkers/first-index.ts';
 import type { History } from '../../checkers/history/history.ts';
-import { isMeasured, type LapPlan, lapCallsIn } from '../../harness/run/liveness/added-calls.ts';
-import { lastingSlowdowns } from '../../harness/run/liveness/slowdowns.ts';
-import type { FaultBand } from '../../harness/run/nemesis/nemesis.ts';
+import type { TestRun } from '../../harness/run/finished-run.ts';
+import { lapCallsIn, measuredCallsIn } from '../../harness/run/liveness/added-calls.ts';
+import { slowLap } from '../../harness/run/verdict/listed-excuses.ts';
 import { type ShadedSpan, shadedSpans } from './fault-history.ts';
 import type { RunFacts } from './run-facts.ts';
 
@@ -131,14 +131,10 @@ export interface RunAvailability {
   readonly longestRecoveryMs?: number;
 }
 
-export function runAvailability(
-  history: History,
-  facts: RunFacts,
-  plan: LapPlan & { readonly faults: readonly FaultBand[] },
-): RunAvailability {
+export function runAvailability({ history, plan, result }: TestRun, facts: RunFacts): RunAvailability {
   const answers = answerTimes(history, facts);
   const spans = shadedSpans(history, plan.faults);
-  const isSlowAtEnd = lastingSlowdowns(history).length > 0;
+  const isSlowAtEnd = (result.excused ?? []).some(({ excuse }) => excuse === slowLap.id);
   const recoveries = faultImpacts(answers, spans, facts.end).flatMap(({ span, before, recovered }) => {
     if (!span.isHealed || before === undefined) return [];
     const next = Math.min(facts.end, ...spans.filter(({ from }) => from >= span.to).map(({ from }) => from));
@@ -147,7 +143,7 @@ export function runAvailability(
     return [(staysSlow ? undefined : recovered) ?? next - span.to];
   });
   const isInLap = lapCallsIn(history, plan);
-  const measured = [...facts.invocations].filter((index) => isMeasured(history, plan, index));
+  const measured = [...facts.invocations].filter(measuredCallsIn(history, plan));
   const shares = [measured, measured.filter((index) => !isInLap(index))].flatMap((calls) => {
     const completions = calls.map((index) => history.partner(index));
     const answered = completions.filter((index) => index !== -1 && isAnswer(history, index));

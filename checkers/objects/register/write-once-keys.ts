@@ -4,8 +4,11 @@ import type { History } from '../../history/history.ts';
 
 /** Released versions have only this one, so scripts may know its name. */
 const firstKey = 'k0';
-/** Adapters may map the digits of a key to a number, so these keys look like the rotating ones, which never get this far. */
-const offset = 1_000_000;
+/**
+ * Adapters may map the digits of a key to a number, so these keys look like the rotating ones, which never get this far. The two also
+ * stay apart modulo the usual sizes of a table.
+ */
+const offset = 1_025_400;
 const laterKey = /^k1\d{6}$/;
 
 /** `number` counts from 1. */
@@ -34,4 +37,25 @@ export function countWriteOnceKeys(history: History): { readonly written: number
     if (f !== 'read') written++;
   }
   return { written, unread: unread.size };
+}
+
+/**
+ * The other keys that a store with a quota on keys may have refused because of these: it refused a write to them after it had accepted its last
+ * new key. Each key that was written once can have taken the place of one.
+ */
+export function displacedKeys(history: History): ReadonlySet<string | undefined> {
+  const accepted = new Set<string | undefined>();
+  const refused = new Set<string | undefined>();
+  for (let index = 0; index < history.length; index++) {
+    const [type, key] = [history.type(index), history.key(index)];
+    if (type === 'invoke' || history.f(index) !== 'write' || accepted.has(key)) continue;
+    if (type === 'ok') {
+      accepted.add(key);
+      refused.clear();
+    } else refused.add(key);
+  }
+  // A store that is full refuses these keys too.
+  if (![...refused].some(isLaterWriteOnceKey)) return new Set();
+  const taken = [...accepted].filter(isLaterWriteOnceKey).length;
+  return new Set([...refused].filter((key) => !isWriteOnceKey(key)).slice(0, taken));
 }

@@ -64,9 +64,9 @@ export interface RecordedSimulation extends EndedSimulation {
 /** Throws EnvironmentError where machines cannot be simulated, and if the run has recorded nothing because of the simulator. */
 export async function simulateStore(simulation: StoreSimulation): Promise<RecordedSimulation> {
   const ended = await simulateOnce(simulation);
-  const { folder, exitCode } = ended;
+  const { folder } = ended;
   const { plan, directory, signal, isRepetition, onLine, onSpawn } = simulation;
-  if (folder === undefined || exitCode === exitCodes.valid || isRepetition) return ended;
+  if (folder === undefined || isRepetition) return ended;
   const control = await simulateControl(folder, async (config, out) => {
     if (signal.aborted) return undefined;
     onLine('repeating the run without faults …');

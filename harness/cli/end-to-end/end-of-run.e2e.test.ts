@@ -63,6 +63,15 @@ describe.skipIf(!canSimulate)('a service that stays slow', () => {
     );
     expect(stdout).toMatch(/^INVALID.*median latency of "mail" in the last closing lap is 4\d\d ms/);
   });
+
+  it('is no violation if it also slows down without faults', async () => {
+    const { stdout, control } = await test(
+      'grows',
+      '--nemesis kill --quiet-time 0s --recovery-timeout 5s --at-most median=300ms',
+    );
+    expect(stdout).toMatch(/^VALID[^]*"mail" stayed slow .*it also happens without faults/);
+    expect(control.failures).toContain('"mail" stayed slow');
+  });
 });
 
 describe.skipIf(!canSimulate)('a replica that stops following after a restart', () => {

@@ -3,7 +3,7 @@
 import { lapValue } from '../../../checkers/faults/liveness.ts';
 import { firstIndex } from '../../../checkers/first-index.ts';
 import type { History } from '../../../checkers/history/history.ts';
-import { isLaterWriteOnceKey } from '../../../checkers/objects/register/write-once-keys.ts';
+import { displacedKeys, isLaterWriteOnceKey } from '../../../checkers/objects/register/write-once-keys.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
 import type { PlanSummary } from '../finished-run.ts';
 import { lapSize } from './laps.ts';
@@ -32,7 +32,9 @@ export function lapCallsIn(
   return (index) => laps.some(([from, to]) => from <= index && index < to);
 }
 
-/** Whether a threshold may look at the call at all. Users have set their limits without the keys that are written once. */
-export function isMeasured(history: History, { workload }: LapPlan, index: number): boolean {
-  return workload !== 'register' || !isLaterWriteOnceKey(history.key(index));
+/** Returns whether a threshold may look at a call at all. Users have set their limits without the keys that are written once. */
+export function measuredCallsIn(history: History, { workload }: LapPlan): (index: number) => boolean {
+  if (workload !== 'register') return () => true;
+  const displaced = displacedKeys(history);
+  return (index) => !isLaterWriteOnceKey(history.key(index)) && !displaced.has(history.key(index));
 }

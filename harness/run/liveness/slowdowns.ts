@@ -5,6 +5,7 @@ import type { History } from '../../../checkers/history/history.ts';
 import { quantiles } from '../../../checkers/quantiles.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
+import type { Control } from '../verdict/recorded-facts.ts';
 import { isAnswer } from './call-errors.ts';
 import { type Ended, kindOfCall } from './ended-calls.ts';
 
@@ -45,4 +46,13 @@ export function lastingSlowdowns(history: History): readonly Slowdown[] {
   const recorded = faultCalls(history).findLast(({ outcome }) => outcome.evidence.slowdowns !== undefined);
   const slowdowns = recorded?.outcome.evidence.slowdowns ?? [];
   return slowdowns.map(({ f = '', usualMs = 0, ms = 0 }) => ({ f, usualMs, ms }));
+}
+
+export function slowSignature({ f }: Slowdown): string {
+  return `"${f}" stayed slow`;
+}
+
+/** A system may slow down as its data grows, which is no failure to recover. */
+export function isSlowWithoutFaults(slowdown: Slowdown, control: Control | undefined): boolean {
+  return control?.failures.includes(slowSignature(slowdown)) === true;
 }

@@ -154,7 +154,8 @@ export async function checkRun(history: History, checks: RunChecks, budget: Budg
     withItems(asItems('coverage', await check(coverage(plan, recovery.stall?.items[0]))), failover.items),
     ...(checks.brokenChecks ?? []).map(judgeBroken),
   );
-  const costs = costsOf(resultsOf(judgements), history, { ...plan, messageCounts: checks.messageCounts });
+  const { messageCounts, control } = checks;
+  const costs = costsOf(resultsOf(judgements), history, { ...plan, messageCounts, control });
   if (costs) judgements.push(asOneCheck('costs', costs));
   const result = addUpJudgements(judgements, [
     ...warnings,
@@ -170,7 +171,7 @@ export async function checkRun(history: History, checks: RunChecks, budget: Budg
   ]);
   return checks.verdictOnly === true
     ? result
-    : withConsistency(result, history, { model: plan.model, isPartial }, budget);
+    : withConsistency(result, history, { model: plan.model, isPartial, faults: plan.faults }, budget);
 }
 
 function judgeWorkload(name: string, result: CheckResult, { deadline }: Recovery): Judgement {

@@ -7,13 +7,15 @@ import { quantiles } from '../../../checkers/quantiles.ts';
 import type { CostLimits } from '../../api/run.ts';
 import { defined } from '../../core/defined.ts';
 import type { MessageCount } from '../../core/environment.ts';
-import { isMeasured, type LapPlan, lapCallsIn } from '../liveness/added-calls.ts';
-import { lastingSlowdowns } from '../liveness/slowdowns.ts';
+import { type LapPlan, lapCallsIn, measuredCallsIn } from '../liveness/added-calls.ts';
+import { isSlowWithoutFaults, lastingSlowdowns } from '../liveness/slowdowns.ts';
+import type { Control } from './recorded-facts.ts';
 
 interface Costed extends LapPlan {
   readonly faults: readonly FaultBandLike[];
   readonly messageCounts?: readonly MessageCount[] | undefined;
   readonly costLimits?: CostLimits;
+  readonly control?: Control | undefined;
 }
 
 interface Latency {
@@ -44,7 +46,7 @@ export function costsOf(parts: Parts, history: History, costed: Costed): CheckRe
     [`median latency${latency.to}`, latency.medianMs, costLimits.medianMs, inMs],
     [`max latency${latency.to}`, latency.highestMs, costLimits.highestMs, inMs],
     ['unsuccessful operations', failed, costLimits.failed, percent],
-    ...(latency.to === '' && costed.faults.length > 0 ? slowdownCosts(history, costLimits) : []),
+    ...(latency.to === '' ? slowdownCosts(history, costed) : []),
   ];
   const duringFaults = sent === undefined ? undefined : sentDuringFaults / operations.duringFaults;
   const details = defined({
@@ -82,9 +84,12 @@ const inMs: Unit = (value) => `${rounded(value)} ms`;
 const percent: Unit = (value) => `${rounded(100 * value)} %`;
 const rounded = (value: number): number => Math.round(value * 100) / 100;
 
-/** A system whose laps stay slow after faults would then miss the limit from now on. */
-function slowdownCosts(history: History, { medianMs = Infinity, highestMs = Infinity }: CostLimits): Cost[] {
-  return lastingSlowdowns(history).map(({ f, ms }) => [
+/** A system whose laps stay slow after faults would then miss the limit from now on. Only a control run can blame the faults for that. */
+function slowdownCosts(history: History, { costLimits = {}, control }: Costed): Cost[] {
+  if (control === undefined) return [];
+  const { medianMs = Infinity, highestMs = Infinity } = costLimits;
+  const afterFaults = lastingSlowdowns(history).filter((each) => !isSlowWithoutFaults(each, control));
+  return afterFaults.map(({ f, ms }) => [
     `median latency of "${f}" in the last closing lap`,
     ms,
     Math.min(medianMs, highestMs),
@@ -113,6 +118,7 @@ interface Measured {
 function countOperations(history: History, costed: Costed) {
   const spans = faultSpans(history, costed.faults);
   const isInLap = lapCallsIn(history, costed);
+  const isMeasured = measuredCallsIn(history, costed);
   const outcomes: Measured[] = [];
   let [all, duringFaults] = [0, 0];
   for (let index = 0; index < history.length; index++) {
@@ -120,7 +126,7 @@ function countOperations(history: History, costed: Costed) {
     const [time, completion] = [history.time(index), history.partner(index)];
     if (spans.some(({ from, to }) => time >= from && time <= to)) duringFaults++;
     all++;
-    if (!isMeasured(history, costed, index)) continue;
+    if (!isMeasured(index)) continue;
     const isOk = completion !== -1 && history.type(completion) === 'ok';
     outcomes.push({
       okMs: isOk ? (history.time(completion) - time) / 1e6 : undefined,

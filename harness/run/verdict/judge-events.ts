@@ -4,7 +4,7 @@ import { type ExcusedEvent, exceptionText } from '../../../checkers/excused-even
 import { faultsOnNodes } from '../../../checkers/faults/fault-effects.ts';
 import { countWriteOnceKeys } from '../../../checkers/objects/register/write-once-keys.ts';
 import { exceptionKey } from '../../core/process/summarize-exception.ts';
-import { lastingSlowdowns } from '../liveness/slowdowns.ts';
+import { isSlowWithoutFaults, lastingSlowdowns, slowSignature } from '../liveness/slowdowns.ts';
 import { type JudgedRun, roleOf } from './excuse.ts';
 import { excusedEvent } from './judgement.ts';
 import {
@@ -13,6 +13,7 @@ import {
   misspelledField,
   slowLap,
   slowShutdown,
+  slowUnderLoad,
   unaimedFault,
   unknownLeader,
   unreadKeys,
@@ -66,15 +67,23 @@ export function harmlessEvents(run: JudgedRun, hasNamedLeader = false): readonly
   ];
 }
 
-function slowCalls({ timeline }: JudgedRun): readonly ExcusedEvent[] {
-  const reason = "only a limit makes that a violation: --at-most, or a gate's maxRecoveryMs";
-  return lastingSlowdowns(timeline.history).flatMap(({ f, usualMs, ms }) =>
-    excusedEvent(
-      `"${f}" stayed slow`,
-      `"${f}" stayed slow until the recovery timeout: its median was ${usualMs} ms in the warm-up, and ${ms} ms in the last closing lap`,
-      { ...slowLap, reason },
-    ),
-  );
+function slowCalls({ plan, timeline, control }: JudgedRun): readonly ExcusedEvent[] {
+  return lastingSlowdowns(timeline.history).flatMap((slowdown) => {
+    const signature = slowSignature(slowdown);
+    const sentence = `${signature} until the recovery timeout: its median was ${slowdown.usualMs} ms in the warm-up, and ${slowdown.ms} ms in the last closing lap`;
+    if (!timeline.hasFaults || isSlowWithoutFaults(slowdown, control))
+      return excusedEvent(signature, sentence, {
+        ...slowUnderLoad,
+        reason: 'it also happens without faults',
+      });
+    if (plan.isAttached)
+      return excusedEvent(signature, sentence, {
+        ...slowUnderLoad,
+        reason: 'a running cluster gets no control run',
+      });
+    const reason = "only a limit makes that a violation: --at-most, or a gate's maxRecoveryMs";
+    return excusedEvent(signature, sentence, { ...slowLap, reason });
+  });
 }
 
 /** Faults that wait for a message, and never got the one that they need. */

@@ -20,6 +20,18 @@ export const slowLap = {
     what: 'A kind of call that [stays far slower](#the-closing-lap) than in the warm-up',
     nodes: 'Every node',
     howLong: 'The whole run, unless it exceeds a latency limit of `--at-most` or a gate’s `maxRecoveryMs`',
+    why: 'Only you know how slow is too slow.',
+  },
+} as const satisfies Excuse;
+
+export const slowUnderLoad = {
+  id: 'slow-under-load',
+  effect: 'valid',
+  text: {
+    what: 'What `slow-lap` covers, whatever your limits',
+    nodes: 'Every node',
+    howLong:
+      'If the run had no faults, or that kind of call also stays slow in its [control run](#the-control-run). Always in a running cluster, which gets none.',
     why: 'A system may slow down as its data grows.',
   },
 } as const satisfies Excuse;
@@ -182,6 +194,7 @@ export const gapExcuses: readonly Excuse[] = [
 export const listedExcuses = [
   slowShutdown,
   slowLap,
+  slowUnderLoad,
   idleReplica,
   loggedException,
   unknownLeader,
