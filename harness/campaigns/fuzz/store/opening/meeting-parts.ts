@@ -57,6 +57,23 @@ function secondFailover(search: OpeningSearch): Script {
   return { steps: repeated(search, round), workloads: ['register', 'kv'] };
 }
 
+/**
+ * Each partition replaces the last, so a deposed leader with a long log of an old term must form a majority with a node that has its
+ * successor's short one. Clients see a wrong log only once that node leads, so the rounds go on until all nodes have led again.
+ */
+function chainOfFailovers(search: OpeningSearch): Script {
+  const [first, next] = [aimAt(search, 'partition', 'leader'), aimAt(search, 'partition', 'each-leader')];
+  if (first === undefined || next === undefined) return { steps: [] };
+  const round = (index: number): readonly Step[] => {
+    // One wait is long enough to show that the two nodes refuse each other their votes.
+    const second = [{ inject: next }, index === 0 ? awaitMajority : awaitWriteCall, 20] as const;
+    const third = [{ inject: next }, awaitWriteCall, 100] as const;
+    return [...strike(first, awaitWriteCall, ...second, ...third), briefMs];
+  };
+  // Clients that give up soon leave more entries at the old leader.
+  return { steps: repeated(search, round), workloads: ['register', 'kv'], minRate: 60, opTimeoutMs: 200 };
+}
+
 /** The leader has entries that nobody else got, and the others no longer have the entries that would replace them. */
 function snapshotForDeposedLeader(search: OpeningSearch): Script {
   const aim = firstAim(search, ['catch-up'], atLeader);
@@ -125,4 +142,5 @@ export const meetingParts: readonly Part[] = [
   part('slow candidate', slowCandidate),
   part('second failover', secondFailover),
   part('membership change', membershipChange),
+  part('chain of failovers', chainOfFailovers),
 ];

@@ -102,6 +102,7 @@ describe('the rest of the opening', () => {
       'other settings',
       'snapshot for a deposed leader',
       'second failover',
+      'chain of failovers',
     ]);
     expect(names(services)).toEqual(['failing dependencies', 'long outage']);
     expect(names({ faults: ['clock'] })).toEqual([]);
@@ -192,8 +193,18 @@ describe('the rest of the opening', () => {
     expect(config?.faultCalls).toMatch(/"await-write",65000\],\[\d+,"transfer-leader",\["n1"\]/);
   });
 
+  it('cuts off three leaders in a row without a heal, and waits once for as long as a majority may take', () => {
+    const config = part('chain of failovers');
+    const cuts = ['leader', 'each-leader', 'each-leader'].flatMap((target) => [
+      `start-partition ${target}`,
+      'await-write',
+    ]);
+    expect(callsOf(config).slice(0, 7)).toEqual([...cuts, 'stop-partition']);
+    expect(config?.faultCalls?.match(/"await-write",65000/g)).toHaveLength(1);
+  });
+
   it('lets every sixth seed repeat a part in which faults meet, with pauses of its own', () => {
-    const search = { ...cluster, faults: ['partition'] };
+    const search = { ...cluster, faults: ['pause', 'kill'] };
     const [sixth, seventh, twelfth] = [6, 7, 12].map((seed) => drawMeetingTest(search, seed));
     expect(callsOf(sixth)).toEqual(callsOf(part('second failover', search)));
     expect(sixth?.faultCalls).not.toBe(twelfth?.faultCalls);
@@ -202,7 +213,7 @@ describe('the rest of the opening', () => {
 
   it('has small thresholds only where a node must catch up', () => {
     expect(later().map(({ config }) => config.settings?.split(',')[1])).toEqual(
-      [1000, 1000, 10, 1000, 1000, 10, 1000].map((value) => `snapshotEntries=${value}`),
+      [1000, 1000, 10, 1000, 1000, 10, 1000, 1000].map((value) => `snapshotEntries=${value}`),
     );
   });
 
@@ -217,7 +228,7 @@ describe('the rest of the opening', () => {
       injectionsOf(part('leader changes and restarts', { callsPerSecond })).length;
     expect([rounds(1_000), rounds(50_000)]).toEqual([6, 2]);
     expect(names({ stretch: 2 })).toEqual([
-      'isolated leader + leader changes and restarts + healthy majority + second failover',
+      'isolated leader + leader changes and restarts + healthy majority + second failover + chain of failovers',
       'small thresholds and catching up',
       'other settings',
       'snapshot for a deposed leader',
