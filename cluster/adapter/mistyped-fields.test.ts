@@ -101,6 +101,7 @@ it.each([
   ['const { definite } = kv;\nexport default kv;', true],
   ['const isBusy = (code) => definite.has(code); export default { definite };', true],
   ['const codes = (own) => own.definite; export default { start() { return codes(this); } };', true],
+  ['const codes = (node, { definite }) => definite; codes(node, kv); export default kv;', true],
   ['function codes(own) { return own.definite; } codes(kv); export default kv;', true],
   ['const isBusy = (error) => error.definite; register(kv); export default kv;', false],
   ['const definite = new Set(); export default { definite };', false],

@@ -60,20 +60,22 @@ function readsInFunction(code: string, name: string): boolean {
 /** Through the exported variable, a helper's parameter that gets the adapter, or a variable that is the member, as in `{ definite }`. */
 function readsInFile(code: string, name: string): boolean {
   const [, exported = ''] = /(?:export\s+default|module\.exports\s*=)\s*(\w+)/.exec(code) ?? [];
-  const aliases = [exported, ...parametersGiven(code, ['this', exported])];
+  const parameters = parametersGiven(code, ['this', exported]);
   return (
-    readers(code, name).some((each) => aliases.includes(each)) ||
+    parameters.includes(name) ||
+    readers(code, name).some((each) => each === exported || parameters.includes(each)) ||
     new RegExp(`(?<![\\w.])${name}\\.(?:has|includes|test|some)\\(`).test(code)
   );
 }
 
-/** The first parameters of the functions that are called with one of these variables, as in `flags(this)`. */
+/** The names in the parameters of the functions that are called with one of these variables, as in `flags(this)`. */
 function parametersGiven(code: string, variables: readonly string[]): readonly string[] {
-  const parameters: string[] = [];
-  for (const [, helper, argument = ''] of code.matchAll(/\b(\w+)\((\w+)[,)]/g)) {
-    if (!variables.includes(argument)) continue;
-    const declaration = new RegExp(`(?:function\\s+${helper}|\\b${helper}\\s*=(?:\\s*async)?)\\s*\\(?(\\w+)`);
-    parameters.push(...(declaration.exec(code)?.slice(1) ?? []));
+  const names: string[] = [];
+  for (const [, helper, given = ''] of code.matchAll(/\b(\w+)\(([^()]+)\)/g)) {
+    if (!given.split(',').some((each) => each.trim() !== '' && variables.includes(each.trim()))) continue;
+    const head = `(?:function\\s+${helper}|\\b${helper}\\s*=(?:\\s*async)?)`;
+    const [, parameters = ''] = new RegExp(`${head}\\s*(\\([^()]*\\)|\\w+)`).exec(code) ?? [];
+    names.push(...(parameters.match(/\w+/g) ?? []));
   }
-  return parameters;
+  return names;
 }

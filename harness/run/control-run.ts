@@ -8,7 +8,7 @@ import { copyDirectory } from '../core/copy-directory.ts';
 import { nanosPerMs } from '../core/time/clock.ts';
 import { errorKind, isRefusal } from './liveness/call-errors.ts';
 import { callsBetween } from './liveness/ended-calls.ts';
-import { lastingSlowdowns, slowSignature } from './liveness/slowdowns.ts';
+import { lastingSlowdowns } from './liveness/slowdowns.ts';
 import { lostSignature, UsualErrors } from './liveness/usual-errors.ts';
 import { readSavedRun, type SavedRun } from './run-directory/read-run.ts';
 import type { TestPlan } from './test-plan.ts';
@@ -63,9 +63,11 @@ function controlOf(saved: SavedRun): Control {
   ];
   const stale = all.flatMap(({ signature, kind, share }) => (kind === 'stale' ? [[signature, share]] : []));
   const signatures = failures.flatMap(({ kind, signature }) => (kind === 'stale' ? [] : signature));
+  const slow = lastingSlowdowns(history).map(({ f, ms }) => [f, ms] as const);
   return {
-    failures: [...new Set([...signatures, ...refusals, ...lastingSlowdowns(history).map(slowSignature)])],
+    failures: [...new Set([...signatures, ...refusals])],
     errorShares: { ...new UsualErrors(calls).shares, ...Object.fromEntries(stale) },
+    ...(slow.length > 0 && { slowMs: Object.fromEntries(slow) }),
     ...(spec && { waits: waitsOf(history, spec) }),
   };
 }

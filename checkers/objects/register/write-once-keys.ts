@@ -48,11 +48,11 @@ export function displacedKeys(history: History): ReadonlySet<string | undefined>
   const refused = new Set<string | undefined>();
   for (let index = 0; index < history.length; index++) {
     const [type, key] = [history.type(index), history.key(index)];
-    if (type === 'invoke' || history.f(index) !== 'write' || accepted.has(key)) continue;
+    if (history.f(index) !== 'write' || accepted.has(key)) continue;
     if (type === 'ok') {
       accepted.add(key);
       refused.clear();
-    } else refused.add(key);
+    } else if (type === 'fail') refused.add(key);
   }
   // A store that is full refuses these keys too.
   if (![...refused].some(isLaterWriteOnceKey)) return new Set();

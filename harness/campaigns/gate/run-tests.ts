@@ -45,7 +45,7 @@ export async function runTests(
     if (ended === 'interrupted' || ended === 'failure') return undefined;
     while (waiting[0] !== undefined && isNeedless(waiting[0])) waiting.shift();
     const leftMs = schedule.budgetMs - schedule.now();
-    const testCase = waiting.find((each) => fits(each, finished, leftMs));
+    const testCase = waiting.find((each) => fits(each, finished, leftMs, schedule.jobsIn(each.environment)));
     ended = testCase === undefined && waiting.length > 0 ? 'budget' : undefined;
     return testCase;
   };
@@ -82,13 +82,13 @@ export async function runTests(
 }
 
 /** The first failover comes on top of a test, so it must not cost the gate its only test of a fault. */
-function fits(next: TestCase, finished: readonly FinishedTest[], leftMs: number): boolean {
+function fits(next: TestCase, finished: readonly FinishedTest[], leftMs: number, jobs: number): boolean {
   const isTested = (fault: string): boolean =>
     finished.some(({ testCase }) => testCase.faults.includes(fault));
   if (next.faults.every(isTested)) return expectedMs(next, finished) <= leftMs;
   const addedMs = finished.reduce((sum, test) => sum + maxFailoverMs(test), 0);
   const withoutFailovers = finished.map((test) => ({ ...test, ms: test.ms - maxFailoverMs(test) }));
-  return expectedMs(next, withoutFailovers) <= leftMs + addedMs;
+  return expectedMs(next, withoutFailovers) <= leftMs + addedMs / jobs;
 }
 
 /** A failover is no longer than the rest of its test, which also bounds its cost in virtual time. */

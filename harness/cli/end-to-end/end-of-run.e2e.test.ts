@@ -70,7 +70,7 @@ describe.skipIf(!canSimulate)('a service that stays slow', () => {
       '--nemesis kill --quiet-time 0s --recovery-timeout 5s --at-most median=300ms',
     );
     expect(stdout).toMatch(/^VALID[^]*"mail" stayed slow .*it also happens without faults/);
-    expect(control.failures).toContain('"mail" stayed slow');
+    expect(control.slowMs.mail).toBeGreaterThan(400);
   });
 });
 

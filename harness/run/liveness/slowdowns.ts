@@ -25,8 +25,7 @@ export function slowdownsOf(before: readonly Ended[], lap: readonly Ended[]): re
   for (const [kind, calls] of groupBy(lap.filter(isAnswer), kindOfCall)) {
     const usualMs = slowestMedianMs(usual.get(kind) ?? []);
     const ms = slowestMedianMs(calls);
-    if (usualMs === undefined || ms === undefined || ms <= allowed.factor * usualMs + allowed.extraMs)
-      continue;
+    if (usualMs === undefined || ms === undefined || !isFarSlower(ms, usualMs)) continue;
     slowdowns.push({ f: (calls[0] as Ended).f, usualMs: Math.round(usualMs), ms: Math.round(ms) });
   }
   return slowdowns;
@@ -48,11 +47,12 @@ export function lastingSlowdowns(history: History): readonly Slowdown[] {
   return slowdowns.map(({ f = '', usualMs = 0, ms = 0 }) => ({ f, usualMs, ms }));
 }
 
-export function slowSignature({ f }: Slowdown): string {
-  return `"${f}" stayed slow`;
+/** A system may slow down as its data grows, which is no failure to recover. */
+export function isSlowWithoutFaults({ f, ms }: Slowdown, control: Control | undefined): boolean {
+  const controlMs = control?.slowMs?.[f];
+  return controlMs !== undefined && !isFarSlower(ms, controlMs);
 }
 
-/** A system may slow down as its data grows, which is no failure to recover. */
-export function isSlowWithoutFaults(slowdown: Slowdown, control: Control | undefined): boolean {
-  return control?.failures.includes(slowSignature(slowdown)) === true;
+function isFarSlower(ms: number, usualMs: number): boolean {
+  return ms > allowed.factor * usualMs + allowed.extraMs;
 }

@@ -129,6 +129,7 @@ const runSchema = v.object({
     v.object({
       failures: v.array(v.string()),
       errorShares: v.record(v.string(), v.number()),
+      slowMs: v.exactOptional(v.record(v.string(), v.number())),
       waits: v.exactOptional(
         v.record(v.string(), v.object({ totalMs: v.number(), unchangedMs: v.number() })),
       ),

@@ -41,12 +41,13 @@ export function costsOf(parts: Parts, history: History, costed: Costed): CheckRe
   const sent = messageCounts?.reduce((sum, { count }) => sum + count, 0);
   const sentDuringFaults = messageCounts?.reduce((sum, { duringFaults }) => sum + duringFaults, 0) ?? 0;
   const messages = sent === undefined ? undefined : sent / operations.all;
+  const slow = latency.to === '' ? slowdownCosts(history, costed) : [];
   const found: readonly Cost[] = [
     ['messages per operation', messages, costLimits.messages, plain],
     [`median latency${latency.to}`, latency.medianMs, costLimits.medianMs, inMs],
     [`max latency${latency.to}`, latency.highestMs, costLimits.highestMs, inMs],
     ['unsuccessful operations', failed, costLimits.failed, percent],
-    ...(latency.to === '' ? slowdownCosts(history, costed) : []),
+    ...(costed.control?.isPartial ? [] : slow),
   ];
   const duringFaults = sent === undefined ? undefined : sentDuringFaults / operations.duringFaults;
   const details = defined({
@@ -62,11 +63,11 @@ export function costsOf(parts: Parts, history: History, costed: Costed): CheckRe
     return unknown(
       'messages are not counted in this environment, so messages per operation cannot be checked',
     );
-  const tooHigh = found.flatMap(([name, value = 0, limit = Infinity, unit]) =>
-    value > limit ? `${name} is ${unit(value)}, above the limit of ${unit(limit)}` : [],
-  );
+  const tooHigh = excesses(found);
   if (tooHigh.length > 0)
     return { validity: 'invalid', summary: `threshold exceeded: ${tooHigh.join('; ')}`, details };
+  const [unconfirmed] = excesses(slow);
+  if (unconfirmed !== undefined) return unknown(`${unconfirmed}, and the control run did not reach its end`);
   const missing =
     latency.unpropagated === 0 ? [] : [`elements missing from a final read: ${latency.unpropagated}`];
   if (missing.length > 0 && (costLimits.medianMs ?? costLimits.highestMs) !== undefined)
@@ -83,6 +84,12 @@ const plain: Unit = (value) => String(rounded(value));
 const inMs: Unit = (value) => `${rounded(value)} ms`;
 const percent: Unit = (value) => `${rounded(100 * value)} %`;
 const rounded = (value: number): number => Math.round(value * 100) / 100;
+
+function excesses(costs: readonly Cost[]): readonly string[] {
+  return costs.flatMap(([name, value = 0, limit = Infinity, unit]) =>
+    value > limit ? `${name} is ${unit(value)}, above the limit of ${unit(limit)}` : [],
+  );
+}
 
 /** A system whose laps stay slow after faults would then miss the limit from now on. Only a control run can blame the faults for that. */
 function slowdownCosts(history: History, { costLimits = {}, control }: Costed): Cost[] {

@@ -4,8 +4,9 @@ import { type ExcusedEvent, exceptionText } from '../../../checkers/excused-even
 import { faultsOnNodes } from '../../../checkers/faults/fault-effects.ts';
 import { countWriteOnceKeys } from '../../../checkers/objects/register/write-once-keys.ts';
 import { exceptionKey } from '../../core/process/summarize-exception.ts';
-import { isSlowWithoutFaults, lastingSlowdowns, slowSignature } from '../liveness/slowdowns.ts';
+import { isSlowWithoutFaults, lastingSlowdowns, type Slowdown } from '../liveness/slowdowns.ts';
 import { type JudgedRun, roleOf } from './excuse.ts';
+import type { Ruling } from './excuses.ts';
 import { excusedEvent } from './judgement.ts';
 import {
   controlViolation,
@@ -67,23 +68,20 @@ export function harmlessEvents(run: JudgedRun, hasNamedLeader = false): readonly
   ];
 }
 
-function slowCalls({ plan, timeline, control }: JudgedRun): readonly ExcusedEvent[] {
-  return lastingSlowdowns(timeline.history).flatMap((slowdown) => {
-    const signature = slowSignature(slowdown);
+function slowCalls(run: JudgedRun): readonly ExcusedEvent[] {
+  return lastingSlowdowns(run.timeline.history).flatMap((slowdown) => {
+    const signature = `"${slowdown.f}" stayed slow`;
     const sentence = `${signature} until the recovery timeout: its median was ${slowdown.usualMs} ms in the warm-up, and ${slowdown.ms} ms in the last closing lap`;
-    if (!timeline.hasFaults || isSlowWithoutFaults(slowdown, control))
-      return excusedEvent(signature, sentence, {
-        ...slowUnderLoad,
-        reason: 'it also happens without faults',
-      });
-    if (plan.isAttached)
-      return excusedEvent(signature, sentence, {
-        ...slowUnderLoad,
-        reason: 'a running cluster gets no control run',
-      });
-    const reason = "only a limit makes that a violation: --at-most, or a gate's maxRecoveryMs";
-    return excusedEvent(signature, sentence, { ...slowLap, reason });
+    return excusedEvent(signature, sentence, excuseSlowdown(slowdown, run));
   });
+}
+
+function excuseSlowdown(slowdown: Slowdown, { plan, timeline, control }: JudgedRun): Ruling {
+  if (!timeline.hasFaults || isSlowWithoutFaults(slowdown, control))
+    return { ...slowUnderLoad, reason: 'it also happens without faults' };
+  if (plan.isAttached || control?.isPartial)
+    return { ...slowUnderLoad, reason: 'no control run shows whether it also happens without faults' };
+  return { ...slowLap, reason: "only a limit makes that a violation: --at-most, or a gate's maxRecoveryMs" };
 }
 
 /** Faults that wait for a message, and never got the one that they need. */

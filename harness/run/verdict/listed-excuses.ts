@@ -31,7 +31,7 @@ export const slowUnderLoad = {
     what: 'What `slow-lap` covers, whatever your limits',
     nodes: 'Every node',
     howLong:
-      'If the run had no faults, or that kind of call also stays slow in its [control run](#the-control-run). Always in a running cluster, which gets none.',
+      'Unless a complete [control run](#the-control-run) is far faster. After an incomplete one, a missed latency limit is unknown.',
     why: 'A system may slow down as its data grows.',
   },
 } as const satisfies Excuse;

@@ -72,6 +72,8 @@ export interface Control {
   readonly failures: readonly string[];
   /** By signature, the highest share of a node's calls that got the error, or of the writes that it lacked. */
   readonly errorShares: Readonly<Record<string, number>>;
+  /** By kind of call that stayed slow, its median in the last closing lap. */
+  readonly slowMs?: Readonly<Record<string, number>>;
   /** By property, how long it took to hold. */
   readonly waits?: Readonly<Record<string, Wait>>;
   /** The reason for its verdict, if that was a violation. */

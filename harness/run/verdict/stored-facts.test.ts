@@ -84,3 +84,19 @@ it('knows the HTTP statuses, the added warm-up and the misspelled field of a run
   expect(reason).toMatch(/^the adapter may have ignored an error: .* HTTP 503; lost write on key k1000014/);
   expect(excused?.map(({ excuse }) => excuse)).toContain('misspelled-field');
 });
+
+it.each([
+  ['was as slow', {}, 'valid'],
+  ['was far faster', { slowMs: { mail: 50 } }, 'violation'],
+  ['did not end', { slowMs: undefined, isPartial: true }, 'unknown'],
+])('checks a slow lap against its limit if the control run %s', async (_, changes, conclusion) => {
+  const copy = await mkdtemp(join(tmpdir(), 'faultline-facts-'));
+  onTestFinished(() => rm(copy, { recursive: true }));
+  await cp(join(import.meta.dirname, 'testdata/slow-control-run'), copy, { recursive: true });
+  const run = JSON.parse(await readFile(join(copy, 'run.json'), 'utf8'));
+  await writeFile(
+    join(copy, 'run.json'),
+    JSON.stringify({ ...run, control: { ...run.control, ...changes } }),
+  );
+  expect((await verdictOf(copy)).conclusion).toBe(conclusion);
+});
