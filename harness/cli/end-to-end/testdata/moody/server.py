@@ -5,7 +5,7 @@ import greeting
 
 here = os.path.dirname(__file__)
 host, port, data = sys.argv[1:]
-print(greeting.text, os.path.getmtime(greeting.__file__), flush=True)
+print(greeting.text, flush=True)
 
 habits = json.load(open(f'{here}/habits.json'))
 habit = None
