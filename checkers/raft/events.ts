@@ -20,6 +20,8 @@ interface Addressed {
   readonly id?: string;
   /** Set if the nodes run several Raft groups. */
   readonly group?: string;
+  /** Its JSON without the values, if a member that matters was not found. */
+  readonly outline?: string;
 }
 
 export interface VoteRequest extends Addressed {
@@ -27,6 +29,8 @@ export interface VoteRequest extends Addressed {
   readonly term: number;
   /** The candidate's last entry. */
   readonly last?: Position;
+  /** It gives no last index. Either that is zero, or the store has another name for it. */
+  readonly omitsIndex?: true;
   readonly isPreVote?: true;
 }
 
@@ -43,7 +47,16 @@ export interface Append extends Addressed {
   readonly term: number;
   /** Absent in a bare heartbeat, and in some stores if the entries begin the log. */
   readonly prev?: Position;
+  /** It gives no previous index. Either that is zero, or the store has another name for it. */
+  readonly omitsIndex?: true;
   readonly entries: readonly RaftEntry[];
+  readonly commit?: number;
+}
+
+/** It has none of an append's members, so any node may have sent it. */
+export interface Heartbeat extends Addressed {
+  readonly type: 'heartbeat';
+  readonly term: number;
   readonly commit?: number;
 }
 
@@ -59,20 +72,27 @@ export interface AppendReply extends Addressed {
   readonly term: number;
   readonly success?: boolean;
   readonly matchIndex?: number;
-  /** In a refusal: the follower says that it has no entry at this index. */
+  /** The previous index of its request, if it repeats that. */
+  readonly prevIndex?: number;
+  /** In a refusal that names no conflicting term: the index from which the follower asks for entries. */
   readonly missingIndex?: number;
+  /** The end of the follower's log. */
+  readonly lastIndex?: number;
   /** The follower's commit index. */
   readonly commit?: number;
 }
 
-/** Anything else between two nodes. It may have carried a snapshot in a form that was not recognized. */
+/** Anything else between two nodes. It may have been a vote, an acknowledgment or a snapshot in a form that was not recognized. */
 export interface OtherMessage extends Addressed {
   readonly type: 'other';
   /** It may even have been an append. */
   readonly mayHoldEntries?: true;
+  /** It is known to be no vote, append or reply. */
+  readonly isUnrelated?: true;
+  readonly term?: number;
 }
 
-export type RaftRequest = VoteRequest | Append | Snapshot;
+export type RaftRequest = VoteRequest | Append | Heartbeat | Snapshot;
 export type RaftMessage = RaftRequest | VoteReply | AppendReply | OtherMessage;
 
 export interface Transfer<Message extends RaftMessage = RaftMessage> {
@@ -103,18 +123,46 @@ export interface RaftRecording {
    * messages may be missing, and only the events of one node are known to be in order.
    */
   readonly source: 'network' | 'files';
-  readonly events: readonly RaftEvent[];
+  /** They can be read several times. */
+  readonly events: Iterable<RaftEvent>;
   /** The run had more messages than are recorded. */
   readonly isCutOff?: true;
 }
 
 export function isRequest(message: RaftMessage): message is RaftRequest {
-  return message.type === 'vote' || message.type === 'append' || message.type === 'snapshot';
+  const { type } = message;
+  return type === 'append' || type === 'heartbeat' || type === 'vote' || type === 'snapshot';
 }
 
-/** The last entry that the message names. Undefined for a bare heartbeat. */
-export function endOf(message: Append | Snapshot): Position | undefined {
+export function isUnread(message: RaftMessage): message is OtherMessage & { readonly isUnrelated?: never } {
+  return message.type === 'other' && !message.isUnrelated;
+}
+
+/** A reply answers a request of its own family. */
+export type Family = 'vote' | 'log';
+
+export function familyOf({ type }: RaftMessage): Family {
+  return type === 'vote' || type === 'vote-reply' ? 'vote' : 'log';
+}
+
+/** Empty if the messages name no group. Undefined for a start and an unread message, which belong to all groups. */
+export function groupOf(event: RaftEvent): string | undefined {
+  return event.kind === 'start' || event.message.type === 'other' ? undefined : (event.message.group ?? '');
+}
+
+export function hasEntries(message: RaftMessage): boolean {
+  return message.type === 'append' && message.entries.length > 0;
+}
+
+/** The index up to which a request calls entries committed. */
+export function committedIndex(message: Append | Heartbeat | Snapshot): number | undefined {
+  return message.type === 'snapshot' ? message.last.index : message.commit;
+}
+
+/** The last entry that an append or a snapshot names. Undefined for any other message. */
+export function endOf(message: RaftMessage): Position | undefined {
   if (message.type === 'snapshot') return message.last;
+  if (message.type !== 'append') return undefined;
   const { prev, entries } = message;
   const last = entries.at(-1);
   return prev === undefined || last === undefined

@@ -1,12 +1,16 @@
 // Each node's state as its own messages show it, for pictures and for recognizing situations. No rule relies on it: it is a best guess.
 
-import { isMarkedAsPreVote } from './dialect.ts';
-import { endOf, type Position } from './events.ts';
-import { logRequests } from './rules/acknowledgments.ts';
-import { committedIndex } from './rules/commits.ts';
+import {
+  type Append,
+  type AppendReply,
+  committedIndex,
+  endOf,
+  type Position,
+  type Snapshot,
+} from './events.ts';
 import type { Knowledge } from './rules/knowledge.ts';
-import { voteRequests } from './rules/votes.ts';
-import { is, type Step } from './steps.ts';
+import { isPreVote, voteRequests } from './rules/votes.ts';
+import { is, type MessageStep, type Step } from './steps.ts';
 
 export interface NodeView {
   readonly term: number;
@@ -17,7 +21,7 @@ export interface NodeView {
   readonly commit?: number | undefined;
 }
 
-const unknownNode: NodeView = { term: 0, role: 'follower', votedFor: [] };
+export const unknownNode: NodeView = { term: 0, role: 'follower', votedFor: [] };
 
 export class NodeViews {
   readonly #knowledge: Knowledge;
@@ -33,40 +37,84 @@ export class NodeViews {
 
   learn(step: Step): void {
     if (step.kind !== 'receive') this.#views.set(step.node, this.#after(step, this.of(step.node)));
+    else if (is(step, 'receive', 'vote-reply') && !this.#knowledge.dialect.showsSentVotes)
+      this.learn({ ...step, kind: 'send', node: step.peer, peer: step.node });
   }
 
   #after(step: Step, view: NodeView): NodeView {
     if (step.kind === 'start') return { ...view, role: 'follower' };
     if (is(step, 'send', 'vote')) {
-      const { term, last = view.last, isPreVote } = step.message;
-      if (isPreVote) return { ...view, last };
+      const { term, last = view.last } = step.message;
+      const ownTerm = this.#knowledge.dialect.preVotesForNextTerm ? term - 1 : Math.min(term, view.term);
+      if (isPreVote(step)) return withLast(inTerm(view, ownTerm), last);
       const hasWon = view.role === 'leader' && view.term === term;
-      return hasWon ? view : withVote({ ...inTerm(view, term), role: 'candidate', last }, step.node);
+      return hasWon
+        ? view
+        : withVote({ ...withLast(inTerm(view, term), last), role: 'candidate' }, step.node);
     }
-    if (is(step, 'send', 'vote-reply') && !isMarkedAsPreVote(step)) {
+    if (is(step, 'send', 'vote-reply')) {
       const { granted, term = voteRequests(step)[0]?.message.term ?? view.term } = step.message;
-      return granted ? withVote(inTerm(view, term), step.peer) : inTerm(view, Math.max(term, view.term));
+      if (isPreVote(step)) return inTerm(view, Math.min(term, view.term));
+      return granted ? withVote(inTerm(view, term), step.peer) : inTerm(view, term || view.term);
     }
-    if (is(step, 'send', 'append', 'snapshot')) {
+    if (is(step, 'send', 'append', 'heartbeat', 'snapshot')) {
       const { term } = step.message;
-      const last = this.#knowledge.reignOf(step.node, term)?.last ?? view.last;
+      const reign = this.#knowledge.reignOf(step.node, term);
+      if (reign === undefined) return view;
       const commit = Math.max(view.commit ?? -1, committedIndex(step.message) ?? -1);
-      return { ...inTerm(view, term), role: 'leader', last, commit };
+      return {
+        term,
+        role: 'leader',
+        votedFor: inTerm(view, term).votedFor,
+        last: this.#longer(reign.last ?? view.last, endOf(step.message)),
+        commit,
+      };
     }
-    if (!is(step, 'send', 'append-reply')) return view;
-    const follower = inTerm(view, step.message.term);
-    const request = step.message.success
-      ? logRequests(step, this.#knowledge.dialect)?.[0]?.message
-      : undefined;
-    const end = request && endOf(request);
-    if (request === undefined || end === undefined) return follower;
-    const isLonger =
-      view.last !== undefined &&
-      view.last.index > end.index &&
-      !this.#knowledge.logs.conflict(view.last, end);
-    const commit = Math.max(view.commit ?? -1, Math.min(committedIndex(request) ?? -1, end.index));
-    return { ...follower, role: 'follower', last: isLonger ? view.last : end, commit };
+    return is(step, 'send', 'append-reply')
+      ? this.#afterReply(step, inTerm(view, step.message.term || view.term))
+      : view;
   }
+
+  #afterReply(step: MessageStep<AppendReply>, view: NodeView): NodeView {
+    const request = acceptedRequest(step);
+    const { acknowledged } = step.answer;
+    const reign = this.#knowledge.reignOf(step.peer, step.message.term);
+    const end = acknowledged ? this.#knowledge.entryOf(reign, acknowledged.index) : request && endOf(request);
+    if (!end?.term) return view;
+    const commit = Math.max(
+      view.commit ?? -1,
+      Math.min((request && committedIndex(request)) ?? -1, end.index),
+    );
+    return {
+      term: view.term,
+      role: 'follower',
+      votedFor: view.votedFor,
+      last: this.#longer(view.last, end),
+      commit,
+    };
+  }
+
+  /** The end of a log that ended with `last`, and is now known to have `entry`. */
+  #longer(last: Position | undefined, entry: Position | undefined): Position | undefined {
+    if (last === undefined || !entry?.term) return last ?? entry;
+    return last.index > entry.index && !this.#knowledge.logs.conflict(last, entry) ? last : entry;
+  }
+}
+
+/** The request that an acknowledgment most likely answers. */
+export function acceptedRequest({
+  message,
+  answer,
+}: MessageStep<AppendReply>): Append | Snapshot | undefined {
+  for (const { message: request } of message.success ? answer.requests : [])
+    if ((request.type === 'append' || request.type === 'snapshot') && request.term >= message.term)
+      return request;
+  return undefined;
+}
+
+/** A node has not committed more than it has. */
+export function withLast(view: NodeView, last: Position | undefined): NodeView {
+  return { ...view, last, commit: view.commit && Math.min(view.commit, last?.index ?? Infinity) };
 }
 
 function inTerm(view: NodeView, term: number): NodeView {

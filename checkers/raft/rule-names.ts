@@ -60,6 +60,10 @@ export type Breach = {
   /** The log index that it is about. */
   readonly index?: number;
   readonly group?: string;
+  /** A majority of fewer members would explain it. */
+  readonly fitsFewerMembers?: true;
+  /** What the node said about its log, where the message alone does not show it. */
+  readonly stated?: { readonly lastIndex: number } | { readonly commit: number };
 };
 
 /** One sentence with what happened, the rule, and its place in the paper. */

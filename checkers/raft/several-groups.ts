@@ -6,24 +6,30 @@ import { is, type Step } from './steps.ts';
 /** One group goes back to an earlier leader only for a reply that was late. */
 const maxReturns = 4;
 
-/** What suggests that the steps belong to several groups, as a clause. Undefined if nothing does. */
-export function signOfSeveralGroups(
-  steps: readonly Step[],
-  breaches: readonly Breach[],
-  firstFaultAt: number,
-): string | undefined {
-  const diverged = breaches.find(({ rule, time }) => rule === 'diverged' && time < firstFaultAt);
-  if (diverged !== undefined) return diverged.fact;
-  const followed = new Set<string>();
-  let [current, returns] = ['', 0];
-  for (const step of steps) {
-    if (step.time >= firstFaultAt) break;
-    if (!is(step, 'send', 'append-reply') || step.message.success !== true) continue;
-    const leader = `${step.peer} in term ${step.message.term}`;
-    if (leader !== current && followed.has(leader) && ++returns > maxReturns)
-      return `nodes kept following both ${current} and ${leader}`;
-    followed.add(leader);
-    current = leader;
+export class SeveralGroups {
+  readonly #firstFaultAt: number;
+  readonly #followed = new Set<string>();
+  #current = '';
+  #returns = 0;
+  #sign: string | undefined;
+
+  constructor(firstFaultAt: number) {
+    this.#firstFaultAt = firstFaultAt;
   }
-  return undefined;
+
+  learn(step: Step): void {
+    if (step.time >= this.#firstFaultAt || !is(step, 'send', 'append-reply') || !step.message.success) return;
+    const leader = `${step.peer} in term ${step.message.term}`;
+    if (leader !== this.#current && this.#followed.has(leader) && ++this.#returns > maxReturns)
+      this.#sign ??= `nodes kept following both ${this.#current} and ${leader}`;
+    this.#followed.add(leader);
+    this.#current = leader;
+  }
+
+  /** What suggests that the steps belong to several groups, as a clause. Undefined if nothing does. */
+  sign(breaches: readonly Breach[]): string | undefined {
+    return (
+      breaches.find(({ rule, time }) => rule === 'diverged' && time < this.#firstFaultAt)?.fact ?? this.#sign
+    );
+  }
 }

@@ -1,11 +1,10 @@
 // The situations in which Raft's rules matter. A run that never reaches one says nothing about the code that handles it.
 
 import { endOf, isOlder, type Position } from './events.ts';
-import type { NodeViews } from './node-views.ts';
-import { logRequests } from './rules/acknowledgments.ts';
+import { acceptedRequest, type NodeViews } from './node-views.ts';
 import type { Commits } from './rules/commits.ts';
 import type { Knowledge } from './rules/knowledge.ts';
-import { grantedVote, voteRequests } from './rules/votes.ts';
+import { grantedTerm, voteRequests } from './rules/votes.ts';
 import { is, type Step } from './steps.ts';
 
 /** Each as a clause. */
@@ -39,8 +38,10 @@ export function situationFinder(
     const view = views.of(node);
     const conflictsWith = (end: Position | undefined): boolean =>
       end !== undefined && view.last !== undefined && logs.conflict(view.last, end);
-    const vote = grantedVote(step, dialect);
-    if (vote !== undefined) lastVotes.set(node, { ...vote, at: step.number });
+    if (is(step, 'send', 'vote-reply')) {
+      const term = grantedTerm(step, dialect);
+      if (term !== undefined) lastVotes.set(node, { term, candidate: step.peer, at: step.number });
+    }
 
     if (is(step, 'receive', 'vote')) {
       const last = lastVotes.get(node);
@@ -59,7 +60,7 @@ export function situationFinder(
       return view.last.index > committed ? 'entries-inherited' : undefined;
     }
     if (is(step, 'send', 'append-reply') && step.message.success) {
-      const request = logRequests(step, dialect)?.[0]?.message;
+      const request = acceptedRequest(step);
       return request?.type === 'append' && conflictsWith(endOf(request)) ? 'entries-overwritten' : undefined;
     }
     if (is(step, 'receive', 'snapshot') && step.message.term >= view.term && conflictsWith(step.message.last))

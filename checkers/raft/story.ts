@@ -1,13 +1,14 @@
 // Tells what led to a breach, and which elections a period had: the messages that matter, and each node's state after them.
 
-import { plural } from '../plural.ts';
-import { dialectOf, inPaperTerms, isMarkedAsPreVote } from './dialect.ts';
-import { endOf, logEndText, type RaftMessage, type RaftRecording } from './events.ts';
+import type { RaftRecording } from './events.ts';
 import type { Segment } from './log-tree.ts';
-import { type NodeView, NodeViews } from './node-views.ts';
+import { type NodeView, NodeViews, unknownNode, withLast } from './node-views.ts';
 import type { Breach } from './rule-names.ts';
 import { Knowledge, undisturbed } from './rules/knowledge.ts';
-import { is, type Step, stepsByGroup } from './steps.ts';
+import { isPreVote } from './rules/votes.ts';
+import { stepText } from './step-text.ts';
+import { is, type Step } from './steps.ts';
+import { walk } from './walk.ts';
 
 export interface NodePicture extends Omit<NodeView, 'last'> {
   readonly node: string;
@@ -28,121 +29,146 @@ export interface Scene {
 const maxScenes = 12;
 
 /** The last scene is the breach. Before it come its causes, and the latest elections. */
-export function scenesOf(recording: RaftRecording, breach: Breach): readonly Scene[] {
-  const steps = stepsByGroup(recording.events).get(breach.group ?? '') ?? [];
-  const upToBreach = steps.filter(({ number }) => number <= breach.at);
-  const needed = new Set([...breach.causes, breach.at]);
-  for (const step of upToBreach.filter(({ number }) => needed.has(number)))
-    if (step.kind === 'send' && step.requests?.[0] !== undefined) needed.add(step.requests[0].number);
-  const turns = turningPoints(upToBreach).filter((number) => !needed.has(number));
-  const shown = new Set([...needed, ...turns.slice(Math.max(0, turns.length - (maxScenes - needed.size)))]);
-  return scenesAt(steps, recording.source, shown);
-}
-
-/** The elections that produced a leader in this period, and the restarts and overwritten logs that came with them. */
-export function electionsBetween(recording: RaftRecording, from: number, to: number): readonly Scene[] {
-  return [...stepsByGroup(recording.events).values()].flatMap((steps) => {
-    const inPeriod = steps.filter(({ time, kind }) => from <= time && time <= to && kind !== 'start');
-    const numbers = new Set(inPeriod.map(({ number }) => number));
-    const shown = turningPoints(steps).filter((number) => numbers.has(number));
-    return scenesAt(steps, recording.source, new Set(shown.slice(-2 * maxScenes)));
+export function scenesOf({ events, source }: RaftRecording, breach: Breach): readonly Scene[] {
+  const stories = walk(
+    events,
+    (dialect, group) =>
+      new Story(
+        new Knowledge(dialect, source, undisturbed),
+        group === (breach.group ?? '') ? breach : undefined,
+      ),
+  );
+  return stories.flatMap((story) => {
+    const { needed } = story;
+    if (needed.length === 0) return [];
+    const turns = story
+      .turningPoints()
+      .filter(({ number }) => number < breach.at && !needed.some((each) => each.number === number));
+    return story.scenes([...needed, ...turns.slice(Math.max(0, turns.length - (maxScenes - needed.length)))]);
   });
 }
 
-/** For each leader: its request for votes, the votes, its first append, and each follower's first acknowledgment of entries. */
-function turningPoints(steps: readonly Step[]): readonly number[] {
-  const terms = new Set(steps.flatMap((step) => (is(step, 'send', 'append') ? step.message.term : [])));
-  const seen = new Set<string>();
-  const isFirst = (key: string): boolean => seen.size < seen.add(key).size;
-  const isTurningPoint = (step: Step): boolean => {
-    if (step.kind === 'start') return !isFirst(`start ${step.node}`);
-    if (!is(step, 'send', 'vote', 'vote-reply', 'append', 'append-reply') || isMarkedAsPreVote(step))
-      return false;
-    const { node, message, requests = [] } = step;
-    if (!terms.has(message.term ?? -1) || (message.type === 'vote-reply' && !message.granted)) return false;
-    const hasEntries = requests.some(
-      ({ message: request }) => request.type === 'append' && request.entries.length > 0,
-    );
-    if (message.type === 'append-reply' && !(message.success && hasEntries)) return false;
-    return isFirst(`${message.type} ${node} ${message.term}`);
-  };
-  return steps.filter(isTurningPoint).map(({ number }) => number);
-}
-
-function scenesAt(
-  steps: readonly Step[],
-  source: RaftRecording['source'],
-  numbers: ReadonlySet<number>,
+/** The elections that produced a leader in this period, and the overwritten logs that came with them. */
+export function electionsBetween(
+  { events, source }: RaftRecording,
+  from: number,
+  to: number,
 ): readonly Scene[] {
-  const knowledge = new Knowledge(dialectOf(steps), source, undisturbed);
-  const views = new NodeViews(knowledge);
-  const nodes = [...new Set(steps.map(({ node }) => node))].sort(
-    new Intl.Collator('en', { numeric: true }).compare,
+  return walk(events, (dialect) => new Story(new Knowledge(dialect, source, undisturbed))).flatMap(
+    (story) => {
+      const inPeriod = story
+        .turningPoints()
+        .filter(({ time, term }) => from <= time && time <= to && term !== undefined);
+      return story.scenes(inPeriod.slice(-2 * maxScenes));
+    },
   );
-  const moments = [];
-  for (const original of steps) {
-    const step = inPaperTerms(original, knowledge.dialect);
-    const before = views.of(step.node).last;
-    knowledge.learn(step);
-    views.learn(step);
-    if (!numbers.has(step.number)) continue;
-    const after = views.of(step.node).last;
-    const isOverwritten =
-      before !== undefined && after !== undefined && knowledge.logs.conflict(before, after);
-    const loss =
-      isOverwritten && is(step, 'send', 'append-reply')
-        ? `, and no longer has entry ${before.index} of term ${before.term}`
-        : '';
-    moments.push({ step, loss, states: nodes.map((node) => ({ node, ...views.of(node) })) });
+}
+
+interface Moment extends Omit<Scene, 'nodes'> {
+  readonly number: number;
+  /** That of its message. */
+  readonly term: number | undefined;
+  readonly views: ReadonlyMap<string, NodeView>;
+}
+
+/** Keeps the moments of one group that may be worth telling. */
+class Story {
+  /** The breach and its causes. */
+  readonly needed: Moment[] = [];
+  readonly #knowledge: Knowledge;
+  readonly #breach: Breach | undefined;
+  readonly #views: NodeViews;
+  readonly #nodes = new Set<string>();
+  /** The first of each kind for each node and term, and the restarts. */
+  readonly #firsts = new Map<string, Moment>();
+
+  constructor(knowledge: Knowledge, breach?: Breach) {
+    this.#knowledge = knowledge;
+    this.#breach = breach;
+    this.#views = new NodeViews(knowledge);
   }
-  // Later messages show more of the earlier logs.
-  return moments.map(({ step, loss, states }) => ({
-    time: step.time,
-    from: step.node,
-    ...(step.kind === 'send' && { to: step.peer }),
-    text: stepText(step) + loss,
-    nodes: states.map(({ last, ...state }) => ({
-      ...state,
-      log: last === undefined ? [] : [...knowledge.logs.segments(last)],
-    })),
-  }));
-}
 
-function stepText(step: Step): string {
-  if (step.kind === 'start') return 'restarts';
-  const { message, peer, requests } = step;
-  if (step.kind === 'receive') return `receives from ${peer} ${messageText(message, requests?.[0]?.message)}`;
-  if (message.type === 'vote-reply' && message.granted) return `votes for ${peer}${inTerm(message.term)}`;
-  return `sends ${peer} ${messageText(message, requests?.[0]?.message)}`;
-}
+  visit(step: Step): void {
+    const before = this.#views.of(step.node).last;
+    const key = this.#keyOf(step);
+    this.#nodes.add(step.node);
+    if (is(step, 'receive', 'vote-reply')) this.#nodes.add(step.peer);
+    this.#knowledge.learn(step);
+    this.#views.learn(step);
+    const breach = this.#breach;
+    if (key !== undefined && !this.#firsts.has(key)) this.#firsts.set(key, this.#momentOf(step, before));
+    if (step.number === breach?.at) this.needed.push(this.#asStated(this.#momentOf(step, before), breach));
+    else if (breach?.causes.includes(step.number)) this.needed.push(this.#momentOf(step, before));
+  }
 
-function inTerm(term: number | undefined): string {
-  return term === undefined ? '' : ` in term ${term}`;
-}
+  #keyOf(step: Step): string | undefined {
+    if (step.kind === 'start') return this.#nodes.has(step.node) ? `restart ${step.number}` : undefined;
+    if (!is(step, 'send', 'vote', 'vote-reply', 'append', 'append-reply') || isPreVote(step))
+      return undefined;
+    const { node, message, answer } = step;
+    if (message.type === 'vote-reply' && !message.granted) return undefined;
+    if (message.type === 'append-reply' && answer.acknowledged === undefined) return undefined;
+    return `${message.type} ${node} ${message.term}`;
+  }
 
-/** A noun phrase. */
-function messageText(message: RaftMessage, request: RaftMessage | undefined): string {
-  switch (message.type) {
-    case 'vote': {
-      const log = message.last === undefined ? '' : `, for a log that ${logEndText(message.last)}`;
-      return `a ${message.isPreVote ? 'pre-vote' : 'vote'} request in term ${message.term}${log}`;
+  #momentOf(step: Step, before: NodeView['last']): Moment {
+    const after = this.#views.of(step.node).last;
+    const isOverwritten =
+      is(step, 'send', 'append-reply') && before && after && this.#knowledge.logs.conflict(before, after);
+    const loss = isOverwritten ? `, and no longer has entry ${before.index} of term ${before.term}` : '';
+    return {
+      number: step.number,
+      term: step.kind === 'start' ? undefined : (step.message.term ?? 0),
+      time: step.time,
+      from: step.node,
+      ...(step.kind === 'send' && { to: step.peer }),
+      text: stepText(step) + loss,
+      views: new Map([...this.#nodes].map((node) => [node, this.#views.of(node)])),
+    };
+  }
+
+  /** Draws the node as it has described itself in the breach. */
+  #asStated(moment: Moment, { node, time, stated }: Breach): Moment {
+    if (stated === undefined) return moment;
+    const view = this.#views.of(node);
+    const views = new Map(moment.views);
+    if ('commit' in stated) {
+      views.set(node, { ...view, commit: stated.commit });
+      // It may come from a status, between two messages.
+      return {
+        number: moment.number,
+        term: view.term,
+        time,
+        from: node,
+        text: `reports commit index ${stated.commit}`,
+        views,
+      };
     }
-    case 'vote-reply':
-      return `${message.granted ? 'a vote' : 'the refusal of a vote'}${inTerm(message.term)}`;
-    case 'append': {
-      const { term, prev, entries, commit } = message;
-      const what = entries.length === 0 ? 'a heartbeat' : plural(entries.length, 'entry', 'entries');
-      const after = prev === undefined ? '' : ` after index ${prev.index}`;
-      return `${what}${after} as the leader of term ${term}${commit === undefined ? '' : `, with commit index ${commit}`}`;
-    }
-    case 'snapshot':
-      return `a snapshot up to index ${message.last.index} as the leader of term ${message.term}`;
-    case 'append-reply': {
-      const end = request?.type === 'append' || request?.type === 'snapshot' ? endOf(request) : undefined;
-      if (message.success !== true) return `the refusal of an append in term ${message.term}`;
-      return `an acknowledgment${end === undefined ? '' : ` up to index ${end.index}`} in term ${message.term}`;
-    }
-    case 'other':
-      return 'a message that was not recognized';
+    const term = view.last && this.#knowledge.logs.termAt(view.last, stated.lastIndex);
+    return {
+      ...moment,
+      views: views.set(node, withLast(view, { index: stated.lastIndex, term: term ?? 0 })),
+    };
+  }
+
+  /** The restarts, and for each leader: its request for votes, the votes, its first append, and each follower's first acknowledgment. */
+  turningPoints(): readonly Moment[] {
+    return [...this.#firsts.values()].filter(
+      ({ term }) => term === undefined || this.#knowledge.reigns.has(term),
+    );
+  }
+
+  /** Must wait for the last step, since later messages show more of the earlier logs. */
+  scenes(moments: readonly Moment[]): readonly Scene[] {
+    const nodes = [...this.#nodes].sort(new Intl.Collator('en', { numeric: true }).compare);
+    return moments
+      .toSorted((a, b) => a.number - b.number)
+      .map(({ number: _number, term: _term, views, ...scene }) => ({
+        ...scene,
+        nodes: nodes.map((node) => {
+          const { last, ...state } = views.get(node) ?? unknownNode;
+          return { node, ...state, log: last === undefined ? [] : [...this.#knowledge.logs.segments(last)] };
+        }),
+      }));
   }
 }

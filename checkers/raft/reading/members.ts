@@ -5,7 +5,7 @@ import type { Json } from '../../json.ts';
 type JsonObject = { readonly [member: string]: Json };
 
 /** Their values name a message's type. */
-const typeNames = [
+export const typeNames = [
   'type',
   'kind',
   'method',
@@ -30,6 +30,55 @@ const plainEnvelopes = new Set([
   'params',
   'args',
   'content',
+]);
+/** Their values are the store's data, or describe something else than the message. */
+export const opaqueNames = new Set([
+  'entries',
+  'entry',
+  'snapshot',
+  'state',
+  'command',
+  'value',
+  'log',
+  'lastlog',
+  'request',
+]);
+export const idNames = [
+  'inreplyto',
+  'replyto',
+  'correlationid',
+  'requestid',
+  'reqid',
+  'rpcid',
+  'msgid',
+  'messageid',
+  'id',
+];
+export const groupNames = [
+  'group',
+  'groupid',
+  'raftgroup',
+  'raftgroupid',
+  'shard',
+  'shardid',
+  'rangeid',
+  'regionid',
+  'partitionid',
+];
+/** They hold neither a position nor an outcome. */
+const plainNames = new Set([
+  ...idNames,
+  ...groupNames,
+  'term',
+  'entries',
+  'commit',
+  'commitindex',
+  'prevote',
+  'leaderid',
+  'candidateid',
+  'from',
+  'to',
+  'time',
 ]);
 
 const normalizedNames = new Map<string, string>();
@@ -79,6 +128,19 @@ export class Members {
 
   has(name: string): boolean {
     return this.get(name) !== undefined;
+  }
+
+  hasAny(names: readonly string[]): boolean {
+    return names.some((name) => this.has(name));
+  }
+
+  /** Whether the innermost object may have a position or an outcome under a name of its own. */
+  hasUnknownMembers(): boolean {
+    for (const [name, value] of this.#own) {
+      const isText = typeof value === 'string' && integerOf(value) === undefined;
+      if (value && !isText && !plainNames.has(name)) return true;
+    }
+    return false;
   }
 
   get(name: string): Json | undefined {

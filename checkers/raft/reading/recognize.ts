@@ -2,18 +2,21 @@
 // not recognized.
 
 import { isJsonObject, type Json, parseJson } from '../../json.ts';
-import type { AppendReply, Position, RaftMessage, RaftRequest } from '../events.ts';
-import { entriesOf } from './entries.ts';
-import { Members, normalizedName } from './members.ts';
+import type { RaftMessage, RaftRequest } from '../events.ts';
+import { type Label, readLabel } from './labels.ts';
+import { groupNames, idNames, Members, normalizedName, opaqueNames } from './members.ts';
+import { progressNames, replyOf } from './replies.ts';
+import { requestOf } from './requests.ts';
+import { outlineOf, unreadMessage } from './unread.ts';
 
 export interface Wrapping {
   /** Text that came with the JSON and may name its type, such as the path of an HTTP request. */
   readonly label?: string | undefined;
   /** The request that it answers, if the transport says so. */
   readonly request?: RaftRequest | undefined;
+  /** What the node sent, if the JSON is the result of an adapter's mapping. */
+  readonly original?: Json | undefined;
 }
-
-type Kind = 'vote' | 'append' | 'snapshot';
 
 /** A message is the innermost object with one of these members. */
 const tellingNames = [
@@ -25,47 +28,23 @@ const tellingNames = [
   'success',
   'term',
 ];
-/** Their values are the store's data, or describe something else than the message. */
-const opaqueNames = new Set([
-  'entries',
-  'entry',
-  'snapshot',
-  'state',
-  'command',
-  'value',
-  'log',
-  'lastlog',
-  'request',
-]);
-const idNames = [
-  'inreplyto',
-  'replyto',
-  'correlationid',
-  'requestid',
-  'reqid',
-  'rpcid',
-  'msgid',
-  'messageid',
-  'id',
-];
-const groupNames = [
-  'group',
-  'groupid',
-  'raftgroup',
-  'raftgroupid',
-  'shard',
-  'shardid',
-  'rangeid',
-  'regionid',
-  'partitionid',
-];
 const maxDepth = 5;
 
 /** One for each message in the value: a batch has several, and anything unrecognized is one `other`. */
 export function recognize(value: Json, wrapping: Wrapping = {}): readonly RaftMessage[] {
   const found = search(value, new Members(wrapping.label ?? ''), wrapping, 0);
-  if (found.length > 0) return found;
-  return [mayHoldEntries(value) ? { type: 'other', mayHoldEntries: true } : { type: 'other' }];
+  const { original = value } = wrapping;
+  if (found.length === 0) return [unreadMessage(value, original)];
+  return found.map((message) =>
+    lacksMember(message) ? { ...message, outline: outlineOf(original) } : message,
+  );
+}
+
+/** Only the whole run shows whether the member was omitted as a zero, or has another name. */
+function lacksMember(message: RaftMessage): boolean {
+  if (message.type === 'vote-reply') return message.granted === undefined;
+  if (message.type === 'append-reply') return message.success === undefined;
+  return 'omitsIndex' in message || (message.type === 'append' && message.prev === undefined);
 }
 
 function search(
@@ -77,8 +56,7 @@ function search(
   if (depth > maxDepth) return [];
   if (typeof value === 'string')
     return value.length < 2 ? [] : search(embeddedJson(value), outer, wrapping, depth + 1);
-  if (Array.isArray(value))
-    return (value as readonly Json[]).flatMap((item) => search(item, outer, wrapping, depth + 1));
+  if (Array.isArray(value)) return searchBatch(value as readonly Json[], outer, wrapping, depth + 1);
   if (!isJsonObject(value)) return [];
   const members = outer.with(value);
   const isTelling = tellingNames.some((name) => members.hasOwn(name));
@@ -93,6 +71,20 @@ function search(
   return message === undefined ? [] : [{ ...message, ...addressOf(members, wrapping.request) }];
 }
 
+/** If some objects in a list are messages, the others are unread ones. */
+function searchBatch(
+  items: readonly Json[],
+  outer: Members,
+  wrapping: Wrapping,
+  depth: number,
+): readonly RaftMessage[] {
+  const found = items.map((item) => ({ item, messages: search(item, outer, wrapping, depth) }));
+  if (found.every(({ messages }) => messages.length === 0)) return [];
+  return found.flatMap(({ item, messages }) =>
+    messages.length === 0 && isJsonObject(item) ? unreadMessage(item) : messages,
+  );
+}
+
 /** JSON in a string, or in base64, as Go encodes bytes. */
 function embeddedJson(text: string): Json | undefined {
   if (text.startsWith('{"')) return parseJson(text);
@@ -105,117 +97,30 @@ function addressOf(members: Members, request: RaftRequest | undefined): Pick<Raf
   return { ...(id !== undefined && { id }), ...(group !== undefined && { group }) };
 }
 
-function kindIn(label: string): Kind | undefined {
-  if (/snapshot|install/.test(label)) return 'snapshot';
-  if (/vote|elect/.test(label)) return 'vote';
-  return /append|heartbeat|entries|replicat/.test(label) ? 'append' : undefined;
-}
+const answerNames = ['votegranted', 'granted', 'success'];
+/** A reply may repeat a position, but has none of these. */
+const requestNames = ['leadercommit', 'entries'];
+const positionNames = ['prevlogindex', 'lastlogterm', 'lastincludedindex'];
 
 function messageOf(members: Members, request: RaftRequest | undefined): RaftMessage | undefined {
-  const { label } = members;
+  const label = readLabel(members.label);
   const term = members.number('term') ?? members.number('currentterm');
-  const named = request?.type ?? kindIn(label);
-  const isNamedReply = request !== undefined || /reply|resp|result|answer|ack$/.test(label);
-  const hasAnswer = ['votegranted', 'granted', 'success'].some((name) => members.has(name));
-  const hasQuestion = ['prevlogindex', 'leadercommit', 'lastlogterm', 'lastincludedindex'].some((name) =>
-    members.has(name),
-  );
-  const isPreVote =
-    /prevote/.test(label) ||
-    ['prevote', 'isprevote', 'pre', 'ispre'].some((name) => members.get(name) === true);
-  // One struct for all messages has the members of both, and only its type tells them apart.
-  if (hasAnswer && hasQuestion && named === undefined) return undefined;
-  if (isNamedReply || (hasAnswer && !hasQuestion)) return replyOf(members, term, named, isPreVote);
-  return term === undefined ? undefined : requestOf(members, term, named, isPreVote);
+  if (request !== undefined)
+    return replyOf(members, term, label, request.type === 'heartbeat' ? 'append' : request.type);
+  const side = sideOf(members, label);
+  if (side === 'reply') return replyOf(members, term, label, label.kind);
+  return side === undefined || term === undefined ? undefined : requestOf(members, term, label);
 }
 
-function requestOf(
-  members: Members,
-  term: number,
-  named: Kind | undefined,
-  isPreVote: boolean,
-): RaftRequest | undefined {
-  const position = (prefix: string): Position | undefined => {
-    const index = members.number(`${prefix}index`);
-    return index === undefined
-      ? undefined
-      : { index, term: Math.max(0, members.number(`${prefix}term`) ?? 0) };
-  };
-  const shown = (
-    [
-      ['append', members.has('prevlogindex') || members.has('leadercommit')],
-      ['snapshot', members.has('lastincludedindex')],
-      ['vote', members.has('lastlogindex') && members.has('lastlogterm')],
-    ] as const
-  ).flatMap(([kind, isShown]) => (isShown ? kind : []));
-  const kind = named ?? (shown.length === 1 ? shown[0] : undefined);
-  if (kind === 'snapshot') {
-    const last = position('lastincluded');
-    return last && { type: 'snapshot', term, last };
-  }
-  if (kind === 'vote') {
-    const isCandidate = members.has('candidateid') || members.has('candidate');
-    if (named === undefined ? members.label !== '' && !isCandidate : shown.length === 0 && !isCandidate)
-      return undefined;
-    // Without a last term, the log cannot be compared with another.
-    const last = members.has('lastlogterm') ? position('lastlog') : undefined;
-    return { type: 'vote', term, ...(last && { last }), ...(isPreVote && { isPreVote }) };
-  }
-  if (kind === undefined || !shown.includes('append')) return undefined;
-  const prev = position('prevlog');
-  const commit =
-    members.number('leadercommit') ?? members.number('leadercommitindex') ?? members.number('commitindex');
-  const entries = entriesOf(members);
-  if (entries === undefined) return undefined;
-  return { type: 'append', term, ...(prev && { prev }), entries, ...(commit !== undefined && { commit }) };
-}
-
-function replyOf(
-  members: Members,
-  term: number | undefined,
-  named: Kind | undefined,
-  isPreVote: boolean,
-): RaftMessage | undefined {
-  const voteGranted = members.boolean('votegranted');
-  // An envelope's `success` only means that the call returned.
-  const success = members.hasOwn('success') ? members.boolean('success') : undefined;
-  if (named === 'vote' || (named === undefined && voteGranted !== undefined && success === undefined)) {
-    // Without a term, `success` may only say that the request has arrived.
-    const granted = voteGranted ?? members.boolean('granted') ?? (term === undefined ? undefined : success);
-    if (granted === undefined && term === undefined) return undefined;
-    return {
-      type: 'vote-reply',
-      ...(term !== undefined && { term }),
-      ...(granted !== undefined && { granted }),
-      ...(isPreVote && { isPreVote }),
-    };
-  }
-  // Another label may belong to a forwarded call or to a read.
-  const isAppendReply =
-    named !== undefined || (success !== undefined && /^(?:reply|resp\w*|result)?$/.test(members.label));
-  if (term === undefined || !isAppendReply || (named === undefined && voteGranted !== undefined))
-    return undefined;
-  return { type: 'append-reply', term, ...(success !== undefined && { success }), ...progressOf(members) };
-}
-
-function progressOf(members: Members): Pick<AppendReply, 'matchIndex' | 'missingIndex' | 'commit'> {
-  const [matchIndex, commit] = [members.number('matchindex'), members.number('commitindex')];
-  const lastIndex = members.number('lastlogindex');
-  const hasConflictTerm = (members.number('conflictterm') ?? 0) > 0;
-  const conflictIndex = hasConflictTerm ? undefined : members.number('conflictindex');
-  const missingIndex = lastIndex === undefined ? conflictIndex : lastIndex + 1;
-  return {
-    ...(matchIndex !== undefined && { matchIndex }),
-    // A zero may be the default of a field that was not set.
-    ...(missingIndex !== undefined &&
-      missingIndex > 1 &&
-      members.boolean('success') === false && { missingIndex }),
-    ...(commit !== undefined && { commit }),
-  };
-}
-
-/** An append under other names would have a term, and a list or a long text. */
-function mayHoldEntries(value: Json): boolean {
-  const text = JSON.stringify(value);
-  return /term\\?"/i.test(text) && /\[[^\]]|"[^"]{64}/.test(text);
+function sideOf(members: Members, label: Label): 'request' | 'reply' | undefined {
+  if (label.isReply) return 'reply';
+  const hasRequestMembers = members.hasAny(requestNames);
+  if (!members.hasAny(answerNames))
+    return members.hasAny(progressNames) && !hasRequestMembers ? 'reply' : 'request';
+  const hasPosition = members.hasAny(positionNames);
+  if (!hasRequestMembers && !(hasPosition && label.asksForVote)) return 'reply';
+  // One struct for all messages has the members of both sides, and only its type tells them apart.
+  if (label.kind === undefined) return undefined;
+  if (answerNames.some((name) => members.hasOwn(name) && members.get(name) === true)) return 'reply';
+  return label.kind !== 'append' || label.endsWithCall ? 'request' : undefined;
 }

@@ -1,10 +1,10 @@
 // §5.3 and §5.4: what a leader may commit, and that its successors have it.
 
 import { list } from '../../linearizability/explain/describe-operation.ts';
-import { type Append, entryText, type Position, type Snapshot } from '../events.ts';
-import { is, type MessageStep } from '../steps.ts';
-import { type Finding, finding, type Knowledge, type Reign, type Rule } from './knowledge.ts';
-import type { Replicas } from './replicas.ts';
+import { committedIndex, entryText, type Position } from '../events.ts';
+import { is, type Step } from '../steps.ts';
+import { type Finding, finding, type Knowledge, type Reign } from './knowledge.ts';
+import type { Certainty, Replicas } from './replicas.ts';
 
 /** The last entry that a leader has called committed. */
 export interface Commit {
@@ -25,6 +25,10 @@ export class Commits {
     if (index > (this.latest?.entry.index ?? -Infinity)) this.latest = commit;
   }
 
+  of(term: number): Commit | undefined {
+    return this.#byTerm.get(term);
+  }
+
   before(term: number): Commit | undefined {
     let last: Commit | undefined;
     for (const commit of this.#byTerm.values())
@@ -33,72 +37,117 @@ export class Commits {
   }
 }
 
-export function committedIndex(message: Append | Snapshot): number | undefined {
-  return message.type === 'snapshot' ? message.last.index : message.commit;
-}
+export class CommitRules {
+  readonly #knowledge: Knowledge;
+  readonly #replicas: Replicas;
+  readonly #commits: Commits;
+  /** By reign: the last entry that an earlier leader had committed, until this one is seen to have it or to lack it. */
+  readonly #owed = new Map<Reign, Commit | undefined>();
+  /** By node, the highest commit index that it was told. */
+  readonly #heard = new Map<string, number>();
 
-export function commitRules(knowledge: Knowledge, replicas: Replicas, commits: Commits): Rule {
-  const { logs, dialect, doubts } = knowledge;
-  /** By reign: the last entry that an earlier leader had committed when it began. */
-  const inherited = new Map<Reign, Commit | undefined>();
-  let isFirst = true;
+  constructor(knowledge: Knowledge, replicas: Replicas, commits: Commits) {
+    this.#knowledge = knowledge;
+    this.#replicas = replicas;
+    this.#commits = commits;
+  }
 
-  function unjustifiedCommit(reign: Reign, entry: Position): Finding | undefined {
+  check(step: Step): Finding | undefined {
+    if (is(step, 'receive', 'append', 'heartbeat', 'snapshot'))
+      this.#heard.set(
+        step.node,
+        Math.max(this.#heardBy(step.node), committedIndex(step.message) ?? -Infinity),
+      );
+    if (!is(step, 'send', 'append', 'heartbeat', 'snapshot')) return undefined;
+    const reign = this.#knowledge.reignOf(step.node, step.message.term);
+    if (reign?.since === undefined) return undefined;
+    const index = committedIndex(step.message) ?? -Infinity;
+    if (index <= this.#replicas.announced(reign)) return this.#lostCommit(reign);
+    const entry = this.#knowledge.entryOf(reign, index);
+    const found = this.#unjustifiedCommit(reign, entry) ?? this.#lostCommit(reign);
+    this.#replicas.announce(reign, index);
+    if (entry.term > 0) this.#commits.add({ entry, reign, at: step.number });
+    return found;
+  }
+
+  #heardBy(node: string): number {
+    return this.#heard.get(node) ?? -Infinity;
+  }
+
+  #unjustifiedCommit(reign: Reign, entry: Position): Finding | undefined {
     const { leader, term, quorum, voters } = reign;
     const { index } = entry;
-    // The first leader may start with entries that the cluster was created with.
-    const isInitial = isFirst && index <= (knowledge.initialIndex ?? index);
-    if (isInitial || quorum === 1 || index <= dialect.emptyIndex || replicas.isCommittable(term, index))
-      return undefined;
-    const followers = [...replicas.of(reign)];
-    const holders = followers.filter(([, { matched }]) => matched >= index).map(([name]) => name);
-    const unread = followers.filter(([, replica]) => replica.hasUnreadMessages);
-    const mayBeJustified = unread.length > 0 && unread.length + holders.length + 1 >= quorum;
-    if (!dialect.showsAcknowledgments || mayBeJustified) {
-      doubts.add('some commits, since the messages that may justify them were not recognized');
+    const { dialect, doubts, initialIndex = index } = this.#knowledge;
+    // The cluster may have been created with entries, and a node is not to blame for a commit index that it was told.
+    const isInitial = index <= initialIndex && entry.term !== term;
+    if (isInitial || index <= Math.max(dialect.emptyIndex, this.#heardBy(leader))) return undefined;
+    const isJustified = this.#isJustified(reign, entry, 'shown');
+    if (!isJustified && (!dialect.showsAcknowledgments || this.#isJustified(reign, entry, 'possible'))) {
+      doubts.add(
+        quorum === 1
+          ? 'the commits of a leader whose voters are not known'
+          : 'the commits that an unread message may have justified',
+      );
       return undefined;
     }
-    const causes = followers.flatMap(([, { at }]) => at ?? []);
+    this.#knowledge.count('commit-without-majority');
+    const firstNew = this.#knowledge.entryOf(
+      reign,
+      Math.max(this.#replicas.announced(reign), this.#heardBy(leader)) + 1,
+    );
+    if ([firstNew, entry].some((each) => each.term > 0 && each.term < term))
+      this.#knowledge.count('old-term-committed');
+    if (isJustified) return undefined;
+
+    const holders = this.#replicas.holders(reign, index, 'possible');
+    const causes = this.#replicas.lastAcknowledgments(reign);
     const committed = `as the leader of term ${term}, ${leader} committed ${entryText(entry)}`;
     if (holders.length + 1 >= quorum) {
       const fact = `${committed} before a majority had acknowledged an entry of its own term to it`;
       return finding('old-term-committed', fact, [reign.since, ...causes], index);
     }
     const who = holders.length === 0 ? 'no other node' : `only ${list(holders)}`;
-    const fact = `${committed}, which ${who} of the ${voters.length} had acknowledged to it`;
-    return finding('commit-without-majority', fact, causes, index);
+    const fact = `${committed}, which ${who} of the ${voters.length} had received and acknowledged`;
+    return {
+      ...finding('commit-without-majority', fact, causes, index),
+      ...(holders.length > 0 && { fitsFewerMembers: true }),
+    };
   }
 
-  function lostCommit(reign: Reign): Finding | undefined {
-    if (!inherited.has(reign)) inherited.set(reign, commits.before(reign.term));
-    const commit = inherited.get(reign);
+  /** Whether this leader or an earlier one had the right to commit the entry. */
+  #isJustified(reign: Reign, { index, term }: Position, certainty: Certainty): boolean {
+    if (index <= this.#replicas.committable(reign, certainty)) return true;
+    if (term === reign.term) return false;
+    const { reigns, isComplete } = this.#knowledge.reignsIn(term, reign.term - 1);
+    const hasCommitted = (earlier: Reign): boolean =>
+      index <= Math.max(this.#replicas.announced(earlier), this.#replicas.committable(earlier, certainty));
+    // In files, another leader's lines may be missing, or come later.
+    const isNetwork = this.#knowledge.source === 'network';
+    if (reigns.some((earlier) => (isNetwork || earlier.leader === reign.leader) && hasCommitted(earlier)))
+      return true;
+    if (certainty === 'shown' || (isNetwork && isComplete)) return false;
+    const createdAfter = isNetwork
+      ? (this.#knowledge.reigns.get(term)?.[0]?.notBefore ?? -1)
+      : this.#knowledge.unread.enteredAfter(reign.leader, term);
+    return [...this.#knowledge.unread.lastOf(reign.leader).values()].some(
+      ({ receive }) => receive > createdAfter,
+    );
+  }
+
+  #lostCommit(reign: Reign): Finding | undefined {
+    const { logs, hasLostState } = this.#knowledge;
+    if (!this.#owed.has(reign)) this.#owed.set(reign, this.#commits.before(reign.term));
+    const commit = this.#owed.get(reign);
     const { leader, term, last, since } = reign;
-    if (commit === undefined || last === undefined || knowledge.hasLostState) return undefined;
-    if (!logs.conflict(last, commit.entry)) return undefined;
-    inherited.set(reign, undefined);
+    if (commit === undefined || last === undefined || hasLostState) return undefined;
+    const isLost = logs.conflict(last, commit.entry);
+    if (!isLost && !logs.contains(last, commit.entry)) return undefined;
+    this.#owed.set(reign, undefined);
+    this.#knowledge.count('committed-entry-lost');
+    if (!isLost) return undefined;
     const index = Math.min(last.index, commit.entry.index);
     const lost = entryText({ index, term: logs.termAt(commit.entry, index) ?? 0 });
     const fact = `${commit.reign.leader} committed ${lost}, and ${leader} led term ${term} with another entry in its place`;
     return finding('committed-entry-lost', fact, [commit.at, since], index);
   }
-
-  function onSend(step: MessageStep<Append | Snapshot>): Finding | undefined {
-    const reign = knowledge.reignOf(step.node, step.message.term) as Reign;
-    const index = committedIndex(step.message);
-    if (index === undefined) return lostCommit(reign);
-    const entry = { index, term: (reign.last && logs.termAt(reign.last, index)) ?? 0 };
-    const found = unjustifiedCommit(reign, entry) ?? lostCommit(reign);
-    isFirst = false;
-    // Nodes that repeat this commit index are not to blame for it.
-    replicas.allow(reign.term, index);
-    if (entry.term > 0) commits.add({ entry, reign, at: step.number });
-    return found;
-  }
-
-  return (step) => {
-    // In files, the earlier leader's own lines may be missing, or come later.
-    if (knowledge.source === 'files' && is(step, 'receive', 'append', 'snapshot'))
-      replicas.allow(step.message.term + 1, committedIndex(step.message) ?? -Infinity);
-    return is(step, 'send', 'append', 'snapshot') ? onSend(step) : undefined;
-  };
 }

@@ -1,81 +1,144 @@
 // §5.2: one vote for each node and term, and one leader, who has a majority.
 
 import { plural } from '../../plural.ts';
-import { is, type Step } from '../steps.ts';
-import { type Finding, finding, type Knowledge, type Reign, type Rule } from './knowledge.ts';
-import { grantedVote, possibleTerms } from './votes.ts';
+import { byLink, DefaultMap } from '../collections.ts';
+import { isUnread, type VoteReply } from '../events.ts';
+import { is, type MessageStep, maxOvertaking, type Step } from '../steps.ts';
+import { type Finding, finding, type Knowledge, type Reign } from './knowledge.ts';
+import { grantedTerm, mayGrant } from './votes.ts';
 
 interface CastVote {
   readonly candidate: string;
   readonly at: number;
 }
 
-/** Stands for every term, in a vote that names none. */
-const anyTerm = -1;
+/** What a candidate has asked one voter, and heard from it. */
+interface Ballot {
+  askedTerm: number;
+  /** The last replies that said yes. */
+  readonly grants: MessageStep<VoteReply>[];
+  /** When the last unread message arrived: the term that had been asked for, and the step of the last unread message to the voter. */
+  unread?: { readonly askedTerm: number; readonly askedAt: number };
+}
 
-export function electionRules(knowledge: Knowledge): Rule {
-  const { dialect, doubts } = knowledge;
+export class ElectionRules {
+  readonly #knowledge: Knowledge;
   /** By voter and term. A candidate's own vote counts only once it leads, since it may ask before it has stored that vote. */
-  const cast = new Map<string, Map<number, CastVote>>();
-  /** By candidate and term: the voters, with the step at which their vote arrived. */
-  const received = new Map<string, Map<string, number>>();
-  const leaders = new Map<number, Reign>();
+  readonly #cast = new DefaultMap<string, Map<number, CastVote>>(() => new Map());
+  /** By candidate and voter. */
+  readonly #ballots = byLink<Ballot>(() => ({ askedTerm: 0, grants: [] }));
 
-  if (dialect.hasUnmarkedPreVotes)
-    doubts.add('single votes, since candidates ask twice and nothing marks the first round as a pre-vote');
+  constructor(knowledge: Knowledge) {
+    this.#knowledge = knowledge;
+    if (knowledge.dialect.hasUnmarkedPreVotes)
+      knowledge.doubts.add(
+        'single votes, since candidates ask twice and nothing marks the first round as a pre-vote',
+      );
+  }
 
-  function castVote(voter: string, term: number, vote: CastVote): Finding | undefined {
-    const votes = cast.get(voter) ?? new Map<number, CastVote>();
-    cast.set(voter, votes);
-    const first = votes.get(term) ?? vote;
-    votes.set(term, first);
-    if (first.candidate === vote.candidate) return undefined;
-    const restart = knowledge.restartAfter(voter, first.at);
+  check(step: Step): Finding | undefined {
+    if (this.#knowledge.forgets(step)) this.#cast.delete(step.node);
+    if (step.kind === 'start') return undefined;
+    const { kind, node, peer, message, number } = step;
+    if (kind === 'receive' && isUnread(message)) {
+      const ballot = this.#ballots.of(node).of(peer);
+      ballot.unread = {
+        askedTerm: ballot.askedTerm,
+        askedAt: this.#knowledge.unread.lastOf(node).of(peer).send,
+      };
+    } else if (kind === 'send' && message.type === 'vote' && !message.isPreVote) {
+      const ballot = this.#ballots.of(node).of(peer);
+      ballot.askedTerm = Math.max(ballot.askedTerm, message.term);
+    } else if (kind === 'send' && message.type === 'append') {
+      const reign = this.#knowledge.reignOf(node, message.term);
+      if (reign?.since === number) return this.#beginReign(reign, number);
+    } else if (is(step, 'send', 'vote-reply')) {
+      const term = grantedTerm(step, this.#knowledge.dialect);
+      if (term !== undefined) return this.#castVote(node, term, { candidate: peer, at: number });
+    } else if (is(step, 'receive', 'vote-reply') && step.message.granted) return this.#receiveGrant(step);
+    return undefined;
+  }
+
+  #receiveGrant(step: MessageStep<VoteReply>): Finding | undefined {
+    const {
+      node,
+      peer,
+      number,
+      message: { term, isPreVote },
+    } = step;
+    const { dialect, circumstances } = this.#knowledge;
+    const { grants, askedTerm } = this.#ballots.of(node).of(peer);
+    if (grants.push(step) > maxOvertaking) grants.shift();
+    // If only callers write down their messages, a vote shows only where it arrives.
+    if (dialect.showsSentVotes || circumstances.stateLostAt.has(peer)) return undefined;
+    const mayBePreVote = isPreVote || dialect.hasUnmarkedPreVotes || dialect.hasUnmarkedPreVoteReplies;
+    return term === askedTerm && !mayBePreVote
+      ? this.#castVote(peer, term, { candidate: node, at: number })
+      : undefined;
+  }
+
+  #castVote(voter: string, term: number, vote: CastVote): Finding | undefined {
+    const votes = this.#cast.of(voter);
+    const first = votes.get(term);
+    if (first?.candidate === vote.candidate) return undefined;
+    if (vote.candidate !== voter) this.#knowledge.count('two-votes');
+    if (first === undefined) {
+      votes.set(term, vote);
+      return undefined;
+    }
+    const isInOrder = this.#knowledge.dialect.showsSentVotes;
+    const restart = isInOrder ? this.#knowledge.restartAfter(voter, first.at) : undefined;
     const name = ({ candidate }: CastVote): string => (candidate === voter ? 'itself' : candidate);
     const between = restart === undefined ? 'and then' : 'restarted, and then';
     // A candidate's own vote shows only when it leads, so it may have come first.
     const votesText =
-      restart === undefined && vote.candidate === voter
-        ? `voted both for itself and for ${name(first)}`
+      !isInOrder || (restart === undefined && vote.candidate === voter)
+        ? `voted both for ${name(vote)} and for ${name(first)}`
         : `voted for ${name(first)}, ${between} voted for ${name(vote)}`;
-    const fact = `in term ${term}, ${voter} ${votesText}`;
-    return finding('two-votes', fact, [first.at, ...(restart === undefined ? [] : [restart])]);
+    return finding('two-votes', `in term ${term}, ${voter} ${votesText}`, [first.at, restart]);
   }
 
-  function beginReign(reign: Reign): Finding | undefined {
-    const { leader, term, quorum, voters, since } = reign;
-    const votes = new Map([
-      ...(received.get(`${leader} ${anyTerm}`) ?? []),
-      ...(received.get(`${leader} ${term}`) ?? []),
-    ]);
-    const rival = leaders.get(term);
-    leaders.set(term, rival ?? reign);
-    if (quorum > 1 && !dialect.showsVotes) {
-      doubts.add('whether leaders had a majority, since no reply was recognized as a vote');
-    } else if (votes.size + 1 < quorum) {
-      const fact = `${leader} led term ${term} with ${plural(votes.size + 1, 'vote')} of ${voters.length}, counting its own`;
-      return finding('leader-without-majority', fact, [...votes.values()]);
+  #beginReign(reign: Reign, at: number): Finding | undefined {
+    const { leader, term, quorum, voters, notBefore } = reign;
+    const { dialect, doubts } = this.#knowledge;
+    const ballots = [...this.#ballots.of(leader).values()];
+    const voteIn = ({ grants }: Ballot) => grants.find((grant) => mayGrant(grant, term, dialect));
+    const mayBeUnread = ({ unread }: Ballot): boolean =>
+      unread !== undefined && (unread.askedTerm >= term || unread.askedAt > notBefore);
+    const votes = 1 + ballots.filter(voteIn).length;
+    const maxVotes = 1 + ballots.filter((ballot) => voteIn(ballot) ?? mayBeUnread(ballot)).length;
+    const ofRivals = this.#checkRivals(reign);
+
+    if (votes < quorum && (maxVotes >= quorum || !dialect.showsVotes)) {
+      doubts.add('the elections in which an unread message may have been a vote');
+      return ofRivals;
     }
-    const ownVote =
-      votes.size < quorum ? castVote(leader, term, { candidate: leader, at: since }) : undefined;
-    if (ownVote !== undefined || rival === undefined || knowledge.hasLostState) return ownVote;
-    return finding('two-leaders', `${rival.leader} and ${leader} both led term ${term}`, [rival.since]);
+    if (quorum > 1) this.#knowledge.count('leader-without-majority');
+    if (votes >= quorum) {
+      const needsOwnVote = quorum > 1 && maxVotes === quorum;
+      return (needsOwnVote ? this.#castVote(leader, term, { candidate: leader, at }) : undefined) ?? ofRivals;
+    }
+    // It may have counted a pre-vote, or a vote of another term.
+    const counted = ballots.map(
+      (ballot) => voteIn(ballot) ?? ballot.grants.findLast(({ number }) => number > notBefore),
+    );
+    const causes = counted.flatMap((grant) => [grant?.sentAs, grant?.number]);
+    const count = `${maxVotes > votes ? 'at most ' : ''}${plural(maxVotes, 'vote')}`;
+    const fact = `${leader} led term ${term} with ${count} of ${voters.length}, counting its own`;
+    return {
+      ...finding('leader-without-majority', fact, causes),
+      ...(maxVotes > 1 && { fitsFewerMembers: true }),
+    };
   }
 
-  const begun = new Set<Reign>();
-  return (step: Step) => {
-    if (knowledge.forgets(step)) cast.delete(step.node);
-    if (is(step, 'receive', 'vote-reply'))
-      for (const term of possibleTerms(step) ?? [anyTerm]) {
-        const key = `${step.node} ${term}`;
-        received.set(key, (received.get(key) ?? new Map<string, number>()).set(step.peer, step.number));
-      }
-    const vote = grantedVote(step, dialect);
-    if (vote !== undefined)
-      return castVote(step.node, vote.term, { candidate: vote.candidate, at: step.number });
-    const reign = is(step, 'send', 'append', 'snapshot') && knowledge.reignOf(step.node, step.message.term);
-    if (!reign || begun.has(reign)) return undefined;
-    begun.add(reign);
-    return beginReign(reign);
-  };
+  #checkRivals({ leader, term }: Reign): Finding | undefined {
+    if (this.#knowledge.hasLostState) return undefined;
+    this.#knowledge.count('two-leaders');
+    const rival = this.#knowledge.reigns
+      .of(term)
+      .find((other) => other.leader !== leader && other.since !== undefined);
+    return (
+      rival && finding('two-leaders', `${rival.leader} and ${leader} both led term ${term}`, [rival.since])
+    );
+  }
 }

@@ -1,10 +1,12 @@
 // What the rules share: the logs, the leaders and the voters, as far as the steps up to now have shown them.
 
-import type { Dialect } from '../dialect.ts';
-import { endOf, type Position, type RaftRecording } from '../events.ts';
+import { DefaultMap } from '../collections.ts';
+import type { Dialect } from '../dialect/dialect.ts';
+import { type Append, endOf, type Position, type RaftRecording } from '../events.ts';
 import { LogTree } from '../log-tree.ts';
 import type { Breach, RaftRuleName } from '../rule-names.ts';
-import { is, type Step } from '../steps.ts';
+import type { MessageStep, Step } from '../steps.ts';
+import { UnreadMessages } from './unread-messages.ts';
 
 /** What the run did to the nodes, as far as it changes what they owe. */
 export interface Circumstances {
@@ -36,26 +38,31 @@ export interface CommitSample {
 export interface Reign {
   readonly leader: string;
   readonly term: number;
-  /** The number of the step with its first append or snapshot. */
-  readonly since: number;
+  /** The step that sent its first append. */
+  since: number | undefined;
+  /** The leader sent nothing in this term up to that step, not even an unread message. */
+  notBefore: number;
   /** The fewest nodes that may be a majority. */
-  readonly quorum: number;
-  readonly voters: readonly string[];
+  quorum: number;
+  voters: readonly string[];
   /** The last entry that the leader is known to have. */
   last: Position | undefined;
 }
 
-export type Finding = Pick<Breach, 'rule' | 'fact' | 'causes' | 'index'>;
+export type Finding = Pick<Breach, 'rule' | 'fact' | 'causes' | 'index' | 'fitsFewerMembers' | 'stated'>;
 
 /** Gets each step in order, after the knowledge has, and returns what it breaks. */
-export type Rule = (step: Step) => Finding | undefined;
+export interface Rule {
+  check(step: Step): Finding | undefined;
+}
 
 export function finding(
   rule: RaftRuleName,
   fact: string,
-  causes: readonly number[],
+  steps: readonly (number | undefined)[],
   index?: number,
 ): Finding {
+  const causes = steps.filter((step): step is number => step !== undefined && step >= 0);
   return { rule, fact, causes, ...(index !== undefined && { index }) };
 }
 
@@ -67,14 +74,20 @@ export class Knowledge {
   readonly source: RaftRecording['source'];
   readonly circumstances: Circumstances;
   readonly logs = new LogTree();
+  readonly unread = new UnreadMessages();
+  /** By term. A term has several only in a breach. */
+  readonly reigns = new DefaultMap<number, Reign[]>(() => []);
   /** What was not checked, and why. */
   readonly doubts = new Set<string>();
+  /** How many cases each rule has decided. */
+  readonly cases = new Map<RaftRuleName, number>();
   /** The index up to which nodes may have had entries before any leader sent one. */
   initialIndex: number | undefined;
   /** A node has restarted without its state, after which the group as a whole guarantees nothing. */
   hasLostState = false;
-  readonly #reigns = new Map<string, Reign>();
-  readonly #voters = new Set<string>();
+  #maxIndex = -Infinity;
+  /** By node, the first term in whose election it took part. */
+  readonly #voterSince = new Map<string, number>();
   #firstVoterCount: number | undefined;
   readonly #candidacies = new Map<string, { readonly term: number; readonly last: Position | undefined }>();
   readonly #startedAt = new Map<string, number>();
@@ -85,6 +98,10 @@ export class Knowledge {
     this.circumstances = circumstances;
   }
 
+  count(rule: RaftRuleName): void {
+    this.cases.set(rule, (this.cases.get(rule) ?? 0) + 1);
+  }
+
   learn(step: Step): void {
     if (step.kind === 'start') {
       if (this.forgets(step)) {
@@ -92,73 +109,109 @@ export class Knowledge {
         this.doubts.add(`what ${step.node} had stored before a fault that may destroy it`);
       }
       this.#startedAt.set(step.node, step.number);
+      return;
     }
-    if (is(step, 'send', 'vote')) {
-      const { term, last, isPreVote } = step.message;
-      for (const node of [step.node, step.peer]) if (this.dialect.voters.has(node)) this.#voters.add(node);
-      if (!isPreVote) this.#candidacies.set(step.node, { term, last });
+    const { kind, node, peer, message } = step;
+    if (message.type === 'vote' || (message.type === 'vote-reply' && message.granted))
+      this.#addVoters([node, peer], message.term ?? Infinity);
+    if (message.type === 'vote' && kind === 'send' && !message.isPreVote)
+      this.#candidacies.set(node, { term: message.term, last: message.last });
+    // Only an append shows who leads: a follower may send a snapshot or a heartbeat.
+    if (message.type === 'append' && step.sentAs === undefined) this.#addAppend(step, message);
+    if (message.type === 'snapshot') {
+      this.logs.add(message.last);
+      this.#extend(this.reignOf(kind === 'send' ? node : peer, message.term), message.last);
     }
-    if (is(step, 'send', 'append', 'snapshot') || is(step, 'receive', 'append', 'snapshot')) {
-      const { message, number } = step;
-      const reign = this.#beginReign(step.kind === 'send' ? step.node : step.peer, message.term, number);
-      const end = endOf(message);
-      if (end !== undefined && end.index > (reign.last?.index ?? -Infinity)) reign.last = end;
-      if (message.type === 'snapshot') this.logs.add(message.last);
-      else if (message.prev !== undefined) this.#addEntries(message.prev, message.entries);
-    }
+    this.unread.learn(step, this.#maxIndex);
   }
 
-  #addEntries(prev: Position, entries: readonly Pick<Position, 'term'>[]): void {
+  #addVoters(nodes: readonly string[], term: number): void {
+    for (const node of nodes)
+      if (this.dialect.voters.has(node))
+        this.#voterSince.set(node, Math.min(term, this.#voterSince.get(node) ?? Infinity));
+  }
+
+  #addAppend({ kind, node, peer, number }: MessageStep, message: Append): void {
+    const { term, prev, entries } = message;
+    const leader = kind === 'send' ? node : peer;
+    const reign = this.reignOf(leader, term) ?? this.#beginReign(leader, term);
+    // In files, a follower's lines may come before the leader's own.
+    if (kind === 'send' && reign.since === undefined) this.#establish(reign, number);
+    this.#extend(reign, endOf(message));
+    // Some heartbeats have zeros in place of a position.
+    if (prev === undefined || (prev.term === 0 && prev.index <= 0 && entries.length === 0)) return;
     this.initialIndex ??= prev.index;
     this.logs.add(prev);
     let before = prev.term;
-    for (const [i, { term }] of entries.entries()) {
-      if (term !== before) this.logs.add({ index: prev.index + 1 + i, term }, before);
-      before = term;
+    for (const [i, entry] of entries.entries()) {
+      if (entry.term !== before) this.logs.add({ index: prev.index + 1 + i, term: entry.term }, before);
+      before = entry.term;
     }
   }
 
-  #beginReign(leader: string, term: number, since: number): Reign {
-    const known = this.reignOf(leader, term);
-    if (known !== undefined) return known;
-    const candidacy = this.#candidacies.get(leader);
-    const last = candidacy?.term === term && this.dialect.isLastIndexComparable ? candidacy.last : undefined;
-    // A store that numbers entries from 0 may give the length of the log.
-    const isShown = last !== undefined && this.dialect.emptyIndex === 0 && this.#isShown(last);
-    const voters = [...this.#voters];
-    const reign = { leader, term, since, voters, quorum: this.#quorum(), last: isShown ? last : undefined };
-    this.#reigns.set(`${leader} ${term}`, reign);
+  #extend(reign: Reign | undefined, end: Position | undefined): void {
+    if (reign === undefined || end === undefined) return;
+    this.#maxIndex = Math.max(this.#maxIndex, end.index);
+    const { index = -Infinity, term = 0 } = reign.last ?? {};
+    if (end.index > index || (end.index === index && term === 0)) reign.last = end;
+  }
+
+  #beginReign(leader: string, term: number): Reign {
+    const reign = { leader, term, since: undefined, notBefore: -1, voters: [], quorum: 1, last: undefined };
+    this.reigns.of(term).push(reign);
     return reign;
   }
 
+  #establish(reign: Reign, since: number): void {
+    const { leader, term } = reign;
+    reign.since = since;
+    reign.notBefore = this.unread.enteredAfter(leader, term);
+    reign.voters = [...this.#voterSince].flatMap(([node, first]) => (first <= term ? node : []));
+    reign.quorum = this.#quorum(reign.voters);
+    const candidacy = this.#candidacies.get(leader);
+    const last = candidacy?.term === term && this.dialect.isLastIndexComparable ? candidacy.last : undefined;
+    // A store that numbers entries from 0 may give the length of the log.
+    if (last !== undefined && this.dialect.emptyIndex === 0 && this.#isShown(last)) this.#extend(reign, last);
+  }
+
   #isShown(entry: Position): boolean {
-    for (const { term, last } of this.#reigns.values())
-      if (term === entry.term && last !== undefined && this.logs.contains(last, entry)) return true;
-    return false;
+    return this.reigns.get(entry.term)?.some(({ last }) => last && this.logs.contains(last, entry)) === true;
   }
 
   /** Only nodes that take part in elections count, which leaves out learners. */
-  #quorum(): number {
+  #quorum(voters: readonly string[]): number {
     const { changedMembers } = this.circumstances;
-    const count = [...this.#voters].filter((node) => !changedMembers.includes(node)).length;
-    this.#firstVoterCount ??= this.#voters.size;
+    const count = voters.filter((node) => !changedMembers.includes(node)).length;
+    this.#firstVoterCount ??= voters.length;
     const membersChange = changedMembers.length > 0 || this.dialect.hasConfigurationEntries;
-    if (membersChange && Math.floor(this.#voters.size / 2) > Math.floor(Math.min(count, smallCluster) / 2))
+    if (membersChange && Math.floor(voters.length / 2) > Math.floor(Math.min(count, smallCluster) / 2))
       this.doubts.add('the exact size of a majority, since the members may have changed');
     // The node that joined last may be missing from this leader's configuration.
-    const hasGrown = this.#voters.size > this.#firstVoterCount;
+    const hasGrown = voters.length > this.#firstVoterCount;
     const size = membersChange ? Math.min(count, smallCluster) : count - Number(hasGrown);
     return Math.floor(size / 2) + 1;
   }
 
   reignOf(leader: string, term: number): Reign | undefined {
-    return this.#reigns.get(`${leader} ${term}`);
+    return this.reigns.get(term)?.find((reign) => reign.leader === leader);
+  }
+
+  /** The reigns in these terms, and whether each of the terms is known to have had one. */
+  reignsIn(from: number, to: number): { readonly reigns: readonly Reign[]; readonly isComplete: boolean } {
+    const terms = from > to ? [] : [...this.reigns.keys()].filter((term) => from <= term && term <= to);
+    return { reigns: terms.flatMap((term) => this.reigns.of(term)), isComplete: terms.length > to - from };
+  }
+
+  /** The entry at this index in the leader's log. Its term is 0 if that is not known. */
+  entryOf(reign: Reign | undefined, index: number): Position {
+    return { index, term: (reign?.last && this.logs.termAt(reign.last, index)) ?? 0 };
   }
 
   /** Whether the step restarts a node that may have lost its state. In files, the times of starts are not reliable. */
   forgets({ kind, node, time }: Step): boolean {
+    if (kind !== 'start') return false;
     const lostAt = this.circumstances.stateLostAt.get(node);
-    return kind === 'start' && lostAt !== undefined && (this.source === 'files' || lostAt <= time);
+    return lostAt !== undefined && (this.source === 'files' || lostAt <= time);
   }
 
   /** The number of the step that last started the node, if that came after `number`. */

@@ -1,69 +1,99 @@
 // §5.3: the same index and term mean the same entry, and the same entry before it.
 
+import { DefaultMap, RecentMap } from '../collections.ts';
 import { type Append, entryText, type Position } from '../events.ts';
-import { is, type MessageStep } from '../steps.ts';
-import { type Finding, finding, type Knowledge, type Rule } from './knowledge.ts';
+import { is, type MessageStep, type Step } from '../steps.ts';
+import { type Finding, finding, type Knowledge, type Reign } from './knowledge.ts';
 
 interface SeenEntry {
+  readonly term: number;
   readonly hash: string | undefined;
   /** The term of the entry before it; 0 if that is not known. */
   readonly before: number;
-  readonly step: MessageStep;
+  readonly node: string;
+  readonly at: number;
 }
 
-export function matchingRules(knowledge: Knowledge): Rule {
-  /** By term and index. */
-  const entries = new Map<number, Map<number, SeenEntry>>();
-  /** By leader and term, and then by index: the term that it gave that index, and in which step. */
-  const logs = new Map<string, Map<number, readonly [term: number, at: number]>>();
+/** The indexes between which a leader has sent entries of one term, and the steps that showed the two ends. */
+interface Span {
+  from: number;
+  to: number;
+  fromAt: number;
+  toAt: number;
+}
 
-  /** A leader only appends to its log. */
-  function inLeadersLog(
-    { node, number }: MessageStep,
-    leaderTerm: number,
-    entry: Position,
-  ): Finding | undefined {
-    if (entry.term === 0) return undefined;
-    const key = `${node} ${leaderTerm}`;
-    const log = logs.get(key) ?? new Map<number, readonly [number, number]>();
-    logs.set(key, log);
-    const [term, at] = log.get(entry.index) ?? [entry.term, number];
-    if (at === number) log.set(entry.index, [term, at]);
-    if (term === entry.term) return undefined;
-    const fact = `as the leader of term ${leaderTerm}, ${node} gave entry ${entry.index} the term ${term}, and later the term ${entry.term}`;
-    return finding('diverged', fact, [at], entry.index);
+/** An entry is compared with its copies until this many later indexes have been sent. */
+const maxRememberedIndexes = 10_000;
+
+export class MatchingRules {
+  readonly #knowledge: Knowledge;
+  readonly #byIndex = new RecentMap<number, readonly SeenEntry[]>(maxRememberedIndexes);
+  /** By reign and term. */
+  readonly #spans = new DefaultMap<Reign, Map<number, Span>>(() => new Map());
+
+  constructor(knowledge: Knowledge) {
+    this.#knowledge = knowledge;
   }
 
-  function inAllLogs(entry: Position, seen: SeenEntry): Finding | undefined {
-    if (entry.term === 0 || knowledge.hasLostState) return undefined;
-    const ofTerm = entries.get(entry.term) ?? new Map<number, SeenEntry>();
-    entries.set(entry.term, ofTerm);
-    const first = ofTerm.get(entry.index) ?? seen;
-    ofTerm.set(entry.index, first);
-    const [a, b] = [first.step.node, seen.step.node];
-    const sent = `${a === b ? a : `${a} and ${b}`} sent ${entryText(entry)}`;
-    if (first.hash !== undefined && seen.hash !== undefined && first.hash !== seen.hash)
-      return finding('diverged', `${sent} with two different commands`, [first.step.number], entry.index);
-    if (first.before === 0 || seen.before === 0 || first.before === seen.before) return undefined;
-    const fact = `${sent} after an entry of term ${first.before}, and after one of term ${seen.before}`;
-    return finding('diverged', fact, [first.step.number], entry.index);
+  check(step: Step): Finding | undefined {
+    if (!is(step, 'send', 'append', 'snapshot')) return undefined;
+    const { message, node, number } = step;
+    const reign = this.#knowledge.reignOf(node, message.term);
+    if (reign === undefined) return undefined;
+    return message.type === 'snapshot'
+      ? this.#inLeadersLog(reign, message.last, number)
+      : this.#inAppend(reign, step, message);
   }
 
-  function inAppend(step: MessageStep<Append>): Finding | undefined {
-    const { prev, term: leaderTerm, entries: sent } = step.message;
+  #inAppend(reign: Reign, { node, number: at }: MessageStep, { prev, entries }: Append): Finding | undefined {
     if (prev === undefined) return undefined;
-    let found = inLeadersLog(step, leaderTerm, prev);
+    let found = this.#inLeadersLog(reign, prev, at);
     let before = prev.term;
-    for (const [i, { term, hash }] of sent.entries()) {
-      const entry = { index: prev.index + 1 + i, term };
-      found ??= inLeadersLog(step, leaderTerm, entry) ?? inAllLogs(entry, { hash, before, step });
+    for (const [i, { term, hash }] of entries.entries()) {
+      const index = prev.index + 1 + i;
+      found ??=
+        this.#inLeadersLog(reign, { index, term }, at) ??
+        this.#inAllLogs(index, { term, hash, before, node, at });
       before = term;
     }
     return found;
   }
 
-  return (step) => {
-    if (is(step, 'send', 'snapshot')) return inLeadersLog(step, step.message.term, step.message.last);
-    return is(step, 'send', 'append') ? inAppend(step) : undefined;
-  };
+  /** A leader only appends to its log. */
+  #inLeadersLog(reign: Reign, { index, term }: Position, at: number): Finding | undefined {
+    if (term === 0) return undefined;
+    const spans = this.#spans.of(reign);
+    for (const [other, { from, to, fromAt, toAt }] of spans) {
+      if (other === term || index < from || index > to) continue;
+      const fact = `as the leader of term ${reign.term}, ${reign.leader} had entry ${index} in term ${other}, and later gave it the term ${term}`;
+      return finding('diverged', fact, [fromAt, toAt], index);
+    }
+    const span = spans.get(term);
+    if (span === undefined) spans.set(term, { from: index, to: index, fromAt: at, toAt: at });
+    else if (index < span.from) [span.from, span.fromAt] = [index, at];
+    else if (index > span.to) [span.to, span.toAt] = [index, at];
+    return undefined;
+  }
+
+  #inAllLogs(index: number, seen: SeenEntry): Finding | undefined {
+    const { term } = seen;
+    if (term === 0 || this.#knowledge.hasLostState) return undefined;
+    const earlier = this.#byIndex.get(index) ?? [];
+    const first = earlier.find((each) => each.term === term);
+    if (first === undefined) {
+      this.#byIndex.set(index, earlier.concat(seen));
+      return undefined;
+    }
+    this.#knowledge.count('diverged');
+    const difference = differenceOf(first, seen);
+    if (difference === undefined) return undefined;
+    const who = first.node === seen.node ? seen.node : `${first.node} and ${seen.node}`;
+    return finding('diverged', `${who} sent ${entryText({ index, term })} ${difference}`, [first.at], index);
+  }
+}
+
+function differenceOf(a: SeenEntry, b: SeenEntry): string | undefined {
+  if (a.hash !== undefined && b.hash !== undefined && a.hash !== b.hash) return 'with two different commands';
+  if (a.before === 0 || b.before === 0 || a.before === b.before) return undefined;
+  return `after an entry of term ${a.before}, and after one of term ${b.before}`;
 }

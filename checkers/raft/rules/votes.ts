@@ -1,39 +1,56 @@
 // Reads a reply to a vote request.
 
-import { type Dialect, isMarkedAsPreVote } from '../dialect.ts';
+import type { Dialect } from '../dialect/dialect.ts';
 import type { VoteReply, VoteRequest } from '../events.ts';
-import { is, type MessageStep, type Step } from '../steps.ts';
+import type { MessageStep } from '../steps.ts';
 
-export interface Vote {
-  readonly term: number;
-  readonly candidate: string;
-  /** It answers one of these. */
-  readonly requests: readonly MessageStep<VoteRequest>[];
+/** Whether the message is marked, or all requests that it may answer are. */
+export function isPreVote({ message, answer: { requests } }: MessageStep): boolean {
+  return (
+    'isPreVote' in message ||
+    (requests.length > 0 && requests.every((request) => 'isPreVote' in request.message))
+  );
 }
 
-/** Undefined unless the step certainly grants a real vote, in a known term. */
-export function grantedVote(step: Step, { hasUnmarkedPreVotes }: Dialect): Vote | undefined {
-  if (!is(step, 'send', 'vote-reply') || hasUnmarkedPreVotes) return undefined;
-  const { granted, isPreVote, term: ownTerm } = step.message;
-  if (granted !== true || isPreVote || step.requests === undefined) return undefined;
-  const all = voteRequests(step);
-  const inOwnTerm = all.filter(({ message }) => message.term === ownTerm);
-  const requests = inOwnTerm.length > 0 ? inOwnTerm : all;
-  const [term, ...otherTerms] = new Set(requests.map(({ message }) => message.term));
-  if (term === undefined || otherTerms.length > 0) return undefined;
-  return all.some(({ message }) => message.isPreVote) ? undefined : { term, candidate: step.peer, requests };
+/** The term in which the reply certainly grants a real vote. Undefined if it may not. */
+export function grantedTerm(
+  { message, answer: { requests } }: MessageStep<VoteReply>,
+  dialect: Dialect,
+): number | undefined {
+  if (!message.granted || message.isPreVote || dialect.hasUnmarkedPreVotes) return undefined;
+  const isSelfEvident =
+    !dialect.hasUnmarkedPreVoteReplies && !dialect.grantsWithOldTerm && message.term !== undefined;
+  // A reply with a later term than its request grants nothing.
+  if (isSelfEvident)
+    return requests.some((request) => request.message.term === message.term) ? message.term : undefined;
+  const term = requests[0]?.message.term;
+  const isForTerm = ({ message: request }: MessageStep): boolean =>
+    request.type === 'vote' && !request.isPreVote && request.term === term;
+  return term !== undefined && (message.term ?? term) <= term && requests.every(isForTerm) ? term : undefined;
 }
 
-/** The terms for which a reply may be a real vote. Undefined if it may be one for any term. */
-export function possibleTerms(step: MessageStep<VoteReply>): readonly number[] | undefined {
-  const { granted, term } = step.message;
-  if (granted !== true || isMarkedAsPreVote(step)) return [];
-  const requested = voteRequests(step).map(({ message }) => message.term);
-  if (term !== undefined && requested.includes(term)) return [term];
-  if (step.requests !== undefined) return requested;
-  return term === undefined ? undefined : [term];
+/** Whether the reply may be a real vote in this term. */
+export function mayGrant(
+  reply: MessageStep<VoteReply>,
+  term: number,
+  { grantsWithOldTerm }: Dialect,
+): boolean {
+  const {
+    message,
+    answer: { requests },
+  } = reply;
+  if (!message.granted || isPreVote(reply)) return false;
+  if (message.term === term) return true;
+  const hasOwnRequest =
+    requests.length === 0 || requests.some((request) => request.message.term === message.term);
+  if (message.term !== undefined && (message.term > term || (hasOwnRequest && !grantsWithOldTerm)))
+    return false;
+  return (
+    requests.length === 0 ||
+    requests.some(({ message: request }) => request.type === 'other' || request.term === term)
+  );
 }
 
-export function voteRequests({ requests = [] }: MessageStep): readonly MessageStep<VoteRequest>[] {
-  return requests.filter((each): each is MessageStep<VoteRequest> => each.message.type === 'vote');
+export function voteRequests({ answer }: MessageStep): readonly MessageStep<VoteRequest>[] {
+  return answer.requests.filter((each): each is MessageStep<VoteRequest> => each.message.type === 'vote');
 }

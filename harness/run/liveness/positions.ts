@@ -1,8 +1,8 @@
 // Where each node is in its replicated log, as its status or its Raft messages show.
 
-import { dialectOf, inPaperTerms } from '../../../checkers/raft/dialect.ts';
 import { type AppendReply, endOf, type RaftEvent } from '../../../checkers/raft/events.ts';
-import { is, type MessageStep, type Step, stepsByGroup } from '../../../checkers/raft/steps.ts';
+import { is, type MessageStep, type Step } from '../../../checkers/raft/steps.ts';
+import { type Visitor, walk } from '../../../checkers/raft/walk.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { isLeader } from '../status/invariants.ts';
 import type { StatusSample } from '../status/status-file.ts';
@@ -40,50 +40,51 @@ export function positionsInStatus(samples: readonly StatusSample[]): readonly Lo
   return logs;
 }
 
-export function positionsInMessages(events: readonly RaftEvent[]): readonly LogPositions[] {
-  return [...stepsByGroup(events).values()].map(positionsInGroup);
+export function positionsInMessages(events: Iterable<RaftEvent>): readonly LogPositions[] {
+  return walk(events, positionsInGroup).map(({ positions }) => positions);
 }
 
 /** A leader is at its commit index. A follower is at the highest index that it may have acknowledged. */
-function positionsInGroup(steps: readonly Step[]): LogPositions {
-  const dialect = dialectOf(steps);
+function positionsInGroup(): Visitor & { readonly positions: LogPositions } {
   const offered = new Map<string, number>();
   const reached = new Map<string, number>();
   const positions: NodePosition[] = [];
-  for (const original of steps) {
-    const step = inPaperTerms(original, dialect);
+  function visit(step: Step): void {
     const { node, time } = step;
     if (is(step, 'receive', 'append', 'snapshot')) {
       offered.set(node, Math.max(offered.get(node) ?? 0, endOf(step.message)?.index ?? 0));
     } else if (is(step, 'send', 'append')) {
       const { commit = 0 } = step.message;
-      if (commit <= 0) continue;
+      if (commit <= 0) return;
       reached.set(node, Math.max(reached.get(node) ?? 0, commit));
       positions.push({ node, time, index: commit, isCommitted: true });
     } else if (is(step, 'send', 'append-reply')) {
       const acknowledged = maxAcknowledged(step, offered.get(node) ?? 0);
       // The reply to a bare heartbeat says nothing about the log.
-      if (acknowledged === 0 && step.message.success !== false) continue;
+      if (acknowledged === 0 && step.message.success !== false) return;
       const index = Math.max(reached.get(node) ?? 0, acknowledged);
       reached.set(node, index);
       positions.push({ node, time, index, isCommitted: false });
     }
   }
-  return positions;
+  return { visit, positions };
 }
 
 /** `maxOffered` stands in for the requests if they are not known. */
-function maxAcknowledged({ message, requests }: MessageStep<AppendReply>, maxOffered: number): number {
+function maxAcknowledged(
+  { message, answer: { requests } }: MessageStep<AppendReply>,
+  maxOffered: number,
+): number {
   if (message.success === false) return 0;
-  if (requests === undefined) return maxOffered;
+  if (requests.length === 0) return Math.max(maxOffered, message.matchIndex ?? 0);
   let index = message.matchIndex ?? 0;
   for (const { message: request } of requests)
-    if (request.type !== 'vote') index = Math.max(index, endOf(request)?.index ?? 0);
+    index = Math.max(index, request.type === 'other' ? maxOffered : (endOf(request)?.index ?? 0));
   return index;
 }
 
 /** How often the node has received a snapshot since then, and gone on to refuse entries. The chunks of one transfer count once. */
-export function futileSnapshots(events: readonly RaftEvent[], node: string, since: number): number {
+export function futileSnapshots(events: Iterable<RaftEvent>, node: string, since: number): number {
   let count = 0;
   let hasSnapshot = false;
   for (const event of events) {

@@ -1,0 +1,52 @@
+// Maps for the state that the checker keeps while messages stream past it.
+
+/** Creates a value when its key is first used. */
+export class DefaultMap<Key, Value> extends Map<Key, Value> {
+  readonly #create: (key: Key) => Value;
+
+  constructor(create: (key: Key) => Value) {
+    super();
+    this.#create = create;
+  }
+
+  of(key: Key): Value {
+    let value = this.get(key);
+    if (value === undefined) {
+      value = this.#create(key);
+      this.set(key, value);
+    }
+    return value;
+  }
+}
+
+/** A value for each ordered pair of nodes. */
+export type ByLink<Value> = DefaultMap<string, DefaultMap<string, Value>>;
+
+export function byLink<Value>(create: () => Value): ByLink<Value> {
+  return new DefaultMap(() => new DefaultMap(create));
+}
+
+/** Remembers at least the last `capacity` keys that were set, and at most twice as many. */
+export class RecentMap<Key, Value> {
+  readonly #capacity: number;
+  #newer = new Map<Key, Value>();
+  #older = new Map<Key, Value>();
+
+  constructor(capacity: number) {
+    this.#capacity = capacity;
+  }
+
+  get(key: Key): Value | undefined {
+    return this.#newer.get(key) ?? this.#older.get(key);
+  }
+
+  set(key: Key, value: Value): void {
+    if (this.#newer.size >= this.#capacity) [this.#older, this.#newer] = [this.#newer, new Map()];
+    this.#newer.set(key, value);
+  }
+
+  delete(key: Key): void {
+    this.#newer.delete(key);
+    this.#older.delete(key);
+  }
+}

@@ -1,0 +1,53 @@
+// Tells the breaches that show a bug from those that only follow from it, so that one bug is one finding.
+
+import type { Breach, RaftRuleName } from './rule-names.ts';
+
+/** Once logs disagree about an entry, correct code breaks these too. */
+const ofDamagedLogs: readonly RaftRuleName[] = [
+  'diverged',
+  'committed-entry-lost',
+  'entries-forgotten',
+  'vote-for-older-log',
+  'unmatched-append',
+  'unmatched-commit',
+  'commit-without-majority',
+  'old-term-committed',
+];
+
+/** By rule: the others that the same bug may break later. */
+const consequences: Readonly<Record<RaftRuleName, readonly RaftRuleName[]>> = {
+  'term-decreased': [
+    'term-lost',
+    'two-votes',
+    'two-leaders',
+    'diverged',
+    'committed-entry-lost',
+    'entries-forgotten',
+  ],
+  'term-lost': [
+    'term-decreased',
+    'two-votes',
+    'two-leaders',
+    'diverged',
+    'committed-entry-lost',
+    'entries-forgotten',
+  ],
+  'two-votes': ['term-lost', 'two-leaders', 'diverged'],
+  'leader-without-majority': ['two-leaders', 'diverged', 'committed-entry-lost'],
+  'vote-for-older-log': ['entries-forgotten', 'committed-entry-lost'],
+  'entries-forgotten': ['vote-for-older-log', 'committed-entry-lost'],
+  'commit-without-majority': ['old-term-committed', 'committed-entry-lost', 'unmatched-commit'],
+  'old-term-committed': ['committed-entry-lost'],
+  'two-leaders': ['two-votes', ...ofDamagedLogs],
+  'unmatched-append': ofDamagedLogs,
+  'unmatched-commit': ofDamagedLogs,
+  'committed-entry-lost': ofDamagedLogs,
+  diverged: ofDamagedLogs,
+};
+
+/** Those of the breaches, which are in order, that no earlier one explains. */
+export function independentBreaches(breaches: readonly Breach[]): readonly Breach[] {
+  return breaches.filter(
+    ({ rule }, i) => !breaches.slice(0, i).some((earlier) => consequences[earlier.rule].includes(rule)),
+  );
+}

@@ -1,0 +1,159 @@
+// How a store runs its elections: whether it has pre-votes, and what the terms and indexes in their messages mean.
+
+import { byLink, DefaultMap } from '../collections.ts';
+import type { Append, RaftEvent, Transfer, VoteReply, VoteRequest } from '../events.ts';
+import { Poll } from './poll.ts';
+
+export interface ElectionHabits {
+  /** The nodes that ever campaign or grant a vote. The others may be learners. */
+  readonly voters: ReadonlySet<string>;
+  /** Voters record the votes that they send. */
+  readonly showsSentVotes: boolean;
+  /** Candidates ask twice, and nothing marks the first round as a pre-vote. */
+  readonly hasUnmarkedPreVotes: boolean;
+  /** Only the request of a pre-vote is marked, so its reply looks like a vote. */
+  readonly hasUnmarkedPreVoteReplies: boolean;
+  /** A pre-vote request names the term after its sender's, instead of the sender's own. */
+  readonly preVotesForNextTerm: boolean;
+  /** A voter may reply with the term that it had before the request. */
+  readonly grantsWithOldTerm: boolean;
+  /** A candidate's last index is counted like the indexes in appends. */
+  readonly isLastIndexComparable: boolean;
+}
+
+/** One node's unmarked requests for one term. */
+interface Campaign {
+  lastIndex?: number | undefined;
+  /** By voter, how many grants with this term have arrived. */
+  readonly grants: Map<string, number>;
+  /** It asked a node again that had already said yes. */
+  asksAgain: boolean;
+  /** The node had already followed or led in this term, which a candidate has not. */
+  isInUsedTerm: boolean;
+  /** Set once it leads: the highest index of an earlier term that its appends follow. */
+  inheritedIndex?: number;
+}
+
+interface NodeState {
+  readonly campaigns: DefaultMap<number, Campaign>;
+  /** The highest term in which it has answered an append. */
+  followedTerm: number;
+  preVoteTerm?: number | undefined;
+}
+
+export class ElectionSurvey {
+  readonly #voters = new Set<string>();
+  readonly #nodes = new DefaultMap<string, NodeState>(() => ({
+    campaigns: new DefaultMap<number, Campaign>(() => ({
+      grants: new Map(),
+      asksAgain: false,
+      isInUsedTerm: false,
+    })),
+    followedTerm: 0,
+  }));
+  /** By voter and candidate: the terms of the requests, and whether the last one was an unmarked request. */
+  readonly #asked = byLink(() => ({ terms: new Set<number>(), lastTerm: 0 }));
+  readonly #twoRounds = new Poll();
+  readonly #twoGrants = new Poll();
+  readonly #nextTerm = new Poll();
+  readonly #oldTerm = new Poll();
+  #showsSentVotes = false;
+  #marksRequests = false;
+  #marksReplies = false;
+
+  add(event: RaftEvent): void {
+    const state = this.#nodes.of(event.node);
+    if (event.kind === 'start') {
+      state.preVoteTerm = undefined;
+      return;
+    }
+    const { message, kind } = event;
+    if (message.type === 'vote') this.#addRequest(event, message, state);
+    else if (message.type === 'vote-reply') this.#addReply(event, message, state);
+    else if (kind === 'send' && message.type === 'append') this.#addAppend(message, state);
+    else if (kind === 'send' && message.type === 'append-reply' && message.success)
+      state.followedTerm = Math.max(state.followedTerm, message.term);
+  }
+
+  #addRequest(
+    { kind, node, peer }: Transfer,
+    { term, last, omitsIndex, isPreVote }: VoteRequest,
+    state: NodeState,
+  ): void {
+    this.#marksRequests ||= isPreVote === true;
+    if (kind === 'receive') {
+      const asked = this.#asked.of(node).of(peer);
+      asked.terms.add(term);
+      asked.lastTerm = isPreVote ? 0 : term;
+      return;
+    }
+    this.#voters.add(node);
+    if (isPreVote) {
+      state.preVoteTerm = term;
+      return;
+    }
+    const isFirst = !state.campaigns.has(term);
+    if (isFirst && state.preVoteTerm !== undefined) this.#nextTerm.add(state.preVoteTerm === term);
+    state.preVoteTerm = undefined;
+    const campaign = state.campaigns.of(term);
+    campaign.lastIndex = omitsIndex ? undefined : last?.index;
+    campaign.asksAgain ||= campaign.grants.has(peer);
+    campaign.isInUsedTerm ||= term === state.followedTerm;
+  }
+
+  #addReply({ kind, node, peer }: Transfer, { term, granted, isPreVote }: VoteReply, state: NodeState): void {
+    this.#marksReplies ||= isPreVote === true;
+    this.#showsSentVotes ||= kind === 'send';
+    if (!granted) return;
+    this.#voters.add(kind === 'send' ? node : peer);
+    if (isPreVote) return;
+    if (kind === 'receive') {
+      const { grants } = state.campaigns.of(term ?? this.#asked.of(peer).of(node).lastTerm);
+      grants.set(peer, (grants.get(peer) ?? 0) + 1);
+    } else if (term !== undefined) {
+      const { terms, lastTerm } = this.#asked.of(node).of(peer);
+      if (lastTerm > 0) this.#oldTerm.add(term < lastTerm && !terms.has(term));
+    }
+  }
+
+  #addAppend({ term, prev }: Append, { campaigns }: NodeState): void {
+    const campaign = campaigns.get(term);
+    if (campaign === undefined) return;
+    if (campaign.inheritedIndex === undefined && campaign.grants.size > 0) {
+      const before = campaigns.get(term - 1);
+      this.#twoRounds.add(campaign.asksAgain || before?.isInUsedTerm === true);
+      this.#twoGrants.add(
+        [...campaign.grants].some(([voter, count]) => count > 1 || before?.grants.has(voter)),
+      );
+    }
+    const isInherited = prev !== undefined && prev.term > 0 && prev.term < term;
+    campaign.inheritedIndex = Math.max(
+      campaign.inheritedIndex ?? -Infinity,
+      isInherited ? prev.index : -Infinity,
+    );
+  }
+
+  result(): ElectionHabits {
+    const grantsWithOldTerm = this.#oldTerm.reaches(1 / 5);
+    // Two grants also come from a repeated message or election, but not every time.
+    const asksTwice = this.#twoRounds.reaches(1 / 2) || this.#twoGrants.reaches(1);
+    return {
+      voters: this.#voters,
+      showsSentVotes: this.#showsSentVotes,
+      hasUnmarkedPreVotes: !this.#marksRequests && !this.#marksReplies && (asksTwice || grantsWithOldTerm),
+      hasUnmarkedPreVoteReplies: this.#marksRequests && !this.#marksReplies,
+      preVotesForNextTerm: this.#nextTerm.reaches(3 / 4),
+      grantsWithOldTerm,
+      isLastIndexComparable: !this.#understatedLogs().reaches(1 / 2),
+    };
+  }
+
+  /** A new leader's log has no more entries of earlier terms than its vote request said. */
+  #understatedLogs(): Poll {
+    const poll = new Poll();
+    for (const { campaigns } of this.#nodes.values())
+      for (const { lastIndex = Infinity, inheritedIndex = -Infinity } of campaigns.values())
+        if (inheritedIndex >= lastIndex) poll.add(inheritedIndex > lastIndex);
+    return poll;
+  }
+}

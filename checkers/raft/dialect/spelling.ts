@@ -1,0 +1,80 @@
+// Which of the paper's members a store's messages have, and how it numbers entries.
+
+import type { Append, AppendReply, RaftMessage, VoteRequest } from '../events.ts';
+
+export interface Spelling {
+  /** The index before the first entry: 0, or -1 if entries are numbered from 0. */
+  readonly emptyIndex: number;
+  /** What to subtract from a commit index. It is 1 if the store counts committed entries, and numbers them from 0. */
+  readonly commitOffset: number;
+  /** No request has an index of 0, so one without an index means that. */
+  readonly omitsZeros: boolean;
+  /** Some append says where its entries belong. Otherwise the store has another name for that. */
+  readonly showsLogs: boolean;
+  /** Some vote request, and some pre-vote request, gives the end of its log. */
+  readonly showsLastIn: Readonly<Record<'vote' | 'preVote', boolean>>;
+  /** Some reply was understood as a vote, and some as an acknowledgment. */
+  readonly showsVotes: boolean;
+  readonly showsAcknowledgments: boolean;
+  /** Some reply says `success: false`. */
+  readonly showsRefusals: boolean;
+  /** Followers give the end of their log in every reply, so a zero there is not a field that was left unset. */
+  readonly repliesWithLastIndex: boolean;
+  readonly hasSnapshots: boolean;
+  readonly hasConfigurationEntries: boolean;
+}
+
+export class SpellingSurvey {
+  #isZeroBased = false;
+  #commitsBelowZero = false;
+  readonly #found = {
+    omitsZeros: true,
+    showsLogs: false,
+    showsLastIn: { vote: false, preVote: false },
+    showsVotes: false,
+    showsAcknowledgments: false,
+    showsRefusals: false,
+    repliesWithLastIndex: false,
+    hasSnapshots: false,
+    hasConfigurationEntries: false,
+  };
+
+  add(message: RaftMessage): void {
+    if (message.type === 'append') this.#addAppend(message);
+    else if (message.type === 'append-reply') this.#addReply(message);
+    else if (message.type === 'vote') this.#addVoteRequest(message);
+    else if (message.type === 'snapshot') this.#found.hasSnapshots = true;
+    else if (message.type === 'vote-reply')
+      this.#found.showsVotes ||= message.granted === true && !message.isPreVote;
+  }
+
+  #addAppend({ prev, omitsIndex, commit, entries }: Append): void {
+    this.#found.hasConfigurationEntries ||= entries.some((entry) => entry.isConfiguration);
+    this.#commitsBelowZero ||= commit === -1;
+    if (prev === undefined) return;
+    this.#isZeroBased ||= prev.index === -1 || (prev.index === 0 && prev.term > 0);
+    if (omitsIndex) return;
+    this.#found.showsLogs = true;
+    this.#found.omitsZeros &&= prev.index !== 0;
+  }
+
+  #addReply({ success, lastIndex = 0 }: AppendReply): void {
+    this.#found.showsAcknowledgments ||= success === true;
+    this.#found.showsRefusals ||= success === false;
+    this.#found.repliesWithLastIndex ||= success === true && lastIndex > 0;
+  }
+
+  #addVoteRequest({ last, omitsIndex, isPreVote }: VoteRequest): void {
+    if (last === undefined || omitsIndex) return;
+    this.#found.showsLastIn[isPreVote ? 'preVote' : 'vote'] = true;
+    this.#found.omitsZeros &&= last.index !== 0;
+  }
+
+  result(): Spelling {
+    return {
+      ...this.#found,
+      emptyIndex: this.#isZeroBased ? -1 : 0,
+      commitOffset: this.#isZeroBased && !this.#commitsBelowZero ? 1 : 0,
+    };
+  }
+}

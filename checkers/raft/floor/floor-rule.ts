@@ -1,0 +1,174 @@
+// §5.1, §5.3 and §5.4.1: a node never falls below its floor. Whatever it says about its own term or log is compared with what it has
+// promised, if it must have said it later: after a restart, in reply to a later request, or in a later term.
+
+import {
+  type AppendReply,
+  endOf,
+  entryText,
+  isOlder,
+  logEndText,
+  type VoteReply,
+  type VoteRequest,
+} from '../events.ts';
+import { type Finding, finding, type Knowledge } from '../rules/knowledge.ts';
+import { grantedTerm, voteRequests } from '../rules/votes.ts';
+import { is, type MessageStep, type Step } from '../steps.ts';
+import type { Floors, LogFloor } from './floors.ts';
+import type { RefusalForm, Refusals } from './refusals.ts';
+import { deedText, statedTerm } from './stated-terms.ts';
+
+/** How often a store may refuse in this way, with nothing that could explain a loss, before that counts as its habit. */
+const maxUnexplained: Readonly<Record<RefusalForm, number>> = { denial: 1, hint: 0, bare: 0 };
+
+export class FloorRule {
+  readonly #knowledge: Knowledge;
+  readonly #floors: Floors;
+  readonly #refusals: Refusals;
+  /** By node, the last term in which it voted. */
+  readonly #votedIn = new Map<string, number>();
+  /** By node, the last step at which it accepted a request that ends before its floor. */
+  readonly #shorterRequests = new Map<string, number>();
+  readonly #unexplained = { denial: 0, hint: 0, bare: 0 };
+  readonly #suspects = new Map<RefusalForm, readonly [Finding, Step]>();
+
+  constructor(knowledge: Knowledge, floors: Floors, refusals: Refusals) {
+    this.#knowledge = knowledge;
+    this.#floors = floors;
+    this.#refusals = refusals;
+    if (!knowledge.dialect.isLastIndexComparable)
+      knowledge.doubts.add(
+        'the logs of candidates, since vote requests and appends count entries differently',
+      );
+  }
+
+  check(step: Step): Finding | undefined {
+    if (step.kind !== 'send') return undefined;
+    const ofTerm = this.#checkTerm(step);
+    if (ofTerm !== undefined) return ofTerm;
+    if (is(step, 'send', 'vote')) return this.#checkCandidate(step);
+    if (is(step, 'send', 'vote-reply')) return this.#checkVoter(step);
+    if (is(step, 'send', 'append-reply')) this.#checkFollower(step);
+    return undefined;
+  }
+
+  /** The breaches that rest on a refusal. Only the whole run shows whether the store refuses in that way without a loss. */
+  finish(): readonly (readonly [Finding, Step])[] {
+    const proven = [...this.#suspects].filter(([form]) => this.#unexplained[form] <= maxUnexplained[form]);
+    if (proven.length < this.#suspects.size)
+      this.#knowledge.doubts.add(
+        'some refused appends, since followers also refuse in that way when they have lost nothing',
+      );
+    return proven.map(([, suspect]) => suspect);
+  }
+
+  #checkTerm(step: MessageStep): Finding | undefined {
+    const floor = this.#floors.termOf(step.node);
+    const term = statedTerm(step, this.#knowledge.dialect);
+    if (floor === undefined || term === undefined) return undefined;
+    const at = floor.step.number;
+    const restart = this.#knowledge.restartAfter(step.node, at);
+    if (restart === undefined && step.answer.madeAfter < at) return undefined;
+    const rule = restart === undefined ? 'term-decreased' : 'term-lost';
+    this.#knowledge.count(rule);
+    if (term >= floor.term) return undefined;
+    const again = step.message.term === floor.term ? ' as if that term were new' : '';
+    const fact = `${step.node} ${deedText(floor.step, floor.term)}, ${then(restart)} ${deedText(step, term)}${again}`;
+    return finding(rule, fact, [at, restart]);
+  }
+
+  #checkCandidate(step: MessageStep<VoteRequest>): Finding | undefined {
+    const { dialect } = this.#knowledge;
+    const { term, last, isPreVote } = step.message;
+    const floor = this.#floors.logOf(step.node, statedTerm(step, dialect) ?? term);
+    if (floor === undefined || last === undefined || !dialect.isLastIndexComparable) return undefined;
+    const ownTerm = isPreVote || dialect.hasUnmarkedPreVotes ? term - 1 : term;
+    if (ownTerm <= floor.term && this.#knowledge.restartAfter(step.node, floor.at) === undefined)
+      return undefined;
+    this.#knowledge.count('entries-forgotten');
+    if (!isOlder(last, floor.entry)) return undefined;
+    return this.#belowFloor(
+      'entries-forgotten',
+      step,
+      floor,
+      `${deedText(step, term)} with a log that ${logEndText(last)}`,
+    );
+  }
+
+  /** A vote says that the voter's log is no newer than the candidate's. */
+  #checkVoter(step: MessageStep<VoteReply>): Finding | undefined {
+    const { dialect } = this.#knowledge;
+    const term = grantedTerm(step, dialect);
+    // A node may repeat its vote without looking at the log again.
+    if (term === undefined || this.#votedIn.get(step.node) === term) return undefined;
+    this.#votedIn.set(step.node, term);
+    const floor = this.#floors.logOf(step.node, term);
+    const ends = voteRequests(step).flatMap(({ message }) => message.last ?? []);
+    const [last] = ends;
+    if (floor === undefined || floor.term >= term || last === undefined || !dialect.isLastIndexComparable)
+      return undefined;
+    this.#knowledge.count('vote-for-older-log');
+    if (!ends.every((end) => isOlder(end, floor.entry))) return undefined;
+    return this.#belowFloor(
+      'vote-for-older-log',
+      step,
+      floor,
+      `${deedText(step, term)}, whose log ${logEndText(last)}`,
+    );
+  }
+
+  #checkFollower(step: MessageStep<AppendReply>): void {
+    const { node, message, answer } = step;
+    const floor = this.#floors.logOf(node, message.term);
+    if (floor === undefined || message.term < floor.term) return;
+    const restart = this.#knowledge.restartAfter(node, floor.at);
+    if (message.success === false) {
+      if (restart !== undefined || answer.madeAfter > floor.at) this.#checkRefusal(step, floor, restart);
+      return;
+    }
+    const ends = answer.requests.flatMap((request) => endOf(request.message) ?? []);
+    if (ends.some(({ index, term }) => term > 0 && index < floor.entry.index))
+      this.#shorterRequests.set(node, step.number);
+    const keepsFloor = ({ message: request }: MessageStep): boolean =>
+      request.type === 'append' && (request.prev?.index ?? -1) >= floor.entry.index;
+    if (restart !== undefined && answer.acknowledged !== undefined && answer.requests.some(keepsFloor))
+      this.#knowledge.count('entries-forgotten');
+  }
+
+  #checkRefusal(step: MessageStep<AppendReply>, floor: LogFloor, restart: number | undefined): void {
+    const refusal = this.#refusals.read(step, floor);
+    // A node that has just started may refuse everything for a while.
+    if (refusal === undefined || (refusal.form === 'bare' && restart !== undefined)) return;
+    const { form, missingIndex } = refusal;
+    const shorter = this.#shorterRequests.get(step.node) ?? -1;
+    if (missingIndex > floor.entry.index) this.#knowledge.count('entries-forgotten');
+    else if (restart === undefined && shorter < floor.at) this.#unexplained[form]++;
+    else if (!this.#suspects.has(form)) {
+      const said =
+        form === 'bare'
+          ? `refused a heartbeat from ${step.peer} after entry ${missingIndex}`
+          : `told ${step.peer} that it had no entry ${missingIndex}`;
+      const found = this.#belowFloor(
+        'entries-forgotten',
+        step,
+        floor,
+        restart === undefined ? `accepted a shorter log, and ${said}` : said,
+      );
+      const causes = restart === undefined ? [...found.causes, shorter] : found.causes;
+      this.#suspects.set(form, [{ ...found, causes, stated: { lastIndex: missingIndex - 1 } }, step]);
+    }
+  }
+
+  #belowFloor(rule: Finding['rule'], { node }: Step, { entry, at }: LogFloor, what: string): Finding {
+    const restart = this.#knowledge.restartAfter(node, at);
+    return finding(
+      rule,
+      `${node} had stored ${entryText(entry)}, ${then(restart)} ${what}`,
+      [at, restart],
+      entry.index,
+    );
+  }
+}
+
+function then(restart: number | undefined): string {
+  return restart === undefined ? 'and then' : 'restarted, and then';
+}

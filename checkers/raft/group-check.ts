@@ -1,0 +1,131 @@
+// Applies all rules to the steps of one Raft group.
+
+import { FloorRule } from './floor/floor-rule.ts';
+import { Floors } from './floor/floors.ts';
+import { Refusals } from './floor/refusals.ts';
+import { Legibility, type UnreadKind } from './legibility.ts';
+import { NodeViews } from './node-views.ts';
+import type { Breach, RaftRuleName } from './rule-names.ts';
+import { CommitRules, Commits } from './rules/commits.ts';
+import { ElectionRules } from './rules/elections.ts';
+import { FollowerRules } from './rules/followers.ts';
+import type { CommitSample, Finding, Knowledge, Rule } from './rules/knowledge.ts';
+import { MatchingRules } from './rules/matching.ts';
+import { ReceivedEntries } from './rules/received-entries.ts';
+import { Replicas } from './rules/replicas.ts';
+import { SeveralGroups } from './several-groups.ts';
+import { type Situation, situationFinder } from './situations.ts';
+import type { Answer, Step } from './steps.ts';
+import type { Visitor } from './walk.ts';
+
+export interface GroupFindings {
+  readonly messages: number;
+  readonly unread: number;
+  readonly unreadKinds: readonly UnreadKind[];
+  readonly cases: ReadonlyMap<RaftRuleName, number>;
+  readonly breaches: readonly Breach[];
+  readonly situations: ReadonlySet<Situation | undefined>;
+  readonly doubts: readonly string[];
+  readonly endsAt: number;
+}
+
+export interface GroupCheck extends Visitor {
+  finish(): GroupFindings;
+}
+
+/** The step or the status sample that shows a breach. */
+type Occasion = Pick<Step, 'node' | 'time' | 'number'> & { readonly answer?: Answer };
+
+/** `samples` are in order of time. */
+export function groupCheck(
+  group: string,
+  knowledge: Knowledge,
+  samples: readonly CommitSample[],
+): GroupCheck {
+  const received = new ReceivedEntries(knowledge);
+  const replicas = new Replicas(knowledge, received);
+  const commits = new Commits();
+  const floors = new Floors(knowledge, replicas, commits);
+  const refusals = new Refusals(knowledge, received);
+  const floorRule = new FloorRule(knowledge, floors, refusals);
+  const followerRules = new FollowerRules(knowledge, received, commits);
+  const rules: readonly Rule[] = [
+    new ElectionRules(knowledge),
+    floorRule,
+    new MatchingRules(knowledge),
+    new CommitRules(knowledge, replicas, commits),
+    followerRules,
+  ];
+  const views = new NodeViews(knowledge);
+  const situationOf = situationFinder(knowledge, views, commits);
+  const legibility = new Legibility(knowledge);
+  const severalGroups = new SeveralGroups(
+    knowledge.source === 'network' ? knowledge.circumstances.firstFaultAt : -Infinity,
+  );
+  const firstBreaches = new Map<RaftRuleName, Breach>();
+  const situations = new Set<Situation | undefined>();
+  const pending = samples.toReversed();
+  let endsAt = 0;
+
+  function note(found: Finding | undefined, { node, time, number, answer }: Occasion): void {
+    if (found === undefined || (firstBreaches.get(found.rule)?.at ?? Infinity) <= number) return;
+    const request = answer?.requests.find(({ message }) => message.type !== 'other');
+    const causes = [...new Set(found.causes.concat(request?.number ?? []))];
+    firstBreaches.set(found.rule, {
+      ...found,
+      causes,
+      node,
+      time,
+      at: number,
+      ...(group !== '' && { group }),
+    });
+  }
+
+  function visit(step: Step): void {
+    while ((pending.at(-1)?.time ?? Infinity) < step.time) {
+      const sample = pending.pop() as CommitSample;
+      note(followerRules.checkCommit(sample.node, sample.index), { ...sample, number: step.number });
+    }
+    knowledge.learn(step);
+    received.learn(step, replicas.maxCommitted);
+    replicas.learn(step);
+    refusals.learn(step, replicas.maxCommitted);
+    for (const rule of rules) note(rule.check(step), step);
+    floors.learn(step);
+    situations.add(situationOf(step));
+    views.learn(step);
+    severalGroups.learn(step);
+    if (step.kind !== 'start') legibility.learn(step);
+    endsAt = step.time;
+  }
+
+  function finish(): GroupFindings {
+    for (const [found, step] of floorRule.finish()) {
+      knowledge.count(found.rule);
+      note(found, step);
+    }
+    const breaches = [...firstBreaches.values()];
+    const reading = { unread: legibility.unread, unreadKinds: legibility.unreadKinds(), endsAt };
+    const sign = severalGroups.sign(breaches);
+    if (sign === undefined)
+      return {
+        ...reading,
+        messages: legibility.understood,
+        cases: knowledge.cases,
+        breaches,
+        situations,
+        doubts: [...knowledge.doubts],
+      };
+    const doubt = `all messages, which seem to belong to several Raft groups: before any fault, ${sign}`;
+    return {
+      ...reading,
+      messages: 0,
+      cases: new Map(),
+      breaches: [],
+      situations: new Set(),
+      doubts: [doubt],
+    };
+  }
+
+  return { visit, finish };
+}

@@ -1,0 +1,81 @@
+// How much of a group's traffic was understood, and which kinds of messages were not.
+
+import { hasEntries, isUnread } from './events.ts';
+import type { Knowledge } from './rules/knowledge.ts';
+import type { MessageStep } from './steps.ts';
+
+/** Without any one of these, most rules have nothing to decide. */
+export type EssentialKind = 'append' | 'vote' | 'acknowledgment';
+
+export type UnreadKind = {
+  readonly kind: EssentialKind;
+  /** The outline of an unread message that may be of that kind. */
+  readonly example?: string;
+};
+
+export class Legibility {
+  /** Of the messages that were sent. */
+  understood = 0;
+  unread = 0;
+  readonly #knowledge: Knowledge;
+  #showsEntries = false;
+  #showsCandidates = false;
+  /** The node that sent the first message, unless that was an append. */
+  #firstSpeaker: string | undefined;
+  #leader: string | undefined;
+  #beginsWithLog = false;
+  readonly #examples = new Map<EssentialKind, { readonly outline: string; readonly score: number }>();
+
+  constructor(knowledge: Knowledge) {
+    this.#knowledge = knowledge;
+  }
+
+  learn(step: MessageStep): void {
+    const { kind, node, message } = step;
+    if (isUnread(message) && message.outline !== undefined && step.sentAs === undefined)
+      this.#addExample(kind === 'send' ? step.peer : node, message.outline, message.mayHoldEntries === true);
+    if (kind !== 'send') return;
+    if (isUnread(message)) this.unread++;
+    else if (message.type !== 'other') this.understood++;
+    this.#showsEntries ||= hasEntries(message);
+    this.#showsCandidates ||= message.type === 'vote' && !message.isPreVote;
+    if (message.type === 'append') {
+      if (this.#leader === undefined)
+        this.#beginsWithLog = (message.prev?.index ?? 0) > 0 || (message.commit ?? 0) > 0;
+      this.#leader = node;
+    } else if (this.#leader === undefined) this.#firstSpeaker ??= node;
+  }
+
+  /** Keeps the outline that has the most traits of each kind. */
+  #addExample(receiver: string, outline: string, mayHoldEntries: boolean): void {
+    const hasTerm = /term/i.test(outline);
+    const isAnswer = outline.includes(':false');
+    const traits: Readonly<Record<EssentialKind, readonly boolean[]>> = {
+      append: [hasTerm, mayHoldEntries, /append|entr/i.test(outline)],
+      vote: [hasTerm, isAnswer, !mayHoldEntries, this.#leader === undefined, /vote|grant/i.test(outline)],
+      acknowledgment: [hasTerm, isAnswer, receiver === this.#leader, /append|ack|match/i.test(outline)],
+    };
+    for (const kind of ['append', 'vote', 'acknowledgment'] as const) {
+      const score = traits[kind].filter(Boolean).length;
+      if (score > (this.#examples.get(kind)?.score ?? -1)) this.#examples.set(kind, { outline, score });
+    }
+  }
+
+  unreadKinds(): readonly UnreadKind[] {
+    const { dialect, reigns } = this.#knowledge;
+    // A node that founds a cluster alone leads it without an election, and the others then join.
+    const isFounder =
+      reigns.size === 1 &&
+      this.#beginsWithLog &&
+      !this.#showsCandidates &&
+      this.#firstSpeaker !== this.#leader;
+    const kinds: EssentialKind[] = [];
+    if (!this.#showsEntries) kinds.push('append');
+    if (!dialect.showsVotes && !isFounder) kinds.push('vote');
+    if (!dialect.showsAcknowledgments) kinds.push('acknowledgment');
+    return kinds.map((kind) => {
+      const example = this.#examples.get(kind)?.outline;
+      return example === undefined ? { kind } : { kind, example };
+    });
+  }
+}

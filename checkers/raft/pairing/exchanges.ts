@@ -1,0 +1,158 @@
+// Pairs one family of requests from one node with their replies: by ID and connection, then by what a reply says, and last by counting.
+
+import { RecentMap } from '../collections.ts';
+import type { Dialect } from '../dialect/dialect.ts';
+import {
+  type AppendReply,
+  endOf,
+  type Family,
+  hasEntries,
+  type Position,
+  type VoteReply,
+} from '../events.ts';
+import { type Answer, type MessageStep, maxOvertaking, unknownAnswer } from '../steps.ts';
+import { OpenRequests } from './open-requests.ts';
+
+export type ReplyStep = MessageStep<VoteReply | AppendReply>;
+
+/** A reply to an older ID or connection counts as unpaired. */
+const maxQueues = 512;
+
+export class Exchanges {
+  readonly #family: Family;
+  readonly #dialect: Dialect;
+  /** By ID and connection, as far as replies repeat them. */
+  readonly #queues = new RecentMap<string, OpenRequests>(maxQueues);
+  readonly #recentReplies = new RecentMap<string, true>(maxOvertaking);
+  /** By term: the highest index that came as an entry, and the highest `matchIndex` in a reply. */
+  readonly #offered = new RecentMap<number, number>(maxOvertaking);
+  readonly #matched = new RecentMap<number, number>(maxOvertaking);
+  #maxReplyTerm = 0;
+
+  constructor(family: Family, dialect: Dialect) {
+    this.#family = family;
+    this.#dialect = dialect;
+  }
+
+  addRequest(step: MessageStep): void {
+    const { message } = step;
+    const key = this.#keyOf(step);
+    const queue = this.#queues.get(key) ?? new OpenRequests();
+    this.#queues.set(key, queue);
+    queue.add(step, message.type !== 'other' && message.type !== 'heartbeat');
+    if (message.type !== 'append' || !hasEntries(message)) return;
+    this.#offered.set(
+      message.term,
+      Math.max(endOf(message)?.index ?? 0, this.#offered.get(message.term) ?? 0),
+    );
+  }
+
+  addUnread(step: MessageStep): void {
+    if (step.kind === 'receive') this.addRequest(step);
+    else this.#queues.get(this.#keyOf(step))?.excuseOne();
+  }
+
+  #keyOf({ message, channel }: MessageStep): string {
+    const { pairsById, pairsByChannel } = this.#dialect;
+    const id = pairsById[this.#family] ? (message.id ?? '') : '';
+    return pairsByChannel ? `${channel} ${id}` : id;
+  }
+
+  answer(reply: ReplyStep): Answer {
+    const key = this.#keyOf(reply);
+    const queue = this.#queues.get(key) ?? new OpenRequests();
+    const { term = this.#maxReplyTerm } = reply.message;
+    const mayBeOvertaken = term < this.#maxReplyTerm && queue.hasOvertaken(term);
+    this.#maxReplyTerm = Math.max(this.#maxReplyTerm, term);
+    const answer = this.#byMatchIndex(reply, queue) ?? this.#byOtherMeans(reply, queue, key);
+    if (queue.isEmpty) this.#queues.delete(key);
+    return mayBeOvertaken ? { ...answer, madeAfter: -1 } : answer;
+  }
+
+  /** Such a reply speaks for itself, so it may be repeated, or stand for several. */
+  #byMatchIndex({ message }: ReplyStep, queue: OpenRequests): Answer | undefined {
+    if (message.type !== 'append-reply' || !message.success || !this.#dialect.isMatchIndexExact)
+      return undefined;
+    const { term, matchIndex } = message;
+    if (matchIndex === undefined) return undefined;
+    const endInTerm = (request: MessageStep): number =>
+      request.message.term === term ? (endOf(request.message)?.index ?? -Infinity) : NaN;
+    const { requests: open, isComplete } = queue;
+    const requests = open.filter((request) => endInTerm(request) === matchIndex);
+    queue.close(
+      requests.at(-1),
+      (request) => !(endInTerm(request) > matchIndex) && (request.message.term ?? term) <= term,
+    );
+
+    const isNew = matchIndex > (this.#matched.get(term) ?? -Infinity);
+    if (isNew) this.#matched.set(term, matchIndex);
+    const first = open.find((request) => request.message.type === 'other' || request.message.term === term);
+    const isOffered = matchIndex <= (this.#offered.get(term) ?? -Infinity);
+    return {
+      requests,
+      madeAfter: isNew && isComplete && requests.length > 0 ? (first?.number ?? -1) : -1,
+      acknowledged: isOffered ? { index: matchIndex, term: 0 } : undefined,
+    };
+  }
+
+  #byOtherMeans(reply: ReplyStep, queue: OpenRequests, key: string): Answer {
+    if (this.#mayBeRepeated(reply, key)) {
+      queue.excuseOne();
+      queue.close(undefined, () => false);
+      return unknownAnswer;
+    }
+    const { requests: open, isComplete } = queue;
+    const fitting = open.filter((request) => this.#fits(request, reply));
+    const requests = fitting.length > 0 ? fitting : open;
+    const replies = requests.length < open.length ? [reply] : [...queue.replies, reply];
+    if (fitting.length === 1 && isComplete) queue.close(fitting[0], () => false);
+    else queue.count(reply);
+    if (!isComplete) return unknownAnswer;
+    const acknowledged = fitting.length > 0 ? this.#leastAcknowledged(reply, requests, replies) : undefined;
+    return { requests, madeAfter: requests[0]?.number ?? -1, acknowledged };
+  }
+
+  #mayBeRepeated({ message }: ReplyStep, key: string): boolean {
+    if (!this.#dialect.repeatsReplies) return false;
+    const text = key + JSON.stringify({ ...message, id: undefined });
+    const isKnown = this.#recentReplies.get(text) === true;
+    this.#recentReplies.set(text, true);
+    return isKnown;
+  }
+
+  /** Whether what the reply says allows that it answers this request. */
+  #fits({ message: request }: MessageStep, { message: reply }: ReplyStep): boolean {
+    const { echoesPrevIndex, hasUnmarkedPreVoteReplies, grantsWithOldTerm } = this.#dialect;
+    if (reply.type === 'append-reply') {
+      const isEcho = echoesPrevIndex && reply.prevIndex && request.type !== 'other';
+      return !isEcho || (request.type === 'append' && request.prev?.index === reply.prevIndex);
+    }
+    if (request.type !== 'vote') return true;
+    if (!hasUnmarkedPreVoteReplies && request.isPreVote !== reply.isPreVote) return false;
+    if (!reply.granted || reply.term === undefined) return true;
+    return request.isPreVote || grantsWithOldTerm ? request.term >= reply.term : request.term === reply.term;
+  }
+
+  /**
+   * If `n` replies accept different requests, the follower has at least what the `n`th weakest one gave it. A heartbeat gives nothing,
+   * since some stores answer it without looking at the log, and neither does a request of another term.
+   */
+  #leastAcknowledged(
+    { message }: ReplyStep,
+    requests: readonly MessageStep[],
+    replies: readonly MessageStep[],
+  ): Position | undefined {
+    if (message.type !== 'append-reply' || !message.success || this.#dialect.isMatchIndexExact)
+      return undefined;
+    const { term, matchIndex = Infinity } = message;
+    const accepted = replies.filter(
+      ({ message: each }) => each.type === 'append-reply' && each.success && each.term === term,
+    );
+    const ends = requests.flatMap(({ message: each }) =>
+      hasEntries(each) && each.term === term ? (endOf(each) ?? []) : [],
+    );
+    const least = ends.sort((a, b) => b.index - a.index)[requests.length - accepted.length];
+    // A follower may answer before it has synced, and give the index up to which it has.
+    return least !== undefined && least.index <= matchIndex ? least : undefined;
+  }
+}

@@ -1,0 +1,55 @@
+// Reads the reply to a vote request, an append or a snapshot.
+
+import type { AppendReply, VoteReply } from '../events.ts';
+import type { Kind, Label } from './labels.ts';
+import type { Members } from './members.ts';
+import { isPreVote } from './requests.ts';
+
+export const progressNames = ['matchindex', 'conflictindex'];
+
+/** `kind` is that of its request, if the transport or the label gives it. */
+export function replyOf(
+  members: Members,
+  term: number | undefined,
+  label: Label,
+  kind: Kind | undefined,
+): VoteReply | AppendReply | undefined {
+  const voteGranted = members.boolean('votegranted');
+  // An envelope's `success` only means that the call returned.
+  const success = members.hasOwn('success') ? members.boolean('success') : undefined;
+  if (kind === 'vote' || (kind === undefined && voteGranted !== undefined && success === undefined)) {
+    // Without a term, `success` may only say that the request has arrived.
+    const granted = voteGranted ?? members.boolean('granted') ?? (term === undefined ? undefined : success);
+    if (granted === undefined && term === undefined) return undefined;
+    return {
+      type: 'vote-reply',
+      ...(term !== undefined && { term }),
+      ...(granted !== undefined && { granted }),
+      ...(isPreVote(members, label) && { isPreVote: true }),
+    };
+  }
+  // Another label may belong to a forwarded call or to a read.
+  const showsOutcome =
+    label.isNeutral && voteGranted === undefined && (success !== undefined || members.hasAny(progressNames));
+  if (term === undefined || (kind === undefined && !showsOutcome)) return undefined;
+  return appendReplyOf(members, term, success);
+}
+
+function appendReplyOf(members: Members, term: number, success: boolean | undefined): AppendReply {
+  const matchIndex = members.number('matchindex');
+  const prevIndex = members.number('prevlogindex');
+  const lastIndex = members.number('lastlogindex');
+  const commit = members.number('commitindex');
+  const missingIndex = members.number('conflictindex') ?? 0;
+  const isMissing = success !== true && missingIndex > 0 && (members.number('conflictterm') ?? 0) <= 0;
+  return {
+    type: 'append-reply',
+    term,
+    ...(success !== undefined && { success }),
+    ...(matchIndex !== undefined && { matchIndex }),
+    ...(prevIndex !== undefined && { prevIndex }),
+    ...(isMissing && { missingIndex }),
+    ...(lastIndex !== undefined && { lastIndex }),
+    ...(commit !== undefined && { commit }),
+  };
+}

@@ -1,0 +1,79 @@
+// Reads a vote request, an append or a snapshot. Encoders omit zeros, so an absent number is read as zero, and an absent index is marked.
+
+import type { Position, RaftRequest } from '../events.ts';
+import { entriesOf } from './entries.ts';
+import type { Kind, Label } from './labels.ts';
+import type { Members } from './members.ts';
+
+export function requestOf(members: Members, term: number, label: Label): RaftRequest | undefined {
+  switch (label.kind ?? kindByMembers(members, label)) {
+    case 'vote':
+      return voteOf(members, term, label);
+    case 'append':
+      return appendOf(members, term, label);
+    case 'snapshot': {
+      const last = positionOf(members, 'lastincludedindex', 'lastincludedterm');
+      return members.number('lastincludedindex') === undefined ? undefined : { type: 'snapshot', term, last };
+    }
+    case undefined:
+      return undefined;
+  }
+}
+
+const candidateNames = ['candidateid', 'candidate'];
+
+function kindByMembers(members: Members, { isNeutral }: Label): Kind | undefined {
+  const namesCandidate = members.hasAny(candidateNames);
+  const kinds: Kind[] = [];
+  if (members.hasAny(['prevlogindex', 'prevlogterm', 'leadercommit'])) kinds.push('append');
+  if (members.has('lastincludedindex')) kinds.push('snapshot');
+  // Under another label, the end of a log may be part of a status.
+  if (members.has('lastlogterm') && (isNeutral || namesCandidate)) kinds.push('vote');
+  if (kinds.length > 0) return kinds.length === 1 ? kinds[0] : undefined;
+  // All of its positions may be zero.
+  if (!isNeutral || members.hasUnknownMembers()) return undefined;
+  if (members.hasAny(['entries', 'leaderid'])) return 'append';
+  return namesCandidate ? 'vote' : undefined;
+}
+
+function positionOf(members: Members, indexName: string, termName: string): Position {
+  return { index: members.number(indexName) ?? 0, term: Math.max(0, members.number(termName) ?? 0) };
+}
+
+export function isPreVote(members: Members, label: Label): boolean {
+  return (
+    label.isPreVote || ['prevote', 'isprevote', 'pre', 'ispre'].some((name) => members.get(name) === true)
+  );
+}
+
+function voteOf(members: Members, term: number, label: Label): RaftRequest | undefined {
+  const showsLog = members.hasAny(['lastlogindex', 'lastlogterm']);
+  if (!showsLog && !label.asksForVote && !members.hasAny(candidateNames)) return undefined;
+  const vote = { type: 'vote', term, ...(isPreVote(members, label) && { isPreVote: true as const }) } as const;
+  const last = positionOf(members, 'lastlogindex', 'lastlogterm');
+  if (members.number('lastlogindex') === undefined) return { ...vote, last, omitsIndex: true };
+  // A log with entries has a last term, so the store has another name for it.
+  return last.index > 0 && !members.has('lastlogterm') ? vote : { ...vote, last };
+}
+
+function appendOf(members: Members, term: number, label: Label): RaftRequest | undefined {
+  const entries = entriesOf(members);
+  if (entries === undefined) return undefined;
+  const index =
+    members.number('leadercommit') ?? members.number('leadercommitindex') ?? members.number('commitindex');
+  const commit = index !== undefined && { commit: index };
+  const isCall = label.endsWithCall || label.isNeutral;
+  // A reply may repeat the position of its request, but nothing else.
+  const isFromLeader =
+    entries.length > 0 ||
+    members.has('leadercommit') ||
+    (members.hasAny(['prevlogindex', 'prevlogterm']) && (isCall || members.has('entries'))) ||
+    (members.has('leaderid') && label.endsWithCall && !label.isHeartbeat);
+  if (!isFromLeader)
+    return isCall && !members.hasUnknownMembers() ? { type: 'heartbeat', term, ...commit } : undefined;
+
+  const prev = positionOf(members, 'prevlogindex', 'prevlogterm');
+  if (members.number('prevlogindex') !== undefined) return { type: 'append', term, prev, entries, ...commit };
+  if (members.hasOwn('prevlogindex')) return { type: 'append', term, entries, ...commit };
+  return { type: 'append', term, prev, omitsIndex: true, entries, ...commit };
+}

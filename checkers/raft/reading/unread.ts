@@ -1,0 +1,53 @@
+// What is kept of JSON that was not understood: enough to say what it may have been, and to show a user how to map it.
+
+import { isJsonObject, type Json } from '../../json.ts';
+import type { OtherMessage } from '../events.ts';
+import { idNames, Members, normalizedName, opaqueNames, typeNames } from './members.ts';
+
+/** `original` is what the node sent, if `value` is the result of an adapter's mapping. */
+export function unreadMessage(value: Json, original = value): OtherMessage {
+  const members = new Members('').with(isJsonObject(value) ? value : {});
+  const [term, id] = [members.number('term'), members.firstScalar(idNames)];
+  return {
+    type: 'other',
+    ...(mayHoldEntries(value) && { mayHoldEntries: true }),
+    ...(term !== undefined && { term }),
+    ...(id !== undefined && { id }),
+    outline: outlineOf(original),
+  };
+}
+
+/** Entries would be in a list or a long text, or there would be a single one beside a term. */
+function mayHoldEntries(value: Json): boolean {
+  const text = JSON.stringify(value);
+  if (/\[[^\]]|"[^"]{64}/.test(text)) return true;
+  return /term\\?"/i.test(text) && /(?:entry|command|cmd)\\?":[{"\\]/i.test(text);
+}
+
+const maxDepth = 3;
+const maxMembers = 20;
+const identifier = /^[\w$@.:/-]{1,40}$/;
+
+/** JSON with the same member names. Only the values that name a type are kept, and the others become 0, '' or false. */
+export function outlineOf(value: Json): string {
+  return JSON.stringify(emptied(value, maxDepth));
+}
+
+function emptied(value: Json | undefined, depth: number): Json {
+  if (Array.isArray(value))
+    return depth === 0 ? [] : (value as readonly Json[]).slice(0, 1).map((item) => emptied(item, depth - 1));
+  if (!isJsonObject(value)) return emptyScalars[typeof value] ?? null;
+  const names = depth === 0 ? [] : Object.keys(value).filter((name) => identifier.test(name));
+  const members = names.slice(0, maxMembers).map((name): [string, Json] => {
+    const [normalized, member] = [normalizedName(name), value[name]];
+    if (typeNames.includes(normalized) && isTypeValue(member)) return [name, member];
+    return [name, emptied(member, opaqueNames.has(normalized) ? 0 : depth - 1)];
+  });
+  return Object.fromEntries(members);
+}
+
+const emptyScalars: Readonly<Record<string, Json>> = { number: 0, string: '', boolean: false };
+
+function isTypeValue(value: Json | undefined): value is string | number {
+  return typeof value === 'string' ? identifier.test(value) : typeof value === 'number' && value < 100;
+}

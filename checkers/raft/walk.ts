@@ -1,0 +1,46 @@
+// Streams the events of a recording as steps, to one visitor for each Raft group.
+
+import { type Dialect, dialectsOf } from './dialect/dialect.ts';
+import { inPaperTerms } from './dialect/translate.ts';
+import { groupOf, type RaftEvent } from './events.ts';
+import { Pairing } from './pairing/pairing.ts';
+import { type Step, unknownAnswer } from './steps.ts';
+
+export interface Visitor {
+  visit(step: Step): void;
+}
+
+/** Reads the events twice, first for the dialects. Returns the visitors once they have seen all steps. */
+export function walk<V extends Visitor>(
+  events: Iterable<RaftEvent>,
+  create: (dialect: Dialect, group: string, groupCount: number) => V,
+): readonly V[] {
+  const visitors: V[] = [];
+  const feeds = new Map<string, (event: RaftEvent, number: number) => void>();
+  const dialects = dialectsOf(events);
+  for (const [group, dialect] of dialects) {
+    const visitor = create(dialect, group, dialects.size);
+    const pairing = new Pairing(dialect);
+    visitors.push(visitor);
+    feeds.set(group, (event, number) => {
+      const step = stepOf(event, number, dialect);
+      pairing.pair(step);
+      visitor.visit(step);
+    });
+  }
+  let number = 0;
+  for (const event of events) {
+    const group = groupOf(event);
+    if (group !== undefined) feeds.get(group)?.(event, number);
+    else for (const feed of feeds.values()) feed(event, number);
+    number++;
+  }
+  return visitors;
+}
+
+function stepOf(event: RaftEvent, number: number, dialect: Dialect): Step {
+  if (event.kind === 'start') return { ...event, number };
+  const { kind, time, node, peer, channel, sentAs } = event;
+  const message = inPaperTerms(event.message, dialect);
+  return { kind, time, node, peer, message, channel, sentAs, number, answer: unknownAnswer };
+}
