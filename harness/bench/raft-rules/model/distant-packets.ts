@@ -1,0 +1,49 @@
+// The messages that a breach cannot depend on, because they are from long before it or between other nodes.
+
+import type { Breach } from '../../../../checkers/raft/rule-names.ts';
+import type { CheckedExecution } from './check-execution.ts';
+import type { Message, Packet, TraceEvent } from './raft/messages.ts';
+import { packetsOf } from './wire/damage.ts';
+
+/** Longer than an election and a stall together. */
+const marginTicks = 45;
+
+function evidenceOf({ execution, sightings }: CheckedExecution, { at, causes }: Breach): TraceEvent[] {
+  const origins = new Set([at, ...causes].map((index) => sightings[index]?.origin));
+  return execution.trace.filter((_, index) => origins.has(index));
+}
+
+export function packetsBetweenOthers(checked: CheckedExecution, breach: Breach): Packet[] {
+  const involved = new Set([breach.node, ...evidenceOf(checked, breach).map(({ node }) => node)]);
+  return packetsOf(checked.execution.trace).filter(
+    ({ from, to }) => !involved.has(from) && !involved.has(to),
+  );
+}
+
+/** A breach begins with its first cause, or when the entries that it concerns were first sent: any later message may carry them. */
+export function packetsLongBefore(checked: CheckedExecution, breach: Breach): Packet[] {
+  const { trace } = checked.execution;
+  const evidence = evidenceOf(checked, breach);
+  const indexes = evidence.map((event) =>
+    event.kind === 'start' ? Infinity : indexNamedBy(event.packet.message),
+  );
+  const minIndex = Math.min(breach.index ?? Infinity, ...indexes);
+  const beginning = trace.find((event) => evidence.includes(event) || carriesEntriesFrom(event, minIndex));
+  const horizon = (beginning?.tick ?? 0) - marginTicks;
+  const recentCalls = new Set(
+    trace.flatMap((event) => (event.kind !== 'start' && event.tick >= horizon ? event.packet.call : [])),
+  );
+  return packetsOf(trace).filter(({ call }) => !recentCalls.has(call));
+}
+
+function indexNamedBy(message: Message): number {
+  if ('request' in message) return indexNamedBy(message.request);
+  if (message.type === 'append') return message.prev.index;
+  return 'last' in message ? message.last.index : Infinity;
+}
+
+function carriesEntriesFrom(event: TraceEvent, minIndex: number): boolean {
+  if (event.kind === 'start') return false;
+  const { message } = event.packet;
+  return message.type === 'append' && message.entries.some(({ index }) => index >= minIndex);
+}

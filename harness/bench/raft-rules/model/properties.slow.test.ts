@@ -1,0 +1,74 @@
+import { describe, expect, it } from 'vitest';
+import { raftRuleNames } from '../../../../checkers/raft/rule-names.ts';
+import {
+  acceptsCorrectModel,
+  correctScenario,
+  describeCounterexample,
+  findsBugInEverySpelling,
+  firstSeedThatShows,
+  keepsDoubtLocal,
+  type Property,
+  withBug,
+} from './properties.ts';
+import { type Bug, bugNames, bugs } from './raft/bugs.ts';
+import { execute } from './raft/cluster.ts';
+import { habitNames } from './raft/habits.ts';
+
+const isLong = process.env['FAULTLINE_LONG'] === '1';
+const seeds = Array.from({ length: isLong ? 20_000 : 100 }, (_, index) => index + 1);
+const timeout = seeds.length * 1_000;
+const maxSearchSeed = 1_000;
+
+describe('the model', { timeout }, () => {
+  it("elects leaders, commits entries and keeps Raft's invariants", () => {
+    let productiveRuns = 0;
+    for (const seed of seeds) {
+      const { oracle, scenario } = execute(correctScenario(seed));
+      expect([...oracle.violations], JSON.stringify(scenario)).toEqual([]);
+      if (oracle.leaders.size >= 2 && oracle.committed.length >= 5) productiveRuns++;
+    }
+    expect(productiveRuns).toBeGreaterThan(0.8 * seeds.length);
+  });
+
+  it.each<[Bug, string]>([
+    ['vote-not-saved', 'one vote in a term'],
+    ['refusal-counted', 'election safety'],
+    ['leader-drops-tail', 'leader completeness'],
+    ['skips-consistency-check', 'log matching'],
+    ['commits-alone', 'state machine safety'],
+  ])('notices that %s violates "%s"', (bug, invariant) => {
+    const violates = (seed: number) =>
+      execute(withBug({ seed, habits: [] }, bug)).oracle.violations.has(invariant);
+    expect(seeds.some(violates)).toBe(true);
+  });
+
+  it('has a bug for every rule', () => {
+    expect(new Set(bugNames.flatMap((bug) => bugs[bug].rules))).toEqual(new Set(raftRuleNames));
+  });
+});
+
+describe('the checker', { timeout }, () => {
+  it.each<[string, Property]>([
+    ['accepts a correct model in any dialect, with any messages unreadable', acceptsCorrectModel],
+    ['finds a bug in every spelling that carries the same facts', findsBugInEverySpelling],
+    ['finds a breach despite unreadable messages long before it or between other nodes', keepsDoubtLocal],
+  ])('%s', (_, property) => {
+    let decided = 0;
+    for (const seed of seeds) {
+      const result = property(seed);
+      if (typeof result === 'object') expect.fail(describeCounterexample(result));
+      if (result === 'holds') decided++;
+    }
+    expect(decided).toBeGreaterThan(0.15 * seeds.length);
+  });
+
+  it.each(bugNames)('finds %s, with and without habits', (bug) => {
+    expect(firstSeedThatShows(bug, [], maxSearchSeed)).toBeDefined();
+    // A short run deals the habits out among the bugs.
+    const habits = habitNames.filter((_, index) => isLong || bugNames[index % bugNames.length] === bug);
+    const hidingHabits = habits.filter(
+      (habit) => firstSeedThatShows(bug, [habit], maxSearchSeed) === undefined,
+    );
+    expect(hidingHabits).toEqual([]);
+  });
+});
