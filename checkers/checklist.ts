@@ -17,6 +17,8 @@ export const goalKinds = [
   'overlap',
   /** The messages of a Raft store show a situation in which its rules matter. Only those that were reached are listed. */
   'situation',
+  /** A rule of Raft has a case to decide. Only those that had one are listed. */
+  'rule',
   /** The system serves clients after the last heal. */
   'recovery',
   /** A node is back after the last heal. */

@@ -229,7 +229,7 @@ describe('a correct store may', () => {
     c.ask('n3', 'n2', 2, [0, 0], false);
     expect(c.findings({ stateLostAt: new Map([['n3', 1]]) })).toMatchObject({
       breaches: [],
-      doubts: [expect.stringContaining('n3')],
+      doubts: [{ what: expect.stringContaining('n3') }],
     });
     expect(
       c.rules({
@@ -248,7 +248,7 @@ describe('a correct store may', () => {
     expect(c.findings({ firstFaultAt: Infinity })).toMatchObject({
       messages: 0,
       breaches: [],
-      doubts: [expect.stringContaining('several Raft groups')],
+      doubts: [{ why: expect.stringContaining('several Raft groups') }],
     });
   });
 });

@@ -20,8 +20,8 @@ export type RaftFindings = {
   /** The first breach of each rule, in order. */
   readonly breaches: readonly Breach[];
   readonly situations: readonly Situation[];
-  /** What was not checked, and why. Each fits after "not checked:". */
-  readonly doubts: readonly string[];
+  /** What was not checked, as a noun phrase, and why, as a clause. */
+  readonly doubts: readonly { readonly what: string; readonly why: string }[];
 };
 
 export function checkRaft(
@@ -38,9 +38,9 @@ export function checkRaft(
   const breaches = groups.flatMap((group) => group.breaches).sort((a, b) => a.at - b.at);
   const cases = raftRuleNames.map((rule) => [rule, sum((group) => group.cases.get(rule) ?? 0)]);
   const endSeconds = Math.max(0, ...groups.map(({ endsAt }) => endsAt)) / 1e9;
-  const cutOff = isCutOff
-    ? [`the messages after ${endSeconds.toFixed(1)} s, since the recording had reached its limit`]
-    : [];
+  const doubts = new Map(groups.flatMap((group) => [...group.doubts]));
+  if (isCutOff)
+    doubts.set(`the messages after ${endSeconds.toFixed(1)} s`, 'the recording had reached its limit');
   const isUnreadInAll = ({ kind }: UnreadKind): boolean =>
     groups.every(({ unreadKinds }) => unreadKinds.some((each) => each.kind === kind));
   return {
@@ -51,6 +51,6 @@ export function checkRaft(
     cases: Object.fromEntries(cases) as RaftFindings['cases'],
     breaches: breaches.filter((breach) => breaches.find(({ rule }) => rule === breach.rule) === breach),
     situations: situationNames.filter((name) => groups.some(({ situations }) => situations.has(name))),
-    doubts: [...new Set([...groups.flatMap(({ doubts }) => doubts), ...cutOff])],
+    doubts: [...doubts].map(([what, why]) => ({ what, why })),
   };
 }

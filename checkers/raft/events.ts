@@ -31,6 +31,8 @@ export interface VoteRequest extends Addressed {
   readonly last?: Position;
   /** It gives no last index. Either that is zero, or the store has another name for it. */
   readonly omitsIndex?: true;
+  /** It names neither its type nor a candidate, like a refusal that gives the voter's log and omits `false`. */
+  readonly isAnonymous?: true;
   readonly isPreVote?: true;
 }
 

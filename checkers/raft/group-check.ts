@@ -25,7 +25,7 @@ export interface GroupFindings {
   readonly cases: ReadonlyMap<RaftRuleName, number>;
   readonly breaches: readonly Breach[];
   readonly situations: ReadonlySet<Situation | undefined>;
-  readonly doubts: readonly string[];
+  readonly doubts: ReadonlyMap<string, string>;
   readonly endsAt: number;
 }
 
@@ -114,16 +114,18 @@ export function groupCheck(
         cases: knowledge.cases,
         breaches,
         situations,
-        doubts: [...knowledge.doubts],
+        doubts: knowledge.doubts,
       };
-    const doubt = `all messages, which seem to belong to several Raft groups: before any fault, ${sign}`;
+    const doubts = new Map([
+      ['all messages', `they seem to belong to several Raft groups: before any fault, ${sign}`],
+    ]);
     return {
       ...reading,
       messages: 0,
       cases: new Map(),
       breaches: [],
       situations: new Set(),
-      doubts: [doubt],
+      doubts,
     };
   }
 

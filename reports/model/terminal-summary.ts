@@ -15,7 +15,7 @@ import { isImported } from './run-facts.ts';
 import { sentenceParts } from './sentence-parts.ts';
 import { uncheckedText } from './unchecked-operations.ts';
 import { unconnectedNodes } from './unconnected-nodes.ts';
-import { checkedLine, uncheckedLines } from './verdict-parts.ts';
+import { checkedLine, raftLine, uncheckedLines } from './verdict-parts.ts';
 import { diagramOf } from './verdict-text.ts';
 
 export interface TerminalInput {
@@ -61,7 +61,9 @@ export function terminalSummary(
     ...fittingDiagram(run, columns),
     ...headline.map((line) => (style === undefined ? line : styleText([...style], line, skipStreamCheck))),
     ...rivalWriters(run).flatMap(wrap),
-    ...(checked === undefined ? [] : [checked, uncheckedText(run) ?? []].flat().flatMap(wrap)),
+    ...(checked === undefined
+      ? []
+      : [checked, uncheckedText(run) ?? [], raftLine(run) ?? []].flat().flatMap(wrap)),
     ...(story === '' || checked !== undefined ? [] : wrap(asSentence(safeLine(story)))),
     ...(run.result.consistency === undefined ? [] : wrap(safeLine(run.result.consistency.summary))),
     ...(checked === undefined ? wrap(safeLine(circumstances).replace(/^\((.*)\)$/, '$1')) : []),

@@ -5,6 +5,7 @@ import { ignoredIn, ignoredLine } from '../../checkers/ignored.ts';
 import { plural } from '../../checkers/plural.ts';
 import type { TestRun } from '../../harness/run/finished-run.ts';
 import { workloadSummary } from '../../harness/run/verdict/conclude.ts';
+import { raftCheck } from '../../harness/run/verdict/signatures.ts';
 import { countText, safeLine, shortened } from '../text/safe-text.ts';
 import { asSentence, reductionText, type ViolationSection, violationSections } from './describe-violation.ts';
 import {
@@ -35,6 +36,12 @@ export function checkedLine(run: TestRun): string | undefined {
     : undefined;
 }
 
+/** What Raft's rules were checked on, in a valid run. */
+export function raftLine({ verdict, result }: TestRun): string | undefined {
+  const summary = result.parts?.[raftCheck]?.summary;
+  return verdict.conclusion === 'valid' && summary !== undefined ? lineOf(summary) : undefined;
+}
+
 /** What qualifies the verdict. */
 export function verdictParts(run: TestRun): Part[] {
   const { result } = run;
@@ -42,7 +49,7 @@ export function verdictParts(run: TestRun): Part[] {
   const unchecked = uncheckedLines(run);
   return [
     ...rivalWriters(run),
-    ...[checkedLine(run) ?? [], uncheckedText(run) ?? []].flat(),
+    ...[checkedLine(run) ?? [], uncheckedText(run) ?? [], raftLine(run) ?? []].flat(),
     ...(result.consistency === undefined ? [] : [safeLine(result.consistency.summary)]),
     ...(partial ? ['The history is partial: it ends before the planned end of the run.'] : []),
     ...list('To get a verdict, try', advice),

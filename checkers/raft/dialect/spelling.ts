@@ -13,6 +13,8 @@ export interface Spelling {
   readonly showsLogs: boolean;
   /** Some vote request, and some pre-vote request, gives the end of its log. */
   readonly showsLastIn: Readonly<Record<'vote' | 'preVote', boolean>>;
+  /** Some vote request names its type or its candidate. */
+  readonly namesCandidates: boolean;
   /** Some reply was understood as a vote, and some as an acknowledgment. */
   readonly showsVotes: boolean;
   readonly showsAcknowledgments: boolean;
@@ -31,6 +33,7 @@ export class SpellingSurvey {
     omitsZeros: true,
     showsLogs: false,
     showsLastIn: { vote: false, preVote: false },
+    namesCandidates: false,
     showsVotes: false,
     showsAcknowledgments: false,
     showsRefusals: false,
@@ -64,7 +67,8 @@ export class SpellingSurvey {
     this.#found.repliesWithLastIndex ||= success === true && lastIndex > 0;
   }
 
-  #addVoteRequest({ last, omitsIndex, isPreVote }: VoteRequest): void {
+  #addVoteRequest({ last, omitsIndex, isAnonymous, isPreVote }: VoteRequest): void {
+    this.#found.namesCandidates ||= !isAnonymous;
     if (last === undefined || omitsIndex) return;
     this.#found.showsLastIn[isPreVote ? 'preVote' : 'vote'] = true;
     this.#found.omitsZeros &&= last.index !== 0;

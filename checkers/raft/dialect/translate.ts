@@ -6,7 +6,9 @@ import type { Spelling } from './spelling.ts';
 export function inPaperTerms(message: RaftMessage, spelling: Spelling): RaftMessage {
   switch (message.type) {
     case 'vote':
-      return voteRequestOf(message, spelling);
+      return message.isAnonymous && spelling.namesCandidates && spelling.omitsZeros
+        ? asUnread(message)
+        : voteRequestOf(message, spelling);
     case 'vote-reply':
       return message.granted === undefined && !spelling.showsVotes ? asUnread(message) : message;
     case 'append':

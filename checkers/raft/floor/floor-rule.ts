@@ -36,9 +36,7 @@ export class FloorRule {
     this.#floors = floors;
     this.#refusals = refusals;
     if (!knowledge.dialect.isLastIndexComparable)
-      knowledge.doubts.add(
-        'the logs of candidates, since vote requests and appends count entries differently',
-      );
+      knowledge.doubts.set('the logs of candidates', 'vote requests and appends count entries differently');
   }
 
   check(step: Step): Finding | undefined {
@@ -55,8 +53,9 @@ export class FloorRule {
   finish(): readonly (readonly [Finding, Step])[] {
     const proven = [...this.#suspects].filter(([form]) => this.#unexplained[form] <= maxUnexplained[form]);
     if (proven.length < this.#suspects.size)
-      this.#knowledge.doubts.add(
-        'some refused appends, since followers also refuse in that way when they have lost nothing',
+      this.#knowledge.doubts.set(
+        'some refused appends',
+        'followers also refuse in that way when they have lost nothing',
       );
     return proven.map(([, suspect]) => suspect);
   }

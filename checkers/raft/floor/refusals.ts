@@ -87,7 +87,7 @@ export class Refusals {
   }
 
   #lastIndexOf({ lastIndex }: AppendReply): number | undefined {
-    return lastIndex !== 0 || this.#knowledge.dialect.repliesWithLastIndex ? lastIndex : undefined;
+    return (lastIndex ?? 0) > 0 || this.#knowledge.dialect.repliesWithLastIndex ? lastIndex : undefined;
   }
 
   /** Whether the node may have another entry at that index. It then asks for all of that entry's term. */

@@ -65,6 +65,7 @@ export const groupNames = [
   'regionid',
   'partitionid',
 ];
+export const preVoteNames = ['prevote', 'isprevote', 'pre', 'ispre'];
 /** They hold neither a position nor an outcome. */
 const plainNames = new Set([
   ...idNames,
@@ -73,7 +74,7 @@ const plainNames = new Set([
   'entries',
   'commit',
   'commitindex',
-  'prevote',
+  ...preVoteNames,
   'leaderid',
   'candidateid',
   'from',
@@ -141,6 +142,11 @@ export class Members {
       if (value && !isText && !plainNames.has(name)) return true;
     }
     return false;
+  }
+
+  /** Whether the innermost object says yes to something under a name of its own. */
+  hasUnknownFlag(): boolean {
+    return [...this.#own].some(([name, value]) => value === true && !plainNames.has(name));
   }
 
   get(name: string): Json | undefined {

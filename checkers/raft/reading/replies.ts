@@ -20,7 +20,7 @@ export function replyOf(
   if (kind === 'vote' || (kind === undefined && voteGranted !== undefined && success === undefined)) {
     // Without a term, `success` may only say that the request has arrived.
     const granted = voteGranted ?? members.boolean('granted') ?? (term === undefined ? undefined : success);
-    if (granted === undefined && term === undefined) return undefined;
+    if (granted === undefined && (term === undefined || members.hasUnknownFlag())) return undefined;
     return {
       type: 'vote-reply',
       ...(term !== undefined && { term }),
@@ -32,7 +32,9 @@ export function replyOf(
   const showsOutcome =
     label.isNeutral && voteGranted === undefined && (success !== undefined || members.hasAny(progressNames));
   if (term === undefined || (kind === undefined && !showsOutcome)) return undefined;
-  return appendReplyOf(members, term, success);
+  return success === undefined && members.hasUnknownFlag()
+    ? undefined
+    : appendReplyOf(members, term, success);
 }
 
 function appendReplyOf(members: Members, term: number, success: boolean | undefined): AppendReply {

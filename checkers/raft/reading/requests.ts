@@ -1,9 +1,9 @@
 // Reads a vote request, an append or a snapshot. Encoders omit zeros, so an absent number is read as zero, and an absent index is marked.
 
-import type { Position, RaftRequest } from '../events.ts';
+import type { Position, RaftRequest, VoteRequest } from '../events.ts';
 import { entriesOf } from './entries.ts';
 import type { Kind, Label } from './labels.ts';
-import type { Members } from './members.ts';
+import { type Members, preVoteNames } from './members.ts';
 
 export function requestOf(members: Members, term: number, label: Label): RaftRequest | undefined {
   switch (label.kind ?? kindByMembers(members, label)) {
@@ -41,15 +41,18 @@ function positionOf(members: Members, indexName: string, termName: string): Posi
 }
 
 export function isPreVote(members: Members, label: Label): boolean {
-  return (
-    label.isPreVote || ['prevote', 'isprevote', 'pre', 'ispre'].some((name) => members.get(name) === true)
-  );
+  return label.isPreVote || preVoteNames.some((name) => members.get(name) === true);
 }
 
 function voteOf(members: Members, term: number, label: Label): RaftRequest | undefined {
   const showsLog = members.hasAny(['lastlogindex', 'lastlogterm']);
   if (!showsLog && !label.asksForVote && !members.hasAny(candidateNames)) return undefined;
-  const vote = { type: 'vote', term, ...(isPreVote(members, label) && { isPreVote: true as const }) } as const;
+  const vote: VoteRequest = {
+    type: 'vote',
+    term,
+    ...(isPreVote(members, label) && { isPreVote: true }),
+    ...(label.kind === undefined && !members.hasAny(candidateNames) && { isAnonymous: true }),
+  };
   const last = positionOf(members, 'lastlogindex', 'lastlogterm');
   if (members.number('lastlogindex') === undefined) return { ...vote, last, omitsIndex: true };
   // A log with entries has a last term, so the store has another name for it.
@@ -67,7 +70,8 @@ function appendOf(members: Members, term: number, label: Label): RaftRequest | u
   const isFromLeader =
     entries.length > 0 ||
     members.has('leadercommit') ||
-    (members.hasAny(['prevlogindex', 'prevlogterm']) && (isCall || members.has('entries'))) ||
+    (members.has('prevlogindex') && members.hasAny(['entries', 'leaderid'])) ||
+    (members.has('prevlogterm') && isCall) ||
     (members.has('leaderid') && label.endsWithCall && !label.isHeartbeat);
   if (!isFromLeader)
     return isCall && !members.hasUnknownMembers() ? { type: 'heartbeat', term, ...commit } : undefined;

@@ -2,11 +2,13 @@
 
 import { isJsonObject, type Json } from '../../json.ts';
 import type { OtherMessage } from '../events.ts';
+import { readLabel } from './labels.ts';
 import { idNames, Members, normalizedName, opaqueNames, typeNames } from './members.ts';
 
 /** `original` is what the node sent, if `value` is the result of an adapter's mapping. */
 export function unreadMessage(value: Json, original = value): OtherMessage {
   const members = new Members('').with(isJsonObject(value) ? value : {});
+  if (isUnrelated(value, members)) return { type: 'other', isUnrelated: true };
   const [term, id] = [members.number('term'), members.firstScalar(idNames)];
   return {
     type: 'other',
@@ -15,6 +17,16 @@ export function unreadMessage(value: Json, original = value): OtherMessage {
     ...(id !== undefined && { id }),
     outline: outlineOf(original),
   };
+}
+
+/** It has a type that is not Raft's, and only short words, so it has no room for a term or an outcome. */
+function isUnrelated(value: Json, members: Members): boolean {
+  const { kind, isNeutral, isReply } = readLabel(members.label);
+  if (!isJsonObject(value) || kind !== undefined || isNeutral || isReply) return false;
+  return Object.entries(value).every(
+    ([name, member]) =>
+      name === 'time' || (typeof member === 'string' && /^[a-z_-]{1,20}\d{0,2}$/i.test(member)),
+  );
 }
 
 /** Entries would be in a list or a long text, or there would be a single one beside a term. */

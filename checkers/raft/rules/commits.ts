@@ -83,10 +83,11 @@ export class CommitRules {
     if (isInitial || index <= Math.max(dialect.emptyIndex, this.#heardBy(leader))) return undefined;
     const isJustified = this.#isJustified(reign, entry, 'shown');
     if (!isJustified && (!dialect.showsAcknowledgments || this.#isJustified(reign, entry, 'possible'))) {
-      doubts.add(
+      doubts.set(
+        'some commits',
         quorum === 1
-          ? 'the commits of a leader whose voters are not known'
-          : 'the commits that an unread message may have justified',
+          ? 'no election had shown which nodes vote'
+          : 'an unread message may have been an acknowledgment',
       );
       return undefined;
     }

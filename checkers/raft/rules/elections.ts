@@ -31,8 +31,9 @@ export class ElectionRules {
   constructor(knowledge: Knowledge) {
     this.#knowledge = knowledge;
     if (knowledge.dialect.hasUnmarkedPreVotes)
-      knowledge.doubts.add(
-        'single votes, since candidates ask twice and nothing marks the first round as a pre-vote',
+      knowledge.doubts.set(
+        'single votes',
+        'candidates ask twice, and nothing marks the first round as a pre-vote',
       );
   }
 
@@ -110,7 +111,7 @@ export class ElectionRules {
     const ofRivals = this.#checkRivals(reign);
 
     if (votes < quorum && (maxVotes >= quorum || !dialect.showsVotes)) {
-      doubts.add('the elections in which an unread message may have been a vote');
+      doubts.set('some elections', 'an unread message may have been a vote');
       return ofRivals;
     }
     if (quorum > 1) this.#knowledge.count('leader-without-majority');

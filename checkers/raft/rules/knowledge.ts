@@ -78,7 +78,7 @@ export class Knowledge {
   /** By term. A term has several only in a breach. */
   readonly reigns = new DefaultMap<number, Reign[]>(() => []);
   /** What was not checked, and why. */
-  readonly doubts = new Set<string>();
+  readonly doubts = new Map<string, string>();
   /** How many cases each rule has decided. */
   readonly cases = new Map<RaftRuleName, number>();
   /** The index up to which nodes may have had entries before any leader sent one. */
@@ -106,7 +106,7 @@ export class Knowledge {
     if (step.kind === 'start') {
       if (this.forgets(step)) {
         this.hasLostState = true;
-        this.doubts.add(`what ${step.node} had stored before a fault that may destroy it`);
+        this.doubts.set(`what ${step.node} had stored`, 'a fault may have destroyed it');
       }
       this.#startedAt.set(step.node, step.number);
       return;
@@ -185,7 +185,7 @@ export class Knowledge {
     this.#firstVoterCount ??= voters.length;
     const membersChange = changedMembers.length > 0 || this.dialect.hasConfigurationEntries;
     if (membersChange && Math.floor(voters.length / 2) > Math.floor(Math.min(count, smallCluster) / 2))
-      this.doubts.add('the exact size of a majority, since the members may have changed');
+      this.doubts.set('the exact size of a majority', 'the members may have changed');
     // The node that joined last may be missing from this leader's configuration.
     const hasGrown = voters.length > this.#firstVoterCount;
     const size = membersChange ? Math.min(count, smallCluster) : count - Number(hasGrown);

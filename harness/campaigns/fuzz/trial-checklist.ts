@@ -78,7 +78,9 @@ export function contributionOf(line: TrialLine): Checklist {
       ),
     ];
   // A violation does not undo a situation that the trial has reached, such as a failover.
-  const reached = items.filter(({ kind, status }) => kind === 'situation' && status === 'met');
+  const reached = items.filter(
+    ({ kind, status }) => (kind === 'situation' || kind === 'rule') && status === 'met',
+  );
   const shown = [...triedBy(line), ...(conclusionOf(items) === 'valid' ? items : reached)];
   return [...failures, ...shown.map((goal) => met(goal, `first shown by seed ${line.seed}`))];
 }

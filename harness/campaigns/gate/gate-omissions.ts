@@ -5,8 +5,8 @@ import { type ListedEvent, uncheckedEvents } from '../../../reports/model/excuse
 import { ignoredFlagIn } from '../../plan/settings/ignored-settings.ts';
 import { decidedTrials } from '../fuzz/campaign.ts';
 import { openingOmissions } from '../fuzz/missed-opening.ts';
+import { raftOmissions } from '../fuzz/raft-omissions.ts';
 import { exercisedNames, isTimedFault, namedFaults } from '../fuzz/reports/campaign-facts.ts';
-import { unreachedSituations } from '../fuzz/unreached-situations.ts';
 import { distinctOmissions, type Omission } from '../runner/omission.ts';
 import type { Gate, TestCase } from './gate.ts';
 import type { TestOutcome } from './test-outcome.ts';
@@ -30,7 +30,7 @@ export function omissionsOf(
     ...(ran.length === 0 ? [] : skippedTests(gate, left)),
     ...ignoredFlags(gate.cells),
     ...gapsInRuns(events),
-    ...unreachedSituations([
+    ...raftOmissions([
       ...tests.flatMap(({ checklist }) => checklist),
       ...(gate.campaign?.verdict.checklist ?? []),
     ]),

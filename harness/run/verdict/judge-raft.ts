@@ -6,17 +6,23 @@ import type { ExcusedEvent } from '../../../checkers/excused-event.ts';
 import { list } from '../../../checkers/linearizability/explain/describe-operation.ts';
 import { plural } from '../../../checkers/plural.ts';
 import { checkRaft, type RaftFindings } from '../../../checkers/raft/check-raft.ts';
+import { independentBreaches } from '../../../checkers/raft/consequences.ts';
 import type { RaftRecording } from '../../../checkers/raft/events.ts';
-import { type Breach, breachSentence } from '../../../checkers/raft/rule-names.ts';
+import {
+  type Breach,
+  breachSentence,
+  type RaftRuleName,
+  raftRuleNames,
+} from '../../../checkers/raft/rule-names.ts';
 import { situations } from '../../../checkers/raft/situations.ts';
-import { traitsOf } from '../../core/environment-traits.ts';
 import { circumstancesOf } from '../raft/circumstances.ts';
-import { raftLogVariable } from '../raft/file-source.ts';
 import type { StatusLine } from '../status/status-file.ts';
 import type { JudgedRun } from './excuse.ts';
-import { asOneCheck, excusedEvent, type Judgement } from './judgement.ts';
-import { undeclaredRaft } from './listed-excuses.ts';
+import type { Ruling } from './excuses.ts';
+import { asOneCheck, excusedEvent, type Judgement, withItems } from './judgement.ts';
+import { idleRaftRules, raftDoubt, undeclaredRaft } from './listed-excuses.ts';
 import { raftCheck } from './signatures.ts';
+import { noMessagesText, unreadKindsText } from './unread-raft.ts';
 
 export function raftFindingsOf(
   recording: RaftRecording | undefined,
@@ -27,14 +33,34 @@ export function raftFindingsOf(
 }
 
 export function judgeRaft(findings: RaftFindings | undefined, { plan }: JudgedRun): Judgement {
-  const judgement = asOneCheck(
-    raftCheck,
-    findings ? resultOf(findings, plan.allow ?? []) : unreadable(plan.environment),
-  );
-  const reached = (findings?.situations ?? []).map((name) =>
-    met({ kind: 'situation', name }, situations[name]),
-  );
-  return { ...judgement, items: [...judgement.items, ...reached] };
+  if (findings === undefined)
+    return asOneCheck(raftCheck, { validity: 'unknown', summary: noMessagesText(plan.environment) });
+  const { cases } = findings;
+  const result = resultOf(findings, plan.allow ?? []);
+  const checked = raftRuleNames.filter((name) => cases[name] > 0);
+  const items = [
+    ...checked.map((name) =>
+      met({ kind: 'rule', name }, `${name} was checked in ${plural(cases[name], 'case')}`),
+    ),
+    ...findings.situations.map((name) => met({ kind: 'situation', name }, situations[name])),
+  ];
+  const judgement = withItems(asOneCheck(raftCheck, result), items);
+  return result.validity === 'valid' ? { ...judgement, excused: gapsOf(findings) } : judgement;
+}
+
+function gapsOf({ cases, doubts }: RaftFindings): readonly ExcusedEvent[] {
+  const gap = (what: string, ruling: Ruling) => excusedEvent(what, `not checked: ${what}`, ruling);
+  const idle = raftRuleNames.filter((name) => cases[name] === 0);
+  return [
+    ...(idle.length === 0 ? [] : gap(rulesText(idle), { ...idleRaftRules, reason: noCaseText })),
+    ...doubts.flatMap(({ what, why }) => gap(`Raft's rules for ${what}`, { ...raftDoubt, reason: why })),
+  ];
+}
+
+export const noCaseText = 'the messages showed no case to decide';
+
+export function rulesText(names: readonly RaftRuleName[]): string {
+  return `Raft's ${names.length === 1 ? 'rule' : 'rules'} ${names.join(', ')}`;
 }
 
 /** `ofClients` is the result of the workload's checker. */
@@ -55,44 +81,50 @@ export function raftWarnings(
   );
 }
 
-function unreadable(environment: string): CheckResult {
-  const remedy = traitsOf(environment).hasVirtualTime
-    ? "give the adapter a raftMessage function that maps their JSON to the paper's names"
-    : 'use --env sim, which reads JSON from the network';
-  return {
-    validity: 'unknown',
-    summary: `no Raft message could be read; ${remedy}, or have the nodes append them to the file in ${raftLogVariable}`,
-  };
-}
-
 function resultOf(findings: RaftFindings, allow: readonly string[]): CheckResult {
-  const { messages, breaches, doubts } = findings;
+  const { messages, unreadKinds, breaches } = findings;
+  const details = { ...findings, doubts: findings.doubts.map(({ what, why }) => `${what}, since ${why}`) };
   const forbidden = breaches.filter(({ rule }) => !allow.includes(rule));
   if (forbidden.length > 0)
-    return { ...invalidResult(forbidden), details: { ...findings, breaches: forbidden } };
-  const unchecked =
-    doubts.length === 0 ? [] : [`Raft's rules were not checked for ${doubts.join('; nor for ')}`];
-  if (messages === 0) return { validity: 'unknown', summary: unchecked.join('; '), details: findings };
-  const allowed =
-    breaches.length === 0 ? [] : [`broken but allowed: ${list(breaches.map(({ rule }) => rule))}`];
-  const caveats = [...allowed, ...unchecked];
-  const held = breaches.length === 0 ? 'no rule was broken' : 'only allowed violations';
-  return {
-    validity: 'valid',
-    summary: [`${plural(messages, 'Raft message')}: ${held}`, ...caveats].join('; '),
-    ...(caveats.length > 0 && { caveat: caveats.join('; ') }),
-    details: findings,
-  };
+    return { ...invalidResult(forbidden), details: { ...details, breaches: forbidden } };
+  if (unreadKinds.length > 0) return { validity: 'unknown', summary: unreadKindsText(unreadKinds), details };
+  if (messages === 0)
+    return {
+      validity: 'unknown',
+      summary: `Raft's rules were not checked for ${details.doubts.join('; nor for ')}`,
+      details,
+    };
+  if (breaches.length === 0) return { validity: 'valid', summary: evidenceText(findings), details };
+  const caveat = `broken but allowed: ${list(breaches.map(({ rule }) => rule))}`;
+  return { validity: 'valid', summary: `${evidenceText(findings)}; ${caveat}`, caveat, details };
 }
 
-/** The later breaches mostly follow from the first. */
+function evidenceText({ cases, messages, unread }: RaftFindings): string {
+  const checked = list([
+    plural(cases['leader-without-majority'], 'election'),
+    plural(cases['two-votes'], 'vote'),
+    plural(cases['commit-without-majority'], 'commit'),
+  ]);
+  const all = plural(messages + unread, 'message');
+  const understood =
+    unread === 0 ? `all ${all} understood` : `${unread.toLocaleString('en-US')} of ${all} not understood`;
+  return `Raft: ${checked} checked; ${understood}`;
+}
+
+const membersAdvice =
+  'if the store has changed its members, the entry that did so needs "type":"configuration"';
+
 function invalidResult(breaches: readonly Breach[]): CheckResult {
   const [first, ...later] = breaches as readonly [Breach, ...Breach[]];
-  const besides = later.length === 0 ? '' : `; also broken: ${list(later.map(({ rule }) => rule))}`;
+  const clauses = [
+    `${first.rule}: ${breachSentence(first)}`,
+    ...(first.fitsFewerMembers ? [membersAdvice] : []),
+    ...(later.length === 0 ? [] : [`also broken: ${list(later.map(({ rule }) => rule))}`]),
+  ];
   return {
     validity: 'invalid',
-    summary: `${first.rule}: ${breachSentence(first)}${besides}`,
-    violations: breaches.map((breach) => ({
+    summary: clauses.join('; '),
+    violations: independentBreaches(breaches).map((breach) => ({
       name: breach.rule,
       sentence: breachSentence(breach),
       time: Math.max(0, breach.time),

@@ -125,6 +125,28 @@ export const undeclaredRaft = {
   },
 } as const satisfies Excuse;
 
+export const idleRaftRules = {
+  id: 'idle-raft-rules',
+  effect: 'valid',
+  text: {
+    what: 'A [rule of Raft](guarantees.md#raft) that had no case to decide',
+    nodes: 'A store with `raft: true`',
+    howLong: 'The whole run. In a gate or a campaign, one run with a case is enough.',
+    why: 'Some rules apply only after a restart or a change of leader.',
+  },
+} as const satisfies Excuse;
+
+export const raftDoubt = {
+  id: 'raft-doubt',
+  effect: 'valid',
+  text: {
+    what: 'A case that [Raft’s messages leave open](guarantees.md#what-is-not-checked)',
+    nodes: 'A store with `raft: true`',
+    howLong: 'Only that case',
+    why: 'A guess neither convicts nor acquits.',
+  },
+} as const satisfies Excuse;
+
 export const refusedCas = {
   id: 'refused-cas',
   effect: 'valid',
@@ -188,6 +210,8 @@ export const gapExcuses: readonly Excuse[] = [
   noFailover,
   unaimedFault,
   unreadKeys,
+  idleRaftRules,
+  raftDoubt,
   misspelledField,
 ];
 
@@ -204,6 +228,8 @@ export const listedExcuses = [
   majorityOutage,
   unaimedFault,
   undeclaredRaft,
+  idleRaftRules,
+  raftDoubt,
   refusedCas,
   unconnectedProgram,
   misspelledField,

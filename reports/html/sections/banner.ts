@@ -10,7 +10,7 @@ import { rivalWriters } from '../../model/rival-writers.ts';
 import { isImported, isSimulated, operationTotals } from '../../model/run-facts.ts';
 import { thinEvidenceText } from '../../model/thin-evidence.ts';
 import { uncheckedText } from '../../model/unchecked-operations.ts';
-import { checkedLine, uncheckedLines } from '../../model/verdict-parts.ts';
+import { checkedLine, raftLine, uncheckedLines } from '../../model/verdict-parts.ts';
 import { withNpx } from '../../text/npx-commands.ts';
 import { countText, shortened } from '../../text/safe-text.ts';
 import { durationText, momentOfDay } from '../../text/time-text.ts';
@@ -28,11 +28,13 @@ export function banner(view: RunView): Html {
   const { verdict, result } = view.run;
   const { consistency } = result;
   const checked = checkedLine(view.run);
+  const raft = raftLine(view.run);
   return html`<header class="banner ${conclusionLooks[verdict.conclusion].tone}">
 <p class="eyebrow">${guarded(() => origin(view.run))}</p>
 ${checked === undefined ? verdictHeading(verdict, result.counterexamples?.[0]) : titledVerdict('valid', reasonOf(verdict).replace(/^the /, 'The '), checked)}
 ${guarded(() => html`${rivalWriters(view.run).map((line) => html`<p><strong>${prose(line)}</strong></p>`)}`)}
 ${consistency === undefined ? undefined : html`<p>${prose(consistency.summary)} <a href="#consistency">Details</a>${oldestRead(view)}</p>`}
+${raft === undefined ? undefined : html`<p>${prose(raft)}</p>`}
 ${guarded(() => warnings(view))}
 ${view.run.watched?.explanation === undefined ? guarded(() => totals(view)) : undefined}
 ${wayToCause(view.run)}

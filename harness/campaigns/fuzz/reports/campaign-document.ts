@@ -19,7 +19,7 @@ import { nanosPerMs } from '../../../core/time/clock.ts';
 import { omissionNotes, omissionsByReason } from '../../runner/omission.ts';
 import { type Campaign, campaignClaim, decidedTrials, excusedOf, newFindings } from '../campaign.ts';
 import { openingOmissions } from '../missed-opening.ts';
-import { unreachedSituations } from '../unreached-situations.ts';
+import { raftOmissions } from '../raft-omissions.ts';
 import { breakagesIn, breakageText, systemText } from './breakage.ts';
 import { namedFaults, notesOf, scopeBlocks, subjectText } from './campaign-facts.ts';
 import { coverageDetails } from './coverage-facts.ts';
@@ -45,7 +45,7 @@ export function campaignDocument(
   const omissions = [
     ...(campaign.omissions ?? []),
     ...openingOmissions(campaign.missedOpening),
-    ...unreachedSituations(campaign.verdict.checklist ?? []),
+    ...raftOmissions(campaign.verdict.checklist ?? []),
   ];
   const gaps = uncheckedEvents(campaign.excused ?? []);
   const leftOut = [

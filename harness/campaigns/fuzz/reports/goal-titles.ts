@@ -26,6 +26,7 @@ const goalTitles: Readonly<Record<Goal['kind'], (name: string) => string>> = {
   fault: (name) => `Fault ${name} takes effect`,
   target: (name) => `Fault ${name} takes effect`,
   situation: (name) => `Reached: ${situations[name as Situation] ?? name}`,
+  rule: (name) => `Raft's rule ${name} has a case to decide`,
   call: () => 'Each kind of call succeeds',
   overlap: () => 'Calls are tried during faults',
   workload: (name) => `Workload ${name} reaches a verdict`,

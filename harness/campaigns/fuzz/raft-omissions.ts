@@ -1,0 +1,35 @@
+// The rules of Raft that no run has put to the test, and the situations that none has reached, for the list of what was not checked.
+
+import type { Checklist } from '../../../checkers/checklist.ts';
+import type { ExcusedEvent } from '../../../checkers/excused-event.ts';
+import { raftRuleNames } from '../../../checkers/raft/rule-names.ts';
+import { situationNames, situations } from '../../../checkers/raft/situations.ts';
+import { noCaseText, rulesText } from '../../run/verdict/judge-raft.ts';
+import { idleRaftRules } from '../../run/verdict/listed-excuses.ts';
+import { raftCheck } from '../../run/verdict/signatures.ts';
+import type { Omission } from '../runner/omission.ts';
+
+/** `items` are those of all runs. None unless Raft's rules held in one. */
+export function raftOmissions(items: Checklist): readonly Omission[] {
+  const has = (kind: string, name: string): boolean =>
+    items.some((item) => item.kind === kind && item.name === name && item.status === 'met');
+  if (!has('check', raftCheck)) return [];
+  const unreached = situationNames
+    .filter((name) => !has('situation', name))
+    .map(
+      (name): Omission => ({
+        kind: 'other',
+        name: `a run in which ${situations[name]}`,
+        why: 'no Raft message showed it',
+      }),
+    );
+  const idle = raftRuleNames.filter((name) => !has('rule', name));
+  // The runs of 0.7.0 did not count their cases.
+  if (idle.length === 0 || idle.length === raftRuleNames.length) return unreached;
+  return [{ kind: 'other', name: rulesText(idle), why: noCaseText }, ...unreached];
+}
+
+/** Each run lists its own idle rules. For many runs, `raftOmissions` lists those that were idle in all. */
+export function withoutIdleRules<Event extends ExcusedEvent>(events: readonly Event[]): readonly Event[] {
+  return events.filter(({ excuse }) => excuse !== idleRaftRules.id);
+}
