@@ -89,7 +89,8 @@ const breaches: [string, (c: Cluster) => void][] = [
     (c) => {
       c.append('n1', 'n3', 1, [1, 1], [1, 1], 1);
       c.append('n1', 'n3', 1, [1, 1], [1], 1);
-      c.append('n1', 'n3', 1, [3, 1], [], 1, false);
+      c.send('n1', 'n3', { term: 1, prevLogIndex: 3, prevLogTerm: 1, leaderCommit: 1 });
+      c.send('n3', 'n1', { term: 1, success: false, conflictIndex: 3 });
     },
   ],
   [

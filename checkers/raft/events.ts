@@ -71,6 +71,7 @@ export interface Snapshot extends Addressed {
 /** Many stores answer a snapshot with this message too. */
 export interface AppendReply extends Addressed {
   readonly type: 'append-reply';
+  /** 0 if it gives none. */
   readonly term: number;
   readonly success?: boolean;
   readonly matchIndex?: number;
@@ -91,6 +92,8 @@ export interface OtherMessage extends Addressed {
   readonly mayHoldEntries?: true;
   /** It is known to be no vote, append or reply. */
   readonly isUnrelated?: true;
+  /** It has only a few words, so it is no snapshot either. */
+  readonly isTrivial?: true;
   readonly term?: number;
 }
 

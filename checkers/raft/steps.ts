@@ -3,7 +3,8 @@
 import type { Position, RaftMessage, Start, Transfer } from './events.ts';
 
 export interface MessageStep<Message extends RaftMessage = RaftMessage>
-  extends Omit<Transfer<Message>, 'channel' | 'sentAs'> {
+  extends Omit<Transfer<Message>, 'message' | 'channel' | 'sentAs'> {
+  message: Message;
   /** Its index among the events of the recording. */
   readonly number: number;
   readonly channel: number | undefined;

@@ -23,6 +23,7 @@ export function walk<V extends Visitor>(
     const pairing = new Pairing(dialect);
     visitors.push(visitor);
     feeds.set(group, (event, number) => {
+      if (event.kind !== 'start' && event.message.type === 'other' && event.message.isTrivial) return;
       const step = stepOf(event, number, dialect);
       pairing.pair(step);
       visitor.visit(step);

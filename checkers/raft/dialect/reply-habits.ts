@@ -103,7 +103,7 @@ export class ReplySurvey {
     const hasKnownId = id !== undefined && requests.ids.get(id) === true;
     if (id !== undefined && !hasKnownId && requests.unread > 0) requests.unread--;
     else this.#ids[family].add(hasKnownId);
-    if (message.type === 'append-reply' && term === requests.maxTerm && !requests.isBehind)
+    if (message.type === 'append-reply' && (term === 0 || term === requests.maxTerm) && !requests.isBehind)
       this.#addIndexes(message, requests);
   }
 

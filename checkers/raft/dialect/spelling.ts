@@ -18,6 +18,10 @@ export interface Spelling {
   /** Some reply was understood as a vote, and some as an acknowledgment. */
   readonly showsVotes: boolean;
   readonly showsAcknowledgments: boolean;
+  /** Some acknowledgment gives its term. */
+  readonly acknowledgesWithTerm: boolean;
+  /** Some acknowledgment has a `matchIndex`, so one without it means 0. */
+  readonly showsMatchIndex: boolean;
   /** Some reply says `success: false`. */
   readonly showsRefusals: boolean;
   /** Followers give the end of their log in every reply, so a zero there is not a field that was left unset. */
@@ -36,6 +40,8 @@ export class SpellingSurvey {
     namesCandidates: false,
     showsVotes: false,
     showsAcknowledgments: false,
+    acknowledgesWithTerm: false,
+    showsMatchIndex: false,
     showsRefusals: false,
     repliesWithLastIndex: false,
     hasSnapshots: false,
@@ -61,7 +67,9 @@ export class SpellingSurvey {
     this.#found.omitsZeros &&= prev.index !== 0;
   }
 
-  #addReply({ success, lastIndex = 0 }: AppendReply): void {
+  #addReply({ term, success, matchIndex, lastIndex = 0 }: AppendReply): void {
+    this.#found.showsMatchIndex ||= success === true && Boolean(matchIndex);
+    this.#found.acknowledgesWithTerm ||= success === true && term > 0;
     this.#found.showsAcknowledgments ||= success === true;
     this.#found.showsRefusals ||= success === false;
     this.#found.repliesWithLastIndex ||= success === true && lastIndex > 0;

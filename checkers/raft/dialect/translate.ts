@@ -6,7 +6,7 @@ import type { Spelling } from './spelling.ts';
 export function inPaperTerms(message: RaftMessage, spelling: Spelling): RaftMessage {
   switch (message.type) {
     case 'vote':
-      return message.isAnonymous && spelling.namesCandidates && spelling.omitsZeros
+      return message.isAnonymous && spelling.namesCandidates
         ? asUnread(message)
         : voteRequestOf(message, spelling);
     case 'vote-reply':
@@ -61,4 +61,12 @@ function appendReplyOf(message: AppendReply, spelling: Spelling): RaftMessage {
   // The paper's reply to a snapshot has only a term, so a refusal must say more.
   const hasHint = message.missingIndex !== undefined || message.lastIndex !== undefined;
   return hasHint && !spelling.showsRefusals ? { ...message, success: false } : message;
+}
+
+/** The index beyond which the reply promises nothing. */
+export function maxMatchIndex(
+  { matchIndex }: AppendReply,
+  { showsMatchIndex, emptyIndex }: Spelling,
+): number {
+  return showsMatchIndex ? (matchIndex ?? emptyIndex) : Infinity;
 }

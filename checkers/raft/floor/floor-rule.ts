@@ -18,7 +18,7 @@ import type { RefusalForm, Refusals } from './refusals.ts';
 import { deedText, statedTerm } from './stated-terms.ts';
 
 /** How often a store may refuse in this way, with nothing that could explain a loss, before that counts as its habit. */
-const maxUnexplained: Readonly<Record<RefusalForm, number>> = { denial: 1, hint: 0, bare: 0 };
+const maxUnexplained: Readonly<Record<RefusalForm, number>> = { denial: 1, hint: 0 };
 
 export class FloorRule {
   readonly #knowledge: Knowledge;
@@ -28,7 +28,7 @@ export class FloorRule {
   readonly #votedIn = new Map<string, number>();
   /** By node, the last step at which it accepted a request that ends before its floor. */
   readonly #shorterRequests = new Map<string, number>();
-  readonly #unexplained = { denial: 0, hint: 0, bare: 0 };
+  readonly #unexplained = { denial: 0, hint: 0 };
   readonly #suspects = new Map<RefusalForm, readonly [Finding, Step]>();
 
   constructor(knowledge: Knowledge, floors: Floors, refusals: Refusals) {
@@ -135,17 +135,13 @@ export class FloorRule {
 
   #checkRefusal(step: MessageStep<AppendReply>, floor: LogFloor, restart: number | undefined): void {
     const refusal = this.#refusals.read(step, floor);
-    // A node that has just started may refuse everything for a while.
-    if (refusal === undefined || (refusal.form === 'bare' && restart !== undefined)) return;
+    if (refusal === undefined) return;
     const { form, missingIndex } = refusal;
     const shorter = this.#shorterRequests.get(step.node) ?? -1;
     if (missingIndex > floor.entry.index) this.#knowledge.count('entries-forgotten');
     else if (restart === undefined && shorter < floor.at) this.#unexplained[form]++;
     else if (!this.#suspects.has(form)) {
-      const said =
-        form === 'bare'
-          ? `refused a heartbeat from ${step.peer} after entry ${missingIndex}`
-          : `told ${step.peer} that it had no entry ${missingIndex}`;
+      const said = `told ${step.peer} that it had no entry ${missingIndex}`;
       const found = this.#belowFloor(
         'entries-forgotten',
         step,

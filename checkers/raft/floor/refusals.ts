@@ -8,11 +8,8 @@ import type { ReceivedEntries } from '../rules/received-entries.ts';
 import { is, type MessageStep, type Step } from '../steps.ts';
 import type { LogFloor } from './floors.ts';
 
-/**
- * `denial`: it refuses a promised entry, and says that it lacks it. `hint`: it refuses a later entry, and asks for a promised one.
- * `bare`: it refuses a heartbeat that follows a promised entry, and gives no reason.
- */
-export type RefusalForm = 'denial' | 'hint' | 'bare';
+/** `denial`: it refuses a promised entry, and says that it lacks it. `hint`: it refuses a later entry, and asks for a promised one. */
+export type RefusalForm = 'denial' | 'hint';
 
 export interface Refusal {
   readonly form: RefusalForm;
@@ -70,14 +67,7 @@ export class Refusals {
     // A follower may not be able to look up an entry that it has compacted.
     if (minPrev < compacted && lastIndex === undefined && this.#knowledge.dialect.hasSnapshots)
       return undefined;
-    if (missingIndex === undefined) {
-      // It may also refuse entries that its disk does not take.
-      const isHeartbeat =
-        prevs.length === requests.length && appends.every(({ entries }) => entries.length === 0);
-      return later.length === 0 && isHeartbeat && minPrev >= compacted
-        ? { form: 'bare', missingIndex: Math.max(...prevs.map(({ index }) => index)) }
-        : undefined;
-    }
+    if (missingIndex === undefined) return undefined;
     if (missingIndex > floor.entry.index) return { form: 'hint', missingIndex };
     if (later.length === 0) return missingIndex <= minPrev ? { form: 'denial', missingIndex } : undefined;
     if (later.some((prev) => this.#mayConflict(node, prev, floor, message.term))) return undefined;

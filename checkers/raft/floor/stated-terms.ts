@@ -34,6 +34,8 @@ function termOfReply(step: MessageStep, dialect: Dialect): number | undefined {
   if (granted !== undefined) return granted;
   // A zero may be a field that was left unset.
   if (!message.term) return undefined;
+  if (message.type === 'append-reply' && !dialect.acknowledgesWithTerm && !step.answer.acknowledged)
+    return undefined;
   if (message.type === 'append-reply' && message.success) return message.term;
   const mayBePreVote =
     message.type === 'vote-reply' &&

@@ -2,6 +2,7 @@
 
 import { RecentMap } from '../collections.ts';
 import type { Dialect } from '../dialect/dialect.ts';
+import { maxMatchIndex } from '../dialect/translate.ts';
 import {
   type AppendReply,
   endOf,
@@ -58,6 +59,12 @@ export class Exchanges {
     return pairsByChannel ? `${channel} ${id}` : id;
   }
 
+  /** The term of all requests that the reply may answer, if they have the same. */
+  commonTerm(reply: MessageStep): number | undefined {
+    const terms = new Set(this.#queues.get(this.#keyOf(reply))?.requests.map(({ message }) => message.term));
+    return terms.size === 1 ? [...terms][0] : undefined;
+  }
+
   answer(reply: ReplyStep): Answer {
     const key = this.#keyOf(reply);
     const queue = this.#queues.get(key) ?? new OpenRequests();
@@ -74,7 +81,7 @@ export class Exchanges {
     if (message.type !== 'append-reply' || !message.success || !this.#dialect.isMatchIndexExact)
       return undefined;
     const { term, matchIndex } = message;
-    if (matchIndex === undefined) return undefined;
+    if (matchIndex === undefined || term === 0) return undefined;
     const endInTerm = (request: MessageStep): number =>
       request.message.term === term ? (endOf(request.message)?.index ?? -Infinity) : NaN;
     const { requests: open, isComplete } = queue;
@@ -144,7 +151,7 @@ export class Exchanges {
   ): Position | undefined {
     if (message.type !== 'append-reply' || !message.success || this.#dialect.isMatchIndexExact)
       return undefined;
-    const { term, matchIndex = Infinity } = message;
+    const { term } = message;
     const accepted = replies.filter(
       ({ message: each }) => each.type === 'append-reply' && each.success && each.term === term,
     );
@@ -153,6 +160,6 @@ export class Exchanges {
     );
     const least = ends.sort((a, b) => b.index - a.index)[requests.length - accepted.length];
     // A follower may answer before it has synced, and give the index up to which it has.
-    return least !== undefined && least.index <= matchIndex ? least : undefined;
+    return least !== undefined && least.index <= maxMatchIndex(message, this.#dialect) ? least : undefined;
   }
 }

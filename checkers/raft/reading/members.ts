@@ -2,7 +2,7 @@
 
 import type { Json } from '../../json.ts';
 
-type JsonObject = { readonly [member: string]: Json };
+export type JsonObject = { readonly [member: string]: Json };
 
 /** Their values name a message's type. */
 export const typeNames = [
@@ -74,6 +74,7 @@ const plainNames = new Set([
   'entries',
   'commit',
   'commitindex',
+  'leadercommit',
   ...preVoteNames,
   'leaderid',
   'candidateid',
@@ -94,16 +95,18 @@ export function normalizedName(name: string): string {
   return normalized;
 }
 
+const noMembers: ReadonlyMap<string, Json> = new Map();
+
 export class Members {
   /** All text that may name the message's type, normalized and joined. */
   readonly label: string;
   readonly #own: ReadonlyMap<string, Json>;
   readonly #outer: Members | undefined;
 
-  constructor(label: string, own: ReadonlyMap<string, Json> = new Map(), outer?: Members) {
+  constructor(label: string, own: ReadonlyMap<string, Json> = noMembers, outer?: Members) {
     this.label = (outer?.label ?? '') + (label === '' ? '' : normalizedName(label));
     this.#own = own;
-    this.#outer = outer;
+    this.#outer = outer !== undefined && outer.#own.size === 0 ? outer.#outer : outer;
   }
 
   /** The members of an object inside this one. */
@@ -120,7 +123,7 @@ export class Members {
 
   /** The name of a member may be the type of the message in it, as in `{"RequestVote": {…}}`. */
   within(name: string): Members {
-    return plainEnvelopes.has(normalizedName(name)) ? this : new Members(name, new Map(), this);
+    return plainEnvelopes.has(normalizedName(name)) ? this : new Members(name, noMembers, this);
   }
 
   hasOwn(name: string): boolean {
@@ -150,7 +153,8 @@ export class Members {
   }
 
   get(name: string): Json | undefined {
-    return this.#own.has(name) ? this.#own.get(name) : this.#outer?.get(name);
+    const value = this.#own.get(name);
+    return value === undefined ? this.#outer?.get(name) : value;
   }
 
   /** Also from a string, as protobuf's JSON writes 64-bit integers. */

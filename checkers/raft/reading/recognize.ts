@@ -4,7 +4,7 @@
 import { isJsonObject, type Json, parseJson } from '../../json.ts';
 import type { RaftMessage, RaftRequest } from '../events.ts';
 import { type Label, readLabel } from './labels.ts';
-import { groupNames, idNames, Members, normalizedName, opaqueNames } from './members.ts';
+import { groupNames, idNames, type JsonObject, Members, normalizedName, opaqueNames } from './members.ts';
 import { progressNames, replyOf } from './replies.ts';
 import { requestOf } from './requests.ts';
 import { outlineOf, unreadMessage } from './unread.ts';
@@ -36,7 +36,7 @@ export function recognize(value: Json, wrapping: Wrapping = {}): readonly RaftMe
   const { original = value } = wrapping;
   if (found.length === 0) return [unreadMessage(value, original)];
   return found.map((message) =>
-    lacksMember(message) ? { ...message, outline: outlineOf(original) } : message,
+    lacksMember(message) ? Object.assign(message, { outline: outlineOf(original) }) : message,
   );
 }
 
@@ -59,16 +59,32 @@ function search(
   if (Array.isArray(value)) return searchBatch(value as readonly Json[], outer, wrapping, depth + 1);
   if (!isJsonObject(value)) return [];
   const members = outer.with(value);
-  const isTelling = tellingNames.some((name) => members.hasOwn(name));
   // These requests carry the store's data, which may look like anything.
   const isCarrier = ['prevlogindex', 'lastincludedindex', 'entries'].some((name) => members.hasOwn(name));
-  const inner = Object.entries(isCarrier ? {} : value).flatMap(([name, member]) => {
-    const isSkipped = typeof member === 'number' || (isTelling && opaqueNames.has(normalizedName(name)));
-    return isSkipped ? [] : search(member, members.within(name), wrapping, depth + 1);
-  });
-  if (inner.length > 0 || !isTelling) return inner;
-  const message = messageOf(members, wrapping.request);
-  return message === undefined ? [] : [{ ...message, ...addressOf(members, wrapping.request) }];
+  const inner = isCarrier ? [] : searchMembers(value, members, wrapping, depth + 1);
+  if (inner.length > 0 || !isTelling(members)) return inner;
+  const message = messageOf(members, wrapping);
+  return message === undefined ? [] : [Object.assign(message, addressOf(members, wrapping.request))];
+}
+
+function isTelling(members: Members): boolean {
+  return tellingNames.some((name) => members.hasOwn(name));
+}
+
+function searchMembers(
+  object: JsonObject,
+  members: Members,
+  wrapping: Wrapping,
+  depth: number,
+): readonly RaftMessage[] {
+  let found: readonly RaftMessage[] = [];
+  for (const name in object) {
+    const member = object[name];
+    const value = typeof member === 'string' ? embeddedJson(member) : member;
+    if (typeof value !== 'object' || (opaqueNames.has(normalizedName(name)) && isTelling(members))) continue;
+    found = found.concat(search(value, members.within(name), wrapping, depth));
+  }
+  return found;
 }
 
 /** If some objects in a list are messages, the others are unread ones. */
@@ -102,13 +118,11 @@ const answerNames = ['votegranted', 'granted', 'success'];
 const requestNames = ['leadercommit', 'entries'];
 const positionNames = ['prevlogindex', 'lastlogterm', 'lastincludedindex'];
 
-function messageOf(members: Members, request: RaftRequest | undefined): RaftMessage | undefined {
+function messageOf(members: Members, wrapping: Wrapping): RaftMessage | undefined {
   const label = readLabel(members.label);
   const term = members.number('term') ?? members.number('currentterm');
-  if (request !== undefined)
-    return replyOf(members, term, label, request.type === 'heartbeat' ? 'append' : request.type);
-  const side = sideOf(members, label);
-  if (side === 'reply') return replyOf(members, term, label, label.kind);
+  const side = wrapping.request === undefined ? sideOf(members, label) : 'reply';
+  if (side === 'reply') return replyOf(members, term, label, wrapping);
   return side === undefined || term === undefined ? undefined : requestOf(members, term, label);
 }
 

@@ -1,19 +1,20 @@
 // Reads the reply to a vote request, an append or a snapshot.
 
 import type { AppendReply, VoteReply } from '../events.ts';
-import type { Kind, Label } from './labels.ts';
+import type { Label } from './labels.ts';
 import type { Members } from './members.ts';
+import type { Wrapping } from './recognize.ts';
 import { isPreVote } from './requests.ts';
 
 export const progressNames = ['matchindex', 'conflictindex'];
 
-/** `kind` is that of its request, if the transport or the label gives it. */
 export function replyOf(
   members: Members,
   term: number | undefined,
   label: Label,
-  kind: Kind | undefined,
+  { request, original }: Wrapping,
 ): VoteReply | AppendReply | undefined {
+  const kind = request?.type ?? label.kind;
   const voteGranted = members.boolean('votegranted');
   // An envelope's `success` only means that the call returned.
   const success = members.hasOwn('success') ? members.boolean('success') : undefined;
@@ -31,10 +32,14 @@ export function replyOf(
   // Another label may belong to a forwarded call or to a read.
   const showsOutcome =
     label.isNeutral && voteGranted === undefined && (success !== undefined || members.hasAny(progressNames));
-  if (term === undefined || (kind === undefined && !showsOutcome)) return undefined;
+  if (kind === undefined && !showsOutcome) return undefined;
+  // A bare `success` may only say that the request has arrived.
+  const isExplicit =
+    original !== undefined || (label.kind === 'append' && label.isReply) || members.hasAny(progressNames);
+  if (term === undefined && (success === undefined || !isExplicit)) return undefined;
   return success === undefined && members.hasUnknownFlag()
     ? undefined
-    : appendReplyOf(members, term, success);
+    : appendReplyOf(members, term ?? 0, success);
 }
 
 function appendReplyOf(members: Members, term: number, success: boolean | undefined): AppendReply {

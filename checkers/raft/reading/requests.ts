@@ -69,7 +69,7 @@ function appendOf(members: Members, term: number, label: Label): RaftRequest | u
   // A reply may repeat the position of its request, but nothing else.
   const isFromLeader =
     entries.length > 0 ||
-    members.has('leadercommit') ||
+    (members.has('leadercommit') && !label.isHeartbeat) ||
     (members.has('prevlogindex') && members.hasAny(['entries', 'leaderid'])) ||
     (members.has('prevlogterm') && isCall) ||
     (members.has('leaderid') && label.endsWithCall && !label.isHeartbeat);

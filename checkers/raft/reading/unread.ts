@@ -8,7 +8,7 @@ import { idNames, Members, normalizedName, opaqueNames, typeNames } from './memb
 /** `original` is what the node sent, if `value` is the result of an adapter's mapping. */
 export function unreadMessage(value: Json, original = value): OtherMessage {
   const members = new Members('').with(isJsonObject(value) ? value : {});
-  if (isUnrelated(value, members)) return { type: 'other', isUnrelated: true };
+  if (isTrivial(value, members)) return { type: 'other', isUnrelated: true, isTrivial: true };
   const [term, id] = [members.number('term'), members.firstScalar(idNames)];
   return {
     type: 'other',
@@ -20,7 +20,7 @@ export function unreadMessage(value: Json, original = value): OtherMessage {
 }
 
 /** It has a type that is not Raft's, and only short words, so it has no room for a term or an outcome. */
-function isUnrelated(value: Json, members: Members): boolean {
+function isTrivial(value: Json, members: Members): boolean {
   const { kind, isNeutral, isReply } = readLabel(members.label);
   if (!isJsonObject(value) || kind !== undefined || isNeutral || isReply) return false;
   return Object.entries(value).every(

@@ -66,7 +66,8 @@ export class CommitRules {
     const entry = this.#knowledge.entryOf(reign, index);
     const found = this.#unjustifiedCommit(reign, entry) ?? this.#lostCommit(reign);
     this.#replicas.announce(reign, index);
-    if (entry.term > 0) this.#commits.add({ entry, reign, at: step.number });
+    const isOwn = !this.#knowledge.mayBeDeposed(reign) || index > this.#heardBy(reign.leader);
+    if (entry.term > 0 && isOwn) this.#commits.add({ entry, reign, at: step.number });
     return found;
   }
 
@@ -116,22 +117,36 @@ export class CommitRules {
   }
 
   /** Whether this leader or an earlier one had the right to commit the entry. */
-  #isJustified(reign: Reign, { index, term }: Position, certainty: Certainty): boolean {
+  #isJustified(reign: Reign, entry: Position, certainty: Certainty): boolean {
+    const { index } = entry;
     if (index <= this.#replicas.committable(reign, certainty)) return true;
-    if (term === reign.term) return false;
-    const { reigns, isComplete } = this.#knowledge.reignsIn(term, reign.term - 1);
-    const hasCommitted = (earlier: Reign): boolean =>
-      index <= Math.max(this.#replicas.announced(earlier), this.#replicas.committable(earlier, certainty));
-    // In files, another leader's lines may be missing, or come later.
-    const isNetwork = this.#knowledge.source === 'network';
-    if (reigns.some((earlier) => (isNetwork || earlier.leader === reign.leader) && hasCommitted(earlier)))
+    const minTerm = reign.last !== undefined && index > reign.last.index ? reign.last.term : entry.term;
+    if (minTerm === reign.term) return false;
+    const { source, unread } = this.#knowledge;
+    const { reigns } = this.#knowledge.reignsIn(minTerm, reign.term - 1);
+    const hasCommitted = (earlier: Reign, its: Certainty): boolean =>
+      index <= Math.max(this.#replicas.announced(earlier), this.#replicas.committable(earlier, its));
+    if (
+      reigns.some((earlier) => hasCommitted(earlier, earlier.leader === reign.leader ? certainty : 'shown'))
+    )
       return true;
-    if (certainty === 'shown' || (isNetwork && isComplete)) return false;
-    const createdAfter = isNetwork
-      ? (this.#knowledge.reigns.get(term)?.[0]?.notBefore ?? -1)
-      : this.#knowledge.unread.enteredAfter(reign.leader, term);
-    return [...this.#knowledge.unread.lastOf(reign.leader).values()].some(
-      ({ receive }) => receive > createdAfter,
+    if (certainty === 'shown') return false;
+
+    // It may have committed the entry in a term whose appends are all unread, or have been told in an unread message.
+    const mayHaveLedUnseen = (node: string): boolean => {
+      let term = minTerm;
+      while (this.#knowledge.reigns.has(term)) term++;
+      return term < reign.term && unread.lastGapFrom(node) > unread.enteredAfter(node, term);
+    };
+    if (mayHaveLedUnseen(reign.leader)) return true;
+    const since = unread.enteredAfter(reign.leader, minTerm);
+    const peers = unread.lastOf(reign.leader);
+    if (![...peers.values()].some(({ receive }) => receive > since)) return false;
+    // In files, another leader's lines may be missing, or come later.
+    if (source === 'files') return true;
+    return (
+      reigns.some((earlier) => hasCommitted(earlier, 'possible')) ||
+      [...this.#knowledge.dialect.voters, ...peers.keys()].some(mayHaveLedUnseen)
     );
   }
 
@@ -141,6 +156,8 @@ export class CommitRules {
     const commit = this.#owed.get(reign);
     const { leader, term, last, since } = reign;
     if (commit === undefined || last === undefined || hasLostState) return undefined;
+    // The logs of two leaders of one term cannot be told apart.
+    if (this.#knowledge.reigns.of(term).length > 1) return undefined;
     const isLost = logs.conflict(last, commit.entry);
     if (!isLost && !logs.contains(last, commit.entry)) return undefined;
     this.#owed.set(reign, undefined);

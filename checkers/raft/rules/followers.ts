@@ -1,5 +1,6 @@
 // §5.3: a follower accepts and commits only what matches the leader's log. It cannot have matched an entry that never reached it.
 
+import { maxMatchIndex } from '../dialect/translate.ts';
 import { type AppendReply, entryText, hasEntries, type Position } from '../events.ts';
 import { is, type MessageStep, type Step } from '../steps.ts';
 import type { Commits } from './commits.ts';
@@ -35,7 +36,7 @@ export class FollowerRules {
     const [prev] = prevs;
     if (!message.success || prev === undefined || prevs.length < requests.length) return undefined;
     // It may succeed in part, and say how far its log matches.
-    const { matchIndex = this.#knowledge.dialect.isMatchIndexExact ? 0 : Infinity } = message;
+    const matchIndex = maxMatchIndex(message, this.#knowledge.dialect);
     if (matchIndex < prev.index || !this.#lacksAll(node, prevs, 'unmatched-append')) return undefined;
     const fact = `${node} accepted entries from ${peer} that follow ${entryText(prev)}, but no message had put that entry at that position in its log`;
     return finding('unmatched-append', fact, [requests[0]?.number], prev.index);

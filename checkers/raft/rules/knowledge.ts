@@ -90,6 +90,8 @@ export class Knowledge {
   readonly #voterSince = new Map<string, number>();
   #firstVoterCount: number | undefined;
   readonly #candidacies = new Map<string, { readonly term: number; readonly last: Position | undefined }>();
+  /** By node, the latest term in which it has received an append or a snapshot. */
+  readonly #followedTerms = new Map<string, number>();
   readonly #startedAt = new Map<string, number>();
 
   constructor(dialect: Dialect, source: RaftRecording['source'], circumstances: Circumstances) {
@@ -116,6 +118,8 @@ export class Knowledge {
       this.#addVoters([node, peer], message.term ?? Infinity);
     if (message.type === 'vote' && kind === 'send' && !message.isPreVote)
       this.#candidacies.set(node, { term: message.term, last: message.last });
+    if (kind === 'receive' && (message.type === 'append' || message.type === 'snapshot'))
+      this.#followedTerms.set(node, Math.max(message.term, this.#followedTerms.get(node) ?? 0));
     // Only an append shows who leads: a follower may send a snapshot or a heartbeat.
     if (message.type === 'append' && step.sentAs === undefined) this.#addAppend(step, message);
     if (message.type === 'snapshot') {
@@ -153,6 +157,7 @@ export class Knowledge {
     if (reign === undefined || end === undefined) return;
     this.#maxIndex = Math.max(this.#maxIndex, end.index);
     const { index = -Infinity, term = 0 } = reign.last ?? {};
+    if (end.term > reign.term) return;
     if (end.index > index || (end.index === index && term === 0)) reign.last = end;
   }
 
@@ -190,6 +195,11 @@ export class Knowledge {
     const hasGrown = voters.length > this.#firstVoterCount;
     const size = membersChange ? Math.min(count, smallCluster) : count - Number(hasGrown);
     return Math.floor(size / 2) + 1;
+  }
+
+  /** A thread of a deposed leader may go on sending in the old term, from a log and a commit index that its successor has changed. */
+  mayBeDeposed({ leader, term }: Reign): boolean {
+    return (this.#followedTerms.get(leader) ?? 0) > term;
   }
 
   reignOf(leader: string, term: number): Reign | undefined {

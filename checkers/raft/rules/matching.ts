@@ -61,7 +61,7 @@ export class MatchingRules {
 
   /** A leader only appends to its log. */
   #inLeadersLog(reign: Reign, { index, term }: Position, at: number): Finding | undefined {
-    if (term === 0) return undefined;
+    if (term === 0 || this.#knowledge.mayBeDeposed(reign)) return undefined;
     const spans = this.#spans.of(reign);
     for (const [other, { from, to, fromAt, toAt }] of spans) {
       if (other === term || index < from || index > to) continue;

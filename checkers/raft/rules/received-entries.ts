@@ -4,6 +4,7 @@ import { DefaultMap } from '../collections.ts';
 import type { Append, Position } from '../events.ts';
 import { is, type Step } from '../steps.ts';
 import type { Knowledge } from './knowledge.ts';
+import type { Gap } from './unread-messages.ts';
 
 interface Range {
   from: number;
@@ -86,8 +87,16 @@ export class ReceivedEntries {
     if (reign === undefined) return Infinity;
     let reach = this.#byNode.of(node).unseenIndex;
     for (const gap of unread.gapsTo(node))
-      if (gap.at > reign.notBefore) reach = Math.max(reach, gap.maxIndex);
+      if (gap.maxIndex > reach && gap.at > reign.notBefore && this.#mayBeFromLeader(gap, term))
+        reach = gap.maxIndex;
     return reach;
+  }
+
+  /** Whether its sender may have led this term or a later one at the time. */
+  #mayBeFromLeader({ sender, at }: Gap, minTerm: number): boolean {
+    let term = minTerm;
+    while (this.#knowledge.reigns.has(term) && this.#knowledge.reignOf(sender, term) === undefined) term++;
+    return at > this.#knowledge.unread.enteredAfter(sender, term);
   }
 }
 

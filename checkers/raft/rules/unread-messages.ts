@@ -1,11 +1,12 @@
 // What the messages that were not understood may have done, and when that doubt ends.
 
 import { byLink, DefaultMap } from '../collections.ts';
-import { hasEntries, isUnread } from '../events.ts';
+import { endOf, isUnread } from '../events.ts';
 import { type MessageStep, maxOvertaking } from '../steps.ts';
 
 /** Unread messages from one node to another that may have held entries. */
 export interface Gap {
+  readonly sender: string;
   /** The step that sent the last of them. */
   at: number;
   /** No entry in them had a higher index. Infinity until the sender's later appends have shown how far its log goes. */
@@ -34,7 +35,12 @@ export class UnreadMessages {
     } else if (kind === 'send' && message.type !== 'other') {
       this.#noteTerm(step);
       const gap = this.gap(node, peer);
-      if (gap?.maxIndex === Infinity && hasEntries(message) && ++gap.laterAppends >= maxOvertaking / 2)
+      if (
+        gap?.maxIndex === Infinity &&
+        message.type === 'append' &&
+        endOf(message)?.term &&
+        ++gap.laterAppends >= maxOvertaking / 2
+      )
         gap.maxIndex = maxIndex;
     }
   }
@@ -42,7 +48,7 @@ export class UnreadMessages {
   #open({ node, peer, number }: MessageStep): void {
     const gap = this.gap(node, peer);
     if (gap?.maxIndex === Infinity) Object.assign(gap, { at: number, laterAppends: 0 });
-    else this.#gaps.of(node).set(peer, { at: number, maxIndex: Infinity, laterAppends: 0 });
+    else this.#gaps.of(node).set(peer, { sender: node, at: number, maxIndex: Infinity, laterAppends: 0 });
   }
 
   #noteTerm(step: MessageStep): void {
@@ -70,6 +76,11 @@ export class UnreadMessages {
 
   gap(sender: string, receiver: string): Gap | undefined {
     return this.#gaps.get(sender)?.get(receiver);
+  }
+
+  /** The step at which the node last sent an unread message that may have held entries, or -1. */
+  lastGapFrom(sender: string): number {
+    return Math.max(-1, ...[...this.#gaps.of(sender).values()].map(({ at }) => at));
   }
 
   *gapsTo(receiver: string): Generator<Gap> {
