@@ -56,7 +56,7 @@ export async function recordHistory(plan: TestPlan, state: RunState): Promise<Ha
   const { time = realTime } = environment;
   state.timeBy(time);
   const assertions = new AssertionCollector(plan.system, environment.nodes);
-  const raft = new RaftWatch(plan.system, environment, time);
+  const raft = new RaftWatch(plan.system, environment, time, (error) => reportRaftError(plan, state, error));
   const slowing = plan.environment.systemCalls && slowingTimer(time);
   const running = { plan, environment, time, slowing, state, exits, assertions, raft };
   // The built-in simulator's log lines already have timestamps.
@@ -163,10 +163,17 @@ async function saveRaftMessages({ plan, state, raft }: Running, directory: strin
     state.raftRecording = await raft.finish();
     if (state.raftRecording !== undefined) writeRaftRecording(directory, state.raftRecording);
   } catch (error) {
-    // Without the declaration, these messages change no verdict.
-    if (plan.summary.declaresRaft) state.problem('Raft messages', error);
-    else state.warn(`Raft's rules were not checked: ${errorText(error)}`);
+    reportRaftError(plan, state, error);
   }
+}
+
+function reportRaftError({ summary }: TestPlan, state: RunState, error: unknown): void {
+  // Without the declaration, these messages change no verdict.
+  if (!summary.declaresRaft)
+    return state.warn(`Raft's rules were not checked to the end: ${errorText(error)}`);
+  state.problem('Raft messages', error);
+  // The event whose observer found the error is not in the history yet.
+  if (state.currentStage === 'operations') queueMicrotask(() => state.endForProblem());
 }
 
 async function noteEmptyData({ plan, environment, state }: Running): Promise<void> {

@@ -61,7 +61,7 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
   readonly observer: RunObserver;
   /** Aborted by the user. */
   readonly signal: AbortSignal;
-  /** Aborted by the user, the loss of the environment, a violation with --fail-fast, or a crash with --stop-on-crash: operations end. */
+  /** Aborted by the user, the loss of the environment, a problem, a violation with --fail-fast, or a crash with --stop-on-crash: operations end. */
   readonly ending: AbortSignal;
   readonly onEnvironment: (environment: Environment) => void;
   currentStage = 'start';
@@ -79,6 +79,7 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
   readonly #history = new HistoryBuilder();
   readonly #loss = new AbortController();
   readonly #crash = new AbortController();
+  readonly #problem = new AbortController();
   readonly failFast: FailFast | undefined;
   readonly #uncaught: UncaughtErrors | undefined;
   readonly #clientBugs = new ClientBugs();
@@ -107,7 +108,14 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
     if (uncaught !== undefined && plan.summary.checker?.checker === actions)
       uncaught.onFailedAssertion = (text) =>
         this.problem('operations', `an assertion failed, but no action or property awaited it: ${text}`);
-    const ends = [signal, this.#loss.signal, this.#crash.signal, this.failFast?.signal, uncaught?.bug];
+    const ends = [
+      signal,
+      this.#loss.signal,
+      this.#crash.signal,
+      this.#problem.signal,
+      this.failFast?.signal,
+      uncaught?.bug,
+    ];
     this.ending = AbortSignal.any(ends.filter((end) => end !== undefined));
     if (!traitsOf(plan.summary.environment).hasVirtualTime && plan.summary.isAttached !== true)
       this.#stopListening = addAbortListener(signal, () => {
@@ -198,6 +206,11 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
       const message = `${node} crashed: ${errorLine(lastWords)}`;
       this.problems.push({ stage: 'environment', node, message });
     }
+  }
+
+  /** Ends operations after a problem that leaves the environment intact, so that everything is still collected and checked. */
+  endForProblem(): void {
+    this.#problem.abort();
   }
 
   /** Ends the run for a crash during its start, or with --stop-on-crash. */

@@ -1,140 +1,136 @@
-// Raft's messages, from the files to which the nodes append them. Each start of a node has its own file.
+// Raft's messages, from the files to which the nodes append them.
 
-import { readdirSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
-import { isJsonObject, type Json, parseJson } from '../../../checkers/json.ts';
 import type { RaftEvent } from '../../../checkers/raft/events.ts';
 import type { Node } from '../../core/environment.ts';
-import { nanosPerMs } from '../../core/time/clock.ts';
 import type { RunTime } from '../../core/time/run-time.ts';
-import { outputDirectory, runsInContainer } from '../assertions/assertion-files.ts';
-import { followLog } from '../observers/follow-log.ts';
-import { maxRecordedItems } from './network-source.ts';
-import { type RaftRole, readMessages } from './read-message.ts';
+import { runsInContainer } from '../assertions/assertion-files.ts';
+import { AppendEvidence } from '../leaders/append-evidence.ts';
+import { LineReader, type ReadTime } from './files/line-reader.ts';
+import { type FileLine, LocalFiles, readContainerFiles } from './files/message-files.ts';
+import { entryCount, type MessageSource, maxRecordedItems } from './message-source.ts';
+import { EventLog } from './packing/event-log.ts';
+import { isUnrelated, type RaftRole } from './read-message.ts';
 
 export const raftLogVariable = 'FAULTLINE_RAFT_LOG';
 
-/** The simulator exempts files with this prefix from power loss. */
-const prefix = 'faultline-raft-';
-
-export function raftLogFile(node: Parameters<typeof outputDirectory>[0], start: number): string {
-  return join(outputDirectory(node), `${prefix}${start}.jsonl`);
-}
+/** A node whose clock is ahead is read last. It may exceed the limit until it has this much of an equal share. */
+const minShare = 0.1;
 
 interface Writer {
   readonly node: Node;
-  readonly role: RaftRole;
-  /** The start whose file is being read. */
-  start: number;
-  readLines: () => readonly string[];
-  lastTime: number;
+  /** Undefined if the node runs in a container. */
+  readonly files: LocalFiles | undefined;
+  readonly reader: LineReader;
+  readonly log: EventLog;
+  /** The lines that the current read has yet to take. */
+  unread: Iterator<FileLine> | undefined;
+  items: number;
 }
 
-export class FileSource {
-  /** Their times are on the environment's clock, and increase for each node. */
-  readonly events: RaftEvent[] = [];
-  isCutOff = false;
-  readonly #time: RunTime;
-  readonly #writers: readonly Writer[];
-  #items = 0;
+type Clocks = Pick<RunTime, 'now' | 'wallMs'>;
 
-  constructor(nodes: readonly Node[], roles: readonly RaftRole[], time: RunTime) {
+export class FileSource implements MessageSource {
+  readonly name = 'files';
+  readonly appends = new AppendEvidence();
+  isCutOff = false;
+  hasMessages = false;
+  readonly #time: Clocks;
+  readonly #writers: readonly Writer[];
+  readonly #maxItems: number;
+  #items = 0;
+  #lastReadAt: number;
+
+  constructor(nodes: readonly Node[], roles: readonly RaftRole[], time: Clocks, maxItems = maxRecordedItems) {
     this.#time = time;
+    this.#maxItems = maxItems;
+    this.#lastReadAt = time.now();
     this.#writers = roles.flatMap((role) =>
       nodes
         .filter(({ name }) => role.nodes.includes(name))
-        .map((node) => ({ node, role, start: 0, readLines: () => [], lastTime: time.now() })),
+        .map((node) => ({
+          node,
+          files: runsInContainer(node) ? undefined : new LocalFiles(node),
+          reader: new LineReader(node.name, role, this.#lastReadAt),
+          log: new EventLog(),
+          unread: undefined,
+          items: 0,
+        })),
     );
   }
 
-  /** Reads the new lines of the files that are on this machine. Throws for a line that is no message. */
+  get logs(): readonly EventLog[] {
+    return this.#writers.map(({ log }) => log);
+  }
+
+  /** Reads the new lines of the files that are on this machine. Throws for an unusable line, and must not be called again then. */
   read(): void {
-    for (const writer of this.#writers.filter(({ node }) => !runsInContainer(node))) {
-      // A file is complete once a later one exists, so those are listed first.
-      const later = startsOf(writer.node).filter((start) => start > writer.start);
-      this.#readNewLines(writer);
-      for (const start of later) {
-        this.#begin(writer, start);
-        writer.readLines = followLog(raftLogFile(writer.node, start));
-        this.#readNewLines(writer);
-      }
-    }
+    for (const writer of this.#writers) writer.unread = writer.files?.newLines(false);
+    this.#takeLines();
   }
 
-  #readNewLines(writer: Writer): void {
-    for (let lines = writer.readLines(); lines.length > 0; lines = writer.readLines())
-      this.#add(writer, lines);
-  }
-
-  async readContainers(): Promise<void> {
-    for (const writer of this.#writers.filter(({ node }) => runsInContainer(node)))
-      await this.#readContainer(writer);
+  /** Reads all that is left, also in containers. Throws like {@link read}. */
+  async readRest(): Promise<void> {
+    for (const writer of this.#writers)
+      writer.unread = writer.files?.newLines(true) ?? (await readContainerFiles(writer.node));
+    this.#takeLines();
   }
 
   /** They hold the entries' contents, and would stay in the run directory. */
   removeFiles(): void {
-    for (const { node } of this.#writers.filter(({ node }) => !runsInContainer(node)))
-      for (const start of startsOf(node)) rmSync(raftLogFile(node, start));
+    for (const { files } of this.#writers) files?.remove();
   }
 
-  async #readContainer(writer: Writer): Promise<void> {
-    const files = `${outputDirectory(writer.node)}/${prefix}*.jsonl`;
-    const script = `for file in ${files}; do [ ! -e "$file" ] || { echo; echo "#$file"; cat "$file"; }; done; echo; echo '#'`;
-    const output = (await writer.node.run?.({ argv: ['sh', '-c', script] })) ?? '';
-    const parts = output.split('\n#').flatMap((part) => {
-      const [name = '', ...lines] = part.split('\n');
-      const start = /(\d+)\.jsonl$/.exec(name)?.[1];
-      // The last line is empty, or was cut short by a crash.
-      return start === undefined ? [] : { start: Number(start), lines: lines.slice(0, -1) };
-    });
-    for (const { start, lines } of parts.toSorted((a, b) => a.start - b.start)) {
-      this.#begin(writer, start);
-      this.#add(writer, lines);
+  #takeLines(): void {
+    if (this.isCutOff) return;
+    const readTime = { now: this.#time.now(), wallMs: this.#time.wallMs() };
+    let failure: Error | undefined;
+    for (let writer = this.#nextWriter(); writer !== undefined; writer = this.#nextWriter()) {
+      try {
+        this.#takeLine(writer, readTime);
+      } catch (cause) {
+        // The other nodes' lines may still show a breach.
+        writer.unread = undefined;
+        const place = `line ${writer.reader.lineNumber} of ${writer.node.name}'s ${raftLogVariable}`;
+        failure ??= new Error(`${place}: ${(cause as Error).message}`, { cause });
+      }
+    }
+    this.#lastReadAt = readTime.now;
+    if (failure !== undefined) throw failure;
+  }
+
+  /** The one that is furthest behind, so that the limit cuts all files off at about the same time. */
+  #nextWriter(): Writer | undefined {
+    let next: Writer | undefined;
+    for (const writer of this.#writers)
+      if (writer.unread !== undefined && (next === undefined || isBehind(writer, next))) next = writer;
+    return next;
+  }
+
+  #takeLine(writer: Writer, readTime: ReadTime): void {
+    const line = writer.unread?.next();
+    const hasShare = writer.items >= (minShare * this.#maxItems) / this.#writers.length;
+    if (line === undefined || line.done) {
+      writer.unread = undefined;
+    } else if (this.#items > this.#maxItems && hasShare) {
+      writer.unread = undefined;
+      this.isCutOff = true;
+    } else {
+      for (const event of writer.reader.read(line.value, readTime)) this.#record(writer, event);
     }
   }
 
-  #begin(writer: Writer, start: number): void {
-    writer.start = start;
-    if (!this.isCutOff) this.events.push({ kind: 'start', time: writer.lastTime, node: writer.node.name });
-  }
-
-  #add(writer: Writer, lines: readonly string[]): void {
-    const { role, node } = writer;
-    const [now, wallMs] = [this.#time.now(), this.#time.wallMs()];
-    for (const line of lines.filter((each) => each.trim() !== '')) {
-      this.isCutOff ||= this.#items > maxRecordedItems;
-      if (this.isCutOff) return;
-      const json = parseJson(line);
-      const { to, from, time }: { readonly [member: string]: Json | undefined } = isJsonObject(json)
-        ? json
-        : {};
-      const isSent = to !== undefined && to !== node.name;
-      const peer = isSent ? to : from;
-      if (json === undefined || typeof peer !== 'string' || !role.nodes.includes(peer)) {
-        const expected = `a JSON object of at most 4 MB whose "to" or "from" is one of ${role.nodes.join(', ')}`;
-        throw new Error(
-          `${node.name} wrote a line to ${raftLogVariable} that is not ${expected}: ${line.slice(0, 200)}`,
-        );
-      }
-      // A node's clock may be wrong.
-      const written = typeof time === 'number' ? now + (time - wallMs) * nanosPerMs : now;
-      writer.lastTime = Math.round(Math.max(writer.lastTime, Math.min(now, written)));
-      for (const message of readMessages(json, {}, role)) {
-        this.#items += 1 + (message.type === 'append' ? message.entries.length : 0);
-        this.events.push({
-          kind: isSent ? 'send' : 'receive',
-          time: writer.lastTime,
-          node: node.name,
-          peer,
-          message,
-        });
-      }
-    }
+  #record(writer: Writer, event: RaftEvent): void {
+    writer.log.add(event);
+    // The line was not there at the last read, whatever the node's clock says.
+    this.appends.observe(event, Math.max(event.time, this.#lastReadAt));
+    if (event.kind === 'start') return;
+    this.hasMessages ||= !isUnrelated(event.message);
+    const items = 1 + entryCount(event.message);
+    writer.items += items;
+    this.#items += items;
   }
 }
 
-/** The starts of a node on this machine that have left a file, in order. */
-function startsOf(node: Node): readonly number[] {
-  const names = readdirSync(outputDirectory(node)).filter((name) => name.startsWith(prefix));
-  return names.map((name) => Number.parseInt(name.slice(prefix.length), 10)).sort((a, b) => a - b);
+function isBehind(a: Writer, b: Writer): boolean {
+  return a.reader.time === b.reader.time ? a.items < b.items : a.reader.time < b.reader.time;
 }

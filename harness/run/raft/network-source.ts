@@ -1,29 +1,26 @@
 // Raft's messages, from the environment's tap on the network.
 
-import {
-  isRequest,
-  type RaftEvent,
-  type RaftMessage,
-  type RaftRequest,
-} from '../../../checkers/raft/events.ts';
+import { isRequest, type RaftEvent } from '../../../checkers/raft/events.ts';
 import type { MessageTap, TappedMessage } from '../../core/message-tap.ts';
-import { type RaftRole, readMessages } from './read-message.ts';
+import { AppendEvidence } from '../leaders/append-evidence.ts';
+import { Exchanges } from './exchanges.ts';
+import { entryCount, type MessageSource, maxRecordedItems } from './message-source.ts';
+import { EventLog } from './packing/event-log.ts';
+import { type RaftRole, unrelated } from './read-message.ts';
 
-/** Counts messages and their entries. It bounds the memory and the time of the check. */
-export const maxRecordedItems = 2_000_000;
-
-export class NetworkSource {
-  /** Their times are on the environment's clock. */
-  readonly events: RaftEvent[] = [];
+export class NetworkSource implements MessageSource {
+  readonly name = 'network';
+  readonly #log = new EventLog();
+  readonly logs = [this.#log];
+  readonly appends = new AppendEvidence();
   isCutOff = false;
-  /** Some message was a request of Raft. */
+  /** Some message was a request of Raft. Heartbeats do not count, since other protocols have them too. */
   hasRequests = false;
   readonly #tap: MessageTap;
   readonly #roles: readonly RaftRole[];
   /** For the messages that may still arrive: the indexes of their `send` events. */
   readonly #sent = new WeakMap<TappedMessage, readonly number[]>();
-  /** The HTTP requests that have no response yet. Null stands for one that is not Raft's. */
-  readonly #exchanges = new Map<string, RaftRequest | null>();
+  readonly #exchanges = new Exchanges();
   #items = 0;
 
   constructor(tap: MessageTap, roles: readonly RaftRole[]) {
@@ -34,7 +31,7 @@ export class NetworkSource {
   read(): void {
     for (const event of this.isCutOff ? [] : this.#tap.take()) {
       if (event.kind === 'overflow' || this.#items > maxRecordedItems) return this.stop();
-      if (event.kind === 'start') this.events.push(event);
+      if (event.kind === 'start') this.#record(event);
       else if (event.kind === 'send') this.#onSend(event.message, event.time);
       else this.#onReceive(event.message, event.time);
     }
@@ -49,39 +46,22 @@ export class NetworkSource {
     const { from, to, channel } = tapped;
     const role = this.#roles.find(({ nodes }) => nodes.includes(to));
     if (role === undefined) return;
-    const messages = role.nodes.includes(from)
-      ? this.#messagesIn(tapped, role)
-      : [{ type: 'other' } as const];
+    const messages = role.nodes.includes(from) ? this.#exchanges.messagesIn(tapped, role) : [unrelated];
     const indexes = messages.map((message) => {
-      this.hasRequests ||= isRequest(message);
-      this.#items += 2 + (message.type === 'append' ? message.entries.length : 0);
+      this.hasRequests ||= isRequest(message) && message.type !== 'heartbeat';
+      this.#items += 2 + entryCount(message);
       const event = { kind: 'send', time, node: from, peer: to, message } as const;
-      return this.events.push(channel === undefined ? event : { ...event, channel }) - 1;
+      return this.#record(channel === undefined ? event : { ...event, channel });
     });
     this.#sent.set(tapped, indexes);
   }
 
   #onReceive(tapped: TappedMessage, time: number): void {
-    for (const sentAs of this.#sent.get(tapped) ?? []) {
-      const sent = this.events[sentAs];
-      if (sent?.kind === 'send')
-        this.events.push({ ...sent, kind: 'receive', time, node: sent.peer, peer: sent.node, sentAs });
-    }
+    for (const sentAs of this.#sent.get(tapped) ?? []) this.#log.addArrival(time, sentAs);
   }
 
-  #messagesIn({ json, label, exchange, channel }: TappedMessage, role: RaftRole): readonly RaftMessage[] {
-    const key = exchange && `${channel}.${exchange.number}`;
-    const request = key !== undefined && exchange?.isResponse ? this.#exchanges.get(key) : undefined;
-    if (key !== undefined && exchange?.isResponse) this.#exchanges.delete(key);
-    if (json === undefined) return [{ type: 'other', mayHoldEntries: true }];
-    // Such as the answer to a call that a follower has forwarded.
-    if (request === null) return [{ type: 'other' }];
-    const messages = readMessages(json, { label, request }, role);
-    const [only] = messages;
-    if (key === undefined || only === undefined || messages.length > 1) return messages;
-    if (exchange?.isResponse) return request?.id === undefined ? messages : [{ ...only, id: request.id }];
-    const named = isRequest(only) ? { ...only, id: key } : undefined;
-    this.#exchanges.set(key, named ?? null);
-    return [named ?? only];
+  #record(event: RaftEvent): number {
+    this.appends.observe(event);
+    return this.#log.add(event);
   }
 }

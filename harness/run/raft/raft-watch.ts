@@ -1,15 +1,17 @@
 // Collects Raft's messages while a run lasts, and lets faults wait for one.
 
 import type { Op } from '../../../checkers/history/operation.ts';
-import type { RaftEvent, RaftRecording, Transfer } from '../../../checkers/raft/events.ts';
+import type { RaftRecording, Transfer } from '../../../checkers/raft/events.ts';
 import type { Environment, NodeName } from '../../core/environment.ts';
 import type { MessageTap } from '../../core/message-tap.ts';
-import type { System } from '../../core/system.ts';
+import type { LeaderClaim, System } from '../../core/system.ts';
 import { rolesOf } from '../../core/system-roles.ts';
 import { elapsedMs, nanosPerMs } from '../../core/time/clock.ts';
 import type { RunTime } from '../../core/time/run-time.ts';
 import { FileSource } from './file-source.ts';
+import type { MessageSource } from './message-source.ts';
 import { NetworkSource } from './network-source.ts';
+import { followLogs, mergeLogs } from './packing/merge-logs.ts';
 import type { RaftRole } from './read-message.ts';
 
 const readIntervalMs = 1_000;
@@ -39,18 +41,25 @@ export class RaftWatch {
   readonly #tap: MessageTap | undefined;
   readonly #network: NetworkSource | undefined;
   readonly #files: FileSource | undefined;
+  readonly #onError: (error: unknown) => void;
   /** Where the history begins on the environment's clock. */
   #origin: number | undefined;
   #nextReadAt = 0;
   #isProbing: boolean;
-  #error: unknown;
+  #hasFailed = false;
 
-  /** Must be created before the nodes start. */
-  constructor(system: System, { nodes, messageTap }: Environment, time: RunTime) {
+  /** Must be created before the nodes start. `onError` is called for the first unusable message, at which the recording ends. */
+  constructor(
+    system: System,
+    { nodes, messageTap }: Environment,
+    time: RunTime,
+    onError: (error: unknown) => void,
+  ) {
     const names = nodes.map(({ name }) => name);
     const roles = raftRoles(system, names);
     const isDeclared = declaresRaft(system, names);
     this.#time = time;
+    this.#onError = onError;
     this.#tap = roles.length > 0 ? messageTap : undefined;
     this.#network = this.#tap && new NetworkSource(this.#tap, roles);
     this.#files = isDeclared ? new FileSource(nodes, roles, time) : undefined;
@@ -66,7 +75,7 @@ export class RaftWatch {
     if (time < this.#nextReadAt && !(this.#isProbing && hasServed)) return;
     this.#nextReadAt = time + readIntervalMs * nanosPerMs;
     this.#read();
-    if (!this.#isProbing || !hasServed) return;
+    if (!this.#isProbing || !hasServed || this.#hasFailed) return;
     this.#isProbing = false;
     if (this.#network?.hasRequests !== true) this.#network?.stop();
     else if (!this.#network.isCutOff) this.#tap?.setLimit(maxUnreadBytes.later);
@@ -75,7 +84,7 @@ export class RaftWatch {
   /** Whether messages can be seen as they are sent. */
   get isLive(): boolean {
     const source = this.#source();
-    return source !== undefined && !source.isCutOff && this.#error === undefined;
+    return source !== undefined && !source.isCutOff && !this.#hasFailed;
   }
 
   /** Returns a function that waits for a message which a node sends from now on. Each call goes on where the last one has stopped. */
@@ -83,16 +92,13 @@ export class RaftWatch {
     signal: AbortSignal,
   ): (isWanted: (sent: Transfer) => boolean, timeoutMs: number) => Promise<Transfer | undefined> {
     this.#read();
-    const events = this.#source()?.events ?? [];
-    let next = events.length;
+    const next = followLogs(this.#source()?.logs ?? []);
     return async (isWanted, timeoutMs) => {
       const startedAt = this.#time.now();
       while (!signal.aborted && elapsedMs(this.#time, startedAt) < timeoutMs) {
         this.#read();
-        while (next < events.length) {
-          const event = events[next++] as RaftEvent;
+        for (let event = next(); event !== undefined; event = next())
           if (event.kind === 'send' && isWanted(event)) return event;
-        }
         await this.#time.sleep(awaitIntervalMs, signal);
       }
       return undefined;
@@ -104,12 +110,17 @@ export class RaftWatch {
     this.#tap?.strikeNow?.();
   }
 
-  /** Undefined if no message of Raft was seen. Throws if some could not be read, since the rest would not be the whole truth. */
+  /** Which of these nodes lead now. Undefined if the messages cannot tell. */
+  leadersAmong(nodes: readonly NodeName[]): readonly LeaderClaim[] | undefined {
+    this.#read();
+    return this.isLive ? this.#source()?.appends.leadersAmong(nodes, this.#time.now()) : undefined;
+  }
+
+  /** Undefined if no message of Raft was seen. */
   async finish(): Promise<RaftRecording | undefined> {
     this.#read();
+    if (!this.#hasFailed) await this.#files?.readRest().catch((error: unknown) => this.#fail(error));
     this.#files?.removeFiles();
-    if (this.#error !== undefined) throw this.#error;
-    await this.#files?.readContainers();
     return this.#recording();
   }
 
@@ -122,28 +133,30 @@ export class RaftWatch {
   #recording(): RaftRecording | undefined {
     const source = this.#source();
     if (source === undefined) return undefined;
-    const origin = this.#origin ?? this.#time.now();
-    const events = source.events.map((event) => ({ ...event, time: Math.round(event.time - origin) }));
-    const cutOff = source.isCutOff && { isCutOff: true as const };
-    if (source instanceof NetworkSource) return { source: 'network', events, ...cutOff };
-    return { source: 'files', events: events.sort((a, b) => a.time - b.time), ...cutOff };
+    const events = mergeLogs(source.logs, this.#origin ?? this.#time.now());
+    return { source: source.name, events, ...(source.isCutOff && { isCutOff: true }) };
   }
 
   /** A store that writes its messages down does so because the network does not show them, or not all. */
-  #source(): NetworkSource | FileSource | undefined {
-    if (this.#files?.events.some(({ kind }) => kind !== 'start')) return this.#files;
+  #source(): MessageSource | undefined {
+    if (this.#files?.hasMessages) return this.#files;
     return this.#network?.hasRequests ? this.#network : undefined;
   }
 
   #read(): void {
-    if (this.#error !== undefined) return;
+    if (this.#hasFailed) return;
     try {
       this.#files?.read();
-      if (this.#source() instanceof FileSource && this.#network?.isCutOff === false) this.#network.stop();
+      if (this.#files?.hasMessages && this.#network?.isCutOff === false) this.#network.stop();
       this.#network?.read();
     } catch (error) {
-      this.#error = error;
-      this.#network?.stop();
+      this.#fail(error);
     }
+  }
+
+  #fail(error: unknown): void {
+    this.#hasFailed = true;
+    this.#tap?.setLimit(0);
+    this.#onError(error);
   }
 }

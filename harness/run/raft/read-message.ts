@@ -1,8 +1,9 @@
 // Turns JSON that a node has sent into the paper's messages, with the adapter's function for other names.
 
-import type { Json } from '../../../checkers/json.ts';
+import { isJsonObject, type Json } from '../../../checkers/json.ts';
 import type { RaftMessage } from '../../../checkers/raft/events.ts';
 import { recognize, type Wrapping } from '../../../checkers/raft/reading/recognize.ts';
+import { unreadMessage } from '../../../checkers/raft/reading/unread.ts';
 import { errorText } from '../../core/error-text.ts';
 import type { SystemRole } from '../../core/system.ts';
 
@@ -12,25 +13,48 @@ export interface RaftRole extends Pick<SystemRole, 'system' | 'nodes'> {
   readonly group?: string;
 }
 
+export const unrelated: RaftMessage = { type: 'other', isUnrelated: true };
+
+export function isUnrelated(message: RaftMessage): boolean {
+  return message.type === 'other' && message.isUnrelated === true;
+}
+
+interface Reading {
+  readonly messages: readonly RaftMessage[];
+  /** What the adapter's function has returned. */
+  readonly mapped: Json | undefined;
+}
+
 /** Throws if the adapter's function does. */
-export function readMessages(
-  json: Json,
-  wrapping: Wrapping,
-  { system, group }: RaftRole,
-): readonly RaftMessage[] {
+export function readMessages(json: Json, wrapping: Wrapping, { system, group }: RaftRole): Reading {
   const mapped = mappedBy(system, json, wrapping.label ?? '');
+  if (isEmpty(mapped)) return { messages: [unrelated], mapped };
   // The function's result says by itself which message it is.
   const messages =
-    mapped === undefined ? recognize(json, wrapping) : recognize(mapped, { request: wrapping.request });
-  if (group === undefined) return messages;
-  return messages.map((message) => ({ ...message, group: [group, message.group ?? []].flat().join(' ') }));
+    mapped === undefined
+      ? recognize(json, wrapping)
+      : recognize(mapped, { request: wrapping.request, original: json });
+  return {
+    messages: group === undefined ? messages : messages.map((each) => inGroup(each, group, wrapping)),
+    mapped,
+  };
+}
+
+function isEmpty(json: Json | undefined): boolean {
+  return isJsonObject(json) && Object.keys(json).length === 0;
+}
+
+function inGroup(message: RaftMessage, group: string, { request }: Wrapping): RaftMessage {
+  // A response may have taken over the group of its request, which has the role's name already.
+  if (message.group !== undefined && message.group === request?.group) return message;
+  return { ...message, group: [group, message.group ?? []].flat().join(' ') };
 }
 
 function mappedBy({ raftMessage }: RaftRole['system'], json: Json, label: string): Json | undefined {
   try {
     return raftMessage?.(json, label) ?? undefined;
   } catch (cause) {
-    const text = JSON.stringify(json).slice(0, 200);
-    throw new Error(`the adapter's raftMessage threw for ${text}: ${errorText(cause)}`, { cause });
+    const { outline = 'a message' } = unreadMessage(json);
+    throw new Error(`the adapter's raftMessage threw for ${outline}: ${errorText(cause)}`, { cause });
   }
 }

@@ -1,0 +1,63 @@
+// Reads the messages on the network, and gives an HTTP request and its response the same ID.
+
+import { isRequest, type RaftMessage, type RaftRequest } from '../../../checkers/raft/events.ts';
+import { unreadMessage } from '../../../checkers/raft/reading/unread.ts';
+import type { Payload, TappedMessage } from '../../core/message-tap.ts';
+import { isUnrelated, type RaftRole, readMessages, unrelated } from './read-message.ts';
+
+/** A request that is lost never gets a response. */
+const maxOpenRequests = 10_000;
+
+const notJson: RaftMessage = { type: 'other', mayHoldEntries: true };
+
+export class Exchanges {
+  /** The HTTP requests with one message that have no response yet, oldest first. */
+  readonly #open = new Map<string, RaftMessage>();
+
+  messagesIn(tapped: TappedMessage, role: RaftRole): readonly RaftMessage[] {
+    const { exchange, channel } = tapped;
+    if (exchange === undefined) return readPayload(tapped, role);
+    const id = `${channel}.${exchange.number}`;
+    return exchange.isResponse ? this.#inResponse(id, tapped, role) : this.#inRequest(id, tapped, role);
+  }
+
+  #inRequest(id: string, payload: Payload, role: RaftRole): readonly RaftMessage[] {
+    const messages = readPayload(payload, role);
+    const [only] = messages;
+    if (only === undefined || messages.length > 1) return messages;
+    this.#open.set(id, only);
+    if (this.#open.size > maxOpenRequests) this.#open.delete(this.#open.keys().next().value as string);
+    // A reply that is posted by itself answers an earlier exchange.
+    return isRequest(only) || only.type === 'other' ? [{ ...only, id }] : messages;
+  }
+
+  #inResponse(id: string, payload: Payload, role: RaftRole): readonly RaftMessage[] {
+    const request = this.#open.get(id);
+    this.#open.delete(id);
+    const messages = readResponse(payload, role, request);
+    const [only] = messages;
+    if (only === undefined || messages.length > 1) return messages;
+    return request !== undefined || only.type === 'other' ? [{ ...only, id }] : messages;
+  }
+}
+
+function readResponse(
+  payload: Payload,
+  role: RaftRole,
+  request: RaftMessage | undefined,
+): readonly RaftMessage[] {
+  // A snapshot may be sent as bytes, and answered in JSON.
+  if (request === undefined || request === notJson) return readPayload(payload, role);
+  if (isRequest(request)) return readPayload(payload, role, request);
+  if (isUnrelated(request)) return [unrelated];
+  // The answer to a call that a follower has forwarded may look like an acknowledgment.
+  return [payload.json === undefined ? notJson : unreadMessage(payload.json)];
+}
+
+function readPayload(
+  { json, label }: Payload,
+  role: RaftRole,
+  request?: RaftRequest,
+): readonly RaftMessage[] {
+  return json === undefined ? [notJson] : readMessages(json, { label, request }, role).messages;
+}

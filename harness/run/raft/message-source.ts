@@ -1,0 +1,20 @@
+// What the sources of Raft's messages have in common.
+
+import type { RaftMessage, RaftRecording } from '../../../checkers/raft/events.ts';
+import type { AppendEvidence } from '../leaders/append-evidence.ts';
+import type { EventLog } from './packing/event-log.ts';
+
+/** Counts events and their entries. It bounds the memory and the time of the check. */
+export const maxRecordedItems = 2_000_000;
+
+export interface MessageSource {
+  readonly name: RaftRecording['source'];
+  /** Their times are on the environment's clock. */
+  readonly logs: readonly EventLog[];
+  readonly appends: AppendEvidence;
+  readonly isCutOff: boolean;
+}
+
+export function entryCount(message: RaftMessage): number {
+  return message.type === 'append' ? message.entries.length : 0;
+}

@@ -1,0 +1,79 @@
+// A list of Raft's events, packed outside the JavaScript heap. An event takes about 35 bytes. Pure.
+
+import type { RaftEvent, Transfer } from '../../../../checkers/raft/events.ts';
+import { Bytes } from './bytes.ts';
+import { Packer } from './packer.ts';
+
+const eventsPerBlock = 4_096;
+
+interface Block {
+  readonly times: Float64Array;
+  readonly offsets: Uint32Array;
+  bytes: Bytes;
+}
+
+type Writable<T> = { -readonly [Member in keyof T]: T[Member] };
+
+export class EventLog {
+  length = 0;
+  readonly #packer = new Packer(['id', 'hash']);
+  readonly #blocks: Block[] = [];
+  /** The bytes of the block that is not full yet. */
+  readonly #open = new Bytes();
+
+  /** Returns the event's index. */
+  add(event: RaftEvent): number {
+    return this.#append(event.time, { ...event, time: 0 });
+  }
+
+  /** Adds the `receive` of the `send` that has the index `sentAs`. */
+  addArrival(time: number, sentAs: number): void {
+    this.#append(time, sentAs);
+  }
+
+  timeAt(index: number): number {
+    return this.#blockOf(index).times[index % eventsPerBlock] as number;
+  }
+
+  /** A new object, whose time is counted from `origin`. */
+  at(index: number, origin = 0): RaftEvent {
+    const stored = this.#unpack(index);
+    const event = typeof stored === 'number' ? this.#arrivalOf(stored) : stored;
+    event.time = Math.round(this.timeAt(index) - origin);
+    return event;
+  }
+
+  #arrivalOf(sentAs: number): Writable<Transfer> {
+    const event = this.#unpack(sentAs) as Writable<Transfer>;
+    [event.node, event.peer] = [event.peer, event.node];
+    event.kind = 'receive';
+    event.sentAs = sentAs;
+    return event;
+  }
+
+  #unpack(index: number): Writable<RaftEvent> | number {
+    const { bytes, offsets } = this.#blockOf(index);
+    bytes.position = offsets[index % eventsPerBlock] as number;
+    return this.#packer.unpack(bytes) as RaftEvent | number;
+  }
+
+  #append(time: number, stored: RaftEvent | number): number {
+    const slot = this.length % eventsPerBlock;
+    if (slot === 0)
+      this.#blocks.push({
+        times: new Float64Array(eventsPerBlock),
+        offsets: new Uint32Array(eventsPerBlock),
+        bytes: this.#open,
+      });
+    const block = this.#blockOf(this.length);
+    block.times[slot] = time;
+    block.offsets[slot] = this.#open.length;
+    this.#packer.pack(this.#open, stored);
+    if (slot === eventsPerBlock - 1) block.bytes = this.#open.take();
+    return this.length++;
+  }
+
+  #blockOf(index: number): Block {
+    return this.#blocks[Math.floor(index / eventsPerBlock)] as Block;
+  }
+}
