@@ -39,6 +39,8 @@ export interface CheckFileOptions {
   readonly memoryBytes: number;
   /** Like `threads`, but checkers that use no threads do not report it as unused. */
   readonly maxThreads?: number;
+  /** This command has just made the run, so what the run found in Raft's messages still holds. */
+  readonly isOwnRun?: boolean;
 }
 
 /** Receives the notes and linearizations that a check produces besides its verdict. */

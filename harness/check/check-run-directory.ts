@@ -18,14 +18,16 @@ import {
 } from '../plan/checks/unavailable-checker.ts';
 import { customChecker } from '../plan/user-files/custom-checker.ts';
 import type { HarnessProblem, PlanSummary, TestRun } from '../run/finished-run.ts';
+import { raftEvidenceOf } from '../run/raft/raft-evidence.ts';
 import { readRaftRecording } from '../run/raft/recording-file.ts';
 import { readLeaders } from '../run/run-directory/read-leaders.ts';
 import { readSavedRun, type SavedRun } from '../run/run-directory/read-run.ts';
 import { countInvocations } from '../run/run-state.ts';
-import { readStatusLines } from '../run/status/status-file.ts';
-import { checkRun } from '../run/verdict/check-run.ts';
+import { readStatusLines, type StatusLine } from '../run/status/status-file.ts';
+import { checkRun, judgedRun } from '../run/verdict/check-run.ts';
 import { conclude } from '../run/verdict/conclude.ts';
 import { faultProblems } from '../run/verdict/fault-problems.ts';
+import { raftFindingsOf } from '../run/verdict/judge-raft.ts';
 import { budgetOf, type CheckFileOptions, type CheckListener, repetitionOf } from './check-file-options.ts';
 import { checkerFlags } from './check-loaded-history.ts';
 import { modelOf, requestedModel } from './requested-model.ts';
@@ -43,6 +45,13 @@ export async function checkRunDirectory(
   const checker = requiredChecker(saved.plan, options);
   const plan: PlanSummary = { ...saved.plan, ...(checker === undefined ? {} : { checker }) };
   const unavailable = options.checker === undefined ? await unavailableCheckerOf(path, saved) : undefined;
+  const statusLines = await readStatusLines(path);
+  const raft = await checkRaftOnce(
+    path,
+    saved,
+    statusLines,
+    options.isOwnRun === true || known !== undefined,
+  );
   const result =
     known ??
     (await checkRun(
@@ -56,9 +65,9 @@ export async function checkRunDirectory(
           allow: [...(plan.allow ?? []), ...(options.allow ?? [])],
         },
         isPartial: saved.partial,
-        statusLines: await readStatusLines(path),
+        statusLines,
         leaderLines: await readLeaders(path),
-        raftRecording: await readRaftRecording(path),
+        raftFindings: raft.findings,
       },
       budgetOf(options, listener),
     ));
@@ -101,10 +110,24 @@ export async function checkRunDirectory(
       usedNodes: saved.usedNodes,
       mayNotRepeat: saved.mayNotRepeat,
     }),
+    ...raftEvidenceOf(raft.findings, raft.recording),
     startedAt: saved.startedAt,
     ...defined({ madeAt: saved.madeAt }),
     versions: saved.versions,
   };
+}
+
+async function checkRaftOnce(
+  path: string,
+  saved: SavedRun,
+  statusLines: readonly StatusLine[] | undefined,
+  isOwnRun: boolean,
+) {
+  if (isOwnRun && saved.raftFindings !== undefined) return { findings: saved.raftFindings };
+  const recording = await readRaftRecording(path);
+  if (recording === undefined) return {};
+  const run = judgedRun(saved.plan, saved.history, saved, saved.partial);
+  return { findings: raftFindingsOf(recording, run, statusLines), recording };
 }
 
 /** The run's checker, adjusted for what the options require or allow. Throws UsageError. */

@@ -38,7 +38,7 @@ export async function readWatchedNodes(
     const messages = began === undefined ? [] : await readMessages(run, directory, began.ms);
     const logs = await readLogs(run, leaders, directory);
     const statuses = (await readStatusLines(directory))?.filter(isSample);
-    const raft = await readRaftBreach(run, directory, statuses);
+    const raft = await readRaftBreach(run, directory);
     const marks =
       began && (await Promise.all(run.plan.nodes.map((node) => readMarks(directory, node, began.ms))));
     const pointOfNoReturn = await readPointOfNoReturn(directory, warn);

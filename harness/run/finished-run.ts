@@ -5,6 +5,7 @@ import type { CheckResult } from '../../checkers/checker.ts';
 import type * as api from '../api/run.ts';
 import type { MisspelledField } from '../core/system.ts';
 import type { WatchedNodes } from './observers/watched-nodes.ts';
+import type { RaftEvidence } from './raft/raft-evidence.ts';
 
 export type { Conclusion } from '../../checkers/checklist.ts';
 export type { HarnessMeasures, HarnessProblem, StageTiming, VerdictSentence } from '../api/run.ts';
@@ -46,6 +47,8 @@ export interface TestRun extends Omit<api.TestRun, 'watched'> {
   readonly watched?: WatchedNodes;
   /** A simulated run was disturbed from outside, or another run with its seed differed. */
   readonly mayNotRepeat?: boolean;
+  /** Absent unless a rule of Raft was broken. */
+  readonly raftEvidence?: RaftEvidence;
 }
 
 /** The facts from which a verdict is concluded. */

@@ -5,6 +5,7 @@ import { actions } from '../../checkers/actions/steps.ts';
 import type { CheckResult } from '../../checkers/checker.ts';
 import { type History, HistoryBuilder } from '../../checkers/history/history.ts';
 import type { Op } from '../../checkers/history/operation.ts';
+import type { RaftFindings } from '../../checkers/raft/check-raft.ts';
 import type { RaftRecording } from '../../checkers/raft/events.ts';
 import type * as api from '../api/run.ts';
 import type { Environment, MessageCount } from '../core/environment.ts';
@@ -19,6 +20,7 @@ import type { UncaughtErrors } from './failures/uncaught-errors.ts';
 import type { HarnessMeasures, HarnessProblem, StageTiming, TestRun, Verdict } from './finished-run.ts';
 import { type Interruption, isLostWithJob, isStoppedWithJob } from './lifecycle/stopped-job.ts';
 import { type FailFast, failFast } from './observers/fail-fast.ts';
+import { raftEvidenceOf } from './raft/raft-evidence.ts';
 import { provenance } from './run-directory/provenance.ts';
 import type { RunKeeper } from './run-directory/run-directory.ts';
 import type { RunObserver, TestPlan } from './test-plan.ts';
@@ -54,6 +56,7 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
     heldAtEnd?: readonly string[];
     assertions?: readonly Assertion[];
     commandWords?: readonly string[];
+    raftFindings?: RaftFindings;
   } = {};
   readonly exits: RecordedExit[] = [];
   /** It has a file of its own. */
@@ -331,6 +334,7 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
       ...ended,
       ...(messageCounts && { messageCounts }),
       ...(heldAtEnd && { heldAtEnd }),
+      ...raftEvidenceOf(this.seen.raftFindings, this.raftRecording),
       ...this.#dates,
       versions: this.#versions,
     };

@@ -18,12 +18,13 @@ import { makeRunDirectory, RunDirectory, type RunKeeper } from './run-directory/
 import { type KeeperMaker, type RunOptions, RunState } from './run-state.ts';
 import { readStatusLines } from './status/status-file.ts';
 import type { TestPlan } from './test-plan.ts';
-import { checkRun } from './verdict/check-run.ts';
+import { checkRun, judgedRun } from './verdict/check-run.ts';
 import { hiddenReadProblems } from './verdict/client-bugs.ts';
 import type { JudgedRun } from './verdict/excuse.ts';
 import { faultProblems } from './verdict/fault-problems.ts';
 import { findAllForbiddenLines } from './verdict/forbidden-lines.ts';
 import { idleNodesNote } from './verdict/idle-nodes.ts';
+import { raftFindingsOf } from './verdict/judge-raft.ts';
 import { leaderNote } from './verdict/leader-note.ts';
 import { type Control } from './verdict/recorded-facts.ts';
 import { withoutTimings } from './verdict/without-timings.ts';
@@ -85,14 +86,20 @@ export async function runAndKeep<Keeper extends RunKeeper>(
   state.problems.push(...hiddenReadProblems(history, plan.summary));
   const { summary, checkTimeoutMs, checkMemoryBytes: memoryBytes } = plan;
   const leaderLines = state.directory.path === undefined ? [] : await readLeaders(state.directory.path);
+  const statusLines =
+    state.directory.path === undefined ? undefined : await readStatusLines(state.directory.path);
+  const isPartial = measures === undefined || state.ending.aborted;
+  const raftFindings =
+    state.raftRecording &&
+    raftFindingsOf(state.raftRecording, judgedRun(summary, history, state.facts, isPartial), statusLines);
+  if (raftFindings !== undefined) state.seen.raftFindings = raftFindings;
   const decision = {
     plan: { ...summary, required: plan.workload.required },
     ...state.facts,
-    statusLines: state.directory.path === undefined ? undefined : await readStatusLines(state.directory.path),
+    statusLines,
     leaderLines,
-    raftRecording: state.raftRecording,
     checker: plan.checker,
-    isPartial: measures === undefined || state.ending.aborted,
+    isPartial,
     // In-memory runs are fuzz trials, and the fuzzer reruns failing ones many times.
     verdictOnly: state.directory.path === undefined || plan.environment.simulatesController === true,
   };

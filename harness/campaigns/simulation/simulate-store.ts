@@ -81,7 +81,7 @@ export async function simulateStore(simulation: StoreSimulation): Promise<Record
 /** After run.json has got facts that were not known inside. A check that runs out of time leaves a violation. Returns the exit code. */
 async function renewVerdict(folder: string): Promise<number> {
   const { violation } = await readSavedRun(folder);
-  const { verdict } = await readCheckedRun(folder);
+  const { verdict } = await readCheckedRun(folder, { isOwnRun: true });
   if (violation !== undefined && verdict.conclusion !== 'violation') return exitCodes.violation;
   changeRun(folder, () => ({ verdict }));
   return exitCodeOf(verdict.conclusion);
@@ -217,7 +217,7 @@ export async function checkSimulation(directory: string, plan: TestPlan): Promis
   const timeMs = violation === undefined ? plan.checkTimeoutMs : confirmationMs(plan);
   const memoryBytes = plan.checkMemoryBytes;
   const note = (text: string): void => void process.stderr.write(`${directory}: ${text}\n`);
-  return checkRecording(directory, { read: {}, timeMs, memoryBytes }, { note });
+  return checkRecording(directory, { read: {}, timeMs, memoryBytes, isOwnRun: true }, { note });
 }
 
 /** The time limit for checking a violation again that a run has recorded. A short limit must not make it unknown. */

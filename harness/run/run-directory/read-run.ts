@@ -8,6 +8,7 @@ import type { ExcusedEvent } from '../../../checkers/excused-event.ts';
 import { type LoadedHistory, readHistoryFile } from '../../../checkers/formats/read-history-file.ts';
 import { requiredGuarantees } from '../../../checkers/guarantees.ts';
 import { History } from '../../../checkers/history/history.ts';
+import type { RaftFindings } from '../../../checkers/raft/check-raft.ts';
 import { objectCheckers } from '../../../checkers/registry.ts';
 import { levels } from '../../../checkers/transactions/levels.ts';
 import type { MessageCount, UnexpectedExit } from '../../core/environment.ts';
@@ -150,6 +151,8 @@ const runSchema = v.object({
   laggingFollowers: v.exactOptional(listOf<LaggingFollower>()),
   assertions: v.exactOptional(listOf<Assertion>()),
   messageCounts: v.exactOptional(listOf<MessageCount>()),
+  /** Only for the command that made the run. Any later one checks the messages by its own rules. */
+  raftFindings: v.exactOptional(v.custom<RaftFindings>((given) => typeof given === 'object')),
   heldAtEnd: v.exactOptional(v.array(v.string())),
   stages: v.optional(listOf<StageTiming>(), []),
   problems: v.optional(listOf<HarnessProblem>(), []),

@@ -9,7 +9,7 @@ import { liveness } from '../../../checkers/faults/liveness.ts';
 import { unrecoveredNodesResult } from '../../../checkers/faults/unrecovered-nodes.ts';
 import type { History } from '../../../checkers/history/history.ts';
 import { withIgnoredStatusFirst } from '../../../checkers/ignored-statuses.ts';
-import type { RaftRecording } from '../../../checkers/raft/events.ts';
+import type { RaftFindings } from '../../../checkers/raft/check-raft.ts';
 import { stats } from '../../../checkers/stats.ts';
 import type { MessageCount } from '../../core/environment.ts';
 import { stableLine } from '../../core/process/crash-site.ts';
@@ -33,7 +33,7 @@ import { harmlessEvents } from './judge-events.ts';
 import { judgeFailover } from './judge-failover.ts';
 import { judgeLogs } from './judge-logs.ts';
 import { judgeMajority } from './judge-majority.ts';
-import { judgeRaft, raftFindingsOf, raftWarnings } from './judge-raft.ts';
+import { judgeRaft, raftWarnings } from './judge-raft.ts';
 import {
   addUpJudgements,
   asItems,
@@ -65,7 +65,7 @@ export interface RunChecks extends RecordedFacts {
   /** Absent if the run has no directory. */
   readonly leaderLines?: readonly LeaderLine[] | undefined;
   /** Absent if no message of Raft was seen. */
-  readonly raftRecording?: RaftRecording | undefined;
+  readonly raftFindings?: RaftFindings | undefined;
   /** Absent if the store wrote none. */
   readonly assertions?: readonly Assertion[] | undefined;
   /** Absent if the environment saw no messages. */
@@ -142,7 +142,7 @@ export async function checkRun(history: History, checks: RunChecks, budget: Budg
   if (majority.judgement) judgements.push(majority.judgement);
   if (statusLines || memberComparisons(history).count > 0)
     judgements.push(asOneCheck(invariants, await check(invariantChecker(statusLines, plan.allow ?? []))));
-  const raft = raftFindingsOf(checks.raftRecording, run, statusLines);
+  const raft = checks.raftFindings;
   if (plan.declaresRaft) judgements.push(judgeRaft(raft, run));
   const unexplained = judgements.slice(0, 1).find(({ result }) => !hasPlainCause(result, run))?.result;
   const warnings = raft && !plan.declaresRaft ? raftWarnings(raft, unexplained) : [];

@@ -145,7 +145,7 @@ export class Rerunner implements AsyncDisposable {
   async #checked(directory: string): Promise<Rerun> {
     // An interrupted run does not replay.
     if (this.#options.signal.aborted) return { outcome: 'canceled' };
-    const run = await readCheckedRun(directory);
+    const run = await readCheckedRun(directory, { isOwnRun: true });
     const { conclusion, sentence } = run.verdict;
     if (conclusion === 'harness-failure') return { outcome: 'error', reason: sentence };
     return conclusion === 'violation'
