@@ -137,7 +137,8 @@ export interface Store<Connection = StoreNode> {
   readonly raft?: boolean | object | string | number;
   /**
    * Maps JSON that a node sends to another to the names in the Raft paper. `label` is the path of its HTTP request, or a word that
-   * precedes it. If this returns nothing, the JSON is read as it is.
+   * precedes it. If this returns nothing, the JSON is read as it is, and `{}` says that it is not a Raft message. For a line of
+   * `FAULTLINE_RAFT_LOG`, the result may also name the other node in `to` or `from`.
    */
   raftMessage?(message: Readonly<Record<string, unknown>>, label: string): object | undefined;
   /**

@@ -1,7 +1,10 @@
+import { mkdtempSync, rmSync, truncateSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { checkRaft } from '../../../checkers/raft/check-raft.ts';
-import { readRaftRecording } from './recording-file.ts';
+import type { RaftEvent } from '../../../checkers/raft/events.ts';
+import { readRaftRecording, writeRaftRecording } from './recording-file.ts';
 
 // From a run of a store that forgets its vote, without the later appends.
 const kept = join(import.meta.dirname, 'testdata/format-1');
@@ -9,6 +12,28 @@ const kept = join(import.meta.dirname, 'testdata/format-1');
 test('a recording of format 1 still shows its breach', async () => {
   const recording = await readRaftRecording(kept);
   expect(recording && checkRaft(recording).breaches).toMatchObject([{ rule: 'two-votes' }]);
+});
+
+test('a recording of many chunks is read as it was written, and refused if it is truncated', async () => {
+  const directory = mkdtempSync(join(tmpdir(), 'faultline-'));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const events = Array.from({ length: 3_000 }, (_, term): RaftEvent[] => [
+    { kind: 'send', time: term, node: 'n1', peer: 'n2', message: { type: 'vote', term } },
+    {
+      kind: 'receive',
+      time: term,
+      node: 'n2',
+      peer: 'n1',
+      message: { type: 'vote', term },
+      sentAs: 2 * term,
+    },
+  ]).flat();
+  const written = { source: 'network', isCutOff: true, events } as const;
+  writeRaftRecording(directory, written);
+  const read = await readRaftRecording(directory);
+  expect(read && { ...read, events: [...read.events] }).toEqual(written);
+  truncateSync(join(directory, 'raft.jsonl.gz'), 1_000);
+  await expect(readRaftRecording(directory)).rejects.toThrow("not a recording of Raft's messages");
 });
 
 test('a directory without a recording has none', async () => {
