@@ -261,7 +261,8 @@ function recordLeaders({ environment, time, slowing, state }: Running, context: 
   const { path } = state.directory;
   if (path === undefined) return undefined;
   const roles = rolesOf(context.system, nodeNames(environment));
-  const watched = roles.length === 1 ? roles : roles.filter(mayHaveLeader);
+  const watched =
+    roles.length === 1 ? roles : roles.filter((role) => mayHaveLeader(role) || role.system.raft);
   return watchLeaders({
     find: (node, signal) => findLeaders(withinRoleOf(context, node.name), [node], signal),
     nodes: environment.nodes.filter(({ name }) => watched.some(({ nodes }) => nodes.includes(name))),
@@ -307,6 +308,11 @@ function makeNemesis(
     ...(plan.environment.epochMs !== undefined && { replaysStoredRuns: true }),
     // A fault needs slow links to act between two messages.
     ...(environment.lacks('delay') === undefined && { raft }),
+    // A node that was just killed or paused still has recent appends.
+    appends: {
+      leadersAmong: (nodes) =>
+        raft.leadersAmong(nodes)?.filter(({ node }) => context.nodeStates.state(node) === 'running'),
+    },
     cutClients: plan.cutClients,
     intend: async (intent) => state.directory.intend(intent),
   };

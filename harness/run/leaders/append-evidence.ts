@@ -1,4 +1,4 @@
-// Tells from Raft's messages which node leads: only a leader sends appends. Pure.
+// Tells from Raft's messages which node leads: only a leader sends appends.
 
 import type { RaftEvent, RaftMessage } from '../../../checkers/raft/events.ts';
 import type { NodeName } from '../../core/environment.ts';

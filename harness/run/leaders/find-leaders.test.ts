@@ -65,6 +65,16 @@ describe('the best evidence decides', () => {
     });
   });
 
+  it('then the appends, also between two leaders', async () => {
+    const sources = { system: {}, timer: realTime, writes: evidenceOf('n1! n2'), environment: { nodes } };
+    for (const claims of [[{ node: 'n3', term: 7 }], []]) {
+      const withAppends = { ...sources, appends: { leadersAmong: () => claims } };
+      expect(await findLeaders(withAppends, nodes)).toEqual({ claims, basis: 'appends' });
+      const claimed = await findLeaders({ ...withAppends, system: { status: status('n1') } }, nodes);
+      expect(claimed.basis).toBe('claim');
+    }
+  });
+
   it('then the writes, and then the traffic', async () => {
     expect(await find({ status: status('none') })).toEqual({
       claims: [{ node: 'n2', term: 0 }],

@@ -3,6 +3,7 @@
 import type { Environment, Node, NodeName } from '../../core/environment.ts';
 import type { LeaderClaim, System } from '../../core/system.ts';
 import { type Timer, withTimeout } from '../../core/time/clock.ts';
+import type { RaftWatch } from '../raft/raft-watch.ts';
 import type { WriteEvidence } from './write-evidence.ts';
 
 const timeoutMs = 2_000;
@@ -13,8 +14,8 @@ export type LeaderBasis = 'claim' | 'writes' | 'traffic';
 export interface Leaders {
   /** Highest term first. There may be several if a deposed leader has not noticed yet. */
   readonly claims: readonly LeaderClaim[];
-  /** Absent if the system cannot report its leader, and nothing else shows one. */
-  readonly basis?: LeaderBasis;
+  /** Absent if the system cannot report its leader, and nothing else shows one. With `appends`, nodes have made the claims to each other. */
+  readonly basis?: LeaderBasis | 'appends';
 }
 
 /** The system and the environment of one role. */
@@ -22,6 +23,7 @@ export interface LeaderSources {
   readonly system: Pick<System, 'leaders' | 'status' | 'leaderless'>;
   readonly environment: Pick<Environment, 'nodes' | 'likelyLeaders'>;
   readonly timer: Timer;
+  readonly appends?: Pick<RaftWatch, 'leadersAmong'>;
   readonly writes?: WriteEvidence;
 }
 
@@ -31,12 +33,18 @@ export async function findLeaders(
   asked: readonly Node[],
   signal?: AbortSignal,
 ): Promise<Leaders> {
-  const { system, environment, writes } = sources;
+  const { system, environment, appends, writes } = sources;
   if (system.leaderless) return { claims: [], basis: 'claim' };
   const claims = await claimsOf(sources, asked, signal);
   // A `status` may have no role, or its own word for the leader.
   if (claims.length > 0 || system.leaders !== undefined) return { claims, basis: 'claim' };
   const names = environment.nodes.map(({ name }) => name);
+  const senders = appends?.leadersAmong(names);
+  if (senders !== undefined)
+    return {
+      claims: senders.filter(({ node }) => asked.some(({ name }) => name === node)),
+      basis: 'appends',
+    };
   const inferred = (basis: LeaderBasis, nodes: readonly NodeName[]): Leaders => ({
     claims: asked.flatMap(({ name }) => (nodes.includes(name) ? { node: name, term: 0 } : [])),
     basis,
@@ -45,6 +53,11 @@ export async function findLeaders(
   if (writer !== undefined) return inferred('writes', [writer]);
   const centers = (await environment.likelyLeaders?.(names).catch(() => undefined)) ?? [];
   return centers.length > 0 ? inferred('traffic', centers) : { claims: [] };
+}
+
+/** Whether no node has said that it leads, either to the adapter or in an append. */
+export function isInferredBasis(basis: string | undefined): boolean {
+  return basis === 'writes' || basis === 'traffic';
 }
 
 async function claimsOf(

@@ -20,7 +20,7 @@ const SERVE_MS = 2_000;
  * `leaders` may have none at all, so it gets only one look.
  */
 export function awaitLeader(
-  context: Pick<FaultContext, 'environment' | 'system' | 'timer' | 'writes'>,
+  context: Pick<FaultContext, 'environment' | 'system' | 'timer' | 'appends' | 'writes'>,
   limitMs = TIMEOUT_MS,
 ): NamedNemesis {
   const { environment, system: whole, timer } = context;

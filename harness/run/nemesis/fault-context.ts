@@ -64,6 +64,8 @@ export interface FaultContext {
   readonly leavesNodesDown?: () => boolean;
   /** The names of the faults that were applied and not yet healed. */
   readonly activeFaults?: () => readonly string[];
+  /** Which nodes send Raft's appends. */
+  readonly appends?: Pick<RaftWatch, 'leadersAmong'>;
   /** Which nodes acknowledge writes, and which refuse them. */
   readonly writes?: WriteEvidence;
   /** Absent if the environment cannot see which code runs. */

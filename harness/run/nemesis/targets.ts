@@ -25,7 +25,7 @@ export interface Targets {
   /** Set if these are not the nodes that were requested. */
   readonly note?: string;
   /** How the leader was inferred, if the target depends on it. With `none`, the choice was random. */
-  readonly leaderBasis?: 'writes' | 'traffic' | 'none';
+  readonly leaderBasis?: 'appends' | 'writes' | 'traffic' | 'none';
   /** For `rare-code`: where the node is, and how long it took until a node got there. */
   readonly reached?: string;
   readonly waitedMs?: number;

@@ -8,7 +8,7 @@ import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Environment, Node } from '../../core/environment.ts';
 import { type Clock, type Timer, withTimeout } from '../../core/time/clock.ts';
-import type { Leaders } from '../leaders/find-leaders.ts';
+import { isInferredBasis, type Leaders } from '../leaders/find-leaders.ts';
 
 const EVERY_MS = 500;
 const ASKING_MS = 1_000;
@@ -68,7 +68,7 @@ export function watchLeaders(options: WatchOptions): { stop(): Promise<void> } {
       const { claims = [], basis } = (await ask(node)) ?? {};
       const term = claims[0]?.term;
       if (end.signal.aborted) return;
-      if (term !== known) tellClaim(node.name, term, basis !== 'claim');
+      if (term !== known) tellClaim(node.name, term, isInferredBasis(basis));
       known = term;
       await timer.sleep(EVERY_MS, end.signal);
     }

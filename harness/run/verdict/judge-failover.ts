@@ -7,6 +7,7 @@ import { type FaultSpan, faultSpans, whyWithoutEffect } from '../../../checkers/
 import { list } from '../../../checkers/linearizability/explain/describe-operation.ts';
 import type { NodeName } from '../../core/environment.ts';
 import { nanosPerSecond } from '../../core/time/clock.ts';
+import { isInferredBasis } from '../leaders/find-leaders.ts';
 import type { LeaderLine } from '../observers/watch-leaders.ts';
 import { liveClaims } from '../run-directory/live-leaders.ts';
 import type { JudgedRun } from './excuse.ts';
@@ -44,7 +45,8 @@ export function judgeFailover(
   if (shown !== undefined) return { items: [met(failoverGoal, shown)], events: [] };
   // A run that was stopped has not tried all that it would have.
   if (isPartial) return { items: [], events: [] };
-  const reason = whyNot(isolations, isLeaderKnown, plan.failoverTimeoutMs);
+  const hasClaims = leaders.some(({ term, isInferred }) => term !== undefined && !isInferred);
+  const reason = whyNot(isolations, { isLeaderKnown, hasClaims }, plan.failoverTimeoutMs);
   return {
     items: [],
     events: excusedEvent('failover', 'failover was not checked', { ...noFailover, reason }),
@@ -72,12 +74,13 @@ function isolationOf(
   const isAimed = shape === 'leader' && leaderBasis !== 'none';
   const peers =
     plan.roles?.find((role) => role.nodes.some((node) => nodes.includes(node)))?.nodes ?? plan.nodes;
-  const claims = liveClaims(leaders.filter(({ time }) => time <= from)).now.filter(({ node }) =>
-    peers.includes(node),
-  );
+  const earlier = leaders.filter(({ time }) => time <= from);
+  const claims = liveClaims(earlier).now.filter(({ node }) => peers.includes(node));
   // If a connected node claims leadership too, the isolated one may have been deposed already.
   const isClaimed = claims.length > 0 && claims.every(({ node }) => nodes.includes(node));
-  const isInferred = leaderBasis !== 'none' || leaders.some((line) => line.isInferred);
+  const isInferred =
+    isInferredBasis(leaderBasis) ||
+    claims.some(({ node }) => earlier.findLast((line) => line.node === node)?.isInferred);
   // Another fault changes the traffic, so that a follower can look like the leader.
   const isDisturbed = allSpans.some(
     (other) => other.fault !== span.fault && other.from <= from && from <= other.to,
@@ -117,14 +120,18 @@ function eachNodeSpared(isolations: readonly Isolation[], nodes: readonly NodeNa
   return 'no leader was known, and each node was cut off in turn while another acknowledged a write';
 }
 
-function whyNot(isolations: readonly Isolation[], isLeaderKnown: boolean, timeoutMs: number): string {
+function whyNot(
+  isolations: readonly Isolation[],
+  { isLeaderKnown, hasClaims }: { readonly isLeaderKnown: boolean; readonly hasClaims: boolean },
+  timeoutMs: number,
+): string {
   const [longest] = isolations
     .filter(({ nodes, hasLeader, writer }) => (isLeaderKnown ? hasLeader : nodes.length === 1 && !writer))
     .toSorted((a, b) => b.seconds - a.seconds);
   if (longest !== undefined)
     return `no new leader acknowledged a write while ${nodesText(longest.nodes)} cut off for ${longest.seconds.toFixed(1)} s; see --failover-timeout`;
   if (isolations.some(({ isDoubtful }) => isDoubtful))
-    return 'the leader was only inferred, and was cut off only during other faults; add `leads` to the adapter';
+    return `the leader was only inferred, and was cut off only during other faults${hasClaims ? '' : '; add `leads` to the adapter'}`;
   if (!isLeaderKnown)
     return 'nothing showed which node leads; add `leads` to the adapter, or set `leaderless: true`';
   return `no partition cut off the leader${timeoutMs > 0 ? '' : '; use --failover-timeout 20s in a test'}`;

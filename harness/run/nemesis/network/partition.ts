@@ -69,7 +69,12 @@ const injections: readonly Injection[] = [
 /** These shapes cut nothing in a smaller cluster. */
 const needThreeNodes: readonly unknown[] = ['bridge', 'majorities-ring'];
 
-const basisText = { writes: ', going by its writes', traffic: ', going by the traffic', none: '' };
+const basisText = {
+  appends: '',
+  writes: ', going by its writes',
+  traffic: ', going by the traffic',
+  none: '',
+};
 
 /** How long to wait for the next leader to be elected. */
 const electionTimeoutMs = 10_000;
