@@ -28,7 +28,7 @@ export class Exchanges {
     this.#open.set(id, only);
     if (this.#open.size > maxOpenRequests) this.#open.delete(this.#open.keys().next().value as string);
     // A reply that is posted by itself answers an earlier exchange.
-    return isRequest(only) || only.type === 'other' ? [{ ...only, id }] : messages;
+    return isRequest(only) || only.type === 'other' ? [withId(only, id)] : messages;
   }
 
   #inResponse(id: string, payload: Payload, role: RaftRole): readonly RaftMessage[] {
@@ -37,8 +37,13 @@ export class Exchanges {
     const messages = readResponse(payload, role, request);
     const [only] = messages;
     if (only === undefined || messages.length > 1) return messages;
-    return request !== undefined || only.type === 'other' ? [{ ...only, id }] : messages;
+    return request !== undefined || only.type === 'other' ? [withId(only, id)] : messages;
   }
+}
+
+/** In Node.js 20, a spread that gains a member takes several times as long, and leaves garbage in the old generation. */
+function withId(message: RaftMessage, id: string): RaftMessage {
+  return Object.assign({}, message, { id });
 }
 
 function readResponse(

@@ -51,7 +51,7 @@ export class NetworkSource implements MessageSource {
       this.hasRequests ||= isRequest(message) && message.type !== 'heartbeat';
       this.#items += 2 + entryCount(message);
       const event = { kind: 'send', time, node: from, peer: to, message } as const;
-      return this.#record(channel === undefined ? event : { ...event, channel });
+      return this.#record(channel === undefined ? event : Object.assign(event, { channel }));
     });
     this.#sent.set(tapped, indexes);
   }

@@ -17,7 +17,8 @@ export class Bytes {
 
   /** `value` must be a safe integer that is not negative. */
   writeInteger(value: number): void {
-    this.#reserve(maxIntegerBytes);
+    const needed = this.length + maxIntegerBytes;
+    if (needed > this.#buffer.length) this.#buffer = Buffer.concat([this.#buffer], 2 * needed);
     let rest = value;
     for (; rest >= base; rest = Math.floor(rest / base)) this.#buffer[this.length++] = base + (rest % base);
     this.#buffer[this.length++] = rest;
@@ -32,14 +33,15 @@ export class Bytes {
     }
   }
 
-  writeText(text: string, byteLength: number): void {
-    this.#reserve(byteLength);
-    this.length += this.#buffer.write(text, this.length);
+  /** By UTF-16 code units. For strings as short as IDs and hashes, that is faster than Buffer's native codecs. */
+  writeText(text: string): void {
+    for (let i = 0; i < text.length; i++) this.writeInteger(text.charCodeAt(i));
   }
 
-  readText(byteLength: number): string {
-    this.position += byteLength;
-    return this.#buffer.toString('utf8', this.position - byteLength, this.position);
+  readText(length: number): string {
+    let text = '';
+    for (let i = 0; i < length; i++) text += String.fromCharCode(this.readInteger());
+    return text;
   }
 
   /** Moves the contents to a buffer of their exact size. */
@@ -47,10 +49,5 @@ export class Bytes {
     const taken = new Bytes(Buffer.from(this.#buffer.subarray(0, this.length)));
     this.length = 0;
     return taken;
-  }
-
-  #reserve(byteLength: number): void {
-    const needed = this.length + byteLength;
-    if (needed > this.#buffer.length) this.#buffer = Buffer.concat([this.#buffer], 2 * needed);
   }
 }

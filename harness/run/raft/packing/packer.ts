@@ -107,7 +107,6 @@ function writeHead(bytes: Bytes, tag: number, number: number): void {
 }
 
 function writeText(bytes: Bytes, tag: number, text: string): void {
-  const byteLength = Buffer.byteLength(text);
-  writeHead(bytes, tag, byteLength);
-  bytes.writeText(text, byteLength);
+  writeHead(bytes, tag, text.length);
+  bytes.writeText(text);
 }
