@@ -56,6 +56,7 @@ function appendOf(message: Append, { showsLogs, omitsZeros, emptyIndex }: Spelli
 }
 
 function appendReplyOf(message: AppendReply, spelling: Spelling): RaftMessage {
+  if (message.success && message.term === 0 && spelling.acknowledgesWithTerm) return asUnread(message);
   if (message.success !== undefined) return message;
   if (!spelling.showsAcknowledgments) return asUnread(message);
   // The paper's reply to a snapshot has only a term, so a refusal must say more.

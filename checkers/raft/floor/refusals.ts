@@ -69,7 +69,9 @@ export class Refusals {
       return undefined;
     if (missingIndex === undefined) return undefined;
     if (missingIndex > floor.entry.index) return { form: 'hint', missingIndex };
-    if (later.length === 0) return missingIndex <= minPrev ? { form: 'denial', missingIndex } : undefined;
+    // It asks for later entries than it was sent, as after a snapshot.
+    if (missingIndex > minPrev) return undefined;
+    if (later.length === 0) return { form: 'denial', missingIndex };
     if (later.some((prev) => this.#mayConflict(node, prev, floor, message.term))) return undefined;
     return lastIndex === undefined && this.#hasOtherMeaning(missingIndex, floor, compacted)
       ? undefined

@@ -155,10 +155,13 @@ export class Exchanges {
     const accepted = replies.filter(
       ({ message: each }) => each.type === 'append-reply' && each.success && each.term === term,
     );
-    const ends = requests.flatMap(({ message: each }) =>
-      hasEntries(each) && each.term === term ? (endOf(each) ?? []) : [],
-    );
-    const least = ends.sort((a, b) => b.index - a.index)[requests.length - accepted.length];
+    const ends: Position[] = [];
+    for (const { message: each } of requests) {
+      const end = hasEntries(each) && each.term === term ? endOf(each) : undefined;
+      if (end !== undefined) ends.push(end);
+    }
+    if (ends.length > 1) ends.sort((a, b) => b.index - a.index);
+    const least = ends[requests.length - accepted.length];
     // A follower may answer before it has synced, and give the index up to which it has.
     return least !== undefined && least.index <= maxMatchIndex(message, this.#dialect) ? least : undefined;
   }

@@ -139,10 +139,10 @@ export class Members {
   }
 
   /** Whether the innermost object may have a position or an outcome under a name of its own. */
-  hasUnknownMembers(): boolean {
+  hasUnknownMembers(known: readonly string[] = []): boolean {
     for (const [name, value] of this.#own) {
       const isText = typeof value === 'string' && integerOf(value) === undefined;
-      if (value && !isText && !plainNames.has(name)) return true;
+      if (value && !isText && !plainNames.has(name) && !known.includes(name)) return true;
     }
     return false;
   }

@@ -24,6 +24,7 @@ const tellingNames = [
   'leadercommit',
   'lastlogindex',
   'lastincludedindex',
+  'candidateid',
   'votegranted',
   'success',
   'term',
@@ -123,7 +124,7 @@ function messageOf(members: Members, wrapping: Wrapping): RaftMessage | undefine
   const term = members.number('term') ?? members.number('currentterm');
   const side = wrapping.request === undefined ? sideOf(members, label) : 'reply';
   if (side === 'reply') return replyOf(members, term, label, wrapping);
-  return side === undefined || term === undefined ? undefined : requestOf(members, term, label);
+  return side === undefined ? undefined : requestOf(members, term, label);
 }
 
 function sideOf(members: Members, label: Label): 'request' | 'reply' | undefined {

@@ -44,7 +44,7 @@ export function replyOf(
 
 function appendReplyOf(members: Members, term: number, success: boolean | undefined): AppendReply {
   const matchIndex = members.number('matchindex');
-  const prevIndex = members.number('prevlogindex');
+  const prevIndex = members.number('prevlogindex') ?? 0;
   const lastIndex = members.number('lastlogindex');
   const commit = members.number('commitindex');
   const missingIndex = members.number('conflictindex') ?? 0;
@@ -54,7 +54,7 @@ function appendReplyOf(members: Members, term: number, success: boolean | undefi
     term,
     ...(success !== undefined && { success }),
     ...(matchIndex !== undefined && { matchIndex }),
-    ...(prevIndex !== undefined && { prevIndex }),
+    ...(prevIndex > 0 && { prevIndex }),
     ...(isMissing && { missingIndex }),
     ...(lastIndex !== undefined && { lastIndex }),
     ...(commit !== undefined && { commit }),

@@ -5,7 +5,15 @@ import { entriesOf } from './entries.ts';
 import type { Kind, Label } from './labels.ts';
 import { type Members, preVoteNames } from './members.ts';
 
-export function requestOf(members: Members, term: number, label: Label): RaftRequest | undefined {
+const candidateNames = ['candidateid', 'candidate'];
+const lastNames = ['lastlogindex', 'lastlogterm'];
+
+export function requestOf(members: Members, term: number | undefined, label: Label): RaftRequest | undefined {
+  // Only a pre-vote can have the term 0.
+  if (term === undefined)
+    return isPreVote(members, label) && !members.hasUnknownMembers(lastNames)
+      ? voteOf(members, 0, label)
+      : undefined;
   switch (label.kind ?? kindByMembers(members, label)) {
     case 'vote':
       return voteOf(members, term, label);
@@ -19,8 +27,6 @@ export function requestOf(members: Members, term: number, label: Label): RaftReq
       return undefined;
   }
 }
-
-const candidateNames = ['candidateid', 'candidate'];
 
 function kindByMembers(members: Members, { isNeutral }: Label): Kind | undefined {
   const namesCandidate = members.hasAny(candidateNames);
@@ -45,7 +51,7 @@ export function isPreVote(members: Members, label: Label): boolean {
 }
 
 function voteOf(members: Members, term: number, label: Label): RaftRequest | undefined {
-  const showsLog = members.hasAny(['lastlogindex', 'lastlogterm']);
+  const showsLog = members.hasAny(lastNames);
   if (!showsLog && !label.asksForVote && !members.hasAny(candidateNames)) return undefined;
   const vote: VoteRequest = {
     type: 'vote',

@@ -5,6 +5,7 @@ import { committedIndex, entryText, type Position } from '../events.ts';
 import { is, type Step } from '../steps.ts';
 import { type Finding, finding, type Knowledge, type Reign } from './knowledge.ts';
 import type { Certainty, Replicas } from './replicas.ts';
+import { settlingAppends } from './unread-messages.ts';
 
 /** The last entry that a leader has called committed. */
 export interface Commit {
@@ -122,7 +123,7 @@ export class CommitRules {
     if (index <= this.#replicas.committable(reign, certainty)) return true;
     const minTerm = reign.last !== undefined && index > reign.last.index ? reign.last.term : entry.term;
     if (minTerm === reign.term) return false;
-    const { source, unread } = this.#knowledge;
+    const { source, dialect } = this.#knowledge;
     const { reigns } = this.#knowledge.reignsIn(minTerm, reign.term - 1);
     const hasCommitted = (earlier: Reign, its: Certainty): boolean =>
       index <= Math.max(this.#replicas.announced(earlier), this.#replicas.committable(earlier, its));
@@ -131,22 +132,28 @@ export class CommitRules {
     )
       return true;
     if (certainty === 'shown') return false;
-
-    // It may have committed the entry in a term whose appends are all unread, or have been told in an unread message.
-    const mayHaveLedUnseen = (node: string): boolean => {
-      let term = minTerm;
-      while (this.#knowledge.reigns.has(term)) term++;
-      return term < reign.term && unread.lastGapFrom(node) > unread.enteredAfter(node, term);
-    };
-    if (mayHaveLedUnseen(reign.leader)) return true;
-    const since = unread.enteredAfter(reign.leader, minTerm);
-    const peers = unread.lastOf(reign.leader);
-    if (![...peers.values()].some(({ receive }) => receive > since)) return false;
+    if (this.#mayHaveLedUnseen(reign.leader, minTerm, reign.term)) return true;
+    const tellers = this.#unreadTellers(reign, minTerm);
+    if (tellers.length === 0) return false;
     // In files, another leader's lines may be missing, or come later.
-    if (source === 'files') return true;
-    return (
-      reigns.some((earlier) => hasCommitted(earlier, 'possible')) ||
-      [...this.#knowledge.dialect.voters, ...peers.keys()].some(mayHaveLedUnseen)
+    if (source === 'files' || reigns.some((earlier) => hasCommitted(earlier, 'possible'))) return true;
+    return [...dialect.voters, ...tellers].some((node) => this.#mayHaveLedUnseen(node, minTerm, reign.term));
+  }
+
+  /** Whether the node may have led a term from `minTerm` up to `endTerm` whose appends are all unread. */
+  #mayHaveLedUnseen(node: string, minTerm: number, endTerm: number): boolean {
+    const { reigns, unread } = this.#knowledge;
+    let term = minTerm;
+    while (reigns.has(term)) term++;
+    return term < endTerm && unread.lastGapFrom(node) > unread.enteredAfter(node, term);
+  }
+
+  /** The nodes that may have told this leader a higher commit index in an unread message, while it followed them. */
+  #unreadTellers({ leader }: Reign, minTerm: number): readonly string[] {
+    const { unread } = this.#knowledge;
+    const since = unread.enteredAfter(leader, minTerm);
+    return [...unread.lastOf(leader)].flatMap(([peer, { receive, laterCommits }]) =>
+      receive > since && laterCommits < settlingAppends ? peer : [],
     );
   }
 

@@ -16,14 +16,16 @@ export class FollowerRules {
     this.#knowledge = knowledge;
     this.#received = received;
     this.#commits = commits;
+    if (knowledge.source === 'files')
+      knowledge.doubts.set('what followers accept and commit', 'files need not list every message');
   }
 
   check(step: Step): Finding | undefined {
-    // Files need not list every message.
     if (!is(step, 'send', 'append-reply') || this.#knowledge.source === 'files') return undefined;
     const { commit } = step.message;
     return (
-      this.#checkAppend(step) ?? (commit === undefined ? undefined : this.checkCommit(step.node, commit))
+      this.#checkAppend(step) ??
+      (commit === undefined ? undefined : this.checkCommit(step.node, commit, step.message.term || undefined))
     );
   }
 
@@ -37,27 +39,28 @@ export class FollowerRules {
     if (!message.success || prev === undefined || prevs.length < requests.length) return undefined;
     // It may succeed in part, and say how far its log matches.
     const matchIndex = maxMatchIndex(message, this.#knowledge.dialect);
-    if (matchIndex < prev.index || !this.#lacksAll(node, prevs, 'unmatched-append')) return undefined;
+    if (matchIndex < prev.index || !this.#lacksAll(node, prevs, 'unmatched-append', message.term))
+      return undefined;
     const fact = `${node} accepted entries from ${peer} that follow ${entryText(prev)}, but no message had put that entry at that position in its log`;
     return finding('unmatched-append', fact, [requests[0]?.number], prev.index);
   }
 
   /** `reported` is the commit index in a reply or a status. */
-  checkCommit(node: string, reported: number): Finding | undefined {
+  checkCommit(node: string, reported: number, term?: number): Finding | undefined {
     const { logs, hasLostState } = this.#knowledge;
     const { latest } = this.#commits;
     if (latest === undefined || hasLostState) return undefined;
     // The store may count entries here, and number them from 0 in its messages.
     const index = Math.min(reported - 1, latest.entry.index);
     const entry = { index, term: logs.termAt(latest.entry, index) ?? 0 };
-    if (!this.#lacksAll(node, [entry], 'unmatched-commit')) return undefined;
+    if (!this.#lacksAll(node, [entry], 'unmatched-commit', term)) return undefined;
     const fact = `${node} had committed up to index ${reported}, but had never received ${entryText(entry)}`;
     return { ...finding('unmatched-commit', fact, [latest.at], index), stated: { commit: reported } };
   }
 
   /** Counts the case unless it is in doubt. */
-  #lacksAll(node: string, entries: readonly Position[], rule: Finding['rule']): boolean {
-    const lacksAll = !entries.some((entry) => this.#received.mayHave(node, entry));
+  #lacksAll(node: string, entries: readonly Position[], rule: Finding['rule'], maxTerm?: number): boolean {
+    const lacksAll = !entries.some((entry) => this.#received.mayHave(node, entry, maxTerm));
     if (lacksAll || entries.every((entry) => entry.term > 0 && this.#received.has(node, entry)))
       this.#knowledge.count(rule);
     return lacksAll;

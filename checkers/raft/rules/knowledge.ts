@@ -206,6 +206,13 @@ export class Knowledge {
     return this.reigns.get(term)?.find((reign) => reign.leader === leader);
   }
 
+  /** Whether the node may have led one of these terms by that step. */
+  mayHaveLed(node: string, from: number, to: number, at: number): boolean {
+    let term = from;
+    while (this.reigns.has(term) && this.reignOf(node, term) === undefined) term++;
+    return term <= to && at > this.unread.enteredAfter(node, term);
+  }
+
   /** The reigns in these terms, and whether each of the terms is known to have had one. */
   reignsIn(from: number, to: number): { readonly reigns: readonly Reign[]; readonly isComplete: boolean } {
     const terms = from > to ? [] : [...this.reigns.keys()].filter((term) => from <= term && term <= to);

@@ -4,7 +4,6 @@ import { DefaultMap } from '../collections.ts';
 import type { Append, Position } from '../events.ts';
 import { is, type Step } from '../steps.ts';
 import type { Knowledge } from './knowledge.ts';
-import type { Gap } from './unread-messages.ts';
 
 interface Range {
   from: number;
@@ -47,20 +46,22 @@ export class ReceivedEntries {
     return this.#reach(node, entry) >= entry.index;
   }
 
-  /** Whether it may have, also in an unread message. */
-  mayHave(node: string, entry: Position): boolean {
-    return entry.term === 0 || this.has(node, entry) || this.#unreadReach(node, entry.term) >= entry.index;
+  /** Whether it may have, also in an unread message from a leader up to `maxTerm`. */
+  mayHave(node: string, entry: Position, maxTerm = Infinity): boolean {
+    return (
+      entry.term === 0 || this.has(node, entry) || this.#unreadReach(node, entry.term, maxTerm) >= entry.index
+    );
   }
 
-  /** How far the node may match the log that ends with `last`, if it matches up to `matched`. */
-  maxMatch(node: string, last: Position, matched: number, countsUnread: boolean): number {
+  /** How far the node may match the log that ends with `last`, if it matches up to `matched`. Unread messages count if `maxTerm` is given. */
+  maxMatch(node: string, last: Position, matched: number, maxTerm: number | undefined): number {
     const segments = [];
     for (const segment of this.#knowledge.logs.segments(last)) {
       if (segment.to <= matched) break;
       segments.push(segment);
     }
     for (const { term, from, to } of segments.reverse()) {
-      const unread = countsUnread ? this.#unreadReach(node, term) : -Infinity;
+      const unread = maxTerm === undefined ? -Infinity : this.#unreadReach(node, term, maxTerm);
       const reach = this.#reach(node, { index: Math.max(from - 1, matched, unread) + 1, term });
       if (reach < to) return reach;
     }
@@ -80,23 +81,20 @@ export class ReceivedEntries {
     return reach;
   }
 
-  #unreadReach(node: string, term: number): number {
+  #unreadReach(node: string, term: number, maxTerm: number): number {
     const { unread, reigns } = this.#knowledge;
     const [reign] = reigns.get(term) ?? [];
     // The node may have led that term itself.
     if (reign === undefined) return Infinity;
     let reach = this.#byNode.of(node).unseenIndex;
     for (const gap of unread.gapsTo(node))
-      if (gap.maxIndex > reach && gap.at > reign.notBefore && this.#mayBeFromLeader(gap, term))
+      if (
+        gap.maxIndex > reach &&
+        gap.at > reign.notBefore &&
+        this.#knowledge.mayHaveLed(gap.sender, term, maxTerm, gap.at)
+      )
         reach = gap.maxIndex;
     return reach;
-  }
-
-  /** Whether its sender may have led this term or a later one at the time. */
-  #mayBeFromLeader({ sender, at }: Gap, minTerm: number): boolean {
-    let term = minTerm;
-    while (this.#knowledge.reigns.has(term) && this.#knowledge.reignOf(sender, term) === undefined) term++;
-    return at > this.#knowledge.unread.enteredAfter(sender, term);
   }
 }
 

@@ -1,7 +1,7 @@
 // An upper bound of what each leader knows to be replicated, and so of what may be committed.
 
 import { DefaultMap, RecentMap } from '../collections.ts';
-import { endOf, isUnread } from '../events.ts';
+import { endOf, isUnread, type RaftMessage } from '../events.ts';
 import { maxRepliesInFlight } from '../pairing/pairing.ts';
 import { is, type MessageStep, type Step } from '../steps.ts';
 import type { Knowledge, Reign } from './knowledge.ts';
@@ -49,7 +49,7 @@ export class Replicas {
   learn(step: Step): void {
     if (step.kind === 'start') return;
     const { kind, node, peer, message, number, sentAs = -1 } = step;
-    if (isUnread(message) || (message.type === 'append-reply' && message.success !== false)) {
+    if (this.#mayAcknowledge(message)) {
       if (kind === 'receive')
         this.#acknowledge(step, this.#inFlight.get(sentAs) ?? this.#creditOf(step, peer, node));
       else if (this.#knowledge.source === 'network')
@@ -64,6 +64,12 @@ export class Replicas {
     }
   }
 
+  #mayAcknowledge(message: RaftMessage): boolean {
+    if (message.type !== 'append-reply') return isUnread(message);
+    // A store that omits `false` refuses with nothing but a term.
+    return message.success ?? (this.#knowledge.dialect.showsRefusals || Boolean(message.matchIndex));
+  }
+
   #creditOf(step: MessageStep, follower: string, leader: string): Credit {
     const { source, unread } = this.#knowledge;
     const reign = this.#reignAnsweredBy(step, leader);
@@ -75,7 +81,12 @@ export class Replicas {
     const held = (countsUnread: boolean): number =>
       source === 'files'
         ? this.#replicas.of(reign).of(follower).sent
-        : this.#received.maxMatch(follower, last, this.announced(reign), countsUnread);
+        : this.#received.maxMatch(
+            follower,
+            last,
+            this.announced(reign),
+            countsUnread ? reign.term : undefined,
+          );
     const isAcceptance = step.message.type === 'append-reply' && step.message.success === true;
     const shown = isAcceptance ? Math.min(claimed, held(false)) : -Infinity;
     if (shown === claimed) return { reign, shown, possible: shown, gap: undefined };
@@ -133,9 +144,10 @@ export class Replicas {
   }
 
   holders(reign: Reign, index: number, certainty: Certainty): readonly string[] {
-    return [...this.matched(reign, certainty)].flatMap(([follower, matched]) =>
-      matched >= index ? follower : [],
-    );
+    const holders = [];
+    for (const [follower, matched] of this.matched(reign, certainty))
+      if (matched >= index) holders.push(follower);
+    return holders;
   }
 
   /** The highest index that the leader has had the right to commit by counting replicas. */

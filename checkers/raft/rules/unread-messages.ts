@@ -14,11 +14,23 @@ export interface Gap {
   laterAppends: number;
 }
 
+/** The steps at which a node last exchanged unread messages with one peer, or -1. */
+interface LastUnread {
+  send: number;
+  receive: number;
+  /** It received one that may have held entries. */
+  withEntries: number;
+  /** How many of the peer's commit indexes it has received since. */
+  laterCommits: number;
+}
+
+/** After this many appends on a link, their positions and commit index have caught up with whatever an unread one held. */
+export const settlingAppends = 8;
+
 export class UnreadMessages {
   /** By sender and receiver. */
   readonly #gaps = new DefaultMap<string, Map<string, Gap>>(() => new Map());
-  /** By node and peer: the steps at which the node last sent and received an unread message. */
-  readonly #last = byLink(() => ({ send: -1, receive: -1, withEntries: -1 }));
+  readonly #last = byLink<LastUnread>(() => ({ send: -1, receive: -1, withEntries: -1, laterCommits: 0 }));
   /** By node, its last messages. */
   readonly #recent = new DefaultMap<string, MessageStep[]>(() => []);
   /** By node and term: the last step at which it certainly had not gone beyond that term. */
@@ -30,8 +42,11 @@ export class UnreadMessages {
     if (isUnread(message)) {
       const last = this.#last.of(node).of(peer);
       last[kind] = number;
+      if (kind === 'receive') last.laterCommits = 0;
       if (message.mayHoldEntries && kind === 'receive') last.withEntries = number;
       if (message.mayHoldEntries && kind === 'send') this.#open(step);
+    } else if (kind === 'receive' && message.type === 'append' && message.prev?.term) {
+      this.#last.of(node).of(peer).laterCommits++;
     } else if (kind === 'send' && message.type !== 'other') {
       this.#noteTerm(step);
       const gap = this.gap(node, peer);
@@ -39,7 +54,7 @@ export class UnreadMessages {
         gap?.maxIndex === Infinity &&
         message.type === 'append' &&
         endOf(message)?.term &&
-        ++gap.laterAppends >= maxOvertaking / 2
+        ++gap.laterAppends >= settlingAppends
       )
         gap.maxIndex = maxIndex;
     }
@@ -90,8 +105,8 @@ export class UnreadMessages {
     }
   }
 
-  /** By peer. A step of -1 stands for none. */
-  lastOf(node: string): DefaultMap<string, Readonly<Record<'send' | 'receive' | 'withEntries', number>>> {
+  /** By peer. */
+  lastOf(node: string): DefaultMap<string, Readonly<LastUnread>> {
     return this.#last.of(node);
   }
 }

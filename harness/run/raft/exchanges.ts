@@ -13,6 +13,8 @@ const notJson: RaftMessage = { type: 'other', mayHoldEntries: true };
 export class Exchanges {
   /** The HTTP requests with one message that have no response yet, oldest first. */
   readonly #open = new Map<string, RaftMessage>();
+  /** The store posts its replies as requests of their own, so a response without a term is only a receipt. */
+  #postsReplies = false;
 
   messagesIn(tapped: TappedMessage, role: RaftRole): readonly RaftMessage[] {
     const { exchange, channel } = tapped;
@@ -26,6 +28,7 @@ export class Exchanges {
     const [only] = messages;
     if (only === undefined || messages.length > 1) return messages;
     this.#open.set(id, only);
+    this.#postsReplies ||= only.type === 'vote-reply' || only.type === 'append-reply';
     if (this.#open.size > maxOpenRequests) this.#open.delete(this.#open.keys().next().value as string);
     // A reply that is posted by itself answers an earlier exchange.
     return isRequest(only) || only.type === 'other' ? [withId(only, id)] : messages;
@@ -37,6 +40,8 @@ export class Exchanges {
     const messages = readResponse(payload, role, request);
     const [only] = messages;
     if (only === undefined || messages.length > 1) return messages;
+    if (this.#postsReplies && only.type === 'other' && only.term === undefined && !only.mayHoldEntries)
+      return [unrelated];
     return request !== undefined || only.type === 'other' ? [withId(only, id)] : messages;
   }
 }

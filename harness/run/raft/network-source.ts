@@ -16,6 +16,8 @@ export class NetworkSource implements MessageSource {
   isCutOff = false;
   /** Some message was a request of Raft. Heartbeats do not count, since other protocols have them too. */
   hasRequests = false;
+  /** Some JSON was not understood, so a user can be shown how to map it. */
+  hasUnreadJson = false;
   readonly #tap: MessageTap;
   readonly #roles: readonly RaftRole[];
   /** For the messages that may still arrive: the indexes of their `send` events. */
@@ -49,6 +51,7 @@ export class NetworkSource implements MessageSource {
     const messages = role.nodes.includes(from) ? this.#exchanges.messagesIn(tapped, role) : [unrelated];
     const indexes = messages.map((message) => {
       this.hasRequests ||= isRequest(message) && message.type !== 'heartbeat';
+      this.hasUnreadJson ||= message.outline !== undefined;
       this.#items += 2 + entryCount(message);
       const event = { kind: 'send', time, node: from, peer: to, message } as const;
       return this.#record(channel === undefined ? event : Object.assign(event, { channel }));

@@ -131,7 +131,8 @@ export class RaftWatch {
   }
 
   #recording(): RaftRecording | undefined {
-    const source = this.#source();
+    const isDeclared = this.#files !== undefined;
+    const source = this.#source() ?? (isDeclared && this.#network?.hasUnreadJson ? this.#network : undefined);
     if (source === undefined) return undefined;
     const events = mergeLogs(source.logs, this.#origin ?? this.#time.now());
     return { source: source.name, events, ...(source.isCutOff && { isCutOff: true }) };

@@ -19,7 +19,7 @@ import { circumstancesOf } from '../raft/circumstances.ts';
 import type { StatusLine } from '../status/status-file.ts';
 import type { JudgedRun } from './excuse.ts';
 import type { Ruling } from './excuses.ts';
-import { asOneCheck, excusedEvent, type Judgement, withItems } from './judgement.ts';
+import { asOneCheck, excusedEvent, type Judgement, toleratedEvent, withItems } from './judgement.ts';
 import { idleRaftRules, raftDoubt, undeclaredRaft } from './listed-excuses.ts';
 import { raftCheck } from './signatures.ts';
 import { noMessagesText, unreadKindsText } from './unread-raft.ts';
@@ -45,7 +45,9 @@ export function judgeRaft(findings: RaftFindings | undefined, { plan }: JudgedRu
     ...findings.situations.map((name) => met({ kind: 'situation', name }, situations[name])),
   ];
   const judgement = withItems(asOneCheck(raftCheck, result), items);
-  return result.validity === 'valid' ? { ...judgement, excused: gapsOf(findings) } : judgement;
+  if (result.validity !== 'valid') return judgement;
+  const excused = [...allowedText(findings).flatMap(toleratedEvent), ...gapsOf(findings)];
+  return { ...judgement, excused, listsCaveat: true };
 }
 
 function gapsOf({ cases, doubts }: RaftFindings): readonly ExcusedEvent[] {
@@ -88,15 +90,20 @@ function resultOf(findings: RaftFindings, allow: readonly string[]): CheckResult
   if (forbidden.length > 0)
     return { ...invalidResult(forbidden), details: { ...details, breaches: forbidden } };
   if (unreadKinds.length > 0) return { validity: 'unknown', summary: unreadKindsText(unreadKinds), details };
-  if (messages === 0)
-    return {
-      validity: 'unknown',
-      summary: `Raft's rules were not checked for ${details.doubts.join('; nor for ')}`,
-      details,
-    };
-  if (breaches.length === 0) return { validity: 'valid', summary: evidenceText(findings), details };
-  const caveat = `broken but allowed: ${list(breaches.map(({ rule }) => rule))}`;
-  return { validity: 'valid', summary: `${evidenceText(findings)}; ${caveat}`, caveat, details };
+  const unchecked = `Raft's rules were not checked for ${details.doubts.join('; nor for ')}`;
+  if (messages === 0) return { validity: 'unknown', summary: unchecked, details };
+  const allowed = allowedText(findings);
+  const caveat = [...allowed, ...(details.doubts.length === 0 ? [] : [unchecked])].join('; ');
+  return {
+    validity: 'valid',
+    summary: [evidenceText(findings), ...allowed].join('; '),
+    ...(caveat !== '' && { caveat }),
+    details,
+  };
+}
+
+function allowedText({ breaches }: RaftFindings): readonly string[] {
+  return breaches.length === 0 ? [] : [`broken but allowed: ${list(breaches.map(({ rule }) => rule))}`];
 }
 
 function evidenceText({ cases, messages, unread }: RaftFindings): string {

@@ -24,6 +24,8 @@ export interface Judgement {
   readonly result: CheckResult;
   readonly items: Checklist;
   readonly excused?: readonly ExcusedEvent[];
+  /** `excused` already says what the caveat of its result says. */
+  readonly listsCaveat?: true;
 }
 
 const conclusions = { valid: 'valid', invalid: 'violation', unknown: 'unknown' } as const;
@@ -90,13 +92,17 @@ function caveatsOf({ validity, caveat, parts = {} }: CheckResult): readonly stri
 /** The number of unchecked writes is no event, so it goes into the checklist instead. */
 const isCount = (caveat: string): boolean => caveat.endsWith(uncheckedWords);
 
+export function toleratedEvent(sentence: string): readonly ExcusedEvent[] {
+  const reason = sentence.startsWith(outageWords)
+    ? 'a system may be unavailable during a fault'
+    : 'the test does not forbid it';
+  return excusedEvent(stableLine(sentence), sentence, { ...tolerated, reason });
+}
+
 function toleratedIn(result: CheckResult): readonly ExcusedEvent[] {
-  return caveatsOf(result).flatMap((sentence) => {
-    const reason = sentence.startsWith(outageWords)
-      ? 'a system may be unavailable during a fault'
-      : 'the test does not forbid it';
-    return isCount(sentence) ? [] : excusedEvent(stableLine(sentence), sentence, { ...tolerated, reason });
-  });
+  return caveatsOf(result)
+    .filter((sentence) => !isCount(sentence))
+    .flatMap(toleratedEvent);
 }
 
 /** The result of a whole run or file, with all items and excused events. */
@@ -105,7 +111,9 @@ export function addUpJudgements(
   events: readonly ExcusedEvent[] = [],
 ): CheckResult {
   const all = distinctEvents([
-    ...judgements.flatMap(({ excused = [], result }) => [...excused, ...toleratedIn(result)]),
+    ...judgements.flatMap(({ excused = [], result, listsCaveat }) =>
+      listsCaveat ? excused : [...excused, ...toleratedIn(result)],
+    ),
     ...events,
   ]);
   // An outage during a fault is not excused where it is the violation.

@@ -7,6 +7,7 @@ import { packetsOf } from './wire/damage.ts';
 
 /** Longer than an election and a stall together. */
 const marginTicks = 45;
+const minLaterAppends = 16;
 
 function evidenceOf({ execution, sightings }: CheckedExecution, { at, causes }: Breach): TraceEvent[] {
   const origins = new Set([at, ...causes].map((index) => sightings[index]?.origin));
@@ -33,7 +34,23 @@ export function packetsLongBefore(checked: CheckedExecution, breach: Breach): Pa
   const recentCalls = new Set(
     trace.flatMap((event) => (event.kind !== 'start' && event.tick >= horizon ? event.packet.call : [])),
   );
-  return packetsOf(trace).filter(({ call }) => !recentCalls.has(call));
+  return withoutLastWords(trace.filter(({ tick }) => tick < horizon)).filter(
+    ({ call }) => !recentCalls.has(call),
+  );
+}
+
+/** Only later messages show what an unreadable one did not hold. Nothing bounds the last ones between two nodes in a term, however old. */
+function withoutLastWords(trace: readonly TraceEvent[]): Packet[] {
+  const laterAppends = new Map<string, number>();
+  return trace.toReversed().flatMap((event) => {
+    if (event.kind === 'start') return [];
+    const { from, to, message } = event.packet;
+    const key = `${[from, to].sort().join(' ')} ${message.term}`;
+    const count = laterAppends.get(key) ?? 0;
+    if (event.kind === 'receive' && message.type === 'append' && message.prev.index > 0)
+      laterAppends.set(key, count + 1);
+    return event.kind === 'send' && count >= minLaterAppends ? event.packet : [];
+  });
 }
 
 function indexNamedBy(message: Message): number {

@@ -40,7 +40,12 @@ function checkInDrawnSpelling(scenario: Scenario): CheckedExecution {
 function falseBreachIn(checked: CheckedExecution): Counterexample | undefined {
   const { firstEffectAt = Infinity } = checked.execution;
   const isBeforeEffect = (index: number) => (checked.sightings[index]?.origin ?? 0) < firstEffectAt;
-  const breach = checked.breaches.find(({ at, causes }) => [at, ...causes].every(isBeforeEffect));
+  // A leader's log is pieced together from all files, so it may show what the leader does later in its term.
+  const mayLookAhead = ({ rule }: Breach) =>
+    rule === 'committed-entry-lost' && checked.spelling.view !== 'network' && firstEffectAt < Infinity;
+  const breach = checked.breaches.find(
+    (each) => !mayLookAhead(each) && [each.at, ...each.causes].every(isBeforeEffect),
+  );
   return breach && { problem: 'false breach', breach, foundIn: checked };
 }
 

@@ -45,7 +45,7 @@ async function checkWithin(
   interrupted: () => boolean,
 ): Promise<CheckedTrial> {
   // With one thread, the time limit also bounds the CPU time.
-  const options = { read: {}, timeMs, memoryBytes, maxThreads: 1 };
+  const options = { read: {}, timeMs, memoryBytes, maxThreads: 1, isOwnRun: true };
   const note = (text: string): void => void process.stderr.write(`${directory}: ${text}\n`);
   const listener = { note, interrupted };
   const run = await checkRunDirectory(directory, options, listener);

@@ -25,8 +25,10 @@ export class Bytes {
   }
 
   readInteger(): number {
-    let value = 0;
-    for (let weight = 1; ; weight *= base) {
+    const first = this.#buffer[this.position++] ?? 0;
+    if (first < base) return first;
+    let value = first - base;
+    for (let weight = base; ; weight *= base) {
       const byte = this.#buffer[this.position++] ?? 0;
       value += (byte % base) * weight;
       if (byte < base) return value;

@@ -1,6 +1,6 @@
 // A list of Raft's events, packed outside the JavaScript heap. An event takes about 35 bytes. Pure.
 
-import type { RaftEvent, Transfer } from '../../../../checkers/raft/events.ts';
+import type { RaftEvent, RaftMessage, Transfer } from '../../../../checkers/raft/events.ts';
 import { Bytes } from './bytes.ts';
 import { Packer } from './packer.ts';
 
@@ -23,12 +23,16 @@ export class EventLog {
 
   /** Returns the event's index. */
   add(event: RaftEvent): number {
-    return this.#append(event.time, { ...event, time: 0 });
+    const { kind, time, node } = event;
+    return this.#append(
+      time,
+      kind === 'start' ? [kind, node] : [kind, node, event.peer, event.message, event.channel ?? null],
+    );
   }
 
   /** Adds the `receive` of the `send` that has the index `sentAs`. */
   addArrival(time: number, sentAs: number): void {
-    this.#append(time, sentAs);
+    this.#append(time, [sentAs]);
   }
 
   timeAt(index: number): number {
@@ -37,27 +41,33 @@ export class EventLog {
 
   /** A new object, whose time is counted from `origin`. */
   at(index: number, origin = 0): RaftEvent {
-    const stored = this.#unpack(index);
-    const event = typeof stored === 'number' ? this.#arrivalOf(stored) : stored;
-    event.time = Math.round(this.timeAt(index) - origin);
-    return event;
+    return this.#unpack(index, Math.round(this.timeAt(index) - origin));
   }
 
-  #arrivalOf(sentAs: number): Writable<Transfer> {
-    const event = this.#unpack(sentAs) as Writable<Transfer>;
+  #unpack(index: number, time: number): RaftEvent {
+    const { bytes, offsets } = this.#blockOf(index);
+    bytes.position = offsets[index % eventsPerBlock] as number;
+    const kind = this.#packer.unpack(bytes) as RaftEvent['kind'] | number;
+    if (typeof kind === 'number') return this.#arrivalOf(kind, time);
+    const node = this.#packer.unpack(bytes) as string;
+    if (kind === 'start') return { kind, time, node };
+    const peer = this.#packer.unpack(bytes) as string;
+    const message = this.#packer.unpack(bytes) as RaftMessage;
+    const channel = this.#packer.unpack(bytes) as number | null;
+    return channel === null
+      ? { kind, time, node, peer, message }
+      : { kind, time, node, peer, message, channel };
+  }
+
+  #arrivalOf(sentAs: number, time: number): Transfer {
+    const event = this.#unpack(sentAs, time) as Writable<Transfer>;
     [event.node, event.peer] = [event.peer, event.node];
     event.kind = 'receive';
     event.sentAs = sentAs;
     return event;
   }
 
-  #unpack(index: number): Writable<RaftEvent> | number {
-    const { bytes, offsets } = this.#blockOf(index);
-    bytes.position = offsets[index % eventsPerBlock] as number;
-    return this.#packer.unpack(bytes) as RaftEvent | number;
-  }
-
-  #append(time: number, stored: RaftEvent | number): number {
+  #append(time: number, values: readonly unknown[]): number {
     const slot = this.length % eventsPerBlock;
     if (slot === 0)
       this.#blocks.push({
@@ -68,7 +78,7 @@ export class EventLog {
     const block = this.#blockOf(this.length);
     block.times[slot] = time;
     block.offsets[slot] = this.#open.length;
-    this.#packer.pack(this.#open, stored);
+    for (const value of values) this.#packer.pack(this.#open, value);
     if (slot === eventsPerBlock - 1) block.bytes = this.#open.take();
     return this.length++;
   }

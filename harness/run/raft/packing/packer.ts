@@ -5,7 +5,7 @@ import type { Bytes } from './bytes.ts';
 
 /** Each value begins with an integer that holds one of these tags, and a number whose meaning depends on the tag. */
 const tags = { integer: 0, interned: 1, text: 2, json: 3, array: 4, object: 5 } as const;
-const tagCount = Object.keys(tags).length;
+const tagCount = 8;
 const maxInteger = 2 ** 48;
 const maxInternedValues = 2_000;
 const maxInternedLength = 1_000;
@@ -49,7 +49,7 @@ export class Packer {
   unpack(bytes: Bytes): unknown {
     const head = bytes.readInteger();
     const number = Math.floor(head / tagCount);
-    switch (head % tagCount) {
+    switch (head & (tagCount - 1)) {
       case tags.integer:
         return number;
       case tags.interned:

@@ -15,7 +15,7 @@ export function becomeLeader(node: RaftNode): void {
   const peers = world.names.filter((name) => name !== node.name);
   node.followers = peers.map((peer) => ({ peer, next: node.log.length + 1, match: 0 }));
   if (node.has('no-initial-entry')) sendHeartbeats(node);
-  else propose(node, '');
+  else propose(node, 'no-op');
 }
 
 export function propose(node: RaftNode, command: string): void {

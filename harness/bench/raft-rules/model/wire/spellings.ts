@@ -103,7 +103,9 @@ export function baselinesOf(spelling: Spelling, scenario: Scenario): Spelling[] 
   // Without a type, only its members say what a message is, and only an ID says which kind of request a reply answers.
   const hasIds = spelling.pairing === 'id' || spelling.pairing === 'in-reply-to';
   if (spelling.typeNames === 'none' && (spelling.zeros === 'omitted' || !hasIds)) return [];
-  const sameFacts = { ...spelling, ...choose(forms) };
+  // If entries are numbered from 0, a hint of 0 cannot be told from a field that was left unset.
+  const firstIndex = spelling.hint === 'none' ? 1 : spelling.firstIndex;
+  const sameFacts = { ...spelling, ...choose(forms), firstIndex };
   return [sameFacts, workable({ ...sameFacts, ...choose(additions) }, scenario)];
 }
 
