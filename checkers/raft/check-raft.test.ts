@@ -1,58 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Json } from '../json.ts';
-import { checkRaft } from './check-raft.ts';
-import type { RaftEvent, RaftMessage } from './events.ts';
+import { type Cluster, cluster, network } from './cluster.fixture.ts';
 import { recognize } from './reading/recognize.ts';
-import { type Circumstances, undisturbed } from './rules/knowledge.ts';
 import { scenesOf } from './story.ts';
-
-/** Three nodes whose messages arrive at once. n1 leads term 1, and all nodes have its first entry. */
-function cluster() {
-  const events: RaftEvent[] = [];
-  const send = (node: string, peer: string, json: Json) => {
-    const message = recognize(json)[0] as RaftMessage;
-    const time = events.length;
-    events.push({ kind: 'send', time, node, peer, message });
-    events.push({ kind: 'receive', time, node: peer, peer: node, message, sentAs: time });
-  };
-  const nodes = {
-    events,
-    send,
-    restart: (node: string) => events.push({ kind: 'start', time: events.length, node }),
-    ask(
-      from: string,
-      to: string,
-      term: number,
-      [lastLogIndex, lastLogTerm]: number[],
-      voteGranted = true,
-      more = {},
-    ) {
-      send(from, to, { term, lastLogIndex, lastLogTerm, ...more });
-      send(to, from, { term, voteGranted, ...more });
-    },
-    append(
-      from: string,
-      to: string,
-      term: number,
-      prev: number[],
-      terms: number[],
-      leaderCommit = 0,
-      success = true,
-    ) {
-      const entries = terms.map((each) => ({ term: each, command: 'x' }));
-      send(from, to, { term, prevLogIndex: prev[0], prevLogTerm: prev[1], entries, leaderCommit });
-      send(to, from, { term, success });
-    },
-    findings: (more: Partial<Circumstances> = {}) =>
-      checkRaft({ source: 'network', events }, { ...undisturbed, firstFaultAt: 0, ...more }),
-    rules: (more: Partial<Circumstances> = {}) => nodes.findings(more).breaches.map(({ rule }) => rule),
-  };
-  for (const follower of ['n2', 'n3']) nodes.ask('n1', follower, 1, [0, 0]);
-  for (const follower of ['n2', 'n3']) nodes.append('n1', follower, 1, [0, 0], [1]);
-  nodes.append('n1', 'n2', 1, [1, 1], [], 1);
-  return nodes;
-}
-type Cluster = ReturnType<typeof cluster>;
 
 /** n1 has given entry 2 only to n2, who then leads term 2 with the vote of n3. */
 function withInheritedEntry(c: Cluster) {
@@ -172,6 +122,32 @@ describe('a correct store may', () => {
         c.append('n2', 'n3', 2, [1, 1], [], 1);
       },
     ],
+    [
+      "send its old term with its successor's log and commit index",
+      (c) => {
+        c.ask('n2', 'n3', 2, [1, 1]);
+        c.send('n1', 'n3', {
+          term: 1,
+          prevLogIndex: 1,
+          prevLogTerm: 1,
+          entries: [{ term: 1 }],
+          leaderCommit: 1,
+        });
+        c.append('n2', 'n1', 2, [1, 1], [2], 1);
+        c.append('n2', 'n1', 2, [2, 2], [], 2);
+        c.send('n1', 'n3', { term: 1, prevLogIndex: 2, prevLogTerm: 2, leaderCommit: 2 });
+        c.ask('n2', 'n1', 3, [2, 2]);
+        c.append('n2', 'n1', 3, [2, 2], [], 2);
+      },
+    ],
+    [
+      'refuse a heartbeat without a reason, after a shorter append',
+      (c) => {
+        c.append('n1', 'n3', 1, [1, 1], [1, 1], 1);
+        c.append('n1', 'n3', 1, [1, 1], [1], 1);
+        c.append('n1', 'n3', 1, [3, 1], [], 1, false);
+      },
+    ],
     ['repeat its vote', (c) => (c.ask('n2', 'n3', 2, [1, 1]), c.restart('n3'), c.ask('n2', 'n3', 2, [1, 1]))],
     [
       'lose a term in which it has only campaigned',
@@ -275,6 +251,28 @@ it('tells the votes and the restart before a second vote', () => {
     votedFor: ['n1', 'n2'],
     log: [{ term: 1, from: 1, to: 1 }],
   });
+});
+
+it('tells the stale vote that a leader has counted', () => {
+  const c = cluster();
+  for (const term of [2, 3]) c.send('n2', 'n3', { term, lastLogIndex: 1, lastLogTerm: 1 });
+  c.send('n3', 'n2', { term: 2, voteGranted: true });
+  c.append('n2', 'n3', 3, [1, 1], [], 1);
+  const scenes = c
+    .findings()
+    .breaches.flatMap((breach) => scenesOf({ source: 'network', events: c.events }, breach));
+  expect(scenes.map(({ text }) => text)).toContain('receives from n3 a vote in term 2');
+});
+
+it('holds a follower to an acknowledgment that gives no term', () => {
+  const c = network();
+  c.ask('n1', 'n2', 1, [0, 0]);
+  c.send('n1', 'n2', { term: 1, prevLogIndex: 0, entries: [{ term: 1 }], leaderCommit: 0 });
+  c.send('n2', 'n1', { success: true, matchIndex: 1 });
+  c.send('n1', 'n2', { term: 1, prevLogIndex: 1, prevLogTerm: 1, leaderCommit: 1 });
+  c.restart('n2');
+  c.ask('n2', 'n1', 2, [0, 0], false);
+  expect(c.rules()).toEqual(['entries-forgotten']);
 });
 
 it.each<[string, Json, string, object]>([

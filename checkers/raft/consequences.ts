@@ -16,22 +16,8 @@ const ofDamagedLogs: readonly RaftRuleName[] = [
 
 /** By rule: the others that the same bug may break later. */
 const consequences: Readonly<Record<RaftRuleName, readonly RaftRuleName[]>> = {
-  'term-decreased': [
-    'term-lost',
-    'two-votes',
-    'two-leaders',
-    'diverged',
-    'committed-entry-lost',
-    'entries-forgotten',
-  ],
-  'term-lost': [
-    'term-decreased',
-    'two-votes',
-    'two-leaders',
-    'diverged',
-    'committed-entry-lost',
-    'entries-forgotten',
-  ],
+  'term-decreased': ['term-lost', 'two-votes', 'two-leaders', ...ofDamagedLogs],
+  'term-lost': ['term-decreased', 'two-votes', 'two-leaders', ...ofDamagedLogs],
   'two-votes': ['term-lost', 'two-leaders', 'diverged'],
   'leader-without-majority': ['two-leaders', 'diverged', 'committed-entry-lost'],
   'vote-for-older-log': ['entries-forgotten', 'committed-entry-lost'],

@@ -6,6 +6,7 @@ import {
   endOf,
   type Family,
   familyOf,
+  hasEntries,
   isRequest,
   isUnread,
   type RaftRequest,
@@ -18,9 +19,11 @@ export interface ReplyHabits {
   /** A reply repeats the ID of its request. */
   readonly pairsById: Readonly<Record<Family, boolean>>;
   /** A reply comes back on the connection of its request. */
-  readonly pairsByChannel: boolean;
+  readonly pairsByChannel: Readonly<Record<Family, boolean>>;
   /** A reply's `prevLogIndex` is that of its request. */
   readonly echoesPrevIndex: boolean;
+  /** An acknowledgment of entries has a `matchIndex`, so one without it means 0. */
+  readonly showsMatchIndex: boolean;
   /** A reply's `matchIndex` is the last index that it acknowledges, and not, say, the next one. */
   readonly isMatchIndexExact: boolean;
   /** A refusal has its sender's term, and not that of its request. */
@@ -34,12 +37,16 @@ const maxRemembered = 512;
 /** The requests from one node to another, as one of the two has seen them. */
 class Requests {
   readonly ids = new RecentMap<string, true>(maxRemembered);
-  readonly channels = new RecentMap<number, true>(maxRemembered);
+  readonly channels = {
+    vote: new RecentMap<number, true>(maxRemembered),
+    log: new RecentMap<number, true>(maxRemembered),
+  };
   readonly prevIndexes = new RecentMap<number, true>(maxRemembered);
   maxTerm = 0;
   /** In `maxTerm`. */
   maxIndex = -Infinity;
-  /** Whether the last one had new entries. */
+  lastHasEntries = false;
+  /** Whether `maxIndex` came as an entry. */
   endsWithEntries = false;
   /** Each may explain one reply that fits no request. */
   unread = 0;
@@ -49,13 +56,14 @@ class Requests {
   lastId: string | undefined;
 
   add(message: RaftRequest): void {
+    this.lastHasEntries = hasEntries(message);
     if (message.term > this.maxTerm) [this.maxTerm, this.maxIndex] = [message.term, -Infinity];
     if (message.type === 'append' && message.prev !== undefined)
       this.prevIndexes.set(message.prev.index, true);
     const index = endOf(message)?.index ?? -Infinity;
     if (message.term < this.maxTerm || index <= this.maxIndex) return;
     this.maxIndex = index;
-    this.endsWithEntries = message.type === 'append' && message.entries.length > 0;
+    this.endsWithEntries = this.lastHasEntries;
     this.isBehind = false;
   }
 }
@@ -64,8 +72,9 @@ export class ReplySurvey {
   readonly #received = byLink(() => new Requests());
   readonly #ids = { vote: new Poll(), log: new Poll() };
   readonly #newIds = new Poll();
-  readonly #channels = new Poll();
+  readonly #channels = { vote: new Poll(), log: new Poll() };
   readonly #echoes = new Poll();
+  readonly #matches = new Poll();
   readonly #exactMatches = new Poll();
   readonly #ownTerms = { vote: false, log: false };
   readonly #surplus = new Poll();
@@ -89,7 +98,9 @@ export class ReplySurvey {
     } else return;
     requests.unanswered++;
     if (message.id !== undefined) requests.ids.set(message.id, true);
-    if (channel !== undefined) requests.channels.set(channel, true);
+    if (channel === undefined) return;
+    requests.channels[familyOf(message)].set(channel, true);
+    if (message.type === 'other') requests.channels.vote.set(channel, true);
   }
 
   #addReply(message: VoteReply | AppendReply, channel: number | undefined, requests: Requests): void {
@@ -97,9 +108,11 @@ export class ReplySurvey {
     const family = familyOf(message);
     this.#surplus.add(requests.unanswered === 0);
     requests.unanswered = Math.max(0, requests.unanswered - 1);
-    if (channel !== undefined) this.#channels.add(requests.channels.get(channel) === true);
+    if (channel !== undefined) this.#channels[family].add(requests.channels[family].get(channel) === true);
     this.#ownTerms[family] ||= term > requests.maxTerm && requests.maxTerm > 0 && requests.unread === 0;
 
+    if (message.type === 'append-reply' && message.success && requests.lastHasEntries)
+      this.#matches.add(Boolean(message.matchIndex));
     const hasKnownId = id !== undefined && requests.ids.get(id) === true;
     if (id !== undefined && !hasKnownId && requests.unread > 0) requests.unread--;
     else this.#ids[family].add(hasKnownId);
@@ -119,8 +132,9 @@ export class ReplySurvey {
       this.#newIds.reaches(0) && this.#ids[family].reaches(9 / 10);
     return {
       pairsById: { vote: pairsById('vote'), log: pairsById('log') },
-      pairsByChannel: this.#channels.reaches(9 / 10),
+      pairsByChannel: { vote: this.#channels.vote.reaches(9 / 10), log: this.#channels.log.reaches(9 / 10) },
       echoesPrevIndex: this.#echoes.reaches(9 / 10),
+      showsMatchIndex: this.#matches.reaches(1 / 10),
       isMatchIndexExact: this.#exactMatches.reaches(3 / 4),
       refusesWithOwnTerm: this.#ownTerms,
       repeatsReplies: this.#surplus.reaches(1 / 200),

@@ -20,8 +20,6 @@ export interface Spelling {
   readonly showsAcknowledgments: boolean;
   /** Some acknowledgment gives its term. */
   readonly acknowledgesWithTerm: boolean;
-  /** Some acknowledgment has a `matchIndex`, so one without it means 0. */
-  readonly showsMatchIndex: boolean;
   /** Some reply says `success: false`. */
   readonly showsRefusals: boolean;
   /** Followers give the end of their log in every reply, so a zero there is not a field that was left unset. */
@@ -41,7 +39,6 @@ export class SpellingSurvey {
     showsVotes: false,
     showsAcknowledgments: false,
     acknowledgesWithTerm: false,
-    showsMatchIndex: false,
     showsRefusals: false,
     repliesWithLastIndex: false,
     hasSnapshots: false,
@@ -67,8 +64,7 @@ export class SpellingSurvey {
     this.#found.omitsZeros &&= prev.index !== 0;
   }
 
-  #addReply({ term, success, matchIndex, lastIndex = 0 }: AppendReply): void {
-    this.#found.showsMatchIndex ||= success === true && Boolean(matchIndex);
+  #addReply({ term, success, lastIndex = 0 }: AppendReply): void {
     this.#found.acknowledgesWithTerm ||= success === true && term > 0;
     this.#found.showsAcknowledgments ||= success === true;
     this.#found.showsRefusals ||= success === false;

@@ -1,6 +1,7 @@
 // Rewrites a message as a store with the paper's conventions would have sent it. One whose meaning the run leaves open becomes unread.
 
 import type { Append, AppendReply, Heartbeat, OtherMessage, RaftMessage, VoteRequest } from '../events.ts';
+import type { Dialect } from './dialect.ts';
 import type { Spelling } from './spelling.ts';
 
 export function inPaperTerms(message: RaftMessage, spelling: Spelling): RaftMessage {
@@ -65,9 +66,6 @@ function appendReplyOf(message: AppendReply, spelling: Spelling): RaftMessage {
 }
 
 /** The index beyond which the reply promises nothing. */
-export function maxMatchIndex(
-  { matchIndex }: AppendReply,
-  { showsMatchIndex, emptyIndex }: Spelling,
-): number {
-  return showsMatchIndex ? (matchIndex ?? emptyIndex) : Infinity;
+export function maxMatchIndex({ matchIndex }: AppendReply, { showsMatchIndex, emptyIndex }: Dialect): number {
+  return matchIndex ?? (showsMatchIndex ? emptyIndex : Infinity);
 }

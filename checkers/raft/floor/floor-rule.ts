@@ -17,8 +17,8 @@ import type { Floors, LogFloor } from './floors.ts';
 import type { RefusalForm, Refusals } from './refusals.ts';
 import { deedText, statedTerm } from './stated-terms.ts';
 
-/** How often a store may refuse in this way, with nothing that could explain a loss, before that counts as its habit. */
-const maxUnexplained: Readonly<Record<RefusalForm, number>> = { denial: 1, hint: 0 };
+/** With fewer explained refusals than this for each unexplained one, refusing in this way is the store's habit. */
+const minExplainedRatio: Readonly<Record<RefusalForm, number>> = { denial: 1, hint: 20 };
 
 export class FloorRule {
   readonly #knowledge: Knowledge;
@@ -28,6 +28,8 @@ export class FloorRule {
   readonly #votedIn = new Map<string, number>();
   /** By node, the last step at which it accepted a request that ends before its floor. */
   readonly #shorterRequests = new Map<string, number>();
+  /** How often nodes have refused below their floor, with and without a restart or a shorter request that could explain a loss. */
+  readonly #explained = { denial: 0, hint: 0 };
   readonly #unexplained = { denial: 0, hint: 0 };
   readonly #suspects = new Map<RefusalForm, readonly [Finding, Step]>();
 
@@ -51,7 +53,9 @@ export class FloorRule {
 
   /** The breaches that rest on a refusal. Only the whole run shows whether the store refuses in that way without a loss. */
   finish(): readonly (readonly [Finding, Step])[] {
-    const proven = [...this.#suspects].filter(([form]) => this.#unexplained[form] <= maxUnexplained[form]);
+    const proven = [...this.#suspects].filter(
+      ([form]) => this.#explained[form] >= minExplainedRatio[form] * this.#unexplained[form],
+    );
     if (proven.length < this.#suspects.size)
       this.#knowledge.doubts.set(
         'some refused appends',
@@ -61,12 +65,11 @@ export class FloorRule {
   }
 
   #checkTerm(step: MessageStep): Finding | undefined {
-    const floor = this.#floors.termOf(step.node);
+    const floor = this.#floors.termOf(step.node, step.answer.madeAfter);
     const term = statedTerm(step, this.#knowledge.dialect);
     if (floor === undefined || term === undefined) return undefined;
     const at = floor.step.number;
     const restart = this.#knowledge.restartAfter(step.node, at);
-    if (restart === undefined && step.answer.madeAfter < at) return undefined;
     const rule = restart === undefined ? 'term-decreased' : 'term-lost';
     this.#knowledge.count(rule);
     if (term >= floor.term) return undefined;
@@ -140,7 +143,7 @@ export class FloorRule {
     const shorter = this.#shorterRequests.get(step.node) ?? -1;
     if (missingIndex > floor.entry.index) this.#knowledge.count('entries-forgotten');
     else if (restart === undefined && shorter < floor.at) this.#unexplained[form]++;
-    else if (!this.#suspects.has(form)) {
+    else if (++this.#explained[form] === 1) {
       const said = `told ${step.peer} that it had no entry ${missingIndex}`;
       const found = this.#belowFloor(
         'entries-forgotten',

@@ -28,7 +28,9 @@ export class Floors {
   readonly #knowledge: Knowledge;
   readonly #replicas: Replicas;
   readonly #commits: Commits;
-  readonly #terms = new Map<string, TermFloor>();
+  readonly #storedTerms = new Map<string, TermFloor>();
+  /** The highest term that each node has acted in since its start, whether or not it has stored it. */
+  readonly #heldTerms = new Map<string, TermFloor>();
   readonly #logs = new Map<string, LogFloor>();
   /** By node, the terms in which it was sent a part of a log. */
   readonly #heard = new DefaultMap<string, Set<number>>(() => new Set());
@@ -39,8 +41,12 @@ export class Floors {
     this.#commits = commits;
   }
 
-  termOf(node: string): TermFloor | undefined {
-    return this.#terms.get(node);
+  /** The highest term that the node had reached by that step. After a restart, only a stored one counts. */
+  termOf(node: string, madeAfter: number): TermFloor | undefined {
+    const [held, stored] = [this.#heldTerms.get(node), this.#storedTerms.get(node)];
+    if (held !== undefined && held.step.number < madeAfter && held.term >= (stored?.term ?? 0)) return held;
+    const at = stored?.step.number ?? Infinity;
+    return at < madeAfter || this.#knowledge.restartAfter(node, at) !== undefined ? stored : undefined;
   }
 
   /** The part of its promised log that no leader up to this term may have overwritten. */
@@ -82,18 +88,21 @@ export class Floors {
   }
 
   learn(step: Step): void {
+    if (step.kind === 'start') this.#heldTerms.delete(step.node);
     if (this.#knowledge.forgets(step)) {
-      this.#terms.delete(step.node);
+      this.#storedTerms.delete(step.node);
       this.#logs.delete(step.node);
     } else if (is(step, 'receive', 'append', 'snapshot')) {
       const { message } = step;
       if (hasEntries(message) || endOf(message)?.term) this.#heard.of(step.node).add(message.term);
     } else if (is(step, 'send', 'vote-reply')) {
-      this.#raiseTerm(step, grantedTerm(step, this.#knowledge.dialect) ?? 0);
+      raiseTerm(this.#storedTerms, step, grantedTerm(step, this.#knowledge.dialect) ?? 0);
     } else if (is(step, 'send', 'append-reply')) {
+      if (hasConsultedLog(step.message) && this.#knowledge.dialect.acknowledgesWithTerm)
+        raiseTerm(this.#heldTerms, step, step.message.term);
       this.#addAcknowledgment(step);
     } else if (is(step, 'send', 'append')) {
-      this.#raiseTerm(step, step.message.term);
+      raiseTerm(this.#storedTerms, step, step.message.term);
       this.#addCommit(step);
     }
   }
@@ -111,7 +120,7 @@ export class Floors {
         : this.#knowledge.entryOf(this.#knowledge.reignOf(peer, term), acknowledged.index);
     // A node may answer a heartbeat before it has stored the term.
     if (entry.term === term || (requests.length > 0 && requests.every(({ message }) => hasEntries(message))))
-      this.#raiseTerm(step, term);
+      raiseTerm(this.#storedTerms, step, term);
     if (entry.term > 0) this.#raiseLog(step, entry, term);
   }
 
@@ -124,10 +133,6 @@ export class Floors {
     if (entry.term === reign.term && isNeeded) this.#raiseLog(step, entry, reign.term);
   }
 
-  #raiseTerm(step: MessageStep, term: number): void {
-    if (term > (this.termOf(step.node)?.term ?? 0)) this.#terms.set(step.node, { term, step });
-  }
-
   #raiseLog({ node, number, answer }: MessageStep, entry: Position, term: number): void {
     if (term < (this.#logs.get(node)?.term ?? 0)) return;
     const before = this.logOf(node, term);
@@ -138,4 +143,13 @@ export class Floors {
     const madeAfter = Math.max(answer.madeAfter, this.#knowledge.unread.stillIn(node, term));
     this.#logs.set(node, { entry, term, at: number, madeAfter });
   }
+}
+
+function raiseTerm(terms: Map<string, TermFloor>, step: MessageStep, term: number): void {
+  if (term > (terms.get(step.node)?.term ?? 0)) terms.set(step.node, { term, step });
+}
+
+/** A node enters a leader's term before it compares their logs. Any other reply may only repeat the term of its request. */
+function hasConsultedLog({ matchIndex = 0, missingIndex = 0, lastIndex = 0 }: AppendReply): boolean {
+  return Math.max(matchIndex, missingIndex, lastIndex) > 0;
 }

@@ -56,7 +56,7 @@ export class Exchanges {
   #keyOf({ message, channel }: MessageStep): string {
     const { pairsById, pairsByChannel } = this.#dialect;
     const id = pairsById[this.#family] ? (message.id ?? '') : '';
-    return pairsByChannel ? `${channel} ${id}` : id;
+    return pairsByChannel[this.#family] ? `${channel} ${id}` : id;
   }
 
   /** The term of all requests that the reply may answer, if they have the same. */
@@ -81,7 +81,7 @@ export class Exchanges {
     if (message.type !== 'append-reply' || !message.success || !this.#dialect.isMatchIndexExact)
       return undefined;
     const { term, matchIndex } = message;
-    if (matchIndex === undefined || term === 0) return undefined;
+    if (matchIndex === undefined || matchIndex <= this.#dialect.emptyIndex || term === 0) return undefined;
     const endInTerm = (request: MessageStep): number =>
       request.message.term === term ? (endOf(request.message)?.index ?? -Infinity) : NaN;
     const { requests: open, isComplete } = queue;
@@ -149,8 +149,7 @@ export class Exchanges {
     requests: readonly MessageStep[],
     replies: readonly MessageStep[],
   ): Position | undefined {
-    if (message.type !== 'append-reply' || !message.success || this.#dialect.isMatchIndexExact)
-      return undefined;
+    if (message.type !== 'append-reply' || !message.success) return undefined;
     const { term } = message;
     const accepted = replies.filter(
       ({ message: each }) => each.type === 'append-reply' && each.success && each.term === term,

@@ -15,6 +15,8 @@ function evidenceOf({ execution, sightings }: CheckedExecution, { at, causes }: 
 }
 
 export function packetsBetweenOthers(checked: CheckedExecution, breach: Breach): Packet[] {
+  // A commit rests on what every follower has received and acknowledged, also from earlier leaders.
+  if (breach.rule === 'commit-without-majority' || breach.rule === 'old-term-committed') return [];
   const involved = new Set([breach.node, ...evidenceOf(checked, breach).map(({ node }) => node)]);
   return packetsOf(checked.execution.trace).filter(
     ({ from, to }) => !involved.has(from) && !involved.has(to),

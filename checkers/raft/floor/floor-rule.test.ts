@@ -1,0 +1,74 @@
+import { expect, it } from 'vitest';
+import { type Cluster, cluster } from '../cluster.fixture.ts';
+import { scenesOf } from '../story.ts';
+
+/** All nodes have entries 1 to 9 of term 1. */
+function withLog(): Cluster {
+  const c = cluster();
+  for (const node of ['n2', 'n3']) c.append('n1', node, 1, [1, 1], Array(8).fill(1), 1);
+  return c;
+}
+
+function refuse(c: Cluster, leader: string, term: number, prevLogIndex: number, hint: object): void {
+  c.send(leader, 'n3', { term, prevLogIndex, prevLogTerm: 1, leaderCommit: 1 });
+  c.send('n3', leader, { term, success: false, ...hint });
+}
+
+it.each<[string, (c: Cluster) => void, string[]]>([
+  [
+    'has a shorter log in a pre-vote',
+    (c) => c.ask('n3', 'n2', 2, [5, 1], false, { preVote: true }),
+    ['entries-forgotten'],
+  ],
+  ['has its whole log in a pre-vote', (c) => c.ask('n3', 'n2', 2, [9, 1], false, { preVote: true }), []],
+  [
+    'tells the next leader that its log is empty',
+    (c) => (c.ask('n2', 'n1', 2, [9, 1]), refuse(c, 'n2', 2, 9, { conflictIndex: 1 })),
+    ['entries-forgotten'],
+  ],
+  ['gives an earlier last index', (c) => refuse(c, 'n1', 1, 12, { lastLogIndex: 8 }), ['entries-forgotten']],
+  ['gives its last index', (c) => refuse(c, 'n1', 1, 12, { lastLogIndex: 9 }), []],
+  [
+    'asks for the middle of its log',
+    (c) => refuse(c, 'n1', 1, 12, { conflictIndex: 6 }),
+    ['entries-forgotten'],
+  ],
+  ['asks for the start of its last term', (c) => refuse(c, 'n1', 1, 12, { conflictIndex: 1 }), []],
+  ['asks for what follows its commit index', (c) => refuse(c, 'n1', 1, 12, { conflictIndex: 2 }), []],
+  [
+    'refuses with unset fields',
+    (c) => refuse(c, 'n1', 1, 9, { term: 0, lastLogIndex: 0, conflictIndex: 0 }),
+    [],
+  ],
+  ['campaigns for the term that it was in', (c) => c.ask('n3', 'n2', 1, [9, 1], false), ['term-lost']],
+])('a restarted node that %s', (_, go, rules) => {
+  const c = withLog();
+  c.restart('n3');
+  go(c);
+  expect(c.rules()).toEqual(rules);
+});
+
+it('finds a reply in an earlier term, unless it may have been made before', () => {
+  const snapshot = { term: 2, lastIncludedIndex: 1, lastIncludedTerm: 1 };
+  const rulesWith = (before: (c: Cluster) => void) => {
+    const c = withLog();
+    before(c);
+    c.ask('n1', 'n3', 2, [9, 1]);
+    c.send('n1', 'n3', snapshot);
+    c.send('n3', 'n1', { term: 1, success: true });
+    return c.rules();
+  };
+  expect(rulesWith(() => {})).toEqual(['term-decreased']);
+  expect(rulesWith((c) => c.send('n1', 'n3', { ...snapshot, term: 1 }))).toEqual([]);
+});
+
+it('draws the log as the refusal describes it', () => {
+  const c = withLog();
+  c.restart('n3');
+  refuse(c, 'n1', 1, 9, { conflictIndex: 4 });
+  const scenes = c
+    .findings()
+    .breaches.flatMap((breach) => scenesOf({ source: 'network', events: c.events }, breach));
+  expect(scenes.slice(-2).map(({ nodes }) => nodes[2]?.log[0]?.to)).toEqual([9, 3]);
+  expect(scenes.at(-1)?.text).toContain('from index 4');
+});

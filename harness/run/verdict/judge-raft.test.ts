@@ -1,0 +1,92 @@
+import { expect, it } from 'vitest';
+import type { Json } from '../../../checkers/json.ts';
+import type { RaftFindings } from '../../../checkers/raft/check-raft.ts';
+import { checkRaft } from '../../../checkers/raft/check-raft.ts';
+import { cluster, network } from '../../../checkers/raft/cluster.fixture.ts';
+import { raftOmissions, withoutIdleRules } from '../../campaigns/fuzz/raft-omissions.ts';
+import type { JudgedRun } from './excuse.ts';
+import { judgeRaft } from './judge-raft.ts';
+
+const judge = (findings: RaftFindings, allow: string[] = []) =>
+  judgeRaft(findings, { plan: { environment: 'sim', allow } } as unknown as JudgedRun);
+
+it('counts what a valid run has checked, and lists the rules without a case', () => {
+  const c = cluster();
+  c.send('n2', 'n1', { forward: 7 });
+  const { result, items, excused = [] } = judge(c.findings());
+  expect(result.summary).toBe(
+    'Raft: 1 election, 2 votes and 1 commit checked; 1 of 11 messages not understood',
+  );
+  expect(items.map(({ name }) => name)).toContain('two-votes');
+  expect(items.map(({ name }) => name)).not.toContain('term-lost');
+  expect(excused).toMatchObject([
+    { excuse: 'idle-raft-rules', signature: expect.stringContaining('term-lost') },
+  ]);
+  expect(withoutIdleRules(excused)).toEqual([]);
+});
+
+it('lists a rule for many runs only if none had a case', () => {
+  const c = cluster();
+  const quiet = judge(c.findings()).items;
+  c.restart('n2');
+  c.ask('n2', 'n3', 2, [1, 1]);
+  expect(raftOmissions(quiet)[0]?.name).toContain('term-lost');
+  expect(raftOmissions([...quiet, ...judge(c.findings()).items])[0]?.name).not.toContain('term-lost');
+});
+
+it('says where checking ended', () => {
+  const events = cluster().events.map((event) => ({ ...event, time: event.time * 1e8 }));
+  expect(judge(checkRaft({ source: 'network', events, isCutOff: true })).result.caveat).toContain(
+    'after 1.8 s',
+  );
+});
+
+it.each<[string, Json, Json, string]>([
+  [
+    'vote',
+    { type: 'ballot', term: 1, yes: true, token: 'secret' },
+    { term: 1, success: true },
+    '"ballot") return { term: m.term, voteGranted: … }',
+  ],
+  [
+    'acknowledgment',
+    { term: 1, voteGranted: true },
+    { type: 'AppendReply', term: 1, ok: true },
+    '"AppendReply") return { term: m.term, success: … }',
+  ],
+])('is unknown without an understood %s, and shows how to map one', (kind, vote, acknowledgment, code) => {
+  const c = network();
+  c.send('n1', 'n2', { term: 1, lastLogIndex: 0, lastLogTerm: 0 });
+  c.send('n2', 'n1', vote);
+  c.send('n1', 'n2', { term: 1, prevLogIndex: 0, entries: [{ term: 1 }], leaderCommit: 0 });
+  c.send('n2', 'n1', acknowledgment);
+  const { validity, summary } = judge(c.findings()).result;
+  expect(validity).toBe('unknown');
+  expect(summary).toContain(`no Raft ${kind} was understood`);
+  expect(summary).toContain(code);
+  expect(JSON.stringify(c.events)).not.toContain('secret');
+});
+
+it('needs no vote for a leader that the others have joined', () => {
+  const c = network();
+  c.send('n2', 'n1', { join: 2 });
+  c.append('n1', 'n2', 1, [0, 0], [1, 1], 1);
+  expect(judge(c.findings()).result).toMatchObject({
+    validity: 'valid',
+    summary: expect.stringContaining('0 elections'),
+  });
+});
+
+it('makes one finding of a breach and its consequence, and another of a second bug', () => {
+  const c = cluster();
+  for (const leader of ['n1', 'n2']) {
+    c.ask(leader, 'n3', 2, [1, 1]);
+    c.append(leader, 'n3', 2, [1, 1], [], 1);
+  }
+  const names = (allow?: string[]) => judge(c.findings(), allow).result.violations?.map(({ name }) => name);
+  expect(c.rules()).toEqual(['two-votes', 'two-leaders']);
+  expect(names()).toEqual(['two-votes']);
+  expect(names(['two-votes'])).toEqual(['two-leaders']);
+  c.append('n1', 'n3', 1, [1, 1], [1], 1);
+  expect(names()).toEqual(['two-votes', 'term-decreased']);
+});
