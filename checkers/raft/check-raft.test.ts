@@ -230,6 +230,17 @@ describe('a correct store may', () => {
   });
 });
 
+it('does not pair by numbers that each node counts for itself', () => {
+  const c = network();
+  c.ask('n1', 'n2', 1, [0, 0]);
+  for (let i = 1; i < 30; i++) {
+    const append = { term: 1, prevLogIndex: i - 1, prevLogTerm: Math.sign(i - 1), leaderCommit: i - 1 };
+    c.send('n1', 'n2', { ...append, msgId: i + 1, entries: [{ term: 1 }] });
+    c.send('n2', 'n1', { msgId: i, term: 1, success: true });
+  }
+  expect(c.findings()).toMatchObject({ breaches: [], cases: { 'commit-without-majority': 28 } });
+});
+
 it('names the situations that were reached', () => {
   const c = cluster();
   expect(c.findings().situations).toEqual([]);
@@ -300,6 +311,13 @@ it.each<[string, Json, string, object]>([
     '',
     { type: 'append-reply', success: false },
   ],
+  ['forwarded entries', { type: 'forward_entries', term: 2, entries: [{ op: 1 }] }, '', { type: 'other' }],
+  [
+    'a forwarded append to a list',
+    { type: 'append', term: 2, leaderId: 'n1', key: 1 },
+    '',
+    { type: 'other' },
+  ],
   ['the receipt of a request', { success: true }, '', { type: 'other' }],
   ['a forwarded call', { type: 'forwardResult', term: 2, success: true }, '', { type: 'other' }],
   [
@@ -310,6 +328,31 @@ it.each<[string, Json, string, object]>([
   ],
 ])('recognizes %s', (_, json, label, expected) => {
   expect(recognize(json, { label })).toMatchObject([expected]);
+});
+
+it("keeps none of the store's keys from an unread message", () => {
+  const unread = recognize({
+    type: 'sync',
+    id: 'secret',
+    op: 'SET:secret',
+    data: { secret: 1 },
+    body: { term: 1, at: 2 },
+  });
+  expect(unread[0]?.outline).toContain('"at"');
+  expect(JSON.stringify(unread)).not.toContain('secret');
+});
+
+it('checks votes although one was duplicated, and only requests name the group', () => {
+  const c = network();
+  const ask = (candidate: string, term: number) => {
+    c.send(candidate, 'n2', { group: 7, term, lastLogIndex: 0, lastLogTerm: 0 });
+    c.send('n2', candidate, { term, voteGranted: true });
+  };
+  ask('n1', 1);
+  c.send('n2', 'n1', { term: 1, voteGranted: true });
+  c.send('n1', 'n2', { group: 7, term: 1, prevLogIndex: 0, leaderCommit: 0 });
+  for (const candidate of ['n1', 'n3']) ask(candidate, 2);
+  expect(c.rules()).toEqual(['two-votes']);
 });
 
 it('keeps no contents of an entry, and hashes them whatever the order of their members', () => {

@@ -13,7 +13,7 @@ export type RaftFindings = {
   /** How many of the messages that the nodes sent were checked, and how many were not understood. */
   readonly messages: number;
   readonly unread: number;
-  /** The kinds of which no message was understood. */
+  /** The kinds of which no message was understood, in the group that was read best. */
   readonly unreadKinds: readonly UnreadKind[];
   /** How many cases each rule has decided. */
   readonly cases: Readonly<Record<RaftRuleName, number>>;
@@ -41,13 +41,14 @@ export function checkRaft(
   const doubts = new Map(groups.flatMap((group) => [...group.doubts]));
   if (isCutOff)
     doubts.set(`the messages after ${endSeconds.toFixed(1)} s`, 'the recording had reached its limit');
-  const isUnreadInAll = ({ kind }: UnreadKind): boolean =>
-    groups.every(({ unreadKinds }) => unreadKinds.some((each) => each.kind === kind));
+  const [bestRead] = groups
+    .filter((group) => group.cases.size > 0)
+    .sort((a, b) => a.unreadKinds.length - b.unreadKinds.length);
   return {
     messages: sum(({ messages }) => messages),
     // Every group has seen the unread messages.
     unread: Math.max(...groups.map(({ unread }) => unread)),
-    unreadKinds: groups[0]?.unreadKinds.filter(isUnreadInAll) ?? [],
+    unreadKinds: (bestRead ?? groups[0])?.unreadKinds ?? [],
     cases: Object.fromEntries(cases) as RaftFindings['cases'],
     breaches: breaches.filter((breach) => breaches.find(({ rule }) => rule === breach.rule) === breach),
     situations: situationNames.filter((name) => groups.some(({ situations }) => situations.has(name))),

@@ -89,7 +89,7 @@ export function groupCheck(
     knowledge.learn(step);
     received.learn(step, replicas.maxCommitted);
     replicas.learn(step);
-    refusals.learn(step, replicas.maxCommitted);
+    refusals.learn(step, replicas.maxCommitted, floors.logOf(step.node, 0));
     for (const rule of rules) note(rule.check(step), step);
     floors.learn(step);
     situations.add(situationOf(step));

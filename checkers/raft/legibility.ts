@@ -20,8 +20,8 @@ export class Legibility {
   readonly #knowledge: Knowledge;
   #showsEntries = false;
   #showsCandidates = false;
-  /** The node that sent the first message, unless that was an append. */
-  #firstSpeaker: string | undefined;
+  /** Undefined if it was an append. */
+  #firstMessage: MessageStep | undefined;
   #leader: string | undefined;
   #beginsWithLog = false;
   readonly #examples = new Map<EssentialKind, { readonly outline: string; readonly score: number }>();
@@ -43,7 +43,7 @@ export class Legibility {
       if (this.#leader === undefined)
         this.#beginsWithLog = (message.prev?.index ?? 0) > 0 || (message.commit ?? 0) > 0;
       this.#leader = node;
-    } else if (this.#leader === undefined) this.#firstSpeaker ??= node;
+    } else if (this.#leader === undefined) this.#firstMessage ??= step;
   }
 
   /** Keeps the outline that has the most traits of each kind. */
@@ -61,14 +61,22 @@ export class Legibility {
     }
   }
 
+  /** Whether the leader spoke first, in a message with room for a term and the end of its log. */
+  #mayHaveCampaigned(): boolean {
+    const { node, message } = this.#firstMessage ?? {};
+    return (
+      message !== undefined &&
+      node === this.#leader &&
+      isUnread(message) &&
+      /term|:0.*:0|^$/i.test(message.outline ?? '')
+    );
+  }
+
   unreadKinds(): readonly UnreadKind[] {
     const { dialect, reigns } = this.#knowledge;
     // A node that founds a cluster alone leads it without an election, and the others then join.
     const isFounder =
-      reigns.size === 1 &&
-      this.#beginsWithLog &&
-      !this.#showsCandidates &&
-      this.#firstSpeaker !== this.#leader;
+      reigns.size === 1 && this.#beginsWithLog && !this.#showsCandidates && !this.#mayHaveCampaigned();
     const kinds: EssentialKind[] = [];
     if (!this.#showsEntries) kinds.push('append');
     if (!dialect.showsVotes && !isFounder) kinds.push('vote');

@@ -32,7 +32,7 @@ export function walk<V extends Visitor>(
   let number = 0;
   for (const event of events) {
     const group = groupOf(event);
-    if (group !== undefined) feeds.get(group)?.(event, number);
+    if (group !== undefined && feeds.size > 1) feeds.get(group)?.(event, number);
     else for (const feed of feeds.values()) feed(event, number);
     number++;
   }

@@ -8,6 +8,7 @@ import { statusRow, statusTable, worstFirst } from './status-list.ts';
 const labels: Readonly<Record<ChecklistItem['kind'], string>> = {
   check: 'Check:',
   situation: 'Situation:',
+  rule: 'Raft rule:',
   property: 'Property:',
   action: 'Action:',
   fault: 'Fault:',

@@ -9,16 +9,22 @@ import { type Spelling, SpellingSurvey } from './spelling.ts';
 
 export type Dialect = Spelling & ElectionHabits & ReplyHabits;
 
-/** By the name of the group. */
+/** By the name of the group. If there is only one, all events belong to it. */
 export function dialectsOf(events: Iterable<RaftEvent>): ReadonlyMap<string, Dialect> {
+  const dialects = survey(events, groupOf);
+  // A store with one group may name it only in its requests.
+  return dialects.size === 2 && dialects.get('')?.showsLogs === false ? survey(events, () => '') : dialects;
+}
+
+function survey(events: Iterable<RaftEvent>, groupFor: typeof groupOf): ReadonlyMap<string, Dialect> {
   const surveys = new DefaultMap<string, Survey>(() => new Survey());
   for (const event of events) {
-    const group = groupOf(event);
+    const group = groupFor(event);
     if (group !== undefined) surveys.of(group).add(event);
-    else for (const survey of surveys.values()) survey.add(event);
+    else for (const each of surveys.values()) each.add(event);
   }
   if (surveys.size === 0) surveys.of('');
-  return new Map([...surveys].map(([group, survey]) => [group, survey.result()]));
+  return new Map([...surveys].map(([group, each]) => [group, each.result()]));
 }
 
 class Survey {

@@ -24,12 +24,14 @@ export interface ElectionHabits {
 /** One node's unmarked requests for one term. */
 interface Campaign {
   lastIndex?: number | undefined;
-  /** By voter, how many grants with this term have arrived. */
-  readonly grants: Map<string, number>;
+  /** The voters whose grants with this term have arrived. */
+  readonly grants: Set<string>;
   /** It asked a node again that had already said yes. */
   asksAgain: boolean;
   /** The node had already followed or led in this term, which a candidate has not. */
   isInUsedTerm: boolean;
+  /** It began after a grant for the term before. */
+  followsGrant: boolean;
   /** Set once it leads: the highest index of an earlier term that its appends follow. */
   inheritedIndex?: number;
 }
@@ -45,16 +47,17 @@ export class ElectionSurvey {
   readonly #voters = new Set<string>();
   readonly #nodes = new DefaultMap<string, NodeState>(() => ({
     campaigns: new DefaultMap<number, Campaign>(() => ({
-      grants: new Map(),
+      grants: new Set(),
       asksAgain: false,
       isInUsedTerm: false,
+      followsGrant: false,
     })),
     followedTerm: 0,
   }));
-  /** By voter and candidate: the terms of the requests, and whether the last one was an unmarked request. */
+  /** By voter and candidate: the terms of the requests, and that of the last one unless it was a pre-vote. */
   readonly #asked = byLink(() => ({ terms: new Set<number>(), lastTerm: 0 }));
   readonly #twoRounds = new Poll();
-  readonly #twoGrants = new Poll();
+  readonly #twoTerms = new Poll();
   readonly #nextTerm = new Poll();
   readonly #oldTerm = new Poll();
   #showsSentVotes = false;
@@ -96,6 +99,10 @@ export class ElectionSurvey {
     if (isFirst && state.preVoteTerm !== undefined) this.#nextTerm.add(state.preVoteTerm === term);
     state.preVoteTerm = undefined;
     const campaign = state.campaigns.of(term);
+    const before = state.campaigns.get(term - 1);
+    if (isFirst)
+      campaign.followsGrant =
+        before !== undefined && before.grants.size > 0 && before.inheritedIndex === undefined;
     campaign.lastIndex = omitsIndex ? undefined : last?.index;
     campaign.asksAgain ||= campaign.grants.has(peer);
     campaign.isInUsedTerm ||= term === state.followedTerm;
@@ -109,7 +116,7 @@ export class ElectionSurvey {
     if (isPreVote) return;
     if (kind === 'receive') {
       const { grants } = state.campaigns.of(term ?? this.#asked.of(peer).of(node).lastTerm);
-      grants.set(peer, (grants.get(peer) ?? 0) + 1);
+      grants.add(peer);
     } else if (term !== undefined) {
       const { terms, lastTerm } = this.#asked.of(node).of(peer);
       if (lastTerm > 0) this.#oldTerm.add(term < lastTerm && !terms.has(term));
@@ -122,9 +129,7 @@ export class ElectionSurvey {
     if (campaign.inheritedIndex === undefined && campaign.grants.size > 0) {
       const before = campaigns.get(term - 1);
       this.#twoRounds.add(campaign.asksAgain || before?.isInUsedTerm === true);
-      this.#twoGrants.add(
-        [...campaign.grants].some(([voter, count]) => count > 1 || before?.grants.has(voter)),
-      );
+      this.#twoTerms.add(campaign.followsGrant);
     }
     const isInherited = prev !== undefined && prev.term > 0 && prev.term < term;
     campaign.inheritedIndex = Math.max(
@@ -135,8 +140,8 @@ export class ElectionSurvey {
 
   result(): ElectionHabits {
     const grantsWithOldTerm = this.#oldTerm.reaches(1 / 5);
-    // Two grants also come from a repeated message or election, but not every time.
-    const asksTwice = this.#twoRounds.reaches(1 / 2) || this.#twoGrants.reaches(1);
+    // A transfer skips the first round. Grants in two terms also come from a repeated election, but not every time.
+    const asksTwice = this.#twoRounds.reaches(1 / 5) || this.#twoTerms.reaches(1);
     return {
       voters: this.#voters,
       showsSentVotes: this.#showsSentVotes,

@@ -54,6 +54,7 @@ class Requests {
   isBehind = false;
   unanswered = 0;
   lastId: string | undefined;
+  lastReplyId: string | undefined;
 
   add(message: RaftRequest): void {
     this.lastHasEntries = hasEntries(message);
@@ -72,6 +73,8 @@ export class ReplySurvey {
   readonly #received = byLink(() => new Requests());
   readonly #ids = { vote: new Poll(), log: new Poll() };
   readonly #newIds = new Poll();
+  readonly #consecutiveIds = new Poll();
+  #hasStrayId = false;
   readonly #channels = { vote: new Poll(), log: new Poll() };
   readonly #echoes = new Poll();
   readonly #matches = new Poll();
@@ -104,7 +107,7 @@ export class ReplySurvey {
   }
 
   #addReply(message: VoteReply | AppendReply, channel: number | undefined, requests: Requests): void {
-    const { id, term = 0 } = message;
+    const { term = 0 } = message;
     const family = familyOf(message);
     this.#surplus.add(requests.unanswered === 0);
     requests.unanswered = Math.max(0, requests.unanswered - 1);
@@ -113,11 +116,19 @@ export class ReplySurvey {
 
     if (message.type === 'append-reply' && message.success && requests.lastHasEntries)
       this.#matches.add(Boolean(message.matchIndex));
-    const hasKnownId = id !== undefined && requests.ids.get(id) === true;
-    if (id !== undefined && !hasKnownId && requests.unread > 0) requests.unread--;
-    else this.#ids[family].add(hasKnownId);
+    this.#addId(message.id, family, requests);
     if (message.type === 'append-reply' && (term === 0 || term === requests.maxTerm) && !requests.isBehind)
       this.#addIndexes(message, requests);
+  }
+
+  #addId(id: string | undefined, family: Family, requests: Requests): void {
+    if (id === undefined) return this.#ids[family].add(false);
+    this.#consecutiveIds.add(Number(id) === Number(requests.lastReplyId) + 1);
+    requests.lastReplyId = id;
+    const isKnown = requests.ids.get(id) === true;
+    this.#hasStrayId ||= !isKnown;
+    if (!isKnown && requests.unread > 0) requests.unread--;
+    else this.#ids[family].add(isKnown);
   }
 
   #addIndexes({ success, prevIndex, matchIndex }: AppendReply, requests: Requests): void {
@@ -128,8 +139,10 @@ export class ReplySurvey {
   }
 
   result(): ReplyHabits {
+    // If each node numbers its own messages, the numbers agree only until one is lost.
+    const areOwnNumbers = this.#hasStrayId && this.#consecutiveIds.reaches(3 / 4);
     const pairsById = (family: Family): boolean =>
-      this.#newIds.reaches(0) && this.#ids[family].reaches(9 / 10);
+      !areOwnNumbers && this.#newIds.reaches(0) && this.#ids[family].reaches(9 / 10);
     return {
       pairsById: { vote: pairsById('vote'), log: pairsById('log') },
       pairsByChannel: { vote: this.#channels.vote.reaches(9 / 10), log: this.#channels.log.reaches(9 / 10) },

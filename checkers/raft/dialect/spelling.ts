@@ -31,6 +31,7 @@ export interface Spelling {
 export class SpellingSurvey {
   #isZeroBased = false;
   #commitsBelowZero = false;
+  readonly #outcomesWithLastIndex = new Set<boolean>();
   readonly #found = {
     omitsZeros: true,
     showsLogs: false,
@@ -40,7 +41,6 @@ export class SpellingSurvey {
     showsAcknowledgments: false,
     acknowledgesWithTerm: false,
     showsRefusals: false,
-    repliesWithLastIndex: false,
     hasSnapshots: false,
     hasConfigurationEntries: false,
   };
@@ -68,7 +68,7 @@ export class SpellingSurvey {
     this.#found.acknowledgesWithTerm ||= success === true && term > 0;
     this.#found.showsAcknowledgments ||= success === true;
     this.#found.showsRefusals ||= success === false;
-    this.#found.repliesWithLastIndex ||= success === true && lastIndex > 0;
+    if (lastIndex > 0) this.#outcomesWithLastIndex.add(success === true);
   }
 
   #addVoteRequest({ last, omitsIndex, isAnonymous, isPreVote }: VoteRequest): void {
@@ -81,6 +81,7 @@ export class SpellingSurvey {
   result(): Spelling {
     return {
       ...this.#found,
+      repliesWithLastIndex: this.#outcomesWithLastIndex.size === 2,
       emptyIndex: this.#isZeroBased ? -1 : 0,
       commitOffset: this.#isZeroBased && !this.#commitsBelowZero ? 1 : 0,
     };

@@ -7,9 +7,7 @@ import type { Spelling } from './spelling.ts';
 export function inPaperTerms(message: RaftMessage, spelling: Spelling): RaftMessage {
   switch (message.type) {
     case 'vote':
-      return message.isAnonymous && spelling.namesCandidates
-        ? asUnread(message)
-        : voteRequestOf(message, spelling);
+      return voteRequestOf(message, spelling);
     case 'vote-reply':
       return message.granted === undefined && !spelling.showsVotes ? asUnread(message) : message;
     case 'append':
@@ -36,9 +34,13 @@ function withCommitIndex<Message extends Append | Heartbeat | AppendReply>(
   return commitOffset === 0 || commit === undefined ? message : { ...message, commit: commit - commitOffset };
 }
 
-function voteRequestOf(message: VoteRequest, { omitsZeros, showsLastIn }: Spelling): VoteRequest {
-  if (!message.omitsIndex || (omitsZeros && showsLastIn[message.isPreVote ? 'preVote' : 'vote']))
-    return message;
+function voteRequestOf(
+  message: VoteRequest,
+  { omitsZeros, showsLastIn, namesCandidates }: Spelling,
+): RaftMessage {
+  if (message.isAnonymous && namesCandidates) return asUnread(message);
+  if (!message.omitsIndex) return message;
+  if (showsLastIn[message.isPreVote ? 'preVote' : 'vote']) return omitsZeros ? message : asUnread(message);
   const { last: _, ...withoutLog } = message;
   return withoutLog;
 }

@@ -30,11 +30,12 @@ it.each<[string, (c: Cluster) => void, string[]]>([
   ['gives its last index', (c) => refuse(c, 'n1', 1, 12, { lastLogIndex: 9 }), []],
   [
     'asks for the middle of its log',
-    (c) => refuse(c, 'n1', 1, 12, { conflictIndex: 6 }),
+    (c) => refuse(c, 'n1', 1, 10, { conflictIndex: 7 }),
     ['entries-forgotten'],
   ],
   ['asks for the start of its last term', (c) => refuse(c, 'n1', 1, 12, { conflictIndex: 1 }), []],
   ['asks for what follows its commit index', (c) => refuse(c, 'n1', 1, 12, { conflictIndex: 2 }), []],
+  ['goes back by ten entries', (c) => refuse(c, 'n1', 1, 16, { conflictIndex: 6 }), []],
   [
     'refuses with unset fields',
     (c) => refuse(c, 'n1', 1, 9, { term: 0, lastLogIndex: 0, conflictIndex: 0 }),
@@ -46,6 +47,17 @@ it.each<[string, (c: Cluster) => void, string[]]>([
   c.restart('n3');
   go(c);
   expect(c.rules()).toEqual(rules);
+});
+
+it('trusts an ambiguous hint only in a store whose other hints give the end of the log', () => {
+  const rulesAfter = (conflictIndex: number) => {
+    const c = withLog();
+    for (const prev of [11, 12]) refuse(c, 'n1', 1, prev, { conflictIndex });
+    c.restart('n3');
+    refuse(c, 'n1', 1, 12, { conflictIndex: 1 });
+    return c.rules();
+  };
+  expect([10, 2].map(rulesAfter)).toEqual([['entries-forgotten'], []]);
 });
 
 it('finds a reply in an earlier term, unless it may have been made before', () => {

@@ -14,11 +14,9 @@ import { type Finding, finding, type Knowledge } from '../rules/knowledge.ts';
 import { grantedTerm, voteRequests } from '../rules/votes.ts';
 import { is, type MessageStep, type Step } from '../steps.ts';
 import type { Floors, LogFloor } from './floors.ts';
+import { RefusalHabits } from './refusal-habits.ts';
 import type { RefusalForm, Refusals } from './refusals.ts';
 import { deedText, statedTerm } from './stated-terms.ts';
-
-/** With fewer explained refusals than this for each unexplained one, refusing in this way is the store's habit. */
-const minExplainedRatio: Readonly<Record<RefusalForm, number>> = { denial: 1, hint: 20 };
 
 export class FloorRule {
   readonly #knowledge: Knowledge;
@@ -28,9 +26,8 @@ export class FloorRule {
   readonly #votedIn = new Map<string, number>();
   /** By node, the last step at which it accepted a request that ends before its floor. */
   readonly #shorterRequests = new Map<string, number>();
-  /** How often nodes have refused below their floor, with and without a restart or a shorter request that could explain a loss. */
-  readonly #explained = { denial: 0, hint: 0 };
-  readonly #unexplained = { denial: 0, hint: 0 };
+  readonly #habits = new RefusalHabits();
+  /** The first explained refusal of each form. */
   readonly #suspects = new Map<RefusalForm, readonly [Finding, Step]>();
 
   constructor(knowledge: Knowledge, floors: Floors, refusals: Refusals) {
@@ -53,13 +50,11 @@ export class FloorRule {
 
   /** The breaches that rest on a refusal. Only the whole run shows whether the store refuses in that way without a loss. */
   finish(): readonly (readonly [Finding, Step])[] {
-    const proven = [...this.#suspects].filter(
-      ([form]) => this.#explained[form] >= minExplainedRatio[form] * this.#unexplained[form],
-    );
+    const proven = [...this.#suspects].filter(([form]) => this.#habits.proves(form));
     if (proven.length < this.#suspects.size)
       this.#knowledge.doubts.set(
         'some refused appends',
-        'followers also refuse in that way when they have lost nothing',
+        'a follower that has lost nothing may refuse in that way too',
       );
     return proven.map(([, suspect]) => suspect);
   }
@@ -141,19 +136,15 @@ export class FloorRule {
     if (refusal === undefined) return;
     const { form, missingIndex } = refusal;
     const shorter = this.#shorterRequests.get(step.node) ?? -1;
-    if (missingIndex > floor.entry.index) this.#knowledge.count('entries-forgotten');
-    else if (restart === undefined && shorter < floor.at) this.#unexplained[form]++;
-    else if (++this.#explained[form] === 1) {
-      const said = `told ${step.peer} that it had no entry ${missingIndex}`;
-      const found = this.#belowFloor(
-        'entries-forgotten',
-        step,
-        floor,
-        restart === undefined ? `accepted a shorter log, and ${said}` : said,
-      );
-      const causes = restart === undefined ? [...found.causes, shorter] : found.causes;
-      this.#suspects.set(form, [{ ...found, causes, stated: { lastIndex: missingIndex - 1 } }, step]);
-    }
+    const isExplained = restart !== undefined || shorter > floor.at;
+    this.#habits.add(form, isExplained);
+    if (missingIndex > floor.entry.index) return this.#knowledge.count('entries-forgotten');
+    if (!isExplained || this.#suspects.has(form)) return;
+    const said = `told ${step.peer} that it had no entry ${missingIndex}`;
+    const what = restart === undefined ? `accepted a shorter log, and ${said}` : said;
+    const found = this.#belowFloor('entries-forgotten', step, floor, what);
+    const causes = restart === undefined ? [...found.causes, shorter] : found.causes;
+    this.#suspects.set(form, [{ ...found, causes, stated: { lastIndex: missingIndex - 1 } }, step]);
   }
 
   #belowFloor(rule: Finding['rule'], { node }: Step, { entry, at }: LogFloor, what: string): Finding {

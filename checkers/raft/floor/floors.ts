@@ -24,6 +24,9 @@ export interface LogFloor {
   readonly madeAfter: number;
 }
 
+/** After more leaders than this, a node is held only to its committed entries. */
+const maxComparedLogs = 16;
+
 export class Floors {
   readonly #knowledge: Knowledge;
   readonly #replicas: Replicas;
@@ -76,6 +79,7 @@ export class Floors {
     const heard = this.#heard.of(node);
     const mayHaveReached = ({ leader, term: its, notBefore }: Reign): boolean =>
       heard.has(its) || unread.of(leader).receive > Math.min(notBefore, floor.madeAfter);
+    if (reigns.length > maxComparedLogs) return yield undefined;
     for (const reign of reigns) if (mayHaveReached(reign)) yield reign.last;
     if (isComplete) return;
     const hasUnknownLeader = (its: number): boolean =>

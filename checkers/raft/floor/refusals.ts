@@ -8,8 +8,14 @@ import type { ReceivedEntries } from '../rules/received-entries.ts';
 import { is, type MessageStep, type Step } from '../steps.ts';
 import type { LogFloor } from './floors.ts';
 
-/** `denial`: it refuses a promised entry, and says that it lacks it. `hint`: it refuses a later entry, and asks for a promised one. */
-export type RefusalForm = 'denial' | 'hint';
+/**
+ * - `denial`: it refuses a promised entry, and says that it lacks it.
+ * - `hint`: it refuses a later entry, and asks for a promised one.
+ * - `ambiguous`: the same, with an index that some stores give whatever their log holds.
+ * - `exact`: it asks for the entry after its promised ones, which can only mean the end of its log.
+ * - `harmless`: it asks for no promised entry.
+ */
+export type RefusalForm = 'denial' | 'hint' | 'ambiguous' | 'exact' | 'harmless';
 
 export interface Refusal {
   readonly form: RefusalForm;
@@ -30,7 +36,7 @@ export class Refusals {
     this.#received = received;
   }
 
-  learn(step: Step, maxCommitted: number): void {
+  learn(step: Step, maxCommitted: number, floor: LogFloor | undefined): void {
     const before = this.#committed.of(step.node);
     let index = -Infinity;
     if (is(step, 'receive', 'append', 'heartbeat', 'snapshot')) {
@@ -42,7 +48,12 @@ export class Refusals {
         !this.#received.mayHave(step.node, message.prev);
       if (!isRefused)
         index = Math.min(committedIndex(message) ?? maxCommitted, endOf(message)?.index ?? Infinity);
-    } else if (is(step, 'receive', 'append-reply', 'other')) index = maxCommitted;
+    } else if (is(step, 'receive', 'append-reply')) index = maxCommitted;
+    else if (is(step, 'receive', 'other'))
+      index = Math.min(
+        maxCommitted,
+        step.message.mayHoldEntries ? Infinity : (floor?.entry.index ?? Infinity),
+      );
     if (index > before) this.#committed.set(step.node, index);
   }
 
@@ -64,18 +75,22 @@ export class Refusals {
     const later = prevs.filter((prev) => !this.#knowledge.logs.contains(floor.entry, prev));
     const lastIndex = this.#lastIndexOf(message);
     const missingIndex = lastIndex === undefined ? message.missingIndex : lastIndex + 1;
-    // A follower may not be able to look up an entry that it has compacted.
-    if (minPrev < compacted && lastIndex === undefined && this.#knowledge.dialect.hasSnapshots)
-      return undefined;
-    if (missingIndex === undefined) return undefined;
-    if (missingIndex > floor.entry.index) return { form: 'hint', missingIndex };
-    // It asks for later entries than it was sent, as after a snapshot.
-    if (missingIndex > minPrev) return undefined;
+    if (missingIndex === undefined || missingIndex <= this.#knowledge.dialect.emptyIndex) return undefined;
+    if (missingIndex > floor.entry.index) {
+      const isExact =
+        missingIndex === floor.entry.index + 1 && compacted + 1 < missingIndex && missingIndex < minPrev;
+      return { form: isExact ? 'exact' : 'harmless', missingIndex };
+    }
+    // A follower may not be able to look up an entry that it has compacted, or may ask for those after its snapshot.
+    if (missingIndex > minPrev || (minPrev < compacted && lastIndex === undefined)) return undefined;
     if (later.length === 0) return { form: 'denial', missingIndex };
     if (later.some((prev) => this.#mayConflict(node, prev, floor, message.term))) return undefined;
-    return lastIndex === undefined && this.#hasOtherMeaning(missingIndex, floor, compacted)
-      ? undefined
-      : { form: 'hint', missingIndex };
+    if (lastIndex !== undefined) return { form: 'hint', missingIndex };
+    if (later.some((prev) => isBackOff(prev.index, missingIndex))) return undefined;
+    return {
+      form: this.#hasOtherMeaning(missingIndex, floor, compacted) ? 'ambiguous' : 'hint',
+      missingIndex,
+    };
   }
 
   #lastIndexOf({ lastIndex }: AppendReply): number | undefined {
@@ -96,7 +111,18 @@ export class Refusals {
   #hasOtherMeaning(index: number, { entry }: LogFloor, committed: number): boolean {
     const { logs, dialect } = this.#knowledge;
     const beginsTerm = index === 1 || logs.termAt(entry, index) !== logs.termAt(entry, index - 1);
-    const followsCommit = index <= committed + 1 && (index >= committed || dialect.hasSnapshots);
+    const followsCommit =
+      index <= committed + 1 && (index >= committed || dialect.hasSnapshots || isRound(index - 1));
     return index === entry.index || beginsTerm || followsCommit;
   }
+}
+
+/** Whether a follower that goes back by a round number of entries, or by half, would ask for this index. */
+function isBackOff(prevIndex: number, index: number): boolean {
+  return [prevIndex, prevIndex + 1].some((from) => isRound(from - index) || index === Math.floor(from / 2));
+}
+
+/** Whether a programmer might have chosen it as a constant. */
+function isRound(count: number): boolean {
+  return count === 5 || count % 10 === 0 || (count >= 8 && Number.isInteger(Math.log2(count)));
 }

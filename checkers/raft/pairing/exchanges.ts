@@ -71,9 +71,10 @@ export class Exchanges {
     const { term = this.#maxReplyTerm } = reply.message;
     const mayBeOvertaken = term < this.#maxReplyTerm && queue.hasOvertaken(term);
     this.#maxReplyTerm = Math.max(this.#maxReplyTerm, term);
-    const answer = this.#byMatchIndex(reply, queue) ?? this.#byOtherMeans(reply, queue, key);
-    if (queue.isEmpty) this.#queues.delete(key);
-    return mayBeOvertaken ? { ...answer, madeAfter: -1 } : answer;
+    const byIndex = this.#byMatchIndex(reply, queue);
+    const answer = byIndex ?? this.#byOtherMeans(reply, queue, key);
+    if (queue.isSettled) this.#queues.delete(key);
+    return mayBeOvertaken && byIndex === undefined ? { ...answer, madeAfter: -1 } : answer;
   }
 
   /** Such a reply speaks for itself, so it may be repeated, or stand for several. */

@@ -22,8 +22,9 @@ export class OpenRequests {
   /** The terms of the requests that were taken for answered only because they are old. */
   #overtakenTerms: Set<number | undefined> | undefined;
 
-  get isEmpty(): boolean {
-    return this.#requests.length === 0;
+  /** Whether no reply can still come. */
+  get isSettled(): boolean {
+    return this.#requests.length === 0 && this.#overtakenTerms === undefined;
   }
 
   get requests(): readonly MessageStep[] {
@@ -76,12 +77,17 @@ export class OpenRequests {
     this.#settle();
     if (this.#replies.length <= 2 * maxOvertaking) return;
     this.#replies.shift();
+    this.#noteOvertaken(this.#requests.shift());
+  }
+
+  #noteOvertaken(request: OpenRequest | undefined): void {
     this.#overtakenTerms ??= new Set();
-    this.#overtakenTerms.add(this.#requests.shift()?.step.message.term);
+    this.#overtakenTerms.add(request?.step.message.term);
   }
 
   #expire(): void {
-    for (const open of this.#requests) if (!open.isOwed) open.age++;
+    for (const open of this.#requests)
+      if (!open.isOwed && ++open.age > maxOvertaking) this.#noteOvertaken(open);
     this.#requests = this.#requests.filter(({ age }) => age <= maxOvertaking);
   }
 

@@ -11,6 +11,8 @@ export interface Label {
   readonly isReply: boolean;
   /** Nothing follows the name of the call. Any unknown word after it may mark a reply. */
   readonly endsWithCall: boolean;
+  /** It names Raft's own call, and not, say, entries that a follower forwards. */
+  readonly isAppendEntries: boolean;
   readonly asksForVote: boolean;
   readonly isPreVote: boolean;
   readonly isHeartbeat: boolean;
@@ -33,6 +35,7 @@ export function readLabel(text: string): Label {
       isNeutral: neutral.test(text),
       isReply: reply.test(text),
       endsWithCall: call.test(text),
+      isAppendEntries: call.test(text) && text.includes('append') && !/forward|propos|client/.test(text),
       asksForVote: /req(?:uest)?(?:pre)?vote|votereq/.test(text),
       isPreVote: text.includes('prevote'),
       isHeartbeat: text.includes('heartbeat'),

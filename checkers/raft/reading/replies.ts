@@ -47,8 +47,10 @@ function appendReplyOf(members: Members, term: number, success: boolean | undefi
   const prevIndex = members.number('prevlogindex') ?? 0;
   const lastIndex = members.number('lastlogindex');
   const commit = members.number('commitindex');
-  const missingIndex = members.number('conflictindex') ?? 0;
-  const isMissing = success !== true && missingIndex > 0 && (members.number('conflictterm') ?? 0) <= 0;
+  const missingIndex = members.number('conflictindex') ?? -1;
+  const conflictTerm = members.number('conflictterm') ?? 0;
+  // Two zeros are fields that were left unset.
+  const isMissing = success !== true && conflictTerm <= 0 && missingIndex >= (conflictTerm < 0 ? 0 : 1);
   return {
     type: 'append-reply',
     term,

@@ -71,19 +71,29 @@ function appendOf(members: Members, term: number, label: Label): RaftRequest | u
   const index =
     members.number('leadercommit') ?? members.number('leadercommitindex') ?? members.number('commitindex');
   const commit = index !== undefined && { commit: index };
-  const isCall = label.endsWithCall || label.isNeutral;
-  // A reply may repeat the position of its request, but nothing else.
-  const isFromLeader =
-    entries.length > 0 ||
-    (members.has('leadercommit') && !label.isHeartbeat) ||
-    (members.has('prevlogindex') && members.hasAny(['entries', 'leaderid'])) ||
-    (members.has('prevlogterm') && isCall) ||
-    (members.has('leaderid') && label.endsWithCall && !label.isHeartbeat);
-  if (!isFromLeader)
-    return isCall && !members.hasUnknownMembers() ? { type: 'heartbeat', term, ...commit } : undefined;
+  if (!isFromLeader(members, label, entries.length > 0)) {
+    const isHeartbeat =
+      (label.endsWithCall || label.isNeutral) && entries.length === 0 && !members.hasUnknownMembers();
+    return isHeartbeat ? { type: 'heartbeat', term, ...commit } : undefined;
+  }
 
   const prev = positionOf(members, 'prevlogindex', 'prevlogterm');
   if (members.number('prevlogindex') !== undefined) return { type: 'append', term, prev, entries, ...commit };
   if (members.hasOwn('prevlogindex')) return { type: 'append', term, entries, ...commit };
   return { type: 'append', term, prev, omitsIndex: true, entries, ...commit };
+}
+
+/** A reply may repeat the position of its request, a follower may forward entries, and any node may send a heartbeat. */
+function isFromLeader(members: Members, label: Label, hasEntries: boolean): boolean {
+  if (members.has('leadercommit') && (hasEntries || !label.isHeartbeat)) return true;
+  if (members.hasOwn('prevlogindex') && members.hasAny(['entries', 'logentries', 'leaderid'])) return true;
+  if (members.has('prevlogterm')) return hasEntries || label.endsWithCall || label.isNeutral;
+  // Its position and its commit index may be omitted zeros.
+  if (hasEntries) return label.isAppendEntries || label.isNeutral;
+  return (
+    label.isAppendEntries &&
+    members.has('leaderid') &&
+    !members.hasUnknownMembers() &&
+    !members.hasAny(['key', 'value'])
+  );
 }

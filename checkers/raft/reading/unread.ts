@@ -14,7 +14,8 @@ export function unreadMessage(value: Json, original = value): OtherMessage {
     type: 'other',
     ...(mayHoldEntries(value) && { mayHoldEntries: true }),
     ...(term !== undefined && { term }),
-    ...(id !== undefined && { id }),
+    // Any other ID may be the store's data.
+    ...(id !== undefined && (term !== undefined || /^\d{1,9}$/.test(id)) && { id }),
     outline: outlineOf(original),
   };
 }
@@ -29,16 +30,17 @@ function isTrivial(value: Json, members: Members): boolean {
   );
 }
 
-/** Entries would be in a list or a long text, or there would be a single one beside a term. */
+/** Entries would be in a list of objects or in a long text. Beside a term, any list or a single command may be some. */
 function mayHoldEntries(value: Json): boolean {
   const text = JSON.stringify(value);
-  if (/\[[^\]]|"[^"]{64}/.test(text)) return true;
-  return /term\\?"/i.test(text) && /(?:entry|command|cmd)\\?":[{"\\]/i.test(text);
+  if (/\[[[{]|"[^"]{64}/.test(text)) return true;
+  return /term\\?"/i.test(text) && /\[[^\]]|(?:entry|command|cmd)\\?":[{"\\]/i.test(text);
 }
 
 const maxDepth = 3;
 const maxMembers = 20;
-const identifier = /^[\w$@.:/-]{1,40}$/;
+/** The names of members and types have no digits, unlike most keys and tokens. */
+const identifier = /^[a-z_$./-]{1,40}$/i;
 
 /** JSON with the same member names. Only the values that name a type are kept, and the others become 0, '' or false. */
 export function outlineOf(value: Json): string {
@@ -53,9 +55,21 @@ function emptied(value: Json | undefined, depth: number): Json {
   const members = names.slice(0, maxMembers).map((name): [string, Json] => {
     const [normalized, member] = [normalizedName(name), value[name]];
     if (typeNames.includes(normalized) && isTypeValue(member)) return [name, member];
-    return [name, emptied(member, opaqueNames.has(normalized) ? 0 : depth - 1)];
+    return [
+      name,
+      emptied(member, !opaqueNames.has(normalized) && mayBeMessage(member, depth - 1) ? depth - 1 : 0),
+    ];
   });
   return Object.fromEntries(members);
+}
+
+/** The keys of any other object may be the store's data. */
+function mayBeMessage(value: Json | undefined, depth: number): boolean {
+  if (typeof value !== 'object' || value === null || depth === 0) return false;
+  const members = Object.entries(value).slice(0, maxMembers);
+  return members.some(
+    ([name, member]) => /^(?:current_?)?term$|^type$/i.test(name) || mayBeMessage(member, depth - 1),
+  );
 }
 
 const emptyScalars: Readonly<Record<string, Json>> = { number: 0, string: '', boolean: false };

@@ -31,6 +31,7 @@ export class Commits {
   }
 
   before(term: number): Commit | undefined {
+    if (this.latest === undefined || this.latest.reign.term < term) return this.latest;
     let last: Commit | undefined;
     for (const commit of this.#byTerm.values())
       if (commit.reign.term < term && commit.entry.index > (last?.entry.index ?? -Infinity)) last = commit;
@@ -77,7 +78,7 @@ export class CommitRules {
   }
 
   #unjustifiedCommit(reign: Reign, entry: Position): Finding | undefined {
-    const { leader, term, quorum, voters } = reign;
+    const { leader, term, quorum } = reign;
     const { index } = entry;
     const { dialect, doubts, initialIndex = index } = this.#knowledge;
     // The cluster may have been created with entries, and a node is not to blame for a commit index that it was told.
@@ -110,7 +111,7 @@ export class CommitRules {
       return finding('old-term-committed', fact, [reign.since, ...causes], index);
     }
     const who = holders.length === 0 ? 'no other node' : `only ${list(holders)}`;
-    const fact = `${committed}, which ${who} of the ${voters.length} had received and acknowledged`;
+    const fact = `${committed}, which ${who} had received and acknowledged`;
     return {
       ...finding('commit-without-majority', fact, causes, index),
       ...(holders.length > 0 && { fitsFewerMembers: true }),

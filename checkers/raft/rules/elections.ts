@@ -100,7 +100,7 @@ export class ElectionRules {
   }
 
   #beginReign(reign: Reign, at: number): Finding | undefined {
-    const { leader, term, quorum, voters, notBefore } = reign;
+    const { leader, term, quorum, notBefore } = reign;
     const { dialect, doubts } = this.#knowledge;
     const ballots = [...this.#ballots.of(leader).values()];
     const voteIn = ({ grants }: Ballot) => grants.find((grant) => mayGrant(grant, term, dialect));
@@ -125,7 +125,7 @@ export class ElectionRules {
     );
     const causes = counted.flatMap((grant) => [grant?.sentAs, grant?.number]);
     const count = `${maxVotes > votes ? 'at most ' : ''}${plural(maxVotes, 'vote')}`;
-    const fact = `${leader} led term ${term} with ${count} of ${voters.length}, counting its own`;
+    const fact = `${leader} led term ${term} with ${maxVotes === 1 ? 'only its own vote' : `${count}, counting its own, of the ${quorum} that it needed`}`;
     return {
       ...finding('leader-without-majority', fact, causes),
       ...(maxVotes > 1 && { fitsFewerMembers: true }),

@@ -215,7 +215,12 @@ export class Knowledge {
 
   /** The reigns in these terms, and whether each of the terms is known to have had one. */
   reignsIn(from: number, to: number): { readonly reigns: readonly Reign[]; readonly isComplete: boolean } {
-    const terms = from > to ? [] : [...this.reigns.keys()].filter((term) => from <= term && term <= to);
+    // Terms may be far apart.
+    const candidates =
+      to - from < this.reigns.size
+        ? Array.from({ length: to - from + 1 }, (_, i) => from + i)
+        : [...this.reigns.keys()];
+    const terms = candidates.filter((term) => from <= term && term <= to && this.reigns.has(term));
     return { reigns: terms.flatMap((term) => this.reigns.of(term)), isComplete: terms.length > to - from };
   }
 

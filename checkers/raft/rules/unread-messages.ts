@@ -27,6 +27,9 @@ interface LastUnread {
 /** After this many appends on a link, their positions and commit index have caught up with whatever an unread one held. */
 export const settlingAppends = 8;
 
+/** Looking no further back keeps time linear, and can only widen a doubt. */
+const maxTermsBack = 64;
+
 export class UnreadMessages {
   /** By sender and receiver. */
   readonly #gaps = new DefaultMap<string, Map<string, Gap>>(() => new Map());
@@ -85,7 +88,8 @@ export class UnreadMessages {
   /** The node cannot have sent anything in this term up to that step. */
   enteredAfter(node: string, term: number): number {
     let step = -1;
-    for (const [earlier, at] of this.#stillIn.of(node)) if (earlier < term) step = Math.max(step, at);
+    for (let earlier = term - maxTermsBack; earlier < term; earlier++)
+      step = Math.max(step, this.stillIn(node, earlier));
     return step;
   }
 

@@ -33,13 +33,13 @@ export function grantedTerm(
 export function mayGrant(
   reply: MessageStep<VoteReply>,
   term: number,
-  { grantsWithOldTerm }: Dialect,
+  { grantsWithOldTerm, hasUnmarkedPreVoteReplies }: Dialect,
 ): boolean {
   const {
     message,
     answer: { requests },
   } = reply;
-  if (!message.granted || isPreVote(reply)) return false;
+  if (!message.granted || (hasUnmarkedPreVoteReplies ? isPreVote(reply) : message.isPreVote)) return false;
   if (message.term === term) return true;
   const hasOwnRequest =
     requests.length === 0 || requests.some((request) => request.message.term === message.term);

@@ -74,7 +74,9 @@ function inPaperTerms(message: Message): RaftMessage {
         id: `${term}`,
       };
     case 'vote':
-      return message.granted ? { type: 'vote-reply', term, granted: true, id: `${term}` } : { type: 'other' };
+      return message.granted
+        ? { type: 'vote-reply', term, granted: true, id: `${term}` }
+        : { type: 'other', isUnrelated: true };
     case 'append': {
       const entries = message.entries.map(({ term, data, membership }) =>
         membership === undefined ? { term, hash: data } : { term, isConfiguration: true as const },
@@ -95,6 +97,6 @@ function inPaperTerms(message: Message): RaftMessage {
     case 'timeout-now':
     case 'ask-read':
     case 'read-at':
-      return { type: 'other' };
+      return { type: 'other', isUnrelated: true };
   }
 }

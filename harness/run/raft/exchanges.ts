@@ -1,6 +1,12 @@
 // Reads the messages on the network, and gives an HTTP request and its response the same ID.
 
-import { isRequest, type RaftMessage, type RaftRequest } from '../../../checkers/raft/events.ts';
+import {
+  type Family,
+  familyOf,
+  isRequest,
+  type RaftMessage,
+  type RaftRequest,
+} from '../../../checkers/raft/events.ts';
 import { unreadMessage } from '../../../checkers/raft/reading/unread.ts';
 import type { Payload, TappedMessage } from '../../core/message-tap.ts';
 import { isUnrelated, type RaftRole, readMessages, unrelated } from './read-message.ts';
@@ -13,8 +19,8 @@ const notJson: RaftMessage = { type: 'other', mayHoldEntries: true };
 export class Exchanges {
   /** The HTTP requests with one message that have no response yet, oldest first. */
   readonly #open = new Map<string, RaftMessage>();
-  /** The store posts its replies as requests of their own, so a response without a term is only a receipt. */
-  #postsReplies = false;
+  /** The store posts its replies as requests of their own in these families, so a response is only a receipt. */
+  readonly #postedReplies = new Set<Family>();
 
   messagesIn(tapped: TappedMessage, role: RaftRole): readonly RaftMessage[] {
     const { exchange, channel } = tapped;
@@ -28,7 +34,7 @@ export class Exchanges {
     const [only] = messages;
     if (only === undefined || messages.length > 1) return messages;
     this.#open.set(id, only);
-    this.#postsReplies ||= only.type === 'vote-reply' || only.type === 'append-reply';
+    if (only.type === 'vote-reply' || only.type === 'append-reply') this.#postedReplies.add(familyOf(only));
     if (this.#open.size > maxOpenRequests) this.#open.delete(this.#open.keys().next().value as string);
     // A reply that is posted by itself answers an earlier exchange.
     return isRequest(only) || only.type === 'other' ? [withId(only, id)] : messages;
@@ -40,7 +46,7 @@ export class Exchanges {
     const messages = readResponse(payload, role, request);
     const [only] = messages;
     if (only === undefined || messages.length > 1) return messages;
-    if (this.#postsReplies && only.type === 'other' && only.term === undefined && !only.mayHoldEntries)
+    if (request !== undefined && this.#postedReplies.has(familyOf(request)) && !('mayHoldEntries' in only))
       return [unrelated];
     return request !== undefined || only.type === 'other' ? [withId(only, id)] : messages;
   }

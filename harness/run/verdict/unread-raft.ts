@@ -20,5 +20,5 @@ export function unreadKindsText(unread: readonly UnreadKind[]): string {
     const { names, code } = mappingHint(kind, example);
     return `${problem}; one unread message has the members ${names.join(', ')}; map it to the paper's names in the adapter, beginning with \`${code}\``;
   }
-  return `${problem}; check that raftMessage maps every kind of message, or have the nodes append them all to the file in ${raftLogVariable}`;
+  return `${problem}; check that raftMessage maps every kind of message, with its group if there are several, or have the nodes append them all to the file in ${raftLogVariable}`;
 }

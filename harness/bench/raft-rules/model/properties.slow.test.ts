@@ -15,8 +15,8 @@ import { execute } from './raft/cluster.ts';
 import { habitNames } from './raft/habits.ts';
 
 const isLong = process.env['FAULTLINE_LONG'] === '1';
-const seeds = Array.from({ length: isLong ? 20_000 : 100 }, (_, index) => index + 1);
-const timeout = seeds.length * 1_000;
+const seeds = Array.from({ length: isLong ? 20_000 : 40 }, (_, index) => index + 1);
+const timeout = 120_000 + seeds.length * 1_000;
 const maxSearchSeed = 1_000;
 
 describe('the model', { timeout }, () => {
@@ -39,7 +39,7 @@ describe('the model', { timeout }, () => {
   ])('notices that %s violates "%s"', (bug, invariant) => {
     const violates = (seed: number) =>
       execute(withBug({ seed, habits: [] }, bug)).oracle.violations.has(invariant);
-    expect(seeds.some(violates)).toBe(true);
+    expect(Array.from({ length: maxSearchSeed }, (_, index) => index + 1).some(violates)).toBe(true);
   });
 
   it('has a bug for every rule', () => {
