@@ -264,6 +264,16 @@ it('tells the votes and the restart before a second vote', () => {
   });
 });
 
+it('draws a follower without the entry that never reached it', () => {
+  const c = cluster();
+  c.append('n1', 'n2', 1, [1, 1], [1], 1);
+  c.append('n1', 'n3', 1, [2, 1], [1], 1);
+  const scenes = c
+    .findings()
+    .breaches.flatMap((breach) => scenesOf({ source: 'network', events: c.events }, breach));
+  expect(scenes.at(-1)?.nodes.map(({ log }) => log[0]?.to)).toEqual([3, 2, 1]);
+});
+
 it('tells the stale vote that a leader has counted', () => {
   const c = cluster();
   for (const term of [2, 3]) c.send('n2', 'n3', { term, lastLogIndex: 1, lastLogTerm: 1 });

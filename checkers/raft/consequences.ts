@@ -21,7 +21,7 @@ const consequences: Readonly<Record<RaftRuleName, readonly RaftRuleName[]>> = {
   'two-votes': ['term-lost', 'two-leaders', 'diverged'],
   'leader-without-majority': ['two-leaders', 'diverged', 'committed-entry-lost'],
   'vote-for-older-log': ['entries-forgotten', 'committed-entry-lost'],
-  'entries-forgotten': ['vote-for-older-log', 'committed-entry-lost'],
+  'entries-forgotten': ['vote-for-older-log', 'diverged', 'committed-entry-lost'],
   'commit-without-majority': ['old-term-committed', 'committed-entry-lost', 'unmatched-commit'],
   'old-term-committed': ['committed-entry-lost'],
   'two-leaders': ['two-votes', ...ofDamagedLogs],

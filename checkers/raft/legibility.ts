@@ -1,11 +1,12 @@
 // How much of a group's traffic was understood, and which kinds of messages were not.
 
-import { hasEntries, isUnread } from './events.ts';
+import { DefaultMap } from './collections.ts';
+import { type Append, hasEntries, isUnread } from './events.ts';
 import type { Knowledge } from './rules/knowledge.ts';
 import type { MessageStep } from './steps.ts';
 
 /** Without any one of these, most rules have nothing to decide. */
-export type EssentialKind = 'append' | 'vote' | 'acknowledgment';
+export type EssentialKind = 'append' | 'vote request' | 'vote' | 'acknowledgment';
 
 export type UnreadKind = {
   readonly kind: EssentialKind;
@@ -24,6 +25,8 @@ export class Legibility {
   #firstMessage: MessageStep | undefined;
   #leader: string | undefined;
   #beginsWithLog = false;
+  /** By node, until there is a leader: the outlines of the last unread messages that it sent and received. */
+  readonly #lastOutlines = new DefaultMap<string, { send?: string; receive?: string }>(() => ({}));
   readonly #examples = new Map<EssentialKind, { readonly outline: string; readonly score: number }>();
 
   constructor(knowledge: Knowledge) {
@@ -34,28 +37,36 @@ export class Legibility {
     const { kind, node, message } = step;
     if (isUnread(message) && message.outline !== undefined && step.sentAs === undefined)
       this.#addExample(kind === 'send' ? step.peer : node, message.outline, message.mayHoldEntries === true);
+    if (isUnread(message) && message.outline !== undefined && this.#leader === undefined)
+      this.#lastOutlines.of(node)[kind] = message.outline;
     if (kind !== 'send') return;
     if (isUnread(message)) this.unread++;
     else if (message.type !== 'other') this.understood++;
     this.#showsEntries ||= hasEntries(message);
     this.#showsCandidates ||= message.type === 'vote' && !message.isPreVote;
     if (message.type === 'append') {
-      if (this.#leader === undefined)
-        this.#beginsWithLog = (message.prev?.index ?? 0) > 0 || (message.commit ?? 0) > 0;
+      if (this.#leader === undefined) this.#addFirstAppend(node, message);
       this.#leader = node;
     } else if (this.#leader === undefined) this.#firstMessage ??= step;
+  }
+
+  /** The first leader has just asked for votes, and received one. */
+  #addFirstAppend(leader: string, { prev, commit = 0 }: Append): void {
+    this.#beginsWithLog = (prev?.index ?? 0) > 0 || commit > 0;
+    const { send, receive } = this.#lastOutlines.of(leader);
+    if (send !== undefined) this.#examples.set('vote request', { outline: send, score: Infinity });
+    if (receive !== undefined) this.#examples.set('vote', { outline: receive, score: Infinity });
   }
 
   /** Keeps the outline that has the most traits of each kind. */
   #addExample(receiver: string, outline: string, mayHoldEntries: boolean): void {
     const hasTerm = /term/i.test(outline);
     const isAnswer = outline.includes(':false');
-    const traits: Readonly<Record<EssentialKind, readonly boolean[]>> = {
+    const traits = {
       append: [hasTerm, mayHoldEntries, /append|entr/i.test(outline)],
-      vote: [hasTerm, isAnswer, !mayHoldEntries, this.#leader === undefined, /vote|grant/i.test(outline)],
       acknowledgment: [hasTerm, isAnswer, receiver === this.#leader, /append|ack|match/i.test(outline)],
     };
-    for (const kind of ['append', 'vote', 'acknowledgment'] as const) {
+    for (const kind of ['append', 'acknowledgment'] as const) {
       const score = traits[kind].filter(Boolean).length;
       if (score > (this.#examples.get(kind)?.score ?? -1)) this.#examples.set(kind, { outline, score });
     }
@@ -73,13 +84,14 @@ export class Legibility {
   }
 
   unreadKinds(): readonly UnreadKind[] {
-    const { dialect, reigns } = this.#knowledge;
+    const { dialect, reigns, cases } = this.#knowledge;
     // A node that founds a cluster alone leads it without an election, and the others then join.
     const isFounder =
       reigns.size === 1 && this.#beginsWithLog && !this.#showsCandidates && !this.#mayHaveCampaigned();
     const kinds: EssentialKind[] = [];
     if (!this.#showsEntries) kinds.push('append');
     if (!dialect.showsVotes && !isFounder) kinds.push('vote');
+    else if (!this.#showsCandidates && !isFounder && !cases.has('two-votes')) kinds.push('vote request');
     if (!dialect.showsAcknowledgments) kinds.push('acknowledgment');
     return kinds.map((kind) => {
       const example = this.#examples.get(kind)?.outline;

@@ -26,6 +26,8 @@ export const unknownNode: NodeView = { term: 0, role: 'follower', votedFor: [] }
 export class NodeViews {
   readonly #knowledge: Knowledge;
   readonly #views = new Map<string, NodeView>();
+  /** The nodes that have shown nothing since they started. */
+  readonly #restarted = new Set<string>();
 
   constructor(knowledge: Knowledge) {
     this.#knowledge = knowledge;
@@ -35,14 +37,22 @@ export class NodeViews {
     return this.#views.get(node) ?? unknownNode;
   }
 
-  learn(step: Step): void {
-    if (step.kind !== 'receive') this.#views.set(step.node, this.#after(step, this.of(step.node)));
-    else if (is(step, 'receive', 'vote-reply') && !this.#knowledge.dialect.showsSentVotes)
-      this.learn({ ...step, kind: 'send', node: step.peer, peer: step.node });
+  /** A message of an earlier term is taken for a late one, unless it follows a restart or `isCurrent` is set. */
+  learn(step: Step, isCurrent = false): void {
+    if (is(step, 'receive', 'vote-reply') && !this.#knowledge.dialect.showsSentVotes)
+      this.learn({ ...step, kind: 'send', node: step.peer, peer: step.node }, isCurrent);
+    if (step.kind === 'receive') return;
+    const before = this.of(step.node);
+    const after = this.#after(step, before);
+    if (after === before || (after.term < before.term && !isCurrent && !this.#restarted.has(step.node)))
+      return;
+    this.#views.set(step.node, after);
+    if (step.kind === 'start') this.#restarted.add(step.node);
+    else this.#restarted.delete(step.node);
   }
 
   #after(step: Step, view: NodeView): NodeView {
-    if (step.kind === 'start') return { ...view, role: 'follower' };
+    if (step.kind === 'start') return { ...view, role: 'follower', commit: undefined };
     if (is(step, 'send', 'vote')) {
       const { term, last = view.last } = step.message;
       const ownTerm = this.#knowledge.dialect.preVotesForNextTerm ? term - 1 : Math.min(term, view.term);
@@ -61,7 +71,9 @@ export class NodeViews {
       const { term } = step.message;
       const reign = this.#knowledge.reignOf(step.node, term);
       if (reign === undefined) return view;
-      const commit = Math.max(view.commit ?? -1, committedIndex(step.message) ?? -1);
+      // Any other message may give less than the leader has committed.
+      const isWhole = step.message.type === 'append' && Boolean(endOf(step.message)?.term);
+      const commit = Math.max(isWhole ? -1 : (view.commit ?? -1), committedIndex(step.message) ?? -1);
       return {
         term,
         role: 'leader',
@@ -85,12 +97,13 @@ export class NodeViews {
       view.commit ?? -1,
       Math.min((request && committedIndex(request)) ?? -1, end.index),
     );
+    const last = this.#longer(view.last, end) ?? end;
     return {
       term: view.term,
       role: 'follower',
       votedFor: view.votedFor,
-      last: this.#longer(view.last, end),
-      commit,
+      last,
+      commit: Math.min(commit, last.index),
     };
   }
 

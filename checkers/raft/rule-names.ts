@@ -62,8 +62,13 @@ export type Breach = {
   readonly group?: string;
   /** A majority of fewer members would explain it. */
   readonly fitsFewerMembers?: true;
-  /** What the node said about its log, where the message alone does not show it. */
-  readonly stated?: { readonly lastIndex: number } | { readonly commit: number };
+  /** What the breach shows of the node's log, for its picture. */
+  readonly stated?: {
+    readonly lastIndex?: number;
+    readonly commit?: number;
+    /** The term of the entry at `index` that never reached it. */
+    readonly lackedTerm?: number;
+  };
 };
 
 /** One sentence with what happened, the rule, and its place in the paper. */

@@ -90,14 +90,16 @@ class Story {
 
   visit(step: Step): void {
     const before = this.#views.of(step.node).last;
+    const ofAccused = this.#breach && this.#views.of(this.#breach.node).last;
     const key = this.#keyOf(step);
     this.#nodes.add(step.node);
     if (is(step, 'receive', 'vote-reply')) this.#nodes.add(step.peer);
     this.#knowledge.learn(step);
-    this.#views.learn(step);
     const breach = this.#breach;
+    this.#views.learn(step, step.number === breach?.at);
     if (key !== undefined && !this.#firsts.has(key)) this.#firsts.set(key, this.#momentOf(step, before));
-    if (step.number === breach?.at) this.needed.push(this.#asStated(this.#momentOf(step, before), breach));
+    if (step.number === breach?.at)
+      this.needed.push(this.#asStated(this.#momentOf(step, undefined), breach, ofAccused));
     else if (breach?.causes.includes(step.number)) this.needed.push(this.#momentOf(step, before));
   }
 
@@ -127,27 +129,32 @@ class Story {
     };
   }
 
-  /** Draws the node as it has described itself in the breach. */
-  #asStated(moment: Moment, { node, time, stated }: Breach): Moment {
-    if (stated === undefined) return moment;
-    const view = this.#views.of(node);
-    const views = new Map(moment.views);
-    if ('commit' in stated) {
-      views.set(node, { ...view, commit: stated.commit });
-      // It may come from a status, between two messages.
-      return {
-        number: moment.number,
-        term: view.term,
-        time,
-        from: node,
-        text: `reports commit index ${stated.commit}`,
-        views,
-      };
-    }
-    const term = view.last && this.#knowledge.logs.termAt(view.last, stated.lastIndex);
+  /** Draws the node as the breach shows it. `before` is the end of its log before that. */
+  #asStated(
+    moment: Moment,
+    { node, time, index = 0, stated = {} }: Breach,
+    before: NodeView['last'],
+  ): Moment {
+    const { logs } = this.#knowledge;
+    const { lastIndex, lackedTerm, commit } = stated;
+    const upTo = (last: NodeView['last'], end: number) => ({
+      index: end,
+      term: (last && logs.termAt(last, end)) ?? 0,
+    });
+    let view = this.#views.of(node);
+    if (lastIndex !== undefined) view = withLast(view, upTo(view.last, lastIndex));
+    if (lackedTerm !== undefined)
+      view = withLast(view, upTo(before, index).term === lackedTerm ? upTo(before, index - 1) : before);
+    const views = new Map(moment.views).set(node, { ...view, commit: commit ?? view.commit });
+    if (commit === undefined) return { ...moment, views };
+    // It may come from a status, between two messages.
     return {
-      ...moment,
-      views: views.set(node, withLast(view, { index: stated.lastIndex, term: term ?? 0 })),
+      number: moment.number,
+      term: view.term,
+      time,
+      from: node,
+      text: `reports commit index ${commit}`,
+      views,
     };
   }
 

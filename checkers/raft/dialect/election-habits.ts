@@ -112,7 +112,7 @@ export class ElectionSurvey {
     this.#marksReplies ||= isPreVote === true;
     this.#showsSentVotes ||= kind === 'send';
     if (!granted) return;
-    this.#voters.add(kind === 'send' ? node : peer);
+    this.#voters.add(node).add(peer);
     if (isPreVote) return;
     if (kind === 'receive') {
       const { grants } = state.campaigns.of(term ?? this.#asked.of(peer).of(node).lastTerm);

@@ -11,7 +11,7 @@ export function inPaperTerms(message: RaftMessage, spelling: Spelling): RaftMess
     case 'vote-reply':
       return message.granted === undefined && !spelling.showsVotes ? asUnread(message) : message;
     case 'append':
-      return appendOf(withCommitIndex(message, spelling), spelling);
+      return appendOf(withCommitIndex(withOmittedCommit(message, spelling), spelling), spelling);
     case 'heartbeat':
       return withCommitIndex(message, spelling);
     case 'append-reply':
@@ -32,6 +32,12 @@ function withCommitIndex<Message extends Append | Heartbeat | AppendReply>(
 ): Message {
   const { commit } = message;
   return commitOffset === 0 || commit === undefined ? message : { ...message, commit: commit - commitOffset };
+}
+
+/** If a store numbers entries from 0, an omitted commit index commits the first. */
+function withOmittedCommit(message: Append, { omitsZeros, emptyIndex, commitOffset }: Spelling): Append {
+  const isOmitted = message.commit === undefined && Boolean(message.prev?.term) && omitsZeros;
+  return isOmitted && emptyIndex === -1 && commitOffset === 0 ? { ...message, commit: 0 } : message;
 }
 
 function voteRequestOf(

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { type Cluster, cluster } from '../cluster.fixture.ts';
+import { type Cluster, cluster, network } from '../cluster.fixture.ts';
 import { scenesOf } from '../story.ts';
 
 /** All nodes have entries 1 to 9 of term 1. */
@@ -72,6 +72,17 @@ it('finds a reply in an earlier term, unless it may have been made before', () =
   };
   expect(rulesWith(() => {})).toEqual(['term-decreased']);
   expect(rulesWith((c) => c.send('n1', 'n3', { ...snapshot, term: 1 }))).toEqual([]);
+});
+
+it('finds a term that was taken from a snapshot, in a reply that gives its index', () => {
+  const c = network();
+  c.ask('n1', 'n2', 2, [9, 1]);
+  c.send('n1', 'n2', { term: 2, prevLogIndex: 9, prevLogTerm: 1, entries: [{ term: 2 }], leaderCommit: 9 });
+  c.send('n2', 'n1', { term: 2, success: true, matchIndex: 10 });
+  refuse(c, 'n1', 2, 9, { conflictIndex: 1 });
+  c.send('n1', 'n3', { term: 2, lastIncludedIndex: 9, lastIncludedTerm: 1 });
+  c.send('n3', 'n1', { term: 1, success: true, matchIndex: 9 });
+  expect(c.rules()).toEqual(['term-decreased']);
 });
 
 it('draws the log as the refusal describes it', () => {

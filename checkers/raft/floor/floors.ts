@@ -34,6 +34,7 @@ export class Floors {
   readonly #storedTerms = new Map<string, TermFloor>();
   /** The highest term that each node has acted in since its start, whether or not it has stored it. */
   readonly #heldTerms = new Map<string, TermFloor>();
+  readonly #termsAtStart = new Map<string, TermFloor | undefined>();
   readonly #logs = new Map<string, LogFloor>();
   /** By node, the terms in which it was sent a part of a log. */
   readonly #heard = new DefaultMap<string, Set<number>>(() => new Set());
@@ -46,10 +47,11 @@ export class Floors {
 
   /** The highest term that the node had reached by that step. After a restart, only a stored one counts. */
   termOf(node: string, madeAfter: number): TermFloor | undefined {
-    const [held, stored] = [this.#heldTerms.get(node), this.#storedTerms.get(node)];
-    if (held !== undefined && held.step.number < madeAfter && held.term >= (stored?.term ?? 0)) return held;
-    const at = stored?.step.number ?? Infinity;
-    return at < madeAfter || this.#knowledge.restartAfter(node, at) !== undefined ? stored : undefined;
+    let floor = this.#termsAtStart.get(node);
+    for (const later of [this.#storedTerms.get(node), this.#heldTerms.get(node)])
+      if (later !== undefined && later.step.number < madeAfter && later.term >= (floor?.term ?? 0))
+        floor = later;
+    return floor;
   }
 
   /** The part of its promised log that no leader up to this term may have overwritten. */
@@ -92,10 +94,8 @@ export class Floors {
   }
 
   learn(step: Step): void {
-    if (step.kind === 'start') this.#heldTerms.delete(step.node);
-    if (this.#knowledge.forgets(step)) {
-      this.#storedTerms.delete(step.node);
-      this.#logs.delete(step.node);
+    if (step.kind === 'start') {
+      this.#restart(step.node, this.#knowledge.forgets(step));
     } else if (is(step, 'receive', 'append', 'snapshot')) {
       const { message } = step;
       if (hasEntries(message) || endOf(message)?.term) this.#heard.of(step.node).add(message.term);
@@ -109,6 +109,15 @@ export class Floors {
       raiseTerm(this.#storedTerms, step, step.message.term);
       this.#addCommit(step);
     }
+  }
+
+  #restart(node: string, forgets: boolean): void {
+    if (forgets) {
+      this.#storedTerms.delete(node);
+      this.#logs.delete(node);
+    }
+    this.#heldTerms.delete(node);
+    this.#termsAtStart.set(node, this.#storedTerms.get(node));
   }
 
   #addAcknowledgment(step: MessageStep<AppendReply>): void {

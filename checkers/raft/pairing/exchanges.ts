@@ -83,22 +83,29 @@ export class Exchanges {
       return undefined;
     const { term, matchIndex } = message;
     if (matchIndex === undefined || matchIndex <= this.#dialect.emptyIndex || term === 0) return undefined;
-    const endInTerm = (request: MessageStep): number =>
-      request.message.term === term ? (endOf(request.message)?.index ?? -Infinity) : NaN;
+    const endIndexOf = (request: MessageStep): number => endOf(request.message)?.index ?? -Infinity;
+    const termOf = (request: MessageStep): number => request.message.term ?? term;
     const { requests: open, isComplete } = queue;
-    const requests = open.filter((request) => endInTerm(request) === matchIndex);
+    const fitting = open.filter((request) => endIndexOf(request) === matchIndex && termOf(request) >= term);
+    const inTerm = fitting.filter((request) => termOf(request) === term);
+    const requests = inTerm.length > 0 ? inTerm : fitting;
     queue.close(
-      requests.at(-1),
-      (request) => !(endInTerm(request) > matchIndex) && (request.message.term ?? term) <= term,
+      inTerm.at(-1),
+      (request) => termOf(request) < term || (termOf(request) === term && endIndexOf(request) <= matchIndex),
     );
 
+    const isOffered = matchIndex <= (this.#offered.get(term) ?? -Infinity);
     const isNew = matchIndex > (this.#matched.get(term) ?? -Infinity);
     if (isNew) this.#matched.set(term, matchIndex);
-    const first = open.find((request) => request.message.type === 'other' || request.message.term === term);
-    const isOffered = matchIndex <= (this.#offered.get(term) ?? -Infinity);
+    const isFirstReply = isNew || (this.#dialect.pairsById.log && !this.#dialect.repeatsReplies);
+    const isPlaced =
+      isFirstReply && isComplete && (inTerm.length > 0 || (fitting.length > 0 && !queue.hasOvertaken(term)));
+    const first = open.find(
+      (request) => request.message.type === 'other' || termOf(request) === term || request === requests[0],
+    );
     return {
       requests,
-      madeAfter: isNew && isComplete && requests.length > 0 ? (first?.number ?? -1) : -1,
+      madeAfter: isPlaced ? (first?.number ?? -1) : -1,
       acknowledged: isOffered ? { index: matchIndex, term: 0 } : undefined,
     };
   }

@@ -13,6 +13,7 @@ interface Member {
 
 const paperNames: Readonly<Record<EssentialKind, readonly string[]>> = {
   append: ['term', 'prevLogIndex', 'prevLogTerm', 'entries', 'leaderCommit'],
+  'vote request': ['term', 'lastLogIndex', 'lastLogTerm'],
   vote: ['term', 'voteGranted'],
   acknowledgment: ['term', 'success'],
 };
@@ -35,7 +36,7 @@ export function mappingHint(kind: EssentialKind, outline: string): MappingHint {
   const condition = type === undefined ? '…' : `m${type.path} === ${JSON.stringify(type.value)}`;
   return {
     names: members.map(({ path }) => path.replace(/^\./, '')),
-    code: `raftMessage(m) { if (${condition}) return { ${mapped.join(', ')} }; }`,
+    code: `raftMessage(${type === undefined ? 'm, path' : 'm'}) { if (${condition}) return { ${mapped.join(', ')} }; }`,
   };
 }
 

@@ -37,6 +37,7 @@ function mayHoldEntries(value: Json): boolean {
   return /term\\?"/i.test(text) && /\[[^\]]|(?:entry|command|cmd)\\?":[{"\\]/i.test(text);
 }
 
+const envelopeNames = ['body', 'message', 'msg', 'params', 'args', 'request', 'response'];
 const maxDepth = 3;
 const maxMembers = 20;
 /** The names of members and types have no digits, unlike most keys and tokens. */
@@ -55,10 +56,9 @@ function emptied(value: Json | undefined, depth: number): Json {
   const members = names.slice(0, maxMembers).map((name): [string, Json] => {
     const [normalized, member] = [normalizedName(name), value[name]];
     if (typeNames.includes(normalized) && isTypeValue(member)) return [name, member];
-    return [
-      name,
-      emptied(member, !opaqueNames.has(normalized) && mayBeMessage(member, depth - 1) ? depth - 1 : 0),
-    ];
+    const isEnvelope =
+      envelopeNames.includes(normalized) || (!opaqueNames.has(normalized) && mayBeMessage(member, depth - 1));
+    return [name, emptied(member, isEnvelope ? depth - 1 : 0)];
   });
   return Object.fromEntries(members);
 }

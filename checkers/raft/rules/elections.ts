@@ -15,6 +15,9 @@ interface CastVote {
 /** What a candidate has asked one voter, and heard from it. */
 interface Ballot {
   askedTerm: number;
+  askedAt: number;
+  /** The last reply since it first asked for that term. */
+  lastReply?: MessageStep | undefined;
   /** The last replies that said yes. */
   readonly grants: MessageStep<VoteReply>[];
   /** When the last unread message arrived: the term that had been asked for, and the step of the last unread message to the voter. */
@@ -26,7 +29,7 @@ export class ElectionRules {
   /** By voter and term. A candidate's own vote counts only once it leads, since it may ask before it has stored that vote. */
   readonly #cast = new DefaultMap<string, Map<number, CastVote>>(() => new Map());
   /** By candidate and voter. */
-  readonly #ballots = byLink<Ballot>(() => ({ askedTerm: 0, grants: [] }));
+  readonly #ballots = byLink<Ballot>(() => ({ askedTerm: 0, askedAt: -1, grants: [] }));
 
   constructor(knowledge: Knowledge) {
     this.#knowledge = knowledge;
@@ -49,14 +52,18 @@ export class ElectionRules {
       };
     } else if (kind === 'send' && message.type === 'vote' && !message.isPreVote) {
       const ballot = this.#ballots.of(node).of(peer);
-      ballot.askedTerm = Math.max(ballot.askedTerm, message.term);
+      if (message.term > ballot.askedTerm)
+        Object.assign(ballot, { askedTerm: message.term, askedAt: number, lastReply: undefined });
     } else if (kind === 'send' && message.type === 'append') {
       const reign = this.#knowledge.reignOf(node, message.term);
       if (reign?.since === number) return this.#beginReign(reign, number);
     } else if (is(step, 'send', 'vote-reply')) {
       const term = grantedTerm(step, this.#knowledge.dialect);
       if (term !== undefined) return this.#castVote(node, term, { candidate: peer, at: number });
-    } else if (is(step, 'receive', 'vote-reply') && step.message.granted) return this.#receiveGrant(step);
+    } else if (is(step, 'receive', 'vote-reply')) {
+      this.#ballots.of(node).of(peer).lastReply = step;
+      if (step.message.granted) return this.#receiveGrant(step);
+    }
     return undefined;
   }
 
@@ -119,9 +126,13 @@ export class ElectionRules {
       const needsOwnVote = quorum > 1 && maxVotes === quorum;
       return (needsOwnVote ? this.#castVote(leader, term, { candidate: leader, at }) : undefined) ?? ofRivals;
     }
-    // It may have counted a pre-vote, or a vote of another term.
+    // It may have counted a vote of another term, a refusal or a pre-vote.
     const counted = ballots.map(
-      (ballot) => voteIn(ballot) ?? ballot.grants.findLast(({ number }) => number > notBefore),
+      (ballot) =>
+        voteIn(ballot) ??
+        ballot.grants.findLast(({ number }) => number > ballot.askedAt) ??
+        ballot.lastReply ??
+        ballot.grants.findLast((grant) => grant.number > notBefore && grant.message.isPreVote),
     );
     const causes = counted.flatMap((grant) => [grant?.sentAs, grant?.number]);
     const count = `${maxVotes > votes ? 'at most ' : ''}${plural(maxVotes, 'vote')}`;

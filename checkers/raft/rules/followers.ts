@@ -42,7 +42,7 @@ export class FollowerRules {
     if (matchIndex < prev.index || !this.#lacksAll(node, prevs, 'unmatched-append', message.term))
       return undefined;
     const fact = `${node} accepted entries from ${peer} that follow ${entryText(prev)}, but no message had put that entry at that position in its log`;
-    return finding('unmatched-append', fact, [requests[0]?.number], prev.index);
+    return { ...finding('unmatched-append', fact, [], prev.index), stated: { lackedTerm: prev.term } };
   }
 
   /** `reported` is the commit index in a reply or a status. */
@@ -55,7 +55,10 @@ export class FollowerRules {
     const entry = { index, term: logs.termAt(latest.entry, index) ?? 0 };
     if (!this.#lacksAll(node, [entry], 'unmatched-commit', term)) return undefined;
     const fact = `${node} had committed up to index ${reported}, but had never received ${entryText(entry)}`;
-    return { ...finding('unmatched-commit', fact, [latest.at], index), stated: { commit: reported } };
+    return {
+      ...finding('unmatched-commit', fact, [latest.at], index),
+      stated: { commit: reported, lackedTerm: entry.term },
+    };
   }
 
   /** Counts the case unless it is in doubt. */

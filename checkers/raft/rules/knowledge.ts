@@ -157,8 +157,10 @@ export class Knowledge {
     if (reign === undefined || end === undefined) return;
     this.#maxIndex = Math.max(this.#maxIndex, end.index);
     const { index = -Infinity, term = 0 } = reign.last ?? {};
-    if (end.term > reign.term) return;
-    if (end.index > index || (end.index === index && term === 0)) reign.last = end;
+    if (end.term > reign.term || (end.term > 0 && end.term < term)) return;
+    // A leader's own entries come after all others, whatever its vote request said.
+    const isFirstOwn = end.term === reign.term && term > 0 && term < reign.term;
+    if (isFirstOwn || end.index > index || (end.index === index && term === 0)) reign.last = end;
   }
 
   #beginReign(leader: string, term: number): Reign {

@@ -56,7 +56,7 @@ export class MatchingRules {
         this.#inAllLogs(index, { term, hash, before, node, at });
       before = term;
     }
-    return found;
+    return found && { ...found, stated: { lastIndex: prev.index + entries.length } };
   }
 
   /** A leader only appends to its log. */

@@ -108,9 +108,11 @@ export class Replicas {
   /** A reply that names neither an index nor a request may stand for all that its sender has received. */
   #maxClaimed({ message, answer: { requests } }: MessageStep): number {
     if (message.type !== 'append-reply') return Infinity;
-    const { isMatchIndexExact, pairsById } = this.#knowledge.dialect;
+    const { isMatchIndexExact, showsMatchIndex, showsRefusals, pairsById } = this.#knowledge.dialect;
     const { matchIndex, lastIndex = -Infinity } = message;
     if (isMatchIndexExact && matchIndex !== undefined) return matchIndex;
+    // A store that omits `false` omits 0 too.
+    if (isMatchIndexExact && showsMatchIndex && !showsRefusals) return 0;
     if (!pairsById.log || requests.length === 0) return Infinity;
     const ends = requests.map(({ message: request }) =>
       request.type === 'other' ? Infinity : (endOf(request)?.index ?? -Infinity),

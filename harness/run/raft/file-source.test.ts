@@ -73,6 +73,11 @@ test.each([
   expect(Number(event?.time) / 1e6).toBeCloseTo(ms);
 });
 
+test("a logger's text does not name the message", async () => {
+  const text = JSON.stringify({ event: 'sent message to peer', to: 'n2', term: 1, success: true });
+  expect(await cluster().read(text)).toMatchObject([{ message: { type: 'append-reply' } }]);
+});
+
 test('a half-written line waits for its end, unless the node has restarted', () => {
   const { source, write, transfers } = cluster();
   write(line({ to: 'n2' }).slice(0, 9));
@@ -96,6 +101,8 @@ test.each([
   [line({ to: 2, data: 'secret' }), "{ 1: 'n1', 2: 'n2', 3: 'n3' }"],
   [line({ to: 'n1', from: 'secret' }), "'ID of n2': 'n2'"],
   [line({ command: { to: 'n2', data: 'secret' } }), 'add one of them'],
+  [JSON.stringify({ msg: { ...vote, To: 2 } }) + '\n', 'to: names[m.msg.To], from: names[m.msg.From]'],
+  [line({ from: 'n1', dest: 'n2' }), 'add one of them'],
   ['secret\n', 'not a JSON object'],
   [`{"data":"secret\n${line({ to: 'n2' })}`, 'not a JSON object'],
   [line({ to: 'n2' }).trim().repeat(2), 'not a JSON object'],

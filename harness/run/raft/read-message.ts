@@ -25,15 +25,20 @@ interface Reading {
   readonly mapped: Json | undefined;
 }
 
-/** Throws if the adapter's function does. */
-export function readMessages(json: Json, wrapping: Wrapping, { system, group }: RaftRole): Reading {
+/** `clean` gets the JSON after the adapter's function. Throws if that function does. */
+export function readMessages(
+  json: Json,
+  wrapping: Wrapping,
+  { system, group }: RaftRole,
+  clean = (each: Json): Json => each,
+): Reading {
   const mapped = mappedBy(system, json, wrapping.label ?? '');
   if (isEmpty(mapped)) return { messages: [unrelated], mapped };
   // The function's result says by itself which message it is.
   const messages =
     mapped === undefined
-      ? recognize(json, wrapping)
-      : recognize(mapped, { request: wrapping.request, original: json });
+      ? recognize(clean(json), wrapping)
+      : recognize(clean(mapped), { request: wrapping.request, original: json });
   return {
     messages: group === undefined ? messages : messages.map((each) => inGroup(each, group, wrapping)),
     mapped,

@@ -59,7 +59,7 @@ function gapsOf({ cases, doubts }: RaftFindings): readonly ExcusedEvent[] {
   ];
 }
 
-export const noCaseText = 'the messages showed no case to decide';
+export const noCaseText = 'no case could be decided';
 
 export function rulesText(names: readonly RaftRuleName[]): string {
   return `Raft's ${names.length === 1 ? 'rule' : 'rules'} ${names.join(', ')}`;

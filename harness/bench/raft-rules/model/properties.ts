@@ -40,12 +40,9 @@ function checkInDrawnSpelling(scenario: Scenario): CheckedExecution {
 function falseBreachIn(checked: CheckedExecution): Counterexample | undefined {
   const { firstEffectAt = Infinity } = checked.execution;
   const isBeforeEffect = (index: number) => (checked.sightings[index]?.origin ?? 0) < firstEffectAt;
-  // A leader's log is pieced together from all files, so it may show what the leader does later in its term.
-  const mayLookAhead = ({ rule }: Breach) =>
-    rule === 'committed-entry-lost' && checked.spelling.view !== 'network' && firstEffectAt < Infinity;
-  const breach = checked.breaches.find(
-    (each) => !mayLookAhead(each) && [each.at, ...each.causes].every(isBeforeEffect),
-  );
+  // Files are merged in no true order, so the checker may have seen the bug's effects in another node's file.
+  if (checked.spelling.view !== 'network' && firstEffectAt < Infinity) return undefined;
+  const breach = checked.breaches.find(({ at, causes }) => [at, ...causes].every(isBeforeEffect));
   return breach && { problem: 'false breach', breach, foundIn: checked };
 }
 

@@ -26,7 +26,7 @@ const goalTitles: Readonly<Record<Goal['kind'], (name: string) => string>> = {
   fault: (name) => `Fault ${name} takes effect`,
   target: (name) => `Fault ${name} takes effect`,
   situation: (name) => `Reached: ${situations[name as Situation] ?? name}`,
-  rule: (name) => `Raft's rule ${name} has a case to decide`,
+  rule: () => "Raft's rules have cases, except those not checked",
   call: () => 'Each kind of call succeeds',
   overlap: () => 'Calls are tried during faults',
   workload: (name) => `Workload ${name} reaches a verdict`,

@@ -2,6 +2,7 @@
 
 import { isJsonObject, type Json } from '../../../../checkers/json.ts';
 import type { Transfer } from '../../../../checkers/raft/events.ts';
+import { readLabel } from '../../../../checkers/raft/reading/labels.ts';
 import { normalizedName } from '../../../../checkers/raft/reading/members.ts';
 import type { NodeName } from '../../../core/environment.ts';
 
@@ -57,15 +58,39 @@ export function isToItself(headers: readonly Header[], self: NodeName): boolean 
 }
 
 /** Says why a line has no address, and what to do. It quotes no value, since that may be the store's data. */
-export function missingAddressText(headers: readonly Header[], nodes: readonly NodeName[]): string {
+export function missingAddressText(line: Json, nodes: readonly NodeName[]): string {
   const problem = `neither "to" nor "from" names the other node (${nodes.join(', ')})`;
-  const given = headers.flatMap(({ to, from }) => [to, from]).filter((id) => id !== undefined);
+  const given = headersOf(line)
+    .flatMap(({ to, from }) => [to, from])
+    .filter((id) => id !== undefined && !nodes.includes(id as string));
   if (given.length === 0)
     return `${problem}; add one of them, or have the adapter's raftMessage return it, or {} if the line is not a Raft message`;
   const isNumeric = given.some((id) => typeof id !== 'object' && /^\d+$/.test(String(id)));
   const ids = nodes.map((node, i) => `${isNumeric ? i + 1 : `'ID of ${node}'`}: '${node}'`).join(', ');
-  const example = `raftMessage(m) { const names = { ${ids} }; return { ...m, to: names[m.to], from: names[m.from] }; }`;
+  const [to, from] = endPathsOf(line, 'm') ?? ['m.to', 'm.from'];
+  const example = `raftMessage(m) { const names = { ${ids} }; return { ...m, to: names[${to}], from: names[${from}] }; }`;
   return `${problem}; map the store's IDs to these names in the adapter, as in: ${example}`;
+}
+
+/** The expressions for the line's own `to` and `from`. It may have only one of the two. */
+function endPathsOf(json: Json | undefined, path: string): readonly string[] | undefined {
+  if (!isJsonObject(json)) return undefined;
+  for (const names of [
+    ['to', 'from'],
+    ['To', 'From'],
+    ['TO', 'FROM'],
+  ])
+    if (names.some((name) => name in json)) return names.map((name) => `${path}.${name}`);
+  const envelopes = Object.keys(json).filter((name) => /^[a-z_]+$/i.test(name) && !dataNames.has(name));
+  return envelopes.map((name) => endPathsOf(json[name], `${path}.${name}`)).find(Boolean);
+}
+
+/** Some loggers put their text into `event`, which otherwise names a message's type. */
+export function withoutLogText(line: Json): Json {
+  const text = isJsonObject(line) && line['event'];
+  if (!isJsonObject(line) || typeof text !== 'string' || readLabel(normalizedName(text)).kind !== undefined)
+    return line;
+  return { ...line, event: null };
 }
 
 /** Milliseconds since 1970, from RFC 3339 or from a number in any usual unit. Undefined if it is nowhere near `nowMs`. */

@@ -12,6 +12,7 @@ import {
   isToItself,
   missingAddressText,
   wallMsOf,
+  withoutLogText,
 } from './line-header.ts';
 import { type FileLine, newFile } from './message-files.ts';
 
@@ -32,6 +33,8 @@ export class LineReader {
   readonly #role: RaftRole;
   /** The last line was incomplete. A crash explains that only if the file ends there. */
   #isCutShort = false;
+  /** Until then, a line that is only `from` the node itself has its receiver under another name. */
+  #sendsToItself = false;
 
   constructor(node: NodeName, role: RaftRole, time: number) {
     this.#node = node;
@@ -61,12 +64,13 @@ export class LineReader {
   #eventsOf(json: Json | undefined, readTime: ReadTime): readonly RaftEvent[] {
     if (!isJsonObject(json)) throw new Error(notJson);
     const { nodes } = this.#role;
-    const { messages, mapped } = readMessages(json, {}, this.#role);
+    const { messages, mapped } = readMessages(json, {}, this.#role, withoutLogText);
     const headers = mapped === undefined ? headersOf(json) : [...headersOf(mapped), ...headersOf(json)];
     const address = addressOf(headers, this.#node, nodes);
     if (address === undefined) {
-      if (messages.every(isUnrelated) || isToItself(headers, this.#node)) return [];
-      throw new Error(missingAddressText(headers, nodes));
+      this.#sendsToItself ||= headers.some(({ to }) => to === this.#node);
+      if (messages.every(isUnrelated) || (this.#sendsToItself && isToItself(headers, this.#node))) return [];
+      throw new Error(missingAddressText(json, nodes));
     }
     this.time = Math.max(this.time, timeOf(headers, readTime));
     const { kind, peer } = address;
