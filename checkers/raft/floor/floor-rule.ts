@@ -137,7 +137,10 @@ export class FloorRule {
     const { form, missingIndex } = refusal;
     const shorter = this.#shorterRequests.get(step.node) ?? -1;
     const isExplained = restart !== undefined || shorter > floor.at;
-    this.#habits.add(form, isExplained);
+    // An unread exchange may have been a shorter append, so the refusal then shows no habit.
+    const { send, receive } = this.#knowledge.unread.lastOf(step.node).of(step.peer);
+    if (isExplained || form !== 'denial' || Math.max(send, receive) < floor.at)
+      this.#habits.add(form, isExplained);
     if (missingIndex > floor.entry.index) return this.#knowledge.count('entries-forgotten');
     if (!isExplained || this.#suspects.has(form)) return;
     const said = `told ${step.peer} that it had no entry ${missingIndex}`;

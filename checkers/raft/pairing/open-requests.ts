@@ -18,6 +18,8 @@ export class OpenRequests {
   #requests: OpenRequest[] = [];
   /** Each answers one of the requests before it. */
   #replies: MessageStep[] = [];
+  /** Those of the replies that may have answered a heartbeat which is no longer listed. */
+  #ofHeartbeats: WeakSet<MessageStep> | undefined;
   #unlisted = 0;
   /** The terms of the requests that were taken for answered only because they are old. */
   #overtakenTerms: Set<number | undefined> | undefined;
@@ -31,8 +33,9 @@ export class OpenRequests {
     return this.#requests.map(({ step }) => step);
   }
 
+  /** The earlier replies that answer some of `requests`. */
   get replies(): readonly MessageStep[] {
-    return this.#replies;
+    return this.#replies.filter((reply) => !this.#ofHeartbeats?.has(reply));
   }
 
   /** Whether `requests` has all that the next reply may answer. */
@@ -86,8 +89,16 @@ export class OpenRequests {
   }
 
   #expire(): void {
-    for (const open of this.#requests)
-      if (!open.isOwed && ++open.age > maxOvertaking) this.#noteOvertaken(open);
+    for (const open of this.#requests) {
+      if (open.isOwed || ++open.age <= maxOvertaking) continue;
+      this.#noteOvertaken(open);
+      const reply = this.replies.find(
+        ({ number, message }) => number > open.step.number && 'success' in message && message.success,
+      );
+      if (reply === undefined || open.step.message.type !== 'heartbeat') continue;
+      this.#ofHeartbeats ??= new WeakSet();
+      this.#ofHeartbeats.add(reply);
+    }
     this.#requests = this.#requests.filter(({ age }) => age <= maxOvertaking);
   }
 
