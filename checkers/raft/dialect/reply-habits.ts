@@ -132,7 +132,7 @@ export class ReplySurvey {
   }
 
   #addIndexes({ success, prevIndex, matchIndex }: AppendReply, requests: Requests): void {
-    if (prevIndex) this.#echoes.add(requests.prevIndexes.get(prevIndex) === true);
+    if (prevIndex && success) this.#echoes.add(requests.prevIndexes.get(prevIndex) === true);
     if (!success || matchIndex === undefined || !requests.endsWithEntries || matchIndex < requests.maxIndex)
       return;
     this.#exactMatches.add(matchIndex === requests.maxIndex);

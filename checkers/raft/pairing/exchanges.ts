@@ -117,6 +117,7 @@ export class Exchanges {
       return unknownAnswer;
     }
     const { requests: open, isComplete } = queue;
+    if (isComplete && this.#namesNoPosition(reply)) return this.#withoutPosition(reply, queue);
     const fitting = open.filter((request) => this.#fits(request, reply));
     const requests = fitting.length > 0 ? fitting : open;
     const replies = requests.length < open.length ? [reply] : [...queue.replies, reply];
@@ -125,6 +126,26 @@ export class Exchanges {
     if (!isComplete) return unknownAnswer;
     const acknowledged = fitting.length > 0 ? this.#leastAcknowledged(reply, requests, replies) : undefined;
     return { requests, madeAfter: requests[0]?.number ?? -1, acknowledged };
+  }
+
+  /** Whether it lacks the index that the store gives when it accepts an append after some entry. */
+  #namesNoPosition({ message }: ReplyStep): boolean {
+    if (message.type !== 'append-reply' || !message.success) return false;
+    const { echoesPrevIndex, isMatchIndexExact, showsMatchIndex } = this.#dialect;
+    if (isMatchIndexExact && showsMatchIndex) return message.term > 0;
+    return echoesPrevIndex && message.prevIndex === undefined;
+  }
+
+  /** Such a reply answers a heartbeat, a snapshot or a deposed leader, so it is not counted against the appends that are open. */
+  #withoutPosition(reply: ReplyStep, queue: OpenRequests): Answer {
+    const { requests: open } = queue;
+    const requests = open.filter(
+      ({ message }) =>
+        message.type !== 'append' || message.term !== reply.message.term || (message.prev?.index ?? 0) <= 0,
+    );
+    queue.close(requests.at(-1), () => false);
+    const acknowledged = this.#leastAcknowledged(reply, requests, [reply]);
+    return { requests, madeAfter: requests.length === 0 ? -1 : (open[0]?.number ?? -1), acknowledged };
   }
 
   #mayBeRepeated({ message }: ReplyStep, key: string): boolean {
