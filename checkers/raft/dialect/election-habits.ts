@@ -103,7 +103,9 @@ export class ElectionSurvey {
     if (isFirst)
       campaign.followsGrant =
         before !== undefined && before.grants.size > 0 && before.inheritedIndex === undefined;
-    campaign.lastIndex = omitsIndex ? undefined : last?.index;
+    // A node that has lost its state may campaign for the same term again, with a shorter log.
+    if (last !== undefined && !omitsIndex)
+      campaign.lastIndex = Math.max(last.index, campaign.lastIndex ?? -1);
     campaign.asksAgain ||= campaign.grants.has(peer);
     campaign.isInUsedTerm ||= term === state.followedTerm;
   }

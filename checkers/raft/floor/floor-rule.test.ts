@@ -85,6 +85,15 @@ it('finds a term that was taken from a snapshot, in a reply that gives its index
   expect(c.rules()).toEqual(['term-decreased']);
 });
 
+it('compares the log of a node that campaigns again for the term that it led', () => {
+  const c = withLog();
+  c.ask('n3', 'n2', 2, [9, 1]);
+  c.append('n3', 'n2', 2, [9, 1], [], 1);
+  c.restart('n3');
+  for (const term of [2, 3]) c.ask('n3', 'n2', term, [0, 0], false);
+  expect(c.rules()).toEqual(['term-lost', 'entries-forgotten']);
+});
+
 it('draws the log as the refusal describes it', () => {
   const c = withLog();
   c.restart('n3');
