@@ -31,7 +31,7 @@ const consequences: Readonly<Record<RaftRuleName, readonly RaftRuleName[]>> = {
   diverged: ofDamagedLogs,
 };
 
-/** Those of the breaches, which are in order, that no earlier one explains. */
+/** The breaches that no earlier one explains. `breaches` must be in order. */
 export function independentBreaches(breaches: readonly Breach[]): readonly Breach[] {
   return breaches.filter(
     ({ rule }, i) => !breaches.slice(0, i).some((earlier) => consequences[earlier.rule].includes(rule)),

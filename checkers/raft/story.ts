@@ -66,7 +66,7 @@ export function electionsBetween(
 
 interface Moment extends Omit<Scene, 'nodes'> {
   readonly number: number;
-  /** That of its message. */
+  /** The message's term; undefined for a restart. */
   readonly term: number | undefined;
   readonly views: ReadonlyMap<string, NodeView>;
 }

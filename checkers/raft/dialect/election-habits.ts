@@ -54,7 +54,7 @@ export class ElectionSurvey {
     })),
     followedTerm: 0,
   }));
-  /** By voter and candidate: the terms of the requests, and that of the last one unless it was a pre-vote. */
+  /** By voter and candidate: the terms of the requests, and the last request's term unless it was a pre-vote. */
   readonly #asked = byLink(() => ({ terms: new Set<number>(), lastTerm: 0 }));
   readonly #twoRounds = new Poll();
   readonly #twoTerms = new Poll();

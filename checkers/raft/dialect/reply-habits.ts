@@ -20,13 +20,13 @@ export interface ReplyHabits {
   readonly pairsById: Readonly<Record<Family, boolean>>;
   /** A reply comes back on the connection of its request. */
   readonly pairsByChannel: Readonly<Record<Family, boolean>>;
-  /** A reply's `prevLogIndex` is that of its request. */
+  /** A reply repeats its request's `prevLogIndex`. */
   readonly echoesPrevIndex: boolean;
   /** An acknowledgment of entries has a `matchIndex`, so one without it means 0. */
   readonly showsMatchIndex: boolean;
   /** A reply's `matchIndex` is the last index that it acknowledges, and not, say, the next one. */
   readonly isMatchIndexExact: boolean;
-  /** A refusal has its sender's term, and not that of its request. */
+  /** A refusal has its sender's term, and does not echo the request's. */
   readonly refusesWithOwnTerm: Readonly<Record<Family, boolean>>;
   /** Nodes send more replies than they get requests. */
   readonly repeatsReplies: boolean;

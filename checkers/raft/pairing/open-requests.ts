@@ -18,7 +18,7 @@ export class OpenRequests {
   #requests: OpenRequest[] = [];
   /** Each answers one of the requests before it. */
   #replies: MessageStep[] = [];
-  /** Those of the replies that may have answered a heartbeat which is no longer listed. */
+  /** The replies that may have answered a heartbeat which is no longer listed. */
   #ofHeartbeats: WeakSet<MessageStep> | undefined;
   #unlisted = 0;
   /** The terms of the requests that were taken for answered only because they are old. */

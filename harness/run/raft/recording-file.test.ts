@@ -36,6 +36,15 @@ test('a recording of many chunks is read as it was written, and refused if it is
   await expect(readRaftRecording(directory)).rejects.toThrow("not a recording of Raft's messages");
 });
 
+test('so does one with omitted zeros, a heartbeat, an unread message and a last index', async () => {
+  const recording = await readRaftRecording(`${kept}-omitted-zeros`);
+  expect(recording && checkRaft(recording)).toMatchObject({
+    messages: 10,
+    unread: 1,
+    breaches: [{ rule: 'entries-forgotten' }],
+  });
+});
+
 test('a directory without a recording has none', async () => {
   expect(await readRaftRecording(import.meta.dirname)).toBeUndefined();
 });
