@@ -18,8 +18,6 @@ const isLong = process.env['FAULTLINE_LONG'] === '1';
 const seeds = Array.from({ length: isLong ? 20_000 : 40 }, (_, index) => index + 1);
 const timeout = 120_000 + seeds.length * 1_000;
 const maxSearchSeed = 1_000;
-/** A distant message may be the only evidence of a habit that a proof needs. A short run allows no miss, and no run a false breach. */
-const maxMissedShare = 1 / 200;
 
 describe('the model', { timeout }, () => {
   it("elects leaders, commits entries and keeps Raft's invariants", () => {
@@ -56,15 +54,11 @@ describe('the checker', { timeout }, () => {
     ['finds a breach despite unreadable messages long before it or between other nodes', keepsDoubtLocal],
   ])('%s', (_, property) => {
     let decided = 0;
-    const misses: string[] = [];
     for (const seed of seeds) {
       const result = property(seed);
+      if (typeof result === 'object') expect.fail(describeCounterexample(result));
       if (result === 'holds') decided++;
-      if (typeof result !== 'object') continue;
-      if (result.missedIn === undefined) expect.fail(describeCounterexample(result));
-      misses.push(describeCounterexample(result));
     }
-    expect(misses.length, misses.join('\n')).toBeLessThanOrEqual(maxMissedShare * decided);
     expect(decided).toBeGreaterThan(0.15 * seeds.length);
   });
 
