@@ -5,7 +5,7 @@ import { readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import { build } from 'rolldown';
 import { writePackageFilter } from './package-files.mjs';
-import { bundles, dist } from './project.mjs';
+import { bundles, dist, root } from './project.mjs';
 
 const out = join(dist, 'bundle');
 
@@ -138,6 +138,22 @@ const programBundles = await build({
   output: { dir: programsDirectory, comments: false, chunkFileNames: 'shared/[name].js' },
 });
 removeOthers(programsDirectory, programBundles.output, Date.now());
+
+/** The libraries that `harness/run/traffic/libraries.ts` loads when a protocol needs them. */
+await build({
+  input: { protobuf: 'protobufjs', msgpack: '@msgpack/msgpack', hpack: 'hpack.js' },
+  cwd: root,
+  platform: 'node',
+  plugins: [licenses],
+  logLevel: 'warn',
+  output: {
+    dir: join(dist, 'vendor/wires'),
+    format: 'cjs',
+    comments: false,
+    entryFileNames: '[name].cjs',
+    chunkFileNames: '[name].cjs',
+  },
+});
 
 const chunksIn = (directory, files) =>
   files.map(({ fileName, moduleIds = [] }) => ({ path: join(directory, fileName), moduleIds }));
