@@ -1,7 +1,7 @@
 // Checks Raft's safety rules on the messages of a run. A breach is a proof: where the messages can be read in several ways, each rule
 // takes the reading that is best for the store, and does not count that case as decided.
 
-import type { RaftRecording } from './events.ts';
+import { type RaftRecording, reachedLimit } from './events.ts';
 import { type GroupFindings, groupCheck } from './group-check.ts';
 import type { UnreadKind } from './legibility.ts';
 import { type Breach, type RaftRuleName, raftRuleNames } from './rule-names.ts';
@@ -25,7 +25,7 @@ export type RaftFindings = {
 };
 
 export function checkRaft(
-  { events, source, isCutOff }: RaftRecording,
+  { events, source, isCutOff, cutOffReason = reachedLimit }: RaftRecording,
   circumstances = undisturbed,
 ): RaftFindings {
   const groups = walk(events, (dialect, group, groupCount) => {
@@ -39,8 +39,7 @@ export function checkRaft(
   const cases = raftRuleNames.map((rule) => [rule, sum((group) => group.cases.get(rule) ?? 0)]);
   const endSeconds = Math.max(0, ...groups.map(({ endsAt }) => endsAt)) / 1e9;
   const doubts = new Map(groups.flatMap((group) => [...group.doubts]));
-  if (isCutOff)
-    doubts.set(`the messages after ${endSeconds.toFixed(1)} s`, 'the recording had reached its limit');
+  if (isCutOff) doubts.set(`the messages after ${endSeconds.toFixed(1)} s`, cutOffReason);
   const [bestRead] = groups
     .filter((group) => group.cases.size > 0)
     .sort((a, b) => a.unreadKinds.length - b.unreadKinds.length);

@@ -132,7 +132,11 @@ export interface RaftRecording {
   readonly events: Iterable<RaftEvent>;
   /** The run had more messages than are recorded. */
   readonly isCutOff?: true;
+  /** Why, as a clause. Default: `reachedLimit`. */
+  readonly cutOffReason?: string;
 }
+
+export const reachedLimit = 'the recording had reached its limit';
 
 export function isRequest(message: RaftMessage): message is RaftRequest {
   const { type } = message;

@@ -1,6 +1,6 @@
 // Builds a `System` from the functions of an adapter whose nodes are all alike.
 
-import { dirname } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import { actions } from '../../checkers/actions/steps.ts';
 import type { Json } from '../../checkers/json.ts';
 import type { Node } from '../../harness/core/environment.ts';
@@ -136,7 +136,7 @@ export function adapterSystem<Connection = StoreNode>(
       store.alwaysReconnect !== true && { openKeptClient: clientOpener(store, cluster, true) }),
     ...(store.alwaysReconnect === false && { rollsBack: true }),
 
-    ...declaredTraits(store),
+    ...declaredTraits(store, directory),
     async stop(node) {
       await node.signal('SIGTERM');
     },
@@ -156,7 +156,7 @@ function programsOf<Connection>(cluster: StoreCluster<Connection>): NonNullable<
   };
 }
 
-function declaredTraits<Connection>(store: Store<Connection>): Partial<RoleSystem> {
+function declaredTraits<Connection>(store: Store<Connection>, directory = '.'): Partial<RoleSystem> {
   return {
     ...(store.dataFiles && { dataFiles: store.dataFiles }),
     ...(store.syncsLater && { syncsLater: true }),
@@ -164,6 +164,7 @@ function declaredTraits<Connection>(store: Store<Connection>): Partial<RoleSyste
     ...(store.raft === true && { raft: true }),
     ...((store.availableWithMajority ?? store.raft) === true && { availableWithMajority: true }),
     ...(store.strictCas && { strictCas: true }),
+    ...(store.protoFiles && { protoFiles: store.protoFiles.map((file) => resolve(directory, file)) }),
     ...(store.raftMessage && {
       raftMessage: (message, label) => store.raftMessage?.(Object(message), label) as Json | undefined,
     }),

@@ -85,6 +85,7 @@ export const laterFields: Readonly<Record<LaterField, Shape>> = {
   leaderless: aBoolean,
   raft: aBoolean,
   raftMessage: aFunction,
+  protoFiles: strings('proto/raft.proto'),
   availableWithMajority: aBoolean,
   strictCas: aBoolean,
   usualFaults: strings('kill:all'),

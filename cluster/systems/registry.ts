@@ -1,7 +1,7 @@
 // The systems under test by name.
 
 import { UsageError } from '../../harness/core/errors.ts';
-import type { System } from '../../harness/core/system.ts';
+import type { System, SystemDefinition } from '../../harness/core/system.ts';
 import type { Store } from '../adapter/adapter.ts';
 import { storeSystem } from '../adapter/store-system.ts';
 import { primaryBackupSystem } from '../built-in/primary-backup/primary-backup-system.ts';
@@ -144,12 +144,16 @@ export const systems: readonly SystemEntry[] = [
     'NATS JetStream; its key-value buckets are not linearizable, since any replica answers reads',
     nats,
   ),
-  fromFile(
-    'ovsdb',
-    'OVSDB, the Open vSwitch database; not linearizable, since every server serves reads locally',
-    ovsdb,
+  knownRaft(
+    fromFile(
+      'ovsdb',
+      'OVSDB, the Open vSwitch database; not linearizable, since every server serves reads locally',
+      ovsdb,
+    ),
   ),
-  variant('ovsdb-leader', 'OVSDB with clients that use only the leader', () => ovsdb({ atLeader: true })),
+  knownRaft(
+    variant('ovsdb-leader', 'OVSDB with clients that use only the leader', () => ovsdb({ atLeader: true })),
+  ),
   fromFile(
     'postgres',
     'PostgreSQL, a primary and its standbys; not linearizable, since standbys return stale reads',
@@ -227,6 +231,10 @@ function registerWith(reads: Consistency, about: string): SystemEntry {
 function etcdWith(name: string, about: string, options: EtcdOptions): SystemEntry {
   const entry = withoutMutants(name, about, anySize, (image) => etcdSystem({ name, ...options }, image));
   return { ...entry, file: 'cluster/systems/etcd/etcd.ts' };
+}
+
+function knownRaft(entry: SystemEntry): SystemEntry {
+  return { ...entry, make: (options): SystemDefinition => ({ ...entry.make(options), isKnownRaft: true }) };
 }
 
 /** `cluster/systems/NAME/NAME.ts`, which `faultline init NAME` copies. */

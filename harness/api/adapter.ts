@@ -136,11 +136,16 @@ export interface Store<Connection = StoreNode> {
    */
   readonly raft?: boolean | object | string | number;
   /**
-   * Maps JSON that a node sends to another to the names in the Raft paper. `label` is the path of its HTTP request, or a word that
-   * precedes it. If this returns nothing, the JSON is read as it is, and `{}` says that it is not a Raft message. For a line of
-   * `FAULTLINE_RAFT_LOG`, the result may also name the other node in `to` or `from`.
+   * Maps a decoded message between nodes to the names in the Raft paper. `label` is the path of its HTTP request, its RPC method, or a
+   * word that precedes it. If this returns nothing, the message is read as it is, and `{}` says that it is not a Raft message. For a line
+   * of `FAULTLINE_RAFT_LOG`, the result may also name the other node in `to` or `from`.
    */
   raftMessage?(message: Readonly<Record<string, unknown>>, label: string): object | undefined;
+  /**
+   * The `.proto` files for the nodes' gRPC calls, relative to the adapter. Default: those under the adapter's directory and the working
+   * directory.
+   */
+  readonly protoFiles?: readonly string[];
   /**
    * Set if the store must acknowledge a write within the recovery timeout while a majority is up and connected, and the other
    * nodes are down or cut off. Default: `true` with `raft: true`.

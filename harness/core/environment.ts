@@ -2,7 +2,6 @@
 
 import type * as api from '../api/environment.ts';
 import type { NodeName, Node as PublicNode } from '../api/node.ts';
-import type { MessageTap } from './message-tap.ts';
 import type { TrafficTap } from './traffic-tap.ts';
 
 export type * from '../api/environment.ts';
@@ -38,6 +37,5 @@ export interface EnvironmentProvider extends api.EnvironmentProvider {
 export interface Environment extends api.Environment {
   readonly nodes: readonly Node[];
   /** Absent if the environment cannot see what nodes send each other. */
-  readonly messageTap?: MessageTap;
   readonly trafficTap?: TrafficTap;
 }

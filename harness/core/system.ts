@@ -64,6 +64,10 @@ export interface RoleSystem extends RunnableNodes, RoleTraits {}
 export interface RoleTraits extends api.RoleTraits {
   /** The nodes declare that they implement Raft. */
   readonly raft?: true;
+  /** They are built in or bundled, and are held to Raft's rules as far as their messages can be read. Their test stays the same. */
+  readonly isKnownRaft?: true;
+  /** The absolute paths of the `.proto` files for their gRPC calls. */
+  readonly protoFiles?: readonly string[];
   /** A majority of these nodes serves without the others. */
   readonly availableWithMajority?: true;
   /** Maps a message between nodes to the Raft paper's names. Undefined: it is read as it is. */

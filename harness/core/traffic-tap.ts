@@ -32,8 +32,8 @@ export type TrafficEvent =
     }
   | { readonly kind: 'deliver-datagram'; readonly time: number; readonly datagram: number }
   | { readonly kind: 'start'; readonly time: number; readonly node: NodeName }
-  /** `reason` is a clause for users, such as "the capture on n2 lost packets". */
-  | { readonly kind: 'gap'; readonly reason: string };
+  /** `reason` is a clause for users, such as "the capture on n2 lost packets". A retroactive gap voids all that came before it. */
+  | { readonly kind: 'gap'; readonly reason: string; readonly isRetroactive?: true };
 
 export interface TrafficTap {
   /** Faultline carries the traffic itself, so the tap is cheap, and `take` returns everything up to the present. */
@@ -53,4 +53,4 @@ export interface TrafficTap {
   strikeNow?(): void;
 }
 
-export const overflow: TrafficEvent = { kind: 'gap', reason: 'the nodes sent more than could be read' };
+export const overflow = { kind: 'gap', reason: 'the nodes sent more than could be read' } as const;

@@ -20,7 +20,7 @@ import type { PlanSummary } from '../run/finished-run.ts';
 import { type FaultTargets, splitTargets } from '../run/nemesis/fault-targets.ts';
 import { pairsOf, type Upgrade } from '../run/nemesis/process/version-pair.ts';
 import { faultBands, parseFaultNames } from '../run/nemesis/registry.ts';
-import { declaresRaft } from '../run/raft/raft-watch.ts';
+import { raftClaimOf } from '../run/raft/raft-roles.ts';
 import type { TestPlan } from '../run/test-plan.ts';
 import { checkGoals } from '../run/verdict/check-run.ts';
 import { nodeGoal } from '../run/verdict/recovery.ts';
@@ -120,6 +120,8 @@ function planUnvaried(given: TestConfig, salt: Salt): TestPlan {
       ...(spec?.checker === actions && config.quietTimeMs === undefined && { isQuietTimeDefault: true }),
       ...(config.strictExits && { strictExits: true }),
       ...claimsOf({ system, nodes, faults, keepsNoState: bin !== undefined }),
+      // The built-in simulator checks Raft's invariants inside the nodes instead.
+      ...(environment.epochMs === undefined && raftClaimOf(system, nodes)),
       ...callsOf(workload, recovery),
       ...(canShowFailover({ ...planned, nodes }) && { failoverTimeoutMs }),
       ...(environment.attached !== undefined && { isAttached: true }),
@@ -171,12 +173,7 @@ function claimsOf(
   test: Parameters<typeof stateLossesOf>[0],
 ): Pick<
   PlanSummary,
-  | 'declaresRaft'
-  | 'strictCas'
-  | 'misspelledFields'
-  | 'stateLosses'
-  | 'unsyncedNodes'
-  | 'nodesAvailableWithMajority'
+  'strictCas' | 'misspelledFields' | 'stateLosses' | 'unsyncedNodes' | 'nodesAvailableWithMajority'
 > {
   const available = rolesOf(test.system, test.nodes).flatMap(({ system, nodes }) =>
     system.availableWithMajority ? nodes : [],
@@ -185,7 +182,6 @@ function claimsOf(
   return {
     ...(misspelledFields.length > 0 && { misspelledFields }),
     ...(available.length > 0 && { nodesAvailableWithMajority: available }),
-    ...(declaresRaft(test.system, test.nodes) && { declaresRaft: true }),
     ...(test.system.strictCas && { strictCas: true }),
     ...stateLossesOf(test),
   };

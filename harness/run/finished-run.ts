@@ -24,6 +24,8 @@ export interface PlanSummary extends api.PlanSummary {
   readonly unsyncedNodes?: readonly string[];
   /** Some nodes declare that they implement Raft. */
   readonly declaresRaft?: true;
+  /** The system is built in or bundled, and is held to Raft's rules as far as its messages can be read. */
+  readonly isKnownRaft?: true;
   /** The adapter declares that a `cas` is refused only if the value differs. */
   readonly strictCas?: true;
   /** Absent if the adapter has none. */

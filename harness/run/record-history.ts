@@ -56,7 +56,7 @@ export async function recordHistory(plan: TestPlan, state: RunState): Promise<Ha
   const { time = realTime } = environment;
   state.timeBy(time);
   const assertions = new AssertionCollector(plan.system, environment.nodes);
-  const raft = new RaftWatch(plan.system, environment, time, (error) => reportRaftError(plan, state, error));
+  const raft = new RaftWatch(plan, environment, time, (error) => reportRaftError(plan, state, error));
   const slowing = plan.environment.systemCalls && slowingTimer(time);
   const running = { plan, environment, time, slowing, state, exits, assertions, raft };
   // The built-in simulator's log lines already have timestamps.
@@ -67,6 +67,7 @@ export async function recordHistory(plan: TestPlan, state: RunState): Promise<Ha
     return await time.drive(async () => {
       await state.stage('faults', async () => refuseMissingCapabilities(plan, environment));
       await state.stage('system up', async () => {
+        await raft.start();
         using _ = plan.risksFirstStart ? undefined : environment.reuseFirstStart?.();
         await startCluster(plan, {
           nodes: environment.nodes,
@@ -85,6 +86,7 @@ export async function recordHistory(plan: TestPlan, state: RunState): Promise<Ha
       if (plan.summary.durableStart)
         await Promise.all(environment.nodes.map(async (node) => node.syncDisk?.()));
       const report = await state.stage('operations', () => operate(running));
+      await raft.flush();
       // A server that shuts down may wait for its clients.
       plan.system.closeConnections?.();
       const isKept = plan.keep && !state.isCutOff;
@@ -160,15 +162,17 @@ async function startClients(running: Running): Promise<Disposable | undefined> {
 
 async function saveRaftMessages({ plan, state, raft }: Running, directory: string): Promise<void> {
   try {
-    state.raftRecording = await raft.finish();
-    if (state.raftRecording !== undefined) writeRaftRecording(directory, state.raftRecording);
+    const { recording, facts } = await raft.finish();
+    Object.assign(state.seen, facts);
+    state.raftRecording = recording;
+    if (recording !== undefined) writeRaftRecording(directory, recording);
   } catch (error) {
     reportRaftError(plan, state, error);
   }
 }
 
 function reportRaftError({ summary }: TestPlan, state: RunState, error: unknown): void {
-  // Without the declaration, these messages change no verdict.
+  // Without the declaration, unusable messages change no verdict.
   if (!summary.declaresRaft)
     return state.warn(`Raft's rules were not checked to the end: ${errorText(error)}`);
   state.problem('Raft messages', error);

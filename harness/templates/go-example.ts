@@ -6,7 +6,7 @@ import { scriptPath } from '../core/process/script-path.ts';
 export const goExample = 'hashicorp-raft';
 
 export function goExampleFiles(): readonly { readonly path: string; readonly text: string }[] {
-  return ['server.go', 'transport.go', 'store.mjs'].map((file) => ({
+  return ['server.go', 'store.mjs'].map((file) => ({
     path: `${goExample}/${file}`,
     text: readFileSync(scriptPath(`../harness/templates/${goExample}/${file}`), 'utf8'),
   }));

@@ -15,6 +15,7 @@ import { addressText } from '../server/address-text.ts';
 import { defaultElectionMs, defaultHeartbeatMs } from '../server/options.ts';
 import type { Consistency } from '../server/request.ts';
 import { objectCalls, objectClient } from './objects/registry.ts';
+import { raftMessage } from './raft-message.ts';
 import { registerAdministration, registerShards } from './register-administration.ts';
 
 export interface RegisterSystemOptions {
@@ -147,6 +148,9 @@ export function registerSystem(options: RegisterSystemOptions = {}): RoleSystem 
     ...(groups > 1
       ? { shards: registerShards(groups) }
       : {
+          // The frames do not name their group, so only a single one can be checked.
+          isKnownRaft: true,
+          raftMessage,
           administration: registerAdministration(async (node, nodes, signal) => {
             joined.add(node.name);
             haveData.delete(node);

@@ -38,6 +38,7 @@ export function ovsdb({ atLeader = false } = {}): Store<Client> {
     },
     isComplete: async (node, signal) => (await statusOf(node, signal)).connected,
     leads: async (node, signal) => (await statusOf(node, signal)).leader,
+    raftMessage,
     ...(atLeader && { clientsFollowLeader: true }),
 
     async connect(node, signal) {
@@ -66,6 +67,45 @@ export function ovsdb({ atLeader = false } = {}): Store<Client> {
 }
 
 export default ovsdb();
+
+/** The servers send each other JSON-RPC notifications. */
+function raftMessage({ method, params }: Readonly<Record<string, unknown>>): object {
+  const [message = {}] = (params ?? []) as readonly Readonly<Record<string, unknown>>[];
+  const { term, is_prevote: preVote } = message;
+  switch (method) {
+    case 'vote_request':
+      return {
+        type: method,
+        term,
+        preVote,
+        lastLogIndex: message['last_log_index'],
+        lastLogTerm: message['last_log_term'],
+      };
+    case 'vote_reply':
+      // It names the server that the voter has chosen.
+      return { term, preVote, voteGranted: message['vote'] === message['to'] };
+    case 'append_request': {
+      const { log, ...positions } = message;
+      const entries = (log as readonly Readonly<Record<string, unknown>>[]).map((entry) => ({
+        term: entry['term'],
+        hash: entry['eid'],
+        type: 'servers' in entry ? 'configuration' : 'command',
+      }));
+      return { ...positions, entries };
+    }
+    case 'append_reply': {
+      const prevLogIndex = Number(message['prev_log_index']);
+      if (message['result'] !== 'OK') return { term, success: false, prevLogIndex };
+      return { term, success: true, matchIndex: prevLogIndex + Number(message['n_entries']) };
+    }
+    case 'install_snapshot_request':
+      return { term, lastIncludedIndex: message['last_index'], lastIncludedTerm: message['last_term'] };
+    case 'install_snapshot_reply':
+      return { term, success: true, matchIndex: message['last_index'] };
+    default:
+      return {};
+  }
+}
 
 interface Client {
   request(method: string, params: readonly unknown[]): Promise<unknown>;

@@ -5,7 +5,7 @@ import type { ExcusedEvent } from '../../../checkers/excused-event.ts';
 import { raftRuleNames } from '../../../checkers/raft/rule-names.ts';
 import { situationNames, situations } from '../../../checkers/raft/situations.ts';
 import { noCaseText, rulesText } from '../../run/verdict/judge-raft.ts';
-import { idleRaftRules } from '../../run/verdict/listed-excuses.ts';
+import { idleRaftRules, unseenRaft } from '../../run/verdict/listed-excuses.ts';
 import { raftCheck } from '../../run/verdict/signatures.ts';
 import type { Omission } from '../runner/omission.ts';
 
@@ -29,7 +29,13 @@ export function raftOmissions(items: Checklist): readonly Omission[] {
   return [{ kind: 'other', name: rulesText(idle), why: noCaseText }, ...unreached];
 }
 
-/** Each run lists its own idle rules. For many runs, `raftOmissions` lists those that were idle in all. */
-export function withoutIdleRules<Event extends ExcusedEvent>(events: readonly Event[]): readonly Event[] {
-  return events.filter(({ excuse }) => excuse !== idleRaftRules.id);
+/** Drops what one run did not check, since another may have. `raftOmissions` lists the rules that were idle in all. */
+export function withoutCheckedRules<Event extends ExcusedEvent>(
+  events: readonly Event[],
+  items: Checklist,
+): readonly Event[] {
+  const isChecked = items.some(({ kind }) => kind === 'rule');
+  return events.filter(
+    ({ excuse }) => excuse !== idleRaftRules.id && !(isChecked && excuse === unseenRaft.id),
+  );
 }

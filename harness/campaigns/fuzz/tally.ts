@@ -13,7 +13,7 @@ import {
   examplesOf,
   type MissingVerdict,
 } from './campaign.ts';
-import { withoutIdleRules } from './raft-omissions.ts';
+import { withoutCheckedRules } from './raft-omissions.ts';
 import { contributionOf, type MissingTrialVerdict, missingVerdict } from './trial-checklist.ts';
 import { type CampaignPlan, type TrialLine, type TrialViolation, violationsOf } from './trial-line.ts';
 
@@ -136,9 +136,10 @@ export class Tally {
           (a.firstMs ?? 0) - (b.firstMs ?? 0),
       ),
       withoutVerdict: [...this.#withoutVerdict.values()].sort((a, b) => b.trials - a.trials),
-      excused: withoutCheckedFailover(withoutIdleRules([...this.#excused.values()]), this.#shown).toSorted(
-        (a, b) => b.trials - a.trials,
-      ),
+      excused: withoutCheckedFailover(
+        withoutCheckedRules([...this.#excused.values()], this.#shown),
+        this.#shown,
+      ).toSorted((a, b) => b.trials - a.trials),
       exercised: Object.fromEntries(dimensions.filter(([, counts]) => Object.keys(counts).length > 0)),
     };
   }

@@ -10,7 +10,7 @@ import { withoutCheckedFailover } from '../../run/verdict/judge-failover.ts';
 import { verdictSentence } from '../../run/verdict/verdict-sentence.ts';
 import { type Campaign, campaignClaim, excusedOf } from '../fuzz/campaign.ts';
 import { campaignKind } from '../fuzz/campaign-directory.ts';
-import { withoutIdleRules } from '../fuzz/raft-omissions.ts';
+import { withoutCheckedRules } from '../fuzz/raft-omissions.ts';
 import { acceptanceNote, type ExpectedViolation, isAbout } from '../runner/expected-violations.ts';
 import { type Omission, omissionsText } from '../runner/omission.ts';
 import { blockedClause, withBlockedReason } from './blocked-text.ts';
@@ -110,7 +110,7 @@ function excusedIn({ results, campaign }: Gate): readonly ListedEvent[] {
     ...(campaign === undefined ? [] : excusedOf(campaign, `${campaignKind}/`)),
   ]);
   const items = [...attempts, campaign?.verdict].flatMap((each) => each?.checklist ?? []);
-  return withoutCheckedFailover(withoutIdleRules(events), items);
+  return withoutCheckedFailover(withoutCheckedRules(events, items), items);
 }
 
 /** `planned` includes the runs that a finding's failure made unnecessary. */

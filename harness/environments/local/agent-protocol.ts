@@ -5,6 +5,7 @@ import type { Address, Link, LinkRule, NodeName, PortName, Signal } from '../../
 import type { LinkAge } from '../../core/link-use.ts';
 import type { ProcessIdentity } from '../../core/process/os-process.ts';
 import type { AskOf as AskIn } from '../../core/process/request-channel.ts';
+import type { TrafficEvent } from '../../core/traffic-tap.ts';
 import type { PortRange } from './agent/free-ports.ts';
 
 /** A rule that a proxy can apply to a stream. */
@@ -32,6 +33,11 @@ export interface ProbeResult extends Link {
   /** Duration of the probe. */
   readonly waitedMs: number;
 }
+
+/** Its time is on the machine's monotonic clock. */
+export type RecordedEvent =
+  | Exclude<TrafficEvent, { readonly bytes: Buffer }>
+  | { readonly kind: 'send'; readonly time: number; readonly stream: number; readonly size: number };
 
 interface ProcessSpec {
   readonly argv: readonly string[];
@@ -82,6 +88,13 @@ export interface AgentProtocol {
   };
   /** Connections between two nodes that bypass their link. `address` is where each was accepted. */
   'find-direct-connections': { ask: object; reply: (Link & { readonly address: string })[] };
+  /** Records the traffic until `maxBytes` are waiting to be taken. 0 ends the recording. */
+  tap: { ask: { readonly maxBytes: number }; reply: null };
+  /** `bytes` has the bytes of all `send` events, in base64. */
+  'take-traffic': {
+    ask: { readonly checksRoutes: boolean };
+    reply: { events: RecordedEvent[]; bytes: string };
+  };
   end: { ask: object; reply: { leftovers: string[] } };
 }
 

@@ -19,6 +19,7 @@ import type { AgentConnection } from './agent-connection.ts';
 import type { ClusterAddresses, ExitEvent } from './agent-protocol.ts';
 import { localNet } from './local-net.ts';
 import { LocalNode } from './local-node.ts';
+import { LocalTap } from './local-tap.ts';
 import { missingLocally } from './missing-capabilities.ts';
 
 export interface LocalParts {
@@ -41,6 +42,7 @@ export class LocalEnvironment implements Environment {
   readonly name = 'local';
   readonly nodes: readonly LocalNode[];
   readonly net: Net;
+  readonly trafficTap: LocalTap;
   readonly #parts: LocalParts;
   /** Why the nodes' disks do not support power loss. */
   whyNoDisks: string | undefined;
@@ -53,6 +55,7 @@ export class LocalEnvironment implements Environment {
       (name) => new LocalNode({ ...parts, name, directory: join(parts.directory, 'nodes', name) }),
     );
     this.net = localNet(parts.names, parts.agent, parts.ledger);
+    this.trafficTap = new LocalTap(parts.agent);
   }
 
   lacks(capability: Capability): string | undefined {

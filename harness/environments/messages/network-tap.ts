@@ -1,19 +1,25 @@
-// Shows the messages that the controller routes between nodes.
+// Shows the messages that the controller routes between nodes, each as a datagram.
 
 import type { Json } from '../../../checkers/json.ts';
 import type { NodeName } from '../../core/environment.ts';
-import type { MessageTap, TapEvent } from '../../core/message-tap.ts';
 import { realTime } from '../../core/time/run-time.ts';
+import type { TrafficEvent, TrafficTap } from '../../core/traffic-tap.ts';
 
-/** The messages are in memory anyway, so any limit turns it on. */
-export class NetworkTap implements MessageTap {
-  #events: TapEvent[] | undefined;
+/** The messages are in memory anyway, so it has no limit. */
+export class NetworkTap implements TrafficTap {
+  readonly isImmediate = true;
+  #events: TrafficEvent[] | undefined;
+  #count = 0;
 
-  setLimit(maxBytes: number): void {
-    this.#events = maxBytes === 0 ? undefined : (this.#events ?? []);
+  async start(): Promise<void> {
+    this.#events = [];
   }
 
-  take(): readonly TapEvent[] {
+  setLimit(maxBytes: number): void {
+    if (maxBytes === 0) this.#events = undefined;
+  }
+
+  take(): readonly TrafficEvent[] {
     return this.#events?.splice(0) ?? [];
   }
 
@@ -24,8 +30,9 @@ export class NetworkTap implements MessageTap {
   /** Returns a function to call each time that the message arrives. */
   noteSend(from: NodeName, to: NodeName, json: Json): (() => void) | undefined {
     if (this.#events === undefined) return undefined;
-    const message = { from, to, json };
-    this.#events.push({ kind: 'send', time: realTime.now(), message });
-    return () => this.#events?.push({ kind: 'receive', time: realTime.now(), message });
+    const datagram = this.#count++;
+    const bytes = Buffer.from(JSON.stringify(json));
+    this.#events.push({ kind: 'send-datagram', time: realTime.now(), datagram, from, to, bytes });
+    return () => this.#events?.push({ kind: 'deliver-datagram', time: realTime.now(), datagram });
   }
 }

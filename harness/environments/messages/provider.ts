@@ -31,7 +31,7 @@ export function withMessages(base: EnvironmentProvider, network: MessageNetwork)
           linkCapabilities.includes(capability)
             ? missingForMessages(capability)
             : environment.lacks(capability),
-        messageTap: network.tap,
+        trafficTap: network.tap,
         messageCounts: () => network.counts,
         abandon: () => environment.abandon(),
         async [Symbol.asyncDispose]() {

@@ -17,7 +17,7 @@ import type { PathMapping } from './project-view.ts';
 import { leadersByTraffic, simulatedLinks } from './simulated-links.ts';
 import { SimulatedMachine } from './simulated-machine.ts';
 import { simulatedRareCode } from './simulated-rare-code.ts';
-import { SimulatedTap } from './tap/simulated-tap.ts';
+import { SimulatedTap } from './simulated-tap.ts';
 
 const diskCapabilities: readonly Capability[] = ['power', 'slow-disk', 'disk-full', 'disk-error'];
 
@@ -108,7 +108,7 @@ async function up({
     likelyLeaders: async (among = names) => leadersByTraffic(among),
     pendingTimeoutsMs: () => sendCommand('timeouts').split('\n').slice(0, -1).map(Number),
     rareCode: simulatedRareCode(moment),
-    messageTap: tap,
+    trafficTap: tap,
     abandon,
     [Symbol.asyncDispose]: () => Promise.resolve(abandon()),
   };

@@ -1,4 +1,4 @@
-// Reads the messages on the network, and gives an HTTP request and its response the same ID.
+// Reads the messages on the network, and gives a request and its response the same ID.
 
 import {
   type Family,
@@ -8,7 +8,7 @@ import {
   type RaftRequest,
 } from '../../../checkers/raft/events.ts';
 import { unreadMessage } from '../../../checkers/raft/reading/unread.ts';
-import type { Payload, TappedMessage } from '../../core/message-tap.ts';
+import type { Payload } from '../traffic/payload.ts';
 import { isUnrelated, type RaftRole, readMessages, unrelated } from './read-message.ts';
 
 /** A request that is lost never gets a response. */
@@ -17,23 +17,24 @@ const maxOpenRequests = 10_000;
 const notJson: RaftMessage = { type: 'other', mayHoldEntries: true };
 
 export class Exchanges {
-  /** The HTTP requests with one message that have no response yet, oldest first. */
+  /** The requests with one message that have no response yet, oldest first. */
   readonly #open = new Map<string, RaftMessage>();
   /** The store posts its replies as requests of their own in these families, so a response is only a receipt. */
   readonly #postedReplies = new Set<Family>();
 
-  messagesIn(tapped: TappedMessage, role: RaftRole): readonly RaftMessage[] {
-    const { exchange, channel } = tapped;
-    if (exchange === undefined) return readPayload(tapped, role);
+  messagesIn(payload: Payload, channel: number | undefined, role: RaftRole): readonly RaftMessage[] {
+    const { exchange } = payload;
+    if (exchange === undefined) return readPayload(payload, role);
     const id = `${channel}.${exchange.number}`;
-    return exchange.isResponse ? this.#inResponse(id, tapped, role) : this.#inRequest(id, tapped, role);
+    return exchange.isResponse ? this.#inResponse(id, payload, role) : this.#inRequest(id, payload, role);
   }
 
   #inRequest(id: string, payload: Payload, role: RaftRole): readonly RaftMessage[] {
     const messages = readPayload(payload, role);
     const [only] = messages;
     if (only === undefined || messages.length > 1) return messages;
-    this.#open.set(id, only);
+    // The response to a body with several requests may answer any of them.
+    this.#open.set(id, this.#open.has(id) ? notJson : only);
     if (only.type === 'vote-reply' || only.type === 'append-reply') this.#postedReplies.add(familyOf(only));
     if (this.#open.size > maxOpenRequests) this.#open.delete(this.#open.keys().next().value as string);
     // A reply that is posted by itself answers an earlier exchange.

@@ -1,6 +1,6 @@
 // Raft's messages, from the files to which the nodes append them.
 
-import type { RaftEvent } from '../../../checkers/raft/events.ts';
+import { type RaftEvent, reachedLimit } from '../../../checkers/raft/events.ts';
 import type { Node } from '../../core/environment.ts';
 import type { RunTime } from '../../core/time/run-time.ts';
 import { runsInContainer } from '../assertions/assertion-files.ts';
@@ -9,6 +9,7 @@ import { LineReader, type ReadTime } from './files/line-reader.ts';
 import { type FileLine, LocalFiles, readContainerFiles } from './files/message-files.ts';
 import { entryCount, type MessageSource, maxRecordedItems } from './message-source.ts';
 import { EventLog } from './packing/event-log.ts';
+import { mergeLogs } from './packing/merge-logs.ts';
 import { isUnrelated, type RaftRole } from './read-message.ts';
 
 export const raftLogVariable = 'FAULTLINE_RAFT_LOG';
@@ -56,6 +57,14 @@ export class FileSource implements MessageSource {
           items: 0,
         })),
     );
+  }
+
+  get cutOffReason(): string | undefined {
+    return this.isCutOff ? reachedLimit : undefined;
+  }
+
+  events(origin: number): Iterable<RaftEvent> {
+    return mergeLogs(this.logs, origin);
   }
 
   get logs(): readonly EventLog[] {

@@ -1,6 +1,6 @@
 // What the sources of Raft's messages have in common.
 
-import type { RaftMessage, RaftRecording } from '../../../checkers/raft/events.ts';
+import type { RaftEvent, RaftMessage, RaftRecording } from '../../../checkers/raft/events.ts';
 import type { AppendEvidence } from '../leaders/append-evidence.ts';
 import type { EventLog } from './packing/event-log.ts';
 
@@ -12,7 +12,10 @@ export interface MessageSource {
   /** Their times are on the environment's clock. */
   readonly logs: readonly EventLog[];
   readonly appends: AppendEvidence;
-  readonly isCutOff: boolean;
+  /** Why the recording has ended early, as a clause. */
+  readonly cutOffReason: string | undefined;
+  /** The events so far, with times counted from `origin`. */
+  events(origin: number): Iterable<RaftEvent>;
 }
 
 export function entryCount(message: RaftMessage): number {

@@ -1,70 +1,111 @@
 // Raft's messages, from the environment's tap on the network.
 
-import { isRequest, type RaftEvent } from '../../../checkers/raft/events.ts';
-import type { MessageTap, TappedMessage } from '../../core/message-tap.ts';
+import { isRequest, type RaftEvent, type RaftMessage, reachedLimit } from '../../../checkers/raft/events.ts';
+import type { NodeName } from '../../core/environment.ts';
+import type { TrafficTap } from '../../core/traffic-tap.ts';
 import { AppendEvidence } from '../leaders/append-evidence.ts';
+import type { Obstacle } from '../traffic/payload.ts';
+import type { Project } from '../traffic/protocol.ts';
+import { type OnArrival, type TappedMessage, TrafficReader } from '../traffic/traffic-reader.ts';
 import { Exchanges } from './exchanges.ts';
 import { entryCount, type MessageSource, maxRecordedItems } from './message-source.ts';
-import { EventLog } from './packing/event-log.ts';
+import type { EventLog } from './packing/event-log.ts';
+import { NetworkLog } from './packing/network-log.ts';
 import { type RaftRole, unrelated } from './read-message.ts';
 
 export class NetworkSource implements MessageSource {
   readonly name = 'network';
-  readonly #log = new EventLog();
-  readonly logs = [this.#log];
   readonly appends = new AppendEvidence();
-  isCutOff = false;
+  cutOffReason: string | undefined;
+  /** The tap may have missed messages from the start, so nothing can be concluded from the others. */
+  isVoid = false;
   /** Some message was a request of Raft. Heartbeats do not count, since other protocols have them too. */
   hasRequests = false;
-  /** Some JSON was not understood, so a user can be shown how to map it. */
-  hasUnreadJson = false;
-  readonly #tap: MessageTap;
-  readonly #roles: readonly RaftRole[];
-  /** For the messages that may still arrive: the indexes of their `send` events. */
-  readonly #sent = new WeakMap<TappedMessage, readonly number[]>();
+  hasJsonRequests = false;
+  /** Some message was decoded but not understood, so a user can be shown how to map it. */
+  hasUnmappedMessages = false;
+  /** The first with a remedy, or else the first of all. */
+  obstacle: Obstacle | undefined;
+  readonly #tap: TrafficTap;
+  readonly #roles: ReadonlyMap<NodeName, RaftRole>;
+  readonly #reader: TrafficReader;
   readonly #exchanges = new Exchanges();
+  #log = new NetworkLog();
+  readonly #rolesWithRaftTransport = new Set<RaftRole>();
   #items = 0;
 
-  constructor(tap: MessageTap, roles: readonly RaftRole[]) {
+  constructor(tap: TrafficTap, roles: readonly RaftRole[], projectOf: (role: RaftRole) => Project) {
     this.#tap = tap;
-    this.#roles = roles;
+    this.#roles = new Map(roles.flatMap((role) => role.nodes.map((node) => [node, role])));
+    const projects = new Map<RaftRole | undefined, Project>(roles.map((role) => [role, projectOf(role)]));
+    this.#reader = new TrafficReader({
+      projectOf: (from, to) => projects.get(this.#roles.get(to) ?? this.#roles.get(from)),
+      onSend: (message) => this.#onSend(message),
+    });
+  }
+
+  get logs(): readonly EventLog[] {
+    return [this.#log.seen];
   }
 
   read(): void {
-    for (const event of this.isCutOff ? [] : this.#tap.take()) {
-      if (event.kind === 'overflow' || this.#items > maxRecordedItems) return this.stop();
-      if (event.kind === 'start') this.#record(event);
-      else if (event.kind === 'send') this.#onSend(event.message, event.time);
-      else this.#onReceive(event.message, event.time);
+    for (const event of this.cutOffReason === undefined ? this.#tap.take() : []) {
+      if (event.kind === 'gap') {
+        this.isVoid = event.isRetroactive === true;
+        return this.stop(event.reason);
+      }
+      if (this.#items > maxRecordedItems) return this.stop(reachedLimit);
+      if (event.kind === 'start') {
+        this.appends.observe(event);
+        this.#log.addStart(event);
+      }
+      this.#reader.read(event);
     }
   }
 
-  stop(): void {
-    this.isCutOff = true;
+  stop(reason: string): void {
+    if (this.cutOffReason !== undefined) return;
+    this.cutOffReason = reason;
     this.#tap.setLimit(0);
   }
 
-  #onSend(tapped: TappedMessage, time: number): void {
-    const { from, to, channel } = tapped;
-    const role = this.#roles.find(({ nodes }) => nodes.includes(to));
-    if (role === undefined) return;
-    const messages = role.nodes.includes(from) ? this.#exchanges.messagesIn(tapped, role) : [unrelated];
-    const indexes = messages.map((message) => {
-      this.hasRequests ||= isRequest(message) && message.type !== 'heartbeat';
-      this.hasUnreadJson ||= message.outline !== undefined;
+  events(origin: number): Iterable<RaftEvent> {
+    return this.#log.events(origin);
+  }
+
+  #onSend(tapped: TappedMessage): readonly OnArrival[] {
+    const { from, to, channel, incarnation } = tapped.route;
+    return this.#messagesIn(tapped).map((message) => {
+      if (isRequest(message) && message.type !== 'heartbeat') {
+        this.hasRequests = true;
+        this.hasJsonRequests ||= tapped.protocol?.carries === 'json';
+      }
+      this.hasUnmappedMessages ||= message.outline !== undefined;
       this.#items += 2 + entryCount(message);
-      const event = { kind: 'send', time, node: from, peer: to, message } as const;
-      return this.#record(channel === undefined ? event : Object.assign(event, { channel }));
+      const event = { kind: 'send', time: tapped.time, node: from, peer: to, message } as const;
+      if (channel !== undefined) Object.assign(event, { channel });
+      if (incarnation === this.#reader.incarnationOf(from)) this.appends.observe(event);
+      return this.#log.addSend(event, incarnation);
     });
-    this.#sent.set(tapped, indexes);
   }
 
-  #onReceive(tapped: TappedMessage, time: number): void {
-    for (const sentAs of this.#sent.get(tapped) ?? []) this.#log.addArrival(time, sentAs);
+  #messagesIn({ payload, route, protocol }: TappedMessage): readonly RaftMessage[] {
+    const role = this.#roles.get(route.to);
+    if (role === undefined) return [];
+    if (role !== this.#roles.get(route.from)) return [unrelated];
+    // Beside a Raft library's transport, gossip and forwarded calls leave no doubt.
+    if (protocol?.carries === 'raft') this.#noteRaftTransport(role);
+    else if (this.#rolesWithRaftTransport.has(role)) return [];
+    if (this.obstacle === undefined || (this.obstacle.remedy === undefined && payload.obstacle?.remedy))
+      this.obstacle = payload.obstacle;
+    return this.#exchanges.messagesIn(payload, route.channel, role).filter((each) => !('isTrivial' in each));
   }
 
-  #record(event: RaftEvent): number {
-    this.appends.observe(event);
-    return this.#log.add(event);
+  #noteRaftTransport(role: RaftRole): void {
+    if (this.#rolesWithRaftTransport.has(role)) return;
+    this.#rolesWithRaftTransport.add(role);
+    if (this.hasRequests) return;
+    this.#log = this.#log.withoutMessages();
+    this.obstacle = undefined;
   }
 }

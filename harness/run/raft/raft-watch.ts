@@ -3,42 +3,43 @@
 import type { Op } from '../../../checkers/history/operation.ts';
 import type { RaftRecording, Transfer } from '../../../checkers/raft/events.ts';
 import type { Environment, NodeName } from '../../core/environment.ts';
-import type { MessageTap } from '../../core/message-tap.ts';
-import type { LeaderClaim, System } from '../../core/system.ts';
-import { rolesOf } from '../../core/system-roles.ts';
+import type { LeaderClaim } from '../../core/system.ts';
 import { elapsedMs, nanosPerMs } from '../../core/time/clock.ts';
 import type { RunTime } from '../../core/time/run-time.ts';
+import type { TrafficTap } from '../../core/traffic-tap.ts';
+import type { TestPlan } from '../test-plan.ts';
+import type { Project } from '../traffic/protocol.ts';
+import type { RecordedFacts } from '../verdict/recorded-facts.ts';
 import { FileSource } from './file-source.ts';
 import type { MessageSource } from './message-source.ts';
 import { NetworkSource } from './network-source.ts';
-import { followLogs, mergeLogs } from './packing/merge-logs.ts';
+import { followLogs } from './packing/merge-logs.ts';
+import { isHeldToRaft, type RaftClaim, raftRoles } from './raft-roles.ts';
 import type { RaftRole } from './read-message.ts';
 
-const readIntervalMs = 1_000;
+/** In real time, reading holds up the clients, so it is done in small portions. */
+const readIntervalMs = { immediate: 1_000, delayed: 200 };
 /** A fault that waits for a message sees it this much later at most. */
 export const awaitIntervalMs = 4;
 /** For the bytes that wait in the tap. A store that declares nothing gets the first limit until it has shown a request of Raft. */
 const maxUnreadBytes = { atFirst: 1 << 20, later: 64 << 20 };
 
-/** The roles that declare Raft, or else all that may speak it. A single node has nobody to send a message to. */
-export function raftRoles(system: System, nodes: readonly NodeName[]): readonly RaftRole[] {
-  const roles = rolesOf(system, nodes).filter((role) => role.nodes.length > 1 && !role.system.leaderless);
-  const declaring = roles.filter((role) => role.system.raft === true);
-  const chosen = declaring.length > 0 ? declaring : roles;
-  return chosen.map(({ name, system, nodes }) => ({
-    system,
-    nodes,
-    ...(chosen.length > 1 && { group: name }),
-  }));
+const unusableMessage = 'a message could not be used';
+
+export interface WatchedRaft {
+  /** Undefined if no message of Raft was seen. */
+  readonly recording: RaftRecording | undefined;
+  readonly facts: Pick<RecordedFacts, 'raftUnseen' | 'raftObstacle'>;
 }
 
-export function declaresRaft(system: System, nodes: readonly NodeName[]): boolean {
-  return raftRoles(system, nodes).some((role) => role.system.raft === true);
+function projectOf({ system: { folder, protoFiles } }: RaftRole): Project {
+  return { directories: [...new Set([folder ?? process.cwd(), process.cwd()])], protoFiles };
 }
 
 export class RaftWatch {
+  readonly #claim: RaftClaim;
   readonly #time: RunTime;
-  readonly #tap: MessageTap | undefined;
+  readonly #tap: TrafficTap | undefined;
   readonly #network: NetworkSource | undefined;
   readonly #files: FileSource | undefined;
   readonly #onError: (error: unknown) => void;
@@ -47,24 +48,29 @@ export class RaftWatch {
   #nextReadAt = 0;
   #isProbing: boolean;
   #hasFailed = false;
+  /** It counts only if the nodes write no files, since `raftMessage` may be meant for their lines alone. */
+  #networkError: unknown;
 
-  /** Must be created before the nodes start. `onError` is called for the first unusable message, at which the recording ends. */
+  /** `onError` is called for the first unusable message, at which the recording ends. */
   constructor(
-    system: System,
-    { nodes, messageTap }: Environment,
+    { system, summary }: Pick<TestPlan, 'system' | 'summary'>,
+    { nodes, trafficTap }: Environment,
     time: RunTime,
     onError: (error: unknown) => void,
   ) {
-    const names = nodes.map(({ name }) => name);
-    const roles = raftRoles(system, names);
-    const isDeclared = declaresRaft(system, names);
+    const roles = raftRoles(system, summary.nodes);
+    this.#claim = summary;
     this.#time = time;
     this.#onError = onError;
-    this.#tap = roles.length > 0 ? messageTap : undefined;
-    this.#network = this.#tap && new NetworkSource(this.#tap, roles);
-    this.#files = isDeclared ? new FileSource(nodes, roles, time) : undefined;
-    this.#isProbing = !isDeclared;
-    this.#tap?.setLimit(isDeclared ? maxUnreadBytes.later : maxUnreadBytes.atFirst);
+    this.#isProbing = !isHeldToRaft(summary);
+    this.#tap = roles.length > 0 && (!this.#isProbing || trafficTap?.isImmediate) ? trafficTap : undefined;
+    this.#network = this.#tap && new NetworkSource(this.#tap, roles, projectOf);
+    this.#files = summary.declaresRaft && new FileSource(nodes, roles, time);
+  }
+
+  /** Must be called before the nodes start. */
+  async start(): Promise<void> {
+    await this.#tap?.start(this.#isProbing ? maxUnreadBytes.atFirst : maxUnreadBytes.later);
   }
 
   /** Must receive every event of the history, whose times pace the reading. */
@@ -73,18 +79,23 @@ export class RaftWatch {
     // By now, a Raft store has elected a leader.
     const hasServed = type === 'ok' && process !== 'nemesis' && f !== 'read';
     if (time < this.#nextReadAt && !(this.#isProbing && hasServed)) return;
-    this.#nextReadAt = time + readIntervalMs * nanosPerMs;
+    this.#nextReadAt = time + readIntervalMs[this.#tap?.isImmediate ? 'immediate' : 'delayed'] * nanosPerMs;
     this.#read();
     if (!this.#isProbing || !hasServed || this.#hasFailed) return;
     this.#isProbing = false;
-    if (this.#network?.hasRequests !== true) this.#network?.stop();
-    else if (!this.#network.isCutOff) this.#tap?.setLimit(maxUnreadBytes.later);
+    if (this.#network?.hasRequests !== true) this.#network?.stop('the nodes do not speak Raft');
+    else if (this.#network.cutOffReason === undefined) this.#tap?.setLimit(maxUnreadBytes.later);
   }
 
-  /** Whether messages can be seen as they are sent. */
+  /** Whether messages can be seen as they are sent, and faults may aim by them. */
   get isLive(): boolean {
     const source = this.#source();
-    return source !== undefined && !source.isCutOff && !this.#hasFailed;
+    if (source === undefined || source.cutOffReason !== undefined || this.#hasFailed) return false;
+    if (source === this.#files) return true;
+    // Only a declaration lets a newly readable protocol change the faults, so that saved findings repeat.
+    const { declaresRaft, isKnownRaft } = this.#claim;
+    const mayAim = declaresRaft ?? (!isKnownRaft && this.#network?.hasJsonRequests === true);
+    return mayAim && this.#tap?.isImmediate === true;
   }
 
   /** Returns a function that waits for a message which a node sends from now on. Each call goes on where the last one has stopped. */
@@ -116,12 +127,18 @@ export class RaftWatch {
     return this.isLive ? this.#source()?.appends.leadersAmong(nodes, this.#time.now()) : undefined;
   }
 
-  /** Undefined if no message of Raft was seen. */
-  async finish(): Promise<RaftRecording | undefined> {
+  /** Must be called while the nodes still run, if they do, so that the tap can look at their connections. */
+  async flush(): Promise<void> {
+    if (this.#network?.cutOffReason === undefined) await this.#tap?.flush?.();
     this.#read();
+  }
+
+  async finish(): Promise<WatchedRaft> {
+    await this.flush();
     if (!this.#hasFailed) await this.#files?.readRest().catch((error: unknown) => this.#fail(error));
     this.#files?.removeFiles();
-    return this.#recording();
+    if (this.#networkError !== undefined && !this.#files?.hasMessages) this.#fail(this.#networkError);
+    return { recording: this.#recording(), facts: this.#facts() };
   }
 
   /** The messages so far; undefined unless they can be seen as they are sent. */
@@ -131,33 +148,50 @@ export class RaftWatch {
   }
 
   #recording(): RaftRecording | undefined {
-    const isDeclared = this.#files !== undefined;
-    const source = this.#source() ?? (isDeclared && this.#network?.hasUnreadJson ? this.#network : undefined);
+    const showsExample =
+      this.#claim.declaresRaft && this.#network?.hasUnmappedMessages && !this.#network.isVoid;
+    const source = this.#source() ?? (showsExample ? this.#network : undefined);
     if (source === undefined) return undefined;
-    const events = mergeLogs(source.logs, this.#origin ?? this.#time.now());
-    return { source: source.name, events, ...(source.isCutOff && { isCutOff: true }) };
+    const { name, cutOffReason } = source;
+    const events = source.events(this.#origin ?? this.#time.now());
+    return { source: name, events, ...(cutOffReason !== undefined && { isCutOff: true, cutOffReason }) };
+  }
+
+  #facts(): WatchedRaft['facts'] {
+    if (!isHeldToRaft(this.#claim) || this.#files?.hasMessages) return {};
+    if (this.#network === undefined)
+      return { raftUnseen: 'this environment cannot see the traffic between nodes' };
+    const { cutOffReason, isVoid, obstacle, hasRequests, hasUnmappedMessages } = this.#network;
+    const hasShownTraffic = !isVoid && (hasRequests || hasUnmappedMessages || obstacle !== undefined);
+    if (cutOffReason !== undefined && !hasShownTraffic) return { raftUnseen: cutOffReason };
+    return obstacle === undefined ? {} : { raftObstacle: obstacle };
   }
 
   /** A store that writes its messages down does so because the network does not show them, or not all. */
   #source(): MessageSource | undefined {
     if (this.#files?.hasMessages) return this.#files;
-    return this.#network?.hasRequests ? this.#network : undefined;
+    return this.#network?.hasRequests && !this.#network.isVoid ? this.#network : undefined;
   }
 
   #read(): void {
     if (this.#hasFailed) return;
     try {
       this.#files?.read();
-      if (this.#files?.hasMessages && this.#network?.isCutOff === false) this.#network.stop();
+    } catch (error) {
+      return this.#fail(error);
+    }
+    if (this.#files?.hasMessages) return this.#network?.stop('the nodes write their messages down');
+    try {
       this.#network?.read();
     } catch (error) {
-      this.#fail(error);
+      this.#networkError = error;
+      this.#network?.stop(unusableMessage);
     }
   }
 
   #fail(error: unknown): void {
     this.#hasFailed = true;
-    this.#tap?.setLimit(0);
+    this.#network?.stop(unusableMessage);
     this.#onError(error);
   }
 }

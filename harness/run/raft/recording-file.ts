@@ -20,6 +20,7 @@ const headerSchema = v.object({
   format: v.literal(1),
   source: v.picklist(['network', 'files']),
   isCutOff: v.exactOptional(v.literal(true)),
+  cutOffReason: v.exactOptional(v.string()),
 });
 
 /** Synchronous, so that it takes no part in the scheduling of a simulated run. Each chunk is therefore a gzip member of its own. */

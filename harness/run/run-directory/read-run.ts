@@ -140,6 +140,8 @@ const runSchema = v.object({
   ),
   loggedExceptions: v.exactOptional(listOf<CountedException>()),
   nodesWithoutFiles: v.exactOptional(v.array(v.string())),
+  raftUnseen: v.exactOptional(v.string()),
+  raftObstacle: v.exactOptional(v.object({ seen: v.string(), remedy: v.exactOptional(v.string()) })),
   hungAtEnd: v.exactOptional(v.array(v.string())),
   mayNotRepeat: v.exactOptional(v.boolean()),
   /** Why the simulator may have caused a crash. */

@@ -1,17 +1,11 @@
 // Finds the messages in one TCP connection, whose protocol shows in its first bytes. Pure.
 
 import { Input } from './input.ts';
-import { type Obstacle, type Payload, UnreadableError } from './payload.ts';
+import { type Found, type Obstacle, UnreadableError } from './payload.ts';
 import type { Decoder, Project, Protocol, Side } from './protocol.ts';
 
-export interface Found {
-  readonly payload: Payload;
-  /** How many bytes of its side it takes to deliver it. */
-  readonly end: number;
-}
-
 interface Direction {
-  /** The obstacle at which the reading has ended. */
+  /** An obstacle ends the reading. */
   state: Input | Obstacle;
   size: number;
 }
@@ -39,6 +33,10 @@ export class ConnectionReader {
       size: 0,
     });
     this.#directions = { caller: direction('caller'), callee: direction('callee') };
+  }
+
+  get protocol(): Protocol | undefined {
+    return this.#protocol;
   }
 
   /** Never throws. After an obstacle, each call for that side gives one unread payload. */

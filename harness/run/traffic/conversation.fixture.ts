@@ -1,8 +1,9 @@
 // The properties that every decoder must have, for a conversation that a real encoder has produced.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { ConnectionReader, type Found } from './connection-reader.ts';
+import { ConnectionReader } from './connection-reader.ts';
+import type { Found } from './payload.ts';
 import type { Project, Side } from './protocol.ts';
 import { protocols } from './protocols/table.ts';
 

@@ -19,8 +19,12 @@ export interface Payload {
   readonly label?: string | undefined;
   /** A request and its response have the same number within their connection. */
   readonly exchange?: { readonly number: number; readonly isResponse: boolean } | undefined;
-  /** It came through the transport of a Raft library, so no other protocol between these nodes carries Raft. */
-  readonly isFromRaftTransport?: true;
+}
+
+export interface Found {
+  readonly payload: Payload;
+  /** How many bytes it takes to deliver it. */
+  readonly end: number;
 }
 
 /** Ends the reading of a stream. All that follows in it counts as unread. */

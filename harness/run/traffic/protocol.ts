@@ -19,6 +19,8 @@ export interface Project {
 export interface Protocol {
   /** For messages, as in "damaged gRPC". */
   readonly name: string;
+  /** `raft`: it is the transport of a Raft library, so no other protocol between the same nodes carries Raft. */
+  readonly carries?: 'json' | 'raft';
   /**
    * Whether a side of this protocol begins with these bytes; undefined if it takes more to tell. It must say no as soon as it can,
    * since the messages of all later protocols wait for that. A protocol whose caller speaks first says no for the callee.

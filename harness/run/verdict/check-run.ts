@@ -19,7 +19,6 @@ import { type Assertion, assertionChecker, assertionsPart } from '../assertions/
 import { excusedFailures } from '../assertions/excused-failures.ts';
 import type { PlanSummary } from '../finished-run.ts';
 import { type LeaderLine } from '../observers/watch-leaders.ts';
-import { declaresRaft } from '../raft/raft-watch.ts';
 import { releasedRules } from '../released/facts.ts';
 import { invariantChecker, invariants } from '../status/invariant-checker.ts';
 import { memberComparisons } from '../status/member-invariant.ts';
@@ -33,7 +32,7 @@ import { harmlessEvents } from './judge-events.ts';
 import { judgeFailover } from './judge-failover.ts';
 import { judgeLogs } from './judge-logs.ts';
 import { judgeMajority } from './judge-majority.ts';
-import { judgeRaft, raftWarnings } from './judge-raft.ts';
+import { judgeRaft } from './judge-raft.ts';
 import {
   addUpJudgements,
   asItems,
@@ -47,7 +46,7 @@ import { withKillsFirst } from './kills-without-files.ts';
 import type { BrokenCheck, JudgedPlan, RecordedFacts } from './recorded-facts.ts';
 import { judgeRecovery, type Recovery } from './recovery.ts';
 import { listedRefusals, refusalChecker, refusedCasCheck } from './refused-cas.ts';
-import { internalChecks, raftCheck } from './signatures.ts';
+import { internalChecks } from './signatures.ts';
 import { Timeline } from './timeline.ts';
 
 export interface RunChecks extends RecordedFacts {
@@ -83,7 +82,6 @@ export function checkGoals(system: System, nodes: readonly string[]): readonly G
     'crashes',
     ...(forbiddenPatterns(system, nodes).size > 0 ? ['logs'] : []),
     ...(system.status ? [invariants] : []),
-    ...(declaresRaft(system, nodes) ? [raftCheck] : []),
   ];
   return names.map((name) => ({ kind: 'check', name }));
 }
@@ -142,10 +140,9 @@ export async function checkRun(history: History, checks: RunChecks, budget: Budg
   if (majority.judgement) judgements.push(majority.judgement);
   if (statusLines || memberComparisons(history).count > 0)
     judgements.push(asOneCheck(invariants, await check(invariantChecker(statusLines, plan.allow ?? []))));
-  const raft = checks.raftFindings;
-  if (plan.declaresRaft) judgements.push(judgeRaft(raft, run));
   const unexplained = judgements.slice(0, 1).find(({ result }) => !hasPlainCause(result, run))?.result;
-  const warnings = raft && !plan.declaresRaft ? raftWarnings(raft, unexplained) : [];
+  const raft = judgeRaft(checks.raftFindings, run, unexplained);
+  if (raft.judgement) judgements.push(raft.judgement);
   if (assertions)
     judgements.push(asOneCheck(assertionsPart, await check(assertionChecker(assertions, plan.allow ?? []))));
   const failover = judgeFailover(run, leaderLines);
@@ -158,7 +155,7 @@ export async function checkRun(history: History, checks: RunChecks, budget: Budg
   const costs = costsOf(resultsOf(judgements), history, { ...plan, messageCounts, control });
   if (costs) judgements.push(asOneCheck('costs', costs));
   const result = addUpJudgements(judgements, [
-    ...warnings,
+    ...(raft.events ?? []),
     ...(refusals && !plan.strictCas ? listedRefusals(refusals) : []),
     ...(majority.events ?? []),
     ...failover.events,

@@ -3,12 +3,14 @@ import type { Json } from '../../../checkers/json.ts';
 import type { RaftFindings } from '../../../checkers/raft/check-raft.ts';
 import { checkRaft } from '../../../checkers/raft/check-raft.ts';
 import { cluster, network } from '../../../checkers/raft/cluster.fixture.ts';
-import { raftOmissions, withoutIdleRules } from '../../campaigns/fuzz/raft-omissions.ts';
+import { raftOmissions, withoutCheckedRules } from '../../campaigns/fuzz/raft-omissions.ts';
 import type { JudgedRun } from './excuse.ts';
 import { judgeRaft } from './judge-raft.ts';
+import type { Judgement } from './judgement.ts';
 
 const judge = (findings: RaftFindings, allow: string[] = []) =>
-  judgeRaft(findings, { plan: { environment: 'sim', allow } } as unknown as JudgedRun);
+  judgeRaft(findings, { plan: { environment: 'sim', declaresRaft: true, allow } } as unknown as JudgedRun)
+    .judgement as Judgement;
 
 it('counts what a valid run has checked, and lists the rules without a case', () => {
   const c = cluster();
@@ -22,7 +24,7 @@ it('counts what a valid run has checked, and lists the rules without a case', ()
   expect(excused).toMatchObject([
     { excuse: 'idle-raft-rules', signature: expect.stringContaining('term-lost') },
   ]);
-  expect(withoutIdleRules(excused)).toEqual([]);
+  expect(withoutCheckedRules(excused, items)).toEqual([]);
 });
 
 it('lists a rule for many runs only if none had a case', () => {
@@ -32,6 +34,30 @@ it('lists a rule for many runs only if none had a case', () => {
   c.ask('n2', 'n3', 2, [1, 1]);
   expect(raftOmissions(quiet)[0]?.name).toContain('term-lost');
   expect(raftOmissions([...quiet, ...judge(c.findings()).items])[0]?.name).not.toContain('term-lost');
+});
+
+it('lists the rules as not checked where no message can be seen, until one run checks them', () => {
+  const run = { plan: { declaresRaft: true }, raftUnseen: 'there is no tap' } as JudgedRun;
+  const { judgement, events = [] } = judgeRaft(undefined, run);
+  expect(judgement).toBeUndefined();
+  expect(withoutCheckedRules(events, [])).toMatchObject([
+    { excuse: 'unseen-raft', reason: 'there is no tap' },
+  ]);
+  expect(withoutCheckedRules(events, judge(cluster().findings()).items)).toEqual([]);
+});
+
+it('is unknown for unreadable or missing messages only if an adapter declares Raft', () => {
+  const raftObstacle = { seen: 'TLS records', remedy: 'turn it off' };
+  const declared = (facts: object) =>
+    judgeRaft(undefined, { plan: { declaresRaft: true }, ...facts } as JudgedRun).judgement?.result;
+  expect(declared({ raftObstacle })).toEqual({
+    validity: 'unknown',
+    summary: 'no Raft message could be read: the nodes sent TLS records; turn it off',
+  });
+  expect(declared({})?.validity).toBe('unknown');
+  expect(judgeRaft(undefined, { plan: { isKnownRaft: true }, raftObstacle } as JudgedRun)).toEqual({
+    events: [expect.objectContaining({ excuse: 'unseen-raft' })],
+  });
 });
 
 it('says where checking ended', () => {

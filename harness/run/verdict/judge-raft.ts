@@ -1,4 +1,4 @@
-// Turns the breaches of Raft's rules into a verdict if the store declares Raft, and into warnings if it does not.
+// Turns the breaches of Raft's rules into a verdict if the store is held to them, and into warnings if it is not.
 
 import type { CheckResult } from '../../../checkers/checker.ts';
 import { met } from '../../../checkers/checklist.ts';
@@ -16,11 +16,12 @@ import {
 } from '../../../checkers/raft/rule-names.ts';
 import { situations } from '../../../checkers/raft/situations.ts';
 import { circumstancesOf } from '../raft/circumstances.ts';
+import { isHeldToRaft } from '../raft/raft-roles.ts';
 import type { StatusLine } from '../status/status-file.ts';
 import type { JudgedRun } from './excuse.ts';
 import type { Ruling } from './excuses.ts';
 import { asOneCheck, excusedEvent, type Judgement, toleratedEvent, withItems } from './judgement.ts';
-import { idleRaftRules, raftDoubt, undeclaredRaft } from './listed-excuses.ts';
+import { idleRaftRules, raftDoubt, undeclaredRaft, unseenRaft } from './listed-excuses.ts';
 import { raftCheck } from './signatures.ts';
 import { noMessagesText, unreadKindsText } from './unread-raft.ts';
 
@@ -32,11 +33,42 @@ export function raftFindingsOf(
   return recording && checkRaft(recording, circumstancesOf(run, statusLines));
 }
 
-export function judgeRaft(findings: RaftFindings | undefined, { plan }: JudgedRun): Judgement {
-  if (findings === undefined)
-    return asOneCheck(raftCheck, { validity: 'unknown', summary: noMessagesText(plan.environment) });
+interface RaftOutcome {
+  /** Absent unless the rules count toward the verdict. */
+  readonly judgement?: Judgement;
+  readonly events?: readonly ExcusedEvent[];
+}
+
+/** `ofClients` is the result of the workload's checker, unless it has a plain cause. */
+export function judgeRaft(
+  findings: RaftFindings | undefined,
+  run: JudgedRun,
+  ofClients?: CheckResult,
+): RaftOutcome {
+  const { plan, raftUnseen, raftObstacle } = run;
+  if (!isHeldToRaft(plan)) return { events: findings === undefined ? [] : raftWarnings(findings, ofClients) };
+  if (raftUnseen !== undefined) return notChecked(raftUnseen);
+  const judgement =
+    findings === undefined
+      ? asOneCheck(raftCheck, { validity: 'unknown', summary: noMessagesText(raftObstacle) })
+      : judgeFindings(findings, run);
+  // The remedies are for the author of an adapter.
+  if (plan.isKnownRaft && judgement.result.validity === 'unknown')
+    return notChecked('too few messages between the nodes could be read');
+  return { judgement };
+}
+
+function notChecked(reason: string): RaftOutcome {
+  return { events: gap("Raft's rules", { ...unseenRaft, reason }) };
+}
+
+function gap(what: string, ruling: Ruling): readonly ExcusedEvent[] {
+  return excusedEvent(what, `not checked: ${what}`, ruling);
+}
+
+function judgeFindings(findings: RaftFindings, run: JudgedRun): Judgement {
   const { cases } = findings;
-  const result = resultOf(findings, plan.allow ?? []);
+  const result = resultOf(findings, run);
   const checked = raftRuleNames.filter((name) => cases[name] > 0);
   const items = [
     ...checked.map((name) =>
@@ -51,7 +83,6 @@ export function judgeRaft(findings: RaftFindings | undefined, { plan }: JudgedRu
 }
 
 function gapsOf({ cases, doubts }: RaftFindings): readonly ExcusedEvent[] {
-  const gap = (what: string, ruling: Ruling) => excusedEvent(what, `not checked: ${what}`, ruling);
   const idle = raftRuleNames.filter((name) => cases[name] === 0);
   return [
     ...(idle.length === 0 ? [] : gap(rulesText(idle), { ...idleRaftRules, reason: noCaseText })),
@@ -65,8 +96,7 @@ export function rulesText(names: readonly RaftRuleName[]): string {
   return `Raft's ${names.length === 1 ? 'rule' : 'rules'} ${names.join(', ')}`;
 }
 
-/** `ofClients` is the result of the workload's checker. */
-export function raftWarnings(
+function raftWarnings(
   { breaches }: RaftFindings,
   ofClients: CheckResult | undefined,
 ): readonly ExcusedEvent[] {
@@ -83,13 +113,14 @@ export function raftWarnings(
   );
 }
 
-function resultOf(findings: RaftFindings, allow: readonly string[]): CheckResult {
+function resultOf(findings: RaftFindings, { plan: { allow = [] }, raftObstacle }: JudgedRun): CheckResult {
   const { messages, unreadKinds, breaches } = findings;
   const details = { ...findings, doubts: findings.doubts.map(({ what, why }) => `${what}, since ${why}`) };
   const forbidden = breaches.filter(({ rule }) => !allow.includes(rule));
   if (forbidden.length > 0)
     return { ...invalidResult(forbidden), details: { ...details, breaches: forbidden } };
-  if (unreadKinds.length > 0) return { validity: 'unknown', summary: unreadKindsText(unreadKinds), details };
+  if (unreadKinds.length > 0)
+    return { validity: 'unknown', summary: unreadKindsText(unreadKinds, raftObstacle), details };
   const unchecked = `Raft's rules were not checked for ${details.doubts.join('; nor for ')}`;
   if (messages === 0) return { validity: 'unknown', summary: unchecked, details };
   const allowed = allowedText(findings);

@@ -125,12 +125,23 @@ export const undeclaredRaft = {
   },
 } as const satisfies Excuse;
 
+export const unseenRaft = {
+  id: 'unseen-raft',
+  effect: 'valid',
+  text: {
+    what: 'A run in which [Raft’s messages cannot be seen](guarantees.md#where-messages-are-read)',
+    nodes: 'A Raft store in an environment that does not show its traffic, or a built-in or bundled one',
+    howLong: 'The whole run. In a gate or a campaign, one run that checks the rules is enough.',
+    why: 'The store’s author can do nothing about it.',
+  },
+} as const satisfies Excuse;
+
 export const idleRaftRules = {
   id: 'idle-raft-rules',
   effect: 'valid',
   text: {
     what: 'A [rule of Raft](guarantees.md#raft) that had no case to decide',
-    nodes: 'A store with `raft: true`',
+    nodes: 'A Raft store',
     howLong: 'The whole run. In a gate or a campaign, one run with a case is enough.',
     why: 'Some rules apply only after a restart or a change of leader.',
   },
@@ -141,7 +152,7 @@ export const raftDoubt = {
   effect: 'valid',
   text: {
     what: 'A case that [Raft’s messages leave open](guarantees.md#what-is-not-checked)',
-    nodes: 'A store with `raft: true`',
+    nodes: 'A Raft store',
     howLong: 'Only that case',
     why: 'A guess neither convicts nor acquits.',
   },
@@ -210,6 +221,7 @@ export const gapExcuses: readonly Excuse[] = [
   noFailover,
   unaimedFault,
   unreadKeys,
+  unseenRaft,
   idleRaftRules,
   raftDoubt,
   misspelledField,
@@ -228,6 +240,7 @@ export const listedExcuses = [
   majorityOutage,
   unaimedFault,
   undeclaredRaft,
+  unseenRaft,
   idleRaftRules,
   raftDoubt,
   refusedCas,

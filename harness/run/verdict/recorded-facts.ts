@@ -5,6 +5,7 @@ import type { NodeName, UnexpectedExit } from '../../core/environment.ts';
 import type { PlanSummary } from '../finished-run.ts';
 import { failingDiskFaults } from '../nemesis/machine/disk-faults.ts';
 import type { CountedException } from '../observers/watch-exceptions.ts';
+import type { Obstacle } from '../traffic/payload.ts';
 
 /** The states into which faults put a node, as far as they bear on its exits. */
 export const exitConditions = [...failingDiskFaults, 'damaged', 'removed', 'joining'] as const;
@@ -102,6 +103,10 @@ export interface RecordedFacts {
   readonly hungAtEnd?: readonly NodeName[];
   /** The nodes with an empty data directory at the end of a run that may kill nodes. */
   readonly nodesWithoutFiles?: readonly NodeName[];
+  /** Why the environment could not show a Raft store's messages, as a clause. */
+  readonly raftUnseen?: string;
+  /** Why some of its traffic could not be read. */
+  readonly raftObstacle?: Obstacle;
   readonly brokenChecks?: readonly BrokenCheck[];
   /** Absent if the run needed no control run. */
   readonly control?: Control;

@@ -126,13 +126,9 @@ func startRaft(id raft.ServerID, listen, folder string, nodes addresses, joins b
 	if err != nil {
 		return nil, err
 	}
-	network, err := raft.NewTCPTransportWithConfig(listen, advertised, &raft.NetworkTransportConfig{
+	transport, err := raft.NewTCPTransportWithConfig(listen, advertised, &raft.NetworkTransportConfig{
 		ServerAddressProvider: nodes, MaxPool: 3, Timeout: 10 * time.Second,
 	})
-	if err != nil {
-		return nil, err
-	}
-	transport, err := withMessageLog(network)
 	if err != nil {
 		return nil, err
 	}

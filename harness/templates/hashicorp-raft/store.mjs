@@ -6,7 +6,7 @@ const folder = import.meta.dirname;
 if (process.env.FAULTLINE_SIMULATION === undefined) {
   // Without cgo, the binary runs in any container.
   const env = { ...process.env, CGO_ENABLED: '0' };
-  execFileSync('go', ['build', '-o', 'server', 'server.go', 'transport.go'], {
+  execFileSync('go', ['build', '-o', 'server', 'server.go'], {
     cwd: folder,
     env,
     stdio: 'inherit',
@@ -40,7 +40,7 @@ export default {
     const tuning = ['-trailing-logs', String(settings.trailingLogs)];
     return [`${folder}/server`, ...own, ...all, ...tuning, ...(rejoins ? ['-join'] : [])];
   },
-  // Faultline checks Raft's rules on the messages that transport.go writes down.
+  // Faultline checks Raft's rules on the messages between the nodes.
   raft: true,
   strictCas: true,
   clientsFollowLeader: true,

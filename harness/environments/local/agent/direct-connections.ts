@@ -1,7 +1,7 @@
 // Finds TCP connections between two nodes that bypass their link proxy, so that no rule affects
 // them. Reads /proc, and finds nothing outside Linux.
 
-import type { NodeName } from '../../../core/environment.ts';
+import type { Link, NodeName } from '../../../core/environment.ts';
 import type { ProcessIdentity } from '../../../core/process/os-process.ts';
 import {
   allTcpSockets,
@@ -10,7 +10,7 @@ import {
   socketsOf,
   type TcpSocket,
 } from '../../../core/process/tcp-sockets.ts';
-import type { ReplyTo } from '../agent-protocol.ts';
+import type { ClusterAddresses, ReplyTo } from '../agent-protocol.ts';
 
 type DirectConnections = ReplyTo<'find-direct-connections'>;
 
@@ -18,13 +18,21 @@ type DirectConnections = ReplyTo<'find-direct-connections'>;
 export function directConnections(
   processes: ReadonlyMap<NodeName, readonly ProcessIdentity[]>,
 ): DirectConnections {
-  if (process.platform !== 'linux') return [];
+  const { sockets, owners } = nodeSockets(processes);
+  return connectionsBetween(sockets, owners);
+}
+
+/** All of the machine's sockets, and by inode the node that holds each. */
+export function nodeSockets(processes: ReadonlyMap<NodeName, readonly ProcessIdentity[]>): {
+  readonly sockets: readonly TcpSocket[];
+  readonly owners: ReadonlyMap<string, NodeName>;
+} {
   const owners = new Map<string, NodeName>();
   for (const [node, all] of processes) {
     for (const { pid } of all) for (const inode of socketsOf(pid)) owners.set(inode, node);
   }
   // Processes first: a connection that is opened in between has no known owner, and is found the next time.
-  return connectionsBetween(allTcpSockets(), owners);
+  return { sockets: allTcpSockets(), owners };
 }
 
 /** `owners`: the node that holds each socket, by inode. */
@@ -41,6 +49,23 @@ export function connectionsBetween(
     // Each connection has two sockets. The one that is connected to a listening port has opened it.
     if (from === undefined || to === undefined || from === to || !ports.has(portOf(remote))) return [];
     return [{ from, to, address: remote }];
+  });
+}
+
+/** The connections that a node has opened to a proxy of another node. */
+export function borrowedProxies(
+  sockets: readonly TcpSocket[],
+  owners: ReadonlyMap<string, NodeName>,
+  peers: ClusterAddresses['peers'],
+): DirectConnections {
+  const links = new Map<string, Link>();
+  for (const [from, targets] of Object.entries(peers))
+    for (const [to, proxies] of Object.entries(targets))
+      for (const { host, port } of Object.values(proxies)) links.set(`${host}:${port}`, { from, to });
+  return sockets.flatMap(({ remote, inode }) => {
+    const [from, link] = [owners.get(inode), links.get(remote)];
+    if (from === undefined || link === undefined || from === link.from) return [];
+    return [{ from, to: link.to, address: remote }];
   });
 }
 

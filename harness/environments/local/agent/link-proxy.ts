@@ -4,6 +4,7 @@ import { createServer, type Server } from 'node:net';
 import type { Address } from '../../../core/environment.ts';
 import type { Link } from './link.ts';
 import { proxyConnection } from './proxied-connection.ts';
+import type { TrafficRecorder } from './traffic-recorder.ts';
 
 /**
  * Returns a proxy server that is not listening yet. `forward` is the link from the connecting node,
@@ -15,9 +16,17 @@ export function linkProxy(
   forward: Link,
   back: Link,
   traffic: 'system' | 'probes' = 'system',
+  recorder?: TrafficRecorder,
 ): Server {
   const server = createServer({ allowHalfOpen: true, noDelay: true, pauseOnConnect: true }, (near) => {
-    proxyConnection(near, target, forward, back, traffic === 'system');
+    proxyConnection(
+      near,
+      target,
+      forward,
+      back,
+      traffic === 'system',
+      recorder?.addConnection(forward) ?? [],
+    );
   });
   // An error such as too many open files must not crash the agent, which would stop all nodes.
   server.on('error', (error) => {

@@ -12,6 +12,8 @@ import { FreePorts } from './free-ports.ts';
 import { createNetwork, type Network } from './network.ts';
 import { NodeProcesses } from './node-processes.ts';
 import { runCommand } from './run-command.ts';
+import { TrafficRecorder } from './traffic-recorder.ts';
+import { watchRoutes } from './watch-routes.ts';
 
 interface Cluster {
   readonly network: Network;
@@ -19,6 +21,8 @@ interface Cluster {
 }
 
 let cluster: Cluster | undefined;
+const recorder = new TrafficRecorder();
+let checkRoutes: (() => void) | undefined;
 
 async function up({
   nodes,
@@ -28,9 +32,10 @@ async function up({
   directory,
   owner,
 }: AskOf<'up'>): Promise<ClusterAddresses> {
-  const network = await createNetwork(nodes, names, seed, new FreePorts(portRange));
+  const network = await createNetwork(nodes, names, seed, new FreePorts(portRange), recorder);
   const onExit = (event: object) => void process.stdout.write(jsonLine(event));
-  cluster = { network, processes: new NodeProcesses(Ledger.open(directory, owner), onExit) };
+  const onStart = (node: string) => recorder.noteStart(node);
+  cluster = { network, processes: new NodeProcesses(Ledger.open(directory, owner), { onStart, onExit }) };
   return network.addresses;
 }
 
@@ -56,6 +61,13 @@ async function handleRequest(ask: AskOf<keyof AgentProtocol>): Promise<unknown> 
       return network.probe(ask);
     case 'find-direct-connections':
       return directConnections(processes.processes);
+    case 'tap':
+      recorder.maxBytes = ask.maxBytes;
+      checkRoutes ??= watchRoutes(recorder, network.addresses, () => processes.processes);
+      return null;
+    case 'take-traffic':
+      if (ask.checksRoutes) checkRoutes?.();
+      return recorder.take();
     case 'end':
       break;
   }

@@ -11,6 +11,7 @@ import { type FreePorts, loopback } from './free-ports.ts';
 import { Link } from './link.ts';
 import { Prober } from './link-prober.ts';
 import { linkProxy } from './link-proxy.ts';
+import type { TrafficRecorder } from './traffic-recorder.ts';
 
 export type Network = Awaited<ReturnType<typeof createNetwork>>;
 
@@ -19,6 +20,7 @@ export async function createNetwork(
   ports: readonly PortName[],
   seed: number,
   freePorts: FreePorts,
+  recorder: TrafficRecorder,
 ) {
   const listen = async (server: Server) => ({ host: loopback, port: await freePorts.listen(server) });
   const pairs = linksOf(nodes);
@@ -47,7 +49,7 @@ export async function createNetwork(
     probeProxies.set(forward, await listen(linkProxy(echoes.get(to) as Address, forward, back, 'probes')));
     const proxies: Record<PortName, Address> = {};
     for (const [port, target] of Object.entries(direct[to] ?? {}))
-      proxies[port] = await listen(linkProxy(target, forward, back));
+      proxies[port] = await listen(linkProxy(target, forward, back, 'system', recorder));
     peers[from] = { ...peers[from], [to]: proxies };
   }
   return {

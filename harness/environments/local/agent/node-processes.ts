@@ -37,6 +37,12 @@ interface NodeProcess {
   hasExited: boolean;
 }
 
+interface Listeners {
+  /** Called between the node's last process and its next. */
+  onStart(node: NodeName): void;
+  onExit(exit: ExitEvent): void;
+}
+
 /** Marks a node's processes, including orphans that have left its process group. */
 const nodeVariable = 'FAULTLINE_NODE';
 
@@ -47,11 +53,11 @@ export class NodeProcesses {
   /** Each node's latest process, kept after it exits because its children may still be alive. */
   readonly #latest = new Map<NodeName, NodeProcess>();
   readonly #ledger: Ledger;
-  readonly #onExit: (exit: ExitEvent) => void;
+  readonly #listeners: Listeners;
 
-  constructor(ledger: Ledger, onExit: (exit: ExitEvent) => void) {
+  constructor(ledger: Ledger, listeners: Listeners) {
     this.#ledger = ledger;
-    this.#onExit = onExit;
+    this.#listeners = listeners;
   }
 
   /** The living processes of each node. */
@@ -77,6 +83,7 @@ export class NodeProcesses {
         });
       }
     }
+    this.#listeners.onStart(node);
     return this.#spawn(ask);
   }
 
@@ -177,7 +184,7 @@ export class NodeProcesses {
     nodeProcess.hasExited = true;
     const { node, identity, exitExpected: expected } = nodeProcess;
     const lastWords = expected && isPlainStop({ code, signal }) ? '' : crashLog(logFile, logStart);
-    this.#onExit({ event: 'exit', node, pid: identity.pid, code, signal, expected, lastWords });
+    this.#listeners.onExit({ event: 'exit', node, pid: identity.pid, code, signal, expected, lastWords });
     if (processesOf(nodeProcess).length === 0) await this.#ledger.settle(await recorded);
   }
 }

@@ -5,6 +5,7 @@ import { connect, type Socket } from 'node:net';
 import type { Address } from '../../../core/environment.ts';
 import type { Link } from './link.ts';
 import { ProxiedStream } from './proxied-stream.ts';
+import type { StreamRecorder } from './traffic-recorder.ts';
 
 /**
  * `near` is an accepted socket that is paused and allows half-open connections. `forward` is the
@@ -17,9 +18,10 @@ export function proxyConnection(
   forward: Link,
   back: Link,
   countsAsUse: boolean,
+  [caller, callee]: readonly StreamRecorder[],
 ): void {
-  const up = new ProxiedStream(forward, () => close('reset'), countsAsUse);
-  const down = new ProxiedStream(back, () => close('reset'), countsAsUse);
+  const up = new ProxiedStream(forward, () => close('reset'), countsAsUse, caller);
+  const down = new ProxiedStream(back, () => close('reset'), countsAsUse, callee);
   let far: Socket | undefined;
   let isClosed = false;
 
@@ -53,7 +55,10 @@ export function proxyConnection(
   function dial(): Socket {
     const socket = connect({ ...target, allowHalfOpen: true, noDelay: true });
     watch(socket, down);
-    socket.on('connect', () => up.writeTo(socket));
+    socket.on('connect', () => {
+      callee?.open(back);
+      up.writeTo(socket);
+    });
     down.readFrom(socket);
     return socket;
   }
@@ -72,6 +77,7 @@ export function proxyConnection(
     });
   }
 
+  caller?.open(forward);
   forward.listen(applyRules);
   back.listen(applyRules);
   watch(near, up);

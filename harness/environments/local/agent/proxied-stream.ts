@@ -3,6 +3,7 @@
 
 import type { Socket } from 'node:net';
 import type { Link } from './link.ts';
+import type { StreamRecorder } from './traffic-recorder.ts';
 
 /** When the buffer is full, the source is not read, which applies backpressure as TCP would. */
 const maxHeldBytes = 64 * 1024;
@@ -21,6 +22,7 @@ export class ProxiedStream {
   readonly #link: Link;
   readonly #onReset: () => void;
   readonly #countsAsUse: boolean;
+  readonly #recorder: StreamRecorder | undefined;
   #source: Socket | undefined;
   #sink: Socket | undefined;
   #held: DelayedChunk[] = [];
@@ -32,10 +34,11 @@ export class ProxiedStream {
   #timer: NodeJS.Timeout | undefined;
 
   /** `onReset` is called when the reset of the source reaches the sink; it must reset both sockets. */
-  constructor(link: Link, onReset: () => void, countsAsUse: boolean) {
+  constructor(link: Link, onReset: () => void, countsAsUse: boolean, recorder?: StreamRecorder) {
     this.#link = link;
     this.#onReset = onReset;
     this.#countsAsUse = countsAsUse;
+    this.#recorder = recorder;
   }
 
   readFrom(source: Socket): void {
@@ -76,6 +79,7 @@ export class ProxiedStream {
     clearTimeout(this.#timer);
     this.#held = [];
     this.#heldBytes = 0;
+    this.#recorder?.close();
   }
 
   #mayRead(isDropping: boolean): boolean {
@@ -85,6 +89,7 @@ export class ProxiedStream {
   }
 
   #hold(chunk: Buffer): void {
+    this.#recorder?.send(chunk);
     const last = this.#held.at(-1);
     // Jitter must not change the order.
     const dueAt = Math.max(performance.now() + this.#link.delayMs(), last?.dueAt ?? 0);
@@ -114,6 +119,7 @@ export class ProxiedStream {
     else this.#held[0] = { dueAt, chunk: chunk.subarray(bytes) };
     this.#heldBytes -= bytes;
     if (this.#countsAsUse) this.#link.use.carried(performance.now());
+    this.#recorder?.deliver(bytes);
     this.#sinkIsFull = !sink.write(chunk.subarray(0, bytes));
   }
 

@@ -1,5 +1,10 @@
-// The protocols that can be read, in the order in which they are tried.
+// The protocols that can be read, in the order in which they are tried. The last one takes any connection.
 
 import type { Protocol } from '../protocol.ts';
+import { hashicorp } from './hashicorp.ts';
+import { http } from './http.ts';
+import { json } from './json.ts';
+import { rafthttp } from './rafthttp.ts';
+import { tls } from './tls.ts';
 
-export const protocols: readonly Protocol[] = [];
+export const protocols: readonly Protocol[] = [tls, rafthttp, http, hashicorp, json];

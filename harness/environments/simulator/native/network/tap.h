@@ -1,5 +1,5 @@
 // A copy of the traffic between nodes, which the controller fetches while the run goes on. Its reader is
-// harness/environments/simulator/tap/simulated-tap.ts.
+// harness/environments/simulator/simulated-tap.ts.
 #ifndef NETWORK_TAP_H
 #define NETWORK_TAP_H
 
@@ -7,11 +7,11 @@
 
 #include "cluster/machine.h"
 
-typedef enum { BYTES_SENT, BYTES_DELIVERED, DATAGRAM_SENT, DATAGRAM_DELIVERED, TAP_OVERFLOW } TapEvent;
+typedef enum { BYTES_SENT, BYTES_DELIVERED, STREAM_CLOSED, DATAGRAM_SENT, DATAGRAM_DELIVERED, TAP_OVERFLOW } TapEvent;
 
 /** Records until this many bytes are waiting to be fetched. 0 ends the recording. */
 void setTapLimit(size_t maxBytes);
-/** `number` names one direction of a connection, or a datagram. `bytes` is NULL for a delivery. */
+/** `number` names one direction of a connection, or a datagram. `bytes` is NULL unless they are sent. */
 void tapTraffic(TapEvent event, const Machine *from, const Machine *to, unsigned number, const void *bytes, size_t size);
 /** Moves up to `size` bytes of the records to `to`, and returns how many. */
 int fetchTapped(char *to, int size);

@@ -119,8 +119,12 @@ void startSending(End *end) {
 void closeProxy(End *end) {
   end->isSending = end->isFull = false;
   watchProxy(end);
-  if (end->proxy >= 0) close(end->proxy);
+  if (end->proxy < 0) return;
+  close(end->proxy);
   end->proxy = -1;
+  if (end->peer->proxy >= 0) return;
+  tapTraffic(STREAM_CLOSED, end->machine, end->peer->machine, (unsigned)numberOf(end), NULL, 0);
+  tapTraffic(STREAM_CLOSED, end->peer->machine, end->machine, (unsigned)numberOf(end->peer), NULL, 0);
 }
 
 static void enqueue(u64 arrival, End *receiver, MessageKind kind, const void *bytes, size_t size) {

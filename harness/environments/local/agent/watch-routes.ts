@@ -1,0 +1,40 @@
+// Nodes that tell each other their addresses bypass the proxies, or use those of other nodes. A recording would then lack messages or
+// name the wrong sender, so it is given up. Reading /proc is slow, so this takes samples: at the first use of each link, and at intervals.
+
+import type { NodeName } from '../../../core/environment.ts';
+import { linkName } from '../../../core/links.ts';
+import type { ProcessIdentity } from '../../../core/process/os-process.ts';
+import type { ClusterAddresses } from '../agent-protocol.ts';
+import { borrowedProxies, connectionsBetween, nodeSockets } from './direct-connections.ts';
+import type { TrafficRecorder } from './traffic-recorder.ts';
+
+const intervalMs = 2_000;
+
+/** Returns a function that takes another sample. */
+export function watchRoutes(
+  recorder: TrafficRecorder,
+  { peers }: ClusterAddresses,
+  processes: () => ReadonlyMap<NodeName, readonly ProcessIdentity[]>,
+): () => void {
+  const usedLinks = new Set<string>();
+  let nextSampleMs = 0;
+
+  function sample(): void {
+    if (recorder.maxBytes === 0) return;
+    const { sockets, owners } = nodeSockets(processes());
+    const [stray] = [...connectionsBetween(sockets, owners), ...borrowedProxies(sockets, owners, peers)];
+    if (stray === undefined) return;
+    const reason = `${stray.from} did not reach ${stray.to} through the proxy between them; use --env docker or --env sim`;
+    recorder.add({ kind: 'gap', reason, isRetroactive: true });
+  }
+
+  // A connection for a single call can be seen only while it is being accepted.
+  recorder.onConnection = (link) => {
+    if (usedLinks.has(linkName(link)) && performance.now() < nextSampleMs) return;
+    usedLinks.add(linkName(link));
+    nextSampleMs = performance.now() + intervalMs;
+    sample();
+  };
+  setInterval(sample, intervalMs).unref();
+  return sample;
+}
