@@ -8,7 +8,8 @@ import type { Project, Side } from './protocol.ts';
 import { protocols } from './protocols/table.ts';
 
 /** What each side of one connection sent, in order. */
-export type Conversation = readonly (readonly [Side, Buffer])[];
+export type Conversation = readonly Turn[];
+type Turn = readonly [Side, Buffer];
 
 export type FoundOnSide = Found & { readonly side: Side };
 
@@ -61,26 +62,46 @@ export function testDecoderProperties(conversationOf: () => Conversation, projec
     }
   });
 
-  test('damage costs no earlier message, and endless noise after it ends as unread', () => {
-    const conversation = conversationOf();
-    const noise = fc.uint8Array({ minLength: 1, maxLength: 64 });
+  const damages = fc.tuple(fc.nat(), fc.nat(), fc.uint8Array({ minLength: 1, maxLength: 64 }));
+
+  test('damage costs no earlier message', () => {
     fc.assert(
-      fc.property(fc.nat(conversation.length - 1), fc.nat(), noise, (turn, offset, damage) => {
-        const [side, bytes] = conversation[turn] as Conversation[number];
-        const intact: Conversation = [
-          ...conversation.slice(0, turn),
-          [side, bytes.subarray(0, offset % bytes.length)],
-        ];
+      fc.property(damages, ([turn, offset, noise]) => {
+        const intact = cutOff(conversationOf(), turn, offset);
         const before = readConversation(intact, project);
-        const reader = new ConnectionReader(protocols, project);
-        const found = intact.slice(0, -1).flatMap(([each, chunk]) => reader.push(each, chunk));
-        found.push(...reader.push(side, Buffer.concat([bytes.subarray(0, offset % bytes.length), damage])));
-        expect(before).toMatchObject(found.slice(0, before.length));
-        expect(endsUnread(reader, side)).toBe(true);
+        expect(readConversation(withNoise(intact, noise), project).slice(0, before.length)).toEqual(before);
       }),
       options,
     );
   });
+
+  // Each run may have to fill the limit for one message.
+  test('endless noise ends as unread', () => {
+    fc.assert(
+      fc.property(damages, ([turn, offset, noise]) => {
+        const damaged = withNoise(cutOff(conversationOf(), turn, offset), noise);
+        const reader = new ConnectionReader(protocols, project);
+        for (const [side, bytes] of damaged) reader.push(side, bytes);
+        expect(endsUnread(reader, (damaged.at(-1) as Turn)[0])).toBe(true);
+      }),
+      { ...options, numRuns: 4 },
+    );
+  });
+}
+
+/** Both numbers wrap around. */
+function cutOff(conversation: Conversation, turn: number, offset: number): Conversation {
+  const [side, bytes] = conversation[turn % conversation.length] as Turn;
+  return [
+    ...conversation.slice(0, turn % conversation.length),
+    [side, bytes.subarray(0, offset % bytes.length)],
+  ];
+}
+
+/** In the same chunk as the last bytes. */
+function withNoise(conversation: Conversation, noise: Uint8Array): Conversation {
+  const [side, bytes] = conversation.at(-1) as Turn;
+  return conversation.with(-1, [side, Buffer.concat([bytes, noise])]);
 }
 
 const filler = Buffer.alloc(1 << 20, 0xff);
