@@ -1,6 +1,6 @@
 // Which clocks of a container a run changes, and by what means.
 
-import { whyNotBuilt } from '../../../harness/core/clock-skew/clock-binary.ts';
+import { faultlineClock } from '../../../harness/core/clock-skew/clock-binary.ts';
 import type { Capability } from '../../../harness/core/environment.ts';
 import type { Engine } from '../../engine/engine.ts';
 import { whyNoClockBinary } from './clock-in-container.ts';
@@ -16,5 +16,8 @@ export function clockRequest(needs: readonly Capability[] = [], engine?: Engine)
   if (needs.includes('clock-monotonic'))
     return { monotonic: true, whyFaketime: 'only libfaketime can change the monotonic clock in Docker' };
   if (!needs.includes('clock')) return undefined;
-  return { monotonic: false, whyFaketime: engine === undefined ? whyNotBuilt() : whyNoClockBinary(engine) };
+  return {
+    monotonic: false,
+    whyFaketime: engine === undefined ? faultlineClock.whyNotBuilt() : whyNoClockBinary(engine),
+  };
 }
