@@ -74,4 +74,5 @@ await step('modules', async () => {
 });
 if (process.argv.includes('--types')) await step('types', () => import('./declarations.mjs'));
 await import('../dist/harness/core/clock-skew/build-binary.js');
+await import('../dist/docker/capture/build-binary.js');
 await import('../dist/harness/environments/simulator/native/build-binary.js');

@@ -5,6 +5,7 @@ import type { Capability, Environment } from '../harness/core/environment.ts';
 import { EnvironmentError } from '../harness/core/errors.ts';
 import { whyNoSyscallFault } from '../harness/core/syscall-faults.ts';
 import type { FirewallNet } from '../harness/network/links/firewall-net.ts';
+import type { CaptureTap } from './capture/capture-tap.ts';
 import type { DockerNode } from './docker-node.ts';
 import type { Engine } from './engine/engine.ts';
 import type { Reaper } from './engine/reaper-connection.ts';
@@ -36,6 +37,7 @@ export class DockerEnvironment implements Environment {
   /** Empty until the environment is up. */
   nodes: readonly DockerNode[] = [];
   helpers: readonly Helper[] = [];
+  trafficTap?: CaptureTap;
   /** The reason for each capability that the run needs and an engine lacks. */
   missing: ReadonlyMap<Capability, string> = new Map();
   readonly #parts: DockerParts;
@@ -78,6 +80,7 @@ export class DockerEnvironment implements Environment {
 
   async keep(): Promise<readonly string[]> {
     const { prefix, run } = this.#parts;
+    this.trafficTap?.end('the run ended');
     this.net.unwatchTraffic();
     await this.net.heal();
     this.#isEnding = true;
@@ -106,6 +109,7 @@ export class DockerEnvironment implements Environment {
   async #dispose(): Promise<void> {
     const { run, ledger, places, reaper } = this.#parts;
     this.#isEnding = true;
+    this.trafficTap?.end('the run ended');
     this.#net?.unwatchTraffic();
     for (const node of this.nodes) node.close();
     try {

@@ -53,6 +53,8 @@ interface DockerNodeParts extends MonitorParts {
   readonly clock?: ClockRequest;
   /** Set if the node's names resolve only while its process runs. */
   readonly setListed?: (isListed: boolean) => Promise<void>;
+  /** Awaited when nothing is left of the last process, before the next one runs. */
+  readonly beforeStart: () => Promise<void>;
 }
 
 const bundlesRoot = '/opt/faultline/dist';
@@ -167,6 +169,7 @@ export class DockerNode implements Node {
         `cannot start ${file}: it is not installed in the node's container, or its user may not execute it`,
       );
     const withClock = (await this.#clock?.wrap(command)) ?? command;
+    await this.#parts.beforeStart();
     await this.#parts.setListed?.(true);
     await this.#monitor.start(shell, machine.execScript(withClock));
     this.#isContainer = command.isContainer === true;

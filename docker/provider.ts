@@ -10,6 +10,8 @@ import type { Environment, EnvironmentProvider, NodeSoftware } from '../harness/
 import { EnvironmentError, ImpossibleFaultError, throwIfAborted } from '../harness/core/errors.ts';
 import { whyNoSyscallFault } from '../harness/core/syscall-faults.ts';
 import { FirewallNet } from '../harness/network/links/firewall-net.ts';
+import { CaptureTap } from './capture/capture-tap.ts';
+import { launchCapture } from './capture/launch-capture.ts';
 import { DockerEnvironment, type UsedEngine } from './docker-environment.ts';
 import type { Engine } from './engine/engine.ts';
 import { openHosts } from './engine/hosts.ts';
@@ -135,15 +137,18 @@ async function up(wanted: Wanted, options: DockerOptions): Promise<Environment> 
     );
     stopwatch.lap('helpers');
     throwIfAborted(signal);
-    environment.net = new FirewallNet({
-      nodes: nodes.map((name, index) => {
-        const { addresses, connection, clientProbe } = helpers[index] as Helper;
-        return { name, addresses, helper: connection, clientProbe };
-      }),
-    });
+    environment.net = createNet(nodes, helpers);
     await environment.net.watchTraffic();
     environment.helpers = helpers;
-    environment.nodes = await startNodes(parts, { helpers, disks, mount, namesHosts: others.length > 0 });
+    const tap = createTap(engines, nodes, helpers);
+    environment.trafficTap = tap;
+    environment.nodes = await startNodes(parts, {
+      helpers,
+      disks,
+      mount,
+      namesHosts: others.length > 0,
+      tap,
+    });
     const missing = await probeCgroups(environment.nodes, wanted.needs ?? []);
     environment.missing = whyNoPower === undefined ? missing : new Map([...missing, ['power', whyNoPower]]);
     stopwatch.lap('nodes');
@@ -156,6 +161,32 @@ async function up(wanted: Wanted, options: DockerOptions): Promise<Environment> 
     });
     throw error;
   }
+}
+
+function createNet(nodes: readonly string[], helpers: readonly Helper[]): FirewallNet {
+  return new FirewallNet({
+    nodes: nodes.map((name, index) => {
+      const { addresses, connection, clientProbe } = helpers[index] as Helper;
+      return { name, addresses, helper: connection, clientProbe };
+    }),
+  });
+}
+
+function createTap(
+  engines: readonly [Engine, ...Engine[]],
+  nodes: readonly string[],
+  helpers: readonly Helper[],
+): CaptureTap {
+  return new CaptureTap(
+    nodes.map((name, index) => {
+      const { container, connection } = helpers[index] as Helper;
+      return {
+        name,
+        addresses: connection.hello.addresses,
+        launch: (peers) => launchCapture(engines, container, peers),
+      };
+    }),
+  );
 }
 
 function softwareOf(wanted: string | NodeSoftware | undefined): Software {

@@ -8,6 +8,7 @@ import { imagesOfNode } from '../harness/core/images/node-container.ts';
 import { portNumbers } from '../harness/core/port-numbers.ts';
 import type { SignalLimits } from '../harness/core/process/running-node.ts';
 import { awaitReachable } from '../harness/network/links/client-probe.ts';
+import type { CaptureTap } from './capture/capture-tap.ts';
 import { DockerNode } from './docker-node.ts';
 import type { Engine } from './engine/engine.ts';
 import { nameOf } from './engine/hosts.ts';
@@ -187,11 +188,12 @@ interface NodeParts {
   readonly mount: { readonly source: string; readonly target: string } | undefined;
   /** With several engines, each node names its own. */
   readonly namesHosts: boolean;
+  readonly tap: CaptureTap;
 }
 
 export async function startNodes(
   parts: Parts,
-  { helpers, disks, mount, namesHosts }: NodeParts,
+  { helpers, disks, mount, namesHosts, tap }: NodeParts,
 ): Promise<DockerNode[]> {
   const { wanted, options, engineOf, labelled, prefix, directory, images, containers } = parts;
   const { nodes, needs } = wanted;
@@ -252,6 +254,7 @@ export async function startNodes(
         networkIsGone: () => helper.connection.isGone,
         ...(clock && { clock }),
         ...(isService(name) && { setListed: (isListed: boolean) => names.set(helper, isListed) }),
+        beforeStart: () => tap.markStart(name),
         onUnexpectedExit: wanted.onUnexpectedExit,
       });
     }),

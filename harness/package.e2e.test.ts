@@ -16,6 +16,7 @@ import { goExample } from './templates/go-example.ts';
 const binaries = ['.', 'arm64'].flatMap((architecture) => [
   join('dist/harness/environments/simulator', architecture, 'faultline-simulator'),
   join('dist/harness/core/clock-skew', architecture, 'faultline-clock'),
+  join('dist/docker/capture', architecture, 'faultline-capture'),
 ]);
 
 describe('the packed package', () => {
@@ -35,6 +36,7 @@ describe('the packed package', () => {
     // The C sources are there for machines on which the binaries have to be built.
     const isCSource = (path: string) => /\/native\/(?!testdata).*\.[chS]$/.test(path);
     expect(paths).toContain('harness/core/clock-skew/native/stub-arm64.S');
+    expect(paths).toContain('docker/capture/native/main.c');
     expect(paths).toContain('dist/harness/environments/simulator/sources/main.c');
     const files = paths.filter((path) => !isCSource(path));
     expect(files).toContain('dist/harness/cli/main.js');

@@ -14,24 +14,28 @@ export interface Attached {
 
 /** The container need not be running yet. */
 async function attach(engine: Engine, container: string): Promise<Attached> {
-  return engine.attempt(`attach to ${container}`, async (docker) => {
-    const stream = await openStream(docker, container);
-    const stdout = new PassThrough();
-    const stderr = new PassThrough();
-    docker.modem.demuxStream(stream, stdout, stderr);
-    const closed = new Promise<void>((resolve) => {
-      const end = () => {
-        stdout.end();
-        stderr.end();
-        resolve();
-      };
-      // An error is handled like an end; `closed` reports both.
-      stream.on('error', end);
-      stream.on('end', end);
-      stream.on('close', end);
-    });
-    return { stdin: stream, stdout, stderr, closed };
+  return engine.attempt(`attach to ${container}`, async (docker) =>
+    demultiplex(docker, await openStream(docker, container)),
+  );
+}
+
+/** Splits the connection to a container or an exec into its standard streams. */
+export function demultiplex(docker: Dockerode, stream: Duplex): Attached {
+  const stdout = new PassThrough();
+  const stderr = new PassThrough();
+  docker.modem.demuxStream(stream, stdout, stderr);
+  const closed = new Promise<void>((resolve) => {
+    const end = () => {
+      stdout.end();
+      stderr.end();
+      resolve();
+    };
+    // An error is handled like an end; `closed` reports both.
+    stream.on('error', end);
+    stream.on('end', end);
+    stream.on('close', end);
   });
+  return { stdin: stream, stdout, stderr, closed };
 }
 
 /** Dockerode's own `attach` also sends its options as the request body, which Podman passes on to the container's stdin. */

@@ -19,7 +19,7 @@ it('the documented command has exactly the options that the simulator advises', 
 });
 
 /** What a checkout on a Mac does not have, and what the image does not need. */
-const leftOut = ['faultline-simulator', 'faultline-clock', 'node_modules', '.git'];
+const leftOut = ['faultline-simulator', 'faultline-clock', 'faultline-capture', 'node_modules', '.git'];
 
 await describeDocker("Faultline's image", () => {
   it.skipIf(process.env['FAULTLINE_LONG'] === undefined)(
