@@ -54,7 +54,7 @@ interface DockerNodeParts extends MonitorParts {
   /** Set if the node's names resolve only while its process runs. */
   readonly setListed?: (isListed: boolean) => Promise<void>;
   /** Awaited when nothing is left of the last process, before the next one runs. */
-  readonly beforeStart: () => Promise<void>;
+  readonly beforeStart?: () => Promise<void>;
 }
 
 const bundlesRoot = '/opt/faultline/dist';
@@ -169,7 +169,7 @@ export class DockerNode implements Node {
         `cannot start ${file}: it is not installed in the node's container, or its user may not execute it`,
       );
     const withClock = (await this.#clock?.wrap(command)) ?? command;
-    await this.#parts.beforeStart();
+    await this.#parts.beforeStart?.();
     await this.#parts.setListed?.(true);
     await this.#monitor.start(shell, machine.execScript(withClock));
     this.#isContainer = command.isContainer === true;

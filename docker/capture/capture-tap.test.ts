@@ -1,0 +1,58 @@
+import { PassThrough } from 'node:stream';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { CaptureTap } from './capture-tap.ts';
+
+/** Answers each request with a mark and a later tick, one byte at a time. */
+function fakeCapture() {
+  const [stdin, stdout, stderr] = [new PassThrough(), new PassThrough(), new PassThrough()];
+  let seconds = Math.floor(Date.now() / 1000);
+  stdin.on('data', () => {
+    const records = Uint32Array.of(2, ++seconds, 0, 0, 1, ++seconds, 0, 0);
+    for (const byte of new Uint8Array(records.buffer)) stdout.write(Buffer.of(byte));
+  });
+  const streams = { stdin, stdout, stderr, closed: new Promise<void>(() => {}) };
+  return { ...streams, name: 'a', addresses: [], launch: vi.fn(async () => streams) };
+}
+type Fake = ReturnType<typeof fakeCapture>;
+
+it('runs nothing until it is started', async () => {
+  const capture = fakeCapture();
+  const tap = new CaptureTap([capture]);
+  await tap.markStart('a');
+  await tap.flush();
+  expect(tap.take()).toEqual([]);
+  expect(capture.launch).not.toHaveBeenCalled();
+});
+
+it('starts with a gap if one capture cannot be launched, and stops the others', async () => {
+  const capture = fakeCapture();
+  const refused = { name: 'b', addresses: [], launch: () => Promise.reject(new Error('no binary')) };
+  const tap = new CaptureTap([capture, refused]);
+  await tap.start(1000);
+  await tap.markStart('a');
+  expect(tap.take()).toEqual([{ kind: 'gap', reason: 'packets cannot be captured (no binary)' }]);
+  expect(capture.stdin.writableEnded).toBe(true);
+});
+
+it.each<[string, (capture: Fake) => unknown]>([
+  ['the capture on a lost packets', ({ stderr }) => stderr.end('lost packets\n')],
+  ['the capture on a exited unexpectedly', ({ stderr }) => stderr.end()],
+  ['the engine could not run the capture on a', ({ stdout }) => stdout.write('OCI runtime exec failed')],
+  ['the capture on a did not answer within 20 s', () => vi.runAllTimers()],
+])('lets a node start when %s', async (reason, fail) => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const capture = fakeCapture();
+  const tap = new CaptureTap([capture]);
+  await tap.start(1000);
+  await tap.markStart('a');
+  await tap.flush();
+  capture.stdin.pause();
+  const marked = tap.markStart('a');
+  fail(capture);
+  await marked;
+  expect(tap.take()).toMatchObject([
+    { kind: 'start', node: 'a' },
+    { kind: 'gap', reason },
+  ]);
+});
