@@ -184,6 +184,7 @@ function createTap(
         name,
         addresses: connection.hello.addresses,
         launch: (peers) => launchCapture(engines, container, peers),
+        maxQueueMs: () => connection.ask({ kind: 'max-queue-ms' }),
       };
     }),
   );

@@ -11,7 +11,13 @@ function fakeCapture() {
     for (const byte of new Uint8Array(records.buffer)) stdout.write(Buffer.of(byte));
   });
   const streams = { stdin, stdout, stderr, closed: new Promise<void>(() => {}) };
-  return { ...streams, name: 'a', addresses: [], launch: vi.fn(async () => streams) };
+  return {
+    ...streams,
+    name: 'a',
+    addresses: [],
+    maxQueueMs: async () => 0,
+    launch: vi.fn(async () => streams),
+  };
 }
 type Fake = ReturnType<typeof fakeCapture>;
 
@@ -26,7 +32,7 @@ it('runs nothing until it is started', async () => {
 
 it('starts with a gap if one capture cannot be launched, and stops the others', async () => {
   const capture = fakeCapture();
-  const refused = { name: 'b', addresses: [], launch: () => Promise.reject(new Error('no binary')) };
+  const refused = { ...capture, name: 'b', launch: () => Promise.reject(new Error('no binary')) };
   const tap = new CaptureTap([capture, refused]);
   await tap.start(1000);
   await tap.markStart('a');
@@ -38,7 +44,7 @@ it.each<[string, (capture: Fake) => unknown]>([
   ['the capture on a lost packets', ({ stderr }) => stderr.end('lost packets\n')],
   ['the capture on a exited unexpectedly', ({ stderr }) => stderr.end()],
   ['the engine could not run the capture on a', ({ stdout }) => stdout.write('OCI runtime exec failed')],
-  ['the capture on a did not answer within 20 s', () => vi.runAllTimers()],
+  ['the capture on a did not answer within 20 s', () => vi.runAllTimersAsync()],
 ])('lets a node start when %s', async (reason, fail) => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
   onTestFinished(() => void vi.useRealTimers());
@@ -49,7 +55,7 @@ it.each<[string, (capture: Fake) => unknown]>([
   await tap.flush();
   capture.stdin.pause();
   const marked = tap.markStart('a');
-  fail(capture);
+  await fail(capture);
   await marked;
   expect(tap.take()).toMatchObject([
     { kind: 'start', node: 'a' },

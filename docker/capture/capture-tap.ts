@@ -10,9 +10,12 @@ import { type AddressedNode, Recording } from './recording.ts';
 
 export interface CapturedNode extends AddressedNode {
   launch(peerAddresses: readonly string[]): Promise<Attached>;
+  /** The longest that network faults now hold back its packets. */
+  maxQueueMs(): Promise<number>;
 }
 
 interface Capture {
+  readonly node: CapturedNode;
   readonly stdin: Attached['stdin'];
   /** The requests for marks that are not answered yet, oldest first. */
   readonly requests: ((time: number) => void)[];
@@ -63,7 +66,14 @@ export class CaptureTap implements TrafficTap {
 
   /** Must be awaited between the exit of a node's process and the start of the next. It never rejects. */
   async markStart(node: NodeName): Promise<void> {
-    await this.#mark(node, (time) => this.#recording.add(node, time, 'start'));
+    const capture = this.#captures.get(node);
+    if (capture === undefined) return;
+    try {
+      const maxQueueMs = await capture.node.maxQueueMs();
+      await this.#mark(node, (time) => this.#recording.add(node, time, { maxQueueMs }));
+    } catch {
+      this.end(`the network helper of ${node} did not answer`);
+    }
   }
 
   end(reason: string): void {
@@ -77,7 +87,7 @@ export class CaptureTap implements TrafficTap {
       const peers = this.#nodes.filter((other) => other !== node);
       const { stdin, stdout, stderr } = await node.launch(peers.flatMap(({ addresses }) => addresses));
       const reader = new RecordReader(this.#originSeconds);
-      this.#captures.set(name, { stdin, requests: [] });
+      this.#captures.set(name, { node, stdin, requests: [] });
       stdout.on('data', (chunk: Buffer) => this.#read(name, reader, chunk));
       void text(stderr).then((problem) =>
         this.end(`the capture on ${name} ${problem.trim() || 'exited unexpectedly'}`),

@@ -132,6 +132,15 @@ describe('UDP', () => {
     expect(datagrams([...strays, 70, ...udpFragments(text)])).toEqual([`b: ${text}`]);
   });
 
+  it.each([
+    [1, 'gap'],
+    [4, 'deliver-datagram'],
+  ])('%i s after a restart behind a queue of 1.5 s, ends with %s', (seconds, kind) => {
+    const recording = newRecording();
+    recording.add('a', 0, { maxQueueMs: 1500 });
+    expect(record([seconds, ...udpFragments(text)], recording).at(-1)?.kind).toBe(kind);
+  });
+
   it('leaves out a fragmented probe', () => {
     expect(datagrams(udpFragments(text, probePort))).toEqual([]);
   });
@@ -143,7 +152,7 @@ describe('UDP', () => {
 
 it('ends where the shortest capture does', () => {
   const recording = newRecording();
-  for (const time of [10, 30]) recording.add('a', time, 'start');
+  for (const time of [10, 30]) recording.add('a', time, { maxQueueMs: 0 });
   recording.tick('a', 40);
   recording.tick('b', 20);
   recording.end(overflow);

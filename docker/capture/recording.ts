@@ -4,6 +4,7 @@
 // It therefore counts as delivered at once, which is never too late.
 
 import type { NodeName } from '../../harness/api/node.ts';
+import { nanosPerMs } from '../../harness/core/time/clock.ts';
 import { overflow, type TrafficEvent } from '../../harness/core/traffic-tap.ts';
 import { probePort } from '../../harness/network/helper/protocol.ts';
 import { EngineClock } from './engine-clock.ts';
@@ -20,12 +21,19 @@ interface Sender {
   readonly name: NodeName;
   readonly fragments: Fragments;
   lastTick: number;
+  /** Until then, a datagram may be from a process that has exited. Unlike a segment, it has no connection that would tell. */
+  ambiguousUntil: number;
+}
+
+interface ProcessStart {
+  /** How long the last process's packets may still wait in a traffic queue. */
+  readonly maxQueueMs: number;
 }
 
 interface Entry {
   readonly time: number;
   readonly sender: Sender;
-  readonly packet: Buffer | 'start';
+  readonly content: Buffer | ProcessStart;
 }
 
 /** Takes times on the engine's clock. */
@@ -43,7 +51,7 @@ export class Recording {
 
   constructor(nodes: readonly AddressedNode[]) {
     for (const { name, addresses } of nodes) {
-      this.#senders.set(name, { name, fragments: new Fragments(), lastTick: -Infinity });
+      this.#senders.set(name, { name, fragments: new Fragments(), lastTick: -Infinity, ambiguousUntil: 0 });
       for (const address of addresses) this.#nodeAt.set(addressInHex(address), name);
     }
   }
@@ -58,12 +66,12 @@ export class Recording {
   }
 
   /** Adds an IP packet that the node sent, or the start of its process. */
-  add(node: NodeName, time: number, packet: Buffer | 'start'): void {
+  add(node: NodeName, time: number, content: Buffer | ProcessStart): void {
     if (this.#hasEnded) return;
     const sender = this.#senders.get(node) as Sender;
     // A packet that follows a tick had not left by then, even if it already had its timestamp.
-    this.#entries.push({ time: Math.max(time, sender.lastTick), sender, packet });
-    if (packet !== 'start') this.#entryBytes += packet.length;
+    this.#entries.push({ time: Math.max(time, sender.lastTick), sender, content });
+    if (Buffer.isBuffer(content)) this.#entryBytes += content.length;
     if (this.#entryBytes + this.#tcp.heldBytes + sender.fragments.heldBytes > this.maxBytes)
       this.end(overflow);
   }
@@ -87,11 +95,11 @@ export class Recording {
     const { watermark } = this;
     const due = this.#entries.filter(({ time }) => time < watermark);
     this.#entries = this.#entries.filter(({ time }) => time >= watermark);
-    for (const { time, sender, packet } of due.toSorted((a, b) => a.time - b.time)) {
+    for (const { time, sender, content } of due.toSorted((a, b) => a.time - b.time)) {
       const converted = this.clock.convert(time);
       try {
-        if (packet === 'start') this.#emit({ kind: 'start', time: converted, node: sender.name });
-        else this.#readPacket(converted, sender, packet);
+        if (Buffer.isBuffer(content)) this.#readPacket(converted, sender, content);
+        else this.#emitStart(converted, sender, content);
       } catch (error) {
         if (!(error instanceof RangeError)) throw error;
         this.#emit({ kind: 'gap', reason: `${sender.name} sent a malformed packet` });
@@ -99,7 +107,14 @@ export class Recording {
     }
   }
 
-  #readPacket(time: number, { name: from, fragments }: Sender, bytes: Buffer): void {
+  #emitStart(time: number, sender: Sender, { maxQueueMs }: ProcessStart): void {
+    // Doubled, because a busy machine drains its queues late.
+    sender.ambiguousUntil = time + 2 * maxQueueMs * nanosPerMs;
+    this.#emit({ kind: 'start', time, node: sender.name });
+  }
+
+  #readPacket(time: number, sender: Sender, bytes: Buffer): void {
+    const { name: from, fragments } = sender;
     this.#entryBytes -= bytes.length;
     const packet = parseIp(bytes);
     const payload = fragments.add(time, packet);
@@ -110,11 +125,18 @@ export class Recording {
       if (to === from) continue;
       if (packet.protocol === protocols.tcp) this.#tcp.add(time, from, to, parseTcp(payload));
       else if (packet.protocol === protocols.udp)
-        this.#emitDatagram(time, from, to, payload.subarray(udpHeaderBytes));
+        this.#emitDatagram(time, sender, to, payload.subarray(udpHeaderBytes));
     }
   }
 
-  #emitDatagram(time: number, from: NodeName, to: NodeName, bytes: Buffer): void {
+  #emitDatagram(time: number, { name: from, ambiguousUntil }: Sender, to: NodeName, bytes: Buffer): void {
+    if (time < ambiguousUntil) {
+      this.#emit({
+        kind: 'gap',
+        reason: `${from} restarted while a network fault was delaying its datagrams`,
+      });
+      return;
+    }
     const datagram = this.#datagramCount++;
     this.#emit({ kind: 'send-datagram', time, datagram, from, to, bytes });
     this.#emit({ kind: 'deliver-datagram', time, datagram });

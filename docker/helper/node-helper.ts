@@ -65,6 +65,8 @@ export class NodeHelper {
       case 'hide-addresses':
         this.#hiddenAddresses = ask.addresses;
         return null;
+      case 'max-queue-ms':
+        return tools.shaper.maxQueueMs;
       case 'counters':
         return this.#inTurn(() => tools.firewalls.counters());
       case 'probe-send':

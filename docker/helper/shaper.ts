@@ -2,10 +2,11 @@
 
 import type { Tried, TriedQueues } from '../../harness/network/firewall/network-capabilities.ts';
 import { runCommand } from '../../harness/network/firewall/run-command.ts';
-import { rootHandle, shapingBatch } from '../../harness/network/firewall/shaping-rules.ts';
+import { maxQueueMs, rootHandle, shapingBatch } from '../../harness/network/firewall/shaping-rules.ts';
 import type { Rules } from '../../harness/network/helper/protocol.ts';
 
 export class Shaper {
+  maxQueueMs = 0;
   readonly #device: string;
   #inForce: readonly string[] = [];
 
@@ -21,6 +22,7 @@ export class Shaper {
     if (batch.length === 0) return;
     // Set before the change, so that a half-done one is removed as well.
     this.#inForce = batch;
+    this.maxQueueMs = Math.max(...outbound.map(({ rule }) => maxQueueMs(rule)));
     const done = await runTc(['-batch', '-'], `${batch.join('\n')}\n`);
     if (done !== null) {
       await this.remove();
@@ -39,6 +41,7 @@ export class Shaper {
       );
     }
     this.#inForce = [];
+    this.maxQueueMs = 0;
   }
 }
 

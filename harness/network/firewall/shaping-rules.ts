@@ -74,6 +74,20 @@ function queueOf(rule: OutboundRule): string {
   }
 }
 
+/** The longest that a packet waits in this rule's queue. */
+export function maxQueueMs(rule: OutboundRule): number {
+  switch (rule.kind) {
+    case 'limit':
+      return (1000 * heldBytes(rule.bytesPerSecond)) / Math.max(1, rule.bytesPerSecond);
+    case 'delay':
+      return rule.delayMs + (rule.jitterMs ?? 0);
+    case 'duplicate':
+      return 0;
+    case 'reorder':
+      return rule.delayMs;
+  }
+}
+
 /** Bytes that may pass at once: two packets, or 10 ms of traffic if that is more. */
 export function burstBytes(bytesPerSecond: number): number {
   return Math.max(3_200, Math.round(bytesPerSecond / 100));

@@ -129,6 +129,8 @@ export interface HelperProtocol {
   /** A command for the tracer of the joined container's clock, and its reply. */
   clock: { ask: { readonly command: string }; reply: string };
   'set-rules': { ask: Rules; reply: null };
+  /** The longest that a packet waits in the node's traffic queues, at their nominal speed. */
+  'max-queue-ms': { ask: object; reply: number };
   /** The packets that each named rule has matched since it was applied. Traffic queues are not counted. */
   counters: { ask: object; reply: Readonly<Record<string, number>> };
   'probe-send': {
