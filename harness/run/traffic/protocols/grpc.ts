@@ -1,0 +1,18 @@
+// gRPC over HTTP/2 without TLS.
+
+import type { Protocol } from '../protocol.ts';
+import { Call } from './grpc/call.ts';
+import { beginsHttp2, Http2Connection } from './grpc/http2.ts';
+import { findMethod } from './grpc/methods.ts';
+
+export const grpc: Protocol = {
+  name: 'gRPC',
+  recognizes: beginsHttp2,
+  decoder(project) {
+    const connection = new Http2Connection((id, { path }) => {
+      const call = new Call(id, path, () => findMethod(project, path));
+      return (body, side, headers) => call.read(body, side, headers);
+    });
+    return (input, side) => connection.read(input, side);
+  },
+};
