@@ -46,6 +46,15 @@ describe('net/rpc', () => {
     ]);
   });
 
+  test("is read after DialHTTP's handshake", () => {
+    const found = readConversation([
+      ['caller', Buffer.from('CONNECT /_goRPC_ HTTP/1.0\n\n')],
+      ['callee', Buffer.from('HTTP/1.0 200 Connected to Go RPC\n\n')],
+      ...recorded('rpc'),
+    ]);
+    expect(found.map(({ payload }) => payload)).toEqual(payloadsOf('rpc'));
+  });
+
   test("gives Raft's messages, although the service is named Election", () => {
     const messages = payloadsOf('rpc').flatMap(({ json = null, label }) => recognize(json, { label }));
     expect(messages.map(({ type }) => type)).toEqual([

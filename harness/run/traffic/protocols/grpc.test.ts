@@ -95,7 +95,6 @@ test.each<[string, Headers, Buffer, string]>([
   ['an unknown method', { ':path': '/replication.Election/constructor' }, entry, 'no .proto file defines'],
   ['an unknown compression', { 'grpc-encoding': 'snappy' }, message('x', 1), 'other than gzip'],
   ['an unknown codec', { 'content-type': 'application/grpc+gob' }, entry, 'neither protobuf nor JSON'],
-  ['another content type', { 'content-type': 'text/plain' }, entry, 'not gRPC'],
   ['an unknown flag', {}, message('', 2), 'damaged'],
   ['damaged gzip', { 'grpc-encoding': 'gzip' }, message('xyz', 1), 'damaged'],
   ['an unknown field', {}, message('\x18\x01'), 'do not fit the type Entry'],
@@ -152,6 +151,15 @@ test.each(['/grpc.health.v1.Health/Check', '/grpc.reflection.v1alpha.ServerRefle
     );
   },
 );
+
+test('JSON is found in HTTP/2 that is not gRPC', () => {
+  const frames = [
+    open(1, { 'content-type': 'application/json' }),
+    data(1, Buffer.from('{"term"')),
+    data(1, Buffer.from(':1}')),
+  ];
+  expect(read(caller(...frames), callee(...frames))).toEqual([{ term: 1 }, { term: 1 }]);
+});
 
 test('a response that crosses a reset is dropped', () => {
   expect(read(caller(open(1), data(1, entry), reset(1)), callee(open(1), data(1, message(''))))).toEqual([

@@ -19,12 +19,10 @@ import { decodeProtobuf } from './protobuf.ts';
 import type { Method } from './schema.ts';
 
 const ownServices = /^\/grpc\.(?:health|reflection|channelz)\./;
-const grpcContentType = /^application\/grpc(?:$|[+;])/;
 const protobufContentType = /^application\/grpc(?:$|;|\+.*proto)/;
 /** A flag for compression, and the length. */
 const prefixBytes = 5;
 
-const notGrpc: Obstacle = { seen: 'HTTP/2 that is not gRPC' };
 const damaged: Obstacle = { seen: 'damaged gRPC' };
 const unknownCodec: Obstacle = { seen: 'gRPC messages that are neither protobuf nor JSON' };
 const unknownCompression: Obstacle = {
@@ -45,10 +43,9 @@ export class Call {
 
   *read(body: Input, side: Side, headers: Headers): Reading {
     if (ownServices.test(this.#path)) return;
-    if (!grpcContentType.test(headers.contentType)) return yield* reportUnread(body, notGrpc);
     const method = this.#findMethod();
     for (let isFirst = true; ; isFirst = false) {
-      if ((yield* body.peek(1)).readUInt8() > 1) return yield* reportUnread(body, damaged);
+      if ((yield* body.peek(1)).readUInt8() > 1) return yield* reportDamage(body);
       const prefix = yield* body.take(prefixBytes);
       const [isCompressed, size] = [prefix.readUInt8() === 1, prefix.readUInt32BE(1)];
       const { label, exchange } = this.#contextOf(method, side, isFirst);
@@ -82,10 +79,10 @@ export class Call {
 }
 
 /** Any byte may complete a message, so the first of each piece counts. */
-function* reportUnread(body: Input, obstacle: Obstacle): Reading {
+function* reportDamage(body: Input): Reading {
   for (;;) {
     const piece = yield* body.takeSome();
-    body.emit({ obstacle }, piece.length - 1);
+    body.emit({ obstacle: damaged }, piece.length - 1);
   }
 }
 
