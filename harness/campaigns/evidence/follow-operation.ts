@@ -1,6 +1,7 @@
 // Follows an operation through the nodes. A call belongs to it if the thread that read its request makes the call next, if the
 // call's bytes name its key and value, or if the call answers or syncs another of its calls.
 
+import { isOutputFile } from '../../core/output-files.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
 import {
   type Activity,
@@ -48,9 +49,9 @@ export function followOperation(
   return { operation, exchange, calls: guesser.calls };
 }
 
-/** A node's log and its assertions are output, not data. */
+/** A node's log and the files that it writes for Faultline are output, not data. */
 export function isOutput({ path }: FileWrite): boolean {
-  return /\/nodes\/[^/]+\/[^/]+\.(?:txt|log)$|\/faultline-assertions-/.test(path);
+  return /\/nodes\/[^/]+\/[^/]+\.(?:txt|log)$/.test(path) || isOutputFile(path);
 }
 
 export function isDataWrite(event: Activity): event is FileWrite {

@@ -1,5 +1,7 @@
 import { expect, it } from 'vitest';
 import type { ChangedFiles } from '../../../core/environment.ts';
+import { assertionFile } from '../../assertions/assertion-files.ts';
+import { raftLogFile } from '../../raft/files/message-files.ts';
 import { FakeCluster } from '../testdata/fake-cluster.ts';
 import { checkReach } from './fault-reach.ts';
 
@@ -17,6 +19,13 @@ it('names files out of reach, except for logs and locks', async () => {
   expect(await reachOf('power', { spared: [...others, '/srv/wal.log'] })).toEqual({
     spared: ['/srv/wal.log'],
   });
+});
+
+it("ignores Faultline's own files, but not a directory with such a name", async () => {
+  const node = { dataDirectory: '/data/node', logFiles: [] };
+  const data = '/srv/faultline-raft-test/wal';
+  const spared = [raftLogFile(node, 1), assertionFile(node, 1), `${assertionFile(node, 2)}.7`, data];
+  expect(await reachOf('power', { spared })).toEqual({ spared: [data] });
 });
 
 it('a full disk counts if it holds any of the files that the store writes', async () => {

@@ -2,6 +2,7 @@
 
 import { posix } from 'node:path';
 import type { Node } from '../../../core/environment.ts';
+import { isOutputFile } from '../../../core/output-files.ts';
 import { elapsedMs } from '../../../core/time/clock.ts';
 import { arrivalsFile } from '../../observers/watch-logs.ts';
 import type { Details, FaultContext } from '../fault-context.ts';
@@ -12,7 +13,6 @@ const notData = [
   /\.(?:pid|lock|pyc)$/,
   // Java's statistics, and the logs of health checks that use the MongoDB shell.
   /\/(?:hsperfdata_|\.mongodb\/mongosh\/)/,
-  /\/faultline-assertions-/,
 ];
 const maxNamed = 5;
 
@@ -37,7 +37,7 @@ export async function checkReach(
     posix.resolve(node.dataDirectory, '..', path),
   );
   const spared = changed.spared.filter(
-    (path) => !logs.includes(path) && !notData.some((pattern) => pattern.test(path)),
+    (path) => !logs.includes(path) && !isOutputFile(path) && !notData.some((pattern) => pattern.test(path)),
   );
   if (spared.length === 0)
     return changed.reachesNone === true ? { unused: 'it wrote nothing to its data directory' } : {};
