@@ -1,6 +1,6 @@
 // A node in a real container, beyond the contract of all environments.
 
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it, vi } from 'vitest';
@@ -159,6 +159,34 @@ await describeDocker('a node in a container', (engine) => {
       expect(readFileSync(node.logFiles[0] ?? '', 'utf8')).toMatch(/^precious$/m);
     }, soon);
     expect(exits).toEqual([]);
+  });
+
+  it('has files that can be copied while it runs, is frozen or is powered off', async () => {
+    const script = `cd /tmp; mkdir out-directory; touch other out-empty out-directory/out-nested
+head -c 20000000 /dev/zero >out-large`;
+    await node.run({ argv: ['sh', '-c', script] }, soon.timeout);
+    const copiedSizes = async () => {
+      const target = mkdtempSync(join(directory, 'copy-'));
+      await node.copyFiles({ directory: '/tmp', prefix: 'out-' }, target);
+      return Object.fromEntries(
+        readdirSync(target).map((file) => [file, readFileSync(join(target, file)).length]),
+      );
+    };
+    const sizes = { 'out-empty': 0, 'out-large': 20_000_000 };
+    expect(await copiedSizes()).toEqual(sizes);
+    await node.freezer.freeze();
+    expect(await copiedSizes()).toEqual(sizes);
+    await node.power.off();
+    expect(await copiedSizes()).toEqual(sizes);
+  });
+
+  it('has files that can be copied while they grow', async () => {
+    await node.run({ argv: ['sh', '-c', 'seq 100000 >/tmp/growing'] }, soon.timeout);
+    await fresh('sh', '-c', 'n=100000; while :; do echo $((n += 1)); done >>/tmp/growing');
+    await node.copyFiles({ directory: '/tmp', prefix: 'growing' }, directory);
+    const lines = readFileSync(join(directory, 'growing'), 'utf8').split('\n').slice(0, -1);
+    expect(lines.length).toBeGreaterThanOrEqual(100_000);
+    expect(lines.find((line, index) => Number(line) !== index + 1)).toBeUndefined();
   });
 
   it('is powered on when a process starts', async () => {

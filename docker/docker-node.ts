@@ -16,6 +16,7 @@ import type {
 } from '../harness/core/environment.ts';
 import { EnvironmentError } from '../harness/core/errors.ts';
 import { imageCommand, stopSettings } from '../harness/core/images/image-config.ts';
+import type { FileSet } from '../harness/core/output-files.ts';
 import { commandError } from '../harness/core/process/command-error.ts';
 import { parseListeningPorts, socketTablesScript } from '../harness/core/process/listening-ports.ts';
 import { parseState, signalScript, stateScript } from '../harness/core/process/process-states.ts';
@@ -192,6 +193,11 @@ export class DockerNode implements Node {
     return stdout.replace(/\n$/, '');
   }
 
+  async copyFiles(files: FileSet, target: string): Promise<void> {
+    await this.#replaced;
+    await this.#parts.machine.files.copy(files, target, this.#isFrozen ? undefined : this.#shell);
+  }
+
   async signal(signal: Signal): Promise<void> {
     const running = this.#monitor.process;
     if (running === undefined) throw this.#error(`cannot send ${signal}: its process is not running`);
@@ -254,9 +260,10 @@ export class DockerNode implements Node {
     off: async () => {
       this.#monitor.expectExit();
       if (this.#isFrozen) await this.#thaw();
-      await this.#parts.machine.off();
+      const { machine, lossyDisk } = this.#parts;
+      await machine.off();
       this.#markOff();
-      await (this.#powerLoss = this.#parts.lossyDisk?.losePower());
+      await (this.#powerLoss = lossyDisk && machine.files.exclusively(() => lossyDisk.losePower()));
     },
     on: async () => {
       // If `off` has timed out, the disk may still fail every call, and the process would crash on it.

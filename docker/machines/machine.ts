@@ -12,6 +12,7 @@ import { freezeContainer } from '../engine/freeze-container.ts';
 import { memoryLimitBytes } from './cgroup.ts';
 import { copyClockBinary } from './clock/clock-in-container.ts';
 import { defaultClockSocket } from './clock/node-clock.ts';
+import { ContainerFiles } from './container-files.ts';
 import { machineScript } from './machine-script.ts';
 
 export interface MachineParts {
@@ -59,11 +60,13 @@ export class Machine {
     workDirectory: dataMount,
     clockSocket: defaultClockSocket,
   };
+  readonly files: ContainerFiles;
   readonly #parts: MachineParts;
   #isReadOnly = false;
 
   constructor(parts: MachineParts) {
     this.#parts = parts;
+    this.files = new ContainerFiles(parts.engine, parts.container);
   }
 
   /** Creates the container without starting it. */
@@ -179,9 +182,11 @@ export class Machine {
   /** Replaces the container with a new one, which has to be started afterwards. Its volumes survive. */
   async recreate(readOnly = this.#isReadOnly): Promise<void> {
     await this.off();
-    await this.#act('remove', (container) => container.remove({ force: true }));
-    this.#isReadOnly = readOnly;
-    await this.create();
+    await this.files.exclusively(async () => {
+      await this.#act('remove', (container) => container.remove({ force: true }));
+      this.#isReadOnly = readOnly;
+      await this.create();
+    });
   }
 
   /** The state of the ended container, for reports. */

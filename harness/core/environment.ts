@@ -2,6 +2,7 @@
 
 import type * as api from '../api/environment.ts';
 import type { NodeName, Node as PublicNode } from '../api/node.ts';
+import type { FileSet } from './output-files.ts';
 import type { TrafficTap } from './traffic-tap.ts';
 
 export type * from '../api/environment.ts';
@@ -11,6 +12,8 @@ export type * from '../api/node.ts';
 export interface Node extends Omit<PublicNode, 'excuseExits'> {
   /** A kill or a power loss may wait for a moment that puts data at risk, and takes no time after it. */
   readonly waitsToCrash?: true;
+  /** Streams files into a directory on this machine, even if the node is frozen or powered off. */
+  copyFiles?(files: FileSet, target: string): Promise<void>;
 }
 
 export interface UnexpectedExit extends api.UnexpectedExit {

@@ -5,7 +5,8 @@ import type { Node } from '../../core/environment.ts';
 import { errorText } from '../../core/error-text.ts';
 import type { System } from '../../core/system.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
-import { runsInContainer, setAssertionFilesAside } from './assertion-files.ts';
+import { runsInContainer } from '../run-directory/node-output.ts';
+import { setAssertionFilesAside } from './assertion-files.ts';
 import { type Assertion, collectAssertions, type IsExcused } from './assertions.ts';
 import { SampledOutput } from './sampled-output.ts';
 
@@ -92,8 +93,8 @@ export class AssertionCollector {
 
 async function visit(node: Node, visits: Visits, read: System['assertionOutput']): Promise<void> {
   // A node that is paused or powered off is visited again later.
-  if (await setAssertionFilesAside(node, ++visits.count).catch(() => false)) visits.hasFiles = true;
-  if (visits.hasFiles && !visits.sampled.isFull)
-    visits.sampled.add((await read?.(node).catch(() => '')) ?? '');
+  const foundFiles = await setAssertionFilesAside(node, ++visits.count).catch(() => false);
+  visits.hasFiles ||= foundFiles;
+  if (foundFiles && !visits.sampled.isFull) visits.sampled.add((await read?.(node).catch(() => '')) ?? '');
   visits.pending = undefined;
 }

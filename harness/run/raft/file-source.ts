@@ -2,11 +2,12 @@
 
 import { type RaftEvent, reachedLimit } from '../../../checkers/raft/events.ts';
 import type { Node } from '../../core/environment.ts';
+import { outputPrefixes } from '../../core/output-files.ts';
 import type { RunTime } from '../../core/time/run-time.ts';
-import { runsInContainer } from '../assertions/assertion-files.ts';
 import { AppendEvidence } from '../leaders/append-evidence.ts';
+import { OutputCopies, outputDirectory, runsInContainer } from '../run-directory/node-output.ts';
 import { LineReader, type ReadTime } from './files/line-reader.ts';
-import { type FileLine, LocalFiles, readContainerFiles } from './files/message-files.ts';
+import { type FileLine, LocalFiles } from './files/message-files.ts';
 import { entryCount, type MessageSource, maxRecordedItems } from './message-source.ts';
 import { EventLog } from './packing/event-log.ts';
 import { mergeLogs } from './packing/merge-logs.ts';
@@ -50,7 +51,7 @@ export class FileSource implements MessageSource {
         .filter(({ name }) => role.nodes.includes(name))
         .map((node) => ({
           node,
-          files: runsInContainer(node) ? undefined : new LocalFiles(node),
+          files: runsInContainer(node) ? undefined : new LocalFiles(outputDirectory(node)),
           reader: new LineReader(node.name, role, this.#lastReadAt),
           log: new EventLog(),
           unread: undefined,
@@ -79,8 +80,11 @@ export class FileSource implements MessageSource {
 
   /** Reads all that is left, also in containers. Throws like {@link read}. */
   async readRest(): Promise<void> {
-    for (const writer of this.#writers)
-      writer.unread = writer.files?.newLines(true) ?? (await readContainerFiles(writer.node));
+    using copies = new OutputCopies();
+    for (const writer of this.#writers) {
+      const files = writer.files ?? new LocalFiles(await copies.add(writer.node, outputPrefixes.raft));
+      writer.unread = files.newLines(true);
+    }
     this.#takeLines();
   }
 

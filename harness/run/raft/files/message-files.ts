@@ -2,35 +2,37 @@
 
 import { closeSync, openSync, readdirSync, readSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { outputDirectory } from '../../assertions/assertion-files.ts';
+import { outputPrefixes } from '../../../core/output-files.ts';
+import { type OutputNode, outputDirectory } from '../../run-directory/node-output.ts';
 import { LineSplitter } from './line-splitter.ts';
-
-type Place = Parameters<typeof outputDirectory>[0];
 
 /** Stands before the lines of each file. */
 export const newFile = Symbol('new file');
 export type FileLine = string | typeof newFile;
 
-/** The simulator exempts files with this prefix from power loss. */
-const prefix = 'faultline-raft-';
+const prefix = outputPrefixes.raft;
 const namePattern = new RegExp(`^${prefix}(\\d+)\\.jsonl$`);
 const chunkBytes = 64 * 1024;
 
-export function raftLogFile(node: Place, start: number): string {
-  return join(outputDirectory(node), `${prefix}${start}.jsonl`);
+export function raftLogFile(node: OutputNode, start: number): string {
+  return fileIn(outputDirectory(node), start);
 }
 
-/** For a node on this machine. Synchronous, so that it takes no part in the scheduling of a simulated run. */
+function fileIn(directory: string, start: number): string {
+  return join(directory, `${prefix}${start}.jsonl`);
+}
+
+/** One node's files, in a directory on this machine. Synchronous, so that it takes no part in the scheduling of a simulated run. */
 export class LocalFiles {
-  readonly #node: Place;
+  readonly #directory: string;
   readonly #splitter = new LineSplitter();
   readonly #chunk = Buffer.alloc(chunkBytes);
   /** The start whose file is being read. */
   #start = 0;
   #offset = 0;
 
-  constructor(node: Place) {
-    this.#node = node;
+  constructor(directory: string) {
+    this.#directory = directory;
   }
 
   /** The lines that were added since the last call. One without a newline waits until its file is complete, or until the last read. */
@@ -48,11 +50,11 @@ export class LocalFiles {
   }
 
   remove(): void {
-    for (const start of this.#starts()) rmSync(raftLogFile(this.#node, start));
+    for (const start of this.#starts()) rmSync(fileIn(this.#directory, start));
   }
 
   *#readOn(): Generator<string> {
-    const file = raftLogFile(this.#node, this.#start);
+    const file = fileIn(this.#directory, this.#start);
     const size = statSync(file, { throwIfNoEntry: false })?.size ?? 0;
     while (this.#offset < size) {
       const chunk = this.#readChunk(file, Math.min(chunkBytes, size - this.#offset));
@@ -73,26 +75,7 @@ export class LocalFiles {
   }
 
   #starts(): readonly number[] {
-    const starts = readdirSync(outputDirectory(this.#node)).flatMap(
-      (name) => namePattern.exec(name)?.[1] ?? [],
-    );
+    const starts = readdirSync(this.#directory).flatMap((name) => namePattern.exec(name)?.[1] ?? []);
     return starts.map(Number).sort((a, b) => a - b);
-  }
-}
-
-/** All lines of a node that runs in a container. */
-export async function readContainerFiles(node: Place): Promise<Iterator<FileLine>> {
-  const path = `${outputDirectory(node)}/${prefix}`;
-  const script = `for file in ${path}*.jsonl; do [ ! -e "$file" ] || { echo; echo "#$file"; cat "$file"; }; done`;
-  const output = (await node.run?.({ argv: ['sh', '-c', script] })) ?? '';
-  // Each begins with the rest of its name.
-  const files = `\n${output}`.split(`\n#${path}`).slice(1);
-  return linesOf(files.sort((a, b) => Number.parseInt(a, 10) - Number.parseInt(b, 10)));
-}
-
-function* linesOf(files: readonly string[]): Generator<FileLine> {
-  for (const file of files) {
-    yield newFile;
-    for (const [, line = ''] of file.matchAll(/\n([^\n]*)/g)) yield line;
   }
 }
