@@ -67,6 +67,7 @@ export class DockerNode implements Node {
   readonly disk: NonNullable<Node['disk']>;
   readonly logFiles: readonly string[];
   readonly host?: string;
+  readonly hasPortProxy = true;
   argv: readonly string[] = [];
   readonly #parts: DockerNodeParts;
   readonly #monitor: ProcessMonitor;
