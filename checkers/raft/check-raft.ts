@@ -13,6 +13,9 @@ export type RaftFindings = {
   /** How many of the messages that the nodes sent were checked, and how many were not understood. */
   readonly messages: number;
   readonly unread: number;
+  /** How many vote and append replies the nodes sent, and how many of them were paired with the requests that they may answer. */
+  readonly replies: number;
+  readonly pairedReplies: number;
   /** The kinds of which no message was understood, in the group that was read best. */
   readonly unreadKinds: readonly UnreadKind[];
   /** How many cases each rule has decided. */
@@ -47,6 +50,8 @@ export function checkRaft(
     messages: sum(({ messages }) => messages),
     // Every group has seen the unread messages.
     unread: Math.max(...groups.map(({ unread }) => unread)),
+    replies: sum(({ replies }) => replies),
+    pairedReplies: sum(({ pairedReplies }) => pairedReplies),
     unreadKinds: (bestRead ?? groups[0])?.unreadKinds ?? [],
     cases: Object.fromEntries(cases) as RaftFindings['cases'],
     breaches: breaches.filter((breach) => breaches.find(({ rule }) => rule === breach.rule) === breach),

@@ -21,6 +21,8 @@ import type { Visitor } from './walk.ts';
 export interface GroupFindings {
   readonly messages: number;
   readonly unread: number;
+  readonly replies: number;
+  readonly pairedReplies: number;
   readonly unreadKinds: readonly UnreadKind[];
   readonly cases: ReadonlyMap<RaftRuleName, number>;
   readonly breaches: readonly Breach[];
@@ -105,7 +107,8 @@ export function groupCheck(
       note(found, step);
     }
     const breaches = [...firstBreaches.values()];
-    const reading = { unread: legibility.unread, unreadKinds: legibility.unreadKinds(), endsAt };
+    const { unread, replies, pairedReplies } = legibility;
+    const reading = { unread, replies, pairedReplies, unreadKinds: legibility.unreadKinds(), endsAt };
     const sign = severalGroups.sign(breaches);
     if (sign === undefined)
       return {

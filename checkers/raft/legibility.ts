@@ -18,6 +18,8 @@ export class Legibility {
   /** Of the messages that were sent. */
   understood = 0;
   unread = 0;
+  replies = 0;
+  pairedReplies = 0;
   readonly #knowledge: Knowledge;
   #showsEntries = false;
   #showsCandidates = false;
@@ -42,6 +44,10 @@ export class Legibility {
     if (kind !== 'send') return;
     if (isUnread(message)) this.unread++;
     else if (message.type !== 'other') this.understood++;
+    if (message.type === 'vote-reply' || message.type === 'append-reply') {
+      this.replies++;
+      if (step.answer.requests.length > 0) this.pairedReplies++;
+    }
     this.#showsEntries ||= hasEntries(message);
     this.#showsCandidates ||= message.type === 'vote' && !message.isPreVote;
     if (message.type === 'append') {
