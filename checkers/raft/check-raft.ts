@@ -4,6 +4,7 @@
 import { type RaftRecording, reachedLimit } from './events.ts';
 import { type GroupFindings, groupCheck } from './group-check.ts';
 import type { UnreadKind } from './legibility.ts';
+import { overviewOf, type RaftOverview } from './overview/overview.ts';
 import { type Breach, type RaftRuleName, raftRuleNames } from './rule-names.ts';
 import { Knowledge, undisturbed } from './rules/knowledge.ts';
 import { type Situation, situationNames } from './situations.ts';
@@ -25,6 +26,7 @@ export type RaftFindings = {
   readonly situations: readonly Situation[];
   /** What was not checked, as a noun phrase, and why, as a clause. */
   readonly doubts: readonly { readonly what: string; readonly why: string }[];
+  readonly overview: RaftOverview;
 };
 
 export function checkRaft(
@@ -40,12 +42,14 @@ export function checkRaft(
     groups.reduce((total, group) => total + countOf(group), 0);
   const breaches = groups.flatMap((group) => group.breaches).sort((a, b) => a.at - b.at);
   const cases = raftRuleNames.map((rule) => [rule, sum((group) => group.cases.get(rule) ?? 0)]);
-  const endSeconds = Math.max(0, ...groups.map(({ endsAt }) => endsAt)) / 1e9;
+  const endsAt = Math.max(...groups.map((group) => group.endsAt));
+  const endSeconds = Math.max(0, endsAt) / 1e9;
   const doubts = new Map(groups.flatMap((group) => [...group.doubts]));
   if (isCutOff) doubts.set(`the messages after ${endSeconds.toFixed(1)} s`, cutOffReason);
   const [bestRead] = groups
     .filter((group) => group.cases.size > 0)
     .sort((a, b) => a.unreadKinds.length - b.unreadKinds.length);
+  const overviews = groups.filter(({ messages }) => messages > 0).map(({ overview }) => overview);
   return {
     messages: sum(({ messages }) => messages),
     // Every group has seen the unread messages.
@@ -57,5 +61,6 @@ export function checkRaft(
     breaches: breaches.filter((breach) => breaches.find(({ rule }) => rule === breach.rule) === breach),
     situations: situationNames.filter((name) => groups.some(({ situations }) => situations.has(name))),
     doubts: [...doubts].map(([what, why]) => ({ what, why })),
+    overview: overviewOf(overviews, source, isCutOff ? endsAt : undefined),
   };
 }

@@ -4,7 +4,10 @@ import { FloorRule } from './floor/floor-rule.ts';
 import { Floors } from './floor/floors.ts';
 import { Refusals } from './floor/refusals.ts';
 import { Legibility, type UnreadKind } from './legibility.ts';
+import { picturesOf } from './node-pictures.ts';
 import { NodeViews } from './node-views.ts';
+import { type Election, ElectionLog } from './overview/election-log.ts';
+import type { GroupOverview } from './overview/overview.ts';
 import type { Breach, RaftRuleName } from './rule-names.ts';
 import { CommitRules, Commits } from './rules/commits.ts';
 import { ElectionRules } from './rules/elections.ts';
@@ -29,6 +32,7 @@ export interface GroupFindings {
   readonly situations: ReadonlySet<Situation | undefined>;
   readonly doubts: ReadonlyMap<string, string>;
   readonly endsAt: number;
+  readonly overview: GroupOverview<Election>;
 }
 
 export interface GroupCheck extends Visitor {
@@ -59,6 +63,7 @@ export function groupCheck(
     followerRules,
   ];
   const views = new NodeViews(knowledge);
+  const elections = new ElectionLog(knowledge, views);
   const situationOf = situationFinder(knowledge, views, commits);
   const legibility = new Legibility(knowledge);
   const severalGroups = new SeveralGroups(
@@ -95,7 +100,9 @@ export function groupCheck(
     for (const rule of rules) note(rule.check(step), step);
     floors.learn(step);
     situations.add(situationOf(step));
+    const { last } = views.of(step.node);
     views.learn(step);
+    elections.learn(step, last);
     severalGroups.learn(step);
     if (step.kind !== 'start') legibility.learn(step);
     endsAt = step.time;
@@ -108,29 +115,29 @@ export function groupCheck(
     }
     const breaches = [...firstBreaches.values()];
     const { unread, replies, pairedReplies } = legibility;
-    const reading = { unread, replies, pairedReplies, unreadKinds: legibility.unreadKinds(), endsAt };
-    const sign = severalGroups.sign(breaches);
-    if (sign === undefined)
-      return {
-        ...reading,
-        messages: legibility.understood,
-        cases: knowledge.cases,
-        breaches,
-        situations,
-        doubts: knowledge.doubts,
-      };
-    const doubts = new Map([
-      ['all messages', `they seem to belong to several Raft groups: before any fault, ${sign}`],
-    ]);
-    return {
-      ...reading,
-      messages: 0,
-      cases: new Map(),
-      breaches: [],
-      situations: new Set(),
-      doubts,
+    const finalLogs = picturesOf(views.members, (node) => views.of(node), knowledge.logs);
+    const overview = { group, elections: elections.all(), finalLogs };
+    const reading = {
+      unread,
+      replies,
+      pairedReplies,
+      unreadKinds: legibility.unreadKinds(),
+      endsAt,
+      overview,
     };
+    const { cases, doubts } = knowledge;
+    const findings = { ...reading, messages: legibility.understood, cases, breaches, situations, doubts };
+    const sign = severalGroups.sign(breaches);
+    return sign === undefined ? findings : asUnchecked(findings, sign);
   }
 
   return { visit, finish };
+}
+
+/** `sign` is what suggests that the steps belong to several groups. */
+function asUnchecked(findings: GroupFindings, sign: string): GroupFindings {
+  const doubts = new Map([
+    ['all messages', `they seem to belong to several Raft groups: before any fault, ${sign}`],
+  ]);
+  return { ...findings, messages: 0, cases: new Map(), breaches: [], situations: new Set(), doubts };
 }

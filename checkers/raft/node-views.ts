@@ -24,6 +24,8 @@ export interface NodeView {
 export const unknownNode: NodeView = { term: 0, role: 'follower', votedFor: [] };
 
 export class NodeViews {
+  /** The nodes of the group. Starts and unread messages reach every group, so they do not count. */
+  readonly members = new Set<string>();
   readonly #knowledge: Knowledge;
   readonly #views = new Map<string, NodeView>();
   /** The nodes that have shown nothing since they started. */
@@ -42,6 +44,7 @@ export class NodeViews {
     if (is(step, 'receive', 'vote-reply') && !this.#knowledge.dialect.showsSentVotes)
       this.learn({ ...step, kind: 'send', node: step.peer, peer: step.node }, isCurrent);
     if (step.kind === 'receive') return;
+    if (step.kind === 'send' && step.message.type !== 'other') this.members.add(step.node).add(step.peer);
     const before = this.of(step.node);
     const after = this.#after(step, before);
     if (after === before || (after.term < before.term && !isCurrent && !this.#restarted.has(step.node)))

@@ -1,7 +1,7 @@
-// Tells what led to a breach, and which elections a period had: the messages that matter, and each node's state after them.
+// Tells what led to a breach: the messages that matter, and each node's state after them.
 
 import type { RaftRecording } from './events.ts';
-import type { Segment } from './log-tree.ts';
+import { type NodePicture, picturesOf } from './node-pictures.ts';
 import { type NodeView, NodeViews, unknownNode, withLast } from './node-views.ts';
 import type { Breach } from './rule-names.ts';
 import { Knowledge, undisturbed } from './rules/knowledge.ts';
@@ -9,12 +9,6 @@ import { isPreVote } from './rules/votes.ts';
 import { stepText } from './step-text.ts';
 import { is, type Step } from './steps.ts';
 import { walk } from './walk.ts';
-
-export interface NodePicture extends Omit<NodeView, 'last'> {
-  readonly node: string;
-  /** From the end of its log backward, as far as messages have shown it. */
-  readonly log: readonly Segment[];
-}
 
 export interface Scene {
   readonly time: number;
@@ -46,22 +40,6 @@ export function scenesOf({ events, source }: RaftRecording, breach: Breach): rea
       .filter(({ number }) => number < breach.at && !needed.some((each) => each.number === number));
     return story.scenes([...needed, ...turns.slice(Math.max(0, turns.length - (maxScenes - needed.length)))]);
   });
-}
-
-/** The elections that produced a leader in this period, and the overwritten logs that came with them. */
-export function electionsBetween(
-  { events, source }: RaftRecording,
-  from: number,
-  to: number,
-): readonly Scene[] {
-  return walk(events, (dialect) => new Story(new Knowledge(dialect, source, undisturbed))).flatMap(
-    (story) => {
-      const inPeriod = story
-        .turningPoints()
-        .filter(({ time, term }) => from <= time && time <= to && term !== undefined);
-      return story.scenes(inPeriod.slice(-2 * maxScenes));
-    },
-  );
 }
 
 interface Moment extends Omit<Scene, 'nodes'> {
@@ -167,15 +145,11 @@ class Story {
 
   /** Must wait for the last step, since later messages show more of the earlier logs. */
   scenes(moments: readonly Moment[]): readonly Scene[] {
-    const nodes = [...this.#nodes].sort(new Intl.Collator('en', { numeric: true }).compare);
     return moments
       .toSorted((a, b) => a.number - b.number)
       .map(({ number: _number, term: _term, views, ...scene }) => ({
         ...scene,
-        nodes: nodes.map((node) => {
-          const { last, ...state } = views.get(node) ?? unknownNode;
-          return { node, ...state, log: last === undefined ? [] : [...this.#knowledge.logs.segments(last)] };
-        }),
+        nodes: picturesOf(this.#nodes, (node) => views.get(node) ?? unknownNode, this.#knowledge.logs),
       }));
   }
 }

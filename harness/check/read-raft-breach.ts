@@ -12,7 +12,7 @@ export async function readRaftBreach(
   directory: string,
 ): Promise<WatchedNodes['raft']> {
   const violated = result.parts?.[raftCheck]?.violations?.[0]?.name;
-  const breach = raftEvidence?.breaches.find(({ rule }) => !plan.declaresRaft || rule === violated);
+  const breach = raftEvidence?.findings.breaches.find(({ rule }) => !plan.declaresRaft || rule === violated);
   if (breach === undefined) return undefined;
   const recording = raftEvidence?.recording ?? (await readRaftRecording(directory));
   return recording && { breach, scenes: scenesOf(recording, breach) };

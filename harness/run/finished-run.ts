@@ -49,7 +49,7 @@ export interface TestRun extends Omit<api.TestRun, 'watched'> {
   readonly watched?: WatchedNodes;
   /** A simulated run was disturbed from outside, or another run with its seed differed. */
   readonly mayNotRepeat?: boolean;
-  /** Absent unless a rule of Raft was broken. */
+  /** Absent unless Raft's messages were checked. */
   readonly raftEvidence?: RaftEvidence;
 }
 

@@ -4,6 +4,7 @@ import { readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { expect, it } from 'vitest';
 import { History } from '../../checkers/history/history.ts';
+import { cluster } from '../../checkers/raft/cluster.fixture.ts';
 import type { TestRun } from '../../harness/run/finished-run.ts';
 import { junitReport } from '../files/junit.ts';
 import { hostileRun } from '../testdata/hostile-run.ts';
@@ -11,12 +12,13 @@ import { describeInBrowser } from '../testdata/opened-page.ts';
 import { runOf, staleRun, validRun } from '../testdata/synthetic-run.ts';
 import { safeLine } from '../text/safe-text.ts';
 
-/** A run with a violation, leaders and node logs. */
+/** A run with a violation, leaders, Raft messages and node logs. */
 function watchedRun(): TestRun {
   const run = staleRun({ operations: 300 });
   const at = run.result.counterexamples?.[0]?.from ?? 0;
   return {
     ...run,
+    raftEvidence: { findings: cluster().findings(), recording: undefined },
     watched: {
       leaders: [
         { time: 0, wallMs: 1_000, node: 'n3', term: 4 },

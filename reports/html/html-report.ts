@@ -33,6 +33,7 @@ import { nodes } from './sections/nodes-section.ts';
 import { operationTables } from './sections/operation-tables.ts';
 import { performance } from './sections/performance-charts.ts';
 import { propertiesSection } from './sections/properties-section.ts';
+import { raftOverview } from './sections/raft-overview.ts';
 import { raftSection } from './sections/raft-section.ts';
 import { statusSection } from './sections/status-section.ts';
 import { timeline } from './sections/timeline.ts';
@@ -68,6 +69,7 @@ function allSections(view: RunView): readonly Section[] {
     },
     { id: 'nodes', title: 'Nodes', body: () => nodes(view) },
     { id: 'performance', title: 'Latency and throughput', body: () => performance(view) },
+    { id: 'raft-overview', title: 'Raft', body: () => raftOverview(view) },
     { id: 'reproduce', title: 'Reproduce', body: () => reproduceSection(view) },
     { id: 'timeline', title: 'Timeline', body: () => timeline(view) },
     {
@@ -92,9 +94,26 @@ ${guarded(() => availability(view))}`,
   ];
 }
 
-const overviewSections = ['nodes', 'performance', 'isolation', 'reproduce', 'timeline', 'faults'];
-const evidenceSections = ['isolation', 'timeline', 'nodes', 'reproduce'];
-const diagnosisSections = ['checks', 'faults', 'isolation', 'nodes', 'performance', 'reproduce', 'timeline'];
+const overviewSections = [
+  'nodes',
+  'performance',
+  'raft-overview',
+  'isolation',
+  'reproduce',
+  'timeline',
+  'faults',
+];
+const evidenceSections = ['isolation', 'timeline', 'nodes', 'raft-overview', 'reproduce'];
+const diagnosisSections = [
+  'checks',
+  'faults',
+  'isolation',
+  'nodes',
+  'performance',
+  'raft-overview',
+  'reproduce',
+  'timeline',
+];
 
 /** The sections that are open, in order. The cause of the verdict comes first. */
 function openSections({ verdict, result }: TestRun): readonly string[] {

@@ -1,6 +1,6 @@
 // A Raft store with injected bugs, which was written without knowledge of the checker. RAFT_BUG names an entry of its bugs.json.
 
-import { cp, readFile, writeFile } from 'node:fs/promises';
+import { cp, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { type Workplace, workplace } from '../../cli/end-to-end/compiled-tool.fixture.ts';
@@ -24,6 +24,15 @@ describe.skipIf(process.platform !== 'linux')('a Raft store', { timeout: 400_000
     expect(exitCode).toBe(exitCodes.valid);
     const results = await readFile(join(place.path, 'faultline-runs/latest/results.json'), 'utf8');
     expect(results).toContain('voter-restarted');
+    expect(results).not.toContain('finalLogs');
+    const page = join(place.path, 'faultline-runs/latest/report.html');
+    const overview = async () =>
+      /<section id="raft-overview".*?<\/section>/s.exec(await readFile(page, 'utf8'))?.[0];
+    const original = await overview();
+    expect(original).toMatch(/<strong>won<.*The logs of n1/s);
+    await rm(page);
+    await place.start('report', 'faultline-runs/latest');
+    expect(await overview()).toBe(original);
   });
 
   it('is invalid if it forgets its vote, also when it is checked again', async () => {

@@ -70,7 +70,7 @@ export async function addEvidence(answer: Answer, signal: AbortSignal): Promise<
   if (violation === undefined) return noEvidence;
   const steps = await inspect(answer, violation, signal);
   const { from = 0, to = -1 } = violation.counterexample ?? {};
-  const elections = await electionSteps(directory, from, to);
+  const elections = await electionSteps(run.raftEvidence?.findings.overview, directory, from, to);
   const evidence = {
     ...(await withLogEvidence(steps, run, violation, directory)),
     ...(elections.length > 0 && { elections: [...elections] }),

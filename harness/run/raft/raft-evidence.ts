@@ -2,11 +2,10 @@
 
 import type { RaftFindings } from '../../../checkers/raft/check-raft.ts';
 import type { RaftRecording } from '../../../checkers/raft/events.ts';
-import type { Breach } from '../../../checkers/raft/rule-names.ts';
 
 export interface RaftEvidence {
-  readonly breaches: readonly Breach[];
-  /** Undefined if another process has checked the messages. */
+  readonly findings: RaftFindings;
+  /** Undefined if no rule was broken, or if another process has checked the messages. */
   readonly recording: RaftRecording | undefined;
 }
 
@@ -15,6 +14,6 @@ export function raftEvidenceOf(
   findings: RaftFindings | undefined,
   recording: RaftRecording | undefined,
 ): { readonly raftEvidence?: RaftEvidence } {
-  const breaches = findings?.breaches ?? [];
-  return breaches.length === 0 ? {} : { raftEvidence: { breaches, recording } };
+  if (findings === undefined) return {};
+  return { raftEvidence: { findings, recording: findings.breaches.length > 0 ? recording : undefined } };
 }

@@ -115,7 +115,8 @@ function raftWarnings(
 
 function resultOf(findings: RaftFindings, { plan: { allow = [] }, raftObstacle }: JudgedRun): CheckResult {
   const { messages, unreadKinds, breaches } = findings;
-  const details = { ...findings, doubts: findings.doubts.map(({ what, why }) => `${what}, since ${why}`) };
+  const { overview: _onlyForReports, ...published } = findings;
+  const details = { ...published, doubts: findings.doubts.map(({ what, why }) => `${what}, since ${why}`) };
   const forbidden = breaches.filter(({ rule }) => !allow.includes(rule));
   if (forbidden.length > 0)
     return { ...invalidResult(forbidden), details: { ...details, breaches: forbidden } };

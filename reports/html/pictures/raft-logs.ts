@@ -1,6 +1,6 @@
 // The nodes' logs side by side, colored by term, with each node's term, vote and commit index.
 
-import type { NodePicture } from '../../../checkers/raft/story.ts';
+import { columnsOf, type NodePicture } from '../../../checkers/raft/node-pictures.ts';
 import { shortened } from '../../text/safe-text.ts';
 import { type Html, html, svgProse } from '../escape.ts';
 import { type Color, paint } from '../palette.ts';
@@ -15,33 +15,14 @@ const termColors: readonly Color[] = [
   'pinkTint',
   'yellowTint',
 ];
-const maxColumns = 14;
 const cell = { width: 38, height: 26 };
 const [left, top, rowHeight] = [12, 24, 58];
 
-/** The indexes to draw: those around each end of a log, each change of term near them, and `focus`. */
-export function columnsOf(nodes: readonly NodePicture[], focus: number | undefined): readonly number[] {
-  const ends = nodes.flatMap(({ log }) => log[0]?.to ?? []);
-  const changes = [0, 1].flatMap((depth) =>
-    nodes.flatMap(({ log }) => log[depth]?.from ?? []).flatMap((from) => [from, from - 1]),
-  );
-  const anchors = [
-    ...(focus === undefined ? [] : [focus]),
-    ...ends,
-    ...nodes.flatMap(({ commit }) => commit ?? []),
-  ];
-  const first = Math.min(...nodes.flatMap(({ log }) => log.at(-1)?.from ?? []));
-  const wanted = [
-    ...anchors,
-    ...changes,
-    ...[1, 2, 3, 4].flatMap((back) => anchors.map((index) => index - back)),
-  ];
-  const existing = wanted.filter((index) => first <= index && index <= Math.max(...ends));
-  return [...new Set(existing)].slice(0, maxColumns).sort((a, b) => a - b);
-}
+export const raftLogsLegend =
+  'Each box is an entry, with its term. The indexes are above them, and a dashed entry is not known to be committed on that node. A log is drawn as its node last showed it in a message.';
 
 /** `actor` is the node to highlight, and `focus` the index that a breach is about. */
-export function raftLogs(nodes: readonly NodePicture[], actor: string, focus: number | undefined): Html {
+export function raftLogs(nodes: readonly NodePicture[], actor?: string, focus?: number): Html {
   const columns = columnsOf(nodes, focus);
   // A gap between two indexes takes half a column.
   const gapsBefore = (column: number): number =>

@@ -5,7 +5,7 @@ import type { Scene } from '../../../checkers/raft/story.ts';
 import { asSentence } from '../../model/describe-violation.ts';
 import { type Html, html, prose } from '../escape.ts';
 import { folded } from '../folded.ts';
-import { raftLogs } from '../pictures/raft-logs.ts';
+import { raftLogs, raftLogsLegend } from '../pictures/raft-logs.ts';
 import type { RunView } from '../run-view.ts';
 
 /** Undefined if no rule was broken. */
@@ -20,7 +20,7 @@ export function raftSection({ run }: RunView): Html | undefined {
   return html`${run.verdict.sentence.includes(sentence) && run.plan.declaresRaft ? undefined : html`<p class="lead">${prose(asSentence(sentence))}</p>`}
 ${run.plan.declaresRaft ? undefined : html`<p>This is a warning. With <code>raft: true</code> in the adapter, it is a violation.</p>`}
 ${raftLogs(last.nodes, breach.node, breach.index)}
-<p class="quiet">Each box is an entry, with its term. The indexes are above them, and a dashed entry is not known to be committed on that node. A log is drawn as its node last showed it in a message.</p>
+<p class="quiet">${raftLogsLegend}</p>
 <h3>The messages that led there</h3>
 <p class="quiet">Open a step to see the logs after it.</p>
 <ol>${steps}</ol>`;

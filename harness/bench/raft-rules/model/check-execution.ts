@@ -2,6 +2,7 @@
 
 import { checkRaft } from '../../../../checkers/raft/check-raft.ts';
 import type { RaftEvent, RaftMessage } from '../../../../checkers/raft/events.ts';
+import type { RaftOverview } from '../../../../checkers/raft/overview/overview.ts';
 import { recognize } from '../../../../checkers/raft/reading/recognize.ts';
 import type { Breach } from '../../../../checkers/raft/rule-names.ts';
 import type { Execution } from './raft/cluster.ts';
@@ -18,6 +19,7 @@ export interface CheckedExecution {
   /** One for each sighting. */
   readonly events: readonly RaftEvent[];
   readonly breaches: readonly Breach[];
+  readonly overview: RaftOverview;
 }
 
 const tickNs = 10_000_000;
@@ -25,11 +27,11 @@ const tickNs = 10_000_000;
 export function checkExecution(execution: Execution, spelling: Spelling, damage?: Damage): CheckedExecution {
   const sightings = observe(execution, spelling, damage);
   const events = eventsOf(sightings, spelling);
-  const { breaches } = checkRaft(
+  const { breaches, overview } = checkRaft(
     { source: spelling.view === 'network' ? 'network' : 'files', events },
     { stateLostAt: new Map(), changedMembers: [], firstFaultAt: 0, commitSamples: [] },
   );
-  return { execution, spelling, damage, sightings, events, breaches };
+  return { execution, spelling, damage, sightings, events, breaches, overview };
 }
 
 function eventsOf(sightings: readonly Sighting[], spelling: Spelling): RaftEvent[] {
