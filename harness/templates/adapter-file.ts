@@ -44,7 +44,7 @@ const leaderHints = `  // If only the leader serves, as in most Raft stores, lis
   // clientsFollowLeader: true,
   // leads: async ({ url }, signal) =>
   //   (await (await fetch(\`\${url}/status\`, { signal })).json()).role === 'leader',
-  // For a Raft store: with --env sim, check the protocol's rules on its messages.
+  // For a Raft store: check the protocol's rules on its messages.
   // raft: true,
 `;
 

@@ -56,8 +56,33 @@ describe.skipIf(process.platform !== 'linux')('a Raft store', { timeout: 400_000
     expect(exitCode).toBe(exitCodes.valid);
   });
 
-  it('is unknown where its messages cannot be read', async () => {
-    const { exitCode, stdout } = await run('', './store.mjs', '--env', 'local', '--nemesis', 'none');
+  const locally = ['--env', 'local', '--nemesis', 'none'];
+
+  it('is checked through the local proxies', async () => {
+    const { exitCode, stdout } = await run('', './store.mjs', ...locally);
+    expect(stdout).toMatch(/Raft: [1-9]\d* elections?, [1-9]\d* votes? and [1-9]\d* commits checked/);
+    expect(exitCode).toBe(exitCodes.valid);
+  });
+
+  it("is not checked if a node uses another node's proxy, which would name the wrong sender", async () => {
+    await writeFile(
+      join(place.path, 'shared-addresses.mjs'),
+      `import store from './store.mjs';
+       const known = {};
+       const shared = (peer) => (known[peer.name] ??= peer);
+       export default { ...store, start: (node) => store.start({ ...node, peers: node.peers.map(shared) }) };`,
+    );
+    const { exitCode, stdout } = await run('', './shared-addresses.mjs', ...locally);
+    expect(stdout).toMatch(/Not checked:.*Raft's rules \(n\d did not reach n\d through the proxy/s);
+    expect(exitCode).toBe(exitCodes.valid);
+  });
+
+  it('is unknown if its messages cannot be read', async () => {
+    await writeFile(
+      join(place.path, 'unmapped.mjs'),
+      "import store from './store.mjs';\nexport default { ...store, raftMessage: () => ({}) };",
+    );
+    const { exitCode, stdout } = await run('', './unmapped.mjs', '--env', 'sim', '--nemesis', 'none');
     expect(stdout).toMatch(/^UNKNOWN: .*no Raft message could be read/);
     expect(exitCode).toBe(exitCodes.unknown);
   });

@@ -5,6 +5,7 @@ import type { Json } from '../../../../checkers/json.ts';
 import type { Input, Reading } from '../input.ts';
 import { beginsWith, type Protocol } from '../protocol.ts';
 import { readValue } from './hashicorp/message-pack.ts';
+import { replyLabel } from './rpc-values.ts';
 
 /** By their type bytes. */
 const calls = ['AppendEntries', 'RequestVote', 'InstallSnapshot', 'TimeoutNow', 'RequestPreVote'] as const;
@@ -84,7 +85,7 @@ function* readReplies(input: Input, unanswered: Call[]): Reading {
     // The caller ignores a reply that comes with an error.
     if (call === 'TimeoutNow' || error.length > 0) continue;
     const exchange = { number, isResponse: true };
-    input.emit({ json: replyOf(call, fields), label: `${call}Response`, exchange });
+    input.emit({ json: replyOf(call, fields), label: replyLabel(call), exchange });
   }
 }
 
