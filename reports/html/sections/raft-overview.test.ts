@@ -8,8 +8,8 @@ import { electionTable } from './election-table.ts';
 import { raftOverview } from './raft-overview.ts';
 
 const run = validRun({ operations: 20 });
-const render = (findings: RaftFindings): string =>
-  raftOverview(new RunView({ ...run, raftEvidence: { findings, recording: undefined } }))?.markup ?? '';
+const render = (findings: RaftFindings, plan = run.plan): string =>
+  raftOverview(new RunView({ ...run, plan, raftEvidence: { findings, recording: undefined } }))?.markup ?? '';
 
 it('is left out of a run without Raft messages', () => {
   expect(raftOverview(new RunView(run))).toBeUndefined();
@@ -75,4 +75,10 @@ it('gives each group its own table, and escapes the names', () => {
   const page = render(nodes.findings());
   expect(tableRows(page, 'Group &lt;img&gt;: Elections')).toMatchObject([{ 'Votes from': '&lt;img&gt;2' }]);
   expect(page).not.toContain('<img');
+});
+
+it('calls a breach a warning only if the system is not held to the rules', () => {
+  const findings = cluster().findings();
+  expect(render(findings)).toContain('only a warning');
+  expect(render(findings, { ...run.plan, isKnownRaft: true })).not.toContain('only a warning');
 });

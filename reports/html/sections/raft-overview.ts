@@ -4,6 +4,7 @@ import { plural } from '../../../checkers/plural.ts';
 import type { RaftFindings } from '../../../checkers/raft/check-raft.ts';
 import type { GroupOverview, RaftOverview } from '../../../checkers/raft/overview/overview.ts';
 import { type RaftRuleName, raftRuleNames, raftRules } from '../../../checkers/raft/rule-names.ts';
+import { isHeldToRaft } from '../../../harness/run/raft/raft-roles.ts';
 import { asSentence } from '../../model/describe-violation.ts';
 import type { ShadedSpan } from '../../model/fault-history.ts';
 import { countText, shortened } from '../../text/safe-text.ts';
@@ -28,7 +29,7 @@ export function raftOverview(view: RunView): Html | undefined {
   const { findings } = raftEvidence;
   const { overview, doubts } = findings;
   return html`${figures(findings)}
-${plan.declaresRaft ? undefined : html`<p>The adapter does not declare <code>raft: true</code>, so a broken rule is only a warning.</p>`}
+${isHeldToRaft(plan) ? undefined : html`<p>The adapter does not declare <code>raft: true</code>, so a broken rule is only a warning.</p>`}
 ${doubts.map(({ what, why }) => html`<p>${prose(shortened(`Not checked: ${what}, since ${why}.`, 600))}</p>`)}
 ${folded('Cases by rule', ruleTable(findings))}
 ${overview.groups.length === 0 ? undefined : groupParts(overview, view.spans)}`;

@@ -2,6 +2,7 @@
 
 import { breachSentence } from '../../../checkers/raft/rule-names.ts';
 import type { Scene } from '../../../checkers/raft/story.ts';
+import { isHeldToRaft } from '../../../harness/run/raft/raft-roles.ts';
 import { asSentence } from '../../model/describe-violation.ts';
 import { type Html, html, prose } from '../escape.ts';
 import { folded } from '../folded.ts';
@@ -17,8 +18,8 @@ export function raftSection({ run }: RunView): Html | undefined {
   const steps = scenes.map(
     (scene) => html`<li>${folded(sceneText(scene), raftLogs(scene.nodes, scene.from, breach.index))}</li>`,
   );
-  return html`${run.verdict.sentence.includes(sentence) && run.plan.declaresRaft ? undefined : html`<p class="lead">${prose(asSentence(sentence))}</p>`}
-${run.plan.declaresRaft ? undefined : html`<p>This is a warning. With <code>raft: true</code> in the adapter, it is a violation.</p>`}
+  return html`${run.verdict.sentence.includes(sentence) && isHeldToRaft(run.plan) ? undefined : html`<p class="lead">${prose(asSentence(sentence))}</p>`}
+${isHeldToRaft(run.plan) ? undefined : html`<p>This is a warning. With <code>raft: true</code> in the adapter, it is a violation.</p>`}
 ${raftLogs(last.nodes, breach.node, breach.index)}
 <p class="quiet">${raftLogsLegend}</p>
 <h3>The messages that led there</h3>
