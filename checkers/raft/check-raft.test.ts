@@ -371,3 +371,27 @@ it('keeps no contents of an entry, and hashes them whatever the order of their m
   expect(read({ key: 'secret', value: 1 })).not.toEqual(read({ key: 'secret', value: 2 }));
   expect(JSON.stringify(read({ key: 'secret' }))).not.toContain('secret');
 });
+
+it('ignores the term that leaders fill in for the index before the first entry', () => {
+  const c = network();
+  for (const [term, leader, peer] of [
+    [1, 'n1', 'n2'],
+    [2, 'n2', 'n3'],
+  ] as const) {
+    c.ask(leader, peer, term, [term - 1, term - 1]);
+    c.append(leader, peer, term, [0, term], [1, 2].slice(0, term));
+    c.append(leader, peer, term, [term, term], [], term);
+  }
+  expect(c.rules()).toEqual([]);
+  c.append('n2', 'n1', 2, [2, 2], [2, 2], 4);
+  expect(c.rules()).toContain('commit-without-majority');
+});
+
+it('takes the only flag of a response for its outcome', () => {
+  const request = { type: 'vote', term: 1 } as const;
+  expect(recognize({ term: 1, result: true }, { request })).toEqual([
+    { type: 'vote-reply', term: 1, granted: true },
+  ]);
+  expect(recognize({ term: 1, result: true, yes: false }, { request })).toMatchObject([{ type: 'other' }]);
+  expect(recognize({ term: 1, result: true })).toMatchObject([{ type: 'other' }]);
+});

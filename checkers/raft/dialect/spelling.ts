@@ -7,6 +7,8 @@ export interface Spelling {
   readonly emptyIndex: number;
   /** What to subtract from a commit index. It is 1 if the store counts committed entries, and numbers them from 0. */
   readonly commitOffset: number;
+  /** Appends give various terms for index 0, and none carries an entry for it. The store fills in a term that nobody reads. */
+  readonly inventsTermAtZero: boolean;
   /** No request has an index of 0, so one without an index means that. */
   readonly omitsZeros: boolean;
   /** Some append says where its entries belong. Otherwise the store has another name for that. */
@@ -31,6 +33,8 @@ export interface Spelling {
 export class SpellingSurvey {
   #isZeroBased = false;
   #commitsBelowZero = false;
+  #sendsEntryZero = false;
+  readonly #termsAtZero = new Set<number>();
   readonly #outcomesWithLastIndex = new Set<boolean>();
   readonly #found = {
     omitsZeros: true,
@@ -57,7 +61,9 @@ export class SpellingSurvey {
   #addAppend({ prev, omitsIndex, commit, entries }: Append): void {
     this.#found.hasConfigurationEntries ||= entries.some((entry) => entry.isConfiguration);
     this.#commitsBelowZero ||= commit === -1;
+    this.#sendsEntryZero ||= entries.length > 0 && (prev?.index ?? -1) === -1;
     if (prev === undefined) return;
+    if (prev.index === 0 && prev.term > 0) this.#termsAtZero.add(prev.term);
     this.#isZeroBased ||= prev.index === -1 || (prev.index === 0 && prev.term > 0);
     if (omitsIndex) return;
     this.#found.showsLogs = true;
@@ -82,6 +88,7 @@ export class SpellingSurvey {
     return {
       ...this.#found,
       repliesWithLastIndex: this.#outcomesWithLastIndex.size === 2,
+      inventsTermAtZero: this.#termsAtZero.size > 1 && !this.#sendsEntryZero,
       emptyIndex: this.#isZeroBased ? -1 : 0,
       commitOffset: this.#isZeroBased && !this.#commitsBelowZero ? 1 : 0,
     };

@@ -51,8 +51,14 @@ function voteRequestOf(
   return withoutLog;
 }
 
-function appendOf(message: Append, { showsLogs, omitsZeros, emptyIndex }: Spelling): RaftMessage {
-  if (message.prev !== undefined && !message.omitsIndex) return message;
+function appendOf(
+  message: Append,
+  { showsLogs, omitsZeros, emptyIndex, inventsTermAtZero }: Spelling,
+): RaftMessage {
+  if (message.prev !== undefined && !message.omitsIndex)
+    return inventsTermAtZero && message.prev.index === 0
+      ? { ...message, prev: { index: 0, term: 0 } }
+      : message;
   if (!showsLogs) return { ...asUnread(message), mayHoldEntries: true };
   const { prev, ...bare } = message;
   if (prev !== undefined && prev.term > 0 && omitsZeros) return message;

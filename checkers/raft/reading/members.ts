@@ -138,6 +138,11 @@ export class Members {
     return names.some((name) => this.has(name));
   }
 
+  /** Whether the innermost object has no other members. */
+  hasOnly(names: readonly string[]): boolean {
+    return [...this.#own.keys()].every((name) => names.includes(name));
+  }
+
   /** Whether the innermost object may have a position or an outcome under a name of its own. */
   hasUnknownMembers(known: readonly string[] = []): boolean {
     for (const [name, value] of this.#own) {

@@ -17,7 +17,9 @@ export function replyOf(
   const kind = request?.type ?? label.kind;
   const voteGranted = members.boolean('votegranted');
   // An envelope's `success` only means that the call returned.
-  const success = members.hasOwn('success') ? members.boolean('success') : undefined;
+  const success = members.hasOwn('success')
+    ? members.boolean('success')
+    : request && soleOutcome(members, term);
   if (kind === 'vote' || (kind === undefined && voteGranted !== undefined && success === undefined)) {
     // Without a term, `success` may only say that the request has arrived.
     const granted = voteGranted ?? members.boolean('granted') ?? (term === undefined ? undefined : success);
@@ -40,6 +42,15 @@ export function replyOf(
   return success === undefined && members.hasUnknownFlag()
     ? undefined
     : appendReplyOf(members, term ?? 0, success);
+}
+
+const outcomeNames = ['result', 'accepted', 'vote', 'voted', 'issuccess', 'succeeded', 'successful'];
+
+/** The response to a known request may have another name for its outcome, if no other member can hold that. */
+function soleOutcome(members: Members, term: number | undefined): boolean | undefined {
+  const name = outcomeNames.find((each) => members.hasOwn(each));
+  if (name === undefined || term === undefined) return undefined;
+  return members.hasOnly([name, 'term', ...progressNames]) ? members.boolean(name) : undefined;
 }
 
 function appendReplyOf(members: Members, term: number, success: boolean | undefined): AppendReply {
