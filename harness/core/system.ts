@@ -70,8 +70,8 @@ export interface RoleTraits extends api.RoleTraits {
   readonly protoFiles?: readonly string[];
   /** A majority of these nodes serves without the others. */
   readonly availableWithMajority?: true;
-  /** Maps a message between nodes to the Raft paper's names. Undefined: it is read as it is. */
-  readonly raftMessage?: (message: Json, label: string) => Json | undefined;
+  /** Maps a message between nodes to the Raft paper's names. Undefined: it is read as it is. `channel` numbers its connection. */
+  readonly raftMessage?: (message: Json, label: string, channel?: number) => Json | undefined;
 }
 
 /** What a user or an adapter provides. It is read as one of the two. */

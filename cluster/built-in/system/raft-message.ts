@@ -1,18 +1,26 @@
 // The register's frames in the names of the Raft paper, so that they are checked like any store's messages.
 
 import type { Json } from '../../../checkers/json.ts';
+import type { RoleSystem } from '../../../harness/core/system.ts';
 import type { Message } from '../raft/messages.ts';
 import type { PeerFrame } from '../server/peers/peer-frame.ts';
 
 /** Unlike `{}`, a bare type also says that the frame holds no snapshot. */
 const other = { type: 'other' };
 
-export function raftMessage(json: Json): Json {
-  const frame = json as PeerFrame;
-  return frame.kind === 'raft' ? inPaperNames(frame.message) : other;
+/** Each Raft group has connections of its own, and only their first frame names it. */
+export function frameReader(isSharded: boolean): NonNullable<RoleSystem['raftMessage']> {
+  const groups = new Map<number | undefined, string>();
+  return (json, _, channel) => {
+    const frame = json as PeerFrame;
+    if (frame.kind === 'hello' && isSharded) groups.set(channel, frame.cluster.replace(/.* /, ''));
+    const message = frame.kind === 'raft' ? inPaperNames(frame.message) : undefined;
+    if (message === undefined) return other;
+    return isSharded ? { ...message, group: groups.get(channel) } : message;
+  };
 }
 
-export function inPaperNames(message: Message): Json {
+function inPaperNames(message: Message): Record<string, Json> | undefined {
   const { term } = message;
   switch (message.kind) {
     case 'request-vote':
@@ -47,6 +55,6 @@ export function inPaperNames(message: Message): Json {
     case 'timeout-now':
     case 'ask-read':
     case 'read-at':
-      return other;
+      return undefined;
   }
 }

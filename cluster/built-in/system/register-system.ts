@@ -15,7 +15,7 @@ import { addressText } from '../server/address-text.ts';
 import { defaultElectionMs, defaultHeartbeatMs } from '../server/options.ts';
 import type { Consistency } from '../server/request.ts';
 import { objectCalls, objectClient } from './objects/registry.ts';
-import { raftMessage } from './raft-message.ts';
+import { frameReader } from './raft-message.ts';
 import { registerAdministration, registerShards } from './register-administration.ts';
 
 export interface RegisterSystemOptions {
@@ -143,14 +143,12 @@ export function registerSystem(options: RegisterSystemOptions = {}): RoleSystem 
       return objectClient(client, object);
     },
 
+    raftMessage: frameReader(groups > 1),
     logEnds: (node, signal) => logEndsOf(node, groups, signal),
 
     ...(groups > 1
       ? { shards: registerShards(groups) }
       : {
-          // The frames do not name their group, so only a single one can be checked.
-          isKnownRaft: true,
-          raftMessage,
           administration: registerAdministration(async (node, nodes, signal) => {
             joined.add(node.name);
             haveData.delete(node);
@@ -178,9 +176,13 @@ async function logEndsOf(node: Node, groups: number, signal: AbortSignal): Promi
 
 /** The members that do not depend on any option. */
 const commonMembers: SystemDefaults &
-  Pick<RoleSystem, 'isBuiltIn' | 'availableWithMajority' | 'leaders' | 'wallClockMs' | 'stop'> = {
+  Pick<
+    RoleSystem,
+    'isBuiltIn' | 'isKnownRaft' | 'availableWithMajority' | 'leaders' | 'wallClockMs' | 'stop'
+  > = {
   ...systemDefaults,
   isBuiltIn: true,
+  isKnownRaft: true,
   availableWithMajority: true,
 
   async leaders(nodes, signal) {

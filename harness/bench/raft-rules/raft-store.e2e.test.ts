@@ -68,9 +68,14 @@ describe.skipIf(process.platform !== 'linux')('a Raft store', { timeout: 400_000
     await writeFile(
       join(place.path, 'shared-addresses.mjs'),
       `import store from './store.mjs';
-       const known = {};
-       const shared = (peer) => (known[peer.name] ??= peer);
-       export default { ...store, start: (node) => store.start({ ...node, peers: node.peers.map(shared) }) };`,
+       const views = [];
+       const ofThirdNode = (node, { name }) =>
+         views.find((view) => ![node.name, name].includes(view.name)).peers.find((peer) => peer.name === name);
+       export default {
+         ...store,
+         files: (node) => views.push(node) && {},
+         start: (node) => store.start({ ...node, peers: node.peers.map((peer) => ofThirdNode(node, peer)) }),
+       };`,
     );
     const { exitCode, stdout } = await run('', './shared-addresses.mjs', ...locally);
     expect(stdout).toMatch(/Not checked:.*Raft's rules \(n\d did not reach n\d through the proxy/s);

@@ -24,7 +24,7 @@ export class Exchanges {
 
   messagesIn(payload: Payload, channel: number | undefined, role: RaftRole): readonly RaftMessage[] {
     const { exchange } = payload;
-    if (exchange === undefined) return readPayload(payload, role);
+    if (exchange === undefined) return readPayload(payload, role, { channel });
     const id = `${channel}.${exchange.number}`;
     return exchange.isResponse ? this.#inResponse(id, payload, role) : this.#inRequest(id, payload, role);
   }
@@ -65,7 +65,7 @@ function readResponse(
 ): readonly RaftMessage[] {
   // A snapshot may be sent as bytes, and answered in JSON.
   if (request === undefined || request === notJson) return readPayload(payload, role);
-  if (isRequest(request)) return readPayload(payload, role, request);
+  if (isRequest(request)) return readPayload(payload, role, { request });
   if (isUnrelated(request)) return [unrelated];
   // The answer to a call that a follower has forwarded may look like an acknowledgment.
   return [payload.json === undefined ? notJson : unreadMessage(payload.json)];
@@ -74,7 +74,7 @@ function readResponse(
 function readPayload(
   { json, label }: Payload,
   role: RaftRole,
-  request?: RaftRequest,
+  { request, channel }: { request?: RaftRequest; channel?: number | undefined } = {},
 ): readonly RaftMessage[] {
-  return json === undefined ? [notJson] : readMessages(json, { label, request }, role).messages;
+  return json === undefined ? [notJson] : readMessages(json, { label, request, channel }, role).messages;
 }

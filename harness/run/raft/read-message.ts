@@ -19,6 +19,10 @@ export function isUnrelated(message: RaftMessage): boolean {
   return message.type === 'other' && message.isUnrelated === true;
 }
 
+interface Delivery extends Wrapping {
+  readonly channel?: number | undefined;
+}
+
 interface Reading {
   readonly messages: readonly RaftMessage[];
   /** What the adapter's function has returned. */
@@ -28,11 +32,11 @@ interface Reading {
 /** `clean` gets the JSON after the adapter's function. Throws if that function does. */
 export function readMessages(
   json: Json,
-  wrapping: Wrapping,
+  wrapping: Delivery,
   { system, group }: RaftRole,
   clean = (each: Json): Json => each,
 ): Reading {
-  const mapped = mappedBy(system, json, wrapping.label ?? '');
+  const mapped = mappedBy(system, json, wrapping);
   if (isEmpty(mapped)) return { messages: [unrelated], mapped };
   // The function's result says by itself which message it is.
   const messages =
@@ -55,9 +59,13 @@ function inGroup(message: RaftMessage, group: string, { request }: Wrapping): Ra
   return { ...message, group: [group, message.group ?? []].flat().join(' ') };
 }
 
-function mappedBy({ raftMessage }: RaftRole['system'], json: Json, label: string): Json | undefined {
+function mappedBy(
+  { raftMessage }: RaftRole['system'],
+  json: Json,
+  { label = '', channel }: Delivery,
+): Json | undefined {
   try {
-    return raftMessage?.(json, label) ?? undefined;
+    return raftMessage?.(json, label, channel) ?? undefined;
   } catch (cause) {
     const { outline = 'a message' } = unreadMessage(json);
     throw new Error(`the adapter's raftMessage threw for ${outline}: ${errorText(cause)}`, { cause });
