@@ -81,11 +81,7 @@ export function registerSystem(options: RegisterSystemOptions = {}): RoleSystem 
     name: reads !== undefined ? `register-${reads}` : groups > 1 ? 'register-sharded' : 'register',
     ports: ['client', 'peer'],
     dataFiles: ['**/*.seg', '**/*.snap'],
-    // Transactions are limited to one group, and most objects need them.
-    objects:
-      groups > 1
-        ? { register: ['read', 'write', 'cas', 'append', 'add'] }
-        : { register: ['read', 'write', 'cas', 'append', 'add', 'txn'], ...objectCalls },
+    objects: objectsOf(groups),
     description: {
       replication: replication[reads ?? 'linearizable'],
       heartbeatMs,
@@ -158,6 +154,12 @@ export function registerSystem(options: RegisterSystemOptions = {}): RoleSystem 
         }),
   };
   return system;
+}
+
+/** Transactions are limited to one group, and most objects need them. */
+function objectsOf(groups: number): NonNullable<RoleSystem['objects']> {
+  const register = ['read', 'write', 'cas', 'append', 'add'];
+  return groups > 1 ? { register } : { register: [...register, 'txn'], ...objectCalls };
 }
 
 function findMutant(name: string): Mutant {

@@ -1,4 +1,4 @@
-// Finds the messages in one TCP connection, whose protocol shows in its first bytes. Pure.
+// Finds the messages in one TCP connection, whose protocol shows in its first bytes.
 
 import { Input } from './input.ts';
 import { type Found, type Obstacle, UnreadableError } from './payload.ts';

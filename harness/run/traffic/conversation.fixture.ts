@@ -101,7 +101,7 @@ function cutOff(conversation: Conversation, turn: number, offset: number): Conve
 /** In the same chunk as the last bytes. */
 function withNoise(conversation: Conversation, noise: Uint8Array): Conversation {
   const [side, bytes] = conversation.at(-1) as Turn;
-  return conversation.with(-1, [side, Buffer.concat([bytes, noise])]);
+  return [...conversation.slice(0, -1), [side, Buffer.concat([bytes, noise])]];
 }
 
 const filler = Buffer.alloc(1 << 20, 0xff);

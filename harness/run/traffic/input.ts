@@ -47,19 +47,19 @@ export class Input {
 
   /** Waits for `size` bytes, and returns all that are there without taking them. */
   *peek(size: number): Reading<Buffer> {
-    yield* this.#await(size);
+    yield* this.#require(size);
     return this.#buffer.subarray(this.#start, this.#end);
   }
 
   *take(size: number): Reading<Buffer> {
-    yield* this.#await(size);
+    yield* this.#require(size);
     this.#start += size;
     return this.#buffer.subarray(this.#start - size, this.#start);
   }
 
   /** Waits for one byte, and takes as many as are there, up to `maxSize`. */
   *takeSome(maxSize = Infinity): Reading<Buffer> {
-    yield* this.#await(1);
+    yield* this.#require(1);
     const start = this.#start;
     this.#start += Math.min(maxSize, this.available);
     return this.#buffer.subarray(start, this.#start);
@@ -85,7 +85,7 @@ export class Input {
     }
   }
 
-  *#await(size: number): Reading {
+  *#require(size: number): Reading {
     if (!(size >= 0)) throw new RangeError(`${size} is not a size`);
     if (size > maxMessageBytes) throw new UnreadableError(tooLarge);
     while (this.available < size) yield;

@@ -1,4 +1,4 @@
-// Turns the bytes that an environment has tapped into messages that are sent and that arrive. Pure.
+// Turns the bytes that an environment has tapped into messages that are sent and that arrive.
 
 import { RecentMap } from '../../../checkers/raft/collections.ts';
 import type { NodeName } from '../../core/environment.ts';

@@ -1,9 +1,13 @@
 // Recognizes gob, which has no magic number, by the structure of its first block. Pure.
 
-import { Cursor, TruncatedError } from './cursor.ts';
+import { Cursor, numberSize, TruncatedError } from './cursor.ts';
 import { builtInTypes, definitionType, minUserId } from './wire-types.ts';
 
+/** Enough for the length of any block that can be read. */
+const maxLengthBytes = 4;
+
 export function beginsGob(first: Buffer): boolean | undefined {
+  if (numberSize(first[0] ?? 0) > maxLengthBytes) return false;
   try {
     return beginsBlock(new Cursor(first));
   } catch (error) {
