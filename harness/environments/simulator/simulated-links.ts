@@ -14,7 +14,9 @@ export function simulatedLinks(nodes: readonly NodeName[]): Net {
   ): Promise<Evidence> => {
     const unused = whyUnused(rule.kind, links, linksInUse(nodes));
     const toClients = clients.flatMap((name) => [`controller>${name}`, `${name}>controller`]);
-    sendCommand(rule.kind, ...amounts(rule), ...links.map(pair), ...toClients);
+    const pairs = [...links.map(pair), ...toClients];
+    // Another fault may hold all links.
+    if (pairs.length > 0) sendCommand(rule.kind, ...amounts(rule), ...pairs);
     const seen = Object.fromEntries([
       ...links.map((link) => [linkName(link), rule.kind]),
       ...clients.map((name) => [`clients→${name}`, rule.kind]),
@@ -30,7 +32,7 @@ export function simulatedLinks(nodes: readonly NodeName[]): Net {
     cut: (grudge, clients) => impose(refusedLinks(grudge), { kind: 'drop' }, clients),
     shape(links, rule) {
       if (rule !== undefined) return impose(links, rule);
-      sendCommand('pass', ...links.map(pair));
+      if (links.length > 0) sendCommand('pass', ...links.map(pair));
       return passing(links);
     },
     linksInUse: () => linksInUse(nodes),

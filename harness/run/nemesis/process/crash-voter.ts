@@ -169,7 +169,7 @@ async function crashOnTimer(
   const outcome = await restartAll(context, start, signal);
   // The built-in register's simulator has triggers for this moment, and must replay stored runs event by event.
   const unaimed = context.replaysStoredRuns !== true && {
-    unaimed: 'no Raft message could be read',
+    unaimed: 'it could not follow Raft messages as they were sent',
   };
   return { ...outcome, evidence: { cut: cut.evidence['links'] ?? {}, ...outcome.evidence, ...unaimed } };
 }
