@@ -395,3 +395,23 @@ it('takes the only flag of a response for its outcome', () => {
   expect(recognize({ term: 1, result: true, yes: false }, { request })).toMatchObject([{ type: 'other' }]);
   expect(recognize({ term: 1, result: true })).toMatchObject([{ type: 'other' }]);
 });
+
+it('reads only the struct of an envelope that is set', () => {
+  const unset = {
+    Term: 2,
+    Vote: { LastLogIndex: 0, LastLogTerm: 0 },
+    VoteReply: { VoteGranted: false },
+    Append: { PrevLogIndex: 0, Entries: [], LeaderCommit: 0 },
+  };
+  expect(recognize({ ...unset, VoteReply: { VoteGranted: true } })).toEqual([
+    { type: 'vote-reply', term: 2, granted: true },
+  ]);
+  expect(recognize(unset)).toMatchObject([{ type: 'other' }]);
+});
+
+it('takes an entry for a configuration only if its list of members is set', () => {
+  const entries = [[], ['n1']].map((members) => ({ term: 1, members }));
+  expect(recognize({ term: 1, prevLogIndex: 0, entries })).toEqual([
+    expect.objectContaining({ entries: [{ term: 1 }, { term: 1, isConfiguration: true }] }),
+  ]);
+});

@@ -2,7 +2,7 @@
 
 import { isJsonObject, type Json } from '../../json.ts';
 import type { RaftEntry } from '../events.ts';
-import { integerOf, type Members, normalizedName } from './members.ts';
+import { integerOf, isBlank, type Members, normalizedName } from './members.ts';
 
 /** An entry's other members may differ between nodes, as a flag for "committed" does. */
 const commandNames = new Set([
@@ -49,10 +49,10 @@ function isConfiguration(value: Json | undefined, depth: number): boolean {
   if (!isJsonObject(value) || depth === 0) return false;
   for (const name in value) {
     const [normalized, member] = [normalizedName(name), value[name]];
-    if (!member) continue;
     const word =
       typeNames.has(normalized) && typeof member === 'string' ? normalizedName(member) : normalized;
-    if (configurationWords.test(word) || isConfiguration(member, depth - 1)) return true;
+    if ((configurationWords.test(word) && !isBlank(member)) || isConfiguration(member, depth - 1))
+      return true;
   }
   return false;
 }

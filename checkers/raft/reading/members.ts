@@ -190,3 +190,8 @@ export function integerOf(value: Json | undefined): number | undefined {
   const number = typeof value === 'string' && /^-?\d{1,15}$/.test(value) ? Number(value) : value;
   return typeof number === 'number' && Number.isSafeInteger(number) ? number : undefined;
 }
+
+/** Whether it has nothing but zero values, as a field does that its sender has not set. */
+export function isBlank(value: Json | undefined): boolean {
+  return !value || (typeof value === 'object' && Object.values(value).every(isBlank));
+}

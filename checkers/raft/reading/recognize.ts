@@ -4,7 +4,15 @@
 import { isJsonObject, type Json, parseJson } from '../../json.ts';
 import type { RaftMessage, RaftRequest } from '../events.ts';
 import { type Label, readLabel } from './labels.ts';
-import { groupNames, idNames, type JsonObject, Members, normalizedName, opaqueNames } from './members.ts';
+import {
+  groupNames,
+  idNames,
+  isBlank,
+  type JsonObject,
+  Members,
+  normalizedName,
+  opaqueNames,
+} from './members.ts';
 import { progressNames, replyOf } from './replies.ts';
 import { requestOf } from './requests.ts';
 import { outlineOf, unreadMessage } from './unread.ts';
@@ -78,14 +86,16 @@ function searchMembers(
   wrapping: Wrapping,
   depth: number,
 ): readonly RaftMessage[] {
-  let found: readonly RaftMessage[] = [];
+  const found: { value: Json; messages: readonly RaftMessage[] }[] = [];
   for (const name in object) {
     const member = object[name];
     const value = typeof member === 'string' ? embeddedJson(member) : member;
     if (typeof value !== 'object' || (opaqueNames.has(normalizedName(name)) && isTelling(members))) continue;
-    found = found.concat(search(value, members.within(name), wrapping, depth));
+    const messages = search(value, members.within(name), wrapping, depth);
+    if (messages.length > 0) found.push({ value, messages });
   }
-  return found;
+  // An envelope may have a struct for each type of message, and leave all but one unset.
+  return found.flatMap(({ value, messages }) => (found.length > 1 && isBlank(value) ? [] : messages));
 }
 
 /** If some objects in a list are messages, the others are unread ones. */
