@@ -44,7 +44,7 @@ const expected: readonly Expected[] = [
     nodes: '3',
     nemesis: 'partition,kill,pause',
     code: exitCodes.valid,
-    sentence: /^VALID: .* is linearizable/,
+    sentence: /^VALID: .* is linearizable.*^Raft: [1-9].* commits checked; all [\d,]+ messages understood/ms,
   },
   {
     system: 'etcd-serializable',

@@ -161,10 +161,11 @@ export class RaftWatch {
     if (!isHeldToRaft(this.#claim) || this.#files?.hasMessages) return {};
     if (this.#network === undefined)
       return { raftUnseen: 'this environment cannot see the traffic between nodes' };
-    const { cutOffReason, isVoid, obstacle, hasRequests, hasUnmappedMessages } = this.#network;
-    const hasShownTraffic = !isVoid && (hasRequests || hasUnmappedMessages || obstacle !== undefined);
-    if (cutOffReason !== undefined && !hasShownTraffic) return { raftUnseen: cutOffReason };
-    return obstacle === undefined ? {} : { raftObstacle: obstacle };
+    const { cutOffReason, isVoid, obstacle } = this.#network;
+    return {
+      ...(cutOffReason !== undefined && { raftUnseen: cutOffReason }),
+      ...(obstacle !== undefined && !isVoid && { raftObstacle: obstacle }),
+    };
   }
 
   /** A store that writes its messages down does so because the network does not show them, or not all. */

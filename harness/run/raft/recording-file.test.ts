@@ -45,6 +45,16 @@ test('so does one with omitted zeros, a heartbeat, an unread message and a last 
   });
 });
 
+test('so does one that ends at a gap, and says why', async () => {
+  const recording = await readRaftRecording(`${kept}-gap`);
+  expect(recording && checkRaft(recording)).toMatchObject({
+    breaches: [{ rule: 'entries-forgotten' }],
+    doubts: expect.arrayContaining([
+      { what: expect.stringContaining('after'), why: 'the capture on n2 lost packets' },
+    ]),
+  });
+});
+
 test('a directory without a recording has none', async () => {
   expect(await readRaftRecording(import.meta.dirname)).toBeUndefined();
 });

@@ -60,6 +60,16 @@ it('is unknown for unreadable or missing messages only if an adapter declares Ra
   });
 });
 
+it('blames no adapter for a recording that ended before the first append, and keeps a breach before a gap', () => {
+  const run = { plan: { declaresRaft: true }, raftUnseen: 'packets were lost' } as JudgedRun;
+  const c = network();
+  c.ask('n1', 'n2', 1, [0, 0]);
+  expect(judgeRaft(c.findings(), run)).toMatchObject({ events: [{ reason: 'packets were lost' }] });
+  const broken = cluster();
+  for (const candidate of ['n1', 'n3']) broken.ask(candidate, 'n2', 2, [1, 1]);
+  expect(judgeRaft(broken.findings(), run).judgement?.result.validity).toBe('invalid');
+});
+
 it('says where checking ended', () => {
   const events = cluster().events.map((event) => ({ ...event, time: event.time * 1e8 }));
   expect(judge(checkRaft({ source: 'network', events, isCutOff: true })).result.caveat).toContain(

@@ -47,15 +47,15 @@ export function judgeRaft(
 ): RaftOutcome {
   const { plan, raftUnseen, raftObstacle } = run;
   if (!isHeldToRaft(plan)) return { events: findings === undefined ? [] : raftWarnings(findings, ofClients) };
-  if (raftUnseen !== undefined) return notChecked(raftUnseen);
   const judgement =
     findings === undefined
       ? asOneCheck(raftCheck, { validity: 'unknown', summary: noMessagesText(raftObstacle) })
       : judgeFindings(findings, run);
+  if (judgement.result.validity !== 'unknown') return { judgement };
+  const hasUnread = raftObstacle !== undefined || (findings?.unread ?? 0) > 0;
+  if (raftUnseen !== undefined && !hasUnread) return notChecked(raftUnseen);
   // The remedies are for the author of an adapter.
-  if (plan.isKnownRaft && judgement.result.validity === 'unknown')
-    return notChecked('too few messages between the nodes could be read');
-  return { judgement };
+  return plan.isKnownRaft ? notChecked('too few messages between the nodes could be read') : { judgement };
 }
 
 function notChecked(reason: string): RaftOutcome {

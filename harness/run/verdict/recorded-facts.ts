@@ -103,7 +103,7 @@ export interface RecordedFacts {
   readonly hungAtEnd?: readonly NodeName[];
   /** The nodes with an empty data directory at the end of a run that may kill nodes. */
   readonly nodesWithoutFiles?: readonly NodeName[];
-  /** Why the environment could not show a Raft store's messages, as a clause. */
+  /** Why the environment could not show all of a Raft store's messages, as a clause. */
   readonly raftUnseen?: string;
   /** Why some of its traffic could not be read. */
   readonly raftObstacle?: Obstacle;

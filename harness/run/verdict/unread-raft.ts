@@ -8,7 +8,7 @@ import type { Obstacle } from '../traffic/payload.ts';
 const writeThemDown = `have the nodes append their messages to the file in ${raftLogVariable}`;
 
 export function noMessagesText(obstacle: Obstacle | undefined): string {
-  const silence = `the traffic between the nodes had none; if they talk by other means, ${writeThemDown}`;
+  const silence = `none was found in the traffic between the nodes; ${writeThemDown}`;
   return `no Raft message could be read: ${obstacle === undefined ? silence : obstacleText(obstacle)}`;
 }
 

@@ -25,7 +25,7 @@ export function linkProxy(
       forward,
       back,
       traffic === 'system',
-      recorder?.addConnection(forward) ?? [],
+      recorder?.addConnection(forward, target) ?? [],
     );
   });
   // An error such as too many open files must not crash the agent, which would stop all nodes.

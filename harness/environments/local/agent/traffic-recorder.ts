@@ -1,6 +1,6 @@
 // Keeps a copy of what the proxies carry, until the controller takes it.
 
-import type { Link, NodeName } from '../../../core/environment.ts';
+import type { Address, Link, NodeName } from '../../../core/environment.ts';
 import { overflow } from '../../../core/traffic-tap.ts';
 import type { RecordedEvent, ReplyTo } from '../agent-protocol.ts';
 
@@ -18,16 +18,16 @@ export class TrafficRecorder {
   /** 0 records nothing. */
   maxBytes = 0;
   /** Called for each connection that a proxy accepts while the recording lasts. */
-  onConnection: ((link: Link) => void) | undefined;
+  onConnection: ((link: Link, target: Address) => void) | undefined;
   #events: RecordedEvent[] = [];
   #chunks: Buffer[] = [];
   #size = 0;
   #connections = 0;
 
   /** The streams of the caller and the callee; none while nothing is recorded. */
-  addConnection(link: Link): readonly StreamRecorder[] {
+  addConnection(link: Link, target: Address): readonly StreamRecorder[] {
     if (this.maxBytes === 0) return [];
-    this.onConnection?.(link);
+    this.onConnection?.(link, target);
     const number = this.#connections++;
     return [this.#streamRecorder(2 * number), this.#streamRecorder(2 * number + 1)];
   }

@@ -13,23 +13,36 @@ const intervalMs = 2_000;
 /** Returns a function that takes another sample. */
 export function watchRoutes(
   recorder: TrafficRecorder,
-  { peers }: ClusterAddresses,
+  { direct, peers }: ClusterAddresses,
   processes: () => ReadonlyMap<NodeName, readonly ProcessIdentity[]>,
 ): () => void {
   const usedLinks = new Set<string>();
   let nextSampleMs = 0;
+  const clientPorts = [direct, ...Object.values(peers)].flatMap((nodes) =>
+    Object.values(nodes).map((ports) => ports['client']?.port),
+  );
+  const usedPorts = new Set<number>();
+
+  /** If the proxies serve only other ports, a connection to a client port forwards calls. */
+  function mayCarryRaft({ address }: { readonly address: string }): boolean {
+    const isClientPort = clientPorts.some((port) => address.endsWith(`:${port}`));
+    return !isClientPort || usedPorts.size === 0 || [...usedPorts].some((port) => clientPorts.includes(port));
+  }
 
   function sample(): void {
     if (recorder.maxBytes === 0) return;
     const { sockets, owners } = nodeSockets(processes());
-    const [stray] = [...connectionsBetween(sockets, owners), ...borrowedProxies(sockets, owners, peers)];
+    const stray = [...connectionsBetween(sockets, owners), ...borrowedProxies(sockets, owners, peers)].find(
+      mayCarryRaft,
+    );
     if (stray === undefined) return;
     const reason = `${stray.from} did not reach ${stray.to} through the proxy between them; use --env docker or --env sim`;
     recorder.add({ kind: 'gap', reason, isRetroactive: true });
   }
 
   // A connection for a single call can be seen only while it is being accepted.
-  recorder.onConnection = (link) => {
+  recorder.onConnection = (link, { port }) => {
+    usedPorts.add(port);
     if (usedLinks.has(linkName(link)) && performance.now() < nextSampleMs) return;
     usedLinks.add(linkName(link));
     nextSampleMs = performance.now() + intervalMs;

@@ -27,7 +27,7 @@ describe.each(
 
 test('no other protocol keeps a short first message waiting, whatever its prefix', () => {
   for (let byte = 0; byte < 256; byte++)
-    for (const prefix of [[byte], [0, byte], [byte, 0, 0, 0], [0, 0, 0, byte]])
+    for (const prefix of [[byte], [0, byte], [3, byte, 0], [byte, 0, 0, 0], [0, 0, 0, byte]])
       expect(messagesOf([caller(`${String.fromCharCode(...prefix)}{"t":1}`)]), prefix.join()).toEqual([
         { t: 1 },
       ]);

@@ -1,17 +1,14 @@
 // Recognizes gob, which has no magic number, by the structure of its first block. Pure.
 
-import { Cursor, numberSize, TruncatedError } from './cursor.ts';
+import { Cursor, TruncatedError } from './cursor.ts';
 import { builtInTypes, definitionType, minUserId } from './wire-types.ts';
 
-/** Enough for the length of any block that can be read. */
-const maxLengthBytes = 4;
-
 export function beginsGob(first: Buffer): boolean | undefined {
-  if (numberSize(first[0] ?? 0) > maxLengthBytes) return false;
   try {
     return beginsBlock(new Cursor(first));
   } catch (error) {
-    return error instanceof TruncatedError ? undefined : false;
+    // What looks like the start of a long number may be a whole JSON message.
+    return error instanceof TruncatedError && !first.includes('{"') ? undefined : false;
   }
 }
 
@@ -27,6 +24,8 @@ function beginsBlock(cursor: Cursor): boolean {
 
   const kind = builtInTypes.get(id)?.kind;
   if (kind === undefined || cursor.count() !== 0) return false;
+  // The same three bytes may be a type and a length before JSON.
+  if (size === minBlockBytes && cursor.peekRest().startsWith('{')) return false;
   const number = cursor.count();
   const restBytes = cursor.left - leftAfterBlock;
   // The number is the length of a type's name.

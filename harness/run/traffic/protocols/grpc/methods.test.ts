@@ -177,3 +177,7 @@ test('the search is sorted and bounded, and visits each directory once', () => {
   ]);
   expect(searchProtoFiles(roots, 3).isComplete).toBe(false);
 });
+
+test('names a file in protoFiles that does not exist', () => {
+  expect(read({ 'raft.proto': current }, ['rafft.proto'])).toContain('rafft.proto is not a readable file');
+});

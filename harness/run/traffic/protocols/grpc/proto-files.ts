@@ -38,6 +38,12 @@ export class ProtoFiles {
     const { protoFiles } = this.#project;
     if (protoFiles === undefined && !this.#found().isComplete)
       throw new UnreadableError(schemaObstacle('gRPC calls in a project that is too large to search'));
+    const unreadable = protoFiles?.find((path) => this.#textOf(path) === undefined);
+    if (unreadable !== undefined)
+      throw new UnreadableError({
+        seen: `gRPC calls, but ${this.shown(unreadable)} is not a readable file of at most 1 MiB`,
+        remedy: "correct the adapter's protoFiles, whose paths are relative to the adapter",
+      });
     const names = fullName.split('.');
     const paths = protoFiles === undefined ? this.#found().paths : this.#withImports(protoFiles);
     return paths.flatMap((path) => {

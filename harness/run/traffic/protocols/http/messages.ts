@@ -77,8 +77,9 @@ export function httpDecoder(readMessage: MessageReader, tunnel: () => Decoder): 
 }
 
 function* startLine(input: Input, pattern: RegExp): Reading<RegExpExecArray> {
-  // An empty line may follow a body.
-  const line = (yield* input.takeLine()) || (yield* input.takeLine());
+  // Empty lines may follow a body.
+  let line = '';
+  while (line === '') line = yield* input.takeLine();
   const parts = pattern.exec(line);
   if (parts === null) throw new Error('not a start line');
   return parts;
