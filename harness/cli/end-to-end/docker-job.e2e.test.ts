@@ -76,6 +76,7 @@ await describeDocker('a run in Docker from the command line', (engine) => {
     );
     expect(exitCode, `${stderr}\n${stdout}`).toBe(exitCodes.valid);
     expect(stdout).toMatch(/^VALID: .* partitions?, \d+ pauses?, \d+ kills? and \d+ clock faults?/);
+    expect(stdout).toMatch(/^Raft: [1-9].* commits checked; all [\d,]+ messages understood/m);
     expect(stderr).toMatch(/Docker: images [\d.]+ s, network [\d.]+ s, helpers [\d.]+ s, nodes [\d.]+ s/);
     await isAllGone('valid');
     expect(await foreignRules()).toEqual(firewall);

@@ -19,14 +19,7 @@ export function linkProxy(
   recorder?: TrafficRecorder,
 ): Server {
   const server = createServer({ allowHalfOpen: true, noDelay: true, pauseOnConnect: true }, (near) => {
-    proxyConnection(
-      near,
-      target,
-      forward,
-      back,
-      traffic === 'system',
-      recorder?.addConnection(forward, target) ?? [],
-    );
+    proxyConnection(near, target, forward, back, traffic === 'system', recorder?.addConnection(target) ?? []);
   });
   // An error such as too many open files must not crash the agent, which would stop all nodes.
   server.on('error', (error) => {

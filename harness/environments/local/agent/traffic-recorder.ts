@@ -18,16 +18,16 @@ export class TrafficRecorder {
   /** 0 records nothing. */
   maxBytes = 0;
   /** Called for each connection that a proxy accepts while the recording lasts. */
-  onConnection: ((link: Link, target: Address) => void) | undefined;
+  onConnection: ((target: Address) => void) | undefined;
   #events: RecordedEvent[] = [];
   #chunks: Buffer[] = [];
   #size = 0;
   #connections = 0;
 
   /** The streams of the caller and the callee; none while nothing is recorded. */
-  addConnection(link: Link, target: Address): readonly StreamRecorder[] {
+  addConnection(target: Address): readonly StreamRecorder[] {
     if (this.maxBytes === 0) return [];
-    this.onConnection?.(link, target);
+    this.onConnection?.(target);
     const number = this.#connections++;
     return [this.#streamRecorder(2 * number), this.#streamRecorder(2 * number + 1)];
   }

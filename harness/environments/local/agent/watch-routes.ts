@@ -1,14 +1,15 @@
 // Nodes that tell each other their addresses bypass the proxies, or use those of other nodes. A recording would then lack messages or
-// name the wrong sender, so it is given up. Reading /proc is slow, so this takes samples: at the first use of each link, and at intervals.
+// name the wrong sender, so it is given up. Reading /proc holds up all proxies, so this takes only samples.
 
 import type { NodeName } from '../../../core/environment.ts';
-import { linkName } from '../../../core/links.ts';
 import type { ProcessIdentity } from '../../../core/process/os-process.ts';
 import type { ClusterAddresses } from '../agent-protocol.ts';
 import { borrowedProxies, connectionsBetween, nodeSockets } from './direct-connections.ts';
 import type { TrafficRecorder } from './traffic-recorder.ts';
 
-const intervalMs = 2_000;
+const intervalMs = 5_000;
+/** Of all time, for the samples that new connections cause. */
+const maxShare = 0.02;
 
 /** Returns a function that takes another sample. */
 export function watchRoutes(
@@ -16,7 +17,6 @@ export function watchRoutes(
   { direct, peers }: ClusterAddresses,
   processes: () => ReadonlyMap<NodeName, readonly ProcessIdentity[]>,
 ): () => void {
-  const usedLinks = new Set<string>();
   let nextSampleMs = 0;
   const clientPorts = [direct, ...Object.values(peers)].flatMap((nodes) =>
     Object.values(nodes).map((ports) => ports['client']?.port),
@@ -41,12 +41,12 @@ export function watchRoutes(
   }
 
   // A connection for a single call can be seen only while it is being accepted.
-  recorder.onConnection = (link, { port }) => {
+  recorder.onConnection = ({ port }) => {
     usedPorts.add(port);
-    if (usedLinks.has(linkName(link)) && performance.now() < nextSampleMs) return;
-    usedLinks.add(linkName(link));
-    nextSampleMs = performance.now() + intervalMs;
+    const startMs = performance.now();
+    if (startMs < nextSampleMs) return;
     sample();
+    nextSampleMs = startMs + (performance.now() - startMs) / maxShare;
   };
   setInterval(sample, intervalMs).unref();
   return sample;
