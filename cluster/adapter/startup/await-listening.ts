@@ -7,6 +7,7 @@ import type { Health } from '../../../harness/core/system.ts';
 import type { RunTime } from '../../../harness/core/time/run-time.ts';
 import { untilAborted } from '../clients/fresh-signal.ts';
 import { pollPauseMs } from './poll-pause.ts';
+import { warmUpFetch } from './warm-up-fetch.ts';
 
 /** Throws EnvironmentError when the signal aborts. `hasFixedPort`: the adapter named the port, instead of Faultline. */
 export async function awaitListening(
@@ -16,11 +17,14 @@ export async function awaitListening(
   hasFixedPort = false,
   onError?: (text: string) => void,
 ): Promise<void> {
+  if (node.hasPortProxy) await warmUpFetch();
   const at = node.endpoint('client');
-  const listens = (fresh: AbortSignal): Promise<boolean> =>
-    node.hasPortProxy ? listensBehindProxy(node, fresh) : acceptsConnections(at, fresh);
   try {
-    for (let attempts = 1; !(await untilAborted(signal, listens)); attempts++) {
+    for (
+      let attempts = 1;
+      !(await untilAborted(signal, (fresh) => acceptsConnections(at, fresh)));
+      attempts++
+    ) {
       onError?.(`nothing is listening on port ${node.listen('client').port}`);
       await time.sleep(pollPauseMs(attempts), signal);
     }
@@ -39,17 +43,6 @@ export async function awaitListening(
     const cause = signal.aborted ? {} : { cause: error };
     throw new EnvironmentError(`nothing is listening on ${place}`, { node: node.name, ...cause });
   }
-}
-
-/**
- * A call that comes too early may hang instead of failing: if the first connection of Node.js 20's `fetch` is closed while its
- * HTTP parser is still being compiled, the request never settles.
- */
-async function listensBehindProxy(node: Node, signal: AbortSignal): Promise<boolean> {
-  const { isHealthy } = await checkClientPort(node, signal).catch(() => ({ isHealthy: false }));
-  // A frozen node cannot list its ports.
-  const mayListen = isHealthy || (await node.state().catch(() => 'dead')) === 'paused';
-  return mayListen && acceptsConnections(node.endpoint('client'), signal);
 }
 
 /** Prefers the node's own list of ports, because a container's port proxy accepts connections even if nothing listens behind it. */
