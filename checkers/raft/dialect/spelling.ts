@@ -7,7 +7,7 @@ export interface Spelling {
   readonly emptyIndex: number;
   /** What to subtract from a commit index. It is 1 if the store counts committed entries, and numbers them from 0. */
   readonly commitOffset: number;
-  /** Appends give various terms for index 0, and none carries an entry for it. The store fills in a term that nobody reads. */
+  /** Appends give various terms for index 0, and none carries an entry for it. The store fills in a term that followers ignore. */
   readonly inventsTermAtZero: boolean;
   /** No request has an index of 0, so one without an index means that. */
   readonly omitsZeros: boolean;

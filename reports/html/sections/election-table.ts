@@ -72,7 +72,7 @@ function names(all: readonly string[]): Html {
 }
 
 function timeText(time: number): string {
-  return time < 0 ? 'startup' : momentText(time);
+  return time < 0 ? 'startup' : momentText(time).replace(' ', '\u00a0');
 }
 
 function rangeText(from: string, to: string): string {

@@ -96,7 +96,7 @@ function groupParts(
 ${omittedGroups === 0 ? undefined : html`<p>The first ${groups.length} of ${plural(groups.length + omittedGroups, 'group')} are shown.</p>`}
 <div><h3>Elections</h3>
 ${elections}
-<p class="quiet">A candidate counts as the winner once it sends an append. Its own vote is not listed, and neither are pre-votes. A listed vote was granted, but may not have arrived.${source === 'files' ? ' The times come from the nodes’ message files, so they and the faults beside them may be inexact.' : undefined}</p>
+<p class="quiet">A candidate counts as the winner once it sends an append. Its own vote is not listed, and neither are pre-votes. A listed vote was granted, but may not have arrived. A fault is listed until its heal is complete, and a leader may hand over when the cluster shuts down.${source === 'files' ? ' The times come from the nodes’ message files, so they and the faults beside them may be inexact.' : undefined}</p>
 <h3>${cutOffAt === undefined ? 'Final logs' : 'Logs at the end of the recording'}</h3>
 ${logs}
 <p class="quiet">${raftLogsLegend} The logs were not read from disk, and a node that was down or cut off at the end keeps its earlier state here.</p></div>`;

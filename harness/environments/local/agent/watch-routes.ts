@@ -1,4 +1,4 @@
-// Nodes that tell each other their addresses bypass the proxies, or use those of other nodes. A recording would then lack messages or
+// Nodes that tell each other their addresses bypass the proxies, or use another node's. A recording would then lack messages or
 // name the wrong sender, so it is given up. Reading /proc holds up all proxies, so this takes only samples.
 
 import type { NodeName } from '../../../core/environment.ts';

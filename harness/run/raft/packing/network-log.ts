@@ -1,5 +1,5 @@
-// The events that a tap has shown. A kernel goes on sending what a killed process has written, even after the node's next start. Such
-// a message is the word of the old process, so its `send` is read before that start. It had been written by then. Pure.
+// The events that a tap has shown. A kernel keeps sending what a killed process has written, even after the node's next start. Such
+// a message belongs to the old process, so its `send` is read before that start. It had been written by then. Pure.
 
 import type { RaftEvent, Start, Transfer } from '../../../../checkers/raft/events.ts';
 import { EventLog } from './event-log.ts';

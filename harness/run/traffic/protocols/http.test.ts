@@ -112,7 +112,7 @@ test("accepts the bare line feeds of Go's net/rpc", () => {
   expect(messagesOf([...handshake, caller('{"a":1}'), callee('{"b":2}')])).toEqual([{ a: 1 }, { b: 2 }]);
 });
 
-test('goes on as HTTP after a refused upgrade', () => {
+test('continues as HTTP after a refused upgrade', () => {
   const refused = [caller('GET / HTTP/1.1\r\nUpgrade: websocket\r\n\r\n'), callee('HTTP/1.1 204 OK\r\n\r\n')];
   expect(messagesOf([...refused, ...calls])).toEqual(messagesOf(calls));
 });

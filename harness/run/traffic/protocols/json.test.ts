@@ -39,7 +39,7 @@ test('reports bytes that are not JSON', () => {
   ]);
 });
 
-test('goes on after an object that is nested too deeply', () => {
+test('continues after an object that is nested too deeply', () => {
   expect(messagesOf([caller(`{"a":${'['.repeat(64)}${']'.repeat(64)}}{"b":1}`)])).toEqual([
     'a message that is nested more than 64 levels deep',
     { b: 1 },
