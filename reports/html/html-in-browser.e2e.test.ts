@@ -128,6 +128,7 @@ describeInBrowser('the page in a browser', ({ open, emptyPage }) => {
       'Violation',
       'Timeline',
       'Nodes',
+      'Raft',
       'Reproduce',
     ]);
     expect(await page.locator('summary > h2').allInnerTexts()).toEqual([
