@@ -3,6 +3,7 @@
 import type { Json } from '../../checkers/json.ts';
 import type * as api from '../api/system.ts';
 import type { NodeName, UnexpectedExit } from './environment.ts';
+import type { PinnedVersion } from './pinned-versions.ts';
 
 export type * from '../api/system.ts';
 
@@ -44,6 +45,10 @@ export interface RunnableNodes extends Omit<api.RunnableNodes, Defaulted | 'excu
   /** A `cas` is refused only if the value differs. */
   readonly strictCas?: true;
   readonly misspelledFields?: readonly MisspelledField[];
+  /** The version that its adapter was written for. */
+  readonly pin?: PinnedVersion;
+  /** Its adapter has no pin, and sets a field that version 0.7 introduced. */
+  readonly usesFieldOf07?: true;
   /** Says what happened if the store lost the write with which its start was checked. */
   lostFirstWrite?(): string | undefined;
   /** Whether the node has begun to serve, although it may not be ready yet. */
