@@ -5,6 +5,7 @@ import { actions } from '../../checkers/actions/steps.ts';
 import type { Json } from '../../checkers/json.ts';
 import type { Node } from '../../harness/core/environment.ts';
 import { UsageError } from '../../harness/core/errors.ts';
+import { parsePin } from '../../harness/core/pinned-versions.ts';
 import type { RoleSystem } from '../../harness/core/system.ts';
 import { systemDefaults } from '../../harness/core/system-defaults.ts';
 import { realTime } from '../../harness/core/time/run-time.ts';
@@ -29,6 +30,7 @@ import { systemFaults } from './nodes/store-faults.ts';
 import { actOnProcess } from './nodes/store-processes.ts';
 import { parseStatus } from './nodes/store-status.ts';
 import { ownSwitches, ownSwitchWarnings, withRecognizedFields } from './recognized-fields.ts';
+import { setsFieldOf07 } from './released/fields-of-07.ts';
 import { ignoredRoleWarnings } from './roles/role-fields.ts';
 import { checkClientPort } from './startup/await-listening.ts';
 import { type Asked, findApart } from './startup/find-apart.ts';
@@ -157,7 +159,9 @@ function programsOf<Connection>(cluster: StoreCluster<Connection>): NonNullable<
 }
 
 function declaredTraits<Connection>(store: Store<Connection>, directory = '.'): Partial<RoleSystem> {
+  const pin = parsePin(Reflect.get(store, 'faultline'));
   return {
+    ...(pin === undefined ? setsFieldOf07(store) && { usesFieldOf07: true } : { pin }),
     ...(store.dataFiles && { dataFiles: store.dataFiles }),
     ...(store.syncsLater && { syncsLater: true }),
     ...(store.leaderless && { leaderless: true }),

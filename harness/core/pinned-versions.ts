@@ -6,3 +6,23 @@ export const pinnedVersions = ['0.8'] as const;
 export type PinnedVersion = (typeof pinnedVersions)[number];
 
 export const latestPin: PinnedVersion = '0.8';
+
+/** The major and minor number of a version such as `'0.8'` or `'0.8.3'`. Undefined for any other value. */
+function releaseOf(value: unknown): readonly [number, number] | undefined {
+  const match = typeof value === 'string' ? /^(\d+)\.(\d+)(?:\.\d+)?$/.exec(value) : null;
+  return match === null ? undefined : [Number(match[1]), Number(match[2])];
+}
+
+/** The pin that a value names. A patch number makes no difference. */
+export function parsePin(value: unknown): PinnedVersion | undefined {
+  const release = releaseOf(value)?.join('.');
+  return pinnedVersions.find((pin) => pin === release);
+}
+
+/** A clause without its subject if the value is a version after the latest pin, and otherwise `undefined`. */
+export function findNewerPin(value: unknown): string | undefined {
+  const [major, minor] = releaseOf(value) ?? [0, 0];
+  const [latestMajor, latestMinor] = releaseOf(latestPin) ?? [0, 0];
+  if ((major - latestMajor || minor - latestMinor) <= 0) return undefined;
+  return `is written for Faultline ${String(value)}, but this installation supports versions up to ${latestPin}; upgrade Faultline`;
+}
