@@ -11,6 +11,7 @@ import { toSavedConfig } from './plan/config/saved-config.ts';
 import type { TestConfig } from './plan/config/test-config.ts';
 import { identityOf } from './plan/config/test-of-run.ts';
 import { planConfig } from './plan/plan-config.ts';
+import { pinAdvice } from './plan/released/pin-advice.ts';
 import { survivingErrors } from './run/failures/uncaught-errors.ts';
 import type { TestRun } from './run/finished-run.ts';
 import { runTest } from './run/run-test.ts';
@@ -24,7 +25,8 @@ interface Finished {
 
 /** Throws UsageError. */
 export async function runConfig(config: TestConfig, options: RunOptions): Promise<Finished> {
-  const { plan, warnings } = await planConfig(config);
+  const { plan, missingPin, ...planned } = await planConfig(config);
+  const warnings = [...planned.warnings, ...pinAdvice([missingPin])];
   const saved = toSavedConfig(config);
   // Allows `faultline why` and `keep` to run it again.
   if (saved !== undefined) rememberStart(['plan', identityOf(saved)]);

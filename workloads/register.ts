@@ -16,6 +16,7 @@ import { answerOfEachClient } from './final-answers.ts';
 import { readsOnEachNode } from './final-reads.ts';
 import { registerWrites, type ValueMode } from './register-writes.ts';
 import type { WorkloadParts, WorkloadSize } from './registry.ts';
+import { withWitnessKey, witnessKey } from './released/witness-key.ts';
 import { rereading } from './reread-keys.ts';
 import { readingBack, withWriteOnceKeys } from './write-once-keys.ts';
 
@@ -66,12 +67,18 @@ export function registerWorkload(size: WorkloadSize): WorkloadParts {
   const weight = ROTATING_SHARE * longLived.length;
   const generator = mix(stream.fork('mix'), { weight, plan }, ...longLived);
   const finalReadsOf = (key: string) => answerOfEachClient({ ...read, key });
-  const finalGenerator = phases(...LONG_LIVED_KEYS.map(finalReadsOf));
   // Otherwise a stale read is a violation, whatever later reads return.
   const mayLag = size.allowsStale === true || size.isEventual === true;
   const waits = size.maxDelayMs !== undefined && mayLag;
   // Where lost writes are accepted and replicas may lag, nothing would read those keys.
-  const hasWriteOnceKeys = size.hasWitnessKey === true && (waits || !mayLag);
+  const canAddKeys = waits || !mayLag;
+  const addsKeys = canAddKeys && size.hasWitnessKey === true;
+  const hasWitness = addsKeys && size.addsOnlyOneKey === true;
+  const hasWriteOnceKeys = addsKeys && !hasWitness;
+  const withAddedKeys = hasWitness ? withWitnessKey : withWriteOnceKeys(size.values);
+  const finalGenerator = phases(
+    ...[...LONG_LIVED_KEYS, ...(hasWitness ? [witnessKey] : [])].map(finalReadsOf),
+  );
   const longLivedRound: OpGenerator = {
     next: (context) => finalGenerator.next(context),
     update: () => longLivedRound,
@@ -83,7 +90,8 @@ export function registerWorkload(size: WorkloadSize): WorkloadParts {
       key,
     }));
   return {
-    generator: hasWriteOnceKeys ? pipe(generator, withWriteOnceKeys(size.values)) : generator,
+    generator: addsKeys ? withAddedKeys(generator) : generator,
+    canAddKeys,
     finalGenerator,
     finalReadsOf,
     ...(hasWriteOnceKeys && !waits && { readBack: readingBack(false) }),

@@ -21,6 +21,8 @@ import { defaultWritesPerKey, transactions } from './transactions.ts';
 
 /** A member that is declared here is not public. */
 export interface WorkloadSize extends api.WorkloadSize {
+  /** With `hasWitnessKey`: a single key is written once. */
+  readonly addsOnlyOneKey?: boolean;
   /** Present where waiting costs only the nodes' system calls. */
   readonly idleWait?: { readonly systemCalls: () => number; readonly finalTimeoutMs: number };
 }

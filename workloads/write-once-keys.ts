@@ -12,6 +12,7 @@ import {
   type Wrapper,
   wrapper,
 } from '../harness/run/generator/generator.ts';
+import { marked } from '../harness/run/generator/marks.ts';
 import { phases } from '../harness/run/generator/order.ts';
 import { answerOfEachClient } from './final-answers.ts';
 import { nthValue, type ValueMode } from './register-writes.ts';
@@ -63,7 +64,7 @@ export function withWriteOnceKeys(values: ValueMode): Wrapper {
           others: otherWrites,
         };
         const rest = self.around(next.kept ?? self.inner, after);
-        return { kind: 'op', op: { ...next.op, call }, rest };
+        return marked({ kind: 'op', op: { ...next.op, call }, rest }, 'write-once');
       },
       update(self, context, event) {
         const inner = self.inner.update(context, event);

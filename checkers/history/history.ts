@@ -2,6 +2,7 @@
 // about 100 MB. The index gives the order. Objects for ops are created only when they are read.
 
 import type { Json } from '../json.ts';
+import { addedField } from './added-calls.ts';
 import { type Columns, FAIL, INVOKE, NEMESIS, types } from './columns.ts';
 import { ColumnsBuilder, type NewOp, type RareFields } from './columns-builder.ts';
 import { httpStatusField } from './http-status.ts';
@@ -262,7 +263,8 @@ export class History implements Iterable<Op> {
     if (node !== undefined) operation.node = node;
     if (result !== undefined) operation.result = result;
     if (this.#rare.showsFields === true) {
-      operation.call = { ...this.#rare.ext.get(index), ...operation.call };
+      const { [addedField]: _added, ...ofCall } = this.#rare.ext.get(index) ?? {};
+      operation.call = { ...ofCall, ...operation.call };
       const {
         mismatch: _mismatch,
         untold: _untold,

@@ -17,7 +17,7 @@ import { campaignDirectoryOf, printedGate, readGate } from '../campaigns/gate/ga
 import { gateProgress } from '../campaigns/gate/gate-progress.ts';
 import { reportToGithub } from '../campaigns/gate/report-to-github.ts';
 import { gateDocument } from '../campaigns/gate/reports/gate-document.ts';
-import { gatePlan } from '../campaigns/gate/reports/gate-plan.ts';
+import { additionLines, gatePlan } from '../campaigns/gate/reports/gate-plan.ts';
 import { requiredOfCampaign } from '../campaigns/gate/requirements.ts';
 import { finishGate, runGate } from '../campaigns/gate/run-gate.ts';
 import { omissionsByReason } from '../campaigns/runner/omission.ts';
@@ -56,6 +56,7 @@ export async function gateCommand(args: GateArguments): Promise<number> {
     for (const note of [...notes, ...(isBlocked ? [`this gate cannot run here: ${gate.blockedBy}`] : [])])
       process.stderr.write(`${note}\n`);
     const plan = gatePlan(gate, fuzz, notes);
+    for (const line of additionLines(plan)) process.stderr.write(`${line}\n`);
     if (args.json) printJson(`${JSON.stringify(plan, undefined, 2)}\n`);
     else print([...plan.tests, ...(plan.fuzz ? [plan.fuzz] : [])].map(({ command }) => command).join('\n'));
     return exitCodes.valid;

@@ -18,19 +18,22 @@ import {
 } from '../environments/simulator/adapter-output.ts';
 import { simulationDirectory } from '../environments/simulator/commands.ts';
 import { linuxSimulator } from '../environments/simulator/provider.ts';
+import { describeAdditions } from '../plan/additions/describe-additions.ts';
 import { parseSavedConfig } from '../plan/config/saved-config.ts';
 import type { TestConfig } from '../plan/config/test-config.ts';
 import { identityOf } from '../plan/config/test-of-run.ts';
 import { defaults, type TestArguments } from '../plan/flags/test-options.ts';
 import { planConfig } from '../plan/plan-config.ts';
+import { pinAdvice } from '../plan/released/pin-advice.ts';
 import { configFromFlags } from '../plan/settings/config-flags.ts';
 import { isSystemFile } from '../plan/user-files/system-file.ts';
-import { exitCodeOf } from '../run/exit-codes.ts';
+import { exitCodeOf, exitCodes } from '../run/exit-codes.ts';
 import { survivingErrors, type UncaughtErrors } from '../run/failures/uncaught-errors.ts';
 import { withLeaders } from '../run/run-directory/read-leaders.ts';
 import { locationOf } from '../run/run-directory/result-location.ts';
 import { runTest } from '../run/run-test.ts';
 import { watchStuckCode } from '../run/stuck-code/watch-stuck-code.ts';
+import type { TestPlan } from '../run/test-plan.ts';
 import { confirmFaults } from '../terminal/confirm-faults.ts';
 import { onInterrupt } from '../terminal/interrupt.ts';
 import { printDryRun } from '../terminal/print-dry-run.ts';
@@ -53,7 +56,8 @@ export async function testCommand(
     (await import('../environments/simulator/prepare-controller.ts')).prepareController(Number(args.seed));
   const named = defined({ name: process.env[runNameVariable] });
   const planned = await planConfig({ ...configFromFlags(args), ...named, ...place });
-  const { plan, warnings } = planned;
+  const { plan } = planned;
+  const warnings = [...planned.warnings, ...pinAdvice([planned.missingPin])];
   refuseRepeating(args);
   // A worker's command has found its simulator already.
   if (!args['dry-run'] && place.name === undefined)
@@ -62,8 +66,7 @@ export async function testCommand(
   const { environment: provider, faults, summary } = plan;
   const { nodes, roles } = summary;
   if (inside === undefined && roles !== undefined) process.stderr.write(`Roles: ${describeRoles(roles)}\n`);
-  if (args['dry-run'])
-    return printDryRun({ environment: provider, nodes, faults, targets: nodes, keys: ownKeysInWords });
+  if (args['dry-run']) return dryRun(plan, args);
   await cleanUp(plan.directory, provider);
   await confirmFaults({ environment: provider, nodes, faults, isAgreed: args.yes });
   // "faultline why" starts it again.
@@ -131,6 +134,16 @@ export async function testCommand(
     display.end();
     interruption.release();
   }
+}
+
+async function dryRun({ environment, faults, summary }: TestPlan, { json }: TestArguments): Promise<number> {
+  const { nodes } = summary;
+  if (environment.attached !== undefined)
+    await printDryRun({ environment, nodes, faults, targets: nodes, keys: ownKeysInWords });
+  if (json && environment.attached === undefined)
+    printJson(`${JSON.stringify({ plan: summary }, undefined, 2)}\n`);
+  else process.stdout.write(`${describeAdditions(summary).join('\n')}\n`);
+  return exitCodes.valid;
 }
 
 /** Throws UsageError. */

@@ -1,4 +1,4 @@
-// The versions that a test can say it was written for. harness/plan/additions.ts says what each adds to a test.
+// The versions that a test can say it was written for. harness/plan/additions/table.ts says what each adds to a test.
 
 /** Oldest first. A release is listed only if it changes what Faultline adds, or how it reads an adapter. */
 export const pinnedVersions = ['0.8'] as const;

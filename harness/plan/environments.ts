@@ -84,7 +84,7 @@ export function dockerOptions({
 }
 
 /** Built-in systems have their own simulator, which runs on every platform. */
-function isBuiltIn(system: TestConfig['system'] = 'register'): boolean {
+export function isBuiltIn(system: TestConfig['system'] = 'register'): boolean {
   return (typeof system === 'string' ? systemNamed(system)?.isBuiltIn : system.isBuiltIn) === true;
 }
 

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { Stream } from '../core/random.ts';
 import { simulate } from '../run/generator/simulate.ts';
 import { lapSize } from '../run/liveness/laps.ts';
-import { runPhases } from '../run/phases.ts';
+import { runPhases } from '../run/phases/phases.ts';
 import type { TestConfig } from './config/test-config.ts';
 import { planTest } from './plan-test.ts';
 

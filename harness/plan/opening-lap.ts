@@ -1,5 +1,6 @@
 // Makes room for the lap that ends the warm-up, so that it exceeds neither the test's rate nor its time limit.
 
+import { adds } from '../run/additions.ts';
 import { lapSize } from '../run/liveness/laps.ts';
 import type { TestPlan } from '../run/test-plan.ts';
 import type { TestConfig } from './config/test-config.ts';
@@ -9,7 +10,7 @@ import { firstFaultCallMs } from './faults/variations.ts';
 export function withOpeningLap(plan: TestPlan, config: TestConfig): TestPlan {
   const { summary, warmUpMs } = plan;
   const { lengthMs } = lapSize(summary);
-  if (summary.lapCalls === undefined || lengthMs <= warmUpMs) return plan;
+  if (!adds(summary, 'laps') || lengthMs <= warmUpMs) return plan;
   if (firstFaultCallMs(config) < warmUpMs + lengthMs) return plan;
   return { ...plan, warmUpMs: warmUpMs + lengthMs, summary: { ...summary, addedWarmUpMs: lengthMs } };
 }

@@ -4,6 +4,7 @@ import { defined } from '../core/defined.ts';
 import { UsageError } from '../core/errors.ts';
 import type { PlanSummary } from '../run/finished-run.ts';
 import type { TestPlan } from '../run/test-plan.ts';
+import { withRecordedVersion } from './additions/recorded-version.ts';
 import { toSavedConfig } from './config/saved-config.ts';
 import { type TestConfig, withDefaults } from './config/test-config.ts';
 import { egressWarnings } from './egress-warnings.ts';
@@ -12,6 +13,7 @@ import { type FaultRecording, recordedSchedule, recordedScript } from './faults/
 import { otherSystemWarnings, recordedFaults } from './faults/recorded-faults.ts';
 import { toCommand } from './flags/config-command.ts';
 import { planTest } from './plan-test.ts';
+import type { MissingPin } from './released/pin-advice.ts';
 import { withRecordedStart } from './released/recorded-start.ts';
 import { isOfRunningNodes, withRunningNodes } from './running-cluster.ts';
 import { ignoredSettingWarnings, refuseEndlessWarmUp } from './settings/ignored-settings.ts';
@@ -29,6 +31,7 @@ export interface PlannedTest {
   readonly plan: TestPlan;
   /** One line for each setting that has no effect or may be unintended. */
   readonly warnings: readonly string[];
+  readonly missingPin?: MissingPin;
   /** With --faults. */
   readonly recording?: FaultRecording;
 }
@@ -41,7 +44,10 @@ export async function planConfig(asked: TestConfig): Promise<PlannedTest> {
   const system = await loadSystem(asked);
   const placed = withImageEnvironment(asked, system.system ?? asked.system);
   const recorded = placed.faults === undefined ? undefined : await recordedFaults(placed.faults);
-  const given = recorded === undefined ? placed : withRecordedStart(placed, recorded.recording);
+  const given =
+    recorded === undefined
+      ? placed
+      : withRecordedVersion(withRecordedStart(placed, recorded.recording), recorded.recording, system.system);
   const exact = recorded?.exactConfig?.(given);
   if (exact !== undefined && recorded !== undefined)
     return { ...(await planExact(exact, recorded.plan)), recording: recorded.recording };
@@ -61,7 +67,8 @@ export async function planConfig(asked: TestConfig): Promise<PlannedTest> {
     ...(plan.failFast === true && plan.liveChecker === undefined ? [partialFailFastWarning] : []),
     ...(recorded?.plan === undefined ? [] : otherSystemWarnings(recorded.plan, plan.summary)),
   ];
-  if (recording === undefined) return { plan, warnings };
+  const planned = { plan, warnings, ...(await missingPinOf(plan, given)) };
+  if (recording === undefined) return planned;
   const { nodes } = plan.summary;
   if (!recording.nodes.every((node) => nodes.includes(node)))
     throw new UsageError(
@@ -76,12 +83,23 @@ export async function planConfig(asked: TestConfig): Promise<PlannedTest> {
   const script = recordedScript(aimed);
   const summary = { ...plan.summary, ...(recording.isFinding && { isOnceEnough: true as const }) };
   const repeated = { ...plan, summary, schedule: recordedSchedule(aimed), ...(script && { script }) };
-  return { plan: repeated, warnings, recording };
+  return { ...planned, plan: repeated, recording };
 }
 
 async function planExact(config: TestConfig, recorded: PlanSummary | undefined): Promise<PlannedTest> {
-  const { plan, warnings } = await planConfig(config);
-  return { plan, warnings: [...warnings, ...(recorded ? otherSystemWarnings(recorded, plan.summary) : [])] };
+  const planned = await planConfig(config);
+  const more = recorded ? otherSystemWarnings(recorded, planned.plan.summary) : [];
+  return { ...planned, warnings: [...planned.warnings, ...more] };
+}
+
+async function missingPinOf(
+  { missedWithoutPin: missed, system }: TestPlan,
+  config: TestConfig,
+): Promise<Pick<PlannedTest, 'missingPin'>> {
+  if (missed === undefined) return {};
+  const hasAdapter =
+    config.faultline === undefined && typeof config.system === 'string' && (await isStoreFile(config.system));
+  return { missingPin: { system: system.name, hasAdapter, missed } };
 }
 
 function withSavedConfig(plan: TestPlan, given: TestConfig): TestPlan {

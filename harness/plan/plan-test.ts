@@ -2,11 +2,9 @@
 // compiler can check that they fit. Errors are detected here, before any side effects.
 
 import { actions } from '../../checkers/actions/steps.ts';
-import { guarantees } from '../../checkers/guarantees.ts';
 import type { CheckerSpec } from '../../checkers/registry.ts';
 import { mutantNamed, mutants } from '../../cluster/built-in/mutants/catalogue.ts';
 import { type SystemEntry, systems } from '../../cluster/systems/registry.ts';
-import { allWorkloads, defaultOpsPerKey, type WorkloadSize } from '../../workloads/registry.ts';
 import { defined } from '../core/defined.ts';
 import { UsageError } from '../core/errors.ts';
 import { localhostOptions } from '../core/localhost-routes.ts';
@@ -16,6 +14,7 @@ import type { System } from '../core/system.ts';
 import { rolesOf } from '../core/system-roles.ts';
 import { entryNamed } from '../core/unknown-name.ts';
 import { attachedSystem } from '../environments/attach/attached-system.ts';
+import { adds, type PlannedAdditions } from '../run/additions.ts';
 import type { PlanSummary } from '../run/finished-run.ts';
 import { type FaultTargets, splitTargets } from '../run/nemesis/fault-targets.ts';
 import { pairsOf, type Upgrade } from '../run/nemesis/process/version-pair.ts';
@@ -25,6 +24,7 @@ import type { TestPlan } from '../run/test-plan.ts';
 import { checkGoals } from '../run/verdict/check-run.ts';
 import { nodeGoal } from '../run/verdict/recovery.ts';
 import type { Workload } from '../run/workload.ts';
+import { planAdditions, type Test } from './additions/table.ts';
 import { allowing, isRunKind } from './checks/allow-findings.ts';
 import { costLimitsOf } from './checks/cost-limits.ts';
 import { requireLevel } from './checks/require-level.ts';
@@ -39,7 +39,7 @@ import {
 } from './config/test-config.ts';
 import { environmentOf, environments } from './environments.ts';
 import { defaultFaultsOf } from './faults/default-faults.ts';
-import { canShowFailover, failoverTimeoutOf } from './faults/failover-timeout.ts';
+import { canIsolateLeader, canShowFailover, failoverTimeoutOf } from './faults/failover-timeout.ts';
 import { losesUnsyncedData } from './faults/first-start.ts';
 import { simulatedTiming } from './faults/simulated-timing.ts';
 import { stateLossesOf } from './faults/state-losses.ts';
@@ -48,10 +48,11 @@ import { versionPair } from './faults/version-pair.ts';
 import { concurrencyOf } from './flags/concurrency.ts';
 import { mutantAdvice } from './mutant-advice.ts';
 import { withOpeningLap } from './opening-lap.ts';
-import { actionsOf, stepGoals, withActionDefaults } from './plan-actions.ts';
+import { stepGoals, withActionDefaults } from './plan-actions.ts';
 import { planNodes } from './plan-nodes.ts';
-import { refuseImpossible, servedObjects } from './refuse-impossible.ts';
-import { withoutCalls } from './skip-calls.ts';
+import { workloadOf } from './plan-workload.ts';
+import { refuseImpossible } from './refuse-impossible.ts';
+import { missedWithoutPin } from './released/pin-advice.ts';
 import { refuseUnusableImage } from './system-image.ts';
 import { resolveSettings } from './system-settings.ts';
 import { maelstromBinary } from './user-files/maelstrom-binary.ts';
@@ -63,7 +64,7 @@ const CALM_MS = 5 * SECOND;
 export function planTest(config: TestConfig): TestPlan {
   const salt = new Salt();
   const plan = planUnvaried(withActionDefaults(config), salt);
-  const timing = plan.environment.simulatesController === true && simulatedTiming(config);
+  const timing = plan.environment.simulatesController === true && simulatedTiming(config, plan.summary);
   return withVariations(withOpeningLap({ ...plan, ...timing, salt }, config), config);
 }
 
@@ -93,20 +94,17 @@ function planUnvaried(given: TestConfig, salt: Salt): TestPlan {
       '--system is required for a running cluster: name a system, such as etcd, or an adapter',
     );
   const system = environment.attached === undefined ? own : attachedSystem(own);
-  const workload = workloadOf(config, system, environment, {
-    nodes: served,
-    concurrency,
-    stream,
-    hasWitnessKey: (entry ?? own).isBuiltIn !== true,
-  });
+  const workload = workloadOf(config, system, environment, { nodes: served, concurrency, stream });
   const planned = { config, environment, system, entry, workload, faults, concurrency };
   refuseImpossible({ ...planned, nodes: nodes.length, targets: wanted.targets });
   localhostOptions(system, nodes); // Refuses ports that collide.
-  const recovery = recoveryOf(planned);
+  const test = { ...planned, canIsolateLeader: canIsolateLeader({ system, faults, nodes }, wanted.targets) };
+  const added = planAdditions(test);
+  const recovery = recoveryOf(test, added);
   const spec = requiredChecker(checkerSpecOf(workload), config);
   const mutant = config.mutant === undefined ? undefined : mutantNamed(config.mutant);
   const settings = resolveSettings(system, config.settings);
-  const failoverTimeoutMs = failoverTimeoutOf(config, (entry ?? own).isBuiltIn === true);
+  const failoverTimeoutMs = adds(added, 'failover') ? failoverTimeoutOf(config) : 0;
   // The memory budget is validated last, as in released versions: scripts pass an invalid one to check a config without running it.
   validateValues(given);
   return {
@@ -122,7 +120,8 @@ function planUnvaried(given: TestConfig, salt: Salt): TestPlan {
       ...claimsOf({ system, nodes, faults, keepsNoState: bin !== undefined }),
       // The built-in simulator checks Raft's invariants inside the nodes instead.
       ...(environment.epochMs === undefined && raftClaimOf(system, nodes)),
-      ...callsOf(workload, recovery),
+      ...added,
+      ...callsOf(workload, recovery, added),
       ...(canShowFailover({ ...planned, nodes }) && { failoverTimeoutMs }),
       ...(environment.attached !== undefined && { isAttached: true }),
       environment: environment.name,
@@ -161,6 +160,7 @@ function planUnvaried(given: TestConfig, salt: Salt): TestPlan {
     ...timingOf(config),
     failoverTimeoutMs,
     ...recovery,
+    ...(added.writtenFor && !added.isPinned && { missedWithoutPin: missedWithoutPin(test) }),
     ...(config.failFast &&
       defined({ liveChecker: liveCheckerOf(workload, spec, system, config.continueAfter) })),
     checkMemoryBytes: config.checkMemoryMiB * 1024 * 1024,
@@ -198,13 +198,14 @@ function systemEntry({ system }: ResolvedConfig): SystemEntry | undefined {
 
 function callsOf(
   { required, progressCalls, reads, lapCalls = required }: Workload,
-  { recovery, returnTimeoutMs }: ReturnType<typeof recoveryOf>,
+  { recovery }: ReturnType<typeof recoveryOf>,
+  added: PlannedAdditions,
 ): Pick<PlanSummary, 'required' | 'progressCalls' | 'reads' | 'lapCalls' | 'recoveryTimeoutMs'> {
-  const hasLaps = recovery !== undefined && returnTimeoutMs !== undefined;
   return {
     required,
     ...defined({ progressCalls, reads, recoveryTimeoutMs: recovery?.timeoutMs }),
-    ...(hasLaps && { lapCalls }),
+    ...(adds(added, 'laps') && { lapCalls }),
+    ...(added.turnedOff?.includes('laps') && { lapCalls: [] }),
   };
 }
 
@@ -221,18 +222,14 @@ function timingOf(config: ResolvedConfig) {
   } satisfies Partial<TestPlan>;
 }
 
-function recoveryOf({
-  config: { recoveryTimeoutMs: timeoutMs },
-  environment,
-  workload: { progressCalls: writes },
-}: Pick<TestPlan, 'environment' | 'workload'> & { readonly config: ResolvedConfig }): Pick<
-  TestPlan,
-  'recovery' | 'returnTimeoutMs'
-> {
+function recoveryOf(
+  { config, workload }: Test,
+  added: PlannedAdditions,
+): Pick<TestPlan, 'recovery' | 'returnTimeoutMs'> {
+  const timeoutMs = config.recoveryTimeoutMs;
   return {
-    recovery: writes && { timeoutMs, writes },
-    // The built-in register's simulator must replay stored runs event by event, so nothing can be added to their end.
-    ...(environment.epochMs === undefined && { returnTimeoutMs: timeoutMs }),
+    recovery: workload.progressCalls && { timeoutMs, writes: workload.progressCalls },
+    ...(adds(added, 'recovery-wait') && { returnTimeoutMs: timeoutMs }),
   };
 }
 
@@ -265,49 +262,6 @@ function withConnections(system: System, { keepConnections }: TestConfig): Syste
   throw new UsageError(
     '--keep-connections needs an adapter with a connect function and without alwaysReconnect',
   );
-}
-
-function workloadOf(
-  {
-    workload,
-    values,
-    opsPerKey,
-    rereadKeys,
-    consistency,
-    allow = [],
-    finalTimeoutMs,
-    quietTimeMs,
-    skipCalls = [],
-  }: ResolvedConfig,
-  system: System,
-  environment: TestPlan['environment'],
-  size: Pick<WorkloadSize, 'nodes' | 'concurrency' | 'stream' | 'hasWitnessKey'>,
-): Workload {
-  if (typeof workload !== 'string' && skipCalls.length > 0)
-    throw new UsageError('--skip-calls only applies to built-in workloads');
-  if (typeof workload === 'object') return workload;
-  const sizes = {
-    ...size,
-    values,
-    opsPerKey: opsPerKey ?? defaultOpsPerKey,
-    ...(consistency === 'eventual' && { isEventual: true }),
-    ...(rereadKeys && { rereadKeys }),
-    ...((allow.includes('stale') || guarantees.some((each) => each === consistency)) && {
-      allowsStale: true,
-    }),
-    ...(environment.simulatesController === true && { hasVirtualTime: true }),
-    // The built-in register applies nothing late.
-    ...(system.isBuiltIn !== true && !allow.includes('lost') && { maxDelayMs: finalTimeoutMs }),
-    ...(workload === actions && actionsOf(system, environment, defined({ finalTimeoutMs, quietTimeMs }))),
-    stream: size.stream.fork('workload'),
-  };
-  if (typeof workload === 'function') return workload(sizes);
-  const entry = entryNamed('workload', workload, allWorkloads);
-  const calls = withoutCalls(entry, servedObjects(system)[entry.object], skipCalls);
-  const perKey = opsPerKey ?? entry.defaultOpsPerKey ?? defaultOpsPerKey;
-  const { systemCalls } = environment;
-  const idleWait = systemCalls && { idleWait: { systemCalls, finalTimeoutMs } };
-  return entry.make({ ...sizes, ...idleWait, opsPerKey: perKey, skipCalls, ...(calls && { calls }) });
 }
 
 function safeName(name: string): string {

@@ -89,9 +89,10 @@ export function controlPlan(plan: TestPlan, run: JudgedRun, directory: string): 
   const { schedule: _, faultCalls: __, summary, workload, ...rest } = plan;
   const { warmUpMs, timeLimitMs, quietTimeMs = 0 } = controlTiming(run);
   const { recheck } = workload;
+  const additions = (summary.additions ?? []).filter((name) => name !== 'control-run' && name !== 'failover');
   return {
     ...rest,
-    summary: { ...summary, timeLimitMs, addedWarmUpMs: 0, faults: [], targets: [] },
+    summary: { ...summary, additions, timeLimitMs, addedWarmUpMs: 0, faults: [], targets: [] },
     workload: { ...workload, ...(recheck && { recheck: { ...recheck, quietTimeMs } }) },
     faults: [],
     warmUpMs,

@@ -4,6 +4,7 @@
 import type { CheckResult } from '../../checkers/checker.ts';
 import type * as api from '../api/run.ts';
 import type { MisspelledField } from '../core/system.ts';
+import type { PlannedAdditions } from './additions.ts';
 import type { WatchedNodes } from './observers/watched-nodes.ts';
 import type { RaftEvidence } from './raft/raft-evidence.ts';
 
@@ -11,12 +12,12 @@ export type { Conclusion } from '../../checkers/checklist.ts';
 export type { HarnessMeasures, HarnessProblem, StageTiming, VerdictSentence } from '../api/run.ts';
 
 /** The run's plan, as written to run.json. */
-export interface PlanSummary extends api.PlanSummary {
+export interface PlanSummary extends api.PlanSummary, PlannedAdditions {
   /** The user did not choose the quiet time, and so has not claimed that the properties outlast it. */
   readonly isQuietTimeDefault?: true;
   /** The functions whose success shows that the system has recovered. Versions up to 0.4.0 did not store them. */
   readonly progressCalls?: readonly string[];
-  /** The functions that the closing lap compares with the warm-up. Absent in the built-in simulator, and up to version 0.5.0. */
+  /** The functions that the closing lap compares with the warm-up. Empty if laps are turned off. Absent in the built-in simulator, and up to version 0.5.0. */
   readonly lapCalls?: readonly string[];
   /** The length of the opening lap, if the warm-up was too short for it. It then comes on top of the warm-up and the time limit. */
   readonly addedWarmUpMs?: number;

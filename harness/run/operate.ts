@@ -11,6 +11,7 @@ import { clientNodes } from '../core/roles.ts';
 import { forbiddenPatterns, rolesOf, systemOfNode } from '../core/system-roles.ts';
 import { type Clock, nanosPerMs } from '../core/time/clock.ts';
 import { clockFromNow, type RunTime } from '../core/time/run-time.ts';
+import { adds } from './additions.ts';
 import type { AssertionCollector } from './assertions/assertion-collector.ts';
 import { type OpGenerator } from './generator/generator.ts';
 import { type InterpreterReport, interpret } from './interpreter/interpreter.ts';
@@ -40,7 +41,8 @@ import type { SlowingTimer } from './observers/slowing-timer.ts';
 import { ExceptionWatch } from './observers/watch-exceptions.ts';
 import { hasInternalChecks, InternalsWatch } from './observers/watch-internals.ts';
 import { leaderLines, watchLeaders } from './observers/watch-leaders.ts';
-import { runPhases, type ScheduleOptions } from './phases.ts';
+import { runPhases } from './phases/phases.ts';
+import type { ScheduleOptions } from './phases/schedule-options.ts';
 import type { RaftWatch } from './raft/raft-watch.ts';
 import type { RunState } from './run-state.ts';
 import { runStreams } from './run-streams.ts';
@@ -137,6 +139,7 @@ export async function operate(running: Running): Promise<InterpreterReport> {
         ...(restraint && { restraint }),
       }),
       threads: plan.summary.concurrency,
+      marksAddedCalls: plan.summary.marksAddedCalls,
       ...(isHermetic && { stream: stream.fork('threads'), hasThreadStreams: true }),
       isLeftOut: (planned, now) => isStopped?.(planned, now) === true || refused?.isLeftOut(planned) === true,
       nodeOf,
@@ -189,7 +192,7 @@ function generatorOf(
 function watchRecovery(running: Running, clock: Clock, isGone: (node: string) => boolean) {
   const { plan, environment, time: timer, state, exits } = running;
   const { nodes } = environment;
-  const { opTimeoutMs, lapCalls } = plan.summary;
+  const { opTimeoutMs } = plan.summary;
   // A trial of the built-in register has no recovery plan, and fixed deadlines.
   const extraMs = () =>
     (plan.recovery ?? plan.returnTimeoutMs) === undefined
@@ -211,14 +214,14 @@ function watchRecovery(running: Running, clock: Clock, isGone: (node: string) =>
     }),
     hasCrashed: () => exits.hasNewCrash,
   });
-  // The built-in register's simulator must replay stored runs event by event, so a healthy run gets no laps.
+  // A test without laps still gets closing ones while it is stalled, since they are its wait for the recovery.
   const isStalled = (): boolean => {
     const { timeline } = state.judgedSoFar();
     const lastWriteAt = timeline.lastWriteAt(timeline.history.length);
     const isHealed = lastWriteAt > timeline.history.time(timeline.healIndex);
     return lastWriteAt > -Infinity && (!isHealed || timeline.stalledAtEndMs >= minRelapseMs);
   };
-  return { recovery, lap, extraMs, ...(lapCalls === undefined && { isStalled }) };
+  return { recovery, lap, extraMs, ...(!adds(plan.summary, 'laps') && { isStalled }) };
 }
 
 function watchInternals({ plan, environment, state, assertions }: Running): InternalsWatch | undefined {
@@ -290,9 +293,6 @@ function makeNemesis(
     reachedNodes: trackReachedNodes({ environment, system: plan.system }),
     isIntervalDefault: plan.isIntervalDefault === true,
     ...ofRun,
-    // The built-in register's simulator must replay stored runs event by event.
-    ...(plan.environment.epochMs === undefined &&
-      ofRun.isDiscarded && { leavesNodesDown: ofRun.isDiscarded }),
     intervalMs: plan.nemesisIntervalMs,
     faultCount: plan.faults.length,
     ...(plan.recovery && { recoveryTimeoutMs: plan.recovery.timeoutMs }),

@@ -15,6 +15,7 @@ import { errorLine } from '../core/process/process-log.ts';
 import { shellWords } from '../core/process/shell-words.ts';
 import { nanosPerMs } from '../core/time/clock.ts';
 import type { RunTime } from '../core/time/run-time.ts';
+import { adds } from './additions.ts';
 import type { Assertion } from './assertions/assertions.ts';
 import type { UncaughtErrors } from './failures/uncaught-errors.ts';
 import type { HarnessMeasures, HarnessProblem, StageTiming, TestRun, Verdict } from './finished-run.ts';
@@ -100,11 +101,7 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
     this.observer = observer;
     this.signal = signal;
     this.onEnvironment = onEnvironment ?? (() => {});
-    // The built-in register's simulator must replay stored runs event by event.
-    const canLookAgain =
-      plan.workload.finalReadsOf !== undefined &&
-      plan.script === undefined &&
-      plan.environment.epochMs === undefined;
+    const canLookAgain = adds(plan.summary, 'last-look') && plan.script === undefined;
     this.failFast = plan.failFast === true ? failFast(plan.liveChecker, note, canLookAgain) : undefined;
     this.#uncaught = uncaught;
     if (uncaught !== undefined) uncaught.onNote = note;

@@ -8,6 +8,7 @@ import { budget, withMaxPolls } from '../../checkers/checker.ts';
 import { liveness } from '../../checkers/faults/liveness.ts';
 import { ImpossibleFaultError, UsageError } from '../core/errors.ts';
 import { forbiddenPatterns } from '../core/system-roles.ts';
+import { adds } from './additions.ts';
 import { controlPlan, needsControl, takeControl } from './control-run.ts';
 import type { HarnessMeasures, TestRun } from './finished-run.ts';
 import { logMarks } from './nemesis/files/log-marks.ts';
@@ -116,7 +117,7 @@ export async function runAndKeep<Keeper extends RunKeeper>(
   if (
     needsControl(checked.excused) &&
     plan.environment.simulatesController !== true &&
-    !plan.isControl &&
+    adds(summary, 'control-run') &&
     !state.isCutOff
   ) {
     const control = await state.stage('control run', () =>
@@ -149,10 +150,7 @@ async function runControl(
 ): Promise<Control> {
   const directory = await mkdtemp(join(tmpdir(), 'faultline-control-'));
   try {
-    const control = await runTest(
-      { ...controlPlan(plan, run, directory), isControl: true },
-      { ...options, observer: {} },
-    );
+    const control = await runTest(controlPlan(plan, run, directory), { ...options, observer: {} });
     return await takeControl(control.directory.path, ofRun);
   } finally {
     await rm(directory, { recursive: true, force: true });

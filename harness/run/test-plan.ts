@@ -7,6 +7,7 @@ import type * as api from '../api/run.ts';
 import type { EnvironmentProvider } from '../core/environment.ts';
 import type { Salt } from '../core/random.ts';
 import type { SettingValues, System } from '../core/system.ts';
+import type { AdditionName } from './additions.ts';
 import type { PlanSummary } from './finished-run.ts';
 import type { OpGenerator } from './generator/generator.ts';
 import type { Stopped } from './interpreter/stopped-calls.ts';
@@ -90,8 +91,8 @@ export interface TestPlan {
   readonly liveChecker?: LiveChecker;
   /** The signatures and kinds of the violations that do not end the run. After such a crash, the node restarts. */
   readonly continueAfter?: readonly string[];
-  /** It is another run's control, and so gets none itself. */
-  readonly isControl?: true;
+  /** What a pin would add to a test that has none. */
+  readonly missedWithoutPin?: readonly AdditionName[];
   /** A crash of a node ends the run. */
   readonly stopOnCrash?: boolean;
   /** The rest of `schedule` is left out once one of its waits has run out with no fault active. */

@@ -4,7 +4,7 @@ import { groupedDigits } from '../../checkers/grouped-digits.ts';
 import type { Op } from '../../checkers/history/operation.ts';
 import type { PlanSummary } from '../run/finished-run.ts';
 import { type NemesisEvent, OperationCounts } from '../run/observers/operation-counts.ts';
-import type { Phase } from '../run/phases.ts';
+import type { Phase } from '../run/phases/fault-script.ts';
 
 const stageLabels: Readonly<Record<string, string>> = {
   start: 'starting',

@@ -2,6 +2,7 @@
 
 import type { CheckResult } from '../../checkers/checker.ts';
 import type { Counterexample } from '../../checkers/counterexample.ts';
+import { firstFailoverOf } from '../../checkers/faults/first-failover.ts';
 import type { TestRun } from '../../harness/run/finished-run.ts';
 import type { ResultLocation } from '../../harness/run/run-directory/result-location.ts';
 import { runAvailability } from '../model/availability.ts';
@@ -39,6 +40,7 @@ function results(run: TestRun): object {
     startedAt: run.startedAt,
     operations: { total: operations, ...outcomes },
     availability: runAvailability(run, facts),
+    firstFailover: firstFailover(run, facts),
     latencyMs: run.plan.timeless ? undefined : latencyMs(run, facts),
     // If the advice applies, it is part of the verdict.
     plan: { ...run.plan, mutantAdvice: undefined },
@@ -50,6 +52,11 @@ function results(run: TestRun): object {
     measures: run.measures,
     versions: run.versions,
   };
+}
+
+function firstFailover({ history }: TestRun, { end }: RunFacts): object | undefined {
+  const span = firstFailoverOf(history);
+  return span && { ms: Math.round((span.to - span.from) / 1e6), share: (span.to - span.from) / end };
 }
 
 function latencyMs({ history }: TestRun, { invocations }: RunFacts): object | undefined {

@@ -1,10 +1,11 @@
 // The system's availability before, during and after each fault. An answer is an ok operation, or a failed cas that
 // returned the value it found. A definite error such as "no leader" is not an answer.
 
+import { firstFailoverOf } from '../../checkers/faults/first-failover.ts';
 import { firstIndex } from '../../checkers/first-index.ts';
 import type { History } from '../../checkers/history/history.ts';
 import type { TestRun } from '../../harness/run/finished-run.ts';
-import { lapCallsIn, measuredCallsIn } from '../../harness/run/liveness/added-calls.ts';
+import { countedCalls } from '../../harness/run/verdict/counted-calls.ts';
 import { slowLap } from '../../harness/run/verdict/listed-excuses.ts';
 import { type ShadedSpan, shadedSpans } from './fault-history.ts';
 import type { RunFacts } from './run-facts.ts';
@@ -122,7 +123,7 @@ function firstAt(sortedTimes: Float64Array, bound: number): number {
 
 /** The two figures that a release's thresholds apply to. */
 export interface RunAvailability {
-  /** The share of operations that got an answer, from 0 to 1, with or without the laps and the final reads, whichever is higher; absent without operations. */
+  /** The share of the test's own operations that got an answer, from 0 to 1; absent without operations. */
   readonly answered?: number;
   /**
    * The longest time from a heal until answers reached 90 % of the rate before the fault, or until the next fault began if
@@ -135,19 +136,18 @@ export function runAvailability({ history, plan, result }: TestRun, facts: RunFa
   const answers = answerTimes(history, facts);
   const spans = shadedSpans(history, plan.faults);
   const isSlowAtEnd = (result.excused ?? []).some(({ excuse }) => excuse === slowLap.id);
+  const ownFaultsFrom = plan.isPinned ? (firstFailoverOf(history)?.to ?? 0) : 0;
   const recoveries = faultImpacts(answers, spans, facts.end).flatMap(({ span, before, recovered }) => {
-    if (!span.isHealed || before === undefined) return [];
+    if (!span.isHealed || before === undefined || span.to <= ownFaultsFrom) return [];
     const next = Math.min(facts.end, ...spans.filter(({ from }) => from >= span.to).map(({ from }) => from));
     // A system that stays slow may still keep up with a low rate, but it has not recovered from the last fault.
     const staysSlow = isSlowAtEnd && next === facts.end;
     return [(staysSlow ? undefined : recovered) ?? next - span.to];
   });
-  const isInLap = lapCallsIn(history, plan);
-  const measured = [...facts.invocations].filter(measuredCallsIn(history, plan));
-  const shares = [measured, measured.filter((index) => !isInLap(index))].flatMap((calls) => {
+  const shares = countedCalls(history, [...facts.invocations], plan).map((calls) => {
     const completions = calls.map((index) => history.partner(index));
     const answered = completions.filter((index) => index !== -1 && isAnswer(history, index));
-    return calls.length === 0 ? [] : answered.length / calls.length;
+    return answered.length / calls.length;
   });
   return {
     ...(shares.length === 0 ? {} : { answered: Math.max(...shares) }),

@@ -38,24 +38,3 @@ export function countWriteOnceKeys(history: History): { readonly written: number
   }
   return { written, unread: unread.size };
 }
-
-/**
- * The other keys that a store with a quota on keys may have refused because of these: it refused a write to them after it had accepted its last
- * new key. Each key that was written once can have taken the place of one.
- */
-export function displacedKeys(history: History): ReadonlySet<string | undefined> {
-  const accepted = new Set<string | undefined>();
-  const refused = new Set<string | undefined>();
-  for (let index = 0; index < history.length; index++) {
-    const [type, key] = [history.type(index), history.key(index)];
-    if (history.f(index) !== 'write' || accepted.has(key)) continue;
-    if (type === 'ok') {
-      accepted.add(key);
-      refused.clear();
-    } else if (type === 'fail') refused.add(key);
-  }
-  // A store that is full refuses these keys too.
-  if (![...refused].some(isLaterWriteOnceKey)) return new Set();
-  const taken = [...accepted].filter(isLaterWriteOnceKey).length;
-  return new Set([...refused].filter((key) => !isWriteOnceKey(key)).slice(0, taken));
-}

@@ -122,6 +122,8 @@ export const fuzzOptions = {
   consistency: needingSystem({ ...settings.consistency, effect: 'test' }),
   firstStartLoss: needingSystem({ ...settings.firstStartLoss, effect: 'test' }),
   strictExits: needingSystem({ ...settings.strictExits, effect: 'test' }),
+  faultline: needingSystem({ ...settings.faultline, effect: 'test' }),
+  without: needingSystem({ ...settings.without, effect: 'test' }),
   allow: needingSystem({ ...settings.allow, effect: 'test' }),
   timeLimitMs: fitted({ ...settings.timeLimitMs, help: 'how long each trial runs its workload (see --for)' }),
   rate: fitted(settings.rate),

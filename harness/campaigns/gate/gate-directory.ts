@@ -39,6 +39,7 @@ const gateSchema = v.looseObject({
       environment: v.string(),
       faults: texts,
       settings: v.exactOptional(texts),
+      additions: v.exactOptional(texts),
       warnings: v.exactOptional(texts),
       upgrade: v.exactOptional(v.object({ from: v.string(), to: v.string() })),
       seed: v.number(),

@@ -1,6 +1,8 @@
 // A gate runs many tests and a fuzz campaign, and gives one verdict. These types describe gate.json.
 
 import type { ListedEvent } from '../../../reports/model/excused-events.ts';
+import type { MissingPin } from '../../plan/released/pin-advice.ts';
+import type { AdditionName } from '../../run/additions.ts';
 import type { Conclusion, VerdictSentence } from '../../run/finished-run.ts';
 import type { Upgrade } from '../../run/nemesis/process/version-pair.ts';
 import type { Campaign } from '../fuzz/campaign.ts';
@@ -61,6 +63,9 @@ export interface TestCase {
   readonly settings?: readonly string[];
   /** What `faultline test` would warn of. */
   readonly warnings?: readonly string[];
+  /** Absent for a saved finding, and up to version 0.7.0. */
+  readonly additions?: readonly AdditionName[];
+  readonly missingPin?: MissingPin;
   /** The versions for the `upgrade` fault. */
   readonly upgrade?: Upgrade;
   readonly seed: number;

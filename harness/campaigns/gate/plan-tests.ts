@@ -3,6 +3,7 @@
 
 import { actions } from '../../../checkers/actions/steps.ts';
 import { workloads } from '../../../workloads/registry.ts';
+import { defined } from '../../core/defined.ts';
 import { UsageError } from '../../core/errors.ts';
 import { defaultFaultsOf } from '../../plan/faults/default-faults.ts';
 import { versionPairs } from '../../plan/faults/version-pair.ts';
@@ -93,13 +94,13 @@ async function planTestCase(combination: Combination): Promise<TestCase> {
   const { test, workload, seed, round } = combination;
   const argv = argvOf(combination);
   const planned = async () => planConfig(configFromArgv(argv));
-  const { plan, warnings } = await planned().catch((error: unknown) => {
+  const { plan, warnings, missingPin } = await planned().catch((error: unknown) => {
     if (!(error instanceof UsageError) || test === undefined) throw error;
     throw new UsageError(`test ${test}: ${error.message} (or change that test in the configuration file)`, {
       cause: error,
     });
   });
-  const { system, environment, faults, timeLimitMs, upgrade } = plan.summary;
+  const { system, environment, faults, timeLimitMs, upgrade, additions } = plan.summary;
   const names = faults.map(({ name }) => name);
   const pair = upgrade === undefined ? [] : [`${upgrade.from}-to-${upgrade.to}`];
   return {
@@ -124,7 +125,7 @@ async function planTestCase(combination: Combination): Promise<TestCase> {
     faults: names,
     ...settingsOf(plan),
     ...(warnings.length > 0 && { warnings }),
-    ...(upgrade && { upgrade }),
+    ...defined({ upgrade, additions, missingPin }),
     seed,
     timeLimitMs,
     words: argv,

@@ -25,11 +25,12 @@ async function ran(
       ...changes,
     },
     {
-      run({ name }) {
+      run({ name, faults }) {
+        const failover = faults.includes('partition') && { failoverMs: 500 };
         now += 1000;
         const nth = tries.get(name) ?? 0;
         tries.set(name, nth + 1);
-        return Promise.resolve(attempt(answers[name]?.[nth] ?? 'valid', { ms: 1000 }));
+        return Promise.resolve(attempt(answers[name]?.[nth] ?? 'valid', { ms: 1000, ...failover }));
       },
       onResult({ name }, { attempts }) {
         results[name] = attempts;

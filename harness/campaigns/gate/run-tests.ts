@@ -2,7 +2,6 @@
 
 import { traitsOf } from '../../core/environment-traits.ts';
 import { forEachConcurrently } from '../../core/workers/concurrently.ts';
-import { defaultFailoverTimeoutMs } from '../../plan/faults/failover-timeout.ts';
 import { type Attempt } from '../runner/attempt.ts';
 import type { Gate, TestCase, TestResult } from './gate.ts';
 
@@ -28,6 +27,8 @@ export interface TestCallbacks {
 interface FinishedTest {
   readonly testCase: TestCase;
   readonly ms: number;
+  /** The part of `ms` that its first failover took. */
+  readonly failoverMs: number;
 }
 
 /** Resolves to the reason why some tests have no result, if any. */
@@ -69,7 +70,11 @@ export async function runTests(
       attempts.length <= schedule.retries &&
       !schedule.signal.aborted
     );
-    finished.push({ testCase, ms: attempts.reduce((sum, { ms }) => sum + ms, 0) });
+    finished.push({
+      testCase,
+      ms: attempts.reduce((sum, { ms }) => sum + ms, 0),
+      failoverMs: attempts.at(-1)?.failoverMs ?? 0,
+    });
     // An interrupted test runs again when the gate is resumed.
     if (attempts.at(-1)?.conclusion === 'interrupted') ended = 'interrupted';
     else if (onResult(testCase, { attempts })) ended = ended === 'interrupted' ? ended : 'failure';
@@ -86,14 +91,9 @@ function fits(next: TestCase, finished: readonly FinishedTest[], leftMs: number,
   const isTested = (fault: string): boolean =>
     finished.some(({ testCase }) => testCase.faults.includes(fault));
   if (next.faults.every(isTested)) return expectedMs(next, finished) <= leftMs;
-  const addedMs = finished.reduce((sum, test) => sum + maxFailoverMs(test), 0);
-  const withoutFailovers = finished.map((test) => ({ ...test, ms: test.ms - maxFailoverMs(test) }));
+  const addedMs = finished.reduce((sum, test) => sum + test.failoverMs, 0);
+  const withoutFailovers = finished.map((test) => ({ ...test, ms: test.ms - test.failoverMs }));
   return expectedMs(next, withoutFailovers) <= leftMs + addedMs / jobs;
-}
-
-/** A failover is no longer than the rest of its test, which also bounds its cost in virtual time. */
-function maxFailoverMs({ testCase: { faults, timeLimitMs }, ms }: FinishedTest): number {
-  return faults.includes('partition') ? Math.min(defaultFailoverTimeoutMs(timeLimitMs), ms / 2) : 0;
 }
 
 /** Estimates the duration from the slowest similar test so far. Without one, uses the time limit, or 0 in virtual time. */

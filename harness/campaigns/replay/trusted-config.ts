@@ -3,6 +3,8 @@
 import type { ComposeRecord } from '../../../docker/compose/compose-record.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
 import { UsageError } from '../../core/errors.ts';
+import type { System } from '../../core/system.ts';
+import { withVersion } from '../../plan/additions/recorded-version.ts';
 import { refuseForeignPlan } from '../../plan/config/refuse-foreign-plan.ts';
 import { type SavedConfig, without } from '../../plan/config/saved-config.ts';
 import type { TestOfRun } from '../../plan/config/test-of-run.ts';
@@ -30,7 +32,7 @@ import {
  */
 export async function trustedConfig(
   directory: string,
-  { config, identity }: TestOfRun,
+  { config, identity, writtenFor }: TestOfRun,
   allowedSystem?: string,
 ): Promise<SavedConfig> {
   // Not the environment in the run's summary, which can differ from the one that would run.
@@ -49,16 +51,16 @@ export async function trustedConfig(
   const note = adoptComposeVariables(directory);
   if (note !== undefined) process.stderr.write(`${note}\n`);
   const trusted = isDeterministic ? await adoptRun(directory, config, local) : local;
-  await noteProjectChanges(directory, trusted);
-  return trusted;
+  // Planning reports a system that cannot be loaded.
+  const system = await systemOfConfig(trusted).catch(() => undefined);
+  noteProjectChanges(directory, system);
+  return withVersion(trusted, writtenFor, isSystemFile(trusted.system) ? system : undefined);
 }
 
 /** A run does not save its Compose project, so it is repeated with the current one. */
-async function noteProjectChanges(directory: string, config: SavedConfig): Promise<void> {
+function noteProjectChanges(directory: string, system: System | undefined): void {
   const recorded = readComposeRecord(directory);
   if (recorded === undefined) return;
-  // Planning reports a project that cannot be loaded.
-  const system = await systemOfConfig(config).catch(() => undefined);
   const changes = describeProjectChanges(recorded, system?.compose?.record as ComposeRecord | undefined);
   if (changes !== undefined)
     process.stderr.write(`The Compose project has changed since the run: ${changes}\n`);

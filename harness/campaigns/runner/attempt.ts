@@ -65,6 +65,8 @@ export const attemptShape = v.object({
   availability: optional(v.number()),
   /** The longest time from a heal until the system answered as before the fault. */
   recoveryMs: optional(v.number()),
+  /** The part of `ms` that the first failover took. */
+  failoverMs: optional(v.number()),
 });
 
 export type RunOutcome = Readonly<v.InferOutput<typeof outcomeShape>>;
@@ -100,7 +102,10 @@ export function attemptOf(resultsJson: string, folder: string, ms: number): Atte
   const { verdict: conclusion, problems = [], ...results } = JSON.parse(resultsJson);
   const { answered: availability, longestRecoveryMs: recoveryMs } = results.availability ?? {};
   const outcome = outcomeOf({ ...results, problems, verdict: { ...results, conclusion } });
-  return { ...outcome, ms, folder, ...defined({ availability, recoveryMs }) };
+  const { firstFailover } = results;
+  // In virtual time, it costs only its share of the run.
+  const failoverMs = firstFailover && Math.round(Math.min(firstFailover.ms, firstFailover.share * ms));
+  return { ...outcome, ms, folder, ...defined({ availability, recoveryMs, failoverMs }) };
 }
 
 /** The name and ID of the image that a run's nodes ran, and of the one on which it was built. */

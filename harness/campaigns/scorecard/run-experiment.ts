@@ -126,8 +126,9 @@ export async function planOf(
     : setting.system;
   const defaults = { workload: 'register', warmUpMs: WARM_UP_MS };
   const workload = load === undefined ? {} : { workload: loadWorkload, nemesis: ['none'] };
+  const scripted = rounds && { failoverTimeoutMs: 0 };
   const plan = {
-    ...planTest({ ...defaults, ...workload, ...setting, system, ...config, name, out }),
+    ...planTest({ ...defaults, ...scripted, ...workload, ...setting, system, ...config, name, out }),
     leaderMs: LEADER_TIMEOUT_MS,
     finalMs: FINAL_MS,
   };

@@ -2,6 +2,7 @@
 
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { addedField } from '../../../checkers/history/added-calls.ts';
 import { readSimulationFacts, type SimulationFacts } from '../../environments/simulator/launch.ts';
 import { hasSavedCalls, savedCalls } from './saved-calls.ts';
 
@@ -25,10 +26,15 @@ export async function firstDifference(before: string, after: string): Promise<st
   return line ?? secondOfDifference(old, now);
 }
 
+/** Earlier versions wrote none, and a list of fault calls repeats the first failover without them. */
+const addedMarks = new RegExp(`,"${addedField}":"[\\w-]+"(?=\\}$)`, 'gm');
+
 /** The nemesis's evidence has PIDs, which may vary. Its faults are in the trace, so its lines are not compared. */
 async function historyOf(directory: string): Promise<string> {
   const text = await readFile(join(directory, 'history.jsonl'), 'utf8').catch(() => '');
-  return text.replaceAll(/^(\{"index":\d+,"type":"\w+","process":"nemesis").*$/gm, '$1…');
+  return text
+    .replaceAll(addedMarks, '')
+    .replaceAll(/^(\{"index":\d+,"type":"\w+","process":"nemesis").*$/gm, '$1…');
 }
 
 function differenceOfHistories(before: string, after: string): string {

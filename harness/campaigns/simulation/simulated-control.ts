@@ -7,6 +7,7 @@ import { doubtsOf } from '../../../checkers/actions/doubts.ts';
 import { actions } from '../../../checkers/actions/steps.ts';
 import { EnvironmentError } from '../../core/errors.ts';
 import { parseSavedConfig, type SavedConfig } from '../../plan/config/saved-config.ts';
+import { adds } from '../../run/additions.ts';
 import { controlTiming, needsControl, takeControl, unfinishedControl } from '../../run/control-run.ts';
 import { readSavedExcused, readSavedRun, type SavedRun } from '../../run/run-directory/read-run.ts';
 import { judgedRun } from '../../run/verdict/check-run.ts';
@@ -22,9 +23,11 @@ const waitFactor = 5;
 /** Undefined if the run in `directory` needs no control run. */
 export async function simulateControl(directory: string, simulate: Simulate): Promise<Control | undefined> {
   if (!needsControl(await readSavedExcused(directory))) return undefined;
+  const saved = await readSavedRun(directory);
+  if (!adds(saved.plan, 'control-run')) return undefined;
   const out = await mkdtemp(join(tmpdir(), 'faultline-control-'));
   try {
-    const folder = await simulate(withoutFaults(await readSavedRun(directory)), out);
+    const folder = await simulate(withoutFaults(saved), out);
     return folder === undefined ? unfinishedControl : await takeControl(folder, directory);
   } catch (error) {
     if (error instanceof EnvironmentError) return unfinishedControl;

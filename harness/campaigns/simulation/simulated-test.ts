@@ -7,6 +7,7 @@ import { resultsJson } from '../../../reports/files/results-json.ts';
 import { writeReports } from '../../check/write-reports.ts';
 import { defaults, type TestArguments } from '../../plan/flags/test-options.ts';
 import type { PlannedTest } from '../../plan/plan-config.ts';
+import { adds } from '../../run/additions.ts';
 import { exitCodeOf, exitCodes } from '../../run/exit-codes.ts';
 import type { TestRun } from '../../run/finished-run.ts';
 import { withLeaders } from '../../run/run-directory/read-leaders.ts';
@@ -49,6 +50,7 @@ export async function simulatedTest(
     if (!args.verbose && !isLive(process.stderr)) logSimulatedFaults(run, status.print);
     if (
       repeats &&
+      adds(plan.summary, 'rerun') &&
       run.verdict.conclusion === 'violation' &&
       facts !== undefined &&
       !interruption.signal.aborted

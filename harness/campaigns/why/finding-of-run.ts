@@ -53,6 +53,7 @@ export function findingOfRun(
     nodes: [...nodes],
     faults: [...faults],
     ...(run.plan.durableStart && { durableStart: true }),
+    ...(run.plan.writtenFor && { writtenFor: run.plan.writtenFor }),
     lengthMs: Math.round(lengthMs),
     calls: calls.map(({ atMs, tookMs, ...call }) => ({
       atMs: Math.round(atMs),

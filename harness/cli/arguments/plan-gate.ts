@@ -16,12 +16,14 @@ import { findConfig, loadConfig } from '../../campaigns/gate/load-config.ts';
 import type { Matrix } from '../../campaigns/gate/matrix.ts';
 import { planTests } from '../../campaigns/gate/plan-tests.ts';
 import { systemFromHere } from '../../campaigns/gate/system-from-here.ts';
+import { withinThresholds } from '../../campaigns/released/gate/unpinned-thresholds.ts';
 import { defined } from '../../core/defined.ts';
 import { UsageError } from '../../core/errors.ts';
 import { handover } from '../../core/handover.ts';
 import { unknownName } from '../../core/unknown-name.ts';
 import type { SavedConfig } from '../../plan/config/saved-config.ts';
 import { configOfFinding } from '../../plan/faults/saved-finding.ts';
+import { pinAdvice } from '../../plan/released/pin-advice.ts';
 import { hasImage } from '../../plan/system-image.ts';
 import { adapterHere } from '../../plan/user-files/system-file.ts';
 import { simulateSomewhere } from '../container/simulate-somewhere.ts';
@@ -65,6 +67,7 @@ export async function planGate(args: GateArguments, { rounds, shard }: GateSetti
   const findings = await readFindings(findingsDirectory(process.cwd()));
   const loaded = await loadNearestConfig(args.config);
   const [image, imageName] = isImageId(args.image ?? '') ? [args.image] : [undefined, args.image];
+  const policy = { ...(loaded && policyOf(loaded.config)), ...defined({ image }) };
   const notes: string[] = [];
   if (loaded === undefined && findings.length === 0) refuseEmptyGate(args);
   const drawn: string[] = [];
@@ -76,11 +79,10 @@ export async function planGate(args: GateArguments, { rounds, shard }: GateSetti
   });
   const plan = async (planned: readonly Matrix[]): Promise<readonly TestCase[]> => {
     const complete = await Promise.all(
-      planned.map((matrix) =>
-        withDefaultEnvironment(withinThresholds(withFlags(matrix, args), loaded), args, loaded),
-      ),
+      planned.map((matrix) => withDefaultEnvironment(withFlags(matrix, args), args, loaded)),
     );
-    return planTests(withDrawnSeeds(complete, shard !== undefined, drawn), rounds);
+    const all = await planTests(withDrawnSeeds(complete, shard !== undefined, drawn), rounds);
+    return all.map((test) => (test.missingPin ? withinThresholds(test, policy) : test));
   };
   const tests: TestCase[] = [];
   for (const finding of findings) tests.push(...(await testsOfSaved(finding, imageName)));
@@ -98,6 +100,7 @@ export async function planGate(args: GateArguments, { rounds, shard }: GateSetti
     }
   }
   notes.push(...untestedAdapterWarnings(args, tests, fuzz));
+  notes.push(...pinAdvice(tests.map(({ missingPin }) => missingPin)));
   if (loaded === undefined) omissions.push(...unnamedSystem(args, tests, fuzz));
   if (shard !== undefined && fuzz === undefined && shard.count > tests.length)
     throw new UsageError(
@@ -116,21 +119,13 @@ export async function planGate(args: GateArguments, { rounds, shard }: GateSetti
     format: gateFormat,
     startedAt: new Date().toISOString(),
     cells: planned.cells,
-    policy: { ...(loaded && policyOf(loaded.config)), ...defined({ image }) },
+    policy,
     ...defined({ shard, fuzz: planned.fuzz && flagsFromFuzzOptions(planned.fuzz) }),
     ...(omissions.length > 0 && { omissions }),
     ...defined({ blockedBy: real === undefined ? problem : undefined }),
     ...(notes.length > 0 && { notes }),
     results: {},
   };
-}
-
-/** The first failover may be a long outage, which would count against the gate's thresholds. The built-in register has none. */
-function withinThresholds(matrix: Matrix, loaded: LoadedConfig | undefined): Matrix {
-  const { leastAvailability, longestRecoveryMs } = loaded === undefined ? {} : policyOf(loaded.config);
-  const system = matrix.axes['system'] ?? matrix.flags['system'] ?? matrix.flags['bin'];
-  if ((leastAvailability ?? longestRecoveryMs) === undefined || system === undefined) return matrix;
-  return { ...matrix, flags: { 'failover-timeout': '0s', ...matrix.flags } };
 }
 
 /** `--skip-calls` asks for tests beside the campaign, unless they would test another system than it does. */

@@ -2,8 +2,10 @@
 
 import { traitsOf } from '../../core/environment-traits.ts';
 import { UsageError } from '../../core/errors.ts';
+import type { TestVersion } from '../../run/additions.ts';
 import type { PlanSummary } from '../../run/finished-run.ts';
 import { readSavedPlan } from '../../run/run-directory/read-run.ts';
+import { versionOfRun } from '../additions/recorded-version.ts';
 import { splitCommand, toArgv } from '../flags/config-command.ts';
 import { withRecordedStart } from '../released/recorded-start.ts';
 import { testOfCommand } from '../released/saved-command.ts';
@@ -15,6 +17,7 @@ export interface TestOfRun {
   readonly config: SavedConfig;
   /** What `rememberStart` was given when the test ran. */
   readonly identity: readonly string[];
+  readonly writtenFor?: TestVersion | undefined;
 }
 
 /** Identifies a test regardless of its seed. */
@@ -25,8 +28,7 @@ export function identityOf(config: SavedConfig): readonly string[] {
 /** Throws UsageError for a run whose test was not saved, or is invalid. */
 export function testOfRun(
   directory: string,
-  plan: Pick<PlanSummary, 'config' | 'command' | 'seed' | 'durableStart'> &
-    Partial<Pick<PlanSummary, 'faults'>>,
+  plan: Pick<PlanSummary, 'config' | 'command' | 'seed' | 'durableStart'> & Partial<PlanSummary>,
 ): TestOfRun {
   const argv = splitCommand(plan.command);
   if (plan.config === undefined) refuseUnsavedTest(directory, argv, plan.seed);
@@ -34,7 +36,11 @@ export function testOfRun(
   try {
     if (plan.config !== undefined) {
       const config = parseSavedConfig(plan.config);
-      return { config: withRecordedStart(config, recorded), identity: identityOf(config) };
+      return {
+        config: withRecordedStart(config, recorded),
+        identity: identityOf(config),
+        writtenFor: versionOfRun(plan),
+      };
     }
     const { config, identity } = testOfCommand(argv);
     return { config: withRecordedStart(config, recorded), identity };

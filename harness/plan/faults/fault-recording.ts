@@ -8,6 +8,7 @@ import type { Call } from '../../../checkers/history/operation.ts';
 import type { Json } from '../../../checkers/json.ts';
 import { defined } from '../../core/defined.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
+import type { TestVersion } from '../../run/additions.ts';
 import type { PlanSummary } from '../../run/finished-run.ts';
 import { type OpGenerator, pipe } from '../../run/generator/generator.ts';
 import { phases } from '../../run/generator/order.ts';
@@ -17,6 +18,7 @@ import { sleep, timeLimit } from '../../run/generator/timing.ts';
 import type { FaultBand } from '../../run/nemesis/nemesis.ts';
 import { pairsOf, upgradeEntry } from '../../run/nemesis/process/version-pair.ts';
 import { faultBands } from '../../run/nemesis/registry.ts';
+import { versionOfRun } from '../additions/recorded-version.ts';
 
 export interface FaultRecording {
   readonly nodes: readonly string[];
@@ -35,6 +37,7 @@ export interface FaultRecording {
   readonly isFinding?: true;
   /** What nodes wrote before the first operation was synced, so that faults could not destroy it. */
   readonly durableStart?: true;
+  readonly writtenFor?: TestVersion;
   /** Scripted client operations that replace the workload's. */
   readonly operations?: readonly RecordedOperation[];
 }
@@ -97,6 +100,7 @@ export function faultRecording(plan: PlanSummary, history: History): FaultRecord
     nodes: plan.nodes,
     faults: nemesisValues(plan),
     ...(plan.durableStart && { durableStart: true }),
+    ...defined({ writtenFor: versionOfRun(plan) }),
     seed: plan.seed,
     lengthMs: Math.max(0, end - start) / nanosPerMs,
     calls,

@@ -1,33 +1,17 @@
 // When the main phase of a finished run was due to end, for a test that repeats its faults as a list of calls.
 
-import { faultCalls, phases } from '../../../checkers/faults/fault-spans.ts';
+import { firstFailoverOf } from '../../../checkers/faults/first-failover.ts';
 import type { History } from '../../../checkers/history/history.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
 import type { PlanSummary } from '../../run/finished-run.ts';
 import type { SavedConfig } from '../config/saved-config.ts';
+import { unmarkedFailoverMs } from '../released/unmarked-failover.ts';
 
-/** The time limit, and what the opening lap and the first failover have added to it. */
+/** The time limit, and what the opening lap and the first failover have added to it. `plan` is the one that the run saved. */
 export function dueEndMs(plan: PlanSummary, config: SavedConfig, history: History): number {
   const limitMs = plan.timeLimitMs + (plan.addedWarmUpMs ?? 0);
-  const hasRandomFaults = config.faultCalls === undefined && config.faults === undefined;
-  return limitMs + (hasRandomFaults ? failoverMs(history, limitMs) : 0);
-}
-
-/** A random fault waits before its first call, so only the failover's come at the very start of the main phase, and right after each other. */
-function failoverMs(history: History, limitMs: number): number {
-  const [main, recovery] = ['main', 'recovery'].map((phase) =>
-    phases(history).find(({ name }) => name === phase),
-  );
-  if (main === undefined) return 0;
-  const calls = faultCalls(history).filter(({ f }) => f !== 'phase');
-  let endedAt = main.time;
-  for (let place = 0; place < calls.length; place += 2) {
-    const [cut, heal] = [calls[place], calls[place + 1]];
-    if (cut?.f !== 'start-partition' || history.time(cut.index) - endedAt >= nanosPerMs) break;
-    endedAt = history.time(heal?.completion ?? history.length - 1);
-  }
-  const tookMs = (endedAt - main.time) / nanosPerMs;
-  // Up to version 0.6.0, the failover counted toward the limit.
-  const overrunMs = (recovery?.time ?? Infinity) / nanosPerMs - limitMs;
-  return Math.max(0, Math.floor(Math.min(tookMs, overrunMs)));
+  if (config.faultCalls !== undefined || config.faults !== undefined) return limitMs;
+  if (!plan.marksAddedCalls) return limitMs + unmarkedFailoverMs(history, limitMs);
+  const { from = 0, to = 0 } = firstFailoverOf(history) ?? {};
+  return limitMs + Math.floor((to - from) / nanosPerMs);
 }

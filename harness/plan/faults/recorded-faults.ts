@@ -9,6 +9,7 @@ import { UsageError } from '../../core/errors.ts';
 import { readSimulationFacts } from '../../environments/simulator/launch.ts';
 import type { PlanSummary } from '../../run/finished-run.ts';
 import { readSavedRun } from '../../run/run-directory/read-run.ts';
+import { testVersions } from '../additions/table.ts';
 import { jsonOf, shaped } from '../config/json-text.ts';
 import { parseSavedConfig } from '../config/saved-config.ts';
 import type { TestConfig } from '../config/test-config.ts';
@@ -28,6 +29,7 @@ const fileShape = v.strictObject({
   lengthMs: milliseconds,
   calls: callsShape,
   durableStart: v.exactOptional(v.literal(true)),
+  writtenFor: v.exactOptional(v.picklist(testVersions)),
   isFinding: v.exactOptional(v.literal(true)),
   operations: v.exactOptional(
     v.array(

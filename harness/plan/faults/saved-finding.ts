@@ -3,10 +3,13 @@
 
 import * as v from 'valibot';
 import type { Json } from '../../../checkers/json.ts';
+import { defined } from '../../core/defined.ts';
 import { UsageError } from '../../core/errors.ts';
+import { testVersions } from '../additions/table.ts';
 import { jsonOf, shaped } from '../config/json-text.ts';
 import type { SavedConfig } from '../config/saved-config.ts';
 import { configFromArgv, splitCommand } from '../flags/config-command.ts';
+import { versionOfReleasedFinding } from '../released/saved-versions.ts';
 import type { FaultRecording } from './fault-recording.ts';
 
 /** Increased when a member changes its meaning or is removed. Every version reads the formats before it. */
@@ -51,6 +54,8 @@ const shape = v.strictObject({
   faults: v.array(text),
   /** What nodes wrote before the first operation was synced, so that faults could not destroy it. */
   durableStart: v.exactOptional(v.literal(true)),
+  /** The version whose additions the test had. Absent for the built-in register, and up to version 0.7.0. */
+  writtenFor: v.exactOptional(v.picklist(testVersions)),
   /** How long operations run with these faults. */
   lengthMs: milliseconds,
   calls: callsShape,
@@ -93,6 +98,8 @@ export function recordingOf({
   lengthMs,
   calls,
   durableStart,
+  failedOn,
+  writtenFor = versionOfReleasedFinding(failedOn),
 }: KeptFinding): FaultRecording {
-  return { nodes, faults, seed, lengthMs, calls, isFinding: true, ...(durableStart && { durableStart }) };
+  return { nodes, faults, seed, lengthMs, calls, isFinding: true, ...defined({ durableStart, writtenFor }) };
 }

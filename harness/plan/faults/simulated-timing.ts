@@ -1,5 +1,6 @@
 // The default timing of faults for a simulated store. It does not depend on the time limit, so a longer run extends a shorter one.
 
+import { adds, type PlannedAdditions } from '../../run/additions.ts';
 import type { TestPlan } from '../../run/test-plan.ts';
 import { type TestConfig, withDefaults } from '../config/test-config.ts';
 
@@ -17,10 +18,10 @@ export function simulatedWarmUpMs(config: TestConfig): number {
 
 export function simulatedTiming(
   config: TestConfig,
+  added: PlannedAdditions,
 ): Pick<TestPlan, 'warmUpMs'> & Partial<Pick<TestPlan, 'nemesisIntervalMs' | 'intervalGrows'>> {
-  const hasInterval = config.nemesisIntervalMs !== undefined || config.shortestWaitMs !== undefined;
   return {
     warmUpMs: simulatedWarmUpMs(config),
-    ...(!hasInterval && { nemesisIntervalMs: firstIntervalMs, intervalGrows: true }),
+    ...(adds(added, 'growing-intervals') && { nemesisIntervalMs: firstIntervalMs, intervalGrows: true }),
   };
 }

@@ -149,6 +149,11 @@ const flags: Readonly<
   'stop-keys': ['--stop-keys k1@5ms', { stopped: { keys: new Map([['k1', 5]]) } }],
   reseed: ['--env sim --system etcd --reseed 7@1s', { reseeds: [{ seed: 7, atMs: 1_000 }] }],
   'failover-timeout': ['--failover-timeout 1m', { failoverTimeoutMs: 60_000 }],
+  faultline: [
+    '--system etcd --env docker --faultline 0.8',
+    { summary: { writtenFor: '0.8', isPinned: true } },
+  ],
+  without: ['--without laps', { summary: { turnedOff: ['laps'] } }],
   overtime: ['--overtime 2s', { overtimeMs: 2_000 }],
   'continue-after': ['--continue-after ["a,b"]', { continueAfter: ['a,b'] }],
   'kill-at-end': ['--kill-at-end', { killAtEnd: true }],

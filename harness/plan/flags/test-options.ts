@@ -47,7 +47,9 @@ export function flagsOf<Table extends OptionTable>(table: Table): FlagsOf<Table>
 
 const runningControls = {
   yes: toggle('inject faults into a running cluster without asking'),
-  'dry-run': toggle('show what would change in a running cluster, without changing it'),
+  'dry-run': toggle(
+    'show what Faultline adds to the test and would change in a running cluster, and run nothing',
+  ),
 };
 
 const rerunControls = {

@@ -4,6 +4,7 @@
 import { allWorkloads, smallestSize, type WorkloadSize } from '../../../workloads/registry.ts';
 import { UsageError } from '../../core/errors.ts';
 import { givenSettings, type TestConfig, withDefaults } from '../config/test-config.ts';
+import { isBuiltIn } from '../environments.ts';
 import { defaultFaultsOf } from '../faults/default-faults.ts';
 import { formatDurationMs } from '../flags/duration.ts';
 import type { TestTraits } from './scopes.ts';
@@ -56,6 +57,7 @@ function traitsOf(config: TestConfig): TestTraits {
     environment: typeof environment === 'string' ? environment : environment.name,
     isCustomEnvironment: typeof environment === 'object',
     isMaelstrom: bin !== undefined,
+    isBuiltIn: bin === undefined && isBuiltIn(config.system),
     nemesis,
     workload: {
       name: entry?.name ?? built?.name,

@@ -5,6 +5,7 @@ export interface TestTraits {
   readonly environment: string;
   readonly isCustomEnvironment: boolean;
   readonly isMaelstrom: boolean;
+  readonly isBuiltIn: boolean;
   /** The values of `--nemesis`. */
   readonly nemesis: readonly string[];
   readonly workload: {
@@ -60,6 +61,11 @@ export const dockerImages: Scope = {
 export const maelstromNodes: Scope = {
   text: '`--bin`',
   whyIgnored: ({ isMaelstrom }) => !isMaelstrom && 'it is for Maelstrom nodes (--bin)',
+};
+
+export const otherSystems: Scope = {
+  text: 'all systems but the built-in register',
+  whyIgnored: ({ isBuiltIn }) => isBuiltIn && 'the built-in register is tested alike in every version',
 };
 
 /** `planTest` rejects these settings for other systems. */

@@ -4,6 +4,8 @@
 import { shardCount } from '../../../cluster/built-in/sharding/shards.ts';
 import type { EnvironmentProvider } from '../../core/environment.ts';
 import type { SystemDefinition } from '../../core/system.ts';
+import { testVersions } from '../additions/table.ts';
+import { additionList } from '../additions/without-setting.ts';
 import { requiredLevels } from '../checks/require-level.ts';
 import * as scope from './scopes.ts';
 import type { SettingGroup, SettingTable } from './setting.ts';
@@ -35,6 +37,14 @@ const cluster = {
     help: 'values for the settings that the adapter lists, such as snapshotEntries=10,sync=false',
     link: 'adapter-reference.md#settings',
     usedBy: [scope.rejectedOutside('adapters that list settings')],
+  },
+  faultline: {
+    flag: 'faultline',
+    type: { ...type.oneOf(testVersions), placeholder: 'VERSION' },
+    defaultText: "the adapter's pin",
+    help: 'the version that the test was written for, which decides what Faultline adds to it',
+    link: 'configuration.md#what-faultline-adds-to-a-test',
+    usedBy: [scope.otherSystems],
   },
   bin: {
     flag: 'bin',
@@ -254,6 +264,13 @@ const clients = {
     help: 'optional calls that the workload leaves out, such as cas or compact,delete',
     usedBy: [scope.rejectedOutside('workloads `register`, `kv`, `log`')],
   },
+  without: {
+    flag: 'without',
+    type: additionList,
+    help: 'additions that the test leaves out, such as laps,write-once-keys (--dry-run lists them)',
+    link: 'configuration.md#what-faultline-adds-to-a-test',
+    usedBy: [scope.allTests],
+  },
   keepConnections: {
     flag: 'keep-connections',
     type: type.boolean,
@@ -358,7 +375,7 @@ const faults = {
   failoverTimeoutMs: {
     flag: 'failover-timeout',
     type: type.durationOrZero,
-    defaultText: 'the time limit, at most 20s; 0 in short or tuned tests',
+    defaultText: 'the time limit, at most 20s',
     help: 'before the random faults, isolate the leader until another node takes over, for up to this; 0 turns this off',
     link: 'faults.md#the-first-failover',
     usedBy: [scope.testsWithFaults],

@@ -7,8 +7,7 @@ export function map(change: (call: Call) => Call): Wrapper {
     next(self, context) {
       const next = self.inner.next(context);
       if (next.kind !== 'op') return self.pass(next);
-      const { time, thread, call } = next.op;
-      return self.pass(next, undefined, { time, thread, call: change(call) });
+      return self.pass(next, undefined, { ...next.op, call: change(next.op.call) });
     },
   });
 }

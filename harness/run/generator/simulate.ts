@@ -1,10 +1,12 @@
 // Simulates a generator in virtual time against a simulated system, so that tests can compare whole schedules. The same generator
 // gives the same ops.
 
+import { addedField } from '../../../checkers/history/added-calls.ts';
 import type { Op, Outcome } from '../../../checkers/history/operation.ts';
 import { Stream } from '../../core/random.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
-import type { OpGenerator, Planned, Thread } from './generator.ts';
+import type { OpGenerator, Thread } from './generator.ts';
+import type { MarkedCall } from './marks.ts';
 import { Roster } from './thread-roster.ts';
 import { askNext, updateWith } from './validate.ts';
 
@@ -125,8 +127,15 @@ export function simulate(
     return until === undefined || until <= now ? now + nanosPerMs : until;
   }
 
-  function invoke({ thread, call }: Planned): void {
-    const invocation = record({ time: now, type: 'invoke', process: roster.processOf(thread), ...call });
+  function invoke({ thread, call, added }: MarkedCall): void {
+    const mark = added && { ext: { [addedField]: added } };
+    const invocation = record({
+      time: now,
+      type: 'invoke',
+      process: roster.processOf(thread),
+      ...call,
+      ...mark,
+    });
     const turn = turns.get(thread) ?? 0;
     const { afterNanos, outcome } = reply(invocation, turn);
     turns.set(thread, turn + 1);

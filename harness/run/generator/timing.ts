@@ -49,8 +49,7 @@ function paced(gap: (n: number) => number, asksEarly: boolean): Wrapper {
         const time = Math.max(earliest, due ?? earliest);
         // The next gap starts at the time that was due, not at the time when the harness was ready.
         const start = Math.max(due ?? time, time - CATCH_UP);
-        const { thread, call } = next.op;
-        return self.pass(next, { n: n + 1, due: start + gap(n) }, { time, thread, call });
+        return self.pass(next, { n: n + 1, due: start + gap(n) }, { ...next.op, time });
       },
     },
   );

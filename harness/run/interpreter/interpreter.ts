@@ -2,6 +2,7 @@
 // generator with them. The recorded interval contains the real one: an invocation is recorded before anything is sent, a
 // completion after the answer has arrived. Does not depend on the system under test or the meaning of the calls.
 
+import { addedField } from '../../../checkers/history/added-calls.ts';
 import type { Call, Op } from '../../../checkers/history/operation.ts';
 import type { NodeName } from '../../core/environment.ts';
 import { Stream } from '../../core/random.ts';
@@ -10,6 +11,7 @@ import { type Clock, nanosPerMs, nanosPerSecond } from '../../core/time/clock.ts
 import { type EventLoopLag, measureEventLoopLag } from '../../core/time/event-loop-lag.ts';
 import { type Cancel, realTimers, type Timers } from '../../core/time/run-time.ts';
 import type { OpGenerator, Planned, Thread } from '../generator/generator.ts';
+import type { MarkedCall } from '../generator/marks.ts';
 import { Roster } from '../generator/thread-roster.ts';
 import { askNext, updateWith } from '../generator/validate.ts';
 import type { Nemesis } from '../nemesis/nemesis.ts';
@@ -52,6 +54,8 @@ export interface InterpreterOptions extends ReplyRules {
   readonly isLeftOut?: (planned: Planned, now: number) => boolean;
   /** Each thread draws from its own fork of `stream`. */
   readonly hasThreadStreams?: boolean;
+  /** The invocations of the calls that Faultline has added say so. */
+  readonly marksAddedCalls?: boolean | undefined;
   readonly timers?: Timers;
   /** Measures how late the controller runs; default: the lag of its event loop. */
   readonly measureLag?: () => { stop(): EventLoopLag };
@@ -214,7 +218,7 @@ class Interpretation {
     });
   }
 
-  #invoke({ thread, call }: Planned): void {
+  #invoke({ thread, call, added }: MarkedCall): void {
     const process = this.#roster.processOf(thread);
     const node = thread === 'nemesis' ? undefined : this.#options.nodeOf(thread);
     this.#roster.take(thread);
@@ -223,6 +227,7 @@ class Interpretation {
     if (call.key !== undefined) invoked.key = call.key;
     if (call.value !== undefined) invoked.value = call.value;
     if (node !== undefined) invoked.node = node;
+    if (added !== undefined && this.#options.marksAddedCalls) invoked.ext = { [addedField]: added };
     const invocation = this.#record(invoked);
     this.#open.set(thread, invocation);
     if (thread === 'nemesis') this.#injectFault(call);
@@ -230,10 +235,10 @@ class Interpretation {
     this.#update(invocation);
   }
 
-  #leaveOut({ thread, call }: Planned, time: number): void {
+  #leaveOut({ thread, call, added }: MarkedCall, time: number): void {
     const op = { ...call, index: this.#index, time, process: this.#roster.processOf(thread) };
     this.#roster.take(thread);
-    this.#update({ ...op, type: 'invoke' });
+    this.#update({ ...op, type: 'invoke', ...(added && { ext: { [addedField]: added } }) });
     this.#roster.release(thread);
     this.#update({ ...op, type: 'fail', error: { code: 'left-out' } });
   }

@@ -7,6 +7,7 @@ import { traitsOf } from '../../core/environment-traits.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
 import type { PlanSummary } from '../finished-run.ts';
 import { type OpGenerator, pending, Wrapped, type Wrapper } from '../generator/generator.ts';
+import { marked } from '../generator/marks.ts';
 import { fromState } from '../generator/sources.ts';
 
 const minCalls = 48;
@@ -51,7 +52,7 @@ export function inLaps(size: LapSize, paced: Wrapper, opensAtMs: number | undefi
           if (left === 0 || context.time < due) return pending(self, left === 0 ? Infinity : due);
           const pacing = self.inner as Wrapped<unknown>;
           const nextDue = (left - 1) % clients === 0 ? context.time + gap : due;
-          return self.pass(pacing.pass(pacing.inner.next(context)), {
+          return self.pass(marked(pacing.pass(pacing.inner.next(context)), 'lap'), {
             left: left - 1,
             due: nextDue,
             isClosing,

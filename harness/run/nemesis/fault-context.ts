@@ -60,8 +60,6 @@ export interface FaultContext {
   readonly comparesMembers?: boolean;
   /** Whether a violation has ended the run, so its cluster will not be used again. */
   readonly isDiscarded?: () => boolean;
-  /** Whether the final restore need not restart killed nodes. */
-  readonly leavesNodesDown?: () => boolean;
   /** The names of the faults that were applied and not yet healed. */
   readonly activeFaults?: () => readonly string[];
   /** Which nodes send Raft's appends. */

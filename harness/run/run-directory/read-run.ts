@@ -55,6 +55,8 @@ const planSchema = v.looseObject({
       roles: v.exactOptional(v.array(v.object({ role: v.string(), from: v.string(), to: v.string() }))),
     }),
   ),
+  additions: v.exactOptional(v.array(v.string())),
+  turnedOff: v.exactOptional(v.array(v.string())),
   command: v.string(),
   mutant: v.optional(v.string()),
   checker: v.optional(

@@ -9,6 +9,7 @@ import { plural } from '../../../checkers/plural.ts';
 import type { Conclusion, Ending, Verdict, VerdictSentence } from '../finished-run.ts';
 import { faultsText } from '../nemesis/process/version-pair.ts';
 import { testedSystem } from '../tested-system.ts';
+import { evictionAdvice } from './added-keys-advice.ts';
 import { adviceFor, assumptionAdvice } from './advice.ts';
 import { nodesCheck } from './recovery.ts';
 import { runChecklist } from './run-checklist.ts';
@@ -55,6 +56,7 @@ function reasonOf(conclusion: Conclusion, checklist: Checklist, ending: Ending):
         ),
         ...[(isAboutProcess(result) && ending.crashCaveat) || []].flat(),
         ...assumptionAdvice(result.counterexamples ?? []),
+        ...(ending.plan ? evictionAdvice(ending.plan, result.counterexamples ?? []) : []),
         ...(endedEarly === undefined ? [] : ['the run stopped at its first violation']),
       ].join('; ');
     case 'unknown':

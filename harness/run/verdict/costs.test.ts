@@ -78,11 +78,9 @@ it('leaves the keys that are written once out', () => {
     costsOf({}, scripted(...ops.flat()), plan)?.details;
   expect(failedIn(write('k1', 'ok'), write('k1000002', 'fail'))).toMatchObject({ failed: 0 });
   expect(failedIn(write('k1', 'fail'), write('k1000002', 'ok'))).toMatchObject({ failed: 1 });
-  // The one key that was written once took the place of k2, but not that of k3.
+  // A store that refuses both kinds of keys may be full, or broken.
   const full = [write('k1', 'ok'), write('k1000002', 'ok'), write('k1000003', 'fail'), write('k2', 'fail')];
-  expect(failedIn(...full)).toMatchObject({ failed: 0 });
-  expect(failedIn(...full, write('k3', 'fail'))).toMatchObject({ failed: 0.5 });
-  expect(failedIn(...full, write('k1000003', 'ok'))).toMatchObject({ failed: 0.5 });
+  expect(failedIn(...full)).toMatchObject({ failed: 0.5 });
 });
 
 it('lets the calls of laps lower a figure, but never raise it', () => {

@@ -7,11 +7,12 @@ import { quantiles } from '../../../checkers/quantiles.ts';
 import type { CostLimits } from '../../api/run.ts';
 import { defined } from '../../core/defined.ts';
 import type { MessageCount } from '../../core/environment.ts';
-import { type LapPlan, lapCallsIn, measuredCallsIn } from '../liveness/added-calls.ts';
 import { isSlowWithoutFaults, lastingSlowdowns } from '../liveness/slowdowns.ts';
+import { quotaAdvice } from './added-keys-advice.ts';
+import { type CountedPlan, countedCalls } from './counted-calls.ts';
 import type { Control } from './recorded-facts.ts';
 
-interface Costed extends LapPlan {
+interface Costed extends CountedPlan {
   readonly faults: readonly FaultBandLike[];
   readonly messageCounts?: readonly MessageCount[] | undefined;
   readonly costLimits?: CostLimits;
@@ -34,13 +35,13 @@ export function costsOf(parts: Parts, history: History, costed: Costed): CheckRe
   const { messageCounts, costLimits = {} } = costed;
   if (messageCounts === undefined && Object.keys(costLimits).length === 0) return undefined;
   const operations = countOperations(history, costed);
-  if (operations.outcomes.length === 0)
-    return { validity: 'unknown', summary: 'there are no operations to measure' };
-  const { medianMs, highestMs, failed } = bestFigures(operations.outcomes);
+  const counted = countedCalls(history, operations.invocations, costed);
+  if (counted.length === 0) return { validity: 'unknown', summary: 'there are no operations to measure' };
+  const { medianMs, highestMs, failed } = bestFigures(history, counted);
   const latency = elementLatency(parts) ?? { medianMs, highestMs, to: '', unpropagated: 0 };
   const sent = messageCounts?.reduce((sum, { count }) => sum + count, 0);
   const sentDuringFaults = messageCounts?.reduce((sum, { duringFaults }) => sum + duringFaults, 0) ?? 0;
-  const messages = sent === undefined ? undefined : sent / operations.all;
+  const messages = sent === undefined ? undefined : sent / operations.invocations.length;
   const slow = latency.to === '' ? slowdownCosts(history, costed) : [];
   const found: readonly Cost[] = [
     ['messages per operation', messages, costLimits.messages, plain],
@@ -64,8 +65,10 @@ export function costsOf(parts: Parts, history: History, costed: Costed): CheckRe
       'messages are not counted in this environment, so messages per operation cannot be checked',
     );
   const tooHigh = excesses(found);
-  if (tooHigh.length > 0)
-    return { validity: 'invalid', summary: `threshold exceeded: ${tooHigh.join('; ')}`, details };
+  if (tooHigh.length > 0) {
+    const summary = `threshold exceeded: ${[...tooHigh, ...quotaAdvice(history)].join('; ')}`;
+    return { validity: 'invalid', summary, details };
+  }
   const [unconfirmed] = excesses(slow);
   if (unconfirmed !== undefined) return unknown(`${unconfirmed}, and the control run did not reach its end`);
   const missing =
@@ -116,44 +119,32 @@ function elementLatency(parts: Parts): Latency | undefined {
   return undefined;
 }
 
-interface Measured {
-  /** Absent unless the call succeeded. */
-  readonly okMs: number | undefined;
-  readonly isInLap: boolean;
-}
-
-function countOperations(history: History, costed: Costed) {
-  const spans = faultSpans(history, costed.faults);
-  const isInLap = lapCallsIn(history, costed);
-  const isMeasured = measuredCallsIn(history, costed);
-  const outcomes: Measured[] = [];
-  let [all, duringFaults] = [0, 0];
+function countOperations(history: History, { faults }: Costed) {
+  const spans = faultSpans(history, faults);
+  const invocations: number[] = [];
+  let duringFaults = 0;
   for (let index = 0; index < history.length; index++) {
     if (history.type(index) !== 'invoke' || history.isNemesis(index)) continue;
-    const [time, completion] = [history.time(index), history.partner(index)];
+    const time = history.time(index);
     if (spans.some(({ from, to }) => time >= from && time <= to)) duringFaults++;
-    all++;
-    if (!isMeasured(index)) continue;
-    const isOk = completion !== -1 && history.type(completion) === 'ok';
-    outcomes.push({
-      okMs: isOk ? (history.time(completion) - time) / 1e6 : undefined,
-      isInLap: isInLap(index),
-    });
+    invocations.push(index);
   }
-  return { all, duringFaults, outcomes };
+  return { invocations, duringFaults };
 }
 
-/** Each figure is measured with and without the laps and the final reads, and the lower one counts. Users have set their limits by both. */
 function bestFigures(
-  all: readonly Measured[],
+  history: History,
+  selections: readonly (readonly number[])[],
 ): Readonly<Record<'medianMs' | 'highestMs' | 'failed', number>> {
-  const figures = [all, all.filter(({ isInLap }) => !isInLap)]
-    .filter((calls) => calls.length > 0)
-    .map((calls) => {
-      const okMs = calls.flatMap((call) => call.okMs ?? []);
-      const [medianMs = 0, highestMs = 0] = okMs.length === 0 ? [] : quantiles(okMs, [0.5, 1]).map(rounded);
-      return { medianMs, highestMs, failed: 1 - okMs.length / calls.length };
+  const figures = selections.map((calls) => {
+    const okMs = calls.flatMap((index) => {
+      const completion = history.partner(index);
+      const isOk = completion !== -1 && history.type(completion) === 'ok';
+      return isOk ? (history.time(completion) - history.time(index)) / 1e6 : [];
     });
+    const [medianMs = 0, highestMs = 0] = okMs.length === 0 ? [] : quantiles(okMs, [0.5, 1]).map(rounded);
+    return { medianMs, highestMs, failed: 1 - okMs.length / calls.length };
+  });
   return {
     medianMs: Math.min(...figures.map(({ medianMs }) => medianMs)),
     highestMs: Math.min(...figures.map(({ highestMs }) => highestMs)),

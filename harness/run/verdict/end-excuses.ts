@@ -1,6 +1,7 @@
 // The rows of the table of excuses for a failure that only the end of a run shows.
 
 import { isFarMore } from '../liveness/call-errors.ts';
+import { quotaAdvice } from './added-keys-advice.ts';
 import type { EndFailure, Excuse } from './excuse.ts';
 
 /** A control run can excuse these. It can only make the others unknown. */
@@ -49,10 +50,13 @@ export const endExcuses = [
       howLong: 'If the control run ends with the same error, and none of its nodes exited',
       why: 'The load may have used up a quota.',
     },
-    endFailure: ({ kind, signature }, { control }) =>
+    endFailure: ({ kind, signature }, { control, timeline }) =>
       kind === 'outage' &&
       control?.failures.includes(signature) &&
-      'the load alone has the same effect, as with a quota; raise that limit, or lower --rate or --time-limit',
+      [
+        'the load alone has the same effect, as with a quota; raise that limit, or lower --rate or --time-limit',
+        ...quotaAdvice(timeline.history),
+      ].join('; '),
   },
   {
     id: 'late-work',

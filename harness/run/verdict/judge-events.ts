@@ -15,6 +15,7 @@ import {
   slowLap,
   slowShutdown,
   slowUnderLoad,
+  turnedOff,
   unaimedFault,
   unknownLeader,
   unreadKeys,
@@ -48,6 +49,7 @@ export function harmlessEvents(run: JudgedRun, hasNamedLeader = false): readonly
     ...missedMoments(run),
     ...ignoredFields(run),
     ...keysLeftUnread(run),
+    ...additionsLeftOut(run),
     ...violationOfControl(run),
     ...slowCalls(run),
     ...loggedExceptions.map(({ count, ...exception }) => ({
@@ -113,6 +115,13 @@ function violationOfControl({ control }: JudgedRun): readonly ExcusedEvent[] {
   const signature = 'the control run without faults had a violation of its own';
   const reason = "that is another run; it is saved in this run's directory as control/";
   return excusedEvent(signature, `${signature}: ${control.violation}`, { ...controlViolation, reason });
+}
+
+function additionsLeftOut({ plan }: JudgedRun): readonly ExcusedEvent[] {
+  const ruling = { ...turnedOff, reason: '--without turns it off' };
+  return (plan.turnedOff ?? []).flatMap((name) =>
+    excusedEvent(`the addition ${name}`, `the addition ${name} was left out`, ruling),
+  );
 }
 
 function keysLeftUnread({ plan, timeline, isPartial }: JudgedRun): readonly ExcusedEvent[] {

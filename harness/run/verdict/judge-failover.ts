@@ -46,7 +46,7 @@ export function judgeFailover(
   // A run that was stopped has not tried all that it would have.
   if (isPartial) return { items: [], events: [] };
   const hasClaims = leaders.some(({ term, isInferred }) => term !== undefined && !isInferred);
-  const reason = whyNot(isolations, { isLeaderKnown, hasClaims }, plan.failoverTimeoutMs);
+  const reason = whyNot(isolations, { isLeaderKnown, hasClaims }, plan);
   return {
     items: [],
     events: excusedEvent('failover', 'failover was not checked', { ...noFailover, reason }),
@@ -123,7 +123,7 @@ function eachNodeSpared(isolations: readonly Isolation[], nodes: readonly NodeNa
 function whyNot(
   isolations: readonly Isolation[],
   { isLeaderKnown, hasClaims }: { readonly isLeaderKnown: boolean; readonly hasClaims: boolean },
-  timeoutMs: number,
+  plan: JudgedRun['plan'],
 ): string {
   const [longest] = isolations
     .filter(({ nodes, hasLeader, writer }) => (isLeaderKnown ? hasLeader : nodes.length === 1 && !writer))
@@ -134,7 +134,14 @@ function whyNot(
     return `the leader was only inferred, and was cut off only during other faults${hasClaims ? '' : '; add `leads` to the adapter'}`;
   if (!isLeaderKnown)
     return 'nothing showed which node leads; add `leads` to the adapter, or set `leaderless: true`';
-  return `no partition cut off the leader${timeoutMs > 0 ? '' : '; use --failover-timeout 20s in a test'}`;
+  return `no partition cut off the leader${remedyFor(plan)}`;
+}
+
+function remedyFor({ failoverTimeoutMs, turnedOff, targets = [] }: JudgedRun['plan']): string {
+  if (failoverTimeoutMs !== 0 || turnedOff?.includes('failover')) return '';
+  const shapes = targets.filter(({ fault }) => fault === 'partition');
+  const sparesLeader = shapes.length > 0 && !shapes.some(({ name }) => name.endsWith(':leader'));
+  return `; use --failover-timeout 20s in a test${sparesLeader ? ' with partition:leader' : ''}`;
 }
 
 function nodesText(nodes: readonly NodeName[]): string {

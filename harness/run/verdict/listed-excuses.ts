@@ -114,6 +114,17 @@ export const unreadKeys = {
   },
 } as const satisfies Excuse;
 
+export const turnedOff = {
+  id: 'turned-off',
+  effect: 'valid',
+  text: {
+    what: 'What an [addition](configuration.md#what-faultline-adds-to-a-test) would have shown',
+    nodes: 'Every node',
+    howLong: 'If `--without` names it',
+    why: 'A correct store may not be sized for it.',
+  },
+} as const satisfies Excuse;
+
 export const undeclaredRaft = {
   id: 'undeclared-raft',
   effect: 'valid',
@@ -221,6 +232,7 @@ export const gapExcuses: readonly Excuse[] = [
   noFailover,
   unaimedFault,
   unreadKeys,
+  turnedOff,
   unseenRaft,
   idleRaftRules,
   raftDoubt,
@@ -235,6 +247,7 @@ export const listedExcuses = [
   loggedException,
   unknownLeader,
   unreadKeys,
+  turnedOff,
   controlViolation,
   noFailover,
   majorityOutage,

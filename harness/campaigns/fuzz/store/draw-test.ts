@@ -90,11 +90,15 @@ export function trialConfig(
   { skipCalls = [], ...drawn }: DrawnSettings,
 ): TrialConfig {
   const skipped = [...new Set([...(workload.skippedCalls ?? []), ...skipCalls])];
+  const hasRandomPartitions =
+    drawn.faultCalls === undefined && drawn.nemesis?.some((entry) => entry.startsWith('partition'));
   return {
     workload: workload.name,
     ...fittedTo(search.fixed, drawn),
     ...(workload.name === actions && actionTimeouts(drawn)),
     ...(skipped.length > 0 && { skipCalls: skipped }),
+    // The opening has the campaign's failovers.
+    ...(hasRandomPartitions && { failoverTimeoutMs: 0 }),
     ...search.fixed,
     stopOnCrash: true,
     ...(workload.endsEarly === true && { failFast: true }),

@@ -2,8 +2,11 @@
 
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
+import { defined } from '../../../core/defined.ts';
 import { readMany } from '../../../core/read-many.ts';
 import { testOfRun } from '../../../plan/config/test-of-run.ts';
+import { versionOfReleasedRun } from '../../../plan/released/saved-versions.ts';
+import type { TestVersion } from '../../../run/additions.ts';
 import { awaitWriteCall } from '../../../run/await-write.ts';
 import { readSavedPlan } from '../../../run/run-directory/read-run.ts';
 import { allowsTarget } from './draw-targets.ts';
@@ -24,23 +27,34 @@ export async function keptTests(corpus: string, search: StoreSearch): Promise<re
     const runs = (await readdir(series).catch((): string[] => [])).toSorted().toReversed();
     // A campaign that was killed leaves a directory without a plan.
     const found = await readMany(runs, (run) => readDrawnTest(join(series, run)).catch(() => undefined));
-    for (const { seed, drawn } of found.filter((test) => test !== undefined)) {
+    for (const { seed, drawn, version } of found.filter((test) => test !== undefined)) {
       // The saved settings come first, because a seed draws another test once the adapter has more faults or settings.
       const config = isWithin(search, workload, drawn)
         ? trialConfig(search, workload, seed, drawn)
         : drawTest({ ...search, workloads: [workload] }, seed);
       const key = `${workload.name} ${seed}`;
-      if (!tests.has(key)) tests.set(key, config);
+      if (!tests.has(key)) tests.set(key, { ...defined({ faultline: version }), ...config });
     }
   }
   return [...tests.values()];
 }
 
-async function readDrawnTest(directory: string): Promise<{ seed: number; drawn: DrawnSettings }> {
+interface DrawnTest {
+  readonly seed: number;
+  readonly drawn: DrawnSettings;
+  /** Present if its additions did not follow from its adapter. */
+  readonly version: TestVersion | undefined;
+}
+
+async function readDrawnTest(directory: string): Promise<DrawnTest> {
   const plan = await readSavedPlan(directory);
   const { config } = testOfRun(directory, plan);
   const given = drawnSettings.filter((name) => config[name] !== undefined);
-  return { seed: plan.seed, drawn: Object.fromEntries(given.map((name) => [name, config[name]])) };
+  return {
+    seed: plan.seed,
+    version: config.faultline ?? versionOfReleasedRun(plan),
+    drawn: Object.fromEntries(given.map((name) => [name, config[name]])),
+  };
 }
 
 /** Whether this campaign could have drawn the test. */

@@ -5,6 +5,7 @@ import type { System } from '../../../core/system.ts';
 import { requireSimulator } from '../../../environments/simulator/launch.ts';
 import { parseSavedConfig } from '../../../plan/config/saved-config.ts';
 import { planConfig } from '../../../plan/plan-config.ts';
+import { pinAdvice } from '../../../plan/released/pin-advice.ts';
 import { ignoredFlagIn } from '../../../plan/settings/ignored-settings.ts';
 import { imagesOf } from '../../../plan/system-image.ts';
 import type { ExpectedViolation } from '../../runner/expected-violations.ts';
@@ -32,11 +33,15 @@ export async function storeTarget(
   expected: readonly ExpectedViolation[],
 ): Promise<FuzzTarget> {
   const searched = await storeSearch(options);
-  const { plan: example, warnings } = await planConfig(drawTest(searched, 1));
+  const { plan: example, warnings, missingPin } = await planConfig(drawTest(searched, 1));
   const isSimulated = example.environment.simulatesController === true;
   const restrictions = isSimulated ? await requireSimulator(imagesOf(example.system).length > 0) : [];
   // Whether a setting has an effect depends on what a trial draws.
-  const notes = [...restrictions, ...warnings.filter((warning) => ignoredFlagIn(warning) === undefined)];
+  const notes = [
+    ...restrictions,
+    ...warnings.filter((warning) => ignoredFlagIn(warning) === undefined),
+    ...pinAdvice([missingPin]),
+  ];
   const roles = (example.system.roles ?? []).map(({ system, ...role }) => ({
     ...role,
     ...(system.syncsLater && { syncsLater: true }),

@@ -1,13 +1,18 @@
 // What `faultline gate --dry-run` prints.
 
+import { plural } from '../../../../checkers/plural.ts';
 import { defined } from '../../../core/defined.ts';
+import { groupBy } from '../../../core/group-by.ts';
 import { shellWords } from '../../../core/process/shell-words.ts';
 import { type FuzzOptions, fuzzArgv } from '../../fuzz/fuzz-options.ts';
 import { shardOf } from '../conclude-gate.ts';
 import type { Gate, TestCase } from '../gate.ts';
 import { commandOf } from './test-groups.ts';
 
-type PlannedTest = Pick<TestCase, 'name' | 'workload' | 'system' | 'environment' | 'faults' | 'seed'>;
+type PlannedTest = Pick<
+  TestCase,
+  'name' | 'workload' | 'system' | 'environment' | 'faults' | 'seed' | 'additions'
+>;
 
 export interface GatePlan {
   /** Those that this shard has yet to run, in order. */
@@ -23,8 +28,17 @@ export function gatePlan(gate: Gate, fuzz: FuzzOptions | undefined, notes: reado
   const tests = shardOf(gate)
     .filter(({ name }) => gate.results[name] === undefined)
     .map((test) => {
-      const { name, workload, system, environment, faults, seed } = test;
-      return { name, workload, system, environment, faults, seed, command: commandOf(test) };
+      const { name, workload, system, environment, faults, seed, additions } = test;
+      return {
+        name,
+        workload,
+        system,
+        environment,
+        faults,
+        seed,
+        ...defined({ additions }),
+        command: commandOf(test),
+      };
     });
   return {
     tests,
@@ -32,4 +46,12 @@ export function gatePlan(gate: Gate, fuzz: FuzzOptions | undefined, notes: reado
     notes,
     ...defined({ blockedBy: gate.blockedBy }),
   };
+}
+
+/** One line for each set of additions that the tests have. */
+export function additionLines({ tests }: GatePlan): readonly string[] {
+  const lists = tests.flatMap(({ additions }) => additions?.join(', ') || []);
+  return [...groupBy(lists, (names) => names)].map(
+    ([names, same]) => `Faultline adds to ${plural(same.length, 'test')}: ${names}`,
+  );
 }

@@ -40,7 +40,7 @@ describe('the kill fault', () => {
     'restarts killed nodes at the end only if the cluster is used again (discarded: %s)',
     async (isDiscarded, states) => {
       const cluster = new FakeCluster(3);
-      const { nemesis } = kill.make(cluster.context({ leavesNodesDown: () => isDiscarded }));
+      const { nemesis } = kill.make(cluster.context({ isDiscarded: () => isDiscarded }));
       await nemesis.invoke({ f: 'kill', value: ['n1'] }, never);
       await nemesis.restore();
       expect(cluster.states()).toBe(states);

@@ -180,7 +180,8 @@ function makeNodeFault(fault: NodeFault, description: FaultDescription, context:
           : perform(f, spec, signal, { isForced: forced?.force === true });
       },
       async restore() {
-        if (fault.heal.action === 'start' && lossyRoles.length === 0 && context.leavesNodesDown?.() === true)
+        const mayStayDown = context.isDiscarded?.() === true && !context.replaysStoredRuns;
+        if (fault.heal.action === 'start' && lossyRoles.length === 0 && mayStayDown)
           return skipped('the cluster is about to be discarded');
         return healAll('all', new AbortController().signal, lossyRoles.length > 0);
       },

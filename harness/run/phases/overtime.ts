@@ -1,11 +1,11 @@
 // --overtime: a phase that has not yet seen the successes that it needs runs longer.
 
-import { parseFaultRecord } from '../../checkers/faults/fault-record.ts';
-import { awaitLeaderCall } from '../../checkers/faults/liveness.ts';
-import type { Op, Process } from '../../checkers/history/operation.ts';
-import { isRead } from '../../checkers/history/reads.ts';
-import { nanosPerMs } from '../core/time/clock.ts';
-import { type Next, pending, type Wrapper, wrapper } from './generator/generator.ts';
+import { parseFaultRecord } from '../../../checkers/faults/fault-record.ts';
+import { awaitLeaderCall } from '../../../checkers/faults/liveness.ts';
+import type { Op, Process } from '../../../checkers/history/operation.ts';
+import { isRead } from '../../../checkers/history/reads.ts';
+import { nanosPerMs } from '../../core/time/clock.ts';
+import { type Next, pending, type Wrapper, wrapper } from '../generator/generator.ts';
 
 export interface Overtime {
   /** For each phase. */

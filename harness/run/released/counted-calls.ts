@@ -1,23 +1,23 @@
-// Tells the calls that Faultline adds to a test from the test's own load. They never make it miss a threshold.
+// The calls that the thresholds of a test without a pin count. Stored runs have no marks, so the laps are found by their times.
 
 import { lapValue } from '../../../checkers/faults/liveness.ts';
 import { firstIndex } from '../../../checkers/first-index.ts';
 import type { History } from '../../../checkers/history/history.ts';
-import { displacedKeys, isLaterWriteOnceKey } from '../../../checkers/objects/register/write-once-keys.ts';
+import { isLaterWriteOnceKey } from '../../../checkers/objects/register/write-once-keys.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
 import type { PlanSummary } from '../finished-run.ts';
-import { lapSize } from './laps.ts';
+import { lapSize } from '../liveness/laps.ts';
 
 export type LapPlan = Partial<
   Pick<PlanSummary, 'lapCalls' | 'concurrency' | 'rate' | 'environment' | 'workload'>
 >;
 
 /** Returns whether the call that was invoked at an index of the history belongs to a lap or to the final phase. */
-export function lapCallsIn(
+function lapCallsIn(
   history: History,
   { lapCalls, concurrency, rate, environment = 'sim' }: LapPlan,
 ): (index: number) => boolean {
-  if (lapCalls === undefined || concurrency === undefined || rate === undefined) return () => false;
+  if (!lapCalls?.length || concurrency === undefined || rate === undefined) return () => false;
   const lengthNanos = lapSize({ concurrency, rate, environment }).lengthMs * nanosPerMs;
   const laps: (readonly [from: number, to: number])[] = [];
   for (let index = 0; index < history.length; index++) {
@@ -32,9 +32,15 @@ export function lapCallsIn(
   return (index) => laps.some(([from, to]) => from <= index && index < to);
 }
 
-/** Returns whether a threshold may look at a call at all. Users have set their limits without the keys that are written once. */
-export function measuredCallsIn(history: History, { workload }: LapPlan): (index: number) => boolean {
-  if (workload !== 'register') return () => true;
-  const displaced = displacedKeys(history);
-  return (index) => !isLaterWriteOnceKey(history.key(index)) && !displaced.has(history.key(index));
+/** Users have set their limits without the keys that are written once, and some with the laps and the final reads, and some without. */
+export function unpinnedSelections(
+  history: History,
+  invocations: readonly number[],
+  plan: LapPlan,
+): readonly (readonly number[])[] {
+  const isInLap = lapCallsIn(history, plan);
+  const calls = invocations.filter(
+    (index) => plan.workload !== 'register' || !isLaterWriteOnceKey(history.key(index)),
+  );
+  return [calls, calls.filter((index) => !isInLap(index))];
 }

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import type { Op } from '../../checkers/history/operation.ts';
-import { Stream } from '../core/random.ts';
-import { pipe } from './generator/generator.ts';
-import { flipFlop, limit } from './generator/order.ts';
-import { lines, type Reply, simulate } from './generator/simulate.ts';
-import { repeat } from './generator/sources.ts';
-import { delay } from './generator/timing.ts';
-import type { Fault } from './nemesis/nemesis.ts';
-import { ownTraits } from './nemesis/own-fault.ts';
+import type { Op } from '../../../checkers/history/operation.ts';
+import { Stream } from '../../core/random.ts';
+import { pipe } from '../generator/generator.ts';
+import { flipFlop, limit } from '../generator/order.ts';
+import { lines, type Reply, simulate } from '../generator/simulate.ts';
+import { repeat } from '../generator/sources.ts';
+import { delay } from '../generator/timing.ts';
+import type { Fault } from '../nemesis/nemesis.ts';
+import { ownTraits } from '../nemesis/own-fault.ts';
 import { runPhases } from './phases.ts';
 
 const noHarm = { status: 'applied', evidence: {} } as const;

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import type { Op } from '../../checkers/history/operation.ts';
-import { nanosPerMs } from '../core/time/clock.ts';
+import type { Op } from '../../../checkers/history/operation.ts';
+import { nanosPerMs } from '../../core/time/clock.ts';
+import type { Context, OpGenerator } from '../generator/generator.ts';
+import { repeat } from '../generator/sources.ts';
 import { endingIfSilent, recoveringOnStall } from './end-on-stall.ts';
-import type { Context, OpGenerator } from './generator/generator.ts';
-import { repeat } from './generator/sources.ts';
 
 const at = (ms: number): Context => ({
   time: ms * nanosPerMs,

@@ -1,11 +1,11 @@
 // Shortens the trial of a stalled store, in which each further wait would only run out too.
 
-import { parseFaultRecord } from '../../checkers/faults/fault-record.ts';
-import { awaitRecoveryCall } from '../../checkers/faults/liveness.ts';
-import type { Op } from '../../checkers/history/operation.ts';
-import { isRead } from '../../checkers/history/reads.ts';
-import { nanosPerMs } from '../core/time/clock.ts';
-import { exhausted, type OpGenerator, pending, type Wrapper, wrapper } from './generator/generator.ts';
+import { parseFaultRecord } from '../../../checkers/faults/fault-record.ts';
+import { awaitRecoveryCall } from '../../../checkers/faults/liveness.ts';
+import type { Op } from '../../../checkers/history/operation.ts';
+import { isRead } from '../../../checkers/history/reads.ts';
+import { nanosPerMs } from '../../core/time/clock.ts';
+import { exhausted, type OpGenerator, pending, type Wrapper, wrapper } from '../generator/generator.ts';
 
 export interface StallOptions {
   /** The calls that inject each fault, and those that heal it. */

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import type { Op } from '../../checkers/history/operation.ts';
-import { Stream } from '../core/random.ts';
-import { nanosPerMs } from '../core/time/clock.ts';
-import { flipFlop } from './generator/order.ts';
-import { type Reply, simulate } from './generator/simulate.ts';
-import { repeat } from './generator/sources.ts';
+import type { Op } from '../../../checkers/history/operation.ts';
+import { Stream } from '../../core/random.ts';
+import { nanosPerMs } from '../../core/time/clock.ts';
+import { flipFlop } from '../generator/order.ts';
+import { type Reply, simulate } from '../generator/simulate.ts';
+import { repeat } from '../generator/sources.ts';
 import { runPhases } from './phases.ts';
 
 /** When the main, recovery and final phases start, in a run with 20 ms for each phase and a fault that is never healed. */

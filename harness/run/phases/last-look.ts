@@ -1,7 +1,7 @@
 // Ends a run that --fail-fast stops at a missed write: heals the faults and reads the key again, to tell a lost write from a stale read.
 
-import type { Op } from '../../checkers/history/operation.ts';
-import { type OpGenerator, type Wrapper, wrapper } from './generator/generator.ts';
+import type { Op } from '../../../checkers/history/operation.ts';
+import { type OpGenerator, type Wrapper, wrapper } from '../generator/generator.ts';
 
 /** The live check lags behind, so the keys that were read last may have violations that only the final check finds. */
 const maxRecentKeys = 6;

@@ -1,0 +1,55 @@
+// Makes a test's workload for its system and its size.
+
+import { actions } from '../../checkers/actions/steps.ts';
+import { guarantees } from '../../checkers/guarantees.ts';
+import { allWorkloads, defaultOpsPerKey, type WorkloadSize } from '../../workloads/registry.ts';
+import { defined } from '../core/defined.ts';
+import { UsageError } from '../core/errors.ts';
+import type { System } from '../core/system.ts';
+import { entryNamed } from '../core/unknown-name.ts';
+import type { AdditionName } from '../run/additions.ts';
+import type { TestPlan } from '../run/test-plan.ts';
+import type { Workload } from '../run/workload.ts';
+import { asksFor } from './additions/table.ts';
+import type { ResolvedConfig } from './config/test-config.ts';
+import { actionsOf } from './plan-actions.ts';
+import { servedObjects } from './refuse-impossible.ts';
+import { withoutCalls } from './skip-calls.ts';
+
+/** Throws UsageError. */
+export function workloadOf(
+  config: ResolvedConfig,
+  system: System,
+  environment: TestPlan['environment'],
+  size: Pick<WorkloadSize, 'nodes' | 'concurrency' | 'stream'>,
+): Workload {
+  const { workload, values, opsPerKey, rereadKeys, consistency, finalTimeoutMs, quietTimeMs } = config;
+  const { allow = [], skipCalls = [] } = config;
+  const asks = (name: AdditionName): boolean => asksFor(name, config, system);
+  if (typeof workload !== 'string' && skipCalls.length > 0)
+    throw new UsageError('--skip-calls only applies to built-in workloads');
+  if (typeof workload === 'object') return workload;
+  const sizes = {
+    ...size,
+    values,
+    opsPerKey: opsPerKey ?? defaultOpsPerKey,
+    ...(consistency === 'eventual' && { isEventual: true }),
+    ...(rereadKeys && { rereadKeys }),
+    ...((allow.includes('stale') || guarantees.some((each) => each === consistency)) && {
+      allowsStale: true,
+    }),
+    ...(environment.simulatesController === true && { hasVirtualTime: true }),
+    hasWitnessKey: asks('write-once-keys') || asks('witness-key'),
+    ...(asks('witness-key') && { addsOnlyOneKey: true }),
+    ...(asks('replica-wait') && !allow.includes('lost') && { maxDelayMs: finalTimeoutMs }),
+    ...(workload === actions && actionsOf(system, environment, defined({ finalTimeoutMs, quietTimeMs }))),
+    stream: size.stream.fork('workload'),
+  };
+  if (typeof workload === 'function') return workload(sizes);
+  const entry = entryNamed('workload', workload, allWorkloads);
+  const calls = withoutCalls(entry, servedObjects(system)[entry.object], skipCalls);
+  const perKey = opsPerKey ?? entry.defaultOpsPerKey ?? defaultOpsPerKey;
+  const { systemCalls } = environment;
+  const idleWait = systemCalls && { idleWait: { systemCalls, finalTimeoutMs } };
+  return entry.make({ ...sizes, ...idleWait, opsPerKey: perKey, skipCalls, ...(calls && { calls }) });
+}

@@ -1,0 +1,37 @@
+// The line that tells the user of a test without a pin what the pin would add. Pure.
+
+import { list } from '../../../checkers/linearizability/explain/describe-operation.ts';
+import { latestPin } from '../../core/pinned-versions.ts';
+import type { AdditionName } from '../../run/additions.ts';
+import { rowsOf, type Test } from '../additions/table.ts';
+
+export interface MissingPin {
+  /** The system's name. */
+  readonly system: string;
+  /** Other systems are pinned by the setting. */
+  readonly hasAdapter: boolean;
+  readonly missed: readonly AdditionName[];
+}
+
+export function missedWithoutPin(test: Test): readonly AdditionName[] {
+  const rows = rowsOf(test);
+  return rowsOf(test, { faultline: latestPin }).filter((name) => !rows.includes(name));
+}
+
+const phrases: Partial<Record<AdditionName, string>> = {
+  failover: 'the first failover',
+  'write-once-keys': 'write-once keys',
+};
+
+/** One line for each system of these tests, unless the pin would change nothing. */
+export function pinAdvice(tests: readonly (MissingPin | undefined)[]): readonly string[] {
+  const unpinned = tests.filter((test) => test !== undefined);
+  const lines = unpinned.flatMap(({ system, hasAdapter }) => {
+    const missed = new Set(unpinned.flatMap((test) => (test.system === system ? test.missed : [])));
+    const gains = [...missed].map((name) => phrases[name] ?? name);
+    if (hasAdapter) gains.push('a strict check of its fields');
+    const pin = hasAdapter ? `faultline: '${latestPin}' in its adapter` : `--faultline ${latestPin}`;
+    return gains.length === 0 ? [] : `${system} is not pinned to a version; ${pin} would add ${list(gains)}`;
+  });
+  return [...new Set(lines)];
+}

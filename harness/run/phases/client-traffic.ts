@@ -1,0 +1,36 @@
+// The pace of the clients' calls while the nemesis works.
+
+import { type OpGenerator, pipe } from '../generator/generator.ts';
+import { none } from '../generator/sources.ts';
+import { onClients, onNemesis } from '../generator/threads.ts';
+import { stagger } from '../generator/timing.ts';
+import { backingOff } from '../liveness/back-off.ts';
+import { closingLaps, inLaps } from '../liveness/laps.ts';
+import { quietDuringOutages } from '../nemesis/outages.ts';
+import { markingFailover } from './mark-failover.ts';
+import type { ScheduleOptions } from './schedule-options.ts';
+
+export function traffic(calls: OpGenerator, test: ScheduleOptions): OpGenerator {
+  const { lap, isStalled, warmUpMs, outages, faults, failoverTimeoutMs = 0 } = test;
+  const paced = stagger(1000 / test.rate, test.stream.fork('stagger'));
+  const lapOpensAtMs = lap && isStalled === undefined ? Math.max(0, warmUpMs - lap.lengthMs) : undefined;
+  const wrappers = [
+    onClients,
+    lap ? inLaps(lap, paced, lapOpensAtMs) : paced,
+    outages && quietDuringOutages(faults.map(({ band }) => band)),
+    test.restraint,
+    lap && backingOff,
+    failoverTimeoutMs > 0 ? markingFailover : undefined,
+  ];
+  return pipe(calls, ...wrappers.filter((each) => each !== undefined));
+}
+
+/** The nemesis's calls during which `traffic` makes closing laps. */
+export function closingLapsOf({ lap, isStalled }: ScheduleOptions): OpGenerator {
+  const self: OpGenerator = {
+    next: (context) =>
+      (lap === undefined || isStalled?.() === false ? none : onNemesis(closingLaps)).next(context),
+    update: () => self,
+  };
+  return self;
+}
