@@ -102,6 +102,9 @@ describe('the compiler', { timeout: 300_000 }, () => {
     ),
     adapter('connect: ({ url }) => ({ address: url }), read: ({ address }) => address.length'),
     adapter('start() { return [this.name]; }'),
+    adapter("faultline: '0.8', own: { flags: ['-v'] }, start() { return this.own.flags; }"),
+    "class Kv implements Adapter { name = 'kv'; faultline = { runs: 0 }; own(key: string) { return key; } } storeSystem(new Kv())",
+    "const kv: Adapter & { faultline: number; own(key: string): string } = { name: 'kv', faultline: 1, own: (key) => key }",
     adapter(
       "async leads(node, signal) { return (await this.status?.(node, signal))?.role === 'leader'; }, connect: () => ({ n: 1 }), read: ({ n }) => n",
     ),

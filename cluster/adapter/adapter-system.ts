@@ -5,17 +5,17 @@ import { actions } from '../../checkers/actions/steps.ts';
 import type { Json } from '../../checkers/json.ts';
 import type { Node } from '../../harness/core/environment.ts';
 import { UsageError } from '../../harness/core/errors.ts';
-import { parsePin } from '../../harness/core/pinned-versions.ts';
 import type { RoleSystem } from '../../harness/core/system.ts';
 import { systemDefaults } from '../../harness/core/system-defaults.ts';
 import { realTime } from '../../harness/core/time/run-time.ts';
 import { readAssertionOutput } from '../../harness/run/assertions/assertion-files.ts';
 import { type ActionSystem, openActionClient } from './actions/action-client.ts';
-import { declaredSteps, declaresActions, findActionError } from './actions/declared-steps.ts';
+import { declaredSteps } from './actions/declared-steps.ts';
 import type { ErrorLists } from './actions/error-outcomes.ts';
 import { isListedInLog } from './actions/listed-in-log.ts';
 import type { Store, StoreNode } from './adapter.ts';
 import { adapterSoftware } from './adapter-images.ts';
+import type { AdapterReading } from './adapter-reading.ts';
 import { openStoreClient } from './clients/adapter-client.ts';
 import { withNodeNames } from './clients/answering-node.ts';
 import { describeResult } from './clients/call-results.ts';
@@ -23,20 +23,15 @@ import { ClientPool, withClientProcess } from './clients/client-pool.ts';
 import { followingClient } from './clients/follow-leader.ts';
 import { untilAborted } from './clients/fresh-signal.ts';
 import { callsOf } from './clients/store-calls.ts';
-import { misshapenFieldWarnings } from './later-fields.ts';
 import { localhostPortsOf } from './nodes/localhost-ports.ts';
 import { storeAdministration } from './nodes/store-administration.ts';
 import { systemFaults } from './nodes/store-faults.ts';
 import { actOnProcess } from './nodes/store-processes.ts';
 import { parseStatus } from './nodes/store-status.ts';
-import { ownSwitches, ownSwitchWarnings, withRecognizedFields } from './recognized-fields.ts';
-import { setsFieldOf07 } from './released/fields-of-07.ts';
-import { ignoredRoleWarnings } from './roles/role-fields.ts';
 import { checkClientPort } from './startup/await-listening.ts';
 import { type Asked, findApart } from './startup/find-apart.ts';
 import type { Placement } from './startup/placement.ts';
 import { StoreCluster } from './startup/store-cluster.ts';
-import { misspelledFields, unknownFieldWarnings } from './unknown-fields.ts';
 
 interface AdapterOptions {
   readonly directory?: string | undefined;
@@ -47,10 +42,10 @@ interface AdapterOptions {
 
 /** The adapter must have passed `validateStore`. See `storeSystem` for the options. */
 export function adapterSystem<Connection = StoreNode>(
-  written: Store<Connection>,
+  given: Store<Connection>,
+  { actions: declared, wrapPoll, wrapSettings = (values) => values }: AdapterReading,
   { directory, image, placement }: AdapterOptions,
 ): RoleSystem {
-  const given = withRecognizedFields(written);
   const pool = given.client && new ClientPool(given as unknown as Store);
   const store: Store<Connection> = withNodeNames(
     (pool === undefined ? given : withClientProcess(given as unknown as Store, pool)) as Store<Connection>,
@@ -66,7 +61,8 @@ export function adapterSystem<Connection = StoreNode>(
     Object.keys({ ...calls, ...(object === 'kv' && 'watch' in calls && { poll: true }) }),
   ]);
   const { software, ...releases } = adapterSoftware(given, directory, image);
-  const cluster = new StoreCluster(store, ports, releases, placement);
+  const cluster = new StoreCluster(store, ports, releases, placement, wrapPoll);
+  cluster.settings = wrapSettings(cluster.settings);
   const viewOf = (node: Node): StoreNode => cluster.viewOf(node);
   const seen = observations(store, cluster);
 
@@ -77,15 +73,6 @@ export function adapterSystem<Connection = StoreNode>(
     description: {},
     ...(store.egress !== undefined && { egress: store.egress }),
     ...seen,
-    definitionWarnings: [
-      ...misshapenFieldWarnings(`the adapter ${store.name}`, written),
-      ...ownSwitchWarnings(`the adapter ${store.name}`, written),
-      ...(placement === undefined ? [...unknownFieldWarnings(written), ...ignoredRoleWarnings(written)] : []),
-    ],
-    misspelledFields: [
-      ...misspelledFields(written),
-      ...ownSwitches(written).map((name) => ({ name, meant: name })),
-    ],
     ...(store.versions && {
       releases: {
         versions: releases.versions,
@@ -98,7 +85,7 @@ export function adapterSystem<Connection = StoreNode>(
       settings: {
         choices: store.settings,
         choose(values) {
-          cluster.settings = values;
+          cluster.settings = wrapSettings(values);
         },
       },
     }),
@@ -143,7 +130,7 @@ export function adapterSystem<Connection = StoreNode>(
       await node.signal('SIGTERM');
     },
   };
-  return withActions(system, written, { adapter: given, cluster, placement, directory });
+  return withActions(system, declared, { adapter: given, cluster, placement, directory });
 }
 
 function programsOf<Connection>(cluster: StoreCluster<Connection>): NonNullable<RoleSystem['programs']> {
@@ -159,9 +146,7 @@ function programsOf<Connection>(cluster: StoreCluster<Connection>): NonNullable<
 }
 
 function declaredTraits<Connection>(store: Store<Connection>, directory = '.'): Partial<RoleSystem> {
-  const pin = parsePin(Reflect.get(store, 'faultline'));
   return {
-    ...(pin === undefined ? setsFieldOf07(store) && { usesFieldOf07: true } : { pin }),
     ...(store.dataFiles && { dataFiles: store.dataFiles }),
     ...(store.syncsLater && { syncsLater: true }),
     ...(store.leaderless && { leaderless: true }),
@@ -175,19 +160,15 @@ function declaredTraits<Connection>(store: Store<Connection>, directory = '.'): 
   };
 }
 
-/** Adds the object `actions` if the adapter has any. `adapter` includes the ignored fields, since the workload must not run without one. */
+/** Adds the object `actions` if the adapter has any. */
 function withActions<Connection>(
   system: RoleSystem,
-  adapter: object,
+  declared: AdapterReading['actions'],
   parts: ActionSystem<Connection>,
 ): RoleSystem {
-  if (!('actions' in adapter)) return system;
-  const steps = declaredSteps(adapter).map(({ step }) => step);
-  const adapterSteps = {
-    steps,
-    runsByDefault: declaresActions(adapter),
-    problem: findActionError(Object(adapter)),
-  };
+  if (declared === undefined) return system;
+  const steps = declared.problem === undefined ? declaredSteps(parts.adapter).map(({ step }) => step) : [];
+  const adapterSteps = { steps, ...declared };
   if (steps.length === 0) return { ...system, adapterSteps };
   const opener =
     (other: RoleSystem['openClient']): RoleSystem['openClient'] =>

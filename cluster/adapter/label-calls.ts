@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { clientCode } from '../../harness/core/client-code.ts';
 import type { Store } from './adapter.ts';
-import { hasField } from './later-fields.ts';
+import { withMembers } from './with-members.ts';
 
 const functions = [
   'connect',
@@ -33,10 +33,6 @@ export function placeOfCall(store: object, object: string, f: string): string {
   return places.get(Object(objects?.[object]?.[f] ?? own)) ?? '';
 }
 
-export function isLabelled(call: object): boolean {
-  return places.has(call);
-}
-
 export function labelCalls(store: Store, file: string): Store {
   const source = readFileSync(file, 'utf8');
   const labelled = (name: string, call: AnyFunction): AnyFunction => {
@@ -52,7 +48,7 @@ export function labelCalls(store: Store, file: string): Store {
     const call = store[name] as AnyFunction | undefined;
     return typeof call === 'function' ? [[name, labelled(name, call)]] : [];
   });
-  const declared = hasField(store, 'objects') ? store.objects : undefined;
+  const declared = store.objects;
   const objects = Object.entries(declared ?? {}).map(([object, calls]) => [
     object,
     Array.isArray(calls)
@@ -61,8 +57,8 @@ export function labelCalls(store: Store, file: string): Store {
           Object.entries(calls).map(([name, call]) => [name, labelled(name, call as AnyFunction)]),
         ),
   ]);
-  // Inherits from the store, which may be an instance of a class with further members.
-  return Object.assign(Object.create(store) as Store, Object.fromEntries(own), {
+  return withMembers(store, {
+    ...Object.fromEntries(own),
     ...(declared && { objects: Object.fromEntries(objects) }),
   });
 }

@@ -1,14 +1,12 @@
 // Validates an adapter before any of its functions is called.
 
 import { isImageName } from '../../harness/core/images/image-name.ts';
-import { declaresActions, findActionError } from './actions/declared-steps.ts';
 import { isImageVersion } from './adapter-images.ts';
-import { firstFunctions, laterFields, misshapenFields } from './later-fields.ts';
-import { findMiscasedField, findMistypedField } from './mistyped-fields.ts';
+import type { AdapterReading } from './adapter-reading.ts';
+import { firstFunctions } from './field-shapes.ts';
 import { findFaultError } from './nodes/store-faults.ts';
-import { withRecognizedFields } from './recognized-fields.ts';
 
-const expected = 'an adapter needs a name and the functions start, read and write';
+export const minimalAdapter = 'an adapter needs a name and the functions start, read and write';
 /** Functions that are useless without another one. */
 const companions: Readonly<Record<string, string>> = {
   rejoin: 'leave',
@@ -23,24 +21,16 @@ const reserved = ['client', 'peer', 'name'];
 type Fields = Readonly<Record<string, unknown>>;
 
 /** A clause without its subject, or `undefined` if the store is valid. */
-export function validateStore(exported: unknown): string | undefined {
-  if (typeof exported !== 'object' || exported === null)
-    return `must export an object as its default export; ${expected}`;
-  const store = withRecognizedFields(exported) as Fields;
+export function validateStore(adapter: object, actions?: AdapterReading['actions']): string | undefined {
+  const store = adapter as Fields;
   if (typeof store['name'] !== 'string' || store['name'] === '')
-    return `must have a name that is a string; ${expected}`;
-  const mistyped = findMistypedField(exported) ?? findMiscasedField(exported);
-  if (mistyped !== undefined) return `has ${mistyped}`;
+    return `must have a name that is a string; ${minimalAdapter}`;
   const servesOthers =
-    store['objects'] !== undefined || store['client'] !== undefined || declaresActions(exported);
+    store['objects'] !== undefined || store['client'] !== undefined || actions?.runsByDefault === true;
   const servesRegister = store['read'] !== undefined || store['write'] !== undefined;
-  // An adapter with no other client calls cannot do without these fields.
-  const needed = (['client', 'objects'] as const).find((field) => misshapenFields(exported).includes(field));
-  if (needed !== undefined && !servesRegister && store['objects'] === undefined && !declaresActions(exported))
-    return `has an invalid ${needed}; expected ${laterFields[needed].expected}`;
   const required = ['start', ...(servesOthers && !servesRegister ? [] : ['read', 'write'])];
   const missing = required.find((name) => typeof store[name] !== 'function');
-  if (missing !== undefined) return `is missing the function ${missing}; ${expected}`;
+  if (missing !== undefined) return `is missing the function ${missing}; ${minimalAdapter}`;
   const odd = firstFunctions.find((name) => store[name] !== undefined && typeof store[name] !== 'function');
   if (odd !== undefined) return `has a ${odd} that is not a function`;
   const lonely = Object.entries(companions).find(
@@ -54,7 +44,7 @@ export function validateStore(exported: unknown): string | undefined {
     findPortError(store['ports']) ??
     findVersionError(store['versions']) ??
     findSettingError(store['settings']) ??
-    (declaresActions(exported) ? findActionError(exported as Fields) : undefined) ??
+    (actions?.runsByDefault === true ? actions.problem : undefined) ??
     findFaultError(store['faults'])
   );
 }

@@ -4,6 +4,7 @@ import type { Store, StoreNode } from './adapter.ts';
 
 /** Fields that describe the clients or the whole system, and so cannot differ by role. */
 export const systemFields = [
+  'faultline',
   'name',
   'settings',
   'egress',

@@ -96,7 +96,14 @@ export interface StoreCall {
  * call opens a new one, except after a definite error with `--keep-connections`. Each call must be a single attempt: a client library that retries turns one operation into two.
  */
 export interface Store<Connection = StoreNode> {
+  /**
+   * The version of Faultline that the adapter was written for, such as `'0.8'`. With it, an unknown or malformed field is an error.
+   * A value that is not a version is taken for the adapter's own member.
+   */
+  readonly faultline?: unknown;
   readonly name: string;
+  /** The adapter's own state and helpers. Faultline never reads it. */
+  readonly own?: unknown;
   /** Names of the ports that a node listens on besides `client` and `peer`. */
   readonly ports?: readonly string[];
   /** Default port numbers, such as `{ client: 6379 }`, used to connect to a cluster that is already running. */
@@ -132,7 +139,7 @@ export interface Store<Connection = StoreNode> {
   readonly syncsLater?: boolean;
   /**
    * `true` declares that the nodes implement Raft, so that a breach of its rules in their messages is a violation.
-   * Any other type is taken for the adapter's own member.
+   * Without `faultline`, any other type is taken for the adapter's own member.
    */
   readonly raft?: boolean | object | string | number;
   /**
@@ -277,6 +284,8 @@ export interface StoreStatus {
 export interface StoreFault {
   /** A one-line description. */
   readonly about: string;
+  /** The fault's own state and helpers. Faultline never reads it. */
+  readonly own?: unknown;
   start(node: StoreNode, signal: AbortSignal): unknown;
   stop(node: StoreNode, signal: AbortSignal): unknown;
   /** Whether the fault is active on this node. By default, it counts as active once `start` returns. */

@@ -47,7 +47,7 @@ type KnownNode<Name, Port extends string, Setting extends string, Parts> = [Name
 
 /** The type of `this`, through which an adapter's functions call each other. A type parameter here would be fixed before it is inferred. */
 // oxlint-disable-next-line typescript/no-explicit-any, typescript/no-generated-empty-object-type -- `ThisType` is an empty marker
-type OwnFunctions = ThisType<Adapter<any, any>>;
+type OwnFunctions = ThisType<Adapter<any, any> & { readonly own: any }>;
 
 /** Accepts every `Adapter`. */
 type InferredAdapter<

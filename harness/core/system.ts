@@ -39,6 +39,13 @@ export interface MisspelledField {
   readonly meant: string;
 }
 
+/** A member that an adapter without a pin reads itself, and that therefore claims nothing. */
+export interface OwnSwitch {
+  readonly name: 'raft' | 'strictCas' | 'availableWithMajority';
+  /** A role's value for a field, without the own switches that are known so far. */
+  readonly fieldOf: (role: string, field: OwnSwitch['name']) => unknown;
+}
+
 export interface RunnableNodes extends Omit<api.RunnableNodes, Defaulted | 'excuseExit'>, SystemDefaults {
   /** Closes the connections that `leaders` and `status` have kept. */
   closeConnections?(): void;
@@ -49,6 +56,8 @@ export interface RunnableNodes extends Omit<api.RunnableNodes, Defaulted | 'excu
   readonly pin?: PinnedVersion;
   /** Its adapter has no pin, and sets a field that version 0.7 introduced. */
   readonly usesFieldOf07?: true;
+  /** Reports each own switch once, until the result is disposed of. Absent with a pin. */
+  watchOwnSwitches?(onOwn: (found: OwnSwitch) => void): Disposable;
   /** Says what happened if the store lost the write with which its start was checked. */
   lostFirstWrite?(): string | undefined;
   /** Whether the node has begun to serve, although it may not be ready yet. */

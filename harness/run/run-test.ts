@@ -13,6 +13,7 @@ import { controlPlan, needsControl, takeControl } from './control-run.ts';
 import type { HarnessMeasures, TestRun } from './finished-run.ts';
 import { logMarks } from './nemesis/files/log-marks.ts';
 import { recordHistory } from './record-history.ts';
+import { withdrawClaim } from './released/withdraw-claims.ts';
 import { saveComposeRecord } from './run-directory/compose-record.ts';
 import { readLeaders } from './run-directory/read-leaders.ts';
 import { makeRunDirectory, RunDirectory, type RunKeeper } from './run-directory/run-directory.ts';
@@ -63,6 +64,7 @@ export async function runAndKeep<Keeper extends RunKeeper>(
   if (state.directory.path !== undefined) saveComposeRecord(state.directory.path, plan.system.compose);
   let measures: HarnessMeasures | undefined;
   try {
+    using _ = plan.system.watchOwnSwitches?.((found) => state.warn(withdrawClaim(plan, found)));
     measures = await recordHistory(plan, state);
   } catch (error) {
     const usage = usageErrorOf(error);

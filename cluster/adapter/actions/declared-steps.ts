@@ -2,8 +2,8 @@
 
 import { awaitUnfinishedCall, type Step } from '../../../checkers/actions/steps.ts';
 import type { ActionCommand, ActionFields, ActionFunction } from '../../../harness/api/adapter-actions.ts';
-import { allowedInstead, nearestWord } from '../../../harness/core/nearest-word.ts';
-import { hasField, isRecord } from '../later-fields.ts';
+import { allowedInstead } from '../../../harness/core/nearest-word.ts';
+import { isRecord } from '../field-shapes.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -17,36 +17,18 @@ const groups = [
   ['always', 'always'],
   ['eventually', 'eventually'],
 ] as const;
-export const actionFields: readonly string[] = ['state', 'outageErrors', ...groups.map(([field]) => field)];
+export const stepFields: readonly string[] = groups.map(([field]) => field);
+export const actionFields: readonly string[] = ['state', 'outageErrors', ...stepFields];
 const commandFields = ['command', 'violation', 'env', 'timeoutMs', 'direct'];
 
-/** Older adapters may keep helpers in `actions`. It is surely a test if there are properties too, or no other calls. */
-export function declaresActions(adapter: object): boolean {
-  const has = (field: string): boolean => hasField(adapter, field);
-  const fields = adapter as Fields;
-  if (!['read', 'write', 'objects', 'client'].some(has))
-    return groups.some(([field]) => fields[field] !== undefined);
-  return (
-    has('actions') && Object.keys(fields['actions'] ?? {}).length > 0 && (has('always') || has('eventually'))
-  );
-}
-
-/** Empty unless the adapter has valid actions. */
+/** The adapter must have passed `findActionError`. */
 export function declaredSteps(adapter: object): readonly DeclaredStep[] {
-  if (findActionError(adapter as Fields) !== undefined) return [];
   return groups.flatMap(([field, kind]) =>
     Object.entries((adapter as ActionFields<unknown>)[field] ?? {}).map(([name, body]) => ({
       step: { name, kind, ...(typeof body !== 'function' && { isCommand: true as const }) },
       body,
     })),
   );
-}
-
-export function ignoredPropertyWarnings(adapter: { readonly name: string }): readonly string[] {
-  if (declaresActions(adapter)) return [];
-  return ['always', 'eventually']
-    .filter((field) => hasField(adapter, field))
-    .map((field) => `the adapter ${adapter.name} has no actions, so its field '${field}' is ignored`);
 }
 
 /** A clause without its subject, or undefined if the actions and properties are valid. */
@@ -66,19 +48,6 @@ export function findActionError(adapter: Fields): string | undefined {
     return 'has no actions; add at least one, such as actions: { async order(app, { id }, signal) { … } }';
   if (!['undefined', 'function'].includes(typeof adapter['state']))
     return 'has a state that is not a function; each run needs its own, as in state: () => ({ accepted: [] })';
-  return findMisplacedProperties(adapter);
-}
-
-/** A test whose properties are under another name would pass without them. */
-function findMisplacedProperties(adapter: Fields): string | undefined {
-  const names = ['always', 'eventually', 'invariants', 'properties'];
-  // Includes inherited members, since the runtime wraps an adapter by inheriting from it.
-  for (const field in adapter) {
-    if (actionFields.includes(field) || field.length < 5 || nearestWord(field, names) === undefined) continue;
-    const members = adapter[field];
-    if (isRecord(members) && isListOf(Object.values(members), (body) => findBodyError(body) === undefined))
-      return `has functions in '${field}', which would never run; put properties in always or eventually, and rename the field if it holds helpers`;
-  }
   return undefined;
 }
 
@@ -90,7 +59,7 @@ function findNameError(name: string, taken: ReadonlySet<string>): string | undef
     : 'whose name must be one line of text, without spaces around it';
 }
 
-function findBodyError(body: unknown): string | undefined {
+export function findBodyError(body: unknown): string | undefined {
   if (typeof body === 'function') return undefined;
   if (!isRecord(body)) return 'that is neither a function nor a test program, such as { command, violation }';
   const unknown = Object.keys(body).find((field) => !commandFields.includes(field));
@@ -115,6 +84,6 @@ function isPositiveInteger(value: unknown): boolean {
   return Number.isInteger(value) && Number(value) > 0;
 }
 
-function isListOf(value: unknown, isValid: (item: unknown) => boolean): boolean {
+export function isListOf(value: unknown, isValid: (item: unknown) => boolean): boolean {
   return Array.isArray(value) && value.length > 0 && value.every(isValid);
 }

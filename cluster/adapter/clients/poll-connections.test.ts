@@ -1,22 +1,26 @@
 import { setImmediate } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
 import type { StoreNode } from '../adapter.ts';
-import { type Poll, PollConnections } from './poll-connections.ts';
+import { allowOwnConnection } from '../released/own-connection.ts';
+import { type Poll, PollConnections, type PollWrapper } from './poll-connections.ts';
 
 const never = new AbortController().signal;
 const useConnection: Poll<unknown> = (node) => node.connection?.();
 
 /** Connections are numbered from 1. */
-function setUp() {
+function setUp(wrap?: PollWrapper) {
   const open = new Set<number>();
   let count = 0;
-  const polls = new PollConnections<number>({
-    connect() {
-      open.add(++count);
-      return count;
+  const polls = new PollConnections<number>(
+    {
+      connect() {
+        open.add(++count);
+        return count;
+      },
+      disconnect: (connection) => void open.delete(connection),
     },
-    disconnect: (connection) => void open.delete(connection),
-  });
+    wrap,
+  );
   const poll = (ask = useConnection, { name = 'n1', incarnation = 1, signal = never } = {}) =>
     polls.poll({ name } as StoreNode, incarnation, signal, ask);
   const stillOpen = (): Promise<number[]> => setImmediate().then(() => [...open]);
@@ -46,8 +50,8 @@ describe('the connection of a poll', () => {
       'assigns, and swallows errors of',
       async (node) => (async () => (node.connection ??= own).ask())().catch(() => ''),
     ],
-  ])('gives way to a member that the adapter %s', async (_, ask) => {
-    const { poll, stillOpen } = setUp();
+  ])('gives way to a member that an unpinned adapter %s', async (_, ask) => {
+    const { poll, stillOpen } = setUp(allowOwnConnection());
     const asOwn: Poll<unknown> = (node) => ask(node as unknown as Own);
     expect([await poll(asOwn), await poll(asOwn)]).toEqual(['answer', 'answer']);
     expect(await stillOpen()).toEqual([]);

@@ -3,6 +3,7 @@
 import type { Store, StoreNode } from '../adapter.ts';
 
 export type Poll<Result> = (node: StoreNode) => Result | Promise<Result>;
+export type PollWrapper = <Result>(ask: Poll<Result>) => Poll<Result>;
 
 interface Kept<Connection> {
   readonly connection: Connection;
@@ -14,10 +15,10 @@ export class PollConnections<Connection> {
   /** By node. A poll that finds none, because another is in progress, opens its own. */
   readonly #idle = new Map<string, Kept<Connection>>();
   #isClosed = false;
-  /** The adapter keeps a `connection` of its own on the node, and so does not get ours. */
-  #hasOwnMember = false;
+  readonly #wrap: PollWrapper;
 
-  constructor(store: Pick<Store<Connection>, 'connect' | 'disconnect'>) {
+  constructor(store: Pick<Store<Connection>, 'connect' | 'disconnect'>, wrap: PollWrapper = (ask) => ask) {
+    this.#wrap = wrap;
     this.#store = store;
   }
 
@@ -28,7 +29,6 @@ export class PollConnections<Connection> {
     signal: AbortSignal,
     ask: Poll<Result>,
   ): Promise<Result> {
-    if (this.#hasOwnMember) return ask(node);
     let taken: Promise<Connection> | undefined;
     let isReused = false;
     const take = async (): Promise<Connection> => {
@@ -46,13 +46,9 @@ export class PollConnections<Connection> {
       );
       taken = undefined;
     };
-    let isMistaken = false;
-    const onMistaken = (): void => {
-      isMistaken = this.#hasOwnMember = taken === undefined;
-    };
     signal.addEventListener('abort', discard);
     try {
-      const result = await ask(withConnection(node, () => (taken ??= take()), onMistaken));
+      const result = await this.#wrap(ask)(withConnection(node, () => (taken ??= take())));
       const opened = await taken?.then(
         (connection) => ({ connection, incarnation }),
         () => undefined,
@@ -61,15 +57,14 @@ export class PollConnections<Connection> {
         this.#idle.set(node.name, opened);
         taken = undefined;
       }
-      if (!isMistaken) return result;
+      return result;
     } catch (error) {
-      if (!(isReused || isMistaken) || signal.aborted) throw error;
+      if (!isReused || signal.aborted) throw error;
     } finally {
       signal.removeEventListener('abort', discard);
       discard();
     }
-    if (isMistaken) Reflect.deleteProperty(node, 'connection');
-    // Otherwise, the connection may have broken while it was idle, which says nothing about the node.
+    // The connection may have broken while it was idle, which says nothing about the node.
     return this.poll(node, incarnation, signal, ask);
   }
 
@@ -89,20 +84,7 @@ export class PollConnections<Connection> {
   }
 }
 
-/**
- * Not enumerable, so that an adapter can pass the node's other members on as options. Code such as `node.connection ??= …` mistakes the
- * function for its own connection, which shows when it reads a member that no function has.
- */
-function withConnection(
-  node: StoreNode,
-  connection: () => Promise<unknown>,
-  onMistaken: () => void,
-): StoreNode {
-  const value = new Proxy(connection, {
-    get(target, member): unknown {
-      if (typeof member === 'string' && member !== 'then' && !(member in target)) onMistaken();
-      return Reflect.get(target, member);
-    },
-  });
+/** Not enumerable, so that an adapter can pass the node's other members on as options. */
+function withConnection(node: StoreNode, value: () => Promise<unknown>): StoreNode {
   return Object.defineProperty(node, 'connection', { value, configurable: true, writable: true });
 }

@@ -62,8 +62,6 @@ export function joinRoles(roles: readonly SystemRole[]): Joined {
         systemOf(node).openKeptClient?.(node, signal, object) ??
         systemOf(node).openClient(node, signal, object),
     }),
-    ...(front.pin && { pin: front.pin }),
-    ...(has('usesFieldOf07') && { usesFieldOf07: true }),
     ...(front.strictCas && { strictCas: true }),
     ...(front.rollsBack === true && { rollsBack: true }),
     ...(front.startClients && {

@@ -6,6 +6,7 @@ import { UsageError } from '../../../harness/core/errors.ts';
 import { isImageArchive, isImageName } from '../../../harness/core/images/image-name.ts';
 import type { NodeContainer } from '../../../harness/core/images/node-container.ts';
 import type { Store } from '../adapter.ts';
+import { withMembers } from '../with-members.ts';
 import { type NodeLayout, named } from './layout.ts';
 import { nodeHooks, type StoreWithRoles } from './role-fields.ts';
 
@@ -23,16 +24,12 @@ export function roleAdapter(adapter: StoreWithRoles, role: string, nodes: readon
   const portNames = Array.isArray(ports)
     ? ports
     : Object.keys(ports ?? {}).filter((name) => name !== 'client' && name !== 'peer');
-  // Inherits from the adapter, which may be an instance of a class with further members.
-  const store = Object.assign(
-    Object.create(adapter) as Store,
-    Object.fromEntries(withheld.map((field) => [field, undefined])),
-    {
-      ...(fields.dockerfile !== undefined && { image: `${role.toLowerCase()}-build` }),
-      ...fields,
-      ports: portNames,
-    },
-  );
+  const store = withMembers(adapter as Store, {
+    ...Object.fromEntries(withheld.map((field) => [field, undefined])),
+    ...(fields.dockerfile !== undefined && { image: `${role.toLowerCase()}-build` }),
+    ...fields,
+    ports: portNames,
+  });
   const hasDefaultCommand = adapter.compose !== undefined || (store.image ?? store.versions) !== undefined;
   return store.start === undefined && hasDefaultCommand ? Object.assign(store, { start: () => [] }) : store;
 }

@@ -5,21 +5,19 @@ import type { Node, NodeSoftware } from '../../../harness/core/environment.ts';
 import { UsageError } from '../../../harness/core/errors.ts';
 import { groupBy } from '../../../harness/core/group-by.ts';
 import type { System, SystemRole } from '../../../harness/core/system.ts';
+import type { AdapterReading } from '../adapter-reading.ts';
 import { adapterSystem } from '../adapter-system.ts';
-import { laterRoleFields, misshapenFieldWarnings } from '../later-fields.ts';
-import { withRecognizedRoleFields } from '../recognized-fields.ts';
 import type { Placement } from '../startup/placement.ts';
-import { misspelledFields, unknownFieldWarnings } from '../unknown-fields.ts';
 import { validateStore } from '../validate-adapter.ts';
 import { dependenciesOf } from './dependencies.ts';
 import { joinRoles } from './join-roles.ts';
 import { layOut, type NodeLayout } from './layout.ts';
 import { OrderedStartup } from './ordered-startup.ts';
 import { replacedImages, roleAdapter, softwareOfRoles } from './role-adapter.ts';
-import { nodeHooks, type StoreWithRoles } from './role-fields.ts';
+import { nodeHooks } from './role-fields.ts';
 import { commandWithRunAddresses } from './run-addresses.ts';
 
-interface RolesOptions {
+export interface SystemOptions {
   /** How errors name the adapter. */
   readonly subject: string;
   /** The adapter's directory. */
@@ -30,12 +28,12 @@ interface RolesOptions {
   readonly services?: readonly Service[] | undefined;
 }
 
-/** The adapter must have passed `validateRoles`. Throws UsageError. */
+/** Throws UsageError. */
 export function rolesSystem(
-  written: StoreWithRoles,
-  { subject, directory, image, services }: RolesOptions,
+  reading: AdapterReading,
+  { subject, directory, image, services }: SystemOptions,
 ): System {
-  const adapter = withRecognizedRoleFields(written);
+  const { adapter } = reading;
   const layouts = withSubject(subject, () => layOut(adapter, services));
   const replaced = replacedImages(image, layouts);
   let nodes: readonly Node[] = [];
@@ -43,7 +41,7 @@ export function rolesSystem(
   const lifecycle = lifecycleOf(startup, layouts);
   const roles = [...groupBy(layouts, ({ role }) => role)].map(([name, members]): SystemRole => {
     const store = roleAdapter(adapter, name, members);
-    const problem = validateStore(store);
+    const problem = validateStore(store, reading.actions);
     if (problem !== undefined) throw new UsageError(`${subject} ${problem} (for the role ${name})`);
     const isStandIn = adapter.roles?.[name]?.standIn === true;
     if (isStandIn && members.some(({ servesClients }) => servesClients))
@@ -64,7 +62,7 @@ export function rolesSystem(
       ...(members.every(({ isOneShot }) => isOneShot) && { isOneShot: true }),
       ...(isStandIn && { isStandIn }),
       ...(members.some(({ mayComplete }) => mayComplete) && { mayComplete: true }),
-      system: { ...adapterSystem(store, { directory, image: ownImage, placement }), ...lifecycle },
+      system: { ...adapterSystem(store, reading, { directory, image: ownImage, placement }), ...lifecycle },
     };
   });
   const { systemOf, ...joined } = joinRoles(roles);
@@ -73,14 +71,6 @@ export function rolesSystem(
   const software = softwareOfRoles(layouts, ofRole, replaced);
   return {
     ...joined,
-    definitionWarnings: [
-      ...new Set(roles.flatMap(({ system }) => system.definitionWarnings)),
-      ...Object.entries(written.roles ?? {}).flatMap(([name, role]) =>
-        misshapenFieldWarnings(`the role ${name}`, role, laterRoleFields),
-      ),
-      ...unknownFieldWarnings(adapter),
-    ],
-    misspelledFields: misspelledFields(adapter),
     ...(software && { software }),
     fixedPorts: Object.fromEntries(
       layouts.map((node) => [node.name, joined.adapterSteps ? reachablePorts(node) : node.ports]),

@@ -1,23 +1,12 @@
 // Validates the fields of an adapter with roles. Each role's other fields are validated like any adapter's.
 
 import { allowedInstead } from '../../../harness/core/nearest-word.ts';
-import { findMistypedRoleField } from '../mistyped-fields.ts';
-import { recognizedRole } from '../recognized-fields.ts';
-import { adapterFields } from '../unknown-fields.ts';
-import { restartPolicies, type StoreWithRoles, systemFields } from './role-fields.ts';
+import { adapterFields, roleFields } from '../field-names.ts';
+import { restartPolicies, type StoreWithRoles } from './role-fields.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
 const maxCount = 15;
-const roleFields = [
-  'count',
-  'services',
-  'dependsOn',
-  'oneShot',
-  'standIn',
-  'restart',
-  ...adapterFields.filter((field) => !systemFields.some((each) => each === field)),
-];
 /** The Compose file says how its services start. */
 const startFields = ['start', 'image', 'dockerfile', 'context', 'packages', 'versions', 'files', 'count'];
 
@@ -55,9 +44,7 @@ function findRoleError(name: string, role: unknown, adapter: StoreWithRoles): st
   const misplaced = (hasCompose ? startFields : ['services']).find((field) => role[field] !== undefined);
   if (misplaced !== undefined)
     return `with ${misplaced}, which ${hasCompose ? 'the Compose file decides' : 'needs compose'}`;
-  const mistyped = findMistypedRoleField(role, adapter);
-  if (mistyped !== undefined) return `with ${mistyped}`;
-  const { count = 1, oneShot = false, ports = [], restart = 'no' } = recognizedRole(role);
+  const { count = 1, oneShot = false, ports = [], restart = 'no' } = role;
   if (!Number.isInteger(count) || Number(count) < 1 || Number(count) > maxCount)
     return `with an invalid count; expected 1 to ${maxCount}`;
   if (typeof oneShot !== 'boolean') return 'with an invalid oneShot; expected true or false';

@@ -5,12 +5,9 @@ import { readFile, realpath } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import type { Store } from '../../../cluster/adapter/adapter.ts';
 import { labelCalls } from '../../../cluster/adapter/label-calls.ts';
-import { rememberSource } from '../../../cluster/adapter/own-members.ts';
-import { hasRoles, type StoreWithRoles } from '../../../cluster/adapter/roles/role-fields.ts';
-import { rolesSystem } from '../../../cluster/adapter/roles/roles-system.ts';
-import { validateRoles } from '../../../cluster/adapter/roles/validate-roles.ts';
-import { storeSystem } from '../../../cluster/adapter/store-system.ts';
-import { validateStore } from '../../../cluster/adapter/validate-adapter.ts';
+import { readAdapter } from '../../../cluster/adapter/read-adapter.ts';
+import { buildSystem } from '../../../cluster/adapter/store-system.ts';
+import { withMembers } from '../../../cluster/adapter/with-members.ts';
 import { systemNamed } from '../../../cluster/systems/registry.ts';
 import { describeRefusals } from '../../../docker/compose/refusals.ts';
 import type { System as PublicSystem } from '../../api/system.ts';
@@ -75,45 +72,25 @@ export async function systemFromFile(
 ): Promise<System> {
   const exported = await defaultExportOf(path, '--system');
   if (isWholeSystem(exported)) return adoptSystem(exported);
-  const source = await readFile(path, 'utf8');
-  rememberSource(exported, source);
-  if (hasRoles(exported)) return systemWithRoles(path, exported, { environment, changes, image });
-  const store = isOfRunningNodes(environment) ? withoutStart(exported) : exported;
-  rememberSource(store, source);
-  const problem = validateStore(store);
-  if (problem !== undefined) throw new UsageError(`--system ${path}: ${problem}`);
-  // Resolved like `import.meta.dirname`, which the adapter uses to locate its binary.
-  const file = await realpath(path);
-  return storeSystem(Object.assign(labelCalls(store as Store, file), changes), dirname(file), image);
-}
-
-interface Variation {
-  readonly environment: string;
-  readonly changes: Pick<Store, 'clientsFollowLeader'>;
-  readonly image: string | undefined;
-}
-
-async function systemWithRoles(
-  path: string,
-  exported: StoreWithRoles,
-  { environment, changes, image }: Variation,
-): Promise<System> {
   const subject = `--system ${path}:`;
-  const problem = validateRoles(exported);
-  if (problem !== undefined) throw new UsageError(`${subject} ${problem}`);
+  const written = readAdapter(exported, subject, await readFile(path, 'utf8'));
+  // Resolved like `import.meta.dirname`, which the adapter uses to locate its binary.
   const file = await realpath(path);
   const directory = dirname(file);
   const isRunning = isOfRunningNodes(environment);
-  const adapter = Object.assign(
-    labelCalls((isRunning ? withoutStart(exported) : exported) as Store, file),
-    changes,
-  );
-  if (exported.compose === undefined) return rolesSystem(adapter, { subject, directory, image });
-  const files = [exported.compose].flat();
+  const { start, compose } = written.adapter;
+  const adapter = withMembers(labelCalls(written.adapter as Store, file), {
+    // Nodes that are already running need only the adapter's client functions.
+    ...(isRunning && start === undefined && { start: () => [] }),
+    ...changes,
+  });
+  const reading = { ...written, adapter };
+  if (!reading.hasRoles || compose === undefined) return buildSystem(reading, { subject, directory, image });
+  const files = [compose].flat();
   const { record, mask, shardVariables, ...project } = await loadProject(files, directory);
   if (!isRunning && project.refusals.length > 0)
     throw new UsageError(describeRefusals(files, project.refusals));
-  const system = rolesSystem(adapter, { subject, directory, image, services: project.services });
+  const system = buildSystem(reading, { subject, directory, image, services: project.services });
   return {
     ...system,
     definitionWarnings: [...system.definitionWarnings, ...(isRunning ? [] : project.warnings)],
@@ -123,11 +100,6 @@ async function systemWithRoles(
       ...defined({ record, mask, shardVariables }),
     },
   };
-}
-
-/** Nodes that are already running need only the adapter's client functions. */
-function withoutStart(exported: unknown): unknown {
-  return { start: () => [], ...(exported as Partial<Store>) };
 }
 
 function isWholeSystem(exported: unknown): exported is PublicSystem {

@@ -1,12 +1,11 @@
 import { expect, it } from 'vitest';
-import { labelCalls } from './label-calls.ts';
-import { rememberSource } from './own-members.ts';
-import { storeSystem } from './store-system.ts';
+import { readAdapter } from '../read-adapter.ts';
+import { storeSystem } from '../store-system.ts';
 
 const nothing = (): void => {};
 const plain = { name: 'own', start: () => ['true'], read: nothing, write: nothing };
 const actions = { act: nothing };
-const systemOf = (fields: object) => storeSystem(labelCalls({ ...plain, ...fields }, import.meta.filename));
+const systemOf = (fields: object) => storeSystem({ ...plain, ...fields });
 const withRole = (db: object, top: object = {}) => ({ ...top, roles: { db, app: {} }, clients: 'app' });
 
 it.each<[string, unknown, object?]>([
@@ -108,8 +107,7 @@ it.each([
   ['// See kv.definite.\nconst isBusy = (error) => error.definite; export default kv;', false],
 ])('the file %j reads its own definite: %s', (source, isOwn) => {
   const adapter = { ...plain, definite: new Set(['BUSY']) };
-  rememberSource(adapter, source);
-  const load = () => storeSystem(labelCalls(adapter as never, import.meta.filename));
+  const load = () => readAdapter(adapter, 'the adapter', source);
   if (isOwn) expect(load).not.toThrow();
   else expect(load).toThrow('has an invalid definite');
 });

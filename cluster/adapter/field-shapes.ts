@@ -1,5 +1,4 @@
-// The fields that the first adapters did not have. An adapter may use any such name for a member of its own, so there is one rule:
-// the field counts only if it has the documented shape, and is otherwise ignored with a warning, unless mistyped-fields.ts refuses it.
+// The documented shape of each adapter field.
 // A shape is about types. A wrong value of the right type, such as a reserved port name, is an error in validate-adapter.ts.
 
 import type { Store } from './adapter.ts';
@@ -11,12 +10,12 @@ interface Shape {
   readonly expected: string;
   readonly matches: (value: unknown, owner: Fields) => boolean;
 }
-type Shapes = Readonly<Record<string, Shape>>;
+export type Shapes = Readonly<Record<string, Shape>>;
 
-/** These have always been reserved, so a wrong shape is an error. */
+/** These have always been reserved, so validate-adapter.ts checks them, with or without a pin. */
 export const firstFunctions = ['start', 'connect', 'disconnect', 'read', 'write', 'cas', 'leads'] as const;
-type LaterField =
-  | Exclude<keyof Store, 'name' | (typeof firstFunctions)[number]>
+type ShapedField =
+  | Exclude<keyof Store, 'name' | 'faultline' | 'own' | (typeof firstFunctions)[number]>
   | 'actions'
   | 'always'
   | 'eventually'
@@ -33,7 +32,7 @@ const isRecordOf = (value: unknown, matches: (member: unknown) => boolean): bool
   !(Symbol.iterator in value) &&
   Object.values(value).every(matches);
 
-const aFunction: Shape = { expected: 'a function', matches: isFunction };
+export const aFunction: Shape = { expected: 'a function', matches: isFunction };
 const aBoolean: Shape = { expected: 'true or false', matches: (value) => typeof value === 'boolean' };
 const aString = (example: string): Shape => ({
   expected: `a string, such as '${example}'`,
@@ -57,7 +56,7 @@ const steps: Shape = {
 };
 
 /** The compiler notices a field of `Store` that is missing here. */
-export const laterFields: Readonly<Record<LaterField, Shape>> = {
+export const fieldShapes: Readonly<Record<ShapedField, Shape>> = {
   ports: strings('admin'),
   usualPorts: {
     expected: 'port numbers by name, such as { client: 6379 }',
@@ -133,37 +132,20 @@ export const laterFields: Readonly<Record<LaterField, Shape>> = {
   outageErrors: errors("['no leader', 429]"),
 };
 
-const { ports: _, ...inheritedFields } = laterFields;
+const { ports: _, ...inheritedFields } = fieldShapes;
 /** The fields that the first roles did not have, and those that a role shares with its adapter. */
-export const laterRoleFields: Shapes = {
+export const roleFieldShapes: Shapes = {
   ...inheritedFields,
   restart: aString('unless-stopped'),
   standIn: aBoolean,
 };
 
 /** The fields that are set, but do not have their shape. */
-export function misshapenFields(owner: object, shapes: Shapes = laterFields): readonly string[] {
+export function misshapenFields(owner: object, shapes: Shapes = fieldShapes): readonly string[] {
   const fields = owner as Fields;
   return Object.entries(shapes)
     .filter(([field, { matches }]) => fields[field] !== undefined && !matches(fields[field], fields))
     .map(([field]) => field);
-}
-
-/** Whether the field is set, and is not ignored for its shape. */
-export function hasField(adapter: object, field: string): boolean {
-  return (adapter as Fields)[field] !== undefined && !misshapenFields(adapter).includes(field);
-}
-
-/** `subject` names the owner, such as `the adapter redis`. */
-export function misshapenFieldWarnings(
-  subject: string,
-  owner: object,
-  shapes: Shapes = laterFields,
-): readonly string[] {
-  return misshapenFields(owner, shapes).map(
-    (field) =>
-      `${subject} has a field '${field}' of another shape, which is ignored; expected ${shapes[field]?.expected}`,
-  );
 }
 
 export function isRecord(value: unknown): value is Fields {

@@ -1,6 +1,6 @@
-// Finds out from an adapter's code whether it reads one of its own members.
+// Guesses from an adapter's text whether it reads a misshapen or misspelled member, which must be known before its code runs.
 
-import { isRecord } from './later-fields.ts';
+import { isRecord } from '../field-shapes.ts';
 
 const sources = new WeakMap<object, string>();
 

@@ -1,17 +1,17 @@
 import { expect, it } from 'vitest';
-import { actionsOf } from '../../harness/plan/plan-actions.ts';
-import type { Store } from './adapter.ts';
-import { labelCalls } from './label-calls.ts';
-import { laterFields } from './later-fields.ts';
+import { actionsOf } from '../../../harness/plan/plan-actions.ts';
+import type { Store } from '../adapter.ts';
+import { fieldShapes } from '../field-shapes.ts';
+import { roleAdapter } from '../roles/role-adapter.ts';
+import { storeSystem } from '../store-system.ts';
 import { withRecognizedFields } from './recognized-fields.ts';
-import { storeSystem } from './store-system.ts';
 
 const nothing = (): void => {};
 const bare = { name: 'own', start: () => ['true'] };
 const plain = { ...bare, read: nothing, write: nothing };
-const systemOf = (adapter: object) => storeSystem(labelCalls(adapter as Store, import.meta.filename));
+const systemOf = (adapter: object) => storeSystem(adapter as Store);
 
-it.each(Object.entries(laterFields))(
+it.each(Object.entries(fieldShapes))(
   'ignores an own member named %s, with a warning',
   (field, { expected }) => {
     for (const member of [-1, null, new Map(), { counts: { bytes: 0 } }, [{}]]) {
@@ -34,8 +34,8 @@ it("leaves an ignored member to the adapter's functions", () => {
       return this.settings.port;
     },
   });
-  const recognized = withRecognizedFields(adapter);
-  expect([recognized.settings, recognized.start()]).toEqual([undefined, 7]);
+  const recognized = withRecognizedFields(adapter as never);
+  expect([recognized.settings, recognized.start?.({} as never)]).toEqual([undefined, 7]);
 });
 
 it('refuses the workload actions if a part of it was ignored', () => {
@@ -65,19 +65,22 @@ it('applies the rule to roles, and warns once', () => {
   ]);
 });
 
-it('takes a switch that the adapter reads for its own, and says so', () => {
-  const reading = systemOf({
+it("shows a role's functions both the role's fields and the ignored members", () => {
+  function logFiles(this: { settings: { log: string }; dataFiles: string[] }) {
+    return [this.settings.log, ...this.dataFiles];
+  }
+  const roles = { db: { dataFiles: ['a'] }, app: { dataFiles: ['b'], logFiles } };
+  const adapter = withRecognizedFields({
     ...plain,
-    strictCas: true,
-    start(this: { strictCas: boolean }) {
-      return ['kv', String(this.strictCas)];
-    },
-  });
-  expect(reading.strictCas).toBeUndefined();
-  expect(reading.definitionWarnings).toEqual([
-    expect.stringContaining("reads its member 'strictCas' itself"),
+    settings: { log: 'own' },
+    logFiles,
+    roles,
+    clients: 'app',
+  } as never);
+  expect(['db', 'app'].map((role) => roleAdapter(adapter, role, []).logFiles?.({} as never))).toEqual([
+    ['own', 'a'],
+    ['own', 'b'],
   ]);
-  expect(systemOf({ ...plain, strictCas: true })).toMatchObject({ strictCas: true, definitionWarnings: [] });
 });
 
 it('calls no getter to find out whether a member is read', () => {

@@ -1,8 +1,10 @@
 // A field that sets a check or a guard must not be ignored for its shape or its case, since the test could then pass without it. Its value is
 // taken for the adapter's own state or helper only if it is made of something else than the field would be, or its functions read it.
 
-import { isRecord, laterFields, laterRoleFields, misshapenFields } from './later-fields.ts';
+import { fieldShapes, isRecord, misshapenFields, roleFieldShapes } from '../field-shapes.ts';
+import { declaresActions, hasField } from './own-actions.ts';
 import { readsMember } from './own-members.ts';
+import { declaredRoles } from './own-roles.ts';
 import { misspelledFields } from './unknown-fields.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -57,14 +59,32 @@ const checksAndGuards: Readonly<Record<string, LooksSet>> = {
 /** These turn on a check too, but a value of another shape is no attempt to set them. `Raft` is a plausible name of an adapter's own. */
 const otherChecks = ['strictCas', 'availableWithMajority'];
 
+/** A clause without its subject, or `undefined` if every misshapen or misspelled member can be ignored. */
+export function findRefusedField(adapter: object): string | undefined {
+  for (const [name, role] of declaredRoles(adapter)) {
+    const mistyped = findMistypedRoleField(role, adapter);
+    if (mistyped !== undefined) return `has a role ${name} with ${mistyped}`;
+  }
+  const problem = findMistypedField(adapter) ?? findMiscasedField(adapter) ?? findNeededField(adapter);
+  return problem && `has ${problem}`;
+}
+
+/** An adapter with no other client calls cannot do without these fields. */
+function findNeededField(adapter: object): string | undefined {
+  if (['read', 'write', 'objects'].some((field) => hasField(adapter, field)) || declaresActions(adapter))
+    return undefined;
+  const needed = (['client', 'objects'] as const).find((field) => misshapenFields(adapter).includes(field));
+  return needed && `an invalid ${needed}; expected ${fieldShapes[needed].expected}`;
+}
+
 /** Such as `the field neverlogged; …`, for a member that differs from a check or a guard only in case. */
-export function findMiscasedField(adapter: object): string | undefined {
+function findMiscasedField(adapter: object): string | undefined {
   const owner = adapter as Fields;
   const field = misspelledFields(adapter).find(({ name, meant }) => {
     const [value, looksSet] = [owner[name], checksAndGuards[meant]];
     const isCheck = looksSet !== undefined || otherChecks.includes(meant);
     if (!isCheck || name.toLowerCase() !== meant.toLowerCase() || isClass(value)) return false;
-    return laterRoleFields[meant]?.matches(value, owner) === true || looksSet?.(value, owner) === true;
+    return roleFieldShapes[meant]?.matches(value, owner) === true || looksSet?.(value, owner) === true;
   });
   return (
     field &&
@@ -73,19 +93,19 @@ export function findMiscasedField(adapter: object): string | undefined {
 }
 
 /** Such as `an invalid egress; expected true or false`. */
-export function findMistypedField(adapter: object): string | undefined {
-  return findMistyped(adapter as Fields, misshapenFields(adapter), laterFields);
+function findMistypedField(adapter: object): string | undefined {
+  return findMistyped(adapter as Fields, misshapenFields(adapter), fieldShapes);
 }
 
-export function findMistypedRoleField(role: Fields, adapter: object): string | undefined {
+function findMistypedRoleField(role: Fields, adapter: object): string | undefined {
   const inherited = { neverLogged: (adapter as Fields)['neverLogged'] };
-  return findMistyped({ ...inherited, ...role }, misshapenFields(role, laterRoleFields), laterRoleFields);
+  return findMistyped({ ...inherited, ...role }, misshapenFields(role, roleFieldShapes), roleFieldShapes);
 }
 
 function findMistyped(
   owner: Fields,
   misshapen: readonly string[],
-  shapes: typeof laterRoleFields,
+  shapes: typeof roleFieldShapes,
 ): string | undefined {
   const field = misshapen.find(
     (name) => checksAndGuards[name]?.(owner[name], owner) && !readsMember(owner, name),

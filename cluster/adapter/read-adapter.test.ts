@@ -1,0 +1,136 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { inspect } from 'node:util';
+import { describe, expect, it, vi } from 'vitest';
+import type { Node } from '../../harness/core/environment.ts';
+import type { Store, StoreNode } from './adapter.ts';
+import { fieldShapes } from './field-shapes.ts';
+import { SwitchWatch } from './released/own-switches.ts';
+import { storeSystem } from './store-system.ts';
+
+const nothing = (): void => {};
+const plain = { name: 'kv', start: () => ['true'], read: nothing, write: nothing };
+const unpinned = (fields: object) => storeSystem({ ...plain, ...fields });
+const pinned = (fields: object) => unpinned({ faultline: '0.8', ...fields });
+const withRole = (db: object) => ({ roles: { db, app: {} }, clients: 'app' });
+const fault = { about: 'flushes', start: nothing, stop: nothing };
+
+describe('the member faultline', () => {
+  it.each(['0.8', '0.8.0', '0.8.3'])('pins with %s', (faultline) => {
+    for (const layout of [{}, withRole({})])
+      expect(unpinned({ faultline, ...layout })).toMatchObject({ pin: '0.8', definitionWarnings: [] });
+  });
+
+  it.each(['0.9', '0.10', '1.0.0'])('is refused with %s', (faultline) => {
+    expect(() => unpinned({ faultline })).toThrow('upgrade Faultline');
+  });
+
+  it.each<[object, number]>([
+    [{ faultline: 0.8 }, 1],
+    [{ faultline: '^0.8' }, 1],
+    [{ faultline: '0.7' }, 1],
+    [{ faultLine: '0.8' }, 1],
+    [{ faultline: './bin/faultline' }, 0],
+    [{ faultline: { runs: 0 } }, 0],
+  ])("is the adapter's own in %o, with %i warnings", (fields, count) => {
+    const { pin, definitionWarnings } = unpinned({ ...fields, helper: nothing });
+    expect(pin).toBeUndefined();
+    expect(definitionWarnings).toEqual(Array(count).fill(expect.stringContaining("write faultline: '0.8'")));
+  });
+});
+
+it.each<[object, true | undefined]>([
+  [{}, undefined],
+  [{ raft: { electionMs: 5 } }, undefined],
+  [{ faultline: '0.8', strictCas: true }, undefined],
+  [{ strictCas: false }, true],
+  [withRole({ afterEveryStart: nothing }), true],
+])('%o has usesFieldOf07: %s', (fields, expected) => {
+  expect(unpinned(fields).usesFieldOf07).toBe(expected);
+});
+
+describe('a pinned adapter', () => {
+  class Helpers {
+    request(): void {}
+  }
+  class Hooks {
+    prepare(): void {}
+  }
+
+  it('is refused for any field of the wrong shape', () => {
+    for (const field of [...Object.keys(fieldShapes), 'state'])
+      expect(() => pinned({ [field]: -1 })).toThrow(`has an invalid ${field}; expected`);
+  });
+
+  it.each<[object, string]>([
+    [{ neverLoged: ['a'] }, "unknown field 'neverLoged'; did you mean 'neverLogged'?"],
+    [{ isLeader: nothing }, "did you mean 'leads'?"],
+    [{ pool: [] }, "into the module, or under 'own'"],
+    [withRole({ cuont: 2 }), "role db with the unknown field 'cuont'; did you mean 'count'?"],
+    [withRole({ restart: true }), 'role db with an invalid restart'],
+    [withRole({ faultline: '0.8' }), 'move it to the top'],
+    [withRole(new Hooks()), "inherited member 'prepare'"],
+    [{ actions: { act: nothing }, always: new Helpers() }, "always with the inherited member 'request'"],
+    [{ faults: { flush: { ...fault, tookEfect: nothing } } }, "did you mean 'tookEffect'?"],
+    [withRole({ faults: { flush: { ...fault, pid: 0 } } }), "a fault flush with the unknown field 'pid'"],
+    [{ roles: { db: {}, app: {} } }, 'must say which of its roles'],
+    [{ compose: 'compose.yaml' }, 'has both compose and start'],
+    [{ clients: 'app' }, 'needs roles or compose'],
+    [{ always: { holds: nothing } }, 'has no actions'],
+  ])('is refused with %o', (fields, message) => {
+    expect(() => pinned(fields)).toThrow(message);
+  });
+
+  it('may be an instance of a class whose methods are fields', () => {
+    const load = (instance: object) => storeSystem(Object.assign(instance, plain, { faultline: '0.8' }));
+    expect(load(new Hooks()).pin).toBe('0.8');
+    expect(() => load(new Helpers())).toThrow("unknown field 'request'");
+  });
+
+  it('may have anything under own, which is not read', () => {
+    const adapter: Store = {
+      ...plain,
+      ...withRole({ own: 1, faults: { flush: { ...fault, own: 2 } } }),
+      faultline: '0.8',
+      get own(): never {
+        throw new Error('own was read');
+      },
+    };
+    expect(storeSystem(Object.freeze(adapter)).definitionWarnings).toEqual([]);
+  });
+
+  it('cannot read a setting that it does not declare', () => {
+    const node = { name: 'n1', endpoint: () => ({}) } as unknown as Node;
+    const settingsIn = (load: typeof pinned): StoreNode['settings'] => {
+      const logFiles = vi.fn<(view: StoreNode) => string[]>(() => []);
+      const system = load({ settings: { size: [1, 2] }, logFiles });
+      system.settings?.choose({ size: 2 });
+      system.logs?.files?.(node);
+      return logFiles.mock.lastCall?.[0].settings ?? {};
+    };
+    const settings = settingsIn(pinned);
+    expect(() => settings['sise']).toThrow("unknown setting 'sise'; did you mean 'size'?");
+    expect([JSON.stringify(settings), inspect(settings), structuredClone(settings)]).toEqual([
+      '{"size":2}',
+      '{ size: 2 }',
+      { size: 2 },
+    ]);
+    expect(settingsIn(unpinned)['sise']).toBeUndefined();
+  });
+
+  it('runs no code in released/', () => {
+    const imports = readdirSync(import.meta.dirname, { recursive: true, encoding: 'utf8' })
+      .filter((file) => /(?<!\.test)\.ts$/.test(file))
+      .flatMap(
+        (file) => readFileSync(join(import.meta.dirname, file), 'utf8').match(/released\/[\w-]+\.ts/g) ?? [],
+      );
+    expect(imports).toEqual(['released/read-unpinned.ts']);
+    // The first thing that this entry point calls.
+    using readUnpinned = vi.spyOn(SwitchWatch, 'of');
+    for (const fields of [{}, withRole({}), { actions: { act: nothing } }])
+      expect(pinned({ ...fields, raft: true })).not.toHaveProperty('watchOwnSwitches');
+    expect(readUnpinned).not.toHaveBeenCalled();
+    unpinned({});
+    expect(readUnpinned).toHaveBeenCalledOnce();
+  });
+});

@@ -1,0 +1,81 @@
+import { setImmediate } from 'node:timers/promises';
+import { expect, it } from 'vitest';
+import type { Node } from '../../../harness/core/environment.ts';
+import type { Store } from '../adapter.ts';
+import { storeSystem } from '../store-system.ts';
+
+type Code = (self: Store, exported: Store) => unknown;
+
+const plain = { name: 'kv', start: () => ['true'], read() {}, write() {} };
+const config = { raft: { electionMs: 300 } };
+
+function adapterWith(code: Code, fields: object = {}): Store {
+  const exported: Store = {
+    ...plain,
+    ...fields,
+    raft: true,
+    strictCas: true,
+    logFiles() {
+      code(this, exported);
+      return [];
+    },
+  };
+  return exported;
+}
+
+async function ownSwitchesOf(adapter: Store): Promise<readonly string[]> {
+  const system = storeSystem(adapter);
+  const names: string[] = [];
+  using _ = system.watchOwnSwitches?.(({ name }) => void names.push(name));
+  system.logs?.files?.({ name: 'db', endpoint: () => ({}) } as unknown as Node);
+  await setImmediate();
+  return names;
+}
+
+it.each<[string, Code, readonly string[]]>([
+  ['this', (self) => self.raft, ['raft']],
+  ['the exported variable', (_, exported) => exported.strictCas, ['strictCas']],
+  ['a read beside a spread', (self) => [{ ...self }, self.raft], ['raft']],
+  ["another object's member", () => config.raft.electionMs, []],
+  ['a spread', (self, exported) => ({ ...self, ...exported }), []],
+  ['JSON.stringify', (self, exported) => JSON.stringify([self, exported]), []],
+  ['the planning of another run', (_, exported) => storeSystem(exported), []],
+])('observes %s', async (_, code, names) => {
+  const roles = { roles: { db: {} }, clients: 'db' };
+  for (const fields of [{}, roles, { status: 'own' }, { ...roles, status: 'own' }])
+    expect(await ownSwitchesOf(adapterWith(code, fields))).toEqual(names);
+});
+
+it('observes a frozen adapter through this', async () => {
+  expect(await ownSwitchesOf(Object.freeze(adapterWith((self) => self.raft)))).toEqual(['raft']);
+  expect(await ownSwitchesOf(Object.freeze(adapterWith((self) => ({ ...self }))))).toEqual([]);
+});
+
+it('observes the getters of a class with private members', async () => {
+  class Kv {
+    readonly #isOn = true;
+    get raft(): boolean {
+      return this.#isOn;
+    }
+    get ports(): string[] {
+      return this.raft ? ['raft'] : [];
+    }
+  }
+  expect(await ownSwitchesOf(Object.assign(new Kv(), plain))).toEqual(['raft']);
+});
+
+it('remembers a read for later runs', async () => {
+  let cached: unknown;
+  const adapter = adapterWith((self) => (cached ??= self.raft));
+  expect([await ownSwitchesOf(adapter), await ownSwitchesOf(adapter)]).toEqual([['raft'], ['raft']]);
+});
+
+it('leaves the adapter usable, and ignores reads between runs', async () => {
+  const adapter = adapterWith((self) => ({ ...self }));
+  const before = [JSON.stringify(adapter), Object.keys(adapter)];
+  await ownSwitchesOf(adapter);
+  expect([JSON.stringify(adapter), Object.keys(adapter)]).toEqual(before);
+  expect([Object.assign(Object.create(adapter), { raft: false }).raft, adapter.raft]).toEqual([false, true]);
+  expect([await ownSwitchesOf(adapter), await ownSwitchesOf({ ...adapter })]).toEqual([[], []]);
+  expect(Object.assign(adapter, { raft: false }).raft).toBe(false);
+});
