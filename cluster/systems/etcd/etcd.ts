@@ -361,4 +361,4 @@ function valueOf({ value }: Entry): unknown {
   return JSON.parse(decoded(value));
 }
 
-export default { ...etcd(), raft: true } satisfies Store;
+export default { faultline: '0.8', ...etcd(), raft: true } satisfies Store;

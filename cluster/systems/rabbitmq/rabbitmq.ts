@@ -100,7 +100,7 @@ export function rabbitmq({ isQuorum = false } = {}): Store<Connection> {
   };
 }
 
-export default rabbitmq();
+export default { faultline: '0.8', ...rabbitmq() };
 
 async function declare(
   connection: Connection,

@@ -2,6 +2,7 @@
 import { send, servers, unreliable } from './servers.mjs';
 
 export default {
+  faultline: '0.8',
   ...servers,
   name: 'mit-raft',
   objects: {
