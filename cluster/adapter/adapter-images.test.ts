@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { unknownFieldWarnings } from '../released/adapter/unknown-fields.ts';
 import type { Store } from './adapter.ts';
 import { adapterSoftware } from './adapter-images.ts';
-import { unknownFieldWarnings } from './released/unknown-fields.ts';
 
 function imagesByVersion(fields: Partial<Store>, override?: string) {
   const { versions, imageOf } = adapterSoftware({ name: 'db', ...fields }, '/adapter', override);

@@ -3,9 +3,9 @@ import { join } from 'node:path';
 import { inspect } from 'node:util';
 import { describe, expect, it, vi } from 'vitest';
 import type { Node } from '../../harness/core/environment.ts';
+import { SwitchWatch } from '../released/adapter/own-switches.ts';
 import type { Store, StoreNode } from './adapter.ts';
 import { fieldShapes } from './field-shapes.ts';
-import { SwitchWatch } from './released/own-switches.ts';
 import { storeSystem } from './store-system.ts';
 
 const nothing = (): void => {};
@@ -122,9 +122,9 @@ describe('a pinned adapter', () => {
     const imports = readdirSync(import.meta.dirname, { recursive: true, encoding: 'utf8' })
       .filter((file) => /(?<!\.test)\.ts$/.test(file))
       .flatMap(
-        (file) => readFileSync(join(import.meta.dirname, file), 'utf8').match(/released\/[\w-]+\.ts/g) ?? [],
+        (file) => readFileSync(join(import.meta.dirname, file), 'utf8').match(/released\/[\w/-]+\.ts/g) ?? [],
       );
-    expect(imports).toEqual(['released/read-unpinned.ts']);
+    expect(imports).toEqual(['released/adapter/read-unpinned.ts']);
     // The first thing that this entry point calls.
     using readUnpinned = vi.spyOn(SwitchWatch, 'of');
     for (const fields of [{}, withRole({}), { actions: { act: nothing } }])

@@ -2,10 +2,10 @@
 
 import { UsageError } from '../../harness/core/errors.ts';
 import { findNewerPin, parsePin } from '../../harness/core/pinned-versions.ts';
+import { readUnpinned } from '../released/adapter/read-unpinned.ts';
 import { findActionError, stepFields } from './actions/declared-steps.ts';
 import type { AdapterReading } from './adapter-reading.ts';
 import { strictSettings } from './nodes/strict-settings.ts';
-import { readUnpinned } from './released/read-unpinned.ts';
 import type { StoreWithRoles } from './roles/role-fields.ts';
 import { validateRoles } from './roles/validate-roles.ts';
 import { findMemberError } from './strict-members.ts';

@@ -1,7 +1,7 @@
 import { setImmediate } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
+import { allowOwnConnection } from '../../released/adapter/own-connection.ts';
 import type { StoreNode } from '../adapter.ts';
-import { allowOwnConnection } from '../released/own-connection.ts';
 import { type Poll, PollConnections, type PollWrapper } from './poll-connections.ts';
 
 const never = new AbortController().signal;

@@ -7,9 +7,9 @@ import {
   findBodyError,
   isListOf,
   stepFields,
-} from '../actions/declared-steps.ts';
-import type { AdapterReading } from '../adapter-reading.ts';
-import { isRecord, misshapenFields } from '../field-shapes.ts';
+} from '../../adapter/actions/declared-steps.ts';
+import type { AdapterReading } from '../../adapter/adapter-reading.ts';
+import { isRecord, misshapenFields } from '../../adapter/field-shapes.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { readAdapter } from '../read-adapter.ts';
-import { storeSystem } from '../store-system.ts';
+import { readAdapter } from '../../adapter/read-adapter.ts';
+import { storeSystem } from '../../adapter/store-system.ts';
 
 const nothing = (): void => {};
 const plain = { name: 'own', start: () => ['true'], read: nothing, write: nothing };

@@ -1,7 +1,7 @@
 // Reads an adapter without a pin, which may use the name of a later field for a member of its own. This is the directory's only entry point.
 
-import type { AdapterReading } from '../adapter-reading.ts';
-import type { StoreWithRoles } from '../roles/role-fields.ts';
+import type { AdapterReading } from '../../adapter/adapter-reading.ts';
+import type { StoreWithRoles } from '../../adapter/roles/role-fields.ts';
 import { setsFieldOf07 } from './fields-of-07.ts';
 import { findRefusedField } from './mistyped-fields.ts';
 import { guessActions, ignoredPropertyWarnings } from './own-actions.ts';

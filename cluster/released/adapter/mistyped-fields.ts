@@ -1,7 +1,7 @@
 // A field that sets a check or a guard must not be ignored for its shape or its case, since the test could then pass without it. Its value is
 // taken for the adapter's own state or helper only if it is made of something else than the field would be, or its functions read it.
 
-import { fieldShapes, isRecord, misshapenFields, roleFieldShapes } from '../field-shapes.ts';
+import { fieldShapes, isRecord, misshapenFields, roleFieldShapes } from '../../adapter/field-shapes.ts';
 import { declaresActions, hasField } from './own-actions.ts';
 import { readsMember } from './own-members.ts';
 import { declaredRoles } from './own-roles.ts';

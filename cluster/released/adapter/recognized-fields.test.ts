@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { actionsOf } from '../../../harness/plan/plan-actions.ts';
-import type { Store } from '../adapter.ts';
-import { fieldShapes } from '../field-shapes.ts';
-import { roleAdapter } from '../roles/role-adapter.ts';
-import { storeSystem } from '../store-system.ts';
+import type { Store } from '../../adapter/adapter.ts';
+import { fieldShapes } from '../../adapter/field-shapes.ts';
+import { roleAdapter } from '../../adapter/roles/role-adapter.ts';
+import { storeSystem } from '../../adapter/store-system.ts';
 import { withRecognizedFields } from './recognized-fields.ts';
 
 const nothing = (): void => {};

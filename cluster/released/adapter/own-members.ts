@@ -1,6 +1,6 @@
 // Guesses from an adapter's text whether it reads a misshapen or misspelled member, which must be known before its code runs.
 
-import { isRecord } from '../field-shapes.ts';
+import { isRecord } from '../../adapter/field-shapes.ts';
 
 const sources = new WeakMap<object, string>();
 

@@ -1,8 +1,8 @@
 // An adapter may have had a switch of its own, such as `raft: true`, before that name was a field. This observes whether its code reads one.
 
 import type { OwnSwitch } from '../../../harness/core/system.ts';
-import { storeFields } from '../field-names.ts';
-import type { StoreWithRoles } from '../roles/role-fields.ts';
+import { storeFields } from '../../adapter/field-names.ts';
+import type { StoreWithRoles } from '../../adapter/roles/role-fields.ts';
 import { declaredRoles } from './own-roles.ts';
 
 const switches = ['raft', 'strictCas', 'availableWithMajority'] as const;

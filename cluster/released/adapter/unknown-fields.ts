@@ -2,10 +2,10 @@
 
 import { latestPin } from '../../../harness/core/pinned-versions.ts';
 import type { MisspelledField } from '../../../harness/core/system.ts';
-import { actionFields } from '../actions/declared-steps.ts';
-import type { Store } from '../adapter.ts';
-import { fieldMeantBy, layoutFields, storeFields } from '../field-names.ts';
-import { fieldShapes } from '../field-shapes.ts';
+import { actionFields } from '../../adapter/actions/declared-steps.ts';
+import type { Store } from '../../adapter/adapter.ts';
+import { fieldMeantBy, layoutFields, storeFields } from '../../adapter/field-names.ts';
+import { fieldShapes } from '../../adapter/field-shapes.ts';
 import { readsMember } from './own-members.ts';
 
 const commonFields = [...storeFields, ...layoutFields];

@@ -1,8 +1,8 @@
 import { setImmediate } from 'node:timers/promises';
 import { expect, it } from 'vitest';
 import type { Node } from '../../../harness/core/environment.ts';
-import type { Store } from '../adapter.ts';
-import { storeSystem } from '../store-system.ts';
+import type { Store } from '../../adapter/adapter.ts';
+import { storeSystem } from '../../adapter/store-system.ts';
 
 type Code = (self: Store, exported: Store) => unknown;
 

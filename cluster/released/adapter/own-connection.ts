@@ -1,6 +1,6 @@
 // An adapter may keep a `connection` of its own on the node, as it could before `node.connection()` existed.
 
-import type { PollWrapper } from '../clients/poll-connections.ts';
+import type { PollWrapper } from '../../adapter/clients/poll-connections.ts';
 
 /**
  * Code such as `node.connection ??= …` mistakes the function for its own connection, which shows when it reads a member that no function

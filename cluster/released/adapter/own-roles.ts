@@ -1,7 +1,7 @@
 // Guesses whether `roles` and `compose` are fields or the adapter's own members.
 
-import type { Store } from '../adapter.ts';
-import { isRecord } from '../field-shapes.ts';
+import type { Store } from '../../adapter/adapter.ts';
+import { isRecord } from '../../adapter/field-shapes.ts';
 
 type NamedRole = [name: string, fields: Readonly<Record<string, unknown>>];
 

@@ -1,9 +1,15 @@
 // A field without its documented shape is the adapter's own member. It is hidden from the harness, but not from the adapter's functions.
 
-import { roleFields } from '../field-names.ts';
-import { fieldShapes, firstFunctions, isRecord, misshapenFields, roleFieldShapes } from '../field-shapes.ts';
-import type { StoreWithRoles } from '../roles/role-fields.ts';
-import { withMembers } from '../with-members.ts';
+import { roleFields } from '../../adapter/field-names.ts';
+import {
+  fieldShapes,
+  firstFunctions,
+  isRecord,
+  misshapenFields,
+  roleFieldShapes,
+} from '../../adapter/field-shapes.ts';
+import type { StoreWithRoles } from '../../adapter/roles/role-fields.ts';
+import { withMembers } from '../../adapter/with-members.ts';
 import { declaredRoles, hasRoles } from './own-roles.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
