@@ -23,6 +23,28 @@ export function readsMember(adapter: object, name: string): boolean {
   );
 }
 
+/** Whether the file reads the adapter's member where no run can observe that: while it loads, or from an object that takes no getters. */
+export function readsUnobservably(adapter: object, source: string, name: string): boolean {
+  const code = codeOf(source);
+  const topLevel = code
+    .split('\n')
+    .filter((line) => /^(?:const|let|var|if)\b(?!.*(?:=>|function))/.test(line));
+  const exported = exportedVariable(code);
+  if (Object.isExtensible(adapter)) return readers(topLevel.join('\n'), name).includes(exported);
+  return readers(code, name).some(
+    (each) => each === exported || (each === 'this' && !isFrozenLiteral(adapter)),
+  );
+}
+
+/** A copy can stand in for it as `this`. A class instance may have private members. */
+export function isFrozenLiteral(adapter: object): boolean {
+  return Object.isFrozen(adapter) && Object.getPrototypeOf(adapter) === Object.prototype;
+}
+
+function exportedVariable(code: string): string {
+  return /(?:export\s+default|module\.exports\s*=)\s*(\w+)/.exec(code)?.[1] ?? '';
+}
+
 /** The loaded adapter inherits from the one that its file exports, and a role from the loaded one. */
 function inheritanceOf(adapter: object | null): readonly object[] {
   return adapter === null ? [] : [adapter, ...inheritanceOf(Object.getPrototypeOf(adapter) as object | null)];
@@ -59,7 +81,7 @@ function readsInFunction(code: string, name: string): boolean {
 
 /** Through the exported variable, a helper's parameter that gets the adapter, or a variable that is the member, as in `{ definite }`. */
 function readsInFile(code: string, name: string): boolean {
-  const [, exported = ''] = /(?:export\s+default|module\.exports\s*=)\s*(\w+)/.exec(code) ?? [];
+  const exported = exportedVariable(code);
   const parameters = parametersGiven(code, ['this', exported]);
   return (
     parameters.includes(name) ||

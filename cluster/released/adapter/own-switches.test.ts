@@ -2,7 +2,8 @@ import { setImmediate } from 'node:timers/promises';
 import { expect, it } from 'vitest';
 import type { Node } from '../../../harness/core/environment.ts';
 import type { Store } from '../../adapter/adapter.ts';
-import { storeSystem } from '../../adapter/store-system.ts';
+import { readAdapter } from '../../adapter/read-adapter.ts';
+import { buildSystem, storeSystem } from '../../adapter/store-system.ts';
 
 type Code = (self: Store, exported: Store) => unknown;
 
@@ -78,4 +79,18 @@ it('leaves the adapter usable, and ignores reads between runs', async () => {
   expect([Object.assign(Object.create(adapter), { raft: false }).raft, adapter.raft]).toEqual([false, true]);
   expect([await ownSwitchesOf(adapter), await ownSwitchesOf({ ...adapter })]).toEqual([[], []]);
   expect(Object.assign(adapter, { raft: false }).raft).toBe(false);
+});
+
+it.each<[string, (adapter: object) => object, readonly string[]]>([
+  ['const flags = kv.raft ? [1] : [];', Object, ['raft']],
+  ['const flags = () => kv.raft;', Object.freeze, ['raft']],
+  ['  start() { return [this.raft]; }', Object.seal, ['raft']],
+  ['const flags = () => kv.raft;', Object, []],
+  ['const ms = config.raft.electionMs;', Object, []],
+  ['const ms = config.raft.electionMs;', Object.freeze, []],
+])('takes from the text only the reads that cannot be observed: %s', (line, lock, expected) => {
+  const reading = readAdapter(lock({ ...plain, raft: true }), 'kv', `${line}\nexport default kv;`);
+  const names: string[] = [];
+  using _ = buildSystem(reading, { subject: 'kv' }).watchOwnSwitches?.(({ name }) => void names.push(name));
+  expect(names).toEqual(expected);
 });

@@ -3,6 +3,7 @@
 import type { OwnSwitch } from '../../../harness/core/system.ts';
 import { storeFields } from '../../adapter/field-names.ts';
 import type { StoreWithRoles } from '../../adapter/roles/role-fields.ts';
+import { isFrozenLiteral, readsUnobservably } from './own-members.ts';
 import { declaredRoles } from './own-roles.ts';
 
 const switches = ['raft', 'strictCas', 'availableWithMajority'] as const;
@@ -24,19 +25,21 @@ export class SwitchWatch {
   #isPaused = false;
 
   /** Turns the switches that are on into getters, in place, so that reads through any variable are seen. */
-  static of(written: StoreWithRoles): SwitchWatch {
-    const watch = watches.get(written) ?? new SwitchWatch(written);
+  static of(written: StoreWithRoles, source = ''): SwitchWatch {
+    const watch = watches.get(written) ?? new SwitchWatch(written, source);
     watches.set(written, watch);
     if (Object.isExtensible(watch.adapter)) watch.#install();
     return watch;
   }
 
-  private constructor(written: StoreWithRoles) {
-    this.adapter = switches.some((name) => written[name] === true) ? thawed(written) : written;
+  private constructor(written: StoreWithRoles, source: string) {
+    const raised = switches.filter((name) => written[name] === true);
+    this.adapter = raised.length > 0 ? thawed(written) : written;
+    for (const name of raised) if (readsUnobservably(written, source, name)) this.#own.add(name);
   }
 
   get hasSwitches(): boolean {
-    return this.#watched.size > 0;
+    return this.#watched.size + this.#own.size > 0;
   }
 
   /** For Faultline's own reads, which may happen while another run of the adapter is listening. */
@@ -99,9 +102,9 @@ export class SwitchWatch {
   }
 }
 
-/** A frozen adapter takes no getters, so a copy stands in for it. A class instance is not copied, since it may have private members. */
+/** A frozen adapter takes no getters, so a copy stands in for it. */
 function thawed(adapter: StoreWithRoles): StoreWithRoles {
-  if (!Object.isFrozen(adapter) || Object.getPrototypeOf(adapter) !== Object.prototype) return adapter;
+  if (!isFrozenLiteral(adapter)) return adapter;
   const copy = {};
   for (const name of Reflect.ownKeys(adapter))
     Object.defineProperty(copy, name, {

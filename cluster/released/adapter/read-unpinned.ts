@@ -14,7 +14,7 @@ import { attemptedPinWarnings, misspelledFields, unknownFieldWarnings } from './
 
 /** `source` is the text of the adapter's file. A string says what is wrong, as a clause without its subject. */
 export function readUnpinned(written: StoreWithRoles, source?: string): AdapterReading | string {
-  const watch = SwitchWatch.of(written);
+  const watch = SwitchWatch.of(written, source);
   if (source !== undefined) rememberSource(watch.adapter, source);
   return watch.unobserved(() => findRefusedField(watch.adapter) ?? readingOf(watch));
 }
