@@ -37,6 +37,8 @@ export function fuzzOptionsOf(config: GateConfig, path: string, system?: string)
   const inherited = defined({
     consistency: test?.consistency,
     allow: test?.allow,
+    faultline: test?.faultline,
+    without: test?.without,
     image: test?.image,
     nodes: test?.nodes === 1 ? 1 : undefined,
   });
