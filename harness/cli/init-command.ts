@@ -294,5 +294,5 @@ function beginsPart(line: string, before: string): boolean {
   if (isImport !== before.startsWith('import ')) return true;
   const isComment = /^(?:\/[/*]| \*)/;
   if (isComment.test(before)) return false;
-  return /^(?:}|export default )/.test(before) || line.startsWith('export ') || isComment.test(line);
+  return /^(?:}|export default .*;$)/.test(before) || line.startsWith('export ') || isComment.test(line);
 }
