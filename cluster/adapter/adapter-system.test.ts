@@ -355,3 +355,60 @@ describe("the nodes of a user's store", () => {
     await expect(up({ ...small, ...change }, cluster(['n1']).nodes, object)).rejects.toThrow(message);
   });
 });
+
+describe('a start that ends while a read does not show the first write', () => {
+  const timeout = new DOMException('too late', 'TimeoutError');
+
+  /** Reads on n2 return the `results`, and the next one ends the start. n1 is a follower, whose error is returned. */
+  async function startError(object: string, results: readonly unknown[], reason: Error): Promise<string> {
+    const start = new AbortController();
+    const left = [undefined, ...results];
+    const read = ({ name }: StoreNode): unknown => {
+      if (name === 'n1') throw new Error('not the leader');
+      if (left.length === 0) start.abort(reason);
+      return left.length === 0 ? new Promise(() => {}) : left.shift();
+    };
+    const write = (): void => {};
+    const objects = {
+      set: { add: write, read },
+      queue: { enqueue: write, dequeue: read },
+      kv: { put: write, get: read },
+    };
+    const system = storeSystem({ ...small, read, write, objects });
+    const { nodes } = cluster(['n1', 'n2']);
+    await Promise.all(nodes.map((node) => system.setUp(node, nodes)));
+    const [error] = await Promise.all(
+      nodes.map((node) => system.awaitReady(node, start.signal, object).catch(String)),
+    );
+    return String(error);
+  }
+
+  it.each([
+    ['register', [{ value: 1 }], 'read returns {"value":1}'],
+    ['register', [Number.NaN], 'read returned NaN'],
+    ['set', [['1']], 'read returns ["1"]'],
+    ['queue', [[1], undefined], 'dequeue returns [1]'],
+    ['kv', [{ data: 1 }], 'get returns {"data":1}'],
+  ])('blames the adapter if a %s returns %j', async (object, results, text) => {
+    const error = await startError(object, results, timeout);
+    expect(error).toMatch(/^UsageError: small: /);
+    expect(error).toContain(text);
+  });
+
+  it.each([
+    ['register', [undefined]],
+    ['register', [Number.NaN, undefined, undefined]],
+    ['set', [[]]],
+    ['kv', [undefined]],
+  ])('allows for a slow store if a %s returns %j', async (object, results) => {
+    expect(await startError(object, results, timeout)).toMatch(
+      /^EnvironmentError: n2 .* longer --start-timeout/,
+    );
+  });
+
+  it('does not blame the adapter for an interruption', async () => {
+    expect(await startError('register', [{ value: 1 }], new Error('interrupted'))).toMatch(
+      /^EnvironmentError: /,
+    );
+  });
+});

@@ -2,7 +2,7 @@
 
 import type { Call } from '../../../checkers/history/operation.ts';
 import { type Json, sameValue } from '../../../checkers/json.ts';
-import { replyOf } from '../../../checkers/objects/kv/reading/read-reply.ts';
+import { refusesKvCall, replyOf } from '../../../checkers/objects/kv/reading/read-reply.ts';
 import { valueOf } from '../clients/call-results.ts';
 
 export interface FirstCalls {
@@ -13,6 +13,8 @@ export interface FirstCalls {
   readonly shows: (value: Json | undefined) => boolean;
   /** Whether the value shows an unmodified object. By default, that is nothing, 0 or an empty list. */
   readonly isEmpty?: (value: Json | undefined) => boolean;
+  /** Whether the value has the wrong form, although `isEmpty` accepts it. */
+  readonly isMalformed?: (value: Json | undefined) => boolean;
   /** What `shows` accepts. */
   readonly expected: string;
   /** Undoes the change where another client would have to wait. */
@@ -51,6 +53,7 @@ export const firstCalls: Readonly<Record<string, FirstCalls>> = {
     look: { f: 'get' },
     shows: (value) => isOne(valueOf(replyOf('get', value).value).value),
     isEmpty: (value) => replyOf('get', value).value === undefined,
+    isMalformed: (value) => refusesKvCall({ f: 'get', key: 'k' }, value) !== undefined,
     expected: 'the value with its version, { value: 1, version }',
   },
   lock: {

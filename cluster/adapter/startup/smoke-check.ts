@@ -7,27 +7,23 @@ import { AdapterError } from '../../../harness/core/errors.ts';
 import type { RunTime } from '../../../harness/core/time/run-time.ts';
 import type { Store, StoreNode } from '../adapter.ts';
 import { connectOrPause, isDefinite } from '../clients/adapter-client.ts';
-import { describeResult, valueOf, valueOfReply } from '../clients/call-results.ts';
+import { describeResult, ResultError, valueOf, valueOfReply } from '../clients/call-results.ts';
 import { detectUnawaited, type WatchedCall } from '../clients/detect-unawaited.ts';
 import { untilAborted } from '../clients/fresh-signal.ts';
 import { callsOf } from '../clients/store-calls.ts';
 import { placeOfCall } from '../label-calls.ts';
-import { firstCalls } from './first-calls.ts';
+import { type FirstCalls, firstCalls } from './first-calls.ts';
+import { type Canary, type ReadBackReport, readBack } from './read-back.ts';
 import { CallError, isUserBug } from './until-done.ts';
 
-/** For stores that answer reads from replicas that lag. */
-const visibleMs = 5_000;
-const pollMs = 50;
 /** Limit for one call: a store may delay writes until it has elected a leader. */
 const callMs = 10_000;
 
-export interface EarlierTries {
+export interface EarlierTries extends ReadBackReport {
   /** One of them may have written its value. */
   mayHaveWritten: boolean;
   /** Called when the store has completed a call. */
   readonly onAnswer?: () => void;
-  /** Called if the store has lost the first write, and kept a second one, which shows that the adapter is right. */
-  readonly onLoss?: (sentence: string) => void;
 }
 
 /** A single try. Throws CallError for errors of the functions, and UsageError for results that are impossible in an empty store. */
@@ -44,6 +40,7 @@ export async function smokeCheck<Connection>(
   const first = Object.hasOwn(firstCalls, object) ? firstCalls[object] : undefined;
   let connection: Connection | undefined;
   let completed = 0;
+  const usageError = (what: string) => new AdapterError(store.name, what);
   const within = async <T>(name: string, work: (fresh: AbortSignal) => T | Promise<T>): Promise<T> => {
     const limit = time.timeout(callMs);
     try {
@@ -52,6 +49,7 @@ export async function smokeCheck<Connection>(
       completed++;
       return result;
     } catch (error) {
+      if (error instanceof ResultError) tries.suspicion = usageError(error.message);
       const hint = store.client === undefined ? '' : '; does the client process flush each reply?';
       throw new CallError(
         name,
@@ -64,7 +62,6 @@ export async function smokeCheck<Connection>(
   const call = (one: Call, fresh: AbortSignal): unknown =>
     calls[one.f]?.(connection as Connection, { f: one.f, key: one.key ?? key, value: one.value }, fresh);
   const look = (one: Call) => within(one.f, async (fresh) => valueOf(await call(one, fresh), one.f).value);
-  const usageError = (what: string) => new AdapterError(store.name, what);
   try {
     connection = (
       store.connect === undefined ? at : await within('connect', (fresh) => store.connect?.(at, fresh))
@@ -74,11 +71,11 @@ export async function smokeCheck<Connection>(
     // A key-value store may have any subset of the calls.
     if (first === undefined || [first.change, first.look].some((one) => one && !(one.f in calls))) return;
     const { change, expected, shows, undo } = first;
+    const before = first.look && (await look(first.look));
     if (first.look !== undefined) {
-      const before = await look(first.look);
-      if (!(first.isEmpty?.(before) ?? isEmpty(object, before)) && !tries.mayHaveWritten) {
+      tries.suspicion = undefined;
+      if (!isEmpty(first, object, before) && !tries.mayHaveWritten)
         throw usageError(`${at.node} ${notEmpty(first.look.f, key, before)}`);
-      }
     }
     tries.mayHaveWritten = true;
     const { answer, isUnawaited } = await within(change.f, (fresh) =>
@@ -95,25 +92,16 @@ export async function smokeCheck<Connection>(
       return;
     }
     const { look: reading } = first;
-    const awaitChange = (ofKey: string) =>
-      awaitValue(() => look({ ...reading, key: ofKey }), shows, time, signal);
-    const miss = await awaitChange(key);
-    if (miss !== undefined) {
-      const seen = `${at.node} acknowledged the ${change.f} of 1 to ${key}, but ${reading.f} returns ${miss} ${visibleMs / 1000} s later, with no fault active`;
-      const secondKey = `${key}-2`;
-      // As with the first key, whose absence a cache may have kept.
-      await look({ ...reading, key: secondKey });
-      await within(change.f, (fresh) => call({ ...change, key: secondKey }, fresh));
-      if ((await awaitChange(secondKey)) !== undefined)
-        throw usageError(
-          `${seen}: either the adapter's ${reading.f} or ${change.f} is wrong, or the store lost the ${change.f}; expected ${expected}`,
-        );
-      // A replica that was slow to start has it by now.
-      if ((await awaitChange(key)) !== undefined)
-        tries.onLoss?.(
-          `lost write before the test: ${seen}, while a later ${change.f} to ${secondKey} was read back`,
-        );
-    }
+    const canary: Canary = {
+      adapter: store.name,
+      node: at.node,
+      key,
+      calls: { ...first, look: reading },
+      read: (ofKey) => look({ ...reading, key: ofKey }),
+      write: (ofKey) => within(change.f, (fresh) => call({ ...change, key: ofKey }, fresh)),
+      mayBeStale: (value) => isEmpty(first, object, value) || (typeof value === 'number' && value === before),
+    };
+    await readBack(canary, tries, time, signal);
     if (calls['cas'] !== undefined && object === 'register') {
       const cas = (to: number) =>
         within('cas', (fresh) => detectUnawaited(() => call({ f: 'cas', value: [1, to] }, fresh)));
@@ -125,21 +113,6 @@ export async function smokeCheck<Connection>(
   } finally {
     await disconnect(store, connection, time);
   }
-}
-
-/** Undefined once the value shows the change. Otherwise the last value, as text. */
-async function awaitValue(
-  look: () => Promise<Json | undefined>,
-  shows: (value: Json | undefined) => boolean,
-  time: RunTime,
-  signal: AbortSignal,
-): Promise<string | undefined> {
-  const startedAt = performance.now();
-  for (let value = await look(); !shows(value); value = await look()) {
-    if (performance.now() - startedAt > visibleMs) return JSON.stringify(value) ?? 'nothing';
-    await time.sleep(pollMs, signal);
-  }
-  return undefined;
 }
 
 function unawaited(f: string): string {
@@ -172,7 +145,8 @@ async function disconnect<Connection>(
   await untilAborted(time.timeout(callMs), () => store.disconnect?.(connection)).catch(() => {});
 }
 
-function isEmpty(object: string, value: Json | undefined): boolean {
+function isEmpty(first: FirstCalls, object: string, value: Json | undefined): boolean {
+  if (first.isEmpty !== undefined) return first.isEmpty(value);
   if (value === undefined || object === 'register') return value === undefined;
   return value === 0 || (Array.isArray(value) && value.length === 0);
 }

@@ -3,7 +3,7 @@
 import { bypassProxies } from '../../../harness/core/bypass-proxies.ts';
 import type { Command, Node, NodeName } from '../../../harness/core/environment.ts';
 import { errorText } from '../../../harness/core/error-text.ts';
-import { EnvironmentError } from '../../../harness/core/errors.ts';
+import { AdapterError, EnvironmentError } from '../../../harness/core/errors.ts';
 import type { NodeStatus, OnStartError, SettingValues } from '../../../harness/core/system.ts';
 import { type RunTime, realTime, timeoutSignal } from '../../../harness/core/time/run-time.ts';
 import { assertionFile, assertionVariable } from '../../../harness/run/assertions/assertion-files.ts';
@@ -17,7 +17,7 @@ import { type StartFacts, storeNode } from '../nodes/store-node.ts';
 import { awaitListening } from './await-listening.ts';
 import { prepareNode } from './first-start.ts';
 import type { Placement } from './placement.ts';
-import { smokeCheck } from './smoke-check.ts';
+import { type EarlierTries, smokeCheck } from './smoke-check.ts';
 import { commandsOf, isCommand, isVariable, startCommand } from './start-command.ts';
 import { type AdapterCall, type CallError, untilDone } from './until-done.ts';
 
@@ -63,6 +63,8 @@ export class StoreCluster<Connection> {
   #haveJoined: Promise<void> | undefined;
   #leaderIsPrepared: Promise<void> | undefined;
   readonly #haveListened = new Set<NodeName>();
+  /** Each node's smoke check. */
+  readonly #tries = new Map<Node, EarlierTries>();
   #hasAnswered = false;
   #hasPassedCheck = false;
 
@@ -166,6 +168,7 @@ export class StoreCluster<Connection> {
     this.#haveJoined = undefined;
     this.#leaderIsPrepared = undefined;
     this.#haveListened.delete(node.name);
+    this.#tries.delete(node);
     this.#hasAnswered = false;
     this.#hasPassedCheck = false;
     this.lostFirstWrite = undefined;
@@ -241,6 +244,7 @@ export class StoreCluster<Connection> {
       onLoss: (sentence: string) => void (this.lostFirstWrite = sentence),
       onAnswer: () => void (this.#hasAnswered = true),
     };
+    this.#tries.set(node, tries);
     // In stores where only the leader takes writes, one node that serves is enough.
     const check = async (fresh: AbortSignal) => {
       if (!this.servesClients(node)) return;
@@ -249,8 +253,19 @@ export class StoreCluster<Connection> {
     };
     // Its calls have their own timeouts, which are too long to wait for in silence.
     onError?.('its first call has not returned yet');
-    await untilDone(store, time, signal, check, { timeoutMs: preparationMs, onError });
+    try {
+      await untilDone(store, time, signal, check, { timeoutMs: preparationMs, onError });
+    } catch (error) {
+      const hasTimedOut = Object(signal.reason).name === 'TimeoutError';
+      throw (hasTimedOut && !this.#hasPassedCheck ? this.#suspicion() : undefined) ?? error;
+    }
     this.#haveServed.add(node);
+  }
+
+  /** From any node, since all time out together, and only the leader may have returned a result. */
+  #suspicion(): Error | undefined {
+    const all = [...this.#tries.values()].flatMap(({ suspicion }) => suspicion ?? []);
+    return all.find((error) => error instanceof AdapterError) ?? all[0];
   }
 
   async #afterEveryStart(node: Node, signal: AbortSignal, onError?: OnStartError): Promise<void> {
