@@ -100,7 +100,9 @@ export function defineConfig(
  * a cluster that did not start, is reported in the verdict. Until it resolves, uncaught errors do not exit the process; errors
  * from client code are recorded as notes on the run.
  */
-export function run(
+// A function of the type `typeof run` gets its parameters' types only if all signatures have the same type parameters.
+// oxlint-disable-next-line no-unnecessary-type-parameters
+export function run<_Erased = never>(
   config: TestConfig | AdapterConfig,
   options?: RunOptions,
 ): Promise<{ readonly run: TestRun; readonly folder: string }>;
