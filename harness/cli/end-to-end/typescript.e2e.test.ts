@@ -1,8 +1,11 @@
 // `.ci/run` also runs this on newer versions of Node.js, which have other module hooks and strip types themselves.
 
-import { mkdir, writeFile } from 'node:fs/promises';
+import { mkdir, symlink, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { execa } from 'execa';
 import { afterAll, expect, it } from 'vitest';
+import { scriptPath } from '../../core/process/script-path.ts';
+import { root } from '../../documents.fixture.ts';
 import { canSimulate } from '../../environments/simulator/native/simulator.fixture.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
 import { workplace } from './compiled-tool.fixture.ts';
@@ -51,14 +54,15 @@ async function test(file: string, flags: string) {
   return { exitCode, output: stdout + stderr };
 }
 
-it.each([
-  ['adapter.ts', adapter('./lib/name')],
-  ['adapter.mjs', adapter('./lib/name.ts')],
-])('loads %s with all of its TypeScript, and without the compiler of the project', async (file, text) => {
-  await write({ [file]: text });
-  const { exitCode, output } = await test(file, briefly);
+it('loads all of TypeScript without the compiler of the project, and runs an unused import if Node.js itself would', async () => {
+  await write({
+    'lib/effect.ts': "console.log('the effect ran');\nexport const unused = 1;",
+    'adapter.ts': `import { unused } from './lib/effect.ts';\nimport { Only } from 'only-types';\n${adapter('./lib/name')}`,
+  });
+  const { exitCode, output } = await test('adapter.ts', briefly);
   expect(output).toContain('typed-cjs-STORE');
   expect(output).not.toContain('Warning');
+  expect(output.includes('the effect ran')).toBe(Boolean(Reflect.get(process.features, 'typescript')));
   expect(exitCode).toBe(exitCodes.valid);
 });
 
@@ -70,7 +74,7 @@ it('names the line of an error as it is in the source', async () => {
 });
 
 it.skipIf(!canSimulate())(
-  "in the simulator, loads the adapter, and a node finds the project's packages and tsconfig.json from its directory",
+  "in the simulator, loads TypeScript from a JavaScript adapter, and a node finds the project's packages and tsconfig.json from its directory",
   { timeout: 200_000 },
   async () => {
     await write({
@@ -82,23 +86,49 @@ it.skipIf(!canSimulate())(
         while (!existsSync(path)) path = '../' + path;
         const read = (file) => JSON.parse(readFileSync(file, 'utf8'));
         if (!read(read(path).extends).compilerOptions.strict) process.exit(1);`,
-      'preload.mts': `
+      'preload.mjs': `
         import { name } from './lib/name.ts';
         import store from './store.mjs';
-        export default { ...store, name, start: (node: object) => store.start(node).toSpliced(1, 0, '--import', 'loader') };`,
+        export default { ...store, name, start: (node) => store.start(node).toSpliced(1, 0, '--import', 'loader') };`,
     });
-    const { exitCode, output } = await test('preload.mts', '--env sim --seed 1 --time-limit 1s --rate 20');
+    const { exitCode, output } = await test('preload.mjs', '--env sim --seed 1 --time-limit 1s --rate 20');
     expect(output).toContain('VALID: typed-cjs-STORE is linearizable');
+    expect(output).not.toContain('Warning');
     expect(exitCode).toBe(exitCodes.valid);
   },
 );
 
-it('runs an unused import if Node.js itself would', async () => {
+it("lets tsx compile first, in a gate's worker and in its simulation", { timeout: 200_000 }, async () => {
+  const only = {
+    workload: 'register',
+    system: './decorated.mts',
+    nodes: 1,
+    nemesis: [],
+    rate: 20,
+    seeds: [1],
+    timeLimitMs: 1000,
+  };
+  await symlink(join(root, 'node_modules/tsx'), join(place.path, 'node_modules/tsx'));
   await write({
-    'lib/effect.ts': "console.log('the effect ran');\nexport const unused = 1;",
-    'effect.ts': `import { unused } from './lib/effect.ts';\nimport { Only } from 'only-types';\n${adapter('./lib/name')}`,
+    'tsconfig.json': '{ "compilerOptions": { "experimentalDecorators": true } }',
+    'tsx.json': JSON.stringify({
+      tests: { only: { ...only, environment: canSimulate() ? 'sim' : 'local' } },
+    }),
+    'lib/common.ts': "import { dash } from './index.ts';\nexport const prefix = typeof __dirname + dash;",
+    'decorated.mts': `
+      import { equal } from 'node:assert';
+      import { prefix } from './lib/common.ts';
+      import store from './store.mjs';
+      const prefixed = (_class: object, name: string, method: PropertyDescriptor) => { method.value = () => prefix + name; };
+      class Client { @prefixed mode() {} }
+      equal(new Client().mode(), 'string-mode');
+      export default store;`,
   });
-  const { exitCode, output } = await test('effect.ts', briefly);
-  expect(output.includes('the effect ran')).toBe(Boolean(Reflect.get(process.features, 'typescript')));
-  expect(exitCode).toBe(exitCodes.valid);
+  const argv = ['--import', 'tsx', scriptPath('harness/cli/main.ts'), 'gate', '--config', 'tsx.json'];
+  const { exitCode, all } = await execa(process.execPath, argv, {
+    cwd: place.path,
+    reject: false,
+    all: true,
+  });
+  expect(exitCode, all).toBe(exitCodes.valid);
 });

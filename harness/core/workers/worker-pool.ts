@@ -3,6 +3,7 @@
 
 import { type ChildProcess, fork } from 'node:child_process';
 import { setImmediate } from 'node:timers/promises';
+import { loaderFlags } from '../process/project-loader.ts';
 import type { FromWorker, Reply, ToWorker } from './worker-messages.ts';
 
 /** The end of a crashed worker's output says why it crashed. */
@@ -72,7 +73,7 @@ class Worker<Task, Result> {
       stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
       serialization: 'advanced',
       // Heap limits apply to workers too; flags such as --inspect must not.
-      execArgv: process.execArgv.filter((flag) => /^--max[-_].*=/.test(flag)),
+      execArgv: [...process.execArgv.filter((flag) => /^--max[-_].*=/.test(flag)), ...loaderFlags()],
     });
     for (const stream of [this.#child.stdout, this.#child.stderr])
       stream?.setEncoding('utf8').on('data', (text: string) => this.#onOutput(text));

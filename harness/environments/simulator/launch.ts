@@ -9,6 +9,7 @@ import type { NodeContainer } from '../../core/images/node-container.ts';
 import { scriptPath } from '../../core/process/script-path.ts';
 import { replaceJson } from '../../run/run-directory/series-directory.ts';
 import { insideVariable, mappingsVariable } from './commands.ts';
+import { controllerPreloads } from './controller-preloads.ts';
 import { imageView } from './images/image-view.ts';
 import { removeUnwrittenCopies } from './images/unwritten-copies.ts';
 import { isolationAdvice, namespaceAdvice } from './isolation-advice.ts';
@@ -161,11 +162,13 @@ async function launchIn(root: string, simulation: Simulation): Promise<EndedSimu
   const { path, links } = choosePath({ root, view });
   const { images = [] } = simulation;
   const shownImages = imageView(images, simulator, root);
+  const preloads = controllerPreloads();
+  const needed = [...neededDirectories(simulation, path), ...preloads.directories];
   const flags: readonly (readonly [flag: string, value: string])[] = [
     ['root', root],
     ['directory', directory],
     ['project', view.top],
-    ...keptDirectories(neededDirectories(simulation, path)).map((kept) => ['keep', kept] as const),
+    ...keptDirectories(needed).map((kept) => ['keep', kept] as const),
   ];
   const command = {
     file: simulator,
@@ -180,10 +183,13 @@ async function launchIn(root: string, simulation: Simulation): Promise<EndedSimu
       '--',
       process.execPath,
       ...v8Flags,
-      ...yarnFlags(),
+      ...preloads.flags,
       scriptPath('harness/cli/main.ts'),
     ],
-    env: { ...controllerEnvironment(variables, path, { root, view }), ...shownImages.variables },
+    env: {
+      ...controllerEnvironment({ ...preloads.variables, ...variables }, path, { root, view }),
+      ...shownImages.variables,
+    },
   };
   const request = {
     ...simulation,
@@ -192,7 +198,7 @@ async function launchIn(root: string, simulation: Simulation): Promise<EndedSimu
     onLine: (line: string) => simulation.onLine(mapPaths(line, reversed(view.mappings))),
   };
   const startedAtMs = Date.now();
-  const key = JSON.stringify([flags, project, command.env, simulation.recordsCoverage]);
+  const key = JSON.stringify([flags, preloads.flags, project, command.env, simulation.recordsCoverage]);
   const isWarm = simulation.isWarm === true && !simulation.signal.aborted;
   const { exitCode, wasWarm } = await (isWarm ? runWarm(command, key, request) : runCold(command, request));
   removeUnwrittenCopies(join(copied, 'latest'), simulation.containers ?? {}, startedAtMs);
@@ -231,14 +237,6 @@ function completeFacts(
 function tickFlags(): readonly string[] {
   const tickMs = process.env[tickVariable];
   return tickMs === undefined ? [] : ['--tick', tickMs];
-}
-
-/** Under Yarn's Plug'n'Play, the adapter's imports resolve only through the hooks that Yarn puts in NODE_OPTIONS. */
-function yarnFlags(): readonly string[] {
-  const hooks = /(--require|--experimental-loader) (?:"([^"]*\.pnp\.[\w.]+)"|(\S*\.pnp\.[\w.]+))/g;
-  const found = [...(process.env['NODE_OPTIONS'] ?? '').matchAll(hooks)];
-  if (found.length === 0) return [];
-  return ['--no-warnings', ...found.map(([, flag, quoted, bare]) => `${flag}=${quoted ?? bare}`)];
 }
 
 /** Reads the file and removes it; undefined if it does not exist. */

@@ -7,6 +7,7 @@ import { pathToFileURL } from 'node:url';
 import { placesOf } from '../../core/error-place.ts';
 import { errorText } from '../../core/error-text.ts';
 import { UsageError } from '../../core/errors.ts';
+import { loaderMark } from '../../core/process/project-loader.ts';
 import { scriptPath } from '../../core/process/script-path.ts';
 import { installHooks } from './module-hooks.ts';
 import { provideFaultline } from './provide-faultline.ts';
@@ -48,6 +49,7 @@ function enableTypeScript(): void {
   installHooks(
     { resolve: resolveTypeScript, load },
     pathToFileURL(scriptPath('harness/plan/user-files/typescript-hooks.ts')),
+    loaderMark,
   );
   process.setSourceMapsEnabled(true);
   loadsTypeScript = true;
