@@ -1,7 +1,6 @@
 // A gate runs many tests and a fuzz campaign, and gives one verdict. These types describe gate.json.
 
 import type { ListedEvent } from '../../../reports/model/excused-events.ts';
-import type { MissingPin } from '../../plan/released/pin-advice.ts';
 import type { AdditionName } from '../../run/additions.ts';
 import type { Conclusion, VerdictSentence } from '../../run/finished-run.ts';
 import type { Upgrade } from '../../run/nemesis/process/version-pair.ts';
@@ -65,7 +64,6 @@ export interface TestCase {
   readonly warnings?: readonly string[];
   /** Absent for a saved finding, and up to version 0.7.0. */
   readonly additions?: readonly AdditionName[];
-  readonly missingPin?: MissingPin;
   /** The versions for the `upgrade` fault. */
   readonly upgrade?: Upgrade;
   readonly seed: number;

@@ -8,21 +8,26 @@ import { UsageError } from '../../core/errors.ts';
 import { defaultFaultsOf } from '../../plan/faults/default-faults.ts';
 import { versionPairs } from '../../plan/faults/version-pair.ts';
 import { configFromArgv } from '../../plan/flags/config-command.ts';
-import { planConfig } from '../../plan/plan-config.ts';
+import { type PlannedTest, planConfig } from '../../plan/plan-config.ts';
 import { isSystemFile, systemFromFile } from '../../plan/user-files/system-file.ts';
 import { everyPair } from '../../run/nemesis/fault-targets.ts';
 import { settingsOf } from '../runner/expected-violations.ts';
 import type { TestCase } from './gate.ts';
 import { argvOf, type Combination, combinationsOf, interleaved, type Matrix } from './matrix.ts';
 
+export type PlannedCase = TestCase & Pick<PlannedTest, 'missingPin'>;
+
 /** Throws UsageError for the first test that cannot run. */
-export async function planTests(matrices: readonly Matrix[], rounds: number): Promise<readonly TestCase[]> {
+export async function planTests(
+  matrices: readonly Matrix[],
+  rounds: number,
+): Promise<readonly PlannedCase[]> {
   const lists: (readonly Combination[])[] = [];
   for (const matrix of matrices) {
     const chosen = matrix.workloads ?? (await servedWorkloads(matrix));
     lists.push(combinationsOf({ ...matrix, workloads: chosen }, rounds));
   }
-  const tests = new Map<string, TestCase>();
+  const tests = new Map<string, PlannedCase>();
   const combinations = await Promise.all(interleaved(lists).map(withFaults));
   for (const combination of combinations.flat()) {
     const testCase = await planTestCase(combination);
@@ -90,7 +95,7 @@ async function withVersionPairs(combination: Combination): Promise<readonly Comb
   });
 }
 
-async function planTestCase(combination: Combination): Promise<TestCase> {
+async function planTestCase(combination: Combination): Promise<PlannedCase> {
   const { test, workload, seed, round } = combination;
   const argv = argvOf(combination);
   const planned = async () => planConfig(configFromArgv(argv));

@@ -82,7 +82,9 @@ export async function planGate(args: GateArguments, { rounds, shard }: GateSetti
       planned.map((matrix) => withDefaultEnvironment(withFlags(matrix, args), args, loaded)),
     );
     const all = await planTests(withDrawnSeeds(complete, shard !== undefined, drawn), rounds);
-    return all.map((test) => (test.missingPin ? withinThresholds(test, policy) : test));
+    const fitted = all.map((test) => (test.missingPin ? withinThresholds(test, policy) : test));
+    notes.push(...pinAdvice(fitted.map(({ missingPin }) => missingPin)));
+    return fitted.map(({ missingPin: _, ...test }) => test);
   };
   const tests: TestCase[] = [];
   for (const finding of findings) tests.push(...(await testsOfSaved(finding, imageName)));
@@ -100,7 +102,6 @@ export async function planGate(args: GateArguments, { rounds, shard }: GateSetti
     }
   }
   notes.push(...untestedAdapterWarnings(args, tests, fuzz));
-  notes.push(...pinAdvice(tests.map(({ missingPin }) => missingPin)));
   if (loaded === undefined) omissions.push(...unnamedSystem(args, tests, fuzz));
   if (shard !== undefined && fuzz === undefined && shard.count > tests.length)
     throw new UsageError(

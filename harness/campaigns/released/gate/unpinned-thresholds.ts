@@ -1,10 +1,14 @@
 // Without a pin, a gate's thresholds count the outage of the first failover, so a gate with thresholds leaves it out. Pure.
 
-import type { Policy, TestCase } from '../../gate/gate.ts';
+import type { Policy } from '../../gate/gate.ts';
+import type { PlannedCase } from '../../gate/plan-tests.ts';
 
 const flag = '--failover-timeout';
 
-export function withinThresholds(test: TestCase, { leastAvailability, longestRecoveryMs }: Policy): TestCase {
+export function withinThresholds(
+  test: PlannedCase,
+  { leastAvailability, longestRecoveryMs }: Policy,
+): PlannedCase {
   const { missingPin, additions = [], words } = test;
   const hasDefaultFailover = additions.includes('failover') && !words.includes(flag);
   if (!missingPin || !hasDefaultFailover || (leastAvailability ?? longestRecoveryMs) === undefined)
