@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { projectLoader } from '../../core/process/project-loader.ts';
 
 interface ControllerPreloads {
+  readonly hasLoader: boolean;
   /** For Node.js. */
   readonly flags: readonly string[];
   /** They must stay visible in the simulation. */
@@ -15,10 +16,12 @@ interface ControllerPreloads {
 export function controllerPreloads(): ControllerPreloads {
   const { inherited, fromCommandLine, variables } = projectLoader();
   const preloads = [...inherited, ...fromCommandLine];
+  const hasLoader = preloads.length > 0;
   const own = preloads.flatMap(({ flag, specifier }) => [flag, specifier]);
   // A loader's preloads include Yarn's.
-  const flags = own.length > 0 ? own : yarnFlags();
+  const flags = hasLoader ? own : yarnFlags();
   return {
+    hasLoader,
     flags: flags.length > 0 ? ['--no-warnings', ...flags] : [],
     directories: preloads
       .map(({ specifier }) => (specifier.startsWith('file:') ? fileURLToPath(specifier) : specifier))

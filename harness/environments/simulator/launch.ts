@@ -198,8 +198,9 @@ async function launchIn(root: string, simulation: Simulation): Promise<EndedSimu
     onLine: (line: string) => simulation.onLine(mapPaths(line, reversed(view.mappings))),
   };
   const startedAtMs = Date.now();
-  const key = JSON.stringify([flags, preloads.flags, project, command.env, simulation.recordsCoverage]);
-  const isWarm = simulation.isWarm === true && !simulation.signal.aborted;
+  const key = JSON.stringify([flags, project, command.env, simulation.recordsCoverage]);
+  // A loader may take simulated time to start, so a run in a reused controller would differ from its replay.
+  const isWarm = simulation.isWarm === true && !preloads.hasLoader && !simulation.signal.aborted;
   const { exitCode, wasWarm } = await (isWarm ? runWarm(command, key, request) : runCold(command, request));
   removeUnwrittenCopies(join(copied, 'latest'), simulation.containers ?? {}, startedAtMs);
   const measured = await readSimulationFacts(runDirectory);
