@@ -4,6 +4,9 @@ import { addedMarkOf } from '../history/added-calls.ts';
 import type { History } from '../history/history.ts';
 import { faultCalls, phases } from './fault-spans.ts';
 
+/** The time after its heal in which an election or a reconnection still counts as its effect. */
+export const failoverGraceNanos = 5e9;
+
 /** Nanoseconds, from the start of the main phase to the failover's last heal. Undefined if the history marks none. */
 export function firstFailoverOf(
   history: History,

@@ -4,7 +4,7 @@ import { defined } from '../core/defined.ts';
 import { UsageError } from '../core/errors.ts';
 import type { PlanSummary } from '../run/finished-run.ts';
 import type { TestPlan } from '../run/test-plan.ts';
-import { withRecordedVersion } from './additions/recorded-version.ts';
+import { withVersion } from './additions/recorded-version.ts';
 import { toSavedConfig } from './config/saved-config.ts';
 import { type TestConfig, withDefaults } from './config/test-config.ts';
 import { egressWarnings } from './egress-warnings.ts';
@@ -47,7 +47,11 @@ export async function planConfig(asked: TestConfig): Promise<PlannedTest> {
   const given =
     recorded === undefined
       ? placed
-      : withRecordedVersion(withRecordedStart(placed, recorded.recording), recorded.recording, system.system);
+      : withVersion(
+          withRecordedStart(placed, recorded.recording),
+          recorded.recording.writtenFor,
+          system.system,
+        );
   const exact = recorded?.exactConfig?.(given);
   if (exact !== undefined && recorded !== undefined)
     return { ...(await planExact(exact, recorded.plan)), recording: recorded.recording };
@@ -97,8 +101,10 @@ async function missingPinOf(
   config: TestConfig,
 ): Promise<Pick<PlannedTest, 'missingPin'>> {
   if (missed === undefined) return {};
-  const hasAdapter =
-    config.faultline === undefined && typeof config.system === 'string' && (await isStoreFile(config.system));
+  // The setting is a deliberate choice, or that of a recording.
+  if (config.faultline !== undefined)
+    return { missingPin: { system: system.name, hasAdapter: false, missed: [] } };
+  const hasAdapter = typeof config.system === 'string' && (await isStoreFile(config.system));
   return { missingPin: { system: system.name, hasAdapter, missed } };
 }
 

@@ -204,8 +204,7 @@ function callsOf(
   return {
     required,
     ...defined({ progressCalls, reads, recoveryTimeoutMs: recovery?.timeoutMs }),
-    ...(adds(added, 'laps') && { lapCalls }),
-    ...(added.turnedOff?.includes('laps') && { lapCalls: [] }),
+    ...(recovery && adds(added, 'recovery-wait') && { lapCalls }),
   };
 }
 

@@ -17,7 +17,7 @@ export interface PlanSummary extends api.PlanSummary, PlannedAdditions {
   readonly isQuietTimeDefault?: true;
   /** The functions whose success shows that the system has recovered. Versions up to 0.4.0 did not store them. */
   readonly progressCalls?: readonly string[];
-  /** The functions that the closing lap compares with the warm-up. Empty if laps are turned off. Absent in the built-in simulator, and up to version 0.5.0. */
+  /** The functions that the closing lap compares with the warm-up. Absent in the built-in simulator, and up to version 0.5.0. */
   readonly lapCalls?: readonly string[];
   /** The length of the opening lap, if the warm-up was too short for it. It then comes on top of the warm-up and the time limit. */
   readonly addedWarmUpMs?: number;

@@ -23,6 +23,7 @@ import { WriteEvidence } from './leaders/write-evidence.ts';
 import type { ExitWatch } from './lifecycle/exit-watch.ts';
 import { NodeLifecycle } from './lifecycle/node-lifecycle.ts';
 import { awaitRecovery } from './liveness/await-recovery.ts';
+import { isStalled } from './liveness/is-stalled.ts';
 import { lapSize } from './liveness/laps.ts';
 import { recordFollowers } from './liveness/record-followers.ts';
 import { awaitLeader } from './nemesis/await-leader.ts';
@@ -55,9 +56,6 @@ import { clientsWaitForResume, resumingLate } from './wait-for-resume.ts';
 const NEMESIS_MS = 30_000;
 /** Longer than any fault's own timeout, so that the fault can report what it observed. */
 const INTERPRETER_MS = 120_000;
-
-/** A store may accept a few writes after a restart, and then hang. */
-const minRelapseMs = 500;
 
 export interface Running {
   readonly plan: TestPlan;
@@ -214,14 +212,8 @@ function watchRecovery(running: Running, clock: Clock, isGone: (node: string) =>
     }),
     hasCrashed: () => exits.hasNewCrash,
   });
-  // A test without laps still gets closing ones while it is stalled, since they are its wait for the recovery.
-  const isStalled = (): boolean => {
-    const { timeline } = state.judgedSoFar();
-    const lastWriteAt = timeline.lastWriteAt(timeline.history.length);
-    const isHealed = lastWriteAt > timeline.history.time(timeline.healIndex);
-    return lastWriteAt > -Infinity && (!isHealed || timeline.stalledAtEndMs >= minRelapseMs);
-  };
-  return { recovery, lap, extraMs, ...(!adds(plan.summary, 'laps') && { isStalled }) };
+  const withoutLaps = !adds(plan.summary, 'laps') && { isStalled: () => isStalled(state.judgedSoFar()) };
+  return { recovery, lap, extraMs, ...withoutLaps };
 }
 
 function watchInternals({ plan, environment, state, assertions }: Running): InternalsWatch | undefined {

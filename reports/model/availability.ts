@@ -1,7 +1,7 @@
 // The system's availability before, during and after each fault. An answer is an ok operation, or a failed cas that
 // returned the value it found. A definite error such as "no leader" is not an answer.
 
-import { firstFailoverOf } from '../../checkers/faults/first-failover.ts';
+import { failoverGraceNanos, firstFailoverOf } from '../../checkers/faults/first-failover.ts';
 import { firstIndex } from '../../checkers/first-index.ts';
 import type { History } from '../../checkers/history/history.ts';
 import type { TestRun } from '../../harness/run/finished-run.ts';
@@ -138,11 +138,12 @@ export function runAvailability({ history, plan, result }: TestRun, facts: RunFa
   const isSlowAtEnd = (result.excused ?? []).some(({ excuse }) => excuse === slowLap.id);
   const ownFaultsFrom = plan.isPinned ? (firstFailoverOf(history)?.to ?? 0) : 0;
   const recoveries = faultImpacts(answers, spans, facts.end).flatMap(({ span, before, recovered }) => {
-    if (!span.isHealed || before === undefined || span.to <= ownFaultsFrom) return [];
+    if (!span.isHealed || before === undefined) return [];
     const next = Math.min(facts.end, ...spans.filter(({ from }) => from >= span.to).map(({ from }) => from));
     // A system that stays slow may still keep up with a low rate, but it has not recovered from the last fault.
     const staysSlow = isSlowAtEnd && next === facts.end;
-    return [(staysSlow ? undefined : recovered) ?? next - span.to];
+    const nanos = (staysSlow ? undefined : recovered) ?? next - span.to;
+    return span.to <= ownFaultsFrom && nanos <= failoverGraceNanos ? [] : [nanos];
   });
   const shares = countedCalls(history, [...facts.invocations], plan).map((calls) => {
     const completions = calls.map((index) => history.partner(index));

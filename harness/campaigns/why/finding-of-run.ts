@@ -7,6 +7,7 @@ import { causeSentence, faultsSentence } from '../../../reports/model/cause-sent
 import { wrongResultAt } from '../../../reports/model/operation-steps.ts';
 import { singleLine } from '../../../reports/text/safe-text.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
+import { versionOfRun } from '../../plan/additions/recorded-version.ts';
 import type { SavedConfig } from '../../plan/config/saved-config.ts';
 import { type FaultRecording, faultRecording } from '../../plan/faults/fault-recording.ts';
 import { aimedAtRoles } from '../../plan/faults/fault-roles.ts';
@@ -42,6 +43,7 @@ export function findingOfRun(
   isShrunk = false,
 ): KeptFinding {
   const { nodes, faults, lengthMs, calls } = recording;
+  const writtenFor = versionOfRun(run.plan);
   return {
     format: findingFormat,
     violation: violationSentence(run, isShrunk),
@@ -53,7 +55,7 @@ export function findingOfRun(
     nodes: [...nodes],
     faults: [...faults],
     ...(run.plan.durableStart && { durableStart: true }),
-    ...(run.plan.writtenFor && { writtenFor: run.plan.writtenFor }),
+    ...(writtenFor && { writtenFor }),
     lengthMs: Math.round(lengthMs),
     calls: calls.map(({ atMs, tookMs, ...call }) => ({
       atMs: Math.round(atMs),

@@ -1,6 +1,6 @@
 // The arguments of `faultline inject`.
 
-import { list, needed, text } from '../../plan/flags/flag.ts';
+import { list, needed, text, toggle } from '../../plan/flags/flag.ts';
 import type { ArgumentsOf } from '../../plan/flags/parse-args.ts';
 import { runningOptions, testOptions } from '../../plan/flags/test-options.ts';
 
@@ -19,7 +19,7 @@ export const injectSyntax = {
     env: text('where the cluster runs: compose, containers, ssh or kubernetes', 'compose'),
     ...runningOptions,
     yes: testOptions.yes,
-    'dry-run': testOptions['dry-run'],
+    'dry-run': toggle('show what would change in a running cluster, without changing it'),
     out: testOptions.out,
   },
 };

@@ -39,9 +39,9 @@ export function planWith(fields: object, config: Partial<TestConfig> = {}): Test
 }
 
 const [cut, heal] = [{ f: 'start-partition' }, { f: 'stop-partition' }];
-/** Its only random partition comes after five seconds, and lasts one. */
+/** Its only random partition comes after ten seconds, and lasts one. */
 const partition: Partial<Fault> = {
-  generator: phases(sleep(5_000), sequence([cut]), sleep(1_000), sequence([heal])),
+  generator: phases(sleep(10_000), sequence([cut]), sleep(1_000), sequence([heal])),
   recovery: none,
   failover: (timeoutMs) =>
     failover(

@@ -5,7 +5,7 @@ import { planTest } from '../plan-test.ts';
 import { pinAdvice } from '../released/pin-advice.ts';
 import { describeAdditions } from './describe-additions.ts';
 import { of07, pinned, planWith, systemWith } from './planned-calls.fixture.ts';
-import { versionOfRun, withRecordedVersion, withVersion } from './recorded-version.ts';
+import { versionOfRun, withVersion } from './recorded-version.ts';
 
 const withActions = { actions: { act: async () => {} }, always: { holds: async () => {} } };
 
@@ -100,6 +100,7 @@ describe('a saved test', () => {
   it.each([
     ['0.7.0', { recoveryTimeoutMs: 1 }, {}, '0.7'],
     ['0.6.0', {}, {}, undefined],
+    ['0.6.0, after a pin', {}, pinned, '0.6'],
     ['an adapter that is unchanged', planWith({}).summary, {}, undefined],
     ['an adapter that has been pinned since', planWith({}).summary, pinned, '0.6'],
     ['an adapter that has lost its pin', planWith(pinned).summary, {}, '0.8'],
@@ -111,9 +112,10 @@ describe('a saved test', () => {
     [{ failedOn: '2027-01-05' }, {}, '0.7'],
     [{ failedOn: '2026-12-01' }, {}, undefined],
     [{ failedOn: '2027-01-05', writtenFor: '0.6' }, {}, undefined],
-    [{ failedOn: '2027-01-05' }, pinned, undefined],
-  ])('in the finding %j has at least its additions with the adapter %j', (finding, fields, version) => {
+    [{ failedOn: '2027-01-05', writtenFor: '0.6' }, pinned, '0.6'],
+    [{ failedOn: '2027-01-05', writtenFor: '0.8' }, pinned, undefined],
+  ])('in the finding %j has its own additions with the adapter %j', (finding, fields, version) => {
     const recording = recordingOf(finding as Parameters<typeof recordingOf>[0]);
-    expect(withRecordedVersion(config, recording, systemWith(fields)).faultline).toBe(version);
+    expect(withVersion(config, recording.writtenFor, systemWith(fields)).faultline).toBe(version);
   });
 });

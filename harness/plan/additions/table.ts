@@ -108,7 +108,7 @@ export function versionOf(config: TestConfig, system: VersionedSystem): TestVers
   return config.faultline ?? system.pin ?? unpinnedVersionOf(config, system);
 }
 
-export function isOlder(version: TestVersion, other: TestVersion): boolean {
+function isOlder(version: TestVersion, other: TestVersion): boolean {
   return testVersions.indexOf(version) < testVersions.indexOf(other);
 }
 

@@ -16,7 +16,7 @@ import { testVersions } from './table.ts';
 const markOf = ({ ext }: Op) => ext?.[addedField] as string | undefined;
 
 it.each(testVersions)('a test that was written for %s makes the calls that it always has', (faultline) => {
-  const plan = planWith({}, { faultline, timeLimitMs: 11_000, rate: 10 });
+  const plan = planWith({}, { faultline, timeLimitMs: 14_400, warmUpMs: 3_000, rate: 10 });
   const calls = invocations(historyUnder(plan).ops).map(
     (op) => `${lines([op]).join()} ${markOf(op) ?? 'own'}`,
   );
@@ -37,11 +37,11 @@ it.each([
 });
 
 describe('the thresholds of a pinned test', () => {
-  // The failover begins after the warm-up, at 5 s. If no write succeeds, it heals at 8 s. The test's own partition comes 5 s later.
+  // The failover begins after the warm-up, at 5 s. If no write succeeds, it heals at 8 s. The test's own partition comes 10 s later.
   const test = {
     warmUpMs: 5_000,
     failoverTimeoutMs: 3_000,
-    timeLimitMs: 18_000,
+    timeLimitMs: 24_000,
     skipCalls: ['cas'],
     atMost: 'failed=0%',
   };
@@ -63,12 +63,20 @@ describe('the thresholds of a pinned test', () => {
   });
 
   it.each<[string, Habits]>([
-    ['an outage that lasts into the faults of the test', downUntil(16)],
+    ['an outage that lasts over five seconds after the heal', downUntil(15)],
+    [
+      'a relapse while another client is never served',
+      { refuses: ({ process }, at) => at > 5 && at < 12 && (process === 0 || at > 11) },
+    ],
     ['a relapse after the store has served again', { refuses: (_, at) => at > 11 && at < 12 }],
   ])('count %s', (_, habits) => {
     const { validity, answered } = measure(habits);
     expect(validity).toBe('invalid');
     expect(answered).toBeLessThan(1);
+  });
+
+  it('count a slow recovery from the first failover', () => {
+    expect(measure(downUntil(15)).longestRecoveryMs).toBeGreaterThan(6_500);
   });
 
   it('count the keys that a store refuses beside the added ones, and name the setting', () => {

@@ -8,12 +8,13 @@ export function versionOfReleasedRun({
   additions,
   recoveryTimeoutMs,
 }: Partial<PlanSummary>): TestVersion | undefined {
-  return additions === undefined && recoveryTimeoutMs !== undefined ? '0.7' : undefined;
+  if (additions !== undefined) return undefined;
+  return recoveryTimeoutMs === undefined ? '0.6' : '0.7';
 }
 
 const releaseDayOf07 = '2026-12-31';
 
 /** Versions 0.6.0 and 0.7.0 wrote findings alike. One that 0.7.0 can have written may need its keys to fail again. */
-export function versionOfReleasedFinding(failedOn: string): TestVersion | undefined {
-  return failedOn >= releaseDayOf07 ? '0.7' : undefined;
+export function versionOfReleasedFinding(failedOn: string): TestVersion {
+  return failedOn >= releaseDayOf07 ? '0.7' : '0.6';
 }

@@ -4,8 +4,7 @@
 import { shardCount } from '../../../cluster/built-in/sharding/shards.ts';
 import type { EnvironmentProvider } from '../../core/environment.ts';
 import type { SystemDefinition } from '../../core/system.ts';
-import { testVersions } from '../additions/table.ts';
-import { additionList } from '../additions/without-setting.ts';
+import { additionList, testVersion } from '../additions/value-types.ts';
 import { requiredLevels } from '../checks/require-level.ts';
 import * as scope from './scopes.ts';
 import type { SettingGroup, SettingTable } from './setting.ts';
@@ -40,7 +39,7 @@ const cluster = {
   },
   faultline: {
     flag: 'faultline',
-    type: { ...type.oneOf(testVersions), placeholder: 'VERSION' },
+    type: testVersion,
     defaultText: "the adapter's pin",
     help: 'the version that the test was written for, which decides what Faultline adds to it',
     link: 'configuration.md#what-faultline-adds-to-a-test',

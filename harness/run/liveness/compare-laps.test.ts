@@ -5,6 +5,7 @@ import { judgedRun } from '../verdict/check-run.ts';
 import type { RecordedExit } from '../verdict/recorded-facts.ts';
 import { errorKind } from './call-errors.ts';
 import { shortfallOf } from './compare-laps.ts';
+import { isStalled } from './is-stalled.ts';
 
 const error = (message: string) => ({ type: 'info', error: { code: 'store-error', message } }) as const;
 const completions: Record<string, (index: number) => Pick<Op, 'type' | 'error'>> = {
@@ -203,4 +204,17 @@ it.each([
   ];
   const { slowdowns } = shortfallOfTransactions(writes(usualMs), writes(ms));
   expect(slowdowns).toEqual(isSlow ? [{ f: 'txn', usualMs, ms }] : []);
+});
+
+it.each([
+  ['+ +', '+ +', false],
+  ['+ +', '+ +-', false],
+  ['+ -', '+ -', false],
+  ['+ +', '+ -', true],
+  ['+ +', '+', true],
+  ['+ +', '- -', true],
+])('a test without laps that goes from "%s" to "%s" gets closing ones: %s', (before, after, expected) => {
+  const ops = [...lap(before, 0), ...nemesis('phase', 'main'), ...nemesis('await-leader'), ...lap(after, 24)];
+  const history = History.of(ops.map((op, time) => ({ ...op, time })));
+  expect(isStalled(judgedRun(plan, history, { exits: [] }, false))).toBe(expected);
 });

@@ -9,15 +9,15 @@ import type { PlanSummary } from '../finished-run.ts';
 import { lapSize } from '../liveness/laps.ts';
 
 export type LapPlan = Partial<
-  Pick<PlanSummary, 'lapCalls' | 'concurrency' | 'rate' | 'environment' | 'workload'>
+  Pick<PlanSummary, 'lapCalls' | 'concurrency' | 'rate' | 'environment' | 'workload' | 'turnedOff'>
 >;
 
 /** Returns whether the call that was invoked at an index of the history belongs to a lap or to the final phase. */
 function lapCallsIn(
   history: History,
-  { lapCalls, concurrency, rate, environment = 'sim' }: LapPlan,
+  { lapCalls, concurrency, rate, turnedOff, environment = 'sim' }: LapPlan,
 ): (index: number) => boolean {
-  if (!lapCalls?.length || concurrency === undefined || rate === undefined) return () => false;
+  if (lapCalls === undefined || concurrency === undefined || rate === undefined) return () => false;
   const lengthNanos = lapSize({ concurrency, rate, environment }).lengthMs * nanosPerMs;
   const laps: (readonly [from: number, to: number])[] = [];
   for (let index = 0; index < history.length; index++) {
@@ -25,7 +25,7 @@ function lapCallsIn(
     const [value, completion] = [history.value(index), history.partner(index)];
     if (value === lapValue) laps.push([index, completion === -1 ? Infinity : completion]);
     if (value === 'final' && history.f(index) === 'phase') laps.push([index, Infinity]);
-    if (value !== 'main' || history.f(index) !== 'phase') continue;
+    if (value !== 'main' || history.f(index) !== 'phase' || turnedOff?.includes('laps')) continue;
     const opensAt = history.time(index) - lengthNanos;
     laps.push([firstIndex(index, (each) => history.time(each) >= opensAt), index]);
   }
