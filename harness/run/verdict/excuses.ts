@@ -32,10 +32,13 @@ function firstRow<Event>(ruleOf: (excuse: Excuse) => Rule<Event> | undefined) {
   };
 }
 
+const firstExitRow = firstRow(({ exit }) => exit);
+
 /** Nothing excuses a memory fault or a programming error. */
-export const excuseExit = firstRow<RecordedExit>(
-  (row) => (exit, run) => run.plan.strictExits !== true && exitKind(exit) !== 'bug' && row.exit?.(exit, run),
-);
+export function excuseExit(exit: RecordedExit, run: JudgedRun): Ruling | undefined {
+  return run.plan.strictExits === true || exitKind(exit) === 'bug' ? undefined : firstExitRow(exit, run);
+}
+
 export const excuseOutage = firstRow(({ outage }) => outage);
 export const excuseOpenCall = firstRow(({ openCall }) => openCall);
 export const excuseEndFailure = firstRow(({ endFailure }) => endFailure);
