@@ -14,6 +14,8 @@ export interface TableLayout {
 const separators = [',', ';', '\t', '|'];
 /** The maximum number of rows above the header. */
 const maxRowsAbove = 20;
+/** A function, a start and an end. With a wrong separator, most rows have fewer cells. */
+const minColumns = 3;
 
 /** The first row with the columns of a history; undefined if there is none. */
 export function layoutOf(text: string): TableLayout | undefined {
@@ -30,8 +32,8 @@ function headerOf(text: string, separator: string): TableLayout | undefined {
   let above = 0;
   try {
     for (const row of rowsOf(text, separator)) {
-      const columns = columnsOf(row.cells);
-      if (isHistory(columns)) return { separator, header: row, columns };
+      const columns = row.cells.length < minColumns ? undefined : columnsOf(row.cells);
+      if (columns !== undefined && isHistory(columns)) return { separator, header: row, columns };
       if (++above > maxRowsAbove) return undefined;
     }
   } catch (error) {
