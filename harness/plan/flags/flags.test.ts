@@ -59,7 +59,7 @@ const elsewhere = 'not a part of the plan';
 const place = 'where a running cluster is';
 const withProgram = 'in maelstrom-program.test.ts';
 const ofStores = 'in plan-config.test.ts';
-const ofActions = 'in plan-actions.test.ts';
+const ofActions = 'in plan-actions.slow.test.ts';
 
 const flags: Readonly<
   Record<

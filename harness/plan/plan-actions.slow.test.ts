@@ -93,7 +93,7 @@ describe('the workload actions', () => {
     [
       'node:assert',
       () => assert.deepEqual([4], []),
-      /^INVALID: .*: expected \[\], got \[ 4 \] \(plan-actions\.test\.ts:\d+\)/,
+      /^INVALID: .*: expected \[\], got \[ 4 \] \(plan-actions\.slow\.test\.ts:\d+\)/,
     ],
     ['Chai', () => chai.isAbove(1, 2), /^INVALID: .*expected 1 to be above 2/],
     ['Vitest', () => expect(1).toBe(2), /^INVALID: .*expected 1 to be 2/],
@@ -114,7 +114,7 @@ describe('the workload actions', () => {
     [
       'a bug',
       () => Object({}).rows.length as unknown,
-      /^HARNESS FAILURE: .*bug in the property "p": .*\(plan-actions\.test\.ts:\d+\)/,
+      /^HARNESS FAILURE: .*bug in the property "p": .*\(plan-actions\.slow\.test\.ts:\d+\)/,
     ],
   ])('tells what a property means by %s', async (_, p, sentence) => {
     expect((await test(systemOf({ actions, always: { p } }), { finalTimeoutMs: 3_000 })).sentence).toMatch(
@@ -362,7 +362,7 @@ describe('built-in workloads', () => {
       },
     };
     expect((await test(systemOf({ objects: { counter } }), { workload: 'counter' })).sentence).toMatch(
-      /^HARNESS FAILURE: .*read failed an assertion: the sum is fresh \(plan-actions\.test\.ts:\d+\)/,
+      /^HARNESS FAILURE: .*read failed an assertion: the sum is fresh \(plan-actions\.slow\.test\.ts:\d+\)/,
     );
   });
 });
