@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, join, posix, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import ts from 'typescript';
+import { parseSync } from 'rolldown/utils';
 import { describe, expect, it } from 'vitest';
 import { sourceFiles } from './environments/simulator/compile-simulator.ts';
 
@@ -62,15 +62,15 @@ const production = all.filter((file) => !/\.(test|contract|fixture)\.ts$/.test(f
 
 /** With the line at which they begin. */
 function functionsAbove(lines: number, file: string, text: string): string[] {
-  const source = ts.createSourceFile(file, text, ts.ScriptTarget.Latest);
-  const lineOf = (position: number) => source.getLineAndCharacterOfPosition(position).line + 1;
-  const visit = (node: ts.Node): string[] => {
-    const begin = ts.isFunctionLike(node) ? lineOf(node.getStart(source)) : Infinity;
-    const found = lineOf(node.end) - begin >= lines ? [`${file}:${begin}`] : [];
-    ts.forEachChild(node, (child) => void found.push(...visit(child)));
-    return found;
+  const linesIn = (start: number, end?: number) => text.slice(start, end).split('\n').length;
+  const visit = (node: unknown): string[] => {
+    if (Array.isArray(node)) return node.flatMap(visit);
+    const { start, end, params } = (node ?? {}) as { start?: number; end?: number; params?: unknown };
+    if (start === undefined || linesIn(start, end) <= lines) return [];
+    const found = params === undefined ? [] : [`${file}:${linesIn(0, start)}`];
+    return [...found, ...visit(Object.values(node as object))];
   };
-  return visit(source);
+  return linesIn(0) <= lines ? [] : visit(parseSync(file, text).program);
 }
 
 /** The directories that reach themselves through `edges`. */
@@ -179,6 +179,9 @@ describe('house rules', () => {
     const long = files.flatMap((file) => functionsAbove(100, file, readFileSync(join(root, file), 'utf8')));
     expect(long).toEqual([]);
     expect(functionsAbove(3, 'x.ts', '\nfunction f() {\n  a();\n  b();\n}')).toEqual(['x.ts:2']);
+    const nested = '// ………\nclass A {\n  m() {\n    f(() => {\n    });\n  }\n}';
+    expect(functionsAbove(1, 'x.ts', nested)).toEqual(['x.ts:3', 'x.ts:4']);
+    expect(functionsAbove(4, 'x.ts', nested)).toEqual([]);
   });
 
   it('production code has no bug switches, TODO markers or console calls', () => {

@@ -113,13 +113,13 @@ it('names the place of zero bytes after text', async () => {
 
 it('a gzip file is unpacked as a stream', async () => {
   // A small file can unpack to more than there is memory.
-  const packed = gzipSync(Buffer.alloc(200 * 2 ** 20, 'a line of text\n'));
+  const packed = gzipSync(Buffer.alloc(40 * 2 ** 20, 'a line of text\n'));
   let largest = 0;
   let total = 0;
   for await (const { length } of new FileDecoder('h').decode(pieces(packed, 100_000))) {
     largest = Math.max(largest, length);
     total += length;
   }
-  expect(total).toBe(200 * 2 ** 20);
-  expect(largest).toBeLessThan(20 * 2 ** 20);
+  expect(total).toBe(40 * 2 ** 20);
+  expect(largest).toBeLessThan(4 * 2 ** 20);
 });

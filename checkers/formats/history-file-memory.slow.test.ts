@@ -60,7 +60,9 @@ it('a full heap is not reported as invalid JSON', () => {
 
 it('a text that would use up the memory of the machine is rejected', async () => {
   const available = vi.spyOn(process, 'availableMemory').mockReturnValue(100 * 2 ** 20);
-  const lines = Buffer.from('{"type":"invoke","process":"nemesis","f":"kill","time":0}\n'.repeat(18_000));
+  // Only the length of the text counts, and long lines are read faster.
+  const op = { type: 'invoke', process: 'nemesis', f: 'kill', time: 0, value: 'n'.repeat(2 ** 14) };
+  const lines = Buffer.from(`${JSON.stringify(op)}\n`.repeat(64));
   function* longText() {
     for (let megabytes = 0; megabytes < 300; megabytes++) yield lines;
   }

@@ -56,7 +56,7 @@ describe('the supported versions of Node.js', () => {
   });
 
   it('so does the library entry point', async () => {
-    const entry = pathToFileURL(scriptPath('harness/library.ts')).href;
+    const entry = pathToFileURL(scriptPath('bundle/library.js')).href;
     const { stderr } = await execa(
       process.execPath,
       [...asOldNode('21.7.3'), '--input-type=module', '--eval', `await import('${entry}')`],

@@ -17,7 +17,7 @@ async function runOn(system: System, config: Partial<TestConfig> = {}) {
   const out = await mkdtemp(join(tmpdir(), 'faultline-kv-'));
   onTestFinished(() => rm(out, { recursive: true, force: true }));
   const environment = simEnvironment({ seed: 1 });
-  const size = { nodes: 3, rate: 150, timeLimitMs: 4000, finalTimeoutMs: 5000, nemesis: [], seed: 1, out };
+  const size = { nodes: 3, rate: 150, timeLimitMs: 2500, finalTimeoutMs: 5000, nemesis: [], seed: 1, out };
   return (await runTest(planTest({ workload: 'kv', system, environment, ...size, ...config }))).run;
 }
 

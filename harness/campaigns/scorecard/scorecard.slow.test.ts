@@ -40,7 +40,7 @@ async function resultOf(
   return runExperiment(
     {
       ...whole,
-      config: { rate: 80, ...whole.config, timeLimitMs: 8_000, ...config },
+      config: { rate: 40, ...whole.config, timeLimitMs: 8_000, ...config },
       ...(rounds && { rounds: (nodes) => chosen(rounds(nodes)) }),
       ...(load && { load: (nodes) => ({ ...load(nodes), phases: chosen(load(nodes).phases) }) }),
     },

@@ -13,7 +13,8 @@ async function run(place: Workplace, line: string) {
   return { exitCode, output: `${stdout}\n${stderr}` };
 }
 
-describe('the command line', { timeout: 300_000 }, () => {
+// The first test mostly waits, so the others run beside it.
+describe.concurrent('the command line', { timeout: 300_000 }, () => {
   it('tests local processes under faults, writes reports that check confirms, and leaves nothing running', async () => {
     await using place = await workplace();
     const faults = await eachFaultOnce(place.path, threeNodes, {
@@ -45,7 +46,7 @@ describe('the command line', { timeout: 300_000 }, () => {
 
   it('has a gate that finds an injected bug', async () => {
     await using place = await workplace();
-    const gate = 'gate register --env sim --nemesis partition --seeds 1 --time-limit 10s --rate 50';
+    const gate = 'gate register --env sim --nodes 3 --nemesis partition --seeds 1 --time-limit 10s --rate 50';
     const { exitCode, output } = await run(place, `${gate} --mutant stale-read`);
     expect(exitCode, output).toBe(exitCodes.violation);
     expect(output).toContain('stale read');
