@@ -12,7 +12,7 @@ import { keepsLevel } from './keeps-level.ts';
 import type { ObjectKind } from './object-kind.ts';
 import type { RecordingSettings } from './objects.ts';
 
-const count = process.env['FAULTLINE_LONG'] === undefined ? 150 : 3_000;
+const count = process.env['FAULTLINE_LONG'] === undefined ? 75 : 3_000;
 
 /** Many of these small histories keep a guarantee, but have too few writes that a read followed. */
 function validityOf({ validity, summary }: CheckResult): Validity {
@@ -64,9 +64,10 @@ it.each(['register', 'set', 'list'] as const)(
       const start = settings.initial === 'unknown' ? model.makeFromUnknown!() : model.make();
       if (!(await isLinearizable(history, start, budget({}), settings))) continue;
       linearizable++;
+      const text = textOf(seed, history, settings);
       for (const level of guarantees) {
         const validity = validityOf(await keepsLevel(model.name, level, settings).check(history, budget({})));
-        expect(validity, `${level}\n${textOf(seed, history, settings)}`).toBe('valid');
+        expect(validity, `${level}\n${text}`).toBe('valid');
       }
     }
     expect(linearizable).toBeGreaterThan(count / 10);

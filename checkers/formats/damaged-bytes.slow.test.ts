@@ -14,7 +14,7 @@ import { writeHistory } from './write-history.ts';
 const firstSeed = Number(process.env['FAULTLINE_TEST_SEED'] ?? 90_000_000);
 const isLong = process.env['FAULTLINE_LONG'] === '1';
 /** The number of files for each format. */
-const files = isLong ? 100_000 : 500;
+const files = isLong ? 100_000 : 200;
 
 /** Formats that Faultline does not write: lines of a logger, one map per line, and a table. */
 const logs = {

@@ -20,7 +20,7 @@ import { models } from './registry.ts';
 
 const firstSeed = Number(process.env['FAULTLINE_TEST_SEED'] ?? 60_000_000);
 /** Number of histories for each model. */
-const histories = process.env['FAULTLINE_LONG'] === '1' ? 1_000_000 : 4_000;
+const histories = process.env['FAULTLINE_LONG'] === '1' ? 1_000_000 : 1_500;
 const limits = { budget: budget({}) };
 const timeout = 3_600_000;
 

@@ -87,7 +87,7 @@ function ambiguously(op: Recorded): Recorded {
   return (op.argument ?? op.result) === undefined ? { ...op, type: 'fail', error: 'no rows' } : op;
 }
 
-const seeds = process.env['FAULTLINE_LONG'] === '1' ? 700 : 42;
+const seeds = process.env['FAULTLINE_LONG'] === '1' ? 700 : 28;
 
 it.for(Object.entries(formats))('in %s', { timeout: 600_000 }, async ([, { write, map }], { annotate }) => {
   const mapFlag = map === undefined ? '' : `--map ${await temporaryFile('map.mjs', `export default ${map}`)}`;

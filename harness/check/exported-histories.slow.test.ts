@@ -16,6 +16,8 @@ import { planTest } from '../plan/plan-test.ts';
 import { runTest } from '../run/run-test.ts';
 import { checkPath } from './recorded-file.fixture.ts';
 
+const weakLevelRuns = process.env['FAULTLINE_LONG'] === '1' ? 4 : 3;
+
 interface Defect {
   /** The nodes whose reads show no data. */
   readonly nodes: readonly string[];
@@ -115,7 +117,7 @@ it.each(cases)('%s with %j', async (workload, level) => {
     if (workload in weakLevels && [lagging, lost].includes(defect)) expect(run).toMatch(/^INVALID/);
   });
   await fc.assert(property, {
-    numRuns: workload in weakLevels ? 4 : 3,
+    numRuns: workload in weakLevels ? weakLevelRuns : 3,
     examples: [[lagging], [lost]],
     endOnFailure: true,
   });

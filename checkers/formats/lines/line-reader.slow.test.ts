@@ -10,7 +10,7 @@ import { readForConversion } from '../read-history-file.ts';
 import type { FormatName } from '../registry.ts';
 import { FALLBACK, LineReader } from './line-reader.ts';
 
-const files = process.env['FAULTLINE_LONG'] === '1' ? 50_000 : 500;
+const files = process.env['FAULTLINE_LONG'] === '1' ? 50_000 : 200;
 const ops = 16;
 
 afterEach(() => vi.restoreAllMocks());

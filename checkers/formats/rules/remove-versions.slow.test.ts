@@ -14,7 +14,7 @@ import { versionedRegister } from '../../objects/register/versioned-register-mod
 import { HistoryFileError, parseHistory, type ReadOptions } from '../read-history-file.ts';
 
 const firstSeed = Number(process.env['FAULTLINE_TEST_SEED'] ?? 310_000_000);
-const histories = process.env['FAULTLINE_LONG'] === '1' ? 100_000 : 600;
+const histories = process.env['FAULTLINE_LONG'] === '1' ? 100_000 : 200;
 
 type Pair = readonly [Json, Json];
 

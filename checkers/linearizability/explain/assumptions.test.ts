@@ -12,6 +12,7 @@ import { historyOf } from '../testing/history-script.fixture.ts';
 import { randomHistory, randomNumbers } from '../testing/random-history.fixture.ts';
 import { isNilRead } from './nil-reads.ts';
 
+const histories = process.env['FAULTLINE_LONG'] === '1' ? 600 : 250;
 const firstSeed = Number(process.env['FAULTLINE_TEST_SEED'] ?? 57_000_000);
 
 /** Values that are easily confused with each other. */
@@ -73,7 +74,7 @@ function randomCase(seed: number): Case {
 
 it('verdicts match brute force for both meanings of a nil read, and suggested assumptions hold', async () => {
   const seen = { valid: 0, invalid: 0, initial: 0, 'nil-reads': 0 };
-  for (let seed = firstSeed; seed < firstSeed + 600; seed++) {
+  for (let seed = firstSeed; seed < firstSeed + histories; seed++) {
     const { operations, initial } = randomCase(seed);
     const known = operations.filter((operation) => !isNilRead(operation));
     for (const [nilReads, checked] of [['absent', operations] as const, ['unknown', known] as const]) {

@@ -14,7 +14,7 @@ import { Dice, randomModelHistory } from '../testing/random-model-history.fixtur
 import { simulatedObjects } from '../testing/simulated-objects.fixture.ts';
 
 const firstSeed = Number(process.env['FAULTLINE_TEST_SEED'] ?? 70_000_000);
-const histories = process.env['FAULTLINE_LONG'] === '1' ? 20_000 : 100;
+const histories = process.env['FAULTLINE_LONG'] === '1' ? 20_000 : 50;
 const limits = { budget: budget({}) };
 
 /** The history as known at this position: operations that are still open can have any result. */

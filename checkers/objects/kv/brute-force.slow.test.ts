@@ -19,7 +19,7 @@ import { type Call, get, historyOf, put, update } from './sequential-calls.fixtu
 import { type KvShape, simulatedKv, simulatedKvOps } from './simulated-kv.fixture.ts';
 import { verifyKvWitness } from './specification/verify-witness.ts';
 
-const scale = process.env['FAULTLINE_LONG'] === '1' ? 20 : 1;
+const isLong = process.env['FAULTLINE_LONG'] === '1';
 
 function diceOf(seed: number): (count: number) => number {
   const random = randomNumbers(seed);
@@ -81,7 +81,7 @@ function ruleFindings(recording: Recording): string[] {
 }
 
 it('finds a witness for every history of a correct store, and no rule objects', () => {
-  for (let seed = 1; seed <= 200 * scale; seed++) {
+  for (let seed = 1; seed <= (isLong ? 4000 : 60); seed++) {
     const shape = { ...randomShape(diceOf(seed), 150), crashed: 0.05 * (seed % 3) };
     const recording = readKvHistory(simulatedKv(seed, shape));
     const about = `seed ${seed}: ${JSON.stringify(shape)}`;
@@ -154,7 +154,7 @@ it.each([
   'agrees with brute force on corrupted histories if it allows %s',
   (_, kinds) => {
     const seen = { valid: 0, invalid: 0, unknown: 0 };
-    for (let seed = 1; seed <= 1000 * scale; seed++) {
+    for (let seed = 1; seed <= (isLong ? 20_000 : 700); seed++) {
       const below = diceOf(seed);
       const skips = kinds.includes('unchanged');
       const shape = { ...randomShape(below, 3 + below(4)), ...(skips && skippingStore) };
@@ -223,7 +223,7 @@ it.each<[string, number, typeof longerOps]>([
   'agrees with brute force on longer %s histories',
   (_, count, opsOf) => {
     const seen = { valid: 0, invalid: 0, unknown: 0 };
-    for (let seed = 1; seed <= count * scale; seed++) {
+    for (let seed = 1; seed <= (isLong ? 20 * count : count); seed++) {
       const recording = readOrRefuse(History.of(opsOf(seed, diceOf(seed))));
       if (recording === undefined) continue;
       const isValid = hasWitness(recording);

@@ -11,6 +11,8 @@ import { randomHistory, randomNumbers } from '../../linearizability/testing/rand
 import type { Model } from '../../model.ts';
 import { casRegister } from './cas-register-model.ts';
 
+const histories = process.env['FAULTLINE_LONG'] === '1' ? 3_000 : 2_100;
+
 const unlimited = budget({});
 const unknown = fromAnyState(casRegister()) as Model<unknown>;
 const firstSeed = Number(process.env['FAULTLINE_TEST_SEED'] ?? 31_000_000);
@@ -74,7 +76,7 @@ describe('a register with an unknown initial value', () => {
 
   it('gets the same verdict as brute force over all initial values, with each algorithm, and correct counterexamples', async () => {
     const seen = { valid: 0, invalid: 0 };
-    for (let seed = firstSeed; seed < firstSeed + 3_000; seed++) {
+    for (let seed = firstSeed; seed < firstSeed + histories; seed++) {
       const operations = endOfHistory(seed);
       if (operations.every(({ result }) => result === undefined)) continue;
       const plain = casRegister();

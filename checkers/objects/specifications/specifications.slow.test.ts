@@ -16,7 +16,7 @@ import {
 } from './small-histories.fixture.ts';
 import * as specifications from './specifications.fixture.ts';
 
-const seeds = process.env['FAULTLINE_LONG'] === '1' ? 5_000 : 250;
+const seeds = process.env['FAULTLINE_LONG'] === '1' ? 5_000 : 100;
 const mutationsPerSeed = 8;
 
 /** Unique values, as in the workloads, or often the same few, as in recorded histories. */

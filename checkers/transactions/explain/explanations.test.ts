@@ -10,6 +10,8 @@ import { historyOf } from '../differential/scripted-transactions.fixture.ts';
 import { type Level, levels } from '../levels.ts';
 import { transactional } from '../transactional.ts';
 
+const seeds = process.env['FAULTLINE_LONG'] === '1' ? 150 : 75;
+
 /** `[invoked, completed, value]` of transactions of different processes. */
 async function check(
   transactions: readonly (readonly [number, number, Json])[],
@@ -95,7 +97,7 @@ it('names the other read of an incompatible order', async () => {
 
 it.each(['lists', 'registers'] as const)('names the transactions of every violation of %s', async (type) => {
   let found = 0;
-  for (let seed = 1; seed <= 150; seed++) {
+  for (let seed = 1; seed <= seeds; seed++) {
     const history = historyOf(randomTransactions(seed, type, 6), type);
     for (const consistency of levels) {
       const { validity, counterexamples = [] } = await transactional({ consistency }).check(

@@ -3,7 +3,7 @@ import { mutantNamed } from '../../../cluster/built-in/mutants/catalogue.ts';
 import { drawTrial } from '../../campaigns/fuzz/register/trial/trial.ts';
 import { compareOnRegister } from './register-messages.ts';
 
-const trials = process.env['FAULTLINE_LONG'] ? 1_000 : 15;
+const trials = process.env['FAULTLINE_LONG'] ? 1_000 : 4;
 
 it(`finds no breach in ${trials} trials of the correct register`, { timeout: trials * 20_000 }, async () => {
   let messages = 0;

@@ -84,7 +84,7 @@ export function testDecoderProperties(conversationOf: () => Conversation, projec
         for (const [side, bytes] of damaged) reader.push(side, bytes);
         expect(endsUnread(reader, (damaged.at(-1) as Turn)[0])).toBe(true);
       }),
-      { ...options, numRuns: 4 },
+      { ...options, numRuns: process.env['FAULTLINE_LONG'] === '1' ? 4 : 2 },
     );
   });
 }

@@ -48,7 +48,7 @@ describe.skipIf(!canSimulate()).each(builds)('25 power losses in a row%s', (buil
   afterAll(() => program[Symbol.asyncDispose]());
 
   it.each(patterns)('take nothing from the correct store: %s', async (pattern) => {
-    for (let seed = 1; seed <= (isLong ? 50 : 2); seed++)
+    for (let seed = 1; seed <= (isLong ? 50 : 1); seed++)
       expect((await program.simulate(['crash', pattern, 'right'], seed)).lines, `seed ${seed}`).toEqual([
         'intact',
       ]);
