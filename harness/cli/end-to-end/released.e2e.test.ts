@@ -192,3 +192,16 @@ function pathsOf(value: unknown, path = ''): string[] {
   if (typeof value !== 'object' || value === null) return [path];
   return Object.entries(value).flatMap(([name, field]) => pathsOf(field, `${path}.${name}`));
 }
+
+it('a pinned run keeps its figures, which count only the calls without a mark', async () => {
+  await using directory = await commandDirectory();
+  execFileSync('tar', [
+    '-xzf',
+    join(import.meta.dirname, 'testdata/pinned-run.tar.gz'),
+    '-C',
+    directory.path,
+  ]);
+  const { stdout, exitCode } = await directory.start('check', 'run');
+  expect(stdout).toContain('max latency: 79.56 ms, unsuccessful operations: 21.74 %');
+  expect(exitCode).toBe(exitCodes.valid);
+});
