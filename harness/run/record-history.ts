@@ -11,6 +11,7 @@ import { realTime } from '../core/time/run-time.ts';
 import { AssertionCollector } from './assertions/assertion-collector.ts';
 import type { HarnessMeasures } from './finished-run.ts';
 import { ExitWatch } from './lifecycle/exit-watch.ts';
+import { repairFactors } from './liveness/replica-wait.ts';
 import { assertionExcuses } from './nemesis/files/log-marks.ts';
 import { parseProcessTarget } from './nemesis/process/named-process-fault.ts';
 import { faultNeeds, needsOfRunning } from './nemesis/registry.ts';
@@ -62,7 +63,10 @@ export async function recordHistory(plan: TestPlan, state: RunState): Promise<Ha
   // The built-in simulator's log lines already have timestamps.
   const hasOwnTimes = plan.environment.epochMs !== undefined;
   const logFiles = environment.nodes.flatMap((node) => node.logFiles);
-  const watch = hasOwnTimes ? undefined : watchLogs(logFiles, slowing?.pauseMs);
+  const regularWaitMs = repairFactors.virtual * plan.finalMs + (plan.workload.recheck?.quietTimeMs ?? 0);
+  const watch = hasOwnTimes
+    ? undefined
+    : watchLogs(logFiles, (ms) => slowing?.pauseMs(ms, regularWaitMs) ?? ms);
   try {
     return await time.drive(async () => {
       await state.stage('faults', async () => refuseMissingCapabilities(plan, environment));

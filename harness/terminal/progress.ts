@@ -117,7 +117,15 @@ function plainProgress(plan: PlanSummary, stream: NodeJS.WriteStream, isVerbose:
     ? ({ text, seconds }: NemesisEvent) => write(logLine(text, seconds))
     : eventLog(isSim, write);
   say(heading(plan));
-  let timer: NodeJS.Timeout | undefined = setInterval(sayTotals, LINE_MS).unref();
+  let hasEnded = false;
+  // Only an operation starts it, so that an idle simulation costs nothing.
+  let timer: NodeJS.Timeout | undefined;
+  const sayTotalsLater = (): void => {
+    timer ??= setTimeout(() => {
+      timer = undefined;
+      sayTotals();
+    }, LINE_MS).unref();
+  };
   const starting = isInside ? undefined : heartbeat((elapsed) => say(`${status.line(Infinity)} ${elapsed}`));
   const sayOfStart = (text: string): void => {
     starting?.postpone();
@@ -126,7 +134,7 @@ function plainProgress(plan: PlanSummary, stream: NodeJS.WriteStream, isVerbose:
   return {
     say,
     note: sayOfStart,
-    ...(!isInside && { startError: startErrorLog((text) => timer && sayOfStart(text)) }),
+    ...(!isInside && { startError: startErrorLog((text) => hasEnded || sayOfStart(text)) }),
     folder(path) {
       if (!isInside) say(`run directory ${path}`);
     },
@@ -138,12 +146,13 @@ function plainProgress(plan: PlanSummary, stream: NodeJS.WriteStream, isVerbose:
     op(op) {
       const event = status.add(op);
       if (event !== undefined && (isVerbose || !isInside)) sayEvent(event);
+      if (!hasEnded) sayTotalsLater();
     },
     end() {
       starting?.[Symbol.dispose]();
-      if (timer !== undefined) sayTotals();
-      clearInterval(timer);
-      timer = undefined;
+      if (!hasEnded) sayTotals();
+      clearTimeout(timer);
+      hasEnded = true;
     },
   };
 }
