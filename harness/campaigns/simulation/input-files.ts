@@ -1,11 +1,12 @@
 // Hashes of the files that a simulated run depends on, so that a replay that differs can name the file that changed.
 
 import { createHash } from 'node:crypto';
-import { createReadStream, existsSync, statSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
 import { isAbsolute, join, relative, resolve } from 'node:path';
 import type { SimulationFacts } from '../../environments/simulator/launch.ts';
 import { replaceJson } from '../../run/run-directory/series-directory.ts';
+import { hashOf, regularFileStats } from './file-hash.ts';
 
 const fileName = 'inputs.json';
 /** What may decide a store's timing, for a digest that is needed before anything has run. */
@@ -16,9 +17,6 @@ const dataPattern = /\.(?:json|lock|xml|sql)$|requirements\.txt$/;
 /** The files that mark a directory as the result of a run, a campaign or a gate. */
 const resultFiles = ['run.json', 'trials.jsonl', 'gate.json'];
 const maxProjectEntries = 10_000;
-
-/** A campaign hashes a large program once. */
-const cache = new Map<string, Promise<string>>();
 
 interface Inputs {
   /** The files in the command line. */
@@ -144,29 +142,5 @@ async function readInputs(directory: string): Promise<Readonly<Record<string, st
 function fileOf(word: string): readonly string[] {
   if (isAbsolute(word)) return [word];
   const found = (process.env['PATH'] ?? '').split(':').map((directory) => resolve(directory, word));
-  return found.filter((file) => versionOf(file) !== undefined).slice(0, 1);
-}
-
-/** Undefined unless it is a readable regular file. */
-async function hashOf(file: string): Promise<string | undefined> {
-  const version = versionOf(file);
-  if (version === undefined) return undefined;
-  const hashing = cache.get(version) ?? sha256(file);
-  cache.set(version, hashing);
-  return hashing.catch(() => undefined);
-}
-
-function versionOf(file: string): string | undefined {
-  try {
-    const stats = statSync(file);
-    return stats.isFile() ? `${file} ${stats.size} ${stats.ctimeMs}` : undefined;
-  } catch {
-    return undefined;
-  }
-}
-
-async function sha256(file: string): Promise<string> {
-  const hash = createHash('sha256');
-  for await (const chunk of createReadStream(file)) hash.update(chunk as Buffer);
-  return hash.digest('hex');
+  return found.filter((file) => regularFileStats(file) !== undefined).slice(0, 1);
 }
