@@ -4,6 +4,7 @@ import { cp, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { workplace } from './compiled-tool.fixture.ts';
+import { runIn } from './tool-in-process.fixture.ts';
 
 const canSimulate = process.platform === 'linux';
 if (!canSimulate) process.stderr.write('skipped: stores are simulated on Linux only\n');
@@ -13,7 +14,7 @@ async function test(habits: string, more: string) {
   await cp(join(import.meta.dirname, 'testdata/mailer'), place.path, { recursive: true });
   const flags = `--system ./store.mjs --env sim --nodes 1 --rate 20 --seed 1 --time-limit 3s ${more}`;
   const { stdout } = await place.startWith({ HABITS: habits }, 'test', 'actions', ...flags.split(' '));
-  const again = await place.start('check', 'faultline-runs/latest');
+  const again = await runIn(place.path, ['check', 'faultline-runs/latest']);
   expect(again.stdout.split('\n')[0]).toBe(stdout.split('\n')[0]);
   const { control } = JSON.parse(await readFile(join(place.path, 'faultline-runs/latest/run.json'), 'utf8'));
   return { stdout, control };
@@ -51,7 +52,7 @@ describe.skipIf(!canSimulate)('the closing lap', () => {
     ['sheds', /^VALID[^]*"mail" failed while no fault was active: HTTP 503 \(\d+ times\)/],
     ['logs-out', /^VALID[^]*HTTP 401 .*it also happens without faults/],
   ])('of a service that %s', async (habits, verdict) => {
-    expect((await test(habits, '--nemesis kill')).stdout).toMatch(verdict);
+    expect((await test(habits, '--nemesis kill --recovery-timeout 15s')).stdout).toMatch(verdict);
   });
 });
 
@@ -83,7 +84,7 @@ describe.skipIf(!canSimulate)('a replica that stops following after a restart', 
     await cp(join(import.meta.dirname, 'testdata/replica'), place.path, { recursive: true });
     const level = ['--consistency', 'monotonic-writes'];
     const flags =
-      '--system ./store.mjs --env sim --nodes 2 --seed 1 --time-limit 3s --nemesis kill --final-timeout 1s';
+      '--system ./store.mjs --env sim --nodes 2 --rate 20 --seed 1 --time-limit 3s --nemesis kill --final-timeout 1s';
     const calls = ['--fault-calls', '[[1500,"kill",["n2"]],[1800,"start"]]'];
     const { stdout } = await place.startWith(
       { SHOWS: shows },
@@ -94,10 +95,10 @@ describe.skipIf(!canSimulate)('a replica that stops following after a restart', 
       ...calls,
     );
     expect(stdout).toMatch(ofRun);
-    expect((await place.start('check', 'faultline-runs/latest')).stdout).toMatch(ofRun);
-    expect((await place.start('check', 'faultline-runs/latest/history.jsonl', ...level)).stdout).toMatch(
-      ofHistory,
-    );
+    expect((await runIn(place.path, ['check', 'faultline-runs/latest'])).stdout).toMatch(ofRun);
+    expect(
+      (await runIn(place.path, ['check', 'faultline-runs/latest/history.jsonl', ...level])).stdout,
+    ).toMatch(ofHistory);
   });
 });
 

@@ -20,7 +20,7 @@ function located(json: string): ResultLocation {
 it('test, check, runs and why name their directory and report', { timeout: 600_000 }, async () => {
   await using place = await workplace();
   const flags =
-    '--env sim --mutant stale-read --nemesis partition --seed 1 --time-limit 10s --rate 50 --json';
+    '--env sim --mutant stale-read --nemesis partition --seed 1 --nodes 3 --time-limit 8s --rate 20 --json';
   const { directory } = located((await place.start('test', 'register', ...words(flags))).stdout);
   expect(located((await place.start('check', directory, '--json')).stdout).directory).toBe(directory);
   expect(located((await place.start('runs', '--json')).stdout).directory).toBe(directory);

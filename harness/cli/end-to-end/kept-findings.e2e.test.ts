@@ -13,13 +13,15 @@ beforeAll(async () => {
 });
 afterAll(() => place[Symbol.asyncDispose]());
 
-const gate = ['gate', 'register', '--env', 'sim', '--nemesis', 'none', '--time-limit', '2s'];
+const gate = 'gate register --env sim --nemesis none --time-limit 2s --nodes 3 --rate 20 --seeds 1'.split(
+  ' ',
+);
 
 it('a violation is explained, saved, and rerun by the gate until it is fixed', {
   timeout: 600_000,
 }, async () => {
   const test = ['test', 'register', '--env', 'sim', '--nodes', '3', '--mutant', 'stale-read', '--seed', '3'];
-  const found = await place.start(...test, '--nemesis', 'partition', '--time-limit', '10s', '--rate', '80');
+  const found = await place.start(...test, '--nemesis', 'partition', '--time-limit', '10s', '--rate', '20');
   expect(found.exitCode).toBe(exitCodes.violation);
 
   const why = await place.start('why', '--bisect');

@@ -23,7 +23,10 @@ async function answer(path) {
   return log;
 }
 
+// By default, an HTTP server wakes up twice a minute, and a run waits a day for the replica.
+const options = { connectionsCheckingInterval: 2 ** 30 };
+
 for (const address of [client, peer]) {
   const [host, port] = address.split(':');
-  createServer(async ({ url }, reply) => reply.end(JSON.stringify(await answer(url)))).listen(Number(port), host);
+  createServer(options, async ({ url }, reply) => reply.end(JSON.stringify(await answer(url)))).listen(Number(port), host);
 }
