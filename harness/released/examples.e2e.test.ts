@@ -19,11 +19,15 @@ import {
   writeFiles,
 } from '../examples.fixture.ts';
 import { installTimeoutMs } from '../package.fixture.ts';
+import { distinctExamples } from './distinct-examples.fixture.ts';
 import { readKeptExamples, without } from './kept-examples.fixture.ts';
 import { manualExamples } from './offered-examples.fixture.ts';
 
+const released = readKeptExamples();
 // The manual's own tests run those that it still has, and expect the same results.
-const examples = without(readKeptExamples(), process.env['FAULTLINE_LONG'] ? [] : manualExamples());
+const examples = process.env['FAULTLINE_LONG']
+  ? released
+  : without(distinctExamples(released), manualExamples());
 
 let project = '';
 let bin = '';
@@ -58,7 +62,7 @@ describe('a released example', { timeout: 600_000 }, () => {
 
   it('has the types of the package', async () => {
     const paths: string[] = [];
-    for (const example of examples) {
+    for (const example of released) {
       const directory = await directoryOf(example);
       // The JavaScript that `init` writes, such as the example node, is not meant to compile.
       const names = Object.keys(example.files).filter((name) =>

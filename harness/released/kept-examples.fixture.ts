@@ -15,8 +15,11 @@ export interface KeptExample extends Example {
   readonly version: string;
 }
 
+/** Oldest first. */
 export function readKeptExamples(): readonly KeptExample[] {
-  const lists = readdirSync(directory).filter((name) => name.endsWith('.json'));
+  const lists = readdirSync(directory)
+    .filter((name) => name.endsWith('.json'))
+    .toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true }));
   return lists.flatMap((list) =>
     (JSON.parse(readFileSync(join(directory, list), 'utf8')) as readonly Example[]).map((example) => ({
       ...example,
