@@ -1,7 +1,8 @@
 import { existsSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join, relative, resolve } from 'node:path';
+import { basename, dirname, join, relative, resolve } from 'node:path';
 import { defineConfig, type Plugin } from 'vitest/config';
+import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
 const root = import.meta.dirname;
 
@@ -27,6 +28,46 @@ const named = (ending: string): string[] => [
   `{harness,cluster,checkers,workloads,reports,docker}/**/*.${ending}.ts`,
 ];
 
+/** The end-to-end files that take minutes, roughly the longest first. */
+const longFiles = [
+  'examples',
+  'end-of-run',
+  'store-images',
+  'docs-examples',
+  'first-day',
+  'tutorial',
+  'failovers',
+  'causes-guide',
+  'simulated-store',
+  'raft-store',
+  'verdict-board',
+  'node-lifecycle',
+  'differing-reruns',
+  'repeat-runs',
+  'kept-findings',
+  'gate',
+  'running-containers',
+  'faulty-line',
+  'roles',
+  'docker-systems',
+  'package',
+  'without-simulator',
+  'clock-skew',
+  'store-internals',
+  'html-in-browser',
+  'campaign',
+  'rare-code',
+  'docker-guides',
+].map((name) => `${name}.e2e.test.ts`);
+
+/** In a new checkout, Vitest orders files by their size, so a small file with long tests would run alone at the end. */
+class LongFilesFirst extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    const long = longFiles.flatMap((name) => files.filter(({ moduleId }) => basename(moduleId) === name));
+    return [...new Set([...long, ...(await super.sort(files))])];
+  }
+}
+
 export default defineConfig({
   test: {
     server: { deps: { external: [/\/dist\/.*\.js$/] } },
@@ -37,6 +78,7 @@ export default defineConfig({
     isolate: false,
     maxWorkers: 2,
     maxConcurrency: 3,
+    sequence: { sequencer: LongFilesFirst },
     env: {
       // What tests start is not remembered for the user who runs them.
       XDG_STATE_HOME: join(tmpdir(), `faultline-tests-${process.pid}`),
