@@ -111,6 +111,7 @@ const workloads = {
 };
 
 export default {
+  faultline: '0.8',
   name: 'switches',
   ...layouts[layout],
   ...workloads[workload],
