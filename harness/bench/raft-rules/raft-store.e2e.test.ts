@@ -16,7 +16,7 @@ afterEach(() => place[Symbol.asyncDispose]());
 const flags = '--nodes 3 --rate 20 --seed 3 --time-limit 6s --nemesis-interval 1s'.split(' ');
 const run = (bug: string, adapter: string, ...more: readonly string[]) =>
   place.startWith({ RAFT_BUG: bug }, 'test', 'register', '--system', adapter, ...flags, ...more);
-const crashingVoters = ['--env', 'sim', '--nemesis', 'crash-voter'];
+const crashingVoters = ['--env', 'sim', '--without', 'rerun', '--nemesis', 'crash-voter'];
 
 describe.skipIf(process.platform !== 'linux')('a Raft store', { timeout: 400_000 }, () => {
   it('is valid without a bug, after a voter has restarted within its term', async () => {

@@ -17,9 +17,9 @@ afterAll(() => place[Symbol.asyncDispose]());
 /** n1 leads, and the other nodes have this role. */
 async function run(others: string, fields: string, flags: string, nodes = 3) {
   const adapter = `import { post, storeWith } from './store.mjs';
-export default { ...storeWith(({ number }) => (number === 1 ? 'leader' : '${others}')), ${fields} };`;
+export default { faultline: '0.8', ...storeWith(({ number }) => (number === 1 ? 'leader' : '${others}')), ${fields} };`;
   await writeFile(join(place.path, 'adapter.mjs'), adapter);
-  const words = `test register --system ./adapter.mjs --nodes ${nodes} --env sim --seed 1 --rate 20 ${flags}`;
+  const words = `test register --system ./adapter.mjs --nodes ${nodes} --env sim --without rerun --seed 1 --rate 20 ${flags}`;
   const { exitCode, stdout } = await place.start(...words.split(' '));
   return { exitCode, stdout };
 }

@@ -50,7 +50,11 @@ describe.skipIf(!canSimulate())('a store in which only the leader serves', { tim
     const { output } = await run('test register', adapter, flags);
     expect(output).toContain('INVALID: ');
     expect(output).toContain('Reproducible: the same seed');
-    const replay = await run('test register', adapter, '--env sim --rate 8 --faults faultline-runs/latest');
+    const replay = await run(
+      'test register',
+      adapter,
+      '--env sim --without rerun --rate 8 --faults faultline-runs/latest',
+    );
     const verdictOf = (text: string) => /INVALID: .*/.exec(text)?.[0];
     expect(verdictOf(replay.output)).toBe(verdictOf(output));
     const without = await run('test register', adapter, `${flags} --failover-timeout 0`);

@@ -107,7 +107,7 @@ await describeDocker("a store's own image", (engine) => {
 
   it('loses unsynced data in a simulated VOLUME', async () => {
     const fields = `image: '${images.repository}:debian', start: ({ listen }) => ['STORE_SYNC=no', 'file-store', listen.client]`;
-    await test('unsynced', fields, '--env sim --nemesis power --seed 1', exitCodes.violation);
+    await test('unsynced', fields, '--env sim --without rerun --nemesis power --seed 1', exitCodes.violation);
   });
 
   it('replays a finding of fuzz --image, but not for a user who has never run that image', async () => {
