@@ -3,7 +3,7 @@ import type { Example } from '../examples.fixture.ts';
 import { distinctExamples } from './distinct-examples.fixture.ts';
 
 const first: Example = {
-  source: 'docs/tutorial.md',
+  source: 'docs/getting-started.md',
   files: { 'store.mjs': "get('http://a');\n" },
   setup: [],
   command: 'faultline test register',

@@ -15,7 +15,7 @@ import { repairFactors } from './liveness/replica-wait.ts';
 import { assertionExcuses } from './nemesis/files/log-marks.ts';
 import { parseProcessTarget } from './nemesis/process/named-process-fault.ts';
 import { faultNeeds, needsOfRunning } from './nemesis/registry.ts';
-import { slowingTimer } from './observers/slowing-timer.ts';
+import { type SlowingTimer, slowingTimer } from './observers/slowing-timer.ts';
 import { watchLogs } from './observers/watch-logs.ts';
 import { operate, type Running, servingNodes } from './operate.ts';
 import { RaftWatch } from './raft/raft-watch.ts';
@@ -60,13 +60,7 @@ export async function recordHistory(plan: TestPlan, state: RunState): Promise<Ha
   const raft = new RaftWatch(plan, environment, time, (error) => reportRaftError(plan, state, error));
   const slowing = plan.environment.systemCalls && slowingTimer(time);
   const running = { plan, environment, time, slowing, state, exits, assertions, raft };
-  // The built-in simulator's log lines already have timestamps.
-  const hasOwnTimes = plan.environment.epochMs !== undefined;
-  const logFiles = environment.nodes.flatMap((node) => node.logFiles);
-  const regularWaitMs = repairFactors.virtual * plan.finalMs + (plan.workload.recheck?.quietTimeMs ?? 0);
-  const watch = hasOwnTimes
-    ? undefined
-    : watchLogs(logFiles, (ms) => slowing?.pauseMs(ms, regularWaitMs) ?? ms);
+  const watch = watchLogTimes(plan, environment, slowing);
   try {
     return await time.drive(async () => {
       await state.stage('faults', async () => refuseMissingCapabilities(plan, environment));
@@ -213,4 +207,12 @@ async function stopAll({ plan, environment, state }: Running): Promise<void> {
       }
     }),
   );
+}
+
+function watchLogTimes(plan: TestPlan, { nodes }: Environment, slowing: SlowingTimer | undefined) {
+  // The built-in simulator's log lines already have timestamps.
+  if (plan.environment.epochMs !== undefined) return undefined;
+  const regularWaitMs = repairFactors.virtual * plan.finalMs + (plan.workload.recheck?.quietTimeMs ?? 0);
+  const logFiles = nodes.flatMap((node) => node.logFiles);
+  return watchLogs(logFiles, (ms) => slowing?.pauseMs(ms, regularWaitMs) ?? ms);
 }

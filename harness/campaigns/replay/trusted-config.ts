@@ -54,7 +54,8 @@ export async function trustedConfig(
   // Planning reports a system that cannot be loaded.
   const system = await systemOfConfig(trusted).catch(() => undefined);
   noteProjectChanges(directory, system);
-  return withVersion(trusted, writtenFor, isSystemFile(trusted.system) ? system : undefined);
+  if (!isSystemFile(trusted.system)) return withVersion(trusted, writtenFor, undefined);
+  return system === undefined ? trusted : withVersion(trusted, writtenFor, system);
 }
 
 /** A run does not save its Compose project, so it is repeated with the current one. */

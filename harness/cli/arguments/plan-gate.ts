@@ -84,7 +84,7 @@ export async function planGate(args: GateArguments, { rounds, shard }: GateSetti
     const all = await planTests(withDrawnSeeds(complete, shard !== undefined, drawn), rounds);
     const fitted = all.map((test) => (test.missingPin ? withinThresholds(test, policy) : test));
     notes.push(...pinAdvice(fitted.map(({ missingPin }) => missingPin)));
-    return fitted.map(({ missingPin: _, ...test }) => test);
+    return fitted.map(({ missingPin: _missingPin, ...test }) => test);
   };
   const tests: TestCase[] = [];
   for (const finding of findings) tests.push(...(await testsOfSaved(finding, imageName)));
