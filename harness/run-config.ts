@@ -26,7 +26,7 @@ interface Finished {
 /** Throws UsageError. */
 export async function runConfig(config: TestConfig, options: RunOptions): Promise<Finished> {
   const { plan, missingPin, ...planned } = await planConfig(config);
-  const warnings = [...planned.warnings, ...pinAdvice([missingPin])];
+  const warnings = [...planned.warnings, ...(missingPin ? pinAdvice([missingPin]) : [])];
   const saved = toSavedConfig(config);
   // Allows `faultline why` and `keep` to run it again.
   if (saved !== undefined) rememberStart(['plan', identityOf(saved)]);

@@ -56,8 +56,8 @@ export async function testCommand(
     (await import('../environments/simulator/prepare-controller.ts')).prepareController(Number(args.seed));
   const named = defined({ name: process.env[runNameVariable] });
   const planned = await planConfig({ ...configFromFlags(args), ...named, ...place });
-  const { plan } = planned;
-  const warnings = [...planned.warnings, ...pinAdvice([planned.missingPin])];
+  const { plan, missingPin } = planned;
+  const warnings = [...planned.warnings, ...(missingPin ? pinAdvice([missingPin]) : [])];
   refuseRepeating(args);
   // A worker's command has found its simulator already.
   if (!args['dry-run'] && place.name === undefined)

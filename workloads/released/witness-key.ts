@@ -13,7 +13,7 @@ export const witnessKey = writeOnceKey(1);
 const maxCalls = 50;
 /** The number of other writes between two of these calls, so that they reach every node. */
 const otherWrites = 2;
-/** No lap of 0.6.0 was longer by default. In one that is, the key is read and written anew, or it could expire in a cache. */
+/** The longest default lap in 0.6.0. During a longer one, the key is read and rewritten, so that it does not expire in a cache. */
 const maxLapNanos = 5 * nanosPerSecond;
 
 interface Witness {

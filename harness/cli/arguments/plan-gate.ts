@@ -83,7 +83,8 @@ export async function planGate(args: GateArguments, { rounds, shard }: GateSetti
     );
     const all = await planTests(withDrawnSeeds(complete, shard !== undefined, drawn), rounds);
     const fitted = all.map((test) => (test.missingPin ? withinThresholds(test, policy) : test));
-    notes.push(...pinAdvice(fitted.map(({ missingPin }) => missingPin)));
+    const unpinned = fitted.flatMap(({ missingPin }) => missingPin ?? []);
+    if (unpinned.length > 0) notes.push(...pinAdvice(unpinned));
     return fitted.map(({ missingPin: _missingPin, ...test }) => test);
   };
   const tests: TestCase[] = [];

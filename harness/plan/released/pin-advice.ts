@@ -24,8 +24,7 @@ const phrases: Partial<Record<AdditionName, string>> = {
 };
 
 /** One line for each system of these tests, unless the pin would change nothing. */
-export function pinAdvice(tests: readonly (MissingPin | undefined)[]): readonly string[] {
-  const unpinned = tests.filter((test) => test !== undefined);
+export function pinAdvice(unpinned: readonly MissingPin[]): readonly string[] {
   const lines = unpinned.flatMap(({ system, hasAdapter }) => {
     const missed = new Set(unpinned.flatMap((test) => (test.system === system ? test.missed : [])));
     const gains = [...missed].map((name) => phrases[name] ?? name);

@@ -1,4 +1,4 @@
-// The calls that a threshold counts: those of the user's own test.
+// A threshold counts only the test's own calls.
 
 import { addedMarkOf } from '../../../checkers/history/added-calls.ts';
 import type { History } from '../../../checkers/history/history.ts';

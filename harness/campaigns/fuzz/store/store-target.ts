@@ -40,7 +40,7 @@ export async function storeTarget(
   const notes = [
     ...restrictions,
     ...warnings.filter((warning) => ignoredFlagIn(warning) === undefined),
-    ...pinAdvice([missingPin]),
+    ...(missingPin ? pinAdvice([missingPin]) : []),
   ];
   const roles = (example.system.roles ?? []).map(({ system, ...role }) => ({
     ...role,
