@@ -47,8 +47,10 @@ it("a subdirectory uses the project's results until it has its own", { timeout: 
   expect((await run(source, 'runs')).output).not.toContain('invalid');
 });
 
-it('a gate and its runs list a misspelled field as not checked', { timeout: 200_000 }, async () => {
-  await writeAdapter('misspelled.mjs', "neverLoged: ['CORRUPT']");
+it('a gate and its runs list an unpinned adapter’s misspelled field as not checked', {
+  timeout: 200_000,
+}, async () => {
+  await writeAdapter('misspelled.mjs', "faultline: undefined, neverLoged: ['CORRUPT']");
   const { output } = await run(
     place.path,
     `gate store --system ./misspelled.mjs --seeds 1 --out gates ${briefly}`,
@@ -67,8 +69,6 @@ it('the configuration suits an adapter that gets localhostPorts later', async ()
   await writeAdapter('fixed.mjs', 'localhostPorts: (number) => ({ client: 8100 + number })');
   expect((await run(place.path, 'gate store --dry-run')).output).toContain('--env local');
   expect((await run(place.path, 'gate store --dry-run --system ./fixed.mjs')).output).toContain('--env sim');
-  // `test` refuses the flag after it has chosen the environment.
-  expect((await run(place.path, 'test --dry-run --system ./fixed.mjs')).output).toContain(
-    'but --env sim starts',
-  );
+  const { output } = await run(place.path, 'test --dry-run --json --system ./fixed.mjs');
+  expect(output).toContain('"environment": "sim"');
 });
