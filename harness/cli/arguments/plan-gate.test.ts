@@ -83,8 +83,8 @@ it("a gate's threshold turns nothing off for a pinned adapter", async () => {
   expect(stdout).toMatch(/ fuzz .*--without laps/);
 });
 
-it("a gate's threshold leaves out the failover without a pin, and one line says so", async () => {
-  const { stdout, stderr } = await planWithThreshold('');
-  expect(stdout).toContain('--failover-timeout 0s --seed 2');
+it("a gate's threshold leaves out the failover and the keys without a pin, and one line says so", async () => {
+  const { stdout, stderr } = await planWithThreshold('afterEveryStart() {},');
+  expect(stdout).toContain('--faultline 0.6 --failover-timeout 0s --seed 2');
   expect(stderr.match(/not pinned.* would add the first failover, write-once keys/g)).toHaveLength(1);
 });

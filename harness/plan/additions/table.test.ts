@@ -45,6 +45,8 @@ describe('the first failover', () => {
 it.each<[string, object, Partial<TestConfig>, string | undefined, string[]]>([
   ['an adapter of 0.6', {}, {}, '0.6', ['witness-key']],
   ['an adapter with a field of 0.7', of07, {}, '0.7', ['write-once-keys']],
+  ['such an adapter with a limit on latency', of07, { atMost: 'median=1s' }, '0.7', ['write-once-keys']],
+  ['such an adapter with a limit on failures', of07, { atMost: 'failed=1%' }, '0.6', ['witness-key']],
   ['a pinned adapter', pinned, {}, '0.8', ['write-once-keys']],
   ['a pinned test with a threshold', pinned, { atMost: 'failed=0%' }, '0.8', ['write-once-keys']],
   ['a pinned test without them', pinned, { without: ['write-once-keys'] }, '0.8', []],

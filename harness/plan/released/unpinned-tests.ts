@@ -2,15 +2,21 @@
 
 import type { System } from '../../core/system.ts';
 import type { TestVersion } from '../../run/additions.ts';
+import { costLimitsOf } from '../checks/cost-limits.ts';
 import type { ResolvedConfig, TestConfig } from '../config/test-config.ts';
 
-/** The keys that 0.7.0 added overrun a cache that was sized for 0.6.0, so a test must show that it knows 0.7. Bundled systems do. */
+/**
+ * The keys that 0.7.0 added overrun a cache that was sized for 0.6.0, so a test must show that it knows 0.7. They also fill a quota on
+ * keys, whose refusals 0.7.0 did not count against a limit on failed calls. Bundled systems have neither problem.
+ */
 export function unpinnedVersionOf(
-  { system, bin, raft }: TestConfig,
+  { system, bin, raft, atMost }: TestConfig,
   { usesFieldOf07 }: Pick<System, 'usesFieldOf07'>,
 ): TestVersion {
-  const knows07 = bin === undefined ? typeof system === 'string' || usesFieldOf07 : raft;
-  return knows07 === true ? '0.7' : '0.6';
+  if (bin === undefined && typeof system === 'string') return '0.7';
+  const knows07 = bin === undefined ? usesFieldOf07 : raft;
+  const limitsFailures = atMost !== undefined && costLimitsOf(atMost).failed !== undefined;
+  return knows07 === true && !limitsFailures ? '0.7' : '0.6';
 }
 
 const minTimeLimitMs = 15_000;

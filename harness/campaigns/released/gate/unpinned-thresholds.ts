@@ -1,22 +1,34 @@
-// Without a pin, a gate's thresholds count the outage of the first failover, so a gate with thresholds leaves it out. Pure.
+// Without a pin, a gate leaves out the additions that could make a correct store miss its thresholds, as `--at-most` does. Pure.
 
+import type { AdditionName } from '../../../run/additions.ts';
 import type { Policy } from '../../gate/gate.ts';
 import type { PlannedCase } from '../../gate/plan-tests.ts';
-
-const flag = '--failover-timeout';
 
 export function withinThresholds(
   test: PlannedCase,
   { leastAvailability, longestRecoveryMs }: Policy,
 ): PlannedCase {
+  let fitted = test;
+  if (leastAvailability !== undefined && test.missingPin?.hasAdapter)
+    fitted = replacing(fitted, 'write-once-keys', ['witness-key'], ['--faultline', '0.6']);
+  if ((leastAvailability ?? longestRecoveryMs) !== undefined)
+    fitted = replacing(fitted, 'failover', [], ['--failover-timeout', '0s']);
+  return fitted;
+}
+
+/** Adds the flag that replaces this addition, unless the user has set it. */
+function replacing(
+  test: PlannedCase,
+  name: AdditionName,
+  replacements: readonly AdditionName[],
+  [flag, value]: readonly [string, string],
+): PlannedCase {
   const { missingPin, additions = [], words } = test;
-  const hasDefaultFailover = additions.includes('failover') && !words.includes(flag);
-  if (!missingPin || !hasDefaultFailover || (leastAvailability ?? longestRecoveryMs) === undefined)
-    return test;
+  if (missingPin === undefined || !additions.includes(name) || words.includes(flag)) return test;
   return {
     ...test,
-    words: words.toSpliced(words.lastIndexOf('--seed'), 0, flag, '0s'),
-    additions: additions.filter((name) => name !== 'failover'),
-    missingPin: { ...missingPin, missed: ['failover', ...missingPin.missed] },
+    words: words.toSpliced(words.lastIndexOf('--seed'), 0, flag, value),
+    additions: additions.flatMap((each) => (each === name ? replacements : each)),
+    missingPin: { ...missingPin, missed: [name, ...missingPin.missed] },
   };
 }
