@@ -101,7 +101,7 @@ async function missingPinOf(
   config: TestConfig,
 ): Promise<Pick<PlannedTest, 'missingPin'>> {
   if (missed === undefined) return {};
-  // The setting is a deliberate choice, or that of a recording.
+  // The user or a recording has chosen this version, so it needs no advice.
   if (config.faultline !== undefined)
     return { missingPin: { system: system.name, hasAdapter: false, missed: [] } };
   const hasAdapter = typeof config.system === 'string' && (await isStoreFile(config.system));
