@@ -23,9 +23,12 @@ export function readsMember(adapter: object, name: string): boolean {
   );
 }
 
-/** Whether the file reads the adapter's member where no run can observe that: while it loads, or from an object that takes no getters. */
+/** Whether the file reads the adapter's member where no run can observe that: while it loads, from the object that its export copies, or from one that takes no getters. */
 export function readsUnobservably(adapter: object, source: string, name: string): boolean {
   const code = codeOf(source);
+  const [, copied = ''] =
+    /(?:export\s+default|module\.exports\s*=)\s*(?:\w+\()?\{\s*\.\.\.(\w+)\s*[,}]/.exec(code) ?? [];
+  if (readers(code, name).includes(copied)) return true;
   const topLevel = code
     .split('\n')
     .filter((line) => /^(?:const|let|var|if)\b(?!.*(?:=>|function))/.test(line));

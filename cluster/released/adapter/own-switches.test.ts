@@ -85,6 +85,8 @@ it.each<[string, (adapter: object) => object, readonly string[]]>([
   ['const flags = kv.raft ? [1] : [];', Object, ['raft']],
   ['const flags = () => kv.raft;', Object.freeze, ['raft']],
   ['  start() { return [this.raft]; }', Object.seal, ['raft']],
+  ['const flags = () => base.raft; module.exports = { ...base, name };', Object, ['raft']],
+  ['const ms = () => config.raft.electionMs; module.exports = { ...base, name };', Object, []],
   ['const flags = () => kv.raft;', Object, []],
   ['const ms = config.raft.electionMs;', Object, []],
   ['const ms = config.raft.electionMs;', Object.freeze, []],
