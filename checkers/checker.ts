@@ -9,6 +9,7 @@ import { ModelError } from './custom-model/model-error.ts';
 import type { ExcusedEvent } from './excused-event.ts';
 import type { History } from './history/history.ts';
 import type { Ignored } from './ignored.ts';
+import type { ItemEvidence } from './item-evidence.ts';
 import type { Json } from './json.ts';
 
 /** In order of severity. A result is as severe as its worst part. */
@@ -84,6 +85,11 @@ export interface CheckResult {
    * @internal
    */
   readonly afterFailedReads?: { readonly unchecked: number; readonly acknowledged: number };
+  /**
+   * What a valid result rests on, if that is not the history's operations.
+   * @internal
+   */
+  readonly evidence?: ItemEvidence;
   /** The parts of the history that the check did not use. The verdict names them. */
   readonly ignored?: readonly Ignored[];
   /** A custom checker sets this for a violation that no later operation could undo, so that it counts in a partial history. */

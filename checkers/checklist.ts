@@ -1,5 +1,7 @@
 // What a run, a campaign or a gate must show, and the one rule that turns such a list into a verdict. Pure.
 
+import { type ItemEvidence, noEvidence, sumOfEvidence } from './item-evidence.ts';
+
 export const goalKinds = [
   /** A checker accepts what was recorded. */
   'check',
@@ -45,17 +47,32 @@ export interface ChecklistItem extends Goal {
   readonly detail: string;
   /** What went wrong, if an item was not shown for another reason than bad luck. No other run makes up for it. */
   readonly obstacle?: (typeof obstacles)[number];
+  /** What a met item rests on. With a count of zero it fails nothing, but reports call it not checked. Absent up to version 0.7.0. */
+  readonly evidence?: ItemEvidence;
 }
+
+/** What a check must report. Only stored items, and those of a user's checker, can be met without a count. */
+export type CountedItem = ChecklistItem &
+  (
+    | { readonly status: 'met'; readonly evidence: ItemEvidence }
+    | { readonly status: 'violated' | 'not-shown' }
+  );
 
 export type Checklist = readonly ChecklistItem[];
 
 export type Conclusion = 'valid' | 'violation' | 'unknown' | 'harness-failure' | 'interrupted';
 
-export function met({ kind, name }: Goal, detail: string): ChecklistItem {
-  return { kind, name, status: 'met', detail };
+export function met({ kind, name }: Goal, detail: string, evidence: ItemEvidence): CountedItem {
+  return { kind, name, status: 'met', detail, evidence };
 }
 
-export function violated({ kind, name }: Goal, detail: string): ChecklistItem {
+/** `fallback` is for a met item that has no count of its own. */
+export function counted(item: ChecklistItem, fallback: ItemEvidence): CountedItem {
+  const { status, evidence = fallback } = item;
+  return status === 'met' ? { ...item, status, evidence } : { ...item, status };
+}
+
+export function violated({ kind, name }: Goal, detail: string): CountedItem {
   return { kind, name, status: 'violated', detail };
 }
 
@@ -63,7 +80,7 @@ export function notShown(
   { kind, name }: Goal,
   detail: string,
   obstacle?: ChecklistItem['obstacle'],
-): ChecklistItem {
+): CountedItem {
   return { kind, name, status: 'not-shown', detail, ...(obstacle && { obstacle }) };
 }
 
@@ -76,8 +93,13 @@ export function conclusionOf(items: Checklist): Conclusion {
 }
 
 /** One item that leads to this conclusion, so that a list can stand in a larger one. */
-export function itemFor(goal: Goal, conclusion: Conclusion, detail: string): ChecklistItem {
-  if (conclusion === 'valid') return met(goal, detail);
+export function itemFor(
+  goal: Goal,
+  conclusion: Conclusion,
+  detail: string,
+  evidence: ItemEvidence,
+): CountedItem {
+  if (conclusion === 'valid') return met(goal, detail, evidence);
   if (conclusion === 'violation') return violated(goal, detail);
   return notShown(goal, detail, conclusion === 'unknown' ? undefined : conclusion);
 }
@@ -93,12 +115,14 @@ export function fillIn(
   return [...reported, ...unreported.map((goal) => notShown(goal, describe(goal)))];
 }
 
-/** Combines the items of several runs, one for each goal. One run is enough to meet a goal, and one is enough to fail it. */
+/** Combines the items of several runs, one for each goal. One run is enough to meet a goal, and one is enough to fail it. Counts add up. */
 export function addUp(items: Checklist): Checklist {
   const byGoal = new Map<string, ChecklistItem>();
   for (const item of items) {
     const before = byGoal.get(keyOf(item));
     if (before === undefined || weightOf(item) > weightOf(before)) byGoal.set(keyOf(item), item);
+    else if (before.evidence && item.evidence)
+      byGoal.set(keyOf(item), { ...before, evidence: sumOfEvidence([before.evidence, item.evidence]) });
   }
   return [...byGoal.values()];
 }
@@ -111,7 +135,9 @@ function weightOf({ status, obstacle }: ChecklistItem): number {
 
 /** The list of a run all of whose violations are accepted. What the run did not show stays open. */
 export function withViolationsAccepted(items: Checklist): Checklist {
-  return items.map((item) => (item.status === 'violated' ? met(item, `accepted: ${item.detail}`) : item));
+  return items.map((item) =>
+    item.status === 'violated' ? met(item, `accepted: ${item.detail}`, noEvidence) : item,
+  );
 }
 
 /** What was not shown, each reason once. Obstacles come first, since they usually explain the rest. */

@@ -123,10 +123,12 @@ function decide(step: Step, calls: readonly Op[], final: FinalPhase): Decision {
   const passed = calls.filter(hasPassed);
   if (passed.length === 0)
     return incomplete(step, step.kind === 'action' ? 'never succeeded' : 'never completed', calls);
-  if (step.kind === 'action') return { item: met(goal, `succeeded ${plural(passed.length, 'time')}`) };
+  const count = passed.length;
+  if (step.kind === 'action')
+    return { item: met(goal, `succeeded ${plural(count, 'time')}`, { count, unit: 'served-operations' }) };
   const atEnd = calls.filter(({ index }) => index > final.index);
   if (!atEnd.some(hasPassed)) return incomplete(step, 'did not complete at the end of the run', atEnd);
-  return { item: met(goal, `held in ${plural(passed.length, 'check')}`) };
+  return { item: met(goal, `held in ${plural(count, 'check')}`, { count, unit: 'checks' }) };
 }
 
 /** The worst outcome among the nodes that answered. The others may be standbys, so a pass only names them. */
@@ -146,14 +148,17 @@ function decideEventually(step: Step, calls: readonly Op[], final: FinalPhase): 
   const nodes = silent.map(([node]) => String(node)).sort();
   const errors = silent.flatMap(([, its]) => its);
   const sentence = incomplete(step, `was not checked on ${list(nodes)}`, errors).item.detail;
-  return { item: met(goalOf(step), `${decision.item.detail}; ${sentence}`), silent: { nodes, sentence } };
+  return {
+    item: { ...decision.item, detail: `${decision.item.detail}; ${sentence}` },
+    silent: { nodes, sentence },
+  };
 }
 
 function decideOnNode(step: Step, calls: readonly Op[], final: FinalPhase, where: string): Decision {
   const goal = goalOf(step);
   const when = ({ time }: Op): string => `${secondsText(time - final.time)} after the last action`;
   const passed = calls.find(hasPassed);
-  if (passed !== undefined) return { item: met(goal, `held ${when(passed)}`) };
+  if (passed !== undefined) return { item: met(goal, `held ${when(passed)}`, { count: 1, unit: 'checks' }) };
   if (!final.hasTimedOut)
     return {
       item: notShown(goal, `the run ended before ${stepText(step)} held${where} or reached its deadline`),

@@ -3,6 +3,7 @@
 import { met, notShown } from '../checklist.ts';
 import type { FaultSpan } from '../faults/fault-spans.ts';
 import type { History } from '../history/history.ts';
+import type { ItemEvidence } from '../item-evidence.ts';
 import { type CoverageItem, rangeOf } from './coverage-item.ts';
 
 /**
@@ -42,6 +43,13 @@ export function isSuccess(history: History, index: number): boolean {
   return isClientCall(history, index) && completion !== -1 && history.type(completion) === 'ok';
 }
 
+/** The successful operations of all phases. A failed one shows next to nothing about a store. */
+export function successfulOperations(history: History): Readonly<Record<'checked' | 'served', ItemEvidence>> {
+  let count = 0;
+  for (let index = 0; index < history.length; index++) if (isSuccess(history, index)) count++;
+  return { checked: { count, unit: 'checked-operations' }, served: { count, unit: 'served-operations' } };
+}
+
 /** Returns a function that tells whether one of the faults was in force for a whole operation. Call it with increasing indexes. */
 export function withinSpans(spans: readonly FaultSpan[]): (index: number, completion: number) => boolean {
   const waiting = spans.toSorted((a, b) => b.appliedIndex - a.appliedIndex);
@@ -65,6 +73,15 @@ function periodsOf(spans: readonly FaultSpan[]): (index: number) => Period | und
   };
 }
 
+/** Each entry stands for at least one success, although one at the edge of a fault falls into no period. */
+export function servedIn(entries: readonly Record<Period, number>[]): ItemEvidence {
+  const count = entries.reduce(
+    (sum, { before, during, after }) => sum + Math.max(1, before + during + after),
+    0,
+  );
+  return { count, unit: 'served-operations' };
+}
+
 /** Without `periods`, one success at any time is enough. */
 export function callItem(
   f: string,
@@ -75,9 +92,10 @@ export function callItem(
   const counts = successes.get(f);
   if (counts === undefined)
     return { ...notShown(goal, `no ${f} succeeded`), lacks: [{ of: 'function', f, when: 'ever' }] };
-  if (periods.length === 0) return met(goal, `${f} succeeded`);
+  const evidence = servedIn([counts]);
+  if (periods.length === 0) return met(goal, `${f} succeeded`, evidence);
   const missing = periods.filter((period) => counts[period] === 0);
-  if (missing.length === 0) return met(goal, `${f} succeeded ${periods.join(' and ')} faults`);
+  if (missing.length === 0) return met(goal, `${f} succeeded ${periods.join(' and ')} faults`, evidence);
   return {
     ...notShown(goal, missing.map((when) => `no ${f} succeeded ${clauses[when]}`).join('; ')),
     lacks: missing.map((when) => ({ of: 'function', f, when })),
@@ -94,17 +112,18 @@ export function overlapItems(
   const isOutage = tried.size > 0 && [...successes.values()].every(({ during }) => during === 0);
   return required.map((f) => {
     const goal = { kind: 'overlap', name: f } as const;
-    if (tried.has(f)) return met(goal, `${f} was tried while a fault was active`);
-    if (isOutage) return met(goal, `an outage kept clients in other calls than ${f}`);
+    const evidence = { count: tried.get(f) ?? 0, unit: 'tried-operations' } as const;
+    if (tried.has(f)) return met(goal, `${f} was tried while a fault was active`, evidence);
+    if (isOutage) return met(goal, `an outage kept clients in other calls than ${f}`, evidence);
     const item = notShown(goal, `no ${f} was tried while a fault was active`);
     const isExplained = spans.length === 0 || !successes.has(f);
     return isExplained ? item : { ...item, lacks: [{ of: 'function', f, when: 'during' }] };
   });
 }
 
-/** The functions with an operation in flight while a fault was active. */
-function triedDuringFaults(history: History, spans: readonly FaultSpan[]): ReadonlySet<string> {
-  const tried = new Set<string>();
+/** By function, how many operations were in flight while a fault was active. */
+function triedDuringFaults(history: History, spans: readonly FaultSpan[]): ReadonlyMap<string, number> {
+  const tried = new Map<string, number>();
   const active = spans.toSorted((a, b) => a.appliedIndex - b.appliedIndex);
   let next = 0;
   for (let index = 0; index < history.length; index++) {
@@ -113,7 +132,8 @@ function triedDuringFaults(history: History, spans: readonly FaultSpan[]): Reado
     const span = active[next];
     if (span === undefined) break;
     const completion = history.partner(index);
-    if (completion === -1 || completion > span.startIndex) tried.add(history.f(index));
+    const f = history.f(index);
+    if (completion === -1 || completion > span.startIndex) tried.set(f, (tried.get(f) ?? 0) + 1);
   }
   return tried;
 }

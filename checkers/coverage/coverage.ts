@@ -13,9 +13,9 @@ import {
 import { keptUnsyncedData } from '../faults/fault-effects.ts';
 import { type FaultBandLike, faultCalls, faultSpans } from '../faults/fault-spans.ts';
 import { recoveryGoal } from '../faults/liveness.ts';
-import { callItem, countSuccesses, overlapItems, type Successes } from './call-coverage.ts';
+import { callItem, countSuccesses, overlapItems, type Successes, servedIn } from './call-coverage.ts';
 import type { CoverageItem } from './coverage-item.ts';
-import { type FaultCoverage, faultCoverage } from './fault-coverage.ts';
+import { type FaultCoverage, faultCoverage, timesInEffect } from './fault-coverage.ts';
 import type { NamedTarget } from './named-targets.ts';
 import { outageCaveats } from './outages.ts';
 import { recoveryItem } from './recovery-coverage.ts';
@@ -61,12 +61,13 @@ export function coverage(plan: CoveragePlan, stall?: ChecklistItem): Checker {
       const spans = faultSpans(history, plan.faults);
       const faults = faultCoverage(history, plan.faults, plan.targets);
       const ok = countSuccesses(history, spans);
+      const faultCount = faults.reduce((sum, fault) => sum + timesInEffect(fault), 0);
       const items = [
         ...faults.flatMap((fault) => fault.items),
         ...(required.length === 0 ? [anyCallItem(ok)] : []),
         ...required.map((f) => callItem(f, ok, spans.length === 0 ? [] : periodsOf(f, plan))),
         ...(hasPeriods(plan)
-          ? [...overlapItems(history, required, spans, ok), recoveryItem(history, spans)]
+          ? [...overlapItems(history, required, spans, ok), recoveryItem(history, spans, faultCount)]
           : []),
       ];
       const isCovered = conclusionOf(items) === 'valid';
@@ -107,7 +108,7 @@ function listed({ lacks = [], ...item }: CoverageItem, stall: ChecklistItem | un
 }
 
 function anyCallItem(ok: Successes): CoverageItem {
-  if (ok.size > 0) return met(anyCall, 'an operation succeeded');
+  if (ok.size > 0) return met(anyCall, 'an operation succeeded', servedIn([...ok.values()]));
   return { ...notShown(anyCall, 'no operation succeeded'), lacks: [{ of: 'success' }] };
 }
 

@@ -56,6 +56,11 @@ export function faultCoverage(
   });
 }
 
+/** A fault on a named target counts even if the workload does not use that target. */
+export function timesInEffect({ counts, items }: FaultCoverage): number {
+  return counts.applied || items.reduce((sum, { evidence }) => sum + (evidence?.count ?? 0), 0);
+}
+
 function whyUnreached({ outcome: { evidence } }: FaultCall): string | undefined {
   return evidence.unreached === true ? 'it only hit services that the workload never reached' : undefined;
 }
@@ -93,7 +98,8 @@ function effectItem(
   calls: readonly FaultCall[],
 ): CoverageItem {
   const { name } = goal;
-  if (applied > 0) return met(goal, `${name} took effect ${plural(applied, 'time')}`);
+  if (applied > 0)
+    return met(goal, `${name} took effect ${plural(applied, 'time')}`, { count: applied, unit: 'faults' });
   if (unused !== undefined)
     return { ...notShown(goal, `${name} had no effect: ${unused}`), lacks: [{ of: 'links', name }] };
   const tries = skipped + failed;

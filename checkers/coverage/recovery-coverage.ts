@@ -7,14 +7,15 @@ import type { History } from '../history/history.ts';
 import { isClientCall, isSuccess } from './call-coverage.ts';
 import type { CoverageItem } from './coverage-item.ts';
 
-const served = met(recoveryGoal, 'the system served clients after the last fault');
-
-export function recoveryItem(history: History, spans: readonly FaultSpan[]): CoverageItem {
+/** `count` is the number of faults that took effect. */
+export function recoveryItem(history: History, spans: readonly FaultSpan[], count: number): CoverageItem {
   if (
     faultCalls(history).some(({ f, outcome }) => f === awaitRecoveryCall && outcome.evidence.crashed === true)
   )
     return { ...notShown(recoveryGoal, 'writes stalled after a crash'), lacks: [{ of: 'recovery' }] };
-  if (spans.length === 0) return met(recoveryGoal, 'there was no fault to recover from');
+  const evidence = { count, unit: 'heals' } as const;
+  if (spans.length === 0) return met(recoveryGoal, 'there was no fault to recover from', evidence);
+  const served = met(recoveryGoal, 'the system served clients after the last fault', evidence);
   // Some faults, such as a snapshot, leave nothing to heal. A heal that fails is a harness failure.
   const healed = Math.max(...spans.map(({ appliedIndex, endIndex = appliedIndex }) => endIndex));
   let tried = 0;

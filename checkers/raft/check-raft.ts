@@ -24,6 +24,8 @@ export type RaftFindings = {
   /** The first breach of each rule, in order. */
   readonly breaches: readonly Breach[];
   readonly situations: readonly Situation[];
+  /** How often each situation was reached. */
+  readonly situationCounts: Readonly<Record<Situation, number>>;
   /** What was not checked, as a noun phrase, and why, as a clause. */
   readonly doubts: readonly { readonly what: string; readonly why: string }[];
   readonly overview: RaftOverview;
@@ -42,6 +44,7 @@ export function checkRaft(
     groups.reduce((total, group) => total + countOf(group), 0);
   const breaches = groups.flatMap((group) => group.breaches).sort((a, b) => a.at - b.at);
   const cases = raftRuleNames.map((rule) => [rule, sum((group) => group.cases.get(rule) ?? 0)]);
+  const reached = situationNames.map((name) => [name, sum((group) => group.situations.get(name) ?? 0)]);
   const endsAt = Math.max(...groups.map((group) => group.endsAt));
   const endSeconds = Math.max(0, endsAt) / 1e9;
   const doubts = new Map(groups.flatMap((group) => [...group.doubts]));
@@ -60,6 +63,7 @@ export function checkRaft(
     cases: Object.fromEntries(cases) as RaftFindings['cases'],
     breaches: breaches.filter((breach) => breaches.find(({ rule }) => rule === breach.rule) === breach),
     situations: situationNames.filter((name) => groups.some(({ situations }) => situations.has(name))),
+    situationCounts: Object.fromEntries(reached) as RaftFindings['situationCounts'],
     doubts: [...doubts].map(([what, why]) => ({ what, why })),
     overview: overviewOf(overviews, source, isCutOff ? endsAt : undefined),
   };

@@ -29,7 +29,7 @@ export interface GroupFindings {
   readonly unreadKinds: readonly UnreadKind[];
   readonly cases: ReadonlyMap<RaftRuleName, number>;
   readonly breaches: readonly Breach[];
-  readonly situations: ReadonlySet<Situation | undefined>;
+  readonly situations: ReadonlyMap<Situation, number>;
   readonly doubts: ReadonlyMap<string, string>;
   readonly endsAt: number;
   readonly overview: GroupOverview<Election>;
@@ -70,7 +70,7 @@ export function groupCheck(
     knowledge.source === 'network' ? knowledge.circumstances.firstFaultAt : -Infinity,
   );
   const firstBreaches = new Map<RaftRuleName, Breach>();
-  const situations = new Set<Situation | undefined>();
+  const situations = new Map<Situation, number>();
   const pending = samples.toReversed();
   let endsAt = 0;
 
@@ -99,7 +99,8 @@ export function groupCheck(
     refusals.learn(step, replicas.maxCommitted, floors.logOf(step.node, 0));
     for (const rule of rules) note(rule.check(step), step);
     floors.learn(step);
-    situations.add(situationOf(step));
+    const situation = situationOf(step);
+    if (situation !== undefined) situations.set(situation, (situations.get(situation) ?? 0) + 1);
     const { last } = views.of(step.node);
     views.learn(step);
     elections.learn(step, last);
@@ -139,5 +140,5 @@ function asUnchecked(findings: GroupFindings, sign: string): GroupFindings {
   const doubts = new Map([
     ['all messages', `they seem to belong to several Raft groups: before any fault, ${sign}`],
   ]);
-  return { ...findings, messages: 0, cases: new Map(), breaches: [], situations: new Set(), doubts };
+  return { ...findings, messages: 0, cases: new Map(), breaches: [], situations: new Map(), doubts };
 }

@@ -2,12 +2,14 @@
 
 import { type Budget, type Checker, type CheckResult, checkSafely } from '../../checkers/checker.ts';
 import { withConsistency } from '../../checkers/consistency/with-consistency.ts';
+import { successfulOperations } from '../../checkers/coverage/call-coverage.ts';
 import { failedReadsText } from '../../checkers/evidence/evidence.ts';
 import type { ExcusedEvent } from '../../checkers/excused-event.ts';
 import type { History } from '../../checkers/history/history.ts';
 import type { LoadedHistory } from '../../checkers/history/history-reader.ts';
 import { ignoredIn } from '../../checkers/ignored.ts';
 import { withIgnoredStatusFirst } from '../../checkers/ignored-statuses.ts';
+import type { ItemEvidence } from '../../checkers/item-evidence.ts';
 import { answerWords } from '../../checkers/readings/questions.ts';
 import type { TransactionChecker } from '../../checkers/registry.ts';
 import { stats } from '../../checkers/stats.ts';
@@ -50,11 +52,15 @@ export async function checkLoadedHistory(
   if (truncated !== undefined) {
     listener.note('the last line is truncated and was ignored', truncated.line);
   }
-  const judge = async (each: Checker) => {
+  const successes = successfulOperations(history);
+  const judge = async (each: Checker, seen: ItemEvidence) => {
     const found = await checkSafely(each, history, budget, { isPartial: partial });
-    return asOneCheck(each.name, withIgnoredStatusFirst(withFailedReads(found), history));
+    return asOneCheck(each.name, withIgnoredStatusFirst(withFailedReads(found), history), seen);
   };
-  const checked = addUpJudgements([await judge(checker), await judge(stats())], remarks.excused);
+  const checked = addUpJudgements(
+    [await judge(checker, successes.checked), await judge(stats(), successes.served)],
+    remarks.excused,
+  );
   const { initial, nilReads } = options;
   const settings = { initial, nilReads, areClientsUnknown };
   const objects = { ...settings, model, isPartial: partial, isTimeless: timeless };

@@ -5,6 +5,7 @@ import { factList } from '../html/fact-list.ts';
 import { folded } from '../html/folded.ts';
 import { badge, conclusionLooks } from '../html/icons.ts';
 import { reportAddress, summaryPage } from '../html/page.ts';
+import { countBarsStyle } from '../html/pictures/count-bars.ts';
 import { renderSection } from '../html/section.ts';
 import { statusList } from '../html/status-list.ts';
 import { table } from '../html/table.ts';
@@ -28,7 +29,7 @@ export function pageText(document: Document): string {
   return summaryPage({
     title: `${headline} · ${look.word}: ${reason}`,
     look,
-    addedStyle: style,
+    addedStyle: style + countBarsStyle,
     banner: html`<header class="banner ${look.tone}">
 <p class="eyebrow">Faultline · ${prose(origin)}</p>
 ${titledVerdict(conclusion, headline, reason)}

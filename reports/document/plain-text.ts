@@ -100,7 +100,7 @@ function linesOf(blocks: Blocks, layout: Layout, indent = ''): readonly string[]
   });
 }
 
-/** The items that are met share a line. Those that were not checked are never cut off. */
+/** If something failed, the items that are met share a line. Those that were not checked are never cut off. */
 function statusLines(rows: readonly StatusRow[], { maxFailed, maxMet }: Layout): readonly string[] {
   const { failed, met, others } = byUrgency(rows);
   const lineOf = ({ name, status, detail, brief = `(${detail})` }: StatusRow): string =>
@@ -108,7 +108,9 @@ function statusLines(rows: readonly StatusRow[], { maxFailed, maxMet }: Layout):
   return [
     ...failed.slice(0, maxFailed).map(lineOf),
     ...(failed.length > maxFailed ? [`${failed.length - maxFailed} more in the report.`] : []),
-    ...(met.length === 0 ? [] : [`${marks.good} ${met.length} met: ${metText(met, maxMet)}`]),
+    ...(failed.length === 0 || met.length === 0
+      ? met.map(({ name, detail }) => `${marks.good} ${name}: ${detail}`)
+      : [`${marks.good} ${met.length} met: ${metText(met, maxMet)}`]),
     ...others.map(lineOf),
   ];
 }

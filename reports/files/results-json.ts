@@ -2,6 +2,7 @@
 
 import type { CheckResult } from '../../checkers/checker.ts';
 import type { Counterexample } from '../../checkers/counterexample.ts';
+import { extentOf } from '../../checkers/coverage/extent.ts';
 import { firstFailoverOf } from '../../checkers/faults/first-failover.ts';
 import type { TestRun } from '../../harness/run/finished-run.ts';
 import type { ResultLocation } from '../../harness/run/run-directory/result-location.ts';
@@ -39,6 +40,7 @@ function results(run: TestRun): object {
     excused: run.verdict.excused,
     startedAt: run.startedAt,
     operations: { total: operations, ...outcomes },
+    extent: extentOf(run),
     availability: runAvailability(run, facts),
     firstFailover: firstFailover(run, facts),
     latencyMs: run.plan.timeless ? undefined : latencyMs(run, facts),

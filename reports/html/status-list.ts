@@ -1,6 +1,7 @@
 // Lists of things that were met or not, such as the guarantees of a gate.
 
-import type { ChecklistItem } from '../../checkers/checklist.ts';
+import type { ChecklistItem, Goal } from '../../checkers/checklist.ts';
+import type { ItemEvidence } from '../../checkers/item-evidence.ts';
 import { asSentence } from '../model/describe-violation.ts';
 import { countText, shortened } from '../text/safe-text.ts';
 import { type Html, html, prose } from './escape.ts';
@@ -22,14 +23,25 @@ export interface StatusRow {
   readonly name: string;
   readonly status: keyof typeof statusLooks;
   readonly detail: string;
+  readonly evidence?: ItemEvidence;
   /** Replaces the detail in plain text, if that describes it elsewhere. */
   readonly brief?: string;
   /** It describes what the tests did, and not the system. */
   readonly isCoverage?: boolean;
 }
 
-export function statusRow({ status, detail }: ChecklistItem, name: string): StatusRow {
-  return { name, detail, status: status === 'not-shown' ? 'not shown' : status };
+/** An item that nothing put to the test is never shown as met. */
+export function statusRow(
+  { status, detail, evidence }: Omit<ChecklistItem, keyof Goal>,
+  name: string,
+): StatusRow {
+  if (status !== 'met') return { name, detail, status: status === 'not-shown' ? 'not shown' : status };
+  return {
+    name,
+    detail,
+    status: evidence?.count === 0 ? 'not checked' : 'met',
+    ...(evidence && { evidence }),
+  };
 }
 
 export function worstFirst<Row extends StatusRow>(rows: readonly Row[]): readonly Row[] {
@@ -59,11 +71,18 @@ export function statusList(subject: string, rows: readonly StatusRow[]): Html {
 ${folded(summary, statusTable(`${subject}s: met`, columns, met))}`;
 }
 
-export function statusTable(caption: string, columns: readonly string[], rows: readonly StatusRow[]): Html {
-  const cells = rows.map(({ name, status, detail }) => [
-    prose(shortened(name, 400)),
-    badge({ ...statusLooks[status], word: status }),
-    prose(shortened(detail, 600)),
+/** `more` gives the cells of any further columns. */
+export function statusTable(
+  caption: string,
+  columns: readonly string[],
+  rows: readonly StatusRow[],
+  more: (row: StatusRow) => readonly string[] = () => [],
+): Html {
+  const cells = rows.map((row) => [
+    prose(shortened(row.name, 400)),
+    badge({ ...statusLooks[row.status], word: row.status }),
+    prose(shortened(row.detail, 600)),
+    ...more(row),
   ]);
   return html`<div class="statuses">${table(caption, columns, cells, { captioned: false, stacked: true })}</div>`;
 }

@@ -15,7 +15,7 @@ import type { ListedEvent } from '../../../reports/model/excused-events.ts';
 import { conclusions } from '../../run/exit-codes.ts';
 import { reasonOf, verdictSentence } from '../../run/verdict/verdict-sentence.ts';
 import { releasedGoals } from '../released/fuzz/campaign-plan.ts';
-import { checklistShape, excusedMembers } from '../runner/checklist-shape.ts';
+import { checklistShape, excusedMembers, extentShape } from '../runner/checklist-shape.ts';
 import { nodeLogShape } from '../runner/failed-node-log.ts';
 import { omissionShape } from '../runner/omission.ts';
 import { functionCoverageShape } from './coverage/function-coverage.ts';
@@ -127,6 +127,8 @@ export const campaignShape = v.object({
   excused: optional(v.array(excusedTotalShape)),
   /** By dimension and name: the number of trials with a verdict that exercised it. */
   exercised: v.record(v.string(), v.record(v.string(), v.number())),
+  /** The sum over the trials with a verdict. Absent up to version 0.7.0. */
+  extent: optional(extentShape),
   /** What its trials were scaled to. Absent for the built-in register, and if the measurement failed. */
   timing: optional(systemTimingShape),
   /** Which of the store's functions any trial entered. Absent if that was not measured. */
@@ -176,7 +178,7 @@ function campaignChecklist(campaign: Counted, shown: Checklist): Checklist {
   ];
 }
 
-function endingItem({ ended, usageError }: Counted): ChecklistItem {
+function endingItem({ ended, usageError, trials }: Counted): ChecklistItem {
   const goal = { kind: 'run', name: 'campaign' } as const;
   if (usageError !== undefined) return notShown(goal, usageError, 'harness-failure');
   if (ended === undefined)
@@ -184,7 +186,7 @@ function endingItem({ ended, usageError }: Counted): ChecklistItem {
   if (ended === 'cannot-start') return notShown(goal, 'no trial could run', 'harness-failure');
   return ended === 'interrupted'
     ? notShown(goal, 'stopped early', ended)
-    : met(goal, 'the campaign finished');
+    : met(goal, 'the campaign finished', { count: trials, unit: 'runs' });
 }
 
 /** How many trials must reach a verdict under a fault, and how many have. */
@@ -199,7 +201,7 @@ function trialCountItem(campaign: Counted): ChecklistItem {
   const { required, decided } = trialCounts(campaign);
   const rule = `${required === 1 ? 'a trial' : `${required} trials`} must reach a verdict${faultFreeTrials === 0 ? '' : ' under a fault'}`;
   const goal = { kind: 'run', name: 'trials' } as const;
-  if (decided >= required) return met(goal, `${rule}, and ${decided} did`);
+  if (decided >= required) return met(goal, `${rule}, and ${decided} did`, { count: decided, unit: 'runs' });
   return notShown(goal, `${rule}, and ${decided === 0 ? 'none' : `only ${decided}`} did`);
 }
 

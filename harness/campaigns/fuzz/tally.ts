@@ -2,6 +2,7 @@
 // exercised.
 
 import { addUp, type Checklist, type ChecklistItem } from '../../../checkers/checklist.ts';
+import { type Extent, sumOfExtents } from '../../../checkers/coverage/extent.ts';
 import { eventKey } from '../../../checkers/excused-event.ts';
 import { defined } from '../../core/defined.ts';
 import { withoutCheckedFailover } from '../../run/verdict/judge-failover.ts';
@@ -30,6 +31,7 @@ type Totals = Pick<
   | 'withoutVerdict'
   | 'excused'
   | 'exercised'
+  | 'extent'
 > & { readonly shown: Checklist };
 
 /** By dimension and name, whether the trial exercised it. The reports show every dimension that is listed here. */
@@ -42,6 +44,12 @@ function exercisedBy(line: TrialLine): Record<string, readonly (readonly [string
     images: line.image === undefined ? [] : [[line.image, true]],
     assertions: Object.entries(coverage),
   };
+}
+
+/** A target that a trial drew, unlike one that the user named, counts only if the workload uses it. */
+function usedExtent({ extent, unusedFaults = [] }: TrialLine): Extent | undefined {
+  const unused = Object.fromEntries(unusedFaults.map((name) => [name, 0]));
+  return extent && { ...extent, faults: { ...extent.faults, ...unused } };
 }
 
 export class Tally {
@@ -61,6 +69,7 @@ export class Tally {
   readonly #excused = new Map<string, ExcusedTotal>();
   readonly #exercised = new Map<string, Map<string, number>>();
   #shown: Checklist = [];
+  #extent = sumOfExtents([]);
   /** The runs that open items of the checklist point to. */
   readonly #citedRuns = new WeakMap<ChecklistItem, string>();
 
@@ -108,6 +117,7 @@ export class Tally {
     if (line.replaces !== undefined) this.#counts.steeredTrials++;
     if (missing !== undefined) this.#addWithoutVerdict(missing, line);
     else if (violations.every(({ accepted }) => accepted !== undefined)) this.#addPassed(line);
+    if (hasTested) this.#extent = sumOfExtents([this.#extent, usedExtent(line)]);
     this.#addToChecklist(line);
     this.#addExcused(line);
     for (const [dimension, entries] of Object.entries(exercisedBy(line))) {
@@ -129,6 +139,7 @@ export class Tally {
     return {
       ...this.#counts,
       shown: this.#shown,
+      ...defined({ extent: this.#extent }),
       ineffectiveFaults: [...this.#unusedFaults].filter((name) => !this.#exercised.get('faults')?.get(name)),
       findings: [...this.#findings.values()].sort(
         (a, b) =>

@@ -2,11 +2,12 @@ import * as v from 'valibot';
 import { expect, it } from 'vitest';
 import { type ChecklistItem, met, notShown, violated } from '../../../checkers/checklist.ts';
 import { recoveryGoal } from '../../../checkers/faults/liveness.ts';
+import { oneRun } from '../../../checkers/item-evidence.ts';
 import { campaignOf, invalidTrial, plan, validTrial } from './campaign.fixture.ts';
 import { Tally } from './tally.ts';
 import { trialLineShape } from './trial-line.ts';
 
-const recovered = met(recoveryGoal, 'it served');
+const recovered: ChecklistItem = met(recoveryGoal, 'it served', oneRun);
 const undecided = (seed: number, faults: string[], item = notShown(recoveryGoal, 'too slow')) =>
   validTrial(seed, { faults, isUnknown: true, checklist: [item], run: `runs/seed-${seed}` });
 
@@ -69,7 +70,7 @@ it('a trial with an accepted crash must still meet its other items', () => {
 it('a check that one trial violated is violated in the campaign', () => {
   const goal = { kind: 'check', name: 'linearizable' } as const;
   const lost = invalidTrial(2, 'lost-write', { checklist: [violated(goal, 'a write was lost')] });
-  const { checklist } = campaignOf([validTrial(1, { checklist: [met(goal, '')] }), lost]).verdict;
+  const { checklist } = campaignOf([validTrial(1, { checklist: [met(goal, '', oneRun)] }), lost]).verdict;
   expect(checklist).toContainEqual(expect.objectContaining({ ...goal, status: 'violated' }));
 });
 
@@ -93,7 +94,7 @@ it('adds up each distinct excused event, and keeps a run of it', () => {
 
 it('each named target must be hit by some trial', () => {
   const goals = ['kill:app', 'kill:db'].map((name) => ({ kind: 'target', name }) as const);
-  const lines = goals.map((goal, i) => validTrial(i, { checklist: [recovered, met(goal, '')] }));
+  const lines = goals.map((goal, i) => validTrial(i, { checklist: [recovered, met(goal, '', oneRun)] }));
   const named = { plan: { ...plan, goals } };
   expect(campaignOf(lines, named).verdict.conclusion).toBe('valid');
   expect(campaignOf(lines.slice(0, 1), named).verdict.sentence).toMatch(

@@ -11,6 +11,7 @@ import {
   violated,
   withViolationsAccepted,
 } from '../../../checkers/checklist.ts';
+import { oneRun } from '../../../checkers/item-evidence.ts';
 import { stableLine } from '../../core/process/crash-site.ts';
 import { completionGoal, harnessGoal, withoutMutantGoal } from '../../run/verdict/run-checklist.ts';
 import { type TrialLine, violationsOf } from './trial-line.ts';
@@ -37,7 +38,7 @@ function summaryItem(line: TrialLine): ChecklistItem {
   if (finding === undefined && line.isUnknown) return notShown(completionGoal, note);
   if (line.crashedAtStartup === true || line.servedNothing === true)
     return notShown(completionGoal, 'no operation succeeded');
-  return met(completionGoal, 'the history is complete');
+  return met(completionGoal, 'the history is complete', oneRun);
 }
 
 export interface MissingTrialVerdict {
@@ -82,14 +83,24 @@ export function contributionOf(line: TrialLine): Checklist {
     ({ kind, status }) => (kind === 'situation' || kind === 'rule') && status === 'met',
   );
   const shown = [...triedBy(line), ...(conclusionOf(items) === 'valid' ? items : reached)];
-  return [...failures, ...shown.map((goal) => met(goal, `first shown by seed ${line.seed}`))];
+  return [
+    ...failures,
+    ...shown.map((item) => met(item, `first shown by seed ${line.seed}`, item.evidence ?? oneRun)),
+  ];
 }
 
+type TriedGoal = Goal & Pick<ChecklistItem, 'evidence'>;
+
 /** Its workload, and the faults and targets that took effect. */
-function triedBy({ workload, faults = [], unusedFaults = [], checklist = [] }: TrialLine): readonly Goal[] {
+function triedBy(line: TrialLine): readonly TriedGoal[] {
+  const { workload, faults = [], unusedFaults = [], checklist = [], extent } = line;
+  const faultGoal = (name: string): TriedGoal => {
+    const count = extent?.faults[name];
+    return { kind: 'fault', name, ...(count !== undefined && { evidence: { count, unit: 'faults' } }) };
+  };
   return [
     ...(workload === undefined ? [] : [{ kind: 'workload', name: workload } as const]),
-    ...faults.filter((name) => !unusedFaults.includes(name)).map((name): Goal => ({ kind: 'fault', name })),
+    ...faults.filter((name) => !unusedFaults.includes(name)).map(faultGoal),
     ...checklist.filter(({ kind, status }) => kind === 'target' && status === 'met'),
   ];
 }

@@ -5,7 +5,7 @@ import { defined } from '../../core/defined.ts';
 import type { TestRun } from '../../run/finished-run.ts';
 import { reasonOf } from '../../run/verdict/verdict-sentence.ts';
 import { outcomeShape, violationShape } from '../runner/attempt.ts';
-import { goalsShape } from '../runner/checklist-shape.ts';
+import { extentShape, goalsShape } from '../runner/checklist-shape.ts';
 import { failedNodeLog } from '../runner/failed-node-log.ts';
 import { findingShape } from './corpus.ts';
 
@@ -74,6 +74,8 @@ export const trialLineShape = v.object({
   /** It has a violation, and clients ran, but none of their operations succeeded. */
   servedNothing: optional(v.boolean()),
   operations: optional(v.number()),
+  /** Absent if it left no history, and up to version 0.7.0. */
+  extent: optional(extentShape),
   /** When it ended, counted from the start of the campaign. */
   atMs: optional(v.number()),
   workload: optional(v.string()),

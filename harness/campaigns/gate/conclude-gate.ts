@@ -1,23 +1,22 @@
 // The verdict of a gate, from the checklists of its tests and its campaign, and the requirements of its policy.
 
 import { type Checklist, conclusionOf, itemFor, notShown } from '../../../checkers/checklist.ts';
+import { type Extent, sumOfExtents } from '../../../checkers/coverage/extent.ts';
 import { distinctEvents } from '../../../checkers/excused-event.ts';
+import { oneRun } from '../../../checkers/item-evidence.ts';
 import { plural } from '../../../checkers/plural.ts';
 import type { ListedEvent } from '../../../reports/model/excused-events.ts';
-import { defined } from '../../core/defined.ts';
 import type { Conclusion } from '../../run/finished-run.ts';
-import { withoutCheckedFailover } from '../../run/verdict/judge-failover.ts';
 import { verdictSentence } from '../../run/verdict/verdict-sentence.ts';
-import { type Campaign, campaignClaim, excusedOf } from '../fuzz/campaign.ts';
-import { campaignKind } from '../fuzz/campaign-directory.ts';
-import { withoutCheckedRules } from '../fuzz/raft-omissions.ts';
+import { type Campaign, campaignClaim } from '../fuzz/campaign.ts';
 import { acceptanceNote, type ExpectedViolation, isAbout } from '../runner/expected-violations.ts';
 import { type Omission, omissionsText } from '../runner/omission.ts';
 import { blockedClause, withBlockedReason } from './blocked-text.ts';
 import { findingLines } from './findings/finding-lines.ts';
 import type { Gate, TestCase } from './gate.ts';
 import { omissionsOf, testWarnings } from './gate-omissions.ts';
-import { type TestOutcome, type TestState, testOutcome } from './test-outcome.ts';
+import { hasVerdict, type TestOutcome, type TestState, testOutcome } from './test-outcome.ts';
+import { type TestedSystem, testedSystems } from './tested-systems.ts';
 
 export interface GateVerdict {
   readonly gate: Gate;
@@ -31,6 +30,9 @@ export interface GateVerdict {
   readonly excused: readonly ListedEvent[];
   readonly tests: readonly TestOutcome[];
   readonly systems: readonly string[];
+  readonly bySystem: readonly TestedSystem[];
+  /** The sum over all systems. */
+  readonly extent: Extent | undefined;
   /** Absent if the gate has no fuzz campaign, or if it did not run. */
   readonly campaign?: Campaign;
   /** Policy requirements that the gate did not cover. */
@@ -53,8 +55,8 @@ export function concludeGate(gate: Gate, today: string): GateVerdict {
     ({ testCase, state }) => state !== 'not-run' || !failed.has(testCase.finding?.name ?? ''),
   );
   const { shard, campaign, policy, blockedBy } = gate;
-  const excused = excusedIn(gate);
-  const omissions = omissionsOf(gate, tests, excused);
+  const bySystem = testedSystems(tests, gate);
+  const omissions = omissionsOf(gate, tests, bySystem);
   const untested = omissionsText(omissions.filter(({ isOfMachine }) => isOfMachine));
   const missing = [
     ...missingNames('workload', policy.requiredWorkloads, tests, ({ workload }) => [workload], campaign),
@@ -62,7 +64,7 @@ export function concludeGate(gate: Gate, today: string): GateVerdict {
     ...missingImage(policy.image, tests, campaign),
   ];
   const part = shard && `part ${shard.index} of ${shard.count}`;
-  const systems = systemsOf(tests, gate);
+  const systems = bySystem.map(({ name }) => name);
   const checklist = gateChecklist(tests, missing, gate);
   const conclusion = conclusionOf(checklist);
   const hasUndecided = tests.some(({ state }) => state === 'unknown' || state === 'harness-failure');
@@ -87,30 +89,20 @@ export function concludeGate(gate: Gate, today: string): GateVerdict {
     gate,
     conclusion,
     checklist,
-    excused,
+    excused: distinctEvents(bySystem.flatMap(({ excused }) => excused)),
     ...(part !== undefined && { part }),
     sentence: withBlockedReason(sentence, blockedBy),
     reason: withBlockedReason(reason, blockedBy),
     tests,
     systems,
+    bySystem,
+    extent: sumOfExtents(bySystem.map(({ extent }) => extent)),
     ...(campaign && { campaign }),
     missing,
     omissions,
     findings: findingLines(tests, today),
     notes: [...(gate.notes ?? []), ...testWarnings(gate.cells), ...unexpectedPasses(tests, gate, today)],
   };
-}
-
-function excusedIn({ results, campaign }: Gate): readonly ListedEvent[] {
-  const attempts = Object.values(results).flatMap((result) => result.attempts);
-  const events = distinctEvents([
-    ...attempts.flatMap(({ excused = [], folder }) =>
-      excused.map((event) => ({ ...event, ...defined({ run: folder }) })),
-    ),
-    ...(campaign === undefined ? [] : excusedOf(campaign, `${campaignKind}/`)),
-  ]);
-  const items = [...attempts, campaign?.verdict].flatMap((each) => each?.checklist ?? []);
-  return withoutCheckedFailover(withoutCheckedRules(events, items), items);
 }
 
 /** `planned` includes the runs that a finding's failure made unnecessary. */
@@ -145,7 +137,7 @@ function gateChecklist(
   const {
     conclusion = 'unknown',
     sentence = 'not run',
-    checklist = [itemFor(fuzzing, conclusion, sentence)],
+    checklist = [itemFor(fuzzing, conclusion, sentence, oneRun)],
   } = campaign?.verdict ?? {};
   const items = [
     ...(ended === undefined || ran.length === 0 ? tests : ran).flatMap(itemsOfTest),
@@ -163,14 +155,13 @@ function gateChecklist(
 function itemsOfTest({ testCase: { name }, checklist }: TestOutcome): Checklist {
   const open = checklist.filter(({ status }) => status !== 'met');
   if (open.length > 0) return open.map((item) => ({ ...item, detail: `${name}: ${item.detail}` }));
-  return [itemFor({ kind: 'run', name }, conclusionOf(checklist), `${plural(checklist.length, 'item')} met`)];
-}
-
-/** Before a campaign has run, only the path of its adapter is known. */
-function systemsOf(tests: readonly TestOutcome[], { campaign, fuzz }: Gate): readonly string[] {
-  const fuzzed = campaign?.plan.system ?? (tests.length === 0 ? fuzz?.['system']?.toString() : undefined);
   return [
-    ...new Set([...tests.map(({ testCase }) => testCase.system), ...(fuzzed === undefined ? [] : [fuzzed])]),
+    itemFor(
+      { kind: 'run', name },
+      conclusionOf(checklist),
+      `${plural(checklist.length, 'item')} met`,
+      oneRun,
+    ),
   ];
 }
 
@@ -197,10 +188,6 @@ function missingNames(
 /** The number of fuzz trials with a verdict that exercised a workload or a fault. */
 export function trialsWith(campaign: Campaign | undefined, what: 'workload' | 'fault', name: string): number {
   return campaign?.exercised[`${what}s`]?.[name] ?? 0;
-}
-
-export function hasVerdict({ state }: TestOutcome): boolean {
-  return state !== 'not-run' && state !== 'harness-failure' && state !== 'unknown';
 }
 
 /** The Docker images that were tested, with their IDs. */

@@ -41,8 +41,9 @@ it('lists the faults that neither fuzzing nor a test exercised', () => {
     'Tests of the fault pause: tried, but never took effect',
     'Tests of the fault clock: not covered by this search',
   ]);
-  const tested = [testCase('a', { faults: ['pause', 'clock'] }), valid] as const;
-  expect(notChecked(gateOf([tested], { fuzz: {}, campaign }))).toEqual([]);
+  const tested = (system: string) => [testCase('a', { system, faults: ['pause', 'clock'] }), valid] as const;
+  expect(notChecked(gateOf([tested('my-store')], { fuzz: {}, campaign }))).toEqual([]);
+  expect(notChecked(gateOf([tested('other')], { fuzz: {}, campaign }))).toHaveLength(2);
 });
 
 it('lists what of the opening did not fit, as campaign.json stores it, and still passes', () => {

@@ -5,36 +5,38 @@ import { type ListedEvent, uncheckedEvents } from '../../../reports/model/excuse
 import { ignoredFlagIn } from '../../plan/settings/ignored-settings.ts';
 import { decidedTrials } from '../fuzz/campaign.ts';
 import { openingOmissions } from '../fuzz/missed-opening.ts';
+import { networkOmissions } from '../fuzz/network-omissions.ts';
 import { raftOmissions } from '../fuzz/raft-omissions.ts';
 import { exercisedNames, isTimedFault, namedFaults } from '../fuzz/reports/campaign-facts.ts';
 import { distinctOmissions, type Omission } from '../runner/omission.ts';
 import type { Gate, TestCase } from './gate.ts';
 import type { TestOutcome } from './test-outcome.ts';
+import type { TestedSystem } from './tested-systems.ts';
 
 const maxNamedTests = 3;
 
-/** `events` are those of all of its runs. */
 export function omissionsOf(
   gate: Gate,
   tests: readonly TestOutcome[],
-  events: readonly ListedEvent[],
+  systems: readonly TestedSystem[],
 ): readonly Omission[] {
-  const ran = tests.filter(({ state }) => state !== 'not-run').map(({ testCase }) => testCase);
   const left = tests.filter(({ state }) => state === 'not-run').map(({ testCase }) => testCase);
   return distinctOmissions([
-    ...unexercised(gate, ran),
+    ...systems.flatMap(unexercised),
     ...(gate.omissions ?? []),
     ...(gate.campaign?.omissions ?? []),
     ...openingOmissions(gate.campaign?.missedOpening),
     // If no test ran, the gate is unknown.
-    ...(ran.length === 0 ? [] : skippedTests(gate, left)),
+    ...(left.length === tests.length ? [] : skippedTests(gate, left)),
     ...ignoredFlags(gate.cells),
-    ...gapsInRuns(events),
-    ...raftOmissions([
-      ...tests.flatMap(({ checklist }) => checklist),
-      ...(gate.campaign?.verdict.checklist ?? []),
-    ]),
+    ...systems.flatMap(gapsOfSystem),
   ]);
+}
+
+function gapsOfSystem({ label, tests, campaign, excused, extent }: TestedSystem): readonly Omission[] {
+  const items = [...tests.flatMap(({ checklist }) => checklist), ...(campaign?.verdict.checklist ?? [])];
+  const gaps = [...networkOmissions(extent), ...gapsInRuns(excused), ...raftOmissions(items)];
+  return gaps.map((gap) => ({ ...gap, name: gap.name + label }));
 }
 
 function gapsInRuns(events: readonly ListedEvent[]): readonly Omission[] {
@@ -80,9 +82,10 @@ function ignoredFlags(tests: readonly TestCase[]): readonly Omission[] {
 }
 
 /** What the campaign could draw, and neither it nor a test exercised. What the user has named is on its checklist instead. */
-function unexercised({ campaign }: Gate, ran: readonly TestCase[]): readonly Omission[] {
+function unexercised({ campaign, tests }: TestedSystem): readonly Omission[] {
   if (campaign === undefined || decidedTrials(campaign) === 0) return [];
   const { plan, ineffectiveFaults = [], verdict } = campaign;
+  const ran = tests.filter(({ state }) => state !== 'not-run').map(({ testCase }) => testCase);
   const tested = {
     fault: ran.flatMap(({ faults }) => faults),
     workload: ran.map(({ workload }) => workload),

@@ -1,5 +1,7 @@
 // A gate runs many tests and a fuzz campaign, and gives one verdict. These types describe gate.json.
 
+import type { Extent } from '../../../checkers/coverage/extent.ts';
+import type { StatusRow } from '../../../reports/html/status-list.ts';
 import type { ListedEvent } from '../../../reports/model/excused-events.ts';
 import type { AdditionName } from '../../run/additions.ts';
 import type { Conclusion, VerdictSentence } from '../../run/finished-run.ts';
@@ -43,6 +45,9 @@ export interface Gate {
   readonly verdict?: VerdictSentence & {
     readonly conclusion: Conclusion;
     readonly excused?: readonly ListedEvent[];
+    /** These two are absent up to version 0.7.0. */
+    readonly extent?: Extent;
+    readonly guarantees?: readonly Pick<StatusRow, 'name' | 'status' | 'detail' | 'evidence'>[];
   };
   /** Keyed by test name. */
   readonly results: Readonly<Record<string, TestResult>>;

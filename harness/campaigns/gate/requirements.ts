@@ -5,9 +5,9 @@ import type { StatusRow } from '../../../reports/html/status-list.ts';
 import { type Campaign, newFindings } from '../fuzz/campaign.ts';
 import { groupFindings } from '../fuzz/finding-groups.ts';
 import { type ExpectedViolation, isAbout } from '../runner/expected-violations.ts';
-import { hasVerdict, imagesOf, missingImage, trialsAcceptedBy, trialsWith } from './conclude-gate.ts';
+import { imagesOf, missingImage, trialsAcceptedBy, trialsWith } from './conclude-gate.ts';
 import type { Gate, Policy } from './gate.ts';
-import { percentText, type TestOutcome } from './test-outcome.ts';
+import { hasVerdict, percentText, type TestOutcome } from './test-outcome.ts';
 
 export function requirementsOf(
   policy: Policy,

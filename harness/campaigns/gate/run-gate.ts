@@ -12,6 +12,7 @@ import { concludeGate, type GateVerdict, shardOf } from './conclude-gate.ts';
 import type { Gate, TestCase, TestResult } from './gate.ts';
 import { readGateDetails, writeGate } from './gate-directory.ts';
 import { gateDocument } from './reports/gate-document.ts';
+import { guaranteesOf } from './reports/guarantees.ts';
 import { runTests, type Schedule } from './run-tests.ts';
 import { continuingAfterAccepted, type TestOutcome, testOutcome } from './test-outcome.ts';
 
@@ -107,8 +108,12 @@ export async function finishGate(gate: Gate, directory: string): Promise<GateVer
 /** Synchronous, so that it also works after a second signal. */
 function closeGate(gate: Gate, directory: string, details?: RunDetails): GateVerdict {
   const verdict = concludeGate(gate, today());
-  const { conclusion, sentence, reason, excused } = verdict;
-  writeGate(directory, { ...gate, verdict: { conclusion, sentence, reason, excused } });
+  const { conclusion, sentence, reason, excused, extent } = verdict;
+  const guarantees = guaranteesOf(verdict).map(({ brief: _brief, isCoverage: _isCoverage, ...row }) => row);
+  writeGate(directory, {
+    ...gate,
+    verdict: { conclusion, sentence, reason, excused, ...defined({ extent }), guarantees },
+  });
   writeDocument(gateDocument(verdict, directory, details));
   return verdict;
 }

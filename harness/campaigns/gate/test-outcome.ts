@@ -10,6 +10,7 @@ import {
   violated,
   withViolationsAccepted,
 } from '../../../checkers/checklist.ts';
+import { oneRun } from '../../../checkers/item-evidence.ts';
 import { sentences } from '../../plan/settings/value-types.ts';
 import type { Attempt } from '../runner/attempt.ts';
 import {
@@ -36,6 +37,10 @@ export interface TestOutcome {
   readonly note?: string;
   /** Entries for the configuration file that would accept the violation. */
   readonly entries?: readonly ExpectedViolation[];
+}
+
+export function hasVerdict({ state }: TestOutcome): boolean {
+  return state !== 'not-run' && state !== 'harness-failure' && state !== 'unknown';
 }
 
 /** The test as it runs. An accepted violation must not end it, or keep a node down, because the rest of its checklist still counts. */
@@ -78,7 +83,7 @@ function applyPolicy(
   today: string,
 ): Pick<TestOutcome, 'state' | 'checklist' | 'note' | 'entries'> {
   const recorded = attempt.checklist ?? [
-    itemFor({ kind: 'run', name: testCase.name }, attempt.conclusion, attempt.sentence),
+    itemFor({ kind: 'run', name: testCase.name }, attempt.conclusion, attempt.sentence, oneRun),
   ];
   // Thresholds do not apply to saved findings, because faults are active for much of their runs.
   const limits = testCase.finding === undefined ? policy : {};

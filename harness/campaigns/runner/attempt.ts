@@ -11,7 +11,7 @@ import type { TestRun } from '../../run/finished-run.ts';
 import { namesWrongResult, signatureIn } from '../../run/verdict/signatures.ts';
 import { verdictSentence } from '../../run/verdict/verdict-sentence.ts';
 import { withFormerLossSignatures } from '../released/lost-transactions.ts';
-import { checklistShape, excusedShape } from './checklist-shape.ts';
+import { checklistShape, excusedShape, extentShape } from './checklist-shape.ts';
 import { failedNodeLog, nodeLogShape } from './failed-node-log.ts';
 
 const optional = v.exactOptional;
@@ -67,6 +67,8 @@ export const attemptShape = v.object({
   recoveryMs: optional(v.number()),
   /** The part of `ms` that the first failover took. */
   failoverMs: optional(v.number()),
+  /** Absent up to version 0.7.0. */
+  extent: optional(extentShape),
 });
 
 export type RunOutcome = Readonly<v.InferOutput<typeof outcomeShape>>;
@@ -102,10 +104,10 @@ export function attemptOf(resultsJson: string, folder: string, ms: number): Atte
   const { verdict: conclusion, problems = [], ...results } = JSON.parse(resultsJson);
   const { answered: availability, longestRecoveryMs: recoveryMs } = results.availability ?? {};
   const outcome = outcomeOf({ ...results, problems, verdict: { ...results, conclusion } });
-  const { firstFailover } = results;
+  const { firstFailover, extent } = results;
   // In virtual time, it costs only its share of the run.
   const failoverMs = firstFailover && Math.round(Math.min(firstFailover.ms, firstFailover.share * ms));
-  return { ...outcome, ms, folder, ...defined({ availability, recoveryMs, failoverMs }) };
+  return { ...outcome, ms, folder, ...defined({ availability, recoveryMs, failoverMs, extent }) };
 }
 
 /** The name and ID of the image that a run's nodes ran, and of the one on which it was built. */

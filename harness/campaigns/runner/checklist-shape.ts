@@ -1,8 +1,9 @@
-// Checklists and excused events, as gates and campaigns store them.
+// Checklists, extents and excused events, as gates and campaigns store them.
 
 import * as v from 'valibot';
 import { goalKinds, itemStatuses, obstacles } from '../../../checkers/checklist.ts';
 import { exceptionKinds } from '../../../checkers/excused-event.ts';
+import { evidenceUnits } from '../../../checkers/item-evidence.ts';
 import { frameSchema } from '../../run/observers/explanation.ts';
 
 const goal = { kind: v.picklist(goalKinds), name: v.string() };
@@ -11,10 +12,17 @@ const item = {
   status: v.picklist(itemStatuses),
   detail: v.string(),
   obstacle: v.exactOptional(v.picklist(obstacles)),
+  evidence: v.exactOptional(v.object({ count: v.number(), unit: v.picklist(evidenceUnits) })),
 };
 
 export const goalsShape = v.pipe(v.array(v.object(goal)), v.readonly());
 export const checklistShape = v.pipe(v.array(v.object(item)), v.readonly());
+
+export const extentShape = v.object({
+  nodes: v.pipe(v.array(v.number()), v.readonly()),
+  faults: v.record(v.string(), v.number()),
+  operations: v.number(),
+});
 
 const exceptionShape = v.object({
   node: v.string(),

@@ -32,8 +32,11 @@ export function scorecardCode({ rows }: Scorecard): number {
   );
   return exitCodeOf(
     conclusionOf(
-      tested.map(({ name, standing, sentence }) =>
-        itemFor({ kind: 'check', name }, conclusions[standing], sentence),
+      tested.map(({ name, standing, sentence, results }) =>
+        itemFor({ kind: 'check', name }, conclusions[standing], sentence, {
+          count: results.length,
+          unit: 'runs',
+        }),
       ),
     ),
   );

@@ -140,8 +140,14 @@ function validResult(assertions: readonly Assertion[], allowedFailures: readonly
   const exception = assertions.some(({ afterDiskFault }) => afterDiskFault)
     ? ', except during disk faults'
     : '';
+  // An `always` that was only declared shows nothing, and a `sometimes` cannot fail.
+  const held = assertions.filter(
+    ({ kind, passes, example }) =>
+      example === undefined && (kind === 'unreachable' || (kind === 'always' && passes > 0)),
+  );
   return {
     validity: 'valid',
+    evidence: { count: held.length, unit: 'assertions' },
     summary: `${caveat ?? `no assertion failed${exception}`}${coverage}`,
     ...(caveat !== undefined && { caveat }),
     details: assertions,

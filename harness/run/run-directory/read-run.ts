@@ -125,6 +125,7 @@ const runSchema = v.object({
   unexpectedExits: v.optional(listOf<UnexpectedExit>(), []),
   /** Versions up to 0.3.0 wrote only `unexpectedExits`. */
   exits: v.exactOptional(listOf<RecordedExit>()),
+  searchedLogLines: v.exactOptional(v.number()),
   linesAfterDiskFaults: v.exactOptional(listOf<ForbiddenLine>()),
   usedNodes: v.exactOptional(v.record(v.string(), v.array(v.string()))),
   crashedNodes: v.exactOptional(v.array(v.string())),

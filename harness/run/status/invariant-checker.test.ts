@@ -53,7 +53,11 @@ describe('the results of the invariant check', () => {
     ],
   ])('have no gap and claim no more for %j', async (fields, summary) => {
     const error = { time: 0, node: 'n1', error: 'HTTP 500' };
-    expect(await check([error, ...samplesOf(fields)])).toEqual({ validity: 'valid', summary });
+    expect(await check([error, ...samplesOf(fields)])).toEqual({
+      validity: 'valid',
+      summary,
+      evidence: { count: fields.length, unit: 'samples' },
+    });
   });
 
   it('claim only what was compared', async () => {
@@ -68,6 +72,7 @@ describe('the results of the invariant check', () => {
     expect(await check(samplesOf([first, first, first, { ...first, node: 'n2', role: 'follower' }]))).toEqual(
       {
         validity: 'valid',
+        evidence: { count: 4, unit: 'samples' },
         summary:
           '4 status samples: one leader per term, no regression of term or commit index or applied index or match index, only committed entries applied and equal hashes at 1 index',
       },

@@ -75,8 +75,9 @@ function resultWithoutViolation(
   allowed: readonly BrokenInvariant[],
 ): CheckResult {
   const { checked, gaps } = lines === undefined ? { checked: [], gaps: [] } : statusCoverage(lines);
+  const samples = lines?.filter(isSample).length ?? 0;
   const counts = [
-    ...(lines === undefined ? [] : [plural(lines.filter(isSample).length, 'status sample')]),
+    ...(lines === undefined ? [] : [plural(samples, 'status sample')]),
     ...(comparisons === 0 ? [] : [`${plural(comparisons, 'comparison')} of the members`]),
   ];
   const names = [...new Set(allowed.map(({ invariant }) => invariant))];
@@ -93,6 +94,7 @@ function resultWithoutViolation(
   return {
     validity: 'valid',
     summary: [`${list(counts)}: ${held}`, ...caveats].join('; '),
+    evidence: { count: samples + comparisons, unit: 'samples' },
     ...(caveats.length > 0 && { caveat: caveats.join('; ') }),
   };
 }

@@ -4,11 +4,13 @@ import { actions } from '../../../checkers/actions/steps.ts';
 import { type Budget, type Checker, type CheckResult, checkSafely } from '../../../checkers/checker.ts';
 import { type Goal } from '../../../checkers/checklist.ts';
 import { withConsistency } from '../../../checkers/consistency/with-consistency.ts';
+import { successfulOperations } from '../../../checkers/coverage/call-coverage.ts';
 import { coverage } from '../../../checkers/coverage/coverage.ts';
 import { liveness } from '../../../checkers/faults/liveness.ts';
 import { unrecoveredNodesResult } from '../../../checkers/faults/unrecovered-nodes.ts';
 import type { History } from '../../../checkers/history/history.ts';
 import { withIgnoredStatusFirst } from '../../../checkers/ignored-statuses.ts';
+import { type ItemEvidence, noEvidence, oneRun } from '../../../checkers/item-evidence.ts';
 import type { RaftFindings } from '../../../checkers/raft/check-raft.ts';
 import { stats } from '../../../checkers/stats.ts';
 import type { MessageCount } from '../../core/environment.ts';
@@ -109,12 +111,14 @@ export async function checkRun(history: History, checks: RunChecks, budget: Budg
   // Only a property waits for background work. Any other checker sees a node answer with data missing, which nothing excuses.
   const deadlineExcuse = checker.name === actions || rules ? recovery.deadline : undefined;
   const check = (each: Checker) => checkSafely(each, history, budget, { isPartial, deadlineExcuse });
+  const { checked, served } = successfulOperations(history);
   const judgements: Judgement[] = [];
   const judge = async (each: Checker) =>
     judgeWorkload(
       partName(each),
       withIgnoredStatusFirst(withKillsFirst(await check(each), run), history),
       recovery,
+      checked,
     );
   for (const each of [checker, ...besides])
     judgements.push(
@@ -126,7 +130,7 @@ export async function checkRun(history: History, checks: RunChecks, budget: Budg
   const refusals = ofRefusals && withIgnoredStatusFirst(await check(ofRefusals), history);
   // The workload's own check has counted the operations, so a valid result adds nothing.
   if (plan.strictCas && refusals && refusals.validity !== 'valid')
-    judgements.push(asOneCheck(refusedCasCheck, refusals));
+    judgements.push(asOneCheck(refusedCasCheck, refusals, checked));
   const crashes = crashesOf(run);
   const nodes = nodesOf(history, { ...checks, exits: crashes });
   const ofNodes = [recovery.stall ?? caveatOnNodes(history, recovery), recovery.nodes];
@@ -139,21 +143,24 @@ export async function checkRun(history: History, checks: RunChecks, budget: Budg
   const majority = recovery.stall?.result.validity === 'invalid' ? {} : judgeMajority(run);
   if (majority.judgement) judgements.push(majority.judgement);
   if (statusLines || memberComparisons(history).count > 0)
-    judgements.push(asOneCheck(invariants, await check(invariantChecker(statusLines, plan.allow ?? []))));
+    judgements.push(selfCounted(invariants, await check(invariantChecker(statusLines, plan.allow ?? []))));
   const unexplained = judgements.slice(0, 1).find(({ result }) => !hasPlainCause(result, run))?.result;
   const raft = judgeRaft(checks.raftFindings, run, unexplained);
   if (raft.judgement) judgements.push(raft.judgement);
   if (assertions)
-    judgements.push(asOneCheck(assertionsPart, await check(assertionChecker(assertions, plan.allow ?? []))));
+    judgements.push(selfCounted(assertionsPart, await check(assertionChecker(assertions, plan.allow ?? []))));
   const failover = judgeFailover(run, leaderLines);
   judgements.push(
-    asOneCheck('stats', await check(stats())),
-    withItems(asItems('coverage', await check(coverage(plan, recovery.stall?.items[0]))), failover.items),
+    asOneCheck('stats', await check(stats()), served),
+    withItems(
+      asItems('coverage', await check(coverage(plan, recovery.stall?.items[0])), served),
+      failover.items,
+    ),
     ...(checks.brokenChecks ?? []).map(judgeBroken),
   );
   const { messageCounts, control } = checks;
   const costs = costsOf(resultsOf(judgements), history, { ...plan, messageCounts, control });
-  if (costs) judgements.push(asOneCheck('costs', costs));
+  if (costs) judgements.push(asOneCheck('costs', costs, checked));
   const result = addUpJudgements(judgements, [
     ...(raft.events ?? []),
     ...(refusals && !plan.strictCas ? listedRefusals(refusals) : []),
@@ -171,7 +178,12 @@ export async function checkRun(history: History, checks: RunChecks, budget: Budg
     : withConsistency(result, history, { model: plan.model, isPartial, faults: plan.faults }, budget);
 }
 
-function judgeWorkload(name: string, result: CheckResult, { deadline }: Recovery): Judgement {
+function judgeWorkload(
+  name: string,
+  result: CheckResult,
+  { deadline }: Recovery,
+  checked: ItemEvidence,
+): Judgement {
   const excused = (result.lacks ?? []).flatMap((lack) =>
     lack.of === 'deadline'
       ? excusedEvent(
@@ -181,19 +193,24 @@ function judgeWorkload(name: string, result: CheckResult, { deadline }: Recovery
         )
       : [],
   );
-  return { ...(name === actions ? asItems : asOneCheck)(name, result), excused };
+  return { ...(name === actions ? asItems : asOneCheck)(name, result, checked), excused };
+}
+
+/** For a check of something other than the operations. Its count moves from the result to the item. */
+function selfCounted(name: string, { evidence = noEvidence, ...result }: CheckResult): Judgement {
+  return asOneCheck(name, result, evidence);
 }
 
 /** A node that another has replaced may refuse all calls, and the verdict says so. */
 function caveatOnNodes(history: History, { nodes }: Recovery): Judgement | undefined {
   const result =
     (nodes?.result.validity ?? 'valid') === 'valid' ? unrecoveredNodesResult(history) : undefined;
-  return result && asOneCheck(liveness, result);
+  return result && asOneCheck(liveness, result, oneRun);
 }
 
 function judgeBroken({ check, rule, sentence }: BrokenCheck): Judgement {
   const named = rule !== undefined && { violations: [{ name: rule, sentence }] };
-  return asOneCheck(check, { validity: 'invalid', summary: sentence, ...named });
+  return asOneCheck(check, { validity: 'invalid', summary: sentence, ...named }, noEvidence);
 }
 
 type OfNodes = readonly { readonly node: string }[];

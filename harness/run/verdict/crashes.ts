@@ -1,6 +1,7 @@
 // Judges the exits that no fault brought about: each is a crash, or is excused.
 
 import { type CheckResult, distinctViolations } from '../../../checkers/checker.ts';
+import { successfulOperations } from '../../../checkers/coverage/call-coverage.ts';
 import type { History } from '../../../checkers/history/history.ts';
 import { plural } from '../../../checkers/plural.ts';
 import { defined } from '../../core/defined.ts';
@@ -41,7 +42,11 @@ export function judgeExits(run: JudgedRun, nodes: readonly string[]): Judgement 
     summary: doubts[0]?.detail ?? `no unexpected crashes${others}`,
   };
   return {
-    ...asOneCheck('crashes', { ...result, checklist: doubts }),
+    ...asOneCheck(
+      'crashes',
+      { ...result, checklist: doubts },
+      successfulOperations(run.timeline.history).served,
+    ),
     excused: harmless.map(({ event }) => event),
   };
 }

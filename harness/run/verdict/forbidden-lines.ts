@@ -27,14 +27,15 @@ export async function findAllForbiddenLines(
   directory: string,
   patternsByNode: ReadonlyMap<string, readonly RegExp[]>,
   marks: ReadonlyMap<string, LogMark>,
-): Promise<Pick<RecordedFacts, 'forbiddenLines' | 'linesAfterDiskFaults'>> {
-  const forbiddenLines = await findForbiddenLines(directory, patternsByNode, marks);
+): Promise<Pick<RecordedFacts, 'forbiddenLines' | 'searchedLogLines' | 'linesAfterDiskFaults'>> {
+  let searchedLogLines = 0;
+  const forbiddenLines = await findForbiddenLines(directory, patternsByNode, marks, () => searchedLogLines++);
   const marked = new Map([...patternsByNode].filter(([node]) => marks.has(node)));
   const all = await findForbiddenLines(directory, marked);
   const later = all.filter(
     ({ file, line }) => !forbiddenLines.some((each) => each.file === file && each.line === line),
   );
-  return { forbiddenLines, ...(later.length > 0 && { linesAfterDiskFaults: later }) };
+  return { forbiddenLines, searchedLogLines, ...(later.length > 0 && { linesAfterDiskFaults: later }) };
 }
 
 /** Reads the logs line by line, because they may be larger than memory. */
@@ -42,6 +43,7 @@ export async function findForbiddenLines(
   directory: string,
   patternsByNode: ReadonlyMap<string, readonly RegExp[]>,
   marks: ReadonlyMap<string, LogMark> = new Map(),
+  onLine: () => void = () => {},
 ): Promise<ForbiddenLine[]> {
   const found: ForbiddenLine[] = [];
   for (const [node, patterns] of patternsByNode) {
@@ -57,7 +59,7 @@ export async function findForbiddenLines(
         (isOutput || (mark?.forbiddenLines.includes(line.slice(0, longest)) ?? true)) &&
         isKept(line);
       const maxBytes = (isOutput ? mark?.logBytes : undefined) ?? Number.POSITIVE_INFINITY;
-      const lines = maxBytes === 0 ? [] : await scan(join(directory, file), isForbidden, maxBytes);
+      const lines = maxBytes === 0 ? [] : await scan(join(directory, file), isForbidden, maxBytes, onLine);
       found.push(...lines.map((line) => ({ node, file, ...line })));
     }
   }
@@ -86,11 +88,17 @@ function matches(line: string, patterns: readonly RegExp[]): boolean {
   return patterns.some((pattern) => line.search(pattern) !== -1);
 }
 
-async function scan(path: string, isForbidden: (line: string) => boolean, maxBytes: number) {
+async function scan(
+  path: string,
+  isForbidden: (line: string) => boolean,
+  maxBytes: number,
+  onLine: () => void,
+) {
   const found: { line: number; text: string; context: string[] }[] = [];
   const input = createReadStream(path, { encoding: 'utf8', end: maxBytes - 1 });
   let [recent, number]: [string[], number] = [[], 0];
   for await (const whole of createInterface({ input, crlfDelay: Infinity })) {
+    onLine();
     const [text, line] = [whole.slice(0, longest), ++number];
     for (const each of found.slice(-after)) if (line - each.line <= after) each.context.push(text);
     if (isForbidden(whole)) found.push({ line, text, context: [...recent, text] });

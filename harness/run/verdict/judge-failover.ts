@@ -1,6 +1,6 @@
 // Decides whether a run has been through a failover: another node acknowledged a write while the leader was cut off.
 
-import { type Checklist, type Goal, met } from '../../../checkers/checklist.ts';
+import { type Checklist, type CountedItem, type Goal, met } from '../../../checkers/checklist.ts';
 import type { ExcusedEvent } from '../../../checkers/excused-event.ts';
 import { cutOffNodes } from '../../../checkers/faults/connectivity.ts';
 import { type FaultSpan, faultSpans, whyWithoutEffect } from '../../../checkers/faults/fault-spans.ts';
@@ -33,7 +33,7 @@ interface Isolation {
 export function judgeFailover(
   run: JudgedRun,
   leaders: readonly LeaderLine[],
-): { readonly items: Checklist; readonly events: readonly ExcusedEvent[] } {
+): { readonly items: readonly CountedItem[]; readonly events: readonly ExcusedEvent[] } {
   const { plan, timeline, isPartial } = run;
   if (plan.failoverTimeoutMs === undefined) return { items: [], events: [] };
   const spans = faultSpans(timeline.history, plan.faults);
@@ -42,7 +42,7 @@ export function judgeFailover(
     .map((span) => isolationOf(span, spans, run, leaders));
   const isLeaderKnown = liveClaims(leaders).isWatched || isolations.some(({ hasLeader }) => hasLeader);
   const shown = isLeaderKnown ? leaderReplaced(isolations) : eachNodeSpared(isolations, plan.nodes);
-  if (shown !== undefined) return { items: [met(failoverGoal, shown)], events: [] };
+  if (shown !== undefined) return { items: [shown], events: [] };
   // A run that was stopped has not tried all that it would have.
   if (isPartial) return { items: [], events: [] };
   const hasClaims = leaders.some(({ term, isInferred }) => term !== undefined && !isInferred);
@@ -105,19 +105,23 @@ function isolationOf(
   };
 }
 
-function leaderReplaced(isolations: readonly Isolation[]): string | undefined {
-  const found = isolations.find(({ hasLeader, writer }) => hasLeader && writer !== undefined);
-  return (
-    found &&
-    `${found.writer} acknowledged a write while a partition of ${list(found.nodes)} cut off the leader`
-  );
+function leaderReplaced(isolations: readonly Isolation[]): CountedItem | undefined {
+  const failovers = isolations.filter(({ hasLeader, writer }) => hasLeader && writer !== undefined);
+  const [first] = failovers;
+  if (first === undefined) return undefined;
+  const detail = `${first.writer} acknowledged a write while a partition of ${list(first.nodes)} cut off the leader`;
+  return met(failoverGoal, detail, { count: failovers.length, unit: 'failovers' });
 }
 
 /** Whichever node leads, if any does, it has been cut off. */
-function eachNodeSpared(isolations: readonly Isolation[], nodes: readonly NodeName[]): string | undefined {
+function eachNodeSpared(
+  isolations: readonly Isolation[],
+  nodes: readonly NodeName[],
+): CountedItem | undefined {
   const spared = isolations.flatMap((each) => (each.writer === undefined ? [] : each.nodes));
   if (!nodes.every((node) => spared.includes(node))) return undefined;
-  return 'no leader was known, and each node was cut off in turn while another acknowledged a write';
+  const detail = 'no leader was known, and each node was cut off in turn while another acknowledged a write';
+  return met(failoverGoal, detail, { count: 1, unit: 'failovers' });
 }
 
 function whyNot(

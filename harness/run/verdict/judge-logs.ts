@@ -1,6 +1,7 @@
 // Judges the forbidden log lines of a run. Those that belong to a crash count as that crash.
 
 import { type CheckResult, distinctViolations } from '../../../checkers/checker.ts';
+import { type ItemEvidence, oneRun } from '../../../checkers/item-evidence.ts';
 import type { UnexpectedExit } from '../../core/environment.ts';
 import { stableLine } from '../../core/process/crash-site.ts';
 import { isOfCrash } from './crash-lines.ts';
@@ -11,7 +12,7 @@ import type { ForbiddenLine, RecordedFacts } from './recorded-facts.ts';
 
 /** Empty if the system declares no forbidden lines. */
 export function judgeLogs(
-  { forbiddenLines, linesAfterDiskFaults = [] }: RecordedFacts,
+  { forbiddenLines, linesAfterDiskFaults = [], searchedLogLines }: RecordedFacts,
   crashes: readonly UnexpectedExit[],
   nodes: readonly string[],
 ): Judgement[] {
@@ -22,7 +23,11 @@ export function judgeLogs(
   const result = violationOf(forbiddenLines.filter(isOwn), nodes) ?? { validity: 'valid', summary };
   const eventOf = (line: ForbiddenLine) =>
     excusedEvent(`log: ${stableLine(line.text, [line.node, ...nodes])}`, sentenceOf(line), ruling);
-  return [{ ...asOneCheck('logs', result), excused: linesAfterDiskFaults.filter(isOwn).flatMap(eventOf) }];
+  const evidence: ItemEvidence =
+    searchedLogLines === undefined ? oneRun : { count: searchedLogLines, unit: 'log-lines' };
+  return [
+    { ...asOneCheck('logs', result, evidence), excused: linesAfterDiskFaults.filter(isOwn).flatMap(eventOf) },
+  ];
 }
 
 function violationOf(lines: readonly ForbiddenLine[], nodes: readonly string[]): CheckResult | undefined {

@@ -53,10 +53,12 @@ export function judgeMajority(run: JudgedRun): MajorityOutcome {
   const events = outages.flatMap((each) =>
     excusedEvent(signature, briefText(each), { ...majorityOutage, reason }),
   );
-  const served = periods.find((period) => isDeclared(period) && hasServedWithoutOthers(period, run));
-  if (served === undefined) return { events };
-  const summary = `writes were acknowledged while ${sidesText(served)}`;
-  return { judgement: asOneCheck(majorityCheck, { validity: 'valid', summary }), events };
+  const served = periods.filter((period) => isDeclared(period) && hasServedWithoutOthers(period, run));
+  const [first] = served;
+  if (first === undefined) return { events };
+  const summary = `writes were acknowledged while ${sidesText(first)}`;
+  const evidence = { count: served.length, unit: 'cases' } as const;
+  return { judgement: asOneCheck(majorityCheck, { validity: 'valid', summary }, evidence), events };
 }
 
 function hasServedWithoutOthers({ from, to, down, cutOff }: HealthyPeriod, { timeline }: JudgedRun): boolean {

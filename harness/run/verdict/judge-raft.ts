@@ -3,6 +3,7 @@
 import type { CheckResult } from '../../../checkers/checker.ts';
 import { met } from '../../../checkers/checklist.ts';
 import type { ExcusedEvent } from '../../../checkers/excused-event.ts';
+import { type ItemEvidence, noEvidence } from '../../../checkers/item-evidence.ts';
 import { list } from '../../../checkers/linearizability/explain/describe-operation.ts';
 import { plural } from '../../../checkers/plural.ts';
 import { checkRaft, type RaftFindings } from '../../../checkers/raft/check-raft.ts';
@@ -49,7 +50,7 @@ export function judgeRaft(
   if (!isHeldToRaft(plan)) return { events: findings === undefined ? [] : raftWarnings(findings, ofClients) };
   const judgement =
     findings === undefined
-      ? asOneCheck(raftCheck, { validity: 'unknown', summary: noMessagesText(raftObstacle) })
+      ? asOneCheck(raftCheck, { validity: 'unknown', summary: noMessagesText(raftObstacle) }, noEvidence)
       : judgeFindings(findings, run);
   if (judgement.result.validity !== 'unknown') return { judgement };
   const hasUnread = raftObstacle !== undefined || (findings?.unread ?? 0) > 0;
@@ -67,16 +68,24 @@ function gap(what: string, ruling: Ruling): readonly ExcusedEvent[] {
 }
 
 function judgeFindings(findings: RaftFindings, run: JudgedRun): Judgement {
-  const { cases } = findings;
+  const { cases, situationCounts } = findings;
+  const inCases = (count: number): ItemEvidence => ({ count, unit: 'cases' });
   const result = resultOf(findings, run);
   const checked = raftRuleNames.filter((name) => cases[name] > 0);
   const items = [
     ...checked.map((name) =>
-      met({ kind: 'rule', name }, `${name} was checked in ${plural(cases[name], 'case')}`),
+      met(
+        { kind: 'rule', name },
+        `${name} was checked in ${plural(cases[name], 'case')}`,
+        inCases(cases[name]),
+      ),
     ),
-    ...findings.situations.map((name) => met({ kind: 'situation', name }, situations[name])),
+    ...findings.situations.map((name) =>
+      met({ kind: 'situation', name }, situations[name], inCases(situationCounts[name])),
+    ),
   ];
-  const judgement = withItems(asOneCheck(raftCheck, result), items);
+  const total = checked.reduce((sum, name) => sum + cases[name], 0);
+  const judgement = withItems(asOneCheck(raftCheck, result, inCases(total)), items);
   if (result.validity !== 'valid') return judgement;
   const excused = [...allowedText(findings).flatMap(toleratedEvent), ...gapsOf(findings)];
   return { ...judgement, excused, listsCaveat: true };

@@ -2,8 +2,8 @@
 
 import { type CheckResult, join } from '../../../checkers/checker.ts';
 import {
-  type Checklist,
-  type ChecklistItem,
+  type CountedItem,
+  counted,
   type Goal,
   itemFor,
   met,
@@ -13,6 +13,7 @@ import {
 import { outageWords } from '../../../checkers/coverage/outages.ts';
 import { uncheckedWords } from '../../../checkers/evidence/evidence.ts';
 import { distinctEvents, type ExcusedEvent } from '../../../checkers/excused-event.ts';
+import { type ItemEvidence, noEvidence } from '../../../checkers/item-evidence.ts';
 import { stableLine } from '../../core/process/crash-site.ts';
 import { type Ruling } from './excuses.ts';
 import { tolerated } from './listed-excuses.ts';
@@ -22,7 +23,7 @@ export interface Judgement {
   /** The name of its part in `results.json`. */
   readonly name: string;
   readonly result: CheckResult;
-  readonly items: Checklist;
+  readonly items: readonly CountedItem[];
   readonly excused?: readonly ExcusedEvent[];
   /** `excused` already says what the caveat of its result says. */
   readonly listsCaveat?: true;
@@ -30,43 +31,43 @@ export interface Judgement {
 
 const conclusions = { valid: 'valid', invalid: 'violation', unknown: 'unknown' } as const;
 
-/** Converts the result of a `Checker`, which may be a user's, to one item, followed by any that it lists itself. */
-export function asOneCheck(name: string, result: CheckResult): Judgement {
+/** Converts the result of a `Checker`, which may be a user's, to one item, followed by any that it lists itself. `seen` is what it was given to check. */
+export function asOneCheck(name: string, result: CheckResult, seen: ItemEvidence): Judgement {
   const { validity, summary, checklist = [], parts = {} } = result;
   // A violation outranks the parts without a verdict, but they remain when it is accepted.
   const undecided = Object.entries(validity === 'invalid' ? parts : {})
-    .flatMap(([part, its]) => asOneCheck(`${name}: ${part}`, its).items)
+    .flatMap(([part, its]) => asOneCheck(`${name}: ${part}`, its, seen).items)
     .filter(({ status }) => status === 'not-shown');
   const counts = validity === 'valid' ? new Set(caveatsOf(result).filter(isCount)) : [];
   const items = [
-    itemFor({ kind: 'check', name }, conclusions[validity], [summary, ...counts].join('; ')),
-    ...checklist,
+    itemFor({ kind: 'check', name }, conclusions[validity], [summary, ...counts].join('; '), seen),
+    ...checklist.map((item) => counted(item, seen)),
     ...undecided,
   ];
   return { name, result, items };
 }
 
 /** For a checker whose verdict is nothing but its items. One that has thrown has none. */
-export function asItems(name: string, result: CheckResult): Judgement {
+export function asItems(name: string, result: CheckResult, seen: ItemEvidence): Judgement {
   return result.checklist === undefined
-    ? asOneCheck(name, result)
-    : { name, result, items: result.checklist };
+    ? asOneCheck(name, result, seen)
+    : { name, result, items: result.checklist.map((item) => counted(item, seen)) };
 }
 
-export function withItems(judgement: Judgement, more: Checklist): Judgement {
+export function withItems(judgement: Judgement, more: readonly CountedItem[]): Judgement {
   return { ...judgement, items: [...judgement.items, ...more] };
 }
 
 /** The item for something that went wrong, under its excuse if it has one. */
-export function itemOfFailure(goal: Goal, sentence: string, ruling: Ruling | undefined): ChecklistItem {
+export function itemOfFailure(goal: Goal, sentence: string, ruling: Ruling | undefined): CountedItem {
   if (ruling === undefined) return violated(goal, sentence);
   const detail = `${sentence} (not a violation, because ${ruling.reason})`;
-  if (ruling.effect === 'valid') return met(goal, detail);
+  if (ruling.effect === 'valid') return met(goal, detail, noEvidence);
   return notShown(goal, detail, ruling.effect === 'stall' ? 'stall' : undefined);
 }
 
 /** Puts items that are not shown in the place of those with the same names, unless those are violated. */
-export function withOpenItems(judgement: Judgement, open: Checklist): Judgement {
+export function withOpenItems(judgement: Judgement, open: readonly CountedItem[]): Judgement {
   const items = judgement.items.map((item) =>
     item.status === 'violated' ? item : (open.find(({ name }) => name === item.name) ?? item),
   );

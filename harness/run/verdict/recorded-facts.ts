@@ -89,6 +89,8 @@ export interface RecordedFacts {
   readonly exits: readonly RecordedExit[];
   /** Absent if the system declares no forbidden log lines. */
   readonly forbiddenLines?: readonly ForbiddenLine[];
+  /** How many lines were searched for them. Absent up to version 0.7.0. */
+  readonly searchedLogLines?: number;
   /** The forbidden lines that a node logged once a disk fault had reached it. */
   readonly linesAfterDiskFaults?: readonly ForbiddenLine[];
   /** Absent if the run ended early, in the built-in simulator, and in runs of earlier versions. */

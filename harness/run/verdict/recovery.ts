@@ -22,6 +22,7 @@ import { excuseEndFailure, excuseOutage, type Ruling } from './excuses.ts';
 import { excusedEvent, itemOfFailure, type Judgement } from './judgement.ts';
 import { withPowerDamage } from './power-damage.ts';
 import type { LaggingFollower, NodeReturn } from './recorded-facts.ts';
+import { restartsOf } from './restarts.ts';
 import { staleReplicasOf } from './stale-replicas.ts';
 import type { Lap } from './timeline.ts';
 
@@ -202,7 +203,7 @@ export function judgeRecovery(
 type RuleOn = (failure: Failure, subject: Exclude<Subject, 'deadline'>) => Ruling | undefined;
 
 /** A node is judged by the worst of its failures. */
-function judgeReturn(seen: NodeReturn, all: readonly Failure[], ruleOn: RuleOn, { timeline }: JudgedRun) {
+function judgeReturn(seen: NodeReturn, all: readonly Failure[], ruleOn: RuleOn, run: JudgedRun) {
   const { node, role } = seen;
   const own =
     seen.state === 'back' ? all.filter((each) => each.node === node) : [{ ...hang, detail: seen.detail }];
@@ -210,7 +211,7 @@ function judgeReturn(seen: NodeReturn, all: readonly Failure[], ruleOn: RuleOn, 
     const { kind, signature, detail } = failure;
     const state: NodeReturn['state'] = seen.state === 'crashed' ? 'crashed' : 'down';
     const ruling = ruleOn(failure, seen.state === 'back' ? { ...seen, state, detail } : seen);
-    const why = state === 'down' ? withPowerDamage(detail, timeline.history, node) : detail;
+    const why = state === 'down' ? withPowerDamage(detail, run.timeline.history, node) : detail;
     const inTime = 'hasServedLater' in failure && failure.hasServedLater ? ' in time' : '';
     const sentence =
       kind === 'stale' ? `${node} did not catch up: ${why}` : `${node} did not come back${inTime}: ${why}`;
@@ -236,7 +237,7 @@ function judgeReturn(seen: NodeReturn, all: readonly Failure[], ruleOn: RuleOn, 
   const back = {
     isBehind: false,
     outageRuling: undefined,
-    item: met(nodeGoal(node), `${node}: ${seen.detail}`),
+    item: met(nodeGoal(node), `${node}: ${seen.detail}`, restartsOf(node, run)),
   };
   return { ...seen, ...back, ...worst, excused: judged.flatMap(({ excused }) => excused) };
 }

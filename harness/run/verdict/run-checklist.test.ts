@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Validity } from '../../../checkers/checker.ts';
 import { conclusionOf, met, violated } from '../../../checkers/checklist.ts';
+import { oneRun } from '../../../checkers/item-evidence.ts';
 import type { Ending, PlanSummary } from '../finished-run.ts';
 import { conclude } from './conclude.ts';
 import { addUpJudgements, asOneCheck } from './judgement.ts';
@@ -10,7 +11,7 @@ const ending = (validity: Validity, changes: Partial<Ending> = {}): Ending => ({
   result: {
     validity,
     summary: `the checker says ${validity}`,
-    checklist: [(validity === 'valid' ? met : violated)({ kind: 'call', name: 'write' }, '')],
+    checklist: [(validity === 'valid' ? met : violated)({ kind: 'call', name: 'write' }, '', oneRun)],
   },
   problems: [],
   interrupted: false,
@@ -50,6 +51,6 @@ it('a run that need not catch its mutant keeps all other goals', () => {
 
 it('a valid verdict lists the caveats of all checks as excused', () => {
   const part = { validity: 'valid', summary: 'no crashes', caveat: 'n1 refused all calls' } as const;
-  const result = addUpJudgements([asOneCheck('crashes', part)]);
+  const result = addUpJudgements([asOneCheck('crashes', part, oneRun)]);
   expect(conclude(ending('valid', { result })).excused).toMatchObject([{ sentence: part.caveat }]);
 });

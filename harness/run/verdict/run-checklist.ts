@@ -3,6 +3,7 @@
 import type { Checklist, ChecklistItem, Goal } from '../../../checkers/checklist.ts';
 import { fillIn, met, notShown } from '../../../checkers/checklist.ts';
 import { coverageGoals } from '../../../checkers/coverage/coverage.ts';
+import { oneRun } from '../../../checkers/item-evidence.ts';
 import type { Ending, HarnessProblem } from '../finished-run.ts';
 import { asOneCheck } from './judgement.ts';
 
@@ -19,7 +20,10 @@ export function withoutMutantGoal(checklist: Checklist): Checklist {
 export function runChecklist(ending: Ending): Checklist {
   const { plan, result } = ending;
   const goals = plan === undefined ? [] : [...(plan.goals ?? []), ...coverageGoals(plan)];
-  const reported = [...(result.checklist ?? asOneCheck('history', result).items), ...endingItems(ending)];
+  const reported = [
+    ...(result.checklist ?? asOneCheck('history', result, oneRun).items),
+    ...endingItems(ending),
+  ];
   return fillIn(goals, reported, ({ kind, name }) =>
     kind === 'node'
       ? 'the run ended before its nodes were checked'
@@ -59,5 +63,5 @@ function completionItem({ interrupted, endedEarly, cutOff, partial }: Ending): C
     return notShown(completionGoal, 'the run did not finish (it was killed, or is still running)');
   if (partial)
     return notShown(completionGoal, 'the history is partial, so only a part of the run was checked');
-  return met(completionGoal, 'the history is complete');
+  return met(completionGoal, 'the history is complete', oneRun);
 }

@@ -3,6 +3,7 @@ import { actionsChecker } from '../../../checkers/actions/actions-checker.ts';
 import { budget } from '../../../checkers/checker.ts';
 import { History } from '../../../checkers/history/history.ts';
 import type { Op } from '../../../checkers/history/operation.ts';
+import { oneRun } from '../../../checkers/item-evidence.ts';
 import { faultBands } from '../nemesis/registry.ts';
 import { judgedRun } from './check-run.ts';
 import { asItems } from './judgement.ts';
@@ -40,7 +41,11 @@ async function judge(script: string) {
   const history = History.of(ops);
   const plan = { nodes: ['n1', 'n2'], faults: faultBands(['kill']), environment: 'sim' };
   const result = await actionsChecker({ checker: 'actions', steps }).check(history, budget({}));
-  return withOpenCalls(asItems('actions', result), steps, judgedRun(plan, history, { exits: [] }, false));
+  return withOpenCalls(
+    asItems('actions', result, oneRun),
+    steps,
+    judgedRun(plan, history, { exits: [] }, false),
+  );
 }
 
 it.each([

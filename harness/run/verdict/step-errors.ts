@@ -10,7 +10,7 @@ import {
   type Step,
   stepText,
 } from '../../../checkers/actions/steps.ts';
-import { type ChecklistItem, notShown } from '../../../checkers/checklist.ts';
+import { type CountedItem, notShown } from '../../../checkers/checklist.ts';
 import type { ExcusedEvent } from '../../../checkers/excused-event.ts';
 import { faultSpans } from '../../../checkers/faults/fault-spans.ts';
 import type { Op } from '../../../checkers/history/operation.ts';
@@ -36,7 +36,7 @@ interface SeenCall extends OpenCall {
 export function withOpenCalls(judgement: Judgement, steps: readonly Step[], run: JudgedRun): Judgement {
   const ops = [...run.timeline.history];
   const excused: ExcusedEvent[] = [...(judgement.excused ?? [])];
-  const open = new Map<string, ChecklistItem>();
+  const open = new Map<string, CountedItem>();
   const metSteps = steps.filter((step) =>
     judgement.items.some(({ name, status }) => name === step.name && status === 'met'),
   );

@@ -76,7 +76,7 @@ function lineOf(trial: Trial, summary: TrialSummary): TrialLine {
     simulatedMs,
     events,
     isUnknown,
-    ...defined({ finding, operations, checklist, excused }),
+    ...defined({ finding, operations, checklist, excused, extent: summary.extent }),
     ...(isUnknown && missingVerdict),
     ...(violations.length > 0 && { violations }),
     ...(finding === undefined && unusedFaults.length > 0 && { unusedFaults }),

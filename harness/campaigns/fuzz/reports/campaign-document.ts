@@ -1,5 +1,6 @@
 // What a campaign reports, in every format, alone or as a part of a gate: its findings, the trials without a verdict, and what was exercised.
 
+import { extentText, hasRuns } from '../../../../checkers/coverage/extent.ts';
 import { plural } from '../../../../checkers/plural.ts';
 import {
   type Block,
@@ -10,7 +11,6 @@ import {
 } from '../../../../reports/document/document.ts';
 import { excusedEvents } from '../../../../reports/document/excused-events.ts';
 import { conclusionLooks } from '../../../../reports/html/icons.ts';
-import { statusRow } from '../../../../reports/html/status-list.ts';
 import { uncheckedEvents, uncheckedLine } from '../../../../reports/model/excused-events.ts';
 import { countText } from '../../../../reports/text/safe-text.ts';
 import { durationText, momentOfDay } from '../../../../reports/text/time-text.ts';
@@ -19,14 +19,16 @@ import { nanosPerMs } from '../../../core/time/clock.ts';
 import { omissionNotes, omissionsByReason } from '../../runner/omission.ts';
 import { type Campaign, campaignClaim, decidedTrials, excusedOf, newFindings } from '../campaign.ts';
 import { openingOmissions } from '../missed-opening.ts';
+import { networkOmissions } from '../network-omissions.ts';
 import { raftOmissions } from '../raft-omissions.ts';
 import { breakagesIn, breakageText, systemText } from './breakage.ts';
 import { namedFaults, notesOf, scopeBlocks, subjectText } from './campaign-facts.ts';
 import { coverageDetails } from './coverage-facts.ts';
 import { discoveryPicture } from './discovery-picture.ts';
+import { faultCountBlocks, faultsSection } from './fault-counts.ts';
 import { findingCases, findingEntries } from './finding-entries.ts';
 import type { RunDetails } from './finding-pictures.ts';
-import { campaignItems, goalTitle } from './goal-titles.ts';
+import { guaranteeRows } from './guarantee-rows.ts';
 
 /** `prefix` leads from `directory` to the campaign's, if that is a gate's. */
 export function campaignDocument(
@@ -37,6 +39,7 @@ export function campaignDocument(
 ): Document {
   const { verdict, plan, startedAt, findings, ended, usageError, trials, ineffectiveFaults = [] } = campaign;
   const { conclusion, sentence } = verdict;
+  const { extent } = campaign;
   const place = { campaign, directory, prefix, ...details };
   const known = findings.filter(({ accepted }) => accepted !== undefined);
   // Otherwise the verdict has the reason, and nothing was exercised.
@@ -45,6 +48,7 @@ export function campaignDocument(
   const omissions = [
     ...(campaign.omissions ?? []),
     ...openingOmissions(campaign.missedOpening),
+    ...networkOmissions(extent),
     ...raftOmissions(campaign.verdict.checklist ?? []),
   ];
   const gaps = uncheckedEvents(campaign.excused ?? []);
@@ -53,13 +57,8 @@ export function campaignDocument(
     ...gaps.map((gap) => `not checked: ${uncheckedLine(gap)}`),
     ...(ineffectiveFaults.length > 0 ? [tried] : []),
   ];
-  // A gate has one row for all nodes, and one for all calls.
-  const rows = campaignItems(campaign).map((item) =>
-    statusRow(
-      item,
-      goalTitle(item) + (['node', 'call', 'overlap'].includes(item.kind) ? ` (${item.name})` : ''),
-    ),
-  );
+  const rows = guaranteeRows([], campaign);
+  const tested = hasRuns(extent) && `Tested: ${extentText(extent)}`;
   const overTime = [{ kind: 'picture', draw: () => discoveryPicture(campaign) }] as const;
   return {
     directory,
@@ -73,10 +72,11 @@ export function campaignDocument(
     remarks: hasBegun
       ? [...(prefix === '' ? leftOut : []), ...notesOf(campaign)].map((note) => `Note: ${note}`)
       : [],
-    lead: [factsOf(campaign)],
+    lead: [tested, factsOf(campaign)],
     sections: [
       { id: 'findings', title: 'Findings', blocks: findingEntries(newFindings(campaign), place) },
       { id: 'known', title: 'Known findings', blocks: findingEntries(known, place) },
+      { ...faultsSection, blocks: faultCountBlocks({ name: plan.system, extent, campaign }) },
       excusedEvents(excusedOf(campaign)),
       { id: 'no-verdict', title: 'Trials without a verdict', blocks: undecidedTrials(campaign, prefix) },
       {
@@ -84,7 +84,11 @@ export function campaignDocument(
         title: 'Checklist',
         blocks: [{ kind: 'statuses', subject: 'Item', rows, ...inFiles }],
       },
-      { id: 'exercised', title: 'What was exercised', blocks: hasBegun ? scopeBlocks(campaign) : [] },
+      {
+        id: 'exercised',
+        title: 'What was exercised',
+        blocks: hasBegun ? scopeBlocks(campaign, prefix !== '') : [],
+      },
       { id: 'timing', title: 'Measured timing', blocks: timingOf(campaign) },
       { id: 'functions', title: 'Function coverage', blocks: coverageDetails(campaign) },
       { id: 'over-time', title: 'Findings over time', blocks: overTime, isFolded: findings.length < 2 },
@@ -139,7 +143,7 @@ function headlineOf(campaign: Campaign): string {
 
 const timeText = (ms: number | undefined) => (ms === undefined ? undefined : durationText(ms * nanosPerMs));
 
-function factsOf(campaign: Campaign): Block {
+export function factsOf(campaign: Campaign): Block {
   const { trials, validTrials, elapsedMs, simulatedMs } = campaign;
   const facts = defined({
     Trials: countText(trials),

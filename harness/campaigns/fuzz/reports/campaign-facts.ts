@@ -32,10 +32,10 @@ export function exercisedNames(campaign: Campaign, dimension: string, isExercise
   return counts.filter(([, trials]) => (isExercised ? trials > 0 : trials === 0)).map(([name]) => name);
 }
 
-/** What was exercised. */
-export function scopeBlocks(campaign: Campaign): Blocks {
+/** What was exercised. A gate has its own lists of the faults, which include those of its tests. */
+export function scopeBlocks(campaign: Campaign, isInGate: boolean): Blocks {
   const { exercised, functions = [] } = campaign;
-  const dimensions = Object.keys(exercised);
+  const dimensions = Object.keys(exercised).filter((name) => !isInGate || name !== 'faults');
   // "1 of 1" is not worth a line in the terminal.
   const telling = dimensions.filter(
     (name) =>

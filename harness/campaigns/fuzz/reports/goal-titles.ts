@@ -2,6 +2,7 @@
 
 import type { Checklist, Goal } from '../../../../checkers/checklist.ts';
 import { type Situation, situations } from '../../../../checkers/raft/situations.ts';
+import { failoverGoal } from '../../../run/verdict/judge-failover.ts';
 import { majorityCheck, raftCheck } from '../../../run/verdict/signatures.ts';
 import type { Campaign } from '../campaign.ts';
 
@@ -16,6 +17,11 @@ const checkNames = new Map([
   ['stats', 'Operations succeed'],
 ]);
 
+const runNames = new Map([
+  ['trials', 'Enough fuzz trials'],
+  ['campaign', 'The campaign finishes'],
+]);
+
 /** In the order of the rows: what the system guarantees comes before what the tests covered. */
 const goalTitles: Readonly<Record<Goal['kind'], (name: string) => string>> = {
   check: (name) => checkNames.get(name) ?? `The check "${name}"`,
@@ -25,12 +31,13 @@ const goalTitles: Readonly<Record<Goal['kind'], (name: string) => string>> = {
   node: () => 'Every node comes back',
   fault: (name) => `Fault ${name} takes effect`,
   target: (name) => `Fault ${name} takes effect`,
-  situation: (name) => `Reached: ${situations[name as Situation] ?? name}`,
+  situation: (name) =>
+    name === failoverGoal.name ? 'Failover' : `Reached: ${situations[name as Situation] ?? name}`,
   rule: () => "Raft's rules have cases, except those not checked",
   call: () => 'Each kind of call succeeds',
   overlap: () => 'Calls are tried during faults',
   workload: (name) => `Workload ${name} reaches a verdict`,
-  run: (name) => (name === 'trials' ? 'Enough fuzz trials' : 'Every run completes'),
+  run: (name) => runNames.get(name) ?? 'Every run completes',
 };
 
 export function goalTitle({ kind, name }: Goal): string {
@@ -40,8 +47,8 @@ export function goalTitle({ kind, name }: Goal): string {
 const systemKinds: readonly Goal['kind'][] = ['check', 'property', 'action', 'recovery', 'node'];
 
 /** Whether the goal is about the tests, and not about the system. */
-export function isCoverageGoal({ kind }: Goal): boolean {
-  return !systemKinds.includes(kind);
+export function isCoverageGoal({ kind, name }: Goal): boolean {
+  return !systemKinds.includes(kind) && !(kind === failoverGoal.kind && name === failoverGoal.name);
 }
 
 export function inOrderOfKinds<Item extends Goal>(items: readonly Item[]): readonly Item[] {

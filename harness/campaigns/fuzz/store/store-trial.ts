@@ -4,6 +4,7 @@ import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { conclusionOf, openDetails } from '../../../../checkers/checklist.ts';
+import { extentOf } from '../../../../checkers/coverage/extent.ts';
 import { faultCalls } from '../../../../checkers/faults/fault-spans.ts';
 import { rarePlacesIn } from '../../../../checkers/faults/rare-places.ts';
 import { writeReports } from '../../../check/write-reports.ts';
@@ -177,18 +178,18 @@ async function trialOf(
 /** A valid run is not checked again. */
 async function validOutcome(directory: string): Promise<Partial<TrialLine>> {
   const run = await readSavedRun(directory);
-  return { ...defined({ checklist: run.checklist, excused: run.excused }), ...unusedFaultsIn(run) };
+  return { ...defined({ checklist: run.checklist, excused: run.excused }), ...testedIn(run) };
 }
 
-function unusedFaultsIn(run: Pick<TestRun, 'plan' | 'history'>): Pick<TrialLine, 'unusedFaults'> {
+function testedIn(run: Pick<TestRun, 'plan' | 'history'>): Pick<TrialLine, 'extent' | 'unusedFaults'> {
   const unusedFaults = unusedFaultsOf(run);
-  return unusedFaults.length > 0 ? { unusedFaults } : {};
+  return { extent: extentOf(run), ...(unusedFaults.length > 0 && { unusedFaults }) };
 }
 
 function outcomeOf(run: TestRun, { stopped }: Execution, repeats: boolean | undefined): Partial<TrialLine> {
   const { sentence } = run.verdict;
   const checklist = trialChecklist(run, stopped);
-  const shown = { checklist, ...defined({ excused: run.verdict.excused }), ...unusedFaultsIn(run) };
+  const shown = { checklist, ...defined({ excused: run.verdict.excused }), ...testedIn(run) };
   const conclusion = conclusionOf(ownItems(checklist));
   if (conclusion === 'valid') return shown;
   if (conclusion === 'harness-failure')

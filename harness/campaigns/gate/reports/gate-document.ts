@@ -1,5 +1,6 @@
 // What a gate reports, in every format: what it means for the release, its guarantees, its failures, and all of its tests.
 
+import { extentText, hasRuns } from '../../../../checkers/coverage/extent.ts';
 import type { Block, Blocks, Document, DocumentCase } from '../../../../reports/document/document.ts';
 import { inFiles } from '../../../../reports/document/document.ts';
 import { excusedEvents } from '../../../../reports/document/excused-events.ts';
@@ -14,7 +15,8 @@ import { verdictSentence } from '../../../run/verdict/verdict-sentence.ts';
 import { campaignKind } from '../../fuzz/campaign-directory.ts';
 import { fuzzOptionsFromFlags } from '../../fuzz/fuzz-options.ts';
 import { mutantClause } from '../../fuzz/reports/breakage.ts';
-import { campaignDocument } from '../../fuzz/reports/campaign-document.ts';
+import { campaignDocument, factsOf } from '../../fuzz/reports/campaign-document.ts';
+import { faultCountBlocks, faultsSection } from '../../fuzz/reports/fault-counts.ts';
 import { acceptCommand } from '../../fuzz/reports/finding-entries.ts';
 import type { RunDetails } from '../../fuzz/reports/finding-pictures.ts';
 import { entryLines } from '../../runner/expected-violations.ts';
@@ -73,13 +75,14 @@ export function gateDocument(verdict: GateVerdict, directory: string, details: R
       },
       { id: 'failures', title: 'Failures', blocks: entries(false) },
       { id: 'findings', title: 'Found by fuzzing', blocks: ofCampaign('findings') },
+      { ...faultsSection, blocks: verdict.bySystem.flatMap(faultCountBlocks) },
       excusedEvents(verdict.excused),
       { id: 'expected', title: 'Expected violations', blocks: [...entries(true), ...ofCampaign('known')] },
       { id: 'no-verdict', title: 'Trials without a verdict', blocks: ofCampaign('no-verdict') },
       {
         id: 'fuzzing',
         title: 'Fuzz campaign',
-        blocks: [...(fuzzed?.lead ?? []), ...ofCampaign('exercised'), link],
+        blocks: [campaign && factsOf(campaign), ...ofCampaign('exercised'), link],
       },
       { id: 'tests', title: gate.isRepetition ? 'All runs' : 'All tests', blocks: [testTable(tests)] },
       {
@@ -94,7 +97,7 @@ export function gateDocument(verdict: GateVerdict, directory: string, details: R
   };
 }
 
-function leadOf({ gate, tests, campaign, findings }: GateVerdict): Blocks {
+function leadOf({ gate, tests, campaign, findings, conclusion, extent }: GateVerdict): Blocks {
   const attempts = Object.values(gate.results).flatMap((result) => result.attempts);
   const totalMs = attempts.reduce((sum, { ms }) => sum + ms, campaign?.elapsedMs ?? 0);
   const images = imagesOf(tests, campaign).flatMap((code) => [' ', { code }]);
@@ -107,6 +110,8 @@ function leadOf({ gate, tests, campaign, findings }: GateVerdict): Blocks {
   };
   return [
     ...findings.map((line): Block => ({ kind: 'paragraph', text: [line] })),
+    // The headline of a valid gate has it.
+    conclusion !== 'valid' && hasRuns(extent) && `Tested: ${extentText(extent)}`,
     { kind: 'facts', facts, ...inFiles },
     images.length > 0 && { kind: 'paragraph', text: ['Tested images:', ...images], ...inFiles },
   ];

@@ -1,5 +1,6 @@
 // What a gate's result means for a release, in one line: the system, the commit and what broke.
 
+import { extentText, hasRuns } from '../../../../checkers/coverage/extent.ts';
 import { list } from '../../../../checkers/linearizability/explain/describe-operation.ts';
 import {
   type Breakage,
@@ -25,8 +26,9 @@ export function gateHeadline(verdict: GateVerdict): string {
   if (conclusion !== 'valid') return `No verdict on ${subject}`;
   const untested = omissionsText(verdict.omissions.filter(({ isOfMachine }) => isOfMachine));
   const but = untested === '' ? '' : `, which did not test ${untested}`;
+  const extent = hasRuns(verdict.extent) ? ` (${extentText(verdict.extent)})` : '';
   const hasKnown = tests.some(({ state }) => state === 'expected') || (campaign?.findings.length ?? 0) > 0;
-  return `${subject} passed ${part === undefined ? '' : `${part} of `}${whole}${hasKnown ? ', with known violations' : ''}${but}`;
+  return `${subject} passed ${part === undefined ? '' : `${part} of `}${whole}${hasKnown ? ', with known violations' : ''}${extent}${but}`;
 }
 
 /** The commit is the project's, so it says nothing about the built-in register. */

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { type Checklist, met, notShown, violated } from '../../../../checkers/checklist.ts';
 import { outageWords } from '../../../../checkers/coverage/outages.ts';
+import { oneRun } from '../../../../checkers/item-evidence.ts';
 import { tableRows } from '../../../../reports/testdata/table-rows.ts';
 import { campaignOf, invalidTrial, validTrial } from '../../fuzz/campaign.fixture.ts';
 import { campaignPage } from '../../fuzz/reports/formats.fixture.ts';
@@ -14,8 +15,8 @@ import { gateHeadline } from './gate-headline.ts';
 import { guaranteesOf } from './guarantees.ts';
 
 const linearizable = { kind: 'check', name: 'linearizable' } as const;
-const noCrash = met({ kind: 'check', name: 'crashes' }, 'no crashes');
-const held: Checklist = [met(linearizable, '5 keys'), noCrash];
+const noCrash = met({ kind: 'check', name: 'crashes' }, 'no crashes', oneRun);
+const held: Checklist = [met(linearizable, '5 keys', oneRun), noCrash];
 const lost: Checklist = [violated(linearizable, 'k1 was lost'), noCrash];
 const commits = ['1a2b3c4d5e6f'];
 const test = (name: string) => testCase(name, { system: 'my-store' });
@@ -38,7 +39,7 @@ describe('the guarantees of a gate', () => {
   it('have one row each, which one violation decides', () => {
     expect(rowsOf(gateOf([passed, failed]))).toEqual([
       'Linearizability | violated | in 1 of 2 tests: k1 was lost',
-      'No crashes | met | in 2 tests',
+      'No crashes | met | 2 runs completed',
     ]);
     expect(rowsOf(fuzzed).filter((row) => !row.includes('| met |'))).toEqual([
       'Linearizability | violated | in fuzzing: k1 was lost (see runs/seed-2)',
@@ -103,14 +104,14 @@ describe('the guarantees of a gate', () => {
       'not checked',
     ]);
     expect(gateSummary(verdict)).toContain('- 4 outages during faults');
-    expect(gateText(verdict)).toMatch(/1 valid\n\nGuarantees:\n {2}✓ 2 met/);
+    expect(gateText(verdict)).toMatch(/1 valid\n\nGuarantees:\n {2}✓ Linearizability/);
   });
 
   it('are about the system, unless the tests did not cover what they had to', () => {
     const kill = { kind: 'fault', name: 'kill' } as const;
     const pageWith = (item: Checklist[number]) =>
       gatePage(concluded(gateOf([[test('a'), attempt('valid', { checklist: [...held, item] })]])));
-    const covered = pageWith(met(kill, 'applied'));
+    const covered = pageWith(met(kill, 'applied', oneRun));
     expect(tableRows(covered, 'Guarantees').map(({ Guarantee }) => Guarantee)).toEqual([
       'Linearizability',
       'No crashes',

@@ -1,6 +1,7 @@
 // Runs trials of the built-in register in warm worker processes. Unlike a test, a trial writes no run directory and no
 // reports, which would take longer than the trial itself.
 
+import type { Extent } from '../../../../../checkers/coverage/extent.ts';
 import { scriptPath } from '../../../../core/process/script-path.ts';
 import { WorkerPool } from '../../../../core/workers/worker-pool.ts';
 import type { RunOutcome } from '../../../runner/attempt.ts';
@@ -26,6 +27,7 @@ export interface TrialSummary extends Pick<TrialResult, 'digest' | 'simulatedMs'
   /** What the nemesis did, if the trial has a finding. */
   readonly faults?: SavedFaults;
   readonly unusedFaults?: readonly string[];
+  readonly extent?: Extent;
   /** Applies if the trial found nothing and is not valid. */
   readonly missingVerdict?: Pick<TrialLine, 'note' | 'cause'>;
   readonly operations?: number;

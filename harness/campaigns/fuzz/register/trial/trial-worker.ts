@@ -1,5 +1,6 @@
 // The worker process that runs one trial of the built-in register for each task.
 
+import { extentOf } from '../../../../../checkers/coverage/extent.ts';
 import { serveTasks } from '../../../../core/workers/serve-tasks.ts';
 import { countInvocations } from '../../../../run/run-state.ts';
 import { outcomeOf } from '../../../runner/attempt.ts';
@@ -22,6 +23,7 @@ serveTasks(async ({ trial, saveAs, ...options }: TrialTask): Promise<TrialSummar
     ...summary,
     outcome: outcomeOf(run),
     ...(summary.findings.length > 0 && options.scenario === undefined && { faults: faultsIn(history) }),
+    extent: extentOf(run),
     unusedFaults: unusedFaultsOf(run),
     missingVerdict: missingVerdictOf(run),
     operations: countInvocations(history),

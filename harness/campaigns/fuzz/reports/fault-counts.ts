@@ -1,0 +1,45 @@
+// How often each kind of fault took effect: as a picture on the page, and as a line in the other formats.
+
+import { type Extent, hasRuns } from '../../../../checkers/coverage/extent.ts';
+import { type Blocks, onPage } from '../../../../reports/document/document.ts';
+import { countBars } from '../../../../reports/html/pictures/count-bars.ts';
+import { countText } from '../../../../reports/text/safe-text.ts';
+import { groupBy } from '../../../core/group-by.ts';
+import { anySystem } from '../../../run/nemesis/fault-traits.ts';
+import { faultDescriptions } from '../../../run/nemesis/registry.ts';
+import type { Campaign } from '../campaign.ts';
+import { isTimedFault } from './campaign-facts.ts';
+
+export const faultsSection = { id: 'faults', title: 'Faults that took effect' } as const;
+
+interface FaultedSystem {
+  readonly name: string;
+  /** Follows the picture's title, if there are several. */
+  readonly label?: string;
+  readonly extent: Extent | undefined;
+  readonly campaign: Campaign | undefined;
+}
+
+/** Every store can meet these, so they have a row even if nobody asked for them. */
+const generalFaults = faultDescriptions
+  .filter(({ whyUnsupported, storeOwes }) => whyUnsupported === anySystem && storeOwes !== 'nothing')
+  .map(({ name }) => name);
+
+export function faultCountBlocks({ name: system, label = '', extent, campaign }: FaultedSystem): Blocks {
+  if (!hasRuns(extent)) return [];
+  const counts = new Map(Object.entries(extent.faults));
+  const names = new Set([...generalFaults, ...(campaign?.plan.space['faults'] ?? []), ...counts.keys()]);
+  const kinds = groupBy([...names], (name) => (isTimedFault(name, { system }) ? 'at Raft events' : name));
+  const bars = [...kinds].map(([name, members]) => ({
+    name,
+    count: members.reduce((sum, member) => sum + (counts.get(member) ?? 0), 0),
+  }));
+  const line = bars
+    .flatMap(({ name, count }) => (count === 0 ? [] : `${name} ${countText(count)}`))
+    .join(', ');
+  const title = `How often each kind of fault took effect in the runs with a verdict${label}`;
+  return [
+    { kind: 'paragraph', text: (line || 'none') + label, only: ['terminal', 'ci'] },
+    { kind: 'picture', draw: () => countBars(title, bars, 'not tested'), ...onPage },
+  ];
+}
