@@ -43,9 +43,9 @@ export function sumOfEvidence(all: readonly ItemEvidence[]): ItemEvidence {
   return sums.find(({ count }) => count > 0) ?? sums[0] ?? noEvidence;
 }
 
-/** Such as `12 restarts survived`, or `there were no restarts`. */
+/** Such as `12 restarts survived`, or `no restarts were seen`. */
 export function evidenceText({ count, unit }: ItemEvidence): string {
   const [noun, outcome] = unitWords[unit];
   if (count > 0) return `${plural(count, noun)} ${outcome}`;
-  return unit === 'runs' ? 'it held in no run' : `there were no ${noun}s`;
+  return unit === 'runs' ? 'it held in no run' : `no ${noun}s were seen`;
 }

@@ -145,6 +145,8 @@ const evidenceMembers = {
   /** `catch-up`: what it did before and after it reconnected the node. */
   restarted: restart,
   struck: restart,
+  /** `snapshot`: the nodes that it started after they had fallen behind. */
+  started: nodes,
   /** `membership`: the leader that it cut off, the voters after the call, and the nodes that it added back. */
   isolated: text,
   voters: json,

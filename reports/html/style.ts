@@ -201,6 +201,10 @@ table{width:auto;min-width:100%}
 .stacked td{display:flow-root;border:0;padding:1px 0 1px 126px;text-align:left;white-space:normal}
 .stacked td::before{content:attr(data-label);float:left;width:118px;margin-left:-126px;overflow-wrap:anywhere;color:var(--muted);font-size:12.5px}
 .stacked td:empty{display:none}
+.statuses .stacked tr{display:grid;grid-template-columns:minmax(0,1fr) auto;column-gap:10px}
+.statuses .stacked td{padding-left:0}
+.statuses .stacked td::before{content:none}
+.statuses .stacked td:nth-child(n+3){grid-column:1/-1;color:var(--muted)}
 .stacked .whole,.sides .whole{white-space:normal}
 .sides table{width:100%;table-layout:fixed}
 .sides th{white-space:normal;overflow-wrap:anywhere}

@@ -1,27 +1,31 @@
 // Counts the restarts of a node that is up at the end of its run. Pure.
 
-import type { NodeEvidence } from '../../../checkers/faults/fault-record.ts';
 import type { ItemEvidence } from '../../../checkers/item-evidence.ts';
 import type { NodeName } from '../../core/environment.ts';
 import type { JudgedRun } from './excuse.ts';
 
-/** It has come back each time that it went down, whether a heal or its supervisor started it. */
+/** A lower bound: a fault that restarts a node several times within one call, as `crash-loop` does, counts once. */
 export function restartsOf(node: NodeName, { timeline, exits }: JudgedRun): ItemEvidence {
-  const byFaults = timeline.calls
-    .flatMap(({ outcome: { evidence } }) => [
-      evidence.nodes,
-      evidence.programs,
-      evidence.restarted?.killed,
-      evidence.struck?.killed,
+  const sightings = timeline.calls
+    .map(({ outcome }) => outcome.evidence)
+    .flatMap(({ nodes, programs, started, restarted, struck }) => [
+      nodes,
+      programs,
+      started,
+      restarted?.killed,
+      struck?.killed,
     ])
-    .filter((sightings) => wentDown(sightings?.[node]));
-  const bySupervisor = exits.filter(
-    (exit) => exit.node === node && exit.isSupervised && exit.at !== undefined,
+    .flatMap((byNode) => byNode?.[node] ?? [])
+    .filter(({ status }) => status === 'applied');
+  const kills = sightings.filter(({ was, now }) => was !== 'dead' && now === 'dead');
+  const ownExits = exits.filter(
+    (exit) => exit.node === node && exit.stage === 'operations' && !exit.child && exit.isSupervised,
   );
-  return { count: byFaults.length + bySupervisor.length, unit: 'restarts' };
-}
-
-/** Some faults, such as an upgrade, start the node again within the same call. */
-function wentDown({ was, now, readyMs }: NodeEvidence = {}): boolean {
-  return was !== 'dead' && (now === 'dead' || readyMs !== undefined);
+  const starts = sightings.filter(({ was, now }) => was === 'dead' && now === 'running');
+  const upgrades = sightings.filter(({ was, version }) => was !== 'dead' && version !== undefined);
+  // The nemesis may see only one half of a restart: a supervisor starts what it has killed, and it starts what has exited.
+  return {
+    count: Math.max(kills.length + ownExits.length, starts.length) + upgrades.length,
+    unit: 'restarts',
+  };
 }

@@ -13,8 +13,8 @@ export interface CountBar {
 const minPercent = 2;
 
 export const countBarsStyle = `.count-bars{margin:0 0 10px}
-.count-bars ul{columns:300px;column-gap:40px;list-style:none;margin:8px 0 0;padding:0}
-.count-bars li{display:grid;grid-template-columns:7.5em 1fr 5.2em;gap:8px;align-items:center;margin:0;padding:2px 0;break-inside:avoid;overflow-wrap:anywhere}
+.count-bars ul{columns:380px;column-gap:40px;list-style:none;margin:8px 0 0;padding:0}
+.count-bars li{display:grid;grid-template-columns:8em 1fr 5.5em;font-size:14px;gap:8px;align-items:center;margin:0;padding:2px 0;break-inside:avoid;overflow-wrap:anywhere}
 .count-bars .track{height:12px;border-radius:3px;background:var(--sunken)}
 .count-bars svg{display:block;width:100%;height:100%}
 .count-bars .quiet .track{background:none;border:1px dashed var(--edge)}

@@ -5,7 +5,6 @@ import { type Blocks, onPage } from '../../../../reports/document/document.ts';
 import { countBars } from '../../../../reports/html/pictures/count-bars.ts';
 import { countText } from '../../../../reports/text/safe-text.ts';
 import { groupBy } from '../../../core/group-by.ts';
-import { anySystem } from '../../../run/nemesis/fault-traits.ts';
 import { faultDescriptions } from '../../../run/nemesis/registry.ts';
 import type { Campaign } from '../campaign.ts';
 import { isTimedFault } from './campaign-facts.ts';
@@ -20,9 +19,9 @@ interface FaultedSystem {
   readonly campaign: Campaign | undefined;
 }
 
-/** Every store can meet these, so they have a row even if nobody asked for them. */
+/** The faults of nodes and links that any store should survive. They have a row even if nobody asked for them. */
 const generalFaults = faultDescriptions
-  .filter(({ whyUnsupported, storeOwes }) => whyUnsupported === anySystem && storeOwes !== 'nothing')
+  .filter(({ targets, storeOwes }) => targets !== 'none' && targets !== 'versions' && storeOwes !== 'nothing')
   .map(({ name }) => name);
 
 export function faultCountBlocks({ name: system, label = '', extent, campaign }: FaultedSystem): Blocks {
