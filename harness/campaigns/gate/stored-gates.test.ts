@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { concludeGate } from './conclude-gate.ts';
 import { readGate } from './gate-directory.ts';
+import { guaranteesOf } from './reports/guarantees.ts';
 
 const stored = (name: string) => readGate(join(import.meta.dirname, 'testdata', name));
 const today = '2027-01-01';
@@ -22,4 +23,14 @@ it('opens a gate with its omissions, and with the faults and settings of its fin
   expect(gate.campaign?.findings).toMatchObject([
     { faults: { power: 2 }, settings: [{ setting: 'cache=on' }] },
   ]);
+});
+
+it('opens a gate with the counts of its guarantees', async () => {
+  const gate = await stored('counted-gate');
+  const verdict = concludeGate(gate, today);
+  expect(verdict.conclusion).toBe('valid');
+  expect(verdict.extent).toMatchObject({ nodes: [1], faults: { kill: 8, power: 12 } });
+  expect(guaranteesOf(verdict).find(({ name }) => name === 'Every node comes back')).toMatchObject({
+    evidence: { count: 20, unit: 'restarts' },
+  });
 });
