@@ -157,50 +157,8 @@ export function errorText(error: OpError): string {
   return `the error ${quoted(errorName(error))}`;
 }
 
-const maxSubjectLength = 60;
-
-/**
- * A word for the error on the command line, such as `no-rows`. Errors that differ only in the call's key, or in numbers other than
- * error codes, share one.
- */
-export function errorSubject(error: OpError, key = ''): string {
-  const parts = errorName(error).split(errorCode);
-  const name = parts.map((part, i) => (i % 2 === 1 ? part : part.replaceAll(numbers, 'N'))).join('');
-  return subjectOf(parts.length === 1 ? withoutNumbers(errorName(error)) : name, key);
-}
-
-/** The word for all errors with this text, whatever their codes, such as `sqlstate-n`. */
-export function errorFamily(error: OpError, key = ''): string {
-  return subjectOf(withoutNumbers(errorName(error)), key);
-}
-
-const codeWord = String.raw`\b(?:sql_?state|state|(?:err(?:or)?|status|result)?[_ ]?code|err(?:or|no)?|status|http)\W{0,4}`;
-/** Without such a word, a code begins the text or a bracket, or has a prefix such as `ORA-`. */
-const codePlace = String.raw`^|[([]|\b[a-z]{2,4}-(?=\d{5})`;
-/** The classes of SQLSTATE that a write may end in. Such a code counts anywhere, unless the text calls it something else. */
-const sqlState = String.raw`(?<=\s)(?<!(?:port|id|txn?|transaction)\s)(?:08|23|25|40|53|55|57)[0p]\d\d`;
-const unit = String.raw`\s?(?:[mµun]?s|sec\w*|milli\w*|bytes)\b`;
-const errorCode = new RegExp(
-  String.raw`((?<=${codeWord})[a-z]{0,2}\d[\da-z]{0,5}|(?<=${codePlace})[a-z]{0,2}\d[\da-z]\w\d{0,2}|${sqlState})(?<!\d[mun]?s)\b(?![.:]\d|${unit})`,
-  'i',
-);
-
-function subjectOf(name: string, key: string): string {
-  const dashed = (text: string): string => `-${text.toLowerCase().replaceAll(/[^\p{L}\p{N}]+/gu, '-')}-`;
-  const keyWords = dashed(withoutNumbers(key)).replaceAll(/-+/g, '-');
-  const words = keyWords === '-' ? dashed(name) : dashed(name).replace(keyWords, '-key-');
-  const subject = words.replaceAll(/^-+|-+$/g, '') || 'error';
-  // Wrapped errors differ at either end.
-  return subject.length <= maxSubjectLength ? subject : `${subject.slice(0, 20)}-${shortHash(subject)}`;
-}
-
-function shortHash(text: string): string {
-  let hash = 0;
-  for (let i = 0; i < text.length; i++) hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193);
-  return (hash >>> 0).toString(36);
-}
-
-const numbers = /\b0x[\da-f]+|\b(?=[a-f]*\d)[\da-f]{8,}(?:-[\da-f]{4,})*\b|\d+(?:[.:]\d+)*/gi;
+/** An address, a decimal or a hexadecimal ID is one number. */
+export const numbers = /\b0x[\da-f]+|\b(?=[a-f]*\d)[\da-f]{8,}(?:-[\da-f]{4,})*\b|\d+(?:[.:]\d+)*/gi;
 
 /** Errors that differ only in numbers, such as ports, are one error. A status code alone stays as it is. */
 export function withoutNumbers(name: string): string {

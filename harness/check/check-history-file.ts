@@ -2,7 +2,6 @@
 
 import { existsSync, statSync } from 'node:fs';
 import { hasFailedFinalReads } from '../../checkers/consistency/converged-objects.ts';
-import { answersByError } from '../../checkers/formats/calls/assumed-outcomes.ts';
 import { withCustomFields, withKnownFields } from '../../checkers/formats/fields/known-fields.ts';
 import {
   type LoadedHistory,
@@ -42,13 +41,7 @@ export async function checkHistoryFile(
   if (model !== undefined) await requestedModel(model);
   else if (checker === undefined && spec === undefined) return inferModelAndCheck(path, requested, listener);
   const recorded = await readRecorded(path, requested);
-  return checkRecorded(path, recorded, withAnswersFor(recorded, requested), listener);
-}
-
-function withAnswersFor({ history }: LoadedHistory, options: CheckFileOptions): CheckFileOptions {
-  return options.assume === undefined
-    ? options
-    : { ...options, assume: answersByError(options.assume, history) };
+  return checkRecorded(path, recorded, requested, listener);
 }
 
 async function readRecorded(path: string, options: CheckFileOptions): Promise<LoadedHistory> {
@@ -65,27 +58,26 @@ async function readRecorded(path: string, options: CheckFileOptions): Promise<Lo
 /** Throws a UsageError if several models fit. */
 async function inferModelAndCheck(
   path: string,
-  requested: CheckFileOptions,
+  options: CheckFileOptions,
   listener: CheckListener,
 ): Promise<TestRun> {
   if (path !== standardStream && !existsSync(path))
     throw new UsageError(`${path}: does not exist; give a run directory or a history file`);
-  const { format, keyed } = requested.read;
+  const { format, keyed } = options.read;
   if (
     format === undefined &&
-    requested.allow === undefined &&
-    requested.map === undefined &&
-    requested.assume === undefined &&
+    options.allow === undefined &&
+    options.map === undefined &&
+    options.assume === undefined &&
     keyed !== true &&
     path !== standardStream &&
     statSync(path).size > largeFileBytes
   ) {
     const { checkTransactionLines } = await import('./check-transaction-file.ts');
-    const run = await checkTransactionLines(path, requested, listener);
+    const run = await checkTransactionLines(path, options, listener);
     if (run !== undefined) return run;
   }
-  const recorded = await readRecorded(path, requested);
-  const options = withAnswersFor(recorded, requested);
+  const recorded = await readRecorded(path, options);
   const loaded = { ...recorded, history: nameTransactions(recorded.history) };
   const { consistency, allow } = options;
   const checkAs = (checker: ObjectCheckerName, note: string): Promise<TestRun> => {

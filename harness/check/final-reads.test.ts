@@ -1,7 +1,7 @@
 // What `check` concludes from marked final reads, from writes that timed out, and from error codes.
 
 import { describe, expect, it } from 'vitest';
-import { errorFamily } from '../../checkers/history/error-meanings.ts';
+import { errorFamily } from '../../checkers/history/error-words.ts';
 import { verdictText } from '../../reports/model/verdict-text.ts';
 import { checkOptionsOf } from '../cli/arguments/check-argument.ts';
 import { checkSyntax } from '../cli/arguments/check-arguments.ts';
@@ -107,6 +107,7 @@ describe.each([
   ['ERROR 1213 (40001): no, never', 'ERROR 1205 (40001): no, never'],
   ['pq: 40P01', 'pq: 40P02'],
   ['commit failed with 40003', 'commit failed with 40001'],
+  ['proxy said 597', 'proxy said 401'],
   ['ORA-00060', 'ORA-00061'],
 ])('the errors %j and %j', (first, second) => {
   const append = (key: string, after = {}): Line => [
@@ -128,6 +129,11 @@ describe.each([
       /^INVALID: aborted read.* read b/,
     );
     expect(await printed(lines, '--assume', `indefinite:${first},indefinite:${second}`)).toMatch(/^VALID/);
+  });
+
+  it('keep their own answer beside one for all numbers', async () => {
+    const answers = `indefinite:${errorFamily({ code: first })},definite:${second}`;
+    expect(await printed(lines, '--assume', answers)).toMatch(/^INVALID: aborted read.* read b/);
   });
 
   it('are not both named for one write', async () => {

@@ -104,8 +104,13 @@ describe('a violation that rests on a failed write', () => {
   ])('names the flag that settles it, for %s', async (_, lines, flags) => {
     const [, answers = ''] =
       /^INVALID.*rests on a write .* --assume (\S+)\.$/ms.exec(await printed(lines, ...flags)) ?? [];
-    expect(answers).toMatch(/^(?:starts-empty,)?indefinite:deposed-in-term-n$/);
+    expect(answers).toMatch(/^(?:starts-empty,)?indefinite:deposed-in-term-7$/);
     expect(await printed(lines, ...flags.slice(0, 2), '--assume', answers)).toMatch(/^VALID/);
+  });
+
+  it('names the word for all numbers if they vary widely', async () => {
+    const others = [1, 2, 3, 4, 5].map((term): Line => ['write', 9, 9, failed(`Deposed in term ${term}`)]);
+    expect(await printed([...register, ...others])).toContain('--assume indefinite:deposed-in-term-n');
   });
 
   it('accepts the text of the error, and a failure without one', async () => {

@@ -30,12 +30,12 @@ export async function suggestIndefinite(
   const isOpen = ({ subject, error }: FailedWrite): boolean =>
     answers[`indefiniteTimeouts:${subject}`] === undefined &&
     (answers.indefiniteTimeouts === undefined || !mayBeUnanswered(meaningOf(error)));
-  const shown = shownFailures(result, history).filter(isOpen);
+  const shown = shownFailures(result, history, answers).filter(isOpen);
   const writes =
     shown.length > 0
       ? shown
       : await explainingFailures(
-          failedWrites(history).filter(isOpen),
+          failedWrites(history, answers).filter(isOpen),
           history,
           withDeadline(timeoutMs, budget),
           recheck,
@@ -60,12 +60,16 @@ function isInCycle(id: number, { counterexamples = [] }: CheckResult): boolean {
 }
 
 /** The failed writes whose effect a counterexample shows. */
-function shownFailures({ counterexamples = [] }: CheckResult, history: History): readonly FailedWrite[] {
+function shownFailures(
+  { counterexamples = [] }: CheckResult,
+  history: History,
+  answers: Answers,
+): readonly FailedWrite[] {
   return counterexamples
     .flatMap(({ failed, operations }) => (failed === undefined ? operations.map(({ id }) => id) : failed))
     .map((id) => history.partner(id))
     .filter((end) => history.type(end) === 'fail' && history.found(end) === undefined && isTakenAsFailed(end))
-    .map((end) => failedWrite(history, end));
+    .map((end) => failedWrite(history, end, answers));
 
   /** A failed cas or acquire can also be an observation, which is then the culprit or contradicts it. */
   function isTakenAsFailed(end: number): boolean {

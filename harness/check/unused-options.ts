@@ -1,7 +1,7 @@
 // Options that the chosen checker does not use. They are never dropped silently.
 
 import { failedWrites } from '../../checkers/formats/calls/assumed-outcomes.ts';
-import { errorSubject } from '../../checkers/history/error-meanings.ts';
+import { covers } from '../../checkers/history/error-words.ts';
 import type { History } from '../../checkers/history/history.ts';
 import type { OpError } from '../../checkers/history/operation.ts';
 import { answerWord, nameOf, type QuestionId, subjectOf } from '../../checkers/readings/questions.ts';
@@ -59,9 +59,10 @@ export function reportUnusedAnswers(
     const subject = subjectOf(id);
     if (subject === undefined || subjects.has(id)) continue;
     const isAboutWrites = nameOf(id) === 'indefiniteTimeouts';
-    if (isAboutWrites && failedWrites(history).some((write) => write.subject === subject)) continue;
-    const isRecorded = [...history.raw.errors].some(
-      (end) => errorSubject(history.error(end) as OpError, history.key(end)) === subject,
+    if (isAboutWrites && failedWrites(history, { [id]: answer }).some((write) => write.subject === subject))
+      continue;
+    const isRecorded = [...history.raw.errors].some((end) =>
+      covers(subject, history.error(end) as OpError, history.key(end)),
     );
     // An error without a known meaning is a failure anyway.
     if (isRecorded && !answer) continue;

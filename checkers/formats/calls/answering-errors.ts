@@ -4,7 +4,6 @@ import { phases } from '../../faults/fault-spans.ts';
 import { FAIL, INFO } from '../../history/columns.ts';
 import {
   type ErrorMeaning,
-  errorSubject,
   errorText,
   isNotFound,
   mayBeNothing,
@@ -14,6 +13,7 @@ import type { History } from '../../history/history.ts';
 import type { OpError } from '../../history/operation.ts';
 import { ABSENT } from '../../history/value-dictionary.ts';
 import type { Json } from '../../json.ts';
+import { errorSubject } from '../../readings/error-subject.ts';
 import type { Reading } from '../../readings/reading.ts';
 import { plainName } from '../table/table-columns.ts';
 import type { CallReader } from './known-calls.ts';
@@ -54,7 +54,7 @@ function answersAmong(
       (!isFromRun && mayBeNothing(meanings.get(error))) || isNamedAnswer(reading, history, end, error),
   );
   return candidates.flatMap(([end, error]) => {
-    const subject = errorSubject(error, history.key(end));
+    const subject = errorSubject('errorsAreAnswers', reading.settled, history, end, error);
     const isDefinite = history.type(end) === 'fail' && history.error(end) !== undefined;
     const isAnswer =
       isDefinite && meanings.get(error) === clear
@@ -68,7 +68,7 @@ function answersAmong(
 function isNamedAnswer({ settled }: Reading, history: History, end: number, error: OpError): boolean {
   return (
     Object.keys(settled).length > 0 &&
-    settled[`errorsAreAnswers:${errorSubject(error, history.key(end))}`] === true
+    settled[`errorsAreAnswers:${errorSubject('errorsAreAnswers', settled, history, end, error)}`] === true
   );
 }
 
@@ -89,7 +89,11 @@ export function absentUpdates(
       if (!meanings.has(error)) meanings.set(error, meaningOf(error));
       if (!isNotFound(meanings.get(error)) && !isNamedAnswer(reading, history, index, error)) continue;
       if (left === undefined || meanings.get(error) !== left) errors.set(index, error);
-      else reading.answerFor('errorsAreAnswers', errorSubject(error, history.key(index)));
+      else
+        reading.answerFor(
+          'errorsAreAnswers',
+          errorSubject('errorsAreAnswers', reading.settled, history, index, error),
+        );
     }
     const completions = answersAmong(errors, history, reading, undefined);
     const [first] = completions;

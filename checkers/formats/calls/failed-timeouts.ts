@@ -1,8 +1,9 @@
 // A call that timed out or lost its connection may still take effect, but many clients record it as `fail`.
 
 import { phases } from '../../faults/fault-spans.ts';
-import { errorSubject, errorText, mayBeUnanswered, meaningOf } from '../../history/error-meanings.ts';
+import { errorText, mayBeUnanswered, meaningOf } from '../../history/error-meanings.ts';
 import { isRead } from '../../history/reads.ts';
+import { errorSubject } from '../../readings/error-subject.ts';
 import type { CallReader } from './known-calls.ts';
 
 export const failedTimeouts: CallReader = (loaded, { reading, skipResults }) => {
@@ -17,7 +18,11 @@ export const failedTimeouts: CallReader = (loaded, { reading, skipResults }) => 
   if (timeouts.length === 0 || phases(history).length > 0) return loaded;
   const indefinite = timeouts
     .filter(({ end, error }) =>
-      reading.assumesFor('indefiniteTimeouts', errorSubject(error, history.key(end)), errorText(error)),
+      reading.assumesFor(
+        'indefiniteTimeouts',
+        errorSubject('indefiniteTimeouts', reading.settled, history, end, error),
+        errorText(error),
+      ),
     )
     .map(({ end }) => end);
   if (indefinite.length === 0) return loaded;

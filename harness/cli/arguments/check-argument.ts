@@ -1,6 +1,6 @@
 // Checks a path from the command line with the given flags.
 
-import { errorSubject } from '../../../checkers/history/error-meanings.ts';
+import { wordOfText } from '../../../checkers/history/error-words.ts';
 import { type Json, maxNesting } from '../../../checkers/json.ts';
 import { bare, findJsonError, quoted } from '../../../checkers/json-errors.ts';
 import { MAX_THREADS } from '../../../checkers/linearizability/threads/thread-pool.ts';
@@ -163,7 +163,7 @@ function splitAnswers(text: string): readonly string[] {
 /** An error may also be given as the file has it. */
 function withErrorWord(answer: string): string {
   return answer.replace(/(?<=:).+/, (error) =>
-    /^[\p{Ll}\p{Lo}\p{N}-]+$/u.test(error) ? error : errorSubject({ code: error }),
+    /^[\p{Ll}\p{Lo}\p{N}-]+$/u.test(error) ? error : wordOfText(error),
   );
 }
 

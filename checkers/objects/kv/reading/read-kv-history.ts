@@ -5,7 +5,6 @@ import { phases } from '../../../faults/fault-spans.ts';
 import {
   type ErrorMeaning,
   errorName,
-  errorSubject,
   isNotFound,
   meaningOf,
   saysNothingOfData,
@@ -14,6 +13,7 @@ import type { History } from '../../../history/history.ts';
 import type { Call } from '../../../history/operation.ts';
 import { type Ignored, IgnoredCounts } from '../../../ignored.ts';
 import { canonicalJson, isJsonObject } from '../../../json.ts';
+import { errorSubject } from '../../../readings/error-subject.ts';
 import type { QuestionName } from '../../../readings/questions.ts';
 import { Reading } from '../../../readings/reading.ts';
 import type { Reply, Request } from '../kv-calls.ts';
@@ -210,7 +210,8 @@ class Reader {
   #saysAbsent(end: number): boolean {
     const error = this.#history.error(end);
     if (error === undefined || meaningOf(error) !== 'absent') return false;
-    return this.#reading.answerFor('errorsAreAnswers', errorSubject(error, this.#history.key(end))) !== false;
+    const subject = errorSubject('errorsAreAnswers', this.#reading.settled, this.#history, end, error);
+    return this.#reading.answerFor('errorsAreAnswers', subject) !== false;
   }
 
   /** The meaning of the completion's error, if it is one of `answers`. Counts an error that is not understood. */
