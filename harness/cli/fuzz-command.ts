@@ -24,7 +24,7 @@ import { requireSimulatorFor } from './container/simulate-somewhere.ts';
 
 export async function fuzzCommand(args: FuzzArguments): Promise<number> {
   using status = new StatusLine();
-  const loaded = await loadNearestConfig(args.config);
+  const loaded = await loadNearestConfig(args.config, false);
   const given = fuzzOptionsFromFlags(args);
   const asked = { ...configuredOptions(given, loaded), ...given };
   await warnOfUntestedAdapter(asked);

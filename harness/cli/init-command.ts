@@ -5,19 +5,18 @@ import { appendFile, mkdir, readFile, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { systems } from '../../cluster/systems/registry.ts';
 import { localImageConfig } from '../../docker/images/store-image.ts';
+import { findAdapters } from '../campaigns/gate/find-adapters.ts';
 import { configIn } from '../campaigns/gate/load-config.ts';
 import { UsageError } from '../core/errors.ts';
 import { isImageArchive, isImageName } from '../core/images/image-name.ts';
 import { scriptPath } from '../core/process/script-path.ts';
 import { unknownName } from '../core/unknown-name.ts';
 import type { ArgumentsOf } from '../plan/flags/parse-args.ts';
-import { imagesOf, systemOfConfig } from '../plan/system-image.ts';
-import { adapterHere } from '../plan/user-files/system-file.ts';
 import { exitCodes } from '../run/exit-codes.ts';
 import { actionsFile, adapterFile } from '../templates/adapter-file.ts';
 import { type CiServer, packageVariable, type Toolchain, workflowFile } from '../templates/ci-files.ts';
 import { type ClientLanguage, type ClientProcess, clientProcesses } from '../templates/clients.ts';
-import { configFile } from '../templates/config-file.ts';
+import { configFile, type GatedStore } from '../templates/config-file.ts';
 import { type CourseLab, courseLabs, labFiles } from '../templates/course-labs.ts';
 import { goExample, goExampleFiles } from '../templates/go-example.ts';
 import { imageMembers } from '../templates/image-start.ts';
@@ -27,7 +26,14 @@ import { canPrompt, choose } from '../terminal/prompt.ts';
 import { runnable } from '../terminal/runnable-commands.ts';
 import { errorText } from '../terminal/terminal.ts';
 import type { initSyntax } from './commands.ts';
-import { composeFilesHere, describeComposeProject } from './init/compose-project.ts';
+import { describeComposeProject } from './init/compose-project.ts';
+import {
+  configPath,
+  gateWarnings,
+  mayConfigureCopy,
+  provisionalStore,
+  storeForWorkflow,
+} from './init/project-config.ts';
 
 const aboutObjects = Object.fromEntries(
   Object.entries(firstObjects).map(([name, { about }]) => [name, about]),
@@ -109,18 +115,22 @@ async function initAdapter(args: InitArguments): Promise<void> {
       : []),
     ...(client === undefined ? [] : [client]),
     {
-      path: 'faultline.config.mjs',
-      text: configFile(`./${adapter.path}`, !isExample, compose?.nodes),
+      path: configPath,
+      text: configFile({ system: `./${adapter.path}`, needsDocker: !isExample, fixedNodes: compose?.nodes }),
     },
     ...(args.ci === undefined ? [] : [workflowFile(args.ci, { ...project, build, needsDocker: !isExample })]),
   ];
-  const existing = files.filter(({ path }) => existsSync(path)).map(({ path }) => path);
+  const replaced = provisionalStore();
+  const existing = files
+    .map(({ path }) => path)
+    .filter((path) => existsSync(path) && !(replaced && path === configPath));
   if (existing.length > 0 && !args.force)
     throw new UsageError(
       `init: nothing was written, because it would overwrite ${existing.join(', ')}; use --force to allow that`,
     );
   await writeFiles(files);
   await ignore(['node_modules/', ...results, ...(client?.outputs ?? [])]);
+  describeGate(`./${adapter.path}`, replaced);
   if (args.ci !== undefined && !project.listsFaultline) adviseInstallation();
   if (!isExample)
     process.stdout.write(
@@ -171,20 +181,40 @@ async function initDirectory({ name, files, hint, ignored, force }: ExampleDirec
   if (existsSync(name) && !force)
     throw new UsageError(`init: ${name}/ already exists; use --force to overwrite its files`);
   await writeFiles(files);
+  await configureCopy({ system: `./${name}/store.mjs` }, force);
   await ignore([...results, ignored]);
   process.stdout.write(
     runnable(`${hint}\nNext: npx faultline test register --system ./${name}/store.mjs --nodes 3\n`),
   );
 }
 
+/** Scripts name a copied adapter with `--system`, and the configuration must not change their tests. */
+async function configureCopy(store: GatedStore & { readonly system: string }, force: boolean): Promise<void> {
+  if (!mayConfigureCopy(force)) return describeGate(store.system, undefined);
+  const replaced = provisionalStore();
+  // A workflow may rely on the file that this one replaces.
+  const isFallback = replaced?.isFallback ?? true;
+  await writeFiles([{ path: configPath, text: configFile({ ...store, isFallback }) }]);
+  describeGate(store.system, replaced);
+}
+
+/** `replaced` is the store of the configuration that was overwritten. */
+function describeGate(adapter: string, replaced: GatedStore | undefined): void {
+  if (replaced !== undefined && replaced.system !== adapter)
+    note(
+      `${configPath} now gates ${adapter} instead of ${replaced.system ?? 'the built-in register'}; to update an earlier workflow, run init again with only --ci and --force`,
+    );
+  for (const warning of gateWarnings([adapter])) note(warning);
+}
+
 async function initGate(ci: CiServer, system: string | undefined, force: boolean): Promise<void> {
   const project = inspectProject();
   // The workflow is for the project in this directory, not for one further up.
-  const config = configIn('.');
+  const config = provisionalStore() === undefined ? configIn('.') : undefined;
   const configText = config === undefined ? undefined : await readFile(config, 'utf8');
   const lacksFuzzEntry = configText !== undefined && !/\bfuzz["']?\s*:/.test(configText);
-  const adapter = system ?? adapterHere();
-  const { needsDocker, nodes } = await inspectAdapter(adapter);
+  const store = await storeForWorkflow(system, config !== undefined);
+  const needsDocker = store.needsDocker === true || /["']docker["']/.test(configText ?? '');
   const { path, text } = workflowFile(ci, { ...project, lacksFuzzEntry, needsDocker });
   if (existsSync(path) && !force) {
     process.stdout.write(text);
@@ -194,11 +224,7 @@ async function initGate(ci: CiServer, system: string | undefined, force: boolean
   }
   if (system !== undefined && !existsSync(system)) throw new UsageError(`--system ${system}: does not exist`);
   const files: GeneratedFile[] = [{ path, text }];
-  if (config === undefined)
-    files.push({
-      path: 'faultline.config.mjs',
-      text: configFile(adapter, needsDocker, nodes),
-    });
+  if (config === undefined) files.push({ path: configPath, text: configFile(store) });
   else if (system !== undefined) note(`--system has no effect: the workflow runs the tests in ${config}`);
   if (configText !== undefined && !/["']sim["']/.test(configText))
     note(
@@ -207,25 +233,10 @@ async function initGate(ci: CiServer, system: string | undefined, force: boolean
   await writeFiles(files);
   await ignore(['node_modules/', ...results]);
   if (!project.listsFaultline) adviseInstallation();
+  if (config === undefined)
+    process.stdout.write(`The gate tests ${store.system ?? "Faultline's built-in register"}\n`);
+  for (const warning of gateWarnings(system === undefined ? findAdapters() : [system])) note(warning);
   process.stdout.write(runnable('Next: npx faultline gate\n'));
-}
-
-/** `nodes` is set if the adapter decides their number. Without an adapter that loads, a Compose file suggests Docker. */
-async function inspectAdapter(
-  adapter: string | undefined,
-): Promise<{ needsDocker: boolean; nodes: number | undefined }> {
-  const source = adapter === undefined ? undefined : await readFile(adapter, 'utf8').catch(() => '');
-  // Loading runs the file, which may be the project's own module of that name.
-  if (source !== undefined && !/\b(?:compose|image|roles)["']?\s*[:,]/.test(source))
-    return { needsDocker: false, nodes: undefined };
-  const system =
-    adapter === undefined ? undefined : await systemOfConfig({ system: adapter }).catch(() => undefined);
-  if (system === undefined) {
-    const needsDocker = composeFilesHere().length > 0;
-    return { needsDocker, nodes: needsDocker ? 0 : undefined };
-  }
-  const servers = system.roles?.flatMap(({ nodes, isOneShot }) => (isOneShot ? [] : nodes));
-  return { needsDocker: imagesOf(system).length > 0, nodes: servers?.length };
 }
 
 async function writeFiles(files: readonly GeneratedFile[]): Promise<void> {
@@ -274,11 +285,11 @@ async function initSystem(name: string, force: boolean): Promise<void> {
   const path = `${name}.mjs`;
   if (existsSync(path) && !force)
     throw new UsageError(`init: ${path} already exists; use --force to overwrite it`);
-  await writeFile(path, asWritten(await readFile(scriptPath(file), 'utf8')));
+  await writeFiles([{ path, text: asWritten(await readFile(scriptPath(file), 'utf8')) }]);
+  const bundled = { workload, nodes: Math.min(3, nodes.max) };
+  await configureCopy({ system: `./${path}`, needsDocker: true, bundled }, force);
   process.stdout.write(
-    runnable(
-      `Written: ${path}\nNext: npx faultline test ${workload} --system ./${path} --env docker ${size}\n`,
-    ),
+    runnable(`Next: npx faultline test ${workload} --system ./${path} --env docker ${size}\n`),
   );
 }
 

@@ -1,53 +1,102 @@
-// The configuration file that `faultline init` writes.
+// The configuration file that `faultline init` writes. It imports nothing, so that it also works in projects without npm packages.
 
-/** `system`: the path of an adapter. `composeNodes`: how many nodes its Compose file or its roles keep running, or 0 if that is not known. The file imports nothing, so that it also works in projects without npm packages. */
-export function configFile(system: string | undefined, needsDocker: boolean, composeNodes?: number): string {
-  // The default follows the adapter, which may get `localhostPorts` after this file is written.
-  const environment = needsDocker
-    ? "environment: 'docker',"
-    : '// Without `environment`, nodes run as local processes, or in the simulator if the adapter has `localhostPorts`.';
-  const tested =
-    system === undefined
-      ? `    // The built-in register. To test your own system, set system: './store.mjs', and remove environment
-    register: {
-      workload: 'register',
-      environment: ['sim', 'local'],`
-      : `    store: {
-      // Without \`workload\`, it runs every workload that the adapter supports.
-      system: ${JSON.stringify(system)},
-      ${environment}`;
-  const fuzz =
-    system === undefined
-      ? "  fuzz: { for: '5m', minTrials: 10 },"
-      : `  fuzz: {
-    for: '5m',
-    minTrials: 10,
-    // Only the simulator has all faults. Without one, here or in Docker, the gate is unknown.
-    environment: 'sim',
-    // Remove this line once your store handles failed disk writes.
-    except: ['disk-error', 'disk-full'],
-  },`;
+export interface GatedStore {
+  /** The path of an adapter. Undefined for the built-in register. */
+  readonly system: string | undefined;
+  readonly needsDocker?: boolean;
+  /** How many nodes it always has, as with a Compose file, or 0 if the adapter sets a number that is not known. */
+  readonly fixedNodes?: number | undefined;
+  /** For the copy of a bundled adapter, whose software is installed only in Docker. */
+  readonly bundled?: { readonly workload: string; readonly nodes: number } | undefined;
+  readonly isFallback?: boolean;
+}
+
+const builtInNotice = `// This gate tests Faultline's built-in register, and says nothing about your own system.
+// To gate that, run "faultline init", or set \`system\` below to the path of your adapter and remove \`environment\`.
+
+`;
+
+const fallbackMember = `
+  // Only \`faultline test\` and \`faultline gate\` use this file, and only without --system. Remove this line to always use it.
+  fallback: true,`;
+
+export function configFile(store: GatedStore): string {
+  const { system, fixedNodes, bundled, isFallback } = store;
   const [alone, together] = ["['kill', 'pause']", "['partition', 'kill', 'pause']"];
   const choices =
-    composeNodes === undefined
+    fixedNodes === undefined
       ? `// Use 1 for a system that does not replicate its data.
-const nodes = 3;
+const nodes = ${bundled?.nodes ?? 3};
 const faults = nodes > 1 ? ${together} : ${alone};`
-      : `const faults = ${composeNodes === 1 ? alone : together};`;
-  return `${choices}
+      : `const faults = ${fixedNodes === 1 ? alone : together};`;
+  return `${system === undefined ? builtInNotice : ''}${choices}
 
 /** @type {import('faultline').GateConfig} */
-export default {
+export default {${isFallback ? fallbackMember : ''}
   tests: {
-${tested}${composeNodes === undefined ? '\n      nodes,' : ''}
+${testMembers(store)}${fixedNodes === undefined ? '\n      nodes,' : ''}
       nemesis: faults,
       seeds: '1..2',
       timeLimitMs: 20_000,
     },
   },
   // After these tests, the gate searches for bugs with randomized ones, as \`faultline fuzz\` does.
-${fuzz}
+${fuzzEntry(store)}
   requiredFaults: faults,
 };
 `;
+}
+
+/** The store that `init` wrote this text for. Undefined if more than its comments have been changed. */
+export function storeOfConfig(text: string): GatedStore | undefined {
+  const code = withoutComments(text);
+  const [, system] = /system: "(.*)"/.exec(code) ?? [];
+  const [, workload] = /workload: '(.*)'/.exec(code) ?? [];
+  const [, nodes] = /const nodes = (\d+)/.exec(code) ?? [];
+  const store: GatedStore = {
+    system,
+    needsDocker: code.includes("'docker'"),
+    fixedNodes: nodes === undefined ? Number(!code.includes("'partition'")) : undefined,
+    bundled: system && workload ? { workload, nodes: Number(nodes) } : undefined,
+    isFallback: code.includes('fallback: true'),
+  };
+  return withoutComments(configFile(store)) === code ? store : undefined;
+}
+
+/** Also drops empty lines. */
+export function withoutComments(text: string): string {
+  return text.replaceAll(/^\s*(?:\/\/.*)?\n/gm, '');
+}
+
+function testMembers({ system, needsDocker, bundled }: GatedStore): string {
+  if (system === undefined)
+    return `    register: {
+      workload: 'register',
+      environment: ['sim', 'local'],`;
+  // The default follows the adapter, which may get `localhostPorts` after this file is written.
+  const environment = needsDocker
+    ? "environment: 'docker',"
+    : '// Without `environment`, nodes run as local processes, or in the simulator if the adapter has `localhostPorts`.';
+  return `    store: {
+      // Without \`workload\`, it runs every workload that the adapter supports.${bundled ? `\n      workload: '${bundled.workload}',` : ''}
+      system: ${JSON.stringify(system)},
+      ${environment}`;
+}
+
+function fuzzEntry({ system, bundled }: GatedStore): string {
+  if (system === undefined) return "  fuzz: { for: '5m', minTrials: 10 },";
+  const members = bundled
+    ? `minTrials: 3,
+    workload: '${bundled.workload}',
+    // The simulator has more faults, and is faster. It needs the store installed on this machine, or an image.
+    environment: 'docker',`
+    : `minTrials: 10,
+    // Only the simulator has all faults. Without one, here or in Docker, the gate is unknown.
+    environment: 'sim',`;
+  return `  fuzz: {
+    for: '5m',
+    ${members}
+    // Remove this line once your store handles failed disk writes.
+    except: ['disk-error', 'disk-full'],
+  },`;
 }

@@ -54,6 +54,8 @@ export interface GateConfig extends Policy {
   readonly tests: Readonly<Record<string, GateTest>>;
   readonly requiredWorkloads?: readonly WorkloadName[];
   readonly requiredFaults?: readonly FaultName[];
+  /** Only `test` and `gate` use this file, and only if their flags name no system. `--config` overrides that. */
+  readonly fallback?: boolean;
   /** The fuzz campaign that runs after the tests. */
   readonly fuzz?: FuzzConfig;
   /** The minimum share of operations that get a response, in every test, from 0 to 1. */
@@ -84,6 +86,7 @@ const testShape = {
 const configShape = {
   tests: ['an object'],
   fuzz: ['an object'],
+  fallback: ['true or false'],
   minAvailability: ['a number'],
   maxRecoveryMs: ['a number'],
   requiredWorkloads: ['an array'],
@@ -181,7 +184,14 @@ function isDay(text: string | undefined): boolean {
 }
 
 export function policyOf(config: GateConfig): Policy {
-  const { tests: _tests, fuzz: _fuzz, minAvailability, maxRecoveryMs, ...policy } = config;
+  const {
+    tests: _tests,
+    fuzz: _fuzz,
+    fallback: _fallback,
+    minAvailability,
+    maxRecoveryMs,
+    ...policy
+  } = config;
   // gate.json keeps the older names.
   return { ...policy, ...defined({ leastAvailability: minAvailability, longestRecoveryMs: maxRecoveryMs }) };
 }

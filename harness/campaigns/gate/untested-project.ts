@@ -1,9 +1,9 @@
 // Points to the user's own project when a test names no system, and so gets the built-in register.
 
-import { readdirSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { scriptPath } from '../../core/process/script-path.ts';
 import { adapterHere, isSystemFile } from '../../plan/user-files/system-file.ts';
+import { entriesOf } from './find-adapters.ts';
 import { configIn, directoriesFrom, findConfig, loadConfig } from './load-config.ts';
 import { systemFromHere } from './system-from-here.ts';
 
@@ -51,12 +51,7 @@ export function configsBelow(directory = '.', depth = maxDepth): readonly string
 }
 
 function subdirectories(directory: string): readonly string[] {
-  try {
-    return readdirSync(directory, { withFileTypes: true })
-      .filter((entry) => entry.isDirectory() && !/^(?:\.|node_modules$|faultline-)/.test(entry.name))
-      .map(({ name }) => join(directory, name));
-  } catch {
-    // One that this user may not read.
-    return [];
-  }
+  return entriesOf(directory)
+    .filter((entry) => entry.isDirectory() && !/^(?:\.|node_modules$|faultline-)/.test(entry.name))
+    .map(({ name }) => join(directory, name));
 }

@@ -1,11 +1,11 @@
-// Refuses a gate that would test the built-in register only because it was given nothing else.
+// Refuses or flags a gate that would test the built-in register only because it was given nothing else.
 
 import type { FuzzOptions } from '../../campaigns/fuzz/fuzz-options.ts';
+import { findAdapters } from '../../campaigns/gate/find-adapters.ts';
 import type { TestCase } from '../../campaigns/gate/gate.ts';
 import { configsBelow, isOwnCheckout } from '../../campaigns/gate/untested-project.ts';
 import type { Omission } from '../../campaigns/runner/omission.ts';
 import { UsageError } from '../../core/errors.ts';
-import { adapterHere } from '../../plan/user-files/system-file.ts';
 import { type GateArguments, givenTestFlags } from './gate-arguments.ts';
 
 /** For a gate without a configuration file or findings. Throws UsageError. */
@@ -15,7 +15,7 @@ export function refuseEmptyGate(args: GateArguments): void {
   const configs = configsBelow();
   // Released scripts describe tests of the built-in register with flags alone.
   if (configs.length === 0 && (flags.length > 0 || args.fuzz !== undefined)) return;
-  const adapter = adapterHere();
+  const [adapter] = findAdapters();
   const remedy =
     configs.length > 0
       ? `run it in the directory of ${configs.join(' or ')}`
@@ -31,16 +31,41 @@ export function unnamedSystem(
   tests: readonly TestCase[],
   fuzz: FuzzOptions | undefined,
 ): readonly Omission[] {
-  const isBuiltIn =
-    tests.some(({ system, finding }) => system === 'register' && finding === undefined) ||
-    (fuzz !== undefined && (fuzz.system ?? 'register') === 'register');
-  if (!isBuiltIn || hasSubject(args)) return [];
+  if (usesOfBuiltIn(tests, fuzz).length === 0 || hasSubject(args)) return [];
   return [
     { kind: 'other', name: 'your own system', why: 'without --system, it tests the built-in register' },
   ];
 }
 
+/** For a gate of the built-in register in a project with an adapter. The omissions carry that into its result. */
+export function untestedAdapters(
+  args: GateArguments,
+  tests: readonly TestCase[],
+  fuzz: FuzzOptions | undefined,
+): { readonly warning: string; readonly omissions: readonly Omission[] } | undefined {
+  const uses = usesOfBuiltIn(tests, fuzz).join(' and ');
+  if (uses === '' || args.system !== undefined || isOwnCheckout()) return undefined;
+  const [adapter] = findAdapters();
+  if (adapter === undefined) return undefined;
+  const systems = [fuzz, ...tests.filter(({ finding }) => finding === undefined)].map((each) => each?.system);
+  const hasOthers = systems.some((system = 'register') => system !== 'register');
+  const why = `the gate ${uses} the built-in register, not ${adapter}`;
+  return {
+    warning: `warning: this gate ${uses} Faultline's built-in register, not ${adapter}; if that file is your adapter, add --system ${adapter}`,
+    omissions: hasOthers ? [] : [{ kind: 'other', name: 'your own system', why }],
+  };
+}
+
+function usesOfBuiltIn(tests: readonly TestCase[], fuzz: FuzzOptions | undefined): readonly string[] {
+  const isTested = tests.some(({ system, finding }) => system === 'register' && finding === undefined);
+  const isFuzzed = fuzz !== undefined && (fuzz.system ?? 'register') === 'register';
+  return [...(isTested ? ['tests'] : []), ...(isFuzzed ? ['fuzzes'] : [])];
+}
+
+export function namesSystem(args: GateArguments): boolean {
+  return givenTestFlags(args).some((flag) => ['system', 'bin', 'mutant'].includes(flag));
+}
+
 function hasSubject(args: GateArguments): boolean {
-  const namesSystem = givenTestFlags(args).some((flag) => ['system', 'bin', 'mutant'].includes(flag));
-  return args.names.length > 0 || namesSystem || isOwnCheckout();
+  return args.names.length > 0 || namesSystem(args) || isOwnCheckout();
 }

@@ -42,7 +42,8 @@ export async function resolveNamedTest(args: TestArguments, argv: readonly strin
 /** The only test of the config file, or else the first workload that the project's adapter serves. */
 async function projectTest(args: TestArguments, argv: readonly string[]): Promise<TestArguments> {
   const path = findConfig(process.cwd());
-  const config = path === undefined ? undefined : await loadConfig(path);
+  const found = path === undefined ? undefined : await loadConfig(path);
+  const config = found?.fallback === true && args.system !== undefined ? undefined : found;
   const tests = Object.entries(config?.tests ?? {});
   const [first] = tests;
   if (path !== undefined && first !== undefined) {

@@ -25,9 +25,8 @@ import type { SavedConfig } from '../../plan/config/saved-config.ts';
 import { configOfFinding } from '../../plan/faults/saved-finding.ts';
 import { pinAdvice } from '../../plan/released/pin-advice.ts';
 import { hasImage } from '../../plan/system-image.ts';
-import { adapterHere } from '../../plan/user-files/system-file.ts';
 import { simulateSomewhere } from '../container/simulate-somewhere.ts';
-import { refuseEmptyGate, unnamedSystem } from './empty-gate.ts';
+import { namesSystem, refuseEmptyGate, unnamedSystem, untestedAdapters } from './empty-gate.ts';
 import {
   defaultMatrix,
   type GateArguments,
@@ -54,18 +53,24 @@ export function announceConfig(path: string): void {
   announce(`Configuration: ${path}`);
 }
 
-/** The file that `--config` names, or else the nearest one. Throws UsageError. */
-export async function loadNearestConfig(given: string | undefined): Promise<LoadedConfig | undefined> {
+/** The file that `--config` names, or else the nearest one. A file with `fallback` counts only if `takesFallback`. Throws UsageError. */
+export async function loadNearestConfig(
+  given: string | undefined,
+  takesFallback: boolean,
+): Promise<LoadedConfig | undefined> {
   const path = given ?? findConfig(process.cwd());
   if (path === undefined) return undefined;
   announceConfig(path);
-  return { path, config: await loadConfig(path) };
+  const config = await loadConfig(path);
+  if (config.fallback !== true || takesFallback || given !== undefined) return { path, config };
+  announce(`It is not used, because it has fallback: true; to use it, add --config ${path}`);
+  return undefined;
 }
 
 /** Throws UsageError. */
 export async function planGate(args: GateArguments, { rounds, shard }: GateSettings): Promise<Gate> {
   const findings = await readFindings(findingsDirectory(process.cwd()));
-  const loaded = await loadNearestConfig(args.config);
+  const loaded = await loadNearestConfig(args.config, !namesSystem(args));
   const [image, imageName] = isImageId(args.image ?? '') ? [args.image] : [undefined, args.image];
   const policy = { ...(loaded && policyOf(loaded.config)), ...defined({ image }) };
   const notes: string[] = [];
@@ -102,8 +107,10 @@ export async function planGate(args: GateArguments, { rounds, shard }: GateSetti
       });
     }
   }
-  notes.push(...untestedAdapterWarnings(args, tests, fuzz));
-  if (loaded === undefined) omissions.push(...unnamedSystem(args, tests, fuzz));
+  const untested = untestedAdapters(args, tests, fuzz);
+  if (untested !== undefined) notes.push(untested.warning);
+  const unnamed = loaded === undefined ? unnamedSystem(args, tests, fuzz) : [];
+  omissions.push(...(unnamed.length > 0 ? unnamed : (untested?.omissions ?? [])));
   if (shard !== undefined && fuzz === undefined && shard.count > tests.length)
     throw new UsageError(
       `--shard: ${shard.count} shards for ${tests.length} tests; use at most one shard per test`,
@@ -133,23 +140,6 @@ export async function planGate(args: GateArguments, { rounds, shard }: GateSetti
 /** `--skip-calls` asks for tests beside the campaign, unless they would test another system than it does. */
 function skipsCallsOfTests(args: GateArguments, fuzz: FuzzOptions | undefined): boolean {
   return givenTestFlags(args).includes('skip-calls') && fuzz?.system === (args.system ?? 'register');
-}
-
-/** `register` names both a workload and the default system, so it is easy to test the built-in register by accident. */
-function untestedAdapterWarnings(
-  args: GateArguments,
-  tests: readonly TestCase[],
-  fuzz: FuzzOptions | undefined,
-): readonly string[] {
-  const adapter = adapterHere();
-  if (adapter === undefined || args.system !== undefined) return [];
-  const testsBuiltIn = tests.some(({ system, finding }) => system === 'register' && finding === undefined);
-  const fuzzesBuiltIn = fuzz !== undefined && (fuzz.system ?? 'register') === 'register';
-  const verbs = [...(testsBuiltIn ? ['tests'] : []), ...(fuzzesBuiltIn ? ['fuzzes'] : [])];
-  if (verbs.length === 0) return [];
-  return [
-    `warning: this gate ${verbs.join(' and ')} Faultline's built-in register, not ${adapter}; if that file is your adapter, add --system ${adapter}`,
-  ];
 }
 
 /** A store with its own image runs in Docker, and one with fixed ports of localhost in the simulator, unless an environment is named. */
