@@ -12,6 +12,7 @@ import type { RunOptions, TestRun } from './api/run.ts';
 import type { System } from './api/system.ts';
 import { fullVerdict } from './campaigns/gate/assert-linearizable.ts';
 import { type ConfigFile, type GateConfig, refuseMisshapenGate } from './campaigns/gate/gate-config.ts';
+import { guardExit } from './core/process/exit-guard.ts';
 import { localEnvironment as localProvider } from './environments/local/provider.ts';
 import { refuseUnknownOptions, refuseUnknownSettings } from './plan/config/config-shape.ts';
 import {
@@ -120,6 +121,7 @@ export async function run(
 ): Promise<{ readonly run: TestRun; readonly folder: string }> {
   refuseUnknownSettings(config);
   refuseUnknownOptions(options);
+  using _ = guardExit('run()');
   const finished = await runConfig(adoptConfig(config), options);
   Object.defineProperty(finished.run, fullVerdict, {
     value: () => verdictText(finished.run, finished.folder),

@@ -36,6 +36,8 @@ export interface CheckFileOptions {
   readonly map?: string;
   readonly read: Omit<ReadOptions, 'map'>;
   readonly timeMs: number;
+  /** The value of `--time-budget`, if `timeMs` is a campaign's own limit, which does not bind a custom checker. */
+  readonly customTimeMs?: number;
   readonly memoryBytes: number;
   /** Like `threads`, but checkers that use no threads do not report it as unused. */
   readonly maxThreads?: number;

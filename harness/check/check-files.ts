@@ -4,6 +4,7 @@ import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { heapLimitBytes } from '../../checkers/budget/heap-limit.ts';
 import { safeLine, singleLine, withoutLogCommands } from '../../reports/text/safe-text.ts';
+import { noteViolation } from '../core/process/exit-guard.ts';
 import { scriptPath } from '../core/process/script-path.ts';
 import { jobsForAllCores, mapConcurrently } from '../core/workers/concurrently.ts';
 import { type WorkerCrash, WorkerPool } from '../core/workers/worker-pool.ts';
@@ -26,8 +27,6 @@ export async function checkFiles(
   const errors: string[] = [];
   const codes: number[] = [];
   const pathsByNote = new Map<string, string[]>();
-  // If the output pipe is closed early, the process must not exit with 0.
-  process.exitCode = exitCodes.unknown;
   for await (const [given, verdict] of checkInOrder(paths, options, json)) {
     const path = inputName(given);
     for (const note of verdict.notes) pathsByNote.set(note, [...(pathsByNote.get(note) ?? []), path]);
@@ -45,7 +44,7 @@ export async function checkFiles(
       else if (isUndecided) results.push({ file: path, verdict: 'unknown', sentence });
       else results.push({ file: path, ...(JSON.parse(verdict.results) as object) });
     }
-    process.exitCode = worstExitCode([...codes, exitCodes.unknown]);
+    if (codes.at(-1) === exitCodes.violation) noteViolation();
   }
   if (json) process.stdout.write(withoutLogCommands(`${JSON.stringify(results, undefined, 2)}\n`));
   for (const [note, notedPaths] of pathsByNote) {
@@ -54,14 +53,9 @@ export async function checkFiles(
     process.stderr.write(`${safeLine(`${label}: ${note}`)}\n`);
   }
   for (const message of errors) process.stderr.write(`faultline: ${singleLine(message)}\n`);
-  // Never resolves if the pipe was closed, because the process then exits. Node.js reports that only after all synchronous
-  // output, which may include every verdict, so exit code 0 has to wait for this.
-  await new Promise<void>((resolve) => {
-    process.stdout.write('', (error) => {
-      if (error === null || error === undefined) resolve();
-    });
-  });
-  return worstExitCode(codes);
+  // Verdicts that nobody could read are no pass. Node.js reports a closed pipe only after all synchronous output.
+  const writeError = await new Promise((resolve) => void process.stdout.write('', resolve));
+  return worstExitCode(writeError ? [...codes, exitCodes.unknown] : codes);
 }
 
 /** Yields the verdicts in path order, each as soon as it and all earlier ones are known. */

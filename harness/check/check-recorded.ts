@@ -74,6 +74,7 @@ export async function checkRecorded(
   if (checkedBy === undefined) {
     const checker = (await import('../plan/user-files/custom-checker.ts')).customChecker(
       requested.checker ?? '',
+      requested.timeMs,
     );
     return checkLoadedHistory(path, named, checker, checker.name, requested, listener);
   }

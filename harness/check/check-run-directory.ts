@@ -150,7 +150,7 @@ async function checkersOf(
   options: CheckFileOptions,
   listener: CheckListener,
 ): Promise<{ readonly checker: Checker; readonly besides?: readonly Checker[] }> {
-  const { model: requested, checker: file, algorithm, threads } = options;
+  const { model: requested, checker: file, algorithm, threads, customTimeMs = options.timeMs } = options;
   const { continueAfter } = Object(config) as { readonly continueAfter?: unknown };
   const known = Array.isArray(continueAfter) ? continueAfter.map(String) : [];
   const search = { algorithm, threads, known, orders: listener.orders };
@@ -158,7 +158,10 @@ async function checkersOf(
   const used = file === undefined ? (options.spec ?? saved) : ({ checker: 'custom', file } as const);
   if (used !== undefined && used.checker !== 'linearizable') {
     reportSearchOptions(used, options, listener);
-    return { checker: used.checker === 'custom' ? customChecker(used.file) : builtInChecker(used, search) };
+    return {
+      checker:
+        used.checker === 'custom' ? customChecker(used.file, customTimeMs) : builtInChecker(used, search),
+    };
   }
   const name = requested ?? planned;
   if (unavailable !== undefined && requested === undefined && modelNamed(name) === undefined)

@@ -6,6 +6,7 @@ import { resolve } from 'node:path';
 import type { CheckFileOptions } from '../check/check-file-options.ts';
 import { pageFile, writePage } from '../check/write-page.ts';
 import { UsageError } from '../core/errors.ts';
+import { noteViolation } from '../core/process/exit-guard.ts';
 import { standardStream } from '../plan/flags/input-name.ts';
 import { exitCodeOf } from '../run/exit-codes.ts';
 import type { TestRun } from '../run/finished-run.ts';
@@ -39,6 +40,7 @@ export async function checkCommand(args: CheckArguments): Promise<number> {
   if (page !== undefined && directory !== undefined)
     throw new UsageError(`--report is only for history files; for a run, use: faultline report ${only}`);
   const run = await checkedWithOrders(only, options, args.orders);
+  if (run.verdict.conclusion === 'violation') noteViolation();
   // The verdict is printed even if the page cannot be written.
   if (args.json) {
     const { resultsJson } = await import('../../reports/files/results-json.ts');

@@ -1,6 +1,7 @@
 // Parses argv, runs the command and exits. This is the only place that ends the process. Commands are loaded lazily, so
 // that `--help` and mistyped flags respond immediately.
 
+import { exitWith, guardProcess, settleExitCode, unfinishedCode } from '../core/process/exit-guard.ts';
 import { servingVariable } from '../environments/simulator/commands.ts';
 import { exitCodes } from '../run/exit-codes.ts';
 import { reportError } from '../terminal/report-error.ts';
@@ -10,19 +11,27 @@ import { parse } from './parse.ts';
 
 /** For example because the disk behind the standard output is full. */
 let resultsAreLost = false;
+let hasEnded = false;
 
 function end(code: number): void {
-  process.exitCode = code;
+  if (hasEnded) return;
+  hasEnded = true;
+  settleExitCode(code);
   // Writes to a pipe are asynchronous: wait for them.
   process.stdout.write('', () =>
     process.stderr.write('', () =>
-      process.exit(resultsAreLost && code === exitCodes.valid ? exitCodes.harnessFailure : code),
+      exitWith(resultsAreLost && code === exitCodes.valid ? exitCodes.harnessFailure : code),
     ),
   );
 }
 
-process.on('uncaughtException', (error) => end(reportError(error)));
-process.on('unhandledRejection', (error) => end(reportError(error)));
+function fail(error: unknown): void {
+  end(unfinishedCode(reportError(error)));
+}
+
+guardProcess('the command');
+process.on('uncaughtException', fail);
+process.on('unhandledRejection', fail);
 // If the reader of the output leaves early (`faultline test … | head`), the run continues, and its exit code still counts.
 process.stderr.on('error', () => {});
 process.stdout.on('error', ({ code, message }: NodeJS.ErrnoException) => {
@@ -41,6 +50,4 @@ const exitCode =
   process.env[servingVariable] === undefined
     ? run()
     : import('./simulation/warm-controller.ts').then(({ serveRuns }) => serveRuns());
-exitCode.then(end, (error: unknown) =>
-  end(error instanceof RanElsewhere ? error.exitCode : reportError(error)),
-);
+exitCode.then(end, (error: unknown) => (error instanceof RanElsewhere ? end(error.exitCode) : fail(error)));

@@ -14,6 +14,7 @@ import { type Scenario, sizeOf } from '../campaigns/fuzz/register/trial/scenario
 import { trialOfRun } from '../campaigns/fuzz/trial-of-run.ts';
 import type { WhyResult } from '../campaigns/why/why-result.ts';
 import { UsageError } from '../core/errors.ts';
+import { exitWith } from '../core/process/exit-guard.ts';
 import { readSimulatedTest } from '../plan/config/test-of-run.ts';
 import { durationMs } from '../plan/flags/duration.ts';
 import { exitCodeOf, exitCodes } from '../run/exit-codes.ts';
@@ -58,7 +59,7 @@ export async function shrinkTrial({
   let shown = '';
   const interruption = onInterrupt(
     say,
-    () => process.exit(exitCodes.interrupted),
+    () => exitWith(exitCodes.interrupted),
     'the smallest trial so far is saved',
   );
   try {

@@ -7,6 +7,7 @@ import { writeReports } from '../check/write-reports.ts';
 import { defined } from '../core/defined.ts';
 import type { Environment } from '../core/environment.ts';
 import { AdapterError, UsageError } from '../core/errors.ts';
+import { noteViolation } from '../core/process/exit-guard.ts';
 import { describeRoles } from '../core/roles.ts';
 import { runNameVariable } from '../core/run-name.ts';
 import { rememberStart } from '../core/started-here.ts';
@@ -109,6 +110,7 @@ export async function testCommand(
       saveAdapterOutput(directory.path, plan.maskSecrets);
       return exitCodeOf(run.verdict.conclusion);
     }
+    if (run.verdict.conclusion === 'violation') noteViolation();
     await writeReports(run, directory, (text) => process.stderr.write(`${text}\n`));
     if (args.json) printJson(resultsJson(run, locationOf(directory.path)));
     else {

@@ -2,6 +2,7 @@
 
 import { basename, dirname, join } from 'node:path';
 import type { TestTask } from '../campaigns/runner/test-runner.ts';
+import { exitWith } from '../core/process/exit-guard.ts';
 import { flushOutput, sendNote, serveTasks } from '../core/workers/serve-tasks.ts';
 import { parseArgs } from '../plan/flags/parse-args.ts';
 import { testSyntax } from '../plan/flags/test-options.ts';
@@ -37,7 +38,7 @@ async function runTask(task: TestTask): Promise<number> {
 
 async function exit(code: number): Promise<void> {
   await flushOutput();
-  process.exit(code);
+  exitWith(code);
 }
 
 process.on('uncaughtException', (error) => void exit(reportError(error)));

@@ -154,7 +154,7 @@ function planUnvaried(given: TestConfig, salt: Salt): TestPlan {
     ...(losesUnsyncedData(faults) && config.firstStartLoss && { risksFirstStart: true }),
     ...(settings && { settings }),
     workload,
-    checker: checkerOf(workload, spec, config.continueAfter),
+    checker: checkerOf(workload, spec, config.continueAfter, config.checkTimeoutMs),
     faults,
     faultTargets: withUpgrade(wanted.targets, upgrade),
     ...timingOf(config),

@@ -11,6 +11,7 @@ import type * as api from '../api/run.ts';
 import type { Environment, MessageCount } from '../core/environment.ts';
 import { traitsOf } from '../core/environment-traits.ts';
 import { EnvironmentError, ImpossibleFaultError } from '../core/errors.ts';
+import { awaiting } from '../core/process/exit-guard.ts';
 import { errorLine } from '../core/process/process-log.ts';
 import { shellWords } from '../core/process/shell-words.ts';
 import { nanosPerMs } from '../core/time/clock.ts';
@@ -164,6 +165,7 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
     this.currentStage = name;
     this.observer.stage?.(name);
     const begun = this.#now();
+    using _ = awaiting(`the stage "${name}"`);
     try {
       return await work();
     } catch (error) {

@@ -2,6 +2,7 @@
 // the signal of one key press twice.
 
 import { constants } from 'node:os';
+import { exitWith } from '../core/process/exit-guard.ts';
 import { eraseKeyPress } from './terminal.ts';
 
 const SAME_KEY_PRESS_MS = 1000;
@@ -35,7 +36,7 @@ export function onInterrupt(
     if (performance.now() - first.at < SAME_KEY_PRESS_MS) return;
     say('Quitting immediately.');
     leave();
-    process.exit(128 + constants.signals[signal]);
+    exitWith(128 + constants.signals[signal]);
   };
   const signals: readonly NodeJS.Signals[] = ['SIGINT', 'SIGTERM', 'SIGHUP'];
   for (const signal of signals) process.on(signal, handle);

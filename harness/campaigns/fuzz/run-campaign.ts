@@ -3,6 +3,7 @@
 import { safeLine, shortened } from '../../../reports/text/safe-text.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
 import { UsageError } from '../../core/errors.ts';
+import { noteViolation } from '../../core/process/exit-guard.ts';
 import { formatDurationMs } from '../../plan/flags/duration.ts';
 import type { StatusLine } from '../../terminal/status-line.ts';
 import { acceptanceOf, type ExpectedViolation, isAbout, today } from '../runner/expected-violations.ts';
@@ -121,6 +122,7 @@ export async function runCampaign(
       withAcceptance: (line) => withAcceptance(line, prepared),
       async record(trial, ran, isFromCorpus) {
         const { line, fresh } = await recorder.record(trial, ran, isFromCorpus);
+        if (fresh.some(({ accepted }) => accepted === undefined)) noteViolation();
         onTrial?.(line);
         overtime.announce();
         const news = fresh.map(
@@ -162,7 +164,7 @@ function standingOf(campaign: Campaign, required: readonly string[], elapsedMs: 
 /** Says once why the campaign takes longer than its time. */
 function watchTime(clock: CampaignClock, standing: () => Standing, say: (text: string) => void) {
   const stop = new AbortController();
-  const timer = setInterval(() => clock.mustStop(standing()) && stop.abort(), 1_000);
+  const timer = setInterval(() => clock.mustStop(standing()) && stop.abort(), 1_000).unref();
   let [isExtended, hasSaid] = [false, false];
   return {
     timeUp: stop.signal,

@@ -1,6 +1,7 @@
 // Runs a planned gate, or the rest of it, and keeps its directory up to date.
 
 import { defined } from '../../core/defined.ts';
+import { noteViolation } from '../../core/process/exit-guard.ts';
 import { gitCommit } from '../../run/run-directory/provenance.ts';
 import type { Campaign } from '../fuzz/campaign.ts';
 import { type RunDetails } from '../fuzz/reports/finding-pictures.ts';
@@ -80,6 +81,7 @@ export async function runGate(planned: Gate, directory: string, run: GateRun): P
         results[testCase.name] = { attempts: [...earlier(testCase.name), ...result.attempts] };
         writeGate(directory, gate());
         const checked = testOutcome(testCase, gate(), today());
+        if (checked.state === 'violation') noteViolation();
         run.onTestEnd(checked, Object.keys(results).length, tests.length);
         return run.untilFailure && checked.state !== 'valid' && checked.state !== 'expected';
       },

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { finished } from 'node:stream/promises';
 import { systemNamed } from '../../../cluster/systems/registry.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
+import { earlyExitIn } from '../../core/process/exit-guard.ts';
 import { scriptPath } from '../../core/process/script-path.ts';
 import { jobsForAllCores } from '../../core/workers/concurrently.ts';
 import { type TaskOutcome, WorkerPool } from '../../core/workers/worker-pool.ts';
@@ -51,9 +52,14 @@ export class TestRunner implements AsyncDisposable {
     const output = createWriteStream(join(directory, 'output.txt'), { flags: 'a' });
     // The verdict does not depend on this file.
     const written = finished(output).catch(() => {});
+    let earlyExit: string | undefined;
+    const onOutput = (text: string): void => {
+      earlyExit ??= earlyExitIn(text);
+      output.write(text);
+    };
     const outcome = await this.#pool.run(
       { argv: test.words, directory },
-      { signal, onNote, isIsolated: !canShareWorker(test), onOutput: (text) => output.write(text) },
+      { signal, onNote, isIsolated: !canShareWorker(test), onOutput },
     );
     output.end();
     await written;
@@ -71,6 +77,7 @@ export class TestRunner implements AsyncDisposable {
       const usageError = lines.map(usageMessageIn).findLast((message) => message !== undefined);
       if (usageError !== undefined) return { ...failedAttempt(usageError, ms), usageError };
     }
+    if (earlyExit !== undefined) return failedAttempt(`the test did not finish: ${earlyExit}`, ms);
     return failedAttempt(
       `the test ${howItEnded(outcome)} and left no results; see ${test.name}/output.txt`,
       ms,

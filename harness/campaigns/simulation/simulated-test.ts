@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { resultsJson } from '../../../reports/files/results-json.ts';
 import { writeReports } from '../../check/write-reports.ts';
+import { noteViolation } from '../../core/process/exit-guard.ts';
 import { defaults, type TestArguments } from '../../plan/flags/test-options.ts';
 import type { PlannedTest } from '../../plan/plan-config.ts';
 import { adds } from '../../run/additions.ts';
@@ -44,6 +45,7 @@ export async function simulatedTest(
     status.clear();
     if (directory === undefined || exitCode === exitCodes.usage) return exitCode;
     let run = await checkSimulation(directory, plan);
+    if (run.verdict.conclusion === 'violation') noteViolation();
     if (run.verdict.conclusion !== 'valid' || (facts?.calls ?? 0) <= maxCallsOfValidTrace)
       await recorded.saveCalls();
     // With --verbose, the simulation has logged its faults itself.

@@ -29,6 +29,8 @@ export async function adoptFirstLine(): Promise<void> {
   const lines = createInterface(process.stdin);
   lines.on('close', () => process.kill(process.pid, 'SIGTERM'));
   const [text] = (await once(lines, 'line')) as [string];
+  // The open pipe alone must not keep a stalled command alive.
+  process.stdin.unref();
   const { variables, stdout, stderr } = JSON.parse(text) as FirstLine;
   Reflect.deleteProperty(process.env, firstLineVariable);
   Object.assign(process.env, variables);

@@ -1,6 +1,7 @@
 // The worker's side of a worker pool.
 
 import { getHeapStatistics } from 'node:v8';
+import { exitWith, guardProcess } from '../process/exit-guard.ts';
 import type { FromWorker, Reply, ToWorker } from './worker-messages.ts';
 
 /**
@@ -17,9 +18,12 @@ export function serveTasks<Result>(
   run: (task: never) => Promise<Result>,
   isReusable: (result: Result) => boolean = () => true,
 ): void {
+  guardProcess('the worker');
   let isBusy = false;
   const serve = async ({ task, isLast }: ToWorker<never>): Promise<void> => {
     isBusy = true;
+    // The channel alone must not keep a stalled task alive.
+    process.channel?.unref();
     const reply = await run(task).then(
       (result): Reply<Result> => ({
         worker: 'done',
@@ -31,15 +35,16 @@ export function serveTasks<Result>(
         stack: error instanceof Error ? (error.stack ?? error.message) : String(error),
       }),
     );
+    process.channel?.ref();
     await flushOutput();
     isBusy = false;
     await send(reply);
-    if (reply.worker !== 'done' || reply.isLast || !process.connected) process.exit();
+    if (reply.worker !== 'done' || reply.isLast || !process.connected) exitWith(0);
   };
   // Once the pool's process is gone, nothing reads the output, but the task still has to clean up.
   for (const stream of [process.stdout, process.stderr]) stream.on('error', () => {});
   process.on('message', (message: ToWorker<never>) => void serve(message));
-  process.on('disconnect', () => (isBusy ? process.kill(process.pid, 'SIGTERM') : process.exit()));
+  process.on('disconnect', () => (isBusy ? process.kill(process.pid, 'SIGTERM') : exitWith(0)));
   void send({ worker: 'ready' });
 }
 

@@ -2,6 +2,7 @@
 
 import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
+import type { Socket } from 'node:net';
 import { createInterface, type Interface } from 'node:readline';
 import { servingVariable } from './commands.ts';
 import { type RunOutcome, type RunRequest, type SimulatorCommand } from './run-simulator.ts';
@@ -29,7 +30,6 @@ export async function runWarm(
   return { exitCode: simulator.exitCode ?? 1, wasWarm };
 }
 
-/** Idle simulators keep this process alive until this is called. */
 export async function stopWarmSimulators(): Promise<void> {
   const simulators = [...idle.values()].flat();
   idle.clear();
@@ -71,6 +71,7 @@ class WarmSimulator {
       });
     });
     this.runs++;
+    this.#hold('ref');
     signal.addEventListener('abort', interrupt);
     if (child.pid !== undefined) onSpawn?.(child.pid, () => child.kill('SIGKILL'));
     child.stdin.write(`${[seed, out, summary, trace, JSON.stringify(argv)].join('\n')}\n`);
@@ -79,11 +80,19 @@ class WarmSimulator {
     } finally {
       signal.removeEventListener('abort', interrupt);
       this.#lines.removeAllListeners('line');
+      this.#hold('unref');
     }
   }
 
   async stop(): Promise<void> {
+    this.#hold('ref');
     this.#child.stdin.end();
     await this.#exited;
+  }
+
+  /** An idle simulator must not keep this process alive, or stalled user code would go unnoticed. */
+  #hold(method: 'ref' | 'unref'): void {
+    this.#child[method]();
+    (this.#child.stderr as Socket)[method]();
   }
 }

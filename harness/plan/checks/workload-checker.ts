@@ -15,6 +15,7 @@ import type { Workload } from '../../run/workload.ts';
 import { separated } from '../flags/flag-values.ts';
 import { customChecker, pinned } from '../user-files/custom-checker.ts';
 import { allowing } from './allow-findings.ts';
+import { limitChecker } from './limit-checker.ts';
 import { guardPartialHistory } from './partial-history.ts';
 
 /** Undefined if the checker is an object, which only the code that created it can rebuild. Throws UsageError. */
@@ -28,9 +29,15 @@ export function checkerOf(
   { name, checker, finalGenerator }: Workload,
   spec: CheckerSpec | undefined,
   known?: readonly string[],
+  budgetMs?: number,
 ): Checker {
-  if ('check' in checker) return guardPartialHistory(checker, finalGenerator !== undefined);
-  if (spec?.checker === 'custom') return customChecker(spec.file);
+  if ('check' in checker)
+    return limitChecker(
+      guardPartialHistory(checker, finalGenerator !== undefined),
+      `the checker of the workload ${name}`,
+      budgetMs,
+    );
+  if (spec?.checker === 'custom') return customChecker(spec.file, budgetMs);
   return (spec && builtInChecker(spec, { known })) ?? refuseModel(`the workload ${name}`, modelOfSpec(spec));
 }
 

@@ -2,11 +2,12 @@
 
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { basename, resolve } from 'node:path';
 import type { Checker } from '../../../checkers/checker.ts';
 import type { CustomChecker } from '../../../checkers/registry.ts';
 import { UsageError } from '../../core/errors.ts';
 import { rememberStart, wasStartedHere } from '../../core/started-here.ts';
+import { limitChecker } from '../checks/limit-checker.ts';
 import { guardPartialHistory } from '../checks/partial-history.ts';
 import { defaultExportOf } from './user-file.ts';
 import { checkerInFile, isWorkload } from './workload-file.ts';
@@ -23,11 +24,12 @@ export async function loadChecker(file: string): Promise<Checker> {
   );
 }
 
-/** Loaded when the first history is checked. */
-export function customChecker(file: string): Checker {
+/** Loaded when the first history is checked. `budgetMs` is the value of `--time-budget`. */
+export function customChecker(file: string, budgetMs: number | undefined): Checker {
   return {
     name: 'custom',
-    check: async (...given) => (await loadChecker(file)).check(...given),
+    check: async (...given) =>
+      limitChecker(await loadChecker(file), `the checker in ${basename(file)}`, budgetMs).check(...given),
   };
 }
 

@@ -7,11 +7,15 @@ import { pathToFileURL } from 'node:url';
 import { placesOf } from '../../core/error-place.ts';
 import { errorText } from '../../core/error-text.ts';
 import { UsageError } from '../../core/errors.ts';
+import { awaiting } from '../../core/process/exit-guard.ts';
 import { loaderMark } from '../../core/process/project-loader.ts';
 import { scriptPath } from '../../core/process/script-path.ts';
 import { installHooks } from './module-hooks.ts';
 import { provideFaultline } from './provide-faultline.ts';
 import { isTypeScript, load, resolve as resolveTypeScript } from './typescript-hooks.ts';
+
+/** For user code that no setting limits. It is long, because a file may build its store while it is imported. */
+export const userCodeTimeoutMs = 1_800_000;
 
 let hasLoaded = false;
 let reloads = 0;
@@ -37,10 +41,20 @@ export async function defaultExportOf(path: string, flag: string): Promise<unkno
     if (isTypeScript(path) || /\b(?:from|import)\s*['"][^'"\n]+\.[cm]?ts['"]/.test(text)) enableTypeScript();
     if (/^import (?!type\b)[^;'"]*['"]faultline['"]/m.test(text)) provideFaultline(resolve(path));
     const url = `${pathToFileURL(resolve(path)).href}${reloads === 0 ? '' : `?reload=${reloads}`}`;
-    return ((await import(url)) as { default?: unknown }).default;
+    using _ = awaiting(`the import of ${path}`);
+    return (await importInTime(url)).default;
   } catch (error) {
     throw new UsageError(`${flag} ${path}${whyNotLoaded(path, error)}`, { cause: error });
   }
+}
+
+/** An open socket or a timer would keep the process waiting forever for a file that has stalled. */
+function importInTime(url: string): Promise<{ readonly default?: unknown }> {
+  return new Promise((loaded, reject) => {
+    const message = `is still loading after ${userCodeTimeoutMs / 60_000} minutes; check what it awaits`;
+    const timer = setTimeout(() => reject(new UsageError(message)), userCodeTimeoutMs).unref();
+    import(url).finally(() => clearTimeout(timer)).then(loaded, reject);
+  });
 }
 
 /** Only when it is needed, because hooks slow down every import. */

@@ -12,9 +12,6 @@ import { isFailedAssertion } from '../../core/failed-assertion.ts';
 /** The time limit for healing, checking and reporting after an error in Faultline's own code. */
 const cleanUpMs = 60_000;
 const shownPlaces = 10;
-/** Exit codes that are verdicts on the store. */
-const verdictCodes = [0, 1, 2];
-const failureCode = 3;
 
 const root = resolve(fileURLToPath(new URL('../../..', import.meta.url)));
 const ownDirectories = ['harness', 'cluster', 'checkers', 'workloads', 'reports', 'docker'];
@@ -77,7 +74,6 @@ export class UncaughtErrors implements Disposable {
       handlers.add(handler);
       process.on(event, handler);
     }
-    process.on('exit', atExit);
   }
 
   /** Aborts with the first error in Faultline's own code. */
@@ -126,7 +122,6 @@ export class UncaughtErrors implements Disposable {
   [Symbol.dispose](): void {
     for (const [event, handler] of this.#ours) process.off(event, handler);
     for (const [event, listener] of this.#replaced) process.on(event, listener);
-    process.off('exit', atExit);
   }
 }
 
@@ -136,14 +131,6 @@ const handlers = new WeakSet<Listener>();
 function awaitHint(event: Event, origin: string | undefined): string {
   const call = /^(?:write|cas)\b/.exec(origin ?? '')?.[0];
   return event === 'unhandledRejection' && call !== undefined ? ` (is an \`await\` missing in ${call}?)` : '';
-}
-
-function atExit(code: number): void {
-  if (!verdictCodes.includes(code)) return;
-  process.exitCode = failureCode;
-  process.stderr.write(
-    'faultline: process.exit was called during the run, so there is no verdict; check whether client code calls it\n',
-  );
 }
 
 /** Skips stack frames in third-party packages, and attributes the error to their caller. */

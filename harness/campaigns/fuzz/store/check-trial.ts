@@ -40,12 +40,13 @@ export async function checkTrial(
 
 async function checkWithin(
   directory: string,
-  { checkMemoryBytes: memoryBytes }: TestPlan,
+  { checkMemoryBytes: memoryBytes, checkTimeoutMs }: TestPlan,
   timeMs: number,
   interrupted: () => boolean,
 ): Promise<CheckedTrial> {
+  const customTimeMs = Math.max(timeMs, checkTimeoutMs);
   // With one thread, the time limit also bounds the CPU time.
-  const options = { read: {}, timeMs, memoryBytes, maxThreads: 1, isOwnRun: true };
+  const options = { read: {}, timeMs, customTimeMs, memoryBytes, maxThreads: 1, isOwnRun: true };
   const note = (text: string): void => void process.stderr.write(`${directory}: ${text}\n`);
   const listener = { note, interrupted };
   const run = await checkRunDirectory(directory, options, listener);
