@@ -19,7 +19,7 @@ export class CampaignProgress implements Disposable {
     this.#timer = setInterval(() => {
       seconds++;
       if (isLive(process.stderr) || seconds % logEverySeconds === 0) status.show(this.#text(soFar()));
-    }, 1_000);
+    }, 1_000).unref();
   }
 
   /** Counts the trial as running until the result is disposed of. */

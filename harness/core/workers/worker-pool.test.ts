@@ -18,7 +18,9 @@ const source = `
     if (task === 'wait') {
       const stopped = once(process, 'SIGTERM');
       process.stderr.write('waiting');
+      const work = setInterval(() => {}, 1000);
       await stopped;
+      clearInterval(work);
     }
     process.send('a message from user code');
     return process.pid;
