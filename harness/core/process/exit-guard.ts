@@ -84,7 +84,7 @@ function listenFirst(): void {
   process.off('exit', atExit).prependListener('exit', atExit);
 }
 
-function atExit(given: number): void {
+function atExit(given: number | string): void {
   const { stack = '' } = new Error();
   const code = finalCode ?? unfinishedCode(Number(given));
   // After an uncaught error, Node.js fails anyway, and has yet to print that error.
