@@ -124,11 +124,8 @@ describe('a gate', { timeout: 300_000 }, () => {
     const inProject = { cwd: project, reject: false } as const;
     const written = await execa('npx', ['--no', 'faultline', 'init', '--ci', 'github'], inProject);
     expect(written.stdout).toBe(
-      'Written: .github/workflows/faultline.yml\nWritten: faultline.config.mjs\nWritten: .gitignore\nNext: npx faultline gate',
+      "Written: .github/workflows/faultline.yml\nWritten: faultline.config.mjs\nWritten: .gitignore\nThe gate tests Faultline's built-in register\nNext: npx faultline gate",
     );
-    const copied = await execa('npx', ['--no', 'faultline', 'init', 'zookeeper'], inProject);
-    expect(copied.stdout).toMatch(/^Written: zookeeper\.mjs\nNext: /);
-    expect(await import(join(project, 'zookeeper.mjs'))).toMatchObject({ default: { name: 'zookeeper' } });
     const workflow = await readFile(join(project, '.github/workflows/faultline.yml'), 'utf8');
     const [command, nightly] = workflow.match(/(?<=run: )exec node_modules\/\.bin\/faultline .*/g) ?? [];
     const drawn = await execa('bash', ['-e', '-c', `${nightly} --env sim --dry-run`], inProject);
@@ -143,5 +140,8 @@ describe('a gate', { timeout: 300_000 }, () => {
     expect((await execa('npx', ['--no', 'faultline', 'init', '--ci', 'github'], inProject)).exitCode).toBe(
       exitCodes.usage,
     );
+    const copied = await execa('npx', ['--no', 'faultline', 'init', 'zookeeper'], inProject);
+    expect(copied.stdout).toMatch(/^Written: zookeeper\.mjs\nWritten: faultline\.config\.mjs\nNext: /);
+    expect(await import(join(project, 'zookeeper.mjs'))).toMatchObject({ default: { name: 'zookeeper' } });
   });
 });
