@@ -44,7 +44,7 @@ it.each(["environment: 'sim'", "nemesis: ['slow-disk']"])(
 it("the tutorial's gate does not fall back on real time", async () => {
   await using place = await project();
   const tutorial = readSection('docs/getting-started.md#tutorial');
-  const config = tutorial.blocks.find(({ file }) => file === 'faultline.config.mjs');
+  const config = tutorial.blocks.find(({ file }) => file === 'quick.config.mjs');
   await writeFile(join(place.path, 'faultline.config.mjs'), config?.text ?? '');
   const { stdout, stderr } = await place.startWith(withoutDocker, 'gate', '--dry-run');
   expect(stdout).toContain('--env sim');
