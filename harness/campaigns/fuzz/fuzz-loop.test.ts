@@ -4,7 +4,7 @@ import { Stream } from '../../core/random.ts';
 import { invalidTrial, validTrial } from './campaign.fixture.ts';
 import { fuzz, type LeftOut } from './fuzz-loop.ts';
 import type { PlannedTrial } from './fuzz-target.ts';
-import { contributionOf } from './trial-checklist.ts';
+import { Tally } from './tally.ts';
 import type { TrialLine } from './trial-line.ts';
 
 const violation = (seed: number) => invalidTrial(seed, 'stale-read');
@@ -18,8 +18,6 @@ type Options = Partial<Parameters<typeof fuzz>[1]> & {
   readonly corpus?: readonly number[];
   /** Interrupts the campaign when this seed starts. */
   readonly interruptAt?: number;
-  /** Stops the running trials when this seed starts. */
-  readonly timeUpAt?: number;
   readonly first?: number;
   readonly opening?: readonly number[];
   readonly unopened?: readonly string[];
@@ -32,7 +30,6 @@ async function campaign(
   {
     corpus = [],
     interruptAt,
-    timeUpAt,
     first,
     opening = [],
     unopened = [],
@@ -41,7 +38,6 @@ async function campaign(
   }: Options = {},
 ) {
   const interruption = new AbortController();
-  const timeUp = new AbortController();
   const lines: TrialLine[] = [];
   const fromCorpus: number[] = [];
   const timeUps: LeftOut[] = [];
@@ -53,7 +49,6 @@ async function campaign(
     async run() {
       started.push(seed);
       if (seed === interruptAt) interruption.abort();
-      if (seed === timeUpAt) timeUp.abort();
       for (let turn = 0; turn < (seed % 2 === 0 ? 1 : 5); turn++) await setImmediate();
       return { line: lineOf(seed), [Symbol.asyncDispose]: () => Promise.resolve() };
     },
@@ -78,7 +73,6 @@ async function campaign(
     { ...plan, ...changes },
     {
       signal: interruption.signal,
-      timeUp: timeUp.signal,
       onStart: () => ({ [Symbol.dispose]() {} }),
       withAcceptance: (line) => line,
       onTimeUp: (left) => void timeUps.push(left),
@@ -134,20 +128,14 @@ describe('the fuzz loop', () => {
     expect(lines.at(-1)?.totalTrials).toBeUndefined();
   });
 
-  it('finishes with a trial that the time limit has stopped, and keeps its violation', async () => {
-    const options = { timeUpAt: 3, lastSeed: 3, jobs: 1, untilFailure: true };
-    const { ended, lines } = await campaign(only([3], broken), options);
-    expect(ended).toBe('finished');
-    expect(lines.at(-1)).toMatchObject({
-      isUnknown: true,
-      note: expect.stringContaining('time was up'),
-      totalTrials: 3,
-    });
-    expect(contributionOf(lines.at(-1) as TrialLine)).toEqual([]);
-    expect(await campaign(only([3], violation), options)).toMatchObject({
-      ended: 'failure',
-      seeds: [1, 2, 3],
-    });
+  it('treats a trial that was cut off like one that did not start', async () => {
+    const cutOff = (seed: number) => validTrial(seed, { isUnknown: true, isCutOff: true });
+    const { ended, lines, left } = await campaign(only([101, 3], cutOff), { opening: [101], lastSeed: 3 });
+    expect([ended, lines.at(-1)?.totalTrials]).toEqual(['finished', 4]);
+    expect(left).toMatchObject({ seed: 3, waiting: [{ seed: 101 }] });
+    const tally = new Tally();
+    for (const line of lines) tally.add(line);
+    expect(tally.totals({})).toMatchObject({ trials: 2, withoutVerdict: [] });
   });
 
   it('needs only one trial to confirm a first trial that did not start', async () => {

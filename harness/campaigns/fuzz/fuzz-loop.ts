@@ -1,11 +1,10 @@
 // Runs the corpus, the opening and then one trial for each seed, until the seeds or the time are used up. Trials are reported in the
 // order in which they were drawn.
 
-import { defined } from '../../core/defined.ts';
 import { mapConcurrently } from '../../core/workers/concurrently.ts';
 import type { Campaign } from './campaign.ts';
 import type { FuzzPlan } from './fuzz-plan.ts';
-import type { FinishedTrial, PlannedTrial, TrialResult, TrialSource } from './fuzz-target.ts';
+import type { Deadline, PlannedTrial, TrialResult, TrialSource } from './fuzz-target.ts';
 import { missingVerdict } from './trial-checklist.ts';
 import { type TrialLine, violationsOf } from './trial-line.ts';
 
@@ -15,8 +14,8 @@ export interface LoopHooks {
   readonly onStart: (seed: number) => Disposable;
   /** Called when the time is up, before each trial. If it returns true, that trial starts nevertheless. */
   readonly needsMore?: () => boolean;
-  /** Stops the running trials, but does not interrupt the campaign. */
-  readonly timeUp?: AbortSignal;
+  readonly deadline?: Deadline;
+  /** Called at the end, if the time limit has left anything out. */
   readonly onTimeUp?: (left: LeftOut) => void;
   /** Marks the violations that the configuration accepts. */
   readonly withAcceptance: (line: TrialLine) => TrialLine;
@@ -28,8 +27,8 @@ export interface LoopHooks {
 export interface LeftOut {
   /** The first seed of the range that did not run, if there is one. */
   readonly seed: number | undefined;
-  /** The trials up to the end of the opening, divided into those that have started and the others. */
-  readonly started: readonly PlannedTrial[];
+  /** The trials up to the end of the opening, divided into those that have finished and the others. */
+  readonly finished: readonly PlannedTrial[];
   readonly waiting: readonly PlannedTrial[];
 }
 
@@ -50,6 +49,17 @@ const maxInitialCrashes = 8;
 /** Enough to draw each named fault, unless only a larger cluster has its target. */
 const maxEarlySeeds = 12;
 
+const zeroCounts = {
+  skipped: 0,
+  started: 0,
+  recorded: 0,
+  failures: 0,
+  startupCrashes: 0,
+  working: 0,
+  reruns: 0,
+  invalid: 0,
+};
+
 type Ending = NonNullable<Campaign['ended']>;
 
 function newSignatures(line: TrialLine): readonly string[] {
@@ -60,21 +70,12 @@ function newSignatures(line: TrialLine): readonly string[] {
 export async function fuzz(
   source: TrialSource,
   plan: LoopPlan,
-  { signal, onStart, needsMore, timeUp, onTimeUp, withAcceptance, record }: LoopHooks,
+  { signal, onStart, needsMore, deadline, onTimeUp, withAcceptance, record }: LoopHooks,
 ): Promise<Ending> {
-  const deadline = performance.now() + plan.timeLimitMs;
+  const lastStartMs = performance.now() + plan.timeLimitMs;
   const enough = new AbortController();
   const stop = AbortSignal.any([signal, enough.signal]);
-  const counts = {
-    skipped: 0,
-    started: 0,
-    recorded: 0,
-    failures: 0,
-    startupCrashes: 0,
-    working: 0,
-    reruns: 0,
-    invalid: 0,
-  };
+  const counts = { ...zeroCounts };
   const maxFailures = source.didNotStart === true ? 1 : maxInitialFailures;
   const errors: unknown[] = [];
   let isExhausted = false;
@@ -84,6 +85,7 @@ export async function fuzz(
     plan.untilFailure && (line.finding?.kind === 'harness' || newSignatures(line).length > 0);
   let ended: Campaign['ended'];
   const { head, nextSeed } = scheduleHead(source, plan);
+  const [cutOff, unstarted]: [Scheduled[], Scheduled[]] = [[], []];
   function* remaining(): Generator<Scheduled> {
     for (const scheduled of schedule(source, plan, head, nextSeed)) {
       const hasEnded = scheduled.trial === source.first;
@@ -92,8 +94,8 @@ export async function fuzz(
         counts.skipped++;
         continue;
       }
-      if (performance.now() > deadline && !hasEnded && needsMore?.() !== true) {
-        onTimeUp?.(leftOut(head, counts.skipped + counts.started, scheduled, nextSeed, plan));
+      if (performance.now() > lastStartMs && !hasEnded && needsMore?.() !== true) {
+        unstarted.push(scheduled, ...head.slice(counts.skipped + counts.started + 1));
         break;
       }
       counts.started++;
@@ -104,7 +106,7 @@ export async function fuzz(
   const run = async (scheduled: Scheduled) => {
     using _ = onStart(scheduled.trial.seed);
     try {
-      const finished = await runUntil(scheduled.trial, stop, timeUp);
+      const finished = await scheduled.trial.run(stop, deadline);
       const results = [finished, ...(finished.reruns ?? [])].map((result) => ({
         result,
         line: withAcceptance(result.line),
@@ -136,6 +138,7 @@ export async function fuzz(
       // What has ended the campaign must not hide its only violation.
       const isNews = counts.invalid === 0 && lines.some((line) => newSignatures(line).length > 0);
       if ((ended !== undefined && !isNews) || (wasCut && lines.every(isVoid))) continue;
+      if (ran.finished.line.isCutOff === true) cutOff.push(ran);
       counts.recorded++;
       counts.reruns += results.length - 1;
       const totalTrials = counts.recorded + counts.reruns;
@@ -149,24 +152,10 @@ export async function fuzz(
     enough.abort();
   }
   if (errors.length > 0) throw errors[0];
+  const unfinished = [...cutOff, ...unstarted];
+  if (unfinished.length > 0)
+    onTimeUp?.(leftOut(head, unfinished, unstarted.length > 0 ? nextSeed : undefined, plan));
   return ended ?? (isExhausted && counts.recorded === counts.started ? 'finished' : 'interrupted');
-}
-
-/** A trial that the time limit has cut short shows nothing, and leaves nothing open. What it saw before is still listed. */
-async function runUntil(
-  trial: PlannedTrial,
-  stop: AbortSignal,
-  timeUp?: AbortSignal,
-): Promise<FinishedTrial> {
-  const finished = await trial.run(timeUp === undefined ? stop : AbortSignal.any([stop, timeUp]));
-  if (timeUp?.aborted !== true || !isVoid(finished.line)) return finished;
-  const { seed, digest, simulatedMs, events, opening, excused } = finished.line;
-  const note = "stopped when the campaign's time was up";
-  return {
-    line: { seed, digest, simulatedMs, events, isUnknown: true, note, ...defined({ opening, excused }) },
-    ...defined({ reruns: finished.reruns }),
-    [Symbol.asyncDispose]: () => finished[Symbol.asyncDispose](),
-  };
 }
 
 /** An interrupted trial counts if it has found a violation, or had already reached its verdict. */
@@ -226,18 +215,19 @@ function* schedule(
   }
 }
 
+/** `unfinished` are the trials that were cut off, and then those that did not start. */
 function leftOut(
   head: readonly Scheduled[],
-  startedCount: number,
-  next: Scheduled,
-  nextSeed: number,
+  unfinished: readonly Scheduled[],
+  nextSeed: number | undefined,
   { lastSeed }: LoopPlan,
 ): LeftOut {
-  const waiting = head.slice(startedCount);
-  const seed = [next, ...waiting].find(({ isDrawn }) => isDrawn)?.trial.seed ?? nextSeed;
+  const seed = unfinished.find(({ isDrawn }) => isDrawn)?.trial.seed ?? nextSeed;
+  const isUnfinished = (trial: PlannedTrial): boolean => unfinished.some((each) => each.trial === trial);
+  const trials = head.map(({ trial }) => trial);
   return {
-    seed: seed <= lastSeed ? seed : undefined,
-    started: head.slice(0, startedCount).map(({ trial }) => trial),
-    waiting: waiting.map(({ trial }) => trial).filter(({ isNeeded }) => isNeeded?.() !== false),
+    seed: seed !== undefined && seed <= lastSeed ? seed : undefined,
+    finished: trials.filter((trial) => !isUnfinished(trial)),
+    waiting: trials.filter((trial) => isUnfinished(trial) && trial.isNeeded?.() !== false),
   };
 }

@@ -49,7 +49,14 @@ export interface PlannedTrial {
   /** Asked when its turn has come. Absent: it always is. */
   readonly isNeeded?: () => boolean;
   /** Several trials run at once. `signal` ends this one early. */
-  run(signal: AbortSignal): Promise<FinishedTrial>;
+  run(signal: AbortSignal, deadline?: Deadline): Promise<FinishedTrial>;
+}
+
+/** The end of the campaign's time. It cuts off a trial, unless that is overdue in its recovery. */
+export interface Deadline {
+  readonly signal: AbortSignal;
+  /** Called for a trial that runs to its end for that reason. */
+  readonly onOverdue: (seed: number) => void;
 }
 
 export interface TrialResult {

@@ -114,10 +114,10 @@ export async function runCampaign(
       signal,
       onStart: progress.onStart,
       needsMore: overtime.needsMore,
-      timeUp: overtime.timeUp,
-      onTimeUp({ seed, started, waiting }) {
+      deadline: overtime.deadline,
+      onTimeUp({ seed, finished, waiting }) {
         if (seed !== undefined) recorder.omissions.push(...lostToTime(plan, seed, maxMs));
-        recorder.missedOpening = missedOpening(started, waiting, performance.now() - begunMs);
+        recorder.missedOpening = missedOpening(finished, waiting, performance.now() - begunMs);
       },
       withAcceptance: (line) => withAcceptance(line, prepared),
       async record(trial, ran, isFromCorpus) {
@@ -167,7 +167,11 @@ function watchTime(clock: CampaignClock, standing: () => Standing, say: (text: s
   const timer = setInterval(() => clock.mustStop(standing()) && stop.abort(), 1_000).unref();
   let [isExtended, hasSaid] = [false, false];
   return {
-    timeUp: stop.signal,
+    deadline: {
+      signal: stop.signal,
+      onOverdue: (seed: number) =>
+        say(`seed ${seed} has yet to finish its recovery, so it runs to its end, even if the time is up`),
+    },
     needsMore(this: void): boolean {
       isExtended = !stop.signal.aborted && clock.whyLonger(standing()) !== undefined;
       return isExtended;

@@ -107,6 +107,8 @@ export class Tally {
 
   /** Returns the violations that no earlier trial had. */
   add(line: TrialLine): readonly TrialViolation[] {
+    this.#addExcused(line);
+    if (line.isCutOff === true) return [];
     const missing = missingVerdict(line);
     const violations = violationsOf(line);
     this.#counts.trials++;
@@ -119,7 +121,6 @@ export class Tally {
     else if (violations.every(({ accepted }) => accepted !== undefined)) this.#addPassed(line);
     if (hasTested) this.#extent = sumOfExtents([this.#extent, usedExtent(line)]);
     this.#addToChecklist(line);
-    this.#addExcused(line);
     for (const [dimension, entries] of Object.entries(exercisedBy(line))) {
       const counts = this.#exercised.get(dimension) ?? new Map<string, number>();
       this.#exercised.set(dimension, counts);

@@ -54,6 +54,8 @@ export const trialLineShape = v.object({
   events: v.optional(v.number(), 0),
   /** The trial found nothing, and is not valid either. */
   isUnknown: v.optional(v.boolean(), false),
+  /** It was healthy when the campaign's time was up, and does not count as a trial. */
+  isCutOff: optional(v.boolean()),
   /** The worst violation, or a harness failure. */
   finding: optional(findingShape),
   /** One for each signature. */

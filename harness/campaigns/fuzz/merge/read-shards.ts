@@ -51,11 +51,13 @@ async function readShard(path: string): Promise<ShardResult> {
   let last: TrialLine | undefined;
   let image: string | undefined;
   let trials = 0;
+  let cutOff = 0;
   let isTruncated = false;
   for await (const line of trialLines(trialsPath)) {
     isTruncated = line === undefined;
     if (line === undefined) continue;
     trials++;
+    if (line.isCutOff === true) cutOff++;
     first ??= line;
     image ??= line.image;
     last = line;
@@ -64,7 +66,7 @@ async function readShard(path: string): Promise<ShardResult> {
   const isComplete =
     campaign === undefined
       ? last?.totalTrials === trials
-      : campaign.ended === 'finished' && campaign.trials === trials;
+      : campaign.ended === 'finished' && campaign.trials === trials - cutOff;
   const isOfEarlierVersion = plan === undefined && last?.atMs === undefined;
   const reasons = [
     isTruncated && 'ends in the middle of a line, so its shard was killed',

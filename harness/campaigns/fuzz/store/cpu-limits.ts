@@ -9,6 +9,9 @@ const minTrialMs = 30_000;
 /** The median trial is short. A longer one gets a multiple of its limit. */
 const [ordinaryLengthMs, maxLengthFactor] = [25_000, 4];
 
+/** A trial that is overdue in its recovery gets this multiple of its limit. It needs a limit too, because stalled nodes may spin. */
+export const overdueCpuFactor = 4;
+
 export function probeCpuLimitMs(campaignMs: number): number {
   return Math.min(probe.maxMs, Math.max(probe.minMs, probe.share * campaignMs));
 }

@@ -13,10 +13,17 @@ import { changeRun } from '../../simulation/simulate-store.ts';
 import { WarmRuns, type WarmSimulation } from '../../simulation/warm-runs.ts';
 import { parseCoverage } from '../coverage/function-coverage.ts';
 import type { FuzzPlan } from '../fuzz-plan.ts';
-import { probeCpuLimitMs, trialCpuLimitMs } from './cpu-limits.ts';
+import { overdueCpuFactor, probeCpuLimitMs, trialCpuLimitMs } from './cpu-limits.ts';
 import { firstSeed, isOpeningSeed } from './opening/opening-tests.ts';
 import type { TrialConfig } from './search-space.ts';
-import { type Execution, type Repetition, type TrialExecutor, TrialStopped } from './store-trial.ts';
+import {
+  type Execution,
+  type Repetition,
+  type TrialExecutor,
+  type TrialLimits,
+  TrialStopped,
+  timeWasUp,
+} from './store-trial.ts';
 
 /** Until a trial needs a cold rerun anyway, this many may go without one. */
 const maxUncheckedTrials = 20;
@@ -44,12 +51,18 @@ export class SimulatedTrials implements TrialExecutor {
     this.#campaignMs = timeLimitMs;
   }
 
-  async run({ seed }: TrialConfig, plan: TestPlan, scratch: string, signal: AbortSignal): Promise<Execution> {
-    const maxCpuMs =
+  async run(
+    { seed }: TrialConfig,
+    plan: TestPlan,
+    scratch: string,
+    { signal, deadline, isExtended }: TrialLimits,
+  ): Promise<Execution> {
+    const ordinaryCpuMs =
       this.#maxCpuMs ??
       (seed === firstSeed
         ? probeCpuLimitMs(this.#campaignMs)
         : trialCpuLimitMs(this.#finishedCpuMs, plan.summary.timeLimitMs));
+    const maxCpuMs = ordinaryCpuMs * (isExtended ? overdueCpuFactor : 1);
     let lastLine = '';
     let usageMessage: string | undefined;
     const simulation = {
@@ -61,21 +74,32 @@ export class SimulatedTrials implements TrialExecutor {
       },
     };
     using limit = new CpuLimit(maxCpuMs);
-    const recorded = await this.#warm.simulate(scratch, {
-      ...simulation,
-      out: scratch,
-      recordsCoverage: true,
-      signal: AbortSignal.any([signal, limit.signal]),
-      onSpawn: limit.watch,
-    });
+    const limits = AbortSignal.any([limit.signal, ...(deadline ? [deadline.signal] : [])]);
+    const whyStopped = (): string =>
+      limit.signal.aborted
+        ? `stopped at the CPU limit of ${formatDurationMs(maxCpuMs)}; raise it with --trial-cpu`
+        : timeWasUp;
+    const recorded = await this.#warm
+      .simulate(scratch, {
+        ...simulation,
+        out: scratch,
+        recordsCoverage: true,
+        signal: AbortSignal.any([signal, limits]),
+        onSpawn: limit.watch,
+      })
+      .catch((error: unknown) => {
+        throw error instanceof EnvironmentError && deadline?.signal.aborted
+          ? new TrialStopped(whyStopped())
+          : error;
+      });
     const { folder, exitCode } = recorded;
     if (exitCode === exitCodes.usage) throw new UsageError(usageMessage ?? lastLine);
-    const isOverLimit = limit.signal.aborted;
+    const isOverLimit = limits.aborted;
     const usedMs = limit.usedMs();
     // The opening's trials are shorter than those that the limit is for.
     const isTypical = !isOpeningSeed(seed) || this.#finishedCpuMs.length === 0;
     if (!isOverLimit && isTypical) this.#finishedCpuMs.push(usedMs);
-    const stopped = `stopped at the CPU limit of ${formatDurationMs(maxCpuMs)}; raise it with --trial-cpu`;
+    const stopped = whyStopped();
     if (folder === undefined && isOverLimit) throw new TrialStopped(stopped);
     if (folder === undefined)
       throw new EnvironmentError(lastLine || `the simulation exited with code ${exitCode}`);
@@ -84,7 +108,8 @@ export class SimulatedTrials implements TrialExecutor {
       { ...recorded, folder },
       {
         cpuLeftMs: Math.min(maxCpuMs - usedMs, this.#maxCpuMs ?? Math.max(minCheckMs, usedMs)),
-        ...(isOverLimit ? { stopped } : { runAgain: () => rerunCold(scratch, again) }),
+        ...(isOverLimit && { stopped }),
+        ...(!limit.signal.aborted && { runAgain: () => rerunCold(scratch, again) }),
       },
     );
   }

@@ -7,6 +7,7 @@ import { conclusionOf, openDetails } from '../../../../checkers/checklist.ts';
 import { extentOf } from '../../../../checkers/coverage/extent.ts';
 import { faultCalls } from '../../../../checkers/faults/fault-spans.ts';
 import { rarePlacesIn } from '../../../../checkers/faults/rare-places.ts';
+import { isRoutine, uncheckedEvents } from '../../../../reports/model/excused-events.ts';
 import { writeReports } from '../../../check/write-reports.ts';
 import { defined } from '../../../core/defined.ts';
 import { traitsOf } from '../../../core/environment-traits.ts';
@@ -29,18 +30,29 @@ import {
 import { settingsOf } from '../../runner/expected-violations.ts';
 import { copyRun } from '../campaign-directory.ts';
 import type { FunctionCoverage } from '../coverage/function-coverage.ts';
-import type { FinishedTrial } from '../fuzz-target.ts';
-import { ownItems } from '../trial-checklist.ts';
+import type { Deadline, FinishedTrial } from '../fuzz-target.ts';
+import { missingVerdict, ownItems } from '../trial-checklist.ts';
 import { missingVerdictOf, type TrialLine } from '../trial-line.ts';
 import { type CheckedTrial, checkTrial } from './check-trial.ts';
+import { isOverdue } from './overdue.ts';
 import type { TrialConfig } from './search-space.ts';
 import { trialChecklist, unusedFaultsOf } from './trial-coverage.ts';
 
 /** Runs the tests of trials, in the simulator or in worker processes. */
 export interface TrialExecutor extends AsyncDisposable {
   /** Writes below `scratch`. Throws UsageError for an error in the adapter, and EnvironmentError if the test left no run. */
-  run(config: TrialConfig, plan: TestPlan, scratch: string, signal: AbortSignal): Promise<Execution>;
+  run(config: TrialConfig, plan: TestPlan, scratch: string, limits: TrialLimits): Promise<Execution>;
 }
+
+export interface TrialLimits {
+  /** Stops the test at once. */
+  readonly signal: AbortSignal;
+  readonly deadline?: Deadline;
+  /** The test was overdue when a limit stopped it, and now runs again. */
+  readonly isExtended?: true;
+}
+
+export const timeWasUp = "stopped when the campaign's time was up";
 
 /** The executor stopped the test before it had recorded anything. */
 export class TrialStopped extends EnvironmentError {}
@@ -73,7 +85,11 @@ export interface Repetition {
   readonly rerun?: Execution;
 }
 
-export interface StoreTrial extends FinishedTrial, Pick<Execution, 'diskCalls' | 'checkpoints' | 'programs'> {
+export interface StoreTrial
+  extends FinishedTrial,
+    Pick<Execution, 'diskCalls' | 'checkpoints' | 'programs' | 'stopped'> {
+  /** A limit stopped it while it was overdue in its recovery. */
+  readonly wasOverdue?: boolean;
   /** Why the trial is a harness failure, if it left a run. */
   readonly problem?: HarnessProblem;
   /** It or a rerun has a violation that its config does not continue after. */
@@ -91,18 +107,42 @@ interface Context {
   readonly signal: AbortSignal;
 }
 
+/** A trial that a limit has stopped while it was overdue runs again, without the deadline and with more CPU time. */
 export async function runStoreTrial(
   config: TrialConfig,
   executor: TrialExecutor,
   corpus: string,
   signal: AbortSignal,
+  deadline?: Deadline,
 ): Promise<StoreTrial> {
   const { plan } = await planConfig(config);
   const context = { config, plan, corpus, signal };
+  const trial = await runOnce(executor, context, { signal, ...defined({ deadline }) });
+  if (trial.hasNewViolation === true || signal.aborted) return trial;
+  if (trial.wasOverdue !== true) return trial.stopped === timeWasUp ? asCutOff(trial) : trial;
+  deadline?.onOverdue(config.seed);
+  await trial[Symbol.asyncDispose]();
+  return runOnce(executor, context, { signal, isExtended: true });
+}
+
+/** It shows nothing, and leaves nothing open. What the store did in it is still listed. */
+function asCutOff(trial: StoreTrial): StoreTrial {
+  const { seed, digest, simulatedMs, events, finding, excused: all = [] } = trial.line;
+  if (finding !== undefined || missingVerdict(trial.line) === undefined) return trial;
+  const gaps = uncheckedEvents(all);
+  const excused = all.filter((event) => !gaps.includes(event) && !isRoutine(event));
+  return {
+    line: { seed, digest, simulatedMs, events, isUnknown: true, isCutOff: true, note: timeWasUp, excused },
+    [Symbol.asyncDispose]: () => trial[Symbol.asyncDispose](),
+  };
+}
+
+async function runOnce(executor: TrialExecutor, context: Context, limits: TrialLimits): Promise<StoreTrial> {
+  const { config, plan } = context;
   const scratch = await mkdtemp(join(tmpdir(), 'faultline-fuzz-'));
   const removal = { [Symbol.asyncDispose]: () => rm(scratch, { recursive: true, force: true }) };
   try {
-    return { ...(await trialOf(await executor.run(config, plan, scratch, signal), context)), ...removal };
+    return { ...(await trialOf(await executor.run(config, plan, scratch, limits), context)), ...removal };
   } catch (error) {
     await removal[Symbol.asyncDispose]();
     if (!(error instanceof EnvironmentError)) throw error;
@@ -110,7 +150,11 @@ export async function runStoreTrial(
       error instanceof TrialStopped
         ? { isUnknown: true, note: error.message }
         : { isUnknown: false, finding: { kind: 'harness', summary: error.message } as const };
-    return { line: { ...drawnOf(context), digest: '', simulatedMs: 0, events: 0, ...outcome }, ...removal };
+    return {
+      line: { ...drawnOf(context), digest: '', simulatedMs: 0, events: 0, ...outcome },
+      ...defined({ stopped: outcome.note }),
+      ...removal,
+    };
   }
 }
 
@@ -164,8 +208,10 @@ async function trialOf(
   const again = rerun && (await trialOf(rerun, context));
   if (again !== undefined && run.verdict.conclusion !== 'violation' && !execution.isInvalid) return again;
   const reruns = again === undefined ? [] : [again, ...(again.reruns ?? [])];
+  const { stopped } = execution;
   return {
     line: { ...line, ...outcomeOf(run, execution, repeats) },
+    ...(stopped !== undefined && { stopped, wasOverdue: isOverdue(run) }),
     reruns: reruns.filter((each) => each.line.finding?.kind === 'violation'),
     hasNewViolation: newSignatures.length > 0 || again?.hasNewViolation === true,
     ...(run.verdict.conclusion === 'harness-failure' && defined({ problem: run.problems[0] })),

@@ -7,7 +7,7 @@ import { isWrongResult } from '../../runner/attempt.ts';
 import { acceptedNames, type ExpectedViolation, isAbout, today } from '../../runner/expected-violations.ts';
 import type { Omission } from '../../runner/omission.ts';
 import type { FuzzPlan } from '../fuzz-plan.ts';
-import type { PlannedTrial, TrialResult } from '../fuzz-target.ts';
+import type { Deadline, PlannedTrial, TrialResult } from '../fuzz-target.ts';
 import type { OpeningSearch } from './opening/aims.ts';
 import type { OpeningTest } from './opening/opening-tests.ts';
 import { isDiskless, type Measured } from './remembered-probe.ts';
@@ -65,13 +65,17 @@ export class StoreTrials {
       faults: (config.nemesis ?? []).flatMap((entry) => [entry, faultOf(entry)]),
       ...defined({ opening: parts, lengthMs }),
       ...(isOptional && { isNeeded: () => !this.#reached.has(aimsAt) }),
-      run: (signal) => this.run(test, signal),
+      run: (signal, deadline) => this.run(test, signal, deadline),
     };
   }
 
-  async run({ config, parts }: Test, signal: AbortSignal): Promise<StoreTrial> {
+  async run({ config, parts }: Test, signal: AbortSignal, deadline?: Deadline): Promise<StoreTrial> {
     const { system, expected, options, plan } = this.#setup;
-    const trial = await this.#execute(continuingAfterKnown(config, system, expected, this.#found), signal);
+    const trial = await this.#execute(
+      continuingAfterKnown(config, system, expected, this.#found),
+      signal,
+      deadline,
+    );
     // A fixed range of seeds draws the same trials whatever it finds.
     const lines = [trial, ...(trial.reruns ?? [])].map(({ line }) => line);
     const violations = plan.lastSeed === Infinity ? lines.flatMap((line) => line.violations ?? []) : [];
@@ -89,9 +93,9 @@ export class StoreTrials {
    * A store that has not served in any run has failed to start, which a run reports unless it stops on crashes. If it does start in
    * that run, its crash was a violation after all.
    */
-  async #execute(config: TrialConfig, signal: AbortSignal): Promise<StoreTrial> {
+  async #execute(config: TrialConfig, signal: AbortSignal, deadline?: Deadline): Promise<StoreTrial> {
     const { executor, plan } = this.#setup;
-    const trial = await runStoreTrial(config, executor, plan.corpus, signal);
+    const trial = await runStoreTrial(config, executor, plan.corpus, signal, deadline);
     this.#hasServed ||= hasStarted(trial);
     if (this.#hasServed || trial.line.crashedAtStartup !== true || signal.aborted) return trial;
     const again = await runStoreTrial({ ...config, stopOnCrash: false }, executor, plan.corpus, signal);

@@ -5,18 +5,21 @@ import { faultCoverage } from '../../../../checkers/coverage/fault-coverage.ts';
 import type { TestRun } from '../../../run/finished-run.ts';
 import { completionGoal } from '../../../run/verdict/run-checklist.ts';
 import type { TrialLine } from '../trial-line.ts';
+import { isOverdue } from './overdue.ts';
 import { faultOf } from './search-space.ts';
 
 /** `stopped` says why the campaign stopped the trial. That neither interrupts the campaign nor counts as a harness failure. */
-export function trialChecklist(
-  { verdict: { checklist = [] } }: TestRun,
-  stopped: string | undefined,
-): Checklist {
+export function trialChecklist(run: TestRun, stopped: string | undefined): Checklist {
+  const { checklist = [] } = run.verdict;
   const isComplete = checklist.some(({ name, status }) => name === completionGoal.name && status === 'met');
   if (stopped === undefined || isComplete) return checklist;
   const others = checklist.filter(({ kind, status }) => status === 'violated' || kind !== 'run');
+  const isOnlyStall = isOverdue(run) && !others.some(({ obstacle }) => obstacle === 'stall');
+  const completion = isOnlyStall
+    ? notShown(completionGoal, `the trial was overdue in its recovery when it was ${stopped}`, 'stall')
+    : notShown(completionGoal, stopped);
   // A stall is why the trial took so long, so it comes first.
-  return [notShown(completionGoal, stopped), ...others].toSorted(
+  return [completion, ...others].toSorted(
     (a, b) => Number(b.obstacle === 'stall') - Number(a.obstacle === 'stall'),
   );
 }

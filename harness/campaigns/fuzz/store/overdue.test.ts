@@ -1,0 +1,40 @@
+import { expect, it } from 'vitest';
+import { History } from '../../../../checkers/history/history.ts';
+import type { TestRun } from '../../../run/finished-run.ts';
+import { isolate, type Step, scriptedRun } from '../../../run/verdict/scripted-run.fixture.ts';
+import { isOverdue } from './overdue.ts';
+import { trialChecklist } from './trial-coverage.ts';
+
+const fault = (from: number, to: number): Step[] => [isolate(from, 'n1'), [to, 'stop-partition', {}]];
+
+/** A run of 30 seconds, in which the calls of these nodes fail after the fifth. */
+function runOf(steps: readonly Step[], failing: readonly string[], code = 'timeout') {
+  const { plan, timeline } = scriptedRun(steps, (node, at) => at <= 5 || !failing.includes(node), {});
+  const ops = [...timeline.history].map((op) => (op.type === 'fail' ? { ...op, error: { code } } : op));
+  return { plan, history: History.of(ops) };
+}
+
+it.each([
+  ['a node hangs after a heal', true, runOf(fault(5, 10), ['n1'])],
+  ['it still hangs during the next fault', true, runOf([...fault(5, 10), isolate(11, 'n2')], ['n1'])],
+  ['it hangs some time after a heal', true, runOf(fault(1, 2), ['n1'])],
+  ['all nodes refuse writes', true, runOf(fault(5, 10), ['n1', 'n2', 'n3'], 'refused')],
+  ['a follower refuses writes', false, runOf(fault(5, 10), ['n1'], 'refused')],
+  ['all nodes serve', false, runOf(fault(5, 10), [])],
+  ['the fault is still active', false, runOf([isolate(5, 'n1')], ['n1'])],
+  ['the fault has just been healed', false, runOf(fault(5, 28), ['n1'])],
+])('if %s, a stopped trial is overdue and keeps its campaign from passing: %s', (_, expected, run) => {
+  expect(isOverdue(run)).toBe(expected);
+  const [item] = trialChecklist({ ...run, verdict: {} } as TestRun, 'stopped');
+  expect(item?.obstacle === 'stall').toBe(expected);
+});
+
+it.each([
+  ['main', false],
+  ['recovery', true],
+  ['final', true],
+])('a trial that serves, but stays in the phase %s, is overdue: %s', (value, expected) => {
+  const { plan, history } = runOf([[10, 'phase', {}]], []);
+  const ops = [...history].map((op) => (op.f === 'phase' ? { ...op, value } : op));
+  expect(isOverdue({ plan, history: History.of(ops) })).toBe(expected);
+});

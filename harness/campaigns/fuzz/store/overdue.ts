@@ -1,0 +1,57 @@
+// Whether a limit may end a trial. Stalled trials are the longest, so a limit that ended any trial would pick them. Pure.
+
+import { faultSpans } from '../../../../checkers/faults/fault-spans.ts';
+import type { History } from '../../../../checkers/history/history.ts';
+import { nanosPerMs } from '../../../core/time/clock.ts';
+import { isAnswer, isReply } from '../../../run/liveness/call-errors.ts';
+import type { JudgedPlan } from '../../../run/verdict/recorded-facts.ts';
+import { Timeline } from '../../../run/verdict/timeline.ts';
+
+/** A shorter wait may be an ordinary failover or restart. */
+const minWaitMs = 5_000;
+
+/** Whether the trial still waits for its end after the last heal, or for a node or a write after an earlier one. */
+export function isOverdue({
+  history,
+  plan,
+}: {
+  readonly history: History;
+  readonly plan: JudgedPlan;
+}): boolean {
+  if (history.length === 0) return false;
+  const timeline = new Timeline(history, plan, []);
+  // The history shows neither the wait for nodes without clients nor a control run.
+  if (timeline.indexOf('final') !== Infinity) return true;
+  const spans = faultSpans(history, plan.faults).map(({ startIndex, healIndex }) => ({
+    from: history.time(startIndex),
+    to: healIndex === undefined ? Infinity : history.time(healIndex),
+  }));
+  const heals = spans
+    .map(({ to }) => to)
+    .filter((at) => !spans.some(({ from, to }) => from <= at && at < to));
+  const servedAt = Math.min(
+    ...[timeline.lastWriteAt(history.length), ...lastReplies(history)].filter(Number.isFinite),
+  );
+  const dueAt = history.time(history.length - 1) - minWaitMs * nanosPerMs;
+  const isLeftAlone = spans.every(({ to }) => to <= dueAt);
+  return (
+    timeline.timeOf('recovery') <= dueAt ||
+    (isLeftAlone && servedAt <= dueAt) ||
+    heals.some((at) => servedAt <= at && at <= dueAt)
+  );
+}
+
+/** When each node last replied, of those that have been called since. */
+function lastReplies(history: History): readonly number[] {
+  const repliedAt = new Map<string | undefined, number>();
+  const awaited = new Set<string | undefined>();
+  for (const op of history) {
+    if (op.process === 'nemesis') continue;
+    if (op.type === 'invoke') awaited.add(op.node);
+    else if (isAnswer(op) || (op.type === 'fail' && isReply(op))) {
+      repliedAt.set(op.node, op.time);
+      awaited.delete(op.node);
+    }
+  }
+  return [...awaited].flatMap((node) => repliedAt.get(node) ?? []);
+}
