@@ -1,6 +1,6 @@
 // The result of reading an adapter. Code that gets it can take each field's name to mean the field.
 
-import type { SettingValues, System } from '../../harness/core/system.ts';
+import type { System } from '../../harness/core/system.ts';
 import type { PollWrapper } from './clients/poll-connections.ts';
 import type { StoreWithRoles } from './roles/role-fields.ts';
 
@@ -13,8 +13,8 @@ export interface AdapterReading {
   readonly actions?: { readonly runsByDefault: boolean; readonly problem: string | undefined };
   /** Wraps each call of `leads` and `status`. */
   readonly wrapPoll?: PollWrapper;
-  /** Wraps the values in `node.settings`. */
-  readonly wrapSettings?: (values: SettingValues) => SettingValues;
+  /** Reading an undeclared setting is an error. */
+  readonly hasStrictSettings?: boolean;
   /** Builds the system, and adds what the reading found, such as the pin or warnings. */
   readonly complete: (build: () => System) => System;
 }

@@ -28,6 +28,7 @@ import { storeAdministration } from './nodes/store-administration.ts';
 import { systemFaults } from './nodes/store-faults.ts';
 import { actOnProcess } from './nodes/store-processes.ts';
 import { parseStatus } from './nodes/store-status.ts';
+import { watchedSettings } from './nodes/watched-settings.ts';
 import { checkClientPort } from './startup/await-listening.ts';
 import { type Asked, findApart } from './startup/find-apart.ts';
 import type { Placement } from './startup/placement.ts';
@@ -43,7 +44,7 @@ interface AdapterOptions {
 /** The adapter must have passed `validateStore`. See `storeSystem` for the options. */
 export function adapterSystem<Connection = StoreNode>(
   given: Store<Connection>,
-  { actions: declared, wrapPoll, wrapSettings = (values) => values }: AdapterReading,
+  { actions: declared, wrapPoll, hasStrictSettings = false }: AdapterReading,
   { directory, image, placement }: AdapterOptions,
 ): RoleSystem {
   const pool = given.client && new ClientPool(given as unknown as Store);
@@ -62,7 +63,6 @@ export function adapterSystem<Connection = StoreNode>(
   ]);
   const { software, ...releases } = adapterSoftware(given, directory, image);
   const cluster = new StoreCluster(store, ports, releases, placement, wrapPoll);
-  cluster.settings = wrapSettings(cluster.settings);
   const viewOf = (node: Node): StoreNode => cluster.viewOf(node);
   const seen = observations(store, cluster);
 
@@ -81,14 +81,7 @@ export function adapterSystem<Connection = StoreNode>(
         choose: (node, version) => void cluster.versions.set(node, version),
       },
     }),
-    ...(store.settings && {
-      settings: {
-        choices: store.settings,
-        choose(values) {
-          cluster.settings = wrapSettings(values);
-        },
-      },
-    }),
+    ...settingsOf(store, cluster, hasStrictSettings),
     programs: programsOf(cluster),
     assertionOutput: readAssertionOutput,
     commandWords: () => [...cluster.commandWords],
@@ -111,6 +104,7 @@ export function adapterSystem<Connection = StoreNode>(
     },
     checkHealth: checkClientPort,
     hasServed: (node) => cluster.hasServed(node),
+    configurationFiles: () => [...cluster.configurationFiles],
     lostFirstWrite: () => cluster.lostFirstWrite,
     closeConnections: () => cluster.closeConnections(),
     warnings: (nodes, signal) => formationWarnings(store, cluster, nodes, signal),
@@ -287,4 +281,18 @@ function patternOf(line: string | RegExp): RegExp {
   return typeof line === 'string'
     ? new RegExp(line.replaceAll(/[$()*+.?[\\\]^{|}]/g, String.raw`\$&`))
     : line;
+}
+
+function settingsOf<Connection>(
+  { settings: choices }: Store<Connection>,
+  cluster: StoreCluster<Connection>,
+  isStrict: boolean,
+): Pick<RoleSystem, 'settings' | 'readSettings'> {
+  const reads = new Set<string>();
+  const choose = (values: StoreNode['settings']): void => {
+    reads.clear();
+    cluster.settings = watchedSettings(values, reads, isStrict);
+  };
+  choose(cluster.settings);
+  return { ...(choices && { settings: { choices, choose } }), readSettings: () => [...reads] };
 }

@@ -5,7 +5,6 @@ import { findNewerPin, parsePin } from '../../harness/core/pinned-versions.ts';
 import { readUnpinned } from '../released/adapter/read-unpinned.ts';
 import { findActionError, stepFields } from './actions/declared-steps.ts';
 import type { AdapterReading } from './adapter-reading.ts';
-import { strictSettings } from './nodes/strict-settings.ts';
 import type { StoreWithRoles } from './roles/role-fields.ts';
 import { validateRoles } from './roles/validate-roles.ts';
 import { findMemberError } from './strict-members.ts';
@@ -33,7 +32,7 @@ function readByVersion(written: unknown, source: string | undefined): AdapterRea
       adapter,
       hasRoles: adapter.roles !== undefined || adapter.compose !== undefined,
       ...(hasSteps && { actions: { runsByDefault: true, problem: findActionError(Object(adapter)) } }),
-      wrapSettings: strictSettings,
+      hasStrictSettings: true,
       complete: (build) => ({ ...build(), pin }),
     }
   );

@@ -14,13 +14,14 @@ import { prepareCampaign, runCampaign } from '../campaigns/fuzz/run-campaign.ts'
 import { type GateVerdict, shardOf } from '../campaigns/gate/conclude-gate.ts';
 import type { Gate } from '../campaigns/gate/gate.ts';
 import { campaignDirectoryOf, printedGate, readGate } from '../campaigns/gate/gate-directory.ts';
+import { ignoredFlags, usesFlag } from '../campaigns/gate/gate-omissions.ts';
 import { gateProgress } from '../campaigns/gate/gate-progress.ts';
 import { reportToGithub } from '../campaigns/gate/report-to-github.ts';
 import { gateDocument } from '../campaigns/gate/reports/gate-document.ts';
 import { additionLines, gatePlan } from '../campaigns/gate/reports/gate-plan.ts';
 import { requiredOfCampaign } from '../campaigns/gate/requirements.ts';
 import { finishGate, runGate } from '../campaigns/gate/run-gate.ts';
-import { omissionsByReason } from '../campaigns/runner/omission.ts';
+import { distinctOmissions, omissionsByReason } from '../campaigns/runner/omission.ts';
 import { defined } from '../core/defined.ts';
 import { UsageError } from '../core/errors.ts';
 import { shellWords } from '../core/process/shell-words.ts';
@@ -45,10 +46,14 @@ export async function gateCommand(args: GateArguments): Promise<number> {
   const fuzz = pendingCampaign(gate);
   const isBlocked = gate.blockedBy !== undefined;
   await using prepared =
-    fuzz && !isBlocked ? await prepareCampaign(fuzz, gate.policy.expectedViolations ?? []) : undefined;
+    fuzz && !isBlocked
+      ? await prepareCampaign(fuzz, gate.policy.expectedViolations ?? [], (flag) =>
+          usesFlag(gate.cells, flag),
+        )
+      : undefined;
   const notes = [
     ...(gate.notes ?? []),
-    ...omissionsByReason(gate.omissions ?? []).map(
+    ...omissionsByReason(distinctOmissions([...(gate.omissions ?? []), ...ignoredFlags(gate.cells)])).map(
       ({ what, why, isPhrase }) => `this gate ${isPhrase ? 'leaves out' : 'does not test'} ${what}: ${why}`,
     ),
   ];

@@ -58,6 +58,10 @@ export interface RunnableNodes extends Omit<api.RunnableNodes, Defaulted | 'excu
   readonly usesFieldOf07?: true;
   /** Reports each own switch once, until the result is disposed of. Absent with a pin. */
   watchOwnSwitches?(onOwn: (found: OwnSwitch) => void): Disposable;
+  /** The names that its adapter has looked up in `node.settings` in this run. */
+  readSettings?(): readonly string[];
+  /** The files that its adapter has put into the nodes' data directories, relative to those. */
+  configurationFiles?(): readonly string[];
   /** Says what happened if the store lost the write with which its start was checked. */
   lostFirstWrite?(): string | undefined;
   /** Whether the node has begun to serve, although it may not be ready yet. */

@@ -62,12 +62,17 @@ export async function planConfig(asked: TestConfig): Promise<PlannedTest> {
   );
   refuseEndlessWarmUp(config);
   const loaded = { ...config, ...system, ...(await loadWorkload(given)) };
-  const plan = withSavedConfig(planTest(loaded), given);
+  const tested = withSavedConfig(planTest(loaded), given);
+  const ignored = [
+    ...ignoredSettingWarnings(config, tested.summary),
+    ...egressWarnings(tested.system, tested.summary.environment),
+    ...unusedImageWarnings(tested, config),
+  ];
+  // A campaign draws settings for its trials whether or not they use them.
+  const plan = tested.stopOnCrash ? tested : { ...tested, notes: ignored };
   const warnings = [
-    ...ignoredSettingWarnings(config),
+    ...ignored,
     ...plan.system.definitionWarnings,
-    ...egressWarnings(plan.system, plan.summary.environment),
-    ...unusedImageWarnings(plan, config),
     ...(plan.failFast === true && plan.liveChecker === undefined ? [partialFailFastWarning] : []),
     ...(recorded?.plan === undefined ? [] : otherSystemWarnings(recorded.plan, plan.summary)),
   ];

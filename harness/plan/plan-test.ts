@@ -54,7 +54,7 @@ import { workloadOf } from './plan-workload.ts';
 import { refuseImpossible } from './refuse-impossible.ts';
 import { missedWithoutPin } from './released/pin-advice.ts';
 import { refuseUnusableImage } from './system-image.ts';
-import { resolveSettings } from './system-settings.ts';
+import { resolveSettings, settingNames } from './system-settings.ts';
 import { maelstromBinary } from './user-files/maelstrom-binary.ts';
 
 const SECOND = 1000;
@@ -152,7 +152,7 @@ function planUnvaried(given: TestConfig, salt: Salt): TestPlan {
     environment,
     system,
     ...(losesUnsyncedData(faults) && config.firstStartLoss && { risksFirstStart: true }),
-    ...(settings && { settings }),
+    ...(settings && { settings, namedSettings: settingNames(config.settings) }),
     workload,
     checker: checkerOf(workload, spec, config.continueAfter, config.checkTimeoutMs),
     faults,

@@ -32,6 +32,11 @@ export function resolveSettings(
   );
 }
 
+/** The names in `name=value,name=value`. */
+export function settingNames(text: string | undefined): readonly string[] {
+  return text ? separated(text).map((entry) => entry.replace(/=.*/s, '')) : [];
+}
+
 /** A numeric setting also takes numbers that the adapter does not list. */
 function parseValue(name: string, text: string, listed: readonly SettingValue[]): SettingValue {
   const match = listed.find((value) => String(value) === text);

@@ -27,6 +27,7 @@ import type { RunState } from './run-state.ts';
 import { startCluster } from './start-cluster.ts';
 import type { TestPlan } from './test-plan.ts';
 import { killingFaults } from './verdict/kills-without-files.ts';
+import { settingFacts } from './verdict/unused-settings.ts';
 
 export async function recordHistory(plan: TestPlan, state: RunState): Promise<HarnessMeasures> {
   const { usualPorts, fixedPorts, software, folder: directory } = plan.system;
@@ -114,6 +115,9 @@ export async function recordHistory(plan: TestPlan, state: RunState): Promise<Ha
       const crashed = environment.nodes.filter(({ name }) => crashes.some(({ node }) => node === name));
       await keepCrashedData(crashed, state.directory.path, note);
     }
+    // On a running cluster, declared settings are not part of the plan.
+    const reads = plan.summary.isAttached ? undefined : plan.system.readSettings?.();
+    if (reads !== undefined) Object.assign(state.seen, settingFacts(plan, reads));
     await state.stage('environment down', async () => {
       try {
         await environment[Symbol.asyncDispose]();
@@ -181,7 +185,11 @@ function reportRaftError({ summary }: TestPlan, state: RunState, error: unknown)
 async function noteEmptyData({ plan, environment, state }: Running): Promise<void> {
   const { summary, system } = plan;
   if (killingFaults(summary).length === 0 || summary.isAttached || system.isBuiltIn || state.isCutOff) return;
-  const empty = await findNodesWithoutFiles(environment.nodes, plan.environment.simulatesController === true);
+  const empty = await findNodesWithoutFiles(
+    environment.nodes,
+    plan.environment.simulatesController === true,
+    system.configurationFiles?.() ?? [],
+  );
   if (empty.length > 0) state.seen.nodesWithoutFiles = empty;
 }
 

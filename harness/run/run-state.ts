@@ -306,6 +306,7 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
       }),
     });
     const notes = [
+      ...(this.#plan.notes ?? []),
       ...this.#warnings,
       ...this.#causes(verdict),
       ...remarks,

@@ -25,6 +25,10 @@ export interface TestPlan {
   readonly maskSecrets?: (text: string) => string;
   /** Absent if the system lists none. */
   readonly settings?: SettingValues;
+  /** The names in `--settings`. */
+  readonly namedSettings?: readonly string[];
+  /** Warnings about the plan that its result keeps. */
+  readonly notes?: readonly string[];
   readonly workload: Workload;
   readonly checker: Checker;
   /** Client and fault operations that replace the default phases. */

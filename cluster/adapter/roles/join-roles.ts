@@ -46,6 +46,7 @@ export function joinRoles(roles: readonly SystemRole[]): Joined {
     closeConnections() {
       for (const system of systems) system.closeConnections?.();
     },
+    configurationFiles: () => systems.flatMap((system) => system.configurationFiles?.() ?? []),
     lostFirstWrite: () => systems.map((system) => system.lostFirstWrite?.()).find(Boolean),
     stop: (node) => systemOf(node).stop(node),
     warnings: async (nodes, signal) =>
@@ -99,8 +100,9 @@ function programsAndSettings(
   systems: readonly RoleSystem[],
   front: RoleSystem,
   systemOf: (node: Node) => System,
-): Pick<System, 'programs' | 'settings'> {
+): Pick<System, 'programs' | 'settings' | 'readSettings'> {
   return {
+    readSettings: () => systems.flatMap((system) => system.readSettings?.() ?? []),
     programs: {
       names: () => [...new Set(systems.flatMap(({ programs }) => programs?.names() ?? []))],
       async act(node, program, action) {

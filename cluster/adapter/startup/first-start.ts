@@ -8,13 +8,13 @@ import { untilAborted } from '../clients/fresh-signal.ts';
 
 const writeFile = 'mkdir -p "$(dirname "$1")" && printf %s "$2" >"$1"';
 
-/** `join` replaces `setUp` on every node but the first. `rejoin` replaces both on a node that has left the cluster. */
+/** `join` replaces `setUp` on every node but the first. `rejoin` replaces both on a node that has left the cluster. Resolves to the names in `files`. */
 export async function prepareNode<Connection>(
   store: Store<Connection>,
   node: StoreNode,
   step: 'setUp' | 'join' | 'rejoin',
   signal: AbortSignal,
-): Promise<void> {
+): Promise<readonly string[]> {
   const files: unknown = store.files?.(node) ?? {};
   if (
     typeof files !== 'object' ||
@@ -31,6 +31,7 @@ export async function prepareNode<Connection>(
   }
   try {
     await untilAborted(signal, (fresh) => store[step]?.(node, fresh));
+    return Object.keys(files);
   } catch (error) {
     throw new EnvironmentError(`${store.name}: ${step}: ${errorText(error)}`, {
       node: node.name,

@@ -39,6 +39,7 @@ export class StoreCluster<Connection> {
   settings: SettingValues;
   /** The executables and absolute paths in the commands so far. */
   readonly commandWords = new Set<string>();
+  readonly configurationFiles = new Set<string>();
   /** What happened, if the store lost the write of the smoke check. */
   lostFirstWrite: string | undefined;
   readonly #epochs = new WeakMap<Node, Epoch>();
@@ -182,7 +183,8 @@ export class StoreCluster<Connection> {
     if (view.isNew) {
       const joins = this.#store.join !== undefined && view.number > 1;
       if (joins) await (this.#isPrepared ??= this.#prepare(node, signal));
-      await prepareNode(this.#store, view, joins ? 'join' : 'setUp', signal);
+      const files = await prepareNode(this.#store, view, joins ? 'join' : 'setUp', signal);
+      for (const file of files) this.configurationFiles.add(file);
       this.#haveStarted.add(node);
     }
     await this.#startProcesses(node, view);

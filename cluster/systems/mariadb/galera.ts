@@ -29,7 +29,7 @@ export function galera({ strict = false } = {}): Store<Socket> {
           skip-grant-tables
           binlog-format=ROW
           innodb-autoinc-lock-mode=2
-          innodb-flush-log-at-trx-commit=${settings['flushLogAtCommit'] ?? 1}
+          innodb-flush-log-at-trx-commit=${strict ? 1 : settings['flushLogAtCommit']}
           ${smallLog}
           innodb-snapshot-isolation=${strict ? 'ON' : 'OFF'}
           wsrep-sync-wait=${strict ? 15 : 0}

@@ -46,8 +46,9 @@ export interface CampaignRun {
 export async function prepareCampaign(
   options: FuzzOptions,
   expected: readonly ExpectedViolation[],
+  isUsedElsewhere?: FuzzPlan['isUsedElsewhere'],
 ): Promise<PreparedCampaign> {
-  const plan = fuzzPlan(options);
+  const plan = { ...fuzzPlan(options), isUsedElsewhere };
   const target = await targetOf(options, plan, expected);
   const described = describeCampaign(options, plan, target);
   return { plan, target, described, expected, [Symbol.asyncDispose]: () => target[Symbol.asyncDispose]() };

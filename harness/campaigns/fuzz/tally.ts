@@ -6,6 +6,7 @@ import { type Extent, sumOfExtents } from '../../../checkers/coverage/extent.ts'
 import { eventKey } from '../../../checkers/excused-event.ts';
 import { defined } from '../../core/defined.ts';
 import { withoutCheckedFailover } from '../../run/verdict/judge-failover.ts';
+import { withoutReadSettings } from '../../run/verdict/unused-settings.ts';
 import {
   type Campaign,
   type CampaignFinding,
@@ -149,7 +150,10 @@ export class Tally {
       ),
       withoutVerdict: [...this.#withoutVerdict.values()].sort((a, b) => b.trials - a.trials),
       excused: withoutCheckedFailover(
-        withoutCheckedRules([...this.#excused.values()], this.#shown),
+        withoutCheckedRules(
+          withoutReadSettings([...this.#excused.values()], ({ trials }) => trials < this.#counts.validTrials),
+          this.#shown,
+        ),
         this.#shown,
       ).toSorted((a, b) => b.trials - a.trials),
       exercised: Object.fromEntries(dimensions.filter(([, counts]) => Object.keys(counts).length > 0)),

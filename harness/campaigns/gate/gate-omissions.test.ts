@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import { expect, it } from 'vitest';
+import { unusedSettings } from '../../run/verdict/unused-settings.ts';
 import { campaignOf, invalidTrial, plan, validTrial } from '../fuzz/campaign.fixture.ts';
 import { missedOpeningShape } from '../fuzz/missed-opening.ts';
 import { concludeGate } from './conclude-gate.ts';
@@ -31,7 +32,9 @@ it('lists a flag that no test uses, and passes on other warnings', () => {
   expect(notChecked(gateOf([ignoring]))).toEqual([
     'Testing with --values: the flag has no effect: set has no registers',
   ]);
-  expect(notChecked(gateOf([ignoring, [testCase('b'), valid]]))).toEqual([]);
+  const using = testCase('b', { test: 'other', words: ['test', 'register', '--values', 'small'] });
+  expect(notChecked(gateOf([ignoring, [using, valid]]))).toEqual([]);
+  expect(notChecked(gateOf([ignoring, [testCase('b'), valid]]))).toHaveLength(1);
   expect(concludeGate(gateOf([ignoring]), '2026-01-02').notes).toEqual(['the adapter has no health check']);
 });
 
@@ -113,4 +116,12 @@ it("the terminal counts the simulator's timed faults, and leaves unmeasured func
   expect(gateText(verdict)).not.toMatch(/late-kind|cut-at-handover|functions:/);
   expect(gateText(verdict)).toContain('2 faults timed at Raft events: not checked');
   expect(gateSummary(verdict)).toMatch(/not measured.*libz/s);
+});
+
+it('lists a setting unless a test that was given it has read it', () => {
+  const words = ['test', 'register', '--settings', 'size=1'];
+  const excused = unusedSettings({ unreadSettings: ['size'], isPartial: false });
+  const unread = [testCase('a', { words }), { ...valid, excused }] as const;
+  expect(notChecked(gateOf([unread, [testCase('b'), valid]]))).toEqual([expect.stringContaining("'size'")]);
+  expect(notChecked(gateOf([unread, [testCase('b', { words }), valid]]))).toEqual([]);
 });

@@ -10,6 +10,7 @@ import { raftOmissions } from '../fuzz/raft-omissions.ts';
 import { exercisedNames, isTimedFault, namedFaults } from '../fuzz/reports/campaign-facts.ts';
 import { distinctOmissions, type Omission } from '../runner/omission.ts';
 import type { Gate, TestCase } from './gate.ts';
+import { flagValue } from './matrix.ts';
 import type { TestOutcome } from './test-outcome.ts';
 import type { TestedSystem } from './tested-systems.ts';
 
@@ -63,14 +64,12 @@ function skippedTests({ ended }: Gate, left: readonly TestCase[]): readonly Omis
   return [{ kind: 'other', name: plural(left.length, 'more test'), why }];
 }
 
-/** A flag that a matrix gives to all of its tests has done its job if one of them uses it. */
-function ignoredFlags(tests: readonly TestCase[]): readonly Omission[] {
+/** A flag that several tests get has done its job if one of them uses it. */
+export function ignoredFlags(tests: readonly TestCase[]): readonly Omission[] {
   const ignoredBy = ({ warnings = [] }: TestCase) => warnings.flatMap((each) => ignoredFlagIn(each) ?? []);
-  const isUsed = (flag: string, entry: string | undefined): boolean =>
-    tests.some((each) => each.test === entry && !ignoredBy(each).some((ignored) => ignored.flag === flag));
   return tests.flatMap((testCase) =>
     ignoredBy(testCase)
-      .filter(({ flag }) => !isUsed(flag, testCase.test))
+      .filter(({ flag }) => !usesFlag(tests, flag))
       .map(
         ({ flag, reason }): Omission => ({
           kind: 'other',
@@ -78,6 +77,15 @@ function ignoredFlags(tests: readonly TestCase[]): readonly Omission[] {
           why: `the flag has no effect: ${reason}`,
         }),
       ),
+  );
+}
+
+/** Whether a test has the flag, and does not ignore it. `flag` may be followed by an entry of its list. */
+export function usesFlag(tests: readonly TestCase[], flag: string): boolean {
+  const [name = flag, entry = ''] = flag.split(' ');
+  return tests.some(
+    ({ words, warnings = [] }) =>
+      flagValue(words, name)?.includes(entry) && warnings.every((each) => ignoredFlagIn(each)?.flag !== flag),
   );
 }
 

@@ -87,3 +87,10 @@ export function seedsOf(text: string): readonly number[] {
   });
   return [...new Set(seeds)];
 }
+
+/** The value of a flag in a test's command: empty for a switch, and undefined if the flag is absent. */
+export function flagValue(argv: readonly string[], flag: string): string | undefined {
+  if (!argv.includes(flag)) return undefined;
+  const next = argv[argv.indexOf(flag) + 1] ?? '';
+  return next.startsWith('--') ? '' : next;
+}

@@ -5,12 +5,14 @@ import { distinctEvents } from '../../../checkers/excused-event.ts';
 import type { ListedEvent } from '../../../reports/model/excused-events.ts';
 import { defined } from '../../core/defined.ts';
 import { withoutCheckedFailover } from '../../run/verdict/judge-failover.ts';
+import { withoutReadSettings } from '../../run/verdict/unused-settings.ts';
 import { type Campaign, excusedOf } from '../fuzz/campaign.ts';
 import { campaignKind } from '../fuzz/campaign-directory.ts';
 import { withoutCheckedRules } from '../fuzz/raft-omissions.ts';
 import { systemText } from '../fuzz/reports/breakage.ts';
 import type { Attempt } from '../runner/attempt.ts';
 import type { Gate } from './gate.ts';
+import { hasReadSetting } from './read-settings.ts';
 import { hasVerdict, type TestOutcome } from './test-outcome.ts';
 
 export interface TestedSystem {
@@ -37,7 +39,9 @@ export function testedSystems(allTests: readonly TestOutcome[], gate: Gate): rea
       label: names.length > 1 ? ` (${systemText(name)})` : '',
       tests,
       campaign,
-      excused: excusedIn(attempts, campaign),
+      excused: withoutReadSettings(excusedIn(attempts, campaign), (event) =>
+        hasReadSetting(tests, campaign, event),
+      ),
       extent: sumOfExtents(campaign === undefined ? extents : [...extents, campaign.extent]),
     };
   });

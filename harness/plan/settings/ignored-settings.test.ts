@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { TestConfig } from '../config/test-config.ts';
-import { ignoredSettingWarnings, refuseEndlessWarmUp } from './ignored-settings.ts';
+import { planConfig } from '../plan-config.ts';
+import { ignoredFlagIn, ignoredSettingWarnings, refuseEndlessWarmUp } from './ignored-settings.ts';
 
 describe('settings about faults', () => {
   const withBoth = { workload: 'register', nemesisIntervalMs: 1_000, warmUpMs: 9_000, timeLimitMs: 5_000 };
@@ -88,4 +89,25 @@ describe('settings that only some workloads, systems or environments use', () =>
   ])('cause none where they are used: %j', (config) => {
     expect(ignoredSettingWarnings(config)).toEqual([]);
   });
+});
+
+it.each<[Partial<TestConfig>, string[]]>([
+  [{ failoverTimeoutMs: 5 }, []],
+  [{ failoverTimeoutMs: 5, nemesis: ['kill'] }, ['--failover-timeout']],
+  [{ failoverTimeoutMs: 0, nemesis: ['kill'] }, []],
+  [{ failoverTimeoutMs: 5, without: ['failover'] }, ['--failover-timeout']],
+  [{ without: ['laps', 'write-once-keys'], faultline: '0.6' }, ['--without write-once-keys']],
+  [{ without: ['laps', 'write-once-keys'], faultline: '0.8' }, []],
+  [{ firstStartLoss: true, nemesis: ['kill:all'] }, ['--first-start-loss']],
+  [{ firstStartLoss: true, nemesis: ['power:all'] }, []],
+  [{ avoidRefusals: true, nodes: 1, nemesis: ['kill'] }, ['--avoid-refusals']],
+  [{ killAtEnd: true, keep: true }, ['--kill-at-end']],
+])('the result of a test with %j names %j', async (changes, flags) => {
+  const { plan } = await planConfig({
+    workload: 'register',
+    system: 'etcd',
+    environment: 'docker',
+    ...changes,
+  });
+  expect(plan.notes?.map((note) => ignoredFlagIn(note)?.flag)).toEqual(flags);
 });

@@ -9,21 +9,28 @@ import { defaultFaultsOf } from '../faults/default-faults.ts';
 import { formatDurationMs } from '../flags/duration.ts';
 import type { TestTraits } from './scopes.ts';
 
-/** One line for each setting that the test does not use. */
-export function ignoredSettingWarnings(config: TestConfig): readonly string[] {
-  const traits = traitsOf(config);
-  return givenSettings(config).flatMap(({ name, setting, value }) => {
-    const isOff = value === false || (name === 'failoverTimeoutMs' && value === 0);
-    const reason = setting.usedBy.map((scope) => scope.whyIgnored(traits)).find((why) => why !== false);
-    return isOff || reason === undefined ? [] : [`--${setting.flag} has no effect: ${reason}`];
-  });
+/** One line for each setting that the test does not use. Without a plan, only for those that the config alone rules out. */
+export function ignoredSettingWarnings(config: TestConfig, plan?: TestTraits['plan']): readonly string[] {
+  const traits = { ...traitsOf(config), plan };
+  return givenSettings(config).flatMap(
+    ({ setting: { flag, usedBy, offValue = false, isUsedByEntry }, value }) => {
+      if (value === offValue) return [];
+      const entries = isUsedByEntry ? (value as readonly string[]) : [undefined];
+      return entries.flatMap((entry) => {
+        const reason = usedBy.map((scope) => scope.whyIgnored(traits, entry)).find((why) => why !== false);
+        return reason === undefined
+          ? []
+          : `--${flag}${entry === undefined ? '' : ` ${entry}`} has no effect: ${reason}`;
+      });
+    },
+  );
 }
 
 /** The parts of such a line; undefined for any other warning. */
 export function ignoredFlagIn(
   warning: string,
 ): { readonly flag: string; readonly reason: string } | undefined {
-  const [, flag, reason] = /^(--[\w-]+) has no effect: (.*)/.exec(warning) ?? [];
+  const [, flag, reason] = /^(--[\w-]+(?: [\w-]+)?) has no effect: (.*)/.exec(warning) ?? [];
   return flag === undefined || reason === undefined ? undefined : { flag, reason };
 }
 
@@ -59,6 +66,7 @@ function traitsOf(config: TestConfig): TestTraits {
     isMaelstrom: bin !== undefined,
     isBuiltIn: bin === undefined && isBuiltIn(config.system),
     nemesis,
+    keepsCluster: config.keep === true,
     workload: {
       name: entry?.name ?? built?.name,
       isPrebuilt: typeof workload === 'object',

@@ -1,5 +1,9 @@
 // Which workloads, systems, environments and faults use a setting.
 
+import { adds } from '../../run/additions.ts';
+import type { PlanSummary } from '../../run/finished-run.ts';
+import { losesUnsyncedData } from '../faults/first-start.ts';
+
 /** What scopes know about a test. A workload trait is undefined if only running the workload's file could tell. */
 export interface TestTraits {
   readonly environment: string;
@@ -8,6 +12,8 @@ export interface TestTraits {
   readonly isBuiltIn: boolean;
   /** The values of `--nemesis`. */
   readonly nemesis: readonly string[];
+  readonly keepsCluster: boolean;
+  readonly plan?: PlanSummary | undefined;
   readonly workload: {
     readonly name: string | undefined;
     /** A `Workload` object, to which no setting is passed. */
@@ -22,7 +28,7 @@ export interface Scope {
   /** For the manual. */
   readonly text: string;
   /** Why a setting has no effect in this test; false if it has one. */
-  readonly whyIgnored: (test: TestTraits) => string | false;
+  readonly whyIgnored: (test: TestTraits, entry?: string) => string | false;
 }
 
 /** The environments whose nodes other tooling has started. */
@@ -84,6 +90,55 @@ export const testsWithPauses: Scope = {
   text: 'tests with `pause`',
   whyIgnored: ({ nemesis }) =>
     !nemesis.some((names) => /(?:^|,)\s*(?:pause|all)\b/.test(names)) && 'no fault pauses a node',
+};
+
+export const testsWithDataLoss: Scope = {
+  text: 'tests with a fault that drops unsynced data',
+  whyIgnored({ nemesis }) {
+    const faults = nemesis.flatMap((names) => names.split(',')).map((name) => name.replace(/:.*/, '').trim());
+    return (
+      !faults.includes('all') && !losesUnsyncedData(faults) && 'no fault drops unsynced data, as power does'
+    );
+  },
+};
+
+export const testsWithFailover: Scope = {
+  text: 'tests with a first failover',
+  whyIgnored({ plan }) {
+    if (plan === undefined || adds(plan, 'failover')) return false;
+    return plan.turnedOff?.includes('failover')
+      ? '--without turns the first failover off'
+      : 'the first failover needs random partitions that may isolate a leader, and nodes that can take over';
+  },
+};
+
+export const testsWithAddition: Scope = {
+  text: 'tests that have the addition',
+  whyIgnored({ plan }, name) {
+    if (plan === undefined || plan.turnedOff?.some((each) => each === name)) return false;
+    const isUnpinned = plan.writtenFor !== undefined && !plan.isPinned;
+    return `the test does not have this addition${isUnpinned ? `; it counts as written for version ${plan.writtenFor}` : ''}`;
+  },
+};
+
+export const testsWithRecovery: Scope = {
+  text: 'tests that wait for a recovery',
+  whyIgnored: ({ plan }) =>
+    plan !== undefined &&
+    plan.recoveryTimeoutMs === undefined &&
+    !adds(plan, 'recovery-wait') &&
+    'the test waits for no recovery',
+};
+
+export const severalNodes: Scope = {
+  text: 'tests with several nodes',
+  whyIgnored: ({ plan }) => plan?.nodes.length === 1 && 'there is only one node',
+};
+
+export const testsWithShutdown: Scope = {
+  text: 'tests that stop their nodes',
+  whyIgnored: ({ plan, keepsCluster }) =>
+    (keepsCluster || plan?.isAttached === true) && 'the nodes keep running after the test',
 };
 
 const prebuilt = 'the workload is a prebuilt object, which generates its own operations';

@@ -30,6 +30,10 @@ export interface Setting extends Option {
   readonly link?: string;
   /** The tests that use the setting: those in all of these scopes. Others get a warning. */
   readonly usedBy: readonly [Scope, ...Scope[]];
+  /** The scopes apply to each entry of its list. */
+  readonly isUsedByEntry?: true;
+  /** The value that asks for nothing, and so gets no warning. Default: false. */
+  readonly offValue?: number;
   /** The value is copied to the member of `TestPlan` that has the setting's name. */
   readonly copyToPlan?: true;
 }

@@ -268,7 +268,8 @@ const clients = {
     type: additionList,
     help: 'additions that the test leaves out, such as laps,write-once-keys (--dry-run lists them)',
     link: 'configuration.md#what-faultline-adds-to-a-test',
-    usedBy: [scope.allTests],
+    usedBy: [scope.testsWithAddition],
+    isUsedByEntry: true,
   },
   keepConnections: {
     flag: 'keep-connections',
@@ -289,7 +290,7 @@ const clients = {
     type: type.boolean,
     help: 'send a node fewer of the calls that it keeps refusing while another node accepts them',
     link: 'adapter-reference.md#refused-calls',
-    usedBy: [scope.allTests],
+    usedBy: [scope.severalNodes],
     copyToPlan: true,
   },
   opTimeoutMs: {
@@ -305,7 +306,7 @@ const clients = {
     default: 60_000,
     help: 'how soon after the last heal writes and nodes must be back',
     link: 'verdicts.md#liveness',
-    usedBy: [scope.allTests],
+    usedBy: [scope.testsWithRecovery],
   },
   finalTimeoutMs: {
     flag: 'final-timeout',
@@ -354,6 +355,7 @@ const faults = {
     help: 'inject one fault at a time, and extend each to a random length of up to this; 0 turns this off',
     link: 'simulator.md#long-outages',
     usedBy: [scope.testsWithFaults],
+    offValue: 0,
     copyToPlan: true,
   },
   warmUpMs: {
@@ -377,7 +379,8 @@ const faults = {
     defaultText: 'the time limit, at most 20s',
     help: 'before the random faults, isolate the leader until another node takes over, for up to this; 0 turns this off',
     link: 'faults.md#the-first-failover',
-    usedBy: [scope.testsWithFaults],
+    usedBy: [scope.testsWithFaults, scope.testsWithFailover],
+    offValue: 0,
   },
   cutClients: {
     flag: 'cut-clients',
@@ -391,7 +394,7 @@ const faults = {
     type: type.boolean,
     help: 'power loss also drops unsynced files from the first start',
     link: 'faults.md#power-loss',
-    usedBy: [scope.allTests],
+    usedBy: [scope.testsWithDataLoss],
   },
   waitForResume: {
     flag: 'wait-for-resume',
@@ -463,7 +466,7 @@ const checkAndOutput = {
     flag: 'kill-at-end',
     type: type.boolean,
     help: 'kill the nodes when the history has ended, instead of testing their shutdown',
-    usedBy: [scope.allTests],
+    usedBy: [scope.testsWithShutdown],
     copyToPlan: true,
   },
   continueAfter: {

@@ -142,6 +142,8 @@ const runSchema = v.object({
     }),
   ),
   loggedExceptions: v.exactOptional(listOf<CountedException>()),
+  undeclaredSettings: v.exactOptional(v.array(v.string())),
+  unreadSettings: v.exactOptional(v.array(v.string())),
   nodesWithoutFiles: v.exactOptional(v.array(v.string())),
   raftUnseen: v.exactOptional(v.string()),
   raftObstacle: v.exactOptional(v.object({ seen: v.string(), remedy: v.exactOptional(v.string()) })),

@@ -19,11 +19,22 @@ export function evictionAdvice(plan: PlanSummary, found: readonly Counterexample
 const minRefusals = 10;
 
 export function quotaAdvice(history: History): readonly string[] {
-  let refusals = 0;
+  const outcomes = addedWriteOutcomes(history);
+  const refusals = outcomes.length - 1 - outcomes.lastIndexOf('ok');
+  return refusals < minRefusals ? [] : [`if the store has a quota on keys, ${remedy}`];
+}
+
+export function refusesAddedKeys(history: History): boolean {
+  const outcomes = addedWriteOutcomes(history);
+  return outcomes.length > 0 && !outcomes.includes('ok');
+}
+
+function addedWriteOutcomes(history: History): readonly string[] {
+  const outcomes: string[] = [];
   for (let index = 0; index < history.length; index++) {
     const type = history.type(index);
     if (type !== 'invoke' && history.f(index) === 'write' && isLaterWriteOnceKey(history.key(index)))
-      refusals = type === 'ok' ? 0 : refusals + 1;
+      outcomes.push(type);
   }
-  return refusals < minRefusals ? [] : [`if the store has a quota on keys, ${remedy}`];
+  return outcomes;
 }

@@ -5,6 +5,7 @@ import { faultsOnNodes } from '../../../checkers/faults/fault-effects.ts';
 import { countWriteOnceKeys } from '../../../checkers/objects/register/write-once-keys.ts';
 import { exceptionKey } from '../../core/process/summarize-exception.ts';
 import { isSlowWithoutFaults, lastingSlowdowns, type Slowdown } from '../liveness/slowdowns.ts';
+import { refusesAddedKeys } from './added-keys-advice.ts';
 import { type JudgedRun, roleOf } from './excuse.ts';
 import type { Ruling } from './excuses.ts';
 import { excusedEvent } from './judgement.ts';
@@ -20,6 +21,7 @@ import {
   unknownLeader,
   unreadKeys,
 } from './listed-excuses.ts';
+import { unusedSettings } from './unused-settings.ts';
 
 export function harmlessEvents(run: JudgedRun, hasNamedLeader = false): readonly ExcusedEvent[] {
   const { loggedExceptions = [], hungAtEnd = [], plan, timeline } = run;
@@ -48,6 +50,8 @@ export function harmlessEvents(run: JudgedRun, hasNamedLeader = false): readonly
     ),
     ...missedMoments(run),
     ...ignoredFields(run),
+    ...unusedSettings(run),
+    ...keysRefused(run),
     ...keysLeftUnread(run),
     ...additionsLeftOut(run),
     ...violationOfControl(run),
@@ -122,6 +126,15 @@ function additionsLeftOut({ plan }: JudgedRun): readonly ExcusedEvent[] {
   return (plan.turnedOff ?? []).flatMap((name) =>
     excusedEvent(`the addition ${name}`, `the addition ${name} was left out`, ruling),
   );
+}
+
+function keysRefused({ plan, timeline, isPartial }: JudgedRun): readonly ExcusedEvent[] {
+  if (plan.workload !== 'register' || isPartial || !refusesAddedKeys(timeline.history)) return [];
+  const reason = 'the store accepted none after k0; if it limits its keys, use --without write-once-keys';
+  return excusedEvent('write-once keys', 'the write-once keys were not checked for lost writes', {
+    ...unreadKeys,
+    reason,
+  });
 }
 
 function keysLeftUnread({ plan, timeline, isPartial }: JudgedRun): readonly ExcusedEvent[] {

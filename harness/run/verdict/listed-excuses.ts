@@ -107,10 +107,10 @@ export const unreadKeys = {
   id: 'unread-keys',
   effect: 'valid',
   text: {
-    what: 'Keys that were [written once](workloads.md#register), and could not be read back',
+    what: 'Keys that were [written once](workloads.md#register), and were refused or could not be read back',
     nodes: 'Every node',
     howLong: 'The end of the run',
-    why: 'A store may be too slow to serve them all within `--final-timeout`.',
+    why: 'A store may limit its keys, or be too slow to serve them all within `--final-timeout`.',
   },
 } as const satisfies Excuse;
 
@@ -206,10 +206,21 @@ export const misspelledField = {
   id: 'misspelled-field',
   effect: 'valid',
   text: {
-    what: 'An ignored member of the adapter whose name [resembles a field](adapter-reference.md#bugs-in-the-adapter)',
+    what: 'An ignored member of the adapter whose name [resembles a field](adapter-reference.md#bugs-in-the-adapter), or a setting that it reads without declaring it',
     nodes: 'Every node',
     howLong: 'The whole run',
     why: 'An adapter may have members of its own.',
+  },
+} as const satisfies Excuse;
+
+export const unreadSetting = {
+  id: 'unread-setting',
+  effect: 'valid',
+  text: {
+    what: 'A [setting](adapter-reference.md#settings) that was given, and that the adapter never read',
+    nodes: 'Every node',
+    howLong: 'The whole run',
+    why: 'An adapter may need it only in other tests.',
   },
 } as const satisfies Excuse;
 
@@ -237,6 +248,7 @@ export const gapExcuses: readonly Excuse[] = [
   idleRaftRules,
   raftDoubt,
   misspelledField,
+  unreadSetting,
 ];
 
 export const listedExcuses = [
@@ -259,5 +271,6 @@ export const listedExcuses = [
   refusedCas,
   unconnectedProgram,
   misspelledField,
+  unreadSetting,
   tolerated,
 ] as const;

@@ -7,7 +7,7 @@ import type { System } from '../../../core/system.ts';
 import { serverRoles } from '../../../core/system-roles.ts';
 import { entryNamed } from '../../../core/unknown-name.ts';
 import { planConfig } from '../../../plan/plan-config.ts';
-import { resolveSettings } from '../../../plan/system-settings.ts';
+import { resolveSettings, settingNames } from '../../../plan/system-settings.ts';
 import { isStoreFile, isSystemFile, systemFromFile } from '../../../plan/user-files/system-file.ts';
 import { testSettingsOf } from '../fuzz-options.ts';
 import { drawTest } from './draw-test.ts';
@@ -66,7 +66,7 @@ async function plannedSearch(options: SearchOptions, defaultNodes?: number): Pro
 /** A setting that `--settings` names keeps that value. */
 function settingChoices(system: System, text: string | undefined): NonNullable<StoreSearch['settings']> {
   const resolved = resolveSettings(system, text) ?? {};
-  const fixed = (text ?? '').split(',').map((entry) => entry.split('=')[0]?.trim());
+  const fixed = settingNames(text);
   return Object.fromEntries(
     Object.entries(system.settings?.choices ?? {}).map(([name, values]) => [
       name,

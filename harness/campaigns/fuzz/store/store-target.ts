@@ -16,6 +16,7 @@ import type { FuzzPlan } from '../fuzz-plan.ts';
 import type { FuzzTarget, TrialSource } from '../fuzz-target.ts';
 import { missingVerdict } from '../trial-checklist.ts';
 import { drawTest } from './draw-test.ts';
+import { ignoredOptionWarnings } from './ignored-options.ts';
 import { keptTests } from './kept-seeds.ts';
 import type { OpeningSearch } from './opening/aims.ts';
 import { drawMeetingTest, firstTest, laterTests, withParts } from './opening/opening-tests.ts';
@@ -40,6 +41,7 @@ export async function storeTarget(
   const notes = [
     ...restrictions,
     ...warnings.filter((warning) => ignoredFlagIn(warning) === undefined),
+    ...(await ignoredOptionWarnings(searched, plan.isUsedElsewhere)),
     ...(missingPin ? pinAdvice([missingPin]) : []),
   ];
   const roles = (example.system.roles ?? []).map(({ system, ...role }) => ({
