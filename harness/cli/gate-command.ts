@@ -10,12 +10,14 @@ import {
   fuzzOptionsFromFlags,
   selectOptions,
 } from '../campaigns/fuzz/fuzz-options.ts';
-import { prepareCampaign, runCampaign } from '../campaigns/fuzz/run-campaign.ts';
+import { whyTooFewTrials } from '../campaigns/fuzz/never-valid.ts';
+import { type PreparedCampaign, prepareCampaign, runCampaign } from '../campaigns/fuzz/run-campaign.ts';
 import { type GateVerdict, shardOf } from '../campaigns/gate/conclude-gate.ts';
 import type { Gate } from '../campaigns/gate/gate.ts';
 import { campaignDirectoryOf, printedGate, readGate } from '../campaigns/gate/gate-directory.ts';
-import { ignoredFlags, usesFlag } from '../campaigns/gate/gate-omissions.ts';
+import { ignoredFlags, testWarnings, usesFlag } from '../campaigns/gate/gate-omissions.ts';
 import { gateProgress } from '../campaigns/gate/gate-progress.ts';
+import { whyGateNeverValid } from '../campaigns/gate/never-valid.ts';
 import { reportToGithub } from '../campaigns/gate/report-to-github.ts';
 import { gateDocument } from '../campaigns/gate/reports/gate-document.ts';
 import { additionLines, gatePlan } from '../campaigns/gate/reports/gate-plan.ts';
@@ -29,6 +31,7 @@ import { rememberStart } from '../core/started-here.ts';
 import { refuseForeignPlan } from '../plan/config/refuse-foreign-plan.ts';
 import { durationMs } from '../plan/flags/duration.ts';
 import { defaults } from '../plan/flags/test-options.ts';
+import { neverValidWarning } from '../plan/never-valid.ts';
 import { exitCodeOf, exitCodes } from '../run/exit-codes.ts';
 import { createSeriesDirectory, latestSeries } from '../run/run-directory/series-directory.ts';
 import { onInterrupt } from '../terminal/interrupt.ts';
@@ -51,16 +54,19 @@ export async function gateCommand(args: GateArguments): Promise<number> {
           usesFlag(gate.cells, flag),
         )
       : undefined;
+  const neverValid = isBlocked ? [] : await whyNeverValid(gate, prepared, Number.isFinite(settings.budgetMs));
   const notes = [
     ...(gate.notes ?? []),
+    ...testWarnings(gate.cells),
     ...omissionsByReason(distinctOmissions([...(gate.omissions ?? []), ...ignoredFlags(gate.cells)])).map(
       ({ what, why, isPhrase }) => `this gate ${isPhrase ? 'leaves out' : 'does not test'} ${what}: ${why}`,
     ),
+    ...neverValid.map((reason) => neverValidWarning('gate', reason)),
   ];
   if (args['dry-run']) {
     for (const note of [...notes, ...(isBlocked ? [`this gate cannot run here: ${gate.blockedBy}`] : [])])
       process.stderr.write(`${note}\n`);
-    const plan = gatePlan(gate, fuzz, notes);
+    const plan = gatePlan(gate, fuzz, notes, neverValid);
     for (const line of additionLines(plan)) process.stderr.write(`${line}\n`);
     if (args.json) printJson(`${JSON.stringify(plan, undefined, 2)}\n`);
     else print([...plan.tests, ...(plan.fuzz ? [plan.fuzz] : [])].map(({ command }) => command).join('\n'));
@@ -110,6 +116,20 @@ export async function gateCommand(args: GateArguments): Promise<number> {
   }
   const why = hasRunToMinimize(verdict) ? shellWords(['faultline', 'why', ...elsewhere]) : undefined;
   return report(verdict, directory, args, interruption.by() === undefined ? why : next, interruption.by());
+}
+
+async function whyNeverValid(
+  gate: Gate,
+  prepared: PreparedCampaign | undefined,
+  hasBudget: boolean,
+): Promise<readonly string[]> {
+  if (prepared === undefined) return whyGateNeverValid(gate, gate.campaign?.plan, hasBudget);
+  const { plan, target, described } = prepared;
+  const faults = [...(target.space['faults'] ?? []), ...(target.undrawnFaults ?? [])];
+  return [
+    ...whyGateNeverValid(gate, { ...described, space: { ...target.space, faults } }, hasBudget),
+    ...whyTooFewTrials(plan, await target.countExtraTrials()),
+  ];
 }
 
 /** Returns the exit code. */

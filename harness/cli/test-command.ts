@@ -24,7 +24,7 @@ import { parseSavedConfig } from '../plan/config/saved-config.ts';
 import type { TestConfig } from '../plan/config/test-config.ts';
 import { identityOf } from '../plan/config/test-of-run.ts';
 import { defaults, type TestArguments } from '../plan/flags/test-options.ts';
-import { planConfig } from '../plan/plan-config.ts';
+import { type PlannedTest, planConfig } from '../plan/plan-config.ts';
 import { pinAdvice } from '../plan/released/pin-advice.ts';
 import { configFromFlags } from '../plan/settings/config-flags.ts';
 import { isSystemFile } from '../plan/user-files/system-file.ts';
@@ -34,7 +34,6 @@ import { withLeaders } from '../run/run-directory/read-leaders.ts';
 import { locationOf } from '../run/run-directory/result-location.ts';
 import { runTest } from '../run/run-test.ts';
 import { watchStuckCode } from '../run/stuck-code/watch-stuck-code.ts';
-import type { TestPlan } from '../run/test-plan.ts';
 import { confirmFaults } from '../terminal/confirm-faults.ts';
 import { onInterrupt } from '../terminal/interrupt.ts';
 import { printDryRun } from '../terminal/print-dry-run.ts';
@@ -67,7 +66,7 @@ export async function testCommand(
   const { environment: provider, faults, summary } = plan;
   const { nodes, roles } = summary;
   if (inside === undefined && roles !== undefined) process.stderr.write(`Roles: ${describeRoles(roles)}\n`);
-  if (args['dry-run']) return dryRun(plan, args);
+  if (args['dry-run']) return dryRun(planned, args);
   await cleanUp(plan.directory, provider);
   await confirmFaults({ environment: provider, nodes, faults, isAgreed: args.yes });
   // "faultline why" starts it again.
@@ -138,12 +137,13 @@ export async function testCommand(
   }
 }
 
-async function dryRun({ environment, faults, summary }: TestPlan, { json }: TestArguments): Promise<number> {
+async function dryRun({ plan, warnings, neverValid }: PlannedTest, { json }: TestArguments): Promise<number> {
+  const { environment, faults, summary } = plan;
   const { nodes } = summary;
   if (environment.attached !== undefined)
     await printDryRun({ environment, nodes, faults, targets: nodes, keys: ownKeysInWords });
   if (json && environment.attached === undefined)
-    printJson(`${JSON.stringify({ plan: summary }, undefined, 2)}\n`);
+    printJson(`${JSON.stringify({ plan: summary, warnings, neverValid }, undefined, 2)}\n`);
   else process.stdout.write(`${describeAdditions(summary).join('\n')}\n`);
   return exitCodes.valid;
 }

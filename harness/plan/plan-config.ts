@@ -12,6 +12,7 @@ import { callValue } from './faults/call-targets.ts';
 import { type FaultRecording, recordedSchedule, recordedScript } from './faults/fault-recording.ts';
 import { otherSystemWarnings, recordedFaults } from './faults/recorded-faults.ts';
 import { toCommand } from './flags/config-command.ts';
+import { lateFaultWarnings, neverValidWarning, whyNeverValid } from './never-valid.ts';
 import { planTest } from './plan-test.ts';
 import type { MissingPin } from './released/pin-advice.ts';
 import { withRecordedStart } from './released/recorded-start.ts';
@@ -31,6 +32,8 @@ export interface PlannedTest {
   readonly plan: TestPlan;
   /** One line for each setting that has no effect or may be unintended. */
   readonly warnings: readonly string[];
+  /** Why the test can never be valid. The warnings say so too. */
+  readonly neverValid?: readonly string[];
   readonly missingPin?: MissingPin;
   /** With --faults. */
   readonly recording?: FaultRecording;
@@ -70,13 +73,21 @@ export async function planConfig(asked: TestConfig): Promise<PlannedTest> {
   ];
   // A campaign draws settings for its trials whether or not they use them.
   const plan = tested.stopOnCrash ? tested : { ...tested, notes: ignored };
+  const neverValid = whyNeverValid(plan, config);
   const warnings = [
+    ...neverValid.map((reason) => neverValidWarning('test', reason)),
+    ...lateFaultWarnings(plan, config),
     ...ignored,
     ...plan.system.definitionWarnings,
     ...(plan.failFast === true && plan.liveChecker === undefined ? [partialFailFastWarning] : []),
     ...(recorded?.plan === undefined ? [] : otherSystemWarnings(recorded.plan, plan.summary)),
   ];
-  const planned = { plan, warnings, ...(await missingPinOf(plan, given)) };
+  const planned = {
+    plan,
+    warnings,
+    ...(neverValid.length > 0 && { neverValid }),
+    ...(await missingPinOf(plan, given)),
+  };
   if (recording === undefined) return planned;
   const { nodes } = plan.summary;
   if (!recording.nodes.every((node) => nodes.includes(node)))

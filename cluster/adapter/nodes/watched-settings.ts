@@ -28,7 +28,9 @@ export function watchedSettings(given: SettingValues, reads: Set<string>, isStri
       enumerable: true,
       configurable: true,
       get: () => read(name),
-      set: (value: SettingValue) => void (values[name] = value),
+      set(value: SettingValue) {
+        values[name] = value;
+      },
     });
   return settings;
 }

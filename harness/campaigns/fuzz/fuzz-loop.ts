@@ -201,6 +201,12 @@ function scheduleHead(
   return { head: [...head, ...unsaved.map((trial) => ({ trial, isFromCorpus: false }))], nextSeed };
 }
 
+/** The plan must have a last seed. */
+export function allTrials(source: TrialSource, plan: LoopPlan): readonly PlannedTrial[] {
+  const { head, nextSeed } = scheduleHead(source, plan);
+  return [...schedule(source, plan, head, nextSeed)].map(({ trial }) => trial);
+}
+
 function* schedule(
   source: TrialSource,
   { lastSeed, shard: { count } }: LoopPlan,

@@ -13,6 +13,10 @@ export interface FuzzTarget extends AsyncDisposable {
   /** What its Compose project takes from the shell. */
   readonly variables?: Readonly<Record<string, string>>;
   readonly space: CampaignPlan['space'];
+  /** Faults outside its space that a trial may have nevertheless. */
+  readonly undrawnFaults?: readonly string[];
+  /** An upper bound for the trials of the opening and the corpus. */
+  countExtraTrials(): Promise<number>;
   /** What was left out of the search, and why. May grow while trials run. */
   readonly notes: readonly string[];
   /** It may grow while the campaign runs. */

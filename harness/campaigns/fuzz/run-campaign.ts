@@ -5,6 +5,7 @@ import { traitsOf } from '../../core/environment-traits.ts';
 import { UsageError } from '../../core/errors.ts';
 import { noteViolation } from '../../core/process/exit-guard.ts';
 import { formatDurationMs } from '../../plan/flags/duration.ts';
+import { neverValidWarning } from '../../plan/never-valid.ts';
 import type { StatusLine } from '../../terminal/status-line.ts';
 import { acceptanceOf, type ExpectedViolation, isAbout, today } from '../runner/expected-violations.ts';
 import { type Omission, omissionNotes } from '../runner/omission.ts';
@@ -19,6 +20,7 @@ import { type FuzzOptions, flagNeedingSystem } from './fuzz-options.ts';
 import { type FuzzPlan, fuzzPlan } from './fuzz-plan.ts';
 import type { FuzzTarget } from './fuzz-target.ts';
 import { missedOpening } from './missed-opening.ts';
+import { whyCampaignNeverValid } from './never-valid.ts';
 import { namedFaults } from './reports/campaign-facts.ts';
 import { type CampaignPlan, type TrialLine } from './trial-line.ts';
 
@@ -98,6 +100,8 @@ export async function runCampaign(
     const begunMs = performance.now();
     const source = await target.start(signal, say);
     recorder.timing = source.timing;
+    for (const reason of whyCampaignNeverValid(plan, described, source))
+      status.print(neverValidWarning('campaign', reason));
     if (source.corpus.length > 0)
       status.print(`starting with the corpus: ${source.corpus.length} in ${plan.corpus}`);
     const measuringMs = performance.now() - begunMs;

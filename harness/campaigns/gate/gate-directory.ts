@@ -40,6 +40,7 @@ const gateSchema = v.looseObject({
       faults: texts,
       settings: v.exactOptional(texts),
       additions: v.exactOptional(texts),
+      neverValid: v.exactOptional(texts),
       warnings: v.exactOptional(texts),
       upgrade: v.exactOptional(v.object({ from: v.string(), to: v.string() })),
       seed: v.number(),

@@ -67,6 +67,8 @@ export interface TestCase {
   readonly settings?: readonly string[];
   /** What `faultline test` would warn of. */
   readonly warnings?: readonly string[];
+  /** Why it can never be valid. */
+  readonly neverValid?: readonly string[];
   /** Absent for a saved finding, and up to version 0.7.0. */
   readonly additions?: readonly AdditionName[];
   /** The versions for the `upgrade` fault. */

@@ -99,7 +99,7 @@ async function planTestCase(combination: Combination): Promise<PlannedCase> {
   const { test, workload, seed, round } = combination;
   const argv = argvOf(combination);
   const planned = async () => planConfig(configFromArgv(argv));
-  const { plan, warnings, missingPin } = await planned().catch((error: unknown) => {
+  const { plan, warnings, neverValid, missingPin } = await planned().catch((error: unknown) => {
     if (!(error instanceof UsageError) || test === undefined) throw error;
     throw new UsageError(`test ${test}: ${error.message} (or change that test in the configuration file)`, {
       cause: error,
@@ -130,7 +130,7 @@ async function planTestCase(combination: Combination): Promise<PlannedCase> {
     faults: names,
     ...settingsOf(plan),
     ...(warnings.length > 0 && { warnings }),
-    ...defined({ upgrade, additions, missingPin }),
+    ...defined({ upgrade, additions, neverValid, missingPin }),
     seed,
     timeLimitMs,
     words: argv,

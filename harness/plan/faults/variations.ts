@@ -110,6 +110,11 @@ export function firstFaultCallMs({ faultCalls = '[]' }: TestConfig): number {
   return Math.min(...entriesOf(faultCalls).map(([atMs]) => atMs));
 }
 
+/** The names of the calls in `--fault-calls` that are due by this time. */
+export function faultCallsUntil(text: string, endMs: number): readonly string[] {
+  return entriesOf(text).flatMap(([atMs, f]) => (atMs <= endMs ? f : []));
+}
+
 function parseFaultCalls(
   text: string,
   { faults, summary, warmUpMs, overtimeMs = 0, stopOnCrash }: TestPlan,

@@ -40,6 +40,7 @@ export async function registerTarget(plan: FuzzPlan): Promise<FuzzTarget> {
     system: 'register',
     space: { faults: faultsToDraw(mutant), workloads: ['register', 'list'] },
     notes: [],
+    countExtraTrials: async () => saved.length,
     start: async () => ({
       corpus: saved.map(({ trial, scenario, faults }) => planned({ trial, scenario, faults })),
       draw: (seed) => planned({ trial: drawTrial(seed, mutant) }),

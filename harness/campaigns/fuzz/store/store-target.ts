@@ -19,7 +19,13 @@ import { drawTest } from './draw-test.ts';
 import { ignoredOptionWarnings } from './ignored-options.ts';
 import { keptTests } from './kept-seeds.ts';
 import type { OpeningSearch } from './opening/aims.ts';
-import { drawMeetingTest, firstTest, laterTests, withParts } from './opening/opening-tests.ts';
+import {
+  drawMeetingTest,
+  firstTest,
+  laterTests,
+  maxOpeningTests,
+  withParts,
+} from './opening/opening-tests.ts';
 import { recallOrMeasure } from './recall-or-measure.ts';
 import { faultOf, type SearchOptions, type StoreSearch } from './search-space.ts';
 import { SimulatedTrials } from './simulated-trials.ts';
@@ -69,6 +75,9 @@ export async function storeTarget(
     ...prebuiltImage(example.system),
     ...defined({ variables: example.system.compose?.shardVariables }),
     space: spaceOf(search),
+    ...defined({ undrawnFaults: search.undrawnFaults }),
+    countExtraTrials: async () =>
+      (hasOpening(plan) ? maxOpeningTests(search) : 0) + (await keptTests(plan.corpus, search)).length,
     notes,
     omissions: trials.omissions,
     async start(signal, say) {
@@ -125,19 +134,20 @@ export async function storeTarget(
 
 /**
  * Every shard measures the store, but the first trial counts in only one, unless it has found something. If it reached no verdict,
- * it runs again with what was measured. A single seed asks for its own trial, and gets no opening.
+ * it runs again with what was measured.
  */
 async function openingOf(
   trials: StoreTrials,
   unmeasured: OpeningSearch,
   measurement: Awaited<ReturnType<typeof recallOrMeasure>>,
   { nemesis = [] }: SearchOptions,
-  { shard, firstSeed, lastSeed }: FuzzPlan,
+  plan: FuzzPlan,
 ): Promise<Pick<TrialSource, 'first' | 'opening' | 'unopened'>> {
   const { search } = trials;
   const { trial } = measurement;
   const test = firstTest(trial === undefined ? unmeasured : search);
-  const isOpened = firstSeed !== lastSeed;
+  const { shard } = plan;
+  const isOpened = hasOpening(plan);
   // Without a fault, it would only count toward --min-trials.
   const hasPoint = test.config.nemesis?.[0] !== 'none' || search.faults.length === 0;
   const isWanted = isOpened && hasPoint && shard.index === 1;
@@ -152,6 +162,11 @@ async function openingOf(
     opening: [...(isWanted && !counts ? [test] : []), ...later(shard)].map((each) => trials.planned(each)),
     unopened: nemesis.filter((entry) => search.faults.includes(faultOf(entry)) && !opened.includes(entry)),
   };
+}
+
+/** A single seed asks for its own trial. */
+function hasOpening({ firstSeed, lastSeed }: FuzzPlan): boolean {
+  return firstSeed !== lastSeed;
 }
 
 function overriddenExceptions({ except = [] }: SearchOptions, { faults }: StoreSearch): readonly Omission[] {

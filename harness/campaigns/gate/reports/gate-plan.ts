@@ -20,11 +20,18 @@ export interface GatePlan {
   readonly fuzz?: { readonly command: string };
   /** Warnings, and what the gate leaves out. */
   readonly notes: readonly string[];
+  /** Why the gate can never be valid. Absent if it can. */
+  readonly neverValid?: readonly string[];
   /** Why the gate cannot run on this machine. */
   readonly blockedBy?: string;
 }
 
-export function gatePlan(gate: Gate, fuzz: FuzzOptions | undefined, notes: readonly string[]): GatePlan {
+export function gatePlan(
+  gate: Gate,
+  fuzz: FuzzOptions | undefined,
+  notes: readonly string[],
+  neverValid: readonly string[],
+): GatePlan {
   const tests = shardOf(gate)
     .filter(({ name }) => gate.results[name] === undefined)
     .map((test) => {
@@ -44,6 +51,7 @@ export function gatePlan(gate: Gate, fuzz: FuzzOptions | undefined, notes: reado
     tests,
     ...(fuzz && { fuzz: { command: shellWords(['faultline', ...fuzzArgv(fuzz)]) } }),
     notes,
+    ...(neverValid.length > 0 && { neverValid }),
     ...defined({ blockedBy: gate.blockedBy }),
   };
 }

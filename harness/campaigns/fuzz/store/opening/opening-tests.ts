@@ -42,6 +42,11 @@ const laterSeeds = 4_000_000_001;
 /** A part's place in this list determines its seed, so new ones go at the end. */
 const allParts = [...laterParts, ...meetingParts, ...raftParts];
 
+/** How many it has depends on what the first one measures. */
+export function maxOpeningTests(search: OpeningSearch): number {
+  return 1 + (isPacedByUser(search) ? 0 : allParts.length);
+}
+
 export function isOpeningSeed(seed: number): boolean {
   return seed === firstSeed || (seed >= laterSeeds && seed < laterSeeds + allParts.length);
 }
