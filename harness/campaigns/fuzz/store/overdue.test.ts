@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { History } from '../../../../checkers/history/history.ts';
 import type { TestRun } from '../../../run/finished-run.ts';
 import { isolate, type Step, scriptedRun } from '../../../run/verdict/scripted-run.fixture.ts';
-import { isOverdue } from './overdue.ts';
+import { isLongOverdue, isOverdue } from './overdue.ts';
 import { trialChecklist } from './trial-coverage.ts';
 
 const fault = (from: number, to: number): Step[] => [isolate(from, 'n1'), [to, 'stop-partition', {}]];
@@ -22,7 +22,7 @@ it.each([
   ['a follower refuses writes', false, runOf(fault(5, 10), ['n1'], 'refused')],
   ['all nodes serve', false, runOf(fault(5, 10), [])],
   ['the fault is still active', false, runOf([isolate(5, 'n1')], ['n1'])],
-  ['the fault has just been healed', false, runOf(fault(5, 28), ['n1'])],
+  ['the fault has just been healed', false, runOf(fault(5, 29.5), ['n1'])],
 ])('if %s, a stopped trial is overdue and keeps its campaign from passing: %s', (_, expected, run) => {
   expect(isOverdue(run)).toBe(expected);
   const [item] = trialChecklist({ ...run, verdict: {} } as TestRun, 'stopped');
@@ -33,8 +33,13 @@ it.each([
   ['main', false],
   ['recovery', true],
   ['final', true],
-])('a trial that serves, but stays in the phase %s, is overdue: %s', (value, expected) => {
-  const { plan, history } = runOf([[10, 'phase', {}]], []);
+])('a trial that has just begun the phase %s, is overdue: %s', (value, expected) => {
+  const { plan, history } = runOf([[30, 'phase', {}]], []);
   const ops = [...history].map((op) => (op.f === 'phase' ? { ...op, value } : op));
   expect(isOverdue({ plan, history: History.of(ops) })).toBe(expected);
+});
+
+it('a short wait is enough to finish a trial, but not to call it stalled', () => {
+  const run = runOf(fault(5, 28), ['n1']);
+  expect([isOverdue(run), isLongOverdue(run)]).toEqual([true, false]);
 });

@@ -1,4 +1,4 @@
-// Whether a limit may end a trial. Stalled trials are the longest, so a limit that ended any trial would pick them. Pure.
+// Whether a limit may end a trial. Stalled trials are the longest, so a limit that ended any trial would pick them.
 
 import { faultSpans } from '../../../../checkers/faults/fault-spans.ts';
 import type { History } from '../../../../checkers/history/history.ts';
@@ -7,17 +7,24 @@ import { isAnswer, isReply } from '../../../run/liveness/call-errors.ts';
 import type { JudgedPlan } from '../../../run/verdict/recorded-facts.ts';
 import { Timeline } from '../../../run/verdict/timeline.ts';
 
-/** A shorter wait may be an ordinary failover or restart. */
-const minWaitMs = 5_000;
-
-/** Whether the trial still waits for its end after the last heal, or for a node or a write after an earlier one. */
-export function isOverdue({
-  history,
-  plan,
-}: {
+interface Recorded {
   readonly history: History;
   readonly plan: JudgedPlan;
-}): boolean {
+}
+
+/** Such a trial is finished. A false alarm costs only time, and nodes that spin reach a limit in little simulated time. */
+export function isOverdue(trial: Recorded): boolean {
+  const isRecovering = new Timeline(trial.history, trial.plan, []).indexOf('recovery') !== Infinity;
+  return isRecovering || hasWaited(trial, 1_000);
+}
+
+/** If such a trial cannot be finished, its campaign is unknown. A shorter wait may be an ordinary failover or restart. */
+export function isLongOverdue(trial: Recorded): boolean {
+  return hasWaited(trial, 5_000);
+}
+
+/** Whether the trial has waited this long for its end after the last heal, or for a node or a write after an earlier one. */
+function hasWaited({ history, plan }: Recorded, minWaitMs: number): boolean {
   if (history.length === 0) return false;
   const timeline = new Timeline(history, plan, []);
   // The history shows neither the wait for nodes without clients nor a control run.

@@ -5,7 +5,7 @@ import { faultCoverage } from '../../../../checkers/coverage/fault-coverage.ts';
 import type { TestRun } from '../../../run/finished-run.ts';
 import { completionGoal } from '../../../run/verdict/run-checklist.ts';
 import type { TrialLine } from '../trial-line.ts';
-import { isOverdue } from './overdue.ts';
+import { isLongOverdue } from './overdue.ts';
 import { faultOf } from './search-space.ts';
 
 /** `stopped` says why the campaign stopped the trial. That neither interrupts the campaign nor counts as a harness failure. */
@@ -14,7 +14,7 @@ export function trialChecklist(run: TestRun, stopped: string | undefined): Check
   const isComplete = checklist.some(({ name, status }) => name === completionGoal.name && status === 'met');
   if (stopped === undefined || isComplete) return checklist;
   const others = checklist.filter(({ kind, status }) => status === 'violated' || kind !== 'run');
-  const isOnlyStall = isOverdue(run) && !others.some(({ obstacle }) => obstacle === 'stall');
+  const isOnlyStall = isLongOverdue(run) && !others.some(({ obstacle }) => obstacle === 'stall');
   const completion = isOnlyStall
     ? notShown(completionGoal, `the trial was overdue in its recovery when it was ${stopped}`, 'stall')
     : notShown(completionGoal, stopped);
