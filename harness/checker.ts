@@ -3,13 +3,7 @@
 // oxlint-disable-next-line import/no-unassigned-import -- it has to be evaluated before everything else
 import './core/require-node.ts';
 
-import type { Budget, CheckResult } from '../checkers/checker.ts';
-import { check as checkUnguarded } from '../checkers/custom-model/check-custom.ts';
-import type { CustomModel } from '../checkers/custom-model/complete-model.ts';
-import type { History } from '../checkers/history/history.ts';
 import type { LoadedHistory, ReadOptions } from '../checkers/history/history-reader.ts';
-import type { CheckOptions } from '../checkers/linearizability/check.ts';
-import { guardExit } from './core/process/exit-guard.ts';
 
 export {
   type Budget,
@@ -20,7 +14,7 @@ export {
   type Validity,
 } from '../checkers/checker.ts';
 export type { Counterexample, ViolationEvidence } from '../checkers/counterexample.ts';
-export { linearizable } from '../checkers/custom-model/check-custom.ts';
+export { check, linearizable } from '../checkers/custom-model/check-custom.ts';
 export type { CustomModel } from '../checkers/custom-model/complete-model.ts';
 export { ModelError } from '../checkers/custom-model/model-error.ts';
 export { History, HistoryBuilder, HistoryError, type NewOp } from '../checkers/history/history.ts';
@@ -52,20 +46,6 @@ export {
 export { set, setType } from '../checkers/objects/set/set-model.ts';
 export { stack, stackType } from '../checkers/objects/stack/stack-model.ts';
 export { assertLinearizable } from './campaigns/gate/assert-linearizable.ts';
-
-/**
- * Checks that the history is linearizable. Invalid is a proof, given a correct recording. The verdict is unknown if the budget
- * ran out, no operation succeeded, or the model does not support a call. Rejects with a ModelError if the model is broken.
- */
-export async function check<State>(
-  history: History,
-  model: CustomModel<State>,
-  budget: Budget,
-  options: CheckOptions = {},
-): Promise<CheckResult> {
-  using _ = guardExit('check()');
-  return await checkUnguarded(history, model, budget, options);
-}
 
 /** Reads a history in any format that `faultline check` accepts. Throws a HistoryFileError that names the file and the line. */
 export async function readHistoryFile(path: string, options: ReadOptions = {}): Promise<LoadedHistory> {

@@ -6,7 +6,10 @@ import { type CheckOptions, check as checkComplete } from '../linearizability/ch
 import { linearizable as linearizableComplete } from '../linearizability/linearizable.ts';
 import { type CustomModel, completeModel } from './complete-model.ts';
 
-/** Rejects with a ModelError if the model is broken. */
+/**
+ * Checks that the history is linearizable. Invalid is a proof, given a correct recording. The verdict is unknown if the budget
+ * ran out, no operation succeeded, or the model does not support a call. Rejects with a ModelError if the model is broken.
+ */
 export async function check<State>(
   history: History,
   model: CustomModel<State>,
