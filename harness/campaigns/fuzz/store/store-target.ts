@@ -30,6 +30,7 @@ import { recallOrMeasure } from './recall-or-measure.ts';
 import { faultOf, type SearchOptions, type StoreSearch } from './search-space.ts';
 import { SimulatedTrials } from './simulated-trials.ts';
 import { storeSearch } from './store-search.ts';
+import type { StoreTrial } from './store-trial.ts';
 import { StoreTrials } from './store-trials.ts';
 import { WorkerTrials } from './worker-trials.ts';
 
@@ -115,6 +116,7 @@ export async function storeTarget(
       if (problem !== undefined) notes.push(`measuring the store failed: ${problem.message}`);
       else if (measured.timing === undefined && !signal.aborted)
         notes.push('no write succeeded when the store was measured, so trials have a default timing');
+      notes.push(...stallNotes(trial));
       const unmeasured = trials.search;
       trials.learn(measured, example.system);
       return {
@@ -162,6 +164,13 @@ async function openingOf(
     opening: [...(isWanted && !counts ? [test] : []), ...later(shard)].map((each) => trials.planned(each)),
     unopened: nemesis.filter((entry) => search.faults.includes(faultOf(entry)) && !opened.includes(entry)),
   };
+}
+
+/** The first trial's timeouts do not fit the store yet, so its stall fails nothing. It may not recur, though. */
+function stallNotes(trial: StoreTrial | undefined): readonly string[] {
+  const stall = trial?.line.checklist?.find(({ obstacle }) => obstacle === 'stall');
+  if (stall === undefined || trial?.hasNewViolation === true) return [];
+  return [`the trial that measured the store does not count, but it stalled: ${stall.detail}`];
 }
 
 /** A single seed asks for its own trial. */
