@@ -17,6 +17,8 @@ const flags = '--nodes 3 --rate 20 --seed 3 --time-limit 6s --nemesis-interval 1
 const run = (bug: string, adapter: string, ...more: readonly string[]) =>
   place.startWith({ RAFT_BUG: bug }, 'test', 'register', '--system', adapter, ...flags, ...more);
 const crashingVoters = ['--env', 'sim', '--without', 'rerun', '--nemesis', 'crash-voter'];
+// With pre-votes, this run does not expose a forgotten vote.
+const rivalCandidates = [...crashingVoters, '--settings', 'preVote=false'];
 
 describe.skipIf(process.platform !== 'linux')('a Raft store', { timeout: 400_000 }, () => {
   it('is valid without a bug, after a voter has restarted within its term', async () => {
@@ -36,7 +38,7 @@ describe.skipIf(process.platform !== 'linux')('a Raft store', { timeout: 400_000
   });
 
   it('is invalid if it forgets its vote, also when it is checked again', async () => {
-    const { exitCode, stdout } = await run('vote-not-saved', './store.mjs', ...crashingVoters);
+    const { exitCode, stdout } = await run('vote-not-saved', './store.mjs', ...rivalCandidates);
     expect(stdout).toMatch(
       /^INVALID: two-votes: in term \d+, n\d voted for n\d, restarted, and then voted for/,
     );
@@ -51,7 +53,7 @@ describe.skipIf(process.platform !== 'linux')('a Raft store', { timeout: 400_000
       join(place.path, 'own.mjs'),
       "import store from './store.mjs';\nexport default { ...store, raft: {} };",
     );
-    const { exitCode, stdout } = await run('vote-not-saved', './own.mjs', ...crashingVoters);
+    const { exitCode, stdout } = await run('vote-not-saved', './own.mjs', ...rivalCandidates);
     expect(stdout).toMatch(/restarted, and then voted for.*`raft: true`/s);
     expect(exitCode).toBe(exitCodes.valid);
   });

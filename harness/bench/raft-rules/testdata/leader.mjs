@@ -1,39 +1,61 @@
-// What a node does during one term as the leader: it replicates entries and commits them.
+// What a node does during one term as the leader: it replicates entries, commits them and serves reads.
 const HEARTBEAT_MS = 50;
+const QUORUM_CHECK_MS = 1000;
 const MAX_BATCH = 16;
+const MAX_IN_FLIGHT = 16;
+
+const hasRoom = (progress) => progress.inFlight.length < MAX_IN_FLIGHT;
 
 export class Leader {
   #raft;
   #progress = new Map();
   // The callbacks of waiting clients, by log index.
   #clients = new Map();
-  #timer;
+  // Each read starts a round of messages, and waits until a majority has answered that round.
+  #reads = [];
+  #readRound = 0;
+  // The peers that have replied since the last quorum check.
+  #active = new Set();
+  #timers;
 
-  constructor(raft) {
+  constructor(raft, stepDown) {
     this.#raft = raft;
+    const nextIndex = raft.storage.lastIndex + 1;
     for (const peer of raft.peers) {
-      this.#progress.set(peer, { nextIndex: raft.storage.lastIndex + 1, matchIndex: 0 });
+      // `inFlight` has the last index of each batch that awaits its acknowledgment.
+      this.#progress.set(peer, { nextIndex, matchIndex: 0, readRound: 0, inFlight: [] });
     }
-    this.#timer = setInterval(() => this.#broadcast(), HEARTBEAT_MS);
+    this.#timers = [
+      raft.timers.setInterval(() => this.#broadcast(), HEARTBEAT_MS),
+      raft.timers.setInterval(() => this.#checkQuorum(stepDown), QUORUM_CHECK_MS),
+    ];
     this.#broadcast();
+  }
+
+  get matchIndex() {
+    return Object.fromEntries([...this.#progress].map(([peer, { matchIndex }]) => [peer, matchIndex]));
   }
 
   // The next leader may still commit the waiting commands, so their outcome is unknown.
   resign() {
-    clearInterval(this.#timer);
-    for (const { reject } of this.#clients.values()) reject(new Error('leadership lost'));
+    for (const timer of this.#timers) this.#raft.timers.clearInterval(timer);
+    for (const { reject } of [...this.#clients.values(), ...this.#reads]) reject(new Error('leadership lost'));
   }
 
-  // Resolves to the command's result. Reads go through the log too, so they are linearizable.
-  async submit(command) {
-    const { storage, machine, currentTerm, bug } = this.#raft;
-    if (bug === 'local-reads' && command.op === 'read') return machine.apply(command);
-    const index = storage.lastIndex + 1;
-    storage.saveEntries(index, [{ term: currentTerm, command }]);
-    const result = new Promise((resolve, reject) => this.#clients.set(index, { resolve, reject }));
+  // Calls the client's `resolve` with the command's result, or its `reject`.
+  // Reads go through the log too, until an entry of this term is committed.
+  submit(command, client) {
+    const { storage, currentTerm, commitIndex } = this.#raft;
+    if (command.op === 'read' && storage.termAt(commitIndex) === currentTerm) {
+      this.#readRound += 1;
+      this.#reads.push({ ...client, command, round: this.#readRound });
+    } else {
+      storage.saveEntries(storage.lastIndex + 1, [{ term: currentTerm, command }]);
+      this.#clients.set(storage.lastIndex, client);
+    }
     this.#broadcast();
     this.#advanceCommitIndex();
-    return result;
+    this.#answerReads();
   }
 
   onApplied(index, result) {
@@ -42,16 +64,27 @@ export class Leader {
   }
 
   // Handles a reply of this term to AppendEntries or InstallSnapshot.
-  onReply({ from, success, matchIndex, conflictIndex }) {
+  onReply({ from, success, matchIndex, conflictIndex, readRound = 0 }) {
     const progress = this.#progress.get(from);
+    this.#active.add(from);
     if (success) {
       progress.matchIndex = Math.max(progress.matchIndex, matchIndex);
+      progress.readRound = Math.max(progress.readRound, readRound);
+      progress.inFlight = progress.inFlight.filter((index) => index > matchIndex);
       this.#advanceCommitIndex();
+      this.#answerReads();
     } else if (conflictIndex !== undefined) {
       progress.nextIndex = Math.min(progress.nextIndex, conflictIndex);
+      progress.inFlight = [];
     }
     progress.nextIndex = Math.max(progress.nextIndex, progress.matchIndex + 1);
-    if (progress.nextIndex <= this.#raft.storage.lastIndex) this.#replicate(from);
+    if (progress.nextIndex <= this.#raft.storage.lastIndex && hasRoom(progress)) this.#replicate(from);
+  }
+
+  // A leader without a majority steps down, or its followers would refuse pre-votes forever.
+  #checkQuorum(stepDown) {
+    if (this.#active.size + 1 < this.#raft.majority) stepDown();
+    this.#active.clear();
   }
 
   #broadcast() {
@@ -68,7 +101,7 @@ export class Leader {
       return;
     }
     const prevLogIndex = Math.min(progress.nextIndex - 1, storage.lastIndex);
-    const entries = storage.entriesFrom(prevLogIndex + 1, MAX_BATCH);
+    const entries = hasRoom(progress) ? storage.entriesFrom(prevLogIndex + 1, MAX_BATCH) : [];
     transport.send(peer, {
       type: 'AppendEntries',
       term,
@@ -77,16 +110,30 @@ export class Leader {
       prevLogTerm: storage.termAt(prevLogIndex),
       entries,
       leaderCommit: commitIndex,
+      readRound: this.#readRound,
     });
     progress.nextIndex += entries.length;
+    if (entries.length > 0) progress.inFlight.push(progress.nextIndex - 1);
+  }
+
+  // The highest value of a progress field that a majority has reached, up to the leader's own.
+  #reachedByMajority(field, own) {
+    const values = [...this.#progress.values()].map((progress) => Math.min(progress[field], own));
+    return [own, ...values].sort((a, b) => b - a)[this.#raft.majority - 1];
+  }
+
+  #answerReads() {
+    const round = this.#reachedByMajority('readRound', this.#readRound);
+    while (this.#reads[0]?.round <= round) {
+      const { command, resolve } = this.#reads.shift();
+      resolve(this.#raft.machine.apply(command));
+    }
   }
 
   #advanceCommitIndex() {
-    const { storage, majority, currentTerm, commitIndex, bug } = this.#raft;
-    const matches = [...this.#progress.values()].map(({ matchIndex }) => matchIndex);
-    const replicated = [storage.lastIndex, ...matches].sort((a, b) => b - a)[majority - 1];
-    const index = Math.min(replicated, storage.lastIndex);
+    const { storage, currentTerm, commitIndex } = this.#raft;
+    const index = this.#reachedByMajority('matchIndex', storage.lastIndex);
     if (index <= commitIndex) return;
-    if (storage.termAt(index) === currentTerm || bug === 'commit-old-term') this.#raft.commit(index);
+    if (storage.termAt(index) === currentTerm) this.#raft.commit(index);
   }
 }

@@ -1,4 +1,6 @@
 // The replicated state machine: registers with read, write and compare-and-set.
+import { createHash } from 'node:crypto';
+
 export class Machine {
   #values = new Map();
 
@@ -11,6 +13,10 @@ export class Machine {
 
   dump() {
     return Object.fromEntries(this.#values);
+  }
+
+  hash() {
+    return createHash('sha256').update(JSON.stringify([...this.#values].sort())).digest('hex');
   }
 
   restore(data) {

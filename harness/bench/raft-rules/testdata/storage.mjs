@@ -1,7 +1,6 @@
 // Raft's persistent state, in one file of checksummed JSON lines.
 // Every method that changes the state returns only once the change is on disk.
 import { createHash } from 'node:crypto';
-import * as fs from 'node:fs';
 
 const checksum = (text) => createHash('sha256').update(text).digest('hex').slice(0, 8);
 
@@ -11,7 +10,7 @@ function encode(record) {
 }
 
 // Returns the records before the first torn one, which was never acknowledged.
-function readRecords(path) {
+function readRecords(fs, path) {
   if (!fs.existsSync(path)) return [];
   const records = [];
   for (const line of fs.readFileSync(path, 'utf8').split('\n')) {
@@ -22,7 +21,7 @@ function readRecords(path) {
   return records;
 }
 
-function syncDirectory(directory) {
+function syncDirectory(fs, directory) {
   const fd = fs.openSync(directory, 'r');
   fs.fsyncSync(fd);
   fs.closeSync(fd);
@@ -33,12 +32,14 @@ export class Storage {
   snapshot = { lastIncludedIndex: 0, lastIncludedTerm: 0, data: {} };
   // The entries that follow the snapshot.
   entries = [];
+  #fs;
   #directory;
   #fd;
 
-  constructor(directory) {
+  constructor(fs, directory) {
+    this.#fs = fs;
     this.#directory = directory;
-    for (const record of readRecords(`${directory}/raft.log`)) this.#replay(record);
+    for (const record of readRecords(fs, `${directory}/raft.log`)) this.#replay(record);
     // This drops a torn tail, and syncs whatever a killed process left unsynced.
     this.#rewrite();
   }
@@ -94,8 +95,8 @@ export class Storage {
   }
 
   #append(record) {
-    fs.writeFileSync(this.#fd, encode(record));
-    fs.fsyncSync(this.#fd);
+    this.#fs.writeFileSync(this.#fd, encode(record));
+    this.#fs.fsyncSync(this.#fd);
     this.#replay(record);
   }
 
@@ -103,10 +104,10 @@ export class Storage {
   #rewrite() {
     const { vote, snapshot, entries } = this;
     const path = `${this.#directory}/raft.log`;
-    if (this.#fd !== undefined) fs.closeSync(this.#fd);
-    this.#fd = fs.openSync(`${path}.new`, 'w');
+    if (this.#fd !== undefined) this.#fs.closeSync(this.#fd);
+    this.#fd = this.#fs.openSync(`${path}.new`, 'w');
     this.#append({ vote, snapshot, index: snapshot.lastIncludedIndex + 1, entries });
-    fs.renameSync(`${path}.new`, path);
-    syncDirectory(this.#directory);
+    this.#fs.renameSync(`${path}.new`, path);
+    syncDirectory(this.#fs, this.#directory);
   }
 }
