@@ -44,7 +44,7 @@ const nobody = 65_534;
 
 /** Throws if `fuzz` exits early. */
 export async function runCampaign(
-  { system, bugs, needsUser }: Campaign,
+  { system, bugs, needsUser }: Pick<Campaign, 'system' | 'bugs' | 'needsUser'>,
   { tool, firstSeed, directory, env, budgetMs, onTrial }: CampaignOptions,
 ): Promise<CampaignResult> {
   await mkdir(directory, { recursive: true });

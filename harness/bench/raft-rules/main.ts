@@ -84,7 +84,7 @@ function classify(bug: string, wasTriggered: boolean, hasViolation: boolean): Ou
 async function measure(bug: string, directory: string, options: Options): Promise<Outcome> {
   await cp(store, directory, { recursive: true });
   const env = { RAFT_BUG: bug === noBug ? '' : bug, RAFT_BUG_TRACE: traceFile };
-  const { found, cpuMs, trials, others } = await runCampaign(campaign as Campaign, {
+  const { found, cpuMs, trials, others } = await runCampaign(campaign, {
     ...options,
     directory,
     env,
