@@ -343,6 +343,11 @@ export interface Client {
   readonly isSpent?: boolean;
   /** The total time that this client has waited for its processes to start, or for test programs. It does not count against a call's timeout. */
   readonly startupMs?: (() => number) | undefined;
+  /**
+   * The node to which it last sent a call, if it may try several.
+   * @internal
+   */
+  readonly triedLast?: (() => string | undefined) | undefined;
   close(): Promise<void>;
 }
 

@@ -69,6 +69,7 @@ describe('a client that follows the leader', () => {
     expect(outcome).toEqual({ type: 'ok', node: 'n3' });
     expect(httpStatusBehind(outcome)).toBe(200);
     expect(asked).toEqual(['n1', 'n3']);
+    expect(client.triedLast?.()).toBe('n3');
   });
 
   it('without a name asks the others in turn, and then starts with the one that answered', async () => {

@@ -37,6 +37,7 @@ export function followingClient(
 ): Client {
   const clients = new Map<StoreNode, Client>();
   let lastLeader: StoreNode | undefined;
+  let triedLast: string | undefined;
   const refusals = new RefusalStreaks();
   let closedStartupMs = 0;
   /** Finding a node rebuilds the addresses of all nodes. */
@@ -49,6 +50,7 @@ export function followingClient(
   }
 
   async function callAt(at: StoreNode, call: Call, signal: AbortSignal): Promise<StoreOutcome> {
+    triedLast = at.name;
     let client = clients.get(at);
     if (client === undefined) {
       try {
@@ -89,6 +91,7 @@ export function followingClient(
   return {
     startupMs: () =>
       [...clients.values()].reduce((sum, client) => sum + (client.startupMs?.() ?? 0), closedStartupMs),
+    triedLast: () => triedLast,
     invoke: (call, signal) => withHttpStatus(() => invoke(call, signal)),
     async close() {
       await Promise.all([...clients.values()].map((client) => client.close()));

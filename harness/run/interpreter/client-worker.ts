@@ -11,7 +11,8 @@ export type CallEnd =
   /** What the client returned, not validated yet. */
   | { readonly kind: 'returned'; readonly outcome: unknown }
   | { readonly kind: 'threw'; readonly error: unknown }
-  | { readonly kind: 'timeout' };
+  /** `node` is the one that the client tried last, if it tells. */
+  | { readonly kind: 'timeout'; readonly node?: string | undefined };
 
 interface ClientWorkerOptions {
   readonly timers: Timers;
@@ -49,6 +50,7 @@ export function clientWorker({ timers, opTimeoutMs, open, discarded, lateReply }
       act: (signal) => client.invoke(call, signal),
       ended: (end) => {
         if (client.isSpent === true) discardClient();
+        if (end.kind === 'timeout') return ended({ ...end, node: client.triedLast?.() });
         ended(end.kind === 'done' ? { kind: 'returned', outcome: end.value } : end);
       },
       late: lateReply,

@@ -46,7 +46,8 @@ export function completionOf(call: Call, end: CallEnd, rules: ReplyRules = {}): 
   }
   const error =
     end.kind === 'timeout' ? { code: 'timeout' } : { code: 'exception', message: messageOf(end.error) };
-  return { completion: unknown(call, error), clientIsSpent: true };
+  const triedLast = end.kind === 'timeout' && end.node !== undefined && { node: end.node };
+  return { completion: { ...unknown(call, error), ...triedLast }, clientIsSpent: true };
 }
 
 function ofOutcome(call: Call, { answers, findReplyMismatch }: ReplyRules, given: unknown): RecordedCall {
