@@ -1,8 +1,14 @@
 // Writes all reports of a run to its directory. A report that fails is named and does not change the verdict.
 
+import { lstatSync } from 'node:fs';
+import { join } from 'node:path';
 import { renderAll } from '../../reports/registry.ts';
+import { errorText } from '../core/error-text.ts';
+import { settings } from '../plan/settings/settings.ts';
 import type { TestRun } from '../run/finished-run.ts';
-import type { ReportDirectory } from '../run/run-directory/run-directory.ts';
+import { openRunDirectory, type ReportDirectory } from '../run/run-directory/run-directory.ts';
+import { controlDirectory } from '../run/verdict/judge-control.ts';
+import { checkRunDirectory } from './check-run-directory.ts';
 import { readWatchedNodes } from './read-watched-nodes.ts';
 
 /**
@@ -26,5 +32,23 @@ export async function writeReports(
       warn(`${file.path} could not be written: ${error instanceof Error ? error.message : String(error)}`);
     }
   }
-  return missing;
+  return missing + (await writeControlReports(directory, warn));
+}
+
+/** A run's verdict may point to the report of its control run. */
+async function writeControlReports({ path }: ReportDirectory, warn: (text: string) => void): Promise<number> {
+  const control = join(path, controlDirectory);
+  // A link could lead out of the run's directory.
+  if (lstatSync(control, { throwIfNoEntry: false })?.isDirectory() !== true) return 0;
+  try {
+    const limits = {
+      timeMs: settings.checkTimeoutMs.default,
+      memoryBytes: settings.checkMemoryMiB.default * 2 ** 20,
+    };
+    const run = await checkRunDirectory(control, { read: {}, ...limits }, { note: warn });
+    return await writeReports(run, openRunDirectory(control), warn);
+  } catch (error) {
+    warn(`the control run's reports could not be written: ${errorText(error)}`);
+    return 1;
+  }
 }

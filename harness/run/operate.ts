@@ -205,6 +205,7 @@ function watchRecovery(running: Running, clock: Clock, isGone: (node: string) =>
     timer,
     opTimeoutMs,
     timeoutMs: () => timeoutMs + extraMs(),
+    extraLaps: plan.extraLaps ?? 0,
     judgedSoFar: () => state.judgedSoFar(),
     facts: () => ({
       gone: nodes.map(({ name }) => name).filter(isGone),

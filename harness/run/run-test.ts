@@ -153,7 +153,7 @@ async function runControl(
   const directory = await mkdtemp(join(tmpdir(), 'faultline-control-'));
   try {
     const control = await runTest(controlPlan(plan, run, directory), { ...options, observer: {} });
-    return await takeControl(control.directory.path, ofRun);
+    return await takeControl(control.directory.path, control.run.result, ofRun);
   } finally {
     await rm(directory, { recursive: true, force: true });
   }

@@ -89,6 +89,8 @@ export interface TestPlan {
   readonly waitForResume?: boolean;
   /** A node gets fewer of the calls that it keeps refusing. */
   readonly avoidRefusals?: boolean;
+  /** The number of closing laps after the recovery timeout, even if the system has recovered. */
+  readonly extraLaps?: number;
   /** The first violation ends the run. */
   readonly failFast?: boolean;
   /** With `failFast`: checks operations during the run. Absent if the workload's checker needs the whole history. */

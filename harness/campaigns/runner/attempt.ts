@@ -5,10 +5,14 @@ import type { NamedViolation, Validity } from '../../../checkers/checker.ts';
 import type { WatchEvidence } from '../../../checkers/counterexample.ts';
 import { defined } from '../../core/defined.ts';
 import { groupBy } from '../../core/group-by.ts';
-import { stableLine } from '../../core/process/crash-site.ts';
 import { conclusions } from '../../run/exit-codes.ts';
 import type { TestRun } from '../../run/finished-run.ts';
-import { namesWrongResult, signatureIn } from '../../run/verdict/signatures.ts';
+import {
+  counterexampleName,
+  customSignature,
+  namesWrongResult,
+  signatureIn,
+} from '../../run/verdict/signatures.ts';
 import { verdictSentence } from '../../run/verdict/verdict-sentence.ts';
 import { withFormerLossSignatures } from '../released/lost-transactions.ts';
 import { checklistShape, excusedShape, extentShape } from './checklist-shape.ts';
@@ -167,10 +171,7 @@ export function violationsOf(
   const found = [
     ...withFormerLossSignatures(
       counterexamples.map(({ key, shape, formerShape, sentence, evidence, ignoredStatus }) => {
-        // All anomalies of transactions have the same shape.
-        const kind = shape === 'cycle' ? (evidence?.anomaly ?? shape) : shape;
-        // Several guarantees of watches share a shape, and different bugs break them.
-        const signature = evidence?.watch && `watch: ${evidence.watch.problem}`;
+        const { shape: kind, signature } = counterexampleName({ shape, evidence });
         const event = evidence?.watch && wrongEvent(evidence.watch);
         const formerSignatures = formerShape === undefined ? undefined : [formerShape];
         const httpStatus = ignoredStatus?.status;
@@ -191,10 +192,8 @@ export function violationsOf(
   }));
 }
 
-/** Names a custom checker's violation after its summary, without the values that differ between runs. */
 function customName(summary: string): ViolationName {
-  const words = summary.replaceAll(/\[.*\]|\{.*\}|[\w-]*\d[\w-]*(?:[,.] ?[\w-]*\d[\w-]*)*/g, '0');
-  return { signature: `custom: ${stableLine(words)}`, formerSignature: 'custom' };
+  return { signature: customSignature(summary), formerSignature: 'custom' };
 }
 
 function wrongEvent({ delivered, written }: WatchEvidence): Violation['event'] {

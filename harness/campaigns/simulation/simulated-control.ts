@@ -12,6 +12,7 @@ import { controlTiming, needsControl, takeControl, unfinishedControl } from '../
 import { readSavedExcused, readSavedRun, type SavedRun } from '../../run/run-directory/read-run.ts';
 import { judgedRun } from '../../run/verdict/check-run.ts';
 import { type Control } from '../../run/verdict/recorded-facts.ts';
+import { readCheckedRun } from '../runner/read-checked-run.ts';
 
 /** Simulates a test in a directory under `out`, and resolves to that directory. */
 type Simulate = (config: SavedConfig, out: string) => Promise<string | undefined>;
@@ -28,7 +29,9 @@ export async function simulateControl(directory: string, simulate: Simulate): Pr
   const out = await mkdtemp(join(tmpdir(), 'faultline-control-'));
   try {
     const folder = await simulate(withoutFaults(saved), out);
-    return folder === undefined ? unfinishedControl : await takeControl(folder, directory);
+    if (folder === undefined) return unfinishedControl;
+    const { result } = await readCheckedRun(folder, { isOwnRun: true });
+    return await takeControl(folder, result, directory);
   } catch (error) {
     if (error instanceof EnvironmentError) return unfinishedControl;
     throw error;

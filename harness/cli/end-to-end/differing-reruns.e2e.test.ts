@@ -5,6 +5,8 @@ import { appendFile, cp, readFile, realpath, utimes, writeFile } from 'node:fs/p
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { describe, expect, it } from 'vitest';
+import { signatureOf, violationsOf } from '../../campaigns/runner/attempt.ts';
+import { readCheckedRun } from '../../campaigns/runner/read-checked-run.ts';
 import { changeRun } from '../../campaigns/simulation/simulate-store.ts';
 import { canSimulate } from '../../environments/simulator/native/simulator.fixture.ts';
 import { takeControl } from '../../run/control-run.ts';
@@ -111,15 +113,20 @@ describe.skipIf(!canSimulate())('a store that does not repeat its runs', { timeo
     expect(exitCode, stdout).toBe(exitCodes.violation);
   });
 
-  it('keeps a control run that has a violation, and lists it', async () => {
+  it('counts a wrong result of its control run, under the same signature', async () => {
     await using place = await project({ 1: 'forgets' });
     const directoryOfRun = async () => JSON.parse((await place.start(...test, '--json')).stdout).directory;
     const [invalid, valid] = [await directoryOfRun(), await directoryOfRun()];
-    const control = await takeControl(invalid, valid);
+    const { result } = await readCheckedRun(invalid);
+    const control = await takeControl(invalid, result, valid);
     changeRun(valid, () => ({ control }));
-    expect(oneLine((await place.start('check', valid)).stdout)).toContain(
-      'the control run without faults had a violation of its own: ',
+    const { exitCode, stdout } = await place.start('report', valid);
+    expect(exitCode).toBe(exitCodes.violation);
+    expect(oneLine(stdout)).toContain('in the control run without faults (see control/report.html');
+    const [own, taken] = [result, (await readCheckedRun(valid)).result].map(
+      (each) => new Set(violationsOf(each).map(signatureOf)),
     );
+    expect(taken).toEqual(own);
     expect((await place.start('check', join(valid, 'control'))).exitCode).toBe(exitCodes.violation);
   });
 

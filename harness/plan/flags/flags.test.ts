@@ -172,6 +172,7 @@ const flags: Readonly<
   'op-timeout': ['--op-timeout 700ms', { summary: { opTimeoutMs: 700 } }],
   'start-timeout': ['--start-timeout 3m', { setUpMs: 180_000 }],
   'recovery-timeout': ['--recovery-timeout 2m', { recovery: { timeoutMs: 120_000 } }],
+  'extra-laps': ['--extra-laps 6', { extraLaps: 6 }],
   'final-timeout': ['--final-timeout 2m', { finalMs: 120_000 }],
   'quiet-time': ofActions,
   out: ['--out x', { directory: 'x' }],

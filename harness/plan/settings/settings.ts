@@ -308,6 +308,14 @@ const clients = {
     link: 'verdicts.md#liveness',
     usedBy: [scope.testsWithRecovery],
   },
+  extraLaps: {
+    flag: 'extra-laps',
+    type: type.integer(0, 1_000),
+    help: 'go on for this many closing laps after the recovery timeout, as a control run does',
+    link: 'verdicts.md#the-control-run',
+    usedBy: [scope.testsWithRecovery],
+    copyToPlan: true,
+  },
   finalTimeoutMs: {
     flag: 'final-timeout',
     type: type.duration,

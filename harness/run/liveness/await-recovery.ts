@@ -1,9 +1,10 @@
-// Waits for one closing lap, and asks for another until one does as well as the warm-up, or the time is up. It records what only the
+// Waits for one closing lap, and asks for another until the laps settle their comparison with the warm-up. It records what only the
 // running test knows, and leaves the verdict to recovery.ts.
 
 import { awaitRecoveryCall } from '../../../checkers/faults/liveness.ts';
 import type { Op, Process } from '../../../checkers/history/operation.ts';
 import type { Node } from '../../core/environment.ts';
+import { traitsOf } from '../../core/environment-traits.ts';
 import { logTail } from '../../core/process/process-log.ts';
 import { type Clock, nanosPerMs, type Timer } from '../../core/time/clock.ts';
 import type { NamedNemesis } from '../nemesis/compose.ts';
@@ -11,15 +12,16 @@ import { failed, skipped } from '../nemesis/fault-context.ts';
 import type { FaultOutcome } from '../nemesis/nemesis.ts';
 import type { JudgedRun } from '../verdict/excuse.ts';
 import type { Lap } from '../verdict/timeline.ts';
-import { shortfallOf } from './compare-laps.ts';
+import { shortfallOf, stalledWrite } from './compare-laps.ts';
 import type { LapSize } from './laps.ts';
+import { isOpen } from './lost-services.ts';
+import { needsAnotherLap } from './weigh-laps.ts';
 
 const pollMs = 50;
 /** A lap of slow calls ends this much later than planned, with fewer calls. */
 const maxOverrunMs = 2_000;
 /** Longer than clients keep an idle connection, so that the next lap may reach other workers. */
 const maxPauseMs = 5_000;
-const maxConfirmations = 5;
 const quotedLines = 3;
 const maxLineLength = 300;
 
@@ -30,6 +32,8 @@ interface Cluster {
   readonly timer: Timer;
   readonly opTimeoutMs: number;
   readonly timeoutMs: () => number;
+  /** At least this many laps follow the timeout, unless a node is down or has exited. */
+  readonly extraLaps: number;
   readonly judgedSoFar: () => JudgedRun;
   readonly facts: () => Pick<Lap, 'gone' | 'keepsCrashing'>;
   /** Whether a crash has already decided the run. An accepted one has not. */
@@ -43,9 +47,8 @@ export function awaitRecovery(size: LapSize, cluster: Cluster): NamedNemesis & {
   /** The calls of the current lap, and the index at which it began. */
   let calls = 0;
   let from = 0;
-  /** The laps in which some calls failed, and the laps that have passed since the last one that did not. */
-  let withErrors = 0;
-  let passed = 0;
+  /** The laps of the current wait that began after its timeout. */
+  let sampledLaps = 0;
   let isDown = false;
   return {
     name: awaitRecoveryCall,
@@ -80,38 +83,58 @@ export function awaitRecovery(size: LapSize, cluster: Cluster): NamedNemesis & {
     const startedAt = clock.now();
     await awaitCalls(signal);
     if (signal.aborted) return skipped('interrupted');
+    const outcome = outcomeOfLap(startedAt);
+    if (outcome.status !== 'skipped') sampledLaps = 0;
+    return outcome;
+  }
+
+  function outcomeOfLap(startedAt: number): FaultOutcome {
     const { plan, timeline } = cluster.judgedSoFar();
     const facts = { ...cluster.facts(), to: timeline.history.length };
     const lap = timeline.lapAt(from, facts);
-    const { stall, lost, isIncomplete, slowdowns = [] } = shortfallOf(lap, plan, timeline);
-    if (cluster.hasCrashed()) return skipped('a node crashed', stall ? { crashed: true } : {});
+    const isStall = stalledWrite(lap, plan, timeline) !== undefined;
+    if (cluster.hasCrashed()) return skipped('a node crashed', isStall ? { crashed: true } : {});
     const timeoutMs = cluster.timeoutMs();
-    const since = timeline.recoveringSince(lap, stall !== undefined);
+    const since = timeline.recoveringSince(lap, isStall);
     const ms = Math.round((clock.now() - since) / nanosPerMs);
-    // However long a lap takes, the system has the whole timeout before the last one begins.
-    const isLast = Math.round((startedAt - since) / nanosPerMs) >= timeoutMs;
-    passed = stall === undefined && lost.length === 0 ? passed + 1 : 0;
-    withErrors += Number(lost.some(({ partial }) => partial !== undefined));
-    const again = (reason: string, pauseMs: number) =>
-      skipped(reason, { pauseMs: Math.ceil(Math.max(0, pauseMs)) });
-    if (passed > 0 && isIncomplete && !isLast) return again('some calls were left out', 0);
-    // A lap may miss a broken worker by luck, so each lap that met one takes another to make up for it.
-    if (passed > Math.min(withErrors, maxConfirmations)) {
-      // A slow lap is no failure, so its pauses grow faster.
-      if (slowdowns.length > 0 && !isLast)
-        return again('far slower than the warm-up', Math.min(ms, timeoutMs - ms));
-      withErrors = passed = 0;
-      return { status: 'applied', evidence: { ...facts, ms, ...(slowdowns.length > 0 && { slowdowns }) } };
-    }
-    if (passed > 0) return again('confirming', Math.min(ms / 4, maxPauseMs));
-    if (!isLast) return again('not yet', Math.min(ms / 4, timeoutMs - ms));
-    isDown = stall !== undefined || lost.some(({ partial, refusal }) => (partial ?? refusal) === undefined);
-    const lastLines = Object.fromEntries(
-      cluster.nodes.map(({ name, logFiles }) => [name, lastLinesOf(logFiles[0])]),
-    );
-    const reason = `no lap did as well as the warm-up within ${timeoutMs} ms`;
-    return failed(reason, { ...facts, timeoutMs, lastLines });
+    // However long a lap takes, the system has the whole timeout before one counts against it.
+    const isOverdue = Math.round((startedAt - since) / nanosPerMs) >= timeoutMs;
+    if (isOverdue || sampledLaps > 0) sampledLaps++;
+    const evidence = { ...facts, ...(sampledLaps > 0 && { sampledLaps }) };
+    const notYet = again('not yet', Math.min(ms / 4, timeoutMs - ms));
+    isDown = isStall && isOverdue;
+    if (isStall) return isOverdue ? notRecovered(cluster, evidence) : notYet;
+
+    const { weighing, lost, isIncomplete, slowdowns } = shortfallOf({ ...lap, sampledLaps }, plan, timeline);
+    if (weighing.wasClean && isIncomplete && !isOverdue) return again('some calls were left out', 0);
+    const sample = { laps: sampledLaps, ms: ms - timeoutMs, callsPerLap: size.calls };
+    if (needsAnotherLap(weighing, sample, traitsOf(plan.environment).hasVirtualTime))
+      return weighing.wasClean ? again('confirming', Math.min(ms / 4, maxPauseMs)) : notYet;
+    isDown = lost.some(({ partial, refusal }) => (partial ?? refusal) === undefined);
+    const isUndisturbed = !isDown && timeline.firstServerExitAt === Infinity;
+    if (isUndisturbed && sampledLaps < cluster.extraLaps) return notYet;
+    if (lost.some((each) => !isOpen(each))) return notRecovered(cluster, evidence);
+    // A slow lap is no failure, so its pauses grow faster.
+    if (slowdowns.length > 0 && !isOverdue)
+      return again('far slower than the warm-up', Math.min(ms, timeoutMs - ms));
+    return { status: 'applied', evidence: { ...evidence, ms, ...(slowdowns.length > 0 && { slowdowns }) } };
   }
+}
+
+function again(reason: string, pauseMs: number): FaultOutcome {
+  return skipped(reason, { pauseMs: Math.ceil(Math.max(0, pauseMs)) });
+}
+
+function notRecovered(cluster: Cluster, evidence: FaultOutcome['evidence']): FaultOutcome {
+  const timeoutMs = cluster.timeoutMs();
+  const lastLines = Object.fromEntries(
+    cluster.nodes.map(({ name, logFiles }) => [name, lastLinesOf(logFiles[0])]),
+  );
+  return failed(`the laps did not do as well as the warm-up within ${timeoutMs} ms`, {
+    ...evidence,
+    timeoutMs,
+    lastLines,
+  });
 }
 
 function lastLinesOf(file: string | undefined): string[] {

@@ -32,8 +32,3 @@ export function errorOf({ error }: Pick<Op, 'error'>): string {
 export function errorKind(op: Pick<Op, 'error'>): string {
   return kindOfError(errorOf(op));
 }
-
-/** Whether an error's share of the calls is more than chance or a change in load would make of its usual share. */
-export function isFarMore(share: number, usualShare: number): boolean {
-  return share > 2 * usualShare + 0.1 || 1 - share < (1 - usualShare) / 3;
-}

@@ -1,18 +1,23 @@
 import { expect, it } from 'vitest';
+import type { LostService } from '../../../checkers/faults/liveness.ts';
 import { History } from '../../../checkers/history/history.ts';
 import type { Op } from '../../../checkers/history/operation.ts';
+import { lostByMargins } from '../released/lap-margins.ts';
 import { judgedRun } from '../verdict/check-run.ts';
+import { answerOfControl } from '../verdict/control-evidence.ts';
 import type { RecordedExit } from '../verdict/recorded-facts.ts';
 import { errorKind } from './call-errors.ts';
-import { shortfallOf } from './compare-laps.ts';
+import { shortfallOf, stalledWrite } from './compare-laps.ts';
 import { isStalled } from './is-stalled.ts';
+import { pooled } from './tally.ts';
 
 const error = (message: string) => ({ type: 'info', error: { code: 'store-error', message } }) as const;
-const completions: Record<string, (index: number) => Pick<Op, 'type' | 'error'>> = {
+const completions: Record<string, (index: number) => Pick<Op, 'type' | 'error' | 'node'>> = {
   '+': () => ({ type: 'ok' }),
   '-': () => error('HTTP 503'),
   '!': () => error('HTTP 500'),
   '?': () => ({ type: 'info', error: { code: 'timeout' } }),
+  '>': () => ({ type: 'info', error: { code: 'timeout' }, node: 'b' }),
   '~': () => ({ type: 'fail', error: { code: 'cas-mismatch' } }),
   '*': (index) => error(`no user ${'x'.repeat(index)}`),
 };
@@ -52,25 +57,65 @@ interface More {
 }
 
 /** `more` has the calls before the heal and after it, and the exits. */
-function shortfall(opening: string, closing: string, facts = {}, more: More = {}) {
+function runOf(opening: string, closing: string, sampledLaps: number, facts: object, more: More) {
   const { main = [], healed = [], exits = [] } = more;
-  const before = [
+  const ops: Omit<Op, 'index' | 'time'>[] = [
     ...lap(opening, 0),
     ...nemesis('phase', 'main'),
     ...main,
     ...nemesis('await-leader'),
     ...healed,
   ];
-  const history = History.of([...before, ...lap(closing, 24)].map((op, time) => ({ ...op, time })));
-  const { timeline } = judgedRun(plan, history, { exits }, false);
-  const last = timeline.lapAt(before.length, {
-    to: history.length,
+  const wait = { process: 'nemesis', f: 'await-recovery' } as const;
+  let from = 0;
+  for (let i = 0; i < sampledLaps; i++) {
+    from = ops.length;
+    // What does not repeat comes only in the first lap.
+    const calls = lap(i === 0 ? closing : closing.replaceAll(/\S*\|/g, ''), 72 + 24 * i);
+    ops.push({ ...wait, type: 'invoke', value: 'lap' }, ...calls, {
+      ...wait,
+      type: 'info',
+      value: { status: 'skipped' },
+    });
+  }
+  const { timeline } = judgedRun(
+    plan,
+    History.of(ops.map((op, time) => ({ ...op, time }))),
+    { exits },
+    false,
+  );
+  const last = timeline.lapAt(from, {
+    to: ops.length,
     gone: [],
     keepsCrashing: false,
+    sampledLaps,
     ...facts,
   });
-  const { stall, lost } = shortfallOf(last, plan, timeline);
-  return stall ? 'stall' : lost.map(({ node, error: text = 'timeout' }) => `${node}: ${text}`).join(', ');
+  return [last, plan, timeline] as const;
+}
+
+const named = (lost: readonly LostService[]): string =>
+  lost
+    .map(({ node, error: text = 'timeout' }) => `${node}: ${text}`)
+    .sort()
+    .join(', ');
+
+/** What ten such laps convict, beside a control run that goes on as the warm-up did. */
+function shortfall(opening: string, closing: string, facts = {}, more: More = {}) {
+  // An exit after the warm-up stands for the faults.
+  const run = runOf(opening, closing, 10, facts, { ...more, exits: more.exits ?? [{ ...exit, at: 97 }] });
+  if (stalledWrite(...run)) return 'stall';
+  const undisturbed = more.exits ? '+ +' : opening;
+  const laps = shortfallOf(...runOf(opening, undisturbed, 10, {}, {})).series.flatMap((each) => each.laps);
+  const control = { failures: [], errorShares: {}, calls: { closing: pooled(laps), late: [] } };
+  return named(
+    shortfallOf(...run).lost.filter((each) => (answerOfControl(each, control) ?? 'worse') === 'worse'),
+  );
+}
+
+function shortfallOfReleasedRun(opening: string, closing: string, more: More = {}) {
+  const run = runOf(opening, closing, 1, {}, more);
+  return stalledWrite(...run) ? 'stall' : named(lostByMargins(...run));
 }
 
 it.each([
@@ -100,6 +145,7 @@ it.each([
   ['the leader changed during the warm-up', '++++++|- ------|+', '- +', ''],
 ])('%s', (_, opening, closing, expected) => {
   expect(shortfall(opening, closing)).toBe(expected);
+  expect(shortfallOfReleasedRun(opening, closing)).toBe(expected);
 });
 
 const exit: RecordedExit = { node: 'a', code: 1, signal: null, lastWords: '', stage: 'operations', at: 20 };
@@ -113,6 +159,11 @@ it.each<[string, string, string, More, string]>([
   ['errors that end were part of the recovery', '+ +', '+ +', { healed: lap('+! -', 48) }, ''],
 ])('%s', (_, opening, closing, more, expected) => {
   expect(shortfall(opening, closing, {}, more)).toBe(expected);
+  expect(shortfallOfReleasedRun(opening, closing, more)).toBe(expected);
+});
+
+it('charges a timeout to the node that was tried last', () => {
+  expect(shortfall('+ +', '+> +')).toBe('b: timeout');
 });
 
 it('asks nothing of a node that need not come back', () => {

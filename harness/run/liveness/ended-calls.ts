@@ -7,7 +7,13 @@ import { homeNodes } from '../../core/roles.ts';
 import type { JudgedPlan } from '../verdict/recorded-facts.ts';
 
 /** A completion, with the node to which its client belongs. */
-export type Ended = Op & { readonly node: string; readonly isReadOnly: boolean; readonly nanos: number };
+export type Ended = Op & {
+  readonly node: string;
+  /** Another node, if the client was redirected. */
+  readonly triedLast: string;
+  readonly isReadOnly: boolean;
+  readonly nanos: number;
+};
 
 export function callsBetween(history: History, plan: JudgedPlan, from: number, to: number): readonly Ended[] {
   const homeOf = homeNodes(plan);
@@ -16,7 +22,14 @@ export function callsBetween(history: History, plan: JudgedPlan, from: number, t
     if (history.isNemesis(index) || history.type(index) === 'invoke') continue;
     const op = history.op(index);
     const call = history.op(history.partner(index));
-    calls.push({ ...op, node: homeOf(op.process), isReadOnly: isRead(call, []), nanos: op.time - call.time });
+    const node = homeOf(op.process);
+    calls.push({
+      ...op,
+      node,
+      triedLast: op.node ?? node,
+      isReadOnly: isRead(call, []),
+      nanos: op.time - call.time,
+    });
   }
   return calls;
 }

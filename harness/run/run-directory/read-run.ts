@@ -15,6 +15,7 @@ import type { MessageCount, UnexpectedExit } from '../../core/environment.ts';
 import { UsageError } from '../../core/errors.ts';
 import type { Assertion } from '../assertions/assertions.ts';
 import type { HarnessMeasures, HarnessProblem, PlanSummary, StageTiming } from '../finished-run.ts';
+import type { ServiceCount } from '../liveness/tally.ts';
 import type { CountedException } from '../observers/watch-exceptions.ts';
 import { releasedExits } from '../released/facts.ts';
 import type {
@@ -132,6 +133,11 @@ const runSchema = v.object({
   control: v.exactOptional(
     v.object({
       failures: v.array(v.string()),
+      afterCrash: v.exactOptional(v.array(v.string())),
+      calls: v.exactOptional(v.object({ closing: listOf<ServiceCount>(), late: listOf<ServiceCount>() })),
+      hasExited: v.exactOptional(v.literal(true)),
+      wrongResults: v.exactOptional(listOf<BrokenCheck>()),
+      listed: v.exactOptional(listOf<ExcusedEvent>()),
       errorShares: v.record(v.string(), v.number()),
       slowMs: v.exactOptional(v.record(v.string(), v.number())),
       waits: v.exactOptional(

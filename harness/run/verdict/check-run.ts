@@ -30,6 +30,7 @@ import { crashesOf, judgeExits } from './crashes.ts';
 import type { JudgedRun } from './excuse.ts';
 import { idleReplicas } from './idle-replicas.ts';
 import { judgeActions } from './judge-actions.ts';
+import { eventsOfControl, judgeControl } from './judge-control.ts';
 import { harmlessEvents } from './judge-events.ts';
 import { judgeFailover } from './judge-failover.ts';
 import { judgeLogs } from './judge-logs.ts';
@@ -161,6 +162,7 @@ export async function checkRun(history: History, checks: RunChecks, budget: Budg
   const { messageCounts, control } = checks;
   const costs = costsOf(resultsOf(judgements), history, { ...plan, messageCounts, control });
   if (costs) judgements.push(asOneCheck('costs', costs, checked));
+  judgements.push(...judgeControl(run, judgements));
   const result = addUpJudgements(judgements, [
     ...(raft.events ?? []),
     ...(refusals && !plan.strictCas ? listedRefusals(refusals) : []),
@@ -170,6 +172,7 @@ export async function checkRun(history: History, checks: RunChecks, budget: Budg
       run,
       leaderLines.some(({ node }) => node !== undefined),
     ),
+    ...eventsOfControl(run, judgements),
     ...idleReplicas(run, recovery.behind),
     ...excusedFailures(assertions),
   ]);

@@ -1,7 +1,8 @@
 // The rows of the table of excuses for a failure that only the end of a run shows.
 
-import { isFarMore } from '../liveness/call-errors.ts';
+import { isOpen } from '../liveness/lost-services.ts';
 import { quotaAdvice } from './added-keys-advice.ts';
+import { answerOfControl, isInControl, isNewError } from './control-evidence.ts';
 import type { EndFailure, Excuse } from './excuse.ts';
 
 /** A control run can excuse these. It can only make the others unknown. */
@@ -23,24 +24,73 @@ export const withoutControl = {
     'no control run shows whether it also happens without faults',
 } as const satisfies Excuse;
 
-export const endExcuses = [
-  {
-    id: 'without-faults',
-    text: {
-      what:
-        'A failure after the quiet time, a call that keeps failing in part, an action that is always ' +
-        'refused, a property that one node never answers, and a node that lacks writes',
-      nodes: 'Every node',
-      howLong: 'If the run had no faults, or its [control run](#the-control-run) fails in the same way',
-      why: 'Records and sessions expire, caches are stale, and some checks can pass only once.',
-    },
-    endFailure(failure, { control, timeline }) {
-      const usualShare = control?.errorShares[failure.signature];
-      const isUsual = usualShare !== undefined && !isFarMore(failure.share ?? 1, usualShare);
-      const isSame = !timeline.hasFaults || control?.failures.includes(failure.signature) === true || isUsual;
-      return isSymptom(failure) && isSame && 'it also happens without faults';
-    },
+export const withoutFaults = {
+  id: 'without-faults',
+  text: {
+    what:
+      'A failure after the quiet time, a call that keeps failing in part, an action that is always ' +
+      'refused, a property that one node never answers, and a node that lacks writes',
+    nodes: 'Every node',
+    howLong:
+      'If the run had no faults, or its [control run](#the-control-run) fails in the same way, before any crash',
+    why: 'Records and sessions expire, caches are stale, and some checks can pass only once.',
   },
+  endFailure(failure, run) {
+    const isOwnControl =
+      !run.timeline.hasFaults && (failure.rises === undefined || run.timeline.firstServerExitAt === Infinity);
+    return (
+      isSymptom(failure) &&
+      (isOwnControl || isInControl(failure, run.control)) &&
+      'it also happens without faults'
+    );
+  },
+} as const satisfies Excuse;
+
+const unclearControl = {
+  id: 'unclear-control',
+  effect: 'stall',
+  text: {
+    what: 'What `without-faults` would excuse',
+    nodes: 'Every node',
+    howLong:
+      'If the control run shows it only some time after a crash, or has too few calls to show that an error is new',
+    why: 'It may follow from any restart, or from none.',
+  },
+  endFailure(failure, { control }) {
+    if (control?.afterCrash?.includes(failure.signature))
+      return 'the control run shows it only after a crash, so nothing tells whether it needs a restart';
+    const isUnclear =
+      answerOfControl(failure, control) === 'open' && isOpen(failure) && isNewError(failure, control);
+    return (
+      isUnclear &&
+      'too few calls were made before any fault or exit to show that the error is new; raise --rate'
+    );
+  },
+} as const satisfies Excuse;
+
+export const tooFewCalls = {
+  id: 'too-few-calls',
+  text: {
+    what: 'An error that may have become more frequent',
+    nodes: 'Every node',
+    howLong: 'If it also occurs without faults, and [the comparison](#the-closing-lap) stays open',
+    why: 'The difference may be chance.',
+  },
+  endFailure(failure, { control }) {
+    const answer = answerOfControl(failure, control);
+    const isUndecided = answer === undefined ? isOpen(failure) : answer === 'open';
+    return (
+      isUndecided &&
+      !isNewError(failure, control) &&
+      'the error also occurs without faults, and the calls are too few to tell whether it became more frequent'
+    );
+  },
+} as const satisfies Excuse;
+
+export const endExcuses = [
+  withoutFaults,
+  unclearControl,
+  tooFewCalls,
   {
     id: 'load',
     effect: 'stall',

@@ -3,6 +3,7 @@
 import type { Wait } from '../../../checkers/actions/doubts.ts';
 import type { Step } from '../../../checkers/actions/steps.ts';
 import type { NodeName } from '../../core/environment.ts';
+import type { Loss } from '../liveness/lost-services.ts';
 import type { ExitCondition, JudgedPlan, RecordedExit, RecordedFacts } from './recorded-facts.ts';
 import type { Timeline } from './timeline.ts';
 
@@ -42,12 +43,14 @@ export interface OpenCall {
 }
 
 /** Something that is wrong at the end of a run, and that its load or its length may explain. */
-export interface EndFailure {
+export interface EndFailure extends Pick<Loss, 'rises'> {
   /** `errors`: some calls fail, or a property does after the quiet time. In an `outage`, unlike a `hang`, all calls get replies. */
   readonly kind: 'errors' | 'stale' | 'outage' | 'hang' | 'deadline';
   readonly signature: string;
   /** The share of the calls that get the error, or of the writes that a node lacks. */
   readonly share?: number | undefined;
+  /** It is in the laps after the quiet time. */
+  readonly isLate?: boolean | undefined;
   /** For a deadline. */
   readonly wait?: Wait | undefined;
 }

@@ -10,7 +10,6 @@ import { type JudgedRun, roleOf } from './excuse.ts';
 import type { Ruling } from './excuses.ts';
 import { excusedEvent } from './judgement.ts';
 import {
-  controlViolation,
   loggedException,
   misspelledField,
   slowLap,
@@ -54,7 +53,6 @@ export function harmlessEvents(run: JudgedRun, hasNamedLeader = false): readonly
     ...keysRefused(run),
     ...keysLeftUnread(run),
     ...additionsLeftOut(run),
-    ...violationOfControl(run),
     ...slowCalls(run),
     ...loggedExceptions.map(({ count, ...exception }) => ({
       excuse: loggedException.id,
@@ -112,13 +110,6 @@ function ignoredFields({ plan }: JudgedRun): readonly ExcusedEvent[] {
         : `there is no such field; rename it if you meant '${meant}'`;
     return excusedEvent(signature, `${signature} was not checked or used`, { ...misspelledField, reason });
   });
-}
-
-function violationOfControl({ control }: JudgedRun): readonly ExcusedEvent[] {
-  if (control?.violation === undefined) return [];
-  const signature = 'the control run without faults had a violation of its own';
-  const reason = "that is another run; it is saved in this run's directory as control/";
-  return excusedEvent(signature, `${signature}: ${control.violation}`, { ...controlViolation, reason });
 }
 
 function additionsLeftOut({ plan }: JudgedRun): readonly ExcusedEvent[] {

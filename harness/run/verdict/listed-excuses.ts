@@ -96,9 +96,9 @@ export const controlViolation = {
   id: 'control-violation',
   effect: 'valid',
   text: {
-    what: 'A violation in [the control run](#the-control-run)',
+    what: 'A failure in [the control run](#the-control-run), other than a wrong result',
     nodes: 'Every node',
-    howLong: 'The whole run. The control run is saved in its directory as `control/`.',
+    howLong: 'The whole run. A control run with a violation is saved as `control/`.',
     why: 'It happened in another run, which has a verdict of its own.',
   },
 } as const satisfies Excuse;

@@ -1,8 +1,10 @@
 // What a run records besides its history, from which its verdict follows. None of it says whether the system did right.
 
 import type { Wait } from '../../../checkers/actions/doubts.ts';
+import type { ExcusedEvent } from '../../../checkers/excused-event.ts';
 import type { NodeName, UnexpectedExit } from '../../core/environment.ts';
 import type { PlanSummary } from '../finished-run.ts';
+import type { Tally } from '../liveness/tally.ts';
 import { failingDiskFaults } from '../nemesis/machine/disk-faults.ts';
 import type { CountedException } from '../observers/watch-exceptions.ts';
 import type { Obstacle } from '../traffic/payload.ts';
@@ -71,7 +73,12 @@ export interface BrokenCheck {
 export interface Control {
   /** The signatures of its late failures. */
   readonly failures: readonly string[];
-  /** By signature, the highest share of a node's calls that got the error, or of the writes that it lacked. */
+  /** Those that began some time after a crash. They are not among `failures`. */
+  readonly afterCrash?: readonly string[];
+  /** Its laps after the recovery timeout, before and after the quiet time. In place of laps that followed an exit, its calls before that. */
+  readonly calls?: { readonly closing: Tally; readonly late: Tally };
+  readonly hasExited?: true;
+  /** By signature, the share of the writes that a node lacked. Versions up to 0.7.0 added the shares of errors. */
   readonly errorShares: Readonly<Record<string, number>>;
   /** By kind of call that stayed slow, its median in the last closing lap. */
   readonly slowMs?: Readonly<Record<string, number>>;
@@ -79,6 +86,10 @@ export interface Control {
   readonly waits?: Readonly<Record<string, Wait>>;
   /** The reason for its verdict, if that was a violation. */
   readonly violation?: string;
+  /** They count against the run that it is for. Versions up to 0.7.0 did not record them. */
+  readonly wrongResults?: readonly BrokenCheck[];
+  /** The failures at its end, as it listed them. */
+  readonly listed?: readonly ExcusedEvent[];
   /** It did not reach its end, and so shows nothing. */
   readonly isPartial?: true;
 }

@@ -71,6 +71,14 @@ it.each<[string, object, Partial<RecordedFacts>, Partial<JudgedPlan>, string, st
   ['refuses an action only after a fault', { refusal: 'boom' }, clean, {}, 'violated'],
   ['refuses an action without faults too', { refusal: 'boom' }, refuses, {}, 'met', 'without-faults'],
   ['refuses it for another reason without faults', { refusal: 'locked' }, refuses, {}, 'violated'],
+  [
+    'stops in the quiet time, as it does after a crash in the control run',
+    { isLate: true },
+    { control: { ...clean.control, afterCrash: stops.control.failures } },
+    {},
+    'not-shown',
+    'unclear-control',
+  ],
   ['stops in the quiet time', { isLate: true }, clean, {}, 'violated'],
 ])('a node that %s', (_, lost, facts, more, status, excuse) => {
   const lostServices = [{ node: 'n1', f: 'write', error: 'boom', ...lost }];

@@ -13,10 +13,12 @@ import { plural } from '../../../checkers/plural.ts';
 import { clientNodes } from '../../core/roles.ts';
 import { refusingNodes } from '../leaders/write-evidence.ts';
 import { errorKind, isAnswer, isReply } from '../liveness/call-errors.ts';
-import { shortfallOf } from '../liveness/compare-laps.ts';
+import { shortfallOf, stalledWrite } from '../liveness/compare-laps.ts';
 import { callsBetween, writesAmong } from '../liveness/ended-calls.ts';
-import { lostSignature } from '../liveness/usual-errors.ts';
+import { isOpen, type Loss, lostSignature } from '../liveness/lost-services.ts';
 import { recordedFailures } from '../released/facts.ts';
+import { lostByMargins } from '../released/lap-margins.ts';
+import { withoutFaults } from './end-excuses.ts';
 import { type EndFailure, type JudgedRun, type Outage, roleOf, withUsed } from './excuse.ts';
 import { excuseEndFailure, excuseOutage, type Ruling } from './excuses.ts';
 import { excusedEvent, itemOfFailure, type Judgement } from './judgement.ts';
@@ -72,8 +74,8 @@ const hang = { kind: 'hang', signature: '' } as const;
 export function failuresAtEnd(run: JudgedRun): { all: readonly Failure[]; lost: readonly LostService[] } {
   const { plan, timeline } = run;
   const recorded = recordedFailures(timeline);
-  const laps = timeline.lastLaps.map((lap) => ({ lap, ...shortfallOf(lap, plan, timeline) }));
-  const lost = [...recorded.lost, ...laps.flatMap((each) => each.lost)];
+  const laps = timeline.lastLaps.map((lap) => ({ lap, stall: stalledWrite(lap, plan, timeline) }));
+  const lost = [...recorded.lost, ...laps.flatMap((each) => (each.stall ? [] : lostIn(each.lap, run)))];
   const { lap, stall: lastWrite } = laps.find(({ stall }) => stall !== undefined) ?? {};
   const stall = stallFailure(lap ? stallEvidence(lap, run) : recorded.stall, lastWrite?.error, run);
   const later = callsBetween(timeline.history, plan, laps.at(-1)?.lap.to ?? Infinity, Infinity).filter(
@@ -89,6 +91,12 @@ export function failuresAtEnd(run: JudgedRun): { all: readonly Failure[]; lost: 
     .filter(({ node }) => !stale.some((failure) => failure.node === node))
     .map((follower) => followerFailure(follower, run));
   return { all: [...stall, ...nodes, ...stale, ...followers], lost };
+}
+
+function lostIn(lap: Lap, { plan, timeline }: JudgedRun): readonly Loss[] {
+  return lap.sampledLaps === undefined
+    ? lostByMargins(lap, plan, timeline)
+    : shortfallOf(lap, plan, timeline).lost;
 }
 
 function staleFailures(run: JudgedRun): readonly Failure[] {
@@ -156,8 +164,8 @@ function outageFailure(error: Op['error'], { plan }: JudgedRun): EndFailure {
   return { kind: 'outage', signature: `all calls fail: ${errorKind({ error })}` };
 }
 
-function nodeFailure(lost: LostService, run: JudgedRun): Failure {
-  const { node, f, error, partial, isLate, refusal } = lost;
+function nodeFailure(lost: Loss, run: JudgedRun): Failure {
+  const { node, f, error, partial, isLate, refusal, rises } = lost;
   const calls = partial === undefined ? 'these calls' : `${partial.failures} of ${partial.calls} such calls`;
   const how = error === undefined ? 'time out' : `fail: ${error}`;
   const detail = `its clients got answers to "${f}" before the faults, but ${isLate ? 'after the quiet time' : 'in the closing lap'} ${calls} ${how}`;
@@ -165,7 +173,16 @@ function nodeFailure(lost: LostService, run: JudgedRun): Failure {
     return { ...outageFailure(error === undefined ? undefined : { code: error }, run), node, detail };
   const isPrompt = partial !== undefined && partial.hasTimedOut === undefined;
   const share = partial && partial.failures / partial.calls;
-  return { kind: 'errors', signature: lostSignature(lost), share, node, detail, isPrompt };
+  return {
+    kind: 'errors',
+    signature: lostSignature(lost),
+    share,
+    node,
+    detail,
+    isPrompt,
+    isLate,
+    ...(rises && { rises }),
+  };
 }
 
 export function judgeRecovery(
@@ -207,14 +224,16 @@ function judgeReturn(seen: NodeReturn, all: readonly Failure[], ruleOn: RuleOn, 
   const { node, role } = seen;
   const own =
     seen.state === 'back' ? all.filter((each) => each.node === node) : [{ ...hang, detail: seen.detail }];
-  const judged = own.map((failure) => {
+  const judged = own.flatMap((failure: Failure) => {
     const { kind, signature, detail } = failure;
     const state: NodeReturn['state'] = seen.state === 'crashed' ? 'crashed' : 'down';
     const ruling = ruleOn(failure, seen.state === 'back' ? { ...seen, state, detail } : seen);
+    const isUnproven = isOpen(failure) && ruling !== undefined;
+    if (isUnproven && ruling.id === withoutFaults.id) return [];
     const why = state === 'down' ? withPowerDamage(detail, run.timeline.history, node) : detail;
-    const inTime = 'hasServedLater' in failure && failure.hasServedLater ? ' in time' : '';
-    const sentence =
-      kind === 'stale' ? `${node} did not catch up: ${why}` : `${node} did not come back${inTime}: ${why}`;
+    const inTime = failure.hasServedLater ? ' in time' : '';
+    const claim = kind === 'stale' ? 'did not catch up' : `did not come back${inTime}`;
+    const sentence = `${node} ${isUnproven ? 'may fail more calls than before' : claim}: ${why}`;
     // A crash is reported by itself.
     const excused = excusedEvent(
       `${role} ${signature || 'did not come back'}`,
@@ -224,7 +243,7 @@ function judgeReturn(seen: NodeReturn, all: readonly Failure[], ruleOn: RuleOn, 
     // A system that serves, but with data missing, has no excuse in the faults.
     const outageRuling = kind === 'outage' || kind === 'hang' ? ruling : undefined;
     return {
-      state,
+      state: isUnproven && ruling.effect === 'valid' ? seen.state : state,
       isBehind: kind === 'stale',
       outageRuling,
       excused,

@@ -1,6 +1,8 @@
-// The signatures of violations that a run's own checks find, as opposed to the wrong results that a workload's checker finds.
+// The signatures of violations: those that a run's own checks find, and the wrong results that a workload's checker finds.
 
 import { actions, stepPrefixes } from '../../../checkers/actions/steps.ts';
+import type { WatchEvidence } from '../../../checkers/counterexample.ts';
+import { stableLine } from '../../core/process/crash-site.ts';
 import { assertionPrefix } from '../assertions/assertions.ts';
 
 export const raftCheck = 'raft-rules';
@@ -44,4 +46,30 @@ export function namesWrongResult(signatureOrKind: string): boolean {
   return (
     !internalChecks.includes(signatureOrKind) && !ofOthers.some((each) => signatureOrKind.startsWith(each))
   );
+}
+
+interface Shaped {
+  readonly shape?: string | undefined;
+  readonly evidence?:
+    | { readonly kind?: string; readonly anomaly?: string; readonly watch?: WatchEvidence }
+    | undefined;
+}
+
+/** Its kind, and its signature if that says more. */
+export function counterexampleName({
+  shape,
+  evidence,
+}: Shaped): Record<'shape' | 'signature', string | undefined> {
+  return {
+    // All anomalies of transactions have the same shape.
+    shape: shape === 'cycle' ? (evidence?.anomaly ?? shape) : shape,
+    // Several guarantees of watches share a shape, and different bugs break them.
+    signature: evidence?.watch && `watch: ${evidence.watch.problem}`,
+  };
+}
+
+/** Names a custom checker's violation after its summary, without the values that differ between runs. */
+export function customSignature(summary: string): string {
+  const words = summary.replaceAll(/\[.*\]|\{.*\}|[\w-]*\d[\w-]*(?:[,.] ?[\w-]*\d[\w-]*)*/g, '0');
+  return `custom: ${stableLine(words)}`;
 }

@@ -28,6 +28,10 @@ export interface Lap {
   readonly keepsCrashing: boolean;
   /** It follows the quiet time. */
   readonly isLate: boolean;
+  /** How many laps, up to this one, began after the recovery timeout. Versions up to 0.7.0 did not record that. */
+  readonly sampledLaps?: number;
+  /** The recovery timeout, if the wait failed with this lap. */
+  readonly timeoutMs?: number;
 }
 
 export class Timeline {
@@ -72,6 +76,11 @@ export class Timeline {
     return this.#exits.find(({ at }) => at !== undefined)?.at ?? Infinity;
   }
 
+  /** The end of a job restarts nothing. */
+  get firstServerExitAt(): number {
+    return this.#exits.find(({ at, mayBeJob }) => at !== undefined && !mayBeJob)?.at ?? Infinity;
+  }
+
   #isProgress(index: number): boolean {
     return this.history.type(index) === 'ok' && !!this.#plan.progressCalls?.includes(this.history.f(index));
   }
@@ -108,14 +117,21 @@ export class Timeline {
     return { ...facts, from, isLate: from > this.indexOf('recheck') };
   }
 
-  /** The laps at which the time was up. One has few calls of each kind, so it comes with those in the last quarter of the wait. */
+  /** The laps with which a wait ended after its timeout. */
   get lastLaps(): readonly Lap[] {
-    const laps = this.calls.filter(({ index }) => this.history.value(index) === lapValue);
-    return laps.flatMap(({ index, outcome: { evidence } }) => {
-      const since = this.#timeAt(index) - (Number(evidence.timeoutMs) / 4) * nanosPerMs;
-      const first = laps.find((each) => this.#timeAt(each.index) >= since);
-      return first ? this.lapAt(first.index, Object(evidence)) : [];
-    });
+    return this.#laps.flatMap(({ index, outcome: { evidence } }) =>
+      (evidence.timeoutMs ?? evidence.sampledLaps) === undefined ? [] : this.lapAt(index, Object(evidence)),
+    );
+  }
+
+  get #laps(): readonly FaultCall[] {
+    return this.calls.filter(({ index }) => this.history.value(index) === lapValue);
+  }
+
+  /** Where the laps of one wait begin, up to this one. */
+  lapStarts({ from, isLate }: Lap): readonly number[] {
+    const since = isLate ? this.indexOf('recheck') : 0;
+    return [...this.#laps.map(({ index }) => index).filter((index) => since < index && index < from), from];
   }
 
   /** When the recovery timeout began for this lap. For a stall, each successful write starts it again. */

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Op } from '../../checkers/history/operation.ts';
-import { beginsAtExit } from './control-run.ts';
+import { beginsAtExit } from './control-facts.ts';
 
 const errors: Record<string, string> = { x: 'connection refused', q: 'the quota is used up' };
 

@@ -1,20 +1,14 @@
-// Which errors a system has without faults, and how often.
+// The errors that versions 0.6.0 and 0.7.0 took to be usual. Only their stored runs are checked with this.
 
-import type { LostService } from '../../../checkers/faults/liveness.ts';
 import type { Op } from '../../../checkers/history/operation.ts';
 import { groupBy } from '../../core/group-by.ts';
-import { errorKind, isAnswer, isFarMore, isRefusal } from './call-errors.ts';
-import { type Ended, serviceOf } from './ended-calls.ts';
+import { errorKind, isAnswer, isRefusal } from '../liveness/call-errors.ts';
+import { type Ended, serviceOf } from '../liveness/ended-calls.ts';
+import { lostSignature } from '../liveness/lost-services.ts';
+import { isFarMore } from '../verdict/stale-replicas.ts';
 
 /** An error that occurred once before may recur by chance, but not at this many times its share. */
 const maxGrowthOfSingleError = 1.5;
-
-type Loss = Pick<LostService, 'f' | 'refusal'> & { readonly partial?: { readonly kind: string } };
-
-export function lostSignature({ f, partial, refusal }: Loss): string {
-  if (refusal !== undefined) return `"${f}" is always refused: ${refusal}`;
-  return partial === undefined ? `"${f}" is no longer served` : `"${f}" fails: ${partial.kind}`;
-}
 
 export function errorsAmong(calls: readonly Ended[]): readonly Ended[] {
   return calls.filter((op) => !isAnswer(op));
@@ -53,12 +47,6 @@ export class UsualErrors {
 
   #signatureOf(op: Op): string {
     return lostSignature({ f: op.f, partial: { kind: this.kindOf(op) } });
-  }
-
-  /** By signature, the shares of the errors that occurred more than once. */
-  get shares(): Record<string, number> {
-    const repeated = [...this.#seen].filter(([, { count }]) => count > 1);
-    return Object.fromEntries(repeated.map(([signature, { share }]) => [signature, share]));
   }
 
   /** Whether this many errors like `error` are usual among this many calls. A lap has few calls, so one expected error always is. */

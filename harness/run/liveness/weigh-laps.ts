@@ -1,0 +1,87 @@
+// Decides after each closing lap whether the laps so far settle the comparison. Pure.
+//
+// Until the recovery timeout, they can only acquit. If they have not, the laps after it are a fresh sample, which grows until it is
+// large enough. A warm-up has few calls, so that sample's errors are then compared, once, with as many laps of a control run.
+
+import { hasRisen } from './compare-shares.ts';
+import type { LapSeries } from './lap-series.ts';
+import { answerFor, type Rise, risesOf } from './rises.ts';
+import { type Silence, silencesOf } from './silences.ts';
+
+/** With this many errors, a share is known to about a tenth of its size. */
+const enoughErrors = 100;
+const maxSampledCalls = 2_000;
+const maxRealSampleMs = 60_000;
+/** This many laps give a rough share. */
+const minPooledLaps = 6;
+/** An open answer is pursued if the odds of the error are over this many times the warm-up's. In real time, that takes minutes. */
+const pursuedOddsRatios = { virtual: 0.5, real: 1.5 };
+
+export interface Circumstances {
+  readonly hasVirtualTime: boolean;
+  /** A fault or an exit came before the laps. Otherwise a control run would only be the same run again. */
+  readonly isDisturbed: boolean;
+  /** Each exit causes errors, so shares cannot be compared. */
+  readonly keepsCrashing: boolean;
+}
+
+export interface Weighing {
+  /** The system does as well as before. */
+  readonly hasPassed: boolean;
+  /** More laps would add little. */
+  readonly isSettled: boolean;
+  /** The last lap had none of the errors in question. */
+  readonly wasClean: boolean;
+  /** What stands against the system if the laps end here. `isProven`: the warm-up is enough to show the rise. */
+  readonly silences: readonly Silence[];
+  readonly rises: readonly (Rise & { readonly isProven: boolean })[];
+}
+
+export function weighLaps(roles: readonly LapSeries[], circumstances: Circumstances): Weighing {
+  const silences = roles.map(silencesOf);
+  const silent = silences.flatMap(({ all }) => all);
+  const proven = silences.flatMap((each) => each.proven);
+  const rises = circumstances.keepsCrashing ? [] : roles.flatMap((each) => pursuedRises(each, circumstances));
+  const standing = rises.filter(({ isLasting, isProven }) => isLasting || isProven);
+  const isMeasured = ({ error }: Rise): boolean =>
+    standing.some((each) => each.error === error && each.share.errors >= enoughErrors);
+  const hasEnough = rises.every(isMeasured) && silent.every(({ errors }) => errors >= enoughErrors);
+  return {
+    hasPassed: silent.length === 0 && rises.length === 0,
+    isSettled: proven.length > 0 || hasEnough,
+    wasClean: silent.length === 0 && !rises.some(({ isInLastLap }) => isInLastLap),
+    silences: proven.length > 0 ? proven : silences.flatMap(({ lasting }) => lasting),
+    rises: proven.length > 0 ? standing.filter(({ isProven }) => isProven) : standing,
+  };
+}
+
+function pursuedRises(series: LapSeries, { hasVirtualTime, isDisturbed }: Circumstances): Weighing['rises'] {
+  const oddsRatio = pursuedOddsRatios[hasVirtualTime ? 'virtual' : 'real'];
+  const isEarly = (series.sampledLaps || series.laps.length) < minPooledLaps;
+  return risesOf(series)
+    .map((rise) => ({ ...rise, isProven: answerFor(rise, series.usual) === 'worse' }))
+    .filter(
+      ({ share, usual, isProven }) =>
+        isProven || (isDisturbed && (isEarly || hasRisen(share, usual, oddsRatio))),
+    );
+}
+
+export interface Sample {
+  /** The laps that began after the recovery timeout, and the time since then. */
+  readonly laps: number;
+  readonly ms: number;
+  readonly callsPerLap: number;
+}
+
+export function needsAnotherLap(weighing: Weighing, sample: Sample, hasVirtualTime: boolean): boolean {
+  if (weighing.hasPassed) return false;
+  const { laps, ms, callsPerLap } = sample;
+  const isFull = laps >= minPooledLaps && laps * callsPerLap >= maxSampledCalls;
+  const isOverdue = !hasVirtualTime && ms >= maxRealSampleMs;
+  return laps === 0 || !(weighing.isSettled || isFull || isOverdue);
+}
+
+/** The number of laps that a control run makes for a sample of this many. */
+export function controlLapsFor(sampledLaps: number): number {
+  return Math.max(minPooledLaps, sampledLaps);
+}
