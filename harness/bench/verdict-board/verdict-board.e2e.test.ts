@@ -67,6 +67,18 @@ const sample: readonly (Partial<Combination> & { readonly events: readonly strin
     nemesis: ['kill:n1'],
     events: ['fixed-primary'],
   },
+  // The accepted crash restarts the store in the control run too.
+  {
+    seed: 103,
+    workload: 'kv',
+    layout: 'nodes',
+    bug: 'broken-thread',
+    accepted: ['crashes'],
+    habits: ['slow-start'],
+    nemesis: ['kill:n1', 'partition'],
+    events: ['broken-thread', 'crashes'],
+  },
+  { command: 'test', layout: 'nodes', habits: ['sheds-load'], nemesis: ['kill:n1'], events: [] },
   { bug: 'type-error', events: ['type-error'] },
   { bug: 'segfaults-on-io-error', nemesis: ['disk-full:db'], events: ['segfaults-on-io-error'] },
   {

@@ -1,0 +1,26 @@
+import { expect, it } from 'vitest';
+import { rising, risingOnOneNode, type Store, scoreOf, steady } from './draw-run.ts';
+
+const onLeader = (leader: number) => (node: number) => (node === leader ? 0.3 : 0.01);
+
+it.each<[string, Store]>([
+  ['fails 4% of its calls', steady(0.04)],
+  ['fails half of its calls', steady(0.5)],
+  ['has its errors on the leader, which has changed', { before: onLeader(0), after: onLeader(1) }],
+  ['recovers just in time', { before: () => 0.03, after: (_, isOverdue) => (isOverdue ? 0.03 : 0.6) }],
+])('a store that %s is valid', (_, store) => {
+  expect(scoreOf(store, 30, 1).valid).toBe(30);
+});
+
+it.each<[string, Store]>([
+  ['from 3% to 15%', rising(0.03, 0.15)],
+  ['from none to one call in eight', rising(0, 1 / 8)],
+  ['from 40% to 90%', rising(0.4, 0.9)],
+  ['to all calls of one node', risingOnOneNode(0.03, 1)],
+])('a rise %s is found in 19 of 20 runs', (_, store) => {
+  expect(scoreOf(store, 60, 1).invalid).toBeGreaterThanOrEqual(57);
+});
+
+it('a store without errors gets one lap', () => {
+  expect(scoreOf(steady(0), 20, 1).calls).toBeLessThanOrEqual(20 * 60);
+});
