@@ -311,7 +311,7 @@ const clients = {
   extraLaps: {
     flag: 'extra-laps',
     type: type.integer(0, 1_000),
-    help: 'go on for this many closing laps after the recovery timeout, as a control run does',
+    help: 'make this many closing laps after the recovery timeout, as a control run does',
     link: 'verdicts.md#the-control-run',
     usedBy: [scope.testsWithRecovery],
     copyToPlan: true,

@@ -23,13 +23,14 @@ export function callsBetween(history: History, plan: JudgedPlan, from: number, t
     const op = history.op(index);
     const call = history.op(history.partner(index));
     const node = homeOf(op.process);
-    calls.push({
-      ...op,
+    const added = {
       node,
       triedLast: op.node ?? node,
       isReadOnly: isRead(call, []),
       nanos: op.time - call.time,
-    });
+    };
+    // Each lap reads all earlier ones again, and a copy would take most of that time.
+    calls.push(Object.assign(op, added));
   }
   return calls;
 }

@@ -14,8 +14,8 @@ const maxSampledCalls = 2_000;
 const maxRealSampleMs = 60_000;
 /** This many laps give a rough share. */
 const minPooledLaps = 6;
-/** An open answer is pursued if the odds of the error are over this many times the warm-up's. In real time, that takes minutes. */
-const pursuedOddsRatios = { virtual: 0.5, real: 1.5 };
+/** An open answer is pursued if the odds of the error are over this many times the warm-up's. */
+const pursuedOddsRatio = 1.5;
 
 export interface Circumstances {
   readonly hasVirtualTime: boolean;
@@ -56,14 +56,13 @@ export function weighLaps(roles: readonly LapSeries[], circumstances: Circumstan
 }
 
 function pursuedRises(series: LapSeries, { hasVirtualTime, isDisturbed }: Circumstances): Weighing['rises'] {
-  const oddsRatio = pursuedOddsRatios[hasVirtualTime ? 'virtual' : 'real'];
   const isEarly = (series.sampledLaps || series.laps.length) < minPooledLaps;
+  // One error on each node may belong to its start, and gives no rate. Where laps are cheap, a control run measures it.
+  const isSuspect = ({ share, usual, nodes }: Rise): boolean =>
+    hasRisen(share, usual, pursuedOddsRatio) || (hasVirtualTime && usual.errors <= nodes.length);
   return risesOf(series)
     .map((rise) => ({ ...rise, isProven: answerFor(rise, series.usual) === 'worse' }))
-    .filter(
-      ({ share, usual, isProven }) =>
-        isProven || (isDisturbed && (isEarly || hasRisen(share, usual, oddsRatio))),
-    );
+    .filter((rise) => rise.isProven || (isDisturbed && (isEarly || isSuspect(rise))));
 }
 
 export interface Sample {
