@@ -7,9 +7,12 @@ import { campaignOf, invalidTrial, plan, validTrial } from './campaign.fixture.t
 import { Tally } from './tally.ts';
 import { trialLineShape } from './trial-line.ts';
 
-const recovered: ChecklistItem = met(recoveryGoal, 'it served', oneRun);
-const undecided = (seed: number, faults: string[], item = notShown(recoveryGoal, 'too slow')) =>
-  validTrial(seed, { faults, isUnknown: true, checklist: [item], run: `runs/seed-${seed}` });
+const recovered = met(recoveryGoal, 'it served', oneRun);
+const undecided = (
+  seed: number,
+  faults: string[],
+  item: ChecklistItem = notShown(recoveryGoal, 'too slow'),
+) => validTrial(seed, { faults, isUnknown: true, checklist: [item], run: `runs/seed-${seed}` });
 
 it('a fault that never reached a verdict makes a campaign and a shard unknown, until a trial shows it', () => {
   const lines = [validTrial(1), undecided(2, ['kill', 'clock'])];
