@@ -36,3 +36,16 @@ jobs:
         shell: bash
       - if: always()
         run: sed 's/^/    /' known-bugs.txt >> "$GITHUB_STEP_SUMMARY"
+
+  verdicts:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 360
+    container:
+      image: node:24-bookworm
+      options: --privileged --init
+    steps:
+      - uses: actions/checkout@v7
+      - run: apt-get update && apt-get install -y musl-tools
+      - run: npm ci
+      - run: npm run --silent bench:verdicts
+      - run: npm run --silent bench:laps
