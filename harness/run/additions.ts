@@ -4,6 +4,7 @@ import type { PinnedVersion } from '../core/pinned-versions.ts';
 
 export type AdditionName =
   | 'laps'
+  | 'error-sample'
   | 'failover'
   | 'growing-intervals'
   | 'write-once-keys'

@@ -6,7 +6,7 @@ import type { ExcusedEvent } from '../../checkers/excused-event.ts';
 import { copyDirectory } from '../core/copy-directory.ts';
 import { nanosPerMs } from '../core/time/clock.ts';
 import { controlOf } from './control-facts.ts';
-import { shortfallOf } from './liveness/compare-laps.ts';
+import { shortfallOf, stalledWrite } from './liveness/compare-laps.ts';
 import { controlLapsFor } from './liveness/weigh-laps.ts';
 import { readSavedRun } from './run-directory/read-run.ts';
 import type { TestPlan } from './test-plan.ts';
@@ -16,6 +16,7 @@ import type { JudgedRun } from './verdict/excuse.ts';
 import { controlDirectory, wrongResultsOf } from './verdict/judge-control.ts';
 import { slowLap } from './verdict/listed-excuses.ts';
 import type { Control } from './verdict/recorded-facts.ts';
+import type { Lap } from './verdict/timeline.ts';
 
 /** What a control run that did not reach its end has shown. */
 export const unfinishedControl: Control = { failures: [], errorShares: {}, isPartial: true };
@@ -28,9 +29,12 @@ export function needsControl(excused: readonly ExcusedEvent[] = []): boolean {
 export function controlTiming({ plan, timeline }: JudgedRun) {
   const startMs = (phase: string): number => Math.ceil(timeline.timeOf(phase) / nanosPerMs);
   const [warmUpMs, recoveryMs, recheckMs] = [startMs('main'), startMs('recovery'), startMs('recheck')];
-  const samples = timeline.lastLaps
-    .filter((lap) => shortfallOf(lap, plan, timeline).weighing.rises.length > 0)
-    .map(({ sampledLaps = 0 }) => sampledLaps);
+  // The calls of a sample may also be what has used up a quota.
+  const isSample = (lap: Lap): boolean =>
+    stalledWrite(lap, plan, timeline) === undefined
+      ? shortfallOf(lap, plan, timeline).weighing.rises.length > 0
+      : (lap.sampledLaps ?? 0) > 1;
+  const samples = timeline.lastLaps.filter(isSample).map(({ sampledLaps = 0 }) => sampledLaps);
   return {
     ...(samples.length > 0 && { extraLaps: controlLapsFor(Math.max(...samples)) }),
     warmUpMs,

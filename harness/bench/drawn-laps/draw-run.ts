@@ -15,6 +15,8 @@ type ErrorRate = (node: number, isOverdue: boolean) => number;
 export interface Store {
   readonly before: ErrorRate;
   readonly after: ErrorRate;
+  /** Its test lacks the addition `error-sample`. */
+  readonly isUnpinned?: boolean;
 }
 
 export const steady = (rate: number): Store => ({ before: () => rate, after: () => rate });
@@ -41,7 +43,10 @@ export function scoreOf(store: Store, runs: number, seed: number): Score {
   return score;
 }
 
-function drawRun({ before, after }: Store, random: Random): { verdict: Verdict; calls: number } {
+function drawRun(
+  { before, after, isUnpinned = false }: Store,
+  random: Random,
+): { verdict: Verdict; calls: number } {
   const nodes = random.pick([1, 2, 3, 4, 5]);
   const kinds = ['write', 'read', 'cas'].slice(0, random.pick([1, 2, 3]));
   const earlyLaps = random.pick([1, 2, 8, 16]);
@@ -61,7 +66,12 @@ function drawRun({ before, after }: Store, random: Random): { verdict: Verdict; 
     laps.push(tallyOfLap(drawLap(after, laps.length >= earlyLaps)));
     const sampledLaps = Math.max(0, laps.length - earlyLaps);
     const series: LapSeries = { ...warmUp, lead: [], laps, sampledLaps };
-    const weighing = weighLaps([series], { hasVirtualTime, isDisturbed: true, keepsCrashing: false });
+    const weighing = weighLaps([series], {
+      hasVirtualTime,
+      samplesErrors: !isUnpinned,
+      isDisturbed: true,
+      keepsCrashing: false,
+    });
     const sample = { laps: sampledLaps, ms: sampledLaps * size.lengthMs, callsPerLap: size.calls };
     if (needsAnotherLap(weighing, sample, hasVirtualTime)) continue;
     const calls = laps.length * size.calls;

@@ -26,6 +26,7 @@ function measure(name: string, store: Store, runs: number): Score {
 
 const found = measure('3% to 15%', rising(0.03, 0.15), risingRuns).invalid;
 measure('3% to 15% on one node', risingOnOneNode(0.03, 0.15), risingRuns);
+measure('3% to 15% without a pin', { ...rising(0.03, 0.15), isUnpinned: true }, risingRuns);
 let falseAlarms = 0;
 for (const percent of steadyPercents)
   falseAlarms += steadyRuns - measure(`steady at ${percent}%`, steady(percent / 100), steadyRuns).valid;

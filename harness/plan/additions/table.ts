@@ -72,6 +72,11 @@ export const additions: Readonly<Record<AdditionName, Addition>> = {
     limitedBy: '--recovery-timeout',
     needs: mayGrow,
   },
+  'error-sample': {
+    about: 'further laps, if there are too few calls to tell whether an error has become more frequent',
+    since: '0.8',
+    needs: (test) => additions.laps.needs(test) && test.faults.length > 0,
+  },
   'replica-wait': {
     about: 'further final reads while replicas that may lag lack acknowledged writes',
     since: '0.6',

@@ -15,9 +15,10 @@ export interface MissingPin {
 
 export function missedWithoutPin(test: Test): readonly AdditionName[] {
   const rows = rowsOf(test);
-  return rowsOf(test, { faultline: latestPin }).filter((name) => !rows.includes(name));
+  return rowsOf(test, { faultline: latestPin }).filter((name) => name in phrases && !rows.includes(name));
 }
 
+/** The additions that are worth a line, because they change every run. */
 const phrases: Partial<Record<AdditionName, string>> = {
   failover: 'the first failover',
   'write-once-keys': 'write-once keys',

@@ -269,3 +269,15 @@ it.each([
   const history = History.of(ops.map((op, time) => ({ ...op, time })));
   expect(isStalled(judgedRun(plan, history, { exits: [] }, false))).toBe(expected);
 });
+
+it.each([
+  ['a rare error that stays rare', '+++!|+ +', `${'+'.repeat(20)}! +`, true],
+  ['steady errors', '++++- ++++-', '++++- +++-', true],
+  ['one mishap on each node, and then steady errors', '+++!|+ +++!|+', '++++++! ++++++!', false],
+  ['a new error', '+ +', `${'+'.repeat(20)}! +`, false],
+])('whether an unpinned test ends after one lap with %s', (_, opening, closing, hasPassed) => {
+  const [last, , timeline] = runOf(opening, closing, 1, { sampledLaps: 0 }, { exits: [{ ...exit, at: 97 }] });
+  expect(shortfallOf(last, plan, timeline).weighing.hasPassed).toBe(hasPassed);
+  const pinned = { ...plan, additions: ['error-sample'] as const };
+  expect(shortfallOf(last, pinned, timeline).weighing.hasPassed).toBe(false);
+});

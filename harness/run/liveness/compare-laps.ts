@@ -4,6 +4,7 @@
 import { actions } from '../../../checkers/actions/steps.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
 import { groupBy } from '../../core/group-by.ts';
+import { adds } from '../additions.ts';
 import type { JudgedPlan } from '../verdict/recorded-facts.ts';
 import type { Lap, Timeline } from '../verdict/timeline.ts';
 import { isAnswer } from './call-errors.ts';
@@ -51,6 +52,7 @@ export function shortfallOf(lap: Lap, plan: JudgedPlan, timeline: Timeline): Sho
   }));
   const weighing = weighLaps(series, {
     hasVirtualTime: traitsOf(plan.environment).hasVirtualTime,
+    samplesErrors: adds(plan, 'error-sample'),
     isDisturbed: timeline.hasFaults || timeline.firstServerExitAt < Infinity,
     keepsCrashing: lap.keepsCrashing,
   });

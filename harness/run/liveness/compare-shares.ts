@@ -27,6 +27,18 @@ export function hasRisen(now: Share, usual: Share, oddsRatio: number = minOddsRa
   return now.errors * (usual.calls - usual.errors) > oddsRatio * usual.errors * (now.calls - now.errors);
 }
 
+/** The chance that `calls` calls have at most `errors` errors, if each fails at this rate. */
+export function chanceOfAtMost({ errors, calls }: Share, rate: number): number {
+  if (rate >= 1) return Number(errors >= calls);
+  let logChance = calls * Math.log1p(-rate);
+  let sum = Math.exp(logChance);
+  for (let k = 0; k < errors; k++) {
+    logChance += Math.log(((calls - k) * rate) / ((k + 1) * (1 - rate)));
+    sum += Math.exp(logChance);
+  }
+  return sum;
+}
+
 /** Given all errors of both samples, the chances that at most and at least as many fall into `now`, if its odds are `oddsRatio` times as high. */
 function tails(now: Share, usual: Share, oddsRatio: number): { lower: number; upper: number } {
   const errors = now.errors + usual.errors;

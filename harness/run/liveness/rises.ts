@@ -81,6 +81,13 @@ function counterparts({ services, nodes }: Pick<Rise, 'services' | 'nodes'>, tal
   );
 }
 
+/** The warm-up's share, unless no node had the error twice. One error on each node may belong to its start, and gives no rate. */
+export function steadyShare(rise: Rise, warmUp: Tally): Share {
+  const byNode = [...groupBy(counterparts(rise, warmUp), ({ node }) => node).values()];
+  const isSteady = byNode.some((own) => shareOf(own, rise.error).errors > 1);
+  return isSteady ? rise.usual : { ...rise.usual, errors: 0 };
+}
+
 /** Compares a rise with calls that no fault has disturbed: those of the warm-up, or of a control run. */
 export function answerFor(rise: Rise, undisturbed: Tally): Answer {
   const { error, share, services, comparisons } = rise;

@@ -3,10 +3,11 @@
 // Until the recovery timeout, they can only acquit. If they have not, the laps after it are a fresh sample, which grows until it is
 // large enough. A warm-up has few calls, so that sample's errors are then compared, once, with as many laps of a control run.
 
-import { hasRisen } from './compare-shares.ts';
+import { chanceOfAtMost, hasRisen } from './compare-shares.ts';
 import type { LapSeries } from './lap-series.ts';
-import { answerFor, type Rise, risesOf } from './rises.ts';
+import { answerFor, type Rise, risesOf, steadyShare } from './rises.ts';
 import { type Silence, silencesOf } from './silences.ts';
+import { shareOf } from './tally.ts';
 
 /** With this many errors, a share is known to about a tenth of its size. */
 const enoughErrors = 100;
@@ -16,9 +17,13 @@ const maxRealSampleMs = 60_000;
 const minPooledLaps = 6;
 /** An open answer is pursued if the odds of the error are over this many times the warm-up's. */
 const pursuedOddsRatio = 1.5;
+/** A rise is likely if, at the laps' rate, a warm-up has so few errors less often than this. */
+const maxChanceOfWarmUp = 0.025;
 
 export interface Circumstances {
   readonly hasVirtualTime: boolean;
+  /** The test has the addition `error-sample`. */
+  readonly samplesErrors: boolean;
   /** A fault or an exit came before the laps. Otherwise a control run would only be the same run again. */
   readonly isDisturbed: boolean;
   /** Each exit causes errors, so shares cannot be compared. */
@@ -55,14 +60,27 @@ export function weighLaps(roles: readonly LapSeries[], circumstances: Circumstan
   };
 }
 
-function pursuedRises(series: LapSeries, { hasVirtualTime, isDisturbed }: Circumstances): Weighing['rises'] {
-  const isEarly = (series.sampledLaps || series.laps.length) < minPooledLaps;
-  // One error on each node may belong to its start, and gives no rate. Where laps are cheap, a control run measures it.
-  const isSuspect = ({ share, usual, nodes }: Rise): boolean =>
-    hasRisen(share, usual, pursuedOddsRatio) || (hasVirtualTime && usual.errors <= nodes.length);
+function pursuedRises(series: LapSeries, circumstances: Circumstances): Weighing['rises'] {
   return risesOf(series)
     .map((rise) => ({ ...rise, isProven: answerFor(rise, series.usual) === 'worse' }))
-    .filter((rise) => rise.isProven || (isDisturbed && (isEarly || isSuspect(rise))));
+    .filter(
+      (rise) => rise.isProven || (circumstances.isDisturbed && isWorthMoreLaps(rise, series, circumstances)),
+    );
+}
+
+/** For an open answer. A test without the addition was not sized for more laps, so it gets them only for a new error or a likely rise. */
+function isWorthMoreLaps(
+  rise: Rise,
+  series: LapSeries,
+  { hasVirtualTime, samplesErrors }: Circumstances,
+): boolean {
+  const { share, error } = rise;
+  const steady = steadyShare(rise, series.usual);
+  if (samplesErrors && (series.sampledLaps || series.laps.length) < minPooledLaps) return true;
+  if (!hasRisen(share, steady, pursuedOddsRatio)) return false;
+  if (samplesErrors && (hasVirtualTime || hasRisen(share, rise.usual, pursuedOddsRatio))) return true;
+  const isNew = shareOf(series.usual, error).errors === 0;
+  return isNew || chanceOfAtMost(steady, share.errors / share.calls) < maxChanceOfWarmUp;
 }
 
 export interface Sample {
