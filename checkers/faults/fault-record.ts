@@ -168,6 +168,8 @@ const evidenceMembers = {
   timeoutMs: number,
   pauseMs: number,
   crashed: flag,
+  /** A node kept exiting during the laps. */
+  keepsCrashing: flag,
   /** How many laps began after the timeout. */
   sampledLaps: number,
   /** The kinds of calls that were still far slower at the timeout, with their medians in the warm-up and then. */

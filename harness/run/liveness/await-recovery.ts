@@ -90,7 +90,12 @@ export function awaitRecovery(size: LapSize, cluster: Cluster): NamedNemesis & {
 
   function outcomeOfLap(startedAt: number): FaultOutcome {
     const { plan, timeline } = cluster.judgedSoFar();
-    const facts = { ...cluster.facts(), to: timeline.history.length };
+    const { gone, keepsCrashing } = cluster.facts();
+    const facts = {
+      gone,
+      keepsCrashing: keepsCrashing && timeline.hasExitAfterHeal,
+      to: timeline.history.length,
+    };
     const lap = timeline.lapAt(from, facts);
     const isStall = stalledWrite(lap, plan, timeline) !== undefined;
     if (cluster.hasCrashed()) return skipped('a node crashed', isStall ? { crashed: true } : {});

@@ -20,6 +20,7 @@ import {
   unknownLeader,
   unreadKeys,
 } from './listed-excuses.ts';
+import { uncomparedLaps } from './uncompared-laps.ts';
 import { unusedSettings } from './unused-settings.ts';
 
 export function harmlessEvents(run: JudgedRun, hasNamedLeader = false): readonly ExcusedEvent[] {
@@ -53,6 +54,7 @@ export function harmlessEvents(run: JudgedRun, hasNamedLeader = false): readonly
     ...keysRefused(run),
     ...keysLeftUnread(run),
     ...additionsLeftOut(run),
+    ...uncomparedLaps(run),
     ...slowCalls(run),
     ...loggedExceptions.map(({ count, ...exception }) => ({
       excuse: loggedException.id,

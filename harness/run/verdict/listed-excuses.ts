@@ -114,6 +114,17 @@ export const unreadKeys = {
   },
 } as const satisfies Excuse;
 
+export const recurringExits = {
+  id: 'recurring-exits',
+  effect: 'valid',
+  text: {
+    what: 'Errors in the [closing lap](#the-closing-lap), as long as each kind of call also succeeds',
+    nodes: 'Every node',
+    howLong: 'If an accepted crash or a planned exit recurs after the last heal',
+    why: 'Each exit causes errors, and the system never has its recovery timeout to get over them.',
+  },
+} as const satisfies Excuse;
+
 export const turnedOff = {
   id: 'turned-off',
   effect: 'valid',
@@ -243,6 +254,7 @@ export const gapExcuses: readonly Excuse[] = [
   noFailover,
   unaimedFault,
   unreadKeys,
+  recurringExits,
   turnedOff,
   unseenRaft,
   idleRaftRules,
@@ -259,6 +271,7 @@ export const listedExcuses = [
   loggedException,
   unknownLeader,
   unreadKeys,
+  recurringExits,
   turnedOff,
   controlViolation,
   noFailover,

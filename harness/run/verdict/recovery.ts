@@ -9,6 +9,7 @@ import {
   type StallEvidence,
 } from '../../../checkers/faults/liveness.ts';
 import type { Op } from '../../../checkers/history/operation.ts';
+import { noEvidence } from '../../../checkers/item-evidence.ts';
 import { plural } from '../../../checkers/plural.ts';
 import { clientNodes } from '../../core/roles.ts';
 import { refusingNodes } from '../leaders/write-evidence.ts';
@@ -232,8 +233,8 @@ function judgeReturn(seen: NodeReturn, all: readonly Failure[], ruleOn: RuleOn, 
     if (isUnproven && ruling.id === withoutFaults.id) return [];
     const why = state === 'down' ? withPowerDamage(detail, run.timeline.history, node) : detail;
     const inTime = failure.hasServedLater ? ' in time' : '';
-    const claim = kind === 'stale' ? 'did not catch up' : `did not come back${inTime}`;
-    const sentence = `${node} ${isUnproven ? 'may fail more calls than before' : claim}: ${why}`;
+    const claim = kind === 'stale' ? `${node} did not catch up` : `${node} did not come back${inTime}`;
+    const sentence = `${isUnproven ? `${node} may fail more calls than before` : claim}: ${why}`;
     // A crash is reported by itself.
     const excused = excusedEvent(
       `${role} ${signature || 'did not come back'}`,
@@ -253,10 +254,12 @@ function judgeReturn(seen: NodeReturn, all: readonly Failure[], ruleOn: RuleOn, 
   const [worst] = ['violated', 'not-shown', 'met'].flatMap((status) =>
     judged.filter(({ item }) => item.status === status),
   );
+  // In a cluster that has stalled, a running process shows nothing.
+  const hasStalled = all.some((failure) => failure.node === undefined);
   const back = {
     isBehind: false,
     outageRuling: undefined,
-    item: met(nodeGoal(node), `${node}: ${seen.detail}`, restartsOf(node, run)),
+    item: met(nodeGoal(node), `${node}: ${seen.detail}`, hasStalled ? noEvidence : restartsOf(node, run)),
   };
   return { ...seen, ...back, ...worst, excused: judged.flatMap(({ excused }) => excused) };
 }

@@ -24,7 +24,7 @@ export interface Lap {
   readonly to: number;
   /** The nodes that have crashed, or need not come back. */
   readonly gone: readonly NodeName[];
-  /** An accepted crash or a planned exit has recurred, and each one causes errors. */
+  /** An accepted crash or a planned exit has recurred after the last heal, and each one causes errors. */
   readonly keepsCrashing: boolean;
   /** It follows the quiet time. */
   readonly isLate: boolean;
@@ -74,6 +74,10 @@ export class Timeline {
 
   get firstExitAt(): number {
     return this.#exits.find(({ at }) => at !== undefined)?.at ?? Infinity;
+  }
+
+  get hasExitAfterHeal(): boolean {
+    return this.#exits.some(({ at = -Infinity }) => at > this.#timeAt(this.healIndex));
   }
 
   /** The end of a job restarts nothing. */

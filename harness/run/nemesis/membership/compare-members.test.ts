@@ -38,6 +38,7 @@ it('reports a node that keeps another list than the others, once', async () => {
   const { seen, compare } = comparedCluster();
   expect(await check(await compare())).toEqual({
     validity: 'valid',
+    evidence: { count: 1, unit: 'samples' },
     summary: '1 comparison of the members: the same members on all nodes',
   });
   seen['n3'] = () => ['n3'];
