@@ -29,7 +29,9 @@ export function extentOf({ plan, history }: RecordedRun): Extent {
   ]);
   let operations = 0;
   for (let index = 0; index < history.length; index++) if (isClientCall(history, index)) operations++;
-  return { nodes: [plan.nodes.length], faults: Object.fromEntries(faults), operations };
+  // A history file need not name its nodes.
+  const nodes = plan.nodes.length === 0 ? [] : [plan.nodes.length];
+  return { nodes, faults: Object.fromEntries(faults), operations };
 }
 
 /** Undefined if one of them is, since a count that leaves out some runs could call a tested fault untested. */

@@ -174,8 +174,7 @@ function watchTime(clock: CampaignClock, standing: () => Standing, say: (text: s
   return {
     deadline: {
       signal: stop.signal,
-      onOverdue: (seed: number) =>
-        say(`seed ${seed} has yet to finish its recovery, so it runs to its end, even if the time is up`),
+      onOverdue: (seed: number) => say(`seed ${seed} has yet to finish its recovery, so it gets more time`),
     },
     needsMore(this: void): boolean {
       isExtended = !stop.signal.aborted && clock.whyLonger(standing()) !== undefined;

@@ -6,8 +6,8 @@ import type { World } from '../world/world.ts';
 import { cut, type Direction, latestLeader } from './links.ts';
 import type { FaultContext } from './registry.ts';
 
-/** Returns a function that acts on a node. `when` describes the moment, for the trace. */
-export type Action = (context: FaultContext) => (node: string, when: string) => void;
+/** Returns a function that acts on a node, and tells whether it could. `when` describes the moment, for the trace. */
+export type Action = (context: FaultContext) => (node: string, when: string) => boolean;
 
 /** Probability of a second crash during recovery, which has to be idempotent, and the maximum time until then. */
 const secondCrashProbability = 0.25;
@@ -23,6 +23,7 @@ export const crash: Action = (context) => {
       if (!restart(context, node, when) || draws.next() >= secondCrashProbability) return;
       world.time.after(1 + draws.integer(maxSecondCrashDelayUs), () => restart(context, node, 'again'));
     });
+    return world.machine(node).state() === 'running';
   };
 };
 
@@ -50,7 +51,7 @@ export const failSyncs: Action = ({ world, stream, happened }) => {
   return (node) => {
     const machine = world.machine(node);
     const { disk, onUnexpectedExit } = machine;
-    if (disk.syncFailure !== undefined) return;
+    if (disk.syncFailure !== undefined) return false;
     disk.syncFailure = 'input/output error';
     const end = (): void => {
       if (disk.syncFailure === undefined) return;
@@ -65,6 +66,7 @@ export const failSyncs: Action = ({ world, stream, happened }) => {
     };
     machine.onUnexpectedExit = () => void world.time.after(0, end);
     world.time.after(1_000 * (1 + draws.integer(maxFailureMs)), end);
+    return true;
   };
 };
 
@@ -81,7 +83,7 @@ export const cutOff: Action = ({ world, stream }) => {
   const draws = stream.fork('cuts').source();
   let isCut = false;
   return (node) => {
-    if (isCut) return;
+    if (isCut) return false;
     isCut = true;
     const heal = cut(world, [node], draws.pick(directions));
     const endUs = world.time.nowUs + 1_000 * (minCutMs + draws.next() ** 2 * (maxCutMs - minCutMs));
@@ -98,6 +100,7 @@ export const cutOff: Action = ({ world, stream }) => {
       for (const { name } of world.machines) if (name !== node) world.network.reset(node, name);
     };
     poll();
+    return true;
   };
 };
 
@@ -122,7 +125,7 @@ export const delayKind: Action = (context) => {
   const draws = stream.fork('late').source();
   const cutNode = cutOff(context);
   return (node, when) => {
-    if (network.adversary !== undefined) return;
+    if (network.adversary !== undefined) return false;
     const [what, delayedKinds] = draws.pick(messageGroups);
     const probability = 0.3 + 0.6 * draws.next();
     const maxDelayMs = 50 + draws.integer(1_450);
@@ -136,5 +139,6 @@ export const delayKind: Action = (context) => {
     time.after(1_000 * (400 + draws.integer(2_100)), () => {
       network.adversary = undefined;
     });
+    return true;
   };
 };

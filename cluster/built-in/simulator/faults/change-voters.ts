@@ -40,6 +40,7 @@ export const changeVoters: Action = ({ world, stream, untilUs, happened }) => {
     happened?.(`the leader ${node} is asked to change the voters to ${voters.join(', ')}`);
     askForVoters(world, node, voters);
     if (draws.next() < 0.4) askForVoters(world, node, randomVoters());
+    return true;
   };
 };
 

@@ -32,8 +32,12 @@ export interface FaultContext {
 
 const on =
   (trigger: Trigger, action: Action) =>
-  (context: FaultContext): void =>
-    trigger(context, action(context));
+  (context: FaultContext, onStrike: () => void): void => {
+    const act = action(context);
+    trigger(context, (node, when) => {
+      if (act(node, when)) onStrike();
+    });
+  };
 
 const faults = {
   'crash-after-vote': on(
@@ -58,13 +62,18 @@ const faults = {
     onRandomLeader(context, act);
   }, changeVoters),
   'failing-sync': on(atRandomTimes(), failSyncs),
-} as const satisfies Record<string, (context: FaultContext) => void>;
+} as const satisfies Record<string, ReturnType<typeof on>>;
 
 export type EventFaultName = keyof typeof faults;
 
 export const eventFaultNames = Object.keys(faults) as readonly EventFaultName[];
 
-/** Starts these faults. Each draws from its own random stream. */
-export function installEventFaults(names: readonly EventFaultName[], context: FaultContext): void {
-  for (const name of names) faults[name]({ ...context, stream: context.stream.fork(name) });
+/** Starts these faults. Each draws from its own random stream. `onStrike` is called each time that one takes effect. */
+export function installEventFaults(
+  names: readonly EventFaultName[],
+  context: FaultContext,
+  onStrike?: (name: EventFaultName) => void,
+): void {
+  for (const name of names)
+    faults[name]({ ...context, stream: context.stream.fork(name) }, () => onStrike?.(name));
 }

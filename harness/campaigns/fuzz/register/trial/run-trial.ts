@@ -93,6 +93,8 @@ export interface TrialOptions extends Pick<FaultContext, 'happened' | 'step'> {
   readonly scenario?: Scenario | undefined;
   /** Replaces the nemesis's calls that the trial draws. */
   readonly faults?: SavedFaults | undefined;
+  /** Called each time that a fault timed at Raft events takes effect. */
+  readonly onStrike?: (fault: string) => void;
   readonly onWorld?: SimOptions['onWorld'];
   /** Called when a node first breaks a rule of Raft. */
   readonly onBroken?: (what: BrokenRule) => void;
@@ -133,7 +135,11 @@ export function planTrial(drawn: Trial, options: TrialOptions = {}): WatchedPlan
       }
       const untilUs = trial.timeLimitMs * 1_000;
       const stream = made.stream.fork('events');
-      installEventFaults(events, { world: made, stream, crash, pauseMs: eventPauseMs, untilUs, ...reports });
+      installEventFaults(
+        events,
+        { world: made, stream, crash, pauseMs: eventPauseMs, untilUs, ...reports },
+        options.onStrike,
+      );
     },
   });
   const keys = new Set<string>();

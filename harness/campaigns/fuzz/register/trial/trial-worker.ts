@@ -11,19 +11,22 @@ import { faultsIn } from './saved-faults.ts';
 import type { TrialSummary, TrialTask } from './trial-runner.ts';
 
 serveTasks(async ({ trial, saveAs, ...options }: TrialTask): Promise<TrialSummary> => {
+  const strikes = new Map<string, number>(trial.events?.map((fault) => [fault, 0]));
+  const onStrike = (fault: string): void => void strikes.set(fault, (strikes.get(fault) ?? 0) + 1);
   const {
     trial: _,
     run,
     ...summary
   } = saveAs === undefined
-    ? await runTrial(trial, options)
+    ? await runTrial(trial, { ...options, onStrike })
     : await (await import('./record-trial.ts')).recordTrial({ trial, ...options }, saveAs);
   const { history } = run;
+  const extent = extentOf(run);
   return {
     ...summary,
     outcome: outcomeOf(run),
     ...(summary.findings.length > 0 && options.scenario === undefined && { faults: faultsIn(history) }),
-    extent: extentOf(run),
+    extent: { ...extent, faults: { ...extent.faults, ...Object.fromEntries(strikes) } },
     unusedFaults: unusedFaultsOf(run),
     missingVerdict: missingVerdictOf(run),
     operations: countInvocations(history),
