@@ -4,7 +4,7 @@ import { errorName, numbers, withoutNumbers } from './error-meanings.ts';
 import type { OpError } from './operation.ts';
 
 const maxWordLength = 60;
-/** In a digest, only so many numbers can stand for themselves while others are `n`, because each choice has to be tried. */
+/** In a shortened word, only so many numbers can stand for themselves while others are `n`, because each choice has to be tried. */
 const maxNumbersOfDigest = 6;
 
 /** `proxy-said-597` for `Proxy said: 597`. */
@@ -29,7 +29,7 @@ export function covers(word: string, error: OpError, key = ''): boolean {
     fits(word, withoutKey(name, key)) ||
     word === errorWord(error, key) ||
     word === errorFamily(error, key) ||
-    isDigestOf(word, name, key)
+    isVariantOf(word, name, key)
   );
 }
 
@@ -43,15 +43,21 @@ function fits(word: string, text: string): boolean {
   return spelled === word;
 }
 
-/** Whether the word is the shortened form of a long text, with `n` for some of its numbers. */
-function isDigestOf(word: string, text: string, key: string): boolean {
-  if (!/^.{20}-[a-z\d]{1,7}$/.test(word)) return false;
+/** The word with `n` in place of the numbers that are not kept, which are counted from 0. */
+export function partialWord(text: string, key: string, isKept: (position: number) => boolean): string {
+  let position = 0;
+  return generalWord(
+    text.replaceAll(numbers, (number) => (isKept(position++) ? number : 'N')),
+    key,
+  );
+}
+
+/** Such a word may be shortened, or have `key` for the call's key, so it need not spell the text. */
+function isVariantOf(word: string, text: string, key: string): boolean {
+  if (!/^.{20}-[a-z\d]{1,7}$|\bkey\b/.test(word)) return false;
   const count = Math.min(text.match(numbers)?.length ?? 0, maxNumbersOfDigest);
-  for (let kept = 1; kept < 2 ** count; kept++) {
-    let i = 0;
-    const variant = text.replaceAll(numbers, (number) => (i < count && (kept >> i++) & 1 ? number : 'N'));
-    if (generalWord(variant, key) === word) return true;
-  }
+  for (let kept = 1; kept < 2 ** count; kept++)
+    if (partialWord(text, key, (i) => i < count && ((kept >> i) & 1) === 1) === word) return true;
   return false;
 }
 

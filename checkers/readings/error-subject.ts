@@ -1,6 +1,7 @@
 // The word under which a question about an error is asked and answered.
 
-import { covers, errorFamily, errorWord } from '../history/error-words.ts';
+import { errorName, numbers } from '../history/error-meanings.ts';
+import { covers, errorFamily, errorWord, partialWord } from '../history/error-words.ts';
 import type { History } from '../history/history.ts';
 import type { OpError } from '../history/operation.ts';
 import { type Answers, nameOf, type QuestionId, type QuestionName, subjectOf } from './questions.ts';
@@ -25,23 +26,38 @@ export function errorSubject(
   const family = errorFamily(error, key);
   const digits = (word: string): number => (word === family ? -1 : word.replaceAll(/\D/g, '').length);
   const [narrowest] = given.toSorted((a, b) => digits(b) - digits(a));
-  return narrowest ?? ((variantsIn(history).get(family)?.size ?? 0) > maxVariants ? family : own);
+  return narrowest ?? offeredWord(error, key ?? '', variantsIn(history).get(family));
 }
 
-type Variants = ReadonlyMap<string, ReadonlySet<string>>;
+/** An error code stays in the word, even beside an ID that varies. */
+function offeredWord(error: OpError, key: string, variants: Variants | undefined): string {
+  if (variants === undefined || variants.words.size <= maxVariants) return errorWord(error, key);
+  const word = partialWord(errorName(error), key, (i) => (variants.numbers[i]?.size ?? 0) <= maxVariants);
+  return covers(word, error, key) ? word : errorFamily(error, key);
+}
 
-const knownVariants = new WeakMap<History, Variants>();
+interface Variants {
+  readonly words: Set<string>;
+  /** By position in the text, the numbers that stand there. */
+  readonly numbers: Set<string>[];
+}
 
-/** By family: the words of its errors. */
-function variantsIn(history: History): Variants {
+const knownVariants = new WeakMap<History, ReadonlyMap<string, Variants>>();
+
+/** By family. */
+function variantsIn(history: History): ReadonlyMap<string, Variants> {
   const known = knownVariants.get(history);
   if (known !== undefined) return known;
-  const variants = new Map<string, Set<string>>();
+  const byFamily = new Map<string, Variants>();
   for (const end of history.raw.errors) {
     const [error, key] = [history.error(end) as OpError, history.key(end)];
     const family = errorFamily(error, key);
-    variants.set(family, (variants.get(family) ?? new Set<string>()).add(errorWord(error, key)));
+    const variants: Variants = byFamily.get(family) ?? { words: new Set(), numbers: [] };
+    byFamily.set(family, variants);
+    variants.words.add(errorWord(error, key));
+    for (const [i, number] of (errorName(error).match(numbers) ?? []).entries())
+      (variants.numbers[i] ??= new Set()).add(number);
   }
-  knownVariants.set(history, variants);
-  return variants;
+  knownVariants.set(history, byFamily);
+  return byFamily;
 }

@@ -113,6 +113,12 @@ describe('a violation that rests on a failed write', () => {
     expect(await printed([...register, ...others])).toContain('--assume indefinite:deposed-in-term-n');
   });
 
+  it('keeps an error code beside a number that varies widely', async () => {
+    const others = [1, 2, 3, 4, 5, 6].map((id): Line => ['write', 9, 9, failed(`Said 401 in txn ${id}`)]);
+    const lines: Line[] = [['write', 1], ['write', 2, 2, failed('Said 597 in txn 7')], read(2), ...others];
+    expect(await printed(lines)).toContain('--assume indefinite:said-597-in-txn-n');
+  });
+
   it('accepts the text of the error, and a failure without one', async () => {
     expect(await printed(register, '--assume', 'indefinite:Deposed in term 7')).toMatch(/^VALID/);
     const lines: Line[] = [['write', 1], ['write', 2, 2, failed()], read(2)];
