@@ -62,7 +62,7 @@ describe('--without', () => {
   it('is reported only for the rows that the test would have had', () => {
     const { summary } = planWith(pinned, { nodes: 2, without: ['laps', 'failover'] });
     expect(describeAdditions(summary).filter((line) => /laps|failover/.test(line))).toEqual([
-      'Turned off by --without: laps',
+      'Turned off by --without: laps, error-sample',
     ]);
   });
 

@@ -75,7 +75,8 @@ export const additions: Readonly<Record<AdditionName, Addition>> = {
   'error-sample': {
     about: 'further laps, if there are too few calls to tell whether an error has become more frequent',
     since: '0.8',
-    needs: (test) => additions.laps.needs(test) && test.faults.length > 0,
+    needs: (test) =>
+      test.faults.length > 0 && additions.laps.needs(test) && asksFor('laps', test.config, test.system),
   },
   'replica-wait': {
     about: 'further final reads while replicas that may lag lack acknowledged writes',
@@ -139,7 +140,9 @@ export function rowsOf(
   changes: Pick<TestConfig, 'faultline' | 'without'> = {},
 ): readonly AdditionName[] {
   const config = { ...test.config, ...changes };
-  return additionNames.filter((name) => asksFor(name, config, test.system) && additions[name].needs(test));
+  return additionNames.filter(
+    (name) => asksFor(name, config, test.system) && additions[name].needs({ ...test, config }),
+  );
 }
 
 export function planAdditions(test: Test): PlannedAdditions {

@@ -3,7 +3,6 @@
 import type { ItemEvidence } from '../../../checkers/item-evidence.ts';
 import type { NodeName } from '../../core/environment.ts';
 import type { JudgedRun } from './excuse.ts';
-import { isCompletion } from './exit-excuses.ts';
 
 /** A lower bound: a fault that restarts a node several times within one call, as `crash-loop` does, counts once. */
 export function restartsOf(node: NodeName, { timeline, exits }: JudgedRun): ItemEvidence {
@@ -20,7 +19,7 @@ export function restartsOf(node: NodeName, { timeline, exits }: JudgedRun): Item
     .filter(({ status }) => status === 'applied');
   const kills = sightings.filter(({ was, now }) => was !== 'dead' && now === 'dead');
   const ownExits = exits.filter(
-    (exit) => exit.node === node && exit.stage === 'operations' && !exit.child && !isCompletion(exit),
+    (exit) => exit.node === node && exit.stage === 'operations' && !exit.child && !exit.mayBeJob,
   );
   const starts = sightings.filter(({ was, now }) => was === 'dead' && now === 'running');
   const upgrades = sightings.filter(({ was, version }) => was !== 'dead' && version !== undefined);
