@@ -49,6 +49,7 @@ import { withKillsFirst } from './kills-without-files.ts';
 import type { BrokenCheck, JudgedPlan, RecordedFacts } from './recorded-facts.ts';
 import { judgeRecovery, type Recovery } from './recovery.ts';
 import { listedRefusals, refusalChecker, refusedCasCheck } from './refused-cas.ts';
+import { replicationGaps } from './replication-gaps.ts';
 import { internalChecks } from './signatures.ts';
 import { Timeline } from './timeline.ts';
 
@@ -168,6 +169,7 @@ export async function checkRun(history: History, checks: RunChecks, budget: Budg
     ...(refusals && !plan.strictCas ? listedRefusals(refusals) : []),
     ...(majority.events ?? []),
     ...failover.events,
+    ...(failover.items.length === 0 ? replicationGaps(run) : []),
     ...harmlessEvents(
       run,
       leaderLines.some(({ node }) => node !== undefined),

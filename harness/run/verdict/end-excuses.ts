@@ -4,6 +4,7 @@ import { isOpen } from '../liveness/lost-services.ts';
 import { quotaAdvice } from './added-keys-advice.ts';
 import { answerOfControl, isInControl, isNewError } from './control-evidence.ts';
 import type { EndFailure, Excuse } from './excuse.ts';
+import { sharesNoWrite } from './replication-gaps.ts';
 
 /** A control run can excuse these. It can only make the others unknown. */
 const isSymptom = ({ kind }: EndFailure): boolean => kind === 'errors' || kind === 'stale';
@@ -42,6 +43,28 @@ export const withoutFaults = {
       isSymptom(failure) &&
       (isOwnControl || isInControl(failure, run.control)) &&
       'it also happens without faults'
+    );
+  },
+} as const satisfies Excuse;
+
+const unreplicated = {
+  id: 'unreplicated',
+  effect: 'stall',
+  text: {
+    what: 'A node that lacks writes, even without faults',
+    nodes: 'Every node of a [pinned](adapter-reference.md#pinning-a-version) system without roles',
+    howLong: 'If no node ever returned a write to another, unless the test has `--allow stale`',
+    why: 'The store may not replicate at all, or only on a slow timer.',
+  },
+  endFailure(failure, run) {
+    const { isPinned, roles, nodes, allow = [] } = run.plan;
+    const mustReplicate = isPinned && roles === undefined && nodes.length > 1 && !allow.includes('stale');
+    return (
+      mustReplicate &&
+      failure.kind === 'stale' &&
+      withoutFaults.endFailure(failure, run) &&
+      sharesNoWrite(run) &&
+      'replication may only be slow, although no node ever returned what was written to another'
     );
   },
 } as const satisfies Excuse;
@@ -88,6 +111,7 @@ export const tooFewCalls = {
 } as const satisfies Excuse;
 
 export const endExcuses = [
+  unreplicated,
   withoutFaults,
   unclearControl,
   tooFewCalls,

@@ -6,17 +6,20 @@ import { clientNodes } from '../../core/roles.ts';
 import type { PlanSummary } from '../finished-run.ts';
 import { isAnswer } from '../liveness/call-errors.ts';
 
-/** Undefined if all nodes have served, or none has, which the verdict says. */
-export function idleNodesNote(
-  plan: Pick<PlanSummary, 'nodes' | 'roles'>,
-  history: History,
-): string | undefined {
-  const nodes = clientNodes(plan);
-  const idle = new Set(nodes);
+type Plan = Pick<PlanSummary, 'nodes' | 'roles'>;
+
+export function idleNodes(plan: Plan, history: History): readonly string[] {
+  const idle = new Set(clientNodes(plan));
   for (let index = 0; index < history.length && idle.size > 0; index++) {
     const node = history.node(index) ?? '';
     if (idle.has(node) && history.type(index) !== 'invoke' && isAnswer(history.op(index))) idle.delete(node);
   }
-  if (idle.size === 0 || idle.size === nodes.length) return undefined;
-  return `${list([...idle])} never served a client, so no result shows what ${idle.size === 1 ? 'it holds' : 'they hold'}`;
+  return [...idle];
+}
+
+/** Undefined if all nodes have served, or none has, which the verdict says. */
+export function idleNodesNote(plan: Plan, history: History): string | undefined {
+  const idle = idleNodes(plan, history);
+  if (idle.length === 0 || idle.length === clientNodes(plan).length) return undefined;
+  return `${list(idle)} never served a client, so no result shows what ${idle.length === 1 ? 'it holds' : 'they hold'}`;
 }

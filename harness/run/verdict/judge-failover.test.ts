@@ -58,8 +58,10 @@ test('a node that had been deposed already is not the leader', () => {
 test('a guess at the leader counts only if no other fault may have misled it', () => {
   const aimed = isolate(2, 'n1', { shape: 'leader', leaderBasis: 'traffic' });
   const guessed = [{ ...leads('n1'), isInferred: true }];
-  expect(outcomeOf([aimed, heal], () => true, guessed).items).toHaveLength(1);
-  expect(outcomeOf([kill(1, 'n2'), aimed, heal], () => true, guessed)).toMatchObject({
+  const onOthers = (node: string) => node !== 'n1';
+  expect(outcomeOf([aimed, heal], () => true, guessed).items).toEqual([]);
+  expect(outcomeOf([aimed, heal], onOthers, guessed).items).toHaveLength(1);
+  expect(outcomeOf([kill(1, 'n2'), aimed, heal], onOthers, guessed)).toMatchObject({
     items: [],
     events: [{ reason: expect.stringMatching(/^the leader was only inferred/) }],
   });
@@ -67,8 +69,12 @@ test('a guess at the leader counts only if no other fault may have misled it', (
 
 test('without a known leader, each node must have been cut off', () => {
   const cuts = [isolate(2, 'n1'), isolate(5, 'n2'), isolate(8, 'n3')];
-  expect(outcomeOf(cuts, () => true, []).items).toHaveLength(1);
-  expect(outcomeOf(cuts.slice(0, 2), () => true, []).events).toMatchObject([
+  const unlessCut = (node: string, at: number) => node !== (at > 8 ? 'n3' : at > 5 ? 'n2' : 'n1');
+  expect(outcomeOf(cuts, unlessCut, []).items).toHaveLength(1);
+  expect(outcomeOf(cuts, () => true, []).events).toMatchObject([
+    { reason: expect.stringMatching(/^both sides/) },
+  ]);
+  expect(outcomeOf([...cuts.slice(0, 2), [8, 'stop-partition', {}]], unlessCut, []).events).toMatchObject([
     { reason: expect.stringMatching(/^nothing showed which node leads/) },
   ]);
 });

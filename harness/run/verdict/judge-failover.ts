@@ -12,7 +12,7 @@ import type { LeaderLine } from '../observers/watch-leaders.ts';
 import { liveClaims } from '../run-directory/live-leaders.ts';
 import type { JudgedRun } from './excuse.ts';
 import { excusedEvent } from './judgement.ts';
-import { noFailover } from './listed-excuses.ts';
+import { noFailover, unshownReplication } from './listed-excuses.ts';
 
 export const failoverGoal: Goal = { kind: 'situation', name: 'failover' };
 
@@ -27,6 +27,7 @@ interface Isolation {
   readonly seconds: number;
   /** A node that acknowledged a write meanwhile, and was not cut off. */
   readonly writer: NodeName | undefined;
+  readonly hasServedOnBothSides: boolean;
 }
 
 /** An item if the run had a failover, and otherwise an event that says why not. Neither changes the verdict. */
@@ -59,7 +60,9 @@ export function withoutCheckedFailover<Event extends Pick<ExcusedEvent, 'excuse'
   items: Checklist,
 ): readonly Event[] {
   const isChecked = items.some(({ kind, name }) => kind === failoverGoal.kind && name === failoverGoal.name);
-  return events.filter(({ excuse }) => !isChecked || excuse !== noFailover.id);
+  return events.filter(
+    ({ excuse }) => !isChecked || (excuse !== noFailover.id && excuse !== unshownReplication.id),
+  );
 }
 
 function isolationOf(
@@ -85,23 +88,24 @@ function isolationOf(
   const isDisturbed = allSpans.some(
     (other) => other.fault !== span.fault && other.from <= from && from <= other.to,
   );
-  // A client may have followed a redirect to the old leader, so a system that reports its leader must report a new one.
-  const isReplaced =
-    claims.length === 0 ||
-    isInferred ||
-    leaders.some(
-      ({ node = '', term, time }) =>
-        term !== undefined && !nodes.includes(node) && from < time && time <= to + claimDelayNanos,
-    );
-  const write = timeline
+  const writers = timeline
     .writesBetween(appliedIndex, healIndex)
-    .find(({ type, node = '' }) => isReplaced && type === 'ok' && !nodes.includes(node));
+    .flatMap(({ type, node = '' }) => (type === 'ok' ? node : []));
+  // Clients may have reached the old leader in place of their own nodes. So a new one must be reported, or else the old one must be silent.
+  const isReplaced =
+    claims.length === 0 || isInferred
+      ? !writers.some((node) => nodes.includes(node))
+      : leaders.some(
+          ({ node = '', term, time }) =>
+            term !== undefined && !nodes.includes(node) && from < time && time <= to + claimDelayNanos,
+        );
   return {
     nodes,
     hasLeader: (isAimed || isClaimed) && !(isInferred && isDisturbed),
     isDoubtful: (isAimed || isClaimed) && isInferred && isDisturbed,
     seconds: (to - from) / nanosPerSecond,
-    writer: write?.node,
+    writer: writers.find((node) => isReplaced && !nodes.includes(node)),
+    hasServedOnBothSides: new Set(writers.map((node) => nodes.includes(node))).size > 1,
   };
 }
 
@@ -132,6 +136,8 @@ function whyNot(
   const [longest] = isolations
     .filter(({ nodes, hasLeader, writer }) => (isLeaderKnown ? hasLeader : nodes.length === 1 && !writer))
     .toSorted((a, b) => b.seconds - a.seconds);
+  if (longest?.hasServedOnBothSides && !hasClaims)
+    return 'both sides of a partition acknowledged writes, so they may have reached one node; add `leads` to the adapter, or set `leaderless: true`';
   if (longest !== undefined)
     return `no new leader acknowledged a write while ${nodesText(longest.nodes)} cut off for ${longest.seconds.toFixed(1)} s; see --failover-timeout`;
   if (isolations.some(({ isDoubtful }) => isDoubtful))

@@ -114,6 +114,18 @@ export const unreadKeys = {
   },
 } as const satisfies Excuse;
 
+export const unshownReplication = {
+  id: 'unshown-replication',
+  effect: 'valid',
+  text: {
+    what: 'A run in which one node served all calls, no node returned a write to another, or a write crossed a partition',
+    nodes: 'A system of several nodes without roles',
+    howLong:
+      'The whole run, unless it had a failover. In a gate or a campaign, one run with a failover is enough.',
+    why: 'Standbys need not serve, and a driver may choose the node itself.',
+  },
+} as const satisfies Excuse;
+
 export const recurringExits = {
   id: 'recurring-exits',
   effect: 'valid',
@@ -252,6 +264,7 @@ export const tolerated = {
 export const gapExcuses: readonly Excuse[] = [
   unknownLeader,
   noFailover,
+  unshownReplication,
   unaimedFault,
   unreadKeys,
   recurringExits,
@@ -275,6 +288,7 @@ export const listedExcuses = [
   turnedOff,
   controlViolation,
   noFailover,
+  unshownReplication,
   majorityOutage,
   unaimedFault,
   undeclaredRaft,
