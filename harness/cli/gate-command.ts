@@ -22,7 +22,7 @@ import { reportToGithub } from '../campaigns/gate/report-to-github.ts';
 import { gateDocument } from '../campaigns/gate/reports/gate-document.ts';
 import { additionLines, gatePlan } from '../campaigns/gate/reports/gate-plan.ts';
 import { requiredOfCampaign } from '../campaigns/gate/requirements.ts';
-import { finishGate, runGate } from '../campaigns/gate/run-gate.ts';
+import { finishGate, pendingTests, runGate } from '../campaigns/gate/run-gate.ts';
 import { distinctOmissions, omissionsByReason } from '../campaigns/runner/omission.ts';
 import { defined } from '../core/defined.ts';
 import { UsageError } from '../core/errors.ts';
@@ -33,6 +33,7 @@ import { durationMs } from '../plan/flags/duration.ts';
 import { defaults } from '../plan/flags/test-options.ts';
 import { neverValidWarning } from '../plan/never-valid.ts';
 import { exitCodeOf, exitCodes } from '../run/exit-codes.ts';
+import { gitCommit } from '../run/run-directory/provenance.ts';
 import { createSeriesDirectory, latestSeries } from '../run/run-directory/series-directory.ts';
 import { onInterrupt } from '../terminal/interrupt.ts';
 import { print, printJson } from '../terminal/runnable-commands.ts';
@@ -201,7 +202,21 @@ async function earlierGate(
   // A killed gate has not recorded what its campaign found.
   const found = gate.campaign ?? (await readCampaign(campaignDirectoryOf(directory)).catch(() => undefined));
   const known = found?.verdict.conclusion === 'violation' ? { ...gate, campaign: found } : gate;
+  if (pendingTests(known).length === 0 && pendingCampaign(known) === undefined)
+    await refuseOutdatedPass(known);
   return { gate: withCampaignLimits(known, args), directory };
+}
+
+/** A finished gate only repeats its verdict, which says nothing about a later commit. Throws UsageError. */
+async function refuseOutdatedPass({ commits, verdict }: Gate): Promise<void> {
+  const { commit } = await gitCommit();
+  const hashOf = (text: string): string => text.replace(/ .*/, '');
+  const isOutdated = commit !== undefined && commits?.every((tested) => hashOf(tested) !== hashOf(commit));
+  if (isOutdated && verdict?.conclusion === 'valid')
+    throw new UsageError(
+      `--resume: the latest gate has finished, and did not test the commit ${hashOf(commit)}; run the gate without --resume`,
+    );
+  process.stderr.write('The latest gate has nothing left to run, so this is its earlier verdict.\n');
 }
 
 /** A campaign that was too short for a verdict can be repeated with other limits, without the gate's tests. */

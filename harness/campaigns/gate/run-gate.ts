@@ -35,7 +35,9 @@ export interface GateRun extends Omit<Schedule, 'now' | 'jobsIn'> {
 /** Tests that already have a result are skipped, unless it was a harness failure. */
 export async function runGate(planned: Gate, directory: string, run: GateRun): Promise<GateVerdict> {
   const { ended: _ended, verdict: _verdict, commits: _commits, ...rest } = planned;
-  const started = { ...rest, ...defined({ commits: await testedCommits(planned) }) };
+  const hasWork = pendingTests(planned).length > 0 || run.campaign !== undefined;
+  const commits = hasWork ? await testedCommits(planned) : planned.commits;
+  const started = { ...rest, ...defined({ commits }) };
   const results: Record<string, TestResult> = { ...planned.results };
   const earlier = (name: string): readonly Attempt[] => results[name]?.attempts ?? [];
   const gate = (): Gate => ({ ...started, results });
@@ -49,10 +51,7 @@ export async function runGate(planned: Gate, directory: string, run: GateRun): P
   await using runner = new TestRunner();
   const begun = performance.now();
   const ended = await runTests(
-    tests.filter(({ name }) => {
-      const last = earlier(name).at(-1);
-      return last === undefined || last.conclusion === 'harness-failure';
-    }),
+    pendingTests(planned),
     {
       ...run,
       // The campaign may take up to half of the budget from the tests.
@@ -92,6 +91,13 @@ export async function runGate(planned: Gate, directory: string, run: GateRun): P
     ? undefined
     : await run.campaign?.run(run.budgetMs - (performance.now() - begun));
   return await finishGate({ ...gate(), ...defined({ ended, campaign }) }, directory);
+}
+
+export function pendingTests(gate: Gate): readonly TestCase[] {
+  return shardOf(gate).filter(({ name }) => {
+    const last = gate.results[name]?.attempts.at(-1);
+    return last === undefined || last.conclusion === 'harness-failure';
+  });
 }
 
 /** Undefined if the commit of any result is unknown. */

@@ -1,8 +1,9 @@
-// Refuses or flags a gate that would test the built-in register only because it was given nothing else.
+// Refuses or flags a gate that would test the built-in register only because it was given nothing else, and tests that are empty.
 
 import type { FuzzOptions } from '../../campaigns/fuzz/fuzz-options.ts';
 import { findAdapters } from '../../campaigns/gate/find-adapters.ts';
 import type { TestCase } from '../../campaigns/gate/gate.ts';
+import type { Matrix } from '../../campaigns/gate/matrix.ts';
 import { configsBelow, isOwnCheckout } from '../../campaigns/gate/untested-project.ts';
 import type { Omission } from '../../campaigns/runner/omission.ts';
 import { UsageError } from '../../core/errors.ts';
@@ -54,6 +55,22 @@ export function untestedAdapters(
     warning: `warning: this gate ${uses} Faultline's built-in register, not ${adapter}; if that file is your adapter, add --system ${adapter}`,
     omissions: hasOthers ? [] : [{ kind: 'other', name: 'your own system', why }],
   };
+}
+
+/** A configuration may compute its lists, and an empty one leaves no combination to run. */
+export function emptyTests(matrices: readonly Matrix[]): readonly Omission[] {
+  return matrices.flatMap(({ test, workloads, axes }): Omission[] => {
+    const [flag] =
+      Object.entries({ workload: workloads, ...axes }).find(([, values]) => values?.length === 0) ?? [];
+    if (test === undefined || flag === undefined) return [];
+    return [
+      {
+        kind: 'other',
+        name: `the test ${test}`,
+        why: `its ${flag === 'env' ? 'environment' : flag} is an empty list`,
+      },
+    ];
+  });
 }
 
 function usesOfBuiltIn(tests: readonly TestCase[], fuzz: FuzzOptions | undefined): readonly string[] {

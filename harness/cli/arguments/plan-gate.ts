@@ -26,7 +26,7 @@ import { configOfFinding } from '../../plan/faults/saved-finding.ts';
 import { pinAdvice } from '../../plan/released/pin-advice.ts';
 import { hasImage } from '../../plan/system-image.ts';
 import { simulateSomewhere } from '../container/simulate-somewhere.ts';
-import { namesSystem, refuseEmptyGate, unnamedSystem, untestedAdapters } from './empty-gate.ts';
+import { emptyTests, namesSystem, refuseEmptyGate, unnamedSystem, untestedAdapters } from './empty-gate.ts';
 import {
   defaultMatrix,
   type GateArguments,
@@ -82,6 +82,7 @@ export async function planGate(args: GateArguments, { rounds, shard }: GateSetti
     hasFindings: findings.length > 0,
     isFuzzing: fuzz !== undefined,
   });
+  omissions.push(...emptyTests(matrices.map((matrix) => withFlags(matrix, args))));
   const plan = async (planned: readonly Matrix[]): Promise<readonly TestCase[]> => {
     const complete = await Promise.all(
       planned.map((matrix) => withDefaultEnvironment(withFlags(matrix, args), args, loaded)),

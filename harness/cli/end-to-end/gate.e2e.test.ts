@@ -20,6 +20,22 @@ afterAll(() => place[Symbol.asyncDispose]());
 const latest = (out: string, file: string) => readFile(join(place.path, out, 'gate', 'latest', file), 'utf8');
 
 describe('a gate', { timeout: 300_000 }, () => {
+  it('names a test with an empty list, and does not pass a later commit with --resume', async () => {
+    const git = (...args: string[]) =>
+      execa('git', ['-c', 'user.name=a', '-c', 'user.email=a@example.com', ...args], { cwd: place.path });
+    const short = { workload: 'register', environment: 'sim', nemesis: [], timeLimitMs: 500 };
+    const tests = { short, cluster: { ...short, system: [] } };
+    await writeFile(join(place.path, 'faultline.config.json'), JSON.stringify({ tests }));
+    await git('init');
+    await git('commit', '--allow-empty', '-m', 'first');
+    expect((await place.start('gate')).stdout).toContain('The test cluster: not checked');
+    expect((await place.start('gate', '--resume')).exitCode).toBe(exitCodes.valid);
+    await git('commit', '--allow-empty', '-m', 'second');
+    const { exitCode, stderr } = await place.start('gate', '--resume');
+    expect(stderr).toContain('did not test the commit');
+    expect(exitCode).toBe(exitCodes.usage);
+  });
+
   it('gives one verdict for valid, invalid, unknown and broken tests', async () => {
     await writeFile(
       join(place.path, 'broken.mjs'),
