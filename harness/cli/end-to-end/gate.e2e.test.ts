@@ -21,17 +21,18 @@ const latest = (out: string, file: string) => readFile(join(place.path, out, 'ga
 
 describe('a gate', { timeout: 300_000 }, () => {
   it('names a test with an empty list, and does not pass a later commit with --resume', async () => {
+    await using project = await workplace();
     const git = (...args: string[]) =>
-      execa('git', ['-c', 'user.name=a', '-c', 'user.email=a@example.com', ...args], { cwd: place.path });
+      execa('git', ['-c', 'user.name=a', '-c', 'user.email=a@example.com', ...args], { cwd: project.path });
     const short = { workload: 'register', environment: 'sim', nemesis: [], timeLimitMs: 500 };
     const tests = { short, cluster: { ...short, system: [] } };
-    await writeFile(join(place.path, 'faultline.config.json'), JSON.stringify({ tests }));
+    await writeFile(join(project.path, 'faultline.config.json'), JSON.stringify({ tests }));
     await git('init');
     await git('commit', '--allow-empty', '-m', 'first');
-    expect((await place.start('gate')).stdout).toContain('The test cluster: not checked');
-    expect((await place.start('gate', '--resume')).exitCode).toBe(exitCodes.valid);
+    expect((await project.start('gate')).stdout).toContain('The test cluster: not checked');
+    expect((await project.start('gate', '--resume')).exitCode).toBe(exitCodes.valid);
     await git('commit', '--allow-empty', '-m', 'second');
-    const { exitCode, stderr } = await place.start('gate', '--resume');
+    const { exitCode, stderr } = await project.start('gate', '--resume');
     expect(stderr).toContain('did not test the commit');
     expect(exitCode).toBe(exitCodes.usage);
   });

@@ -113,3 +113,12 @@ it('a gate with a test of an earlier version claims no counts', () => {
   expect(rowsOf(gate)[0]).toBe('Linearizability | met | in 2 tests');
   expect(gateHeadline(concluded(gate))).toBe('my-store passed the gate');
 });
+
+it('the headline says if several nodes showed no replication', () => {
+  const excused = [
+    { excuse: 'unshown-replication', signature: 'replication', sentence: 's', reason: 'r', count: 1 },
+  ];
+  expect(gateHeadline(concluded(gateOf([test('a', { ...runOf(3, { kill: 1 }), excused })])))).toBe(
+    'my-store passed the gate (3 nodes, 1 fault, 1,000 operations), which did not test replication',
+  );
+});

@@ -24,7 +24,10 @@ export function gateHeadline(verdict: GateVerdict): string {
   const whole = verdict.gate.isRepetition ? 'the repeated test' : 'the gate';
   if (conclusion === 'violation') return `${subject} failed ${whole}`;
   if (conclusion !== 'valid') return `No verdict on ${subject}`;
-  const untested = omissionsText(verdict.omissions.filter(({ isOfMachine }) => isOfMachine));
+  // Several nodes in the headline suggest that replication was tested.
+  const untested = omissionsText(
+    verdict.omissions.filter(({ isOfMachine, name }) => isOfMachine ?? /^replication(?:$| \()/.test(name)),
+  );
   const but = untested === '' ? '' : `, which did not test ${untested}`;
   const extent = hasRuns(verdict.extent) ? ` (${extentText(verdict.extent)})` : '';
   const hasKnown = tests.some(({ state }) => state === 'expected') || (campaign?.findings.length ?? 0) > 0;
