@@ -26,21 +26,28 @@ export function needsControl(excused: readonly ExcusedEvent[] = []): boolean {
 }
 
 /** Faults make a run longer, so the control gets the run's actual times. Its records and sessions are then at least as old. */
-export function controlTiming({ plan, timeline }: JudgedRun) {
+export function controlTiming(run: JudgedRun) {
+  const { timeline } = run;
   const startMs = (phase: string): number => Math.ceil(timeline.timeOf(phase) / nanosPerMs);
   const [warmUpMs, recoveryMs, recheckMs] = [startMs('main'), startMs('recovery'), startMs('recheck')];
-  // The calls of a sample may also be what has used up a quota.
-  const isSample = (lap: Lap): boolean =>
-    stalledWrite(lap, plan, timeline) === undefined
-      ? shortfallOf(lap, plan, timeline).weighing.rises.length > 0
-      : (lap.sampledLaps ?? 0) > 1;
-  const samples = timeline.lastLaps.filter(isSample).map(({ sampledLaps = 0 }) => sampledLaps);
+  const samples = timeline.lastLaps.flatMap((lap) => lapsToRepeat(lap, run) ?? []);
   return {
     ...(samples.length > 0 && { extraLaps: controlLapsFor(Math.max(...samples)) }),
     warmUpMs,
     timeLimitMs: Math.max(warmUpMs + 1, recoveryMs),
     ...(recheckMs < Infinity && { quietTimeMs: recheckMs - recoveryMs }),
   };
+}
+
+/** Undefined unless the control needs more laps: to measure an error, or because laps that wrote may have used up a quota. */
+function lapsToRepeat(lap: Lap, { plan, timeline }: JudgedRun): number | undefined {
+  const isStall = stalledWrite(lap, plan, timeline) !== undefined;
+  const { rises = [], silences = [] } = isStall ? {} : shortfallOf(lap, plan, timeline).weighing;
+  const [, secondLap] = timeline.lapStarts(lap);
+  const hasWritten =
+    secondLap !== undefined && timeline.lastWriteAt(lap.to) > timeline.history.time(secondLap);
+  const mayBeQuota = (isStall || silences.length > 0) && hasWritten && !lap.isLate;
+  return rises.length > 0 || mayBeQuota ? lap.sampledLaps : undefined;
 }
 
 /** Reads the control run in `directory`. One with a violation of its own is copied into the directory of the run that it is for. */
