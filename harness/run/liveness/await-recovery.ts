@@ -22,6 +22,8 @@ const pollMs = 50;
 const maxOverrunMs = 2_000;
 /** Longer than clients keep an idle connection, so that the next lap may reach other workers. */
 const maxPauseMs = 5_000;
+/** In a longer pause, the sessions of a system that still serves could expire. */
+const maxIdleMs = 15_000;
 const quotedLines = 3;
 const maxLineLength = 300;
 
@@ -106,12 +108,13 @@ export function awaitRecovery(size: LapSize, cluster: Cluster): NamedNemesis & {
     const isOverdue = Math.round((startedAt - since) / nanosPerMs) >= timeoutMs;
     if (isOverdue || sampledLaps > 0) sampledLaps++;
     const evidence = { ...facts, ...(sampledLaps > 0 && { sampledLaps }) };
-    const notYet = again('not yet', Math.min(ms / 4, timeoutMs - ms));
+    const pauseMs = Math.min(ms / 4, timeoutMs - ms);
     isDown = isStall && isOverdue;
-    if (isStall) return isOverdue ? notRecovered(cluster, evidence) : notYet;
+    if (isStall) return isOverdue ? notRecovered(cluster, evidence) : again('not yet', pauseMs);
 
     const { weighing, lost, isIncomplete, slowdowns } = shortfallOf({ ...lap, sampledLaps }, plan, timeline);
     if (weighing.wasClean && isIncomplete && !isOverdue) return again('some calls were left out', 0);
+    const notYet = again('not yet', weighing.silences.length > 0 ? pauseMs : Math.min(pauseMs, maxIdleMs));
     const sample = { laps: sampledLaps, ms: ms - timeoutMs, callsPerLap: size.calls };
     if (needsAnotherLap(weighing, sample, traitsOf(plan.environment).hasVirtualTime))
       return weighing.wasClean ? again('confirming', Math.min(ms / 4, maxPauseMs)) : notYet;
