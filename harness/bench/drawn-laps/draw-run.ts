@@ -28,7 +28,7 @@ export const risingOnOneNode = (from: number, to: number): Store => ({
 
 type Verdict = 'valid' | 'unknown' | 'invalid';
 
-/** `calls` are those of all closing laps, with the control run's. */
+/** `calls` counts the calls in all closing laps, including the control run. */
 export type Score = Record<Verdict | 'calls', number>;
 
 /** Each run has 1 to 5 nodes, 1 to 3 kinds of calls, a warm-up of one lap, and 1 to 16 laps before its recovery timeout. */

@@ -5,7 +5,7 @@ import { type Answer, compareShares, hasRisen, type Share } from './compare-shar
 import { isSameService, type LapSeries } from './lap-series.ts';
 import { hasAnswers, pooled, type Service, shareOf, type Tally } from './tally.ts';
 
-/** An error that has come in this many laps is no passing one. */
+/** An error that has come in this many laps counts as lasting. */
 const lastingLaps = 5;
 
 /** One kind of error in some services, whose share is not known to be as low as in the warm-up. */
