@@ -169,11 +169,11 @@ export async function checkRun(history: History, checks: RunChecks, budget: Budg
     ...(refusals && !plan.strictCas ? listedRefusals(refusals) : []),
     ...(majority.events ?? []),
     ...failover.events,
-    ...(failover.items.length === 0 ? replicationGaps(run) : []),
     ...harmlessEvents(
       run,
       leaderLines.some(({ node }) => node !== undefined),
     ),
+    ...(failover.items.length === 0 ? replicationGaps(run) : []),
     ...eventsOfControl(run, judgements),
     ...idleReplicas(run, recovery.behind),
     ...excusedFailures(assertions),

@@ -79,7 +79,9 @@ function outageIn(period: HealthyPeriod, timeoutNanos: number, run: JudgedRun): 
     if (to - from >= timeoutNanos) {
       const failed = writes.filter((op) => from < op.time && op.time <= to && !isAnswer(op));
       // Any member may lead by now, so each must have failed a write late in the outage.
-      const asked = failed.filter(({ time }) => time > from + timeoutNanos / 2).flatMap(askedNodes);
+      const asked = failed
+        .filter(({ time }) => time > from + timeoutNanos / 2)
+        .flatMap((op) => askedNodes(history.op(history.partner(op.index)), op));
       if (members.every((node) => asked.includes(node))) return { period, from, to, attempts: failed.length };
     }
     from = to;
@@ -87,8 +89,8 @@ function outageIn(period: HealthyPeriod, timeoutNanos: number, run: JudgedRun): 
   return undefined;
 }
 
-function askedNodes(completion: Op): readonly (string | undefined)[] {
-  return [completion.node, ...refusingNodes(completion, completion)];
+function askedNodes(invocation: Op, completion: Op): readonly (string | undefined)[] {
+  return [completion.node, ...refusingNodes(invocation, completion)];
 }
 
 function judgeOutage(outage: Outage, timeoutNanos: number, run: JudgedRun): MajorityOutcome {
