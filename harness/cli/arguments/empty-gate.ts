@@ -7,6 +7,7 @@ import type { Matrix } from '../../campaigns/gate/matrix.ts';
 import { configsBelow, isOwnCheckout } from '../../campaigns/gate/untested-project.ts';
 import type { Omission } from '../../campaigns/runner/omission.ts';
 import { UsageError } from '../../core/errors.ts';
+import { adapterHere } from '../../plan/user-files/system-file.ts';
 import { type GateArguments, givenTestFlags } from './gate-arguments.ts';
 
 /** For a gate without a configuration file or findings. Throws UsageError. */
@@ -46,10 +47,11 @@ export function untestedAdapters(
 ): { readonly warning: string; readonly omissions: readonly Omission[] } | undefined {
   const uses = usesOfBuiltIn(tests, fuzz).join(' and ');
   if (uses === '' || args.system !== undefined || isOwnCheckout()) return undefined;
-  const [adapter] = findAdapters();
-  if (adapter === undefined) return undefined;
   const systems = [fuzz, ...tests.filter(({ finding }) => finding === undefined)].map((each) => each?.system);
   const hasOthers = systems.some((system = 'register') => system !== 'register');
+  // A gate with other systems probably has that adapter among them.
+  const adapter = hasOthers ? adapterHere() : findAdapters()[0];
+  if (adapter === undefined) return undefined;
   const why = `the gate ${uses} the built-in register, not ${adapter}`;
   return {
     warning: `warning: this gate ${uses} Faultline's built-in register, not ${adapter}; if that file is your adapter, add --system ${adapter}`,
