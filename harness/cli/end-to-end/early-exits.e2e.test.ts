@@ -76,7 +76,13 @@ describe('a process that uses the library', () => {
 
   it.each([
     ['fails while a run is stalled', run('./stalled.mjs'), 3, /run\(\) did not finish: the import/],
-    ['fails if it exits during a check', `${check}; process.exit(0)`, 3, /check\(\) did not finish/],
+    [
+      'fails if it exits during a run',
+      `${run('./stalled.mjs')}; process.exit(0)`,
+      3,
+      /run\(\) did not finish/,
+    ],
+    ['chooses its exit code during a check', `${check}; process.exit(0)`, 0, /^$/],
     ['still reports its own errors', `${run('./stalled.mjs')}; throw new Error('mine')`, 3, /Error: mine/],
     ['chooses its exit code afterward', `await ${run('./missing.mjs')}.catch(() => {})`, 0, /^$/],
   ])('%s', async (_, text, code, message) => {
