@@ -5,7 +5,7 @@ import type { ExcusedEvent } from '../../../checkers/excused-event.ts';
 import type { Op } from '../../../checkers/history/operation.ts';
 import { list } from '../../../checkers/linearizability/explain/describe-operation.ts';
 import { plural } from '../../../checkers/plural.ts';
-import { clientNodes } from '../../core/roles.ts';
+import { clientNodes, homeNodes } from '../../core/roles.ts';
 import { nanosPerMs, nanosPerSecond } from '../../core/time/clock.ts';
 import { refusingNodes } from '../leaders/write-evidence.ts';
 import { isAnswer } from '../liveness/call-errors.ts';
@@ -81,7 +81,7 @@ function outageIn(period: HealthyPeriod, timeoutNanos: number, run: JudgedRun): 
       // Any member may lead by now, so each must have failed a write late in the outage.
       const asked = failed
         .filter(({ time }) => time > from + timeoutNanos / 2)
-        .flatMap((op) => askedNodes(history.op(history.partner(op.index)), op));
+        .flatMap((op) => askedNodes(op, run));
       if (members.every((node) => asked.includes(node))) return { period, from, to, attempts: failed.length };
     }
     from = to;
@@ -89,8 +89,10 @@ function outageIn(period: HealthyPeriod, timeoutNanos: number, run: JudgedRun): 
   return undefined;
 }
 
-function askedNodes(invocation: Op, completion: Op): readonly (string | undefined)[] {
-  return [completion.node, ...refusingNodes(invocation, completion)];
+/** A timeout names the node that was tried last, to which the client's own node had passed the call. */
+function askedNodes(completion: Op, { plan }: JudgedRun): readonly (string | undefined)[] {
+  const own = completion.error?.code === 'timeout' ? [homeNodes(plan)(completion.process)] : [];
+  return [...own, completion.node, ...refusingNodes(completion, completion)];
 }
 
 function judgeOutage(outage: Outage, timeoutNanos: number, run: JudgedRun): MajorityOutcome {
