@@ -53,7 +53,7 @@ export async function checkFiles(
     process.stderr.write(`${safeLine(`${label}: ${note}`)}\n`);
   }
   for (const message of errors) process.stderr.write(`faultline: ${singleLine(message)}\n`);
-  // Verdicts that nobody could read are no pass. Node.js reports a closed pipe only after all synchronous output.
+  // The command fails if its verdicts could not be written. Node.js reports a closed pipe only after all synchronous output.
   const writeError = await new Promise((resolve) => void process.stdout.write('', resolve));
   return worstExitCode(writeError ? [...codes, exitCodes.unknown] : codes);
 }
