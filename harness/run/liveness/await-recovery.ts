@@ -13,7 +13,7 @@ import type { FaultOutcome } from '../nemesis/nemesis.ts';
 import type { JudgedRun } from '../verdict/excuse.ts';
 import type { Lap } from '../verdict/timeline.ts';
 import { shortfallOf, stalledWrite } from './compare-laps.ts';
-import type { LapSize } from './laps.ts';
+import { crashedReason, type LapSize } from './laps.ts';
 import { isOpen } from './lost-services.ts';
 import { needsAnotherLap } from './weigh-laps.ts';
 
@@ -100,7 +100,7 @@ export function awaitRecovery(size: LapSize, cluster: Cluster): NamedNemesis & {
     };
     const lap = timeline.lapAt(from, facts);
     const isStall = stalledWrite(lap, plan, timeline) !== undefined;
-    if (cluster.hasCrashed()) return skipped('a node crashed', isStall ? { crashed: true } : {});
+    if (cluster.hasCrashed()) return skipped(crashedReason, isStall ? { crashed: true } : {});
     const timeoutMs = cluster.timeoutMs();
     const since = timeline.recoveringSince(lap, isStall);
     const ms = Math.round((clock.now() - since) / nanosPerMs);

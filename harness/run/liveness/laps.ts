@@ -84,3 +84,6 @@ export const closingLaps: OpGenerator = fromState<number | undefined>(0, {
     return pauseMs === undefined ? undefined : time + pauseMs * nanosPerMs;
   },
 });
+
+/** Why a lap is skipped once a crash has decided the run. Saved runs contain this text. */
+export const crashedReason = 'a node crashed';

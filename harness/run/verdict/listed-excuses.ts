@@ -132,7 +132,8 @@ export const recurringExits = {
   text: {
     what: 'Errors in the [closing lap](#the-closing-lap), as long as each kind of call also succeeds',
     nodes: 'Every node',
-    howLong: 'If an accepted crash or a planned exit recurs after the last heal',
+    howLong:
+      'If an accepted crash or a planned exit recurs after the last heal, or a crash has already made the run invalid',
     why: 'Each exit causes errors, and the system never has its recovery timeout to get over them.',
   },
 } as const satisfies Excuse;

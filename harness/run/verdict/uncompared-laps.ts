@@ -1,23 +1,38 @@
-// Lists the errors of a closing lap that could not be compared with the warm-up, because a node kept exiting.
+// Lists the errors of a closing lap that was not compared with the warm-up, because a node had crashed or kept exiting.
 
 import type { ExcusedEvent } from '../../../checkers/excused-event.ts';
 import { plural } from '../../../checkers/plural.ts';
 import { groupBy } from '../../core/group-by.ts';
-import { errorKind, errorOf, isAnswer } from '../liveness/call-errors.ts';
-import { callsBetween } from '../liveness/ended-calls.ts';
+import { errorKind, errorOf, isAnswer, isReply } from '../liveness/call-errors.ts';
+import { callsBetween, type Ended } from '../liveness/ended-calls.ts';
+import { crashedReason } from '../liveness/laps.ts';
 import type { JudgedRun } from './excuse.ts';
 import { excusedEvent } from './judgement.ts';
 import { recurringExits } from './listed-excuses.ts';
 
 const signature = 'the rate of errors after the faults';
+const maxQuotedErrors = 5;
 
 export function uncomparedLaps({ plan, timeline }: JudgedRun): readonly ExcusedEvent[] {
-  const lap = timeline.calls.findLast(({ outcome }) => outcome.evidence.keepsCrashing === true);
+  const lap = timeline.calls.findLast(
+    ({ outcome }) => outcome.evidence.keepsCrashing === true || outcome.reason === crashedReason,
+  );
   if (lap === undefined) return [];
   const calls = callsBetween(timeline.history, plan, lap.index, lap.completion);
   const failed = calls.filter((op) => !isAnswer(op));
-  const [[example] = []] = [...groupBy(failed, errorKind).values()].sort((a, b) => b.length - a.length);
-  if (example === undefined) return [];
-  const reason = `a node kept exiting; ${failed.length} of ${plural(calls.length, 'call')} in the closing lap failed, most often with: ${errorOf(example)}`;
+  const hasCrashed = lap.outcome.reason === crashedReason;
+  // Such a crash is the run's violation, and a node that cannot be reached adds nothing to it.
+  const isNews = hasCrashed ? failed.some(isReply) : failed.length > 0;
+  if (!isNews) return [];
+  const cause = hasCrashed ? crashedReason : 'a node kept exiting';
+  const reason = `${cause}; ${failed.length} of ${plural(calls.length, 'call')} in the closing lap failed with: ${quoteErrors(failed)}`;
   return excusedEvent(signature, `${signature} was not checked`, { ...recurringExits, reason });
+}
+
+/** The most frequent error comes first. */
+function quoteErrors(failed: readonly Ended[]): string {
+  const kinds = [...groupBy(failed, errorKind).values()].sort((a, b) => b.length - a.length);
+  const quoted = kinds.slice(0, maxQuotedErrors).flatMap(([example]) => (example ? [errorOf(example)] : []));
+  const others = kinds.length - quoted.length;
+  return [...quoted, ...(others > 0 ? [plural(others, 'other error')] : [])].join('; ');
 }
