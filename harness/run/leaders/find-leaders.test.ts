@@ -8,15 +8,17 @@ import { refusingNodes, WriteEvidence } from './write-evidence.ts';
 const names = ['n1', 'n2', 'n3'];
 const nodes = names.map((name) => ({ name }) as Node);
 
-/** Each word is a write: `n1` was acknowledged, `n1!` refused, `n1?` timed out, and `n1>n2` was passed on and acknowledged. */
+/** Each word is a write: `n1` was acknowledged, `n1!` refused, `n1x` aborted, `n1?` timed out, and `n1>n2` was passed on and acknowledged. */
 function evidenceOf(writes: string): WriteEvidence {
   const evidence = new WriteEvidence();
   for (const [time, word] of writes.split(' ').entries()) {
-    const [own = '', node = own] = word.replace(/[!?]/, '').split('>');
+    const [own = '', node = own] = word.replace(/[!?x]/, '').split('>');
     const op = { index: 0, time, process: 0, f: 'write', value: 1 };
-    const code = word.endsWith('!') ? 'store-error' : word.endsWith('?') ? 'timeout' : undefined;
+    const code = /[!x]$/.test(word) ? 'store-error' : word.endsWith('?') ? 'timeout' : undefined;
     const ending: Pick<Op, 'type' | 'error'> =
-      code === undefined ? { type: 'ok' } : { type: 'info', error: { code } };
+      code === undefined
+        ? { type: 'ok' }
+        : { type: 'info', error: { code, ...(word.endsWith('x') && { message: 'conflict' }) } };
     evidence.observe({ ...op, type: 'invoke', node: own });
     evidence.observe({ ...op, ...ending, node });
   }
@@ -31,6 +33,9 @@ it.each([
   ['followers forward writes', 'n1 n2 n3 n1 n1 n1', undefined],
   ['a forwarding node is cut off', 'n1 n2 n3 n3! n1 n2 n2', undefined],
   ['the others only time out', 'n1 n2? n3?', undefined],
+  ['the leader aborts some writes', 'n2! n1 n1x n3! n1 n1x n1x', 'n1'],
+  ['it then steps down', 'n2! n1 n1x n1!', undefined],
+  ['it aborts all writes', `n2! n1${' n1x'.repeat(21)}`, undefined],
   ['nobody acknowledges', 'n1 n1! n2! n3!', undefined],
 ])('if %s, the writes "%s" show the leader %s', (_, writes, leader) => {
   expect(evidenceOf(writes).leaderAmong(names)).toBe(leader);

@@ -4,6 +4,8 @@ import { isAnsweredNo } from '../../../checkers/history/answers-no.ts';
 import type { Op, Process } from '../../../checkers/history/operation.ts';
 import { isRead } from '../../../checkers/history/reads.ts';
 import type { NodeName } from '../../core/environment.ts';
+import { kindOfError } from '../../core/error-kind.ts';
+import { errorKind } from '../liveness/call-errors.ts';
 
 /** Many adapters list no definite errors, so a follower's "not the leader" is an ordinary error. */
 const refusalCodes: readonly unknown[] = ['refused', 'not-acknowledged', 'store-error'];
@@ -15,6 +17,15 @@ export function refusingNodes(invocation: Op, { node, error, ext }: Op): readonl
   const isRefusal = refusalCodes.includes(error?.code) && !isAnsweredNo(error);
   return [...own, ...(isRefusal ? [node] : [])].flatMap((each) => each ?? []);
 }
+
+/** Undefined if the client went on to a node that did not refuse. */
+function reasonOf(node: NodeName, op: Op): string | undefined {
+  const own: unknown = Object(op.ext?.['refusals'])[node];
+  if (typeof own === 'string') return kindOfError(own);
+  return node === op.node ? errorKind(op) : undefined;
+}
+
+const maxAbortsInARow = 20;
 
 /** The times of a node's first and latest acknowledgment since it last refused a write. */
 interface Acknowledgments {
@@ -28,6 +39,9 @@ export class WriteEvidence {
   readonly #reads: readonly string[] | undefined;
   readonly #openWrites = new Map<Process, Op>();
   readonly #latest = new Map<NodeName, Acknowledgments | 'refused'>();
+  readonly #reasons = new Map<NodeName, string>();
+  /** How many writes the last writer has aborted since. */
+  #aborts = 0;
 
   constructor(reads?: readonly string[]) {
     this.#reads = reads;
@@ -41,11 +55,23 @@ export class WriteEvidence {
     const invocation = this.#openWrites.get(process);
     if (invocation === undefined) return;
     this.#openWrites.delete(process);
-    for (const refusing of refusingNodes(invocation, op)) this.#latest.set(refusing, 'refused');
+    for (const refusing of refusingNodes(invocation, op)) this.#noteRefusal(refusing, op);
     if (type !== 'ok' || node === undefined) return;
     const before = this.#latest.get(node);
     this.#latest.set(node, { first: typeof before === 'object' ? before.first : time, last: time });
     this.lastWriter = node;
+    this.#aborts = 0;
+  }
+
+  /** A leader refuses some writes too, as after a conflict. It then gives another reason than its followers do. */
+  #noteRefusal(node: NodeName, op: Op): void {
+    const reason = reasonOf(node, op);
+    const others = [...this.#reasons].flatMap(([other, given]) => (other === node ? [] : given));
+    const isAbort =
+      node === this.lastWriter && reason !== undefined && others.length > 0 && !others.includes(reason);
+    if (isAbort && ++this.#aborts <= maxAbortsInARow) return;
+    this.#latest.set(node, 'refused');
+    if (reason !== undefined) this.#reasons.set(node, reason);
   }
 
   /** The only one of these nodes that has acknowledged writes since it began to, if another refuses them. Followers that forward writes hide it. */
