@@ -94,6 +94,7 @@ export function registerWorkload(size: WorkloadSize): WorkloadParts {
     canAddKeys,
     finalGenerator,
     finalReadsOf,
+    readOf: (key) => ({ ...read, key }),
     ...(hasWriteOnceKeys && !waits && { readBack: readingBack(false) }),
     ...(waits && readsOnEachNode(size, { firstRound, writes: ['write', 'cas'], readsOf })),
     checker: { checker: 'linearizable', model: 'cas-register' },

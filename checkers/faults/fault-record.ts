@@ -138,6 +138,8 @@ const evidenceMembers = {
   between: listOf(texts),
   rule: objectOf({ kind: text, delayMs: number }),
 
+  /** `storm`: the election time that it assumes, and the clients' pace. */
+  conditions: objectOf({ electionMs: number, clients: text }),
   /** `crash-voter`: the links that it cut, the nodes that it restarted, and those that asked for the vote. */
   cut: json,
   programs: nodes,

@@ -43,6 +43,7 @@ export type FaultName = OrAnyString<
   | 'duplicate'
   | 'reorder'
   | 'crash-voter'
+  | 'storm'
   | 'catch-up'
   | 'pause'
   | 'freeze'

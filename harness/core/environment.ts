@@ -3,6 +3,7 @@
 import type * as api from '../api/environment.ts';
 import type { NodeName, Node as PublicNode } from '../api/node.ts';
 import type { FileSet } from './output-files.ts';
+import type { StepWatch } from './step-watch.ts';
 import type { TrafficTap } from './traffic-tap.ts';
 
 export type * from '../api/environment.ts';
@@ -43,4 +44,7 @@ export interface Environment extends api.Environment {
   readonly nodes: readonly Node[];
   /** Absent if the environment cannot see what nodes send each other. */
   readonly trafficTap?: TrafficTap;
+  readonly steps?: StepWatch;
+  /** Makes a crash that follows strike at once. Absent if crashes never wait for a moment of their own. */
+  readonly strikeNow?: () => void;
 }

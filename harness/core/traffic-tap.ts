@@ -49,8 +49,6 @@ export interface TrafficTap {
   take(): readonly TrafficEvent[];
   /** Waits until `take` would return everything up to this call, or a gap. It never rejects. */
   flush?(): Promise<void>;
-  /** Makes a crash that follows strike at once, instead of at a moment that the environment chooses. */
-  strikeNow?(): void;
 }
 
 export const overflow = { kind: 'gap', reason: 'the nodes sent more than could be read' } as const;

@@ -18,7 +18,7 @@ import { adds, type PlannedAdditions } from '../run/additions.ts';
 import type { PlanSummary } from '../run/finished-run.ts';
 import { type FaultTargets, splitTargets } from '../run/nemesis/fault-targets.ts';
 import { pairsOf, type Upgrade } from '../run/nemesis/process/version-pair.ts';
-import { faultBands, parseFaultNames } from '../run/nemesis/registry.ts';
+import { faultBands, parseFaultNames, withStrikes } from '../run/nemesis/registry.ts';
 import { raftClaimOf } from '../run/raft/raft-roles.ts';
 import type { TestPlan } from '../run/test-plan.ts';
 import { checkGoals } from '../run/verdict/check-run.ts';
@@ -189,7 +189,8 @@ function claimsOf(
 
 function faultNamesOf(list: string, config: ResolvedConfig, system: System): readonly string[] {
   const { all } = environments.find(({ name }) => name === config.environment) ?? {};
-  return parseFaultNames(list, { ...(all && { all }), own: Object.keys(system.faults) });
+  const named = parseFaultNames(list, { ...(all && { all }), own: Object.keys(system.faults) });
+  return (config.faultCalls ?? config.faults) === undefined ? withStrikes(named) : named;
 }
 
 function systemEntry({ system }: ResolvedConfig): SystemEntry | undefined {

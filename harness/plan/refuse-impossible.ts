@@ -8,6 +8,8 @@ import { rareCodeTarget } from '../core/rare-code.ts';
 import type { System } from '../core/system.ts';
 import type { FaultTargets } from '../run/nemesis/fault-targets.ts';
 import { faultNeeds, minNodesOf, whyExcluded, whyUnsupported } from '../run/nemesis/registry.ts';
+import { stormFault } from '../run/nemesis/storm/conditions.ts';
+import { faultsOfStorm, maySyncLater } from '../run/nemesis/storm/storm.ts';
 import type { Workload } from '../run/workload.ts';
 import type { TestConfig } from './config/test-config.ts';
 import { environments } from './environments.ts';
@@ -76,6 +78,8 @@ function* obstacles(planned: Planned) {
     const reason = whyUnsupported(fault, system, targets[fault]);
     if (reason !== undefined) yield `--nemesis: ${fault} ${reason}`;
   }
+  if (hasIdleStorm(planned))
+    yield '--nemesis: storm has nothing to strike with; add partition, pause or kill without a target';
   const { minClients = 1 } = workload;
   if (concurrency < minClients)
     yield `--concurrency: the workload ${workload.name} needs at least ${minClients} clients, because fewer cannot expose a violation`;
@@ -99,6 +103,12 @@ function* obstacles(planned: Planned) {
     its === undefined ? each : `${each} (${its.join(', ')})`,
   );
   yield `the workload ${workload.name} calls ${calls.join(', ')} on a ${object}, but the system ${system.name} supports only: ${known.join('; ')}`;
+}
+
+function hasIdleStorm({ config, faults, targets, system }: Planned): boolean {
+  if (!faults.includes(stormFault) || (config.faultCalls ?? config.faults) !== undefined) return false;
+  const untargeted = faults.filter((fault) => targets[fault] === undefined);
+  return faultsOfStorm(untargeted, maySyncLater(system)).length === 0;
 }
 
 /** The calls of each object that the system serves; undefined: any. */

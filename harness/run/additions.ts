@@ -7,6 +7,7 @@ export type AdditionName =
   | 'error-sample'
   | 'failover'
   | 'growing-intervals'
+  | 'quiet-waits'
   | 'write-once-keys'
   | 'witness-key'
   | 'recovery-wait'

@@ -11,6 +11,11 @@ import { pending, type Wrapper, wrapper } from './generator/generator.ts';
 /** It never reaches the nemesis or the history. A number as its value is its own timeout, in milliseconds. */
 export const awaitWriteCall = 'await-write';
 
+/** A wait for a healthy majority outlasts the recovery timeout, so that a store which needs longer is seen to. */
+export function majorityWaitMs(recoveryTimeoutMs: number): number {
+  return recoveryTimeoutMs + 5_000;
+}
+
 export interface WaitOptions {
   readonly nodes: readonly NodeName[];
   /** The functions that may change the store. */
@@ -66,7 +71,7 @@ function stateAfter(state: State, op: Op, { nodes, writes }: WaitOptions): State
 }
 
 /** If no side has a majority, as with two nodes, a write on any of them counts. */
-function cutOffBy({ value }: Op, nodes: readonly NodeName[]): readonly NodeName[] {
+export function cutOffBy({ value }: Op, nodes: readonly NodeName[]): readonly NodeName[] {
   const cutOff = cutOffNodes(evidenceIn(value), nodes);
   return cutOff.length < nodes.length ? cutOff : [];
 }

@@ -38,6 +38,7 @@ import { nodeStates } from './nemesis/process/node-states.ts';
 import { faultBands, makeFault } from './nemesis/registry.ts';
 import { trackReachedNodes } from './nemesis/roles/reached-roles.ts';
 import { withinRoleOf, withoutCompleted } from './nemesis/roles/role-context.ts';
+import { rareStep } from './nemesis/storm/waits.ts';
 import type { SlowingTimer } from './observers/slowing-timer.ts';
 import { ExceptionWatch } from './observers/watch-exceptions.ts';
 import { hasInternalChecks, InternalsWatch } from './observers/watch-internals.ts';
@@ -154,6 +155,7 @@ export async function operate(running: Running): Promise<InterpreterReport> {
         maxStopGraceMs(environment),
       clock,
       timers: time.timers,
+      subscribe: (notify) => environment.steps?.onAlarm((link) => notify(rareStep(link))),
       measureLag: () => time.measureLag(),
       opTimeoutMs: plan.summary.opTimeoutMs,
       ...(plan.workload.answers === undefined ? {} : { answers: plan.workload.answers }),
@@ -306,6 +308,10 @@ function makeNemesis(
       leadersAmong: (nodes) =>
         raft.leadersAmong(nodes)?.filter(({ node }) => context.nodeStates.state(node) === 'running'),
     },
+    strikeNow: environment.strikeNow,
+    steps: environment.steps,
+    storm: {},
+    untargetedFaults: plan.faults.filter((name) => plan.faultTargets?.[name] === undefined),
     cutClients: plan.cutClients,
     intend: async (intent) => state.directory.intend(intent),
   };

@@ -1,5 +1,6 @@
 // What clients do and how it is checked. A member that is declared here is not public.
 
+import type { Call } from '../../checkers/history/operation.ts';
 import type * as api from '../api/workload.ts';
 import type { OpGenerator, Wrapper } from './generator/generator.ts';
 
@@ -10,6 +11,8 @@ export interface Workload extends api.Workload {
   readonly lapGenerator?: OpGenerator;
   /** The functions that must do as well at the end of a run as before its faults. Default: the required ones. */
   readonly lapCalls?: readonly string[];
+  /** The call that reads a key, which any client may make at any time. */
+  readonly readOf?: (key: string) => Call;
   /** The reads that show what has become of a key, for a run that stops at a missed write. */
   readonly finalReadsOf?: (key: string) => OpGenerator;
   /** Further reads after the final phase, at the rate of the test and for up to the final timeout. They get all earlier events. */

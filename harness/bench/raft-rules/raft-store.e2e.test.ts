@@ -58,6 +58,21 @@ describe.skipIf(process.platform !== 'linux')('a Raft store', { timeout: 400_000
     expect(exitCode).toBe(exitCodes.valid);
   });
 
+  it('is valid in storms, whose strikes repeat the run as a list of ordinary calls', async () => {
+    const test = 'test register --system ./store.mjs --env sim --rate 20 --op-timeout 300ms --seed 1'.split(
+      ' ',
+    );
+    const storms = '--nodes 3 --nemesis storm,partition,power,pause --nemesis-interval 300ms --time-limit 8s';
+    const saved = (out: string, file: string) => readFile(join(place.path, out, 'latest', file), 'utf8');
+    const first = await place.start(...test, ...storms.split(' '), '--without', 'failover', '--out', 'first');
+    expect(first.exitCode).toBe(exitCodes.valid);
+    // Without the simulator's alarms, each strike would wait for two elections.
+    expect(Number(/partition applied (\d+)/.exec(first.stdout)?.[1])).toBeGreaterThan(16);
+    await place.start(...test, '--faults', 'first/latest', '--out', 'again');
+    const mainPhase = async (out: string) => (await saved(out, 'history.jsonl')).split('"recovery"')[0];
+    expect(await mainPhase('again')).toBe(await mainPhase('first'));
+  });
+
   const locally = ['--env', 'local', '--nemesis', 'none'];
 
   it('is checked through the local proxies', async () => {

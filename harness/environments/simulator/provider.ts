@@ -17,6 +17,7 @@ import type { PathMapping } from './project-view.ts';
 import { leadersByTraffic, simulatedLinks } from './simulated-links.ts';
 import { SimulatedMachine } from './simulated-machine.ts';
 import { simulatedRareCode } from './simulated-rare-code.ts';
+import { SimulatedSteps } from './simulated-steps.ts';
 import { SimulatedTap } from './simulated-tap.ts';
 
 const diskCapabilities: readonly Capability[] = ['power', 'slow-disk', 'disk-full', 'disk-error'];
@@ -72,7 +73,8 @@ async function up({
     port: numbers.get(name)?.get(port) ?? 0,
   });
   const moment = new SharedMoment();
-  const tap = new SimulatedTap(names, moment);
+  const tap = new SimulatedTap(names);
+  const steps = new SimulatedSteps();
   const mappings = takeMappings();
   showProjectAbove([dirname(resolve(directory)), controller], mappings);
   const shown = takeImages();
@@ -97,6 +99,7 @@ async function up({
   const nodes = names.map(machine);
   for (const { dataDirectory } of nodes) await mkdir(dataDirectory, { recursive: true });
   const abandon = (): void => {
+    steps.stop();
     for (const node of nodes) node.end();
   };
   return {
@@ -109,6 +112,8 @@ async function up({
     pendingTimeoutsMs: () => sendCommand('timeouts').split('\n').slice(0, -1).map(Number),
     rareCode: simulatedRareCode(moment),
     trafficTap: tap,
+    steps,
+    strikeNow: () => moment.setToNow(),
     abandon,
     [Symbol.asyncDispose]: () => Promise.resolve(abandon()),
   };

@@ -3,7 +3,6 @@
 import type { NodeName } from '../../core/environment.ts';
 import { overflow, type TrafficEvent, type TrafficTap } from '../../core/traffic-tap.ts';
 import { fetchBytes, sendCommand } from './commands.ts';
-import type { SharedMoment } from './crash-moments.ts';
 
 /** The values of `TapEvent`, and the size of `Record`, in the simulator. */
 const recordKinds = ['send', 'deliver', 'close', 'send-datagram', 'deliver-datagram', 'overflow'] as const;
@@ -25,15 +24,13 @@ interface TapRecord {
 export class SimulatedTap implements TrafficTap {
   readonly isImmediate = true;
   readonly #nodes: readonly NodeName[];
-  readonly #moment: SharedMoment;
   readonly #openStreams = new Set<number>();
   readonly #events: TrafficEvent[] = [];
   #isOn = false;
 
   /** `nodes` are in the order of the simulator's machines. */
-  constructor(nodes: readonly NodeName[], moment: SharedMoment) {
+  constructor(nodes: readonly NodeName[]) {
     this.#nodes = nodes;
-    this.#moment = moment;
   }
 
   async start(maxBytes: number): Promise<void> {
@@ -48,10 +45,6 @@ export class SimulatedTap implements TrafficTap {
   take(): readonly TrafficEvent[] {
     this.#fetch();
     return this.#events.splice(0);
-  }
-
-  strikeNow(): void {
-    this.#moment.setToNow();
   }
 
   noteStart(node: NodeName): void {

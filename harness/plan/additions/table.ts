@@ -55,6 +55,12 @@ export const additions: Readonly<Record<AdditionName, Addition>> = {
       test.faults.length > 0 &&
       (test.config.nemesisIntervalMs ?? test.config.shortestWaitMs) === undefined,
   },
+  'quiet-waits': {
+    about: 'fewer calls while a fault has kept a simulated store from taking writes for over two seconds',
+    since: '0.8',
+    needs: (test) =>
+      isSimulatedStore(test) && test.faults.length > 0 && test.workload.progressCalls !== undefined,
+  },
   'witness-key': {
     about: 'the register k0, which is written first and read last',
     since: '0.6',

@@ -81,7 +81,7 @@ export function faultRecording(plan: PlanSummary, history: History): FaultRecord
       // A fault in rare code has to wait for that code again.
       const targets =
         evidence.reached === undefined
-          ? (evidence.grudge ?? evidence.between ?? evidence.targets)
+          ? (evidence.grudge ?? evidence.between ?? evidence.targets ?? evidence.conditions)
           : history.value(history.partner(index));
       const how = defined({ program: evidence.program, force: evidence.force });
       const chosen = targets === undefined || Object.keys(how).length === 0 ? targets : { targets, ...how };

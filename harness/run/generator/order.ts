@@ -13,6 +13,8 @@ function sequenceOf(first: OpGenerator, later: readonly OpGenerator[]): OpGenera
   return new Wrapped(first, later, {
     next(self, context) {
       const next = self.inner.next(context);
+      // The last generator needs no wrapper, so a sequence that ends with another does not grow deeper.
+      if (self.state.length === 0 && next.kind === 'pending') return next;
       const [second, ...others] = next.kind === 'exhausted' ? self.state : [];
       return second === undefined ? self.pass(next) : self.around(second, others).next(context);
     },

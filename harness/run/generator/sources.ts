@@ -65,3 +65,16 @@ export function sequence(calls: Iterable<Call>): OpGenerator {
   const list = [...calls];
   return fromFunction((n) => list[n]);
 }
+
+/** Makes its generator when it is first asked for a call. */
+export function deferred(make: (time: number) => OpGenerator): OpGenerator {
+  const self: OpGenerator = {
+    next(context) {
+      const made = make(context.time);
+      const next = made.next(context);
+      return next.kind === 'op' ? { ...next, kept: next.kept ?? made } : next;
+    },
+    update: () => self,
+  };
+  return self;
+}

@@ -56,6 +56,8 @@ export interface InterpreterOptions extends ReplyRules {
   readonly hasThreadStreams?: boolean;
   /** The invocations of the calls that Faultline has added say so. */
   readonly marksAddedCalls?: boolean | undefined;
+  /** Gets a function that passes news to the generator, as an event of the nemesis that is not recorded. */
+  readonly subscribe?: (notify: (news: Call) => void) => void;
   readonly timers?: Timers;
   /** Measures how late the controller runs; default: the lag of its event loop. */
   readonly measureLag?: () => { stop(): EventLoopLag };
@@ -137,6 +139,7 @@ class Interpretation {
     const lag = (this.#options.measureLag ?? measureEventLoopLag)();
     const abort = () => this.#close('soon');
     signal.addEventListener('abort', abort, { once: true });
+    this.#options.subscribe?.((news) => this.#notify(news));
     await new Promise<void>((resolve) => {
       this.#allEnded = resolve;
       if (signal.aborted) abort();
@@ -241,6 +244,12 @@ class Interpretation {
     this.#update({ ...op, type: 'invoke', ...(added && { ext: { [addedField]: added } }) });
     this.#roster.release(thread);
     this.#update({ ...op, type: 'fail', error: { code: 'left-out' } });
+  }
+
+  #notify(news: Call): void {
+    const time = this.#options.clock.now();
+    this.#update({ ...news, index: this.#index, time, type: 'info', process: 'nemesis' });
+    this.#soon();
   }
 
   #injectFault(call: Call): void {

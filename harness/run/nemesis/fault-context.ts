@@ -4,6 +4,7 @@ import type { Json } from '../../../checkers/json.ts';
 import type { Environment, Node, NodeName } from '../../core/environment.ts';
 import type { Random, Stream } from '../../core/random.ts';
 import { type RareCode, rareCodeTarget } from '../../core/rare-code.ts';
+import type { StepWatch } from '../../core/step-watch.ts';
 import type { System } from '../../core/system.ts';
 import type { Timer } from '../../core/time/clock.ts';
 import { findLeaders } from '../leaders/find-leaders.ts';
@@ -15,6 +16,7 @@ import type { Fault, FaultDescription, FaultOutcome } from './nemesis.ts';
 import type { LinkRules } from './network/link-rules.ts';
 import type { NodeStates } from './process/node-states.ts';
 import { withinRole } from './roles/role-context.ts';
+import type { Conditions } from './storm/conditions.ts';
 import { chooseTargets, type TargetSpec, type Targets } from './targets.ts';
 
 export interface FaultContext {
@@ -71,7 +73,13 @@ export interface FaultContext {
   /** Runs that earlier versions stored must repeat event by event, so no fault may add evidence or wait longer. */
   readonly replaysStoredRuns?: true;
   /** Absent if no fault can wait for a message here. */
-  readonly raft?: Pick<RaftWatch, 'isLive' | 'follow' | 'strikeNow'>;
+  readonly raft?: Pick<RaftWatch, 'isLive' | 'follow'>;
+  readonly strikeNow?: Environment['strikeNow'];
+  readonly steps?: StepWatch | undefined;
+  /** Shared by all faults of a run. During a storm, they act at once, and do not wait for a restarted node. */
+  readonly storm?: { conditions?: Conditions | undefined };
+  /** The faults of the run for which the user has named no target. */
+  readonly untargetedFaults?: readonly string[];
   /** Whether a partition also cuts off the clients of nodes without a majority. */
   readonly cutClients?: boolean;
   /** The controller's wall clock, in milliseconds since 1970; default `Date.now`. */

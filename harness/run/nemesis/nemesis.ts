@@ -47,6 +47,11 @@ export interface Fault extends FaultDescription {
   readonly finish?: OpGenerator;
   /** Begins the main phase: isolates the leader until another node has taken over. */
   readonly failover?: ((timeoutMs: number) => OpGenerator) | undefined;
+  /** Replaces the generators of these faults. The main phase lasts until the schedule ends, which may be after `lengthMs`. */
+  readonly takeover?: {
+    readonly faults: readonly string[];
+    readonly schedule: (lengthMs: number) => OpGenerator;
+  };
   /** The final heal, after the main phase. */
   readonly recovery: OpGenerator;
 }

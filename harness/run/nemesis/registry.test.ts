@@ -27,7 +27,7 @@ function complaint(text: string): string {
 describe('the fault registry', () => {
   it('describes each fault in one line', () => {
     expect(faultNames.join(' ')).toBe(
-      'partition loss slow delay long-delay reset duplicate reorder crash-voter catch-up pause freeze ' +
+      'storm partition loss slow delay long-delay reset duplicate reorder crash-voter catch-up pause freeze ' +
         'slow-cpu slow-thread slow-disk disk-full disk-error disk-read-only ' +
         'kill power terminate crash-loop corrupt upgrade snapshot transfer membership ' +
         'stop-group move-shard leave-group clock monotonic',

@@ -28,9 +28,11 @@ import { confinedFault } from './roles/confined-fault.ts';
 import { markingUnreached } from './roles/reached-roles.ts';
 import { withoutStandIns } from './roles/role-context.ts';
 import { rolesForFault, whyNoRole } from './roles/role-of-fault.ts';
+import { storm } from './storm/storm.ts';
 
-/** In healing order: network, paused nodes, CPUs and disks, dead nodes, clocks. */
+/** In healing order: the storm, the network, paused nodes, CPUs and disks, dead nodes, clocks. */
 const faults: readonly FaultType[] = [
+  storm,
   partition,
   ...linkFaults,
   crashVoter,
@@ -102,6 +104,11 @@ export function parseFaultNames(
   if (exclusive.every((name) => chosen.includes(name)))
     throw new UsageError(`${flag}: '${exclusive.join("' and '")}' are mutually exclusive; choose one`);
   return possible.filter((name) => chosen.includes(name));
+}
+
+/** A storm that is named alone strikes with the usual faults. */
+export function withStrikes(faults: readonly string[]): readonly string[] {
+  return faults.join() === storm.description.name ? [...faults, ...usualFaults] : faults;
 }
 
 export function faultBands(names: readonly string[]): readonly FaultBand[] {

@@ -1,18 +1,24 @@
 // The pace of the clients' calls while the nemesis works.
 
-import { type OpGenerator, pipe } from '../generator/generator.ts';
+import { clientNodes } from '../../core/roles.ts';
+import { adds } from '../additions.ts';
+import { type OpGenerator, pipe, type Wrapper } from '../generator/generator.ts';
 import { none } from '../generator/sources.ts';
 import { onClients, onNemesis } from '../generator/threads.ts';
 import { stagger } from '../generator/timing.ts';
 import { backingOff } from '../liveness/back-off.ts';
 import { closingLaps, inLaps } from '../liveness/laps.ts';
 import { quietDuringOutages } from '../nemesis/outages.ts';
+import { stormFault } from '../nemesis/storm/conditions.ts';
+import { pacedByStorms } from '../nemesis/storm/storm-clients.ts';
+import { quietInWaits } from '../quiet-waits.ts';
 import { markingFailover } from './mark-failover.ts';
 import type { ScheduleOptions } from './schedule-options.ts';
 
 export function traffic(calls: OpGenerator, test: ScheduleOptions): OpGenerator {
   const { lap, isStalled, warmUpMs, outages, faults, failoverTimeoutMs = 0 } = test;
-  const paced = stagger(1000 / test.rate, test.stream.fork('stagger'));
+  const { progressCalls: writes } = test.workload;
+  const paced = paceOf(test);
   const lapOpensAtMs = lap && isStalled === undefined ? Math.max(0, warmUpMs - lap.lengthMs) : undefined;
   const wrappers = [
     onClients,
@@ -20,9 +26,18 @@ export function traffic(calls: OpGenerator, test: ScheduleOptions): OpGenerator 
     outages && quietDuringOutages(faults.map(({ band }) => band)),
     test.restraint,
     lap && backingOff,
+    writes && adds(test, 'quiet-waits') ? quietInWaits({ nodes: test.nodes, writes }) : undefined,
     failoverTimeoutMs > 0 ? markingFailover : undefined,
   ];
   return pipe(calls, ...wrappers.filter((each) => each !== undefined));
+}
+
+function paceOf(test: ScheduleOptions): Wrapper {
+  const { rate, faults, workload } = test;
+  const stream = test.stream.fork('stagger');
+  return faults.some(({ name }) => name === stormFault)
+    ? pacedByStorms({ rate, stream, nodeCount: clientNodes(test).length, readOf: workload.readOf })
+    : stagger(1000 / rate, stream);
 }
 
 /** The nemesis's calls during which `traffic` makes closing laps. */

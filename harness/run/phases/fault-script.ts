@@ -10,6 +10,7 @@ import { any, during } from '../generator/parallel.ts';
 import { none, repeat } from '../generator/sources.ts';
 import { onNemesis } from '../generator/threads.ts';
 import { sleep } from '../generator/timing.ts';
+import type { Fault } from '../nemesis/nemesis.ts';
 import { outageSchedule } from '../nemesis/outages.ts';
 import { recoveringOnStall } from './end-on-stall.ts';
 import { withOvertime } from './overtime.ts';
@@ -31,7 +32,15 @@ export function firstFailover({ faults, failoverTimeoutMs = 0 }: ScheduleOptions
 export function injectFaults(test: ScheduleOptions): OpGenerator {
   const { schedule, faultCalls, timeLimitMs, warmUpMs, addedWarmUpMs = 0 } = test;
   const lengthMs = Math.max(0, timeLimitMs + addedWarmUpMs - warmUpMs);
-  return schedule ?? during(sleep(lengthMs), faultCalls ?? randomFaults(test));
+  if (schedule !== undefined) return schedule;
+  if (faultCalls !== undefined) return during(sleep(lengthMs), faultCalls);
+  const takeover = takeoverOf(test);
+  const faults = test.faults.filter(({ name }) => !takeover?.faults.includes(name));
+  return during(takeover?.schedule(lengthMs) ?? sleep(lengthMs), randomFaults({ ...test, faults }));
+}
+
+function takeoverOf({ faults }: ScheduleOptions): Fault['takeover'] {
+  return faults.find((fault) => fault.takeover)?.takeover;
 }
 
 function randomFaults({ faults, outages }: ScheduleOptions): OpGenerator {
@@ -57,7 +66,7 @@ export function waitingForStore(test: ScheduleOptions): readonly Wrapper[] {
   const { nodes, faults, failoverTimeoutMs = 0, overtimeMs: timeoutMs = 0, recoveryTimeoutMs = 0 } = test;
   const { required, progressCalls: writes = required, firstSuccessTimeoutMs = 0 } = test.workload;
   const waits: Wrapper[] = [];
-  if (test.schedule !== undefined || failoverTimeoutMs > 0)
+  if ((test.schedule ?? takeoverOf(test)) !== undefined || failoverTimeoutMs > 0)
     waits.push(awaitingWrites({ nodes, writes, timeoutMs }));
   if (timeoutMs > 0 || firstSuccessTimeoutMs > 0)
     waits.push(withOvertime({ maxMs: timeoutMs, firstSuccessTimeoutMs, required, writes }));

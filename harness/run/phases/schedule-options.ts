@@ -2,15 +2,18 @@
 
 import type { NodeName } from '../../core/environment.ts';
 import type { Stream } from '../../core/random.ts';
+import type { Role } from '../../core/roles.ts';
+import type { PlannedAdditions } from '../additions.ts';
 import type { OpGenerator, Wrapper } from '../generator/generator.ts';
 import type { LapSize } from '../liveness/laps.ts';
 import type { Fault } from '../nemesis/nemesis.ts';
 import type { OutageOptions } from '../nemesis/outages.ts';
 import type { Workload } from '../workload.ts';
 
-export interface ScheduleOptions {
+export interface ScheduleOptions extends Pick<PlannedAdditions, 'additions'> {
   readonly workload: Workload;
   readonly nodes: readonly NodeName[];
+  readonly roles?: readonly Role[];
   readonly faults: readonly Fault[];
   /**
    * The nemesis's calls for the main phase, which lasts until they end. By default, each fault follows its own random

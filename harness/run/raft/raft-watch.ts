@@ -116,11 +116,6 @@ export class RaftWatch {
     };
   }
 
-  /** Makes a crash that follows strike at once. */
-  strikeNow(): void {
-    this.#tap?.strikeNow?.();
-  }
-
   /** Which of these nodes lead now. Undefined if the messages cannot tell. */
   leadersAmong(nodes: readonly NodeName[]): readonly LeaderClaim[] | undefined {
     this.#read();

@@ -10,6 +10,7 @@ import { Postponed } from '../process/await-replication.ts';
 import { type NodeCall, nodeFault } from '../process/node-fault.ts';
 import { killIfAlive, restartIfDead } from '../process/start-process.ts';
 import { requireCapability } from '../require-capability.ts';
+import { slownessMs } from '../storm/conditions.ts';
 import { type DiskFaultName, diskFaults } from './disk-faults.ts';
 import { drawMs, heal, inject } from './syscall-faults.ts';
 import { verifyDisk } from './verify-machine.ts';
@@ -27,8 +28,12 @@ const actions: Readonly<Record<DiskFaultName, Record<'inject' | 'heal', Omit<Nod
   'slow-disk': {
     inject: {
       require: requireUsedDisk,
-      act: (node, _context, _signal, random) =>
-        inject(node, { kind: 'slow-disk', maxSyncMs: drawMs(random, 50, 2000) }),
+      act(node, { storm }, _signal, random) {
+        const maxSyncMs = storm?.conditions
+          ? slownessMs(storm.conditions, 'disk', random.next())
+          : drawMs(random, 50, 2000);
+        return inject(node, { kind: 'slow-disk', maxSyncMs });
+      },
     },
     heal: { act: (node) => heal(node, 'slow-disk') },
   },

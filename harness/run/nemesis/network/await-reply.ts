@@ -13,11 +13,12 @@ const maxWaitMs = 200;
 
 /** The caller must break the links at once. Resolves to the evidence of the wait. */
 export async function sometimesAwaitReply(
-  { environment: { net }, timer }: Pick<FaultContext, 'environment' | 'timer'>,
+  { environment: { net }, timer, storm }: Pick<FaultContext, 'environment' | 'timer' | 'storm'>,
   links: readonly Link[],
   random: Random,
 ): Promise<Details> {
-  if (net.awaitReply === undefined || random.next() >= timedShare) return {};
+  if (net.awaitReply === undefined || storm?.conditions !== undefined || random.next() >= timedShare)
+    return {};
   const startedAt = timer.now();
   const link = await net.awaitReply(links, maxWaitMs);
   return { waitedMs: elapsedMs(timer, startedAt), ...(link && { replyInFlight: linkName(link) }) };

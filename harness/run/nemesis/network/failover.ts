@@ -7,7 +7,7 @@ import { nanosPerMs } from '../../../core/time/clock.ts';
 import { awaitWriteCall } from '../../await-write.ts';
 import type { OpGenerator } from '../../generator/generator.ts';
 import { phases } from '../../generator/order.ts';
-import { none, sequence } from '../../generator/sources.ts';
+import { deferred, none, sequence } from '../../generator/sources.ts';
 import { sleep } from '../../generator/timing.ts';
 
 export interface FailoverSteps {
@@ -58,17 +58,4 @@ export function failover({ cut, heal, isolated, duration }: FailoverSteps, timeo
     });
     return phases(attempt([]), end);
   });
-}
-
-/** Makes its generator when it is first asked for a call. */
-function deferred(make: (time: number) => OpGenerator): OpGenerator {
-  const self: OpGenerator = {
-    next(context) {
-      const made = make(context.time);
-      const next = made.next(context);
-      return next.kind === 'op' ? { ...next, kept: next.kept ?? made } : next;
-    },
-    update: () => self,
-  };
-  return self;
 }

@@ -19,6 +19,7 @@ import { injectionsOn, scheduled } from '../fault-schedule.ts';
 import { type Fault, type FaultDescription, type FaultOutcome, restoreOrder } from '../nemesis.ts';
 import { chooseTwoRoles, type Groups, twoRoleInjections } from '../roles/role-links.ts';
 import { twoRoles } from '../roles/role-target.ts';
+import { slownessMs } from '../storm/conditions.ts';
 import { parseTargets, type TargetSpec, type Targets, targetSchema } from '../targets.ts';
 import { sometimesAwaitReply } from './await-reply.ts';
 import { changeNet } from './change-net.ts';
@@ -60,7 +61,7 @@ export function linkFault(
     if (rules.of(name) !== undefined) return skipped(`the ${name} fault is already active`);
     const random = stream.fork('harm').fork(callKey(context, invocations++)).source();
     const { links, between, ...targets } = await chooseLinks(context, spec, random, signal);
-    const drawn = random.pick(kinds);
+    const drawn = drawRule(name, kinds, context, random);
     const rule = bytesPerSecond === undefined ? drawn : ({ kind: 'limit', bytesPerSecond } as const);
     const isFree = (link: Link) => rules.holder(link) === undefined;
     const targetLinks = links.filter(isFree);
@@ -135,6 +136,18 @@ export function linkFault(
     },
     ...scheduled(context, stream, injections, { f: stop }, { duringChanges: 'strikes' }),
   };
+}
+
+/** During a storm, `delay` is a fraction of an election. */
+function drawRule(
+  name: string,
+  kinds: readonly LinkRule[],
+  { storm }: FaultContext,
+  random: Random,
+): LinkRule {
+  if (name !== 'delay' || storm?.conditions === undefined) return random.pick(kinds);
+  const delayMs = slownessMs(storm.conditions, 'link', random.next());
+  return { kind: 'delay', delayMs, jitterMs: Math.floor(delayMs / 2) };
 }
 
 async function chooseLinks(

@@ -11,6 +11,8 @@ export async function startProcess(node: Node, context: FaultContext, signal: Ab
   const waited = isBehind ? await awaitReplication(context, node, signal) : {};
   const startedAt = context.timer.now();
   await context.system.start(node, context.environment.nodes);
+  // The next strike may be due before the node serves.
+  if (context.storm?.conditions !== undefined) return waited;
   return { ...waited, ...(await awaitReady(node, context, signal, startedAt)) };
 }
 

@@ -19,7 +19,8 @@ export function rolesForFault(fault: NamedTraits, system: System): readonly Syst
   );
   if (roles === undefined || (whyUnsupported === anySystem && !needsQuorum && !isOwn)) return undefined;
   // Three application servers are not replicas of each other. Only a leader shows that a role is replicated.
-  const isReplicated = (role: SystemRole) => roles.length === 1 || role.system.leaders !== undefined;
+  const isReplicated = (role: SystemRole) =>
+    roles.length === 1 || role.system.leaders !== undefined || role.system.raft === true;
   return roles.filter(
     (role) =>
       role.nodes.length >= minNodes &&

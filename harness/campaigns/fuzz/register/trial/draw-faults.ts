@@ -41,6 +41,7 @@ const otherDiskFaults = diskFaults.filter(({ name }) => !trialFaults.includes(na
 
 /** Registered faults that trials never have, with the reason. A new fault belongs here or in `trialFaults`. */
 export const excludedFaults: Readonly<Record<string, string>> = {
+  storm: 'the faults at events hit the same moments exactly',
   'long-delay': 'late-kind delays messages past the election timeout',
   'crash-voter': 'crash-after-vote hits the same moment exactly',
   'catch-up': 'snapshot forces the same transfer, and verifies it',

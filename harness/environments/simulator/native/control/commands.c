@@ -23,7 +23,8 @@ static int addTriggerCommand(const char *text) {
 /** Nodes cannot observe a command that only asks for something. */
 static bool isQuery(const char *text) {
   static const char *const queries[] = {"traffic", "processes ", "losses ", "counters ", "random", "caught-reply", "timeouts",
-                                        "spared ", "log ", "holds", "listeners ", "start-run", "finish-run", "call-count", "tap"};
+                                        "spared ", "log ", "holds", "listeners ", "start-run", "finish-run", "call-count", "tap",
+                                        "steps-"};
   for (size_t i = 0; i < sizeof queries / sizeof *queries; i++)
     if (strncmp(text, queries[i], strlen(queries[i])) == 0) return true;
   return strncmp(text, "clock ", 6) == 0 && strchr(text + 6, ' ') == NULL;

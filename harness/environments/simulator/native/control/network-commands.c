@@ -6,6 +6,7 @@
 #include "control/command.h"
 #include "network/addresses.h"
 #include "network/replies.h"
+#include "network/steps.h"
 #include "network/tap.h"
 #include "network/tcp.h"
 
@@ -80,6 +81,36 @@ static int caughtReply(Command *command) {
   return text.length;
 }
 
+/** `steps-watch PID QUIET_MS NODE…`. */
+static int stepsWatch(Command *command) {
+  double pid, quietMs;
+  u64 watched = 0;
+  if (command->count < 3 || !readNumber(command->words[0], &pid) || !readNumber(command->words[1], &quietMs)) return INVALID;
+  Process *listener = processOf((pid_t)pid);
+  if (listener == NULL || !isControllerMachine(listener->machine) || quietMs < 0) return INVALID;
+  for (int i = 2; i < command->count; i++) {
+    Machine *machine;
+    if (!readMachine(command->words[i], &machine)) return INVALID;
+    watched |= 1ull << machine->number;
+  }
+  watchSteps(watched, (u64)(quietMs * MILLISECONDS), listener);
+  return DONE;
+}
+
+/** `steps-alarm DELAY_MS`. */
+static int stepsAlarm(Command *command) {
+  double delayMs;
+  if (command->count != 1 || !readNumber(command->words[0], &delayMs) || delayMs < 0) return INVALID;
+  setStepAlarm((u64)(delayMs * MILLISECONDS));
+  return DONE;
+}
+
+static int stepsCaught(Command *command) {
+  Text text = {command->answer, command->size, 0};
+  describeAlarmStep(&text);
+  return text.length;
+}
+
 /** `tap BYTES`; see `setTapLimit`. */
 static int tap(Command *command) {
   double maxBytes;
@@ -140,6 +171,9 @@ const CommandType networkCommands[] = {
     {"heal", heal},
     {"catch-replies", catchCommand},
     {"caught-reply", caughtReply},
+    {"steps-watch", stepsWatch},
+    {"steps-alarm", stepsAlarm},
+    {"steps-caught", stepsCaught},
     {"tap", tap},
     {"tapped", tapped},
     {"traffic", traffic},

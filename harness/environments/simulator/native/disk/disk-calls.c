@@ -31,6 +31,7 @@ typedef struct {
 
 static PER_RUN struct {
   u64 total, ofMostFrequent;
+  u64 recentSites; // a set of hashes, one bit for each
 } callCounts[MAX_MACHINES];
 static PER_RUN Table countsBySite;
 
@@ -107,9 +108,11 @@ static u64 siteOf(const DiskCall *call) {
 
 /** Counts the call, and returns whether it is rare. */
 static bool countCall(const Machine *machine, const DiskCall *call) {
-  u64 *count = ensureRecord(&countsBySite, (u64)machine->number, siteOf(call), sizeof *count);
+  const u64 site = siteOf(call);
+  u64 *count = ensureRecord(&countsBySite, (u64)machine->number, site, sizeof *count);
   u64 *max = &callCounts[machine->number].ofMostFrequent;
   callCounts[machine->number].total++;
+  callCounts[machine->number].recentSites |= 1ull << site % 64;
   if (++*count > *max) *max = *count;
   return *count == 1 || *count * RARITY <= *max;
 }
@@ -137,4 +140,11 @@ bool interceptDiskCall(Thread *thread) {
 
 u64 diskCallCount(const Machine *machine) {
   return callCounts[machine->number].total;
+}
+
+u64 takeDiskSites(const Machine *machine) {
+  u64 *recent = &callCounts[machine->number].recentSites;
+  const u64 taken = *recent;
+  *recent = 0;
+  return taken;
 }

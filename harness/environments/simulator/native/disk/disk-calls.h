@@ -10,5 +10,7 @@ typedef enum { NO_DISK_CALL, WRITE, SYNC, TRUNCATE, ALLOCATE, CREATE, MAKE_DIREC
 bool interceptDiskCall(Thread *thread);
 /** How many calls the machine's processes have made that change its disk. */
 u64 diskCallCount(const Machine *machine);
+/** Identifies which calls the machine has made on which files, since this was last called for it. */
+u64 takeDiskSites(const Machine *machine);
 
 #endif

@@ -15,6 +15,7 @@
 #include "disk/sync-calls.h"
 #include "network/connection.h"
 #include "network/replies.h"
+#include "network/steps.h"
 #include "network/tap.h"
 #include "support/fail.h"
 #include "support/per-run.h"
@@ -202,6 +203,7 @@ static bool deliverBytes(End *end, Message *message) {
   }
   if (size > 0) {
     tapTraffic(BYTES_DELIVERED, end->peer->machine, end->machine, (unsigned)numberOf(end->peer), NULL, (size_t)size);
+    noteReceipt(end->peer->machine, end->machine, (size_t)size);
     message->delivered += (size_t)size;
     end->peer->stalledSince = 0;
     end->hasUnansweredData = true;
@@ -382,6 +384,7 @@ static void collectFrom(End *end) {
       sendControl(end->peer, FIN);
   } else {
     noteTraffic(from, to, (size_t)size);
+    noteStep(from, to, (size_t)size);
     trace("connection %d: %s sends %zd bytes %016llx", number, from->name, size,
           (unsigned long long)hashOf(bytes, (size_t)size));
     traceText(bytes, (size_t)size);

@@ -14,6 +14,7 @@
 #include "network/dns.h"
 #include "network/interface-calls.h"
 #include "network/links.h"
+#include "network/steps.h"
 #include "network/tap.h"
 #include "support/fail.h"
 #include "support/per-run.h"
@@ -103,7 +104,10 @@ static void deliver(void *subject, u64 detail) {
   (void)detail;
   const u64 choice = (u64)datagram->source.address << 16 | (u64)datagram->source.port;
   const int error = tryBoundSockets(datagram->to, INTERNET_DATAGRAMS, datagram->target, choice, sendToName, &delivery);
-  if (error == 0) tapTraffic(DATAGRAM_DELIVERED, datagram->from, datagram->to, datagram->number, NULL, datagram->size);
+  if (error == 0) {
+    tapTraffic(DATAGRAM_DELIVERED, datagram->from, datagram->to, datagram->number, NULL, datagram->size);
+    noteReceipt(datagram->from, datagram->to, datagram->size);
+  }
   if (error == ECONNREFUSED && datagram->socket->peer.port == datagram->target.port &&
       !isCut(datagram->to, datagram->from))
     scheduleEvent(arrivalOver(datagram->to, datagram->from, 0), reportClosedPort, datagram, 0);
@@ -154,6 +158,7 @@ static long transmit(Thread *thread, Socket *socket, int borrowed, const Buffers
   const bool staysLocal = from == to || (isOnLoopback(target) && ownerOfPort(source.port) == from);
   if (source.address == 0) source.address = staysLocal ? target.address : from->address;
   noteTraffic(from, to, size);
+  noteStep(from, to, size);
   trace("%s sends %zu bytes to %s:%d %016llx", from->name, size, to->name, target.port,
         (unsigned long long)hashOf(bytes, size));
   const u64 at = isDnsServer(target) ? now() + MILLISECONDS / 4 : arrivalOver(from, to, size);

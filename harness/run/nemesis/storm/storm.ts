@@ -1,0 +1,118 @@
+// Strikes nodes right after the steps that they seldom take, with the run's other faults. Each strike is an ordinary call of such a
+// fault. The storm's own two calls only set the conditions: the clients' pace, and that faults act at once.
+
+import type { System } from '../../../core/system.ts';
+import { roleTraitsOf, serverRoles } from '../../../core/system-roles.ts';
+import { nanosPerMs } from '../../../core/time/clock.ts';
+import { majorityWaitMs } from '../../await-write.ts';
+import type { OpGenerator } from '../../generator/generator.ts';
+import { phases } from '../../generator/order.ts';
+import { deferred, none, sequence } from '../../generator/sources.ts';
+import { type FaultContext, type FaultType, failed, nodeNames, skipped } from '../fault-context.ts';
+import { anySystem, startsTooSlowly } from '../fault-traits.ts';
+import { type Fault, type FaultDescription, type FaultOutcome, restoreOrder } from '../nemesis.ts';
+import { parseConditions, startStorm, stopStorm, stormFault } from './conditions.ts';
+import { stormSchedule } from './storm-schedule.ts';
+import { strikingFaults } from './strikes.ts';
+import { afterWrite } from './waits.ts';
+
+const description: FaultDescription = {
+  name: stormFault,
+  about: 'strikes with the other faults in quick succession, in the simulator right after rare steps',
+  needs: [],
+  whyUnsupported: anySystem,
+  minNodes: 3,
+  targets: 'none',
+  effect: 'other',
+  storeOwes: 'recovery',
+  onRunningCluster: startsTooSlowly,
+  band: { name: stormFault, from: [startStorm], to: [stopStorm], colour: '#C9CED6' },
+};
+
+export const storm: FaultType = { description, make };
+
+const electionsMs = { min: 200, assumed: 1_000, max: 3_000 };
+/** For a store that may need one particular node, and so owes no write. */
+const maxWaitInElections = 5;
+
+/** Those of the untargeted faults that a storm takes over. Only its own schedule knows when a node with `syncsLater` may lose power. */
+export function faultsOfStorm(untargeted: readonly string[], syncsLater: boolean): readonly string[] {
+  const strikes = untargeted.filter((f) => strikingFaults.includes(f) && !(syncsLater && f === 'power'));
+  const others = ['delay', 'slow-disk', ...(strikes.includes('partition') ? ['reset'] : [])];
+  return strikes.length === 0 ? [] : [...strikes, ...untargeted.filter((fault) => others.includes(fault))];
+}
+
+export function maySyncLater(system: System): boolean {
+  return serverRoles(system).some((role) => role.system.syncsLater === true);
+}
+
+/** Calls: `{f: 'start-storm', value: {electionMs, clients}}` and `{f: 'stop-storm'}`. */
+function make(context: FaultContext): Fault {
+  const { storm: shared = {}, untargetedFaults = [], system } = context;
+  const faults = faultsOfStorm(untargetedFaults, maySyncLater(system));
+
+  async function stop(): Promise<FaultOutcome> {
+    if (shared.conditions === undefined) return skipped('no storm was active');
+    shared.conditions = undefined;
+    return { status: 'applied', evidence: {} };
+  }
+
+  const schedule = (lengthMs: number): OpGenerator =>
+    withElectionTime(context, faults, (electionMs, time) =>
+      stormSchedule({
+        nodes: nodeNames(context.environment),
+        faults,
+        electionMs,
+        majorityTimeoutMs: majorityTimeoutMs(system, electionMs, context.recoveryTimeoutMs),
+        steps: context.steps,
+        stream: context.stream.fork('nemesis/storm'),
+        endsAt: time + lengthMs * nanosPerMs,
+      }),
+    );
+
+  return {
+    ...description,
+    nemesis: {
+      fs: [startStorm, stopStorm],
+      restoreOrder: restoreOrder.net,
+      async invoke({ f, value }) {
+        if (f === stopStorm) return stop();
+        const conditions = parseConditions(value);
+        shared.conditions = conditions;
+        return conditions === undefined
+          ? failed(`unknown conditions ${JSON.stringify(value)}`)
+          : { status: 'applied', evidence: { conditions } };
+      },
+      restore: stop,
+    },
+    generator: none,
+    takeover: { faults, schedule },
+    recovery: sequence([{ f: stopStorm }]),
+  };
+}
+
+function majorityTimeoutMs(
+  system: System,
+  electionMs: number,
+  recoveryTimeoutMs: number | undefined,
+): number {
+  const isOwed = roleTraitsOf(system).availableWithMajority === true && recoveryTimeoutMs !== undefined;
+  return isOwed ? majorityWaitMs(recoveryTimeoutMs) : maxWaitInElections * electionMs;
+}
+
+/** It is the user's interval, or else the time that the others take for a write while the leader is cut off. */
+function withElectionTime(
+  { isIntervalDefault, intervalMs }: FaultContext,
+  faults: readonly string[],
+  then: (electionMs: number, time: number) => OpGenerator,
+): OpGenerator {
+  const goOn = (ms: number): OpGenerator => deferred((time) => then(Math.ceil(ms), time));
+  if (isIntervalDefault !== true) return goOn(intervalMs);
+  if (!faults.includes('partition')) return goOn(electionsMs.assumed);
+  const healAfter = (ms: number): OpGenerator =>
+    phases(sequence([{ f: 'stop-partition' }]), goOn(Math.max(electionsMs.min, ms)));
+  return phases(
+    sequence([{ f: 'start-partition', value: 'leader' }]),
+    afterWrite(electionsMs.max, healAfter),
+  );
+}

@@ -1,0 +1,53 @@
+// What a storm waits for: a rare step, or a write.
+
+import type { Call } from '../../../../checkers/history/operation.ts';
+import type { Link } from '../../../core/environment.ts';
+import type { StepWatch } from '../../../core/step-watch.ts';
+import { nanosPerMs } from '../../../core/time/clock.ts';
+import { awaitWriteCall } from '../../await-write.ts';
+import { type OpGenerator, pending } from '../../generator/generator.ts';
+import { phases } from '../../generator/order.ts';
+import { deferred, sequence } from '../../generator/sources.ts';
+import { sleep } from '../../generator/timing.ts';
+
+export interface Wait {
+  /** Absent if the environment cannot see steps. The wait then takes exactly `delayMs`. */
+  readonly steps: StepWatch | undefined;
+  readonly delayMs: number;
+  /** Nodes may have nothing to say to each other. */
+  readonly timeoutMs: number;
+}
+
+const rareStepEvent = 'rare-step';
+
+/** The event that tells the generator of an alarm. */
+export function rareStep({ from, to }: Link): Call {
+  return { f: rareStepEvent, value: { from, to } };
+}
+
+/** `then` gets the link on which a node has just sent its message, unless the wait ran out. */
+export function afterRareStep(
+  { steps, delayMs, timeoutMs }: Wait,
+  then: (step: Link | undefined) => OpGenerator,
+): OpGenerator {
+  return deferred((startedAt) => {
+    const deadline = startedAt + (steps === undefined ? delayMs : timeoutMs) * nanosPerMs;
+    steps?.setAlarm(delayMs);
+    const self: OpGenerator = {
+      next: (context) =>
+        context.time < deadline ? pending(self, deadline) : deferred(() => then(undefined)).next(context),
+      update: (_, { f, value }) => (f === rareStepEvent ? then(Object(value) as Link) : self),
+    };
+    return self;
+  });
+}
+
+/** `then` gets the length of the wait. It begins on a whole millisecond, where a list of calls can repeat it. */
+export function afterWrite(timeoutMs: number, then: (waitedMs: number) => OpGenerator): OpGenerator {
+  return deferred((startedAt) =>
+    phases(
+      sequence([{ f: awaitWriteCall, value: timeoutMs }]),
+      deferred((time) => phases(sleep(1), then((time - startedAt) / nanosPerMs))),
+    ),
+  );
+}
