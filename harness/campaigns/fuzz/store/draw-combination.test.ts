@@ -84,6 +84,13 @@ describe('the combinations of consecutive seeds', () => {
     expect([...new Set(shapes)].toSorted()).toEqual(['1', '2', '3', '4', '6 long']);
   });
 
+  it.each([0, 8, 30])('have every fault by seed 11, with %i more', (count) => {
+    const faults = [...search.faults, ...Array.from({ length: count }, (_, i) => `own-${i}`)];
+    const timing = { startMs: 500, latencyMs: 5, failoverMs: 500 };
+    const drawn = trials(11, 1, { ...search, faults, timing, storm: { syncsLater: false } });
+    expect(new Set(drawn.flatMap((trial) => trial.faults))).toEqual(new Set([...faults, 'storm']));
+  });
+
   it('do not depend on the order in which seeds are drawn', () => {
     const fresh = { ...search };
     for (const seed of [200, 7, 0, 90])

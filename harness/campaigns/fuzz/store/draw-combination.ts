@@ -3,6 +3,8 @@
 
 import { type Random, Stream } from '../../../core/random.ts';
 import { faultNames, faultTraits } from '../../../run/nemesis/registry.ts';
+import { stormFault } from '../../../run/nemesis/storm/conditions.ts';
+import { preferring } from '../../../run/nemesis/targets.ts';
 import { type Feature, PairCoverage } from './pair-coverage.ts';
 import { largeClusterSize, type SearchedWorkload, type StoreSearch } from './search-space.ts';
 import { canHaveTheme, faultsOfTheme, type Theme, workloadOfTheme } from './trial-themes.ts';
@@ -40,19 +42,21 @@ interface Shape {
 const shapes: readonly Shape[] = [
   { faults: 3, maxDisruptive: 2 },
   { faults: 2, maxDisruptive: 2, themes: ['outages'] },
-  { faults: 1, maxDisruptive: 1, themes: ['membership', 'churn'] },
-  { faults: 2, maxDisruptive: 2, largeShare: 1 / 4, themes: ['retries'] },
+  { faults: 1, maxDisruptive: 1, themes: ['membership', 'storm'] },
+  { faults: 2, maxDisruptive: 2, largeShare: 1 / 4, themes: ['retries', 'storm'] },
   { faults: 1, maxDisruptive: 1, themes: ['damage'] },
   { faults: 6, maxDisruptive: 5, largeShare: 1 / 4, isLong: true },
   { faults: 3, maxDisruptive: 2, themes: ['membership', 'outages'] },
   { faults: 3, maxDisruptive: 3, largeShare: 1 },
-  { faults: 2, maxDisruptive: 2, themes: ['churn'] },
+  { faults: 2, maxDisruptive: 2, themes: ['storm'] },
   { faults: 4, maxDisruptive: 3, themes: ['damage'] },
   { faults: 1, maxDisruptive: 1, themes: ['membership'] },
 ];
 
 /** Enough for all pairs of about 20 faults. */
 const blockSize = 12 * shapes.length;
+/** From this trial on, faults that none has had come first. The last of the shapes gets all that are still left. */
+const firstCatchUp = shapes.findIndex(({ isLong }) => isLong);
 const candidatesPerTrial = 6;
 /** Less than a new pair of faults gains. Once all pairs are covered, it keeps the same few combinations from always winning. */
 const noise = 0.3;
@@ -100,12 +104,15 @@ class Block {
   readonly #search: StoreSearch;
   readonly #stream: Stream;
   readonly #coverage = new PairCoverage();
+  /** A storm comes only as a theme. */
+  readonly #faults: readonly string[];
   readonly #disruptive: ReadonlySet<string>;
   readonly #trials: Combination[] = [];
 
   constructor(search: StoreSearch, stream: Stream) {
     this.#search = search;
     this.#stream = stream;
+    this.#faults = search.faults.filter((fault) => fault !== stormFault);
     this.#disruptive = new Set(search.faults.filter((fault) => faultTraits(fault).effect !== 'other'));
   }
 
@@ -133,10 +140,11 @@ class Block {
       };
       // Trials with one fault go through the faults by weight. Chasing the last pairs would spend them on the least productive ones.
       const others = shape.faults === 1 ? [alone] : featuresOf(setup, settings);
-      const faults =
+      const drawn =
         theme === undefined
           ? this.#chooseFaults(shape, others, random)
           : faultsOfTheme(theme, this.#search, random);
+      const faults = [...new Set([...drawn, ...(index === shapes.length - 1 ? this.#undrawn() : [])])];
       return { ...setup, faults, features: [...others, ...faults.map(faultFeature)] };
     });
     const { features, ...best } = maxBy(
@@ -158,6 +166,10 @@ class Block {
     };
   }
 
+  #undrawn(): readonly string[] {
+    return this.#faults.filter((fault) => !this.#trials.some(({ faults }) => faults.includes(fault)));
+  }
+
   /** The workload that is furthest behind its share. Choosing by new pairs would give all of them the same share. */
   #nextWorkload(random: Random): SearchedWorkload {
     // The trials of a theme with its own workload come on top of that share.
@@ -172,13 +184,15 @@ class Block {
 
   /** Each fault adds the most to those before it. The first is the best of a few random ones, so that candidates differ. */
   #chooseFaults(shape: Shape, others: readonly Feature[], random: Random): readonly string[] {
-    const shuffled = random.shuffle(this.#search.faults);
+    const shuffled = random.shuffle(this.#faults);
+    const undrawn = this.#trials.length < firstCatchUp ? [] : this.#undrawn();
     const chosen: string[] = [];
     while (chosen.length < shape.faults) {
       const isFull = chosen.filter((fault) => this.#disruptive.has(fault)).length >= shape.maxDisruptive;
-      const left = shuffled.filter(
+      const allowed = shuffled.filter(
         (fault) => !chosen.includes(fault) && !(isFull && this.#disruptive.has(fault)),
       );
+      const left = preferring((fault) => undrawn.includes(fault), allowed);
       if (left.length === 0) break;
       const features = [...others, ...chosen.map(faultFeature)];
       const gain = (fault: string): number =>

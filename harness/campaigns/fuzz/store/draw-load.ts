@@ -7,6 +7,7 @@ import { settings } from '../../../plan/settings/settings.ts';
 import { faultTraits } from '../../../run/nemesis/registry.ts';
 import type { SystemTiming } from '../system-timing.ts';
 import type { Combination } from './draw-combination.ts';
+import { assumedFailoverMs } from './measure-timing.ts';
 import { isTransactional, nodeCount, type StoreSearch } from './search-space.ts';
 
 /** For a store that could not be measured. Common Raft libraries are about this fast. */
@@ -16,6 +17,26 @@ export const assumedTiming: SystemTiming = {
   failoverMs: 1_500,
   recoveryMs: 1_000,
 };
+
+const minElectionMs = 300;
+/** The system calls of the nodes that a trial may cost. That is about 20 s of CPU time. */
+const affordableCalls = 120_000;
+const affordableRealMs = 15_000;
+
+/** Long enough for a node that hears no leader to campaign, and for a leader that hears nobody to step down. */
+export function failoverMsOf({ timing = assumedTiming }: StoreSearch): number {
+  return Math.round(Math.max(minElectionMs, timing.failoverMs ?? assumedFailoverMs(timing.startMs)));
+}
+
+/** As close to one election as it is known. */
+export function electionMsOf(search: StoreSearch): number {
+  return Math.max(minElectionMs, search.timing?.electionMs ?? failoverMsOf(search));
+}
+
+/** The length of a trial that repeats its faults for as long as the store's cost allows. */
+export function affordableMs({ callsPerSecond }: StoreSearch): number {
+  return callsPerSecond === undefined ? affordableRealMs : (1_000 * affordableCalls) / callsPerSecond;
+}
 
 interface Shape {
   /** The longest fault, in multiples of the time that the store needs to get over one. */
@@ -36,8 +57,6 @@ const shapes = {
   sparse: { interval: [2, 3], minIntervalMs: 3_000, length: 6, minLengthMs: 20_000, operations: 700 },
   /** Leaves time for many kinds of faults. */
   long: { interval: [1.5], minIntervalMs: 2_000, length: 10, minLengthMs: 30_000, operations: 1_400 },
-  /** Spends its CPU time on elections and restarts instead of operations. */
-  churn: { interval: [1.5], minIntervalMs: 500, length: 20, minLengthMs: 20_000, operations: 600 },
   /** Has time for a damaged node to wait until the others converge, and for failovers after that. */
   damage: { interval: [1.5], minIntervalMs: 1_000, length: 15, minLengthMs: 30_000, operations: 600 },
   /** Has time for several nodes to leave, rejoin and restart. */
@@ -63,7 +82,7 @@ const maxLengthMs = 60_000;
 export function drawShape(
   { workload, faults, isLong, isFirst, theme }: Combination,
   stream: Stream,
-): LoadShape {
+): LoadShape | 'storm' {
   if (theme !== undefined) return theme.name;
   if (isLong) return 'long';
   if (isFirst) return 'dense';

@@ -4,6 +4,7 @@ import { traitsOf } from '../../../core/environment-traits.ts';
 import type { Stream } from '../../../core/random.ts';
 import { rareCodeTarget } from '../../../core/rare-code.ts';
 import { killsProcess } from '../../../run/nemesis/registry.ts';
+import { stormFault } from '../../../run/nemesis/storm/conditions.ts';
 import type { Combination } from './draw-combination.ts';
 import { faultOf, nodeCount, type StoreSearch } from './search-space.ts';
 import { failoverFaults } from './trial-themes.ts';
@@ -63,6 +64,7 @@ function entriesInTheme(
 export function allowsTarget(search: StoreSearch, entry: string): boolean {
   const { faults, fixed, targeted, syncsLater } = search;
   const fault = faultOf(entry);
+  if (fault === stormFault) return search.storm !== undefined;
   if (!faults.includes(fault)) return false;
   // Corpora from earlier versions have this target.
   const isRareCode = entry === `${fault}:${rareCodeTarget}`;

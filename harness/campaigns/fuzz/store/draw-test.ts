@@ -15,6 +15,7 @@ import {
   type StoreSearch,
   type TrialConfig,
 } from './search-space.ts';
+import { stormSettings } from './storm-trial.ts';
 
 /** The settings that a seed or the opening chooses. None of them names code or files. */
 export const drawnSettings = [
@@ -56,6 +57,9 @@ export function drawTest(search: StoreSearch, seed: number): TrialConfig {
   const chance = (what: string, share: number): boolean => stream.fork(what).draw(0) < share;
   const nemesis = drawTargets(search, combination, stream);
   const load = drawShape(combination, stream);
+  const chosen = settings.length > 0 && { settings: settings.map((entry) => entry.join('=')).join(',') };
+  if (load === 'storm')
+    return trialConfig(search, workload, seed, { nodes, ...stormSettings(search), ...chosen });
   const skippedShare = combination.isFirst ? 0 : oneOf('skipped share', [0, 0, 1 / 3, 1 / 2]);
   const skipped = workload.skippableCalls?.filter((f) => chance(`skip ${f}`, skippedShare)) ?? [];
   // A stale leader is exposed only if requests from clients that stay with it are waiting when it resumes.
@@ -69,7 +73,7 @@ export function drawTest(search: StoreSearch, seed: number): TrialConfig {
     nemesis: nemesis.length === 0 ? ['none'] : nemesis,
     values: oneOf('values', ['unique', 'unique', 'unique', 'small']),
     ...drawLoad(load, combination, search, stream),
-    ...(settings.length > 0 && { settings: settings.map((entry) => entry.join('=')).join(',') }),
+    ...chosen,
     skipCalls: skipped,
     ...(nodeCount(nodes) > 1 && { avoidRefusals: true }),
     ...(!faults.includes('terminate') && !search.checksLogs && { killAtEnd: true }),

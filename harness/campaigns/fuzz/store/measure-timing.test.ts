@@ -6,9 +6,17 @@ import { measureTiming } from './measure-timing.ts';
 
 const plan = planTest({ workload: 'register', nemesis: ['kill'] }).summary;
 
-/** A call every 100 ms that takes 4 ms. The leader is dead from 1 s to 6 s, and reads always succeed. */
-function timingOf(canWrite: (ms: number) => boolean, ready = true, note?: string) {
+/** A call every 100 ms that takes 4 ms. The leader is dead from 1 s to 6 s, and reads succeed unless calls time out. */
+function timingOf(
+  canWrite: (ms: number) => boolean,
+  ready = true,
+  note?: string,
+  timeouts?: { startMs: number },
+) {
   const history = new HistoryBuilder();
+  const failure = timeouts
+    ? ({ type: 'fail', error: { code: 'timeout' } } as const)
+    : ({ type: 'fail' } as const);
   for (let ms = 0; ms < 10_000; ms += 100) {
     const [time, end] = [ms * nanosPerMs, (ms + 4) * nanosPerMs];
     const fault = { 1_000: 'kill', 6_000: 'start' }[ms];
@@ -20,9 +28,17 @@ function timingOf(canWrite: (ms: number) => boolean, ready = true, note?: string
     const calls = ['read', 'write'].map((f, process) => ({ f, process, key: 'k', value: ms }));
     for (const call of calls) history.append({ ...call, time, type: 'invoke' });
     for (const call of calls)
-      history.append({ ...call, time: end, type: call.f === 'read' || canWrite(ms) ? 'ok' : 'fail' });
+      history.append({
+        ...call,
+        time: end,
+        ...((call.f === 'read' && !timeouts) || canWrite(ms) ? { type: 'ok' } : failure),
+      });
   }
-  return measureTiming({ history: history.build(), plan, stages: [{ stage: 'system up', ms: 9_000 }] });
+  return measureTiming({
+    history: history.build(),
+    plan,
+    stages: [{ stage: 'system up', ms: timeouts?.startMs ?? 9_000 }],
+  });
 }
 
 it('measures the start, an operation, the failover and the recovery, rounded', () => {
@@ -49,6 +65,13 @@ it('takes the start for the recovery of a node that was not ready when its heal 
 it('takes the start, up to 5 s, for the failover if the fault may have missed the leader', () => {
   expect(timingOf(() => true)?.failoverMs).toBe(5);
   expect(timingOf(() => true, true, 'a random node was chosen')?.failoverMs).toBe(5_000);
+});
+
+it('estimates the election from the start if timeouts may have hidden the end of the failover', () => {
+  const withStart = (startMs: number) =>
+    timingOf((ms) => ms < 1_000 || ms >= 2_000, true, undefined, { startMs });
+  expect(withStart(400)).toMatchObject({ failoverMs: 1_000, electionMs: 300 });
+  expect(withStart(9_000)).not.toHaveProperty('electionMs');
 });
 
 it('measures nothing without a write', () => {

@@ -10,6 +10,8 @@ import type { TestRun } from '../../../run/finished-run.ts';
 import type { SystemTiming } from '../system-timing.ts';
 
 const maxAssumedFailoverMs = 5_000;
+/** The rest of a restart goes into starting the processes, and into the first write. */
+const electionShare = 3 / 4;
 
 /** A successful operation, with the indexes of its invocation and completion. */
 interface Success {
@@ -52,11 +54,19 @@ export function measureTiming(
     !isLeaderless && fault.outcome.evidence.note !== undefined ? assumedFailoverMs(startMs) : 0;
   // A heal does not wait long for a node that starts slowly.
   const minRecoveryMs = leftNodesStarting(history, fault) ? startMs : 0;
+  const failoverMs = failedOver < fault.healIndex ? Math.max(minFailoverMs, outageMs(failedOver)) : undefined;
+  // All clients may have been waiting for the lost leader. The restart of all nodes had an election too, and no client waited in it.
+  const restart = spans.at(-2)?.healIndex ?? Infinity;
+  const resumed = firstWriteAfter(restart);
+  const restartMs = Math.min(startMs, resumed === undefined ? Infinity : ms(resumed) - ms(restart));
+  const isOverstated = failoverMs !== undefined && hasTimeouts(history) && restartMs < failoverMs;
   return {
     ...timing,
+    ...(isOverstated && {
+      electionMs: rounded(Math.max(electionShare * restartMs, failoverMs - plan.opTimeoutMs)),
+    }),
     ...defined({
-      failoverMs:
-        failedOver < fault.healIndex ? rounded(Math.max(minFailoverMs, outageMs(failedOver))) : undefined,
+      failoverMs: failoverMs === undefined ? undefined : rounded(failoverMs),
       recoveryMs: recovered && rounded(Math.max(minRecoveryMs, ms(recovered) - ms(fault.healIndex))),
     }),
   };

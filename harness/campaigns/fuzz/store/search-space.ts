@@ -32,6 +32,8 @@ export interface StoreSearch {
   readonly faults: readonly string[];
   /** Faults that the campaign does not cover, but that a theme or a trial in the corpus may have. */
   readonly undrawnFaults?: readonly string[];
+  /** Absent if no trial may have storms. They need not be among `faults`, since they inject only those. */
+  readonly storm?: { readonly syncsLater: boolean };
   /** By fault, the entries of `--nemesis` to draw from, such as `kill:n1`. Absent if neither the user nor roles give it targets. */
   readonly targeted?: Readonly<Record<string, readonly string[]>>;
   /** The roles that keep running, and that clients reach only through other roles. */

@@ -16,7 +16,10 @@ import {
   minNodesOf,
   parseFaultNames,
   whyUnsupported,
+  withStrikes,
 } from '../../../run/nemesis/registry.ts';
+import { stormFault } from '../../../run/nemesis/storm/conditions.ts';
+import { maySyncLater } from '../../../run/nemesis/storm/storm.ts';
 import { roleTargets } from './role-targets.ts';
 import { faultOf, type SearchOptions, type StoreSearch } from './search-space.ts';
 import { failoverFaults } from './trial-themes.ts';
@@ -30,18 +33,22 @@ export function searchedFaults(
   system: System,
   options: SearchOptions,
   nodes: number,
-): Pick<StoreSearch, 'faults' | 'undrawnFaults' | 'targeted'> {
+): Pick<StoreSearch, 'faults' | 'undrawnFaults' | 'targeted' | 'storm'> {
   const { nemesis, except = [] } = options;
   const own = Object.keys(system.faults);
   const parse = (flag: string, names: readonly string[]) =>
     parseFaultNames(names.join(',') || 'none', { flag, own });
   const excepted = parse('--except', except);
+  const supported = supportedFaults(system, options, nodes);
+  const storm = { syncsLater: maySyncLater(system) };
+  const mayStorm = supported.includes(stormFault) && !excepted.includes(stormFault);
   if (nemesis === undefined) {
-    const all = [...supportedFaults(system, options, nodes), ...own];
+    const all = [...supported.filter((fault) => fault !== stormFault), ...own];
     const faults = all.filter((fault) => !excepted.includes(fault));
     return {
       faults: faults.filter((fault) => !onRequest.includes(fault)),
       undrawnFaults: faults.filter((fault) => onRequest.includes(fault)),
+      ...(mayStorm && { storm }),
       ...defined({ targeted: systemTargets(system, faults) }),
     };
   }
@@ -53,7 +60,8 @@ export function searchedFaults(
   const targeted = [...groupBy(entries, faultOf)].filter(([fault, its]) =>
     its.some((each) => each !== fault),
   );
-  const faults = parse('--nemesis', entries.map(faultOf));
+  const named = parse('--nemesis', entries.map(faultOf));
+  const faults = withStrikes(named).filter((fault) => named.includes(fault) || !excepted.includes(fault));
   // Damage on a follower shows only after a failover. `corrupt` kills nodes anyway, but only one at a time.
   const addsKill =
     faults.includes('corrupt') &&
@@ -63,6 +71,7 @@ export function searchedFaults(
     roleTraitsOf(system).syncsLater !== true;
   return {
     faults,
+    ...((mayStorm || named.includes(stormFault)) && { storm }),
     ...(addsKill && { undrawnFaults: ['kill'] }),
     targeted: { ...systemTargets(system, faults), ...Object.fromEntries(targeted) },
   };

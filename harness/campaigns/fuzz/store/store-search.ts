@@ -9,6 +9,7 @@ import { entryNamed } from '../../../core/unknown-name.ts';
 import { planConfig } from '../../../plan/plan-config.ts';
 import { resolveSettings, settingNames } from '../../../plan/system-settings.ts';
 import { isStoreFile, isSystemFile, systemFromFile } from '../../../plan/user-files/system-file.ts';
+import { stormFault } from '../../../run/nemesis/storm/conditions.ts';
 import { testSettingsOf } from '../fuzz-options.ts';
 import { drawTest } from './draw-test.ts';
 import {
@@ -57,8 +58,12 @@ async function plannedSearch(options: SearchOptions, defaultNodes?: number): Pro
     settings: settingChoices(system, options.settings),
   };
   const found = { ...search, ...(await searchedWorkloads(search, system, options)) };
+  // Only some trials have storms, and those need the other faults.
+  const { nemesis = [] } = options;
+  if (found.faults.includes(stormFault)) await planConfig({ ...drawTest(found, 1), nemesis });
+  const others = nemesis.map(faultOf).filter((fault) => fault !== stormFault);
   // A target must also exist in the smallest cluster.
-  for (const target of (options.nemesis ?? []).flatMap((each) => search.targeted?.[faultOf(each)] ?? []))
+  for (const target of others.flatMap((fault) => search.targeted?.[fault] ?? []))
     await planConfig({ ...drawTest(found, 1), nemesis: [target] });
   return found;
 }

@@ -19,13 +19,7 @@ import { drawTest } from './draw-test.ts';
 import { ignoredOptionWarnings } from './ignored-options.ts';
 import { keptTests } from './kept-seeds.ts';
 import type { OpeningSearch } from './opening/aims.ts';
-import {
-  drawMeetingTest,
-  firstTest,
-  laterTests,
-  maxOpeningTests,
-  withParts,
-} from './opening/opening-tests.ts';
+import { firstTest, laterTests, maxOpeningTests, withParts } from './opening/opening-tests.ts';
 import { recallOrMeasure } from './recall-or-measure.ts';
 import { faultOf, type SearchOptions, type StoreSearch } from './search-space.ts';
 import { SimulatedTrials } from './simulated-trials.ts';
@@ -60,6 +54,7 @@ export async function storeTarget(
     ...searched,
     nodeNames: example.summary.nodes,
     roles,
+    declaresMajority: example.summary.nodesAvailableWithMajority !== undefined,
     ...defined({ declaresRaft: example.summary.declaresRaft }),
   };
   const executor = isSimulated ? new SimulatedTrials(plan) : new WorkerTrials();
@@ -126,8 +121,7 @@ export async function storeTarget(
         corpus: (await keptTests(plan.corpus, trials.search)).map((config) =>
           trials.planned(withParts(trials.search, config)),
         ),
-        draw: (seed) =>
-          trials.planned({ config: drawMeetingTest(trials.search, seed) ?? drawTest(trials.search, seed) }),
+        draw: (seed) => trials.planned({ config: drawTest(trials.search, seed) }),
       };
     },
     [Symbol.asyncDispose]: () => executor[Symbol.asyncDispose](),

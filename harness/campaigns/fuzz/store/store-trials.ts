@@ -28,14 +28,17 @@ interface Setup {
 
 type Test = Pick<OpeningTest, 'config'> & Partial<OpeningTest>;
 
+/** A bug seldom shows the first time that its situation arises. */
+const minTimesReached = 10;
+
 export class StoreTrials {
   search: OpeningSearch;
   readonly omissions: Omission[] = [];
   readonly #setup: Setup;
   /** The signatures of the crashes, invariants and assertions that an open-ended campaign has found. */
   readonly #found = new Set<string>();
-  /** The situations of Raft that a trial has reached. */
-  readonly #reached = new Set<string>();
+  /** How often trials have reached each of Raft's situations. */
+  readonly #reached = new Map<string, number>();
   #hasServed = false;
 
   constructor(search: OpeningSearch, setup: Setup) {
@@ -64,7 +67,9 @@ export class StoreTrials {
       features: featuresOf(config),
       faults: (config.nemesis ?? []).flatMap((entry) => [entry, faultOf(entry)]),
       ...defined({ opening: parts, lengthMs }),
-      ...(isOptional && { isNeeded: () => !this.#reached.has(aimsAt) }),
+      ...(isOptional && {
+        isNeeded: () => aimsAt.some((name) => (this.#reached.get(name) ?? 0) < minTimesReached),
+      }),
       run: (signal, deadline) => this.run(test, signal, deadline),
     };
   }
@@ -80,8 +85,9 @@ export class StoreTrials {
     const lines = [trial, ...(trial.reruns ?? [])].map(({ line }) => line);
     const violations = plan.lastSeed === Infinity ? lines.flatMap((line) => line.violations ?? []) : [];
     for (const violation of violations) if (!isWrongResult(violation)) this.#found.add(violation.signature);
-    for (const { kind, name } of trial.line.checklist ?? [])
-      if (kind === 'situation') this.#reached.add(name);
+    for (const { kind, name, evidence } of trial.line.checklist ?? [])
+      if (kind === 'situation')
+        this.#reached.set(name, (this.#reached.get(name) ?? 0) + (evidence?.count ?? 0));
     const named = <Result extends TrialResult>(result: Result): Result => ({
       ...result,
       line: { ...withNamedTargets(result.line, options.nemesis ?? []), ...defined({ opening: parts }) },

@@ -23,12 +23,12 @@ const outageLimits = (changes: Partial<StoreSearch>) =>
 
 describe('trials with a theme', () => {
   it('come right after the first trial', () => {
-    const [, outages, churn, retries] = trials({ backends: ['db'] }, 4);
+    const [, outages, storms, retries] = trials({ backends: ['db'], storm: { syncsLater: false } }, 4);
     expect(outages).toMatchObject({ nemesis: ['kill', 'pause', 'partition', 'reset'], maxOutageMs: 45_000 });
-    expect(churn).toMatchObject({
-      nemesis: ['kill', 'partition'],
-      nemesisIntervalMs: 3_000,
-      timeLimitMs: 60_300,
+    expect(storms).toMatchObject({
+      nemesis: ['storm', 'partition', 'kill', 'pause', 'reset', 'delay'],
+      nemesisIntervalMs: 2_000,
+      timeLimitMs: 24_300,
     });
     expect(retries).toMatchObject({ nemesis: ['reset'] });
   });

@@ -2,28 +2,30 @@
 
 import { traitsOf } from '../../../core/environment-traits.ts';
 import type { Random } from '../../../core/random.ts';
-import { nodeCount, type SearchedWorkload, type StoreSearch } from './search-space.ts';
+import { stormFault } from '../../../run/nemesis/storm/conditions.ts';
+import { isPacedByUser, nodeCount, type SearchedWorkload, type StoreSearch } from './search-space.ts';
+import { stormFaults } from './storm-trial.ts';
 
 /**
  * - `outages`: one fault at a time, which may outlast the store's timers.
- * - `churn`: one leader change after another.
+ * - `storm`: faults strike right after rare steps, so that one leader change follows another.
  * - `damage`: a minority loses data and leaders fail, so that a damaged node leads or completes a quorum.
  * - `membership`: nodes leave and rejoin, while others crash and are cut off.
  * - `retries`: connections between services break, and no other fault leaves calls undecided that could explain a duplicate.
  */
-export type Theme = 'outages' | 'churn' | 'damage' | 'membership' | 'retries';
+export type Theme = 'outages' | 'storm' | 'damage' | 'membership' | 'retries';
 
 const crashes = ['kill', 'kill', 'power', 'terminate'];
 
 /** A trial has one fault of each group. Peers see an outage as a refusal, a silent process, a silent network or a broken connection. */
-const faultGroups: Readonly<Record<Exclude<Theme, 'damage'>, readonly (readonly string[])[]>> = {
+const faultGroups: Readonly<Record<Exclude<Theme, 'damage' | 'storm'>, readonly (readonly string[])[]>> = {
   outages: [crashes, ['pause', 'freeze'], ['partition'], ['reset']],
-  churn: [crashes, ['partition']],
   membership: [['membership'], crashes, ['partition', 'partition', 'snapshot', 'transfer']],
   retries: [['reset']],
 };
 
 export function faultsOfTheme(theme: Theme, search: StoreSearch, random: Random): readonly string[] {
+  if (theme === 'storm') return stormFaults(search);
   if (theme === 'damage') return [random.pick(damagingFaults(search)), random.pick(failoverFaults(search))];
   return faultGroups[theme]
     .map((group) => group.filter((fault) => search.faults.includes(fault)))
@@ -56,13 +58,16 @@ export function workloadOfTheme(
 
 export function canHaveTheme(search: StoreSearch, theme: Theme): boolean {
   const { faults, fixed, timing, maxOutageMs, backends = [], nodes = 3 } = search;
+  const isWaitingCheap = traitsOf(fixed.environment ?? 'sim').hasVirtualTime;
+  if (theme === 'storm') {
+    const isWorthwhile = isWaitingCheap && timing?.failoverMs !== undefined && !isPacedByUser(search);
+    return stormFaults(search).length > 0 && (isWorthwhile || faults.includes(stormFault));
+  }
   if (theme === 'damage')
     return nodeCount(nodes) >= 3 && damagingFaults(search).length > 0 && failoverFaults(search).length > 0;
   if (!faultGroups[theme].flat().some((fault) => faults.includes(fault))) return false;
   if (theme === 'membership') return faults.includes('membership');
   if (theme === 'retries') return backends.length > 0;
-  const isWaitingCheap = traitsOf(fixed.environment ?? 'sim').hasVirtualTime;
-  if (theme === 'churn') return isWaitingCheap && timing?.failoverMs !== undefined;
   if (maxOutageMs !== undefined) return maxOutageMs > 0;
   return isWaitingCheap && fixed.nemesisIntervalMs === undefined;
 }

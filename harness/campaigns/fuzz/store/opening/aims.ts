@@ -12,6 +12,8 @@ import { faultOf, type StoreSearch } from '../search-space.ts';
 export interface OpeningSearch extends StoreSearch {
   readonly nodeNames: readonly NodeName[];
   readonly declaresRaft?: true;
+  /** It has `availableWithMajority`. */
+  readonly declaresMajority?: boolean;
   /** Empty if all nodes are alike. */
   readonly roles: readonly (Role & { readonly syncsLater?: boolean; readonly raft?: boolean })[];
 }

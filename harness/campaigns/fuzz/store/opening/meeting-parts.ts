@@ -3,13 +3,12 @@
 import type { Json } from '../../../../../checkers/json.ts';
 import type { NodeName } from '../../../../core/environment.ts';
 import { awaitWriteCall } from '../../../../run/await-write.ts';
-import { assumedTiming } from '../draw-load.ts';
-import { type Aim, atLeader, firstAim, type OpeningSearch } from './aims.ts';
+import { failoverMsOf } from '../draw-load.ts';
+import { type Aim, atAnyNode, atLeader, firstAim, type OpeningSearch } from './aims.ts';
 import {
   awaitMajority,
   briefMs,
   hasSmallerValues,
-  type Part,
   repeated,
   type Script,
   type Step,
@@ -37,45 +36,8 @@ function transferTo(search: OpeningSearch, nodes: readonly NodeName[]): readonly
   return aim === undefined ? [] : [{ inject: aim }, { heal: aim }];
 }
 
-/** Long enough for a node that hears no leader to campaign, and for a leader that hears nobody to step down. */
-function electionMs({ timing = assumedTiming }: OpeningSearch): number {
-  return Math.round(Math.max(briefMs, timing.failoverMs ?? timing.startMs));
-}
-
-/** The old leader comes back while it still believes that it leads, and its successor is deposed before it has repaired that log. */
-function secondFailover(search: OpeningSearch): Script {
-  const first = aimAt(search, 'pause', 'primaries') ?? aimAt(search, 'partition', 'leader');
-  const second = aimAt(search, 'partition', 'leader') ?? aimAt(search, 'kill', 'primaries');
-  if (first === undefined || second === undefined) return { steps: [] };
-  const round = (index: number): readonly Step[] => [
-    { inject: first },
-    awaitWriteCall,
-    { heal: first },
-    index % 2 === 0 ? briefMs : 0,
-    ...strike(second, awaitWriteCall),
-  ];
-  return { steps: repeated(search, round), workloads: ['register', 'kv'] };
-}
-
-/**
- * Each partition replaces the last, so a deposed leader with a long log of an old term must form a majority with a node that has its
- * successor's short one. Clients see a wrong log only once that node leads, so the rounds go on until all nodes have led again.
- */
-function chainOfFailovers(search: OpeningSearch): Script {
-  const [first, next] = [aimAt(search, 'partition', 'leader'), aimAt(search, 'partition', 'each-leader')];
-  if (first === undefined || next === undefined) return { steps: [] };
-  const round = (index: number): readonly Step[] => {
-    // One wait is long enough to show that the two nodes refuse each other their votes.
-    const second = [{ inject: next }, index === 0 ? awaitMajority : awaitWriteCall, 20] as const;
-    const third = [{ inject: next }, awaitWriteCall, 100] as const;
-    return [...strike(first, awaitWriteCall, ...second, ...third), briefMs];
-  };
-  // Clients that give up soon leave more entries at the old leader.
-  return { steps: repeated(search, round), workloads: ['register', 'kv'], minRate: 60, opTimeoutMs: 200 };
-}
-
 /** The leader has entries that nobody else got, and the others no longer have the entries that would replace them. */
-function snapshotForDeposedLeader(search: OpeningSearch): Script {
+export function snapshotForDeposedLeader(search: OpeningSearch): Script {
   const aim = firstAim(search, ['catch-up'], atLeader);
   const round = (pauseMs: number): readonly Step[] =>
     aim === undefined ? [] : [...strike(aim, awaitWriteCall, pauseMs), installMs];
@@ -91,7 +53,7 @@ function unfinishedTransfersTo(search: OpeningSearch, absent: NodeName): readonl
   const [cut, toAbsent] = [cutOff(search, absent), transferTo(search, [absent])];
   if (cut === undefined || toAbsent.length === 0) return [];
   const pause = aimAt(search, 'pause', 'primaries');
-  const deposal = pause === undefined ? [] : [{ inject: pause }, electionMs(search), { heal: pause }];
+  const deposal = pause === undefined ? [] : [{ inject: pause }, failoverMsOf(search), { heal: pause }];
   const turns = [...others, absent, ...others].flatMap((node): readonly Step[] => [
     ...transferTo(search, [node]),
     awaitWriteCall,
@@ -102,45 +64,34 @@ function unfinishedTransfersTo(search: OpeningSearch, absent: NodeName): readonl
 }
 
 /** Two rounds, since the outcome depends on what the leader was sending to the node when it was cut off. */
-function unfinishedTransfers(search: OpeningSearch): Script {
+export function unfinishedTransfers(search: OpeningSearch): Script {
   return { steps: search.nodeNames.slice(0, 2).flatMap((node) => unfinishedTransfersTo(search, node)) };
 }
 
 /** The node hears the leader again while it is still storing the term of its own election. */
-function slowCandidate(search: OpeningSearch): Script {
+export function slowCandidate(search: OpeningSearch): Script {
   const { nodeNames } = search;
   const round = (index: number): readonly Step[] => {
     const node = nodeNames.at(-1 - (index % nodeNames.length)) ?? '';
     const [cut, slow] = [cutOff(search, node), aimAt(search, 'slow-disk', [node])];
     if (cut === undefined || slow === undefined) return [];
     // An election's timer is random, so the rounds heal at different moments.
-    const waitMs = Math.round(electionMs(search) * (0.6 + 0.2 * (index % 3)));
+    const waitMs = Math.round(failoverMsOf(search) * (0.6 + 0.2 * (index % 3)));
     return [{ inject: cut }, briefMs, ...strike(slow, waitMs, { heal: cut }, slowSyncMs)];
   };
   return { steps: round(0).length === 0 ? [] : repeated(search, round) };
 }
 
 /** The leader is lost as soon as a node has left, and again as soon as that node is back. */
-function membershipChange(search: OpeningSearch): Script {
+export function membershipChange(search: OpeningSearch): Script {
   const change = aimAt(search, 'membership', 'one');
   if (change === undefined) return { steps: [] };
   const loss = aimAt(search, 'partition', 'leader') ?? aimAt(search, 'kill', 'primaries');
-  const steps = [...strike(change, ...strike(loss, electionMs(search))), ...strike(loss, awaitWriteCall)];
+  const steps = [...strike(change, ...strike(loss, failoverMsOf(search))), ...strike(loss, awaitWriteCall)];
   return { steps, workloads: ['register'], hasSmallThresholds: hasSmallerValues(search) };
 }
 
-/** For a replicated store whose nodes are all alike, and that has been seen to replace its leader. */
-function part(name: string, script: Part['script']): Part {
-  const applies = ({ nodeNames, roles, timing }: OpeningSearch): boolean =>
-    nodeNames.length >= 3 && roles.length < 2 && timing?.failoverMs !== undefined;
-  return { name, script: (search) => (applies(search) ? script(search) : { steps: [] }) };
+export function crashedVoter(search: OpeningSearch): Script {
+  const aim = firstAim(search, ['crash-voter'], atAnyNode);
+  return { steps: [...strike(aim), ...strike(aim), ...strike(aim)], workloads: ['register', 'kv'] };
 }
-
-export const meetingParts: readonly Part[] = [
-  part('snapshot for a deposed leader', snapshotForDeposedLeader),
-  part('unfinished transfers', unfinishedTransfers),
-  part('slow candidate', slowCandidate),
-  part('second failover', secondFailover),
-  part('membership change', membershipChange),
-  part('chain of failovers', chainOfFailovers),
-];

@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import { situationNames } from '../../../../../checkers/raft/situations.ts';
 import { planTest } from '../../../../plan/plan-test.ts';
 import type { TrialConfig } from '../search-space.ts';
 import type { OpeningSearch } from './aims.ts';
-import { drawMeetingTest, firstTest, isOpeningSeed, laterTests, withParts } from './opening-tests.ts';
+import { firstTest, isOpeningSeed, laterTests, withParts } from './opening-tests.ts';
 
 const cluster: OpeningSearch = {
   fixed: { environment: 'sim' },
@@ -11,6 +12,7 @@ const cluster: OpeningSearch = {
   settings: { sync: ['lazy', 'always'], snapshotEntries: ['1000', '10'] },
   timing: { startMs: 1_000, latencyMs: 5, failoverMs: 2_000, recoveryMs: 500 },
   callsPerSecond: 2_000,
+  storm: { syncsLater: false },
   nodeNames: ['n1', 'n2', 'n3'],
   roles: [],
 };
@@ -95,14 +97,12 @@ describe('the first trial', () => {
 describe('the rest of the opening', () => {
   it('has a trial for each class of bugs that the system can have', () => {
     expect(names()).toEqual([
+      'storms',
       'isolated leader',
-      'leader changes and restarts',
       'small thresholds and catching up',
       'healthy majority',
       'other settings',
       'snapshot for a deposed leader',
-      'second failover',
-      'chain of failovers',
     ]);
     expect(names(services)).toEqual(['failing dependencies', 'long outage']);
     expect(names({ faults: ['clock'] })).toEqual([]);
@@ -112,8 +112,10 @@ describe('the rest of the opening', () => {
 
   it('consists of tests that can be planned, with seeds of their own', () => {
     const configs = [first(), ...later()].map(({ config }) => config);
-    for (const { settings: _, ...config } of configs)
-      expect(planTest({ ...config, system: 'etcd' }).schedule).toBeDefined();
+    for (const { settings: _, ...config } of configs) {
+      const { schedule, faults } = planTest({ ...config, system: 'etcd' });
+      expect(schedule === undefined).toBe(faults.includes('storm'));
+    }
     expect(new Set(configs.map(({ seed }) => seed).filter(isOpeningSeed)).size).toBe(configs.length);
   });
 
@@ -137,7 +139,7 @@ describe('the rest of the opening', () => {
     const faults = ['power', 'disk-error'];
     const single = { faults, nodes: 1, nodeNames: ['n1'], timing: { startMs: 1_000, latencyMs: 5 } };
     expect(injectionsOf(part('disk errors', single))).toEqual(Array(6).fill('break-disk one'));
-    expect(part('leader changes and restarts', single)?.nemesis).toEqual(['power']);
+    expect(part('restarts', single)?.nemesis).toEqual(['power']);
     expect(names({ faults })).not.toContain('disk errors');
   });
 
@@ -193,27 +195,30 @@ describe('the rest of the opening', () => {
     expect(config?.faultCalls).toMatch(/"await-write",65000\],\[\d+,"transfer-leader",\["n1"\]/);
   });
 
-  it('cuts off three leaders in a row without a heal, and waits once for as long as a majority may take', () => {
-    const config = part('chain of failovers');
-    const cuts = ['leader', 'each-leader', 'each-leader'].flatMap((target) => [
-      `start-partition ${target}`,
-      'await-write',
-    ]);
-    expect(callsOf(config).slice(0, 7)).toEqual([...cuts, 'stop-partition']);
-    expect(config?.faultCalls?.match(/"await-write",65000/g)).toHaveLength(1);
+  it('does not wait for the majority of a store that showed no failover, unless it declares one', () => {
+    const timing = { startMs: 1_000, latencyMs: 5 };
+    expect(names({ timing })).not.toContain('healthy majority');
+    expect(names({ timing, declaresMajority: true })).toContain('healthy majority');
   });
 
-  it('lets every sixth seed repeat a part in which faults meet, with pauses of its own', () => {
-    const search = { ...cluster, faults: ['pause', 'kill'] };
-    const [sixth, seventh, twelfth] = [6, 7, 12].map((seed) => drawMeetingTest(search, seed));
-    expect(callsOf(sixth)).toEqual(callsOf(part('second failover', search)));
-    expect(sixth?.faultCalls).not.toBe(twelfth?.faultCalls);
-    expect(seventh).toBeUndefined();
+  it.each<[Partial<OpeningSearch>, string | undefined]>([
+    [{}, 'storm,partition,pause,power,reset'],
+    [{ storm: { syncsLater: true } }, 'storm,partition,pause,kill,reset'],
+    [{ faults: ['partition', 'kill'], targeted: { kill: ['kill:n2'] } }, 'storm,partition'],
+    [{ faults: ['kill'], targeted: { kill: ['kill:n2'] } }, undefined],
+  ])('storms only with the faults that %j allows', (changes, nemesis) => {
+    expect(part('storms', changes)?.nemesis?.join()).toBe(nemesis);
+    expect(names(changes).includes('restarts')).toBe(nemesis === undefined);
+  });
+
+  it("aims at each of Raft's situations", () => {
+    const tests = later({ declaresRaft: true, faults: ['partition', 'crash-voter'] });
+    expect(new Set(tests.flatMap(({ aimsAt = [] }) => aimsAt))).toEqual(new Set(situationNames));
   });
 
   it('has small thresholds only where a node must catch up', () => {
     expect(later().map(({ config }) => config.settings?.split(',')[1])).toEqual(
-      [1000, 1000, 10, 1000, 1000, 10, 1000, 1000].map((value) => `snapshotEntries=${value}`),
+      [10, 1000, 10, 1000, 1000, 10].map((value) => `snapshotEntries=${value}`),
     );
   });
 
@@ -225,10 +230,13 @@ describe('the rest of the opening', () => {
 
   it('is shorter for a store that costs more, and shares a cluster that is expensive to start', () => {
     const rounds = (callsPerSecond: number) =>
-      injectionsOf(part('leader changes and restarts', { callsPerSecond })).length;
+      injectionsOf(part('restarts', { callsPerSecond, timing: { startMs: 1_000, latencyMs: 5 } })).length;
     expect([rounds(1_000), rounds(50_000)]).toEqual([6, 2]);
+    const stormMs = (callsPerSecond: number) => part('storms', { callsPerSecond })?.timeLimitMs;
+    expect([stormMs(2_000), stormMs(50_000)]).toEqual([60_300, 24_300]);
     expect(names({ stretch: 2 })).toEqual([
-      'isolated leader + leader changes and restarts + healthy majority + second failover + chain of failovers',
+      'storms',
+      'isolated leader + healthy majority',
       'small thresholds and catching up',
       'other settings',
       'snapshot for a deposed leader',
@@ -243,7 +251,9 @@ describe('the rest of the opening', () => {
 
   it.each([2, 3, 7])('is divided among %i shards', (count) => {
     const shares = Array.from({ length: count }, (_, i) => later({}, { index: i + 1, count }));
-    expect(shares.flat().toSorted((a, b) => a.config.seed - b.config.seed)).toEqual(later());
+    const bySeed = (tests: ReturnType<typeof later>) =>
+      tests.toSorted((a, b) => a.config.seed - b.config.seed);
+    expect(bySeed(shares.flat())).toEqual(bySeed(later()));
     expect(shares.filter((share) => share.length > 0).length).toBeGreaterThan(1);
   });
 

@@ -4,28 +4,18 @@ import type { Json } from '../../../../../checkers/json.ts';
 import { defined } from '../../../../core/defined.ts';
 import { traitsOf } from '../../../../core/environment-traits.ts';
 import { groupBy } from '../../../../core/group-by.ts';
-import { Stream } from '../../../../core/random.ts';
 import { settings as allSettings } from '../../../../plan/settings/settings.ts';
-import { awaitWriteCall } from '../../../../run/await-write.ts';
+import { awaitWriteCall, majorityWaitMs } from '../../../../run/await-write.ts';
 import { faultBands } from '../../../../run/nemesis/registry.ts';
 import type { Shard } from '../../../runner/shard.ts';
 import { smallestOf } from '../draw-combination.ts';
 import { assumedTiming, timeoutsFor } from '../draw-load.ts';
 import { type DrawnSettings, trialConfig } from '../draw-test.ts';
 import { faultOf, isPacedByUser, type SearchedWorkload, type TrialConfig } from '../search-space.ts';
+import { stormSettings } from '../storm-trial.ts';
 import type { OpeningSearch } from './aims.ts';
-import { meetingParts } from './meeting-parts.ts';
-import {
-  awaitMajority,
-  firstPart,
-  laterParts,
-  lengthOf,
-  lossWorkloads,
-  type Part,
-  type Script,
-  type Step,
-} from './parts.ts';
-import { raftParts } from './raft-parts.ts';
+import { laterParts, type Part } from './part-list.ts';
+import { awaitMajority, firstPart, lengthOf, lossWorkloads, type Script, type Step } from './parts.ts';
 
 export interface OpeningTest extends Pick<Part, 'aimsAt'> {
   /** The names of the parts that it runs on one cluster. */
@@ -38,25 +28,21 @@ export interface OpeningTest extends Pick<Part, 'aimsAt'> {
 /** The first trial has this seed. The others lie outside the ranges that campaigns commonly run. */
 export const firstSeed = 0;
 const laterSeeds = 4_000_000_001;
-
-/** A part's place in this list determines its seed, so new ones go at the end. */
-const allParts = [...laterParts, ...meetingParts, ...raftParts];
+const lastSeed = laterSeeds + Math.max(...laterParts.map(({ number }) => number));
 
 /** How many it has depends on what the first one measures. */
 export function maxOpeningTests(search: OpeningSearch): number {
-  return 1 + (isPacedByUser(search) ? 0 : allParts.length);
+  return 1 + (isPacedByUser(search) ? 0 : laterParts.length);
 }
 
 export function isOpeningSeed(seed: number): boolean {
-  return seed === firstSeed || (seed >= laterSeeds && seed < laterSeeds + allParts.length);
+  return seed === firstSeed || (seed >= laterSeeds && seed <= lastSeed);
 }
 
 /** Long enough for the traffic to show who leads. */
 const defaultWarmUpMs = 1_000;
 /** Some stores take half a minute to replace their leader. */
 const maxFailoverMs = 45_000;
-/** A wait lasts this much longer than the recovery timeout, so that a store which needs longer is seen to. */
-const recoveryMarginMs = 5_000;
 /** Waiting costs little in virtual time. */
 const firstTimeouts = {
   simulated: { overtimeMs: maxFailoverMs, startTimeoutMs: 300_000 },
@@ -87,47 +73,29 @@ export function firstTest(search: OpeningSearch, load = firstLoad): OpeningTest 
 export function laterTests(search: OpeningSearch, { index, count }: Shard = whole): readonly OpeningTest[] {
   if (isPacedByUser(search)) return [];
   const used = [chooseWorkload(search, firstPart(search), [])];
-  const parts = allParts.flatMap(({ script: write, ...part }, number) => {
+  const parts = laterParts.flatMap(({ script: write, number, ...part }) => {
     const script = write(search);
-    if (script.steps.length === 0) return [];
+    if (script.steps.length === 0 && !script.isStorm) return [];
     const workload = chooseWorkload(search, script, used);
     used.push(workload);
     // Shards may measure different timings, and so leave out different parts. A part's number is the same for all.
     return (number + 1) % count === index - 1 ? { ...part, script, workload, seed: laterSeeds + number } : [];
   });
   const isExpensive = (search.stretch ?? 1) > 1;
-  const inOrder = parts.toSorted((a, b) => Number(b.isFirst ?? false) - Number(a.isFirst ?? false));
-  const groups = groupBy(inOrder, ({ name, script, aimsAt }) =>
-    isExpensive && !script.hasSmallThresholds && script.settings === undefined && aimsAt === undefined
-      ? ''
-      : name,
+  const needsOwnCluster = ({ isStorm, hasSmallThresholds, settings }: Script): boolean =>
+    isStorm === true || hasSmallThresholds === true || settings !== undefined;
+  const groups = groupBy(parts, ({ name, script, aimsAt }) =>
+    isExpensive && !needsOwnCluster(script) && aimsAt === undefined ? '' : name,
   );
   return [...groups.values()].map((group) => {
     const [{ script: first, workload, seed, aimsAt }] = group as [(typeof parts)[number]];
     const script = { ...first, steps: group.flatMap((part) => part.script.steps) };
-    const lengthMs = lengthOf(search, [defaultWarmUpMs, ...script.steps]);
+    const storm = script.isStorm ? stormSettings(search) : undefined;
+    const lengthMs = storm?.timeLimitMs ?? lengthOf(search, [defaultWarmUpMs, ...script.steps]);
     const scripts = group.map((part) => part.script);
-    const config = configOf(search, script, workload, seed, loadOf(search, scripts, lengthMs));
+    const config = configOf(search, script, workload, seed, storm ?? loadOf(search, scripts, lengthMs));
     return { parts: group.map(({ name }) => name), config, lengthMs, ...defined({ aimsAt }) };
   });
-}
-
-/** Every so many seeds, a random trial repeats a part in which faults meet. */
-const meetingPeriod = 6;
-
-/** The part has other pauses than in the opening, and any workload. Undefined if the seed draws an ordinary trial. */
-export function drawMeetingTest(search: OpeningSearch, seed: number): TrialConfig | undefined {
-  if (seed === firstSeed || seed % meetingPeriod !== 0 || isPacedByUser(search)) return undefined;
-  const scripts = meetingParts.map((part) => part.script(search)).filter(({ steps }) => steps.length > 0);
-  if (scripts.length === 0) return undefined;
-  const random = Stream.of(seed).fork('meeting faults').source();
-  const drawn = random.pick(scripts);
-  const steps = drawn.steps.map((step) =>
-    typeof step === 'number' ? Math.round(step * (0.5 + random.next())) : step,
-  );
-  const script = { ...drawn, steps };
-  const load = loadOf(search, [script], lengthOf(search, [defaultWarmUpMs, ...steps]));
-  return configOf(search, script, random.pick(search.workloads), seed, load);
 }
 
 /** A test from the corpus keeps its parts if the opening found it. */
@@ -135,8 +103,11 @@ export function withParts(
   search: OpeningSearch,
   config: TrialConfig,
 ): Pick<OpeningTest, 'config'> & Partial<Pick<OpeningTest, 'parts'>> {
-  // Only the opening scripts its faults.
-  const tests = config.faultCalls === undefined ? [] : [firstTest(search), ...laterTests(search)];
+  // A drawn trial may have the first one's seed, but does not script its faults.
+  const tests =
+    config.seed === firstSeed && config.faultCalls === undefined
+      ? []
+      : [firstTest(search), ...laterTests(search)];
   return { config, ...defined({ parts: tests.find((test) => test.config.seed === config.seed)?.parts }) };
 }
 
@@ -184,7 +155,7 @@ function configOf(
   const { nodes = 3, fixed, nodeNames } = search;
   const { warmUpMs = defaultWarmUpMs } = fixed;
   const { recoveryTimeoutMs = load.recoveryTimeoutMs ?? allSettings.recoveryTimeoutMs.default } = fixed;
-  const { calls, endMs } = callsOf(steps, warmUpMs, recoveryTimeoutMs + recoveryMarginMs);
+  const { calls, endMs } = callsOf(steps, warmUpMs, majorityWaitMs(recoveryTimeoutMs));
   const settings = Object.entries(search.settings ?? {}).map(
     ([name, values]) =>
       `${name}=${chosen[name] ?? ((hasSmallThresholds && smallestOf(values)) || values[0])}`,

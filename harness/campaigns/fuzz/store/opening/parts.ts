@@ -1,11 +1,11 @@
-// What the opening of every campaign does: a few short scripts, each aimed at one class of bugs. They are in the order in which they
-// found the most bugs in other stores.
+// What the opening of every campaign does: a few short scripts, each aimed at one class of bugs.
 
-import type { Situation } from '../../../../../checkers/raft/situations.ts';
 import { settings } from '../../../../plan/settings/settings.ts';
 import { awaitWriteCall } from '../../../../run/await-write.ts';
+import { stormFault } from '../../../../run/nemesis/storm/conditions.ts';
 import { smallestOf } from '../draw-combination.ts';
-import { assumedTiming } from '../draw-load.ts';
+import { affordableMs, assumedTiming } from '../draw-load.ts';
+import { stormFaults } from '../storm-trial.ts';
 import { canHaveTheme } from '../trial-themes.ts';
 import {
   type Aim,
@@ -33,6 +33,8 @@ export type Step =
 export interface Script {
   /** Empty if the system or the user's flags do not allow the part. */
   readonly steps: readonly Step[];
+  /** Storms take the place of the steps. */
+  readonly isStorm?: boolean;
   /** The workloads that show its bugs soonest, the best first. */
   readonly workloads?: readonly string[];
   /** Its settings have their smallest values instead of their defaults. */
@@ -47,18 +49,8 @@ export interface Script {
   readonly awaitsSlowFailover?: boolean;
 }
 
-export interface Part {
-  /** As results name it. */
-  readonly name: string;
-  readonly script: (search: OpeningSearch) => Script;
-  /** It runs before the others, whatever its number. */
-  readonly isFirst?: true;
-  /** It is needed only while no trial has reached this situation. */
-  readonly aimsAt?: Situation;
-}
-
 /** A power loss destroys all that a kill does, and also what was written but not synced. */
-export const losses = ['power', 'kill'];
+const losses = ['power', 'kill'];
 const crashes = ['kill', 'power', 'terminate'];
 /** A node that goes silent takes longest to detect, and a power loss also shows a restart. */
 const measuringFaults = ['power', 'pause', 'freeze', 'kill', 'terminate', 'partition'];
@@ -79,17 +71,10 @@ const downtimesMs = [briefMs, 3_000, 100, 2_500, 1_000, 3_500];
 const settlingMs = 4_000;
 const outagesMs = { min: 15_000, max: 45_000 };
 const rounds = { min: 2, max: 6 };
-/** The system calls of the nodes that a part may cost. That is about 20 s of CPU time. */
-const callsPerPart = 120_000;
-const realTimePartMs = 15_000;
 
 /** Keeps the fault in force during the steps, and waits for the store to serve again. */
 export function strike(aim: Aim | undefined, ...during: readonly Step[]): readonly Step[] {
   return aim === undefined ? [] : [{ inject: aim }, ...during, { heal: aim }, awaitWriteCall];
-}
-
-function affordableMs({ callsPerSecond }: OpeningSearch): number {
-  return callsPerSecond === undefined ? realTimePartMs : (1_000 * callsPerPart) / callsPerSecond;
 }
 
 /** As many rounds as the store's cost allows. Each waits for the store to get over a fault. */
@@ -129,7 +114,7 @@ export function isAtLeader(aim: Aim | undefined): boolean {
  * It runs before anything is known about the store. All nodes fail at once, so that no replica can make up for a write that none of
  * them has synced. Then the leader stays away until another node has taken over.
  */
-export function firstPart(search: OpeningSearch): Script & Pick<Part, 'name'> {
+export function firstPart(search: OpeningSearch): Script & { readonly name: string } {
   const aim = measuringAim(search);
   const measuring =
     aim === undefined ? [] : [briefMs, ...strike(aim, isAtLeader(aim) ? awaitWriteCall : briefMs)];
@@ -139,7 +124,7 @@ export function firstPart(search: OpeningSearch): Script & Pick<Part, 'name'> {
   return { name, steps: [...blackout(search), ...measuring], workloads: lossWorkloads };
 }
 
-function isolatedLeader(search: OpeningSearch): Script {
+export function isolatedLeader(search: OpeningSearch): Script {
   const { startMs, failoverMs } = search.timing ?? assumedTiming;
   const mayFailOver = search.nodeNames.length >= 3 && (failoverMs !== undefined || startMs >= slowStartMs);
   const aim = mayFailOver ? firstAim(search, ['partition'], atLeader) : undefined;
@@ -154,21 +139,30 @@ function restarts(search: OpeningSearch, faults: readonly string[], faultMs: num
   return { steps, workloads: ['set', ...lossWorkloads] };
 }
 
-/** A store without failovers gets only the restarts. */
-function leaderChanges(search: OpeningSearch): Script {
-  const aims = [crashes, ['partition'], losses, ['pause']].flatMap(
-    (faults) => (search.timing?.failoverMs !== undefined && firstAim(search, faults, atLeader)) || [],
-  );
-  return aims.length === 0
-    ? restarts(search, losses, 0)
-    : { steps: repeated(search, (i) => [...strike(aims[i % aims.length], awaitWriteCall), briefMs]) };
+function hasStorms(search: OpeningSearch): boolean {
+  const hasLeaders = search.timing?.failoverMs !== undefined || search.declaresRaft === true;
+  return stormFaults(search).length > 0 && (hasLeaders || search.faults.includes(stormFault));
+}
+
+/** Small thresholds make for many snapshots, and the default ones for long logs. */
+export function storms(thresholds: 'smallest' | 'default'): (search: OpeningSearch) => Script {
+  return (search) => ({
+    steps: [],
+    isStorm: hasStorms(search),
+    workloads: ['register', 'kv'],
+    hasSmallThresholds: thresholds === 'smallest',
+  });
+}
+
+export function restartsWithoutStorms(search: OpeningSearch): Script {
+  return hasStorms(search) ? { steps: [] } : restarts(search, losses, 0);
 }
 
 /**
  * A write that is acknowledged before it is stored is lost only if a crash strikes in between, but whenever the disk fails it. Replicas
  * would hide that.
  */
-function diskErrors(search: OpeningSearch): Script {
+export function diskErrors(search: OpeningSearch): Script {
   return search.nodeNames.length === 1 ? restarts(search, ['disk-error'], briefMs) : { steps: [] };
 }
 
@@ -178,7 +172,7 @@ export function hasSmallerValues({ settings: choices = {} }: OpeningSearch): boo
 }
 
 /** A small threshold may also be a lax one, such as how often the store syncs. */
-function smallThresholds(search: OpeningSearch): Script {
+export function smallThresholds(search: OpeningSearch): Script {
   const hasSmallThresholds = hasSmallerValues(search);
   const lagging = strike(firstAim(search, ['catch-up'], atFollower), 2_000);
   return hasSmallThresholds
@@ -187,7 +181,7 @@ function smallThresholds(search: OpeningSearch): Script {
 }
 
 /** Resets come first. They leave no call undecided, which could explain a duplicate. */
-function failingDependencies(search: OpeningSearch): Script {
+export function failingDependencies(search: OpeningSearch): Script {
   const { backends = [] } = search;
   const onEach = (faults: readonly string[], round: (aim: Aim, index: number) => readonly Step[]) => {
     const aims = backends.flatMap((role) => firstAim(search, faults, atRole(role)) ?? []);
@@ -214,7 +208,7 @@ function backendOutages(search: OpeningSearch, outageMs: number): readonly Step[
   return long.length === 0 ? [] : [short, short, long].flatMap((outage) => [settlingMs, ...outage]);
 }
 
-function longOutage(search: OpeningSearch): Script {
+export function longOutage(search: OpeningSearch): Script {
   const { backends = [], maxOutageMs = Infinity } = search;
   const affordable = Math.min(outagesMs.max, Math.max(outagesMs.min, 2 * affordableMs(search)));
   const outageMs = Math.round(Math.min(maxOutageMs, affordable));
@@ -228,15 +222,19 @@ function longOutage(search: OpeningSearch): Script {
  * The other nodes are healthy and connected, so they have no excuse for not serving. The wait comes last, so that it also outlasts a
  * stall that begins after the failover, as when the queue for the absent node is full.
  */
-function healthyMajority(search: OpeningSearch): Script {
-  const { nodeNames, maxOutageMs = Infinity } = search;
-  const aim = nodeNames.length >= 3 ? firstAim(search, ['kill', 'partition', 'power'], atLeader) : undefined;
+export function healthyMajority(search: OpeningSearch): Script {
+  const { nodeNames, timing, declaresMajority, maxOutageMs = Infinity } = search;
+  const mayServe = timing?.failoverMs !== undefined || declaresMajority === true;
+  const aim =
+    nodeNames.length >= 3 && mayServe
+      ? firstAim(search, ['kill', 'partition', 'power'], atLeader)
+      : undefined;
   const outageMs = canHaveTheme(search, 'outages') ? Math.min(maxOutageMs, outagesMs.min) : loadMs;
   return { steps: strike(aim, outageMs, awaitMajority) };
 }
 
 /** Each setting has the value at this place among those under which no other part cuts the power, if it has that many. */
-function otherSettings(place: number): Part['script'] {
+export function otherSettings(place: number): (search: OpeningSearch) => Script {
   return (search) => {
     const chosen = Object.entries(search.settings ?? {}).flatMap(([name, values]) => {
       const value = values.slice(1).filter((each) => each !== smallestOf(values))[place];
@@ -246,16 +244,3 @@ function otherSettings(place: number): Part['script'] {
     return { steps, settings: Object.fromEntries(chosen), workloads: lossWorkloads };
   };
 }
-
-export const laterParts: readonly Part[] = [
-  { name: 'isolated leader', script: isolatedLeader },
-  { name: 'failing dependencies', script: failingDependencies },
-  { name: 'leader changes and restarts', script: leaderChanges },
-  { name: 'disk errors', script: diskErrors },
-  { name: 'small thresholds and catching up', script: smallThresholds },
-  { name: 'long outage', script: longOutage },
-  { name: 'healthy majority', script: healthyMajority },
-  { name: 'other settings', script: otherSettings(0) },
-  { name: 'other settings 2', script: otherSettings(1) },
-  { name: 'other settings 3', script: otherSettings(2) },
-];

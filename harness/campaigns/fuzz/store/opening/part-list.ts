@@ -1,0 +1,60 @@
+// The parts of the opening after its first trial, in the order in which they run.
+
+import { type Situation, situationNames } from '../../../../../checkers/raft/situations.ts';
+import type { OpeningSearch } from './aims.ts';
+import * as meeting from './meeting-parts.ts';
+import * as parts from './parts.ts';
+
+export interface Part {
+  /** It determines the part's seed and shard. Corpora hold these seeds, so no number is used again. */
+  readonly number: number;
+  /** As results name it. */
+  readonly name: string;
+  readonly script: (search: OpeningSearch) => parts.Script;
+  /** It is needed only while trials have seldom reached one of these situations. */
+  readonly aimsAt?: readonly Situation[];
+}
+
+function only(applies: (search: OpeningSearch) => boolean, script: Part['script']): Part['script'] {
+  return (search) => (applies(search) ? script(search) : { steps: [] });
+}
+
+/** Its messages show a broken rule at once, so a trial only has to reach the situations in which the rules matter. */
+const isRaft = ({ declaresRaft, nodeNames }: OpeningSearch): boolean =>
+  declaresRaft === true && nodeNames.length >= 3;
+
+/** Its nodes are all alike, and it has been seen to replace its leader. */
+const failsOver = ({ nodeNames, roles, timing }: OpeningSearch): boolean =>
+  nodeNames.length >= 3 && roles.length < 2 && timing?.failoverMs !== undefined;
+
+const ofStorms = situationNames.filter((name) => name !== 'voter-restarted');
+
+export const laterParts: readonly Part[] = [
+  { number: 24, name: 'storms', script: parts.storms('smallest') },
+  { number: 25, name: 'storms with default settings', script: only(isRaft, parts.storms('default')) },
+  { number: 0, name: 'isolated leader', script: parts.isolatedLeader },
+  { number: 26, name: 'more storms', aimsAt: ofStorms, script: only(isRaft, parts.storms('smallest')) },
+  { number: 1, name: 'failing dependencies', script: parts.failingDependencies },
+  { number: 2, name: 'restarts', script: parts.restartsWithoutStorms },
+  { number: 3, name: 'disk errors', script: parts.diskErrors },
+  { number: 4, name: 'small thresholds and catching up', script: parts.smallThresholds },
+  {
+    number: 19,
+    name: 'crashed voter',
+    aimsAt: ['voter-restarted'],
+    script: only(isRaft, meeting.crashedVoter),
+  },
+  { number: 5, name: 'long outage', script: parts.longOutage },
+  { number: 6, name: 'healthy majority', script: parts.healthyMajority },
+  { number: 7, name: 'other settings', script: parts.otherSettings(0) },
+  { number: 8, name: 'other settings 2', script: parts.otherSettings(1) },
+  { number: 9, name: 'other settings 3', script: parts.otherSettings(2) },
+  {
+    number: 10,
+    name: 'snapshot for a deposed leader',
+    script: only(failsOver, meeting.snapshotForDeposedLeader),
+  },
+  { number: 11, name: 'unfinished transfers', script: only(failsOver, meeting.unfinishedTransfers) },
+  { number: 12, name: 'slow candidate', script: only(failsOver, meeting.slowCandidate) },
+  { number: 14, name: 'membership change', script: only(failsOver, meeting.membershipChange) },
+];
