@@ -28,7 +28,8 @@ export interface RecordedProject extends Project {
   readonly shardVariables: Variables;
 }
 
-const installAdvice = 'install Docker Compose 2 or newer, which needs no engine for this';
+const installAdvice =
+  'install Docker Compose 2 or newer, which needs no engine for this; the package in Debian 12 is too old';
 
 /** `defaults` are used for variables that the shell does not set. Throws UsageError and EnvironmentError. */
 export async function readProject(
@@ -53,7 +54,7 @@ export async function readProject(
       nestedMountsWarning(config, binds) ?? [],
       unset.length === 0
         ? []
-        : `the Compose file uses variables that are not set, and are therefore empty: ${unset.join(', ')}`,
+        : `the Compose file uses variables that are not set, and are therefore empty: ${unset.join(', ')}; set them in your shell, or in a .env file beside the first Compose file`,
       addresses.length === 0
         ? []
         : `the run assigns its own addresses: static ones (${addresses.join(', ')}) are replaced in commands and variables, but not in files`,

@@ -78,7 +78,7 @@ async function findOrPull(engine: Engine, name: string, { note, signal }: Option
   if (pulled !== undefined) return pulled.id;
   signal.throwIfAborted();
   throw new EnvironmentError(
-    `the image ${name} is not on the Docker engine and cannot be pulled (${reason}); build it first: docker build -t ${name} .`,
+    `the image ${name} is not on the Docker engine and cannot be pulled (${reason}); run docker login if its registry is private, or build it first: docker build -t ${name} .`,
   );
 }
 
