@@ -126,9 +126,9 @@ export type ListName = (typeof listNames)[number];
 
 const listSyntax = {
   name: 'list',
-  about: 'list workloads, systems, faults, environments, models or mutants',
+  about: 'list workloads, systems, faults, environments, models, mutants or excuses',
   positionals: {
-    what: choice('what to list', [...listNames, 'all'] as const),
+    what: choice('what to list', [...listNames, 'excuses', 'all'] as const),
   },
   flags: {},
 };

@@ -1,4 +1,4 @@
-// The columns in which the manual and a run's page describe an excuse.
+// The columns in which `faultline list excuses` and a run's page describe an excuse.
 
 import type { Excuse } from '../../harness/run/verdict/excuse.ts';
 

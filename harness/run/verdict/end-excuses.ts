@@ -32,8 +32,7 @@ export const withoutFaults = {
       'A failure after the quiet time, a call that keeps failing in part, an action that is always ' +
       'refused, a property that one node never answers, and a node that lacks writes',
     nodes: 'Every node',
-    howLong:
-      'If the run had no faults, or its [control run](#the-control-run) fails in the same way, before any crash',
+    howLong: 'If the run had no faults, or its control run fails in the same way, before any crash',
     why: 'Records and sessions expire, caches are stale, and some checks can pass only once.',
   },
   endFailure(failure, run) {
@@ -52,7 +51,7 @@ const unreplicated = {
   effect: 'stall',
   text: {
     what: 'A node that lacks writes, even without faults',
-    nodes: 'Every node of a [pinned](adapter-reference.md#pinning-a-version) system without roles',
+    nodes: 'Every node of a pinned system without roles',
     howLong: 'If no node ever returned a write to another, unless the test has `--allow stale`',
     why: 'The store may not replicate at all, or only on a slow timer.',
   },
@@ -96,7 +95,7 @@ export const tooFewCalls = {
   text: {
     what: 'An error that may have become more frequent',
     nodes: 'Every node',
-    howLong: 'If it also occurs without faults, and [the comparison](#the-closing-lap) stays open',
+    howLong: 'If it also occurs without faults, and the comparison stays open',
     why: 'The difference may be chance.',
   },
   endFailure(failure, { control }) {
@@ -152,7 +151,7 @@ export const endExcuses = [
     id: 'running-cluster',
     text: {
       what: 'What `without-faults` would excuse',
-      nodes: 'A [running cluster](environments.md#running-clusters)',
+      nodes: 'A running cluster',
       howLong: 'The whole run',
       why: 'It cannot be started again for a control run.',
     },

@@ -58,7 +58,7 @@ export interface EndFailure extends Pick<Loss, 'rises'> {
 /** Returns why the event is excused, as a clause that fits after "because". */
 export type Rule<Event> = (event: Event, run: JudgedRun) => string | false | undefined;
 
-/** Describes an excuse for users. The manual's table is generated from these texts, so they are in its Markdown. */
+/** Describes an excuse for users, in reports and in `faultline list excuses`. */
 export interface ExcuseText {
   readonly what: string;
   readonly nodes: string;

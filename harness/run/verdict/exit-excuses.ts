@@ -198,7 +198,7 @@ export const exitExcuses = [
     id: 'planned',
     text: {
       what: 'Any exit',
-      nodes: 'A node of a `System` whose own code [announces the exit](library.md#deprecated-members)',
+      nodes: 'A node of a `System` whose own code announces the exit',
       howLong: 'As long as that code says',
       why: 'The system or its fault has stopped the node on purpose.',
     },

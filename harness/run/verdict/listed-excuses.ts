@@ -17,7 +17,7 @@ export const slowLap = {
   id: 'slow-lap',
   effect: 'valid',
   text: {
-    what: 'A kind of call that [stays far slower](#the-closing-lap) than in the warm-up',
+    what: 'A kind of call that stays far slower than in the warm-up',
     nodes: 'Every node',
     howLong: 'The whole run, unless it exceeds a latency limit of `--at-most` or a gate’s `maxRecoveryMs`',
     why: 'Only you know how slow is too slow.',
@@ -31,7 +31,7 @@ export const slowUnderLoad = {
     what: 'What `slow-lap` covers, whatever your limits',
     nodes: 'Every node',
     howLong:
-      'Unless a complete [control run](#the-control-run) is far faster. After an incomplete one, a missed latency limit is unknown.',
+      'Unless a complete control run is far faster. After an incomplete one, a missed latency limit is unknown.',
     why: 'A system may slow down as its data grows.',
   },
 } as const satisfies Excuse;
@@ -40,7 +40,7 @@ export const idleReplica = {
   id: 'idle-replica',
   effect: 'valid',
   text: {
-    what: 'A replica that may [catch up only with the next write](#every-node-must-catch-up)',
+    what: 'A replica that may catch up only with the next write',
     nodes: 'A node that may serve stale reads',
     howLong: 'From a heal until the next write',
     why: 'It may have been waiting for a timer instead.',
@@ -51,7 +51,7 @@ export const loggedException = {
   id: 'logged-exception',
   effect: 'valid',
   text: {
-    what: 'A [logged exception](#logged-exceptions)',
+    what: 'A logged exception',
     nodes: 'Every node',
     howLong:
       'The whole run. It is listed if it first appears after a fault, and still occurs after the last heal.',
@@ -64,7 +64,7 @@ export const unknownLeader = {
   effect: 'valid',
   text: {
     what: 'A fault for the leader that only hit random nodes',
-    nodes: 'A system without `leads`, if nothing else [showed its leader](faults.md#who-leads) at any time',
+    nodes: 'A system without `leads`, if nothing else showed its leader at any time',
     howLong: 'The whole run',
     why: 'The system may have no leader.',
   },
@@ -74,7 +74,7 @@ export const noFailover = {
   id: 'no-failover',
   effect: 'valid',
   text: {
-    what: 'A test with partitions that has not been through a [failover](faults.md#the-first-failover)',
+    what: 'A test with partitions that has not been through a failover',
     nodes: 'A system of three or more nodes, without `leaderless: true`',
     howLong: 'The whole run. In a gate or a campaign, one run with a failover is enough.',
     why: 'The system may have a fixed primary.',
@@ -85,7 +85,7 @@ export const majorityOutage = {
   id: 'majority-outage',
   effect: 'valid',
   text: {
-    what: 'A [healthy majority](guarantees.md#a-majority-serves) that serves nothing',
+    what: 'A healthy majority that serves nothing',
     nodes: 'A system without `availableWithMajority: true`',
     howLong: 'Until the last heal',
     why: 'A system may need one particular node, or all of them.',
@@ -96,7 +96,7 @@ export const controlViolation = {
   id: 'control-violation',
   effect: 'valid',
   text: {
-    what: 'A failure in [the control run](#the-control-run), other than a wrong result',
+    what: 'A failure in the control run, other than a wrong result',
     nodes: 'Every node',
     howLong: 'The whole run. A control run with a violation is saved as `control/`.',
     why: 'It happened in another run, which has a verdict of its own.',
@@ -107,7 +107,7 @@ export const unreadKeys = {
   id: 'unread-keys',
   effect: 'valid',
   text: {
-    what: 'Keys that were [written once](workloads.md#register), and were refused or could not be read back',
+    what: 'Keys that were written once, and were refused or could not be read back',
     nodes: 'Every node',
     howLong: 'The end of the run',
     why: 'A store may limit its keys, or be too slow to serve them all within `--final-timeout`.',
@@ -130,7 +130,7 @@ export const recurringExits = {
   id: 'recurring-exits',
   effect: 'valid',
   text: {
-    what: 'Errors in the [closing lap](#the-closing-lap), as long as each kind of call also succeeds',
+    what: 'Errors in the closing lap, as long as each kind of call also succeeds',
     nodes: 'Every node',
     howLong:
       'If an accepted crash or a planned exit recurs after the last heal, or a crash has already made the run invalid',
@@ -142,7 +142,7 @@ export const turnedOff = {
   id: 'turned-off',
   effect: 'valid',
   text: {
-    what: 'What an [addition](configuration.md#what-faultline-adds-to-a-test) would have shown',
+    what: 'What an addition would have shown',
     nodes: 'Every node',
     howLong: 'If `--without` names it',
     why: 'A correct store may not be sized for it.',
@@ -153,7 +153,7 @@ export const undeclaredRaft = {
   id: 'undeclared-raft',
   effect: 'valid',
   text: {
-    what: 'A breach of [Raft’s rules](guarantees.md#raft)',
+    what: 'A breach of Raft’s rules',
     nodes: 'A store without `raft: true`',
     howLong: 'The whole run',
     why: 'It may use the paper’s names for another protocol.',
@@ -164,7 +164,7 @@ export const unseenRaft = {
   id: 'unseen-raft',
   effect: 'valid',
   text: {
-    what: 'A run in which [Raft’s messages cannot be seen](guarantees.md#where-messages-are-read)',
+    what: 'A run in which Raft’s messages cannot be seen',
     nodes: 'A Raft store in an environment that does not show its traffic, or a built-in or bundled one',
     howLong: 'The whole run. In a gate or a campaign, one run that checks the rules is enough.',
     why: 'The store’s author can do nothing about it.',
@@ -175,7 +175,7 @@ export const idleRaftRules = {
   id: 'idle-raft-rules',
   effect: 'valid',
   text: {
-    what: 'A [rule of Raft](guarantees.md#raft) that had no case to decide',
+    what: 'A rule of Raft that had no case to decide',
     nodes: 'A Raft store',
     howLong: 'The whole run. In a gate or a campaign, one run with a case is enough.',
     why: 'Some rules apply only after a restart or a change of leader.',
@@ -186,7 +186,7 @@ export const raftDoubt = {
   id: 'raft-doubt',
   effect: 'valid',
   text: {
-    what: 'A case that [Raft’s messages leave open](guarantees.md#what-is-not-checked)',
+    what: 'A case that Raft’s messages leave open',
     nodes: 'A Raft store',
     howLong: 'Only that case',
     why: 'A guess neither convicts nor acquits.',
@@ -209,7 +209,7 @@ export const unaimedFault = {
   effect: 'valid',
   text: {
     what: 'A `crash-voter` fault that never struck between two vote requests',
-    nodes: 'Every node, if [its messages](guarantees.md#raft) cannot be read, or no election went that way',
+    nodes: 'Every node, if its messages cannot be read, or no election went that way',
     howLong: 'The whole run',
     why: 'The system did nothing wrong: the fault missed its moment.',
   },
@@ -230,7 +230,7 @@ export const misspelledField = {
   id: 'misspelled-field',
   effect: 'valid',
   text: {
-    what: 'An ignored member of the adapter whose name [resembles a field](adapter-reference.md#bugs-in-the-adapter), or a setting that it reads without declaring it',
+    what: 'An ignored member of the adapter whose name resembles a field, or a setting that it reads without declaring it',
     nodes: 'Every node',
     howLong: 'The whole run',
     why: 'An adapter may have members of its own.',
@@ -241,7 +241,7 @@ export const unreadSetting = {
   id: 'unread-setting',
   effect: 'valid',
   text: {
-    what: 'A [setting](adapter-reference.md#settings) that was given, and that the adapter never read',
+    what: 'A setting that was given, and that the adapter never read',
     nodes: 'Every node',
     howLong: 'The whole run',
     why: 'An adapter may need it only in other tests.',

@@ -9,17 +9,17 @@ export const openCallExcuses = [
   {
     id: 'outage-error',
     text: {
-      what: 'An [outage error](guarantees.md#outages) or a timeout of an action or a property',
+      what: 'An outage error or a timeout of an action or a property',
       nodes: 'Every node',
       howLong: 'The whole run. It is listed if the node had served since the last fault.',
-      why: 'A service may shed load. The [closing lap](#the-closing-lap) catches errors that stay.',
+      why: 'A service may shed load. The closing lap catches errors that stay.',
     },
     openCall: ({ ending }) => ending === 'outage' && 'a system may fail some calls',
   },
   {
     id: 'unrecognized-error',
     text: {
-      what: 'An [unrecognized error](guarantees.md#other-errors) of an action or a property',
+      what: 'An unrecognized error of an action or a property',
       nodes: 'Every node',
       howLong:
         `From the start, a fault, an exit or the quiet time until ${minHealthyActions} actions in a row ` +
@@ -39,7 +39,7 @@ export const openCallExcuses = [
     text: {
       what: 'A function that never ends after its call has timed out',
       nodes: 'Every node',
-      howLong: 'If it does nothing in the second half of the [wait for it](guarantees.md#the-end-of-a-run)',
+      howLong: 'If it does nothing in the second half of the wait for it',
       why: 'It may be waiting for a reply on a connection that is gone.',
     },
     openCall: ({ ending }) =>

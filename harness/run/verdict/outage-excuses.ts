@@ -38,7 +38,7 @@ const faultExcuses: readonly Excuse[] = [
       what: 'Not serving',
       nodes:
         `A node that ${diskFaultNames} or \`corrupt\` has reached, and its users. After \`corrupt\`, not ` +
-        '[an intact majority](faults.md#an-intact-majority).',
+        'an intact majority.',
       howLong: 'The rest of the run',
       why: 'A store may need an operator after its disk has failed.',
     },
@@ -56,7 +56,7 @@ const faultExcuses: readonly Excuse[] = [
       what: 'Not serving',
       nodes:
         'A node with `syncsLater` that has lost power, a Maelstrom node that was killed, and their users. ' +
-        'After a power loss, not [an intact majority](faults.md#an-intact-majority).',
+        'After a power loss, not an intact majority.',
       howLong: 'The rest of the run',
       why: 'Such a node does not claim to keep its state.',
     },
@@ -115,7 +115,7 @@ export const outageExcuses = [
   {
     id: 'disturbed-follower',
     text: {
-      what: 'A position in the log that [stays behind](#every-node-must-catch-up)',
+      what: 'A position in the log that stays behind',
       nodes: 'A node that serves no stale reads, and that one of the rows from `allowed` to `clock` covers',
       howLong: 'As long as that row says',
       why: 'The cluster serves without it, and it may need an operator.',
@@ -130,7 +130,7 @@ export const outageExcuses = [
   {
     id: 'slow-repair',
     text: {
-      what: 'A position in the log that stays behind, or missing keys that were [written once](workloads.md#register)',
+      what: 'A position in the log that stays behind, or missing keys that were written once',
       nodes: 'Every node outside of the simulator, without `raft: true`, if another node has the data',
       howLong: 'The whole run',
       why: 'It may be repaired on a timer that a test in real time cannot wait for.',
