@@ -1,4 +1,4 @@
-// Locates the histories with known verdicts, which are not part of the repository. CONTRIBUTING.md says where to get them.
+// Locates the histories with known verdicts, which are not part of the repository. checkers/README.md says where to get them.
 
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
@@ -15,6 +15,6 @@ export function knownHistories(collection: 'porcupine' | 'transactions'): KnownH
   const parent = process.env['FAULTLINE_HISTORIES'] ?? resolve(import.meta.dirname, '../../shared/histories');
   const directory = pathToFileURL(`${resolve(parent, collection)}/`);
   const present = existsSync(new URL('expected.csv', directory));
-  const reason = `FAULTLINE_HISTORIES has no ${collection}/expected.csv; see CONTRIBUTING.md`;
+  const reason = `FAULTLINE_HISTORIES has no ${collection}/expected.csv; see checkers/README.md`;
   return { directory, present, skipNote: present ? '' : ` (SKIPPED: ${reason})` };
 }

@@ -15,25 +15,15 @@ const sources = ['checkers', 'cluster', 'docker', 'harness']
   .filter((path) => path.endsWith('.ts') && !/\.(test|fixture|contract)\.ts$|testdata/.test(path))
   .map((path) => read(path).replaceAll(/^\s*(\/\/|\/?\*).*$/gm, ''));
 
-/** Messages that the code joins from several strings. */
-const joined: Readonly<Record<string, readonly string[]>> = Object.fromEntries(
-  [
-    ['no CALL succeeded ', 'before the first fault'],
-    ['no CALL succeeded ', 'after a fault was healed'],
-    ['no poll returned N ', 'acknowledged record', 's'],
-    ['N trials', ' must reach a verdict'],
-  ].map((parts) => [parts.join(''), parts]),
-);
-
 /** Whether one file has all of the text around the heading's placeholders, which are in capitals. */
 function isPrinted(heading: string): boolean {
-  const fragments = (joined[heading] ?? [heading]).flatMap((part) => part.split(/\b[A-Z]+\b/));
+  const fragments = heading.split(/\b[A-Z]+\b/);
   return sources.some((source) => fragments.every((fragment) => source.includes(fragment)));
 }
 
 it('the headings in docs/troubleshooting.md are messages that Faultline prints', () => {
   const headings = read('docs/troubleshooting.md').match(/(?<=^### ).+/gm) ?? [];
-  expect(headings.length).toBeGreaterThan(20);
+  expect(headings).toContain('NODE did not catch up');
   expect(headings.filter((heading) => !isPrinted(heading))).toEqual([]);
 });
 

@@ -40,6 +40,8 @@ it.each([
 });
 
 it('the list of systems has one row for each system', () => {
-  const rows = rowsOf(readSection('docs/results.md#systems').text).filter((name) => name !== '--system');
+  const rows = rowsOf(readSection('cluster/systems/README.md#expected-results').text).filter(
+    (name) => name !== '--system',
+  );
   expect(rows.toSorted()).toEqual(systems.map(({ name }) => name).toSorted());
 });

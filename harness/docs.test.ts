@@ -1,15 +1,27 @@
 // The documents for users name what there is: commands, flags, faults. Their links: docs-links.test.ts. Their examples: docs-examples.e2e.test.ts.
 
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
 import { parseNodeOptions } from '../cluster/built-in/server/options.ts';
 import { commandNames } from './cli/commands.ts';
 import { parse } from './cli/parse.ts';
 import { whyNoSyscallFault } from './core/syscall-faults.ts';
-import { applyDiff, callsOf, flagsOf, linksOf, readPages, sectionsOf } from './documents.fixture.ts';
+import {
+  applyDiff,
+  callsOf,
+  flagsOf,
+  linksOf,
+  readDetailPages,
+  readPages,
+  root,
+  sectionsOf,
+} from './documents.fixture.ts';
 import { examplesOf } from './examples.fixture.ts';
 import { planTest } from './plan/plan-test.ts';
+import { excuses } from './run/verdict/excuses.ts';
 
-const pages = readPages();
+const pages = [...readPages(), ...readDetailPages()];
 const readme = pages.find(({ path }) => path === 'README.md');
 
 describe('README.md', () => {
@@ -24,13 +36,23 @@ describe('README.md', () => {
 
 it('the index of the manual links to every page', () => {
   const index = pages.find(({ path }) => path === 'docs/README.md');
-  const targets = (index === undefined ? [] : linksOf(index)).map((link) => `docs/${link}`);
+  const targets = (index === undefined ? [] : linksOf(index)).map((link) => join('docs', link));
   const unlinked = pages.map(({ path }) => path).filter((path) => !targets.includes(path));
   expect(unlinked).toEqual(['README.md', 'docs/README.md', 'cluster/built-in/server/API.md']);
 });
 
-it('the manual has at most 20 pages', () => {
-  expect(pages.filter(({ path }) => path.startsWith('docs/')).length).toBeLessThanOrEqual(20);
+it('each file in docs/examples is linked once, so that the tests of its section get it', () => {
+  const linked = pages.flatMap(linksOf).filter((link) => link.startsWith('examples/'));
+  const files = readdirSync(join(root, 'docs/examples')).map((name) => `examples/${name}`);
+  expect(linked.toSorted()).toEqual(files.toSorted());
+});
+
+it('`faultline list excuses` gives every excuse with its limits, in the order in which they apply', async () => {
+  const [, ...sections] = (await printed(['list', 'excuses'])).split('\n\n');
+  expect(sections.map((section) => section.split('\n')[0])).toEqual(excuses.map(({ id }) => id));
+  const clock = sections.find((section) => section.startsWith('clock\n'))?.replaceAll(/\s+/g, ' ');
+  expect(clock).toContain('on which nodes A node whose clock was wrong by more than 15 minutes');
+  expect(clock).toContain("the run's verdict unknown, and so is its campaign");
 });
 
 describe('the documents', () => {

@@ -1,7 +1,7 @@
 // The documents for users as data: pages, their links, and the examples with what they print.
 
 import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { extname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 export const root = fileURLToPath(new URL('..', import.meta.url));
@@ -15,7 +15,7 @@ export interface Page {
   readonly prose: string;
 }
 
-/** A fenced code block. */
+/** A fenced code block, or a file in docs/examples that the page links to. */
 export interface Block {
   readonly language: string;
   readonly text: string;
@@ -36,6 +36,13 @@ export function readPages(): readonly Page[] {
   return ['README.md', ...names.map((name) => `docs/${name}`), 'cluster/built-in/server/API.md'].map(
     readPage,
   );
+}
+
+/** The READMEs beside the code that the manual's index links to. */
+export function readDetailPages(): readonly Page[] {
+  return linksOf(readPage('docs/README.md'))
+    .filter((link) => link.endsWith('/README.md'))
+    .map((link) => readPage(join('docs', link)));
 }
 
 export function readPage(path: string): Page {
@@ -65,7 +72,16 @@ function parsePage(path: string, text: string): Page {
       /`([\w.-]+\.\w+|Dockerfile)`:$/.exec(before)?.[1] ?? /^\/\/ ([\w.-]+\.\w+)\n/.exec(content)?.[1];
     return { language, text: content, ...(file === undefined ? {} : { file }) };
   });
-  return { path, text, blocks, prose: text.replaceAll(fence, '') };
+  const prose = text.replaceAll(fence, '');
+  return { path, text, blocks: [...linkedExamples(prose), ...blocks], prose };
+}
+
+function linkedExamples(prose: string): readonly Block[] {
+  return [...prose.matchAll(/\]\(examples\/([\w.-]+)\)/g)].map(([, file = '']) => ({
+    language: extname(file).slice(1),
+    text: readFileSync(join(root, 'docs/examples', file), 'utf8'),
+    file,
+  }));
 }
 
 /** Relative links, `page.md#heading` included. */

@@ -50,7 +50,9 @@ describe('the comparison of a suite', () => {
 });
 
 describe('a known difference', () => {
-  const manual = readFileSync(join(checkout, 'docs/simulator.md'), 'utf8');
+  const manual = ['docs/simulator.md', 'harness/environments/simulator/README.md']
+    .map((path) => readFileSync(join(checkout, path), 'utf8'))
+    .join('\n');
 
   it.each(knownDifferences)('has a row in the manual, and suites that are run: $row', ({ row, tests }) => {
     expect(manual).toContain(`\n| ${row}`);

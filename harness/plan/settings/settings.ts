@@ -1,5 +1,5 @@
 // The settings of a test. The flags of `faultline test` and `faultline gate`, the `TestConfig` type, the schema of the config file
-// and the reference in the manual are derived from this table. CONTRIBUTING.md explains how to add a row.
+// and the reference in the manual are derived from this table. ../README.md explains how to add a row.
 
 import { shardCount } from '../../../cluster/built-in/sharding/shards.ts';
 import type { EnvironmentProvider } from '../../core/environment.ts';
@@ -70,7 +70,7 @@ const cluster = {
     flag: 'raft',
     type: type.boolean,
     help: "declare that the Maelstrom nodes implement Raft, as an adapter's raft: true does",
-    link: 'guarantees.md#raft',
+    link: 'raft.md#the-rules',
     usedBy: [scope.maelstromNodes],
   },
   nodes: {
@@ -289,7 +289,7 @@ const clients = {
     flag: 'avoid-refusals',
     type: type.boolean,
     help: 'send a node fewer of the calls that it keeps refusing while another node accepts them',
-    link: 'adapter-reference.md#refused-calls',
+    link: '../cluster/adapter/README.md#refused-calls',
     usedBy: [scope.severalNodes],
     copyToPlan: true,
   },
@@ -312,7 +312,7 @@ const clients = {
     flag: 'extra-laps',
     type: type.integer(0, 1_000),
     help: 'make this many closing laps after the recovery timeout, as a control run does',
-    link: 'verdicts.md#the-control-run',
+    link: '../harness/run/liveness/README.md#the-control-run',
     usedBy: [scope.testsWithRecovery],
     copyToPlan: true,
   },

@@ -1,5 +1,5 @@
 // A machine's disk. The real files always hold what processes should see, and the disk keeps what is needed to undo
-// changes that are not yet durable. See docs/simulator.md#power-loss for the rules.
+// changes that are not yet durable. See ../../README.md#power-loss for the rules.
 #ifndef DISK_DISK_H
 #define DISK_DISK_H
 
