@@ -69,15 +69,21 @@ describe('what a history that is not linearizable still keeps', () => {
   });
 
   it.each([
-    ['lost-write', 'Acknowledged data was lost.'],
+    ['lost-write', 'Acknowledged data was missing.'],
     ['stale-read', 'Still holds: sequential consistency.'],
   ])('after a %s, says "%s"', async (shape, sentence) => {
+    const recorded = history(['n1 write 1', 'n1 write 2', 'n2 read 1', 'n3 read 1']);
     const part = {
       validity: 'invalid',
       summary: '',
-      counterexamples: [{ shape } as Counterexample],
+      counterexamples: [
+        {
+          shape,
+          culprit: 4,
+          operations: recorded.operations().slice(1, 3),
+        } as Partial<Counterexample> as Counterexample,
+      ],
     } as const;
-    const recorded = history(['n1 write 1', 'n1 write 2', 'n2 read 1', 'n3 read 1']);
     const result = { ...part, parts: { linearizable: part } };
     const { consistency } = await withConsistency(result, recorded, { model: 'cas-register' }, budget({}));
     expect(consistency?.summary.match(/Acknowledged.*?\.|Still holds.*?\./g)).toEqual([sentence]);

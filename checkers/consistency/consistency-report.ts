@@ -26,6 +26,8 @@ export interface ReportInput extends RecordingSettings {
   readonly missedWrites?: ReadonlySet<number> | undefined;
   /** Set if a violation is a loss of data: of a write that was acknowledged, or of one that had only been read. */
   readonly loss?: 'acknowledged' | 'read' | undefined;
+  /** Whether the data was still gone after another write. */
+  readonly isLasting?: boolean;
   /** Whether the history's times are synthetic. */
   readonly isTimeless?: boolean | undefined;
   readonly faults?: readonly FaultBandLike[] | undefined;
@@ -34,7 +36,16 @@ export interface ReportInput extends RecordingSettings {
 /** Undefined for objects without such guarantees. */
 export function consistencyReport(
   history: History,
-  { model, isPartial = false, isTimeless = false, loss, missedWrites, faults = [], ...settings }: ReportInput,
+  {
+    model,
+    isPartial = false,
+    isTimeless = false,
+    loss,
+    isLasting = false,
+    missedWrites,
+    faults = [],
+    ...settings
+  }: ReportInput,
   budget: Budget,
 ): ConsistencyReport | undefined {
   const kind = objectKind(model);
@@ -48,7 +59,7 @@ export function consistencyReport(
   if (typeof objects === 'string') {
     if (inRealTime?.[readAfterWrite].verdict === 'holds') {
       const guarantees = { ...everyVerdict({ verdict: 'unknown', reason: objects }), ...inRealTime };
-      return { summary: summarySentences({ guarantees }, false).join(' '), guarantees };
+      return { summary: summarySentences({ guarantees }).join(' '), guarantees };
     }
     return {
       summary: `Not linearizable: the results differ from those of a single copy of the data. Weaker guarantees could not be checked, because ${objects}.`,
@@ -66,7 +77,8 @@ export function consistencyReport(
     ...(stale.length > 0 && { staleReads: ageStatistics(history, stale, faultsByNode, isTimeless) }),
     ...(!isPartial && !isTimeless && convergenceResult.judged > 0 && { convergence: convergenceResult }),
   };
-  return { summary: summarySentences(parts, hasLostData).join(' '), ...parts };
+  const fate = isLasting ? 'lost' : 'missing';
+  return { summary: summarySentences(parts, hasLostData ? fate : undefined).join(' '), ...parts };
 }
 
 function verdictOf(checked: ReturnType<typeof findWrongReads>, isPartial: boolean): GuaranteeVerdict {

@@ -13,13 +13,22 @@ import {
 import { list } from '../linearizability/explain/describe-operation.ts';
 import { maxVersions } from './stale-reads.ts';
 
+const lossSentences = {
+  lost: 'Acknowledged data was lost.',
+  missing:
+    'Acknowledged data was missing. It may be lost or only not applied yet: the history does not show it still gone after another write.',
+} as const;
+
 /** Weaker guarantees say nothing about durability, so they are not listed beside a loss of data. */
-export function summarySentences(report: Omit<ConsistencyReport, 'summary'>, hasLostData: boolean): string[] {
+export function summarySentences(
+  report: Omit<ConsistencyReport, 'summary'>,
+  loss?: keyof typeof lossSentences,
+): string[] {
   return [
     'Not linearizable: the results differ from those of a single copy of the data.',
-    ...(hasLostData ? ['Acknowledged data was lost.'] : guaranteeSentences(report.guarantees)),
+    ...(loss ? [lossSentences[loss]] : guaranteeSentences(report.guarantees)),
     // The reads that found a write lost have no age.
-    ...ageSentences(report, hasLostData ? 'Other reads' : 'Reads'),
+    ...ageSentences(report, loss ? 'Other reads' : 'Reads'),
     ...convergenceSentences(report),
   ];
 }

@@ -4,6 +4,7 @@ import { type Budget, type CheckResult, withDeadline } from '../checker.ts';
 import type { History } from '../history/history.ts';
 import { isLoss, losesAcknowledgedWrite } from '../known-violations.ts';
 import type { ReportInput } from './consistency-report.ts';
+import { isGoneAfterWrite } from './lasting-loss.ts';
 
 const maxMs = 10_000;
 /** Longer histories take a second or more, and are left out if the time is up. */
@@ -28,9 +29,12 @@ export async function withConsistency(
   );
   const losses = (result.counterexamples ?? []).filter(isLoss);
   const loss = losses.some(losesAcknowledgedWrite) ? 'acknowledged' : losses.length > 0 ? 'read' : undefined;
+  const isLasting = losses
+    .filter((each) => loss === 'read' || losesAcknowledgedWrite(each))
+    .some((each) => isGoneAfterWrite(history, each));
   const consistency = consistencyReport(
     history,
-    { ...input, missedWrites, loss },
+    { ...input, missedWrites, loss, isLasting },
     withDeadline(maxMs, budget),
   );
   if (consistency === undefined) return result;

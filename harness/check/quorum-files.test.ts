@@ -39,7 +39,10 @@ describe('an element that timed out, and was read once', () => {
 
   it('does not hide the loss of an acknowledged one', async () => {
     const both: Line[] = [lines[1]!, ['add', 5], read([5, 6]), read([])];
-    expect(await printed(both, '--workload', 'set')).toContain('Acknowledged data was lost');
+    expect(await printed(both, '--workload', 'set')).toContain('Acknowledged data was missing');
+    expect(await printed([...both, ['add', 7], read([7])], '--workload', 'set')).toContain(
+      'Acknowledged data was lost',
+    );
     expect(await printed(both, '--consistency', 'read-after-write')).toMatch(
       /^INVALID: lost element.*add of 5/,
     );

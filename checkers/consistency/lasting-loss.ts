@@ -1,0 +1,62 @@
+// Tells lost data from data that a new leader has in its log and has not applied yet. Committing a write makes it apply that log,
+// so data is lost only if it is still missing after another write.
+
+import type { Counterexample } from '../counterexample.ts';
+import { faultCalls, phases } from '../faults/fault-spans.ts';
+import type { History } from '../history/history.ts';
+import type { Operation } from '../history/operation.ts';
+import { isRead } from '../history/reads.ts';
+import { sameValue } from '../json.ts';
+
+/** The other write may go to any key. A fault between it and the read voids it, because the leader may be new again. */
+export function isGoneAfterWrite(history: History, loss: Counterexample): boolean {
+  const miss = loss.operations.find(({ id }) => id === loss.culprit);
+  if (miss === undefined) return false;
+  if (isWrite(miss)) return true;
+  const found = new Set<unknown>(Array.isArray(miss.result?.value) ? miss.result.value : []);
+  const missed = loss.operations.filter(
+    ({ call, completedAt }) => completedAt < miss.id && !found.has(call.value),
+  );
+  const storedAt = Math.max(-1, ...missed.map(({ completedAt }) => completedAt));
+  const finalIndex = phases(history).find(({ name }) => name === 'final')?.index ?? Infinity;
+  const faults = faultCalls(history).filter(
+    ({ outcome: { status, evidence } }) =>
+      status !== 'skipped' && (evidence.targets ?? evidence.nodes ?? evidence.links) !== undefined,
+  );
+  let lastWrite = -1;
+  for (let index = storedAt + 1; index < history.length; index++) {
+    if (history.isNemesis(index)) continue;
+    const isInvocation = history.type(index) === 'invoke';
+    const id = isInvocation ? index : history.partner(index);
+    const operation = id > storedAt ? history.operation(id) : undefined;
+    if (operation?.result === undefined) continue;
+    if (!isInvocation) {
+      if (isWrite(operation)) lastWrite = Math.max(lastWrite, id);
+      continue;
+    }
+    if (operation.call.key !== miss.call.key) continue;
+    // A collection shows the later write itself.
+    if (isWrite(operation) && found.has(operation.call.value)) return true;
+    if (id < miss.id || !repeatsMiss(operation, miss, loss)) continue;
+    if (isWrite(operation)) return true;
+    // Until the cluster has settled, a write before the first miss may have gone to the old leader.
+    if (lastWrite <= (id > finalIndex ? storedAt : miss.completedAt)) continue;
+    if (faults.every((fault) => fault.completion < lastWrite || fault.index > operation.completedAt))
+      return true;
+  }
+  return false;
+}
+
+function isWrite({ call, result }: Operation): boolean {
+  const hasSucceeded = result !== undefined && result.mismatch !== true && result.untold !== true;
+  return hasSucceeded && !isRead(call) && call.f !== 'contains';
+}
+
+/** An element is only called lost if no later read has it. A register must still hold the old value. */
+function repeatsMiss(later: Operation, miss: Operation, { shape }: Counterexample): boolean {
+  const { call, result } = later;
+  if (shape !== 'lost-write')
+    return isRead(call) || (call.f === miss.call.f && sameValue(call.value, miss.call.value));
+  if (!isWrite(later)) return result?.untold !== true && sameValue(result?.value, miss.result?.value);
+  return call.f === 'cas' && Array.isArray(call.value) && sameValue(call.value[0], miss.result?.value);
+}
