@@ -4,7 +4,7 @@ import { HeapGuard, heapLimitBytes } from './budget/heap-limit.ts';
 import { MemoryMonitor } from './budget/measure-memory.ts';
 import type { Checklist } from './checklist.ts';
 import type { ConsistencyReport } from './consistency-report.ts';
-import type { Counterexample } from './counterexample.ts';
+import type { Counterexample, WrongAnswer } from './counterexample.ts';
 import { ModelError } from './custom-model/model-error.ts';
 import type { ExcusedEvent } from './excused-event.ts';
 import type { History } from './history/history.ts';
@@ -104,6 +104,11 @@ export interface CheckResult {
   readonly parts?: Readonly<Record<string, CheckResult>>;
   /** The violations, worst first. */
   readonly counterexamples?: readonly Counterexample[];
+  /**
+   * The first and the last that were found, which need not be among the worst.
+   * @internal
+   */
+  readonly wrongAnswers?: readonly WrongAnswer[];
   /** One entry per name, in the order of their first occurrence. */
   readonly violations?: readonly NamedViolation[];
   /** After a linearizability violation: the weaker guarantees that still hold. */

@@ -30,6 +30,9 @@ export interface Ages {
 export interface AgeStatistics extends Ages {
   /** The invocation index of the stalest read. */
   readonly oldest?: number;
+  /** The invocation indexes of the stale reads that completed first and last. */
+  readonly first?: number;
+  readonly last?: number;
   /** The stale reads at nodes that were cut off from the majority during the read. */
   readonly atIsolatedNodes: number;
   readonly byNode: readonly (Ages & { readonly node: string })[];

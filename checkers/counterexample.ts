@@ -225,3 +225,6 @@ export interface Counterexample {
   readonly from: number;
   readonly to: number;
 }
+
+/** An operation whose result is impossible, with the operations that prove it. */
+export type WrongAnswer = Pick<Counterexample, 'culprit' | 'operations'>;

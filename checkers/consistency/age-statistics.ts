@@ -28,9 +28,12 @@ export function ageStatistics(
     for (const name of names.size === 0 ? ['none'] : names) pushTo(byFault, name, read);
   }
   const [oldest] = stale.toSorted((a, b) => b.nanos - a.nanos);
+  const inOrder = stale.toSorted((a, b) => history.partner(a.id) - history.partner(b.id));
+  const [first, last] = [inOrder[0], inOrder.at(-1)];
   return {
     ...agesOf(stale, hasNoTimes),
     ...(oldest && { oldest: oldest.id }),
+    ...(first && last && { first: first.id, last: last.id }),
     atIsolatedNodes,
     byNode: byName(byNode).map(([node, reads]) => ({ node, ...agesOf(reads, hasNoTimes) })),
     byFault: byName(byFault).map(([fault, reads]) => ({ fault, ...agesOf(reads, hasNoTimes) })),

@@ -181,7 +181,7 @@ const evidenceMembers = {
 /** What a call observed on one node. */
 export type NodeEvidence = Members<typeof nodeMembers>;
 
-/** What a call chose, and what effect it had. A fault may record more, which only the table of faults in a report shows. */
+/** What a call chose, and what effect it had. A fault may record more, which only the history shows. */
 export type Evidence = Members<typeof evidenceMembers>;
 
 /**

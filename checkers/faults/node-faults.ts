@@ -1,7 +1,7 @@
 // Each node's faults over the run, derived from the nemesis's evidence with the widest possible time spans.
 
 import type { History } from '../history/history.ts';
-import { cutOffNodes, lostPeers } from './connectivity.ts';
+import { cutOffNodes, hears, lostPeers } from './connectivity.ts';
 import type { Evidence, NodeEvidence } from './fault-record.ts';
 import { type FaultBandLike, type FaultCall, faultCalls, whyWithoutEffect } from './fault-spans.ts';
 
@@ -122,18 +122,52 @@ export function cutOf(partition: Evidence, nodes: readonly string[]): Hit[] {
   return nodes.flatMap((node): Hit[] => {
     const lost = lostPeers(partition, node, nodes);
     if (lost.length === 0) return [];
-    const isAlone = lost.length === nodes.length - 1;
-    const clients = partition.clients?.includes(node) ? ' and its clients' : '';
+    const cuts = directions.flatMap(({ canHear, canSend, words, sign, all }) => {
+      const peers = lost.filter(
+        (peer) => hears(partition, node, peer) === canHear && hears(partition, peer, node) === canSend,
+      );
+      if (peers.length === 0) return [];
+      return peers.length === nodes.length - 1
+        ? all
+        : { what: `${words} ${peers.join(', ')}`, short: sign + peers.join(',') };
+    });
+    const what = cuts.map((cut) => cut.what).join('; ');
+    const clients = /^cut from[^;]*$/.test(what) ? ' and its clients' : '; cut from its clients';
     return [
       {
         node,
         kind: cutOff.includes(node) ? 'cut-off' : 'links',
-        what: `cut from ${isAlone ? 'all nodes' : lost.join(', ')}${clients}`,
-        short: isAlone ? 'isolated' : lost.join(','),
+        what: partition.clients?.includes(node) ? what + clients : what,
+        short: cuts.map((cut) => cut.short).join(' '),
       },
     ];
   });
 }
+
+/** The ways in which a node's link can be cut. `all` describes a node whose links are all cut that way. */
+const directions = [
+  {
+    canHear: false,
+    canSend: false,
+    words: 'cut from',
+    sign: '',
+    all: { what: 'cut from all nodes', short: 'isolated' },
+  },
+  {
+    canHear: false,
+    canSend: true,
+    words: 'cannot hear',
+    sign: 'from ',
+    all: { what: 'cannot hear any node', short: 'deaf' },
+  },
+  {
+    canHear: true,
+    canSend: false,
+    words: 'cannot send to',
+    sign: 'to ',
+    all: { what: 'cannot send to any node', short: 'mute' },
+  },
+] as const;
 
 function sightKind(seen: NodeEvidence, isClock: boolean, fault: string): Omit<Hit, 'node'> {
   if (isClock) return { kind: 'clock', ...clockChange(seen) };

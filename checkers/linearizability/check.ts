@@ -68,9 +68,9 @@ export async function check<State>(
   }
   const assumptionModel = options.assumptions === true ? model : undefined;
   // Loaded lazily, because most histories are valid.
-  const counterexamples = verdicts.some(({ decision }) => decision.validity === 'invalid')
+  const { counterexamples, ...extent } = verdicts.some(({ decision }) => decision.validity === 'invalid')
     ? await (await import('./explain/explain.ts')).explainWorst(history, verdicts, budget, assumptionModel)
-    : [];
+    : { counterexamples: [] };
   const hidden = areExplained(counterexamples, known)
     ? await (await import('./explain/behind-known.ts')).violationBehind(known, history, verdicts, budget)
     : 'nothing';
@@ -81,7 +81,7 @@ export async function check<State>(
     ms: performance.now() - started,
     budget,
   });
-  const result = hidden === 'undecided' ? withUnsearchedRest(summarized) : summarized;
+  const result = { ...(hidden === 'undecided' ? withUnsearchedRest(summarized) : summarized), ...extent };
   const isSplit = verdicts.some(({ subhistory }) => subhistory.key !== verdicts[0]?.subhistory.key);
   return model.isKeyedByDefault === true && isSplit
     ? { ...result, summary: `${result.summary}; ${splitNote}` }

@@ -6,6 +6,7 @@ import {
   type Evidence,
   type Form,
   form,
+  integer,
   oneOf,
   operation,
   pattern,
@@ -202,9 +203,9 @@ const targets = pattern(
     },
 );
 
-function window({ shown }: Evidence): readonly [from: number, to: number] {
+function window({ shown, culprit }: Evidence): readonly [from: number, to: number] {
   const moments = shown.flatMap(({ startTime, endTime }) => [startTime, endTime]).filter(Number.isFinite);
-  return [Math.min(...moments), Math.max(...moments)];
+  return [Math.min(...moments), Math.min(culprit.endTime, Math.max(...moments))];
 }
 
 /** The injections that overlap the shown operations, with the calls that ended them. */
@@ -248,6 +249,9 @@ export const faultLines: readonly Form[] = [
         isStart(struckTime(evidence, injection)) &&
         heal === undefined,
     ),
+  ),
+  form`${integer} more ${oneOf('faults', 'fault')} had ended by then; the report's nemesis log has them all`(
+    (evidence, count) => faultsInWindow(evidence).length === evidence.section.length - 1 + count,
   ),
   form`none`((evidence) => faultsInWindow(evidence).length === 0),
 ];

@@ -10,6 +10,7 @@ import { runAvailability } from '../model/availability.ts';
 import { latenciesOf } from '../model/performance.ts';
 import { type RunFacts, runFacts } from '../model/run-facts.ts';
 import { quantiles } from '../model/time-windows.ts';
+import { wrongPeriod } from '../model/wrong-answers.ts';
 import type { Report } from '../report.ts';
 import type schema from '../results.schema.json';
 
@@ -29,6 +30,7 @@ export function resultsJson(run: TestRun, location: Partial<ResultLocation> = {}
 function results(run: TestRun): object {
   const facts = runFacts(run.history);
   const { operations, outcomes } = facts;
+  const wrong = wrongPeriod(run);
   return {
     format: resultsFormat,
     verdict: run.verdict.conclusion,
@@ -47,6 +49,7 @@ function results(run: TestRun): object {
     // If the advice applies, it is part of the verdict.
     plan: { ...run.plan, mutantAdvice: undefined },
     result: checkResult(run.result),
+    wrongAnswers: wrong && { first: wrong.first.culprit, last: wrong.last.culprit },
     consistency: run.result.consistency,
     problems: run.problems,
     notes: run.notes,

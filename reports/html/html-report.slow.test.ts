@@ -152,8 +152,8 @@ describe('report.html', () => {
     });
     expect(tableRows(content, 'Fault schedule')[0]).toMatchObject({
       Time: '0.01 s',
-      Step: 'kill',
-      Took: '5 ms',
+      Result: 'applied',
+      Fault: expect.stringMatching(/^Kill .*, then restart .* at 1\.01 s\.$/),
     });
     expect(tableRows(content, 'Keys')).toMatchObject([
       { Key: 'k', Operations: '103', unknown: '2', From: '0.02 s', To: '1.10 s' },

@@ -2,14 +2,14 @@
 
 import { type Html, html } from './escape.ts';
 import { type Color, paint } from './palette.ts';
-import { cross } from './pictures/violation-marks.ts';
+import { cross, type WrongBand, wrongBandLegend } from './pictures/violation-marks.ts';
 
 /** `sample`: a shape of 30 by 16 pixels. */
 export function legend(entries: readonly (readonly [sample: Html, text: string])[]): Html {
   return html`<ul class="legend">${entries.map(([sample, text]) => html`<li><svg viewBox="0 0 30 16" width="30" height="16" aria-hidden="true">${sample}</svg> ${text}</li>`)}</ul>`;
 }
 
-export function outcomeLegend(hasViolation: boolean): Html {
+export function outcomeLegend(hasViolation: boolean, wrong?: WrongBand): Html {
   return legend([
     [html`<rect x="1" y="1" width="28" height="14" ${paint({ fill: 'okTint', stroke: 'ok' })}/>`, 'ok'],
     [
@@ -21,6 +21,7 @@ export function outcomeLegend(hasViolation: boolean): Html {
       'unknown: may take effect at any later time',
     ],
     ...(hasViolation ? [[cross(20, 8), 'violation'] as const] : []),
+    ...wrongBandLegend(wrong),
   ]);
 }
 

@@ -8,12 +8,14 @@ import { type MissedRecovery, missedRecovery } from '../model/missed-recovery.ts
 import { completionsOf } from '../model/performance.ts';
 import { type RunFacts, runFacts } from '../model/run-facts.ts';
 import type { Completions } from '../model/time-windows.ts';
+import { wrongPeriod } from '../model/wrong-answers.ts';
 import { Operations } from '../timeline/operations.ts';
 import { pageData } from '../timeline/page-data.ts';
 import { withDistinctColors } from './distinct-colors.ts';
 import { type Html, html } from './escape.ts';
 import { type TimeAxis, timeAxis } from './pictures/time-axis.ts';
 import { drawTimePicture, type TimePicture } from './pictures/time-picture.ts';
+import type { WrongBand } from './pictures/violation-marks.ts';
 
 export class RunView {
   readonly run: TestRun;
@@ -44,6 +46,11 @@ export class RunView {
 
   get missedRecovery(): MissedRecovery | undefined {
     return missedRecovery(this.run.history);
+  }
+
+  get wrong(): WrongBand | undefined {
+    const period = wrongPeriod(this.run);
+    return period && { from: period.from, to: period.to };
   }
 
   /** The time axis of the whole run. */

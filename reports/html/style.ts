@@ -132,7 +132,10 @@ pre{margin:8px 0;padding:12px 14px;background:var(--sunken);border-radius:8px;wh
 .copied button{position:absolute;top:7px;right:8px;font-size:13px}
 .note{padding:10px 14px;border:1px solid var(--info);background:var(--infoTint);border-radius:8px}
 .problems li{margin:6px 0;overflow-wrap:anywhere;white-space:pre-line}
-.evidence{font-size:13px;min-width:220px}
+.statuses.nemesis-log th:first-child{width:6.5em}
+.cluster{display:flex;flex-wrap:wrap;align-items:center;gap:0 28px;margin:0}
+.cluster>.picture{max-width:100%}
+.cluster figcaption{flex:1 1 260px;min-width:0}
 code.log{background:none;padding:0;white-space:pre-wrap;font-size:12.5px}
 .tools{display:flex;flex-wrap:wrap;gap:8px 10px;align-items:center;margin:4px 0 10px;font-size:14px}
 .tool{display:inline-flex;align-items:center;gap:8px;white-space:nowrap}
@@ -208,7 +211,6 @@ table{width:auto;min-width:100%}
 .stacked .whole,.sides .whole{white-space:normal}
 .sides table{width:100%;table-layout:fixed}
 .sides th{white-space:normal;overflow-wrap:anywhere}
-.evidence{min-width:0}
 }
 .scripted{display:none}
 @media screen{html[data-ready] .scripted{display:block}html[data-ready] .scripted.inline{display:inline}}
@@ -235,6 +237,10 @@ pre{max-height:none}
 h2,h3,h4,caption{break-after:avoid}
 tr,.picture,.facts{break-inside:avoid}
 #whole-run{display:none}
+.cluster{display:block}
+.cluster>.picture{float:right;width:210px;margin:-60px 0 0 16px}
+.cluster ul{display:flex;flex-wrap:wrap;column-gap:28px}
+.guesses{clear:both}
 section:has(>.part:not([open])),details:not(.folded>details,[open]),.scripted{display:none}
 *{print-color-adjust:exact;-webkit-print-color-adjust:exact}
 }

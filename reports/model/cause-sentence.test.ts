@@ -5,7 +5,7 @@ import type { Json } from '../../checkers/json.ts';
 import { faultBands, faultNames } from '../../harness/run/nemesis/registry.ts';
 import { runOf } from '../testdata/synthetic-run.ts';
 import { causeSentence, faultsSentence } from './cause-sentence.ts';
-import { describeFaultsBetween } from './fault-history.ts';
+import { describeFaultsBetween } from './faults-at-answer.ts';
 
 const ms = 1_000_000;
 
@@ -213,7 +213,7 @@ it.each([
   ]);
   const faults = faultBands(['corrupt']);
   expect(faultsSentence(runOf(history, { plan: { faults } }), 14_000 * ms, 'n2 crashed')).toBe(expected);
-  expect(describeFaultsBetween(history, faults, { from: 0, to: 14_000 * ms })).toEqual(
+  expect(describeFaultsBetween(history, { faults, nodes: ['n1'] }, { from: 0, to: 14_000 * ms })).toEqual(
     Array(outages).fill(expect.stringMatching(/^kill for a skipped corruption: n1 \(0\.0 s to /)),
   );
 });

@@ -8,13 +8,14 @@ import type { TestRun } from '../../harness/run/finished-run.ts';
 import { keyText, valueText } from '../text/operation-text.ts';
 import { countText, safeLine, shortened } from '../text/safe-text.ts';
 import { shownViolation } from '../violations/violation-kinds.ts';
-import { describeFaultsBetween } from './fault-history.ts';
+import { describeFaultsBetween } from './faults-at-answer.ts';
 import { hypotheses } from './hypotheses.ts';
 import { invalidKeysWithoutCounterexample } from './key-verdicts.ts';
 import { mentionedOperations } from './mentioned-operations.ts';
 import { describeNodeStates, nodeStates } from './node-states.ts';
 import { withOperationNumbers } from './operation-numbers.ts';
 import { isImported } from './run-facts.ts';
+import { certainAt, describeWrongAnswers, isRepetition, onsetOf } from './wrong-answers.ts';
 
 /** Titles for the shapes whose identifiers do not read well. */
 const shapeNames: Partial<Record<ViolationShape, string>> = {
@@ -52,7 +53,7 @@ export function withoutShape({ sentence, happened }: Counterexample): string {
 }
 
 export interface ViolationSection {
-  readonly name: 'observed' | 'reasons' | 'mentioned' | 'details' | 'faults' | 'nodes' | 'causes';
+  readonly name: 'observed' | 'reasons' | 'mentioned' | 'details' | 'first' | 'faults' | 'nodes' | 'causes';
   readonly title: string;
   /** Complete sentences, safe to print. */
   readonly lines: readonly string[];
@@ -67,8 +68,13 @@ export function violationSections(
   isWhole = false,
 ): ViolationSection[] {
   const { reasonsTitle, details } = shownViolation(counterexample);
-  const faults = describeFaultsBetween(run.history, run.plan.faults, counterexample);
-  const states = nodeStates(run, counterexample);
+  const onset = onsetOf(run, counterexample);
+  const period = { from: onset.from, to: certainAt(run.history, onset) };
+  const faults = describeFaultsBetween(run.history, run.plan, period, run.history.node(onset.culprit));
+  const states = nodeStates(run, onset);
+  // `why` may have followed any of the violations.
+  const isGuessedAbove = isRepetition(run, counterexample) && run.watched?.explanation === undefined;
+  const guesses = isGuessedAbove ? [] : hypotheses(run, onset, states);
   const { title, lines } = details(isWhole);
   const sentence = (line: string) =>
     asSentence(safeLine(shortened(withOperationNumbers(line, run.history), maxLineLength)));
@@ -77,9 +83,10 @@ export function violationSections(
     ['reasons', reasonsTitle, counterexample.because],
     ['mentioned', 'Other operations mentioned', mentionedOperations(counterexample, run.history)],
     ['details', title, lines],
+    ['first', 'First wrong answer', describeWrongAnswers(run, counterexample)],
     ['faults', 'Faults at that time', faults.length > 0 || isImported(run) ? faults : ['none']],
-    ['nodes', 'Node states', describeNodeStates(run.history, counterexample, states)],
-    ['causes', 'Possible causes (guesses, not tested)', hypotheses(run, counterexample, states)],
+    ['nodes', 'Node states', describeNodeStates(run.history, onset, states)],
+    ['causes', 'Possible causes (guesses, not tested)', guesses],
   ];
   return sections.flatMap(([name, heading, clauses]) =>
     clauses.length === 0 ? [] : [{ name, title: heading, lines: clauses.map(sentence) }],
@@ -140,10 +147,4 @@ export function asSentence(clause: string): string {
 
 export function capitalized(clause: string): string {
   return /^[a-z]+[-_]?\d/.test(clause) ? clause : clause.charAt(0).toUpperCase() + clause.slice(1);
-}
-
-/** The time at which the violation became certain, in nanoseconds since the start of the run: the completion of the culprit. */
-export function certainAt(history: History, { culprit }: Counterexample): number {
-  const completion = history.partner(culprit);
-  return history.time(completion === -1 ? culprit : completion);
 }

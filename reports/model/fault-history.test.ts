@@ -2,7 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { History, type NewOp } from '../../checkers/history/history.ts';
 import type { Json } from '../../checkers/json.ts';
 import { bands } from '../testdata/synthetic-ops.ts';
-import { describeFaultsBetween, faultActions, faultTotals, shadedSpans, spanText } from './fault-history.ts';
+import { faultActions, faultTotals, shadedSpans, spanText } from './fault-history.ts';
+import { describeFaultsBetween } from './faults-at-answer.ts';
 
 function call(f: string, from: number, to: number, value: Json, outcome: Json): NewOp[] {
   return [
@@ -14,7 +15,7 @@ function call(f: string, from: number, to: number, value: Json, outcome: Json): 
 const applied: Json = { status: 'applied', evidence: {} };
 
 describe('the fault schedule', () => {
-  it('has the targets, the outcome and the evidence of each call', () => {
+  it('has the targets, the outcome and the reason of each call', () => {
     const history = History.of([
       ...call('kill', 10, 20, 'minority', {
         status: 'applied',
@@ -42,53 +43,20 @@ describe('the fault schedule', () => {
       ['phase', 'final', 'applied', undefined, 60, 60],
       ['pause', '', 'unknown', 'harm', 70, undefined],
     ]);
-    expect(actions[0]?.evidence).toEqual(['nodes: n1, n2: (running → dead)']);
-    expect(actions[1]?.evidence).toEqual(['it is dead already']);
+    expect(actions[1]?.reason).toBe('it is dead already');
   });
 
-  it('describes link rules, clocks and skipped links in words', () => {
-    const evidence = (seen: Json) => ({ status: 'applied', evidence: seen });
-    const history = History.of([
-      ...call('start-delay', 0, 1, 'one', evidence({ rule: { kind: 'delay', delayMs: 50, jitterMs: 10 } })),
-      ...call('start-slow', 2, 3, 'all', evidence({ rule: { kind: 'limit', bytesPerSecond: 125_000 } })),
-      ...call('start-loss', 4, 5, 'all', evidence({ rule: { kind: 'loss', share: 0.2 } })),
-      ...call(
-        'start-reset',
-        6,
-        7,
-        'all',
-        evidence({ rule: { kind: 'reset' }, 'left to': { 'n1→n2': 'slow' } }),
-      ),
-      ...call(
-        'bump-clock',
-        8,
-        9,
-        { targets: 'primaries', byMs: -30_000 },
-        evidence({
-          targets: ['n2'],
-          'clock-offsets': { n1: 0, n2: -29.998, n3: 0 },
-          'host-moved-ms': 0,
-        }),
-      ),
-      ...call('start-partition', 10, 11, 'one', evidence({ clients: ['n1'] })),
-    ]);
-    const actions = faultActions(history, bands);
-    expect(actions.map(({ evidence }) => evidence)).toEqual([
-      ['rule: delayMs 50, jitterMs 10, kind delay'],
-      ['rule: bytesPerSecond 125000, kind limit'],
-      ['rule: kind loss, share 0.2'],
-      ['left to other faults: n1→n2 slow', 'rule: kind reset'],
-      ['clock offsets (s): n1, n3: 0; n2 -29.998', 'host clock change (ms): 0'],
-      ['cut off from clients: n1'],
-    ]);
-    expect(actions[4]?.target).toBe('by -30 seconds, targets primaries: n2');
+  it('describes the argument of a call in words', () => {
+    const outcome = { status: 'applied', evidence: { targets: ['n2'] } };
+    const history = History.of(call('bump-clock', 8, 9, { targets: 'primaries', byMs: -30_000 }, outcome));
+    expect(faultActions(history, bands)[0]?.target).toBe('by -30 seconds, targets primaries: n2');
   });
 
   it('does not count a fault on links that no node uses, and gives the reason', () => {
     const unused = 'n1 and n2 were not using the links between them';
     const outcome = { status: 'applied', evidence: { unused } };
     const actions = faultActions(History.of(call('start-partition', 0, 1, 'one', outcome)), bands);
-    expect(actions[0]).toMatchObject({ status: 'skipped', evidence: [unused] });
+    expect(actions[0]).toMatchObject({ status: 'skipped', reason: unused });
     const history = History.of(call('start-partition', 10, 20, null, outcome));
     expect(shadedSpans(history, bands)).toMatchObject([{ hasNoEffect: true }]);
     expect(faultTotals(actions, bands)[0]).toMatchObject({ name: 'partition', applied: 0, skipped: 1 });
@@ -96,7 +64,7 @@ describe('the fault schedule', () => {
 
   it('treats a completion with an unknown value as an unknown outcome', () => {
     const history = History.of(call('kill', 0, 1, null, { n1: 'killed' }));
-    expect(faultActions(history, bands)[0]).toMatchObject({ status: 'unknown', evidence: ['n1 killed'] });
+    expect(faultActions(history, bands)[0]).toMatchObject({ status: 'unknown', reason: 'n1 killed' });
   });
 
   it('counts by fault, including requested faults that were never attempted', () => {
@@ -134,7 +102,7 @@ describe('the fault schedule', () => {
       ...call('start', 2e9, 2e9, target, on('n1')),
       ...call('start', 9e9, 9e9, 'all', on('n3')),
     ]);
-    expect(describeFaultsBetween(history, bands, { from: 0, to: 9e9 })).toEqual([
+    expect(describeFaultsBetween(history, { faults: bands, nodes: [] }, { from: 0, to: 9e9 })).toEqual([
       'kill: n1 (1.0 s to 2.0 s)',
       'kill: n3 (1.0 s to 9.0 s)',
     ]);

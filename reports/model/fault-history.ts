@@ -1,4 +1,4 @@
-// The nemesis actions, derived from its ops: each call with its argument and the evidence of its effect. Ops
+// The nemesis actions, derived from its ops: each call with its argument and its outcome. Ops
 // in imported histories may have any value. A value that is not a Faultline outcome is shown unchanged, with
 // the status unknown.
 
@@ -14,13 +14,11 @@ import {
 } from '../../checkers/faults/fault-spans.ts';
 import type { History } from '../../checkers/history/history.ts';
 import type { Json } from '../../checkers/json.ts';
-import { isJsonObject } from '../../checkers/json.ts';
 import type { FaultBand } from '../../harness/run/nemesis/nemesis.ts';
 import { parseForced } from '../../harness/run/nemesis/targets.ts';
 import { wordsOf } from '../text/evidence-text.ts';
 import { safeLine, shortened } from '../text/safe-text.ts';
 import { momentText } from '../text/time-text.ts';
-import { abandonedOutages } from './abandoned-outages.ts';
 import { struckSpans } from './struck-spans.ts';
 
 export type FaultStatus = 'applied' | 'skipped' | 'failed' | 'unknown';
@@ -34,8 +32,8 @@ export interface FaultAction {
   readonly f: string;
   readonly target: string;
   readonly status: FaultStatus;
-  /** The reason for being skipped or failed, and the evidence, in words. */
-  readonly evidence: readonly string[];
+  /** Why it was skipped, failed or had no effect. With the status unknown, whatever was recorded. */
+  readonly reason: string;
   /** The fault of this call, and whether the call injects or heals it; absent for unknown calls. */
   readonly band?: FaultBand;
   readonly kind?: 'harm' | 'heal';
@@ -70,17 +68,6 @@ export function faultActions(history: History, bands: readonly FaultBand[]): rea
   return actions;
 }
 
-/** Members of the evidence that other columns show, such as the duration and the targets, or that only schedules read. */
-const shownElsewhere: ReadonlySet<string> = new Set([
-  'ms',
-  'targets',
-  'force',
-  'shape',
-  'rejoined',
-  'underway',
-  'awaitsCalm',
-]);
-
 function askedFor(value: Json | undefined): string {
   const forced = parseForced(value);
   return forced === undefined
@@ -96,45 +83,12 @@ function targetsOf(outcome: Json | undefined): string {
 function readOutcome(
   value: Json | undefined,
   whyIneffective?: string,
-): { status: FaultStatus; evidence: string[] } {
+): Pick<FaultAction, 'status' | 'reason'> {
   const record = parseFaultRecord(value);
-  if (record === undefined || !isJsonObject(value))
-    return { status: 'unknown', evidence: value === undefined ? [] : [wordsOf(value)] };
-  const { status, reason } = record;
-  // The table shows all that was recorded, whatever its type.
-  const { evidence } = value;
+  if (record === undefined) return { status: 'unknown', reason: wordsOf(value) };
   const unused = whyIneffective ?? whyWithoutEffect(record);
-  const lines = [reason, unused]
-    .filter((text) => typeof text === 'string')
-    .map((text) => safeLine(shortened(text, 300)));
-  if (isJsonObject(evidence)) {
-    for (const [subject, seen] of Object.entries(evidence)) {
-      if (subject === 'unused' && unused !== undefined) continue;
-      if (shownElsewhere.has(subject) || (subject === 'minority' && wordsOf(seen) === '')) continue;
-      // The numbers of a rule differ in meaning, so they are not grouped.
-      const shown =
-        subject === 'rule' && isJsonObject(seen)
-          ? Object.entries(seen).map(([name, value]) => `${name} ${wordsOf(value)}`)
-          : seen;
-      lines.push(`${subjects.get(subject) ?? safeLine(shortened(subject, 80))}: ${wordsOf(shown)}`);
-    }
-  } else if (evidence !== undefined) {
-    lines.push(wordsOf(evidence));
-  }
-  return { status: unused === undefined ? status : 'skipped', evidence: lines };
+  return { status: unused === undefined ? record.status : 'skipped', reason: unused ?? record.reason ?? '' };
 }
-
-/** Descriptive names for members whose names are not clear by themselves. */
-const subjects: ReadonlyMap<string, string> = new Map([
-  ['grudge', 'blocked senders'],
-  ['minority', 'without a majority of their role'],
-  ['clients', 'cut off from clients'],
-  ['left to', 'left to other faults'],
-  ['clock-offsets', 'clock offsets (s)'],
-  ['waitedMs', 'waited before striking (ms)'],
-  ['replyInFlight', 'reply in flight'],
-  ['host-moved-ms', 'host clock change (ms)'],
-]);
 
 export interface FaultTotals {
   readonly name: string;
@@ -285,25 +239,8 @@ function withoutHealed(span: ShadedSpan, all: readonly FaultSpan[]): ShadedSpan 
   return stages.length > (span.stages?.length ?? 1) ? { ...span, stages } : span;
 }
 
-/** One clause for each injection that overlaps the period, with its own times. */
-export function describeFaultsBetween(
-  history: History,
-  bands: readonly FaultBand[],
-  period: { readonly from: number; readonly to: number },
-): string[] {
-  const abandoned = abandonedOutages(history, period.from, period.to).map(({ node, from, to }) =>
-    spanText({ name: 'kill for a skipped corruption', from, to, isHealed: to < Infinity, met: [node] }),
-  );
-  return struckSpans(history, bands, spansByHeal)
-    .filter(({ from, to }) => from <= period.to && to >= period.from)
-    .map(({ fault, from, to, endIndex, outcome }) =>
-      spanText({ name: fault, from, to, isHealed: endIndex !== undefined, met: describeTargets(outcome) }),
-    )
-    .concat(abandoned);
-}
-
 /** The names of the nodes, or the description of a partition: `the leader n1 is alone`. */
-function describeTargets(outcome: FaultSpan['outcome']): string[] {
+export function describeTargets(outcome: FaultSpan['outcome']): string[] {
   const { note, program } = outcome.evidence;
   const text = wordsOf(affectedTargets(outcome) ?? note, 200);
   if (text === '') return [];

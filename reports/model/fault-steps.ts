@@ -100,7 +100,7 @@ function lengthText(nanos: number): string {
 }
 
 /** The moment that the fault was timed for, as a clause with a leading space; empty if there was none. */
-function placeText(span: FaultSpan, calls: readonly FaultCall[], { heldAtEnd = [] }: TestRun): string {
+export function placeText(span: FaultSpan, calls: readonly FaultCall[], { heldAtEnd = [] }: TestRun): string {
   if (span.outcome.evidence.replyInFlight !== undefined) return ' between a request and its reply';
   const [reached] = rarePlacesIn(span.outcome.evidence);
   if (reached !== undefined) return ` as it reaches ${reached}`;
@@ -134,7 +134,7 @@ function unconfirmedSteps(
 }
 
 /** For each heal, the nodes that it restored. Another fault's heal may restart or resume a node before its own does. */
-function healsOf(
+export function healsOf(
   { appliedIndex, healIndex }: FaultSpan,
   { nodes, stopsNodes }: FaultWords,
   calls: readonly FaultCall[],

@@ -36,11 +36,16 @@ type Describe = (
 export function faultWords(f: string, fault: string, outcome: FaultRecord): FaultWords {
   const nodes = affectedTargets(outcome) ?? [];
   const { evidence } = outcome;
-  const describe: Describe =
-    descriptions.get(f) ??
-    ((who) => ({ harm: `inject the fault "${fault}" on ${who}`, heal: () => `end the fault "${fault}"` }));
+  const describe = descriptions.get(f) ?? (evidence.grudge === undefined ? byName(fault) : partition);
   const { heal = () => undefined, ...words } = describe(whoText(nodes, evidence), evidence, nodes);
   return { nodes, ...words, heal };
+}
+
+function byName(fault: string): Describe {
+  return (who, _, nodes) => ({
+    harm: `inject the fault "${fault}"${nodes.length === 0 ? '' : ` on ${who}`}`,
+    heal: () => `end the fault "${fault}"`,
+  });
 }
 
 /** For a call that began and was never confirmed. If it recorded no targets, its `argument` may name them. */
@@ -93,12 +98,14 @@ function cutWords(grudge: Evidence['grudge'] = {}): Pick<FaultWords, 'nodes' | '
   if (Object.keys(grudge).length === 0) return { nodes: [], harm: 'cut links' };
   const [alone, others] = sidesOf({ grudge }) ?? [];
   if (alone && others) return { nodes: alone, harm: `cut ${list(alone)} from ${list(others)}` };
-  const blocked = Object.entries(grudge).map(([to, from]) => `${list(from)} to ${to}`);
+  const receivers = new Map<string, string[]>();
+  for (const [to, from] of Object.entries(grudge)) if (from.length > 0) pushTo(receivers, list(from), to);
+  const blocked = [...receivers].map(([from, to]) => `${from} to ${list(to)}`);
   return { nodes: [], harm: `cut the links from ${blocked.join(' and from ')}` };
 }
 
 /** The sender and the receiver of each link in evidence such as `{"n1→n2": …}`. */
-function linksIn(links: Json | undefined): readonly (readonly string[])[] {
+export function linksIn(links: Json | undefined): readonly (readonly string[])[] {
   return namesIn(links).map((link) => link.split('→'));
 }
 
@@ -128,7 +135,7 @@ const crashVoter: Describe = (who, { cut, programs, candidates }) => {
   if (cut === undefined)
     return {
       nodes: [],
-      harm: `kill and restart ${list(appliedIn(programs))}`,
+      harm: `kill and restart ${list(appliedIn(programs)) || 'the nodes'}`,
       next:
         candidates === undefined
           ? []

@@ -97,25 +97,37 @@ describe('hypotheses', () => {
   });
 
   it.each([
-    [{}, /^n3 answered operation 2 while a fault was being injected \(kill\)\.$/],
-    [{ struckAtEnd: true }, /^n3 answered operation 2 9\.50? ms before a fault hit it/],
-  ])('do not call a node down that answered before its kill was confirmed: %o', (timing, sentence) => {
-    const killed = {
-      targets: ['n3'],
-      nodes: { n3: { status: 'applied', was: 'running', now: 'dead', ...timing } },
-    };
-    const { run, found } = stale([], { shape: 'lost-write' });
-    const [begin, confirmation] = nemesis('kill', 10 * second + 2.5 * ms, killed) as [NewOp, NewOp];
-    const ops = [...run.history].map(({ index: _index, ...op }): NewOp => op);
-    const history = History.of([...ops, begin, confirmation].sort((a, b) => (a.time ?? 0) - (b.time ?? 0)));
-    const operations = history.operations();
-    expect(
-      hypotheses({ ...run, history }, { ...found, operations, culprit: operations[2]?.id ?? 0 }),
-    ).toEqual([
-      expect.stringMatching(sentence),
-      'n3 may have acknowledged the write before it was replicated or written to disk.',
-    ]);
-  });
+    [
+      {},
+      [
+        'n3 answered operation 2 while a fault was being injected (kill).',
+        'n3 may have acknowledged the write before it was replicated or written to disk.',
+      ],
+    ],
+    [
+      { struckAtEnd: true },
+      [
+        'The write was acknowledged before a majority had it.',
+        'A node without the write became leader, or an old copy of the data was restored.',
+      ],
+    ],
+  ])(
+    'blame a kill that was confirmed after the answer only if it may have struck before: %o',
+    (timing, lines) => {
+      const killed = {
+        targets: ['n3'],
+        nodes: { n3: { status: 'applied', was: 'running', now: 'dead', ...timing } },
+      };
+      const { run, found } = stale([], { shape: 'lost-write' });
+      const [begin, confirmation] = nemesis('kill', 10 * second + 2.5 * ms, killed) as [NewOp, NewOp];
+      const ops = [...run.history].map(({ index: _index, ...op }): NewOp => op);
+      const history = History.of([...ops, begin, confirmation].sort((a, b) => (a.time ?? 0) - (b.time ?? 0)));
+      const operations = history.operations();
+      expect(
+        hypotheses({ ...run, history }, { ...found, operations, culprit: operations[2]?.id ?? 0 }),
+      ).toEqual(lines);
+    },
+  );
 
   it('end a cut when the next partition replaces it', () => {
     const said = guesses([

@@ -1,7 +1,7 @@
 // Guesses the possible causes of a counterexample from its shape and from the state of its nodes. Every report marks them as guesses.
 
+import { isGoneAfterWrite } from '../../checkers/consistency/lasting-loss.ts';
 import type { Counterexample, ViolationShape } from '../../checkers/counterexample.ts';
-import { faultSpans } from '../../checkers/faults/fault-spans.ts';
 import { nodeFaults } from '../../checkers/faults/node-faults.ts';
 import { isRead } from '../../checkers/history/reads.ts';
 import { losesAcknowledgedWrite } from '../../checkers/known-violations.ts';
@@ -12,10 +12,12 @@ import { slowDiskFaults } from '../../harness/run/nemesis/machine/disk-faults.ts
 import { faultTraits } from '../../harness/run/nemesis/registry.ts';
 import { faultActions } from './fault-history.ts';
 import { leaderBases } from './leader-bases.ts';
-import type { FaultAtOperation, NodeStates } from './node-states.ts';
+import { type FaultAtOperation, maxPollDelayNanos, type NodeStates } from './node-states.ts';
 import { openWriters } from './open-writers.ts';
 import { isImported } from './run-facts.ts';
+import { struckSpans } from './struck-spans.ts';
 import { unconnectedNodes } from './unconnected-nodes.ts';
+import { certainAt } from './wrong-answers.ts';
 
 /** One sentence for each cause, the most likely first. */
 export function hypotheses(run: TestRun, counterexample: Counterexample, states: NodeStates): string[] {
@@ -47,7 +49,24 @@ function guesses(run: TestRun, counterexample: Counterexample, states: NodeState
     ...missingWriteBack(run, counterexample),
     ...causesOnNodes(counterexample, states, run.plan.reads),
   ];
-  return specific.length > 0 ? specific : commonCauses(counterexample, run);
+  const early = earlyAnswer(run, counterexample, states);
+  const isExplained = specific.length > 0 || (early.length > 0 && staleShapes.includes(counterexample.shape));
+  return [...early, ...(isExplained ? specific : commonCauses(counterexample, run))];
+}
+
+function earlyAnswer(
+  { history }: TestRun,
+  counterexample: Counterexample,
+  { newLeadership }: NodeStates,
+): string[] {
+  const { shape, culprit } = counterexample;
+  if (newLeadership === undefined || newLeadership.node !== history.node(culprit)) return [];
+  const mayBeUnapplied = lostShapes.includes(shape)
+    ? !isGoneAfterWrite(history, counterexample)
+    : staleShapes.includes(shape);
+  return mayBeUnapplied
+    ? ['The new leader may have answered before it had applied all writes of its predecessor.']
+    : [];
 }
 
 /** The shapes whose typical causes assume replicas or a leader. */
@@ -128,20 +147,25 @@ function mayHave(premise: Premise, run: TestRun, counterexample: Counterexample)
   if (isImported(run)) return true;
   if (premise === 'leader' || premise === 'failover') {
     const lines = run.watched?.leaders ?? [];
+    const until = certainAt(run.history, counterexample) + maxPollDelayNanos;
     const leaderships = new Set(
-      lines.flatMap(({ node, term }) => (term === undefined ? [] : `${node} ${term}`)),
+      lines.flatMap(({ node, term, time }) => (term === undefined || time > until ? [] : `${node} ${term}`)),
     );
     return lines.length === 0 || leaderships.size > (premise === 'leader' ? 0 : 1);
   }
+  const time = certainAt(run.history, counterexample);
   // An injection that failed may still have had an effect.
-  const injected = faultActions(run.history, run.plan.faults).filter(
-    ({ kind, from }) => kind === 'harm' && from <= counterexample.to,
+  const begun = faultActions(run.history, run.plan.faults).filter(
+    ({ kind, from }) => kind === 'harm' && from <= time,
   );
-  if (premise === 'fault') return injected.length > 0;
-  // A restart that was over before the first operation has lost nothing of these operations.
-  const over = faultSpans(run.history, run.plan.faults).filter(({ to }) => to < counterexample.from);
-  return injected.some(
-    ({ band, index }) => mayRestart(band?.name ?? '') && !over.some(({ startIndex }) => startIndex === index),
+  if (premise === 'fault') return begun.length > 0;
+  // A restart that was over before the first operation, or struck after the last, has lost nothing of these operations.
+  const unrelated = struckSpans(run.history, run.plan.faults).filter(
+    ({ from, to }) => to < counterexample.from || from > time,
+  );
+  return begun.some(
+    ({ band, index }) =>
+      mayRestart(band?.name ?? '') && !unrelated.some(({ startIndex }) => startIndex === index),
   );
 }
 
@@ -149,8 +173,8 @@ const staleShapes: readonly ViolationShape[] = ['stale-read', 'reads-backwards',
 const lostShapes: readonly ViolationShape[] = ['lost-write', 'lost-element', 'lost-append'];
 
 function causesOnNodes(
-  { shape, culprit, operations }: Counterexample,
-  { faults, newLeadership }: NodeStates,
+  { shape, culprit }: Counterexample,
+  { faults }: NodeStates,
   reads: readonly string[] | undefined,
 ): string[] {
   if (lostShapes.includes(shape)) {
@@ -161,13 +185,7 @@ function causesOnNodes(
   }
   if (!staleShapes.includes(shape)) return [];
   const own = faults.filter(({ operation }) => operation.id === culprit);
-  const node = operations.find(({ id }) => id === culprit)?.node;
-  return [
-    ...(newLeadership === undefined || newLeadership.node !== node
-      ? []
-      : ['The new leader may have answered before it had applied all writes of its predecessor.']),
-    ...own.flatMap((each) => causeOfStaleness(each) ?? []),
-  ];
+  return own.flatMap((each) => causeOfStaleness(each) ?? []);
 }
 
 /** `fault` is a fault on the node that acknowledged the lost write. */

@@ -5,9 +5,9 @@ import type { TestRun } from '../../harness/run/finished-run.ts';
 import type { LeaderLine } from '../../harness/run/observers/watch-leaders.ts';
 import type { LogLine } from '../../harness/run/observers/watched-nodes.ts';
 import { citedActions, stepReports } from './cited-actions.ts';
-import { certainAt } from './describe-violation.ts';
 import { type Aligned, aligned, type ClockSample, stampOf } from './log-times.ts';
 import { missedRecovery } from './missed-recovery.ts';
+import { certainAt, onsetOf } from './wrong-answers.ts';
 
 export const shownViolations = 3;
 /** The time shown before the first operation of a violation and after its last, in nanoseconds. */
@@ -38,6 +38,7 @@ export function logWindows(run: TestRun): LogWindow[] {
   const { history, result } = run;
   const windows = (result.counterexamples ?? [])
     .slice(0, shownViolations)
+    .flatMap((counterexample) => [...new Set([onsetOf(run, counterexample), counterexample])])
     .map((counterexample): LogWindow => {
       const certain = certainAt(history, counterexample);
       return {

@@ -36,11 +36,12 @@ export interface NodeStates {
 
 /** Faults that are further from an operation are not mentioned. */
 const maxFaultGapNanos = 5e9;
+/** The faults of the node that gave the wrong answer are never left out. */
 const maxFaults = 4;
 /** A node counts as a new leader for this long. */
 const newLeaderNanos = 1e9;
 /** Leaders are polled twice a second, so a claim can be recorded this much later than it was made. */
-const maxPollDelayNanos = 0.6e9;
+export const maxPollDelayNanos = 0.6e9;
 
 export function nodeStates(run: TestRun, counterexample: Counterexample): NodeStates {
   const { history, plan } = run;
@@ -62,7 +63,7 @@ export function nodeStates(run: TestRun, counterexample: Counterexample): NodeSt
   return {
     faults: near
       .filter(({ fault }, i) => near.findIndex((one) => one.fault === fault) === i)
-      .slice(0, maxFaults),
+      .filter(({ operation }, i) => operation === culprit || i < maxFaults),
     ...(newLeadership && { newLeadership }),
     rivals: findRivals(strips, history.time(culprit.invokedAt)),
   };
@@ -78,6 +79,8 @@ function nearestFaults(
   const near = faults
     .filter(({ node, kind }) => node === operation.node && kind !== 'links')
     .filter(({ isConfirmed, startIndex }) => isConfirmed && startIndex < culprit.completedAt)
+    // A call may wait for its moment until after the answer.
+    .filter(({ from }) => from <= history.time(culprit.completedAt))
     .map((fault): FaultAtOperation => ({ operation, fault, ...timingOf(history, operation, fault) }))
     .filter(({ timing, gap }) => gap <= maxFaultGapNanos && (timing !== 'after' || operation === culprit))
     // A stopped node cannot answer, so the client must have reached another one.

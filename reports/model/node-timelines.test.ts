@@ -110,8 +110,13 @@ describe('the state of each node', () => {
 
   it('one blocked direction separates two nodes, and a ring leaves every node a majority', () => {
     expect(cutOf({ grudge: { n1: ['n2', 'n3', 'n4', 'n5'] }, clients: ['n1'] }, nodes)).toEqual([
-      { node: 'n1', kind: 'cut-off', what: 'cut from all nodes and its clients', short: 'isolated' },
-      ...['n2', 'n3', 'n4', 'n5'].map((node) => ({ node, kind: 'links', what: 'cut from n1', short: 'n1' })),
+      { node: 'n1', kind: 'cut-off', what: 'cannot hear any node; cut from its clients', short: 'deaf' },
+      ...['n2', 'n3', 'n4', 'n5'].map((node) => ({
+        node,
+        kind: 'links',
+        what: 'cannot send to n1',
+        short: 'to n1',
+      })),
     ]);
     const ring = { n1: ['n3', 'n4'], n2: ['n4', 'n5'], n3: ['n5', 'n1'], n4: ['n1', 'n2'], n5: ['n2', 'n3'] };
     expect(new Set(cutOf({ grudge: ring }, nodes).map(({ kind }) => kind))).toEqual(new Set(['links']));

@@ -93,10 +93,11 @@ function contextOf(run: TestRun): string[] {
   const { result, problems, verdict } = run;
   const [counterexample] = result.counterexamples ?? [];
   if (counterexample !== undefined) {
-    const faults = violationSections(counterexample, run).find(({ name }) => name === 'faults')?.lines ?? [];
-    return isImported(run)
-      ? []
-      : [`Faults at that time: ${faults.slice(0, 2).join(' ')}`, ...unconnectedNodes(run)];
+    if (isImported(run)) return [];
+    const sections = violationSections(counterexample, run).filter(
+      ({ name }) => name === 'first' || name === 'faults',
+    );
+    return [...sections.map(({ title, lines }) => `${title}: ${lines.join(' ')}`), ...unconnectedNodes(run)];
   }
   const advice = (verdict.advice ?? []).filter((line) => commandIn(line) === undefined);
   return [

@@ -23,23 +23,12 @@ describe('evidence in words', () => {
     expect(wordsOf(links)).toBe('l0, l1, l2, l3, l4, l5, l6, l7 and 12 more: open');
   });
 
-  it('a node has its old and new state, or the reason why it was skipped', () => {
-    const was = 'running';
-    expect(
-      wordsOf({
-        n1: { status: 'applied', was, now: 'dead', pid: 17, ms: 5 },
-        n2: { status: 'skipped', reason: 'it is dead', was: 'dead' },
-        n3: { status: 'applied', was: 'dead', now: was, ready: true, readyMs: 1151.7 },
-      }),
-    ).toBe('n1 (running → dead, pid 17), n2 (skipped: it is dead), n3 (dead → running, ready 1150 ms)');
-  });
-
   it('configured times prevent grouping and are shown in seconds', () => {
     const read = { roundTripMs: 0.4, 'read by': 'program' };
     expect(
       wordsOf({
-        n1: { status: 'applied', byMs: -30_000, offsetMs: -29_998, ...read },
-        n2: { status: 'applied', byMs: 11, offsetMs: 12, ...read },
+        n1: { byMs: -30_000, offsetMs: -29_998, ...read },
+        n2: { byMs: 11, offsetMs: 12, ...read },
       }),
     ).toBe(
       'n1 (by -30 seconds, offset -29.998 seconds, roundTrip 0.4 ms, read by program), ' +

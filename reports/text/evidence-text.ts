@@ -87,29 +87,16 @@ const configuredDurations: ReadonlySet<string> = new Set([
   'durationMs',
 ]);
 
-/**
- * Rewrites members whose names are not descriptive: the old and new state of a node as one change, the reason for skipping it,
- * and milliseconds. Omits the status and the duration, which other columns show.
- */
+/** Gives durations their unit, and names a flag without its value. */
 function withReadableMembers(value: Members): Members {
-  const { was, now, status, reason, ms: _, ...rest } = value;
   // Without a prototype, so that a member named __proto__ is an ordinary member.
   const facts = Object.create(null) as Record<string, Json | undefined>;
-  if (typeof status === 'string' && typeof reason === 'string') facts[`${status}: ${reason}`] = null;
-  else {
-    if (status !== undefined && status !== 'applied') facts['status'] = status;
-    if (reason !== undefined) facts['reason'] = reason;
-    if (typeof was === 'string' && typeof now === 'string')
-      facts[was === now ? was : `${was} → ${now}`] = null;
-    else Object.assign(facts, { was, now });
-  }
-  for (const [name, member] of Object.entries(rest)) {
+  for (const [name, member] of Object.entries(value)) {
     if (typeof member === 'number' && configuredDurations.has(name))
       facts[name.slice(0, -2)] = `${member / 1000} seconds`;
     else if (typeof member === 'number' && /^[a-z]+Ms$/i.test(name))
       facts[name.slice(0, -2)] = `${Number(member.toPrecision(3))} ms`;
-    else if (name === 'heldIn') facts['held in'] = member;
-    else if (member === true) facts[name] = `${name}Ms` in rest ? undefined : null;
+    else if (member === true) facts[name] = null;
     else facts[name] = member;
   }
   return facts;

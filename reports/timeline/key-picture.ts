@@ -4,19 +4,21 @@
 import { plural } from '../../checkers/plural.ts';
 import { type Html, html, svgProse } from '../html/escape.ts';
 import { paint } from '../html/palette.ts';
-import { faultBands, lanesHeight } from '../html/pictures/fault-bands.ts';
+import { faultBands, fitting, lanesHeight } from '../html/pictures/fault-bands.ts';
 import { drawing, gridLines, pathData, place } from '../html/pictures/time-axis.ts';
 import { cross } from '../html/pictures/violation-marks.ts';
 import { momentText } from '../text/time-text.ts';
 import type { KeyHistory } from './key-history.ts';
 import { operationLabel, operationSentence } from './operation-labels.ts';
 import type { Operations } from './operations.ts';
+import { processName } from './process-names.ts';
 
 const rowHeight = 34;
 const barHeight = 20;
 const eventGap = 12;
 const characterWidth = 6.7;
-const namesWidth = 74;
+const maxNameLength = 28;
+const nameCharacterWidth = 6;
 const timeLabelGap = 160;
 
 interface Bar {
@@ -74,9 +76,14 @@ ${faultBands(bands, { left: 0, right: width, top: 2, bottom, x })}
 ${linearizationLine(history, bars, y)}
 ${bars.map((bar) => barPicture(history, bar, y(bar.row), bar.op === selected, !matches(bar.op)))}`;
   const lanes = [...new Set(bands.map(({ name }) => name))];
+  const titles = rows.map((thread) => {
+    const own = shown.filter((op) => threadOf(op) === thread);
+    return fitting(processName(operations, own, selected, maxNameLength) ?? '', maxNameLength);
+  });
+  const namesWidth = 14 + nameCharacterWidth * Math.max(10, ...titles.map(({ length }) => length));
   const name = (text: string, at: number): Html =>
     html`<text x="${namesWidth - 8}" y="${at}">${svgProse(text)}</text>`;
-  const names = html`<g text-anchor="end" font-size="11" ${paint({ fill: 'text' })}>${lanes.map((text, lane) => name(text, 15 + lane * 18))}${rows.map((thread, row) => name(`${threads > 0 ? 'thread' : 'process'} ${thread}`, y(row) + 4))}</g>`;
+  const names = html`<g text-anchor="end" font-size="11" ${paint({ fill: 'text' })}>${lanes.map((text, lane) => name(text, 15 + lane * 18))}${titles.map((title, row) => name(title, y(row) + 4))}</g>`;
   return {
     names: drawing('Row names', namesWidth, bottom + 24, names),
     picture: drawing(`${plural(bars.length, 'operation')} in event order`, width, bottom + 24, content),

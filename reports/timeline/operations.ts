@@ -3,6 +3,7 @@
 import type { Op, OpError } from '../../checkers/history/operation.ts';
 import type { Json } from '../../checkers/json.ts';
 import type { TimePicture } from '../html/pictures/time-picture.ts';
+import type { WrongBand } from '../html/pictures/violation-marks.ts';
 
 export const outcomes = ['ok', 'fail', 'info'] as const;
 export type OutcomeName = (typeof outcomes)[number];
@@ -79,6 +80,7 @@ export interface PageData {
     readonly name: string;
     readonly colour: string;
     readonly targets: readonly string[];
+    readonly hasNoEffect?: boolean;
     readonly from: number;
     readonly to: number;
   }[];
@@ -93,6 +95,8 @@ export interface PageData {
   readonly deadline?: { readonly at: number; readonly sentence: string };
   /** `operations` are positions in the columns, the culprit's first. */
   readonly violations: readonly { readonly sentence: string; readonly operations: readonly number[] }[];
+  /** Its times are nanoseconds. */
+  readonly wrong?: WrongBand;
   readonly linearizations: readonly KeyLinearization[];
   /** The contents of results.json and counterexample.jsonl. */
   readonly results: string;

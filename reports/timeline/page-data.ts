@@ -14,7 +14,7 @@ import { type OpData, outcomes, type PageData } from './operations.ts';
 
 /** If a run has more than `limit` operations, the page has those around the first violation, and says so. */
 export function pageData(
-  { run, facts, axis, spans, missedRecovery: missed }: RunView,
+  { run, facts, axis, spans, wrong, missedRecovery: missed }: RunView,
   limit = 1_000_000,
 ): PageData {
   const { history, plan, result } = run;
@@ -33,10 +33,11 @@ export function pageData(
     threads: plan.concurrency,
     end: microseconds(facts.end),
     ...(axis.waitFrom !== undefined && { waitFrom: microseconds(axis.waitFrom) }),
-    spans: spans.flatMap(({ name, colour, ...span }) =>
+    spans: spans.flatMap(({ name, colour, hasNoEffect, ...span }) =>
       (span.stages ?? [span]).map(({ targets, from, to }) => ({
         name,
         targets,
+        ...(hasNoEffect && { hasNoEffect }),
         colour: faultColor(colour),
         from: microseconds(from),
         to: microseconds(Math.min(to, facts.end)),
@@ -47,6 +48,7 @@ export function pageData(
       .map((mark) => ({ ...mark, from: microseconds(mark.from), to: microseconds(mark.to) }))
       .sort((a, b) => a.from - b.from),
     ...(missed && { deadline: { at: microseconds(missed.deadline), sentence: missed.sentence } }),
+    ...(wrong && { wrong }),
     violations: counterexamples.map(({ sentence, operations, culprit }) => ({
       sentence,
       operations: [...new Set([culprit, ...operations.map(({ id }) => id)])].flatMap(

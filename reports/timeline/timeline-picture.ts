@@ -8,12 +8,13 @@ import { type Html, html, svgProse } from '../html/escape.ts';
 import { type Color, paint } from '../html/palette.ts';
 import { faultBands, fitting, lanesHeight } from '../html/pictures/fault-bands.ts';
 import { drawing, frame, pathData, place, timeGrid } from '../html/pictures/time-axis.ts';
-import { deadlineMark, violationMarks } from '../html/pictures/violation-marks.ts';
+import { deadlineMark, violationMarks, wrongBand } from '../html/pictures/violation-marks.ts';
 import { keyText } from '../text/operation-text.ts';
 import { momentText } from '../text/time-text.ts';
 import { markLanes, markLanesHeight } from './mark-lanes.ts';
 import { operationLabel, operationSentence } from './operation-labels.ts';
 import { type Operations, type OutcomeName, outcomes } from './operations.ts';
+import { processName } from './process-names.ts';
 import type { Rows } from './rows.ts';
 import { type TimelineScale, timelineScale, type Window } from './timeline-scale.ts';
 
@@ -41,7 +42,7 @@ const headerHeight = 18;
 
 export function timelinePicture(operations: Operations, view: TimelineView): Html {
   const { rows, firstRow = 0, width = frame.width, framed } = view;
-  const { spans, violations, deadline } = operations.data;
+  const { spans, violations, deadline, wrong } = operations.data;
   const scale = timelineScale(operations, view, width);
   const count = Math.min(maxRows, rows.names.length - firstRow);
   const bands = spans
@@ -67,7 +68,7 @@ ${faultBands(bands, { left: scale.left, right: scale.right, top: headerHeight, b
 ${markLanes(nodeMarks, scale, headerHeight + lanesHeight(bands))}
 ${rowTitles(layout, rows.kind === 'thread' ? processNames(layout, drawn) : rows.names.slice(firstRow, firstRow + count))}
 ${framed === undefined && drawn.length <= maxBars ? bars(layout, drawn) : columns(layout, drawn)}
-${framed === undefined ? highlights(layout) : frameAround(layout, drawn, framed, bottom)}${violationMarks(marks, bottom)}${hasDeadline ? deadlineMark({ x: scale.time(deadline.at), sentence: deadline.sentence }, bottom) : undefined}`;
+${framed === undefined ? highlights(layout) : frameAround(layout, drawn, framed, bottom)}${wrongBand(wrong, scale.axis, bottom)}${violationMarks(marks, bottom)}${hasDeadline ? deadlineMark({ x: scale.time(deadline.at), sentence: deadline.sentence }, bottom) : undefined}`;
   const label = `Timeline of ${plural(drawn.length, 'operation')} in ${plural(count, 'row')}, ${momentText(view.from * 1000)} to ${momentText(view.to * 1000)}`;
   return drawing(label, width, Math.ceil(bottom) + 24, content);
 }
@@ -82,26 +83,21 @@ interface Layout {
   readonly count: number;
 }
 
-/** The processes of each row in this window: a thread continues under another number after an unknown outcome. */
-function processNames({ operations, view, firstRow, count }: Layout, drawn: readonly number[]): string[] {
-  const processes = Array.from({ length: count }, (): number[] => []);
-  for (const op of drawn) {
-    const row = processes[(view.rows.row[op] as number) - firstRow];
-    const process = operations.columns.process[op] as number;
-    if (row !== undefined && row.at(-1) !== process && row.length < 9) row.push(process);
-  }
-  return processes.map((numbers, i) =>
-    numbers.length === 0
-      ? (view.rows.names[firstRow + i] ?? '')
-      : `process ${[...new Set(numbers)].join(', ')}`,
+function processNames(
+  { operations, view, scale, firstRow, count }: Layout,
+  drawn: readonly number[],
+): string[] {
+  const rows = Array.from({ length: count }, (): number[] => []);
+  for (const op of drawn) rows[(view.rows.row[op] as number) - firstRow]?.push(op);
+  return rows.map(
+    (ops, i) =>
+      processName(operations, ops, view.selected, titleRoom(scale)) ?? view.rows.names[firstRow + i] ?? '',
   );
 }
 
-/** A list that is too long keeps its first entries. */
-function rowTitle(name: string, left: number): string {
-  const room = Math.floor((left - 10) / titleCharacterWidth);
-  const cut = name.length <= room ? -1 : name.lastIndexOf(',', room - 1);
-  return cut === -1 ? fitting(name, room) : `${name.slice(0, cut)}…`;
+/** In characters. */
+function titleRoom({ left }: TimelineScale): number {
+  return Math.floor((left - 10) / titleCharacterWidth);
 }
 
 function rowTitles({ scale, top, rowHeight }: Layout, names: readonly string[]): Html {
@@ -111,7 +107,7 @@ function rowTitles({ scale, top, rowHeight }: Layout, names: readonly string[]):
 <g text-anchor="end" font-size="${size}" ${paint({ fill: 'text' })}>${names.map((name, i) =>
     rowHeight < 9
       ? undefined
-      : html`<text x="${scale.left - 8}" y="${place(top + (i + 0.5) * rowHeight + size / 3)}">${svgProse(rowTitle(name, scale.left))}</text>`,
+      : html`<text x="${scale.left - 8}" y="${place(top + (i + 0.5) * rowHeight + size / 3)}">${svgProse(fitting(name, titleRoom(scale)))}</text>`,
   )}</g>`;
 }
 

@@ -2,7 +2,7 @@
 
 import { setImmediate } from 'node:timers/promises';
 import { type Budget, withDeadline, withMoreTime } from '../../checker.ts';
-import type { Counterexample } from '../../counterexample.ts';
+import type { Counterexample, WrongAnswer } from '../../counterexample.ts';
 import { modelGuard } from '../../custom-model/model-guard.ts';
 import { countSharedFaults } from '../../faults/shared-faults.ts';
 import type { History } from '../../history/history.ts';
@@ -15,13 +15,15 @@ import { plural } from '../../plural.ts';
 import type { Verdict } from '../key-queue.ts';
 import type { Refusal } from '../shrink/refuted-answer.ts';
 import { type Shrunk, shrink } from '../shrink/shrink.ts';
+import type { Subhistory } from '../subhistory.ts';
 import { assumptionFor } from './assumptions.ts';
 import { noun, observation, seconds } from './describe-operation.ts';
 import { explainMoves } from './explain-moves.ts';
 import { acted, type Explanation, type ExplanationInput, spanOf } from './explanation.ts';
+import { firstAndLastWrong } from './first-and-last.ts';
 import { firstReadOfLoss } from './first-read.ts';
 import { longestOrders } from './longest-orders.ts';
-import { oldestRead, type StaleRead } from './oldest-read.ts';
+import { MAX_STALEST_READ_OPERATIONS, oldestRead, type StaleRead } from './oldest-read.ts';
 
 const MAX_EXPLAINED_KEYS = 5;
 /** Time limit for shrinking one key: the larger of this value and a multiple of the time spent on checking it. */
@@ -32,8 +34,6 @@ const MIN_EXPLAIN_MS = 500;
 
 /** Reads that are staler than this are reported first. */
 const STALENESS_THRESHOLD_NS = 100e6;
-/** In longer histories, finding the stalest read takes more time than it is worth. */
-const MAX_STALEST_READ_OPERATIONS = 200_000;
 
 /**
  * Explains the keys with the stalest reads, then those with the shortest histories, which are the easiest to understand.
@@ -45,7 +45,8 @@ export async function explainWorst<State>(
   verdicts: readonly Verdict<State>[],
   budget: Budget,
   assumptionModel: Model<State> | undefined,
-): Promise<Counterexample[]> {
+): Promise<{ readonly counterexamples: Counterexample[]; readonly wrongAnswers: WrongAnswer[] }> {
+  const firstByKey = new Map<Subhistory<State>, Shrunk>();
   const result: { readonly worst: Counterexample; readonly shown: Counterexample }[] = [];
   const limit = withMoreTime(MIN_EXPLAIN_MS, budget);
   const invalidKeys = verdicts
@@ -63,7 +64,12 @@ export async function explainWorst<State>(
     result.push(explained);
     await setImmediate();
   }
-  return result.sort((a, b) => compareViolations(history, a.worst, b.worst)).map(({ shown }) => shown);
+  return {
+    counterexamples: result
+      .sort((a, b) => compareViolations(history, a.worst, b.worst))
+      .map(({ shown }) => shown),
+    wrongAnswers: firstAndLastWrong(invalidKeys, firstByKey, limit),
+  };
 
   function explainInvalidKey({
     subhistory,
@@ -75,6 +81,7 @@ export async function explainWorst<State>(
     const all = subhistory.operations();
     const shrinkBudget = withDeadline(Math.max(MIN_SHRINK_MS, SHRINK_TIME_FACTOR * ms), limit);
     const first = shrink(subhistory, decision, shrinkBudget);
+    firstByKey.set(subhistory, first);
     const explainKey = (shrunk: Shrunk): Counterexample =>
       explain({ history, model, key, all, size, shrunk });
     const candidates = [...staleReads.map(({ shrunk }) => shrunk), first].map(explainKey);

@@ -18,6 +18,9 @@ export interface StaleRead {
   readonly faults: number;
 }
 
+/** In longer histories, finding the stalest read takes more time than it is worth. */
+export const MAX_STALEST_READ_OPERATIONS = 200_000;
+
 type Key = string | number;
 
 interface Value {
@@ -38,7 +41,24 @@ export function oldestRead<State>(
   operations: readonly Operation[],
   { lost = false, inFault = false }: { readonly lost?: boolean; readonly inFault?: boolean } = {},
 ): StaleRead | undefined {
-  if (model.move === undefined) return undefined;
+  let oldest: StaleRead | undefined;
+  for (const { newer, read } of missedWrites(model, operations, lost)) {
+    const age = history.time(read.invokedAt) - history.time(newer.completedAt);
+    const faults = countSharedFaults(history, newer, read);
+    if (oldest !== undefined && ((inFault ? faults - oldest.faults : 0) || age - oldest.age) <= 0) continue;
+    const shrunk = { operations: [newer, read], culprit: read, start: 'any', shape: 'stale-read' } as const;
+    oldest = { shrunk, age, faults };
+  }
+  return oldest;
+}
+
+/** Each read of a value that had certainly been replaced, with the first write that it missed. */
+export function missedWrites<State>(
+  model: Model<State>,
+  operations: readonly Operation[],
+  lost = false,
+): readonly { readonly newer: Operation; readonly read: Operation }[] {
+  if (model.move === undefined) return [];
   const values = new Map<Key, Value>([
     [model.key(model.init()), { writes: 1, writtenAt: -1, certainAt: -1 }],
   ]);
@@ -76,17 +96,10 @@ export function oldestRead<State>(
     const [own, later] = [writes[i], firstDone[i + 1]];
     if (own !== undefined && later !== undefined && later.completedAt < own.completedAt) firstDone[i] = later;
   }
-  let oldest: StaleRead | undefined;
-  operations.forEach((read, i) => {
+  return operations.flatMap((read, i) => {
     const value = observedBy(i);
-    if (read.result === undefined || value?.writes !== 1 || value.certainAt < value.writtenAt) return;
+    if (read.result === undefined || value?.writes !== 1 || value.certainAt < value.writtenAt) return [];
     const newer = firstDone[firstIndex(writes.length, (at) => writes[at]!.invokedAt > value.certainAt)];
-    if (newer === undefined || newer.completedAt >= read.invokedAt) return;
-    const age = history.time(read.invokedAt) - history.time(newer.completedAt);
-    const faults = countSharedFaults(history, newer, read);
-    if (oldest !== undefined && ((inFault ? faults - oldest.faults : 0) || age - oldest.age) <= 0) return;
-    const shrunk = { operations: [newer, read], culprit: read, start: 'any', shape: 'stale-read' } as const;
-    oldest = { shrunk, age, faults };
+    return newer === undefined || newer.completedAt >= read.invokedAt ? [] : { newer, read };
   });
-  return oldest;
 }

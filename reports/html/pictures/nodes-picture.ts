@@ -7,7 +7,7 @@ import { type Color, paint } from '../palette.ts';
 import { fitting, lanesHeight } from './fault-bands.ts';
 import { picture, place, type TimeAxis, timeGrid } from './time-axis.ts';
 import { bandsInView, deadlineInView, isInView, type TimeView } from './time-view.ts';
-import { type Mark, violationMarks } from './violation-marks.ts';
+import { type Mark, violationMarks, type WrongBand, wrongBand, wrongBandLegend } from './violation-marks.ts';
 
 const laneHeight = 16;
 const barHeight = 13;
@@ -25,7 +25,6 @@ interface BarLook {
   readonly lane: (typeof lanes)[number];
   readonly fill: Color;
   readonly stroke: Color;
-  readonly dash?: string;
   readonly meaning: string;
 }
 
@@ -33,13 +32,12 @@ interface BarLook {
 export const stateLooks: Readonly<Record<StateKind, BarLook>> = {
   leader: { lane: 'leader', fill: 'goodTint', stroke: 'good', meaning: 'leader' },
   dead: { lane: 'process', fill: 'badTint', stroke: 'bad', meaning: 'down' },
-  paused: { lane: 'process', fill: 'okTint', stroke: 'ok', dash: '4 3', meaning: 'paused' },
+  paused: { lane: 'process', fill: 'okTint', stroke: 'ok', meaning: 'paused' },
   'cut-off': { lane: 'network', fill: 'orangeTint', stroke: 'info', meaning: 'cut off from the majority' },
   links: {
     lane: 'network',
     fill: 'yellowTint',
     stroke: 'yellow',
-    dash: '3 2',
     meaning: 'some links cut or slow',
   },
   clock: { lane: 'clock', fill: 'tealTint', stroke: 'teal', meaning: 'clock skewed' },
@@ -80,13 +78,14 @@ export interface NodesPicture {
   readonly rows: readonly NodeRow[];
   /** When each violation became certain, in nanoseconds. */
   readonly marks: readonly Mark[];
+  readonly wrong: WrongBand | undefined;
 }
 
 function kindsIn(rows: readonly NodeRow[]): ReadonlySet<Bar['kind']> {
   return new Set(rows.flatMap(({ bars }) => bars.map(({ kind }) => kind)));
 }
 
-export function nodesLegend({ rows }: NodesPicture): Html {
+export function nodesLegend({ rows, wrong }: NodesPicture): Html {
   const kinds = kindsIn(rows);
   const used = Object.entries(stateLooks).flatMap(([kind, look]) =>
     kinds.has(kind as Bar['kind']) ? look : [],
@@ -95,10 +94,11 @@ export function nodesLegend({ rows }: NodesPicture): Html {
   return legend([
     ...used.map((look) => [box(look, 1, 3, 28), look.meaning] as const),
     ...marked.map((kind) => [eventMark(kind, 15, 9), eventLooks[kind].meaning] as const),
+    ...wrongBandLegend(wrong),
   ]);
 }
 
-export function nodesPicture({ rows: all, marks }: NodesPicture, view: TimeView): Html {
+export function nodesPicture({ rows: all, marks, wrong }: NodesPicture, view: TimeView): Html {
   const { axis } = view;
   const kinds = [...kindsIn(all)];
   const drawn = lanes.filter(
@@ -129,7 +129,7 @@ ${drawn.map((lane, i) => html`<text x="${axis.left - 8}" y="${y + i * laneHeight
 <path d="M${axis.left} ${y + barHeight / 2}H${axis.right}" fill="none" stroke-width="2" ${paint({ stroke: 'edge' })}/>
 ${bars.map((bar) => barPicture(bar, axis, y + drawn.indexOf(stateLooks[bar.kind].lane) * laneHeight))}${events.map(({ kind, time, text }) => html`<g><title>${text}, at about ${momentText(time, 2)}</title>${eventMark(kind, place(axis.x(time)), y + barHeight / 2)}</g>`)}`;
 })}
-${violationMarks(
+${wrongBand(wrong, axis, bottom)}${violationMarks(
   marks.filter(({ x }) => isInView(view, x)).map((mark) => ({ ...mark, x: axis.x(mark.x) })),
   bottom,
 )}${deadlineInView(view, bottom)}`;
@@ -143,8 +143,8 @@ function barPicture({ kind, text, short = text, from, to }: Bar, axis: TimeAxis,
   return html`<g><title>${text}, ${momentText(from, 2)} to ${momentText(to, 2)}</title>${box(stateLooks[kind], x, y, width)}${shown && html`<text x="${x + 4}" y="${y + 10}" font-size="10" ${paint({ fill: 'text' })}>${svgProse(shown)}</text>`}</g>`;
 }
 
-function box({ fill, stroke, dash }: BarLook, x: number, y: number, width: number): Html {
-  return html`<rect x="${x}" y="${y}" width="${width}" height="${barHeight}" rx="2"${dash && html` stroke-dasharray="${dash}"`} ${paint({ fill, stroke })}/>`;
+function box({ fill, stroke }: BarLook, x: number, y: number, width: number): Html {
+  return html`<rect x="${x}" y="${y}" width="${width}" height="${barHeight}" rx="2" ${paint({ fill, stroke })}/>`;
 }
 
 function eventMark(kind: EventKind, x: number, y: number): Html {

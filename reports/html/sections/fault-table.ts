@@ -1,7 +1,7 @@
-// The fault schedule: the actions of the nemesis, their targets and their evidence.
+// The fault schedule: totals by fault, and a sentence for each injection.
 
-import { plural } from '../../../checkers/plural.ts';
-import { type FaultAction, faultTotals } from '../../model/fault-history.ts';
+import { faultTotals } from '../../model/fault-history.ts';
+import { type LoggedFault, nemesisLog } from '../../model/nemesis-log.ts';
 import { countText, shortened } from '../../text/safe-text.ts';
 import { durationText, momentText } from '../../text/time-text.ts';
 import { type Html, html, prose } from '../escape.ts';
@@ -31,25 +31,19 @@ export function faultSchedule({ actions, spans, run }: RunView): Html {
     ]),
     { captioned: false },
   )}
-${actions.length === 0 ? html`<p class="quiet">The nemesis recorded no operations.</p>` : folded(`Nemesis log (${plural(actions.length, 'operation')})`, schedule(actions))}`;
+${schedule(nemesisLog(run))}`;
 }
 
-function schedule(actions: readonly FaultAction[]): Html {
-  return table(
-    'Fault schedule',
-    [...numbers('Time'), 'Step', 'Target', 'Result', 'Evidence', ...numbers('Took')],
-    actions.map((action) => [
-      momentText(action.from, 2),
-      html`${action.band === undefined ? undefined : swatch(action.band.colour)} ${prose(shortened(action.f, 60))}`,
-      prose(action.target),
-      badge(faultLook(action)),
-      action.evidence.length === 0
-        ? ''
-        : html`<ul class="plain evidence">${action.evidence.slice(0, 12).map((line) => html`<li>${prose(shortened(line, 400))}</li>`)}${
-            action.evidence.length > 12 ? html`<li>and ${action.evidence.length - 12} more</li>` : undefined
-          }</ul>`,
-      action.to === undefined ? 'not completed' : durationText(action.to - action.from),
-    ]),
-    { limit: 400, captioned: false, stacked: true },
+function schedule(log: readonly LoggedFault[]): Html {
+  if (log.length === 0) return html`<p class="quiet">The nemesis injected no faults.</p>`;
+  const rows = log.map((entry) => [
+    html`<span class="whole">${momentText(entry.from, 2)}</span>`,
+    badge(faultLook(entry)),
+    html`${entry.band && swatch(entry.band.colour)} ${prose(shortened(entry.sentence, 2_000))}`,
+  ]);
+  return folded(
+    `Nemesis log (${countText(log.length)})`,
+    html`<div class="statuses nemesis-log">${table('Fault schedule', ['Time', 'Result', 'Fault'], rows, { limit: 2_000, captioned: false, stacked: true })}</div>
+<p class="quiet">Each call and the measurements of its probes are in history.jsonl.</p>`,
   );
 }

@@ -2,7 +2,7 @@
 
 import { plural } from '../../../checkers/plural.ts';
 import type { NodeLog } from '../../../harness/run/observers/watched-nodes.ts';
-import { certainAt, counterexampleTitle } from '../../model/describe-violation.ts';
+import { counterexampleTitle } from '../../model/describe-violation.ts';
 import {
   historyBegan,
   type LogWindow,
@@ -12,6 +12,7 @@ import {
   timedViolations,
 } from '../../model/node-logs.ts';
 import { operationNumber } from '../../model/operation-numbers.ts';
+import { certainAt, onsetOf } from '../../model/wrong-answers.ts';
 import { countText, shortened } from '../../text/safe-text.ts';
 import { durationText, momentText } from '../../text/time-text.ts';
 import { type Content, code, type Html, html, prose } from '../escape.ts';
@@ -61,6 +62,14 @@ export function nodeLogs({ run, actions }: RunView): Html | undefined {
     who: html`<strong class="bad-text whole">violation</strong>`,
     what: html`<strong class="bad-text">${prose(counterexampleTitle(counterexample))}: operation ${operationNumber(history, counterexample.culprit)} completed</strong>`,
   }));
+  const [worst] = result.counterexamples ?? [];
+  const onset = worst && onsetOf(run, worst);
+  if (onset !== undefined && onset !== worst)
+    violations.push({
+      time: certainAt(history, onset),
+      who: html`<strong class="bad-text whole">violation</strong>`,
+      what: html`<strong class="bad-text">First wrong answer of its kind: operation ${operationNumber(history, onset.culprit)} completed</strong>`,
+    });
   const failures: Row[] = timedViolations(run)
     .slice(0, shownViolations)
     .map(({ time, sentence }) => ({

@@ -1,13 +1,13 @@
 // The state of the nodes over the run, below the probability of the violation if `why` has measured it.
 
 import type { TestRun } from '../../../harness/run/finished-run.ts';
-import { certainAt } from '../../model/describe-violation.ts';
 import { leaderBases } from '../../model/leader-bases.ts';
 import { withMissingNodes } from '../../model/missing-nodes.ts';
 import { nodeEvents } from '../../model/node-events.ts';
 import { timedViolations } from '../../model/node-logs.ts';
 import { type NodeStrip, timelinesOf } from '../../model/node-timelines.ts';
 import { withStruckSpans } from '../../model/struck-spans.ts';
+import { certainAt } from '../../model/wrong-answers.ts';
 import { type Html, html } from '../escape.ts';
 import { type Bar, type NodesPicture, nodesLegend } from '../pictures/nodes-picture.ts';
 import type { RunView } from '../run-view.ts';
@@ -53,6 +53,7 @@ function nodeStates(view: RunView): Html | undefined {
       bars: barsOf(strip),
     })),
     marks: [...marks, ...failures],
+    wrong: view.wrong,
   };
   return html`${view.overTime(picture)}
 ${nodesLegend(picture)}

@@ -13,7 +13,7 @@ import type { RunView } from '../run-view.ts';
 export function timeline(view: RunView): Html {
   if (view.facts.operations === 0) return html`<p>No operation was recorded.</p>`;
   const { operations } = view;
-  const { end, violations, leftOut } = operations.data;
+  const { end, violations, leftOut, wrong } = operations.data;
   const rows = rowsBy('thread', operations);
   const whole: Window = { from: 0, to: Math.max(1, end) };
   const found = violations.find((each) => each.operations.length > 0);
@@ -21,7 +21,8 @@ export function timeline(view: RunView): Html {
   const isWhole = shown.from <= 0 && shown.to >= whole.to;
   return html`<div id="explorer">${scrolling('Timeline', timelinePicture(operations, { ...shown, rows }))}</div>
 ${rows.names.length <= maxRows ? undefined : html`<p id="explorer-row-count" class="quiet">Rows 1 to ${maxRows} of ${countText(rows.names.length)}</p>`}
-${outcomeLegend(violations.length > 0)}
+${outcomeLegend(violations.length > 0, wrong)}
+<p class="quiet">A + in the name of a row means that the client also had other process numbers, or called other nodes.</p>
 <div id="whole-run"${isWhole ? html` hidden` : undefined}><h3>Whole run</h3>
 ${scrolling('Whole run', timelinePicture(operations, { ...whole, rows, framed: shown }))}</div>
 ${

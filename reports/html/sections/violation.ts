@@ -4,6 +4,7 @@
 import type { Counterexample } from '../../../checkers/counterexample.ts';
 import type { Operation } from '../../../checkers/history/operation.ts';
 import { plural } from '../../../checkers/plural.ts';
+import { clusterAt } from '../../model/cluster-state.ts';
 import {
   asSentence,
   counterexampleTitle,
@@ -15,15 +16,20 @@ import {
 import { forbiddenLogExcerpts } from '../../model/forbidden-lines.ts';
 import { invalidKeysWithoutCounterexample } from '../../model/key-verdicts.ts';
 import { drawnOperations } from '../../model/mentioned-operations.ts';
+import { isImported } from '../../model/run-facts.ts';
 import { stallLogs } from '../../model/stall-logs.ts';
+import { certainAt, isRepetition, onsetOf } from '../../model/wrong-answers.ts';
 import { countText, shortened } from '../../text/safe-text.ts';
+import { momentText } from '../../text/time-text.ts';
 import { shownViolation } from '../../violations/violation-kinds.ts';
 import { type Html, html, prose } from '../escape.ts';
 import { folded } from '../folded.ts';
 import { linkedProse, operationAddress } from '../operation-links.ts';
+import { clusterPicture } from '../pictures/cluster-picture.ts';
 import type { RunView } from '../run-view.ts';
 import { guarded } from '../section.ts';
 
+const maxLines = 80;
 const maxFullViolations = 10;
 const maxOneLineViolations = 50;
 /** A picture with more operations than this is hard to read. */
@@ -102,13 +108,23 @@ function explanation(counterexample: Counterexample, view: RunView): Html {
 <p class="scripted"><a href="${operationAddress(history, counterexample.culprit)}">Show in the timeline</a></p>
 ${lists('reasons')}
 ${isOpen ? lists('details') : undefined}
-${lists('faults', 'nodes')}
+${lists('first', 'faults')}
+${guarded(() => cluster(counterexample, view))}
+${lists('nodes')}
 ${causes.length === 0 ? undefined : html`<div class="guesses">${causes}</div>`}
 ${folded(
   'The operations as text',
   html`${lists('observed', 'mentioned')}${isOpen ? undefined : lists('details')}
 <p class="quiet">${reductionText(counterexample, history)}</p>`,
 )}`;
+}
+
+function cluster(counterexample: Counterexample, { run }: RunView): Html {
+  if (isImported(run) || run.plan.nodes.length < 2 || isRepetition(run, counterexample)) return html``;
+  const onset = onsetOf(run, counterexample);
+  const time = certainAt(run.history, onset);
+  return html`<h3>The cluster at ${momentText(time)}</h3>
+${clusterPicture(clusterAt(run, time), run.history.node(onset.culprit))}`;
 }
 
 /** Whether the details of the evidence say something that the diagram and the proof do not. */
@@ -118,7 +134,7 @@ function addsToDiagram({ evidence, because }: Counterexample): boolean {
 }
 
 function list({ title, lines }: ViolationSection): Html {
-  return html`<h3>${title}</h3><ul>${lines.slice(0, 80).map((line) => html`<li>${linkedProse(line)}</li>`)}</ul>`;
+  return html`<h3>${title}</h3><ul>${lines.slice(0, maxLines).map((line) => html`<li>${linkedProse(line)}</li>`)}${lines.length > maxLines ? html`<li>${countText(lines.length - maxLines)} more are not shown.</li>` : undefined}</ul>`;
 }
 
 /** The last operations up to the culprit and some after it, limited to the number that can be drawn. */

@@ -1,0 +1,67 @@
+// Lists the faults that a wrong answer may have to do with.
+
+import { type FaultSpan, spansByHeal } from '../../checkers/faults/fault-spans.ts';
+import { nodeFaults } from '../../checkers/faults/node-faults.ts';
+import type { History } from '../../checkers/history/history.ts';
+import { plural } from '../../checkers/plural.ts';
+import type { TestRun } from '../../harness/run/finished-run.ts';
+import { abandonedOutages } from './abandoned-outages.ts';
+import { describeTargets, spanText } from './fault-history.ts';
+import { struckSpans } from './struck-spans.ts';
+
+/** Hundreds of faults may come and go between a write and the read that misses it. */
+const maxEnded = 4;
+
+/** How a fault concerns the node that answered, in the order of the list. */
+const reach = { node: 0, someLinks: 1, others: 2 } as const;
+
+/**
+ * One clause for each injection that overlaps the period, beginning with those on `node`. All that are active at its end are
+ * listed. Of the others, those nearest to either end are, and the rest are counted.
+ */
+export function describeFaultsBetween(
+  history: History,
+  plan: Pick<TestRun['plan'], 'faults' | 'nodes'>,
+  period: { readonly from: number; readonly to: number },
+  node?: string,
+): string[] {
+  const own = nodeFaults(history, plan.faults, plan.nodes, Infinity).filter((fault) => fault.node === node);
+  const reachOf = ({ startIndex, outcome: { evidence } }: FaultSpan): number => {
+    const hit = own.find((fault) => fault.startIndex === startIndex);
+    if (hit === undefined) return reach.others;
+    if (evidence.grudge !== undefined) return hit.kind === 'cut-off' ? reach.node : reach.someLinks;
+    return evidence.targets?.includes(hit.node) === false ? reach.others : reach.node;
+  };
+  const injected = struckSpans(history, plan.faults, spansByHeal)
+    .filter(({ from, to }) => from <= period.to && to >= period.from)
+    .map((span) => ({
+      ...span,
+      name: span.fault,
+      isHealed: span.endIndex !== undefined,
+      met: describeTargets(span.outcome),
+      reach: reachOf(span),
+    }));
+  const abandoned = abandonedOutages(history, period.from, period.to).map((outage) => ({
+    ...outage,
+    name: 'kill for a skipped corruption',
+    isHealed: outage.to < Infinity,
+    met: [outage.node],
+    reach: outage.node === node ? reach.node : reach.others,
+  }));
+  const all = [...injected, ...abandoned];
+  const hasEnded = ({ to }: typeof period): boolean => to < period.to;
+  const distance = ({ from, to }: typeof period): number => Math.min(from - period.from, period.to - to);
+  const omitted = all
+    .filter(hasEnded)
+    .sort((a, b) => a.reach - b.reach || distance(a) - distance(b))
+    .slice(maxEnded);
+  const lines = all
+    .filter((fault) => !omitted.includes(fault))
+    .sort((a, b) => a.reach - b.reach || a.from - b.from)
+    .map(spanText);
+  if (omitted.length === 0) return lines;
+  return [
+    ...lines,
+    `${plural(omitted.length, 'more fault')} had ended by then; the report's nemesis log has them all`,
+  ];
+}
