@@ -203,6 +203,18 @@ const changeVersion: Describe = (who, { version }) => ({
   harm: `restart ${who} with ${version === undefined ? 'another version' : `version ${version}`}`,
 });
 
+const stormClients = new Map([
+  ['bursts', ' with calls in bursts'],
+  ['idle', ' with almost idle clients'],
+  ['reads', ' with clients that only read'],
+]);
+
+const storm: Describe = (_, { conditions }) => ({
+  nodes: [],
+  harm: `begin a storm${stormClients.get(conditions?.clients ?? '') ?? ''}`,
+  heal: () => 'end the storm',
+});
+
 /** `group 2`, or `a group` if the call recorded no number. */
 const numbered = (noun: string, number: number | undefined): string =>
   number === undefined ? `a ${noun}` : `${noun} ${number}`;
@@ -210,6 +222,7 @@ const numbered = (noun: string, number: number | undefined): string =>
 /** By the call that injects the fault. */
 const descriptions: ReadonlyMap<string, Describe> = new Map(
   Object.entries<Describe>({
+    'start-storm': storm,
     'start-partition': partition,
     'start-reset': onLinks('reset connections %', 'stop resetting connections'),
     'start-slow': onLinks('limit the bandwidth %', 'restore the bandwidth'),
