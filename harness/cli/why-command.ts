@@ -115,7 +115,7 @@ async function minimize(args: Arguments): Promise<WhyResult> {
         `The run cannot be replayed exactly: ${singleLine(whyInexact)}. Its faults are injected again.`,
       );
     await using rerunner = new Rerunner({ directory, plan, signal, deadline });
-    const options = { config, plan, rerunner, onStep };
+    const options = { config, plan, rerunner, onStep, keepsWorkload: args.bisect === true };
     const explained = await explainRun(run, options);
     if (explained.outcome === 'explained') {
       await printMinimalRun(explained, run, signal, evidence);
@@ -193,11 +193,11 @@ function choiceLines(run: FocusedRun): readonly string[] {
   ];
 }
 
-/** Until its first rerun has ended, the best result is the run itself. */
+/** Until a rerun is smaller, the best result is the run itself. */
 function notReplayed(run: TestRun, directory: string, isInterrupted: boolean): WhyResult {
   const sentence = violationSentence(run, false);
   printParagraph(sentence);
-  printParagraph(`${stopText(isInterrupted)} during the first rerun, so this is the original run.`);
+  printParagraph(`${stopText(isInterrupted)} before a smaller run was found, so this is the original run.`);
   printExceptions(exceptionsOf(run, false));
   printCommands(directory, ['replay', directory]);
   return { verdict: 'violation', sentence, ...locationOf(directory) };

@@ -3,6 +3,8 @@
 
 import { plural } from '../../../checkers/plural.ts';
 import { shortened } from '../../../reports/text/safe-text.ts';
+import { clientNodes } from '../../core/roles.ts';
+import { countInvocations } from '../../run/run-state.ts';
 import { reproduces } from '../runner/attempt.ts';
 import { type FocusedRun, mainViolation } from '../runner/main-violation.ts';
 import type { FaultFreeReruns } from './fault-need.ts';
@@ -91,6 +93,7 @@ export async function findCause(
     if (first !== undefined) withWorkload = { variant, shown: first };
     return first !== undefined;
   };
+  const operations = countInvocations(run.history);
   const all = faultsOfViolation(run);
   const shrunk = (maxTries?: number) =>
     shrinkFaults(all, spanOfViolation(run), (recording, what) =>
@@ -102,7 +105,7 @@ export async function findCause(
     const variant = { recording: all, overrides: {} };
     const sentence = violationSentence(run, false);
     const exact = { variant, shown: { directory: options.directory, seed: run.plan.seed, sentence } };
-    const single = await singleCalls(exact, trials, options);
+    const single = await singleCalls(exact, trials, options, operations);
     if (single !== undefined)
       return { workloadVariant: variant, faultFree, hasTriedEachFault: false, ...single };
     if (await shows(variant, 'all faults again', extendedTries))
@@ -110,17 +113,21 @@ export async function findCause(
   }
   if (faults === undefined || withWorkload === undefined) return undefined;
   const tested = { faultFree, hasTriedEachFault: !signal.aborted };
-  const single = await singleCalls(withWorkload, trials, options);
+  const single = await singleCalls(withWorkload, trials, options, operations);
   if (single !== undefined) return { workloadVariant: withWorkload.variant, ...tested, ...single };
   // Save the variant with all clients: a few clients might only reach nodes that reject them, and the finding could never
   // be valid.
   const { variant } = withWorkload;
-  const rate = Math.max(10, Math.round(run.plan.rate / 4));
-  await shows({ recording: faults, overrides: { concurrency: '1n', rate } }, 'fewer clients');
+  const { plan, verdict } = run;
+  const rate = Math.min(plan.rate, Math.max(10, Math.round(plan.rate / 4)));
+  const clients = plan.concurrency > clientNodes(plan).length && { concurrency: '1n' };
+  await shows({ recording: faults, overrides: { ...clients, rate } }, 'fewer clients');
+  // If the run stopped at its violation, a rerun that went on would be the larger one.
+  const failFast = isExact || verdict.partial;
   return {
     workloadVariant: variant,
     ...tested,
-    ...(await countShown(withWorkload, trials, options, { failFast: isExact })),
+    ...(await countShown(withWorkload, trials, options, { failFast })),
   };
 }
 
@@ -146,6 +153,7 @@ async function singleCalls(
   withWorkload: Found,
   trials: TrialRuns,
   options: CauseOptions,
+  maxOperations: number,
 ): Promise<Counted | undefined> {
   const { signal, isExact, onStep, readRun } = options;
   if (signal.aborted) return undefined;
@@ -157,6 +165,7 @@ async function singleCalls(
     const recording = scriptOfRun(run, violation, isRepeated);
     const variant = { recording, overrides: withWorkload.variant.overrides };
     const count = recording.operations?.length ?? 0;
+    if (count >= maxOperations) continue;
     const { shown, runs } = isExact
       ? await trials.run(variant, { tries: seedsOfCalls, enough: 1 })
       : { shown: [withWorkload.shown], runs: 0 };

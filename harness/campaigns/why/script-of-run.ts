@@ -89,7 +89,7 @@ export function scriptOfRun(
 }
 
 /** Maps invocation time to completion time, both on the recording's clock. */
-function endTimes(history: History, only: ReadonlySet<number>): ReadonlyMap<number, number> {
+export function endTimes(history: History, only: ReadonlySet<number>): ReadonlyMap<number, number> {
   const ended = [...only].filter((index) => history.partner(index) > index);
   return new Map(
     ended.map((index) => [recordedMs(history, index), recordedMs(history, history.partner(index))]),
@@ -154,7 +154,7 @@ function healTimes(
 }
 
 /** A cas depends on the preceding operation, which the script omits, so turn it into a write. */
-function asWrite(operation: RecordedOperation): RecordedOperation {
+export function asWrite(operation: RecordedOperation): RecordedOperation {
   const { f, value } = operation;
   return f === 'cas' && Array.isArray(value)
     ? { ...operation, f: 'write', value: value[1] as Json }

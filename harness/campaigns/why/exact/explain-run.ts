@@ -27,10 +27,12 @@ import { faultsOfViolation, findingOfRun, stepsSentence } from '../finding-of-ru
 import { type Answer, saveAnswer } from '../save-cause.ts';
 import { earlyEnds, type Failure, minimizeRun, type Stage } from './minimize-run.ts';
 import { outcomeText, type Rerun, type Rerunner } from './rerunner.ts';
+import { isWithin, sizeOf } from './run-size.ts';
 import { configOf, cutAt, pinnedConfig, type Schedule, scheduleOf } from './schedule.ts';
+import { scriptsOf } from './violation-scripts.ts';
 
 /** The CPU time, in trials, that may have been used when each stage ends. The evidence takes two more runs. */
-const maxTrials: Readonly<Record<Stage, number>> = { cut: 5, faults: 11, load: 14 };
+const maxTrials: Readonly<Record<Stage, number>> = { cut: 5, faults: 11, script: 15, load: 18 };
 
 export interface ExplainOptions {
   /** The run's test, with its seed. */
@@ -38,6 +40,8 @@ export interface ExplainOptions {
   readonly plan: TestPlan;
   readonly rerunner: Rerunner;
   readonly onStep: (text: string) => void;
+  /** A bisection needs the workload, whose calls vary with the seed. */
+  readonly keepsWorkload: boolean;
 }
 
 export interface FailingRun extends Failure {
@@ -59,44 +63,54 @@ export async function explainRun(
   original: FocusedRun,
   options: ExplainOptions,
 ): Promise<MinimalRun | NotReproduced> {
-  const { config, plan, rerunner, onStep } = options;
+  const { config, plan, rerunner, onStep, keepsWorkload } = options;
   const wanted = mainViolation(original);
-  let best: FailingRun | undefined;
+  const maxSize = sizeOf(original.history);
   const pinned = pinnedConfig(config, plan);
   let faultFree: FaultFreeReruns = { runs: 0 };
   const attempt = async (
     schedule: Schedule,
     step: string,
+    best?: FailingRun,
     stage?: Stage,
   ): Promise<FailingRun | undefined> => {
     const isControl = stage === 'faults' && schedule.injections.length === 0;
-    const rerun = await rerunner.run(configOf(pinned, schedule));
+    const rerun = await rerunner.run(configOf(pinned, schedule), { script: schedule.script });
     const failure = failureOf(rerun, schedule, original, best);
-    best = failure ?? best;
     if (failure === undefined && isControl) faultFree = withRerun(faultFree, rerun, wanted ?? {});
-    if (rerun.outcome !== 'canceled') onStep(`${step}: ${failure ? 'still fails' : outcomeText(rerun)}`);
+    const growth = failure === undefined || isWithin(failure.size, maxSize) ? '' : ', but in a larger run';
+    if (rerun.outcome !== 'canceled')
+      onStep(`${step}: ${failure ? 'still fails' : outcomeText(rerun)}${growth}`);
     return failure;
   };
   // Scripted operations have no schedule to vary.
   const canVary = plan.script === undefined;
   const whole = scheduleOf(original, config, plan);
+  let cut: FailingRun | undefined;
   for (const endMs of canVary ? earlyEnds(whole, wanted?.atMs) : [])
-    best ??= await attempt(cutAt(whole, endMs), `cut at ${momentText(endMs * nanosPerMs, 2)}`);
-  if (best === undefined) {
-    const replay = await rerunner.run(config, { isKept: true });
-    if (replay.outcome !== 'violation') return replay;
-    best = failureOf(replay, scheduleOf(replay.run, config, plan), original);
-    if (best === undefined) return { outcome: 'no violation', directory: replay.directory };
-    onStep('the exact run: reproduced');
-  }
-  const hasBudget = (stage: Stage): boolean => rerunner.runsLeft(maxTrials[stage]) >= 1;
-  const { smallest, withFullLoad, hasTriedEachFault } = canVary
-    ? await minimizeRun(best, { attempt, hasBudget })
-    : { smallest: best, withFullLoad: best, hasTriedEachFault: false };
+    cut ??= await attempt(cutAt(whole, endMs), `cut at ${momentText(endMs * nanosPerMs, 2)}`);
+  const first = cut ?? (await replayExactly(original, options));
+  if ('outcome' in first) return first;
+  const minimized = canVary
+    ? await minimizeRun(first, {
+        attempt,
+        maxSize,
+        hasBudget: (stage) => rerunner.runsLeft(maxTrials[stage]) >= 1,
+        scriptsOf: ({ run, violation: { counterexample } }) =>
+          counterexample === undefined || keepsWorkload ? [] : scriptsOf(run, counterexample),
+      })
+    : { smallest: first, withFullLoad: first, hasTriedEachFault: false };
+  const { withFullLoad, hasTriedEachFault } = minimized;
+  const smallest = minimized.smallest ?? (cut === undefined ? first : await replayExactly(original, options));
+  if ('outcome' in smallest) return smallest;
   await rerunner.discardAllBut(smallest.directory);
   rememberStart(['plan', identityOf(parseSavedConfig(smallest.run.plan.config))]);
   const sentence = stepsSentence(smallest.run, smallest.violation);
-  const faultNeed = faultNeedText(smallest.run, smallest.violation, faultFree, hasTriedEachFault);
+  const fewestFaults = withFullLoad.schedule.injections.length;
+  const faultNeed =
+    fewestFaults < smallest.schedule.injections.length
+      ? `A larger run had the violation with ${fewestFaults === 0 ? 'no fault' : `only ${plural(fewestFaults, 'fault')}`}.`
+      : faultNeedText(smallest.run, smallest.violation, faultFree, hasTriedEachFault);
   await saveAnswer(
     { ...smallest, sentence, faultNeed },
     { ...findingOf({ ...withFullLoad.run, focus: original.focus }, config, plan), violation: sentence },
@@ -104,6 +118,18 @@ export async function explainRun(
   const advice = rerunner.runsLeft(Infinity) < 1 ? ' A longer --time-budget allows more.' : '';
   const reduction = `${reductionText(original, smallest)} in ${plural(rerunner.runs, 'rerun')}.${advice}`;
   return { outcome: 'explained', ...smallest, sentence, faultNeed, reduction };
+}
+
+async function replayExactly(
+  original: FocusedRun,
+  { config, plan, rerunner, onStep }: ExplainOptions,
+): Promise<FailingRun | NotReproduced> {
+  const replay = await rerunner.run(config, { isKept: true });
+  if (replay.outcome !== 'violation') return replay;
+  const failure = failureOf(replay, scheduleOf(replay.run, config, plan), original);
+  if (failure === undefined) return { outcome: 'no violation', directory: replay.directory };
+  onStep('the exact run: reproduced');
+  return failure;
 }
 
 function withRerun(before: FaultFreeReruns, rerun: Rerun, wanted: ViolationName): FaultFreeReruns {
@@ -142,7 +168,8 @@ function failureOf(
   const [before, left] = [best?.schedule.injections.length ?? Infinity, schedule.injections.length];
   const isSimpler = left < before && (left === 0 || before - left > 1);
   const isShorter = schedule.endMs < Math.min(best?.schedule.endMs ?? 0, wanted.atMs ?? 0);
-  const mayChange = isSimpler || isShorter || !known.includes(storyOf(wanted));
+  const mayChange =
+    schedule.script !== undefined || isSimpler || isShorter || !known.includes(storyOf(wanted));
   const violation = followedViolation(
     violationsIn(run),
     wanted,
@@ -150,13 +177,16 @@ function failureOf(
   );
   if (violation === undefined) return undefined;
   const { atMs, counterexample } = violation;
+  const isVaguer = counterexample?.mayBeLost === true && wanted.counterexample?.mayBeLost !== true;
+  if (isVaguer && schedule.script !== undefined) return undefined;
   const occurred = occurredAt(run, violation);
   const times = defined({
     atMs,
     occurredMs: occurred && occurred / nanosPerMs,
     fromMs: counterexample && counterexample.from / nanosPerMs,
   });
-  return { directory, run, violation, schedule, bystanders: bystandersOf(run, violation), ...times };
+  const bystanders = bystandersOf(run, violation);
+  return { directory, run, violation, schedule, bystanders, size: sizeOf(run.history), ...times };
 }
 
 /** `Reduced from 9 faults and 640 operations to 1 fault and 12 operations`. Names only what has decreased. */

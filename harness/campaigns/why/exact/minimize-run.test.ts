@@ -1,5 +1,6 @@
-import { expect, it } from 'vitest';
+import { assert, describe, expect, it } from 'vitest';
 import { earlyEnds, type Failure, minimizeRun } from './minimize-run.ts';
+import type { RunSize } from './run-size.ts';
 import { type Schedule, startOf } from './schedule.ts';
 
 /** A fault every 2 s, which lasts 1 s. */
@@ -14,18 +15,22 @@ const schedule: Schedule = {
   reseed: [],
 };
 const bystanders = { threads: [1, 2], keys: ['k1'] };
+const size = { operations: 300, lengthMs: 30_000 };
 const times = { fromMs: 16_200, atMs: 16_500 };
 
 async function minimize(fails: (schedule: Schedule) => boolean, when: object = times, maxRuns = 40) {
   let runs = 0;
-  const failure = (failing: Schedule): Failure => ({ schedule: failing, bystanders, ...when });
+  const failure = (failing: Schedule): Failure => ({ schedule: failing, bystanders, size, ...when });
   const { smallest, withFullLoad, hasTriedEachFault } = await minimizeRun(failure(schedule), {
+    maxSize: size,
+    scriptsOf: () => [],
     hasBudget: (stage) => runs < maxRuns + (stage === 'load' ? 5 : 0),
     async attempt(candidate) {
       runs++;
       return fails(candidate) ? failure(candidate) : undefined;
     },
   });
+  assert(smallest);
   expect(fails(smallest.schedule)).toBe(true);
   expect(withFullLoad.schedule).toMatchObject({ stopClients: [], stopKeys: [] });
   return { ...smallest.schedule, hasTriedEachFault, faults: smallest.schedule.injections.map(startOf) };
@@ -73,6 +78,47 @@ it('tries other seeds before it concludes that a fault is needed', async () => {
   );
   expect(faults).toEqual([16_000]);
   expect(reseed).toEqual(['1@2000ms']);
+});
+
+describe('the size of the result', () => {
+  const script = { nodes: [], faults: [], seed: 1, lengthMs: 900, calls: [], operations: [] };
+
+  /** `sizeOf` is undefined for a run without the violation. */
+  async function smallestWith(sizeOf: (schedule: Schedule) => RunSize | undefined) {
+    const original: Failure = { schedule, bystanders, size, ...times };
+    const { smallest } = await minimizeRun(original, {
+      maxSize: size,
+      scriptsOf: () => [script],
+      hasBudget: () => true,
+      async attempt(candidate) {
+        const own = has(candidate, 16_000) ? sizeOf(candidate) : undefined;
+        return own && { ...original, schedule: candidate, size: own };
+      },
+    });
+    return smallest;
+  }
+
+  it.each([
+    { operations: 301, lengthMs: 1_000 },
+    { operations: 10, lengthMs: 30_001 },
+  ])('is that of the original if all reruns have %o', async (larger) => {
+    expect(await smallestWith(() => larger)).toMatchObject({ size, schedule });
+  });
+
+  it('does not grow when load is removed', async () => {
+    const smallest = await smallestWith((each) =>
+      each.script ? undefined : { operations: each.stopKeys.length > 0 ? 200 : 100, lengthMs: 20_000 },
+    );
+    expect(smallest?.size.operations).toBe(100);
+  });
+
+  it('is that of a script, even if it takes larger runs and another seed to get there', async () => {
+    const smallest = await smallestWith((each) => {
+      if (each.script === undefined) return { ...size, operations: 400 };
+      return each.reseed.length > 0 ? { operations: 2, lengthMs: 900 } : undefined;
+    });
+    expect([smallest?.size.operations, smallest?.schedule.injections.length]).toEqual([2, 1]);
+  });
 });
 
 it('the first reruns are cut short, whether or not the violation has a time', () => {

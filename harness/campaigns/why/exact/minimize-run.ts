@@ -1,11 +1,13 @@
-// Minimizes a deterministic run: cuts it at the violation, then removes faults, clients and keys. A change is kept only if the
-// run still fails, and changes late in the run are tried first, because everything before them stays identical.
+// Minimizes a deterministic run: cuts it at the violation, removes faults, and then replaces or reduces its load. A change is kept only
+// if the run still fails, and changes late in the run are tried first, because everything before them stays identical.
 
 import { plural } from '../../../../checkers/plural.ts';
 import { momentText } from '../../../../reports/text/time-text.ts';
 import { nanosPerMs } from '../../../core/time/clock.ts';
+import type { FaultRecording } from '../../../plan/faults/fault-recording.ts';
 import { fromTime } from '../../../plan/faults/variations.ts';
 import type { Bystanders } from '../../runner/run-violation.ts';
+import { isWithin, type RunSize } from './run-size.ts';
 import { cutAt, type Injection, reseededAt, type Schedule, slackMs, startOf } from './schedule.ts';
 
 /** A run with the violation. */
@@ -17,19 +19,25 @@ export interface Failure {
   /** When it happened. The history may prove its kind only later. */
   readonly occurredMs?: number;
   readonly bystanders: Bystanders;
+  readonly size: RunSize;
 }
 
-export type Stage = 'cut' | 'faults' | 'load';
+export type Stage = 'cut' | 'faults' | 'script' | 'load';
 
 export interface MinimizeOptions<F extends Failure> {
-  /** Runs the schedule, and resolves to undefined if it does not show the violation. `step` describes the change. */
-  readonly attempt: (schedule: Schedule, step: string, stage?: Stage) => Promise<F | undefined>;
+  /** Runs the schedule, and resolves to undefined if it does not show the violation of `best`. `step` describes the change. */
+  readonly attempt: (schedule: Schedule, step: string, best: F, stage?: Stage) => Promise<F | undefined>;
+  /** The scripts that may replace a run's workload, the smallest first. */
+  readonly scriptsOf: (failure: F) => readonly FaultRecording[];
+  /** The size of the user's run. The search may pass through larger ones, since clients get more done with fewer faults. */
+  readonly maxSize: RunSize;
   /** Whether the stage may start another run. */
   readonly hasBudget: (stage: Stage) => boolean;
 }
 
 export interface Minimized<F> {
-  readonly smallest: F;
+  /** Undefined if every failing rerun exceeded `maxSize`. */
+  readonly smallest: F | undefined;
   /** The smallest run that still has all clients and keys. It is the more likely one to fail with other seeds. */
   readonly withFullLoad: F;
   /** False if the budget ended before the search had tried to remove each fault. */
@@ -40,6 +48,8 @@ export interface Minimized<F> {
 const minSavingMs = 250;
 /** Removing a fault changes the rest of the run, so one valid rerun does not show that the fault is needed. */
 const faultRounds = 3;
+/** With few operations, it is often chance whether a fault hits one. */
+const scriptRounds = 3;
 
 /** Without a time, the first reruns cover these shares of the run. */
 const earlyShares = [1 / 8, 1 / 3];
@@ -60,14 +70,19 @@ export async function minimizeRun<F extends Failure>(
   await search.dropLateFaults();
   const hasTriedEachFault = await search.removeFaults();
   const withFullLoad = search.best;
-  await search.trim();
-  await search.removeLoad();
   await search.dropLateFaults();
-  return { smallest: search.best, withFullLoad, hasTriedEachFault };
+  if (!(await search.replaceLoad())) {
+    await search.trim();
+    await search.removeLoad();
+    await search.dropLateFaults();
+  }
+  return { smallest: search.smallest, withFullLoad, hasTriedEachFault };
 }
 
 class Search<F extends Failure> {
   best: F;
+  /** The latest `best` that is no larger than the user's run. */
+  smallest: F | undefined;
   readonly #options: MinimizeOptions<F>;
   readonly #tried = new Set<string>();
   /** The stages that have left out a rerun for lack of budget. */
@@ -75,6 +90,7 @@ class Search<F extends Failure> {
 
   constructor(original: F, options: MinimizeOptions<F>) {
     this.best = original;
+    this.smallest = isWithin(original.size, options.maxSize) ? original : undefined;
     this.#options = options;
     this.#tried.add(JSON.stringify(original.schedule));
   }
@@ -120,6 +136,23 @@ class Search<F extends Failure> {
       if (round === 0) isComplete = !this.#hasSkipped.has('faults');
     }
     return isComplete;
+  }
+
+  /** Resolves to whether a script shows the violation. */
+  async replaceLoad(): Promise<boolean> {
+    const { schedule } = this.best;
+    const scripts = this.#options.scriptsOf(this.best);
+    for (let round = 0; round < scriptRounds; round++) {
+      for (const script of scripts) {
+        const scripted = { ...schedule, script };
+        const step = `${plural(script.operations?.length ?? 0, 'operation')} in ${timeText(script.lengthMs)}`;
+        const fails = await (round === 0
+          ? this.#try(scripted, step, 'script')
+          : this.#try(reseededAt(scripted, 0, round), `${step}, new seed`, 'script'));
+        if (fails) return true;
+      }
+    }
+    return false;
   }
 
   /** Removes the slack after the violation. */
@@ -176,9 +209,16 @@ class Search<F extends Failure> {
       return false;
     }
     this.#tried.add(name);
-    const failure = await this.#options.attempt(schedule, step, stage);
-    this.best = failure ?? this.best;
-    return failure !== undefined;
+    const { attempt, maxSize } = this.#options;
+    const failure = await attempt(schedule, step, this.best, stage);
+    if (failure === undefined) return false;
+    // Less load can make a run larger, because its phases wait for calls to succeed.
+    const { operations, lengthMs } = this.best.size;
+    const hasGrown = !isWithin(failure.size, { operations, lengthMs: Math.max(lengthMs, maxSize.lengthMs) });
+    if (hasGrown && (stage === 'script' || stage === 'load')) return false;
+    this.best = failure;
+    if (isWithin(failure.size, maxSize)) this.smallest = failure;
+    return true;
   }
 }
 

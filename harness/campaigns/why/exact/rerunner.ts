@@ -2,12 +2,14 @@
 // which is at most the original's.
 
 import { existsSync } from 'node:fs';
-import { readdir, rm } from 'node:fs/promises';
+import { copyFile, mkdir, readdir, rm, writeFile } from 'node:fs/promises';
 import { join, relative, sep } from 'node:path';
 import { shortened, singleLine } from '../../../../reports/text/safe-text.ts';
 import { EnvironmentError } from '../../../core/errors.ts';
 import { treeCpuMs } from '../../../core/process/cpu-time.ts';
 import type { SavedConfig } from '../../../plan/config/saved-config.ts';
+import type { FaultRecording } from '../../../plan/faults/fault-recording.ts';
+import { faultFileText } from '../../../plan/faults/recorded-faults.ts';
 import { toArgv } from '../../../plan/flags/config-command.ts';
 import { exitCodes } from '../../../run/exit-codes.ts';
 import type { TestRun } from '../../../run/finished-run.ts';
@@ -15,6 +17,7 @@ import type { TestPlan } from '../../../run/test-plan.ts';
 import { readCheckedRun } from '../../runner/read-checked-run.ts';
 import { TestRunner } from '../../runner/test-runner.ts';
 import { simulateStore } from '../../simulation/simulate-store.ts';
+import { replayedFaultsFile } from '../../simulation/store-of-run.ts';
 
 export type Rerun =
   | { readonly outcome: 'violation'; readonly directory: string; readonly run: TestRun }
@@ -29,6 +32,12 @@ export interface RerunnerOptions {
   readonly signal: AbortSignal;
   /** When the time budget ends, by `performance.now()`. */
   readonly deadline: number;
+}
+
+interface RunOptions {
+  /** Keeps the directory even if the run has no violation. */
+  readonly isKept?: boolean;
+  readonly script?: FaultRecording | undefined;
 }
 
 /** Limits the number of runs if they cost almost nothing. */
@@ -64,14 +73,13 @@ export class Rerunner implements AsyncDisposable {
     return Math.min(byCpu, (deadline - performance.now()) / this.#recent.ms - reserved);
   }
 
-  /** The directory of a run without a violation is deleted, unless `isKept`. */
-  async run(config: SavedConfig, { isKept = false } = {}): Promise<Rerun> {
+  async run(config: SavedConfig, { isKept = false, script }: RunOptions = {}): Promise<Rerun> {
     if (this.#options.signal.aborted) return { outcome: 'canceled' };
     const name = `run-${++this.runs}`;
     const [cost, began, runs] = [costMs(), performance.now(), this.runs];
     const others = this.#active++;
     try {
-      const rerun = await this.#execute(config, name);
+      const rerun = await (script ? this.#executeScript(config, name, script) : this.#execute(config, name));
       if (rerun.outcome === 'no violation' && !isKept) await this.#remove(name);
       return rerun.outcome !== 'violation' && this.#options.signal.aborted ? { outcome: 'canceled' } : rerun;
     } finally {
@@ -104,6 +112,17 @@ export class Rerunner implements AsyncDisposable {
 
   #remove(name: string): Promise<void> {
     return rm(join(this.#options.directory, name), { recursive: true, force: true });
+  }
+
+  async #executeScript(config: SavedConfig, name: string, script: FaultRecording): Promise<Rerun> {
+    const directory = join(this.#options.directory, name);
+    const faults = join(directory, 'faults.json');
+    await mkdir(directory, { recursive: true });
+    await writeFile(faults, faultFileText(script));
+    const rerun = await this.#execute({ ...config, faults }, name);
+    // With its own copy, the run still replays after it has been moved.
+    if (rerun.outcome === 'violation') await copyFile(faults, join(rerun.directory, replayedFaultsFile));
+    return rerun;
   }
 
   async #execute(config: SavedConfig, name: string): Promise<Rerun> {

@@ -4,6 +4,7 @@ import { phases } from '../../../../checkers/faults/fault-spans.ts';
 import { nanosPerMs } from '../../../core/time/clock.ts';
 import { type SavedConfig, without } from '../../../plan/config/saved-config.ts';
 import {
+  type FaultRecording,
   faultRecording,
   nemesisValues,
   type RecordedCall,
@@ -31,6 +32,8 @@ export interface Schedule {
   readonly stopClients: readonly string[];
   readonly stopKeys: readonly string[];
   readonly reseed: readonly string[];
+  /** Replaces the workload and the phases, and has the injections at times of its own. */
+  readonly script?: FaultRecording;
 }
 
 /** Time to leave after the violation in a changed run, which may show it later. */
@@ -85,16 +88,19 @@ export function pinnedConfig(config: SavedConfig, plan: TestPlan): SavedConfig {
   };
 }
 
-/** `pinned` comes from {@link pinnedConfig}. */
+/** `pinned` comes from {@link pinnedConfig}. A script is not a part of the config, because it needs a file. */
 export function configOf(pinned: SavedConfig, schedule: Schedule): SavedConfig {
   const { injections, endMs, stopClients, stopKeys, reseed } = schedule;
+  const reseeds = reseed.length > 0 && { reseed };
+  if (schedule.script !== undefined)
+    return { ...without(pinned, 'nemesis', 'timeLimitMs', 'failFast'), ...reseeds };
   const calls = injections.flat().toSorted((a, b) => a.atMs - b.atMs);
   const warmUpMs = Math.min(pinned.warmUpMs ?? 0, Math.max(0, Math.ceil(endMs) - 1));
   return {
     ...endingAt(withFaultCalls({ ...pinned, warmUpMs }, calls), endMs),
     ...(stopClients.length > 0 && { stopClients }),
     ...(stopKeys.length > 0 && { stopKeys }),
-    ...(reseed.length > 0 && { reseed }),
+    ...reseeds,
   };
 }
 

@@ -1,0 +1,162 @@
+// Scripts that replace the workload of a deterministic run with the few operations of its violation.
+
+import type { Counterexample } from '../../../../checkers/counterexample.ts';
+import { phases } from '../../../../checkers/faults/fault-spans.ts';
+import type { History } from '../../../../checkers/history/history.ts';
+import type { Operation } from '../../../../checkers/history/operation.ts';
+import { proofIds } from '../../../../reports/model/mentioned-operations.ts';
+import { writersOf } from '../../../../reports/model/open-writers.ts';
+import { clientNodes } from '../../../core/roles.ts';
+import { nanosPerMs } from '../../../core/time/clock.ts';
+import {
+  type FaultRecording,
+  faultRecording,
+  type RecordedCall,
+  type RecordedOperation,
+} from '../../../plan/faults/fault-recording.ts';
+import type { PlanSummary, TestRun } from '../../../run/finished-run.ts';
+import { recordedCalls } from '../../fuzz/register/shrink/recorded-scenario.ts';
+import { asWrite, endTimes } from '../script-of-run.ts';
+
+type Run = Pick<TestRun, 'plan' | 'history'>;
+type TimedOperation = RecordedOperation & { readonly tookMs: number };
+type ShortenedPauses = 'all' | 'after the faults' | 'none';
+
+/** Longer pauses would dwarf the faults in a diagram. */
+const maxPauseMs = 300;
+const witnessDelayMs = 100;
+
+/**
+ * The smallest first. A fault makes the same random choices only at its original time, and a store may need the pauses for its
+ * elections, or the other operations on the key for its state.
+ */
+export function scriptsOf(run: Run, found: Counterexample): readonly FaultRecording[] {
+  if (!acceptsAnyCalls(run.plan)) return [];
+  const { history } = run;
+  const onKey = history.operations().filter(({ id }) => history.key(id) === found.key);
+  const ids = provingIds(history, found, onKey);
+  const proof = ids.map((id) => {
+    const operation = operationAt(run, id);
+    const isSetup = id < found.culprit && history.type(Math.max(id, history.partner(id))) === 'ok';
+    return isSetup && found.shape !== 'double-cas' ? { ...operation, ...asWrite(operation) } : operation;
+  });
+  const operations = [...proof, ...witnessOf(run, found, proof)];
+  const earlier = onKey.map(({ id }) => id).filter((id) => id < found.culprit);
+  const wholeKey = sorted([...earlier, ...ids, ...(found.context ?? [])]).map((id) => operationAt(run, id));
+  return [
+    recordingOf(run, operations, 'all'),
+    recordingOf(run, operations, 'after the faults'),
+    recordingOf(run, operations, 'none'),
+    recordingOf(run, wholeKey, 'none'),
+  ];
+}
+
+/** A last read at the node that had the newer value, which shows that a stale read is not a lost write. */
+function witnessOf(
+  run: Run,
+  found: Counterexample,
+  proof: readonly TimedOperation[],
+): readonly TimedOperation[] {
+  const newer = found.operations.findLast(({ id }) => id !== found.culprit);
+  if (found.shape !== 'stale-read' || newer === undefined) return [];
+  const { thread } = operationAt(run, newer.id);
+  return [{ ...operationAt(run, found.culprit), thread, atMs: endOf(proof) + witnessDelayMs }];
+}
+
+function endOf(calls: readonly RecordedCall[]): number {
+  return calls.reduce((ms, { atMs, tookMs }) => Math.max(ms, atMs + tookMs), 0);
+}
+
+/** Other checkers rely on their workload to set up accounts, drain queues or wait for replicas, and would blame the store if it did not. */
+function acceptsAnyCalls({ checker: spec }: PlanSummary): boolean {
+  if (spec?.checker === 'set' || spec?.checker === 'counter') return (spec.allow ?? []).length === 0;
+  return spec?.checker === 'linearizable' || spec?.checker === 'ids';
+}
+
+/** The counterexample, and the operations that tell its kind, without those that only repeat an observation. */
+function provingIds(history: History, found: Counterexample, onKey: readonly Operation[]): readonly number[] {
+  const { operations, among = [], shape } = found;
+  const finalIndex = phases(history).find(({ name }) => name === 'final')?.index ?? Infinity;
+  const observationOf = (id: number): string => {
+    const { f, value, node } = history.op(id);
+    return JSON.stringify([f, value, history.operation(id)?.result, id > finalIndex || node]);
+  };
+  const ids = [...operations.map(({ id }) => id), ...among, ...writersOf(found, history).keys()];
+  const finalReads =
+    shape === 'lost-write' ? onKey.filter(({ id, result }) => id > finalIndex && result) : [];
+  const observed = new Set(ids.map(observationOf));
+  for (const id of [...proofIds(found, history), ...finalReads.map((read) => read.id)]) {
+    if (!observed.has(observationOf(id))) ids.push(id);
+    observed.add(observationOf(id));
+  }
+  return sorted(ids);
+}
+
+function sorted(ids: readonly number[]): readonly number[] {
+  return [...new Set(ids)].sort((a, b) => a - b);
+}
+
+/** A client may have followed the leader, so the call goes to a thread that starts at the node which answered. */
+function operationAt({ plan, history }: Run, id: number): TimedOperation {
+  const { time, process, f, key, value } = history.op(id);
+  const end = history.op(Math.max(id, history.partner(id)));
+  const nodes = clientNodes(plan);
+  const own = Number(process) % plan.concurrency;
+  const position = nodes.indexOf(end.node ?? '');
+  const moved = position === -1 ? [] : [own - (own % nodes.length) + position, position];
+  return {
+    atMs: time / nanosPerMs,
+    tookMs: (end.time - time) / nanosPerMs,
+    thread: moved.find((thread) => thread < plan.concurrency) ?? own,
+    f,
+    ...(key !== undefined && { key }),
+    ...(value !== undefined && { value }),
+  };
+}
+
+/** The faults with their heals, and the phase marks, by which a checker knows a final read. */
+function nemesisCalls({ plan: { concurrency }, history }: Run): readonly RecordedCall[] {
+  const indexes = Array.from({ length: history.length }, (_, index) => index);
+  const ends = endTimes(history, new Set(indexes.filter((index) => history.isNemesis(index))));
+  const faults = recordedCalls(history, { concurrency, only: new Set() }).map(({ thread: _, ...call }) => ({
+    ...call,
+    tookMs: (ends.get(call.atMs) ?? call.atMs) - call.atMs,
+  }));
+  const marks = phases(history)
+    .filter(({ name }) => name === 'main' || name === 'final')
+    .map(({ name, time }) => ({ atMs: Math.floor(time / nanosPerMs), tookMs: 0, f: 'phase', value: name }));
+  return [...marks, ...faults].sort((a, b) => a.atMs - b.atMs);
+}
+
+function recordingOf(
+  run: Run,
+  operations: readonly TimedOperation[],
+  shortened: ShortenedPauses,
+): FaultRecording {
+  const endMs = endOf(operations);
+  const calls = nemesisCalls(run).filter(({ atMs }) => atMs <= endMs);
+  const faultsEndMs = endOf(calls.filter(({ f }) => f !== 'phase'));
+  const fromMs = { all: 0, 'after the faults': faultsEndMs, none: Infinity }[shortened];
+  const newTime = shortenPauses([...calls, ...operations], fromMs);
+  return {
+    ...faultRecording(run.plan, run.history),
+    lengthMs: Math.ceil(newTime(endMs)),
+    calls: calls.map((call) => ({ ...call, atMs: newTime(call.atMs) })),
+    operations: operations.map(({ tookMs: _, ...call }) => ({ ...call, atMs: newTime(call.atMs) })),
+  };
+}
+
+/** Maps old times to new ones. A pause is a time in which none of the calls is in progress. */
+function shortenPauses(calls: readonly RecordedCall[], fromMs: number): (ms: number) => number {
+  const cuts: { readonly atMs: number; readonly savedMs: number }[] = [];
+  let [busyUntilMs, savedMs] = [fromMs, 0];
+  for (const { atMs, tookMs } of calls.toSorted((a, b) => a.atMs - b.atMs)) {
+    const excessMs = atMs - busyUntilMs - maxPauseMs;
+    if (excessMs > 0) {
+      savedMs += excessMs;
+      cuts.push({ atMs, savedMs });
+    }
+    busyUntilMs = Math.max(busyUntilMs, atMs + tookMs);
+  }
+  return (ms) => ms - (cuts.findLast(({ atMs }) => atMs <= ms)?.savedMs ?? 0);
+}
