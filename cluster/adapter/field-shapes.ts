@@ -82,6 +82,7 @@ export const fieldShapes: Readonly<Record<ShapedField, Shape>> = {
   dataFiles: strings('*.wal'),
   syncsLater: aBoolean,
   leaderless: aBoolean,
+  fixedPrimary: aBoolean,
   raft: aBoolean,
   raftMessage: aFunction,
   protoFiles: strings('proto/raft.proto'),

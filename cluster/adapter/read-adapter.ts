@@ -27,13 +27,14 @@ function readByVersion(written: unknown, source: string | undefined): AdapterRea
   const pin = parsePin(adapter.faultline);
   if (pin === undefined) return findNewerPin(adapter.faultline) ?? readUnpinned(adapter, source);
   const hasSteps = stepFields.some((field) => Reflect.get(adapter, field) !== undefined);
+  const hasFixedPrimary = adapter.fixedPrimary === true && adapter.raft !== true;
   return (
     findMemberError(adapter) ?? {
       adapter,
       hasRoles: adapter.roles !== undefined || adapter.compose !== undefined,
       ...(hasSteps && { actions: { runsByDefault: true, problem: findActionError(Object(adapter)) } }),
       hasStrictSettings: true,
-      complete: (build) => ({ ...build(), pin }),
+      complete: (build) => ({ ...build(), pin, ...(hasFixedPrimary && { hasFixedPrimary }) }),
     }
   );
 }

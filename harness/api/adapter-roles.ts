@@ -9,6 +9,7 @@ export const systemFields = [
   'settings',
   'egress',
   'usualFaults',
+  'fixedPrimary',
   'connect',
   'disconnect',
   'alwaysReconnect',

@@ -164,6 +164,8 @@ export interface Store<Connection = StoreNode> {
   readonly egress?: boolean;
   /** Set if the store has no leader. Without this or `leads`, Faultline infers a leader from the traffic. */
   readonly leaderless?: boolean;
+  /** Set if no node ever takes over from the primary, so that tests do not wait for a failover. It needs a pin, and `raft: true` overrides it. */
+  readonly fixedPrimary?: boolean;
   /** The default faults, in `--nemesis` syntax: `['partition', 'kill:all', 'kill:leader']`. */
   readonly usualFaults?: readonly string[];
   /** Patterns that must never appear in a node's log, such as `/panic|assertion failed|DATA RACE/`. A match is a violation. */

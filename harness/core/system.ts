@@ -54,6 +54,8 @@ export interface RunnableNodes extends Omit<api.RunnableNodes, Defaulted | 'excu
   readonly misspelledFields?: readonly MisspelledField[];
   /** The version that its adapter was written for. */
   readonly pin?: PinnedVersion;
+  /** No node ever takes over from its primary. */
+  readonly hasFixedPrimary?: true;
   /** Its adapter has no pin, and sets a field that version 0.7 introduced. */
   readonly usesFieldOf07?: true;
   /** Reports each own switch once, until the result is disposed of. Absent with a pin. */

@@ -173,7 +173,12 @@ function claimsOf(
   test: Parameters<typeof stateLossesOf>[0],
 ): Pick<
   PlanSummary,
-  'strictCas' | 'misspelledFields' | 'stateLosses' | 'unsyncedNodes' | 'nodesAvailableWithMajority'
+  | 'strictCas'
+  | 'hasFixedPrimary'
+  | 'misspelledFields'
+  | 'stateLosses'
+  | 'unsyncedNodes'
+  | 'nodesAvailableWithMajority'
 > {
   const available = rolesOf(test.system, test.nodes).flatMap(({ system, nodes }) =>
     system.availableWithMajority ? nodes : [],
@@ -183,6 +188,7 @@ function claimsOf(
     ...(misspelledFields.length > 0 && { misspelledFields }),
     ...(available.length > 0 && { nodesAvailableWithMajority: available }),
     ...(test.system.strictCas && { strictCas: true }),
+    ...(test.system.hasFixedPrimary && { hasFixedPrimary: true }),
     ...stateLossesOf(test),
   };
 }

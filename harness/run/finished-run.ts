@@ -29,6 +29,8 @@ export interface PlanSummary extends api.PlanSummary, PlannedAdditions {
   readonly isKnownRaft?: true;
   /** The adapter declares that a `cas` is refused only if the value differs. */
   readonly strictCas?: true;
+  /** The adapter declares that no node ever takes over from the primary. */
+  readonly hasFixedPrimary?: true;
   /** Absent if the adapter has none. */
   readonly misspelledFields?: readonly MisspelledField[];
   /** Present if the test can show a failover: how long its first one waits, or 0 if it begins with none. */

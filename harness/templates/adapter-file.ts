@@ -16,6 +16,10 @@ const start = `  // The command that runs one node. Replace it with your own ser
   ],
 `;
 
+const fixedPrimary = `  // Remove this line if another node can take over when the primary fails.
+  fixedPrimary: true,
+`;
+
 const registerFunctions = `  // read returns the value, or null if the key is absent.
   read: ({ url }, key, signal) => request(url, { f: 'read', key }, signal),
   // write gets an integer, and returns once the store has acknowledged it.
@@ -74,7 +78,7 @@ ${isTyped ? "import { defineAdapter } from 'faultline';\n\n" : ''}${client?.buil
   faultline: '${latestPin}',
   name: 'my-store',
 
-${[startMembers ?? exampleStart, ...members].join('\n')}}${isTyped ? ')' : ''};
+${[startMembers ?? exampleStart + fixedPrimary, ...members].join('\n')}}${isTyped ? ')' : ''};
 ${client === undefined ? requestFunction(isTyped) : ''}`;
   return { path, text };
 }

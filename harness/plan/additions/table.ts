@@ -112,7 +112,7 @@ export const additionNames = Object.keys(additions) as readonly AdditionName[];
 /** Its seeds give the same runs in every version. */
 const ofBuiltInRegister: readonly AdditionName[] = ['laps', 'recovery-wait', 'last-look', 'control-run'];
 
-type VersionedSystem = Pick<System, 'isBuiltIn' | 'pin' | 'usesFieldOf07'>;
+type VersionedSystem = Pick<System, 'isBuiltIn' | 'pin' | 'usesFieldOf07' | 'hasFixedPrimary'>;
 
 /** Undefined for the built-in register. */
 export function versionOf(config: TestConfig, system: VersionedSystem): TestVersion | undefined {
@@ -132,6 +132,7 @@ export function asksFor(name: AdditionName, config: ResolvedConfig, system: Vers
   const version = versionOf(config, system);
   if (name === 'failover') {
     if (config.failoverTimeoutMs !== undefined) return config.failoverTimeoutMs > 0;
+    if (system.hasFixedPrimary) return false;
     // A service with actions seldom has a leader.
     if (config.workload === actions || (!isPin(version) && hadNoFailover(config))) return false;
   }
