@@ -1,4 +1,5 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { addedField } from '../../checkers/history/added-calls.ts';
 import { History } from '../../checkers/history/history.ts';
 import type { Op } from '../../checkers/history/operation.ts';
 import type { Json } from '../../checkers/json.ts';
@@ -31,11 +32,30 @@ function statusAfter(...ops: readonly Op[]): RunStatus {
 describe('the live line', () => {
   it.each([
     [[phase(0, 'warm-up'), read(3.2)], 'warm-up 3/30 s'],
-    [[phase(5, 'main'), read(31.5)], 'main phase 30/30 s'],
+    [[phase(5, 'main'), read(31.5)], 'main phase 31/31 s'],
     [[phase(30, 'recovery'), read(34.5)], 'recovery 4 s'],
     [[phase(35, 'final'), read(36)], 'final reads 1 s'],
-  ])('names the phase and never counts past the time limit (%#)', (ops, expected) => {
+  ])('names the phase and never counts past its total (%#)', (ops, expected) => {
     expect(statusAfter(...ops).line(79)).toBe(`${expected} · 0 ok, 0 failed, 0 unknown, 0/s, 1 in flight`);
+  });
+
+  it('counts the wait for a failover: its timeout at first, and then the time that it took', () => {
+    const status = new RunStatus({ ...summary, failoverTimeoutMs: 20_000 }, false);
+    status.stage = 'operations';
+    const call = (seconds: number, f: string, ext = {}) =>
+      op(seconds, { process: 'nemesis', type: 'invoke', f, ext });
+    const added = { [addedField]: 'failover' };
+    const ops = [
+      phase(5, 'main'),
+      call(5, 'start-partition', added),
+      call(12, 'stop-partition', added),
+      call(35, 'stop-partition'),
+    ];
+    const counters = ops.map((each) => {
+      status.add(each);
+      return /\d+\/\d+/.exec(status.line(79))?.[0];
+    });
+    expect(counters).toEqual(['5/50', '5/50', '12/37', '35/37']);
   });
 
   it.each([

@@ -1,6 +1,7 @@
 // The state of a run in one line: its phase, the active faults, and as many operation counts as fit. Pure.
 
 import { groupedDigits } from '../../checkers/grouped-digits.ts';
+import { addedField } from '../../checkers/history/added-calls.ts';
 import type { Op } from '../../checkers/history/operation.ts';
 import type { PlanSummary } from '../run/finished-run.ts';
 import { type NemesisEvent, OperationCounts } from '../run/observers/operation-counts.ts';
@@ -24,21 +25,29 @@ const phaseLabels: Readonly<Record<Phase, string>> = {
   final: 'final reads',
 };
 
+type Timing = Pick<PlanSummary, 'faults' | 'timeLimitMs' | 'addedWarmUpMs' | 'failoverTimeoutMs'>;
+
 export class RunStatus {
   readonly counts: OperationCounts;
   stage = 'start';
   readonly #limitSeconds: number;
+  readonly #failoverTimeoutSeconds: number;
+  /** What the first failover adds to the time limit: the most that it may take, until it is over. */
+  #failoverSeconds: number;
+  #isFailingOver = false;
   readonly #unit: string;
   /** Replayed operations have no phase marks. */
   #phase: Phase = 'main';
   #phaseStartSeconds = 0;
 
   constructor(
-    { faults, timeLimitMs, addedWarmUpMs = 0 }: Pick<PlanSummary, 'faults' | 'timeLimitMs' | 'addedWarmUpMs'>,
+    { faults, timeLimitMs, addedWarmUpMs = 0, failoverTimeoutMs = 0 }: Timing,
     isSimulated: boolean,
   ) {
     this.counts = new OperationCounts(faults);
     this.#limitSeconds = (timeLimitMs + addedWarmUpMs) / 1000;
+    this.#failoverTimeoutSeconds = failoverTimeoutMs / 1000;
+    this.#failoverSeconds = this.#failoverTimeoutSeconds;
     this.#unit = isSimulated ? 's (simulated)' : 's';
   }
 
@@ -50,7 +59,15 @@ export class RunStatus {
       this.#phase = op.value;
       this.#phaseStartSeconds = this.counts.seconds;
     }
+    this.#followFailover(op);
     return event;
+  }
+
+  #followFailover({ type, f, ext }: Op): void {
+    if (type === 'invoke') this.#isFailingOver = ext?.[addedField] === 'failover';
+    if (!this.#isFailingOver) return;
+    const remainingSeconds = f === 'stop-partition' ? 0 : this.#failoverTimeoutSeconds;
+    this.#failoverSeconds = Math.round(this.counts.seconds - this.#phaseStartSeconds + remainingSeconds);
   }
 
   /** The most detailed line that fits. Counts are dropped first, then the targets of faults, then faults. */
@@ -83,12 +100,13 @@ export class RunStatus {
     return `${groupedDigits(ok)} ok, ${groupedDigits(fail)} failed, ${groupedDigits(info)} unknown`;
   }
 
-  /** The time limit covers the warm-up and the main phase. Later phases count their own time. */
+  /** The total covers the warm-up and the main phase, and grows if they wait for the store. Later phases count their own time. */
   get #phaseText(): string {
     const { seconds } = this.counts;
+    const total = Math.max(this.#limitSeconds + this.#failoverSeconds, Math.floor(seconds));
     const time =
       this.#phase === 'warm-up' || this.#phase === 'main'
-        ? `${Math.floor(Math.min(seconds, this.#limitSeconds))}/${Number(this.#limitSeconds.toFixed(1))}`
+        ? `${Math.floor(seconds)}/${Number(total.toFixed(1))}`
         : Math.floor(seconds - this.#phaseStartSeconds);
     return `${phaseLabels[this.#phase]} ${time} ${this.#unit}`;
   }
