@@ -17,7 +17,8 @@ const builtInNotice = `// This gate tests Faultline's built-in register, and say
 `;
 
 const fallbackMember = `
-  // Only \`faultline test\` and \`faultline gate\` use this file, and only without --system. Remove this line to always use it.
+  // A command that names a workload or a system ignores this file, as do \`fuzz\` and a gate that flags alone describe.
+  // Remove this line to always use it.
   fallback: true,`;
 
 export function configFile(store: GatedStore): string {

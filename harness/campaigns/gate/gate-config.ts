@@ -54,7 +54,7 @@ export interface GateConfig extends Policy {
   readonly tests: Readonly<Record<string, GateTest>>;
   readonly requiredWorkloads?: readonly WorkloadName[];
   readonly requiredFaults?: readonly FaultName[];
-  /** Only `test` and `gate` use this file, and only if their flags name no system. `--config` overrides that. */
+  /** Commands that name a workload or a system ignore this file, as do `fuzz` and a gate that flags alone describe. `--config` overrides that. */
   readonly fallback?: boolean;
   /** The fuzz campaign that runs after the tests. */
   readonly fuzz?: FuzzConfig;

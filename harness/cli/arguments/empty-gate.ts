@@ -1,5 +1,6 @@
 // Refuses or flags a gate that would test the built-in register only because it was given nothing else, and tests that are empty.
 
+import { allWorkloads } from '../../../workloads/registry.ts';
 import type { FuzzOptions } from '../../campaigns/fuzz/fuzz-options.ts';
 import { findAdapters } from '../../campaigns/gate/find-adapters.ts';
 import type { TestCase } from '../../campaigns/gate/gate.ts';
@@ -7,7 +8,7 @@ import type { Matrix } from '../../campaigns/gate/matrix.ts';
 import { configsBelow, isOwnCheckout } from '../../campaigns/gate/untested-project.ts';
 import type { Omission } from '../../campaigns/runner/omission.ts';
 import { UsageError } from '../../core/errors.ts';
-import { adapterHere } from '../../plan/user-files/system-file.ts';
+import { adapterHere, isSystemFile } from '../../plan/user-files/system-file.ts';
 import { type GateArguments, givenTestFlags } from './gate-arguments.ts';
 
 /** For a gate without a configuration file or findings. Throws UsageError. */
@@ -81,7 +82,14 @@ function usesOfBuiltIn(tests: readonly TestCase[], fuzz: FuzzOptions | undefined
   return [...(isTested ? ['tests'] : []), ...(isFuzzed ? ['fuzzes'] : [])];
 }
 
-export function namesSystem(args: GateArguments): boolean {
+/** Whether the arguments make a gate without any configuration file. */
+export function describesOwnTests(args: GateArguments): boolean {
+  if (namesSystem(args)) return true;
+  if (args.names.length === 0) return givenTestFlags(args).length > 0 || args.fuzz !== undefined;
+  return args.names.every((name) => isSystemFile(name) || allWorkloads.some((each) => each.name === name));
+}
+
+function namesSystem(args: GateArguments): boolean {
   return givenTestFlags(args).some((flag) => ['system', 'bin', 'mutant'].includes(flag));
 }
 

@@ -26,7 +26,13 @@ import { configOfFinding } from '../../plan/faults/saved-finding.ts';
 import { pinAdvice } from '../../plan/released/pin-advice.ts';
 import { hasImage } from '../../plan/system-image.ts';
 import { simulateSomewhere } from '../container/simulate-somewhere.ts';
-import { emptyTests, namesSystem, refuseEmptyGate, unnamedSystem, untestedAdapters } from './empty-gate.ts';
+import {
+  describesOwnTests,
+  emptyTests,
+  refuseEmptyGate,
+  unnamedSystem,
+  untestedAdapters,
+} from './empty-gate.ts';
 import {
   defaultMatrix,
   type GateArguments,
@@ -70,7 +76,7 @@ export async function loadNearestConfig(
 /** Throws UsageError. */
 export async function planGate(args: GateArguments, { rounds, shard }: GateSettings): Promise<Gate> {
   const findings = await readFindings(findingsDirectory(process.cwd()));
-  const loaded = await loadNearestConfig(args.config, !namesSystem(args));
+  const loaded = await loadNearestConfig(args.config, !describesOwnTests(args));
   const [image, imageName] = isImageId(args.image ?? '') ? [args.image] : [undefined, args.image];
   const policy = { ...(loaded && policyOf(loaded.config)), ...defined({ image }) };
   const notes: string[] = [];

@@ -69,3 +69,17 @@ it.each(['test --seed 1', 'gate'])(
     expect([stdout, exitCode]).toEqual([(await run(line)).stdout, 0]);
   },
 );
+
+it.each([
+  ['gate register', false],
+  ['gate --env sim', false],
+  ['gate', true],
+  ['gate store --seeds 1', true],
+])('after init etcd, %s tests the copy: %s', async (command, testsCopy) => {
+  const { run } = await project();
+  await run('init etcd');
+  const { stdout, stderr } = await run(`${command} --dry-run`);
+  expect(stdout).toContain('faultline test register');
+  expect(stdout.includes('--system ./etcd.mjs')).toBe(testsCopy);
+  expect(stderr.includes('built-in register, not ./etcd.mjs')).toBe(!testsCopy);
+});
