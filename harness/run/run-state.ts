@@ -187,7 +187,7 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
       ...(error instanceof ImpossibleFaultError && { impossibleFault: error.fault }),
     });
     // A failed start ends the run, and its verdict quotes the message.
-    if (stage !== 'system up') this.observer.note?.(`${stage}: ${message}`);
+    if (stage !== 'system up' && stage !== 'environment up') this.observer.note?.(`${stage}: ${message}`);
   }
 
   /** Ends operations because of a failure of the environment; the recorded part is checked. */

@@ -93,7 +93,8 @@ export function incidentParts(run: TestRun, isBrief = false): Part[] {
   const { excused = [], sentence } = verdict;
   const { shown, rest } = isBrief ? fewEvents(excused) : { shown: listedEvents(excused), rest: [] };
   const unquoted = problems.filter(
-    ({ stage, message }) => !['system up', 'environment'].includes(stage) || !sentence.includes(message),
+    ({ stage, message }) =>
+      !['environment up', 'system up', 'environment'].includes(stage) || !sentence.includes(message),
   );
   return [
     ...forbiddenLogExcerpts(result).flatMap(({ place, lines }) => excerptOf(safeLine(place), lines)),

@@ -28,6 +28,8 @@ const maxCited = 3;
 
 /** Several lines without a final newline. `directory` is the run directory, if there is one. Never throws. */
 export function verdictText(run: TestRun, directory?: string): string {
+  if (run.verdict.conclusion === 'harness-failure' && run.history.length === 0)
+    return failedStartText(run, directory);
   const [first] = run.result.counterexamples ?? [];
   return joinSafely([
     () => summaryLines(run),
@@ -38,6 +40,18 @@ export function verdictText(run: TestRun, directory?: string): string {
     () => (first === undefined ? [] : furtherLines(run, 1)),
     () => incidentParts(run, true).flatMap((part) => ['', ...plainLines([part])]),
     () => ['', ...factLines(run)],
+    () => ['', ...nextLines(run, directory)],
+  ]);
+}
+
+/** There is nothing to count or to check. */
+function failedStartText(run: TestRun, directory: string | undefined): string {
+  const { sentence, advice = [] } = run.verdict;
+  return joinSafely([
+    () => [safeLine(shortened(sentence, 2_000))],
+    () =>
+      advice.length === 0 ? [] : plainLines([{ title: 'To get a verdict, try', lines: advice.map(lineOf) }]),
+    () => incidentParts(run, true).flatMap((part) => ['', ...plainLines([part])]),
     () => ['', ...nextLines(run, directory)],
   ]);
 }
@@ -120,7 +134,9 @@ function nextLines(run: TestRun, directory: string | undefined): string[] {
     ...(directory === undefined
       ? []
       : [
-          `Check:   ${singleLine(shellWords(['faultline', 'check', directory]))}`,
+          ...(run.history.length === 0
+            ? []
+            : [`Check:   ${singleLine(shellWords(['faultline', 'check', directory]))}`]),
           ...(canMinimize(run)
             ? [`Cause:   ${singleLine(shellWords(['faultline', 'why', directory]))}`]
             : []),
