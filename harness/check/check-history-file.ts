@@ -86,7 +86,8 @@ async function inferModelAndCheck(
     listener.note(note);
     return checkRecorded(path, recorded, { ...others, spec }, listener);
   };
-  if (consistency === undefined && options.transactions !== true && isKeyValueHistory(loaded))
+  const isLinearizable = (consistency ?? 'linearizable') === 'linearizable';
+  if (isLinearizable && options.transactions !== true && isKeyValueHistory(loaded))
     return checkAs('kv', 'checked as a key-value store; use --model to override');
   if (hasTransactions(loaded.history)) {
     const other = allow?.find((kind) => kind !== 'lost');
@@ -103,9 +104,9 @@ async function inferModelAndCheck(
     return checkAs(workload, `checked with --workload ${workload}, the only one that fits its calls`);
   }
   listener.note(`checked as a ${model}; use --model to override`);
-  if (consistency === undefined) {
+  if (isLinearizable) {
     const run = await checkRecorded(path, recorded, { ...options, model }, listener, model === 'stack');
-    const mayLag = options.initial === undefined && hasBroadcasts(loaded);
+    const mayLag = consistency === undefined && options.initial === undefined && hasBroadcasts(loaded);
     if (!mayLag || (run.result.validity !== 'invalid' && !hasFailedFinalReads(loaded.history))) return run;
     listener.note(
       'a broadcast must reach every node, but need not be linearizable, so the verdict is that of --workload broadcast',

@@ -43,6 +43,7 @@ describe('a flag without effect is rejected', () => {
     // Without effect in combination with the other arguments.
     ['test register --warm-up 10s --time-limit 5s', '--warm-up: 10s leaves no time for faults'],
     ['test register --cut-clients', '--cut-clients is not possible with --env local'],
+    ['test register --env sim --nemesis slow-disk', 'slow-disk is not possible for the built-in register'],
     ['test register --env sim --keep', '--keep is not possible with --env sim'],
     ['test register --env local --keep', '--keep is not possible with --env local'],
     ['test register --env local --system etcd', '--env docker'],

@@ -5,6 +5,7 @@ import type { EnvironmentProvider } from '../core/environment.ts';
 import { UsageError } from '../core/errors.ts';
 import { usesLocalhostPorts } from '../core/localhost-routes.ts';
 import { rareCodeTarget } from '../core/rare-code.ts';
+import { whyNoSyscallFault } from '../core/syscall-faults.ts';
 import type { System } from '../core/system.ts';
 import type { FaultTargets } from '../run/nemesis/fault-targets.ts';
 import { faultNeeds, minNodesOf, whyExcluded, whyUnsupported } from '../run/nemesis/registry.ts';
@@ -57,6 +58,8 @@ function* obstacles(planned: Planned) {
   const notKept = attached === undefined ? fleeting[name] : 'it always leaves its nodes running';
   if (keep && notKept !== undefined) yield `--keep is not possible with --env ${name}: ${notKept}`;
   for (const fault of faults) {
+    if (environment.epochMs !== undefined && faultNeeds(fault).some((need) => whyNoSyscallFault(need)))
+      yield `--nemesis: ${fault} is not possible for the built-in register, whose simulated nodes make no system calls; name another store with --system`;
     const excluded = attached === undefined ? undefined : whyExcluded(fault);
     const reason =
       excluded ??

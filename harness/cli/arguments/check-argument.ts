@@ -70,10 +70,11 @@ export async function checkOptionsOf(args: CheckerFlags): Promise<CheckFileOptio
   const isKv = args.model === 'kv';
   const workload = isKv ? 'kv' : args.workload;
   // A level replaces the workload's checker, and has its own kinds of findings.
+  const replacesChecker = (args.consistency ?? 'linearizable') !== 'linearizable';
   const spec =
     workload === undefined
       ? undefined
-      : await specOf(workload, isKv || args.consistency === undefined ? args.allow : undefined);
+      : await specOf(workload, isKv || !replacesChecker ? args.allow : undefined);
   const model =
     (isKv ? undefined : args.model) ?? (spec?.checker === 'linearizable' ? spec.model : undefined);
   const entry = model === undefined ? undefined : await requestedModel(model);
@@ -86,7 +87,7 @@ export async function checkOptionsOf(args: CheckerFlags): Promise<CheckFileOptio
   if (initial !== undefined && assume?.initialValue === false)
     throw new UsageError('--initial and --assume starts-empty contradict each other; choose one');
   // Released versions accept the two flags together.
-  if (isKv && args.consistency !== undefined)
+  if (isKv && replacesChecker)
     process.stderr.write(
       '--consistency has no effect with --model kv, which is always checked for linearizability\n',
     );
@@ -119,7 +120,8 @@ function requiredChecker(
   { consistency }: CheckerFlags,
 ): HistoryChecker | undefined {
   if (consistency === undefined || spec === undefined || spec.checker === 'transactions') return undefined;
-  return requireLevel(spec, consistency);
+  const required = requireLevel(spec, consistency);
+  return required === spec ? undefined : required;
 }
 
 async function specOf(workload: string, allow: string | undefined): Promise<HistoryChecker> {

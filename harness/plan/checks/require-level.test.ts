@@ -40,3 +40,14 @@ it.each([
 ] as const)('refuses %j with %s', (spec, level, message) => {
   expect(() => requireLevel(spec, level)).toThrow(message);
 });
+
+it.each(['register', 'set', 'kv'])('linearizable is the default for %s', (workload) => {
+  const checkerWith = (more: object) =>
+    planTest({ workload, system: 'etcd', environment: 'docker', ...more }).summary.checker;
+  expect(checkerWith({ consistency: 'linearizable' })).toEqual(checkerWith({}));
+});
+
+it('linearizable replaces the weaker model of a saved run', () => {
+  const weaker = { checker: 'consistency', model: 'set', level: 'causal' } as const;
+  expect(requireLevel(weaker, 'linearizable')).toEqual({ checker: 'linearizable', model: 'set' });
+});

@@ -14,8 +14,11 @@ import { type Level, levels } from '../../../checkers/transactions/levels.ts';
 import { UsageError } from '../../core/errors.ts';
 import { unknownName } from '../../core/unknown-name.ts';
 
-export type RequiredLevel = Level | RequiredGuarantee;
-export const requiredLevels: readonly RequiredLevel[] = [...new Set([...levels, ...requiredGuarantees])];
+export type RequiredLevel = Level | RequiredGuarantee | 'linearizable';
+export const requiredLevels: readonly RequiredLevel[] = [
+  'linearizable',
+  ...new Set([...levels, ...requiredGuarantees]),
+];
 
 /** Throws UsageError for an unknown level, and for one that the objects of the checker do not have. */
 export function requireLevel(spec: CheckerSpec | undefined, level: RequiredLevel): HistoryChecker {
@@ -27,6 +30,7 @@ export function requireLevel(spec: CheckerSpec | undefined, level: RequiredLevel
     );
   }
   const model = spec !== undefined && 'model' in spec ? spec.model : undefined;
+  if (level === 'linearizable') return requireLinearizability(spec);
   if (level === 'eventual') {
     if (model !== undefined && Object.hasOwn(convergedObjects, model))
       return { checker: 'consistency', model, level };
@@ -42,6 +46,15 @@ export function requireLevel(spec: CheckerSpec | undefined, level: RequiredLevel
   if (isIn(allowed, level)) return { checker: 'consistency', model, level };
   throw new UsageError(
     `--consistency: ${level} is for ${isIn(levels, level) ? 'transactions' : 'registers and sets'}; allowed for a ${model}: ${allowed.join(', ')}`,
+  );
+}
+
+/** A checker that already requires it stays as it is. */
+function requireLinearizability(spec: CheckerSpec | undefined): HistoryChecker {
+  if (spec?.checker === 'consistency') return { checker: 'linearizable', model: spec.model };
+  if (spec?.checker === 'kv' || (spec !== undefined && 'model' in spec)) return spec;
+  throw new UsageError(
+    '--consistency: linearizable needs a model, and this workload has none; remove the flag',
   );
 }
 

@@ -49,7 +49,8 @@ async function plannedSearch(options: SearchOptions, defaultNodes?: number): Pro
     backends: (system.roles ?? [])
       .filter(({ clientNodes, isOneShot }) => clientNodes.length === 0 && isOneShot !== true)
       .map(({ name }) => name),
-    canFollowLeader: options.consistency === undefined && (await isStoreFile(options.system)),
+    canFollowLeader:
+      (options.consistency ?? 'linearizable') === 'linearizable' && (await isStoreFile(options.system)),
     canKeepConnections: system.openKeptClient !== undefined,
     ...([{ system }, ...(system.roles ?? [])].some((each) => each.system.logs?.never) && {
       checksLogs: true,
