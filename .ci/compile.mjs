@@ -10,7 +10,7 @@ const directories = ['harness', 'cluster', 'checkers', 'workloads', 'reports', '
 const testCode = /\/testdata\/|\.(?:test|contract|fixture)\.ts$/;
 
 /** Paths that the manual of a released version gave, and the modules that they stand for. */
-export const releasedPaths = { 'cluster/server/main.js': '../built-in/server/main.js' };
+export const releasedPaths = { 'cluster/server/main.js': '../../programs/cluster/built-in/server/main.js' };
 
 const filesIn = (base, directory) =>
   existsSync(join(base, directory))

@@ -7,7 +7,6 @@ import { systems } from '../dist/cluster/systems/registry.js';
 import { releasedPaths } from './compile.mjs';
 import { dist, importPattern, manifest, relativeImports, root } from './project.mjs';
 
-const bundledScripts = /\bbundledScriptPath\([^)]*\)/g;
 const paths = /["']([\w./-]+)\.[jt]s["']/g;
 
 /** Writes `dist/.npmignore`. `chunks` are the output files of the bundler, by absolute path, with the modules that they contain. */
@@ -30,13 +29,17 @@ export function writePackageFilter(chunks) {
 
 /** The compiled modules whose path is a string in this module. A model passes its own URL to the checker's threads. */
 function loadedByPath(module) {
-  const code = readFileSync(module, 'utf8').replaceAll(importPattern, '').replaceAll(bundledScripts, '');
+  const code = readFileSync(module, 'utf8').replaceAll(importPattern, '');
   const named = [...code.matchAll(paths)].flatMap(([, path]) =>
     [dirname(module), dist].map((base) => join(base, `${path}.js`)),
   );
   const isModel = module.startsWith(join(dist, 'checkers/objects')) && code.includes('import.meta.url');
-  const isUnbundled = (file) => !file.startsWith(join(dist, 'bundle')) && existsSync(file);
   return [...named.filter(isUnbundled), ...(isModel ? [module] : [])];
+}
+
+function isUnbundled(file) {
+  const isProgram = existsSync(join(dist, 'programs', relative(dist, file)));
+  return !isProgram && !file.startsWith(join(dist, 'bundle')) && existsSync(file);
 }
 
 /** The files and everything that they import. */

@@ -2,6 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { mkdir, mkdtemp, readFile, rm, stat, writeFile } from 'node:fs/promises';
+import { isBuiltin } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
@@ -189,6 +190,25 @@ describe('the packed package', () => {
     expect(good.exitCode).toBe(0);
     expect(bad.stdout).toContain("Type 'string' is not assignable to type 'number'");
   }, 60_000);
+
+  const readInstalled = (path: string) => readFile(join(directory, 'node_modules/faultline', path), 'utf8');
+
+  it('depends on exactly the packages that its files import, and bundles none of those', async () => {
+    const dependencies = Object.keys(JSON.parse(await readInstalled('package.json')).dependencies);
+    const modules = paths.filter((path) => /^dist\/.*\.[jt]s$/.test(path));
+    const imports = /(?:^(?:import|export) [^\n]*from |await import\()["']([\w@][\w/-]*)["']/gm;
+    const imported = (await Promise.all(modules.map(readInstalled)))
+      .flatMap((code) => [...code.matchAll(imports)].map(([, name = '']) => name))
+      .filter((name) => !isBuiltin(name) && !['faultline', 'vitest'].includes(name));
+    expect(new Set(imported)).toEqual(new Set(dependencies));
+    const bundled = await readInstalled('dist/bundle/LICENSES.txt');
+    expect(dependencies.filter((name) => bundled.includes(`\n${name}: `))).toEqual([]);
+  });
+
+  it('has the licenses of the C libraries in its binaries', async () => {
+    expect(await readInstalled('licenses/LGPL-2.1.txt')).toContain('GNU LESSER GENERAL PUBLIC LICENSE');
+    expect(await readInstalled('licenses/musl.txt')).toContain('Permission is hereby granted');
+  });
 
   it('names its license', async () => {
     const manifest = await readFile(join(directory, 'node_modules/faultline/package.json'), 'utf8');

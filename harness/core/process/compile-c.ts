@@ -1,8 +1,8 @@
-// Compiles C sources into a Linux binary, with the first compiler that succeeds.
+// Compiles C sources into a Linux binary, with the first compiler that succeeds. Faultline's image runs it unbundled, so it imports no package.
 
+import { spawnSync } from 'node:child_process';
 import { accessSync, constants, existsSync, mkdirSync, renameSync, rmSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { execaSync } from 'execa';
 import {
   type Architecture,
   architectureOf,
@@ -55,7 +55,7 @@ export function compile(compilation: Compilation): CompileFailure | undefined {
     message: 'no C compiler found; install one (Debian: apt install gcc libc6-dev)',
   };
   for (const [compiler = '', ...own] of compilers) {
-    const { exitCode, all } = execaSync(
+    const { status, stderr } = spawnSync(
       compiler,
       [
         '-std=gnu11',
@@ -69,13 +69,13 @@ export function compile(compilation: Compilation): CompileFailure | undefined {
         temporary,
         ...sources,
       ],
-      { cwd: directory, reject: false, all: true },
+      { cwd: directory, encoding: 'utf8', maxBuffer: Infinity },
     );
-    if (exitCode === 0) {
+    if (status === 0) {
       renameSync(temporary, target);
       return undefined;
     }
-    if (exitCode !== undefined) failure = { hasCompiler: true, message: `${compiler} failed: ${all}` };
+    if (status !== null) failure = { hasCompiler: true, message: `${compiler} failed: ${stderr.trimEnd()}` };
   }
   return failure;
 }

@@ -26,7 +26,7 @@ import { commandError } from '../../core/process/command-error.ts';
 import { isPlainStop } from '../../core/process/exit-kind.ts';
 import { eventually, identityOf, type ProcessIdentity, stateOf } from '../../core/process/os-process.ts';
 import { crashLog } from '../../core/process/process-log.ts';
-import { scriptPath } from '../../core/process/script-path.ts';
+import { bundledScriptPath } from '../../core/process/script-path.ts';
 import { type GroupLeader, spawnGroup } from '../../core/process/spawn-group.ts';
 import { withTimeout } from '../../core/time/clock.ts';
 import { realTime } from '../../core/time/run-time.ts';
@@ -123,7 +123,7 @@ export class SimulatedMachine implements Node {
   }
 
   argvOf(source: string): readonly string[] {
-    return [process.execPath, scriptPath(source)];
+    return [process.execPath, bundledScriptPath(source)];
   }
 
   async wipe(): Promise<void> {
