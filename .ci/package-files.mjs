@@ -2,7 +2,7 @@
 // loaded by path, as a worker thread, a script or an adapter that `init` copies.
 
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
-import { dirname, join, relative, sep } from 'node:path';
+import { basename, dirname, join, relative, sep } from 'node:path';
 import { systems } from '../dist/cluster/systems/registry.js';
 import { releasedPaths } from './compile.mjs';
 import { dist, importPattern, manifest, relativeImports, root } from './project.mjs';
@@ -22,9 +22,16 @@ export function writePackageFilter(chunks) {
     ...[...bundled].flatMap(loadedByPath),
   ]);
   const shipped = [...chunks.map(({ path }) => path), ...modules, join(dist, 'reports/client.js')];
-  const exceptions = shipped.map((file) => `!/${relative(dist, file).replaceAll(sep, '/')}`);
-  const lines = ['*.js', '*.stamp', '*.tsbuildinfo', '*-sanitized', ...new Set(exceptions)];
+  const lines = ['*.js', '*.stamp', '*.tsbuildinfo', '*-sanitized', ...exceptionsFor([...new Set(shipped)])];
   writeFileSync(join(dist, '.npmignore'), `${lines.join('\n')}\n`);
+}
+
+/** One pattern for each directory, because npm matches every file against every pattern. */
+function exceptionsFor(files) {
+  return [...new Set(files.map(dirname))].map((directory) => {
+    const names = files.filter((file) => dirname(file) === directory).map((file) => basename(file));
+    return `!/${relative(dist, directory).replaceAll(sep, '/')}/@(${names.join('|')})`;
+  });
 }
 
 /** The compiled modules whose path is a string in this module. A model passes its own URL to the checker's threads. */
