@@ -31,8 +31,8 @@ import { isWithin, sizeOf } from './run-size.ts';
 import { configOf, cutAt, pinnedConfig, type Schedule, scheduleOf } from './schedule.ts';
 import { scriptsOf } from './violation-scripts.ts';
 
-/** The CPU time, in trials, that may have been used when each stage ends. The evidence takes two more runs. */
-const maxTrials: Readonly<Record<Stage, number>> = { cut: 5, faults: 11, script: 15, load: 18 };
+/** The CPU time, in trials, that may have been used when each stage ends. Scripts are few and short. The evidence takes two more runs. */
+const maxTrials: Readonly<Record<Stage, number>> = { cut: 5, faults: 11, script: Infinity, load: 20 };
 
 export interface ExplainOptions {
   /** The run's test, with its seed. */

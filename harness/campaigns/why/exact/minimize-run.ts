@@ -48,8 +48,8 @@ export interface Minimized<F> {
 const minSavingMs = 250;
 /** Removing a fault changes the rest of the run, so one valid rerun does not show that the fault is needed. */
 const faultRounds = 3;
-/** With few operations, it is often chance whether a fault hits one. */
-const scriptRounds = 3;
+/** With few operations, it is often chance whether a fault hits one, so the smallest script gets several seeds. */
+const scriptRounds = 6;
 
 /** Without a time, the first reruns cover these shares of the run. */
 const earlyShares = [1 / 8, 1 / 3];
@@ -143,7 +143,7 @@ class Search<F extends Failure> {
     const { schedule } = this.best;
     const scripts = this.#options.scriptsOf(this.best);
     for (let round = 0; round < scriptRounds; round++) {
-      for (const script of scripts) {
+      for (const script of round === 0 ? scripts : scripts.slice(0, 1)) {
         const scripted = { ...schedule, script };
         const step = `${plural(script.operations?.length ?? 0, 'operation')} in ${timeText(script.lengthMs)}`;
         const fails = await (round === 0
