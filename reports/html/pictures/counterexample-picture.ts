@@ -103,13 +103,16 @@ function diagram(
       ...(Number.isFinite(completedAt) ? [{ x: to, y, time: history.time(completedAt) }] : []),
     ])
     .sort((a, b) => a.x - b.x);
-  /** Interpolates between two events. Times before the first or after the last event are at the edge. */
+  const spans = active.flatMap((band) => [band, ...(band.stages ?? [])]);
+  const faultTimes = [...new Set(spans.flatMap(({ from, to }) => [from, to]))];
+  /** Spaces the faults between two events evenly, so that a short one stays visible. Times outside all events are at the edge. */
   const xOfTime = (nanos: number): number => {
     const next = events.findIndex(({ time }) => time >= nanos);
     const [before, after] = [events[next - 1], events[next]];
     if (after === undefined) return width;
     if (before === undefined) return gutter;
-    const fraction = after.time === before.time ? 1 : (nanos - before.time) / (after.time - before.time);
+    const between = faultTimes.filter((time) => before.time < time && time < after.time);
+    const fraction = (between.filter((time) => time < nanos).length + 1) / (between.length + 1);
     return before.x + fraction * (after.x - before.x);
   };
   const timeLabels = sequenceLabels(events.map(({ time }) => time));
