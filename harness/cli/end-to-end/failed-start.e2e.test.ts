@@ -57,3 +57,11 @@ it("shows the error of the first call while it waits, and the node's log afterwa
   expect(stdout).not.toContain('listens on port');
   expect(page).toMatch(/<pre>serving at \d+<\/pre>/);
 });
+
+it('a missing Docker engine is reported once, without statistics of an empty history', async () => {
+  await using empty = await workplace();
+  const variables = { DOCKER_HOST: `unix://${empty.path}/none` };
+  const { stdout, stderr } = await empty.startWith(variables, 'test', 'register', '--env', 'docker');
+  expect(`${stdout}${stderr}`.match(/no Docker engine/g)).toHaveLength(1);
+  expect(stdout).not.toMatch(/^(?:Operations|Check|Not checked):/m);
+});

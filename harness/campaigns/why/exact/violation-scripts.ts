@@ -118,10 +118,12 @@ function operationAt({ plan, history }: Run, id: number): TimedOperation {
 function nemesisCalls({ plan: { concurrency }, history }: Run): readonly RecordedCall[] {
   const indexes = Array.from({ length: history.length }, (_, index) => index);
   const ends = endTimes(history, new Set(indexes.filter((index) => history.isNemesis(index))));
-  const faults = recordedCalls(history, { concurrency, only: new Set() }).map(({ thread: _, ...call }) => ({
-    ...call,
-    tookMs: (ends.get(call.atMs) ?? call.atMs) - call.atMs,
-  }));
+  const faults = recordedCalls(history, { concurrency, only: new Set() }).map(
+    ({ thread: _thread, ...call }) => ({
+      ...call,
+      tookMs: (ends.get(call.atMs) ?? call.atMs) - call.atMs,
+    }),
+  );
   const marks = phases(history)
     .filter(({ name }) => name === 'main' || name === 'final')
     .map(({ name, time }) => ({ atMs: Math.floor(time / nanosPerMs), tookMs: 0, f: 'phase', value: name }));
@@ -142,7 +144,7 @@ function recordingOf(
     ...faultRecording(run.plan, run.history),
     lengthMs: Math.ceil(newTime(endMs)),
     calls: calls.map((call) => ({ ...call, atMs: newTime(call.atMs) })),
-    operations: operations.map(({ tookMs: _, ...call }) => ({ ...call, atMs: newTime(call.atMs) })),
+    operations: operations.map(({ tookMs: _tookMs, ...call }) => ({ ...call, atMs: newTime(call.atMs) })),
   };
 }
 
