@@ -9,6 +9,7 @@ import { beginsAs, readPages, sectionsOf } from './documents.fixture.ts';
 import {
   examplesOf,
   installForExamples,
+  isWalkthrough,
   missingToolOf,
   runCommand,
   typeErrorsOf,
@@ -19,14 +20,13 @@ import { installTimeoutMs } from './package.fixture.ts';
 
 // These sections need Docker or change their files as they go, and have their own tests in cli/end-to-end/.
 const testedElsewhere = [
-  'docs/getting-started.md#tutorial',
   'docs/reports.md#find-the-cause',
   'docs/compose.md#test-a-compose-project',
   'docs/compose.md#your-own-image',
 ];
 const sections = readPages()
   .flatMap(sectionsOf)
-  .filter(({ path }) => !testedElsewhere.includes(path));
+  .filter(({ path }) => !isWalkthrough(path) && !testedElsewhere.includes(path));
 const sessions = examplesOf(sections);
 const requests = sessions.filter(({ command }) => command.startsWith('curl '));
 const programs = sessions.filter(({ command }) => !command.startsWith('curl '));

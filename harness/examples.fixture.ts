@@ -57,6 +57,11 @@ export function examplesOf(sections: readonly Page[]): readonly Example[] {
   });
 }
 
+/** Whether the commands of this section work in a project that earlier ones have set up, so that none stands alone. */
+export function isWalkthrough(path: string): boolean {
+  return path.startsWith('README.md') || path === 'docs/getting-started.md#tutorial';
+}
+
 function filesOf({ blocks }: Page): Files {
   return Object.fromEntries(blocks.flatMap(({ file, text }) => (file === undefined ? [] : [[file, text]])));
 }

@@ -5,14 +5,17 @@ import { join } from 'node:path';
 import { systems } from '../../cluster/systems/registry.ts';
 import { workplace } from '../cli/end-to-end/compiled-tool.fixture.ts';
 import { readPages, sectionsOf } from '../documents.fixture.ts';
-import { type Example, examplesOf, type Files } from '../examples.fixture.ts';
+import { type Example, examplesOf, type Files, isWalkthrough } from '../examples.fixture.ts';
 import { exitCodes } from '../run/exit-codes.ts';
 import { firstObjects } from '../templates/objects.ts';
 
 /** Leaves out commands that depend on an earlier one, such as `why`, or `test` in the project that `init` wrote. */
 export function manualExamples(): readonly Example[] {
   const standsAlone = /^(?:faultline (?:test |check |gate\b)|node |vitest )/;
-  return examplesOf(readPages().flatMap(sectionsOf)).filter(({ command }) => standsAlone.test(command));
+  const sections = readPages()
+    .flatMap(sectionsOf)
+    .filter(({ path }) => !isWalkthrough(path));
+  return examplesOf(sections).filter(({ command }) => standsAlone.test(command));
 }
 
 const shortRun = '--env sim --time-limit 8s --nemesis-interval 1s --rate 10';

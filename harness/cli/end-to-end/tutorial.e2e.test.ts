@@ -1,50 +1,93 @@
-// Follows the tutorial with the installed package: writes its files, runs its commands and applies its diffs.
+// Follows the README and then the tutorial with the installed package. It runs their commands and applies their diffs, and adds no file.
 
-import { readFile, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
-import { execa } from 'execa';
-import { expect, it } from 'vitest';
-import { applyDiff, beginsAs, readSection, sessionsOf } from '../../documents.fixture.ts';
+import { mkdir, readFile, writeFile } from 'node:fs/promises';
+import { join, resolve } from 'node:path';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { isWithin, sizeOf } from '../../campaigns/why/exact/run-size.ts';
+import {
+  applyDiff,
+  beginsAs,
+  type Page,
+  readPage,
+  readSection,
+  sessionsOf,
+} from '../../documents.fixture.ts';
 import { isSupported } from '../../environments/simulator/simulator-binary.ts';
-import { installPackage } from '../../package.fixture.ts';
+import { exitCodeOf, runCommand } from '../../examples.fixture.ts';
+import { installPackage, installTimeoutMs } from '../../package.fixture.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
+import { readSavedRun } from '../../run/run-directory/read-run.ts';
 import { workplace } from './compiled-tool.fixture.ts';
-import { patient } from './real-time.fixture.ts';
 
-const page = readSection('docs/getting-started.md#tutorial');
 const canRun = isSupported(process);
 if (!canRun) process.stderr.write('skipped: the tutorial needs the simulator for Linux binaries\n');
 
-/** For each command of the page: its exit code, and flags that make it cheaper or steadier unless FAULTLINE_LONG is set. */
-const steps = [
-  [exitCodes.valid, ''],
-  [exitCodes.valid, `--nemesis none --time-limit 2s --rate 30 ${patient.join(' ')}`],
-  [exitCodes.violation, '--jobs 1'],
-  [exitCodes.violation, ''],
-  [exitCodes.valid, '--tries 3'],
-  [exitCodes.valid, '--jobs 1'],
-  [exitCodes.valid, ''],
-] as const;
+const shortRun = '--env sim --time-limit 8s --rate 10';
 
-it.skipIf(!canRun)('leads from a red gate to a green one', { timeout: 1_800_000 }, async () => {
-  await using place = await workplace();
-  const { bin } = await installPackage(place.path);
-  const sessions = sessionsOf(page);
-  expect(sessions).toHaveLength(steps.length);
-  const node = join(place.path, 'example-node.mjs');
-  let step = 0;
-  for (const { file, language, text } of page.blocks) {
-    if (file !== undefined) await writeFile(join(place.path, file), text);
-    if (language === 'diff') await writeFile(node, applyDiff(await readFile(node, 'utf8'), text));
-    if (language !== 'console') continue;
-    const { command = '', output = '' } = sessions[step] ?? {};
-    const [exitCode, cheaper = ''] = steps[step++] ?? [];
-    const line = `${command} ${process.env['FAULTLINE_LONG'] ? '' : cheaper}`;
-    const ran = await execa('node', [bin, ...line.trim().split(' ').slice(2)], {
-      cwd: place.path,
-      reject: false,
-    });
-    expect(ran.exitCode, `${line}\n${ran.stdout}\n${ran.stderr}`).toBe(exitCode);
-    expect.soft(beginsAs(ran.stdout, output), `${line}\n${ran.stdout}`).toBe(true);
+/** Flags that make a command cheap and deterministic. With FAULTLINE_LONG, each runs as it is written. */
+const cheaperFlags: Readonly<Record<string, string>> = process.env['FAULTLINE_LONG']
+  ? {}
+  : {
+      'test register': '--env sim --time-limit 15s --rate 50',
+      test: shortRun,
+      fuzz: '--jobs 1',
+      keep: '--tries 3',
+      gate: `${shortRun} --seeds 1 --fuzz none --jobs 1`,
+    };
+
+/** The pages wrap long lines. */
+const unwrapped = (text: string): string => text.replaceAll(/\s+/g, ' ').replaceAll(/ ?… ?/g, '…').trim();
+
+describe.skipIf(!canRun)('a new user', { timeout: 1_800_000 }, () => {
+  let [home, bin] = ['', ''];
+  beforeAll(async () => {
+    const place = await workplace();
+    home = place.path;
+    ({ bin } = await installPackage(home));
+    return () => place[Symbol.asyncDispose]();
+  }, installTimeoutMs);
+
+  /** Starts in an empty directory, and resolves to the result of each command. The `sh` blocks only build and install the package. */
+  async function follow(page: Page, cwd: string) {
+    await mkdir(cwd);
+    const node = join(cwd, 'example-node.mjs');
+    const results = [];
+    for (const block of page.blocks) {
+      if (block.language === 'diff')
+        await writeFile(node, applyDiff(await readFile(node, 'utf8'), block.text));
+      for (const { command, output } of sessionsOf({ ...page, blocks: [block] })) {
+        const name = command.replaceAll(/^npx faultline | --.*/g, '');
+        const line = `${command.replace('npx ', '')} ${cheaperFlags[name] ?? ''}`;
+        const { exitCode, stdout, stderr } = await runCommand(line, cwd, bin);
+        const transcript = `${line}\n${stdout}\n${stderr}`;
+        expect(exitCode, transcript).toBe(name === 'why' ? exitCodes.violation : exitCodeOf(output));
+        expect.soft(beginsAs(unwrapped(stdout), unwrapped(output)), transcript).toBe(true);
+        results.push({ name, exitCode, stdout, stderr });
+      }
+    }
+    return results;
   }
+
+  it('gets from the top of the README to a gate in CI', async () => {
+    const [page, cwd] = [readPage('README.md'), join(home, 'demo')];
+    const names = (await follow(page, cwd)).map(({ name }) => name);
+    expect(names).toEqual(['test register', 'test register', 'why', 'init', 'gate', 'init']);
+    const adapter = await readFile(join(cwd, 'store.mjs'), 'utf8');
+    const excerpt = page.blocks.find(({ language }) => language === 'js')?.text.split('\n');
+    expect(excerpt?.filter((line) => !adapter.includes(line))).toEqual([]);
+  });
+
+  it('finds a small cause in the tutorial, and ends with a gate that catches broken replication', async () => {
+    const cwd = join(home, 'tutorial');
+    const results = await follow(readSection('docs/getting-started.md#tutorial'), cwd);
+    expect(results.at(-1)).toMatchObject({ name: 'gate', exitCode: exitCodes.violation });
+
+    const { stdout = '', stderr = '' } = results.find(({ name }) => name === 'why') ?? {};
+    const original = /^Run: +(\S+)/m.exec(stderr)?.[1] ?? '';
+    const minimized = /^Report: +(\S+)\/report/m.exec(stdout)?.[1] ?? '';
+    const readSize = async (run: string) => sizeOf((await readSavedRun(resolve(cwd, run))).history);
+    const size = await readSize(minimized);
+    expect(size.operations).toBeLessThanOrEqual(20);
+    expect(isWithin(size, await readSize(original))).toBe(true);
+  });
 });

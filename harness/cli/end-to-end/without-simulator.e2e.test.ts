@@ -6,8 +6,8 @@ import { execa } from 'execa';
 import { expect, it } from 'vitest';
 import { describeDocker } from '../../../docker/engine.fixture.ts';
 import { scriptPath } from '../../core/process/script-path.ts';
-import { readSection } from '../../documents.fixture.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
+import { configFile } from '../../templates/config-file.ts';
 import { type Workplace, workplace } from './compiled-tool.fixture.ts';
 
 async function project(fuzz = ''): Promise<Workplace> {
@@ -43,9 +43,7 @@ it.each(["environment: 'sim'", "nemesis: ['slow-disk']"])(
 
 it("the tutorial's gate does not fall back on real time", async () => {
   await using place = await project();
-  const tutorial = readSection('docs/getting-started.md#tutorial');
-  const config = tutorial.blocks.find(({ file }) => file === 'quick.config.mjs');
-  await writeFile(join(place.path, 'faultline.config.mjs'), config?.text ?? '');
+  await writeFile(join(place.path, 'faultline.config.mjs'), configFile({ system: './store.mjs' }));
   const { stdout, stderr } = await place.startWith(withoutDocker, 'gate', '--dry-run');
   expect(stdout).toContain('--env sim');
   expect(stderr).toContain('this gate cannot run here');
