@@ -105,11 +105,16 @@ describe('the size of the result', () => {
     expect(await smallestWith(() => larger)).toMatchObject({ size, schedule });
   });
 
-  it('does not grow when load is removed', async () => {
+  it('still shrinks after a step with less load has made the run too long', async () => {
     const smallest = await smallestWith((each) =>
-      each.script ? undefined : { operations: each.stopKeys.length > 0 ? 200 : 100, lengthMs: 20_000 },
+      each.script
+        ? undefined
+        : {
+            operations: each.stopClients.length > 0 ? 100 : 200,
+            lengthMs: each.stopKeys.length > 0 ? 53_000 : 8_000,
+          },
     );
-    expect(smallest?.size.operations).toBe(100);
+    expect(smallest?.size).toEqual({ operations: 100, lengthMs: 8_000 });
   });
 
   it('is that of a script, even if it takes larger runs and another seed to get there', async () => {

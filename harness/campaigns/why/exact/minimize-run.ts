@@ -212,12 +212,11 @@ class Search<F extends Failure> {
     const { attempt, maxSize } = this.#options;
     const failure = await attempt(schedule, step, this.best, stage);
     if (failure === undefined) return false;
+    const fits = isWithin(failure.size, maxSize);
     // Less load can make a run larger, because its phases wait for calls to succeed.
-    const { operations, lengthMs } = this.best.size;
-    const hasGrown = !isWithin(failure.size, { operations, lengthMs: Math.max(lengthMs, maxSize.lengthMs) });
-    if (hasGrown && (stage === 'script' || stage === 'load')) return false;
+    if (!fits && (stage === 'script' || stage === 'load')) return false;
     this.best = failure;
-    if (isWithin(failure.size, maxSize)) this.smallest = failure;
+    if (fits) this.smallest = failure;
     return true;
   }
 }
