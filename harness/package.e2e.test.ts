@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { systems } from '../cluster/systems/registry.ts';
-import { root } from './documents.fixture.ts';
+import { readDetailPages, root } from './documents.fixture.ts';
 import { installPackage, installTimeoutMs } from './package.fixture.ts';
 import { courseLabs } from './templates/course-labs.ts';
 import { goExample } from './templates/go-example.ts';
@@ -48,7 +48,9 @@ describe('the packed package', () => {
     const links = [...readme.matchAll(/\]\(([\w./-]+)\)/g)].map(([, link]) => link);
     expect(files).toEqual(expect.arrayContaining(links));
     const notForUsers = /\.(?:test|fixture)\.|testdata|\/bench\/|^harness\/(?!templates\/)|^\.ci/;
-    expect(files.filter((file) => notForUsers.test(file))).toEqual([]);
+    const details = readDetailPages().map(({ path }) => path);
+    expect(files).toEqual(expect.arrayContaining(details));
+    expect(files.filter((file) => notForUsers.test(file) && !details.includes(file))).toEqual([]);
   });
 
   it('has a command that runs', async () => {
