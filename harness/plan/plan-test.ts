@@ -196,7 +196,7 @@ function claimsOf(
 function faultNamesOf(list: string, config: ResolvedConfig, system: System): readonly string[] {
   const { all } = environments.find(({ name }) => name === config.environment) ?? {};
   const named = parseFaultNames(list, { ...(all && { all }), own: Object.keys(system.faults) });
-  return (config.faultCalls ?? config.faults) === undefined ? withStrikes(named) : named;
+  return (config.faultCalls ?? config.faults) === undefined ? withStrikes(named, system) : named;
 }
 
 function systemEntry({ system }: ResolvedConfig): SystemEntry | undefined {

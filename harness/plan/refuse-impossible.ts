@@ -9,12 +9,11 @@ import { whyNoSyscallFault } from '../core/syscall-faults.ts';
 import type { System } from '../core/system.ts';
 import type { FaultTargets } from '../run/nemesis/fault-targets.ts';
 import { faultNeeds, minNodesOf, whyExcluded, whyUnsupported } from '../run/nemesis/registry.ts';
-import { stormFault } from '../run/nemesis/storm/conditions.ts';
-import { faultsOfStorm, maySyncLater } from '../run/nemesis/storm/storm.ts';
 import type { Workload } from '../run/workload.ts';
 import type { TestConfig } from './config/test-config.ts';
 import { environments } from './environments.ts';
 import { whyNoPowerTarget } from './faults/power-targets.ts';
+import { stormObstacles } from './faults/storm-obstacles.ts';
 
 interface Planned {
   readonly config: TestConfig;
@@ -57,7 +56,8 @@ function* obstacles(planned: Planned) {
     yield '--keep is not possible with --engines: "faultline clean" finds kept clusters only on one engine';
   const notKept = attached === undefined ? fleeting[name] : 'it always leaves its nodes running';
   if (keep && notKept !== undefined) yield `--keep is not possible with --env ${name}: ${notKept}`;
-  for (const fault of faults) {
+  const builtIn = faults.filter((fault) => system.faults[fault] === undefined);
+  for (const fault of builtIn) {
     if (environment.epochMs !== undefined && faultNeeds(fault).some((need) => whyNoSyscallFault(need)))
       yield `--nemesis: ${fault} is not possible for the built-in register, whose simulated nodes make no system calls; name another store with --system`;
     const excluded = attached === undefined ? undefined : whyExcluded(fault);
@@ -71,7 +71,7 @@ function* obstacles(planned: Planned) {
   const aimed = config.nemesis?.find((entry) => entry.split(/[:/]/).includes(rareCodeTarget));
   if (aimed !== undefined && environment.simulatesController !== true)
     yield `--nemesis: ${aimed} needs --env sim and a store's own binaries (--system), because only that simulator sees which code runs`;
-  const lonely = faults.find((fault) => minNodesOf(fault) > nodes);
+  const lonely = builtIn.find((fault) => minNodesOf(fault) > nodes);
   if (lonely !== undefined) {
     const rest = faults.filter((fault) => minNodesOf(fault) <= nodes).join(',') || 'kill';
     const minNodes = minNodesOf(lonely) === 2 ? 'two' : 'three';
@@ -81,8 +81,7 @@ function* obstacles(planned: Planned) {
     const reason = whyUnsupported(fault, system, targets[fault]);
     if (reason !== undefined) yield `--nemesis: ${fault} ${reason}`;
   }
-  if (hasIdleStorm(planned))
-    yield '--nemesis: storm has nothing to strike with; add partition, pause or kill without a target';
+  yield* stormObstacles(planned);
   const { minClients = 1 } = workload;
   if (concurrency < minClients)
     yield `--concurrency: the workload ${workload.name} needs at least ${minClients} clients, because fewer cannot expose a violation`;
@@ -106,12 +105,6 @@ function* obstacles(planned: Planned) {
     its === undefined ? each : `${each} (${its.join(', ')})`,
   );
   yield `the workload ${workload.name} calls ${calls.join(', ')} on a ${object}, but the system ${system.name} supports only: ${known.join('; ')}`;
-}
-
-function hasIdleStorm({ config, faults, targets, system }: Planned): boolean {
-  if (!faults.includes(stormFault) || (config.faultCalls ?? config.faults) !== undefined) return false;
-  const untargeted = faults.filter((fault) => targets[fault] === undefined);
-  return faultsOfStorm(untargeted, maySyncLater(system)).length === 0;
 }
 
 /** The calls of each object that the system serves; undefined: any. */

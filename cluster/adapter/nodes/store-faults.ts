@@ -3,6 +3,7 @@
 import type { Node } from '../../../harness/core/environment.ts';
 import type { SystemFault } from '../../../harness/core/system.ts';
 import { faultNames, faultSets } from '../../../harness/run/nemesis/registry.ts';
+import { stormFault } from '../../../harness/run/nemesis/storm/conditions.ts';
 import type { Store, StoreNode } from '../adapter.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -31,7 +32,8 @@ export function findFaultError(faults: unknown): string | undefined {
   if (faults === undefined) return undefined;
   const shape = "such as { failover: { about: '…', start(node) {…}, stop(node) {…} } }";
   if (typeof faults !== 'object' || faults === null) return `has invalid faults; expected an object ${shape}`;
-  const taken = [...faultNames, ...faultSets.map(({ name }) => name)];
+  // Released versions allowed this name.
+  const taken = [...faultNames.filter((name) => name !== stormFault), ...faultSets.map(({ name }) => name)];
   for (const [name, fault] of Object.entries(faults as Fields)) {
     if (!/^[a-z][a-z0-9-]*$/.test(name))
       return `has a fault with the invalid name '${name}'; use a name such as 'failover'`;

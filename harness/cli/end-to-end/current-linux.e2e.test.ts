@@ -25,6 +25,7 @@ const dockerRuns = [
   { faults: 'slow,long-delay', flags: `${smallCluster} --time-limit 20s --nemesis-interval 1s..3s` },
   { faults: 'duplicate,reorder', flags: `${smallCluster} --time-limit 20s --nemesis-interval 1s..3s` },
   { faults: 'crash-voter,catch-up', flags: `${smallCluster} --time-limit 45s --nemesis-interval 4s` },
+  { faults: 'storm', flags: `${smallCluster} --time-limit 20s --nemesis-interval 2s` },
   { faults: 'corrupt', flags: `${smallCluster} --time-limit 45s --nemesis-interval 4s` },
   {
     faults: 'transfer,snapshot,membership',

@@ -23,7 +23,11 @@ const possibleIn = (environment: EnvironmentProvider): readonly string[] =>
 function pairsOf(faults: readonly string[]): readonly string[] {
   const pairs = faults.flatMap((first, i) => faults.slice(i + 1).map((second) => `${first},${second}`));
   // The command line rejects these: the two clock faults together, and a fault both with and without a target.
-  return pairs.filter((pair) => pair !== 'clock,monotonic' && !/^([\w-]+),\1:/.test(pair));
+  // It also rejects a storm that has nothing to strike with.
+  const isIdleStorm = (pair: string) => /^storm,(?!(partition|pause|kill|power)$)/.test(pair);
+  return pairs.filter(
+    (pair) => !isIdleStorm(pair) && pair !== 'clock,monotonic' && !/^([\w-]+),\1:/.test(pair),
+  );
 }
 
 describe('the built-in register', { timeout }, () => {

@@ -76,8 +76,10 @@ export interface FaultContext {
   readonly raft?: Pick<RaftWatch, 'isLive' | 'follow'>;
   readonly strikeNow?: Environment['strikeNow'];
   readonly steps?: StepWatch | undefined;
-  /** Shared by all faults of a run. During a storm, they act at once, and do not wait for a restarted node. */
-  readonly storm?: { conditions?: Conditions | undefined };
+  /** Shared by all faults of a run. During a storm, they act at once, and only its end waits for restarted nodes. */
+  readonly storm?: { conditions?: Conditions | undefined; readonly restarted: Set<NodeName> };
+  /** Also those outside the role that the fault sees. */
+  readonly allNodes?: readonly NodeName[];
   /** The faults of the run for which the user has named no target. */
   readonly untargetedFaults?: readonly string[];
   /** Whether a partition also cuts off the clients of nodes without a majority. */

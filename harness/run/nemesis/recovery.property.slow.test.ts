@@ -27,6 +27,7 @@ const call: fc.Arbitrary<Call> = fc
   )
   .chain((f) => {
     if (f === 'start-partition') return fc.constantFrom(...shapeNames).map((value) => ({ f, value }));
+    if (f === 'start-storm') return fc.constant({ f, value: { electionMs: 300, clients: 'steady' } });
     return targets.map((value) => ({ f, value }));
   });
 

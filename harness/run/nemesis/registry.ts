@@ -28,7 +28,7 @@ import { confinedFault } from './roles/confined-fault.ts';
 import { markingUnreached } from './roles/reached-roles.ts';
 import { withoutStandIns } from './roles/role-context.ts';
 import { rolesForFault, whyNoRole } from './roles/role-of-fault.ts';
-import { storm } from './storm/storm.ts';
+import { hasStorm, storm } from './storm/storm.ts';
 
 /** In healing order: the storm, the network, paused nodes, CPUs and disks, dead nodes, clocks. */
 const faults: readonly FaultType[] = [
@@ -90,7 +90,7 @@ export function parseFaultNames(
   { flag = '--nemesis', all = usualFaults, own = [] }: FaultNameOptions = {},
 ): readonly string[] {
   const words = text.split(',').map((word) => word.trim());
-  const possible = [...faultNames, ...own];
+  const possible = [...faultNames.filter((name) => !own.includes(name)), ...own];
   const known = [...possible, ...faultSets.map(({ name }) => name)];
   const allowed = `allowed: ${known.join(', ')}`;
   if (words.some((word) => word === ''))
@@ -107,8 +107,8 @@ export function parseFaultNames(
 }
 
 /** A storm that is named alone strikes with the usual faults. */
-export function withStrikes(faults: readonly string[]): readonly string[] {
-  return faults.join() === storm.description.name ? [...faults, ...usualFaults] : faults;
+export function withStrikes(faults: readonly string[], system: System): readonly string[] {
+  return faults.length === 1 && hasStorm(faults, system) ? [...faults, ...usualFaults] : faults;
 }
 
 export function faultBands(names: readonly string[]): readonly FaultBand[] {
@@ -116,7 +116,8 @@ export function faultBands(names: readonly string[]): readonly FaultBand[] {
 }
 
 /** An unregistered name refers to a fault defined by the adapter. */
-export function faultTraits(name: string): FaultTraits {
+export function faultTraits(name: string, system?: System): FaultTraits {
+  if (system?.faults[name] !== undefined) return ownTraits;
   return registered(name)?.description ?? ownTraits;
 }
 
@@ -162,14 +163,14 @@ export function makeFault(name: string, whole: FaultContext): Fault {
 
 function faultType(name: string, system: System): FaultType {
   const own = system.faults[name];
-  const type = registered(name) ?? (own && ownFault(name, own));
+  const type = own ? ownFault(name, own) : registered(name);
   if (type === undefined) throw new Error(`no such fault: ${name}`);
   return type;
 }
 
 /** Why the system cannot have the fault with these targets, as a clause that follows its name; undefined if it can. */
 export function whyUnsupported(name: string, system: System, targets?: readonly Json[]): string | undefined {
-  return whyNoRole({ ...faultTraits(name), name }, system, targets);
+  return whyNoRole({ ...faultTraits(name, system), name }, system, targets);
 }
 
 /** Undefined for a fault defined by the adapter. */

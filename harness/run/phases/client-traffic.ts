@@ -9,7 +9,6 @@ import { stagger } from '../generator/timing.ts';
 import { backingOff } from '../liveness/back-off.ts';
 import { closingLaps, inLaps } from '../liveness/laps.ts';
 import { quietDuringOutages } from '../nemesis/outages.ts';
-import { stormFault } from '../nemesis/storm/conditions.ts';
 import { pacedByStorms } from '../nemesis/storm/storm-clients.ts';
 import { quietInWaits } from '../quiet-waits.ts';
 import { markingFailover } from './mark-failover.ts';
@@ -35,7 +34,7 @@ export function traffic(calls: OpGenerator, test: ScheduleOptions): OpGenerator 
 function paceOf(test: ScheduleOptions): Wrapper {
   const { rate, faults, workload } = test;
   const stream = test.stream.fork('stagger');
-  return faults.some(({ name }) => name === stormFault)
+  return faults.some(({ takeover }) => takeover !== undefined)
     ? pacedByStorms({ rate, stream, nodeCount: clientNodes(test).length, readOf: workload.readOf })
     : stagger(1000 / rate, stream);
 }

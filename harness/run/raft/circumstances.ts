@@ -16,7 +16,9 @@ export function circumstancesOf(run: JudgedRun, statusLines: readonly StatusLine
   const changedMembers = new Set<NodeName>();
   for (const band of plan.faults) {
     // An adapter's own fault may do anything, and a node that is added again starts empty.
-    const mayDestroy = ['corrupt', 'membership'].includes(band.name) || !faultNames.includes(band.name);
+    // A storm that hits nodes itself is an adapter's.
+    const mayDestroy =
+      ['corrupt', 'membership', 'storm'].includes(band.name) || !faultNames.includes(band.name);
     const volatile = (plan.stateLosses ?? []).flatMap(({ faults, nodes }) =>
       faults.includes(band.name) ? nodes : [],
     );

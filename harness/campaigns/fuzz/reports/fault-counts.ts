@@ -6,6 +6,7 @@ import { countBars } from '../../../../reports/html/pictures/count-bars.ts';
 import { countText } from '../../../../reports/text/safe-text.ts';
 import { groupBy } from '../../../core/group-by.ts';
 import { faultDescriptions } from '../../../run/nemesis/registry.ts';
+import { stormFault } from '../../../run/nemesis/storm/conditions.ts';
 import type { Campaign } from '../campaign.ts';
 import { isTimedFault } from './campaign-facts.ts';
 
@@ -22,7 +23,8 @@ interface FaultedSystem {
 /** The faults of nodes and links that any store should survive. They have a row even if nobody asked for them. */
 const generalFaults = faultDescriptions
   .filter(({ targets, storeOwes }) => targets !== 'none' && targets !== 'versions' && storeOwes !== 'nothing')
-  .map(({ name }) => name);
+  .map(({ name }) => name)
+  .filter((name) => name !== stormFault);
 
 export function faultCountBlocks({ name: system, label = '', extent, campaign }: FaultedSystem): Blocks {
   if (!hasRuns(extent)) return [];

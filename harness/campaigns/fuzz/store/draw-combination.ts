@@ -112,7 +112,7 @@ class Block {
   constructor(search: StoreSearch, stream: Stream) {
     this.#search = search;
     this.#stream = stream;
-    this.#faults = search.faults.filter((fault) => fault !== stormFault);
+    this.#faults = search.faults.filter((fault) => search.storm === undefined || fault !== stormFault);
     this.#disruptive = new Set(search.faults.filter((fault) => faultTraits(fault).effect !== 'other'));
   }
 

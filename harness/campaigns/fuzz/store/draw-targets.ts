@@ -64,7 +64,7 @@ function entriesInTheme(
 export function allowsTarget(search: StoreSearch, entry: string): boolean {
   const { faults, fixed, targeted, syncsLater } = search;
   const fault = faultOf(entry);
-  if (fault === stormFault) return search.storm !== undefined;
+  if (fault === stormFault && search.storm !== undefined) return true;
   if (!faults.includes(fault)) return false;
   // Corpora from earlier versions have this target.
   const isRareCode = entry === `${fault}:${rareCodeTarget}`;

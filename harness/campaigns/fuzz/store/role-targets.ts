@@ -42,7 +42,7 @@ export function aimedAtStorage(
 }
 
 function entriesOf(fault: string, system: System, roles: readonly SystemRole[]): readonly string[] {
-  const traits = { ...faultTraits(fault), name: fault };
+  const traits = { ...faultTraits(fault, system), name: fault };
   if (traits.targets === 'versions') return [fault];
   const confined = rolesForFault(traits, system);
   if (confined !== undefined)

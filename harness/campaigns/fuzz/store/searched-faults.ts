@@ -19,7 +19,7 @@ import {
   withStrikes,
 } from '../../../run/nemesis/registry.ts';
 import { stormFault } from '../../../run/nemesis/storm/conditions.ts';
-import { maySyncLater } from '../../../run/nemesis/storm/storm.ts';
+import { hasStorm, maySyncLater } from '../../../run/nemesis/storm/storm.ts';
 import { roleTargets } from './role-targets.ts';
 import { faultOf, type SearchOptions, type StoreSearch } from './search-space.ts';
 import { failoverFaults } from './trial-themes.ts';
@@ -41,7 +41,7 @@ export function searchedFaults(
   const excepted = parse('--except', except);
   const supported = supportedFaults(system, options, nodes);
   const storm = { syncsLater: maySyncLater(system) };
-  const mayStorm = supported.includes(stormFault) && !excepted.includes(stormFault);
+  const mayStorm = hasStorm(supported, system) && !excepted.includes(stormFault);
   if (nemesis === undefined) {
     const all = [...supported.filter((fault) => fault !== stormFault), ...own];
     const faults = all.filter((fault) => !excepted.includes(fault));
@@ -61,7 +61,9 @@ export function searchedFaults(
     its.some((each) => each !== fault),
   );
   const named = parse('--nemesis', entries.map(faultOf));
-  const faults = withStrikes(named).filter((fault) => named.includes(fault) || !excepted.includes(fault));
+  const faults = withStrikes(named, system).filter(
+    (fault) => named.includes(fault) || !excepted.includes(fault),
+  );
   // Damage on a follower shows only after a failover. `corrupt` kills nodes anyway, but only one at a time.
   const addsKill =
     faults.includes('corrupt') &&
@@ -71,7 +73,7 @@ export function searchedFaults(
     roleTraitsOf(system).syncsLater !== true;
   return {
     faults,
-    ...((mayStorm || named.includes(stormFault)) && { storm }),
+    ...((mayStorm || hasStorm(named, system)) && { storm }),
     ...(addsKill && { undrawnFaults: ['kill'] }),
     targeted: { ...systemTargets(system, faults), ...Object.fromEntries(targeted) },
   };

@@ -10,6 +10,7 @@ import { planConfig } from '../../../plan/plan-config.ts';
 import { resolveSettings, settingNames } from '../../../plan/system-settings.ts';
 import { isStoreFile, isSystemFile, systemFromFile } from '../../../plan/user-files/system-file.ts';
 import { stormFault } from '../../../run/nemesis/storm/conditions.ts';
+import { hasStorm } from '../../../run/nemesis/storm/storm.ts';
 import { testSettingsOf } from '../fuzz-options.ts';
 import { drawTest } from './draw-test.ts';
 import {
@@ -21,6 +22,7 @@ import {
 } from './search-space.ts';
 import { searchedFaults } from './searched-faults.ts';
 import { searchedWorkloads } from './searched-workloads.ts';
+import { stormSettings } from './storm-trial.ts';
 
 /** Throws UsageError if no test of the store can be planned. */
 export async function storeSearch(options: SearchOptions): Promise<StoreSearch> {
@@ -61,7 +63,10 @@ async function plannedSearch(options: SearchOptions, defaultNodes?: number): Pro
   const found = { ...search, ...(await searchedWorkloads(search, system, options)) };
   // Only some trials have storms, and those need the other faults.
   const { nemesis = [] } = options;
-  if (found.faults.includes(stormFault)) await planConfig({ ...drawTest(found, 1), nemesis });
+  if (hasStorm(found.faults, system)) {
+    const { nemesis: ofStorms = [] } = stormSettings(found);
+    await planConfig({ ...drawTest(found, 1), nemesis: ofStorms.length > 0 ? ofStorms : nemesis });
+  }
   const others = nemesis.map(faultOf).filter((fault) => fault !== stormFault);
   // A target must also exist in the smallest cluster.
   for (const target of others.flatMap((fault) => search.targeted?.[fault] ?? []))

@@ -17,9 +17,7 @@ export function stormFaults({ faults, storm, targeted }: StoreSearch): readonly 
   if (storm === undefined) return [];
   const untargeted = faults.filter((fault) => targeted?.[fault]?.includes(fault) ?? true);
   const used = faultsOfStorm(untargeted, storm.syncsLater);
-  // A power loss destroys all that a kill does.
-  const needed = used.filter((fault) => fault !== 'kill' || !used.includes('power'));
-  return needed.length === 0 ? [] : [stormFault, ...needed];
+  return used.length === 0 ? [] : [stormFault, ...used];
 }
 
 export function stormSettings(search: StoreSearch): Omit<SavedConfig, 'workload'> {

@@ -15,7 +15,8 @@ const shortRunFaults = [['partition'], ['loss', 'disk-full']];
 const faultsCoveredElsewhere = ['kill', 'power', 'snapshot', 'membership', 'slow'];
 /** Only multi-group systems have shards, and only some systems have several versions. */
 const optionalFaults = ['move-shard', 'leave-group', 'stop-group', 'upgrade'];
-const faults = faultNames.filter((fault) => !timingFaults.includes(fault) && !optionalFaults.includes(fault));
+/** A storm only injects other faults, which have their own experiments. */
+const faults = faultNames.filter((fault) => ![...timingFaults, ...optionalFaults, 'storm'].includes(fault));
 /** These workloads expose transaction bugs that single operations cannot. */
 const transactionWorkloads = { transactions: 'append', locks: 'lock' };
 

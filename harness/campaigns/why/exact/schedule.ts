@@ -10,7 +10,7 @@ import {
   type RecordedCall,
   recordedInjections,
 } from '../../../plan/faults/fault-recording.ts';
-import { dueEndMs } from '../../../plan/faults/main-end.ts';
+import { actualEndMs, dueEndMs } from '../../../plan/faults/main-end.ts';
 import {
   endingAt,
   fromTime,
@@ -55,18 +55,13 @@ export function scheduleOf(run: TestRun, config: SavedConfig, { environment, sch
   return {
     injections: recordedInjections({ ...faultRecording(run.plan, run.history), calls }),
     // A list of calls with waits outlasts the time limit.
-    endMs: endMs ?? (schedule === undefined ? dueEndMs(run.plan, config, run.history) : mainEndMs(run)),
+    endMs:
+      endMs ??
+      (schedule === undefined ? dueEndMs(run.plan, config, run.history) : actualEndMs(run.plan, run.history)),
     stopClients,
     stopKeys,
     reseed,
   };
-}
-
-/** A run that was stopped at its violation has no recovery phase. */
-function mainEndMs(run: TestRun): number {
-  const { history, plan } = run;
-  const lastMs = history.length === 0 ? 0 : history.time(history.length - 1) / nanosPerMs;
-  return phaseStartMs(run, 'recovery') ?? Math.max(plan.timeLimitMs, lastMs);
 }
 
 function phaseStartMs({ history }: TestRun, phase: string): number | undefined {

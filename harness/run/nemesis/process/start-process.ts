@@ -12,12 +12,15 @@ export async function startProcess(node: Node, context: FaultContext, signal: Ab
   const startedAt = context.timer.now();
   await context.system.start(node, context.environment.nodes);
   // The next strike may be due before the node serves.
-  if (context.storm?.conditions !== undefined) return waited;
+  if (context.storm?.conditions !== undefined) {
+    context.storm.restarted.add(node.name);
+    return waited;
+  }
   return { ...waited, ...(await awaitReady(node, context, signal, startedAt)) };
 }
 
 /** A node that is cut off may run without serving. This is recorded, but is not a failure of the start. */
-async function awaitReady(
+export async function awaitReady(
   node: Node,
   { system, timer, readyTimeoutMs = READY_TIMEOUT_MS }: FaultContext,
   signal: AbortSignal,

@@ -20,6 +20,7 @@ const three = ['n1', 'n2', 'n3'];
 function callsOf(changes: Partial<StormOptions>, takesWrites = true): readonly Op[] {
   const options = {
     nodes: three,
+    allNodes: changes.nodes ?? three,
     faults: everything,
     electionMs: 200,
     majorityTimeoutMs: 15_000,
@@ -97,4 +98,10 @@ it.each([
   [['power', 'delay'], true, []],
 ])('of %j, with syncsLater: %s, a storm takes over %j', (faults, syncsLater, taken) => {
   expect(faultsOfStorm(faults, syncsLater)).toEqual(taken);
+});
+
+it('cuts the last minority off from other roles too, since only then do the others owe a write', () => {
+  const calls = callsOf({ faults: ['partition'], allNodes: [...three, 'app'] });
+  const lastCut = calls.findLast(({ f }) => f === 'start-partition');
+  expect(Object(lastCut?.value).app).toHaveLength(1);
 });

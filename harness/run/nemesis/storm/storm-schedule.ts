@@ -13,6 +13,7 @@ import { sleep } from '../../generator/timing.ts';
 import { type Conditions, startStorm, stopStorm } from './conditions.ts';
 import {
   type Arsenal,
+  cutFromOtherRoles,
   type Damage,
   drawLastStrike,
   drawStrike,
@@ -25,13 +26,15 @@ import { afterRareStep, afterWrite } from './waits.ts';
 
 export interface StormOptions {
   readonly nodes: readonly NodeName[];
+  /** With the nodes of other roles. */
+  readonly allNodes: readonly NodeName[];
   readonly faults: readonly string[];
   readonly electionMs: number;
   /** How long a healthy majority may take for a write. */
   readonly majorityTimeoutMs: number;
   readonly steps: StepWatch | undefined;
   readonly stream: Stream;
-  /** Nanoseconds since the start of the run. No strike is drawn after it, but the last storm still gets its test of liveness. */
+  /** Nanoseconds since the start of the run. The last storm still gets its test of liveness after it. */
   readonly endsAt: number;
 }
 
@@ -68,7 +71,9 @@ export function stormSchedule(options: StormOptions): OpGenerator {
 function stormFrom(options: StormOptions, number: number, unused: readonly string[]): OpGenerator {
   const { nodes, faults, electionMs, stream } = options;
   return deferred((time) => {
-    if (number > 0 && time >= options.endsAt) return none;
+    // A short run gets a second storm for the faults that its first one could not use.
+    const isOwed = number < 2 && unused.length > 0;
+    if (!isOwed && time >= options.endsAt) return none;
     const random = stream.fork(number).source();
     const all = { nodes, faults, unused, rebootShare: random.pick(rebootShares) };
     // A link takes one rule at a time, so a delay would keep the first reset waiting.
@@ -86,7 +91,7 @@ function stormFrom(options: StormOptions, number: number, unused: readonly strin
         faults: faults.filter((f) => f !== 'reset' || !used.includes('delay')),
       },
       gapMs: random.pick(gaps) * electionMs,
-      endsAt: Math.min(options.endsAt, time + stormLength * electionMs * nanosPerMs),
+      endsAt: Math.min(isOwed ? Infinity : options.endsAt, time + stormLength * electionMs * nanosPerMs),
       heals: slowed.map(({ heal }) => heal),
     };
     const calls = [{ f: startStorm, value: conditions }, ...slowed.map(({ inject }) => inject)];
@@ -155,7 +160,7 @@ function lullBefore(
 /** The last strike comes before the clients' usual pace, whose writes could repair a node that is stuck. */
 function aftermath(options: StormOptions, storm: Storm, last: Strike): OpGenerator {
   return phases(
-    sequence([...last.calls, ...storm.heals, { f: stopStorm }]),
+    sequence([...last.calls, ...cutFromOtherRoles(options, last), ...storm.heals, { f: stopStorm }]),
     afterWrite(options.majorityTimeoutMs, () => none),
     sequence(replace(last, {}).calls),
     sleep(Math.ceil(options.electionMs / 4)),

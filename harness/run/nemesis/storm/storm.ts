@@ -8,9 +8,17 @@ import { majorityWaitMs } from '../../await-write.ts';
 import type { OpGenerator } from '../../generator/generator.ts';
 import { phases } from '../../generator/order.ts';
 import { deferred, none, sequence } from '../../generator/sources.ts';
-import { type FaultContext, type FaultType, failed, nodeNames, skipped } from '../fault-context.ts';
+import {
+  type FaultContext,
+  type FaultType,
+  failed,
+  nodeNames,
+  runningNodes,
+  skipped,
+} from '../fault-context.ts';
 import { anySystem, startsTooSlowly } from '../fault-traits.ts';
 import { type Fault, type FaultDescription, type FaultOutcome, restoreOrder } from '../nemesis.ts';
+import { awaitReady } from '../process/start-process.ts';
 import { parseConditions, startStorm, stopStorm, stormFault } from './conditions.ts';
 import { stormSchedule } from './storm-schedule.ts';
 import { strikingFaults } from './strikes.ts';
@@ -22,7 +30,8 @@ const description: FaultDescription = {
   needs: [],
   whyUnsupported: anySystem,
   minNodes: 3,
-  targets: 'none',
+  // Only a role is a target. Targets are parsed before it is known whether the adapter has a fault of this name.
+  targets: 'nodes',
   effect: 'other',
   storeOwes: 'recovery',
   onRunningCluster: startsTooSlowly,
@@ -42,13 +51,18 @@ export function faultsOfStorm(untargeted: readonly string[], syncsLater: boolean
   return strikes.length === 0 ? [] : [...strikes, ...untargeted.filter((fault) => others.includes(fault))];
 }
 
+/** Adapters for versions up to 0.7.0 could give this name to a fault of their own, which then takes its place. */
+export function hasStorm(faults: readonly string[], system: Pick<System, 'faults'>): boolean {
+  return faults.includes(stormFault) && system.faults[stormFault] === undefined;
+}
+
 export function maySyncLater(system: System): boolean {
   return serverRoles(system).some((role) => role.system.syncsLater === true);
 }
 
 /** Calls: `{f: 'start-storm', value: {electionMs, clients}}` and `{f: 'stop-storm'}`. */
 function make(context: FaultContext): Fault {
-  const { storm: shared = {}, untargetedFaults = [], system } = context;
+  const { storm: shared = { restarted: new Set() }, untargetedFaults = [], system } = context;
   const faults = faultsOfStorm(untargetedFaults, maySyncLater(system));
 
   async function stop(): Promise<FaultOutcome> {
@@ -61,6 +75,7 @@ function make(context: FaultContext): Fault {
     withElectionTime(context, faults, (electionMs, time) =>
       stormSchedule({
         nodes: nodeNames(context.environment),
+        allNodes: context.allNodes ?? nodeNames(context.environment),
         faults,
         electionMs,
         majorityTimeoutMs: majorityTimeoutMs(system, electionMs, context.recoveryTimeoutMs),
@@ -75,12 +90,17 @@ function make(context: FaultContext): Fault {
     nemesis: {
       fs: [startStorm, stopStorm],
       restoreOrder: restoreOrder.net,
-      async invoke({ f, value }) {
-        if (f === stopStorm) return stop();
+      async invoke({ f, value }, signal) {
+        if (f === stopStorm) {
+          await awaitRestarted(context, signal);
+          return stop();
+        }
         const conditions = parseConditions(value);
         shared.conditions = conditions;
         return conditions === undefined
-          ? failed(`unknown conditions ${JSON.stringify(value)}`)
+          ? failed(
+              `unknown conditions ${JSON.stringify(value)}; expected {"electionMs":500,"clients":"steady"}`,
+            )
           : { status: 'applied', evidence: { conditions } };
       },
       restore: stop,
@@ -89,6 +109,18 @@ function make(context: FaultContext): Fault {
     takeover: { faults, schedule },
     recovery: sequence([{ f: stopStorm }]),
   };
+}
+
+/** The majority owes no write while one of its nodes is still starting. A node that is cut off may never be ready. */
+async function awaitRestarted(context: FaultContext, signal: AbortSignal): Promise<void> {
+  const { storm: shared, linkRules, environment } = context;
+  const cut = linkRules.of('partition')?.links ?? [];
+  const names = nodeNames(environment);
+  const isCutOff = (name: string): boolean =>
+    cut.filter(({ from, to }) => to === name && names.includes(from)).length > names.length / 2;
+  const starting = runningNodes(context).filter(({ name }) => shared?.restarted.has(name) && !isCutOff(name));
+  shared?.restarted.clear();
+  await Promise.all(starting.map((node) => awaitReady(node, context, signal)));
 }
 
 function majorityTimeoutMs(

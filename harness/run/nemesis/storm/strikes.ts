@@ -4,7 +4,7 @@ import type { Call } from '../../../../checkers/history/operation.ts';
 import type { Grudge, Link, NodeName } from '../../../core/environment.ts';
 import type { Random } from '../../../core/random.ts';
 import { pickWeighted } from '../../generator/parallel.ts';
-import { components, grudgeJson, oneWay, refuses } from '../network/grudges.ts';
+import { components, grudgeJson, oneWay, refuses, withoutMajority } from '../network/grudges.ts';
 
 /** The calls that stop a node, and those that bring it back. */
 const stops = {
@@ -89,6 +89,17 @@ export function leavesMajority(nodes: readonly NodeName[], { grudge, stopped }: 
   return grudge.size === nodes.length;
 }
 
+/** A majority owes no write while other roles can still send theirs to the minority. */
+export function cutFromOtherRoles(
+  { nodes, allNodes }: { readonly nodes: readonly NodeName[]; readonly allNodes: readonly NodeName[] },
+  { grudge }: Damage,
+): readonly Call[] {
+  if (grudge === undefined || allNodes.length === nodes.length) return [];
+  const minority = withoutMajority(grudge, nodes);
+  return replace({}, { grudge: components([minority, allNodes.filter((node) => !minority.includes(node))]) })
+    .calls;
+}
+
 /** The new damage comes first, since it must not miss its moment. */
 export function replace(before: Damage, { grudge, stopped }: Damage): Strike {
   const calls: Call[] = [];
@@ -148,7 +159,9 @@ function stopsAmong(faults: readonly string[]): readonly Stop[] {
 }
 
 function pickStop({ unused }: Arsenal, choices: readonly Stop[], random: Random): Stop {
-  return choices.find((fault) => unused.includes(fault)) ?? random.pick(choices);
+  // A power loss destroys all that a kill does, and more.
+  const weighted = choices.flatMap((fault) => (fault === 'power' ? [fault, fault, fault] : fault));
+  return choices.find((fault) => unused.includes(fault)) ?? random.pick(weighted);
 }
 
 /** In a cluster of five or more, other nodes may share its side. */

@@ -202,13 +202,13 @@ describe('the rest of the opening', () => {
   });
 
   it.each<[Partial<OpeningSearch>, string | undefined]>([
-    [{}, 'storm,partition,pause,power,reset'],
+    [{}, 'storm,partition,pause,kill,power,reset'],
     [{ storm: { syncsLater: true } }, 'storm,partition,pause,kill,reset'],
     [{ faults: ['partition', 'kill'], targeted: { kill: ['kill:n2'] } }, 'storm,partition'],
     [{ faults: ['kill'], targeted: { kill: ['kill:n2'] } }, undefined],
   ])('storms only with the faults that %j allows', (changes, nemesis) => {
     expect(part('storms', changes)?.nemesis?.join()).toBe(nemesis);
-    expect(names(changes).includes('restarts')).toBe(nemesis === undefined);
+    expect(names(changes).includes('restarts')).toBe(nemesis?.includes('kill') !== true);
   });
 
   it("aims at each of Raft's situations", () => {

@@ -155,7 +155,8 @@ export function storms(thresholds: 'smallest' | 'default'): (search: OpeningSear
 }
 
 export function restartsWithoutStorms(search: OpeningSearch): Script {
-  return hasStorms(search) ? { steps: [] } : restarts(search, losses, 0);
+  const stormsRestart = hasStorms(search) && stormFaults(search).some((fault) => losses.includes(fault));
+  return stormsRestart ? { steps: [] } : restarts(search, losses, 0);
 }
 
 /**
