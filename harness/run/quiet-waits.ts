@@ -1,5 +1,5 @@
 // Slows clients down while a fault keeps the store from taking writes. Reads, and writes to a node that is cut off, may still succeed,
-// but they show nothing new. It follows the history, so a list of the same fault calls gets the same load. Pure.
+// but they show nothing new. It follows the history, so a list of the same fault calls gets the same load.
 
 import { parseFaultRecord } from '../../checkers/faults/fault-record.ts';
 import type { Op } from '../../checkers/history/operation.ts';

@@ -4,7 +4,7 @@ import type { System } from '../../core/system.ts';
 import type { FaultTargets } from '../../run/nemesis/fault-targets.ts';
 import { parseRoleTarget } from '../../run/nemesis/roles/role-target.ts';
 import { stormFault } from '../../run/nemesis/storm/conditions.ts';
-import { faultsOfStorm, hasStorm, maySyncLater } from '../../run/nemesis/storm/storm.ts';
+import { faultsOfStorm, hasStorm, maySyncLater } from '../../run/nemesis/storm/storm-faults.ts';
 import type { TestConfig } from '../config/test-config.ts';
 
 interface Test {

@@ -4,8 +4,6 @@ import { isAnsweredNo } from '../../../checkers/history/answers-no.ts';
 import type { Op, Process } from '../../../checkers/history/operation.ts';
 import { isRead } from '../../../checkers/history/reads.ts';
 import type { NodeName } from '../../core/environment.ts';
-import { kindOfError } from '../../core/error-kind.ts';
-import { errorKind } from '../liveness/call-errors.ts';
 
 /** Many adapters list no definite errors, so a follower's "not the leader" is an ordinary error. */
 const refusalCodes: readonly unknown[] = ['refused', 'not-acknowledged', 'store-error'];
@@ -20,9 +18,12 @@ export function refusingNodes(invocation: Op, { node, error, ext }: Op): readonl
 
 /** Undefined if the client went on to a node that did not refuse. */
 function reasonOf(node: NodeName, op: Op): string | undefined {
-  const own: unknown = Object(op.ext?.['refusals'])[node];
-  if (typeof own === 'string') return kindOfError(own);
-  return node === op.node ? errorKind(op) : undefined;
+  const last = node === op.node ? (op.error?.message ?? op.error?.code) : undefined;
+  const text: unknown = Object(op.ext?.['refusals'])[node] ?? last;
+  // Followers may name different leaders, terms or addresses. Three digits may be an HTTP status.
+  return typeof text === 'string'
+    ? text.replaceAll(/\d+/g, (digits) => (digits.length === 3 ? digits : ''))
+    : undefined;
 }
 
 const maxAbortsInARow = 20;

@@ -116,7 +116,8 @@ describe('fault traits', () => {
     async (name) => {
       const cluster = new FakeCluster(3);
       const { nemesis, band } = makeFault(name, cluster.context());
-      const outcome = await nemesis.invoke({ f: band.from[0] ?? '', value: ['n2'] }, never);
+      const value = name === 'storm' ? { electionMs: 300, clients: 'steady' } : ['n2'];
+      const outcome = await nemesis.invoke({ f: band.from[0] ?? '', value }, never);
       const { effect } = faultTraits(name);
       const state = await cluster.node('n2').state();
       await nemesis.invoke({ f: band.to[0] ?? '' }, never);

@@ -28,7 +28,8 @@ import { confinedFault } from './roles/confined-fault.ts';
 import { markingUnreached } from './roles/reached-roles.ts';
 import { withoutStandIns } from './roles/role-context.ts';
 import { rolesForFault, whyNoRole } from './roles/role-of-fault.ts';
-import { hasStorm, storm } from './storm/storm.ts';
+import { storm } from './storm/storm.ts';
+import { hasStorm } from './storm/storm-faults.ts';
 
 /** In healing order: the storm, the network, paused nodes, CPUs and disks, dead nodes, clocks. */
 const faults: readonly FaultType[] = [

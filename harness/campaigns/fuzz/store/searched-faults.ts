@@ -19,7 +19,7 @@ import {
   withStrikes,
 } from '../../../run/nemesis/registry.ts';
 import { stormFault } from '../../../run/nemesis/storm/conditions.ts';
-import { hasStorm, maySyncLater } from '../../../run/nemesis/storm/storm.ts';
+import { hasStorm, maySyncLater } from '../../../run/nemesis/storm/storm-faults.ts';
 import { roleTargets } from './role-targets.ts';
 import { faultOf, type SearchOptions, type StoreSearch } from './search-space.ts';
 import { failoverFaults } from './trial-themes.ts';

@@ -10,7 +10,7 @@ import { planConfig } from '../../../plan/plan-config.ts';
 import { resolveSettings, settingNames } from '../../../plan/system-settings.ts';
 import { isStoreFile, isSystemFile, systemFromFile } from '../../../plan/user-files/system-file.ts';
 import { stormFault } from '../../../run/nemesis/storm/conditions.ts';
-import { hasStorm } from '../../../run/nemesis/storm/storm.ts';
+import { hasStorm } from '../../../run/nemesis/storm/storm-faults.ts';
 import { testSettingsOf } from '../fuzz-options.ts';
 import { drawTest } from './draw-test.ts';
 import {

@@ -3,8 +3,8 @@
 import { traitsOf } from '../../../core/environment-traits.ts';
 import type { Random } from '../../../core/random.ts';
 import { stormFault } from '../../../run/nemesis/storm/conditions.ts';
+import { faultsOfStorm } from '../../../run/nemesis/storm/storm-faults.ts';
 import { isPacedByUser, nodeCount, type SearchedWorkload, type StoreSearch } from './search-space.ts';
-import { stormFaults } from './storm-trial.ts';
 
 /**
  * - `outages`: one fault at a time, which may outlast the store's timers.
@@ -31,6 +31,14 @@ export function faultsOfTheme(theme: Theme, search: StoreSearch, random: Random)
     .map((group) => group.filter((fault) => search.faults.includes(fault)))
     .filter((group) => group.length > 0)
     .map((group) => random.pick(group));
+}
+
+/** The storm, and the faults that it strikes with. Empty if the campaign cannot have one. */
+export function stormFaults({ faults, storm, targeted }: StoreSearch): readonly string[] {
+  if (storm === undefined) return [];
+  const untargeted = faults.filter((fault) => targeted?.[fault]?.includes(fault) ?? true);
+  const used = faultsOfStorm(untargeted, storm.syncsLater);
+  return used.length === 0 ? [] : [stormFault, ...used];
 }
 
 function damagingFaults({

@@ -42,6 +42,8 @@ export async function actOnNodes(
   action: Action,
   signal: AbortSignal,
 ): Promise<NodesOutcome> {
+  // A storm has chosen this moment.
+  if (context.storm?.conditions !== undefined) context.strikeNow?.();
   const act = async (node: Node) => [node.name, await actOnNode(context, node, action, signal)] as const;
   const isBehind = ({ name }: Node) => context.nodeStates.has(name, 'behind');
   const [behind, others] = [nodes.filter(isBehind), nodes.filter((node) => !isBehind(node))];

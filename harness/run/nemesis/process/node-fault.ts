@@ -128,7 +128,6 @@ function makeNodeFault(fault: NodeFault, description: FaultDescription, context:
     if (refused !== undefined) return refused;
     if (f === injectName && lossyRoles.length > 0)
       for (const target of targets) context.nodeStates.set(target, 'unprotected', isForced);
-    if (context.storm?.conditions !== undefined) context.strikeNow?.();
     const draws = stream.fork('how').fork(invocation);
     const { seen, nothingLeft, ...outcome } = await actOnNodes(
       context,

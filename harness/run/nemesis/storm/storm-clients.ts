@@ -1,4 +1,4 @@
-// Paces the clients of a run with storms. It follows the nemesis's events, so a list of the same fault calls gets the same load. Pure.
+// Paces the clients of a run with storms. It follows the nemesis's events, so a list of the same fault calls gets the same load.
 
 import type { Call, Op } from '../../../../checkers/history/operation.ts';
 import { isRead } from '../../../../checkers/history/reads.ts';

@@ -10,7 +10,7 @@ import { repeat } from '../../generator/sources.ts';
 import { onClients, onNemesis } from '../../generator/threads.ts';
 import { delay } from '../../generator/timing.ts';
 import { faultBands } from '../registry.ts';
-import { faultsOfStorm } from './storm.ts';
+import { faultsOfStorm } from './storm-faults.ts';
 import { type StormOptions, stormSchedule } from './storm-schedule.ts';
 
 const everything = ['partition', 'pause', 'kill', 'power', 'reset', 'delay', 'slow-disk'];

@@ -2,7 +2,7 @@
 // fault. The storm's own two calls only set the conditions: the clients' pace, and that faults act at once.
 
 import type { System } from '../../../core/system.ts';
-import { roleTraitsOf, serverRoles } from '../../../core/system-roles.ts';
+import { roleTraitsOf } from '../../../core/system-roles.ts';
 import { nanosPerMs } from '../../../core/time/clock.ts';
 import { majorityWaitMs } from '../../await-write.ts';
 import type { OpGenerator } from '../../generator/generator.ts';
@@ -20,8 +20,8 @@ import { anySystem, startsTooSlowly } from '../fault-traits.ts';
 import { type Fault, type FaultDescription, type FaultOutcome, restoreOrder } from '../nemesis.ts';
 import { awaitReady } from '../process/start-process.ts';
 import { parseConditions, startStorm, stopStorm, stormFault } from './conditions.ts';
+import { faultsOfStorm, maySyncLater } from './storm-faults.ts';
 import { stormSchedule } from './storm-schedule.ts';
-import { strikingFaults } from './strikes.ts';
 import { afterWrite } from './waits.ts';
 
 const description: FaultDescription = {
@@ -43,22 +43,6 @@ export const storm: FaultType = { description, make };
 const electionsMs = { min: 200, assumed: 1_000, max: 3_000 };
 /** For a store that may need one particular node, and so owes no write. */
 const maxWaitInElections = 5;
-
-/** Those of the untargeted faults that a storm takes over. Only its own schedule knows when a node with `syncsLater` may lose power. */
-export function faultsOfStorm(untargeted: readonly string[], syncsLater: boolean): readonly string[] {
-  const strikes = untargeted.filter((f) => strikingFaults.includes(f) && !(syncsLater && f === 'power'));
-  const others = ['delay', 'slow-disk', ...(strikes.includes('partition') ? ['reset'] : [])];
-  return strikes.length === 0 ? [] : [...strikes, ...untargeted.filter((fault) => others.includes(fault))];
-}
-
-/** Adapters for versions up to 0.7.0 could give this name to a fault of their own, which then takes its place. */
-export function hasStorm(faults: readonly string[], system: Pick<System, 'faults'>): boolean {
-  return faults.includes(stormFault) && system.faults[stormFault] === undefined;
-}
-
-export function maySyncLater(system: System): boolean {
-  return serverRoles(system).some((role) => role.system.syncsLater === true);
-}
 
 /** Calls: `{f: 'start-storm', value: {electionMs, clients}}` and `{f: 'stop-storm'}`. */
 function make(context: FaultContext): Fault {

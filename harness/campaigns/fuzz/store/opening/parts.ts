@@ -5,8 +5,7 @@ import { awaitWriteCall } from '../../../../run/await-write.ts';
 import { stormFault } from '../../../../run/nemesis/storm/conditions.ts';
 import { smallestOf } from '../draw-combination.ts';
 import { affordableMs, assumedTiming } from '../draw-load.ts';
-import { stormFaults } from '../storm-trial.ts';
-import { canHaveTheme } from '../trial-themes.ts';
+import { canHaveTheme, stormFaults } from '../trial-themes.ts';
 import {
   type Aim,
   atAll,
