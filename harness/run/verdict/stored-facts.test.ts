@@ -3,6 +3,7 @@
 import { cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
 import { expect, it, onTestFinished } from 'vitest';
 import { checkRunDirectory } from '../../check/check-run-directory.ts';
 
@@ -99,4 +100,16 @@ it.each([
     JSON.stringify({ ...run, control: { ...run.control, ...changes } }),
   );
   expect((await verdictOf(copy)).conclusion).toBe(conclusion);
+});
+
+it('weighs a rise in errors against the calls that the control run has counted', async () => {
+  const copy = await mkdtemp(join(tmpdir(), 'faultline-facts-'));
+  onTestFinished(() => rm(copy, { recursive: true }));
+  const stored = (file: string) => readFile(join(import.meta.dirname, 'testdata/counted-control-run', file));
+  await writeFile(join(copy, 'history.jsonl'), gunzipSync(await stored('history.jsonl.gz')));
+  const run = JSON.parse(String(await stored('run.json')));
+  await writeFile(join(copy, 'run.json'), JSON.stringify(run));
+  expect((await verdictOf(copy)).conclusion).toBe('violation');
+  await writeFile(join(copy, 'run.json'), JSON.stringify({ ...run, control: undefined }));
+  expect((await verdictOf(copy)).conclusion).toBe('unknown');
 });
