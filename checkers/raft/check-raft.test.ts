@@ -415,3 +415,14 @@ it('takes an entry for a configuration only if its list of members is set', () =
     expect.objectContaining({ entries: [{ term: 1 }, { term: 1, isConfiguration: true }] }),
   ]);
 });
+
+it.each([
+  [2, []],
+  [3, ['commit-without-majority']],
+])('a leader that could commit entry 2 in its second term sends %i in its first: %j', (commit, rules) => {
+  const nodes = cluster();
+  nodes.ask('n1', 'n2', 2, [1, 1]);
+  nodes.append('n1', 'n2', 2, [1, 1], [2], 1);
+  nodes.append('n1', 'n3', 1, [1, 1], [], commit);
+  expect(nodes.rules()).toEqual(rules);
+});

@@ -47,6 +47,8 @@ export class CommitRules {
   readonly #owed = new Map<Reign, Commit | undefined>();
   /** By node, the highest commit index that it was told. */
   readonly #heard = new Map<string, number>();
+  /** By node, the highest term that it has led. */
+  readonly #lastLed = new Map<string, number>();
 
   constructor(knowledge: Knowledge, replicas: Replicas, commits: Commits) {
     this.#knowledge = knowledge;
@@ -63,14 +65,24 @@ export class CommitRules {
     if (!is(step, 'send', 'append', 'heartbeat', 'snapshot')) return undefined;
     const reign = this.#knowledge.reignOf(step.node, step.message.term);
     if (reign?.since === undefined) return undefined;
+    if (reign.term > (this.#lastLed.get(reign.leader) ?? 0)) this.#lastLed.set(reign.leader, reign.term);
     const index = committedIndex(step.message) ?? -Infinity;
-    if (index <= this.#replicas.announced(reign)) return this.#lostCommit(reign);
+    if (index <= this.#replicas.announced(reign) || this.#isOfLaterReign(reign, index))
+      return this.#lostCommit(reign);
     const entry = this.#knowledge.entryOf(reign, index);
     const found = this.#unjustifiedCommit(reign, entry) ?? this.#lostCommit(reign);
     this.#replicas.announce(reign, index);
     const isOwn = !this.#knowledge.mayBeDeposed(reign) || index > this.#heardBy(reign.leader);
     if (entry.term > 0 && isOwn) this.#commits.add({ entry, reign, at: step.number });
     return found;
+  }
+
+  /** A thread that is left from an old term sends the commit index that its node has reached as the leader of a later one. */
+  #isOfLaterReign({ leader, term }: Reign, index: number): boolean {
+    const { reigns } = this.#knowledge.reignsIn(term + 1, this.#lastLed.get(leader) ?? term);
+    return reigns.some(
+      (later) => later.leader === leader && index <= this.#replicas.committable(later, 'possible'),
+    );
   }
 
   #heardBy(node: string): number {
