@@ -2,6 +2,12 @@
 
 import type { Link, NodeName } from './environment.ts';
 
+/** It ends with a message on this link. */
+export interface Step extends Link {
+  /** The sender has used its disk in this step, and a power loss would now take something from it. */
+  readonly isUnsynced: boolean;
+}
+
 export interface StepWatch {
   /** Counts the steps between these nodes from now on. A link that carries nothing for `quietMs` is quiet. */
   watch(nodes: readonly NodeName[], quietMs: number): void;
@@ -10,5 +16,5 @@ export interface StepWatch {
    * frequent one. Replaces any earlier alarm.
    */
   setAlarm(delayMs: number): void;
-  onAlarm(listener: (link: Link) => void): void;
+  onAlarm(listener: (step: Step) => void): void;
 }

@@ -155,7 +155,7 @@ export async function operate(running: Running): Promise<InterpreterReport> {
         maxStopGraceMs(environment),
       clock,
       timers: time.timers,
-      subscribe: (notify) => environment.steps?.onAlarm((link) => notify(rareStep(link))),
+      subscribe: (notify) => environment.steps?.onAlarm((step) => notify(rareStep(step))),
       measureLag: () => time.measureLag(),
       opTimeoutMs: plan.summary.opTimeoutMs,
       ...(plan.workload.answers === undefined ? {} : { answers: plan.workload.answers }),

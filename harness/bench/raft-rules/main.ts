@@ -21,7 +21,8 @@ import { readBugSets } from './bug-sets.ts';
 const checkout = fileURLToPath(new URL('../../../../', import.meta.url));
 const store = join(checkout, 'harness/bench/raft-rules/testdata');
 const noBug = 'none';
-const traceFile = 'triggers.log';
+/** With this prefix, the simulator takes the file for output. Otherwise a trial would be unknown, since no power loss reaches it. */
+const traceFile = 'faultline-raft-triggers.log';
 const campaign: Pick<Campaign, 'system' | 'bugs'> = {
   // A campaign could not turn off the pre-votes of most real stores either.
   system: ['--system', './store.mjs', '--settings', 'preVote=true'],

@@ -118,8 +118,16 @@ export interface EndedSimulation {
   readonly coverage?: string;
 }
 
-/** Only one thread runs at a time, so V8's background work would only add switches between threads. */
-const v8Flags = ['--single-threaded', '--no-incremental-marking', '--min-semi-space-size=16'];
+/**
+ * Only one thread runs at a time, so V8's background work would only add switches between threads. Inlining makes its optimizer take
+ * more time than it saves in a run.
+ */
+const v8Flags = [
+  '--single-threaded',
+  '--no-incremental-marking',
+  '--min-semi-space-size=16',
+  '--no-turbo-inlining',
+];
 
 const factsFile = 'simulation.json';
 

@@ -1,14 +1,14 @@
 // Listens for the simulator's alarm on rare steps (native/network/steps.h). Polling each millisecond would cost more than the nodes do.
 
-import type { Link, NodeName } from '../../core/environment.ts';
-import type { StepWatch } from '../../core/step-watch.ts';
+import type { NodeName } from '../../core/environment.ts';
+import type { Step, StepWatch } from '../../core/step-watch.ts';
 import { sendCommand } from './commands.ts';
 
 /** A process without a handler ignores it. */
 const alarmSignal = 'SIGWINCH';
 
 export class SimulatedSteps implements StepWatch {
-  #listener: ((link: Link) => void) | undefined;
+  #listener: ((step: Step) => void) | undefined;
 
   watch(nodes: readonly NodeName[], quietMs: number): void {
     process.off(alarmSignal, this.#ring).on(alarmSignal, this.#ring);
@@ -19,7 +19,7 @@ export class SimulatedSteps implements StepWatch {
     sendCommand('steps-alarm', delayMs);
   }
 
-  onAlarm(listener: (link: Link) => void): void {
+  onAlarm(listener: (step: Step) => void): void {
     this.#listener = listener;
   }
 
@@ -28,7 +28,7 @@ export class SimulatedSteps implements StepWatch {
   }
 
   readonly #ring = (): void => {
-    const [from = '', to] = sendCommand('steps-caught').split(' ');
-    if (to !== undefined) this.#listener?.({ from, to });
+    const [from = '', to, disk] = sendCommand('steps-caught').split(' ');
+    if (to !== undefined) this.#listener?.({ from, to, isUnsynced: disk === 'unsynced' });
   };
 }

@@ -1,4 +1,5 @@
-// Samples the status of all nodes during a run: once a second, and more often after each fault and each heal.
+// Samples the status of all nodes during a run: once a second, and more often after each fault and each heal. A storm has too many
+// of those, so it gets a sample in each election time instead.
 
 import type { Op } from '../../../checkers/history/operation.ts';
 import type { Node } from '../../core/environment.ts';
@@ -6,6 +7,7 @@ import { errorText } from '../../core/error-text.ts';
 import { UsageError } from '../../core/errors.ts';
 import type { System } from '../../core/system.ts';
 import { type Clock, type Timer, withTimeout } from '../../core/time/clock.ts';
+import { type Conditions, conditionsAfter } from '../nemesis/storm/conditions.ts';
 import type { StatusLine, StatusSample } from './status-file.ts';
 
 const minIntervalMs = 40;
@@ -48,6 +50,7 @@ export function sampleStatus({
   const failed = new Set<Node>();
   let wake = new AbortController();
   let intervalMs = maxIntervalMs;
+  let storm: Conditions | undefined;
   let isStopped = false;
   let isBroken = false;
 
@@ -81,7 +84,7 @@ export function sampleStatus({
   async function loop(): Promise<void> {
     for (;;) {
       sampleAll();
-      const waitMs = intervalMs;
+      const waitMs = storm ? Math.min(maxIntervalMs, Math.max(minIntervalMs, storm.electionMs)) : intervalMs;
       intervalMs = Math.min(maxIntervalMs, 2.5 * intervalMs);
       wake = new AbortController();
       await timer.sleep(waitMs, wake.signal);
@@ -98,8 +101,10 @@ export function sampleStatus({
   return {
     samples,
     sampleAgain,
-    observe({ process, type, f }) {
-      if (process !== 'nemesis' || type === 'invoke' || f === 'phase') return;
+    observe(op) {
+      const { process, type, f } = op;
+      storm = conditionsAfter(storm, op);
+      if (storm !== undefined || process !== 'nemesis' || type === 'invoke' || f === 'phase') return;
       intervalMs = minIntervalMs;
       wake.abort('fault');
     },

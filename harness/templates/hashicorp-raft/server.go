@@ -20,6 +20,7 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"strconv"
 	"strings"
 	"sync"
 	"time"
@@ -121,7 +122,7 @@ func (a addresses) Set(text string) error {
 }
 
 // startRaft bootstraps a cluster of these nodes if the directory is empty, unless the node is joining one.
-func startRaft(id raft.ServerID, listen, folder string, nodes addresses, joins bool, trailingLogs uint64, state raft.FSM) (*raft.Raft, error) {
+func startRaft(id raft.ServerID, listen, folder string, nodes addresses, joins bool, trailingLogs, snapshotEntries uint64, state raft.FSM) (*raft.Raft, error) {
 	advertised, err := net.ResolveTCPAddr("tcp", string(nodes[id]))
 	if err != nil {
 		return nil, err
@@ -148,6 +149,9 @@ func startRaft(id raft.ServerID, listen, folder string, nodes addresses, joins b
 	config.LocalID = id
 	config.LogLevel = "INFO"
 	config.TrailingLogs = trailingLogs
+	config.SnapshotThreshold = snapshotEntries
+	// By default, the threshold is checked only every few minutes.
+	config.SnapshotInterval = 250 * time.Millisecond
 	node, err := raft.NewRaft(config, state, disk, disk, snapshots, transport)
 	if err != nil || hasState || joins {
 		return node, err
@@ -214,8 +218,13 @@ func (s server) refuse(w http.ResponseWriter, err error) {
 // status is what Faultline needs to check invariants.
 func (s server) status() map[string]interface{} {
 	before, role, after := s.Stats(), s.State(), s.Stats()
+	// The library does not raise its commit index when it installs a snapshot.
+	committed, _ := strconv.Atoi(after["commit_index"])
+	if compacted, _ := strconv.Atoi(after["last_snapshot_index"]); compacted > committed {
+		committed = compacted
+	}
 	status := map[string]interface{}{
-		"term": after["term"], "commitIndex": after["commit_index"], "appliedIndex": after["applied_index"],
+		"term": after["term"], "commitIndex": committed, "appliedIndex": after["applied_index"],
 	}
 	// Otherwise the role may belong to another term.
 	if before["term"] == after["term"] {
@@ -285,10 +294,11 @@ func main() {
 	folder := flag.String("data", "", "the folder for data")
 	joins := flag.Bool("join", false, "the node joins a cluster that already runs")
 	trailingLogs := flag.Uint64("trailing-logs", 100, "a node that misses more entries than these gets a snapshot")
+	snapshotEntries := flag.Uint64("snapshot-entries", 8192, "a node takes a snapshot after this many entries")
 	flag.Var(nodes, "node", "ID=HOST:PORT of each node, this one too, as the others reach it")
 	flag.Parse()
 	state := &values{contents: contents{ByKey: map[string]string{}}}
-	node, err := startRaft(raft.ServerID(*id), *listenRaft, *folder, nodes, *joins, *trailingLogs, state)
+	node, err := startRaft(raft.ServerID(*id), *listenRaft, *folder, nodes, *joins, *trailingLogs, *snapshotEntries, state)
 	if err != nil {
 		log.Fatal(err)
 	}

@@ -34,11 +34,14 @@ export default {
   faultline: '0.8',
   name: 'hashicorp-raft',
   // `faultline fuzz` draws from these values; the first is the default.
-  settings: { trailingLogs: [100, 5] },
+  settings: { trailingLogs: [100, 5], snapshotEntries: [8192, 1] },
   start({ name, listen, data, allNodes, rejoins, settings }) {
     const own = ['-id', name, '-data', data, '-listen', listen.client, '-raft', listen.peer];
     const all = allNodes.flatMap((node) => ['-node', `${node.name}=${node.peer}`]);
-    const tuning = ['-trailing-logs', String(settings.trailingLogs)];
+    const tuning = [
+      `-trailing-logs=${settings.trailingLogs}`,
+      `-snapshot-entries=${settings.snapshotEntries}`,
+    ];
     return [`${folder}/server`, ...own, ...all, ...tuning, ...(rejoins ? ['-join'] : [])];
   },
   // Faultline checks Raft's rules on the messages between the nodes.

@@ -29,7 +29,7 @@ interface Setup {
 type Test = Pick<OpeningTest, 'config'> & Partial<OpeningTest>;
 
 /** A bug seldom shows the first time that its situation arises. */
-const minTimesReached = 10;
+const minTimesReached = 30;
 
 export class StoreTrials {
   search: OpeningSearch;

@@ -12,6 +12,11 @@ const callsPerElection = 8;
 /** Long logs and stale reads need some calls, however slow the elections are. */
 const minRate = 8;
 
+/** How many trials of full length cost as much as one ordinary trial may. */
+export function affordableStormTrials(search: StoreSearch): number {
+  return affordableMs(search) / (lengths.max * electionMsOf(search));
+}
+
 export function stormSettings(search: StoreSearch): Omit<SavedConfig, 'workload'> {
   const { timing = assumedTiming, targeted, checksLogs } = search;
   const electionMs = electionMsOf(search);

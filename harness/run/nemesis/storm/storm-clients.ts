@@ -38,8 +38,8 @@ interface Pace {
 }
 
 const burstSize = 12;
-/** A strike consists of several calls, which get one round of probes. */
-const strikeNanos = 10 * nanosPerMs;
+/** In elections. Strikes that are closer together share one round of probes. */
+const minProbeGap = 1 / 2;
 
 /** Takes the place of `stagger`, and needs the events of all threads. */
 export function pacedByStorms(options: ClientOptions): Wrapper {
@@ -94,10 +94,9 @@ function paceAfter(pace: Pace, op: Op, { nodeCount, readOf }: ClientOptions): Pa
     return { ...pace, conditions, due: 0, unprobed: [], awaitsWrite: false };
   const round = () => ({ unprobed: Array.from({ length: nodeCount }, (_, node) => node), probedAt: op.time });
   if (op.process === 'nemesis') {
-    const isProbed = op.type === 'invoke' && conditions !== undefined && conditions.clients !== 'idle';
-    return isProbed && op.time > pace.probedAt + strikeNanos
-      ? { ...pace, ...round(), awaitsWrite: true }
-      : pace;
+    if (op.type !== 'invoke' || conditions === undefined || conditions.clients === 'idle') return pace;
+    const isDue = op.time > pace.probedAt + minProbeGap * conditions.electionMs * nanosPerMs;
+    return { ...pace, ...(isDue && round()), awaitsWrite: true };
   }
   if (op.type !== 'ok' || op.key === undefined || isRead(op)) return pace;
   return { ...pace, probe: readOf?.(op.key), ...(pace.awaitsWrite && round()), awaitsWrite: false };

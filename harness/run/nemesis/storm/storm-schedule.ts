@@ -2,22 +2,22 @@
 // away until the others have acknowledged a write.
 
 import type { Call } from '../../../../checkers/history/operation.ts';
-import type { Link, NodeName } from '../../../core/environment.ts';
+import type { NodeName } from '../../../core/environment.ts';
 import type { Random, Stream } from '../../../core/random.ts';
-import type { StepWatch } from '../../../core/step-watch.ts';
+import type { Step, StepWatch } from '../../../core/step-watch.ts';
 import { nanosPerMs } from '../../../core/time/clock.ts';
 import type { OpGenerator } from '../../generator/generator.ts';
 import { phases } from '../../generator/order.ts';
 import { deferred, none, sequence } from '../../generator/sources.ts';
 import { sleep } from '../../generator/timing.ts';
-import { type Conditions, startStorm, stopStorm } from './conditions.ts';
+import { startStorm, stopStorm } from './conditions.ts';
+import { type Pattern, patternOf } from './patterns.ts';
 import {
   type Arsenal,
   cutFromOtherRoles,
   type Damage,
   drawLastStrike,
   drawStrike,
-  draws,
   leavesMajority,
   replace,
   type Strike,
@@ -40,26 +40,19 @@ export interface StormOptions {
 
 interface Storm {
   readonly number: number;
+  readonly pattern: Pattern;
   readonly arsenal: Arsenal;
-  /** Its clients write in each election. */
-  readonly hasWriters: boolean;
-  /** The mean wait for a strike. */
-  readonly gapMs: number;
   readonly endsAt: number;
+  /** It began after the time limit, and no other follows it. */
+  readonly isExtra: boolean;
   /** The heals of its slow links and disks. */
   readonly heals: readonly Call[];
 }
 
 /** Lengths are in elections. */
-const stormLength = 8;
-const gaps = [0.2, 0.4, 0.8];
-const maxWait = 2;
-/** After some strikes, a node that is cut off gets the time to campaign, and so to show its term and its log. */
-const lull = { share: 1 / 3, min: 0.3, max: 1.3, maxWriteWait: 3 };
-const rebootShares = [0.03, 0.25];
-const slowShare = 1 / 2;
-/** Every so many storms have each of these once. */
-const paces: readonly Conditions['clients'][] = ['steady', 'steady', 'bursts', 'bursts', 'idle', 'reads'];
+const maxStepWait = 2;
+const maxWriteWait = 3;
+const lull = { min: 0.3, max: 1.3 };
 /** Most messages are still on their way after the first delay, and have arrived after the second. Calls are made on whole milliseconds. */
 const reactionsMs = [1, 3];
 
@@ -71,31 +64,39 @@ export function stormSchedule(options: StormOptions): OpGenerator {
 function stormFrom(options: StormOptions, number: number, unused: readonly string[]): OpGenerator {
   const { nodes, faults, electionMs, stream } = options;
   return deferred((time) => {
-    // A short run gets a second storm for the faults that its first one could not use.
-    const isOwed = number < 2 && unused.length > 0;
-    if (!isOwed && time >= options.endsAt) return none;
-    const random = stream.fork(number).source();
-    const all = { nodes, faults, unused, rebootShare: random.pick(rebootShares) };
+    // A short run gets one more storm for the faults that it has not used.
+    const isExtra = number > 0 && time >= options.endsAt;
+    if (isExtra && unused.length === 0) return none;
+    const pattern = patternOf(stream, number);
+    const fullEnd = time + pattern.length * electionMs * nanosPerMs;
+    const isLast = number > 0 && fullEnd >= options.endsAt;
+    const wanted = [pattern.slowdown, ...(isLast ? unused : [])];
     // A link takes one rule at a time, so a delay would keep the first reset waiting.
-    const spared = number > 0 && unused.includes('reset') ? 'delay' : undefined;
+    const spared = !isExtra && unused.includes('reset') ? 'delay' : undefined;
     const slowed = slowdowns(nodes).filter(
-      ({ fault }) => fault !== spared && draws(all, fault, slowShare, random),
+      ({ fault }) => faults.includes(fault) && wanted.includes(fault) && fault !== spared,
     );
     const used = slowed.map(({ fault }) => fault);
-    const conditions = { electionMs, clients: paceOf(stream, number) };
+    const arsenal = {
+      nodes,
+      faults: faults.filter((fault) => fault !== 'reset' || !used.includes('delay')),
+      unused,
+      rebootShare: pattern.rebootShare,
+      hasLostUnsynced: false,
+    };
     const storm: Storm = {
       number,
-      hasWriters: ['steady', 'bursts'].includes(conditions.clients),
-      arsenal: {
-        ...having(all, used),
-        faults: faults.filter((f) => f !== 'reset' || !used.includes('delay')),
-      },
-      gapMs: random.pick(gaps) * electionMs,
-      endsAt: Math.min(isOwed ? Infinity : options.endsAt, time + stormLength * electionMs * nanosPerMs),
+      pattern,
+      arsenal: having(arsenal, used),
+      endsAt: isExtra || number === 0 ? fullEnd : Math.min(options.endsAt, fullEnd),
+      isExtra,
       heals: slowed.map(({ heal }) => heal),
     };
-    const calls = [{ f: startStorm, value: conditions }, ...slowed.map(({ inject }) => inject)];
-    return phases(sequence(calls), strikesFrom(options, storm, 0, {}));
+    const start = { f: startStorm, value: { electionMs, clients: pattern.clients } };
+    return phases(
+      sequence([start, ...slowed.map(({ inject }) => inject)]),
+      strikesFrom(options, storm, 0, {}),
+    );
   });
 }
 
@@ -107,53 +108,43 @@ function slowdowns(nodes: readonly NodeName[]): readonly { fault: string; inject
   ];
 }
 
-/** The first storm has steady clients, so that every call is tried during a fault. */
-function paceOf(stream: Stream, number: number): Conditions['clients'] {
-  const round = stream.fork('paces').fork(Math.floor(number / paces.length));
-  const [first, ...others] = paces;
-  return [first, ...round.source().shuffle(others)][number % paces.length] ?? 'steady';
-}
-
 function strikesFrom(options: StormOptions, storm: Storm, count: number, damage: Damage): OpGenerator {
   const { nodes, electionMs, steps } = options;
+  const { gap, lullShare, writeShare } = storm.pattern;
   const stream = options.stream.fork(storm.number).fork(count);
-  const strikeAt = (step: Link | undefined): OpGenerator => {
+  const strikeAt = (step: Step | undefined): OpGenerator => {
     const random = stream.source();
     const [from = '', to = ''] = random.shuffle(nodes);
-    const strike = drawStrike(storm.arsenal, damage, step ?? { from, to }, random);
-    const after = { ...storm, arsenal: having(storm.arsenal, strike.faults) };
+    const strike = drawStrike(storm.arsenal, damage, step ?? { from, to, isUnsynced: false }, random);
+    const hasLostUnsynced =
+      storm.arsenal.hasLostUnsynced || (step?.isUnsynced === true && strike.faults.includes('power'));
+    const after = { ...storm, arsenal: { ...having(storm.arsenal, strike.faults), hasLostUnsynced } };
     const goOn = strikesFrom(options, after, count + 1, strike);
     return phases(
       sleep(random.pick(reactionsMs)),
       sequence(strike.calls),
-      random.next() < lull.share ? lullBefore(goOn, options, after, strike, random) : goOn,
+      random.next() < lullShare ? drawLull(electionMs, random) : none,
+      random.next() < writeShare ? afterProgress(goOn, options, after, strike) : goOn,
     );
   };
-  const delayMs = Math.ceil(-storm.gapMs * Math.log(1 - stream.fork('wait').draw(0)));
+  const delayMs = Math.ceil(-gap * electionMs * Math.log(1 - stream.fork('wait').draw(0)));
   return deferred((time) =>
     time < storm.endsAt
-      ? afterRareStep({ steps, delayMs, timeoutMs: Math.ceil(maxWait * electionMs) }, strikeAt)
+      ? afterRareStep({ steps, delayMs, timeoutMs: Math.ceil(maxStepWait * electionMs) }, strikeAt)
       : aftermath(options, storm, drawLastStrike(storm.arsenal, damage, stream.source())),
   );
 }
 
-/** If the majority takes no write in a lull, the storm ends there, since the next strike could free a node that is stuck. */
-function lullBefore(
-  goOn: OpGenerator,
-  options: StormOptions,
-  storm: Storm,
-  strike: Strike,
-  random: Random,
-): OpGenerator {
-  const { nodes, electionMs } = options;
-  const pause = sleep(Math.round((lull.min + random.next() * (lull.max - lull.min)) * electionMs));
-  if (!storm.hasWriters || !leavesMajority(nodes, strike)) return phases(pause, goOn);
-  const timeoutMs = lull.maxWriteWait * electionMs;
-  return phases(
-    pause,
-    afterWrite(timeoutMs, (ms) =>
-      ms < timeoutMs ? goOn : aftermath(options, storm, { ...strike, calls: [] }),
-    ),
+function drawLull(electionMs: number, random: Random): OpGenerator {
+  return sleep(Math.round((lull.min + random.next() * (lull.max - lull.min)) * electionMs));
+}
+
+/** If the majority takes no write, the storm ends there, since the next strike could free a node that is stuck. */
+function afterProgress(goOn: OpGenerator, options: StormOptions, storm: Storm, strike: Strike): OpGenerator {
+  if (!leavesMajority(options.nodes, strike)) return goOn;
+  const timeoutMs = maxWriteWait * options.electionMs;
+  return afterWrite(timeoutMs, (ms) =>
+    ms < timeoutMs ? goOn : aftermath(options, storm, { ...strike, calls: [] }),
   );
 }
 
@@ -164,7 +155,7 @@ function aftermath(options: StormOptions, storm: Storm, last: Strike): OpGenerat
     afterWrite(options.majorityTimeoutMs, () => none),
     sequence(replace(last, {}).calls),
     sleep(Math.ceil(options.electionMs / 4)),
-    stormFrom(options, storm.number + 1, having(storm.arsenal, last.faults).unused),
+    storm.isExtra ? none : stormFrom(options, storm.number + 1, having(storm.arsenal, last.faults).unused),
   );
 }
 

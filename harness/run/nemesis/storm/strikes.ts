@@ -3,6 +3,7 @@
 import type { Call } from '../../../../checkers/history/operation.ts';
 import type { Grudge, Link, NodeName } from '../../../core/environment.ts';
 import type { Random } from '../../../core/random.ts';
+import type { Step } from '../../../core/step-watch.ts';
 import { pickWeighted } from '../../generator/parallel.ts';
 import { components, grudgeJson, oneWay, refuses, withoutMajority } from '../network/grudges.ts';
 
@@ -25,12 +26,16 @@ export interface Arsenal {
   readonly unused: readonly string[];
   /** The share of strikes that also crash a node and restart it at once. */
   readonly rebootShare: number;
+  /** A storm cuts the power at the first step that leaves data unsynced. Some stores always have such data. */
+  readonly hasLostUnsynced: boolean;
 }
 
 /** What a strike leaves in force. */
 export interface Damage {
   readonly grudge?: Grudge;
   readonly stopped?: { readonly fault: Stop; readonly node: NodeName };
+  /** The nodes that the strike before this one had taken away. */
+  readonly returned?: readonly NodeName[];
 }
 
 export interface Strike extends Damage {
@@ -41,8 +46,8 @@ export interface Strike extends Damage {
 type Cut = (nodes: readonly NodeName[], step: Link, random: Random) => Grudge | undefined;
 
 const cuts: readonly (readonly [weight: number, cut: Cut])[] = [
-  [16, (nodes, { from }, random) => isolate(nodes, from, random)],
-  [8, (nodes, { to }, random) => isolate(nodes, to, random)],
+  [18, (nodes, { from }, random) => isolate(nodes, from, random)],
+  [6, (nodes, { to }, random) => isolate(nodes, to, random)],
   [2, (_, { from, to }) => components([[from], [to]])],
   [1, (nodes, { from }) => oneWay(nodes, [from], 'deaf')],
   [1, (nodes, { from }) => oneWay(nodes, [from], 'mute')],
@@ -51,12 +56,14 @@ const cuts: readonly (readonly [weight: number, cut: Cut])[] = [
 
 const pauseShare = 1 / 10;
 /** Otherwise the messages that a partition has held back arrive late. */
-const resetShare = 1 / 3;
+const resetShare = 1 / 2;
 /** Only if both ends crash is data lost that neither has synced. */
 const bothEndsShare = 1 / 4;
 
-export function drawStrike(arsenal: Arsenal, before: Damage, step: Link, random: Random): Strike {
-  const damage = drawDamage(arsenal, step, random);
+export function drawStrike(arsenal: Arsenal, before: Damage, step: Step, random: Random): Strike {
+  // The end that has just returned seldom leads, and only the loss of a leader brings an election.
+  const ends = before.returned?.includes(step.from) ? { from: step.to, to: step.from } : step;
+  const damage = drawDamage(arsenal, ends, random);
   const change = replace(before, damage);
   const extras = [
     drawReset(arsenal, before, damage, random),
@@ -64,6 +71,7 @@ export function drawStrike(arsenal: Arsenal, before: Damage, step: Link, random:
   ].filter((extra) => extra !== undefined);
   return {
     ...change,
+    returned: nodesAway(arsenal.nodes, before),
     calls: [change, ...extras].flatMap(({ calls }) => calls),
     faults: [change, ...extras].flatMap(({ faults }) => faults),
   };
@@ -72,15 +80,18 @@ export function drawStrike(arsenal: Arsenal, before: Damage, step: Link, random:
 /** Takes a minority away, and leaves the other nodes healthy and connected. */
 export function drawLastStrike({ nodes, faults }: Arsenal, before: Damage, random: Random): Strike {
   // The node that was struck last is the most likely to be stuck, so the majority must need it.
-  const isStruck = (node: NodeName): boolean =>
-    node === before.stopped?.node || (before.grudge?.get(node)?.size ?? 0) > nodes.length / 2;
-  const node = random.pick(nodes.filter((each) => !isStruck(each)));
+  const struck = nodesAway(nodes, before);
+  const node = random.pick(nodes.filter((each) => !struck.includes(each)));
   return replace(
     before,
     faults.includes('partition')
       ? { grudge: isolate(nodes, node, random) }
       : { stopped: { fault: random.pick(stopsAmong(faults)), node } },
   );
+}
+
+function nodesAway(nodes: readonly NodeName[], { grudge, stopped }: Damage): readonly NodeName[] {
+  return nodes.filter((node) => node === stopped?.node || (grudge?.get(node)?.size ?? 0) > nodes.length / 2);
 }
 
 /** Whether the damage takes a minority away, and leaves the others connected. They then owe a write. */
@@ -118,7 +129,7 @@ export function replace(before: Damage, { grudge, stopped }: Damage): Strike {
 }
 
 /** Whether to use the fault this time. */
-export function draws({ faults, unused }: Arsenal, fault: string, share: number, random: Random): boolean {
+function draws({ faults, unused }: Arsenal, fault: string, share: number, random: Random): boolean {
   return faults.includes(fault) && (random.next() < share || unused.includes(fault));
 }
 
@@ -145,11 +156,12 @@ function drawReset(arsenal: Arsenal, before: Damage, after: Damage, random: Rand
   return { calls, faults: ['reset'] };
 }
 
-function drawReboot(arsenal: Arsenal, { from, to }: Link, random: Random): Strike | undefined {
+function drawReboot(arsenal: Arsenal, { from, to, isUnsynced }: Step, random: Random): Strike | undefined {
   const crashes = stopsAmong(arsenal.faults).filter((fault) => fault !== 'pause');
   if (crashes.length === 0) return undefined;
-  const fault = pickStop(arsenal, crashes, random);
-  if (!draws(arsenal, fault, arsenal.rebootShare, random)) return undefined;
+  const losesUnsynced = isUnsynced && crashes.includes('power') && !arsenal.hasLostUnsynced;
+  const fault = losesUnsynced ? 'power' : pickStop(arsenal, crashes, random);
+  if (!losesUnsynced && !draws(arsenal, fault, arsenal.rebootShare, random)) return undefined;
   const value = random.next() < bothEndsShare ? [from, to] : [from];
   return { calls: stops[fault].map((f) => ({ f, value })), faults: [fault] };
 }

@@ -1,8 +1,7 @@
 // What a storm waits for: a rare step, or a write.
 
 import type { Call } from '../../../../checkers/history/operation.ts';
-import type { Link } from '../../../core/environment.ts';
-import type { StepWatch } from '../../../core/step-watch.ts';
+import type { Step, StepWatch } from '../../../core/step-watch.ts';
 import { nanosPerMs } from '../../../core/time/clock.ts';
 import { awaitWriteCall } from '../../await-write.ts';
 import { type OpGenerator, pending } from '../../generator/generator.ts';
@@ -21,14 +20,14 @@ export interface Wait {
 const rareStepEvent = 'rare-step';
 
 /** The event that tells the generator of an alarm. */
-export function rareStep({ from, to }: Link): Call {
-  return { f: rareStepEvent, value: { from, to } };
+export function rareStep(step: Step): Call {
+  return { f: rareStepEvent, value: { ...step } };
 }
 
-/** `then` gets the link on which a node has just sent its message, unless the wait ran out. */
+/** `then` gets the step that a node has just taken, unless the wait ran out. */
 export function afterRareStep(
   { steps, delayMs, timeoutMs }: Wait,
-  then: (step: Link | undefined) => OpGenerator,
+  then: (step: Step | undefined) => OpGenerator,
 ): OpGenerator {
   return deferred((startedAt) => {
     const deadline = startedAt + (steps === undefined ? delayMs : timeoutMs) * nanosPerMs;
@@ -36,7 +35,7 @@ export function afterRareStep(
     const self: OpGenerator = {
       next: (context) =>
         context.time < deadline ? pending(self, deadline) : deferred(() => then(undefined)).next(context),
-      update: (_, { f, value }) => (f === rareStepEvent ? then(Object(value) as Link) : self),
+      update: (_, { f, value }) => (f === rareStepEvent ? then(Object(value) as Step) : self),
     };
     return self;
   });

@@ -84,8 +84,8 @@ export function laterTests(search: OpeningSearch, { index, count }: Shard = whol
   const isExpensive = (search.stretch ?? 1) > 1;
   const needsOwnCluster = ({ isStorm, hasSmallThresholds, settings }: Script): boolean =>
     isStorm === true || hasSmallThresholds === true || settings !== undefined;
-  const groups = groupBy(parts, ({ name, script, aimsAt }) =>
-    isExpensive && !needsOwnCluster(script) && aimsAt === undefined ? '' : name,
+  const groups = groupBy(parts, ({ seed, script, aimsAt }) =>
+    isExpensive && !needsOwnCluster(script) && aimsAt === undefined ? 'shared' : seed,
   );
   return [...groups.values()].map((group) => {
     const [{ script: first, workload, seed, aimsAt }] = group as [(typeof parts)[number]];

@@ -1,6 +1,7 @@
 // The parts of the opening after its first trial, in the order in which they run.
 
 import { type Situation, situationNames } from '../../../../../checkers/raft/situations.ts';
+import { affordableStormTrials } from '../storm-trial.ts';
 import type { OpeningSearch } from './aims.ts';
 import * as meeting from './meeting-parts.ts';
 import * as parts from './parts.ts';
@@ -29,11 +30,22 @@ const failsOver = ({ nodeNames, roles, timing }: OpeningSearch): boolean =>
 
 const ofStorms = situationNames.filter((name) => name !== 'voter-restarted');
 
+/** A Raft store gets as many further trials of storms as its cost allows. Every third has the default settings. */
+const moreStorms = [25, 26, 27, 28, 29, 30].map(
+  (number, index): Part => ({
+    number,
+    name: 'more storms',
+    aimsAt: ofStorms,
+    script: only(
+      (search) => isRaft(search) && index <= affordableStormTrials(search),
+      parts.storms(index % 3 === 0 ? 'default' : 'smallest'),
+    ),
+  }),
+);
+
 export const laterParts: readonly Part[] = [
   { number: 24, name: 'storms', script: parts.storms('smallest') },
-  { number: 25, name: 'storms with default settings', script: only(isRaft, parts.storms('default')) },
   { number: 0, name: 'isolated leader', script: parts.isolatedLeader },
-  { number: 26, name: 'more storms', aimsAt: ofStorms, script: only(isRaft, parts.storms('smallest')) },
   { number: 1, name: 'failing dependencies', script: parts.failingDependencies },
   { number: 2, name: 'restarts', script: parts.restartsWithoutStorms },
   { number: 3, name: 'disk errors', script: parts.diskErrors },
@@ -44,6 +56,7 @@ export const laterParts: readonly Part[] = [
     aimsAt: ['voter-restarted'],
     script: only(isRaft, meeting.crashedVoter),
   },
+  ...moreStorms,
   { number: 5, name: 'long outage', script: parts.longOutage },
   { number: 6, name: 'healthy majority', script: parts.healthyMajority },
   { number: 7, name: 'other settings', script: parts.otherSettings(0) },

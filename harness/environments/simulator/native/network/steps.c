@@ -4,6 +4,7 @@
 
 #include "blocking/signals.h"
 #include "disk/disk-calls.h"
+#include "disk/disk.h"
 #include "network/links.h"
 #include "support/hash-table.h"
 #include "support/per-run.h"
@@ -24,7 +25,7 @@ static PER_RUN struct {
 } watch;
 
 static PER_RUN struct {
-  bool isPending;
+  bool isPending, isUnsynced;
   u64 left;
   const Machine *from, *to;
 } stepAlarm;
@@ -51,21 +52,22 @@ static u64 magnitudeOf(size_t size) {
 }
 
 /** Returns how many steps of this kind there have been. */
-static u64 countStep(const Machine *from, const Machine *to, size_t size) {
+static u64 countStep(const Machine *from, const Machine *to, size_t size, u64 diskSites) {
   Exchange *exchange = &exchanges[from->number][to->number];
   if (now() - exchange->sentAt > watch.quietTime) exchange->sinceQuiet = 0;
   const u64 messages = magnitudeOf(size) << 16 | magnitudeOf(exchange->receivedSize) << 8 | exchange->sinceQuiet;
   if (exchange->sinceQuiet < EARLY_MESSAGES) exchange->sinceQuiet++;
   exchange->sentAt = now();
   exchange->receivedSize = 0;
-  u64 *count = ensureRecord(&countsByKind, messages, takeDiskSites(from), sizeof *count);
+  u64 *count = ensureRecord(&countsByKind, messages, diskSites, sizeof *count);
   return ++*count;
 }
 
 void noteStep(const Machine *from, const Machine *to, size_t size) {
   // A node that is cut off would be struck again for each attempt to reach its peers.
   if (from == to || !isWatched(from) || !isWatched(to) || isCut(from, to)) return;
-  const u64 count = countStep(from, to, size);
+  const u64 diskSites = takeDiskSites(from);
+  const u64 count = countStep(from, to, size, diskSites);
   if (!stepAlarm.isPending) return;
   const u64 advance = (now() - watch.since) / count / countsByKind.count;
   if (advance < stepAlarm.left) {
@@ -75,6 +77,7 @@ void noteStep(const Machine *from, const Machine *to, size_t size) {
   stepAlarm.isPending = false;
   stepAlarm.from = from;
   stepAlarm.to = to;
+  stepAlarm.isUnsynced = diskSites != 0 && from->disk != NULL && hasUnsyncedChanges(from->disk);
   kill(watch.listener->pid, SIGWINCH);
   noticeSignal(watch.listener, NULL, SIGWINCH);
 }
@@ -84,5 +87,6 @@ void noteReceipt(const Machine *from, const Machine *to, size_t size) {
 }
 
 void describeAlarmStep(Text *text) {
-  if (stepAlarm.from != NULL) appendText(text, "%s %s", stepAlarm.from->name, stepAlarm.to->name);
+  if (stepAlarm.from == NULL) return;
+  appendText(text, "%s %s %s", stepAlarm.from->name, stepAlarm.to->name, stepAlarm.isUnsynced ? "unsynced" : "synced");
 }

@@ -16,7 +16,7 @@ void watchSteps(u64 watched, u64 quietTime, Process *listener);
 void setStepAlarm(u64 delay);
 void noteStep(const Machine *from, const Machine *to, size_t size);
 void noteReceipt(const Machine *from, const Machine *to, size_t size);
-/** The sender and the receiver of the step that set off the alarm; nothing if it is still pending. */
+/** The sender and the receiver of the step that set off the alarm, and whether it left data unsynced; nothing if the alarm is pending. */
 void describeAlarmStep(Text *text);
 
 #endif
