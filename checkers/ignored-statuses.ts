@@ -6,23 +6,11 @@ import type { History } from './history/history.ts';
 import { httpStatusOf } from './history/http-status.ts';
 import { isRead } from './history/reads.ts';
 import { referencedIds } from './operation-reference.ts';
+import { rewordViolations } from './reword-violations.ts';
 
 /** Says so before each such violation's sentence, wherever the result has that sentence. */
 export function withIgnoredStatusFirst(result: CheckResult, history: History): CheckResult {
-  const { counterexamples, parts } = result;
-  if (result.validity !== 'invalid') return result;
-  const explained = counterexamples?.map((each) => explain(each, history));
-  const [before, after] = [counterexamples?.[0]?.sentence, explained?.[0]?.sentence];
-  const explainedParts = Object.entries(parts ?? {}).map(([name, part]) => [
-    name,
-    withIgnoredStatusFirst(part, history),
-  ]);
-  return {
-    ...result,
-    ...(before !== undefined && { summary: result.summary.replace(before, () => after ?? before) }),
-    ...(explained && { counterexamples: explained }),
-    ...(parts && { parts: Object.fromEntries(explainedParts) }),
-  };
+  return rewordViolations(result, (each) => explain(each, history));
 }
 
 function explain(counterexample: Counterexample, history: History): Counterexample {

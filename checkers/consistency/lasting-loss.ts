@@ -7,6 +7,14 @@ import type { History } from '../history/history.ts';
 import type { Operation } from '../history/operation.ts';
 import { isRead } from '../history/reads.ts';
 import { sameValue } from '../json.ts';
+import { isLoss, losesAcknowledgedWrite } from '../known-violations.ts';
+
+/** Data that had only been read counts only if no acknowledged data is missing. */
+export function hasLastingLoss(history: History, violations: readonly Counterexample[]): boolean {
+  const acknowledged = violations.filter(losesAcknowledgedWrite);
+  const losses = acknowledged.length > 0 ? acknowledged : violations.filter(isLoss);
+  return losses.some((loss) => isGoneAfterWrite(history, loss));
+}
 
 /** The other write may go to any key. A fault between it and the read voids it, because the leader may be new again. */
 export function isGoneAfterWrite(history: History, loss: Counterexample): boolean {
@@ -47,7 +55,8 @@ export function isGoneAfterWrite(history: History, loss: Counterexample): boolea
   return false;
 }
 
-function isWrite({ call, result }: Operation): boolean {
+/** Whether the operation is known to have changed the store. */
+export function isWrite({ call, result }: Operation): boolean {
   const hasSucceeded = result !== undefined && result.mismatch !== true && result.untold !== true;
   return hasSucceeded && !isRead(call) && call.f !== 'contains';
 }

@@ -4,14 +4,12 @@ import { type Budget, type CheckResult, withDeadline } from '../checker.ts';
 import type { History } from '../history/history.ts';
 import { isLoss, losesAcknowledgedWrite } from '../known-violations.ts';
 import type { ReportInput } from './consistency-report.ts';
-import { isGoneAfterWrite } from './lasting-loss.ts';
+import { hasLastingLoss } from './lasting-loss.ts';
+import { linearizabilityCheckers } from './missing-data.ts';
 
 const maxMs = 10_000;
 /** Longer histories take a second or more, and are left out if the time is up. */
 const maxEventsAfterDeadline = 500_000;
-
-/** The checkers whose violations mean that the history is not linearizable. */
-const linearizabilityCheckers = ['linearizable', 'set'];
 
 export async function withConsistency(
   result: CheckResult,
@@ -29,9 +27,7 @@ export async function withConsistency(
   );
   const losses = (result.counterexamples ?? []).filter(isLoss);
   const loss = losses.some(losesAcknowledgedWrite) ? 'acknowledged' : losses.length > 0 ? 'read' : undefined;
-  const isLasting = losses
-    .filter((each) => loss === 'read' || losesAcknowledgedWrite(each))
-    .some((each) => isGoneAfterWrite(history, each));
+  const isLasting = hasLastingLoss(history, losses);
   const consistency = consistencyReport(
     history,
     { ...input, missedWrites, loss, isLasting },

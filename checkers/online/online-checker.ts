@@ -2,6 +2,7 @@
 // follows. The check at the end of a run finds it again.
 
 import { budget } from '../checker.ts';
+import { asMissing } from '../consistency/missing-data.ts';
 import { type CustomModel, completeModel } from '../custom-model/complete-model.ts';
 import { History } from '../history/history.ts';
 import type { Op } from '../history/operation.ts';
@@ -157,7 +158,8 @@ export class OnlineChecker<State> implements LiveChecker {
       const shrunk = shrink(subhistory, decision, budget({ timeMs: SHRINK_MS }));
       const { model, size } = subhistory;
       const found = explain({ history, model, key, all: subhistory.operations(), size, shrunk });
-      this.#stop('invalid', found.sentence, key, ops[found.culprit]?.index);
+      // Only the whole history shows whether a loss lasts.
+      this.#stop('invalid', asMissing(found).sentence, key, ops[found.culprit]?.index);
       if (found.mayBeLost === true || found.shape === 'lost-write')
         this.#verdict = { ...this.#verdict, isMissedWrite: true };
       break;

@@ -1,6 +1,7 @@
 // Checks a history from another tool, without coverage checks, and wraps the result as a run for the reports.
 
 import { type Budget, type Checker, type CheckResult, checkSafely } from '../../checkers/checker.ts';
+import { withMissingData } from '../../checkers/consistency/missing-data.ts';
 import { withConsistency } from '../../checkers/consistency/with-consistency.ts';
 import { successfulOperations } from '../../checkers/coverage/call-coverage.ts';
 import { failedReadsText } from '../../checkers/evidence/evidence.ts';
@@ -55,7 +56,8 @@ export async function checkLoadedHistory(
   const successes = successfulOperations(history);
   const judge = async (each: Checker, seen: ItemEvidence) => {
     const found = await checkSafely(each, history, budget, { isPartial: partial });
-    return asOneCheck(each.name, withIgnoredStatusFirst(withFailedReads(found), history), seen);
+    const worded = withMissingData(each.name, withFailedReads(found), history);
+    return asOneCheck(each.name, withIgnoredStatusFirst(worded, history), seen);
   };
   const checked = addUpJudgements(
     [await judge(checker, successes.checked), await judge(stats(), successes.served)],

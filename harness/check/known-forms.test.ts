@@ -204,7 +204,7 @@ describe.each<[Check, [string, string[], string][]]>([
     'workload set',
     [
       ['broadcast', ['0 broadcast 1 => 1', '1 read nil => [1]'], 'valid'],
-      ['a lost broadcast', ['0 broadcast 1 => 1', '1 read nil => #{}'], 'invalid: lost element'],
+      ['a lost broadcast', ['0 broadcast 1 => 1', '1 read nil => #{}'], 'invalid: missing element'],
       ['a range as text', ['0 add 1 => 1', '1 read nil => "#{0..5}"'], 'refused: h:4: operation 2 is read'],
       [
         'a call that no set has',

@@ -37,6 +37,7 @@ const meanings: Readonly<Record<string, RegExp>> = {
   'a stale read': /^stale read(?!.*may be lost)/,
   'a stale read or a lost write': /^stale read.*may be lost/,
   'an acknowledged write is lost': /^lost write/,
+  'an acknowledged write is missing': /^missing write/,
   'an operation that was reported as failed took effect': /^failed operation took effect/,
   'a later read returns an older value': /^reads going backwards/,
 };

@@ -1,6 +1,7 @@
 // Describes how to reproduce a violation in one sentence, without jargon: "cut n1 from n2 and n3 while n1 leads, write 2 at
 // n2, read 1 at n1: a stale read".
 
+import { isOnlyMissing } from '../../checkers/consistency/missing-data.ts';
 import type { Counterexample, ViolationShape } from '../../checkers/counterexample.ts';
 import { faultSpans, phases } from '../../checkers/faults/fault-spans.ts';
 import type { TestRun } from '../../harness/run/finished-run.ts';
@@ -27,8 +28,11 @@ export function causeSentence(
 /** Whether a sentence of `why` has the operations of this counterexample. */
 export function isAbout(sentence: string, { history }: TestRun, counterexample: Counterexample): boolean {
   const steps = operationSteps(history, counterexample, []);
+  // The sentence may come from a run that shows more, or less, of what became of the data.
+  const asLost = (text: string): string => text.replaceAll('missing', 'lost');
   return (
-    sentence.includes(violationNoun(counterexample)) && steps.every(({ text }) => sentence.includes(text))
+    asLost(sentence).includes(asLost(violationNoun(counterexample))) &&
+    steps.every(({ text }) => sentence.includes(text))
   );
 }
 
@@ -91,7 +95,9 @@ const nouns: Partial<Record<ViolationShape, string>> = {
   'reads-backwards': 'a later read returns an older value',
 };
 
-function violationNoun({ shape, title, evidence, mayBeLost }: Counterexample): string {
+function violationNoun(violation: Counterexample): string {
+  const { shape, title, evidence, mayBeLost } = violation;
+  if (shape === 'lost-write' && isOnlyMissing(violation)) return 'an acknowledged write is missing';
   if (shape === 'cycle' && evidence?.kind === 'cycle')
     return `the transactions contradict each other (${safeLine(evidence.anomaly)})`;
   if (shape === 'stale-read' && mayBeLost === true) return 'a stale read or a lost write';

@@ -1,6 +1,7 @@
 // Describes a counterexample in words, the same in every report: a title, and sections of sentences.
 
 import type { CheckResult } from '../../checkers/checker.ts';
+import { isOnlyMissing } from '../../checkers/consistency/missing-data.ts';
 import type { Counterexample, ViolationShape } from '../../checkers/counterexample.ts';
 import type { History } from '../../checkers/history/history.ts';
 import { plural } from '../../checkers/plural.ts';
@@ -39,11 +40,13 @@ const shapeNames: Partial<Record<ViolationShape, string>> = {
 };
 
 /** `Stale read on key k17`. */
-export function counterexampleTitle({ key, shape, title, evidence }: Counterexample): string {
+export function counterexampleTitle(violation: Counterexample): string {
+  const { key, shape, title, evidence } = violation;
   // The names of the shapes are about registers and collections, and would be wrong for an event or a rejection.
   if (evidence?.kind === 'elements' && evidence.isDescribed === true && title !== undefined)
     return capitalized(title);
-  const name = shapeNames[shape] ?? capitalized(shape.replaceAll('-', ' '));
+  const kind = isOnlyMissing(violation) ? shape.replace('lost', 'missing') : shape;
+  const name = shapeNames[shape] ?? capitalized(kind.replaceAll('-', ' '));
   return `${name}${key === undefined ? '' : ` on key ${keyText(key)}`}`;
 }
 

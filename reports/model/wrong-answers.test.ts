@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { assert, describe, expect, it } from 'vitest';
 import { markdownReport } from '../files/markdown.ts';
 import { resultsJson } from '../files/results-json.ts';
 import { RunView } from '../html/run-view.ts';
@@ -6,6 +6,8 @@ import { nodes } from '../html/sections/nodes-section.ts';
 import { timeline } from '../html/sections/timeline.ts';
 import { violation } from '../html/sections/violation.ts';
 import { kill, onNode, type Step, scriptedRun, start } from '../testdata/scripted-run.ts';
+import { causeSentence, isAbout } from './cause-sentence.ts';
+import { counterexampleTitle } from './describe-violation.ts';
 import { terminalSummary } from './terminal-summary.ts';
 import { explanationText } from './verdict-text.ts';
 import { wrongPeriod } from './wrong-answers.ts';
@@ -111,9 +113,17 @@ describe('acknowledged data', () => {
     ['lost', 'a cas replaces the old value', [miss, 'n1 cas x [1,3]']],
     ['lost', 'a final read follows a write to the healed cluster', [...restart, other, 'final', miss]],
   ])('is %s if %s, under the same signature', async (word, _, steps) => {
-    const { result } = await scriptedRun([...writes, 'n1 read x 2', ...steps]);
+    const run = await scriptedRun([...writes, 'n1 read x 2', ...steps]);
+    const { result } = run;
+    const [found] = result.counterexamples ?? [];
+    assert(found);
+    const cause = causeSentence(run, found);
+    for (const text of [result.summary, counterexampleTitle(found), cause])
+      expect(text.toLowerCase().match(/lost|missing/g)).toEqual([word]);
+    for (const stored of ['lost', 'missing'])
+      expect(isAbout(cause.replace(word, stored), run, found)).toBe(true);
     expect(result.consistency?.summary).toContain(`Acknowledged data was ${word}.`);
-    expect(result.counterexamples?.[0]?.shape).toBe('lost-write');
+    expect(found.shape).toBe('lost-write');
   });
 
   it('is lost if a set has a later element instead', async () => {

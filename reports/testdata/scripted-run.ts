@@ -1,5 +1,6 @@
 // Checked runs of three nodes, from a few steps that are one second apart.
 
+import { withMissingData } from '../../checkers/consistency/missing-data.ts';
 import { budget } from '../../checkers/checker.ts';
 import { withConsistency } from '../../checkers/consistency/with-consistency.ts';
 import { History, type NewOp } from '../../checkers/history/history.ts';
@@ -42,8 +43,9 @@ export async function scriptedRun(steps: readonly Step[], model = 'cas-register'
   const history = History.of(steps.flatMap(opsOf));
   const custom = { name: 'flood', from: ['start-flood'], to: ['stop-flood'], colour: '#336699' };
   const faults = [...faultBands(['partition', 'kill', 'clock', 'pause']), custom];
-  const part = await builtInChecker({ checker: 'linearizable', model }, { threads: 0 })?.check(history, budget({}));
-  if (part === undefined) throw new Error(`no checker for ${model}`);
+  const found = await builtInChecker({ checker: 'linearizable', model }, { threads: 0 })?.check(history, budget({}));
+  if (found === undefined) throw new Error(`no checker for ${model}`);
+  const part = withMissingData('linearizable', found, history);
   const result = await withConsistency({ ...part, parts: { linearizable: part } }, history, { model, faults }, budget({}));
   return runOf(history, { conclusion: 'violation', result, plan: { nodes: ['n1', 'n2', 'n3'], faults, concurrency: 2 } });
 }

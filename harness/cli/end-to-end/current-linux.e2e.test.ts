@@ -105,7 +105,7 @@ describeGuest('on current Linux', () => {
       `faultline fuzz --system ${stores.unsynced} --nodes 1 --nemesis power --seeds 1..5 --until-failure --trial-cpu 10m`,
     );
     expect(exitCode, all).toBe(exitCodes.violation);
-    expect(all).toContain('lost write');
+    expect(all).toContain('Finding lost-write');
     const replay = await guest.run(/Replay: .*(faultline replay .*)/.exec(all)?.[1] ?? 'false');
     expect(replay.all).toContain('The replay is identical');
   });

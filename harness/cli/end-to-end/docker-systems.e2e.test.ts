@@ -27,6 +27,7 @@ const slowPartitions = ['--time-limit', '60s', '--nemesis-interval', '15s', '--r
 /** The titles of violations that an old value can cause. Which of them a system shows first differs from run to run. */
 const fromOldValue = [
   'lost write',
+  'missing write',
   'stale read',
   'reads going backwards',
   'reads disagree',

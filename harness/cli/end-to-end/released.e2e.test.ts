@@ -92,7 +92,7 @@ describe('the results of version 0.2.0', () => {
   });
 
   it('a minimized run of a simulated store gets its verdict and its report again', async () => {
-    expect((await place.start('check', 'stored/minimized')).stdout).toMatch(/^INVALID: lost write/);
+    expect((await place.start('check', 'stored/minimized')).stdout).toMatch(/^INVALID: missing write/);
     await place.start('report', 'stored/minimized');
     const page = await readFile(join(place.path, 'stored/minimized/report.html'), 'utf8');
     expect(page).toMatch(/point of no return/i);
@@ -100,7 +100,7 @@ describe('the results of version 0.2.0', () => {
   });
 
   it("a gate leads to its campaign's finding, and that campaign merges", async () => {
-    expect((await place.start('explain', 'stored/gate')).stdout).toMatch(/^INVALID: lost write/);
+    expect((await place.start('explain', 'stored/gate')).stdout).toMatch(/^INVALID: missing write/);
     const merged = await place.start('merge', 'stored/gate/fuzz');
     expect(merged.stdout).toContain('1 finding in 3 trials');
     expect(merged.exitCode).toBe(exitCodes.violation);

@@ -3,6 +3,7 @@
 import { actions } from '../../../checkers/actions/steps.ts';
 import { type Budget, type Checker, type CheckResult, checkSafely } from '../../../checkers/checker.ts';
 import { type Goal } from '../../../checkers/checklist.ts';
+import { withMissingData } from '../../../checkers/consistency/missing-data.ts';
 import { withConsistency } from '../../../checkers/consistency/with-consistency.ts';
 import { successfulOperations } from '../../../checkers/coverage/call-coverage.ts';
 import { coverage } from '../../../checkers/coverage/coverage.ts';
@@ -112,7 +113,12 @@ export async function checkRun(history: History, checks: RunChecks, budget: Budg
   const recovery = judgeRecovery(run, rules);
   // Only a property waits for background work. Any other checker sees a node answer with data missing, which nothing excuses.
   const deadlineExcuse = checker.name === actions || rules ? recovery.deadline : undefined;
-  const check = (each: Checker) => checkSafely(each, history, budget, { isPartial, deadlineExcuse });
+  const check = async (each: Checker) =>
+    withMissingData(
+      each.name,
+      await checkSafely(each, history, budget, { isPartial, deadlineExcuse }),
+      history,
+    );
   const { checked, served } = successfulOperations(history);
   const judgements: Judgement[] = [];
   const judge = async (each: Checker) =>

@@ -1,5 +1,6 @@
 // What a violation means for the users of a system, for a headline: "log-store loses writes after a power loss".
 
+import { isOnlyMissing } from '../../../../checkers/consistency/missing-data.ts';
 import { list } from '../../../../checkers/linearizability/explain/describe-operation.ts';
 import { plural } from '../../../../checkers/plural.ts';
 import { shortened } from '../../../../reports/text/safe-text.ts';
@@ -62,13 +63,14 @@ const faultEvents = new Map([
 ]);
 
 export function breakagesIn(campaign: Campaign): readonly Breakage[] {
-  return groupFindings(newFindings(campaign)).map(([{ signature, httpStatus, commonFaults: all = [] }]) => {
+  return groupFindings(newFindings(campaign)).map(([finding]) => {
+    const { signature, httpStatus, first, shortest, commonFaults: all = [] } = finding;
     const commonFaults = all.some((name) => isTimedFault(name, campaign.plan)) ? [] : all;
     // A trial ends at its violation, so the faults that took effect in it came first.
     const event = commonFaults.length === 1 ? faultEvents.get(commonFaults[0] ?? '') : undefined;
     return {
       system: campaign.plan.system,
-      what: symptomOf(signature, httpStatus),
+      what: symptomOf(signature, [first, shortest], httpStatus),
       circumstances: `${event === undefined ? faultsClause('fuzzing', commonFaults) : ` after ${event}`}${mutantClause(campaign.plan.mutant)}`,
     };
   });
@@ -86,10 +88,15 @@ export function systemText(name: string): string {
   return name === 'register' ? 'the built-in register' : shortened(name, 80);
 }
 
-/** `httpStatus` is an error that the adapter passed for an answer. */
-export function symptomOf(signature: string, httpStatus?: number): string {
+/** `examples` are violations with this signature. `httpStatus` is an error that the adapter passed for an answer. */
+export function symptomOf(
+  signature: string,
+  examples: readonly { readonly sentence: string }[],
+  httpStatus?: number,
+): string {
   if (httpStatus !== undefined)
-    return `has an adapter that ignores HTTP ${httpStatus}, or it ${symptomOf(signature)}`;
+    return `has an adapter that ignores HTTP ${httpStatus}, or it ${symptomOf(signature, examples)}`;
+  if (examples.length > 0 && examples.every(isOnlyMissing)) return 'is missing writes';
   const [pattern = '', text = ''] = symptoms.find(([each]) => each.test(signature)) ?? [];
   return shortened(signature, 120).replace(pattern, text);
 }

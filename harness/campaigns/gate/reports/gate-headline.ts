@@ -46,15 +46,17 @@ function subjectOf(systems: readonly string[], { gate: { commits = [] } }: GateV
 function breakagesOf({ tests, campaign }: GateVerdict): readonly Breakage[] {
   const inTests = tests
     .filter(({ state }) => state === 'violation')
-    .map(({ testCase, attempt, entries }) => ({
-      system: testCase.system,
+    .map(({ testCase, attempt, entries }) => {
+      const violations = attempt?.violations ?? [];
       // The entries name the violations that are not accepted yet.
-      what: symptomOf(
-        entries?.[0]?.signature ?? entries?.[0]?.kind ?? signatureOf(attempt?.violations[0] ?? {}),
-        attempt?.violations[0]?.httpStatus,
-      ),
-      circumstances: faultsClause('a test', testCase.faults) + mutantClause(mutantOf(testCase)),
-    }));
+      const signature = entries?.[0]?.signature ?? entries?.[0]?.kind ?? signatureOf(violations[0] ?? {});
+      const examples = violations.filter((each) => signatureOf(each) === signature);
+      return {
+        system: testCase.system,
+        what: symptomOf(signature, examples, violations[0]?.httpStatus),
+        circumstances: faultsClause('a test', testCase.faults) + mutantClause(mutantOf(testCase)),
+      };
+    });
   const missed = tests
     .filter(({ state }) => state === 'missed-limit')
     .map(({ testCase: { system, faults } }) => ({

@@ -150,6 +150,17 @@ describe('the headline of a gate', () => {
     expect(headline(invalidTrial(2, 'lost-write'), ignored)).toContain('my-store loses writes');
   });
 
+  it('does not call writes lost that were only missing', () => {
+    const missing = { shape: 'lost-write', signature: 'lost-write', sentence: 'missing write on key k1' };
+    const lasting = { ...missing, sentence: 'lost write on key k2' };
+    const ofTest = (...violations: (typeof missing)[]) =>
+      gateHeadline(concluded(gateOf([[test('b'), attempt('violation', { checklist: lost, violations })]])));
+    expect(ofTest(missing)).toContain('my-store is missing writes');
+    expect(ofTest(missing, lasting)).toContain('my-store loses writes');
+    const trials = campaignOf([invalidTrial(1, 'lost-write', { violations: [missing] })]);
+    expect(gateHeadline(concluded(gateOf([passed], { campaign: trials })))).toContain('is missing writes');
+  });
+
   it('names the system, the commit and what broke', () => {
     expect(gateHeadline(concluded(fuzzed))).toBe('my-store at 1a2b3c4 loses writes after a power loss');
     expect(gateHeadline(concluded(gateOf([passed], { commits })))).toBe(

@@ -1,7 +1,8 @@
-import { expect, it } from 'vitest';
+import { assert, expect, it } from 'vitest';
 import type { Counterexample } from '../../../../checkers/counterexample.ts';
 import { History, type NewOp } from '../../../../checkers/history/history.ts';
 import type { CheckerSpec } from '../../../../checkers/registry.ts';
+import { scriptedRun } from '../../../../reports/testdata/scripted-run.ts';
 import { runOf } from '../../../../reports/testdata/synthetic-run.ts';
 import { faultBands } from '../../../run/nemesis/registry.ts';
 import { scriptsOf } from './violation-scripts.ts';
@@ -53,4 +54,21 @@ it.each<CheckerSpec>([
   { checker: 'consistency', model: 'set', level: 'eventual' },
 ])('keeps the workload that %j relies on', (checker) => {
   expect(scriptsFor(checker)).toEqual([]);
+});
+
+it.each([
+  ['a final read', ['n1 write y 1', 'final', 'n1 read x 1'], /write x,write y,read x$/],
+  [
+    'a repeated read',
+    ['n1 read x 2', 'n1 read x 1', 'n1 write y 1', 'n1 read x 1'],
+    /read x,write y,read x$/,
+  ],
+  ['nothing, if the write was only missing', ['n1 write y 1', 'n1 read x 2', 'n1 read x 1'], /^[^y]+$/],
+])('shows that a loss outlasts another write with %s', async (_, steps, calls) => {
+  const run = await scriptedRun(['n1 write x 1', 'n1 write x 2', ...steps]);
+  const [found] = run.result.counterexamples ?? [];
+  assert(found);
+  const checker = { checker: 'linearizable', model: 'cas-register' } as const;
+  const [script] = scriptsOf({ ...run, plan: { ...run.plan, checker } }, found);
+  expect(script?.operations?.map(({ f, key }) => `${f} ${key}`).join()).toMatch(calls);
 });

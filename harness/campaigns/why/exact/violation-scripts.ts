@@ -1,9 +1,12 @@
 // Scripts that replace the workload of a deterministic run with the few operations of its violation.
 
+import { isWrite } from '../../../../checkers/consistency/lasting-loss.ts';
+import { isOnlyMissing } from '../../../../checkers/consistency/missing-data.ts';
 import type { Counterexample } from '../../../../checkers/counterexample.ts';
 import { phases } from '../../../../checkers/faults/fault-spans.ts';
 import type { History } from '../../../../checkers/history/history.ts';
 import type { Operation } from '../../../../checkers/history/operation.ts';
+import { isLoss } from '../../../../checkers/known-violations.ts';
 import { proofIds } from '../../../../reports/model/mentioned-operations.ts';
 import { writersOf } from '../../../../reports/model/open-writers.ts';
 import { clientNodes } from '../../../core/roles.ts';
@@ -40,7 +43,9 @@ export function scriptsOf(run: Run, found: Counterexample): readonly FaultRecord
     const isSetup = id < found.culprit && history.type(Math.max(id, history.partner(id))) === 'ok';
     return isSetup && found.shape !== 'double-cas' ? { ...operation, ...asWrite(operation) } : operation;
   });
-  const operations = [...proof, ...witnessOf(run, found, proof)];
+  const operations = [...proof, ...witnessOf(run, found, proof), ...proofOfLoss(run, found, ids)].sort(
+    (a, b) => a.atMs - b.atMs,
+  );
   const earlier = onKey.map(({ id }) => id).filter((id) => id < found.culprit);
   const wholeKey = sorted([...earlier, ...ids, ...(found.context ?? [])]).map((id) => operationAt(run, id));
   return [
@@ -63,6 +68,28 @@ function witnessOf(
   return [{ ...operationAt(run, found.culprit), thread, atMs: endOf(proof) + witnessDelayMs }];
 }
 
+/** Another write, which shows that the data is lost and not only missing. A read must follow it: a final one, or else a new one. */
+function proofOfLoss(run: Run, found: Counterexample, ids: readonly number[]): readonly TimedOperation[] {
+  const { history } = run;
+  const last = history.operation(ids.at(-1) ?? found.culprit);
+  if (!isLoss(found) || isOnlyMissing(found) || last === undefined || isWrite(last)) return [];
+  const isFinal = last.id > finalIndexOf(history);
+  const other = history.operations().findLast((each) => {
+    const overwrites = found.shape === 'lost-write' && each.call.key === found.key;
+    return isWrite(each) && !overwrites && !ids.includes(each.id) && (!isFinal || each.completedAt < last.id);
+  });
+  if (other === undefined) return [];
+  const [original, read] = [operationAt(run, other.id), operationAt(run, last.id)];
+  const write = { ...original, ...asWrite(original) };
+  if (isFinal) return [write];
+  const moved = { ...write, thread: read.thread, atMs: endOf([read]) + witnessDelayMs };
+  return [moved, { ...read, atMs: endOf([moved]) + witnessDelayMs }];
+}
+
+function finalIndexOf(history: History): number {
+  return phases(history).find(({ name }) => name === 'final')?.index ?? Infinity;
+}
+
 function endOf(calls: readonly RecordedCall[]): number {
   return calls.reduce((ms, { atMs, tookMs }) => Math.max(ms, atMs + tookMs), 0);
 }
@@ -76,7 +103,7 @@ function acceptsAnyCalls({ checker: spec }: PlanSummary): boolean {
 /** The counterexample, and the operations that tell its kind, without those that only repeat an observation. */
 function provingIds(history: History, found: Counterexample, onKey: readonly Operation[]): readonly number[] {
   const { operations, among = [], shape } = found;
-  const finalIndex = phases(history).find(({ name }) => name === 'final')?.index ?? Infinity;
+  const finalIndex = finalIndexOf(history);
   const observationOf = (id: number): string => {
     const { f, value, node } = history.op(id);
     return JSON.stringify([f, value, history.operation(id)?.result, id > finalIndex || node]);

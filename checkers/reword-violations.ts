@@ -1,0 +1,24 @@
+// Changes the words of a result's counterexamples, wherever the result has them. Pure.
+
+import type { CheckResult } from './checker.ts';
+import type { Counterexample } from './counterexample.ts';
+
+export function rewordViolations(
+  result: CheckResult,
+  reword: (violation: Counterexample) => Counterexample,
+): CheckResult {
+  const { counterexamples, parts } = result;
+  if (result.validity !== 'invalid') return result;
+  const reworded = counterexamples?.map(reword);
+  const [before, after] = [counterexamples?.[0]?.sentence, reworded?.[0]?.sentence];
+  const rewordedParts = Object.entries(parts ?? {}).map(([name, part]) => [
+    name,
+    rewordViolations(part, reword),
+  ]);
+  return {
+    ...result,
+    ...(before !== undefined && { summary: result.summary.replace(before, () => after ?? before) }),
+    ...(reworded && { counterexamples: reworded }),
+    ...(parts && { parts: Object.fromEntries(rewordedParts) }),
+  };
+}
