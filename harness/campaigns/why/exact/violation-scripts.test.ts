@@ -41,9 +41,9 @@ function scriptsFor(checker: CheckerSpec) {
 
 it('calls the nodes that answered, and restores the pauses step by step', () => {
   expect(scriptsFor({ checker: 'linearizable', model: 'cas-register' })).toEqual([
-    ['write 1@300', 'read 2@920', 'read 1@1030'],
-    ['write 1@1000', 'read 2@3310', 'read 1@3420'],
-    ['write 1@1000', 'read 2@9000', 'read 1@9110'],
+    ['write 1@300', 'read 2@920', 'write 1@1030', 'read 1@1140'],
+    ['write 1@1000', 'read 2@3310', 'write 1@3420', 'read 1@3530'],
+    ['write 1@1000', 'read 2@9000', 'write 1@9110', 'read 1@9220'],
     ['cas 1@1000', 'read 2@9000'],
   ]);
 });

@@ -43,9 +43,7 @@ export function scriptsOf(run: Run, found: Counterexample): readonly FaultRecord
     const isSetup = id < found.culprit && history.type(Math.max(id, history.partner(id))) === 'ok';
     return isSetup && found.shape !== 'double-cas' ? { ...operation, ...asWrite(operation) } : operation;
   });
-  const operations = [...proof, ...witnessOf(run, found, proof), ...proofOfLoss(run, found, ids)].sort(
-    (a, b) => a.atMs - b.atMs,
-  );
+  const operations = withWitness(run, found, proof, ids);
   const earlier = onKey.map(({ id }) => id).filter((id) => id < found.culprit);
   const wholeKey = sorted([...earlier, ...ids, ...(found.context ?? [])]).map((id) => operationAt(run, id));
   return [
@@ -56,34 +54,44 @@ export function scriptsOf(run: Run, found: Counterexample): readonly FaultRecord
   ];
 }
 
-/** A last read at the node that had the newer value, which shows that a stale read is not a lost write. */
-function witnessOf(
+/**
+ * Ends the proof with another write and a read, which tell a stale read from a loss: the write makes a store apply its log. After a
+ * stale read, they go to the node that had the newer value.
+ */
+function withWitness(
   run: Run,
   found: Counterexample,
   proof: readonly TimedOperation[],
+  ids: readonly number[],
 ): readonly TimedOperation[] {
+  const writeThen = (read: TimedOperation): readonly TimedOperation[] => {
+    const other = otherWrite(run, found, ids);
+    if (other === undefined) return [read];
+    const write = { ...other, ...asWrite(other), thread: read.thread, atMs: read.atMs };
+    return [write, { ...read, atMs: endOf([write]) + witnessDelayMs }];
+  };
+  const atMs = endOf(proof) + witnessDelayMs;
   const newer = found.operations.findLast(({ id }) => id !== found.culprit);
-  if (found.shape !== 'stale-read' || newer === undefined) return [];
-  const { thread } = operationAt(run, newer.id);
-  return [{ ...operationAt(run, found.culprit), thread, atMs: endOf(proof) + witnessDelayMs }];
+  if (found.shape === 'stale-read' && newer !== undefined) {
+    const { thread } = operationAt(run, newer.id);
+    return [...proof, ...writeThen({ ...operationAt(run, found.culprit), thread, atMs })];
+  }
+  const last = run.history.operation(ids.at(-1) ?? found.culprit);
+  if (!isLoss(found) || isOnlyMissing(found) || last === undefined || isWrite(last)) return proof;
+  const read = operationAt(run, last.id);
+  // A final read needs no earlier miss.
+  return last.id > finalIndexOf(run.history)
+    ? [...proof.slice(0, -1), ...writeThen(read)]
+    : [...proof, ...writeThen({ ...read, atMs })];
 }
 
-/** Another write, which shows that the data is lost and not only missing. A read must follow it: a final one, or else a new one. */
-function proofOfLoss(run: Run, found: Counterexample, ids: readonly number[]): readonly TimedOperation[] {
-  const { history } = run;
-  const last = history.operation(ids.at(-1) ?? found.culprit);
-  if (!isLoss(found) || isOnlyMissing(found) || last === undefined || isWrite(last)) return [];
-  const isFinal = last.id > finalIndexOf(history);
-  const other = history.operations().findLast((each) => {
-    const overwrites = found.shape === 'lost-write' && each.call.key === found.key;
-    return isWrite(each) && !overwrites && !ids.includes(each.id) && (!isFinal || each.completedAt < last.id);
+/** A write of the run that is not among `ids`, and cannot replace the data that was missed. */
+function otherWrite(run: Run, { key }: Counterexample, ids: readonly number[]): TimedOperation | undefined {
+  const write = run.history.operations().find((each) => {
+    const keepsData = each.call.key !== key || ['add', 'append'].includes(each.call.f);
+    return isWrite(each) && keepsData && !ids.includes(each.id);
   });
-  if (other === undefined) return [];
-  const [original, read] = [operationAt(run, other.id), operationAt(run, last.id)];
-  const write = { ...original, ...asWrite(original) };
-  if (isFinal) return [write];
-  const moved = { ...write, thread: read.thread, atMs: endOf([read]) + witnessDelayMs };
-  return [moved, { ...read, atMs: endOf([moved]) + witnessDelayMs }];
+  return write && operationAt(run, write.id);
 }
 
 function finalIndexOf(history: History): number {
