@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { budget } from '../../checkers/checker.ts';
-import { History } from '../../checkers/history/history.ts';
+import { History, type NewOp } from '../../checkers/history/history.ts';
 import { linearizable } from '../../checkers/linearizability/linearizable.ts';
 import { casRegister } from '../../checkers/objects/register/cas-register-model.ts';
 import { hostileRun } from '../testdata/hostile-run.ts';
@@ -50,6 +50,19 @@ describe('the schema of results.json', () => {
     expect(complaints(schema, written(runOf(history, { conclusion: 'violation', result })), true)).toEqual(
       [],
     );
+  });
+
+  it('accepts a stored file with wrong answers, whose history still gives the same ids', async () => {
+    const read = (file: string) =>
+      readFileSync(new URL(`testdata/wrong-answers/${file}`, import.meta.url), 'utf8');
+    const stored = JSON.parse(read('results.json')) as Written;
+    expect(complaints(schema, stored, true)).toEqual([]);
+    expect(stored['wrongAnswers']).toEqual({ first: 4, last: 6 });
+    const lines = read('history.jsonl').trim().split('\n');
+    const history = History.of(lines.map((line) => JSON.parse(line) as NewOp));
+    const result = await linearizable({ model: casRegister() }).check(history, budget({}));
+    const again = written(runOf(history, { conclusion: 'violation', result }));
+    expect(again['wrongAnswers']).toEqual(stored['wrongAnswers']);
   });
 
   it('has the version of the written format', () => {
