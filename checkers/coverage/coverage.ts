@@ -15,7 +15,7 @@ import { type FaultBandLike, faultCalls, faultSpans } from '../faults/fault-span
 import { recoveryGoal } from '../faults/liveness.ts';
 import { callItem, countSuccesses, overlapItems, type Successes, servedIn } from './call-coverage.ts';
 import type { CoverageItem } from './coverage-item.ts';
-import { type FaultCoverage, faultCoverage, timesInEffect } from './fault-coverage.ts';
+import { effectCounts, type FaultCoverage, faultCoverage } from './fault-coverage.ts';
 import type { NamedTarget } from './named-targets.ts';
 import { outageCaveats } from './outages.ts';
 import { recoveryItem } from './recovery-coverage.ts';
@@ -61,7 +61,7 @@ export function coverage(plan: CoveragePlan, stall?: ChecklistItem): Checker {
       const spans = faultSpans(history, plan.faults);
       const faults = faultCoverage(history, plan.faults, plan.targets);
       const ok = countSuccesses(history, spans);
-      const faultCount = faults.reduce((sum, fault) => sum + timesInEffect(fault), 0);
+      const faultCount = Object.values(effectCounts(faults)).reduce((sum, count) => sum + count, 0);
       const items = [
         ...faults.flatMap((fault) => fault.items),
         ...(required.length === 0 ? [anyCallItem(ok)] : []),

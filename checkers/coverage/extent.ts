@@ -5,7 +5,7 @@ import { list } from '../linearizability/explain/describe-operation.ts';
 import { plural } from '../plural.ts';
 import { isClientCall } from './call-coverage.ts';
 import type { CoveragePlan } from './coverage.ts';
-import { faultCoverage, timesInEffect } from './fault-coverage.ts';
+import { effectCounts, faultCoverage } from './fault-coverage.ts';
 
 export interface Extent {
   /** The sizes of the clusters, in ascending order. */
@@ -23,15 +23,12 @@ interface RecordedRun {
 const sum = (counts: readonly number[]): number => counts.reduce((total, count) => total + count, 0);
 
 export function extentOf({ plan, history }: RecordedRun): Extent {
-  const faults = faultCoverage(history, plan.faults, plan.targets).map((fault) => [
-    fault.name,
-    timesInEffect(fault),
-  ]);
+  const faults = effectCounts(faultCoverage(history, plan.faults, plan.targets));
   let operations = 0;
   for (let index = 0; index < history.length; index++) if (isClientCall(history, index)) operations++;
   // A history file need not name its nodes.
   const nodes = plan.nodes.length === 0 ? [] : [plan.nodes.length];
-  return { nodes, faults: Object.fromEntries(faults), operations };
+  return { nodes, faults, operations };
 }
 
 /** Undefined if one of them is, since a count that leaves out some runs could call a tested fault untested. */

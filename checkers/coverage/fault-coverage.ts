@@ -2,13 +2,19 @@
 
 import { type Goal, met, notShown } from '../checklist.ts';
 import { ineffectiveCalls, sparedFiles } from '../faults/fault-effects.ts';
-import { type FaultBandLike, type FaultCall, faultCalls, whyWithoutEffect } from '../faults/fault-spans.ts';
+import {
+  type FaultBandLike,
+  type FaultCall,
+  faultCalls,
+  isStorm,
+  whyWithoutEffect,
+} from '../faults/fault-spans.ts';
 import type { History } from '../history/history.ts';
 import { plural } from '../plural.ts';
 import { type CoverageItem, rangeOf } from './coverage-item.ts';
 import { isAimedAt, type NamedTarget, sparedNodes } from './named-targets.ts';
 
-interface FaultCounts {
+export interface FaultCounts {
   applied: number;
   skipped: number;
   failed: number;
@@ -19,6 +25,8 @@ interface FaultCounts {
   unused?: string;
   /** Like `unused`, for a fault on nodes that the store did not run into. */
   ineffective?: string;
+  /** Totals leave it out; see {@link isStorm}. */
+  isStorm?: true;
 }
 
 export interface FaultCoverage {
@@ -56,8 +64,14 @@ export function faultCoverage(
   });
 }
 
+/** By fault, how often it took effect. */
+export function effectCounts(faults: readonly FaultCoverage[]): Record<string, number> {
+  const counted = faults.filter(({ counts }) => counts.isStorm !== true);
+  return Object.fromEntries(counted.map((fault) => [fault.name, timesInEffect(fault)]));
+}
+
 /** A fault on a named target counts even if the workload does not use that target. */
-export function timesInEffect({ counts, items }: FaultCoverage): number {
+function timesInEffect({ counts, items }: FaultCoverage): number {
   return counts.applied || items.reduce((sum, { evidence }) => sum + (evidence?.count ?? 0), 0);
 }
 
@@ -70,6 +84,7 @@ function countCalls(calls: readonly FaultCall[], whyIneffective: WhyIneffective)
   for (const call of calls) {
     const unused = whyWithoutEffect(call.outcome);
     const reason = whyIneffective(call);
+    if (isStorm(call)) counts.isStorm = true;
     if (unused !== undefined) counts.unused = unused;
     if (reason !== undefined) counts.ineffective = reason;
     counts[(unused ?? reason) === undefined ? call.outcome.status : 'skipped']++;

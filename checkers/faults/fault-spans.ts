@@ -49,6 +49,11 @@ export function whyWithoutEffect({ status, evidence }: FaultRecord): string | un
   return status === 'applied' ? evidence.unused : undefined;
 }
 
+/** A storm only times other faults, so it does not count as one. An adapter's own fault may have the same name. */
+export function isStorm({ outcome }: Pick<FaultCall, 'outcome'>): boolean {
+  return outcome.evidence.conditions !== undefined;
+}
+
 const nanosPerMs = 1_000_000;
 /** A call that was skipped sooner than this asked no node. */
 const minBegunNanos = nanosPerMs;

@@ -1,6 +1,7 @@
 // The cluster at one moment: who led, who was down, and which links were cut in which direction.
 
 import type { FaultSpan } from '../../checkers/faults/fault-spans.ts';
+import { isStorm } from '../../checkers/faults/fault-spans.ts';
 import { nodeFaults } from '../../checkers/faults/node-faults.ts';
 import { list } from '../../checkers/linearizability/explain/describe-operation.ts';
 import { groupBy } from '../../harness/core/group-by.ts';
@@ -31,7 +32,7 @@ export function clusterAt(run: TestRun, time: number): ClusterState {
   const { history, plan } = run;
   const isBefore = (index: number | undefined): boolean => index !== undefined && history.time(index) <= time;
   const struck = struckSpans(history, plan.faults);
-  const spans = struck.filter(({ from, to }) => from <= time && time <= to);
+  const spans = struck.filter((span) => !isStorm(span) && span.from <= time && time <= span.to);
   const cuts = new Map(
     spans.map((span) => [span.startIndex, cutLinks(span, plan.nodes, isBefore(span.appliedIndex))]),
   );

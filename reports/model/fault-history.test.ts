@@ -143,7 +143,7 @@ describe('the fault schedule', () => {
       ...call('start-partition', 70, 80, 'leader', seen({ note: 'the leader n1 is isolated' })),
     ]);
     expect(shadedSpans(history, bands).map((span) => spanText(span))).toEqual([
-      'kill: n1; n2 (0.0 s to 0.0 s)',
+      'kill: n1; n2 (0.000 s to 0.000 s)',
       'partition: the leader n1 is isolated (0.0 s to the end, not healed)',
     ]);
   });

@@ -263,9 +263,12 @@ function partitionNames(partition: FaultSpan['outcome']['evidence']): readonly s
   return [shape].flat().filter((name) => typeof name === 'string');
 }
 
-/** `partition: n1 is alone (12.6 s to 14.8 s)`. */
+const briefFaultNanos = 1e9;
+
+/** `partition: n1 is alone (12.6 s to 14.8 s)`. A brief fault gets milliseconds, to show on which side of an operation it was. */
 export function spanText(span: Omit<ShadedSpan, 'colour' | 'harms' | 'targets'>): string {
-  const until = span.isHealed ? momentText(span.to, 1) : 'the end, not healed';
+  const decimals = span.isHealed && span.to - span.from < briefFaultNanos ? 3 : 1;
+  const until = span.isHealed ? momentText(span.to, decimals) : 'the end, not healed';
   const targets = span.met.length === 0 ? '' : `: ${shortened(span.met.join('; '), 300)}`;
-  return `${span.name}${targets} (${momentText(span.from, 1)} to ${until})`;
+  return `${span.name}${targets} (${momentText(span.from, decimals)} to ${until})`;
 }

@@ -6,6 +6,7 @@ import {
   faultCalls,
   faultSpans,
   hadBegun,
+  isStorm,
 } from '../../checkers/faults/fault-spans.ts';
 import { rarePlacesIn } from '../../checkers/faults/rare-places.ts';
 import type { History } from '../../checkers/history/history.ts';
@@ -41,7 +42,9 @@ export function faultSteps(
   const strips = timelinesOf(run);
   const isInferred = strips.some((strip) => strip.leads.some((lead) => lead.isInferred));
   const leading = isInferred ? 'seems to lead' : 'leads';
-  const all = faultSpans(history, plan.faults).filter(({ from, to }) => from <= until && to >= since);
+  const active = faultSpans(history, plan.faults).filter(({ from, to }) => from <= until && to >= since);
+  // Without any strike, the pace that a storm sets for the clients may be the cause.
+  const all = active.every(isStorm) ? active : active.filter((span) => !isStorm(span));
   const spans = all.length <= maxFaults + 1 ? all : all.slice(-maxFaults);
   const replacedBy = (span: FaultSpan) => spans.find(({ startIndex }) => startIndex === span.healIndex);
   const replacing = new Set(spans.map(replacedBy));

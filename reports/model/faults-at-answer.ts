@@ -1,6 +1,6 @@
 // Lists the faults that a wrong answer may have to do with.
 
-import { type FaultSpan, spansByHeal } from '../../checkers/faults/fault-spans.ts';
+import { type FaultSpan, isStorm, spansByHeal } from '../../checkers/faults/fault-spans.ts';
 import { nodeFaults } from '../../checkers/faults/node-faults.ts';
 import type { History } from '../../checkers/history/history.ts';
 import { plural } from '../../checkers/plural.ts';
@@ -33,7 +33,7 @@ export function describeFaultsBetween(
     return evidence.targets?.includes(hit.node) === false ? reach.others : reach.node;
   };
   const injected = struckSpans(history, plan.faults, spansByHeal)
-    .filter(({ from, to }) => from <= period.to && to >= period.from)
+    .filter((span) => !isStorm(span) && span.from <= period.to && span.to >= period.from)
     .map((span) => ({
       ...span,
       name: span.fault,

@@ -42,7 +42,7 @@ function opsOf(step: Step, i: number): NewOp[] {
 export async function scriptedRun(steps: readonly Step[], model = 'cas-register'): Promise<TestRun> {
   const history = History.of(steps.flatMap(opsOf));
   const custom = { name: 'flood', from: ['start-flood'], to: ['stop-flood'], colour: '#336699' };
-  const faults = [...faultBands(['partition', 'kill', 'clock', 'pause']), custom];
+  const faults = [...faultBands(['partition', 'kill', 'clock', 'pause', 'storm']), custom];
   const found = await builtInChecker({ checker: 'linearizable', model }, { threads: 0 })?.check(history, budget({}));
   if (found === undefined) throw new Error(`no checker for ${model}`);
   const part = withMissingData('linearizable', found, history);

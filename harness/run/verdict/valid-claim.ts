@@ -1,6 +1,7 @@
 // The one statement that a valid run makes: what held, of which system, and under which faults. Pure.
 
 import type { CheckResult } from '../../../checkers/checker.ts';
+import type { FaultCounts } from '../../../checkers/coverage/fault-coverage.ts';
 import { list } from '../../../checkers/linearizability/explain/describe-operation.ts';
 import { plural } from '../../../checkers/plural.ts';
 import type { PlanSummary } from '../finished-run.ts';
@@ -29,8 +30,8 @@ export function validClaim(plan: PlanSummary, { parts = {} }: CheckResult): stri
 }
 
 function underFaults({ upgrade }: PlanSummary, coverage: CheckResult | undefined): string {
-  const { faults = {} } = Object(coverage?.details) as { faults?: Record<string, { applied: number }> };
-  const counts = Object.entries(faults).filter(([, { applied }]) => applied > 0);
+  const { faults = {} } = Object(coverage?.details) as { faults?: Record<string, FaultCounts> };
+  const counts = Object.entries(faults).filter(([, { applied, isStorm }]) => applied > 0 && isStorm !== true);
   if (counts.length === 0) return 'without faults';
   const total = counts.reduce((sum, [, { applied }]) => sum + applied, 0);
   if (counts.length > maxNamedFaults) return `under ${plural(total, 'fault')} of ${counts.length} kinds`;

@@ -1,5 +1,6 @@
 // The top of the page: icon, word, sentence, and the basis of the verdict.
 
+import { faultCalls, isStorm } from '../../../checkers/faults/fault-spans.ts';
 import { plural } from '../../../checkers/plural.ts';
 import type { TestRun } from '../../../harness/run/finished-run.ts';
 import { reasonOf } from '../../../harness/run/verdict/verdict-sentence.ts';
@@ -131,7 +132,7 @@ function totals({ facts, actions, run }: RunView): Html {
       html`${countText(facts.operations)} <small>${facts.operations === 0 ? 'none recorded' : `${okShare} ok`}</small>`,
     ],
     keys > 0 && ['Keys', html`${countText(keys)} <small>median ${plural(perKey, 'operation')}</small>`],
-    !isImported(run) && ['Faults applied', effectiveFaults(actions)],
+    !isImported(run) && ['Faults applied', effectiveFaults(actions, run)],
     !run.plan.timeless && [
       isSimulated(run) ? 'Simulated time' : 'Duration',
       html`${durationText(facts.end)} <small>${nodes === 0 ? '' : plural(nodes, 'node')}</small>`,
@@ -143,8 +144,14 @@ function totals({ facts, actions, run }: RunView): Html {
 ${unchecked === undefined ? undefined : html`<p class="quiet">${unchecked}</p>`}`;
 }
 
-function effectiveFaults(actions: readonly FaultAction[]): Html {
-  const effective = faultTotals(actions).filter((fault) => fault.applied > 0);
+function effectiveFaults(actions: readonly FaultAction[], { history }: TestRun): Html {
+  const storms = new Set(
+    faultCalls(history)
+      .filter(isStorm)
+      .map(({ index }) => index),
+  );
+  const injections = actions.filter(({ index }) => !storms.has(index));
+  const effective = faultTotals(injections).filter((fault) => fault.applied > 0);
   const applied = effective.reduce((sum, fault) => sum + fault.applied, 0);
   const each = effective.map((fault) => `${fault.name} ${fault.applied}`).join(', ');
   return html`${applied} <small>${each === '' ? 'none' : each}</small>`;

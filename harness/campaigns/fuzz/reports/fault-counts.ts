@@ -23,13 +23,14 @@ interface FaultedSystem {
 /** The faults of nodes and links that any store should survive. They have a row even if nobody asked for them. */
 const generalFaults = faultDescriptions
   .filter(({ targets, storeOwes }) => targets !== 'none' && targets !== 'versions' && storeOwes !== 'nothing')
-  .map(({ name }) => name)
-  .filter((name) => name !== stormFault);
+  .map(({ name }) => name);
 
 export function faultCountBlocks({ name: system, label = '', extent, campaign }: FaultedSystem): Blocks {
   if (!hasRuns(extent)) return [];
   const counts = new Map(Object.entries(extent.faults));
   const names = new Set([...generalFaults, ...(campaign?.plan.space['faults'] ?? []), ...counts.keys()]);
+  // A storm's strikes are counted under their own faults. Only an adapter's fault of this name has a count.
+  if (!counts.get(stormFault)) names.delete(stormFault);
   const kinds = groupBy([...names], (name) => (isTimedFault(name, { system }) ? 'at Raft events' : name));
   const bars = [...kinds].map(([name, members]) => ({
     name,

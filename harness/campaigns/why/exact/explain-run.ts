@@ -1,6 +1,6 @@
 // `faultline why` for a deterministic run: cuts it at its violation, minimizes it, and saves the result.
 
-import { faultSpans } from '../../../../checkers/faults/fault-spans.ts';
+import { faultSpans, isStorm } from '../../../../checkers/faults/fault-spans.ts';
 import { plural } from '../../../../checkers/plural.ts';
 import { momentText } from '../../../../reports/text/time-text.ts';
 import { defined } from '../../../core/defined.ts';
@@ -192,7 +192,7 @@ function failureOf(
 /** `Reduced from 9 faults and 640 operations to 1 fault and 12 operations`. Names only what has decreased. */
 function reductionText(before: TestRun, { run: after, violation }: FailingRun): string {
   const countFaults = ({ history, plan }: TestRun, until = Infinity): number =>
-    faultSpans(history, plan.faults).filter(({ from }) => from <= until).length;
+    faultSpans(history, plan.faults).filter((span) => !isStorm(span) && span.from <= until).length;
   const reduced = [
     { noun: 'fault', from: countFaults(before), to: countFaults(after, occurredAt(after, violation)) },
     { noun: 'operation', from: countInvocations(before.history), to: countInvocations(after.history) },
