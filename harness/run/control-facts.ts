@@ -3,11 +3,12 @@
 import { doubtsOf, waitsOf } from '../../checkers/actions/doubts.ts';
 import type { Op } from '../../checkers/history/operation.ts';
 import { nanosPerMs } from '../core/time/clock.ts';
+import { adds } from './additions.ts';
 import { errorKind, isRefusal } from './liveness/call-errors.ts';
 import { shortfallOf } from './liveness/compare-laps.ts';
 import { callsBetween, type Ended } from './liveness/ended-calls.ts';
 import { lostSignature } from './liveness/lost-services.ts';
-import { countedCallsOf, sampleOf } from './liveness/read-laps.ts';
+import { controlSampleOf, countedCallsOf } from './liveness/read-laps.ts';
 import { lastingSlowdowns } from './liveness/slowdowns.ts';
 import { type Tally, tallyOfWarmUp } from './liveness/tally.ts';
 import { crashesOf } from './verdict/crashes.ts';
@@ -58,7 +59,9 @@ function undisturbedCalls(
   const tallyFor = (isLate: boolean): Tally => {
     const lap = timeline.lastLaps.find((each) => each.isLate === isLate);
     if (lap !== undefined && timeline.history.time(lap.to) < exitAt)
-      return shortfallOf(lap, plan, timeline).series.flatMap(sampleOf);
+      return shortfallOf(lap, plan, timeline).series.flatMap((each) =>
+        controlSampleOf(each, adds(plan, 'error-sample')),
+      );
     // The later calls only help to tell the kinds of errors apart.
     return tallyOfWarmUp(countedCallsOf(calls, plan).filter(({ op }) => op.time < exitAt));
   };

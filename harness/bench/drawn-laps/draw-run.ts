@@ -4,7 +4,7 @@ import { type Random, Stream } from '../../core/random.ts';
 import { type LapSeries, warmUpOf } from '../../run/liveness/lap-series.ts';
 import { lapSize } from '../../run/liveness/laps.ts';
 import { isOpen } from '../../run/liveness/lost-services.ts';
-import { sampleOf } from '../../run/liveness/read-laps.ts';
+import { controlSampleOf } from '../../run/liveness/read-laps.ts';
 import { type CountedCall, type Tally, tallyOfLap } from '../../run/liveness/tally.ts';
 import { controlLapsFor, needsAnotherLap, weighLaps } from '../../run/liveness/weigh-laps.ts';
 import { answerOfControl, isNewError } from '../../run/verdict/control-evidence.ts';
@@ -79,8 +79,10 @@ function drawRun(
     if (weighing.rises.length === 0) return { verdict: 'valid', calls };
 
     const length = controlLapsFor(sampledLaps);
-    const controlLaps = Array.from({ length }, () => tallyOfLap(drawLap(before, true)));
-    const closing = sampleOf({ ...series, laps: controlLaps, sampledLaps: length });
+    const controlLaps = Array.from({ length: (isUnpinned ? earlyLaps : 0) + length }, () =>
+      tallyOfLap(drawLap(before, true)),
+    );
+    const closing = controlSampleOf({ ...series, laps: controlLaps, sampledLaps: length }, !isUnpinned);
     const control = { failures: [], errorShares: {}, calls: { closing, late: [] } };
     const answer = answerOfControl(weighing, control);
     const isUnexplained = answer === 'open' && isNewError(weighing, control);

@@ -9,6 +9,7 @@ import type { RecordedExit } from '../verdict/recorded-facts.ts';
 import { errorKind } from './call-errors.ts';
 import { shortfallOf, stalledWrite } from './compare-laps.ts';
 import { isStalled } from './is-stalled.ts';
+import { controlSampleOf } from './read-laps.ts';
 import { pooled } from './tally.ts';
 
 const error = (message: string) => ({ type: 'info', error: { code: 'store-error', message } }) as const;
@@ -280,4 +281,21 @@ it.each([
   expect(shortfallOf(last, plan, timeline).weighing.hasPassed).toBe(hasPassed);
   const pinned = { ...plan, additions: ['error-sample'] as const };
   expect(shortfallOf(last, pinned, timeline).weighing.hasPassed).toBe(false);
+});
+
+it('ends the sample of an unpinned test after six laps', () => {
+  const isSettled = (laps: number, additions: readonly 'error-sample'[]) => {
+    const [last, , timeline] = runOf('+ +', '++++++! +', laps, {}, { exits: [{ ...exit, at: 97 }] });
+    return shortfallOf(last, { ...plan, additions }, timeline).weighing.isSettled;
+  };
+  expect([isSettled(5, []), isSettled(6, []), isSettled(6, ['error-sample'])]).toEqual([false, true, false]);
+});
+
+it("adds a control run's earlier laps only to a short sample without errors", () => {
+  const callsIn = (closing: string, samplesErrors: boolean) =>
+    shortfallOf(...runOf('+ +', closing, 4, { sampledLaps: 1 }, {}))
+      .series.flatMap((each) => controlSampleOf(each, samplesErrors))
+      .reduce((sum, { calls }) => sum + calls, 0);
+  expect(callsIn('+ +', false)).toBe(4 * callsIn('+ +', true));
+  expect(callsIn('++++++! +', false)).toBe(callsIn('++++++! +', true));
 });

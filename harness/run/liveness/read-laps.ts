@@ -81,3 +81,10 @@ export function sampleOf({ laps, sampledLaps, usual }: LapSeries): Tally {
   const sample = pooled(laps.slice(laps.length - sampledLaps));
   return sample.filter((each) => hasAnswers(each) || served.has(serviceKey(each)));
 }
+
+/** A control run's sample. One that is short and has no errors shows little, so the earlier laps then count too. */
+export function controlSampleOf(series: LapSeries, samplesErrors: boolean): Tally {
+  const sample = sampleOf(series);
+  const hasErrors = sample.some(({ errors }) => Object.keys(errors).length > 0);
+  return samplesErrors || hasErrors ? sample : sampleOf({ ...series, sampledLaps: series.laps.length });
+}

@@ -48,8 +48,11 @@ export function weighLaps(roles: readonly LapSeries[], circumstances: Circumstan
   const proven = silences.flatMap((each) => each.proven);
   const rises = circumstances.keepsCrashing ? [] : roles.flatMap((each) => pursuedRises(each, circumstances));
   const standing = rises.filter(({ isLasting, isProven }) => isLasting || isProven);
+  // Without the addition, a test was sized for the six laps that released versions could make after the timeout.
+  const isAtLimit =
+    !circumstances.samplesErrors && roles.some(({ sampledLaps }) => sampledLaps >= minPooledLaps);
   const isMeasured = ({ error }: Rise): boolean =>
-    standing.some((each) => each.error === error && each.share.errors >= enoughErrors);
+    standing.some((each) => each.error === error && (isAtLimit || each.share.errors >= enoughErrors));
   const hasEnough = rises.every(isMeasured) && silent.every(({ errors }) => errors >= enoughErrors);
   return {
     hasPassed: silent.length === 0 && rises.length === 0,

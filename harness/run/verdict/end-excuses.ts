@@ -1,5 +1,6 @@
 // The rows of the table of excuses for a failure that only the end of a run shows.
 
+import { latestPin } from '../../core/pinned-versions.ts';
 import { isOpen } from '../liveness/lost-services.ts';
 import { quotaAdvice } from './added-keys-advice.ts';
 import { answerOfControl, isInControl, isNewError } from './control-evidence.ts';
@@ -78,14 +79,15 @@ const unclearControl = {
       'If the control run shows it only some time after a crash, or has too few calls to show that an error is new',
     why: 'It may follow from any restart, or from none.',
   },
-  endFailure(failure, { control }) {
+  endFailure(failure, { control, plan }) {
     if (control?.afterCrash?.includes(failure.signature))
       return 'the control run shows it only after a crash, so nothing tells whether it needs a restart';
     const isUnclear =
       answerOfControl(failure, control) === 'open' && isOpen(failure) && isNewError(failure, control);
+    const wouldPinHelp = plan.writtenFor !== undefined && !plan.isPinned && !control?.hasExited;
+    const remedy = wouldPinHelp ? `use --faultline ${latestPin} for a larger sample` : 'raise --rate';
     return (
-      isUnclear &&
-      'too few calls were made before any fault or exit to show that the error is new; raise --rate'
+      isUnclear && `too few calls were made before any fault or exit to show that the error is new; ${remedy}`
     );
   },
 } as const satisfies Excuse;
