@@ -76,8 +76,13 @@ describe('--without', () => {
 
 describe('the advice to pin', () => {
   it('names what this test lacks', () => {
-    expect(planWith({}, { atMost: 'failed=1%' }).missedWithoutPin).toEqual(['failover', 'write-once-keys']);
-    expect(planWith(of07).missedWithoutPin).toEqual([]);
+    expect(planWith({}, { atMost: 'failed=1%' }).missedWithoutPin).toEqual([
+      'failover',
+      'quiet-waits',
+      'write-once-keys',
+      'error-sample',
+    ]);
+    expect(planWith(of07).missedWithoutPin).toEqual(['quiet-waits', 'error-sample']);
     expect(planWith(pinned).missedWithoutPin).toBeUndefined();
   });
 
@@ -86,12 +91,12 @@ describe('the advice to pin', () => {
       pinAdvice([
         { system: 'mine', hasAdapter: true, missed: ['failover'] },
         { system: 'mine', hasAdapter: true, missed: ['write-once-keys'] },
-        { system: 'etcd', hasAdapter: false, missed: ['failover'] },
-        { system: 'redis', hasAdapter: false, missed: [] },
+        { system: 'etcd', hasAdapter: false, missed: ['failover', 'quiet-waits'] },
+        { system: 'redis', hasAdapter: false, missed: ['error-sample'] },
       ]),
     ).toEqual([
       "mine is not pinned to a version; faultline: '0.8' in its adapter would add the first failover, write-once keys and a strict check of its fields",
-      'etcd is not pinned to a version; --faultline 0.8 would add the first failover',
+      'etcd is not pinned to a version; --faultline 0.8 would add the first failover and slower clients in long outages',
     ]);
   });
 });

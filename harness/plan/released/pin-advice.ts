@@ -15,23 +15,28 @@ export interface MissingPin {
 
 export function missedWithoutPin(test: Test): readonly AdditionName[] {
   const rows = rowsOf(test);
-  return rowsOf(test, { faultline: latestPin }).filter((name) => name in phrases && !rows.includes(name));
+  return rowsOf(test, { faultline: latestPin }).filter((name) => !rows.includes(name));
 }
 
-/** The additions that are worth a line, because they change every run. */
 const phrases: Partial<Record<AdditionName, string>> = {
   failover: 'the first failover',
   'write-once-keys': 'write-once keys',
+  'quiet-waits': 'slower clients in long outages',
+  'error-sample': 'a larger sample of errors',
 };
 
-/** One line for each system of these tests, unless the pin would change nothing. */
+/** Only these change every run, and so are worth a line for a system without an adapter. */
+const majorAdditions: readonly AdditionName[] = ['failover', 'write-once-keys'];
+
+/** One line for each system of these tests, unless the pin would change little. */
 export function pinAdvice(unpinned: readonly MissingPin[]): readonly string[] {
   const lines = unpinned.flatMap(({ system, hasAdapter }) => {
     const missed = new Set(unpinned.flatMap((test) => (test.system === system ? test.missed : [])));
+    if (!hasAdapter && !majorAdditions.some((name) => missed.has(name))) return [];
     const gains = [...missed].map((name) => phrases[name] ?? name);
     if (hasAdapter) gains.push('a strict check of its fields');
     const pin = hasAdapter ? `faultline: '${latestPin}' in its adapter` : `--faultline ${latestPin}`;
-    return gains.length === 0 ? [] : `${system} is not pinned to a version; ${pin} would add ${list(gains)}`;
+    return `${system} is not pinned to a version; ${pin} would add ${list(gains)}`;
   });
   return [...new Set(lines)];
 }
