@@ -5,6 +5,7 @@ import { noteViolation } from '../../core/process/exit-guard.ts';
 import { gitCommit } from '../../run/run-directory/provenance.ts';
 import type { Campaign } from '../fuzz/campaign.ts';
 import { type RunDetails } from '../fuzz/reports/finding-pictures.ts';
+import { resumedWithinThresholds } from '../released/gate/resumed-thresholds.ts';
 import { type Attempt } from '../runner/attempt.ts';
 import { today } from '../runner/expected-violations.ts';
 import { defaultJobs, TestRunner } from '../runner/test-runner.ts';
@@ -64,7 +65,7 @@ export async function runGate(planned: Gate, directory: string, run: GateRun): P
     {
       run: (testCase) =>
         runner.run(
-          continuingAfterAccepted(testCase, planned.policy, today()),
+          continuingAfterAccepted(resumedWithinThresholds(testCase, planned.policy), planned.policy, today()),
           directory,
           run.signal,
           (text) => run.onNote(testCase, text),

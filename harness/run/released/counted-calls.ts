@@ -7,9 +7,13 @@ import { isLaterWriteOnceKey } from '../../../checkers/objects/register/write-on
 import { nanosPerMs } from '../../core/time/clock.ts';
 import type { PlanSummary } from '../finished-run.ts';
 import { lapSize } from '../liveness/laps.ts';
+import { displacedKeys } from './displaced-keys.ts';
 
 export type LapPlan = Partial<
-  Pick<PlanSummary, 'lapCalls' | 'concurrency' | 'rate' | 'environment' | 'workload' | 'turnedOff'>
+  Pick<
+    PlanSummary,
+    'lapCalls' | 'concurrency' | 'rate' | 'environment' | 'workload' | 'turnedOff' | 'additions' | 'config'
+  >
 >;
 
 /** Returns whether the call that was invoked at an index of the history belongs to a lap or to the final phase. */
@@ -39,8 +43,10 @@ export function unpinnedSelections(
   plan: LapPlan,
 ): readonly (readonly number[])[] {
   const isInLap = lapCallsIn(history, plan);
-  const calls = invocations.filter(
-    (index) => plan.workload !== 'register' || !isLaterWriteOnceKey(history.key(index)),
-  );
+  // A stored run, or a test that repeats one, cannot do without the keys that 0.7.0 gave it.
+  const isRecorded = plan.additions === undefined || Object(plan.config).faults !== undefined;
+  const displaced = isRecorded ? displacedKeys(history) : new Set();
+  const isLeftOut = (key: string | undefined): boolean => isLaterWriteOnceKey(key) || displaced.has(key);
+  const calls = invocations.filter((index) => plan.workload !== 'register' || !isLeftOut(history.key(index)));
   return [calls, calls.filter((index) => !isInLap(index))];
 }

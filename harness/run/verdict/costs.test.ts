@@ -75,12 +75,15 @@ it('leaves the keys that are written once out', () => {
     workload: 'register',
   };
   const failedIn = (...ops: ReturnType<typeof write>[]) =>
-    costsOf({}, scripted(...ops.flat()), plan)?.details;
+    costsOf({}, scripted(...ops.flat()), { ...plan, additions: ['write-once-keys'] })?.details;
   expect(failedIn(write('k1', 'ok'), write('k1000002', 'fail'))).toMatchObject({ failed: 0 });
   expect(failedIn(write('k1', 'fail'), write('k1000002', 'ok'))).toMatchObject({ failed: 1 });
   // A store that refuses both kinds of keys may be full, or broken.
   const full = [write('k1', 'ok'), write('k1000002', 'ok'), write('k1000003', 'fail'), write('k2', 'fail')];
   expect(failedIn(...full)).toMatchObject({ failed: 0.5 });
+  // A stored run of 0.7.0 lists no additions.
+  for (const recorded of [plan, { ...plan, additions: [], config: { faults: 'finding.json' } }])
+    expect(costsOf({}, scripted(...full.flat()), recorded)?.details).toMatchObject({ failed: 0 });
 });
 
 it('lets the calls of laps lower a figure, but never raise it', () => {
