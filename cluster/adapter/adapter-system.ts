@@ -147,7 +147,9 @@ function declaredTraits<Connection>(store: Store<Connection>, directory = '.'): 
     ...(store.raft === true && { raft: true }),
     ...((store.availableWithMajority ?? store.raft) === true && { availableWithMajority: true }),
     ...(store.strictCas && { strictCas: true }),
-    ...(store.protoFiles && { protoFiles: store.protoFiles.map((file) => resolve(directory, file)) }),
+    ...(Array.isArray(store.protoFiles) && {
+      protoFiles: store.protoFiles.map((file: string) => resolve(directory, file)),
+    }),
     ...(store.raftMessage && {
       raftMessage: (message, label) => store.raftMessage?.(Object(message), label) as Json | undefined,
     }),

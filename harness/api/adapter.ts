@@ -150,9 +150,9 @@ export interface Store<Connection = StoreNode> {
   raftMessage?(message: Readonly<Record<string, unknown>>, label: string): object | undefined;
   /**
    * The `.proto` files for the nodes' gRPC calls, relative to the adapter. Default: those under the adapter's directory and the working
-   * directory.
+   * directory. Without `faultline`, anything but a list of paths is taken for the adapter's own member.
    */
-  readonly protoFiles?: readonly string[];
+  readonly protoFiles?: unknown;
   /**
    * Set if the store must acknowledge a write within the recovery timeout while a majority is up and connected, and the other
    * nodes are down or cut off. Default: `true` with `raft: true`.
@@ -164,8 +164,11 @@ export interface Store<Connection = StoreNode> {
   readonly egress?: boolean;
   /** Set if the store has no leader. Without this or `leads`, Faultline infers a leader from the traffic. */
   readonly leaderless?: boolean;
-  /** Set if no node ever takes over from the primary, so that tests do not wait for a failover. It needs a pin, and `raft: true` overrides it. */
-  readonly fixedPrimary?: boolean;
+  /**
+   * `true` if no node ever takes over from the primary, so that tests do not wait for a failover. `raft: true` overrides it.
+   * Without `faultline`, it is taken for the adapter's own member.
+   */
+  readonly fixedPrimary?: unknown;
   /** The default faults, in `--nemesis` syntax: `['partition', 'kill:all', 'kill:leader']`. */
   readonly usualFaults?: readonly string[];
   /** Patterns that must never appear in a node's log, such as `/panic|assertion failed|DATA RACE/`. A match is a violation. */

@@ -23,12 +23,17 @@ export function readsMember(adapter: object, name: string): boolean {
   );
 }
 
-/** Whether the file reads the adapter's member where no run can observe that: while it loads, from the object that its export copies, or from one that takes no getters. */
+/** Whether the adapter reads its member where a run may not observe that: while it loads, from an object that its export copies, or from one that takes no getters. */
 export function readsUnobservably(adapter: object, source: string, name: string): boolean {
   const code = codeOf(source);
-  const [, copied = ''] =
-    /(?:export\s+default|module\.exports\s*=)\s*(?:\w+\()?\{\s*\.\.\.(\w+)\s*[,}]/.exec(code) ?? [];
-  if (readers(code, name).includes(copied)) return true;
+  // A constructor has already run, a method may never run, and both may come from another file.
+  const methods = [adapter.constructor, ...inheritanceOf(adapter).flatMap(ownValues)];
+  const inMethods = methods.flatMap((each) =>
+    typeof each === 'function' ? readers(codeOf(String(each)), name) : [],
+  );
+  if (inMethods.includes('this')) return true;
+  const copied = copiedVariables(code);
+  if ([...readers(code, name), ...inMethods].some((each) => copied.includes(each))) return true;
   const topLevel = code
     .split('\n')
     .filter((line) => /^(?:const|let|var|if)\b(?!.*(?:=>|function))/.test(line));
@@ -37,6 +42,20 @@ export function readsUnobservably(adapter: object, source: string, name: string)
   return readers(code, name).some(
     (each) => each === exported || (each === 'this' && !isFrozenLiteral(adapter)),
   );
+}
+
+/** The variables that the exported literal spreads at its own level. */
+function copiedVariables(code: string): readonly string[] {
+  const head = `export\\s+default|module\\.exports\\s*=|const\\s+${exportedVariable(code)}\\s*(?::[^=]*)?=`;
+  const [, literal = ''] = new RegExp(`(?:${head})\\s*(?:\\w+\\()?(\\{[^]*)`).exec(code) ?? [];
+  const variables: string[] = [];
+  let depth = 0;
+  for (const [token, variable] of literal.matchAll(/[{}[\]()]|\.\.\.(\w+)(?=\s*[,}])/g)) {
+    if (variable === undefined) depth += '{[('.includes(token) ? 1 : -1;
+    else if (depth === 1) variables.push(variable);
+    if (depth === 0) break;
+  }
+  return variables;
 }
 
 /** A copy can stand in for it as `this`. A class instance may have private members. */

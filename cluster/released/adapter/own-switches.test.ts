@@ -59,7 +59,7 @@ it('observes the getters of a class with private members', async () => {
       return this.#isOn;
     }
     get ports(): string[] {
-      return this.raft ? ['raft'] : [];
+      return Reflect.get(this, 'raft') ? ['raft'] : [];
     }
   }
   expect(await ownSwitchesOf(Object.assign(new Kv(), plain))).toEqual(['raft']);
@@ -81,12 +81,23 @@ it('leaves the adapter usable, and ignores reads between runs', async () => {
   expect(Object.assign(adapter, { raft: false }).raft).toBe(false);
 });
 
+const imported = { raft: true, start: (): string[] => [String(imported.raft)] };
+
+class Imported {
+  readonly raft: boolean = true;
+  readonly flags = [String(this.raft)];
+}
+
 it.each<[string, (adapter: object) => object, readonly string[]]>([
   ['const flags = kv.raft ? [1] : [];', Object, ['raft']],
   ['const flags = () => kv.raft;', Object.freeze, ['raft']],
   ['  start() { return [this.raft]; }', Object.seal, ['raft']],
   ['const flags = () => base.raft; module.exports = { ...base, name };', Object, ['raft']],
   ['const ms = () => config.raft.electionMs; module.exports = { ...base, name };', Object, []],
+  ['const flags = () => base.raft; const kv = { ...ports, f() {}, ...base };', Object, ['raft']],
+  ['const ms = () => config.raft; const kv = { files: () => ({ ...config }) };', Object, []],
+  ['const kv = { ...imported };', (adapter) => ({ ...adapter, ...imported }), ['raft']],
+  ['const kv = new Imported();', (adapter) => Object.assign(new Imported(), adapter), ['raft']],
   ['const flags = () => kv.raft;', Object, []],
   ['const ms = config.raft.electionMs;', Object, []],
   ['const ms = config.raft.electionMs;', Object.freeze, []],
