@@ -18,6 +18,8 @@ export interface Rise {
   readonly share: Share;
   /** In the warm-up, on all of those nodes. */
   readonly usual: Share;
+  /** The warm-up had the error in these kinds of calls, even if `usual` does not count it. */
+  readonly isKnown: boolean;
   readonly isLasting: boolean;
   readonly isInLastLap: boolean;
   /** The number of shares that are compared with it. */
@@ -49,7 +51,10 @@ export function risesOf(series: LapSeries): readonly Rise[] {
     // A node that does as well as its peers is covered by the share of all nodes.
     const peers = counterparts(candidate, pool).filter((each) => !services.includes(each));
     const isSame = [usual, shareOf(peers, error)].some((other) => compareShares(share, other, 1) === 'same');
-    return isSame ? [] : { ...candidate, usual, comparisons: candidates.length };
+    const isKnown = series.knownErrors.some(
+      (known) => known.error === error && services.some(({ call }) => call === known.call),
+    );
+    return isSame ? [] : { ...candidate, usual, isKnown, comparisons: candidates.length };
   });
 }
 

@@ -28,7 +28,9 @@ export function answerOfControl(failure: Rising, control: Control | undefined): 
 /** Whether neither the warm-up nor the control run had the error. */
 export function isNewError(failure: Rising, control: Control | undefined): boolean {
   const calls = callsFor(failure, control) ?? [];
-  return (failure.rises ?? []).every((rise) => rise.usual.errors + shareOf(calls, rise.error).errors === 0);
+  return (failure.rises ?? []).every(
+    (rise) => !rise.isKnown && rise.usual.errors + shareOf(calls, rise.error).errors === 0,
+  );
 }
 
 export function isInControl(failure: EndFailure, control: Control | undefined): boolean {

@@ -1,0 +1,25 @@
+import { expect, it } from 'vitest';
+import { warmUpOf } from '../liveness/lap-series.ts';
+import { risesOf } from '../liveness/rises.ts';
+import { type CountedCall, tallyOf } from '../liveness/tally.ts';
+import { isNewError } from './control-evidence.ts';
+
+/** Each call is a node, a function and perhaps an error. */
+function callsOf(text: string): readonly CountedCall[] {
+  return text.split(', ').map((each) => {
+    const [node = '', call = '', error] = each.split(' ');
+    return { node, call, error, client: 0 };
+  });
+}
+
+it.each([
+  ["in a running node's first write", 'a get, b put, a put busy, a put', false],
+  ['before its node answered', 'b put, a put busy, a put', true],
+  ['before any write succeeded', 'a get, a put busy, a put, b put', true],
+  ['from a standby', 'a get, b put, a put busy', true],
+])('whether an error is new if the warm-up had it only %s', (_, warmUp, isNew) => {
+  const laps = [tallyOf(callsOf('b put, b put busy'))];
+  const rises = risesOf({ ...warmUpOf(callsOf(warmUp)), lead: [], laps, sampledLaps: 1 });
+  expect(rises).toHaveLength(1);
+  expect(isNewError({ rises: rises.map((rise) => ({ ...rise, isProven: false })) }, undefined)).toBe(isNew);
+});
