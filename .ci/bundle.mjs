@@ -49,6 +49,15 @@ const replacements = [
   ),
 ];
 
+/** Some packages have their license only at the end of their README. */
+function licenseText(directory) {
+  const read = (pattern) => {
+    const file = readdirSync(directory).find((name) => pattern.test(name));
+    return file && readFileSync(join(directory, file), 'utf8');
+  };
+  return read(/^licen[cs]e/i) ?? /^#+ licen[cs]e\s+([^]+)/im.exec(read(/^readme/i) ?? '')?.[1];
+}
+
 /** The licenses of the bundled packages, which must be distributed with them. */
 const licenses = {
   name: 'licenses',
@@ -58,9 +67,8 @@ const licenses = {
       (id) => /^.*[\\/]node_modules[\\/](?:@[^\\/]+[\\/])?[^\\/]+/.exec(id) ?? [],
     );
     const texts = [...new Set(directories)].toSorted().flatMap((directory) => {
-      const file = readdirSync(directory).find((name) => /^licen[cs]e/i.test(name));
       const { name, license } = JSON.parse(readFileSync(join(directory, 'package.json'), 'utf8'));
-      return `${name}: ${file === undefined ? license : readFileSync(join(directory, file), 'utf8')}`;
+      return `${name}: ${licenseText(directory) ?? license}`;
     });
     this.emitFile({ type: 'asset', fileName: 'LICENSES.txt', source: texts.join('\n\n') });
   },

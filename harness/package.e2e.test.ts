@@ -212,6 +212,10 @@ describe('the packed package', () => {
     expect(await readInstalled('licenses/musl.txt')).toContain('Permission is hereby granted');
   });
 
+  it('has the license of a bundled package that keeps it in its README', async () => {
+    expect(await readInstalled('dist/vendor/wires/LICENSES.txt')).toMatch(/^hpack\.js: .*\s+Copyright /m);
+  });
+
   it('names its license', async () => {
     const manifest = await readFile(join(directory, 'node_modules/faultline/package.json'), 'utf8');
     expect(JSON.parse(manifest)).toMatchObject({ license: 'MIT' });
