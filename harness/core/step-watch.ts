@@ -16,5 +16,7 @@ export interface StepWatch {
    * frequent one. Replaces any earlier alarm.
    */
   setAlarm(delayMs: number): void;
+  /** Like `setAlarm`, but it goes off as this node next changes its disk. The node is both ends of that step. */
+  setDiskAlarm(node: NodeName): void;
   onAlarm(listener: (step: Step) => void): void;
 }

@@ -51,6 +51,7 @@ import { runStreams } from './run-streams.ts';
 import { type StatusSampler, sampleStatus } from './status/sample-status.ts';
 import { statusWriter } from './status/status-file.ts';
 import type { TestPlan } from './test-plan.ts';
+import { isKnownViolation, majorityCheck, majoritySignature } from './verdict/signatures.ts';
 import { clientsWaitForResume, resumingLate } from './wait-for-resume.ts';
 
 /** The timeout of one call of the nemesis. */
@@ -311,6 +312,7 @@ function makeNemesis(
     strikeNow: environment.strikeNow,
     steps: environment.steps,
     storm: { restarted: new Set() },
+    isMajorityStallKnown: isKnownViolation(plan.continueAfter ?? [], majorityCheck, majoritySignature),
     allNodes: plan.summary.nodes,
     untargetedFaults: plan.faults.filter((name) => plan.faultTargets?.[name] === undefined),
     cutClients: plan.cutClients,

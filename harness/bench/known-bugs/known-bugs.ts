@@ -15,6 +15,8 @@ export interface ObservedFinding {
   readonly faults: readonly string[];
   /** Absent if the run was not saved. */
   readonly compactions?: Compactions;
+  /** The output of each node. Absent if the run was not saved. */
+  readonly logs?: readonly string[];
 }
 
 export interface KnownBug {
@@ -168,6 +170,9 @@ const pysyncobjBugs: readonly KnownBug[] = [
   },
 ];
 
+const keepsInstallingSnapshots = ({ logs = [] }: ObservedFinding): boolean =>
+  logs.some((log) => log.split('Installed remote snapshot').length > 100);
+
 const hashicorpRaftBugs: readonly KnownBug[] = [
   {
     number: 18,
@@ -182,7 +187,9 @@ const hashicorpRaftBugs: readonly KnownBug[] = [
   {
     number: 20,
     about: '#697: a deposed leader installs snapshots forever',
-    matches: (found) => printed(found, /did not catch up.* was sent a snapshot/),
+    matches: (found) =>
+      printed(found, /did not catch up.* was sent a snapshot/) ||
+      (printed(found, /healthy majority served nothing/) && keepsInstallingSnapshots(found)),
   },
 ];
 

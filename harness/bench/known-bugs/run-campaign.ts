@@ -102,11 +102,14 @@ async function readFinding({ kept, faults = [], violations = [] }: TrialLine): P
     result: CheckResult;
   };
   const failed = Object.entries(result.parts ?? {}).filter(([, { validity }]) => validity === 'invalid');
+  const { history, plan } = await readSavedRun(kept);
+  const readLog = (node: string) => readFile(join(kept, 'nodes', node, 'log.txt'), 'utf8').catch(() => '');
   return {
     violations,
     failedChecks: failed.map(([name]) => name),
     counts: Object(result.parts?.['kv']?.details),
     faults,
-    compactions: compactionsOf([...(await readSavedRun(kept)).history]),
+    compactions: compactionsOf([...history]),
+    logs: await Promise.all(plan.nodes.map(readLog)),
   };
 }

@@ -3,8 +3,8 @@
 import { treeCpuMs } from '../../core/process/cpu-time.ts';
 
 const [minPollMs, maxPollMs] = [1_000, 60_000];
-/** After the limit, the CPU time in which a trial must stop and save its history. */
-const graceMs = 15_000;
+/** After the limit, the CPU time in which a trial must stop and save its history. A longer one has recorded more messages. */
+const grace = { minMs: 15_000, share: 1 / 2 };
 
 export class CpuLimit implements Disposable {
   readonly #timeoutMs: number;
@@ -41,7 +41,7 @@ export class CpuLimit implements Disposable {
         () => {
           const overMs = treeCpuMs(pid) - earlierMs - this.#timeoutMs;
           if (overMs > 0) this.#exceeded.abort();
-          if (overMs > graceMs) kill();
+          if (overMs > Math.max(grace.minMs, grace.share * this.#timeoutMs)) kill();
           checkAfter(-overMs);
         },
         Math.min(maxPollMs, Math.max(minPollMs, leftMs)),

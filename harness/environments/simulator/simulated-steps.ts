@@ -19,6 +19,10 @@ export class SimulatedSteps implements StepWatch {
     sendCommand('steps-alarm', delayMs);
   }
 
+  setDiskAlarm(node: NodeName): void {
+    sendCommand('steps-disk-alarm', node);
+  }
+
   onAlarm(listener: (step: Step) => void): void {
     this.#listener = listener;
   }

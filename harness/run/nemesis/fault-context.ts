@@ -76,6 +76,8 @@ export interface FaultContext {
   readonly raft?: Pick<RaftWatch, 'isLive' | 'follow'>;
   readonly strikeNow?: Environment['strikeNow'];
   readonly steps?: StepWatch | undefined;
+  /** The run continues after a healthy majority that serves nothing, so it need not prove that again. */
+  readonly isMajorityStallKnown?: boolean;
   /** Shared by all faults of a run. During a storm, they act at once, and only its end waits for restarted nodes. */
   readonly storm?: { conditions?: Conditions | undefined; readonly restarted: Set<NodeName> };
   /** Also those outside the role that the fault sees. */

@@ -91,7 +91,7 @@ export class InternalsWatch {
   }
 
   async #newViolation(checker: Checker, history: History): Promise<string | undefined> {
-    const { violations = [] } = await checker.check(history, budget({}));
+    const { violations = [] } = await checker.check(history, budget({}), { isPartial: true });
     return violations.find(({ name }) => !isKnownViolation(this.#internals.known, checker.name, name))
       ?.sentence;
   }

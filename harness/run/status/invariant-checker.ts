@@ -24,7 +24,7 @@ export function invariantChecker(
 ): Checker {
   return {
     name: invariants,
-    async check(history) {
+    async check(history, _budget, recording) {
       // A node whose files were corrupted may report anything.
       const damaged = damagedNodes(history);
       const lines = (allLines ?? []).filter(({ node }) => !damaged.has(node));
@@ -32,7 +32,7 @@ export function invariantChecker(
       const changes = membershipChanges(history);
       const members = memberComparisons(history);
       const broken = [...groupBy(samples, ({ group }) => group).values()]
-        .flatMap((group) => brokenInvariants(group, changes))
+        .flatMap((group) => brokenInvariants(group, changes, recording?.isPartial))
         .concat(members.broken)
         .sort((a, b) => a.time - b.time);
       const forbidden = broken.filter(({ invariant }) => !allow.includes(invariant));

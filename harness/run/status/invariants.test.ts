@@ -256,6 +256,12 @@ describe('the invariants of status samples', () => {
     expect(brokenInvariants(samplesOf(fields))).toEqual([]);
   });
 
+  it('wait for the end of the run before they miss the commit of a snapshot', () => {
+    const samples = samplesOf(indexes(jump));
+    expect(brokenInvariants(samples, [], true)).toEqual([]);
+    expect(brokenInvariants(samples)).toMatchObject([{ invariant: 'applied-past-commit' }]);
+  });
+
   it('do not call a decrease without a restart a lost term', () => {
     expect(brokenInvariants(samplesOf([...workingInTerm3, { term: 2 }]))).toMatchObject([
       { invariant: 'term-decreased' },

@@ -32,10 +32,14 @@ export const counterNames = {
 export type Counter = keyof typeof counterNames;
 export const counters = Object.keys(counterNames) as readonly Counter[];
 
-/** `samples` and the result are in order of time. `membershipChanges` are the periods in which a node was removed or added. */
+/**
+ * `samples` and the result are in order of time. `membershipChanges` are the periods in which a node was removed or added. Until the run
+ * has ended, no sample may have shown the commit index that a snapshot was made at.
+ */
 export function brokenInvariants(
   samples: readonly StatusSample[],
   membershipChanges: readonly Period[] = [],
+  isPartial = false,
 ): readonly BrokenInvariant[] {
   const maxCommitIndex = samples.reduce((max, { commitIndex = 0 }) => Math.max(max, commitIndex), 0);
   return [
@@ -45,7 +49,7 @@ export function brokenInvariants(
       ...regressions(own),
       ...lostTerms(own),
       ...matchRegressions(own, membershipChanges),
-      ...uncommittedApplies(own, maxCommitIndex),
+      ...uncommittedApplies(own, isPartial ? Infinity : maxCommitIndex),
     ]),
   ].sort((a, b) => a.time - b.time);
 }

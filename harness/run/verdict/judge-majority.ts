@@ -15,7 +15,7 @@ import { type HealthyPeriod, healthyPeriods } from './healthy-periods.ts';
 import { asOneCheck, excusedEvent, itemOfFailure, type Judgement } from './judgement.ts';
 import { majorityOutage } from './listed-excuses.ts';
 import { allowedStall } from './outage-excuses.ts';
-import { majorityCheck } from './signatures.ts';
+import { majorityCheck, majoritySignature as signature } from './signatures.ts';
 
 interface Outage {
   readonly period: HealthyPeriod;
@@ -32,8 +32,6 @@ interface MajorityOutcome {
 
 /** A recovery timeout may have been chosen without an election in mind. */
 const minTimeoutMs = 5_000;
-
-const signature = 'a healthy majority served nothing';
 
 /** Says nothing about a run in which no such period outlasted the timeout. */
 export function judgeMajority(run: JudgedRun): MajorityOutcome {

@@ -7,6 +7,7 @@ import { assertionPrefix } from '../assertions/assertions.ts';
 
 export const raftCheck = 'raft-rules';
 export const majorityCheck = 'healthy-majority';
+export const majoritySignature = 'a healthy majority served nothing';
 
 /** Each is also the kind of its violations. */
 export const internalChecks: readonly string[] = [

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { History } from '../../../../checkers/history/history.ts';
 import type { TestRun } from '../../../run/finished-run.ts';
-import { isolate, type Step, scriptedRun } from '../../../run/verdict/scripted-run.fixture.ts';
+import { isolate, nodes, type Step, scriptedRun } from '../../../run/verdict/scripted-run.fixture.ts';
 import { isLongOverdue, isOverdue } from './overdue.ts';
 import { trialChecklist } from './trial-coverage.ts';
 
@@ -42,4 +42,14 @@ it.each([
 it('a short wait is enough to finish a trial, but not to call it stalled', () => {
   const run = runOf(fault(5, 28), ['n1']);
   expect([isOverdue(run), isLongOverdue(run)]).toEqual([true, false]);
+});
+
+it.each([
+  ['owes a write', nodes, { nodesAvailableWithMajority: nodes }, true],
+  ['serves', ['n1'], { nodesAvailableWithMajority: nodes }, false],
+  ['has promised nothing', nodes, {}, false],
+])('whether a trial is stalled during a fault if the majority %s', (_, failing, declared, expected) => {
+  const { plan, history } = runOf([isolate(5, 'n1')], failing);
+  const run = { plan: { ...plan, ...declared }, history };
+  expect([isOverdue(run), isLongOverdue(run)]).toEqual([expected, expected]);
 });

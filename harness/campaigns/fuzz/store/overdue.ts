@@ -4,6 +4,8 @@ import { faultSpans } from '../../../../checkers/faults/fault-spans.ts';
 import type { History } from '../../../../checkers/history/history.ts';
 import { nanosPerMs } from '../../../core/time/clock.ts';
 import { isAnswer, isReply } from '../../../run/liveness/call-errors.ts';
+import { judgedRun } from '../../../run/verdict/check-run.ts';
+import { healthyPeriods } from '../../../run/verdict/healthy-periods.ts';
 import type { JudgedPlan } from '../../../run/verdict/recorded-facts.ts';
 import { Timeline } from '../../../run/verdict/timeline.ts';
 
@@ -12,15 +14,25 @@ interface Recorded {
   readonly plan: JudgedPlan;
 }
 
+const longWaitMs = 5_000;
+
 /** Such a trial is finished. A false alarm costs only time, and nodes that spin reach a limit in little simulated time. */
 export function isOverdue(trial: Recorded): boolean {
   const isRecovering = new Timeline(trial.history, trial.plan, []).indexOf('recovery') !== Infinity;
-  return isRecovering || hasWaited(trial, 1_000);
+  return isRecovering || hasWaited(trial, 1_000) || awaitsMajority(trial);
 }
 
 /** If such a trial cannot be finished, its campaign is unknown. A shorter wait may be an ordinary failover or restart. */
 export function isLongOverdue(trial: Recorded): boolean {
-  return hasWaited(trial, 5_000);
+  return hasWaited(trial, longWaitMs) || awaitsMajority(trial);
+}
+
+/** Whether a healthy majority owes a write. A leader and a follower that are stuck may exchange messages as fast as they can. */
+function awaitsMajority({ history, plan }: Recorded): boolean {
+  if (plan.nodesAvailableWithMajority === undefined) return false;
+  const run = judgedRun(plan, history, { exits: [] }, true);
+  const dueAt = run.timeline.lastWriteAt(history.length) + longWaitMs * nanosPerMs;
+  return healthyPeriods(run, longWaitMs * nanosPerMs).some(({ to }) => history.time(to) >= dueAt);
 }
 
 /** Whether the trial has waited this long for its end after the last heal, or for a node or a write after an earlier one. */

@@ -12,15 +12,15 @@ const callsPerElection = 8;
 /** Long logs and stale reads need some calls, however slow the elections are. */
 const minRate = 8;
 
-/** How many trials of full length cost as much as one ordinary trial may. */
-export function affordableStormTrials(search: StoreSearch): number {
-  return affordableMs(search) / (lengths.max * electionMsOf(search));
+/** How many election times one trial may last at the store's cost. */
+export function affordableElections(search: StoreSearch): number {
+  return affordableMs(search) / electionMsOf(search);
 }
 
 export function stormSettings(search: StoreSearch): Omit<SavedConfig, 'workload'> {
   const { timing = assumedTiming, targeted, checksLogs } = search;
   const electionMs = electionMsOf(search);
-  const elections = Math.min(lengths.max, Math.max(lengths.min, affordableMs(search) / electionMs));
+  const elections = Math.min(lengths.max, Math.max(lengths.min, affordableElections(search)));
   const warmUpMs = Math.max(300, 5 * timing.latencyMs);
   return {
     nemesis: stormFaults(search).map((fault) => (fault === stormFault && targeted?.[fault]?.[0]) || fault),

@@ -31,9 +31,10 @@ export function conditionsAfter(before: Conditions | undefined, op: Op): Conditi
 }
 
 /** As shares of an election. Longer delays would stop all elections, and one step may need several syncs. */
-const slowness = { min: 1 / 15, link: 1 / 3, disk: 1 / 4 };
+const slowness = { link: { min: 1 / 10, max: 1 / 3 }, disk: { min: 1 / 50, max: 1 / 4 } };
 
 /** How long a slow link or disk takes. `draw` is in [0, 1). */
 export function slownessMs({ electionMs }: Conditions, of: 'link' | 'disk', draw: number): number {
-  return Math.ceil(electionMs * (slowness.min + draw * (slowness[of] - slowness.min)));
+  const { min, max } = slowness[of];
+  return Math.ceil(electionMs * min * (max / min) ** draw);
 }

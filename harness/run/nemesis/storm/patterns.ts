@@ -21,7 +21,7 @@ export interface Pattern {
 const usual = { length: 8, gap: 0.3, lullShare: 0.15, writeShare: 0, rebootShare: 0.04 };
 
 /** Each majority must make progress, with a node that is a few entries behind. Its clients try every call during a fault. */
-const failovers: Pattern = { ...usual, clients: 'steady', length: 10, writeShare: 1 };
+const failovers: Pattern = { ...usual, clients: 'steady', length: 10, lullShare: 0.25, writeShare: 1 };
 
 const others: readonly Pattern[] = [
   // Logs stay equal, so any node can win, and the votes of one election arrive in the next.
@@ -32,8 +32,8 @@ const others: readonly Pattern[] = [
   { ...usual, clients: 'bursts', slowdown: 'slow-disk', length: 10, writeShare: 0.2, rebootShare: 0.25 },
   // Leaders are deposed with many uncommitted entries.
   { ...usual, clients: 'bursts', length: 10, gap: 0.2, writeShare: 0.4 },
-  // No write brings a new leader up to date.
-  { ...usual, clients: 'reads', slowdown: 'slow-disk', length: 4 },
+  // No write brings a new leader up to date, or leaves a candidate behind.
+  { ...usual, clients: 'reads', length: 6, gap: 0.2, lullShare: 0.7 },
 ];
 
 /** Each round of storms begins with failovers, and has every other pattern once. */

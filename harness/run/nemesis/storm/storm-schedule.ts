@@ -3,7 +3,7 @@
 
 import type { Call } from '../../../../checkers/history/operation.ts';
 import type { NodeName } from '../../../core/environment.ts';
-import type { Random, Stream } from '../../../core/random.ts';
+import type { Stream } from '../../../core/random.ts';
 import type { Step, StepWatch } from '../../../core/step-watch.ts';
 import { nanosPerMs } from '../../../core/time/clock.ts';
 import type { OpGenerator } from '../../generator/generator.ts';
@@ -11,6 +11,7 @@ import { phases } from '../../generator/order.ts';
 import { deferred, none, sequence } from '../../generator/sources.ts';
 import { sleep } from '../../generator/timing.ts';
 import { startStorm, stopStorm } from './conditions.ts';
+import { afterLull } from './lulls.ts';
 import { type Pattern, patternOf } from './patterns.ts';
 import {
   type Arsenal,
@@ -43,8 +44,8 @@ interface Storm {
   readonly pattern: Pattern;
   readonly arsenal: Arsenal;
   readonly endsAt: number;
-  /** It began after the time limit, and no other follows it. */
-  readonly isExtra: boolean;
+  /** The faults for which it began after the time limit. If it can use none of them, no other storm tries. */
+  readonly owed: readonly string[];
   /** The heals of its slow links and disks. */
   readonly heals: readonly Call[];
 }
@@ -52,7 +53,6 @@ interface Storm {
 /** Lengths are in elections. */
 const maxStepWait = 2;
 const maxWriteWait = 3;
-const lull = { min: 0.3, max: 1.3 };
 /** Most messages are still on their way after the first delay, and have arrived after the second. Calls are made on whole milliseconds. */
 const reactionsMs = [1, 3];
 
@@ -64,7 +64,7 @@ export function stormSchedule(options: StormOptions): OpGenerator {
 function stormFrom(options: StormOptions, number: number, unused: readonly string[]): OpGenerator {
   const { nodes, faults, electionMs, stream } = options;
   return deferred((time) => {
-    // A short run gets one more storm for the faults that it has not used.
+    // A short run gets further storms for the faults that it has not used.
     const isExtra = number > 0 && time >= options.endsAt;
     if (isExtra && unused.length === 0) return none;
     const pattern = patternOf(stream, number);
@@ -72,14 +72,15 @@ function stormFrom(options: StormOptions, number: number, unused: readonly strin
     const isLast = number > 0 && fullEnd >= options.endsAt;
     const wanted = [pattern.slowdown, ...(isLast ? unused : [])];
     // A link takes one rule at a time, so a delay would keep the first reset waiting.
-    const spared = !isExtra && unused.includes('reset') ? 'delay' : undefined;
+    const spared = unused.includes('reset') ? 'delay' : undefined;
     const slowed = slowdowns(nodes).filter(
       ({ fault }) => faults.includes(fault) && wanted.includes(fault) && fault !== spared,
     );
     const used = slowed.map(({ fault }) => fault);
+    const unavailable = [...used, ...(used.includes('delay') ? ['reset'] : [])];
     const arsenal = {
       nodes,
-      faults: faults.filter((fault) => fault !== 'reset' || !used.includes('delay')),
+      faults: faults.filter((fault) => !unavailable.includes(fault)),
       unused,
       rebootShare: pattern.rebootShare,
       hasLostUnsynced: false,
@@ -89,7 +90,7 @@ function stormFrom(options: StormOptions, number: number, unused: readonly strin
       pattern,
       arsenal: having(arsenal, used),
       endsAt: isExtra || number === 0 ? fullEnd : Math.min(options.endsAt, fullEnd),
-      isExtra,
+      owed: isExtra ? unused : [],
       heals: slowed.map(({ heal }) => heal),
     };
     const start = { f: startStorm, value: { electionMs, clients: pattern.clients } };
@@ -119,12 +120,15 @@ function strikesFrom(options: StormOptions, storm: Storm, count: number, damage:
     const hasLostUnsynced =
       storm.arsenal.hasLostUnsynced || (step?.isUnsynced === true && strike.faults.includes('power'));
     const after = { ...storm, arsenal: { ...having(storm.arsenal, strike.faults), hasLostUnsynced } };
-    const goOn = strikesFrom(options, after, count + 1, strike);
+    const [hasLull, awaitsWrite] = [random.next() < lullShare, random.next() < writeShare];
+    const goOn = (last: Strike): OpGenerator => {
+      const next = strikesFrom(options, after, count + 1, last);
+      return awaitsWrite ? afterProgress(next, options, after, last) : next;
+    };
     return phases(
       sleep(random.pick(reactionsMs)),
       sequence(strike.calls),
-      random.next() < lullShare ? drawLull(electionMs, random) : none,
-      random.next() < writeShare ? afterProgress(goOn, options, after, strike) : goOn,
+      hasLull ? afterLull({ ...after.arsenal, electionMs, steps }, strike, random, goOn) : goOn(strike),
     );
   };
   const delayMs = Math.ceil(-gap * electionMs * Math.log(1 - stream.fork('wait').draw(0)));
@@ -133,10 +137,6 @@ function strikesFrom(options: StormOptions, storm: Storm, count: number, damage:
       ? afterRareStep({ steps, delayMs, timeoutMs: Math.ceil(maxStepWait * electionMs) }, strikeAt)
       : aftermath(options, storm, drawLastStrike(storm.arsenal, damage, stream.source())),
   );
-}
-
-function drawLull(electionMs: number, random: Random): OpGenerator {
-  return sleep(Math.round((lull.min + random.next() * (lull.max - lull.min)) * electionMs));
 }
 
 /** If the majority takes no write, the storm ends there, since the next strike could free a node that is stuck. */
@@ -150,12 +150,14 @@ function afterProgress(goOn: OpGenerator, options: StormOptions, storm: Storm, s
 
 /** The last strike comes before the clients' usual pace, whose writes could repair a node that is stuck. */
 function aftermath(options: StormOptions, storm: Storm, last: Strike): OpGenerator {
+  const { unused } = having(storm.arsenal, last.faults);
+  const wasInVain = storm.owed.length > 0 && unused.length === storm.owed.length;
   return phases(
     sequence([...last.calls, ...cutFromOtherRoles(options, last), ...storm.heals, { f: stopStorm }]),
     afterWrite(options.majorityTimeoutMs, () => none),
     sequence(replace(last, {}).calls),
     sleep(Math.ceil(options.electionMs / 4)),
-    storm.isExtra ? none : stormFrom(options, storm.number + 1, having(storm.arsenal, last.faults).unused),
+    wasInVain ? none : stormFrom(options, storm.number + 1, unused),
   );
 }
 

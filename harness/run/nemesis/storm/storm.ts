@@ -1,7 +1,6 @@
 // Strikes nodes right after the steps that they seldom take, with the run's other faults. Each strike is an ordinary call of such a
 // fault. The storm's own two calls only set the conditions: the clients' pace, and that faults act at once.
 
-import type { System } from '../../../core/system.ts';
 import { roleTraitsOf } from '../../../core/system-roles.ts';
 import { nanosPerMs } from '../../../core/time/clock.ts';
 import { majorityWaitMs } from '../../await-write.ts';
@@ -41,7 +40,7 @@ const description: FaultDescription = {
 export const storm: FaultType = { description, make };
 
 const electionsMs = { min: 200, assumed: 1_000, max: 3_000 };
-/** For a store that may need one particular node, and so owes no write. */
+/** For a store that may need one particular node, and so owes no write, and for one whose stall is known. */
 const maxWaitInElections = 5;
 
 /** Calls: `{f: 'start-storm', value: {electionMs, clients}}` and `{f: 'stop-storm'}`. */
@@ -62,7 +61,7 @@ function make(context: FaultContext): Fault {
         allNodes: context.allNodes ?? nodeNames(context.environment),
         faults,
         electionMs,
-        majorityTimeoutMs: majorityTimeoutMs(system, electionMs, context.recoveryTimeoutMs),
+        majorityTimeoutMs: majorityTimeoutMs(context, electionMs),
         steps: context.steps,
         stream: context.stream.fork('nemesis/storm'),
         endsAt: time + lengthMs * nanosPerMs,
@@ -108,12 +107,13 @@ async function awaitRestarted(context: FaultContext, signal: AbortSignal): Promi
 }
 
 function majorityTimeoutMs(
-  system: System,
+  { system, recoveryTimeoutMs, isMajorityStallKnown }: FaultContext,
   electionMs: number,
-  recoveryTimeoutMs: number | undefined,
 ): number {
   const isOwed = roleTraitsOf(system).availableWithMajority === true && recoveryTimeoutMs !== undefined;
-  return isOwed ? majorityWaitMs(recoveryTimeoutMs) : maxWaitInElections * electionMs;
+  return isOwed && !isMajorityStallKnown
+    ? majorityWaitMs(recoveryTimeoutMs)
+    : maxWaitInElections * electionMs;
 }
 
 /** It is the user's interval, or else the time that the others take for a write while the leader is cut off. */

@@ -90,7 +90,7 @@ export function drawLastStrike({ nodes, faults }: Arsenal, before: Damage, rando
   );
 }
 
-function nodesAway(nodes: readonly NodeName[], { grudge, stopped }: Damage): readonly NodeName[] {
+export function nodesAway(nodes: readonly NodeName[], { grudge, stopped }: Damage): readonly NodeName[] {
   return nodes.filter((node) => node === stopped?.node || (grudge?.get(node)?.size ?? 0) > nodes.length / 2);
 }
 

@@ -1,6 +1,7 @@
-// What a storm waits for: a rare step, or a write.
+// What a storm waits for: a rare step, a disk call, or a write.
 
 import type { Call } from '../../../../checkers/history/operation.ts';
+import type { NodeName } from '../../../core/environment.ts';
 import type { Step, StepWatch } from '../../../core/step-watch.ts';
 import { nanosPerMs } from '../../../core/time/clock.ts';
 import { awaitWriteCall } from '../../await-write.ts';
@@ -24,14 +25,26 @@ export function rareStep(step: Step): Call {
   return { f: rareStepEvent, value: { ...step } };
 }
 
-/** `then` gets the step that a node has just taken, unless the wait ran out. */
-export function afterRareStep(
-  { steps, delayMs, timeoutMs }: Wait,
-  then: (step: Step | undefined) => OpGenerator,
+/** It gets the step that a node has just taken, unless the wait ran out. */
+type Reaction = (step: Step | undefined) => OpGenerator;
+
+export function afterRareStep({ steps, delayMs, timeoutMs }: Wait, then: Reaction): OpGenerator {
+  return afterAlarm(() => steps?.setAlarm(delayMs), steps === undefined ? delayMs : timeoutMs, then);
+}
+
+export function afterDiskCall(
+  steps: StepWatch,
+  node: NodeName,
+  timeoutMs: number,
+  then: Reaction,
 ): OpGenerator {
+  return afterAlarm(() => steps.setDiskAlarm(node), timeoutMs, then);
+}
+
+function afterAlarm(setAlarm: () => void, timeoutMs: number, then: Reaction): OpGenerator {
   return deferred((startedAt) => {
-    const deadline = startedAt + (steps === undefined ? delayMs : timeoutMs) * nanosPerMs;
-    steps?.setAlarm(delayMs);
+    const deadline = startedAt + timeoutMs * nanosPerMs;
+    setAlarm();
     const self: OpGenerator = {
       next: (context) =>
         context.time < deadline ? pending(self, deadline) : deferred(() => then(undefined)).next(context),

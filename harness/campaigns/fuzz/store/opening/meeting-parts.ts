@@ -9,16 +9,14 @@ import {
   awaitMajority,
   briefMs,
   hasSmallerValues,
-  repeated,
   type Script,
   type Step,
+  stormsStrikeWith,
   strike,
 } from './parts.ts';
 
 /** Long enough for a node to install a snapshot. */
 const installMs = 1_500;
-/** A slow sync takes up to this long. */
-const slowSyncMs = 2_000;
 
 /** Undefined if the campaign lacks the fault, or the user has named its targets. */
 function aimAt(search: OpeningSearch, fault: string, value: Json): Aim | undefined {
@@ -38,6 +36,8 @@ function transferTo(search: OpeningSearch, nodes: readonly NodeName[]): readonly
 
 /** The leader has entries that nobody else got, and the others no longer have the entries that would replace them. */
 export function snapshotForDeposedLeader(search: OpeningSearch): Script {
+  // Storms reach this too, unless the store must be asked for its snapshots.
+  if (stormsStrikeWith(search, ['partition']) && !search.faults.includes('snapshot')) return { steps: [] };
   const aim = firstAim(search, ['catch-up'], atLeader);
   const round = (pauseMs: number): readonly Step[] =>
     aim === undefined ? [] : [...strike(aim, awaitWriteCall, pauseMs), installMs];
@@ -66,20 +66,6 @@ function unfinishedTransfersTo(search: OpeningSearch, absent: NodeName): readonl
 /** Two rounds, since the outcome depends on what the leader was sending to the node when it was cut off. */
 export function unfinishedTransfers(search: OpeningSearch): Script {
   return { steps: search.nodeNames.slice(0, 2).flatMap((node) => unfinishedTransfersTo(search, node)) };
-}
-
-/** The node hears the leader again while it is still storing the term of its own election. */
-export function slowCandidate(search: OpeningSearch): Script {
-  const { nodeNames } = search;
-  const round = (index: number): readonly Step[] => {
-    const node = nodeNames.at(-1 - (index % nodeNames.length)) ?? '';
-    const [cut, slow] = [cutOff(search, node), aimAt(search, 'slow-disk', [node])];
-    if (cut === undefined || slow === undefined) return [];
-    // An election's timer is random, so the rounds heal at different moments.
-    const waitMs = Math.round(failoverMsOf(search) * (0.6 + 0.2 * (index % 3)));
-    return [{ inject: cut }, briefMs, ...strike(slow, waitMs, { heal: cut }, slowSyncMs)];
-  };
-  return { steps: round(0).length === 0 ? [] : repeated(search, round) };
 }
 
 /** The leader is lost as soon as a node has left, and again as soon as that node is back. */

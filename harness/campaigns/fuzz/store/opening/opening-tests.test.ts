@@ -35,6 +35,9 @@ const services: Partial<OpeningSearch> = {
   },
 };
 
+/** Storms do not strike with a fault that has a target. */
+const withoutCuts = { targeted: { partition: ['partition:leader'] } };
+
 const first = (changes: Partial<OpeningSearch> = {}) => firstTest({ ...cluster, ...changes });
 const later = (changes: Partial<OpeningSearch> = {}, shard = { index: 1, count: 1 }) =>
   laterTests({ ...cluster, ...changes }, shard);
@@ -98,6 +101,12 @@ describe('the rest of the opening', () => {
   it('has a trial for each class of bugs that the system can have', () => {
     expect(names()).toEqual([
       'storms',
+      'small thresholds and catching up',
+      'healthy majority',
+      'other settings',
+    ]);
+    expect(names(withoutCuts)).toEqual([
+      'storms',
       'isolated leader',
       'small thresholds and catching up',
       'healthy majority',
@@ -120,7 +129,7 @@ describe('the rest of the opening', () => {
   });
 
   it('keeps the leader cut off until another node has taken over, also if that takes half a minute', () => {
-    const config = part('isolated leader');
+    const config = part('isolated leader', withoutCuts);
     expect(callsOf(config)).toEqual([
       'start-partition leader',
       'await-write',
@@ -211,13 +220,26 @@ describe('the rest of the opening', () => {
     expect(names(changes).includes('restarts')).toBe(nemesis?.includes('kill') !== true);
   });
 
+  it('keeps the scripts for what storms cannot reach', () => {
+    expect(names({ timing: { startMs: 20_000, latencyMs: 5 }, declaresRaft: true })).toContain(
+      'isolated leader',
+    );
+    expect(names({ faults: [...cluster.faults, 'snapshot'] })).toContain('snapshot for a deposed leader');
+  });
+
+  it('has more trials of storms for a Raft store that costs less', () => {
+    const trials = (callsPerSecond: number) =>
+      names({ declaresRaft: true, callsPerSecond }).filter((name) => name === 'more storms').length;
+    expect([50_000, 2_000, 500].map(trials)).toEqual([1, 4, 6]);
+  });
+
   it("aims at each of Raft's situations", () => {
     const tests = later({ declaresRaft: true, faults: ['partition', 'crash-voter'] });
     expect(new Set(tests.flatMap(({ aimsAt = [] }) => aimsAt))).toEqual(new Set(situationNames));
   });
 
   it('has small thresholds only where a node must catch up', () => {
-    expect(later().map(({ config }) => config.settings?.split(',')[1])).toEqual(
+    expect(later(withoutCuts).map(({ config }) => config.settings?.split(',')[1])).toEqual(
       [10, 1000, 10, 1000, 1000, 10].map((value) => `snapshotEntries=${value}`),
     );
   });
@@ -234,7 +256,7 @@ describe('the rest of the opening', () => {
     expect([rounds(1_000), rounds(50_000)]).toEqual([6, 2]);
     const stormMs = (callsPerSecond: number) => part('storms', { callsPerSecond })?.timeLimitMs;
     expect([stormMs(2_000), stormMs(50_000)]).toEqual([60_300, 24_300]);
-    expect(names({ stretch: 2 })).toEqual([
+    expect(names({ ...withoutCuts, stretch: 2 })).toEqual([
       'storms',
       'isolated leader + healthy majority',
       'small thresholds and catching up',

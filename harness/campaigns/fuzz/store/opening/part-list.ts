@@ -1,7 +1,7 @@
 // The parts of the opening after its first trial, in the order in which they run.
 
 import { type Situation, situationNames } from '../../../../../checkers/raft/situations.ts';
-import { affordableStormTrials } from '../storm-trial.ts';
+import { affordableElections } from '../storm-trial.ts';
 import type { OpeningSearch } from './aims.ts';
 import * as meeting from './meeting-parts.ts';
 import * as parts from './parts.ts';
@@ -30,14 +30,16 @@ const failsOver = ({ nodeNames, roles, timing }: OpeningSearch): boolean =>
 
 const ofStorms = situationNames.filter((name) => name !== 'voter-restarted');
 
-/** A Raft store gets as many further trials of storms as its cost allows. Every third has the default settings. */
+const electionsPerTrial = 10;
+
+/** A Raft store gets a further trial of storms, and more the less it costs. Every third has the default settings. */
 const moreStorms = [25, 26, 27, 28, 29, 30].map(
   (number, index): Part => ({
     number,
     name: 'more storms',
     aimsAt: ofStorms,
     script: only(
-      (search) => isRaft(search) && index <= affordableStormTrials(search),
+      (search) => isRaft(search) && index <= affordableElections(search) / electionsPerTrial,
       parts.storms(index % 3 === 0 ? 'default' : 'smallest'),
     ),
   }),
@@ -56,7 +58,6 @@ export const laterParts: readonly Part[] = [
     aimsAt: ['voter-restarted'],
     script: only(isRaft, meeting.crashedVoter),
   },
-  ...moreStorms,
   { number: 5, name: 'long outage', script: parts.longOutage },
   { number: 6, name: 'healthy majority', script: parts.healthyMajority },
   { number: 7, name: 'other settings', script: parts.otherSettings(0) },
@@ -68,6 +69,6 @@ export const laterParts: readonly Part[] = [
     script: only(failsOver, meeting.snapshotForDeposedLeader),
   },
   { number: 11, name: 'unfinished transfers', script: only(failsOver, meeting.unfinishedTransfers) },
-  { number: 12, name: 'slow candidate', script: only(failsOver, meeting.slowCandidate) },
   { number: 14, name: 'membership change', script: only(failsOver, meeting.membershipChange) },
+  ...moreStorms,
 ];

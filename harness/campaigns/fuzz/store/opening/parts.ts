@@ -77,7 +77,7 @@ export function strike(aim: Aim | undefined, ...during: readonly Step[]): readon
 }
 
 /** As many rounds as the store's cost allows. Each waits for the store to get over a fault. */
-export function repeated(search: OpeningSearch, round: (index: number) => readonly Step[]): readonly Step[] {
+function repeated(search: OpeningSearch, round: (index: number) => readonly Step[]): readonly Step[] {
   const count = Math.floor((affordableMs(search) / lengthOf(search, [...round(0), ...round(1)])) * 2);
   const length = Math.min(rounds.max, Math.max(rounds.min, count));
   return Array.from({ length }, (_, index) => round(index)).flat();
@@ -123,8 +123,10 @@ export function firstPart(search: OpeningSearch): Script & { readonly name: stri
   return { name, steps: [...blackout(search), ...measuring], workloads: lossWorkloads };
 }
 
+/** Storms take its place once the time of a failover is known. */
 export function isolatedLeader(search: OpeningSearch): Script {
   const { startMs, failoverMs } = search.timing ?? assumedTiming;
+  if (failoverMs !== undefined && stormsStrikeWith(search, ['partition'])) return { steps: [] };
   const mayFailOver = search.nodeNames.length >= 3 && (failoverMs !== undefined || startMs >= slowStartMs);
   const aim = mayFailOver ? firstAim(search, ['partition'], atLeader) : undefined;
   const steps = strike(aim, awaitWriteCall, twoLeadersMs);
@@ -143,6 +145,10 @@ function hasStorms(search: OpeningSearch): boolean {
   return stormFaults(search).length > 0 && (hasLeaders || search.faults.includes(stormFault));
 }
 
+export function stormsStrikeWith(search: OpeningSearch, faults: readonly string[]): boolean {
+  return hasStorms(search) && stormFaults(search).some((fault) => faults.includes(fault));
+}
+
 /** Small thresholds make for many snapshots, and the default ones for long logs. */
 export function storms(thresholds: 'smallest' | 'default'): (search: OpeningSearch) => Script {
   return (search) => ({
@@ -154,8 +160,7 @@ export function storms(thresholds: 'smallest' | 'default'): (search: OpeningSear
 }
 
 export function restartsWithoutStorms(search: OpeningSearch): Script {
-  const stormsRestart = hasStorms(search) && stormFaults(search).some((fault) => losses.includes(fault));
-  return stormsRestart ? { steps: [] } : restarts(search, losses, 0);
+  return stormsStrikeWith(search, losses) ? { steps: [] } : restarts(search, losses, 0);
 }
 
 /**

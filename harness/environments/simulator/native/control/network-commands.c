@@ -105,6 +105,14 @@ static int stepsAlarm(Command *command) {
   return DONE;
 }
 
+/** `steps-disk-alarm NODE`. */
+static int stepsDiskAlarm(Command *command) {
+  Machine *machine;
+  if (command->count != 1 || !readMachine(command->words[0], &machine)) return INVALID;
+  setDiskAlarm(machine);
+  return DONE;
+}
+
 static int stepsCaught(Command *command) {
   Text text = {command->answer, command->size, 0};
   describeAlarmStep(&text);
@@ -173,6 +181,7 @@ const CommandType networkCommands[] = {
     {"caught-reply", caughtReply},
     {"steps-watch", stepsWatch},
     {"steps-alarm", stepsAlarm},
+    {"steps-disk-alarm", stepsDiskAlarm},
     {"steps-caught", stepsCaught},
     {"tap", tap},
     {"tapped", tapped},

@@ -27,6 +27,7 @@ static PER_RUN struct {
 static PER_RUN struct {
   bool isPending, isUnsynced;
   u64 left;
+  const Machine *awaitedDisk;
   const Machine *from, *to;
 } stepAlarm;
 
@@ -40,7 +41,27 @@ void watchSteps(u64 watched, u64 quietTime, Process *listener) {
 void setStepAlarm(u64 delay) {
   stepAlarm.isPending = true;
   stepAlarm.left = delay;
+  stepAlarm.awaitedDisk = stepAlarm.from = stepAlarm.to = NULL;
+}
+
+void setDiskAlarm(const Machine *machine) {
+  stepAlarm.isPending = false;
+  stepAlarm.awaitedDisk = machine;
   stepAlarm.from = stepAlarm.to = NULL;
+}
+
+static void ring(const Machine *from, const Machine *to, bool isUnsynced) {
+  stepAlarm.isPending = false;
+  stepAlarm.awaitedDisk = NULL;
+  stepAlarm.from = from;
+  stepAlarm.to = to;
+  stepAlarm.isUnsynced = isUnsynced;
+  kill(watch.listener->pid, SIGWINCH);
+  noticeSignal(watch.listener, NULL, SIGWINCH);
+}
+
+void noteDiskCall(const Machine *machine) {
+  if (machine == stepAlarm.awaitedDisk && watch.listener != NULL) ring(machine, machine, false);
 }
 
 static bool isWatched(const Machine *machine) {
@@ -74,12 +95,7 @@ void noteStep(const Machine *from, const Machine *to, size_t size) {
     stepAlarm.left -= advance;
     return;
   }
-  stepAlarm.isPending = false;
-  stepAlarm.from = from;
-  stepAlarm.to = to;
-  stepAlarm.isUnsynced = diskSites != 0 && from->disk != NULL && hasUnsyncedChanges(from->disk);
-  kill(watch.listener->pid, SIGWINCH);
-  noticeSignal(watch.listener, NULL, SIGWINCH);
+  ring(from, to, diskSites != 0 && from->disk != NULL && hasUnsyncedChanges(from->disk));
 }
 
 void noteReceipt(const Machine *from, const Machine *to, size_t size) {
