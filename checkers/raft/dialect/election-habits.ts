@@ -2,6 +2,7 @@
 
 import { byLink, DefaultMap } from '../collections.ts';
 import type { Append, RaftEvent, Transfer, VoteReply, VoteRequest } from '../events.ts';
+import { RoundSurvey } from './election-rounds.ts';
 import { Poll } from './poll.ts';
 
 export interface ElectionHabits {
@@ -24,40 +25,23 @@ export interface ElectionHabits {
 /** One node's unmarked requests for one term. */
 interface Campaign {
   lastIndex?: number | undefined;
-  /** The voters whose grants with this term have arrived. */
-  readonly grants: Set<string>;
-  /** It asked a node again that had already said yes. */
-  asksAgain: boolean;
-  /** The node had already followed or led in this term, which a candidate has not. */
-  isInUsedTerm: boolean;
-  /** It began after a grant for the term before. */
-  followsGrant: boolean;
   /** Set once it leads: the highest index of an earlier term that its appends follow. */
   inheritedIndex?: number;
 }
 
 interface NodeState {
   readonly campaigns: DefaultMap<number, Campaign>;
-  /** The highest term in which it has answered an append. */
-  followedTerm: number;
   preVoteTerm?: number | undefined;
 }
 
 export class ElectionSurvey {
   readonly #voters = new Set<string>();
   readonly #nodes = new DefaultMap<string, NodeState>(() => ({
-    campaigns: new DefaultMap<number, Campaign>(() => ({
-      grants: new Set(),
-      asksAgain: false,
-      isInUsedTerm: false,
-      followsGrant: false,
-    })),
-    followedTerm: 0,
+    campaigns: new DefaultMap<number, Campaign>(() => ({})),
   }));
   /** By voter and candidate: the terms of the requests, and the last request's term unless it was a pre-vote. */
   readonly #asked = byLink(() => ({ terms: new Set<number>(), lastTerm: 0 }));
-  readonly #twoRounds = new Poll();
-  readonly #twoTerms = new Poll();
+  readonly #rounds = new RoundSurvey();
   readonly #nextTerm = new Poll();
   readonly #oldTerm = new Poll();
   #showsSentVotes = false;
@@ -65,6 +49,7 @@ export class ElectionSurvey {
   #marksReplies = false;
 
   add(event: RaftEvent): void {
+    this.#rounds.add(event);
     const state = this.#nodes.of(event.node);
     if (event.kind === 'start') {
       state.preVoteTerm = undefined;
@@ -72,10 +57,8 @@ export class ElectionSurvey {
     }
     const { message, kind } = event;
     if (message.type === 'vote') this.#addRequest(event, message, state);
-    else if (message.type === 'vote-reply') this.#addReply(event, message, state);
+    else if (message.type === 'vote-reply') this.#addReply(event, message);
     else if (kind === 'send' && message.type === 'append') this.#addAppend(message, state);
-    else if (kind === 'send' && message.type === 'append-reply' && message.success)
-      state.followedTerm = Math.max(state.followedTerm, message.term);
   }
 
   #addRequest(
@@ -99,40 +82,24 @@ export class ElectionSurvey {
     if (isFirst && state.preVoteTerm !== undefined) this.#nextTerm.add(state.preVoteTerm === term);
     state.preVoteTerm = undefined;
     const campaign = state.campaigns.of(term);
-    const before = state.campaigns.get(term - 1);
-    if (isFirst)
-      campaign.followsGrant =
-        before !== undefined && before.grants.size > 0 && before.inheritedIndex === undefined;
     // A node that has lost its state may campaign for the same term again, with a shorter log.
     if (last !== undefined && !omitsIndex)
       campaign.lastIndex = Math.max(last.index, campaign.lastIndex ?? -1);
-    campaign.asksAgain ||= campaign.grants.has(peer);
-    campaign.isInUsedTerm ||= term === state.followedTerm;
   }
 
-  #addReply({ kind, node, peer }: Transfer, { term, granted, isPreVote }: VoteReply, state: NodeState): void {
+  #addReply({ kind, node, peer }: Transfer, { term, granted, isPreVote }: VoteReply): void {
     this.#marksReplies ||= isPreVote === true;
     this.#showsSentVotes ||= kind === 'send';
     if (!granted) return;
     this.#voters.add(node).add(peer);
-    if (isPreVote) return;
-    if (kind === 'receive') {
-      const { grants } = state.campaigns.of(term ?? this.#asked.of(peer).of(node).lastTerm);
-      grants.add(peer);
-    } else if (term !== undefined) {
-      const { terms, lastTerm } = this.#asked.of(node).of(peer);
-      if (lastTerm > 0) this.#oldTerm.add(term < lastTerm && !terms.has(term));
-    }
+    if (isPreVote || kind === 'receive' || term === undefined) return;
+    const { terms, lastTerm } = this.#asked.of(node).of(peer);
+    if (lastTerm > 0) this.#oldTerm.add(term < lastTerm && !terms.has(term));
   }
 
   #addAppend({ term, prev }: Append, { campaigns }: NodeState): void {
     const campaign = campaigns.get(term);
     if (campaign === undefined) return;
-    if (campaign.inheritedIndex === undefined && campaign.grants.size > 0) {
-      const before = campaigns.get(term - 1);
-      this.#twoRounds.add(campaign.asksAgain || before?.isInUsedTerm === true);
-      this.#twoTerms.add(campaign.followsGrant);
-    }
     const isInherited = prev !== undefined && prev.term > 0 && prev.term < term;
     campaign.inheritedIndex = Math.max(
       campaign.inheritedIndex ?? -Infinity,
@@ -142,12 +109,11 @@ export class ElectionSurvey {
 
   result(): ElectionHabits {
     const grantsWithOldTerm = this.#oldTerm.reaches(1 / 5);
-    // A transfer skips the first round. Grants in two terms also come from a repeated election, but not every time.
-    const asksTwice = this.#twoRounds.reaches(1 / 5) || this.#twoTerms.reaches(1);
+    const asksTwice = !this.#rounds.winsInOneRound && (this.#rounds.asksTwice || grantsWithOldTerm);
     return {
       voters: this.#voters,
       showsSentVotes: this.#showsSentVotes,
-      hasUnmarkedPreVotes: !this.#marksRequests && !this.#marksReplies && (asksTwice || grantsWithOldTerm),
+      hasUnmarkedPreVotes: !this.#marksRequests && !this.#marksReplies && asksTwice,
       hasUnmarkedPreVoteReplies: this.#marksRequests && !this.#marksReplies,
       preVotesForNextTerm: this.#nextTerm.reaches(3 / 4),
       grantsWithOldTerm,
