@@ -23,7 +23,9 @@ export function raftOmissions(items: Checklist): readonly Omission[] {
         why: 'no Raft message showed it',
       }),
     );
-  const idle = raftRuleNames.filter((name) => !has('rule', name));
+  const idle = raftRuleNames.filter(
+    (name) => !items.some((item) => item.kind === 'rule' && item.name === name),
+  );
   // The runs of 0.7.0 did not count their cases.
   if (idle.length === 0 || idle.length === raftRuleNames.length) return unreached;
   return [{ kind: 'other', name: rulesText(idle), why: noCaseText }, ...unreached];

@@ -126,3 +126,16 @@ it('makes one finding of a breach and its consequence, and another of a second b
   c.append('n1', 'n3', 1, [1, 1], [1], 1);
   expect(names()).toEqual(['two-votes', 'term-decreased']);
 });
+
+it('lists a broken rule as violated, or as allowed, and never as one without a case', () => {
+  const c = cluster();
+  for (const candidate of ['n1', 'n3']) c.ask(candidate, 'n2', 2, [1, 1]);
+  const item = (allow?: string[]) =>
+    judge(c.findings(), allow).items.filter(({ name }) => name === 'two-votes');
+  expect(item()).toMatchObject([{ status: 'violated' }]);
+  expect(item(['two-votes'])).toMatchObject([
+    { status: 'met', detail: expect.stringMatching(/^broken but allowed/) },
+  ]);
+  const others = judge(cluster().findings()).items.filter(({ name }) => name !== 'two-votes');
+  expect(raftOmissions([...others, ...item()])[0]?.name).not.toContain('two-votes');
+});

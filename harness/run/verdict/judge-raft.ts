@@ -1,7 +1,7 @@
 // Turns the breaches of Raft's rules into a verdict if the store is held to them, and into warnings if it is not.
 
 import type { CheckResult } from '../../../checkers/checker.ts';
-import { met } from '../../../checkers/checklist.ts';
+import { type CountedItem, met, violated } from '../../../checkers/checklist.ts';
 import type { ExcusedEvent } from '../../../checkers/excused-event.ts';
 import { type ItemEvidence, noEvidence } from '../../../checkers/item-evidence.ts';
 import { list } from '../../../checkers/linearizability/explain/describe-operation.ts';
@@ -69,26 +69,38 @@ function gap(what: string, ruling: Ruling): readonly ExcusedEvent[] {
 
 function judgeFindings(findings: RaftFindings, run: JudgedRun): Judgement {
   const { cases, situationCounts } = findings;
-  const inCases = (count: number): ItemEvidence => ({ count, unit: 'cases' });
   const result = resultOf(findings, run);
-  const checked = raftRuleNames.filter((name) => cases[name] > 0);
   const items = [
-    ...checked.map((name) =>
-      met(
-        { kind: 'rule', name },
-        `${name} was checked in ${plural(cases[name], 'case')}`,
-        inCases(cases[name]),
-      ),
-    ),
+    ...raftRuleNames.flatMap((name) => ruleItem(name, findings, run) ?? []),
     ...findings.situations.map((name) =>
       met({ kind: 'situation', name }, situations[name], inCases(situationCounts[name])),
     ),
   ];
-  const total = checked.reduce((sum, name) => sum + cases[name], 0);
+  const total = raftRuleNames.reduce((sum, name) => sum + cases[name], 0);
   const judgement = withItems(asOneCheck(raftCheck, result, inCases(total)), items);
   if (result.validity !== 'valid') return judgement;
   const excused = [...allowedText(findings).flatMap(toleratedEvent), ...gapsOf(findings)];
   return { ...judgement, excused, listsCaveat: true };
+}
+
+/** Undefined if the rule had no case. */
+function ruleItem(
+  name: RaftRuleName,
+  { cases, breaches }: RaftFindings,
+  { plan }: JudgedRun,
+): CountedItem | undefined {
+  const goal = { kind: 'rule', name } as const;
+  const breach = breaches.find(({ rule }) => rule === name);
+  if (breach !== undefined)
+    return plan.allow?.includes(name)
+      ? met(goal, `broken but allowed: ${breach.fact}`, noEvidence)
+      : violated(goal, breach.fact);
+  if (cases[name] === 0) return undefined;
+  return met(goal, `${name} was checked in ${plural(cases[name], 'case')}`, inCases(cases[name]));
+}
+
+function inCases(count: number): ItemEvidence {
+  return { count, unit: 'cases' };
 }
 
 function gapsOf({ cases, doubts }: RaftFindings): readonly ExcusedEvent[] {

@@ -33,7 +33,7 @@ const goalTitles: Readonly<Record<Goal['kind'], (name: string) => string>> = {
   target: (name) => `Fault ${name} takes effect`,
   situation: (name) =>
     name === failoverGoal.name ? 'Failover' : `Reached: ${situations[name as Situation] ?? name}`,
-  rule: () => "Raft's rules have cases, except those not checked",
+  rule: () => 'Each Raft rule holds in its cases, except those not checked',
   call: () => 'Each kind of call succeeds',
   overlap: () => 'Calls are tried during faults',
   workload: (name) => `Workload ${name} reaches a verdict`,
