@@ -4,6 +4,7 @@ import { existsSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import type { CheckFileOptions } from '../check/check-file-options.ts';
+import { withNodeEvidence } from '../check/with-node-evidence.ts';
 import { pageFile, writePage } from '../check/write-page.ts';
 import { UsageError } from '../core/errors.ts';
 import { noteViolation } from '../core/process/exit-guard.ts';
@@ -11,7 +12,6 @@ import { standardStream } from '../plan/flags/input-name.ts';
 import { exitCodeOf } from '../run/exit-codes.ts';
 import type { TestRun } from '../run/finished-run.ts';
 import { isRunDirectory } from '../run/run-directory/is-run-directory.ts';
-import { withLeaders } from '../run/run-directory/read-leaders.ts';
 import { locationOf } from '../run/run-directory/result-location.ts';
 import { printJson } from '../terminal/runnable-commands.ts';
 import { checkOptionsOf, checkWithProgress } from './arguments/check-argument.ts';
@@ -48,7 +48,7 @@ export async function checkCommand(args: CheckArguments): Promise<number> {
     printJson(resultsJson(run, { ...location }));
   } else {
     const { printVerdict } = await import('../terminal/print-verdict.ts');
-    printVerdict(directory === undefined ? run : await withLeaders(run, directory), { directory });
+    printVerdict(directory === undefined ? run : await withNodeEvidence(run, directory), { directory });
   }
   if (page !== undefined) {
     await writePage(run, page);

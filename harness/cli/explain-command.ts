@@ -8,10 +8,10 @@ import { representativeRun } from '../campaigns/fuzz/campaign.ts';
 import { isCampaignDirectory, readCampaign } from '../campaigns/fuzz/campaign-directory.ts';
 import { readTrial, trialFileOf } from '../campaigns/fuzz/corpus.ts';
 import { campaignDocument } from '../campaigns/fuzz/reports/campaign-document.ts';
+import { withNodeEvidence } from '../check/with-node-evidence.ts';
 import { shellWords } from '../core/process/shell-words.ts';
 import { exitCodeOf, exitCodes } from '../run/exit-codes.ts';
 import { isRunDirectory } from '../run/run-directory/is-run-directory.ts';
-import { withLeaders } from '../run/run-directory/read-leaders.ts';
 import { print } from '../terminal/runnable-commands.ts';
 import { outputWidth } from '../terminal/terminal.ts';
 import { checkArgument } from './arguments/check-argument.ts';
@@ -35,7 +35,7 @@ export async function explainCommand(args: CheckedRunArguments): Promise<number>
     return exitCodes.violation;
   }
   const checked = await checkArgument(path, args);
-  const run = (await isRunDirectory(path)) ? await withLeaders(checked, path) : checked;
+  const run = (await isRunDirectory(path)) ? await withNodeEvidence(checked, path) : checked;
   print(wrappedText(explanationText(run), outputWidth()));
   return exitCodeOf(run.verdict.conclusion);
 }

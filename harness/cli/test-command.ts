@@ -3,6 +3,7 @@
 import { url } from 'node:inspector';
 import { basename } from 'node:path';
 import { resultsJson } from '../../reports/files/results-json.ts';
+import { withNodeEvidence } from '../check/with-node-evidence.ts';
 import { writeReports } from '../check/write-reports.ts';
 import { defined } from '../core/defined.ts';
 import type { Environment } from '../core/environment.ts';
@@ -30,7 +31,6 @@ import { configFromFlags } from '../plan/settings/config-flags.ts';
 import { isSystemFile } from '../plan/user-files/system-file.ts';
 import { exitCodeOf, exitCodes } from '../run/exit-codes.ts';
 import { survivingErrors, type UncaughtErrors } from '../run/failures/uncaught-errors.ts';
-import { withLeaders } from '../run/run-directory/read-leaders.ts';
 import { locationOf } from '../run/run-directory/result-location.ts';
 import { runTest } from '../run/run-test.ts';
 import { watchStuckCode } from '../run/stuck-code/watch-stuck-code.ts';
@@ -114,7 +114,7 @@ export async function testCommand(
     if (args.json) printJson(resultsJson(run, locationOf(directory.path)));
     else {
       const isLatest = args.out === defaults.out;
-      printVerdict(await withLeaders(run, directory.path), {
+      printVerdict(await withNodeEvidence(run, directory.path), {
         directory: directory.path,
         isLatest,
         isVerbose: args.verbose,

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { checkExplanations } from '../../reports/fact-check/check-explanation.fixture.ts';
-import { withLeaders } from '../run/run-directory/read-leaders.ts';
+import { withNodeEvidence } from '../check/with-node-evidence.ts';
 import { runTest } from '../run/run-test.ts';
 import { planTest } from './plan-test.ts';
 
@@ -34,7 +34,7 @@ it.each([
         out,
       };
       const { run, directory } = await runTest(planTest({ ...config, environment: 'sim' }));
-      const { problems, explanations } = checkExplanations(await withLeaders(run, directory.path));
+      const { problems, explanations } = checkExplanations(await withNodeEvidence(run, directory.path));
       expect(problems, `seed ${seed}`).toEqual([]);
       violations += explanations.length;
     }

@@ -2,6 +2,7 @@
 
 import type { TestRun } from '../../harness/run/finished-run.ts';
 import { counterexampleTitle, furtherViolations } from '../model/describe-violation.ts';
+import { raftParts } from '../model/raft-steps.ts';
 import {
   factLines,
   incidentParts,
@@ -34,6 +35,7 @@ function summary(run: TestRun): string {
     ...verdictParts(run).map(markdownOf),
     ...factLines(run).map(escapedMarkdown),
     ...(plan.command === '' ? [] : [`Repeat: ${inCode(plan.command)}`]),
+    ...raftParts(run).map(markdownOf),
     ...counterexamples.flatMap((each) => [
       `### ${escapedMarkdown(counterexampleTitle(each))}`,
       codeBlock(diagramOf(each, run)),

@@ -10,6 +10,7 @@ import { canMinimize } from './can-minimize.ts';
 import { counterexampleTitle, furtherViolations, withoutShape } from './describe-violation.ts';
 import { drawnOperations, proofIds } from './mentioned-operations.ts';
 import { operationNumber } from './operation-numbers.ts';
+import { raftParts } from './raft-steps.ts';
 import { isImported } from './run-facts.ts';
 import { textDiagram } from './text-diagram.ts';
 import {
@@ -38,6 +39,7 @@ export function verdictText(run: TestRun, directory?: string): string {
         ? []
         : ['', ...plainLines(violationParts(first, run, ['causes', ...repeatedSections(first)]))],
     () => (first === undefined ? [] : furtherLines(run, 1)),
+    () => raftLines(run),
     () => incidentParts(run, true).flatMap((part) => ['', ...plainLines([part])]),
     () => ['', ...factLines(run)],
     () => ['', ...nextLines(run, directory)],
@@ -65,7 +67,10 @@ export function explanationText(run: TestRun): string {
     const why = isInvalid
       ? 'This check gives no counterexample.'
       : 'Nothing to explain: the verdict is not invalid.';
-    return joinSafely([() => [...summaryLines(run), '', why]]);
+    return joinSafely([
+      () => summaryLines(run),
+      () => (run.watched?.raft === undefined ? ['', why] : raftLines(run)),
+    ]);
   }
   const otherLines = others.map((each) => `${counterexampleTitle(each)}: ${lineOf(withoutShape(each))}`);
   return joinSafely([
@@ -75,7 +80,12 @@ export function explanationText(run: TestRun): string {
     () =>
       others.length === 0 ? [] : ['', ...plainLines([{ title: 'Other violations', lines: otherLines }])],
     () => furtherLines(run, 1 + others.length),
+    () => raftLines(run),
   ]);
+}
+
+function raftLines(run: TestRun): string[] {
+  return raftParts(run).flatMap((part) => ['', ...plainLines([part])]);
 }
 
 /** An error in one part does not affect the others. */

@@ -45,6 +45,9 @@ describe.skipIf(process.platform !== 'linux')('a Raft store', { timeout: 400_000
     expect(exitCode).toBe(exitCodes.violation);
     const report = await readFile(join(place.path, 'faultline-runs/latest/report.html'), 'utf8');
     expect(report).toContain('The messages that led there');
+    const summary = await readFile(join(place.path, 'faultline-runs/latest/summary.md'), 'utf8');
+    for (const text of [stdout, summary, (await place.start('explain')).stdout])
+      expect(text).toMatch(/Raft messages that led to two.*n\d restarts/s);
     expect((await place.start('check', 'faultline-runs/latest')).stdout).toMatch(/^INVALID: two-votes/);
   });
 

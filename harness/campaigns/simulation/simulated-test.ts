@@ -4,6 +4,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { resultsJson } from '../../../reports/files/results-json.ts';
+import { withNodeEvidence } from '../../check/with-node-evidence.ts';
 import { writeReports } from '../../check/write-reports.ts';
 import { noteViolation } from '../../core/process/exit-guard.ts';
 import { defaults, type TestArguments } from '../../plan/flags/test-options.ts';
@@ -11,7 +12,6 @@ import type { PlannedTest } from '../../plan/plan-config.ts';
 import { adds } from '../../run/additions.ts';
 import { exitCodeOf, exitCodes } from '../../run/exit-codes.ts';
 import type { TestRun } from '../../run/finished-run.ts';
-import { withLeaders } from '../../run/run-directory/read-leaders.ts';
 import { locationOf } from '../../run/run-directory/result-location.ts';
 import { openRunDirectory } from '../../run/run-directory/run-directory.ts';
 import { heartbeat } from '../../terminal/heartbeat.ts';
@@ -65,7 +65,7 @@ export async function simulatedTest(
       run = { ...run, ...members };
     }
     await writeReports(run, openRunDirectory(directory), (text) => process.stderr.write(`${text}\n`));
-    print(await withLeaders(run, directory), directory, args);
+    print(await withNodeEvidence(run, directory), directory, args);
     return exitCodeOf(run.verdict.conclusion, interruption.by());
   } finally {
     interruption.release();

@@ -2,7 +2,6 @@
 
 import { readFile } from 'node:fs/promises';
 import * as v from 'valibot';
-import type { TestRun } from '../finished-run.ts';
 import { type LeaderLine, leadersFile } from '../observers/watch-leaders.ts';
 import { fileInDirectory } from './file-in-directory.ts';
 
@@ -17,12 +16,6 @@ const lineSchema = v.pipe(
     isInferred: v.exactOptional(v.literal(true)),
   }),
 );
-
-/** Adds the leadership claims that the explanation of a violation refers to. */
-export async function withLeaders(run: TestRun, directory: string): Promise<TestRun> {
-  if (run.result.validity !== 'invalid') return run;
-  return { ...run, watched: { leaders: await readLeaders(directory), logs: [] } };
-}
 
 /** Runs of earlier versions have no such file; the last line may be cut off. */
 export async function readLeaders(

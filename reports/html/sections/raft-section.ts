@@ -4,6 +4,7 @@ import { breachSentence } from '../../../checkers/raft/rule-names.ts';
 import type { Scene } from '../../../checkers/raft/story.ts';
 import { isHeldToRaft } from '../../../harness/run/raft/raft-roles.ts';
 import { asSentence } from '../../model/describe-violation.ts';
+import { sceneTime } from '../../model/raft-steps.ts';
 import { type Html, html, prose } from '../escape.ts';
 import { folded } from '../folded.ts';
 import { raftLogs, raftLogsLegend } from '../pictures/raft-logs.ts';
@@ -27,7 +28,6 @@ ${raftLogs(last.nodes, breach.node, breach.index)}
 <ol>${steps}</ol>`;
 }
 
-function sceneText({ time, from, text }: Scene): Html {
-  const when = time < 0 ? 'During the start' : `${(time / 1e9).toFixed(3)} s`;
-  return html`${when}: <strong>${prose(from)}</strong> ${prose(text)}`;
+function sceneText(scene: Scene): Html {
+  return html`${sceneTime(scene)}: <strong>${prose(scene.from)}</strong> ${prose(scene.text)}`;
 }
