@@ -19,7 +19,7 @@ import { onInterrupt } from '../../terminal/interrupt.ts';
 import { StatusLine } from '../../terminal/status-line.ts';
 import { changedInputs } from './changed-inputs.ts';
 import { otherArchitecture } from './other-architecture.ts';
-import { areIdentical, firstDifference } from './run-difference.ts';
+import { areIdentical, areIdenticalUntil, firstDifference, stoppedAtNs } from './run-difference.ts';
 import { hasSavedCalls, saveCalls, savedCallsFile } from './saved-calls.ts';
 import { secretMaskOf } from './secret-mask.ts';
 import { changeRun, checkSimulation, simulateStore } from './simulate-store.ts';
@@ -30,6 +30,7 @@ export async function replayStore(recorded: string, given: TestPlan, config: Sav
   const before = await realpath(recorded);
   const whyInexact = await otherArchitecture(before);
   const plan = whyInexact === undefined ? given : await planWithFaultsOf(before, config, given);
+  const stopAtNs = whyInexact === undefined ? await stoppedAtNs(before) : undefined;
   const status = new StatusLine();
   const say = (text: string): void => void process.stdout.write(`${singleLine(text)}\n`);
   const interruption = onInterrupt(
@@ -42,6 +43,7 @@ export async function replayStore(recorded: string, given: TestPlan, config: Sav
   try {
     const again = await simulateStore({
       trace,
+      stopAtNs,
       out: plan.directory,
       plan: plan.summary,
       directory: process.cwd(),
@@ -53,7 +55,11 @@ export async function replayStore(recorded: string, given: TestPlan, config: Sav
     if (directory === undefined) return again.exitCode;
     await saveCalls(trace, directory, await secretMaskOf(config));
     const isCompared = whyInexact === undefined && !interruption.signal.aborted;
-    const isSame = isCompared && (await areIdentical(before, directory));
+    const isSame =
+      isCompared &&
+      (await (stopAtNs === undefined
+        ? areIdentical(before, directory)
+        : areIdenticalUntil(before, directory, stopAtNs)));
     if (isCompared && !isSame) changeRun(directory, () => ({ mayNotRepeat: true }));
     const run = await checkSimulation(directory, plan);
     await writeReports(run, openRunDirectory(directory), (text) => process.stderr.write(`${text}\n`));
@@ -66,6 +72,10 @@ export async function replayStore(recorded: string, given: TestPlan, config: Sav
         say('If it had a violation, "faultline why" tries these faults with more seeds.');
     } else if (!isCompared) {
       say('The replay was interrupted, so it was not compared with the recorded run.');
+    } else if (isSame && stopAtNs !== undefined) {
+      say(
+        `The recorded run was stopped at ${(stopAtNs / 1e9).toFixed(1)} s of the simulation, by Ctrl-C or a campaign's limit, so the replay stopped there too. Their system calls match up to the last full second.`,
+      );
     } else if (isSame) {
       say(
         `The replay is identical to the recorded run: all ${again.facts?.calls} system calls match. So do the messages, written files, logs and client operations.`,
@@ -75,6 +85,7 @@ export async function replayStore(recorded: string, given: TestPlan, config: Sav
       for (const line of await explainDifference(before, directory)) say(line);
     }
     say(`Report: ${directory}/report.html`);
+    if (run.verdict.conclusion === 'interrupted' && !interruption.signal.aborted) return exitCodes.unknown;
     const code = exitCodeOf(run.verdict.conclusion, interruption.by());
     return isSame || interruption.signal.aborted ? code : worstExitCode([code, exitCodes.unknown]);
   } finally {

@@ -2,7 +2,7 @@ import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { areIdentical, firstDifference } from './run-difference.ts';
+import { areIdentical, areIdenticalUntil, firstDifference } from './run-difference.ts';
 import { saveCalls } from './saved-calls.ts';
 
 let directory: string;
@@ -73,4 +73,11 @@ it('compares the histories too', async () => {
   expect(await firstDifference(one, two)).toBe(
     'the nodes did the same, but line 2 of history.jsonl was "b", and is now "c"',
   );
+});
+
+it('compares a stopped run only in the seconds before its stop', async () => {
+  const [one, two] = [await run('one', {}), await run('two', {})];
+  expect(await areIdenticalUntil(one, two, 0.5e9)).toBe(false);
+  expect(await areIdenticalUntil(one, two, 1.5e9)).toBe(true);
+  expect(await areIdenticalUntil(one, two, 2.5e9)).toBe(false);
 });

@@ -16,6 +16,19 @@ export async function areIdentical(before: string, after: string): Promise<boole
   );
 }
 
+/** When a signal ended the run, in simulated time. For a run that did not record that, its end is close. */
+export async function stoppedAtNs(directory: string): Promise<number | undefined> {
+  const facts = await readSimulationFacts(directory);
+  return facts?.signaled ? (facts.signaledAtNs ?? facts.simulatedMs * 1e6) : undefined;
+}
+
+/** Whether the nodes did the same in all whole seconds before that time. False if there is none. */
+export async function areIdenticalUntil(before: string, after: string, timeNs: number): Promise<boolean> {
+  const [old, now] = await Promise.all([readSimulationFacts(before), readSimulationFacts(after)]);
+  const earlier = old?.checkpoints.filter(({ ms }) => ms < Math.floor(timeNs / 1e6)) ?? [];
+  return earlier.length > 0 && earlier.every(({ hash }, i) => hash === now?.checkpoints[i]?.hash);
+}
+
 /** For two runs that are not identical. */
 export async function firstDifference(before: string, after: string): Promise<string> {
   const [old, now] = await Promise.all([readSimulationFacts(before), readSimulationFacts(after)]);

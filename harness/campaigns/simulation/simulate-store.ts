@@ -45,7 +45,15 @@ import { crashCaveat, unsupportedCallsNote, withUnsupportedCalls } from './unsup
 export interface StoreSimulation
   extends Pick<
     Simulation,
-    'directory' | 'trace' | 'inspection' | 'signal' | 'onLine' | 'onSpawn' | 'isWarm' | 'recordsCoverage'
+    | 'directory'
+    | 'trace'
+    | 'inspection'
+    | 'stopAtNs'
+    | 'signal'
+    | 'onLine'
+    | 'onSpawn'
+    | 'isWarm'
+    | 'recordsCoverage'
   > {
   readonly plan: Pick<PlanSummary, 'name' | 'seed' | 'config'>;
   /** Root of the run directories. */
@@ -68,7 +76,7 @@ export async function simulateStore(simulation: StoreSimulation): Promise<Record
   const { plan, directory, signal, isRepetition, onLine, onSpawn } = simulation;
   if (folder === undefined || isRepetition) return ended;
   const control = await simulateControl(folder, async (config, out) => {
-    if (signal.aborted) return undefined;
+    if (signal.aborted || ended.facts?.signaled) return undefined;
     onLine('repeating the run without faults …');
     const common = { directory, signal, ...(onSpawn && { onSpawn }), onLine: () => {} };
     return (await simulateOnce({ ...common, plan: { ...plan, config }, out })).folder;
@@ -119,6 +127,7 @@ async function simulateOnce(simulation: StoreSimulation): Promise<RecordedSimula
     variables: { ...variables, ...(compose && { [projectVariable]: JSON.stringify(compose.project) }) },
     files,
     images,
+    stopAtNs: simulation.stopAtNs,
     containers: typeof software === 'object' ? software.containers : undefined,
     ...(trace !== undefined && { trace }),
     ...(simulation.inspection !== undefined && { inspection: simulation.inspection }),

@@ -141,6 +141,29 @@ describe.skipIf(!canSimulate())('a store that does not repeat its runs', { timeo
     expect(exitCode).toBe(exitCodes.violation);
   });
 
+  it('stops a replay where a signal stopped the recorded run', async () => {
+    await using place = await project({});
+    await writeFile(
+      join(place.path, 'telling.mjs'),
+      `import { writeFileSync } from 'node:fs';
+       import store from './store.mjs';
+       let reads = 0;
+       function read(...args) {
+         if (++reads === 50) writeFileSync(import.meta.dirname + '/under-way', '');
+         return store.read(...args);
+       }
+       export default { ...store, read };`,
+    );
+    const replaced: Readonly<Record<string, string>> = { '1s': '3600s', './store.mjs': './telling.mjs' };
+    const running = place.start(...test.map((word) => replaced[word] ?? word));
+    await eventually(300_000, async () => existsSync(join(place.path, 'under-way')) || undefined);
+    running.kill('SIGINT');
+    await running;
+    const { exitCode, stdout } = await place.start('replay', 'faultline-runs/latest');
+    expect(stdout).toMatch(/^INTERRUPTED.*so the replay stopped there too/s);
+    expect(exitCode).toBe(exitCodes.unknown);
+  });
+
   it('replays in another checkout whatever its bytecode and file times, and names a module that changed', async () => {
     await using ci = await project({});
     await ci.start(...test);

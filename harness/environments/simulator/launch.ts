@@ -42,6 +42,8 @@ export interface Simulation {
   readonly trace?: string;
   /** The directory of an inspection, with its requests; see native/inspection/inspection.h. Not for warm runs. */
   readonly inspection?: string;
+  /** The simulated time at which the run ends as after Ctrl-C. Not for warm runs. */
+  readonly stopAtNs?: number | undefined;
   /** Reuses the controller of an earlier run where possible. Call `stopWarmSimulators` after the last run. */
   readonly isWarm?: boolean;
   /** Records which functions the nodes enter. That does not change the run. */
@@ -89,6 +91,8 @@ export interface SimulationFacts {
   readonly loopAtMs?: number;
   /** Whether a signal ended the run, as Ctrl-C does. Absent in runs from earlier versions. */
   readonly signaled?: boolean;
+  /** The simulated time of that signal. Absent up to version 0.7.0. */
+  readonly signaledAtNs?: number;
   /** False if ASLR was on, which is the default in containers. Absent in runs from earlier versions. */
   readonly fixedAddresses?: boolean;
   /** False if namespaces were unavailable. Absent in runs from earlier versions. */

@@ -21,6 +21,7 @@ export interface RunRequest {
   readonly summary: string;
   readonly trace?: string;
   readonly inspection?: string;
+  readonly stopAtNs?: number | undefined;
   readonly argv: readonly string[];
   readonly signal: AbortSignal;
   readonly onLine: (text: string) => void;
@@ -41,6 +42,7 @@ export async function runCold(
   const flags = ['--seed', String(seed), '--out', out, '--summary', summary];
   if (trace !== undefined) flags.push('--trace', trace);
   if (request.inspection !== undefined) flags.push('--inspect', request.inspection);
+  if (request.stopAtNs !== undefined) flags.push('--stop-at', String(request.stopAtNs));
   const child = execa(file, [...flags, ...args, ...argv], {
     env,
     extendEnv: false,

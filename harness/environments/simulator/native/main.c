@@ -50,7 +50,8 @@ static struct {
 static const char usage[] =
     "usage: faultline-simulator (--seed N --out DIR | --serve) [--root DIR] [--directory DIR] [--project DIR] "
     "[--keep PATH]... [--mount SOURCE TARGET]... [--link SOURCE TARGET]... [--trace FILE] [--summary FILE] [--coverage] "
-    "[--inspect DIR] [--processors N] [--longest-loop SECONDS] [--tick MS] [--no-namespaces] -- PROGRAM ARGUMENTS...";
+    "[--inspect DIR] [--processors N] [--longest-loop SECONDS] [--tick MS] [--stop-at NS] [--no-namespaces] "
+    "-- PROGRAM ARGUMENTS...";
 
 static u64 readNumber(const char *flag, const char *text, u64 least, u64 most) {
   char *end;
@@ -63,7 +64,7 @@ static u64 readNumber(const char *flag, const char *text, u64 least, u64 most) {
 }
 
 static void readArguments(int count, char **arguments) {
-  enum { SEED = 256, ROOT, OUT, DIRECTORY, PROJECT, KEEP, MOUNT, LINK, TRACE, INSPECT, SUMMARY, PROCESSORS, LOOP, TICK, IN_PLACE, COVERAGE, CHECK, SERVE };
+  enum { SEED = 256, ROOT, OUT, DIRECTORY, PROJECT, KEEP, MOUNT, LINK, TRACE, INSPECT, SUMMARY, PROCESSORS, LOOP, TICK, STOP_AT, IN_PLACE, COVERAGE, CHECK, SERVE };
   static const struct option flags[] = {
       {"seed", required_argument, NULL, SEED},
       {"root", required_argument, NULL, ROOT},
@@ -79,6 +80,7 @@ static void readArguments(int count, char **arguments) {
       {"processors", required_argument, NULL, PROCESSORS},
       {"longest-loop", required_argument, NULL, LOOP},
       {"tick", required_argument, NULL, TICK},
+      {"stop-at", required_argument, NULL, STOP_AT},
       {"no-namespaces", no_argument, NULL, IN_PLACE},
       {"coverage", no_argument, NULL, COVERAGE},
       {"check", no_argument, NULL, CHECK},
@@ -105,6 +107,7 @@ static void readArguments(int count, char **arguments) {
       case PROCESSORS: cpuCount = (int)readNumber("--processors", optarg, 1, 64); break;
       case LOOP: maxLoopSeconds = (int)readNumber("--longest-loop", optarg, 1, 3600); break;
       case TICK: tickMilliseconds = (int)readNumber("--tick", optarg, 1, 999); break;
+      case STOP_AT: stopAt = readNumber("--stop-at", optarg, 0, UINT64_MAX); break;
       case IN_PLACE: options.hasNamespaces = false; break;
       case SERVE: options.serves = true; break;
       case COVERAGE: enableCoverage(); break;

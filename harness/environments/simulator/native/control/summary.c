@@ -57,6 +57,7 @@ void writeSummary(const char *path, const char *seed, int exitCode) {
     fprintf(file, "\"loopOn\":\"%s\",\"loopAtMs\":%llu,", firstInterrupted->name,
             (unsigned long long)(firstInterruptedAt / MILLISECONDS));
   fprintf(file, "\"signaled\":%s,", wasSignalledFromOutside ? "true" : "false");
+  if (wasSignalledFromOutside) fprintf(file, "\"signaledAtNs\":%llu,", (unsigned long long)signalledAt);
   fprintf(file, "\"processor\":\"%s\",\"processorFeatures\":\"%016llx\",\"checkpoints\":",
           processorLine(model, "\n" CPU_MODEL_FIELD), (unsigned long long)hashOf(features, strlen(features)));
   writeCheckpoints(file);

@@ -50,10 +50,12 @@ enum {
 #define MAX_TURN (3 * MILLISECONDS) // for a thread that only reads the clock
 
 int tickMilliseconds = 250;
+u64 stopAt = FOREVER;
 PER_RUN int interruptions;
 PER_RUN const Machine *firstInterrupted;
 PER_RUN u64 firstInterruptedAt;
 PER_RUN bool wasSignalledFromOutside;
+PER_RUN u64 signalledAt;
 
 static volatile sig_atomic_t outsideSignal;
 static int pauseOfLooks;
@@ -342,6 +344,7 @@ static void runThread(Thread *thread) {
 static void passOutsideSignal(Process *first) {
   const int signal = outsideSignal;
   outsideSignal = 0;
+  if (!wasSignalledFromOutside) signalledAt = now();
   wasSignalledFromOutside = true;
   kill(first->pid, signal);
   noticeSignal(first, NULL, signal);
@@ -351,6 +354,7 @@ static void passOutsideSignal(Process *first) {
 static bool runController(Process *first) {
   Thread *last = NULL;
   for (;;) {
+    if (now() >= stopAt && !wasSignalledFromOutside) outsideSignal = SIGTERM;
     if (outsideSignal != 0) passOutsideSignal(first);
     Thread *next = first->isAlive ? nextControllerThread(last) : NULL;
     if (next == NULL) return last != NULL;

@@ -11,6 +11,9 @@ extern int interruptions;
 extern const Machine *firstInterrupted;
 extern u64 firstInterruptedAt;
 extern bool wasSignalledFromOutside;
+extern u64 signalledAt;
+/** The simulated time at which the controller gets SIGTERM, to repeat a run that a signal ended. */
+extern u64 stopAt;
 /** Called before a run starts. */
 void seedRun(u64 seed);
 /** Runs until the first process on the controller exits, and returns its `waitpid` status. */
