@@ -11,6 +11,9 @@ import { invariantNames } from '../../run/status/invariants.ts';
 
 const runKinds: readonly string[] = [...new Set([liveness, ...invariantNames, ...raftRuleNames])];
 
+export const knownViolationAdvice =
+  "for fuzz and gate, list a known violation such as 'stale-read' in the configuration file's expectedViolations";
+
 /** Whether this kind comes from a check that every run gets, whatever its workload. */
 export function isRunKind(kind: string): boolean {
   return runKinds.includes(kind) || kind.startsWith(assertionPrefix);
@@ -46,7 +49,7 @@ export function allowing(
   ) {
     const [kind = ''] = kinds;
     throw new UsageError(
-      `--allow: this checker has no kinds of findings, so it cannot accept "${kind}"; ${allowedInstead(kind, otherNames)}`,
+      `--allow: this checker has no kinds of findings, so it cannot accept "${kind}"; ${knownViolationAdvice}; ${allowedInstead(kind, otherNames)}`,
     );
   }
   const known = findingKinds(spec.checker);

@@ -13,6 +13,7 @@ import type { CheckerSpec, HistoryChecker } from '../../../checkers/registry.ts'
 import { type Level, levels } from '../../../checkers/transactions/levels.ts';
 import { UsageError } from '../../core/errors.ts';
 import { unknownName } from '../../core/unknown-name.ts';
+import { knownViolationAdvice } from './allow-findings.ts';
 
 export type RequiredLevel = Level | RequiredGuarantee | 'linearizable';
 export const requiredLevels: readonly RequiredLevel[] = [
@@ -35,7 +36,7 @@ export function requireLevel(spec: CheckerSpec | undefined, level: RequiredLevel
     if (model !== undefined && Object.hasOwn(convergedObjects, model))
       return { checker: 'consistency', model, level };
     throw new UsageError(
-      `--consistency: eventual is for a ${Object.keys(convergedObjects).join(' and a ')}${model === undefined ? '' : `, not for a ${model}`}`,
+      `--consistency: eventual is for a ${Object.keys(convergedObjects).join(' and a ')}${model === undefined ? '' : `, not for a ${model}`}; ${knownViolationAdvice}`,
     );
   }
   if (model === undefined || !supportedModels.includes(model))
