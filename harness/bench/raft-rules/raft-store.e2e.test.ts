@@ -65,7 +65,8 @@ describe.skipIf(process.platform !== 'linux')('a Raft store', { timeout: 400_000
     const test = 'test register --system ./store.mjs --env sim --rate 20 --op-timeout 300ms --seed 1'.split(
       ' ',
     );
-    const storms = '--nodes 3 --nemesis storm,partition,power,pause --nemesis-interval 300ms --time-limit 8s';
+    const storms =
+      '--nodes 3 --nemesis storm,partition,power,pause --nemesis-interval 300ms --warm-up 500ms --time-limit 8s';
     const saved = (out: string, file: string) => readFile(join(place.path, out, 'latest', file), 'utf8');
     const first = await place.start(...test, ...storms.split(' '), '--without', 'failover', '--out', 'first');
     expect(first.exitCode).toBe(exitCodes.valid);
@@ -74,6 +75,17 @@ describe.skipIf(process.platform !== 'linux')('a Raft store', { timeout: 400_000
     await place.start(...test, '--faults', 'first/latest', '--out', 'again');
     const mainPhase = async (out: string) => (await saved(out, 'history.jsonl')).split('"recovery"')[0];
     expect(await mainPhase('again')).toBe(await mainPhase('first'));
+  });
+
+  it('is invalid in storms if a follower takes its term from a snapshot', async () => {
+    const test =
+      'test register --system ./store.mjs --env sim --nodes 3 --rate 40 --op-timeout 300ms --seed 1';
+    const storms =
+      '--nemesis storm,partition --nemesis-interval 300ms --time-limit 60s --settings snapshotEntries=5';
+    const words = `${test} ${storms} --without failover,rerun --fail-fast`.split(' ');
+    const { exitCode, stdout } = await place.startWith({ RAFT_BUG: 'term-from-snapshot' }, ...words);
+    expect(stdout).toMatch(/^INVALID: .*term-decreased/);
+    expect(exitCode).toBe(exitCodes.violation);
   });
 
   const locally = ['--env', 'local', '--nemesis', 'none'];

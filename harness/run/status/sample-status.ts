@@ -1,5 +1,5 @@
 // Samples the status of all nodes during a run: once a second, and more often after each fault and each heal. A storm has too many
-// of those, so it gets a sample in each election time instead.
+// of those, so it gets a sample in each election time, and more only after all links have healed.
 
 import type { Op } from '../../../checkers/history/operation.ts';
 import type { Node } from '../../core/environment.ts';
@@ -84,7 +84,7 @@ export function sampleStatus({
   async function loop(): Promise<void> {
     for (;;) {
       sampleAll();
-      const waitMs = storm ? Math.min(maxIntervalMs, Math.max(minIntervalMs, storm.electionMs)) : intervalMs;
+      const waitMs = Math.max(minIntervalMs, Math.min(intervalMs, storm?.electionMs ?? Infinity));
       intervalMs = Math.min(maxIntervalMs, 2.5 * intervalMs);
       wake = new AbortController();
       await timer.sleep(waitMs, wake.signal);
@@ -104,7 +104,8 @@ export function sampleStatus({
     observe(op) {
       const { process, type, f } = op;
       storm = conditionsAfter(storm, op);
-      if (storm !== undefined || process !== 'nemesis' || type === 'invoke' || f === 'phase') return;
+      if (storm !== undefined && f !== 'stop-partition') return;
+      if (process !== 'nemesis' || type === 'invoke' || f === 'phase') return;
       intervalMs = minIntervalMs;
       wake.abort('fault');
     },

@@ -113,3 +113,8 @@ it('weighs a rise in errors against the calls that the control run has counted',
   await writeFile(join(copy, 'run.json'), JSON.stringify({ ...run, control: undefined }));
   expect((await verdictOf(copy)).conclusion).toBe('unknown');
 });
+
+it('counts the strikes of a stored storm as its faults', async () => {
+  const { sentence } = await verdictOf(join(import.meta.dirname, 'testdata/storm-run'));
+  expect(sentence).toContain('is linearizable under 2 partitions');
+});

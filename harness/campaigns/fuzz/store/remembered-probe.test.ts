@@ -91,6 +91,13 @@ describe("a probe's result", () => {
     expect(saved?.measured).toMatchObject({ stretch: 1, callsPerSecond: 558 });
   });
 
+  it('is read with an election that is shorter than the failover', async () => {
+    const saved = await readProbeFile(
+      fileURLToPath(new URL('testdata/probe-with-election.json', import.meta.url)),
+    );
+    expect(saved?.measured.timing).toMatchObject({ electionMs: 3_000, failoverMs: 5_000 });
+  });
+
   it('is read from a file of format 1', async () => {
     const saved = await readProbeFile(
       fileURLToPath(new URL('testdata/probe-format-1.json', import.meta.url)),
