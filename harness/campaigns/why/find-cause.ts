@@ -6,7 +6,7 @@ import { shortened } from '../../../reports/text/safe-text.ts';
 import { clientNodes } from '../../core/roles.ts';
 import { countInvocations } from '../../run/run-state.ts';
 import { reproduces } from '../runner/attempt.ts';
-import { type FocusedRun, mainViolation } from '../runner/main-violation.ts';
+import { type FocusedRun, mainViolation, signaturesIn } from '../runner/main-violation.ts';
 import type { FaultFreeReruns } from './fault-need.ts';
 import { faultsOfViolation, spanOfViolation, violationSentence } from './finding-of-run.ts';
 import { scriptOfRun } from './script-of-run.ts';
@@ -24,6 +24,8 @@ const extendedTries = 12;
 
 /** If scripted operations reproduce the violation less often than this, keep the workload instead. */
 const minShareOfCalls = 0.8;
+
+type Trials = Pick<TrialRuns, 'run'>;
 
 interface Found {
   readonly variant: Variant;
@@ -63,18 +65,20 @@ export interface CauseOptions {
 /** Returns undefined if the violation does not reproduce. */
 export async function findCause(
   run: FocusedRun,
-  trials: TrialRuns,
+  trials: Trials,
   options: CauseOptions,
 ): Promise<Cause | undefined> {
   const faultFree: { runs: number; otherViolation?: string | undefined } = { runs: 0 };
   const { tries, isExact, signal, onStep, readRun } = options;
+  // Of several violations, any may come first in a rerun.
+  const mayFailFast = signaturesIn(run).length <= 1;
   let withWorkload: Found | undefined;
   const shows = async (variant: Variant, what: string, maxTries = tries): Promise<boolean> => {
     if (signal.aborted) return false;
     const { shown, runs, failure, other } = await trials.run(variant, {
       tries: maxTries,
       enough: 1,
-      failFast: true,
+      failFast: mayFailFast,
     });
     const [first] = shown;
     if (first === undefined && failure === undefined && variant.recording.calls.length === 0) {
@@ -123,7 +127,7 @@ export async function findCause(
   const clients = plan.concurrency > clientNodes(plan).length && { concurrency: '1n' };
   await shows({ recording: faults, overrides: { ...clients, rate } }, 'fewer clients');
   // If the run stopped at its violation, a rerun that went on would be the larger one.
-  const failFast = isExact || verdict.partial;
+  const failFast = mayFailFast && (isExact || verdict.partial);
   return {
     workloadVariant: variant,
     ...tested,
@@ -135,7 +139,7 @@ type Counted = Omit<Cause, 'workloadVariant' | 'faultFree' | 'hasTriedEachFault'
 
 async function countShown(
   { variant, shown: first }: Found,
-  trials: TrialRuns,
+  trials: Trials,
   { counted, isExact }: CauseOptions,
   { minShare = 0, failFast = false }: { readonly minShare?: number; readonly failFast?: boolean },
 ): Promise<Counted> {
@@ -151,7 +155,7 @@ async function countShown(
  */
 async function singleCalls(
   withWorkload: Found,
-  trials: TrialRuns,
+  trials: Trials,
   options: CauseOptions,
   maxOperations: number,
 ): Promise<Counted | undefined> {

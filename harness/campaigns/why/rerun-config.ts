@@ -1,23 +1,23 @@
-// The test that `why` reruns.
+// The test that `why` reruns. Nothing may end a rerun before it has reached the wanted violation.
 
 import { type SavedConfig, without } from '../../plan/config/saved-config.ts';
+import { namesWrongResult } from '../../run/verdict/signatures.ts';
 import { hasSignature, signatureOf } from '../runner/attempt.ts';
 import { type FocusedRun, mainViolation } from '../runner/main-violation.ts';
 import { violationsIn } from '../runner/run-violation.ts';
 
 /**
- * A campaign's trials continue after the violations that it knows. A rerun ends at its violation, so it continues only after
- * the other ones that came first.
+ * A campaign's trials continue after the violations that it knows. So does a rerun, in which they may come in another order, but it
+ * ends at its own. Known wrong results never end it, because the live checker cannot tell them apart.
  */
 export function endingAtViolation(config: SavedConfig, run: FocusedRun): SavedConfig {
-  const wanted = mainViolation(run);
-  const earlier = violationsIn(run).filter(
-    (each) =>
-      signatureOf(each) !== signatureOf(wanted ?? {}) &&
-      (each.atMs ?? -Infinity) <= (wanted?.atMs ?? Infinity),
-  );
-  const continueAfter = (config.continueAfter ?? []).filter((name) =>
-    earlier.some((each) => name === each.shape || hasSignature(each, name)),
+  const wanted = signatureOf(mainViolation(run) ?? {});
+  const namesOnlyWanted = (name: string): boolean => {
+    const named = violationsIn(run).filter((each) => name === each.shape || hasSignature(each, name));
+    return named.length > 0 && named.every((each) => signatureOf(each) === wanted);
+  };
+  const continueAfter = (config.continueAfter ?? []).filter(
+    (name) => namesWrongResult(name) || !namesOnlyWanted(name),
   );
   return { ...without(config, 'continueAfter'), ...(continueAfter.length > 0 && { continueAfter }) };
 }

@@ -1,8 +1,9 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { budget, compose } from '../../../checkers/checker.ts';
 import { History, type NewOp } from '../../../checkers/history/history.ts';
 import { htmlReport } from '../../../reports/html/html-report.ts';
 import { evidenceLines } from '../../../reports/model/evidence-lines.ts';
+import { scriptedRun } from '../../../reports/testdata/scripted-run.ts';
 import { runOf } from '../../../reports/testdata/synthetic-run.ts';
 import type { TestRun } from '../../run/finished-run.ts';
 import { noEvidence } from '../../run/observers/explanation.ts';
@@ -10,8 +11,10 @@ import { crashChecker } from '../../run/verdict/crash-checker.fixture.ts';
 import { withLogEvidence } from '../evidence/log-evidence.ts';
 import { focused, mainViolation } from '../runner/main-violation.ts';
 import { violationsIn } from '../runner/run-violation.ts';
+import { findCause } from './find-cause.ts';
 import { kindsOfRun, violationSentence } from './finding-of-run.ts';
 import { endingAtViolation } from './rerun-config.ts';
+import type { TrialRuns } from './trial-runs.ts';
 
 const fault = (f: string, seconds: number, evidence: object) =>
   [
@@ -43,13 +46,42 @@ it('follows the new crash, and not the accepted one before it', async () => {
   expect(kindsOfRun(run)).toEqual(['crash: Error in apply (a.js:3)']);
 });
 
-it('a rerun continues only after the known violations that precede its own', async () => {
+it('a rerun continues after all known violations but its own, whenever they were seen', async () => {
   const continueAfter = ['stale-read', 'crash: panic: torn', 'crash: Error: <new>'];
   const run = await crashedTwice(continueAfter);
   const configFor = (signature: string) =>
     endingAtViolation({ workload: 'register', continueAfter }, focused(run, signature));
-  expect(configFor('crash: panic: torn')).toEqual({ workload: 'register' });
-  expect(configFor('crash: Error: <new>').continueAfter).toEqual(['crash: panic: torn']);
+  expect(configFor('crash: panic: torn').continueAfter).toEqual(['stale-read', 'crash: Error: <new>']);
+  expect(configFor('crash: Error: <new>').continueAfter).toEqual(['stale-read', 'crash: panic: torn']);
+});
+
+it('a rerun continues after a known kind that also covers another violation', async () => {
+  const config = { workload: 'register', continueAfter: ['crashes'] };
+  expect(endingAtViolation(config, focused(await crashedTwice(), 'crash: panic: torn'))).toEqual(config);
+});
+
+it('reruns with other seeds fail fast only if the run has no other violation', async () => {
+  const failsFast = async (run: TestRun): Promise<boolean> => {
+    const tried = vi
+      .fn<TrialRuns['run']>()
+      .mockResolvedValue({ shown: [], runs: 1, failure: undefined, other: undefined });
+    await findCause(
+      run,
+      { run: tried },
+      {
+        directory: 'run',
+        tries: 1,
+        counted: 1,
+        isExact: false,
+        signal: new AbortController().signal,
+        onStep() {},
+        readRun: () => Promise.resolve(run),
+      },
+    );
+    return tried.mock.calls.some(([, { failFast }]) => failFast);
+  };
+  expect(await failsFast(await crashedTwice())).toBe(false);
+  expect(await failsFast(await scriptedRun(['n1 write x 1', 'n1 read x 7']))).toBe(true);
 });
 
 it('follows the violation that is named, and lists the others for a wrong name', async () => {

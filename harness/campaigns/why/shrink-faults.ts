@@ -1,7 +1,6 @@
 // Finds fewer and shorter faults that still reproduce the violation. Starts with the fault that overlaps it most, and adds
 // more as needed.
 
-import { plural } from '../../../checkers/plural.ts';
 import {
   type FaultRecording,
   recordedInjections,
@@ -9,6 +8,7 @@ import {
 } from '../../plan/faults/fault-recording.ts';
 import { withoutIdleTime, withShorterFaults } from '../../plan/faults/shorter-recording.ts';
 import { ddmin } from '../runner/ddmin.ts';
+import { faultCountText } from './fault-count.ts';
 
 /** Whether these faults reproduce the violation. */
 export type Shows = (recording: FaultRecording, what: string) => Promise<boolean>;
@@ -50,9 +50,7 @@ export async function neededFaults(
   const tried = new Map<string, Promise<boolean>>();
   const fails = (some: readonly Injection[]): Promise<boolean> => {
     const name = some.map((injection) => all.indexOf(injection)).join();
-    const result =
-      tried.get(name) ??
-      shows(withInjections(recording, some), some.length === 0 ? 'no fault' : plural(some.length, 'fault'));
+    const result = tried.get(name) ?? shows(withInjections(recording, some), faultCountText(some));
     tried.set(name, result);
     return result;
   };

@@ -17,10 +17,12 @@ import type { PlannedTest } from '../../plan/plan-config.ts';
 import { exitCodeOf, exitCodes } from '../../run/exit-codes.ts';
 import { readSavedRun } from '../../run/run-directory/read-run.ts';
 import { createSeriesDirectory } from '../../run/run-directory/series-directory.ts';
+import { namesWrongResult } from '../../run/verdict/signatures.ts';
 import { onInterrupt } from '../../terminal/interrupt.ts';
 import { print } from '../../terminal/runnable-commands.ts';
 import { StatusLine } from '../../terminal/status-line.ts';
 import { attemptOf, reproducesKinds } from '../runner/attempt.ts';
+import { countFaults, faultCountText } from './fault-count.ts';
 import { neededFaults } from './shrink-faults.ts';
 import { type Shown, TrialRuns } from './trial-runs.ts';
 
@@ -31,11 +33,13 @@ export async function shrinkTest(args: TestArguments, { plan, recording }: Plann
   const all = recording as FaultRecording;
   const directory = await createSeriesDirectory(args.out, 'thin', new Date());
   const status = new StatusLine();
-  const count = plural(recordedInjections(all).length, 'fault');
+  const count = plural(countFaults(recordedInjections(all)), 'fault');
   status.print(`${count}, up to ${plural(tries, 'run')} per schedule, in ${directory}`);
   using interruption = onInterrupt(status.print, () => {}, 'stopping the current run');
   const { signal } = interruption;
   const kinds = await kindsIn(args.faults ?? '');
+  // Only the wrong results count if there are any, so another kind must not end a rerun before them.
+  const failFast = kinds.every(namesWrongResult) || !kinds.some(namesWrongResult);
   await using trials = new TrialRuns({
     directory,
     config: without(parseSavedConfig(plan.summary.config), 'seed', 'faults', 'failFast'),
@@ -48,7 +52,7 @@ export async function shrinkTest(args: TestArguments, { plan, recording }: Plann
   const shows = async (some: FaultRecording, what: string): Promise<boolean> => {
     if (signal.aborted) return false;
     const variant = { recording: some, overrides: {} };
-    const { shown, runs, failure } = await trials.run(variant, { tries, enough: 1, failFast: true });
+    const { shown, runs, failure } = await trials.run(variant, { tries, enough: 1, failFast });
     lastFailure = failure ?? lastFailure;
     const [first] = shown;
     const outcome =
@@ -67,7 +71,8 @@ export async function shrinkTest(args: TestArguments, { plan, recording }: Plann
   }
   const { shown } = best;
   const { history, plan: shownPlan } = await readSavedRun(shown.directory);
-  const left = recordedInjections(best.recording).length;
+  const left = recordedInjections(best.recording);
+  const share = countFaults(left) === 0 ? faultCountText(left) : `${countFaults(left)} of ${count}`;
   // In the simulator, a different command line produces a different run, so suggest a replay.
   const command = traitsOf(plan.summary.environment).isDeterministic
     ? ['replay', shown.directory]
@@ -78,9 +83,9 @@ export async function shrinkTest(args: TestArguments, { plan, recording }: Plann
       ];
   print(
     [
-      left === 0
+      left.length === 0
         ? 'The violation reproduced without faults'
-        : `The violation reproduced with ${left} of ${count}:`,
+        : `The violation reproduced with ${share}:`,
       ...shadedSpans(history, shownPlan.faults).map((span) => `  ${spanText(span)}`),
       shown.sentence,
       `Report:  ${shown.directory}/report.html`,

@@ -22,6 +22,7 @@ import {
   storyOf,
   violationsIn,
 } from '../../runner/run-violation.ts';
+import { countFaults, faultCountText } from '../fault-count.ts';
 import { type FaultFreeReruns, faultNeedText } from '../fault-need.ts';
 import { faultsOfViolation, findingOfRun, stepsSentence } from '../finding-of-run.ts';
 import { type Answer, saveAnswer } from '../save-cause.ts';
@@ -106,10 +107,10 @@ export async function explainRun(
   await rerunner.discardAllBut(smallest.directory);
   rememberStart(['plan', identityOf(parseSavedConfig(smallest.run.plan.config))]);
   const sentence = stepsSentence(smallest.run, smallest.violation);
-  const fewestFaults = withFullLoad.schedule.injections.length;
+  const fewestFaults = withFullLoad.schedule.injections;
   const faultNeed =
-    fewestFaults < smallest.schedule.injections.length
-      ? `A larger run had the violation with ${fewestFaults === 0 ? 'no fault' : `only ${plural(fewestFaults, 'fault')}`}.`
+    countFaults(fewestFaults) < countFaults(smallest.schedule.injections)
+      ? `A larger run had the violation with ${fewestFaults.length === 0 ? '' : 'only '}${faultCountText(fewestFaults)}.`
       : faultNeedText(smallest.run, smallest.violation, faultFree, hasTriedEachFault);
   await saveAnswer(
     { ...smallest, sentence, faultNeed },
@@ -191,10 +192,10 @@ function failureOf(
 
 /** `Reduced from 9 faults and 640 operations to 1 fault and 12 operations`. Names only what has decreased. */
 function reductionText(before: TestRun, { run: after, violation }: FailingRun): string {
-  const countFaults = ({ history, plan }: TestRun, until = Infinity): number =>
+  const countApplied = ({ history, plan }: TestRun, until = Infinity): number =>
     faultSpans(history, plan.faults).filter((span) => !isStorm(span) && span.from <= until).length;
   const reduced = [
-    { noun: 'fault', from: countFaults(before), to: countFaults(after, occurredAt(after, violation)) },
+    { noun: 'fault', from: countApplied(before), to: countApplied(after, occurredAt(after, violation)) },
     { noun: 'operation', from: countInvocations(before.history), to: countInvocations(after.history) },
   ].filter(({ from, to }) => to < from);
   const text = (side: 'from' | 'to'): string =>

@@ -7,6 +7,7 @@ import { nanosPerMs } from '../../../core/time/clock.ts';
 import type { FaultRecording } from '../../../plan/faults/fault-recording.ts';
 import { fromTime } from '../../../plan/faults/variations.ts';
 import type { Bystanders } from '../../runner/run-violation.ts';
+import { faultCountText } from '../fault-count.ts';
 import { isWithin, type RunSize } from './run-size.ts';
 import { cutAt, type Injection, reseededAt, type Schedule, slackMs, startOf } from './schedule.ts';
 
@@ -192,8 +193,7 @@ class Search<F extends Failure> {
     const removed = schedule.injections.find((injection) => !isKept(injection));
     if (removed === undefined) return;
     const fewer = cutAt({ ...schedule, injections: schedule.injections.filter(isKept) }, atMs + slackMs);
-    const { length } = fewer.injections;
-    const step = `${length === 0 ? 'no fault' : plural(length, 'fault')}${round === 0 ? '' : ', new seed'}`;
+    const step = `${faultCountText(fewer.injections)}${round === 0 ? '' : ', new seed'}`;
     await this.#try(round === 0 ? fewer : reseededAt(fewer, startOf(removed), round), step, 'faults');
   }
 

@@ -1,0 +1,16 @@
+// Counts the faults of a rerun as its report will: a storm's strikes count, and the storm does not.
+
+import { plural } from '../../../checkers/plural.ts';
+import { parseConditions, startStorm } from '../../run/nemesis/storm/conditions.ts';
+import type { Injection } from './exact/schedule.ts';
+
+export function countFaults(injections: readonly Injection[]): number {
+  return injections.filter(([first]) => first?.f !== startStorm || parseConditions(first.value) === undefined)
+    .length;
+}
+
+export function faultCountText(injections: readonly Injection[]): string {
+  if (injections.length === 0) return 'no fault';
+  const count = countFaults(injections);
+  return count === 0 ? 'a storm without strikes' : plural(count, 'fault');
+}
