@@ -16,6 +16,7 @@ import { signatureOf } from '../runner/attempt.ts';
 import { exitOf, occurredAt, type RunViolation } from '../runner/run-violation.ts';
 import { loggedStack } from '../stacks/logged-stack.ts';
 import { withSource } from '../stacks/source-lines.ts';
+import { raftMessages } from './raft-messages.ts';
 
 const maxNodes = 5;
 const maxExceptions = 2;
@@ -35,6 +36,8 @@ export async function withLogEvidence(
   const exit = exitOf(violation);
   const exceptions = exceptionsOf(run, exit !== undefined || steps.highlights.length > 0);
   const evidence = { ...steps, ...(exceptions.length > 0 && { exceptions }) };
+  const messages = await raftMessages(run, signatureOf(violation), directory);
+  if (messages !== undefined) return { ...evidence, logs: [messages] };
   const known = exit === undefined || showsOwnCode(evidence) ? evidence : withLoggedStack(evidence, exit);
   const hasSteps =
     exit === undefined && known.highlights.length > 0 && known.diagrams.some(({ steps }) => steps.length > 0);

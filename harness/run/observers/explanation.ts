@@ -68,7 +68,7 @@ const evidenceSchema = v.object({
   diagrams: v.array(diagramSchema),
   /** Those between the first and the last operation of the violation. */
   elections: v.exactOptional(v.array(stepSchema)),
-  /** The nodes' logs around a violation that has no steps. */
+  /** The nodes' logs around a violation that has no steps, or the Raft messages that led to it. */
   logs: v.exactOptional(v.array(logSchema)),
   /** What could not be shown, and why. */
   gaps: v.array(v.string()),

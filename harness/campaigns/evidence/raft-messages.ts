@@ -1,0 +1,25 @@
+// The messages that led to a breach of Raft's rules. They show it better than the nodes' logs do.
+
+import { scenesOf } from '../../../checkers/raft/story.ts';
+import { momentText } from '../../../reports/text/time-text.ts';
+import type { TestRun } from '../../run/finished-run.ts';
+import type { LogExcerpt } from '../../run/observers/explanation.ts';
+import { readRaftRecording } from '../../run/raft/recording-file.ts';
+import { raftCheck, signatureIn } from '../../run/verdict/signatures.ts';
+
+/** Undefined unless the run's messages show a breach with this signature. */
+export async function raftMessages(
+  { raftEvidence }: TestRun,
+  signature: string,
+  directory: string,
+): Promise<LogExcerpt | undefined> {
+  const breach = raftEvidence?.findings.breaches.find(
+    ({ rule }) => signatureIn(raftCheck, rule) === signature,
+  );
+  if (breach === undefined) return undefined;
+  const recording = raftEvidence?.recording ?? (await readRaftRecording(directory));
+  const lines = (recording === undefined ? [] : scenesOf(recording, breach)).map(
+    ({ time, from, text }) => `[${time < 0 ? 'startup' : momentText(time)}] ${from} ${text}`,
+  );
+  return lines.length === 0 ? undefined : { title: `Raft messages that led to ${breach.rule}`, lines };
+}
