@@ -1,6 +1,5 @@
 // Checks one path: a run directory, or a history file.
 
-import { failedReadsText } from '../../checkers/evidence/evidence.ts';
 import { UsageError } from '../core/errors.ts';
 import type { TestRun } from '../run/finished-run.ts';
 import { isRunDirectory } from '../run/run-directory/is-run-directory.ts';
@@ -38,10 +37,7 @@ async function checkPath(path: string, options: CheckFileOptions, listener: Chec
     (nilReads && 'nil-reads');
   if (flag === undefined) {
     const { checkRunDirectory } = await import('./check-run-directory.ts');
-    const run = await checkRunDirectory(path, options, listener);
-    for (const text of Object.values(run.result.parts ?? {}).flatMap((part) => failedReadsText(part) ?? []))
-      listener.note(text);
-    return run;
+    return await checkRunDirectory(path, options, listener);
   }
   throw new UsageError(`${path}: is a run directory, and --${flag} is only for history files`);
 }

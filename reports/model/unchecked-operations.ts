@@ -1,17 +1,30 @@
-// Explains why a verdict counts fewer operations than the run recorded.
+// Explains what failed operations have left unchecked.
 
+import { failedReadsText } from '../../checkers/evidence/evidence.ts';
 import { isJsonObject } from '../../checkers/json.ts';
 import { plural } from '../../checkers/plural.ts';
 import type { TestRun } from '../../harness/run/finished-run.ts';
 import { countText } from '../text/safe-text.ts';
+import { asSentence } from './describe-violation.ts';
 import { runFacts } from './run-facts.ts';
 
-/** Only valid verdicts state a count. Undefined for others, or if failed operations do not account for the difference. */
-export function uncheckedText({ result, verdict, history }: TestRun): string | undefined {
+/** Only valid verdicts state a count. That of a file mentions its failed reads itself. */
+export function uncheckedText(run: TestRun): string | undefined {
+  const { result, verdict } = run;
+  if (verdict.conclusion !== 'valid') return undefined;
+  const unread = Object.values(result.parts ?? {})
+    .flatMap((part) => failedReadsText(part) ?? [])
+    .filter((clause) => !verdict.sentence.includes(clause));
+  const sentences = [rejectedText(run) ?? [], unread.map(asSentence)].flat();
+  return sentences.length === 0 ? undefined : sentences.join(' ');
+}
+
+/** Why the verdict counts fewer operations than the run recorded. Undefined if failed ones do not account for the difference. */
+function rejectedText({ result, history }: TestRun): string | undefined {
   // The workload's own checker comes first.
   const { details } = Object.values(result.parts ?? {})[0] ?? result;
   const { operations: checked, keys } = isJsonObject(details) ? details : {};
-  if (verdict.conclusion !== 'valid' || typeof checked !== 'number') return undefined;
+  if (typeof checked !== 'number') return undefined;
   const facts = runFacts(history);
   const rejected = facts.operations - checked;
   if (rejected <= 0 || rejected > facts.outcomes.fail) return undefined;

@@ -136,7 +136,9 @@ function entryOf(test: TestOutcome, directory: string, { causes }: RunDetails = 
   const { violations = [], folder, log } = attempt ?? {};
   const rows = violations
     .filter(({ sentence }) => !attempt?.sentence.includes(sentence))
-    .map(({ key, sentence }) => `${key === undefined ? '' : `key ${key}: `}${sentence}`);
+    .map(({ key, sentence }) =>
+      key === undefined || sentence.includes(' on key ') ? sentence : `key ${key}: ${sentence}`,
+    );
   const why = shellWords(['faultline', 'why', `${directory}/${folder}`]);
   // On another machine, a run's adapter is loaded only if the command names it.
   const [, adapter] = testCase.words.flatMap((word, i, words) =>

@@ -18,7 +18,7 @@ const gate: Gate = gateOf([
       folder: 'b/run 1',
       violations: [
         { key: 'k1', sentence: 'stale read' },
-        { key: 'k2', sentence: 'lost write' },
+        { key: 'k2', sentence: 'lost write on key k2' },
       ],
     }),
   ],
@@ -197,7 +197,7 @@ describeInBrowser('the reports of a gate in a browser', ({ emptyPage }) => {
       ['1.500', 'error'],
       ['0.000', 'error'],
     ]);
-    expect(cases[1]?.[2]).toMatch(/<\/script><b>[^]*key k1: stale read\n- key k2: lost write[^]*--seed 1/);
+    expect(cases[1]?.[2]).toMatch(/<\/script><b>[^]*key k1: stale read\n- lost write on key k2[^]*--seed 1/);
   });
 
   it('the page fits a phone, and its policy allows its style', async () => {
