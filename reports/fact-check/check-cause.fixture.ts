@@ -64,7 +64,7 @@ export function checkCause(run: TestRun, found: Counterexample, sentence: string
   const results = shown.filter((call) => call === culprit || !['write', 'add'].includes(call.f));
   const shownAt = Math.min(found.to, Math.max(...results.map(({ endTime }) => endTime)));
   let earliest = 0;
-  for (const step of steps.filter((each) => !/^(?:the first of )?\d+ other /.test(each))) {
+  for (const step of steps.filter((each) => !/^after \d+ earlier faults$|^\d+ other /.test(each))) {
     const matches = [
       ...involved.filter((call) => namesCall(step, call, culprit)),
       ...nemesis.filter((call) => call.startTime <= shownAt && describes(step, call, run)),
@@ -93,7 +93,7 @@ export function checkCause(run: TestRun, found: Counterexample, sentence: string
       call.startTime <= found.to,
   );
   const unnamed = injections.filter((call) => !steps.some((step) => describes(step, call, run)));
-  const others = Number(/(\d+) other faults/.exec(stepsText)?.[1] ?? 0);
+  const others = Number(/(\d+) earlier faults/.exec(stepsText)?.[1] ?? 0);
   if (unnamed.length > others || others >= Math.max(1, injections.length))
     problems.push(
       `${unnamed.length} of ${injections.length} faults are not named, but the sentence says ${others}`,

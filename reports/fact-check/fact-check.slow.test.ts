@@ -101,7 +101,7 @@ it.each<[string, RegExp, string]>([
   ['a value that was not read', /(?<=read )\d+/, '999'],
   ['a link that was not cut', /from n\d and/, 'from'],
   ['a leader that did not lead', /while \w+ leads/, 'while n4 leads'],
-  ['faults that are left out', /^.*(?=, [\w ]+ at n\d: )/, '1000 other faults'],
+  ['faults that are left out', /^.*(?=, [\w ]+ at n\d: )/, 'after 1000 earlier faults'],
 ])('the fact check of why notices %s', async (_, pattern, replacement) => {
   let edited = 0;
   for await (const run of runsOf(objects['register'] as ObjectUnderTest, 7)) {

@@ -285,7 +285,7 @@ export const guesses: readonly Form[] = [
       );
     },
   ),
-  form`no fault had been applied yet, so the violation does not need one`(({ nemesis, culprit }) =>
+  form`no fault had been applied yet, so this wrong answer does not need one`(({ nemesis, culprit }) =>
     nemesis.every((call) => !(call.f in faultNames) || precedes(culprit, call)),
   ),
   form`missing write-back: ${operation} had not completed when ${operation} began, so only some nodes may have had its value. A read must write its value to a majority before returning it`(

@@ -4,6 +4,7 @@ import type { CheckResult } from '../../checkers/checker.ts';
 import { isOnlyMissing } from '../../checkers/consistency/missing-data.ts';
 import type { Counterexample, ViolationShape } from '../../checkers/counterexample.ts';
 import type { History } from '../../checkers/history/history.ts';
+import { operationRef } from '../../checkers/operation-reference.ts';
 import { plural } from '../../checkers/plural.ts';
 import type { TestRun } from '../../harness/run/finished-run.ts';
 import { keyText, valueText } from '../text/operation-text.ts';
@@ -56,7 +57,16 @@ export function withoutShape({ sentence, happened }: Counterexample): string {
 }
 
 export interface ViolationSection {
-  readonly name: 'observed' | 'reasons' | 'mentioned' | 'details' | 'first' | 'faults' | 'nodes' | 'causes';
+  readonly name:
+    | 'observed'
+    | 'reasons'
+    | 'mentioned'
+    | 'details'
+    | 'own-faults'
+    | 'first'
+    | 'faults'
+    | 'nodes'
+    | 'causes';
   readonly title: string;
   /** Complete sentences, safe to print. */
   readonly lines: readonly string[];
@@ -72,8 +82,10 @@ export function violationSections(
 ): ViolationSection[] {
   const { reasonsTitle, details } = shownViolation(counterexample);
   const onset = onsetOf(run, counterexample);
-  const period = { from: onset.from, to: certainAt(run.history, onset) };
-  const faults = describeFaultsBetween(run.history, run.plan, period, run.history.node(onset.culprit));
+  // A heading names its operation unless that is the counterexample's own wrong answer.
+  const other =
+    onset === counterexample ? undefined : withOperationNumbers(operationRef(onset.culprit), run.history);
+  const isSeparate = certainAt(run.history, onset) < counterexample.from;
   const states = nodeStates(run, onset);
   // `why` may have followed any of the violations.
   const isGuessedAbove = isRepetition(run, counterexample) && run.watched?.explanation === undefined;
@@ -86,14 +98,22 @@ export function violationSections(
     ['reasons', reasonsTitle, counterexample.because],
     ['mentioned', 'Other operations mentioned', mentionedOperations(counterexample, run.history)],
     ['details', title, lines],
+    ['own-faults', 'Faults during these operations', isSeparate ? faultLines(run, counterexample) : []],
     ['first', 'First wrong answer', describeWrongAnswers(run, counterexample)],
-    ['faults', 'Faults at that time', faults.length > 0 || isImported(run) ? faults : ['none']],
-    ['nodes', 'Node states', describeNodeStates(run.history, onset, states)],
-    ['causes', 'Possible causes (guesses, not tested)', guesses],
+    ['faults', `Faults at ${other ?? 'that time'}`, faultLines(run, onset)],
+    ['nodes', `Node states${other ? ` at ${other}` : ''}`, describeNodeStates(run.history, onset, states)],
+    ['causes', `Possible causes${other ? ` of the answer to ${other}` : ''} (guesses, not tested)`, guesses],
   ];
   return sections.flatMap(([name, heading, clauses]) =>
     clauses.length === 0 ? [] : [{ name, title: heading, lines: clauses.map(sentence) }],
   );
+}
+
+function faultLines(run: TestRun, violation: Counterexample): readonly string[] {
+  const { history, plan } = run;
+  const period = { from: violation.from, to: certainAt(history, violation) };
+  const faults = describeFaultsBetween(history, plan, period, history.node(violation.culprit));
+  return faults.length > 0 || isImported(run) ? faults : ['none'];
 }
 
 /** The state before these operations, and how many others were removed. */

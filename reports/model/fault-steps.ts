@@ -76,7 +76,9 @@ export function faultSteps(
   });
   const omitted = all.length - spans.length;
   const others =
-    omitted === 0 ? [] : [{ at: all[0]?.from ?? 0, text: `the first of ${omitted} other faults` }];
+    omitted === 0
+      ? []
+      : [{ at: Math.min(...steps.map(({ at }) => at)), text: `after ${omitted} earlier faults` }];
   const abandoned = abandonedOutages(history, since, until).flatMap(({ node, from, to }): TimedStep[] => [
     { at: from, text: `kill ${node} (for a corruption that was then skipped)` },
     ...(to < until

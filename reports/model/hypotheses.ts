@@ -119,7 +119,7 @@ function causeAfterRestart({ shape, mayBeLost, context = [] }: Counterexample): 
 function noFault(run: TestRun, counterexample: Counterexample): string[] {
   return mayHave('fault', run, counterexample)
     ? []
-    : ['No fault had been applied yet, so the violation does not need one.'];
+    : ['No fault had been applied yet, so this wrong answer does not need one.'];
 }
 
 /** What must have been in a run for a guess to make sense. */

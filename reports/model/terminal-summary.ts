@@ -94,8 +94,8 @@ function contextOf(run: TestRun): string[] {
   const [counterexample] = result.counterexamples ?? [];
   if (counterexample !== undefined) {
     if (isImported(run)) return [];
-    const sections = violationSections(counterexample, run).filter(
-      ({ name }) => name === 'first' || name === 'faults',
+    const sections = violationSections(counterexample, run).filter(({ name }) =>
+      ['own-faults', 'first', 'faults'].includes(name),
     );
     return [...sections.map(({ title, lines }) => `${title}: ${lines.join(' ')}`), ...unconnectedNodes(run)];
   }

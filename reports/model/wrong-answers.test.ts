@@ -81,6 +81,21 @@ it('finds the first wrong answer on a key that is not among those explained', as
   expect(wrongPeriod(run)).toMatchObject({ from: 1.001e9, to: 16.001e9 });
 });
 
+it('tells the faults of a counterexample from those of an earlier wrong answer', async () => {
+  const early = ['n1 write y 1', 'n1 write y 2', 'n2 read y 1', 'n2 read y 2'];
+  const checked = await scriptedRun([...early, deaf, ...writes, 'n2 read x 1', 'n1 read x 2']);
+  const counterexamples = (checked.result.counterexamples ?? []).toSorted((a, b) => b.from - a.from);
+  const run = { ...checked, result: { ...checked.result, counterexamples } };
+  const markdown = String(markdownReport.render(run)[0]?.content);
+  for (const text of [
+    markdown,
+    terminalSummary(run, terminal),
+    violation(new RunView(run))?.markup.replaceAll(/<[^>]*>/g, ''),
+  ])
+    expect(text).toMatch(/Faults during these operations\W*Partition.*Faults at operation 3\W*None/s);
+  expect(markdown).toMatch(/causes of the answer to operation 3 .*this wrong answer does not need one/s);
+});
+
 it('keeps the fault of a loss that follows an unrelated stale read', async () => {
   const loss = ['n1 write y 1', 'n1 write y 2', kill('n1'), start('n1'), 'n1 cas y [1,3]'];
   const run = await scriptedRun([...writes, 'n2 read x 1', 'n2 read x 2', ...loss]);
@@ -98,6 +113,9 @@ it('counts the ended faults that it does not list', async () => {
   expect(terminalSummary(run, terminal)).toMatch(
     /that time: Kill: n2 .*Clock: n1 .* 96 more faults had ended/,
   );
+  const [found] = run.result.counterexamples ?? [];
+  assert(found);
+  expect(causeSentence(run, found)).toContain('write 2 at n1, after 97 earlier faults, kill n3');
 });
 
 describe('acknowledged data', () => {
