@@ -1,7 +1,7 @@
 // The messages that led to a breach of Raft's rules. They show it better than the nodes' logs do.
 
 import { scenesOf } from '../../../checkers/raft/story.ts';
-import { momentText } from '../../../reports/text/time-text.ts';
+import { sceneTime } from '../../../reports/model/raft-steps.ts';
 import type { TestRun } from '../../run/finished-run.ts';
 import type { LogExcerpt } from '../../run/observers/explanation.ts';
 import { readRaftRecording } from '../../run/raft/recording-file.ts';
@@ -19,7 +19,7 @@ export async function raftMessages(
   if (breach === undefined) return undefined;
   const recording = raftEvidence?.recording ?? (await readRaftRecording(directory));
   const lines = (recording === undefined ? [] : scenesOf(recording, breach)).map(
-    ({ time, from, text }) => `[${time < 0 ? 'startup' : momentText(time)}] ${from} ${text}`,
+    (scene) => `${sceneTime(scene)}: ${scene.from} ${scene.text}`,
   );
   return lines.length === 0 ? undefined : { title: `Raft messages that led to ${breach.rule}`, lines };
 }
