@@ -177,7 +177,10 @@ const hashicorpRaftBugs: readonly KnownBug[] = [
   {
     number: 18,
     about: '#695: a heartbeat races with the main loop',
-    matches: (found) => is(found, 'invariant: term-decreased', 'invariant: diverged'),
+    // A candidate that is set back to its old term accepts entries which its vote request, sent after them, does not have.
+    matches: (found) =>
+      is(found, 'invariant: term-decreased', 'invariant: diverged') ||
+      printed(found, /had stored entry \d+ of term \d+, and then asked for votes/),
   },
   {
     number: 19,
