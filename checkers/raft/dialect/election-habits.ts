@@ -109,7 +109,7 @@ export class ElectionSurvey {
 
   result(): ElectionHabits {
     const grantsWithOldTerm = this.#oldTerm.reaches(1 / 5);
-    const asksTwice = !this.#rounds.winsInOneRound && (this.#rounds.asksTwice || grantsWithOldTerm);
+    const asksTwice = this.#rounds.asksTwice || grantsWithOldTerm;
     return {
       voters: this.#voters,
       showsSentVotes: this.#showsSentVotes,

@@ -31,11 +31,11 @@ it('takes no request that is repeated after a restart for a second round', () =>
   expect(c.rules()).toEqual(['two-votes']);
 });
 
-it('finds a second vote among repeated requests, if the first election took one round', () => {
+it('accepts unmarked pre-votes, which the first election skips', () => {
   const c = cluster();
   for (const candidate of ['n1', 'n3']) c.ask(candidate, 'n2', 2, [1, 1]);
   elect(c, 'n3', 'n2', 2);
-  expect(c.rules()).toEqual(['two-votes']);
+  expect(c.findings()).toMatchObject({ breaches: [], doubts: [{ what: 'single votes' }] });
 });
 
 it.each([

@@ -2,7 +2,7 @@
 // it. A node that forgets its term repeats its requests after a restart, and a voter that forgets its vote grants a late request.
 
 import { DefaultMap } from '../collections.ts';
-import { isUnread, type RaftEvent, type Transfer, type VoteRequest } from '../events.ts';
+import { type RaftEvent, type Transfer, type VoteRequest } from '../events.ts';
 import { Poll } from './poll.ts';
 
 /** What a node has done since it last started or won an election. */
@@ -15,11 +15,7 @@ class Candidacy {
   readonly grantedTerms = new Set<number>();
   /** The terms for which it has clearly held a first round. */
   readonly preparedTerms = new Set<number>();
-  /** The terms for which it repeated a request after some grant. */
-  readonly termsAfterGrant = new Set<number>();
   hasGrant = false;
-  /** A leader may have told it to skip the first round, or that round may be unread. */
-  mayHideRound = false;
 }
 
 class Life {
@@ -33,12 +29,6 @@ export class RoundSurvey {
   readonly #lives = new DefaultMap<string, Life>(() => new Life());
   readonly #clearRounds = new Poll();
   readonly #possibleRounds = new Poll();
-  #winsInOneRound = false;
-
-  /** Some node certainly won without pre-votes, and without a transfer of leadership. */
-  get winsInOneRound(): boolean {
-    return this.#winsInOneRound;
-  }
 
   /** A transfer skips the first round. A repeated election looks like two rounds, but does not happen every time. */
   get asksTwice(): boolean {
@@ -56,23 +46,20 @@ export class RoundSurvey {
     else if (message.type === 'append' && message.term > life.ledTerm) this.#addWin(message.term, life);
     else if (message.type === 'append-reply' && message.success)
       life.followedTerm = Math.max(life.followedTerm, message.term);
-    else life.candidacy.mayHideRound ||= isUnread(message);
   }
 
   #addWin(term: number, life: Life): void {
-    const { grantedTerms, hasGrant, preparedTerms, termsAfterGrant, mayHideRound } = life.candidacy;
+    const { grantedTerms, hasGrant, preparedTerms } = life.candidacy;
     life.ledTerm = term;
     life.candidacy = new Candidacy();
     if (!hasGrant) return;
     this.#clearRounds.add(preparedTerms.has(term));
     this.#possibleRounds.add(preparedTerms.has(term) || grantedTerms.has(term - 1));
-    this.#winsInOneRound ||= !mayHideRound && !termsAfterGrant.has(term);
   }
 }
 
 function addRequest(voter: string, { term, last, omitsIndex }: VoteRequest, life: Life): void {
-  const { asked, grants, hasGrant, preparedTerms, termsAfterGrant } = life.candidacy;
-  if (hasGrant && asked.has(voter)) termsAfterGrant.add(term);
+  const { asked, grants, preparedTerms } = life.candidacy;
   asked.set(voter, term);
   if (grants.of(term).has(voter)) preparedTerms.add(term);
   // A real request may leave after its sender has begun to follow or lead, but its log has no entry of that term.
@@ -81,14 +68,10 @@ function addRequest(voter: string, { term, last, omitsIndex }: VoteRequest, life
 }
 
 function addReceived({ peer, message }: Transfer, candidacy: Candidacy): void {
-  if (message.type === 'vote') return;
-  if (message.type !== 'vote-reply') {
-    candidacy.mayHideRound = true;
-  } else if (message.granted) {
-    candidacy.hasGrant = true;
-    const term = candidacy.asked.get(peer);
-    if (term === undefined) return;
-    candidacy.grantedTerms.add(term);
-    candidacy.grants.of(message.term ?? term).add(peer);
-  }
+  if (message.type !== 'vote-reply' || !message.granted) return;
+  candidacy.hasGrant = true;
+  const term = candidacy.asked.get(peer);
+  if (term === undefined) return;
+  candidacy.grantedTerms.add(term);
+  candidacy.grants.of(message.term ?? term).add(peer);
 }
