@@ -14,30 +14,29 @@ interface Recorded {
   readonly plan: JudgedPlan;
 }
 
-const longWaitMs = 5_000;
-
 /** Such a trial is finished. A false alarm costs only time, and nodes that spin reach a limit in little simulated time. */
 export function isOverdue(trial: Recorded): boolean {
   const isRecovering = new Timeline(trial.history, trial.plan, []).indexOf('recovery') !== Infinity;
-  return isRecovering || hasWaited(trial, 1_000) || awaitsMajority(trial);
+  return isRecovering || hasWaited(trial, 1_000);
 }
 
 /** If such a trial cannot be finished, its campaign is unknown. A shorter wait may be an ordinary failover or restart. */
 export function isLongOverdue(trial: Recorded): boolean {
-  return hasWaited(trial, longWaitMs) || awaitsMajority(trial);
+  return hasWaited(trial, 5_000);
 }
 
 /** Whether a healthy majority owes a write. A leader and a follower that are stuck may exchange messages as fast as they can. */
-function awaitsMajority({ history, plan }: Recorded): boolean {
+function awaitsMajority({ history, plan }: Recorded, minWaitMs: number): boolean {
   if (plan.nodesAvailableWithMajority === undefined) return false;
   const run = judgedRun(plan, history, { exits: [] }, true);
-  const dueAt = run.timeline.lastWriteAt(history.length) + longWaitMs * nanosPerMs;
-  return healthyPeriods(run, longWaitMs * nanosPerMs).some(({ to }) => history.time(to) >= dueAt);
+  const dueAt = run.timeline.lastWriteAt(history.length) + minWaitMs * nanosPerMs;
+  return healthyPeriods(run, minWaitMs * nanosPerMs).some(({ to }) => history.time(to) >= dueAt);
 }
 
-/** Whether the trial has waited this long for its end after the last heal, or for a node or a write after an earlier one. */
+/** Whether the trial has waited this long for its majority, for its end after the last heal, or for a node or a write after an earlier one. */
 function hasWaited({ history, plan }: Recorded, minWaitMs: number): boolean {
   if (history.length === 0) return false;
+  if (awaitsMajority({ history, plan }, minWaitMs)) return true;
   const timeline = new Timeline(history, plan, []);
   // The history shows neither the wait for nodes without clients nor a control run.
   if (timeline.indexOf('final') !== Infinity) return true;

@@ -132,11 +132,14 @@ function strikesFrom(options: StormOptions, storm: Storm, count: number, damage:
     );
   };
   const delayMs = Math.ceil(-gap * electionMs * Math.log(1 - stream.fork('wait').draw(0)));
-  return deferred((time) =>
-    time < storm.endsAt
-      ? afterRareStep({ steps, delayMs, timeoutMs: Math.ceil(maxStepWait * electionMs) }, strikeAt)
-      : aftermath(options, storm, drawLastStrike(storm.arsenal, damage, stream.source())),
-  );
+  const wait = { steps, delayMs, timeoutMs: Math.ceil(maxStepWait * electionMs) };
+  const unlessOver = (goOn: () => OpGenerator): OpGenerator =>
+    deferred((time) =>
+      time < storm.endsAt
+        ? goOn()
+        : aftermath(options, storm, drawLastStrike(storm.arsenal, damage, stream.source())),
+    );
+  return unlessOver(() => afterRareStep(wait, (step) => unlessOver(() => strikeAt(step))));
 }
 
 /** If the majority takes no write, the storm ends there, since the next strike could free a node that is stuck. */

@@ -101,6 +101,7 @@ describe('the rest of the opening', () => {
   it('has a trial for each class of bugs that the system can have', () => {
     expect(names()).toEqual([
       'storms',
+      'isolated leader',
       'small thresholds and catching up',
       'healthy majority',
       'other settings',
@@ -129,7 +130,7 @@ describe('the rest of the opening', () => {
   });
 
   it('keeps the leader cut off until another node has taken over, also if that takes half a minute', () => {
-    const config = part('isolated leader', withoutCuts);
+    const config = part('isolated leader');
     expect(callsOf(config)).toEqual([
       'start-partition leader',
       'await-write',
@@ -220,10 +221,7 @@ describe('the rest of the opening', () => {
     expect(names(changes).includes('restarts')).toBe(nemesis?.includes('kill') !== true);
   });
 
-  it('keeps the scripts for what storms cannot reach', () => {
-    expect(names({ timing: { startMs: 20_000, latencyMs: 5 }, declaresRaft: true })).toContain(
-      'isolated leader',
-    );
+  it('keeps the script for a store that must be asked for its snapshots', () => {
     expect(names({ faults: [...cluster.faults, 'snapshot'] })).toContain('snapshot for a deposed leader');
   });
 

@@ -123,10 +123,9 @@ export function firstPart(search: OpeningSearch): Script & { readonly name: stri
   return { name, steps: [...blackout(search), ...measuring], workloads: lossWorkloads };
 }
 
-/** Storms take its place once the time of a failover is known. */
+/** A storm moves on right after the new leader's first write, but the old one may go wrong seconds later. */
 export function isolatedLeader(search: OpeningSearch): Script {
   const { startMs, failoverMs } = search.timing ?? assumedTiming;
-  if (failoverMs !== undefined && stormsStrikeWith(search, ['partition'])) return { steps: [] };
   const mayFailOver = search.nodeNames.length >= 3 && (failoverMs !== undefined || startMs >= slowStartMs);
   const aim = mayFailOver ? firstAim(search, ['partition'], atLeader) : undefined;
   const steps = strike(aim, awaitWriteCall, twoLeadersMs);
