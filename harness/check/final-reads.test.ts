@@ -49,7 +49,9 @@ describe.each<[string, string, unknown, unknown, string[]]>([
   });
 
   it('find a write that no node has', async () => {
-    expect(await verdictWith(finalRead('n1', null), finalRead('n2', null))).toMatch(/^INVALID: lost/);
+    // The set's own checker calls it lost only if it is still gone after another write.
+    const headline = flags.includes('stale') ? /^INVALID: missing element/ : /^INVALID: lost/;
+    expect(await verdictWith(finalRead('n1', null), finalRead('n2', null))).toMatch(headline);
   });
 });
 

@@ -15,7 +15,6 @@
 #include "disk/name-calls.h"
 #include "disk/paths.h"
 #include "disk/submitted-writes.h"
-#include "network/steps.h"
 #include "support/hash-table.h"
 #include "support/per-run.h"
 #include "support/posix.h"
@@ -135,7 +134,6 @@ bool interceptDiskCall(Thread *thread) {
   Machine *machine = thread->process->machine;
   if (machine->disk != NULL) evictAfterExit(machine->disk);
   if (isTool(thread) || (call.kind = classify(thread, call.path)) == NO_DISK_CALL) return false;
-  noteDiskCall(machine);
   if (!thread->isRepeat && stallForTrigger(thread, countCall(machine, &call))) return true;
   return machine->disk != NULL && failDiskCall(thread, call.kind);
 }

@@ -28,6 +28,7 @@ static PER_RUN struct {
   bool isPending, isUnsynced;
   u64 left;
   const Machine *awaitedDisk;
+  u64 diskCallsBefore;
   const Machine *from, *to;
 } stepAlarm;
 
@@ -47,7 +48,12 @@ void setStepAlarm(u64 delay) {
 void setDiskAlarm(const Machine *machine) {
   stepAlarm.isPending = false;
   stepAlarm.awaitedDisk = machine;
+  stepAlarm.diskCallsBefore = diskCallCount(machine);
   stepAlarm.from = stepAlarm.to = NULL;
+}
+
+static bool isWatched(const Machine *machine) {
+  return (watch.machines >> machine->number & 1) != 0;
 }
 
 static void ring(const Machine *from, const Machine *to, bool isUnsynced) {
@@ -60,12 +66,10 @@ static void ring(const Machine *from, const Machine *to, bool isUnsynced) {
   noticeSignal(watch.listener, NULL, SIGWINCH);
 }
 
-void noteDiskCall(const Machine *machine) {
-  if (machine == stepAlarm.awaitedDisk && watch.listener != NULL) ring(machine, machine, false);
-}
-
-static bool isWatched(const Machine *machine) {
-  return (watch.machines >> machine->number & 1) != 0;
+void checkDiskAlarm(void) {
+  const Machine *machine = stepAlarm.awaitedDisk;
+  if (machine == NULL || !isWatched(machine)) return;
+  if (diskCallCount(machine) > stepAlarm.diskCallsBefore) ring(machine, machine, false);
 }
 
 static u64 magnitudeOf(size_t size) {

@@ -16,7 +16,8 @@ void watchSteps(u64 watched, u64 quietTime, Process *listener);
 void setStepAlarm(u64 delay);
 /** Likewise, but it goes off as this machine next changes its disk. */
 void setDiskAlarm(const Machine *machine);
-void noteDiskCall(const Machine *machine);
+/** Call this once a node's system call has been counted. */
+void checkDiskAlarm(void);
 void noteStep(const Machine *from, const Machine *to, size_t size);
 void noteReceipt(const Machine *from, const Machine *to, size_t size);
 /** The sender and the receiver of the step that set off the alarm, and whether it left data unsynced; nothing if the alarm is pending. */

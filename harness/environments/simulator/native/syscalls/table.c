@@ -33,6 +33,7 @@
 #include "network/interface-calls.h"
 #include "network/option-calls.h"
 #include "network/socket-calls.h"
+#include "network/steps.h"
 #include "sandbox/image-mounts.h"
 #include "support/fail.h"
 #include "support/per-run.h"
@@ -347,7 +348,9 @@ void handleCall(Thread *thread) {
     countCallOfExecutable(thread);
     delayIfSlow(thread);
     noticeOutput(thread);
-    if (interceptDiskCall(thread)) return;
+    const bool isIntercepted = interceptDiskCall(thread);
+    checkDiskAlarm();
+    if (isIntercepted) return;
   }
   (call == NULL ? callMissing : call->handle)(thread);
 }
