@@ -24,8 +24,6 @@ interface Witness {
   readonly others: number;
   /** When the current lap began, or the key was last renewed in it. */
   readonly inLapSince: number | undefined;
-  /** In 0.6.0, the first failover was part of the time limit. It now makes the test longer, so the key is renewed after it. */
-  readonly failover?: 'begun' | 'ended';
 }
 
 export const withWitnessKey: Wrapper = wrapper<Witness>(
@@ -55,11 +53,8 @@ function witnessAfter(witness: Witness, { type, f, key, value = null, time, ext 
     return { ...witness, others: 0, due: f === 'read' && value !== null ? 'write' : undefined };
   }
   if (type !== 'invoke') return witness;
-  const mark = ext?.[addedField];
-  if (mark === 'failover') return { failover: 'begun', ...witness };
-  if (witness.failover === 'begun')
-    return { ...witness, failover: 'ended', due: due ?? 'read', inLapSince: undefined };
-  if (mark !== 'lap') return inLapSince === undefined ? witness : { ...witness, inLapSince: undefined };
+  if (ext?.[addedField] !== 'lap')
+    return inLapSince === undefined ? witness : { ...witness, inLapSince: undefined };
   if (inLapSince === undefined) return { ...witness, inLapSince: time };
   return time - inLapSince < maxLapNanos ? witness : { ...witness, due: due ?? 'read', inLapSince: time };
 }

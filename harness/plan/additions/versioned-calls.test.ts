@@ -102,18 +102,6 @@ describe('the witness key of a test for 0.6', () => {
     },
   );
 
-  it.each<[string, NonNullable<Habits['forgets']>, boolean]>([
-    ['outlives a long first failover', (writtenAt, at) => at > writtenAt + 60, false],
-    ['shows a loss in the first failover', (writtenAt, at) => writtenAt < 10 && at >= 10, true],
-  ])('%s', (_, forgets, isLost) => {
-    const plan = planWith(
-      {},
-      { warmUpMs: 5_000, timeLimitMs: 45_000, failoverTimeoutMs: 20_000, rate: 10, skipCalls: ['cas'] },
-    );
-    const { ops } = historyUnder(plan, { forgets, refuses: (_op, at) => at > 5 && at < 25 });
-    expect(ops.findLast(({ key }) => key === 'k0')?.value).toEqual(isLost ? null : expect.any(Number));
-  });
-
   it.each([2, 5, 50])('still shows a loss at a rate of %d', (rate) => {
     expect(lastRead({ rate }, { forgets: (writtenAt, at) => writtenAt < 40 && at >= 40 })).toBeNull();
   });
