@@ -71,7 +71,8 @@ describe.skipIf(process.platform !== 'linux')('a Raft store', { timeout: 400_000
     const first = await place.start(...test, ...storms.split(' '), '--without', 'failover', '--out', 'first');
     expect(first.exitCode).toBe(exitCodes.valid);
     // Without the simulator's alarms, each strike would wait for two elections.
-    expect(Number(/partition applied (\d+)/.exec(first.stdout)?.[1])).toBeGreaterThan(16);
+    const [, partitions, pauses] = /under (\d+) partitions, (\d+) pause/.exec(first.stdout) ?? [];
+    expect(Number(partitions) + Number(pauses)).toBeGreaterThan(16);
     await place.start(...test, '--faults', 'first/latest', '--out', 'again');
     const mainPhase = async (out: string) => (await saved(out, 'history.jsonl')).split('"recovery"')[0];
     expect(await mainPhase('again')).toBe(await mainPhase('first'));
