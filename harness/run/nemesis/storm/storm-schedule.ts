@@ -133,13 +133,13 @@ function strikesFrom(options: StormOptions, storm: Storm, count: number, damage:
   };
   const delayMs = Math.ceil(-gap * electionMs * Math.log(1 - stream.fork('wait').draw(0)));
   const wait = { steps, delayMs, timeoutMs: Math.ceil(maxStepWait * electionMs) };
-  const unlessOver = (goOn: () => OpGenerator): OpGenerator =>
-    deferred((time) =>
-      time < storm.endsAt
-        ? goOn()
-        : aftermath(options, storm, drawLastStrike(storm.arsenal, damage, stream.source())),
-    );
-  return unlessOver(() => afterRareStep(wait, (step) => unlessOver(() => strikeAt(step))));
+  const end = deferred(() =>
+    aftermath(options, storm, drawLastStrike(storm.arsenal, damage, stream.source())),
+  );
+  // A step comes between two milliseconds, where a list of calls could not repeat the last strike.
+  const react = (step: Step | undefined): OpGenerator =>
+    deferred((time) => (time < storm.endsAt ? strikeAt(step) : phases(sleep(1), end)));
+  return deferred((time) => (time < storm.endsAt ? afterRareStep(wait, react) : end));
 }
 
 /** If the majority takes no write, the storm ends there, since the next strike could free a node that is stuck. */
