@@ -8,7 +8,7 @@ import { countText } from '../text/safe-text.ts';
 import { asSentence } from './describe-violation.ts';
 import { runFacts } from './run-facts.ts';
 
-/** Only valid verdicts state a count. That of a file mentions its failed reads itself. */
+/** Only valid verdicts state a count. A file's verdict already mentions its failed reads. */
 export function uncheckedText(run: TestRun): string | undefined {
   const { result, verdict } = run;
   if (verdict.conclusion !== 'valid') return undefined;
