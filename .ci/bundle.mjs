@@ -5,7 +5,7 @@ import { readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import { build } from 'rolldown';
 import { writePackageFilter } from './package-files.mjs';
-import { bundles, dist, manifest, root } from './project.mjs';
+import { bundles, dist, root } from './project.mjs';
 
 const out = join(dist, 'bundle');
 
@@ -88,8 +88,8 @@ const { output } = await build({
     Object.entries(bundles).map(([name, entry]) => [name, join(dist, `${entry}.js`)]),
   ),
   platform: 'node',
-  // The Redis adapters that `init` copies import ioredis, so it is installed instead of bundled.
-  external: ['vitest', ...Object.keys(manifest.dependencies)],
+  // The Redis adapters that `init` copies import ioredis, so bundling it would make two copies.
+  external: ['vitest', 'ioredis'],
   plugins: [addresses, ...replacements, licenses],
   logLevel: 'warn',
   checks: { ineffectiveDynamicImport: false },

@@ -4,7 +4,7 @@
 // declarations need no type checker. TypeScript infers the others, and sees only the declarations of the modules that they import.
 
 import { readFileSync } from 'node:fs';
-import { dirname, join, relative, sep } from 'node:path';
+import { dirname, join, relative } from 'node:path';
 import { isolatedDeclarationSync } from 'rolldown/experimental';
 import ts from 'typescript';
 import { dist, manifest, relativeImports, root, writeFile } from './project.mjs';
@@ -44,16 +44,9 @@ function inferredDeclarations(source) {
   return code;
 }
 
-// Some types are inferred from schemas, and users do not install the package that defines those.
-const schemaTypes = join(dist, 'vendor/valibot');
-const readValibot = (file) => readFileSync(join(root, 'node_modules/valibot', file), 'utf8');
-writeFile(`${schemaTypes}.d.ts`, `/*\n${readValibot('LICENSE.md')}*/\n${readValibot('dist/index.d.mts')}`);
-
 const sources = new Set(entryPoints);
 for (const source of sources) {
   const code = annotatedDeclarations(source) ?? inferredDeclarations(source);
-  const output = join(dist, relative(root, source).replace(/ts$/, 'd.ts'));
-  const vendored = relative(dirname(output), `${schemaTypes}.js`).replaceAll(sep, '/');
-  writeFile(output, code.replaceAll(/(["'])valibot\1/g, `'${vendored}'`));
+  writeFile(join(dist, relative(root, source).replace(/ts$/, 'd.ts')), code);
   for (const specifier of relativeImports(code)) sources.add(join(dirname(source), specifier));
 }

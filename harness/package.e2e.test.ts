@@ -195,16 +195,24 @@ describe('the packed package', () => {
 
   const readInstalled = (path: string) => readFile(join(directory, 'node_modules/faultline', path), 'utf8');
 
-  it('depends on exactly the packages that its files import, and bundles none of those', async () => {
+  /** Earlier releases installed these, so users' code may import them without declaring them. */
+  const releasedDependencies = ['execa', 'fflate', 'tar', 'undici', 'valibot', 'yargs'];
+
+  it.each(releasedDependencies)("lets a user's code import %s", async (name) => {
+    const args = ['--input-type=module', '--eval', `import '${name}'`];
+    expect(await execa('node', args, { cwd: directory, reject: false })).toMatchObject({ exitCode: 0 });
+  });
+
+  it('otherwise depends on exactly the packages that its files import, and bundles none of those', async () => {
     const dependencies = Object.keys(JSON.parse(await readInstalled('package.json')).dependencies);
     const modules = paths.filter((path) => /^dist\/.*\.[jt]s$/.test(path));
     const imports = /(?:^(?:import|export) [^\n]*from |await import\()["']([\w@][\w/-]*)["']/gm;
     const imported = (await Promise.all(modules.map(readInstalled)))
       .flatMap((code) => [...code.matchAll(imports)].map(([, name = '']) => name))
       .filter((name) => !isBuiltin(name) && !['faultline', 'vitest'].includes(name));
-    expect(new Set(imported)).toEqual(new Set(dependencies));
+    expect(new Set([...imported, ...releasedDependencies])).toEqual(new Set(dependencies));
     const bundled = await readInstalled('dist/bundle/LICENSES.txt');
-    expect(dependencies.filter((name) => bundled.includes(`\n${name}: `))).toEqual([]);
+    expect(dependencies.filter((name) => bundled.includes(`\n${name}: `))).toEqual(releasedDependencies);
   });
 
   it('has the licenses of the C libraries in its binaries', async () => {
