@@ -1,6 +1,6 @@
 // Explains why a simulated run and its replay differ, by the inputs that changed between them.
 
-import { readSimulationFacts, type SimulationFacts } from '../../environments/simulator/launch.ts';
+import { readSimulationFacts, type SimulationFacts } from '../../environments/simulator/simulation-facts.ts';
 import { describeProjectChanges, readComposeRecord } from '../../plan/user-files/compose-file.ts';
 import { readSavedRun } from '../../run/run-directory/read-run.ts';
 import { changedFiles, changedVariables } from './input-files.ts';

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { singleLine } from '../../../reports/text/safe-text.ts';
 import { writeReports } from '../../check/write-reports.ts';
 import { isolationAdvice } from '../../environments/simulator/isolation-advice.ts';
-import { readSimulationFacts, type SimulationFacts } from '../../environments/simulator/launch.ts';
+import { readSimulationFacts, type SimulationFacts } from '../../environments/simulator/simulation-facts.ts';
 import type { SavedConfig } from '../../plan/config/saved-config.ts';
 import { dueEndMs } from '../../plan/faults/main-end.ts';
 import { invokedFaultCalls, withFaultCalls } from '../../plan/faults/variations.ts';

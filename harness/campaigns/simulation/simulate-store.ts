@@ -14,10 +14,10 @@ import {
   launch,
   requireSimulator,
   type Simulation,
-  type SimulationFacts,
   simulatorFailure,
 } from '../../environments/simulator/launch.ts';
 import { recordedSetup } from '../../environments/simulator/recorded-setup.ts';
+import { type SimulationFacts } from '../../environments/simulator/simulation-facts.ts';
 import { parseSavedConfig, type SavedConfig } from '../../plan/config/saved-config.ts';
 import { identityOf } from '../../plan/config/test-of-run.ts';
 import { faultFileText, recordedFaults } from '../../plan/faults/recorded-faults.ts';

@@ -3,8 +3,8 @@
 import { unpackImage } from '../../../docker/unpack/image-cache.ts';
 import type { NodeSoftware } from '../../core/environment.ts';
 import type { UnpackedImage } from '../../core/images/image-config.ts';
-import type { SimulationFacts } from '../../environments/simulator/launch.ts';
 import { recordedSetup } from '../../environments/simulator/recorded-setup.ts';
+import type { SimulationFacts } from '../../environments/simulator/simulation-facts.ts';
 import type { SavedConfig } from '../../plan/config/saved-config.ts';
 import { systemOfConfig } from '../../plan/system-image.ts';
 

@@ -7,8 +7,8 @@ import { defined } from '../../core/defined.ts';
 import { UsageError } from '../../core/errors.ts';
 import { shellWords } from '../../core/process/shell-words.ts';
 import { rememberStart, wasStartedHere } from '../../core/started-here.ts';
-import { readSimulationFacts } from '../../environments/simulator/launch.ts';
 import { useRecordedSetup } from '../../environments/simulator/recorded-setup.ts';
+import { readSimulationFacts } from '../../environments/simulator/simulation-facts.ts';
 import type { SavedConfig } from '../../plan/config/saved-config.ts';
 import { isSystemFile } from '../../plan/user-files/system-file.ts';
 

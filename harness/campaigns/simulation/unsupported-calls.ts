@@ -1,6 +1,6 @@
 // Tells the user about system calls that failed only because the simulator lacks them.
 
-import type { UnsupportedCall } from '../../environments/simulator/launch.ts';
+import type { UnsupportedCall } from '../../environments/simulator/simulation-facts.ts';
 import type { HarnessProblem } from '../../run/finished-run.ts';
 
 /** Undefined if there were no such calls. */

@@ -4,7 +4,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { plural } from '../../../checkers/plural.ts';
 import { writeReports } from '../../check/write-reports.ts';
-import { readSimulationFacts } from '../../environments/simulator/launch.ts';
+import { readSimulationFacts } from '../../environments/simulator/simulation-facts.ts';
 import type { SavedConfig } from '../../plan/config/saved-config.ts';
 import { findingText, type KeptFinding } from '../../plan/faults/saved-finding.ts';
 import type { TestRun } from '../../run/finished-run.ts';

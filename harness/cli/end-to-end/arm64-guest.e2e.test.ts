@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { scriptPath } from '../../core/process/script-path.ts';
-import type { SimulationFacts } from '../../environments/simulator/launch.ts';
 import { expectConformance } from '../../environments/simulator/native/conformance.fixture.ts';
+import type { SimulationFacts } from '../../environments/simulator/simulation-facts.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
 import { describeGuest, type Guest, guestTimeoutMs, startGuest } from './guest.fixture.ts';
 

@@ -6,7 +6,7 @@ import type { History } from '../../../checkers/history/history.ts';
 import type { Json } from '../../../checkers/json.ts';
 import { defined } from '../../core/defined.ts';
 import { UsageError } from '../../core/errors.ts';
-import { readSimulationFacts } from '../../environments/simulator/launch.ts';
+import { readSimulationFacts } from '../../environments/simulator/simulation-facts.ts';
 import type { PlanSummary } from '../../run/finished-run.ts';
 import { readSavedRun } from '../../run/run-directory/read-run.ts';
 import { testVersions } from '../additions/table.ts';

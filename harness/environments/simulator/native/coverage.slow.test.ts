@@ -6,7 +6,7 @@ import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { testsNeed } from '../../../../cluster/built-in/scenarios/process-node.fixture.ts';
 import { goCompilers } from '../go-versions.fixture.ts';
-import type { SimulationFacts } from '../launch.ts';
+import type { SimulationFacts } from '../simulation-facts.ts';
 import {
   buildTimeoutMs,
   canSimulate,

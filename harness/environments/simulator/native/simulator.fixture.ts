@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { execa, execaSync } from 'execa';
 import { architectureOf } from '../../../core/process/architectures.ts';
-import type { SimulationFacts } from '../launch.ts';
+import type { SimulationFacts } from '../simulation-facts.ts';
 import { isSupported, simulatorFor } from '../simulator-binary.ts';
 
 export const built = fileURLToPath(
