@@ -27,6 +27,8 @@ const adapter = 'harness/api/adapter.ts';
 
 it.each([
   ['docs/adapter-reference.md', 'Store', adapter],
+  ['docs/adapter-reference.md', 'PinnedFields', 'harness/api/pinned-adapter.ts'],
+  ['docs/adapter-reference.md', 'PinnedNodeFields', 'harness/api/pinned-adapter.ts'],
   ['docs/adapter-reference.md', 'NodeLike', adapter],
   ['docs/adapter-reference.md', 'NodeInRole', adapter],
   ['docs/configuration.md', 'GateConfig', 'harness/campaigns/gate/gate-config.ts'],

@@ -9,7 +9,7 @@ import { root } from './documents.fixture.ts';
 
 const file = join(root, 'program.mts');
 const imports =
-  "import { type Adapter, defineAdapter, defineConfig, run, type StoreNode, storeSystem, type TestConfig } from 'faultline';\n";
+  "import { type Adapter, defineAdapter, defineConfig, type PinnedAdapter, run, type Store, type StoreNode, type StoreRole, storeSystem, type TestConfig } from 'faultline';\n";
 let text = '';
 
 const service = ts.createLanguageService({
@@ -40,6 +40,10 @@ function errorsOf(code: string): readonly string[] {
 
 const adapter = (members: string, typeArguments = ''): string =>
   `defineAdapter${typeArguments}({ name: 'kv', ${members} })`;
+
+const pinned = `faultline: '0.8', fixedPrimary: true, start: ({ name }) => [name],
+  roles: { db: { own: 1, protoFiles: ['raft.proto'], start: ({ name }) => [name] } },
+  faults: { flush: { about: '', own: 1, start: ({ name }) => name, stop() {} } }`;
 
 describe('an editor', { timeout: 300_000 }, () => {
   it.each([
@@ -72,6 +76,9 @@ describe('the compiler', { timeout: 300_000 }, () => {
     ["run({ workload: 'set', nemesis: 'kill' })", /'string' is not assignable/],
     ["run({ workload: 'set', system: { name: 'kv' } })", /system|System/],
     [adapter('strat: () => []'), /'strat' does not exist/],
+    [adapter("faultline: '0.8', fixedPrimry: true"), /'fixedPrimry' does not exist/],
+    [adapter("faultline: '0.8', fixedPrimary: 'yes'"), /'string' is not assignable/],
+    ["const kv: PinnedAdapter = { name: 'kv' }", /'faultline' is missing/],
   ])('gives one error for %s', (code, error) => {
     expect(errorsOf(code)).toEqual([expect.stringMatching(error)]);
   });
@@ -104,6 +111,15 @@ describe('the compiler', { timeout: 300_000 }, () => {
     adapter('start() { return [this.name]; }'),
     adapter("faultline: '0.8', own: { flags: ['-v'] }, start() { return this.own.flags; }"),
     "class Kv implements Adapter { name = 'kv'; faultline = { runs: 0 }; own(key: string) { return key; } } storeSystem(new Kv())",
+    ...['faultline', 'own', 'fixedPrimary', 'protoFiles'].map(
+      (member) =>
+        `class Kv implements Store, Adapter, StoreRole { private ${member} = 1; name = 'kv'; start() { return []; } } storeSystem(new Kv()); defineAdapter(new Kv())`,
+    ),
+    `class Flush { private own = 1; about = ''; start() {} stop() {} } ${adapter('faults: { flush: new Flush() }')}`,
+    adapter(pinned),
+    `storeSystem({ name: 'kv', ${pinned} })`,
+    `const kv: PinnedAdapter = { name: 'kv', ${pinned} }; run({ workload: 'set', system: kv }); defineAdapter(kv)`,
+    "class Kv implements PinnedAdapter { faultline = '0.8'; name = 'kv'; start() { return []; } } storeSystem(new Kv())",
     "const kv: Adapter & { faultline: number; own(key: string): string } = { name: 'kv', faultline: 1, own: (key) => key }",
     adapter(
       "async leads(node, signal) { return (await this.status?.(node, signal))?.role === 'leader'; }, connect: () => ({ n: 1 }), read: ({ n }) => n",

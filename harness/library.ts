@@ -8,6 +8,7 @@ import { verdictText } from '../reports/model/verdict-text.ts';
 import type { Store, StoreNode } from './api/adapter.ts';
 import type { StoreWithRoles } from './api/adapter-roles.ts';
 import type { EnvironmentProvider, LocalOptions } from './api/environment.ts';
+import type { PinnedAdapter } from './api/pinned-adapter.ts';
 import type { RunOptions, TestRun } from './api/run.ts';
 import type { System } from './api/system.ts';
 import { fullVerdict } from './campaigns/gate/assert-linearizable.ts';
@@ -54,11 +55,11 @@ export { Stream } from './core/random.ts';
 export * from './run/generator/parts.ts';
 export { imperfect, perfect, perfectInfo, quick, simulate } from './run/generator/simulate.ts';
 
-export type { AdapterConfig, TestConfig };
+export type { AdapterConfig, PinnedAdapter, TestConfig };
 
 /** Turns an adapter into a `System`. `directory` contains the store's binary and everything that it needs. `image` replaces the image of the newest version. */
 export function storeSystem<Connection = StoreNode>(
-  adapter: Store<Connection> | StoreWithRoles<Connection>,
+  adapter: Store<Connection> | StoreWithRoles<Connection> | PinnedAdapter<Connection>,
   directory?: string,
   image?: string,
 ): System {

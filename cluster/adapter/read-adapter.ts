@@ -1,5 +1,6 @@
 // Reads an adapter by the rules of the version that it was written for.
 
+import type { PinnedFields } from '../../harness/api/pinned-adapter.ts';
 import { UsageError } from '../../harness/core/errors.ts';
 import { findNewerPin, parsePin } from '../../harness/core/pinned-versions.ts';
 import { readUnpinned } from '../released/adapter/read-unpinned.ts';
@@ -23,7 +24,7 @@ export function readAdapter(written: unknown, subject: string, source?: string):
 function readByVersion(written: unknown, source: string | undefined): AdapterReading | string {
   if (typeof written !== 'object' || written === null)
     return `must export an object as its default export; ${minimalAdapter}`;
-  const adapter = written as StoreWithRoles;
+  const adapter = written as StoreWithRoles & Partial<PinnedFields>;
   const pin = parsePin(adapter.faultline);
   if (pin === undefined) return findNewerPin(adapter.faultline) ?? readUnpinned(adapter, source);
   const hasSteps = stepFields.some((field) => Reflect.get(adapter, field) !== undefined);

@@ -78,6 +78,11 @@ describe('the public API', () => {
     expect(breaks).toEqual([expect.stringContaining('pass another argument')]);
   });
 
+  it('refuses a new field of an adapter without a pin', () => {
+    const { breaks } = compareApi(released, [...itemsOfApi(), { line: 'Store.pool?: object' }]);
+    expect(breaks).toEqual([expect.stringContaining('PinnedFields')]);
+  });
+
   it('reaches no internal type', () => {
     const isInternal = ({ file }: ApiItem): boolean =>
       file !== undefined && !publicFiles.some((path) => relative(root, file).startsWith(path));

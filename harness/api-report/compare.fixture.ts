@@ -11,6 +11,9 @@ export interface Differences {
 /** The objects that users' functions receive. An adapter may keep a member of its own on them, under any name. */
 const receivedMember = /^(?:StoreNode|NodeInRole|StoreEndpoint|ActionContext)\.\w+(?:\?| or undefined)?: /;
 
+/** The types of adapters without a pin. A class that implements one may have a private member under any other name. */
+const unpinnedMember = /^(?:Store|StoreRole|StoreWithRoles|Adapter)\.\w+\?: /;
+
 const pathOf = (line: string): string => line.replace(/(?:\?| or undefined)?: .*/, '');
 
 export function compareApi(released: readonly string[], items: readonly ApiItem[]): Differences {
@@ -23,12 +26,15 @@ export function compareApi(released: readonly string[], items: readonly ApiItem[
   const newDemands = items.filter(
     ({ required }) => required && oldOwners.has(required.owner) && !oldPaths.has(required.path),
   );
-  const newReceived = [...now].filter((line) => receivedMember.test(line) && !oldPaths.has(pathOf(line)));
+  const newMembers = [...now].filter((line) => !oldPaths.has(pathOf(line)));
+  const newReceived = newMembers.filter((line) => receivedMember.test(line));
+  const newUnpinned = newMembers.filter((line) => unpinnedMember.test(line));
   return {
     breaks: [
       ...[...old].filter((line) => !now.has(line)).map((line) => `gone or changed: ${line}`),
       ...newDemands.map(({ line }) => `new, but not optional: ${line}`),
       ...newReceived.map((line) => `new on an object that users receive; pass another argument: ${line}`),
+      ...newUnpinned.map((line) => `new without a pin; declare it in PinnedFields: ${line}`),
     ],
     additions: [...now].filter((line) => !old.has(line)).toSorted(),
   };

@@ -1,6 +1,7 @@
 // The adapter interface for systems whose nodes differ.
 
 import type { Store, StoreNode } from './adapter.ts';
+import type { PinnedFields } from './pinned-adapter.ts';
 
 /** Fields that describe the clients or the whole system, and so cannot differ by role. */
 export const systemFields = [
@@ -22,7 +23,7 @@ export const systemFields = [
   'cas',
   'strictCas',
   'objects',
-] as const satisfies readonly (keyof Store)[];
+] as const satisfies readonly (keyof Store | keyof PinnedFields)[];
 
 export const restartPolicies = ['no', 'always', 'unless-stopped', 'on-failure'] as const;
 

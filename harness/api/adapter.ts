@@ -96,14 +96,7 @@ export interface StoreCall {
  * call opens a new one, except after a definite error with `--keep-connections`. Each call must be a single attempt: a client library that retries turns one operation into two.
  */
 export interface Store<Connection = StoreNode> {
-  /**
-   * The version of Faultline that the adapter was written for, such as `'0.8'`. With it, an unknown or malformed field is an error.
-   * A value that is not a version is taken for the adapter's own member.
-   */
-  readonly faultline?: unknown;
   readonly name: string;
-  /** The adapter's own state and helpers. Faultline never reads it. */
-  readonly own?: unknown;
   /** Names of the ports that a node listens on besides `client` and `peer`. */
   readonly ports?: readonly string[];
   /** Default port numbers, such as `{ client: 6379 }`, used to connect to a cluster that is already running. */
@@ -149,11 +142,6 @@ export interface Store<Connection = StoreNode> {
    */
   raftMessage?(message: Readonly<Record<string, unknown>>, label: string): object | undefined;
   /**
-   * The `.proto` files for the nodes' gRPC calls, relative to the adapter. Default: those under the adapter's directory and the working
-   * directory. Without `faultline`, anything but a list of paths is taken for the adapter's own member.
-   */
-  readonly protoFiles?: unknown;
-  /**
    * Set if the store must acknowledge a write within the recovery timeout while a majority is up and connected, and the other
    * nodes are down or cut off. Default: `true` with `raft: true`.
    */
@@ -164,11 +152,6 @@ export interface Store<Connection = StoreNode> {
   readonly egress?: boolean;
   /** Set if the store has no leader. Without this or `leads`, Faultline infers a leader from the traffic. */
   readonly leaderless?: boolean;
-  /**
-   * `true` if no node ever takes over from the primary, so that tests do not wait for a failover. `raft: true` overrides it.
-   * Without `faultline`, it is taken for the adapter's own member.
-   */
-  readonly fixedPrimary?: unknown;
   /** The default faults, in `--nemesis` syntax: `['partition', 'kill:all', 'kill:leader']`. */
   readonly usualFaults?: readonly string[];
   /** Patterns that must never appear in a node's log, such as `/panic|assertion failed|DATA RACE/`. A match is a violation. */
@@ -289,8 +272,6 @@ export interface StoreStatus {
 export interface StoreFault {
   /** A one-line description. */
   readonly about: string;
-  /** The fault's own state and helpers. Faultline never reads it. */
-  readonly own?: unknown;
   start(node: StoreNode, signal: AbortSignal): unknown;
   stop(node: StoreNode, signal: AbortSignal): unknown;
   /** Whether the fault is active on this node. By default, it counts as active once `start` returns. */

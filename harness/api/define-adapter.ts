@@ -2,6 +2,7 @@
 
 import type { StoreNode } from './adapter.ts';
 import type { Adapter } from './adapter-actions.ts';
+import type { PinnedFields, PinnedRoles } from './pinned-adapter.ts';
 import type { SettingValue } from './system.ts';
 
 /** Other names stay allowed, because a program may compute them. */
@@ -49,6 +50,9 @@ type KnownNode<Name, Port extends string, Setting extends string, Parts> = [Name
 // oxlint-disable-next-line typescript/no-explicit-any, typescript/no-generated-empty-object-type -- `ThisType` is an empty marker
 type OwnFunctions = ThisType<Adapter<any, any> & { readonly own: any }>;
 
+/** The second member lets an adapter without a pin use these names for other things. */
+type OptionalPin = (PinnedFields & PinnedRoles) | object;
+
 /** Accepts every `Adapter`. */
 type InferredAdapter<
   Connection,
@@ -69,7 +73,8 @@ type InferredAdapter<
   ): Connection | Promise<Connection>;
 } & {
   [Each in NodeFunction]?: WithNode<Adapter[Each], KnownNode<Name, Port, Setting, Parts>>;
-} & OwnFunctions;
+} & OwnFunctions &
+  OptionalPin;
 
 /**
  * Returns the adapter unchanged. TypeScript infers the connection's type from `connect`, the state's from `state`, and the names of a

@@ -31,7 +31,7 @@ async function pinOf(path: string): Promise<unknown> {
   const { default: adapter } = (await import(path)) as { default: StoreWithRoles };
   return adapter.compose === undefined
     ? storeSystem(adapter).pin
-    : readAdapter(adapter, path).adapter.faultline;
+    : Reflect.get(readAdapter(adapter, path).adapter, 'faultline');
 }
 
 it.each([
