@@ -1,6 +1,7 @@
 // Guesses from an adapter's text whether it reads a misshapen or misspelled member, which must be known before its code runs.
 
 import { isRecord } from '../../adapter/field-shapes.ts';
+import { capturedObject } from './captured-variable.ts';
 
 const sources = new WeakMap<object, string>();
 
@@ -13,13 +14,9 @@ export function rememberSource(adapter: unknown, text: string): void {
 export function readsMember(adapter: object, name: string): boolean {
   // Only such a name can follow a dot, and stand in the patterns below.
   if (!/^\w+$/.test(name)) return false;
-  const owners = inheritanceOf(adapter);
-  const members = owners.flatMap(ownValues);
-  const nested = members.flatMap(membersOf);
-  const functions = [adapter.constructor, ...members, ...nested, ...nested.flatMap(membersOf)];
   return (
-    functions.some((each) => typeof each === 'function' && readsInFunction(codeOf(String(each)), name)) ||
-    owners.some((each) => readsInFile(codeOf(sources.get(each) ?? ''), name))
+    functionsOf(adapter).some((each) => readsInFunction(codeOf(String(each)), name)) ||
+    inheritanceOf(adapter).some((each) => readsInFile(codeOf(sources.get(each) ?? ''), name))
   );
 }
 
@@ -31,7 +28,7 @@ export function readsUnobservably(adapter: object, source: string, name: string)
   const inMethods = methods.flatMap((each) =>
     typeof each === 'function' ? readers(codeOf(String(each)), name) : [],
   );
-  if (inMethods.includes('this')) return true;
+  if (inMethods.includes('this') || readsOriginal(adapter, name)) return true;
   const copied = copiedVariables(code);
   if ([...readers(code, name), ...inMethods].some((each) => copied.includes(each))) return true;
   const topLevel = code
@@ -44,13 +41,35 @@ export function readsUnobservably(adapter: object, source: string, name: string)
   );
 }
 
-/** The variables that the exported literal spreads at its own level. */
+/** Whether a function reads the member from the object that it was written in, of which the adapter may be a copy. */
+function readsOriginal(adapter: object, name: string): boolean {
+  return functionsOf(adapter).some((each) =>
+    readers(codeOf(String(each)), name).some((variable) => {
+      const owner = capturedObject(each, variable);
+      return owner !== undefined && functionsOf(owner).includes(each) && Reflect.get(owner, name) === true;
+    }),
+  );
+}
+
+/** Its class, its functions, and the functions in members such as `objects` and `faults`. */
+function functionsOf(adapter: object): readonly unknown[] {
+  const members = inheritanceOf(adapter).flatMap(ownValues);
+  const nested = members.flatMap(membersOf);
+  const values = [adapter.constructor, ...members, ...nested, ...nested.flatMap(membersOf)];
+  return values.filter((each) => typeof each === 'function');
+}
+
+/** The variables that the export spreads at its own level, or merges with `Object.assign`. */
 function copiedVariables(code: string): readonly string[] {
   const head = `export\\s+default|module\\.exports\\s*=|const\\s+${exportedVariable(code)}\\s*(?::[^=]*)?=`;
-  const [, literal = ''] = new RegExp(`(?:${head})\\s*(?:\\w+\\()?(\\{[^]*)`).exec(code) ?? [];
+  const expression = new RegExp(`(?:${head})\\s*(?:\\w+\\()?((?:\\{|Object\\.assign\\()[^]*)`);
+  const [, text = ''] = expression.exec(code) ?? [];
+  const tokens = text.startsWith('{')
+    ? /[{}[\]()]|\.\.\.(\w+)(?=\s*[,}])/g
+    : /[{}[\]()]|(?<![\w.])(\w+)(?=\s*[,)])/g;
   const variables: string[] = [];
   let depth = 0;
-  for (const [token, variable] of literal.matchAll(/[{}[\]()]|\.\.\.(\w+)(?=\s*[,}])/g)) {
+  for (const [token, variable] of text.matchAll(tokens)) {
     if (variable === undefined) depth += '{[('.includes(token) ? 1 : -1;
     else if (depth === 1) variables.push(variable);
     if (depth === 0) break;

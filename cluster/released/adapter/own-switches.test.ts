@@ -83,6 +83,24 @@ it('leaves the adapter usable, and ignores reads between runs', async () => {
 
 const imported = { raft: true, start: (): string[] => [String(imported.raft)] };
 
+function madeByFactory(raft: boolean): object {
+  const original = { raft, objects: { set: { add: (): boolean => original.raft, read() {} } } };
+  return original;
+}
+
+const features = { raft: true };
+
+it.each<[string, object, readonly string[]]>([
+  ['the original', imported, ['raft']],
+  ["a factory's original", madeByFactory(true), ['raft']],
+  ['an original whose switch is off', madeByFactory(false), []],
+  ["another object's switch", { start: () => [String(features.raft)] }, []],
+  ["another object's settings", { start: () => [JSON.stringify(config.raft)] }, []],
+  ['a parameter', { start: (node: { raft: string }) => [node.raft] }, []],
+])('needs no source for a copy whose function reads %s', async (_, base, names) => {
+  expect(await ownSwitchesOf({ ...plain, ...base, raft: true })).toEqual(names);
+});
+
 class Imported {
   readonly raft: boolean = true;
   readonly flags = [String(this.raft)];
@@ -97,6 +115,8 @@ it.each<[string, (adapter: object) => object, readonly string[]]>([
   ['const flags = () => base.raft; const kv = { ...ports, f() {}, ...base };', Object, ['raft']],
   ['const ms = () => config.raft; const kv = { files: () => ({ ...config }) };', Object, []],
   ['const kv = { ...imported };', (adapter) => ({ ...adapter, ...imported }), ['raft']],
+  ['const flags = () => base.raft; const kv = Object.assign({}, base, { name });', Object, ['raft']],
+  ['const ms = () => config.raft; const kv = Object.assign({}, base, { f: () => g(config) });', Object, []],
   ['const kv = new Imported();', (adapter) => Object.assign(new Imported(), adapter), ['raft']],
   ['const flags = () => kv.raft;', Object, []],
   ['const ms = config.raft.electionMs;', Object, []],
