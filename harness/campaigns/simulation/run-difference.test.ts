@@ -2,7 +2,7 @@ import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { areIdentical, areIdenticalUntil, firstDifference } from './run-difference.ts';
+import { areIdentical, areIdenticalUntil, firstDifference, stoppedAtNs } from './run-difference.ts';
 import { saveCalls } from './saved-calls.ts';
 
 let directory: string;
@@ -80,4 +80,13 @@ it('compares a stopped run only in the seconds before its stop', async () => {
   expect(await areIdenticalUntil(one, two, 0.5e9)).toBe(false);
   expect(await areIdenticalUntil(one, two, 1.5e9)).toBe(true);
   expect(await areIdenticalUntil(one, two, 2.5e9)).toBe(false);
+});
+
+it.each([
+  ['0.8.0', '{"simulatedMs":2500,"signaled":true,"signaledAtNs":2000000123}', 2_000_000_123],
+  ['0.7.0', '{"simulatedMs":2500,"signaled":true}', 2.5e9],
+  ['a complete run', '{"simulatedMs":2500,"signaled":false}', undefined],
+])('reads the time of the stop from the facts of %s', async (_, facts, expected) => {
+  await writeFile(join(directory, 'simulation.json'), facts);
+  expect(await stoppedAtNs(directory)).toBe(expected);
 });
