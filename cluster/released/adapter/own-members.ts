@@ -28,9 +28,8 @@ export function readsUnobservably(adapter: object, source: string, name: string)
   const inMethods = methods.flatMap((each) =>
     typeof each === 'function' ? readers(codeOf(String(each)), name) : [],
   );
-  if (inMethods.includes('this') || readsOriginal(adapter, name)) return true;
-  const copied = copiedVariables(code);
-  if ([...readers(code, name), ...inMethods].some((each) => copied.includes(each))) return true;
+  if (inMethods.includes('this')) return true;
+  if (readsOriginal(adapter, code, name)) return true;
   const topLevel = code
     .split('\n')
     .filter((line) => /^(?:const|let|var|if)\b(?!.*(?:=>|function))/.test(line));
@@ -41,12 +40,17 @@ export function readsUnobservably(adapter: object, source: string, name: string)
   );
 }
 
-/** Whether a function reads the member from the object that it was written in, of which the adapter may be a copy. */
-function readsOriginal(adapter: object, name: string): boolean {
+/** Whether the member is read from an object that it may have been copied from, such as a base adapter or a factory's options. */
+function readsOriginal(adapter: object, code: string, name: string): boolean {
+  const entries = exportedEntries(code);
+  const ownEntry = entries.find((entry) => entry.split(':')[0] === name);
+  const isSpread = (variable: string): boolean => entries.includes(`...${variable}`);
+  if (ownEntry === undefined && readers(code, name).some(isSpread)) return true;
+  const mayBeCopied = ownEntry !== `${name}:true`;
   return functionsOf(adapter).some((each) =>
     readers(codeOf(String(each)), name).some((variable) => {
-      const owner = capturedObject(each, variable);
-      return owner !== undefined && functionsOf(owner).includes(each) && Reflect.get(owner, name) === true;
+      const owner = capturedObject(each, variable) ?? {};
+      return Reflect.get(owner, name) === true && (mayBeCopied || functionsOf(owner).includes(each));
     }),
   );
 }
@@ -59,22 +63,19 @@ function functionsOf(adapter: object): readonly unknown[] {
   return values.filter((each) => typeof each === 'function');
 }
 
-/** The variables that the export spreads at its own level, or merges with `Object.assign`. */
-function copiedVariables(code: string): readonly string[] {
+/** The entries of the exported literal, such as `...base` and `raft:true`, without white space or what is nested in them. */
+function exportedEntries(code: string): readonly string[] {
   const head = `export\\s+default|module\\.exports\\s*=|const\\s+${exportedVariable(code)}\\s*(?::[^=]*)?=`;
-  const expression = new RegExp(`(?:${head})\\s*(?:\\w+\\()?((?:\\{|Object\\.assign\\()[^]*)`);
-  const [, text = ''] = expression.exec(code) ?? [];
-  const tokens = text.startsWith('{')
-    ? /[{}[\]()]|\.\.\.(\w+)(?=\s*[,}])/g
-    : /[{}[\]()]|(?<![\w.])(\w+)(?=\s*[,)])/g;
-  const variables: string[] = [];
+  const [, body = ''] = new RegExp(`(?:${head})\\s*(?:\\w+\\()?\\{([^]*)`).exec(code) ?? [];
+  let text = '';
   let depth = 0;
-  for (const [token, variable] of text.matchAll(tokens)) {
-    if (variable === undefined) depth += '{[('.includes(token) ? 1 : -1;
-    else if (depth === 1) variables.push(variable);
-    if (depth === 0) break;
+  for (const character of body.replaceAll(/\s/g, '')) {
+    if ('}])'.includes(character)) depth--;
+    if (depth < 0) break;
+    if (depth === 0) text += character;
+    if ('{[('.includes(character)) depth++;
   }
-  return variables;
+  return text.split(',');
 }
 
 /** A copy can stand in for it as `this`. A class instance may have private members. */

@@ -88,13 +88,14 @@ function madeByFactory(raft: boolean): object {
   return original;
 }
 
-const features = { raft: true };
+const options = { raft: true };
+const withOptions = (adapter: object): object => ({ ...adapter, start: () => [String(options.raft)] });
 
 it.each<[string, object, readonly string[]]>([
   ['the original', imported, ['raft']],
   ["a factory's original", madeByFactory(true), ['raft']],
   ['an original whose switch is off', madeByFactory(false), []],
-  ["another object's switch", { start: () => [String(features.raft)] }, []],
+  ['its options', withOptions(options), ['raft']],
   ["another object's settings", { start: () => [JSON.stringify(config.raft)] }, []],
   ['a parameter', { start: (node: { raft: string }) => [node.raft] }, []],
 ])('needs no source for a copy whose function reads %s', async (_, base, names) => {
@@ -115,8 +116,12 @@ it.each<[string, (adapter: object) => object, readonly string[]]>([
   ['const flags = () => base.raft; const kv = { ...ports, f() {}, ...base };', Object, ['raft']],
   ['const ms = () => config.raft; const kv = { files: () => ({ ...config }) };', Object, []],
   ['const kv = { ...imported };', (adapter) => ({ ...adapter, ...imported }), ['raft']],
-  ['const flags = () => base.raft; const kv = Object.assign({}, base, { name });', Object, ['raft']],
-  ['const ms = () => config.raft; const kv = Object.assign({}, base, { f: () => g(config) });', Object, []],
+  ['const kv = { ...base, raft: base.raft ?? true };', Object, []],
+  ['const raft = base.raft ?? true; const kv = { ...base, raft };', Object, []],
+  ['const kv = Object.assign({}, base, { raft: base.raft ?? true });', Object, []],
+  ['const kv = Object.assign({}, options, { start });', withOptions, ['raft']],
+  ['const kv = { raft: options.raft, start };', withOptions, ['raft']],
+  ['const kv = { raft: true, start };', withOptions, []],
   ['const kv = new Imported();', (adapter) => Object.assign(new Imported(), adapter), ['raft']],
   ['const flags = () => kv.raft;', Object, []],
   ['const ms = config.raft.electionMs;', Object, []],
