@@ -116,6 +116,8 @@ describe('the compiler', { timeout: 300_000 }, () => {
         `class Kv implements Store, Adapter, StoreRole { private ${member} = 1; name = 'kv'; start() { return []; } } storeSystem(new Kv()); defineAdapter(new Kv())`,
     ),
     `class Flush { private own = 1; about = ''; start() {} stop() {} } ${adapter('faults: { flush: new Flush() }')}`,
+    adapter('start() { return [(this as Adapter & { binary: string }).binary]; }'),
+    'type Given = Parameters<typeof defineAdapter>[0]; interface Options extends Given { binary: string }',
     adapter(pinned),
     `storeSystem({ name: 'kv', ${pinned} })`,
     `const kv: PinnedAdapter = { name: 'kv', ${pinned} }; run({ workload: 'set', system: kv }); defineAdapter(kv)`,

@@ -48,10 +48,13 @@ type KnownNode<Name, Port extends string, Setting extends string, Parts> = [Name
 
 /** The type of `this`, through which an adapter's functions call each other. A type parameter here would be fixed before it is inferred. */
 // oxlint-disable-next-line typescript/no-explicit-any, typescript/no-generated-empty-object-type -- `ThisType` is an empty marker
-type OwnFunctions = ThisType<Adapter<any, any> & { readonly own: any }>;
+type OwnFunctions = ThisType<Adapter<any, any> & { readonly own?: any }>;
 
-/** The second member lets an adapter without a pin use these names for other things. */
-type OptionalPin = (PinnedFields & PinnedRoles) | object;
+/**
+ * `object` lets an adapter without a pin use these names for other things. In `Parameters<typeof defineAdapter>`, `Erased` is `unknown`,
+ * and there must be no union, since programs extend that type.
+ */
+type OptionalPin<Erased> = unknown extends Erased ? unknown : (PinnedFields & PinnedRoles) | object;
 
 /** Accepts every `Adapter`. */
 type InferredAdapter<
@@ -73,8 +76,7 @@ type InferredAdapter<
   ): Connection | Promise<Connection>;
 } & {
   [Each in NodeFunction]?: WithNode<Adapter[Each], KnownNode<Name, Port, Setting, Parts>>;
-} & OwnFunctions &
-  OptionalPin;
+} & OwnFunctions;
 
 /**
  * Returns the adapter unchanged. TypeScript infers the connection's type from `connect`, the state's from `state`, and the names of a
@@ -87,6 +89,9 @@ export function defineAdapter<
   Port extends string = never,
   Setting extends string = never,
   Parts extends string = never,
->(adapter: InferredAdapter<Connection, State, Name, Port, Setting, Parts>): Adapter<Connection, State> {
+  Erased = never,
+>(
+  adapter: InferredAdapter<Connection, State, Name, Port, Setting, Parts> & OptionalPin<Erased>,
+): Adapter<Connection, State> {
   return adapter;
 }
