@@ -17,7 +17,7 @@ import { mentionedOperations } from './mentioned-operations.ts';
 import { describeNodeStates, nodeStates } from './node-states.ts';
 import { withOperationNumbers } from './operation-numbers.ts';
 import { isImported } from './run-facts.ts';
-import { certainAt, describeWrongAnswers, isRepetition, onsetOf } from './wrong-answers.ts';
+import { beforeOnset, certainAt, describeWrongAnswers, isRepetition, onsetOf } from './wrong-answers.ts';
 
 /** Titles for the shapes whose identifiers do not read well. */
 const shapeNames: Partial<Record<ViolationShape, string>> = {
@@ -64,6 +64,7 @@ export interface ViolationSection {
     | 'details'
     | 'own-faults'
     | 'first'
+    | 'first-faults'
     | 'faults'
     | 'nodes'
     | 'causes';
@@ -82,11 +83,15 @@ export function violationSections(
 ): ViolationSection[] {
   const { reasonsTitle, details } = shownViolation(counterexample);
   const onset = onsetOf(run, counterexample);
-  // A heading names its operation unless that is the counterexample's own wrong answer.
+  const earlier = beforeOnset(run, counterexample);
+  // A heading names its operation unless that can only be the counterexample's own wrong answer.
   const other =
-    onset === counterexample ? undefined : withOperationNumbers(operationRef(onset.culprit), run.history);
+    onset === counterexample && earlier === undefined
+      ? undefined
+      : withOperationNumbers(operationRef(onset.culprit), run.history);
   const isSeparate = certainAt(run.history, onset) < counterexample.from;
   const states = nodeStates(run, onset);
+  const stateLines = describeNodeStates(run.history, onset, states);
   // `why` may have followed any of the violations.
   const isGuessedAbove = isRepetition(run, counterexample) && run.watched?.explanation === undefined;
   const guesses = isGuessedAbove ? [] : hypotheses(run, onset, states);
@@ -96,12 +101,13 @@ export function violationSections(
   const sections: [ViolationSection['name'], string, readonly string[]][] = [
     ['observed', 'Observed', counterexample.observed],
     ['reasons', reasonsTitle, counterexample.because],
-    ['mentioned', 'Other operations mentioned', mentionedOperations(counterexample, run.history)],
+    ['mentioned', 'Other operations mentioned', mentionedOperations(counterexample, run.history, stateLines)],
     ['details', title, lines],
     ['own-faults', 'Faults during these operations', isSeparate ? faultLines(run, counterexample) : []],
     ['first', 'First wrong answer', describeWrongAnswers(run, counterexample)],
+    ['first-faults', 'Faults at the first wrong answer', earlier ? faultLines(run, earlier) : []],
     ['faults', `Faults at ${other ?? 'that time'}`, faultLines(run, onset)],
-    ['nodes', `Node states${other ? ` at ${other}` : ''}`, describeNodeStates(run.history, onset, states)],
+    ['nodes', `Node states${other ? ` at ${other}` : ''}`, stateLines],
     ['causes', `Possible causes${other ? ` of the answer to ${other}` : ''} (guesses, not tested)`, guesses],
   ];
   return sections.flatMap(([name, heading, clauses]) =>

@@ -95,7 +95,7 @@ function contextOf(run: TestRun): string[] {
   if (counterexample !== undefined) {
     if (isImported(run)) return [];
     const sections = violationSections(counterexample, run).filter(({ name }) =>
-      ['own-faults', 'first', 'faults'].includes(name),
+      ['own-faults', 'first', 'first-faults', 'faults'].includes(name),
     );
     return [...sections.map(({ title, lines }) => `${title}: ${lines.join(' ')}`), ...unconnectedNodes(run)];
   }

@@ -42,6 +42,12 @@ describe('stale reads that began before the clock of their node was skewed', asy
     expect(text).not.toMatch(/skewed clock|Clock: n2/);
   });
 
+  it('describe an operation that only the node states mention', () => {
+    expect(explanationText(run)).toMatch(
+      /mentioned:.*Operation 3, process \d+ on n2: read → 1.*n2 answered operation 3/s,
+    );
+  });
+
   it('have a band from the first to the last', () => {
     for (const section of [nodes(view), timeline(view)])
       expect(section?.markup).toContain('Wrong answers from 5.001 s to 7.001 s');
@@ -96,11 +102,11 @@ it('tells the faults of a counterexample from those of an earlier wrong answer',
   expect(markdown).toMatch(/causes of the answer to operation 3 .*this wrong answer does not need one/s);
 });
 
-it('keeps the fault of a loss that follows an unrelated stale read', async () => {
+it('keeps the faults of both a loss and an unrelated stale read before it', async () => {
   const loss = ['n1 write y 1', 'n1 write y 2', kill('n1'), start('n1'), 'n1 cas y [1,3]'];
-  const run = await scriptedRun([...writes, 'n2 read x 1', 'n2 read x 2', ...loss]);
+  const run = await scriptedRun([deaf, ...writes, 'n2 read x 1', 'n2 read x 2', ...loss]);
   expect(terminalSummary(run, terminal)).toMatch(
-    /Operation 3 on key x.*of this kind is operation 7 on key y.*\n.*Kill: n1/,
+    /Operation 3 on key x.*of this kind is operation 7 on key y.*\nFaults at the first wrong answer: Partition(?!.*Kill).*\nFaults at operation 7: Kill: n1/,
   );
 });
 

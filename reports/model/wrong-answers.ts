@@ -75,8 +75,20 @@ export function onsetOf(run: TestRun, violation: Counterexample): Counterexample
   if (isRepetition(run, violation)) return violation;
   const followsAny = isStale(violation) && result.counterexamples?.includes(violation);
   const first = followsAny ? wrongPeriod(run)?.first : inOrder(history, ofSameKind(run, violation))[0];
-  if (first === undefined || first.culprit === violation.culprit) return violation;
-  return { ...violation, ...spanOf(history, first.operations), ...first };
+  return first === undefined || first.culprit === violation.culprit
+    ? violation
+    : movedTo(history, violation, first);
+}
+
+/** The violation, moved to the run's first wrong answer. Undefined if that is its onset, or the report has already shown it. */
+export function beforeOnset(run: TestRun, violation: Counterexample): Counterexample | undefined {
+  const first = isRepetition(run, violation) ? undefined : wrongPeriod(run)?.first;
+  if (first === undefined || first.culprit === onsetOf(run, violation).culprit) return undefined;
+  return movedTo(run.history, violation, first);
+}
+
+function movedTo(history: History, violation: Counterexample, answer: WrongAnswer): Counterexample {
+  return { ...violation, ...spanOf(history, answer.operations), ...answer };
 }
 
 /** Clauses, the last of which names the moment of {@link onsetOf}. Empty if the violation says it all. */

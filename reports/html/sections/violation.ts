@@ -108,7 +108,7 @@ function explanation(counterexample: Counterexample, view: RunView): Html {
 <p class="scripted"><a href="${operationAddress(history, counterexample.culprit)}">Show in the timeline</a></p>
 ${lists('reasons')}
 ${isOpen ? lists('details') : undefined}
-${lists('own-faults', 'first', 'faults')}
+${lists('own-faults', 'first', 'first-faults', 'faults')}
 ${guarded(() => cluster(counterexample, view))}
 ${lists('nodes')}
 ${causes.length === 0 ? undefined : html`<div class="guesses">${causes}</div>`}
