@@ -11,7 +11,13 @@ export function stepText(step: Step): string {
   const { message, peer } = step;
   if (step.kind === 'receive') return `receives from ${peer} ${messageText(step)}`;
   const isVote = message.type === 'vote-reply' && message.granted && !isPreVote(step);
-  return isVote ? `votes for ${peer}${inTerm(message.term)}` : `sends ${peer} ${messageText(step)}`;
+  return isVote ? `votes for ${peer}${inTerm(termOfGrant(step))}` : `sends ${peer} ${messageText(step)}`;
+}
+
+/** A grant is for the term of its request, although it may carry the term that the voter had before. */
+function termOfGrant({ message, answer }: MessageStep): number | undefined {
+  const [asked, other] = new Set(answer.requests.map((request) => request.message.term));
+  return other === undefined ? (asked ?? message.term) : message.term;
 }
 
 function inTerm(term: number | undefined): string {
@@ -27,7 +33,7 @@ function messageText(step: MessageStep): string {
       return `a ${message.isPreVote ? 'pre-vote' : 'vote'} request in term ${message.term}${log}`;
     }
     case 'vote-reply':
-      return `${message.granted ? '' : 'the refusal of '}a ${isPreVote(step) ? 'pre-vote' : 'vote'}${inTerm(message.term)}`;
+      return `${message.granted ? '' : 'the refusal of '}a ${isPreVote(step) ? 'pre-vote' : 'vote'}${inTerm(message.granted ? termOfGrant(step) : message.term)}`;
     case 'append': {
       const { term, prev, entries, commit } = message;
       const what = entries.length === 0 ? 'a heartbeat' : plural(entries.length, 'entry', 'entries');

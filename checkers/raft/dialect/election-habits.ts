@@ -1,8 +1,9 @@
 // How a store runs its elections: whether it has pre-votes, and what the terms and indexes in their messages mean.
 
-import { byLink, DefaultMap } from '../collections.ts';
+import { DefaultMap } from '../collections.ts';
 import type { Append, RaftEvent, Transfer, VoteReply, VoteRequest } from '../events.ts';
 import { RoundSurvey } from './election-rounds.ts';
+import { OldTermSurvey } from './old-term-grants.ts';
 import { Poll } from './poll.ts';
 
 export interface ElectionHabits {
@@ -39,11 +40,10 @@ export class ElectionSurvey {
   readonly #nodes = new DefaultMap<string, NodeState>(() => ({
     campaigns: new DefaultMap<number, Campaign>(() => ({})),
   }));
-  /** By voter and candidate: the terms of the requests, and the last request's term unless it was a pre-vote. */
-  readonly #asked = byLink(() => ({ terms: new Set<number>(), lastTerm: 0 }));
   readonly #rounds = new RoundSurvey();
   readonly #nextTerm = new Poll();
-  readonly #oldTerm = new Poll();
+  readonly #atVoters = new OldTermSurvey();
+  readonly #atCandidates = new OldTermSurvey();
   #showsSentVotes = false;
   #marksRequests = false;
   #marksReplies = false;
@@ -56,23 +56,24 @@ export class ElectionSurvey {
       return;
     }
     const { message, kind } = event;
-    if (message.type === 'vote') this.#addRequest(event, message, state);
-    else if (message.type === 'vote-reply') this.#addReply(event, message);
-    else if (kind === 'send' && message.type === 'append') this.#addAppend(message, state);
+    if (message.type === 'vote') {
+      this.#addRequest(event, message, state);
+      (kind === 'send' ? this.#atCandidates : this.#atVoters).addRequest(event, message);
+    } else if (message.type === 'vote-reply') {
+      this.#addReply(event, message);
+      (kind === 'send' ? this.#atVoters : this.#atCandidates).addReply(event, message);
+    } else if (kind === 'send' && message.type === 'append') {
+      this.#addAppend(message, state);
+    }
   }
 
   #addRequest(
-    { kind, node, peer }: Transfer,
+    { kind, node }: Transfer,
     { term, last, omitsIndex, isPreVote }: VoteRequest,
     state: NodeState,
   ): void {
     this.#marksRequests ||= isPreVote === true;
-    if (kind === 'receive') {
-      const asked = this.#asked.of(node).of(peer);
-      asked.terms.add(term);
-      asked.lastTerm = isPreVote ? 0 : term;
-      return;
-    }
+    if (kind === 'receive') return;
     this.#voters.add(node);
     if (isPreVote) {
       state.preVoteTerm = term;
@@ -87,14 +88,10 @@ export class ElectionSurvey {
       campaign.lastIndex = Math.max(last.index, campaign.lastIndex ?? -1);
   }
 
-  #addReply({ kind, node, peer }: Transfer, { term, granted, isPreVote }: VoteReply): void {
+  #addReply({ kind, node, peer }: Transfer, { granted, isPreVote }: VoteReply): void {
     this.#marksReplies ||= isPreVote === true;
     this.#showsSentVotes ||= kind === 'send';
-    if (!granted) return;
-    this.#voters.add(node).add(peer);
-    if (isPreVote || kind === 'receive' || term === undefined) return;
-    const { terms, lastTerm } = this.#asked.of(node).of(peer);
-    if (lastTerm > 0) this.#oldTerm.add(term < lastTerm && !terms.has(term));
+    if (granted) this.#voters.add(node).add(peer);
   }
 
   #addAppend({ term, prev }: Append, { campaigns }: NodeState): void {
@@ -108,8 +105,8 @@ export class ElectionSurvey {
   }
 
   result(): ElectionHabits {
-    const grantsWithOldTerm = this.#oldTerm.reaches(1 / 5);
-    const asksTwice = this.#rounds.asksTwice || grantsWithOldTerm;
+    const { grantsWithOldTerm } = this.#showsSentVotes ? this.#atVoters : this.#atCandidates;
+    const asksTwice = this.#rounds.asksTwice || (grantsWithOldTerm && !this.#rounds.winsWithOldTermGrants);
     return {
       voters: this.#voters,
       showsSentVotes: this.#showsSentVotes,

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { type Cluster, cluster, network } from '../cluster.fixture.ts';
+import { scenesOf } from '../story.ts';
 
 /** n1 has founded the cluster alone, so any later election may be a transfer. */
 function founded(): Cluster {
@@ -49,3 +50,32 @@ it.each([
   elect(c, 'n1', 'n3', 4);
   expect(c.findings()).toMatchObject({ breaches: [], doubts: [{ what: 'single votes' }] });
 });
+
+/** n2 says yes to a request for term 2, and replies with term 1. */
+function grantWithOldTerm(c: Cluster, candidate: string): void {
+  c.send(candidate, 'n2', { term: 2, lastLogIndex: 1, lastLogTerm: 1 });
+  c.send('n2', candidate, { term: 1, voteGranted: true });
+}
+
+it("finds a second vote if candidates win with grants that have the voter's earlier term", () => {
+  const c = founded();
+  grantWithOldTerm(c, 'n3');
+  c.append('n3', 'n2', 2, [1, 1], []);
+  c.restart('n2');
+  c.ask('n1', 'n2', 2, [1, 1]);
+  expect(c.rules()).toEqual(['two-votes']);
+  const scenes = c
+    .findings()
+    .breaches.flatMap((each) => scenesOf({ source: 'network', events: c.events }, each));
+  expect(scenes.map(({ text }) => text)).toContain('votes for n3 in term 2');
+});
+
+it.each([true, false])(
+  'takes such grants for pre-votes otherwise (a second round follows: %s)',
+  (asksAgain) => {
+    const c = cluster();
+    for (const candidate of ['n1', 'n3']) grantWithOldTerm(c, candidate);
+    if (asksAgain) elect(c, 'n3', 'n2', 2);
+    expect(c.findings()).toMatchObject({ breaches: [], doubts: [{ what: 'single votes' }] });
+  },
+);

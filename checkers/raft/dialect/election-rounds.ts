@@ -11,6 +11,10 @@ class Candidacy {
   readonly asked = new Map<string, number>();
   /** By term, the voters that said yes. */
   readonly grants = new DefaultMap<number, Set<string>>(() => new Set());
+  /** By the term that it was asking for, the voters that said yes with an earlier term. */
+  readonly oldTermGrants = new DefaultMap<number, Set<string>>(() => new Set());
+  /** The terms for which it has asked one of those voters again. */
+  readonly repeatedTerms = new Set<number>();
   /** The terms that it was asking for when a grant arrived. A pre-vote may be granted with the voter's own term, however old. */
   readonly grantedTerms = new Set<number>();
   /** The terms for which it has clearly held a first round. */
@@ -29,10 +33,16 @@ export class RoundSurvey {
   readonly #lives = new DefaultMap<string, Life>(() => new Life());
   readonly #clearRounds = new Poll();
   readonly #possibleRounds = new Poll();
+  readonly #singleRounds = new Poll();
 
   /** A transfer skips the first round. A repeated election looks like two rounds, but does not happen every time. */
   get asksTwice(): boolean {
     return this.#clearRounds.reaches(1 / 5) || this.#possibleRounds.reaches(1);
+  }
+
+  /** A grant with an earlier term is often a pre-vote. It is a vote if candidates win with it, and do not ask again. */
+  get winsWithOldTermGrants(): boolean {
+    return this.#singleRounds.reaches(4 / 5);
   }
 
   add(event: RaftEvent): void {
@@ -49,19 +59,21 @@ export class RoundSurvey {
   }
 
   #addWin(term: number, life: Life): void {
-    const { grantedTerms, hasGrant, preparedTerms } = life.candidacy;
+    const { grantedTerms, hasGrant, oldTermGrants, preparedTerms, repeatedTerms } = life.candidacy;
     life.ledTerm = term;
     life.candidacy = new Candidacy();
     if (!hasGrant) return;
     this.#clearRounds.add(preparedTerms.has(term));
     this.#possibleRounds.add(preparedTerms.has(term) || grantedTerms.has(term - 1));
+    if (oldTermGrants.of(term).size > 0) this.#singleRounds.add(!repeatedTerms.has(term));
   }
 }
 
 function addRequest(voter: string, { term, last, omitsIndex }: VoteRequest, life: Life): void {
-  const { asked, grants, preparedTerms } = life.candidacy;
+  const { asked, grants, oldTermGrants, preparedTerms, repeatedTerms } = life.candidacy;
   asked.set(voter, term);
   if (grants.of(term).has(voter)) preparedTerms.add(term);
+  if (oldTermGrants.of(term).has(voter)) repeatedTerms.add(term);
   // A real request may leave after its sender has begun to follow or lead, but its log has no entry of that term.
   const mayBeLate = last !== undefined && !omitsIndex && last.term < term;
   if (term === Math.max(life.followedTerm, life.ledTerm) && !mayBeLate) preparedTerms.add(term + 1);
@@ -73,5 +85,7 @@ function addReceived({ peer, message }: Transfer, candidacy: Candidacy): void {
   const term = candidacy.asked.get(peer);
   if (term === undefined) return;
   candidacy.grantedTerms.add(term);
-  candidacy.grants.of(message.term ?? term).add(peer);
+  const statedTerm = message.term ?? term;
+  candidacy.grants.of(statedTerm).add(peer);
+  if (statedTerm < term) candidacy.oldTermGrants.of(term).add(peer);
 }

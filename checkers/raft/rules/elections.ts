@@ -20,6 +20,8 @@ interface Ballot {
   lastReply?: MessageStep | undefined;
   /** The last replies that said yes. */
   readonly grants: MessageStep<VoteReply>[];
+  /** The step of the last unread message to the voter before a grant. It may be the request, whose term a grant need not carry. */
+  unreadBeforeGrant?: number;
   /** When the last unread message arrived: the term that had been asked for, and the step of the last unread message to the voter. */
   unread?: { readonly askedTerm: number; readonly askedAt: number };
 }
@@ -74,8 +76,10 @@ export class ElectionRules {
       number,
       message: { term, isPreVote },
     } = step;
-    const { dialect, circumstances } = this.#knowledge;
-    const { grants, askedTerm } = this.#ballots.of(node).of(peer);
+    const { dialect, circumstances, unread } = this.#knowledge;
+    const ballot = this.#ballots.of(node).of(peer);
+    const { grants, askedTerm } = ballot;
+    if (!isPreVote) ballot.unreadBeforeGrant = unread.lastOf(node).of(peer).send;
     if (grants.push(step) > maxOvertaking) grants.shift();
     // If only callers write down their messages, a vote shows only where it arrives.
     if (dialect.showsSentVotes || circumstances.stateLostAt.has(peer)) return undefined;
@@ -111,8 +115,9 @@ export class ElectionRules {
     const { dialect, doubts } = this.#knowledge;
     const ballots = [...this.#ballots.of(leader).values()];
     const voteIn = ({ grants }: Ballot) => grants.find((grant) => mayGrant(grant, term, dialect));
-    const mayBeUnread = ({ unread }: Ballot): boolean =>
-      unread !== undefined && (unread.askedTerm >= term || unread.askedAt > notBefore);
+    const mayBeUnread = ({ unread, askedTerm, unreadBeforeGrant = -1 }: Ballot): boolean =>
+      (askedTerm < term && unreadBeforeGrant > notBefore) ||
+      (unread !== undefined && (unread.askedTerm >= term || unread.askedAt > notBefore));
     const votes = 1 + ballots.filter(voteIn).length;
     const maxVotes = 1 + ballots.filter((ballot) => voteIn(ballot) ?? mayBeUnread(ballot)).length;
     const ofRivals = this.#checkRivals(reign);

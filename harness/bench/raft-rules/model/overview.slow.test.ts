@@ -19,7 +19,7 @@ function truthOf({ trace }: Execution) {
     if (message.type === 'vote' && !message.isPreVote) elections.add(`${message.term} ${from}`);
     if (message.type === 'append') wins.add(`${message.term} ${from}`);
     if (message.type === 'vote-reply' && message.granted && !message.request.isPreVote)
-      votes.add(`${message.term} ${to} ${from}`);
+      votes.add(`${message.request.term} ${to} ${from}`);
   }
   return { elections, wins, votes: [...votes] };
 }

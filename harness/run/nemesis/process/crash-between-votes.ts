@@ -64,7 +64,9 @@ export async function crashBetweenVotes(election: Election): Promise<CrashedVote
   }
   await act(election, [rival], { action: 'resume', act: (node) => node.signal('SIGCONT') });
   if (vote?.message.type !== 'vote-reply') return 'the first candidate got no vote';
-  const { term } = vote.message;
+  // A reply may carry the term that the voter had before the request.
+  const term =
+    vote.message.term === undefined ? undefined : Math.max(vote.message.term, request.message.term ?? 0);
   const second = await awaitMessage(
     ({ node, peer, message }) => message.type === 'vote' && node === rival.name && peer === vote.node,
     replyTimeoutMs + electionMs,

@@ -27,11 +27,13 @@ export function requestVotes(node: RaftNode): void {
 }
 
 export function handleVoteRequest(node: RaftNode, { from, call }: Packet, request: VoteRequest): void {
+  const oldTerm = node.term;
   const granted =
     isListening(node) && (request.isPreVote ? wouldVote(node, request) : castVote(node, from, request));
   const echoesTerm =
     node.has('pre-vote-replies-echo-term') || (granted && !node.has('pre-vote-replies-with-own-term'));
-  const term = request.isPreVote && echoesTerm ? request.term : node.term;
+  const ownTerm = node.has('vote-replies-with-old-term') ? oldTerm : node.term;
+  const term = request.isPreVote && echoesTerm ? request.term : ownTerm;
   node.reply(from, { type: 'vote-reply', term, request, granted, last: node.log.last }, call);
 }
 

@@ -61,6 +61,8 @@ export const habitNames = [
   'no-initial-entry',
   // etcd, hashicorp, canonical: logs begin with a configuration entry of term 1, which had no leader.
   'bootstrap-entry',
+  // Stores with their own Raft: a reply to a vote request has the term that the voter had before it.
+  'vote-replies-with-old-term',
 ] as const;
 
 export type Habit = (typeof habitNames)[number];

@@ -41,8 +41,9 @@ export class Oracle {
     const isTermStored = sender.disk.term === message.term;
     if (message.type === 'append') this.#require(isTermStored, 'a leader has stored its term');
     if (message.type === 'vote-reply' && message.granted && !message.request.isPreVote) {
-      this.#checkVote(sender.name, message.term, to);
-      this.#require(isTermStored && sender.disk.vote === to, 'a granted vote is stored');
+      const { term } = message.request;
+      this.#checkVote(sender.name, term, to);
+      this.#require(sender.disk.term === term && sender.disk.vote === to, 'a granted vote is stored');
     }
     if (message.type === 'follower-reply' && message.matchIndex)
       this.#require(
