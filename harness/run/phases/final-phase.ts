@@ -39,12 +39,13 @@ export function thenQuietTime(test: ScheduleOptions): Wrapper {
 
 /** The wrappers that cut a run short if the store is down, or has missed a write. */
 export function endingEarly(test: ScheduleOptions): readonly Wrapper[] {
-  const { stopOnCrash, doubtedKey } = test;
+  const { stopOnCrash, doubtedKey, finalMs } = test;
   const { finalReadsOf } = test.workload;
   const endings = stopOnCrash === true ? [endingIfSilent] : [];
   if (doubtedKey === undefined || finalReadsOf === undefined) return endings;
   const heal = onNemesis(phases(...healing(test), sleep(stepDownMs), begin('final')));
-  const lookAt = (keys: readonly string[]) => phases(heal, finalCalls(phases(...keys.map(finalReadsOf))));
+  const lookAt = (keys: readonly string[]) =>
+    phases(heal, finalCalls(pipe(phases(...keys.map(finalReadsOf)), timeLimit(finalMs))));
   return [...endings, withLastLook(doubtedKey, lookAt)];
 }
 
