@@ -43,9 +43,11 @@ export function sumOfEvidence(all: readonly ItemEvidence[]): ItemEvidence {
   return sums.find(({ count }) => count > 0) ?? sums[0] ?? noEvidence;
 }
 
-/** Such as `12 restarts survived`, or `no restarts were seen`. */
+/** Such as `12 restarts survived`, or `no faults were seen`. */
 export function evidenceText({ count, unit }: ItemEvidence): string {
   const [noun, outcome] = unitWords[unit];
   if (count > 0) return `${plural(count, noun)} ${outcome}`;
+  // Restarts in a cluster that then stalled do not count.
+  if (unit === 'restarts') return 'no node was seen to survive a restart';
   return unit === 'runs' ? 'it held in no run' : `no ${noun}s were seen`;
 }

@@ -96,7 +96,7 @@ export function describeCluster({ nodes, changing }: ClusterState): string[] {
     return `${node} ${lead.isInferred ? 'seemed to lead' : 'was last seen as leader'}${lead.term === 0 ? '' : ` in term ${lead.term}`}`;
   });
   return [
-    ...(leaders.length === 0 ? ['no node was known to lead'] : leaders),
+    ...(leaders.length === 0 ? ['polling showed no leader'] : leaders),
     ...grouped(nodes, ({ process }) => (process === 'running' ? [] : [process])).map(
       ([names, state]) => `${list(names)} ${names.length === 1 ? 'was' : 'were'} ${state}`,
     ),

@@ -5,6 +5,7 @@ import { distinctEvents } from '../../../checkers/excused-event.ts';
 import type { ListedEvent } from '../../../reports/model/excused-events.ts';
 import { defined } from '../../core/defined.ts';
 import { withoutCheckedFailover } from '../../run/verdict/judge-failover.ts';
+import { unshownReplication } from '../../run/verdict/listed-excuses.ts';
 import { withoutReadSettings } from '../../run/verdict/unused-settings.ts';
 import { type Campaign, excusedOf } from '../fuzz/campaign.ts';
 import { campaignKind } from '../fuzz/campaign-directory.ts';
@@ -63,5 +64,16 @@ function excusedIn(attempts: readonly Attempt[], campaign: Campaign | undefined)
     ...(campaign === undefined ? [] : excusedOf(campaign, `${campaignKind}/`)),
   ]);
   const items = [...attempts, campaign?.verdict].flatMap((each) => each?.checklist ?? []);
-  return withoutCheckedFailover(withoutCheckedRules(events, items), items);
+  return withoutCheckedFailover(withoutCheckedRules(events, items), items).map((event) =>
+    event.excuse === unshownReplication.id && attempts.some(mayShowReplication)
+      ? { ...event, signature: `${event.signature} in some runs` }
+      : event,
+  );
+}
+
+function mayShowReplication({ conclusion, extent, excused = [] }: Attempt): boolean {
+  const hasReplicas = extent?.nodes.some((count) => count > 1) === true;
+  return (
+    conclusion === 'valid' && hasReplicas && !excused.some(({ excuse }) => excuse === unshownReplication.id)
+  );
 }

@@ -41,3 +41,7 @@ it.each([
     `the unfixed bug would pass ${tries} runs at most ${percent}% of the time`,
   );
 });
+
+it('gives no bound that says nothing', () => {
+  expect(passChanceText({ failures: 1, runs: 3 }, 3)).toBe('the unfixed bug could well pass 3 runs');
+});

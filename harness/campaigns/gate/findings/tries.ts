@@ -53,5 +53,6 @@ export function passChanceText(reproduction: Reproduction, tries: number): strin
   const percent = Math.max(0.1, 100 * passChance(reproduction, tries));
   const unit = 10 ** Math.floor(Math.log10(percent));
   const rounded = Number((Math.ceil(percent / unit) * unit).toPrecision(1));
+  if (rounded === 100) return `the unfixed bug could well pass ${plural(tries, 'run')}`;
   return `the unfixed bug would pass ${plural(tries, 'run')} at most ${rounded}% of the time`;
 }

@@ -63,7 +63,7 @@ describe('a valid gate', () => {
 it('a guarantee with a count of zero is not checked, and the gate stays valid', () => {
   const gate = gateOf([test('a', runOf(3, { partition: 3 }))]);
   expect(rowsOf(gate)).toEqual([
-    'Every node comes back | not checked | no restarts were seen',
+    'Every node comes back | not checked | no node was seen to survive a restart',
     'Linearizability | met | 900 successful operations checked',
   ]);
   expect(concluded(gate).conclusion).toBe('valid');
@@ -99,7 +99,7 @@ it('what one system has shown does not count for another', () => {
   ];
   const gate = gateOf([test('a', { ...full, checklist }, 'etcd'), test('b', { ...runOf(3, {}), excused })]);
   expect(rowsOf(gate).filter((row) => !row.startsWith('Linearizability'))).toEqual([
-    'Every node comes back (my-store) | not checked | no restarts were seen',
+    'Every node comes back (my-store) | not checked | no node was seen to survive a restart',
     'Partitions and other network faults (my-store) | not checked | no run with a verdict had one',
     'Failover (my-store) | not checked | no leader',
     'Every node comes back (etcd) | met | 2 restarts survived',
@@ -121,4 +121,8 @@ it('the headline says if several nodes showed no replication', () => {
   expect(gateHeadline(concluded(gateOf([test('a', { ...runOf(3, { kill: 1 }), excused })])))).toBe(
     'my-store passed the gate (3 nodes, 1 fault, 1,000 operations), which did not test replication',
   );
+  const beside = (nodes: number) =>
+    gateHeadline(concluded(gateOf([test('a', { ...runOf(3, {}), excused }), test('b', runOf(nodes, {}))])));
+  expect(beside(1)).toMatch(/did not test replication$/);
+  expect(beside(3)).toMatch(/did not test replication in some runs$/);
 });

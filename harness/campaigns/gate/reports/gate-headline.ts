@@ -26,7 +26,7 @@ export function gateHeadline(verdict: GateVerdict): string {
   if (conclusion !== 'valid') return `No verdict on ${subject}`;
   // Several nodes in the headline suggest that replication was tested.
   const untested = omissionsText(
-    verdict.omissions.filter(({ isOfMachine, name }) => isOfMachine ?? /^replication(?:$| \()/.test(name)),
+    verdict.omissions.filter(({ isOfMachine, name }) => isOfMachine ?? /^replication(?:$| )/.test(name)),
   );
   const but = untested === '' ? '' : `, which did not test ${untested}`;
   const extent = hasRuns(verdict.extent) ? ` (${extentText(verdict.extent)})` : '';
