@@ -14,7 +14,7 @@ it('reads a doubted key again only until the final timeout', () => {
   } as unknown as ScheduleOptions);
   const ops = simulate(withLastLook?.(none) ?? none, {
     threads: 1,
-    reply: () => ({ afterNanos: 1_000 * nanosPerMs, outcome: { type: 'fail' } }),
+    reply: () => ({ afterNanos: 1_000 * nanosPerMs, outcome: { type: 'info' } }),
   });
   expect(invocations(ops).filter(({ f }) => f === 'read')).toHaveLength(3);
 });
