@@ -64,6 +64,7 @@ type InferredAdapter<
   Port extends string,
   Setting extends string,
   Parts extends string,
+  Erased,
 > = Omit<Adapter<Connection, State>, NodeFunction | 'connect' | 'name' | 'ports' | 'compose'> & {
   readonly name: Noted<Name>;
   readonly ports?: readonly Noted<Port>[];
@@ -76,7 +77,8 @@ type InferredAdapter<
   ): Connection | Promise<Connection>;
 } & {
   [Each in NodeFunction]?: WithNode<Adapter[Each], KnownNode<Name, Port, Setting, Parts>>;
-} & OwnFunctions;
+} & OwnFunctions &
+  OptionalPin<Erased>;
 
 /**
  * Returns the adapter unchanged. TypeScript infers the connection's type from `connect`, the state's from `state`, and the names of a
@@ -91,7 +93,7 @@ export function defineAdapter<
   Parts extends string = never,
   Erased = never,
 >(
-  adapter: InferredAdapter<Connection, State, Name, Port, Setting, Parts> & OptionalPin<Erased>,
+  adapter: InferredAdapter<Connection, State, Name, Port, Setting, Parts, Erased>,
 ): Adapter<Connection, State> {
   return adapter;
 }
