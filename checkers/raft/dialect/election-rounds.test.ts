@@ -1,5 +1,7 @@
 import { expect, it } from 'vitest';
+import { checkRaft } from '../check-raft.ts';
 import { type Cluster, cluster, network } from '../cluster.fixture.ts';
+import { undisturbed } from '../rules/knowledge.ts';
 import { scenesOf } from '../story.ts';
 
 /** n1 has founded the cluster alone, so any later election may be a transfer. */
@@ -79,3 +81,17 @@ it.each([true, false])(
     expect(c.findings()).toMatchObject({ breaches: [], doubts: [{ what: 'single votes' }] });
   },
 );
+
+it('counts such a grant, and says that it is not checked, if only the candidate records it', () => {
+  const c = network();
+  grantWithOldTerm(c, 'n3');
+  for (const follower of ['n1', 'n2']) c.append('n3', follower, 2, [1, 1], []);
+  const events = c.events.flatMap(({ kind, time, node, ...rest }) =>
+    node === 'n3' && kind !== 'start' && 'peer' in rest
+      ? { kind, time, node, peer: rest.peer, message: rest.message }
+      : [],
+  );
+  const { breaches, doubts } = checkRaft({ source: 'files', events }, undisturbed);
+  expect(breaches).toEqual([]);
+  expect(doubts.map(({ what }) => what)).toContain('single votes');
+});

@@ -38,7 +38,12 @@ export class ElectionRules {
     if (knowledge.dialect.hasUnmarkedPreVotes)
       knowledge.doubts.set(
         'single votes',
-        'candidates ask twice, and nothing marks the first round as a pre-vote',
+        'candidates seem to ask twice, and nothing marks the first round as a pre-vote',
+      );
+    else if (knowledge.dialect.grantsWithOldTerm && !knowledge.dialect.showsSentVotes)
+      knowledge.doubts.set(
+        'single votes',
+        'a vote does not carry its term, and voters do not record their votes',
       );
   }
 
