@@ -40,17 +40,15 @@ export function readsUnobservably(adapter: object, source: string, name: string)
   );
 }
 
-/** Whether the member is read from an object that it may have been copied from, such as a base adapter or a factory's options. */
+/** Whether one of its functions reads the member from an object that it may have been copied from, such as a base adapter or a factory's options. */
 function readsOriginal(adapter: object, code: string, name: string): boolean {
-  const entries = exportedEntries(code);
-  const ownEntry = entries.find((entry) => entry.split(':')[0] === name);
-  const isSpread = (variable: string): boolean => entries.includes(`...${variable}`);
-  if (ownEntry === undefined && readers(code, name).some(isSpread)) return true;
-  const mayBeCopied = ownEntry !== `${name}:true`;
+  const mayBeCopied = !exportedEntries(code).includes(`${name}:true`);
   return functionsOf(adapter).some((each) =>
     readers(codeOf(String(each)), name).some((variable) => {
-      const owner = capturedObject(each, variable) ?? {};
-      return Reflect.get(owner, name) === true && (mayBeCopied || functionsOf(owner).includes(each));
+      const owner = capturedObject(each, variable);
+      // An option may be left at its default.
+      if (owner === undefined || (Reflect.get(owner, name) ?? true) !== true) return false;
+      return mayBeCopied || functionsOf(owner).includes(each);
     }),
   );
 }
@@ -63,7 +61,7 @@ function functionsOf(adapter: object): readonly unknown[] {
   return values.filter((each) => typeof each === 'function');
 }
 
-/** The entries of the exported literal, such as `...base` and `raft:true`, without white space or what is nested in them. */
+/** The entries of the exported literal, such as `raft:true`, without white space or what is nested in them. */
 function exportedEntries(code: string): readonly string[] {
   const head = `export\\s+default|module\\.exports\\s*=|const\\s+${exportedVariable(code)}\\s*(?::[^=]*)?=`;
   const [, body = ''] = new RegExp(`(?:${head})\\s*(?:\\w+\\()?\\{([^]*)`).exec(code) ?? [];

@@ -88,6 +88,7 @@ function madeByFactory(raft: boolean): object {
   return original;
 }
 
+const noOptions: { raft?: boolean } = {};
 const options = { raft: true };
 const withOptions = (adapter: object): object => ({ ...adapter, start: () => [String(options.raft)] });
 
@@ -95,6 +96,7 @@ it.each<[string, object, readonly string[]]>([
   ['the original', imported, ['raft']],
   ["a factory's original", madeByFactory(true), ['raft']],
   ['an original whose switch is off', madeByFactory(false), []],
+  ['an option with a default', { start: () => [String(noOptions.raft ?? true)] }, ['raft']],
   ['its options', withOptions(options), ['raft']],
   ["another object's settings", { start: () => [JSON.stringify(config.raft)] }, []],
   ['a parameter', { start: (node: { raft: string }) => [node.raft] }, []],
@@ -111,9 +113,9 @@ it.each<[string, (adapter: object) => object, readonly string[]]>([
   ['const flags = kv.raft ? [1] : [];', Object, ['raft']],
   ['const flags = () => kv.raft;', Object.freeze, ['raft']],
   ['  start() { return [this.raft]; }', Object.seal, ['raft']],
-  ['const flags = () => base.raft; module.exports = { ...base, name };', Object, ['raft']],
+  ['console.log(base.raft); module.exports = { ...base, name };', Object, []],
   ['const ms = () => config.raft.electionMs; module.exports = { ...base, name };', Object, []],
-  ['const flags = () => base.raft; const kv = { ...ports, f() {}, ...base };', Object, ['raft']],
+  ['const flags = () => base.raft; const kv = { ...ports, f() {}, ...base };', Object, []],
   ['const ms = () => config.raft; const kv = { files: () => ({ ...config }) };', Object, []],
   ['const kv = { ...imported };', (adapter) => ({ ...adapter, ...imported }), ['raft']],
   ['const kv = { ...base, raft: base.raft ?? true };', Object, []],
