@@ -43,7 +43,8 @@ export function readsUnobservably(adapter: object, source: string, name: string)
 /** Whether one of its functions reads the member from an object that it may have been copied from, such as a base adapter or a factory's options. */
 function readsOriginal(adapter: object, code: string, name: string): boolean {
   const mayBeCopied = !exportedEntries(code).includes(`${name}:true`);
-  return functionsOf(adapter).some((each) =>
+  const reading = functionsOf(adapter).filter((each) => readsInFunction(codeOf(String(each)), name));
+  return reading.some((each) =>
     readers(codeOf(String(each)), name).some((variable) => {
       const owner = capturedObject(each, variable);
       // An option may be left at its default.

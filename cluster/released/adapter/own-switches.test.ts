@@ -99,6 +99,7 @@ it.each<[string, object, readonly string[]]>([
   ['an option with a default', { start: () => [String(noOptions.raft ?? true)] }, ['raft']],
   ['its options', withOptions(options), ['raft']],
   ["another object's settings", { start: () => [JSON.stringify(config.raft)] }, []],
+  ['a parameter that hides a variable', { start: (options: { raft: string }) => [options.raft] }, []],
   ['a parameter', { start: (node: { raft: string }) => [node.raft] }, []],
 ])('needs no source for a copy whose function reads %s', async (_, base, names) => {
   expect(await ownSwitchesOf({ ...plain, ...base, raft: true })).toEqual(names);
