@@ -92,6 +92,7 @@ export function registerWorkload(size: WorkloadSize): WorkloadParts {
   return {
     generator: addsKeys ? withAddedKeys(generator) : generator,
     canAddKeys,
+    hasSingleValues: true,
     finalGenerator,
     finalReadsOf,
     readOf: (key) => ({ ...read, key }),

@@ -18,7 +18,7 @@ import { adapterSoftware } from './adapter-images.ts';
 import type { AdapterReading } from './adapter-reading.ts';
 import { openStoreClient } from './clients/adapter-client.ts';
 import { withNodeNames } from './clients/answering-node.ts';
-import { describeResult } from './clients/call-results.ts';
+import { describeResult, registerKinds } from './clients/call-results.ts';
 import { ClientPool, withClientProcess } from './clients/client-pool.ts';
 import { followingClient } from './clients/follow-leader.ts';
 import { untilAborted } from './clients/fresh-signal.ts';
@@ -114,6 +114,7 @@ export function adapterSystem<Connection = StoreNode>(
         pool.start(nodes.map(viewOf), object, nodes[0]?.time ?? realTime, signal),
     }),
 
+    expectSingleValues: () => void registerKinds(store).add('a single value'),
     openClient: clientOpener(store, cluster, false),
     ...(given.connect &&
       store.alwaysReconnect !== true && { openKeptClient: clientOpener(store, cluster, true) }),

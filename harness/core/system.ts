@@ -49,6 +49,8 @@ export interface OwnSwitch {
 export interface RunnableNodes extends Omit<api.RunnableNodes, Defaulted | 'excuseExit'>, SystemDefaults {
   /** Closes the connections that `leaders` and `status` have kept. */
   closeConnections?(): void;
+  /** Tells its clients that a list or an object is not a register's value. Otherwise they learn that only from the first write. */
+  expectSingleValues?(): void;
   /** A `cas` is refused only if the value differs. */
   readonly strictCas?: true;
   readonly misspelledFields?: readonly MisspelledField[];

@@ -31,6 +31,7 @@ export async function startCluster(
   const { system } = plan;
   const limit = AbortSignal.any([ending, time.timeout(plan.setUpMs)]);
   if (plan.settings !== undefined) system.settings?.choose(plan.settings);
+  if (plan.workload.hasSingleValues) system.expectSingleValues?.();
   await Promise.all(nodes.map((node) => system.setUp(node, nodes)));
   const { upgrade } = plan.summary;
   for (const { node, releases, from } of upgradedNodes(system, nodes, upgrade ? pairsOf(upgrade) : []))

@@ -7,6 +7,8 @@ import type { OpGenerator, Wrapper } from './generator/generator.ts';
 export interface Workload extends api.Workload {
   /** With `hasWitnessKey`, it adds keys that are written once. */
   readonly canAddKeys?: boolean;
+  /** Its registers never hold a list or an object. */
+  readonly hasSingleValues?: true;
   /** The calls of a second closing lap, which follows `recheck`. It gets all earlier events. */
   readonly lapGenerator?: OpGenerator;
   /** The functions that must do as well at the end of a run as before its faults. Default: the required ones. */

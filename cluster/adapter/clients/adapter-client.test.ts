@@ -202,6 +202,10 @@ describe("what a store's functions return and throw", () => {
     expect(await client.invoke(read, signal)).toMatchObject({ type: 'ok' });
   });
 
+  it('a custom workload may read an object that it has not written', async () => {
+    expect(await outcome(read, () => ({ name: 'a' }))).toEqual({ type: 'ok', value: { name: 'a' } });
+  });
+
   it('an error that was returned counts as thrown', async () => {
     expect(await outcome(write, () => new Error('reset'))).toMatchObject({
       type: 'info',

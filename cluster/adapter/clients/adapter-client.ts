@@ -23,6 +23,7 @@ import {
   ResultError,
   refuseNoAnswer,
   refuseOtherKind,
+  registerKinds,
   valueOf,
   valueOfReply,
 } from './call-results.ts';
@@ -46,9 +47,6 @@ const systemError = /\bE[A-Z]{4,}\b/;
 /** A kept connection is replaced after this many definite errors in a row, since it may be closed, or lead to the wrong node. */
 const maxKeptErrors = 3;
 
-/** The kinds of values that the clients of a store have written to its registers. */
-const writtenKinds = new WeakMap<object, Set<ReturnType<typeof kindOf>>>();
-
 /** Throws if the node cannot be reached. Nothing was sent then. */
 export async function openStoreClient<Connection>(
   store: Store<Connection>,
@@ -63,8 +61,7 @@ export async function openStoreClient<Connection>(
   const stream = watch && new WatchStream(watch, time);
   const calls: typeof functions = { ...functions, ...(stream && { watch: stream.watch, poll: stream.poll }) };
   const connection = await connectOrPause(store, at, time, signal);
-  const written = writtenKinds.get(store) ?? new Set();
-  writtenKinds.set(store, written);
+  const written = registerKinds(store);
   const signals = new CallSignals();
   let isSpent = false;
   let errorsInARow = 0;

@@ -44,6 +44,15 @@ export function kindOf(value: unknown): Kind {
   return typeof value === 'object' && value !== null ? 'an object' : 'a single value';
 }
 
+const kindsByStore = new WeakMap<object, Set<Kind>>();
+
+/** The kinds of values that a store's clients write to its registers, as far as they are known. */
+export function registerKinds(store: object): Set<Kind> {
+  const kinds = kindsByStore.get(store) ?? new Set();
+  kindsByStore.set(store, kinds);
+  return kinds;
+}
+
 const expectedKinds: Readonly<Record<string, Kind>> = {
   'set read': 'a list',
   'log poll': 'a list',

@@ -57,6 +57,9 @@ export function joinRoles(roles: readonly SystemRole[]): Joined {
       );
       return Object.fromEntries(found.flat());
     },
+    expectSingleValues() {
+      for (const system of systems) system.expectSingleValues?.();
+    },
     openClient: (node, signal, object) => systemOf(node).openClient(node, signal, object),
     ...(front.openKeptClient && {
       openKeptClient: (node, signal, object) =>

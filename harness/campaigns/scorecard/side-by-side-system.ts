@@ -32,6 +32,9 @@ export function sideBySide(systems: readonly System[], groupSize: number): Syste
       return systemOf(node).start(node, members, signal);
     },
     awaitReady: (node, signal, object) => systemOf(node).awaitReady(node, signal, object),
+    expectSingleValues() {
+      for (const system of systems) system.expectSingleValues?.();
+    },
     openClient: (node, signal, object) => systemOf(node).openClient(node, signal, object),
     stop: (node) => systemOf(node).stop(node),
   };

@@ -90,7 +90,20 @@ describe("a user's store", { timeout: 400_000 }, () => {
     expect(stdout).toMatch(
       /\n {2}- Bug in client code: read returned {"error":"no leader"}; it must return a single value \(store\.mjs:5\) \(\d+ calls without a result\)\.\n/,
     );
-    expect(exitCode).toBe(exitCodes.valid);
+    expect(exitCode, stdout).toBe(exitCodes.valid);
+  });
+
+  it('is not convicted for a non-value that it returns before the first write', async () => {
+    const { exitCode, stdout } = await run(
+      storeText({
+        read: "read: (at, key) => (key.includes('canary') || calls++ > 0 ? data.get(key) : { error: 'no leader' }),",
+      }),
+      // The only client begins with a read.
+      '--concurrency',
+      '1',
+    );
+    expect(stdout).toContain('Bug in client code: read returned {"error":"no leader"}');
+    expect(exitCode, stdout).toBe(exitCodes.valid);
   });
 
   it('does not hide an internal error of the harness, which leaves no process running', async () => {
