@@ -19,6 +19,8 @@ export interface ElectionHabits {
   readonly preVotesForNextTerm: boolean;
   /** A voter may reply with the term that it had before the request. */
   readonly grantsWithOldTerm: boolean;
+  /** Nothing in the run rules that out. */
+  readonly mayGrantWithOldTerm: boolean;
   /** A candidate's last index is counted like the indexes in appends. */
   readonly isLastIndexComparable: boolean;
 }
@@ -105,15 +107,19 @@ export class ElectionSurvey {
   }
 
   result(): ElectionHabits {
-    const { grantsWithOldTerm } = this.#showsSentVotes ? this.#atVoters : this.#atCandidates;
+    const { grantsWithOldTerm, isUndecided } = this.#showsSentVotes ? this.#atVoters : this.#atCandidates;
     const asksTwice = this.#rounds.asksTwice || (grantsWithOldTerm && !this.#rounds.winsWithOldTermGrants);
+    const hasUnmarkedPreVotes = !this.#marksRequests && !this.#marksReplies && asksTwice;
+    // A candidate's own record does not show which of its two rounds a reply belongs to.
+    const mixesRounds = hasUnmarkedPreVotes && !this.#showsSentVotes;
     return {
       voters: this.#voters,
       showsSentVotes: this.#showsSentVotes,
-      hasUnmarkedPreVotes: !this.#marksRequests && !this.#marksReplies && asksTwice,
+      hasUnmarkedPreVotes,
       hasUnmarkedPreVoteReplies: this.#marksRequests && !this.#marksReplies,
       preVotesForNextTerm: this.#nextTerm.reaches(3 / 4),
       grantsWithOldTerm,
+      mayGrantWithOldTerm: grantsWithOldTerm || isUndecided || mixesRounds,
       isLastIndexComparable: !this.#understatedLogs().reaches(1 / 2),
     };
   }

@@ -82,16 +82,43 @@ it.each([true, false])(
   },
 );
 
+function findingsInFileOf(writer: string, c: Cluster) {
+  const events = c.events.flatMap(({ kind, time, node, ...rest }) =>
+    node === writer && kind !== 'start' && 'peer' in rest
+      ? { kind, time, node, peer: rest.peer, message: rest.message }
+      : [],
+  );
+  return checkRaft({ source: 'files', events }, undisturbed);
+}
+
 it('counts such a grant, and says that it is not checked, if only the candidate records it', () => {
   const c = network();
   grantWithOldTerm(c, 'n3');
   for (const follower of ['n1', 'n2']) c.append('n3', follower, 2, [1, 1], []);
-  const events = c.events.flatMap(({ kind, time, node, ...rest }) =>
-    node === 'n3' && kind !== 'start' && 'peer' in rest
-      ? { kind, time, node, peer: rest.peer, message: rest.message }
-      : [],
-  );
-  const { breaches, doubts } = checkRaft({ source: 'files', events }, undisturbed);
+  const { breaches, doubts } = findingsInFileOf('n3', c);
   expect(breaches).toEqual([]);
   expect(doubts.map(({ what }) => what)).toContain('single votes');
+});
+
+/** n3 asks for terms 2 and 3, and leads after one grant with term 2. */
+function leadAfterEarlierTerm(c: Cluster): void {
+  for (const term of [2, 3]) c.send('n3', 'n2', { term, lastLogIndex: 0, lastLogTerm: 0 });
+  c.send('n2', 'n3', { term: 2, voteGranted: true });
+  for (const follower of ['n1', 'n2']) c.append('n3', follower, 3, [0, 0], []);
+}
+
+it('leaves an election open if its only grant may be late, or may carry the earlier term', () => {
+  const c = network();
+  leadAfterEarlierTerm(c);
+  const { breaches, doubts } = findingsInFileOf('n3', c);
+  expect(breaches).toEqual([]);
+  expect(doubts.map(({ what }) => what)).toContain('some elections');
+});
+
+it("takes that grant for a late one if another vote has carried its request's term", () => {
+  const c = network();
+  c.ask('n3', 'n2', 1, [0, 0]);
+  c.append('n3', 'n2', 1, [0, 0], []);
+  leadAfterEarlierTerm(c);
+  expect(findingsInFileOf('n3', c).breaches).toMatchObject([{ rule: 'leader-without-majority' }]);
 });

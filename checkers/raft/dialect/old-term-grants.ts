@@ -1,5 +1,5 @@
 // Whether a voter grants its vote with the term that it had before the request. A late reply to an earlier request looks the same, so
-// a grant counts only if no open request has its term.
+// a grant counts only if no open request has its term. A voter that already had the request's term shows nothing either way.
 
 import { byLink } from '../collections.ts';
 import type { Transfer, VoteReply, VoteRequest } from '../events.ts';
@@ -11,6 +11,8 @@ class Requests {
   readonly terms = new Set<number>();
   /** 0 if the last one was a pre-vote, whose reply may not be marked. */
   lastTerm = 0;
+  /** The highest term for which the voter has said yes, or that the candidate's log shows to have had a leader. */
+  usedTerm = 0;
 }
 
 /** It follows one end of each exchange: the voter's or the candidate's. */
@@ -22,19 +24,25 @@ export class OldTermSurvey {
     return this.#poll.reaches(1 / 5);
   }
 
-  addRequest({ node, peer }: Transfer, { term, isPreVote }: VoteRequest): void {
+  get isUndecided(): boolean {
+    return this.#poll.isEmpty;
+  }
+
+  addRequest({ node, peer }: Transfer, { term, last, isPreVote }: VoteRequest): void {
     const requests = this.#links.of(node).of(peer);
     if (requests.unanswered++ === 0) requests.terms.clear();
     if (!isPreVote) requests.terms.add(term);
     requests.lastTerm = isPreVote ? 0 : term;
+    requests.usedTerm = Math.max(requests.usedTerm, last?.term ?? 0);
   }
 
   addReply({ node, peer }: Transfer, { term, granted, isPreVote }: VoteReply): void {
     const requests = this.#links.of(node).of(peer);
-    const { unanswered, terms, lastTerm } = requests;
+    const { unanswered, terms, lastTerm, usedTerm } = requests;
     requests.unanswered = Math.max(0, unanswered - 1);
     if (!granted || isPreVote || term === undefined || lastTerm === 0) return;
-    const mayBeLate = term < lastTerm && terms.has(term);
-    if (!mayBeLate) this.#poll.add(term < lastTerm);
+    requests.usedTerm = Math.max(usedTerm, terms.has(term) ? term : lastTerm);
+    const isTelling = term < lastTerm ? !terms.has(term) : term > usedTerm;
+    if (isTelling) this.#poll.add(term < lastTerm);
   }
 }

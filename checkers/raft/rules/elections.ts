@@ -123,12 +123,19 @@ export class ElectionRules {
     const mayBeUnread = ({ unread, askedTerm, unreadBeforeGrant = -1 }: Ballot): boolean =>
       (askedTerm < term && unreadBeforeGrant > notBefore) ||
       (unread !== undefined && (unread.askedTerm >= term || unread.askedAt > notBefore));
+    const lenient = { ...dialect, grantsWithOldTerm: dialect.mayGrantWithOldTerm };
+    const mayHaveOldTerm = ({ grants, askedTerm, askedAt }: Ballot): boolean =>
+      askedTerm === term && grants.some((grant) => grant.number > askedAt && mayGrant(grant, term, lenient));
+    const doubtful = ballots.filter(
+      (ballot) => !voteIn(ballot) && (mayBeUnread(ballot) || mayHaveOldTerm(ballot)),
+    );
     const votes = 1 + ballots.filter(voteIn).length;
-    const maxVotes = 1 + ballots.filter((ballot) => voteIn(ballot) ?? mayBeUnread(ballot)).length;
+    const maxVotes = votes + doubtful.length;
     const ofRivals = this.#checkRivals(reign);
 
     if (votes < quorum && (maxVotes >= quorum || !dialect.showsVotes)) {
-      doubts.set('some elections', 'an unread message may have been a vote');
+      const message = doubtful.every(mayBeUnread) ? 'an unread message' : 'a reply with an earlier term';
+      doubts.set('some elections', `${message} may have been a vote`);
       return ofRivals;
     }
     if (quorum > 1) this.#knowledge.count('leader-without-majority');

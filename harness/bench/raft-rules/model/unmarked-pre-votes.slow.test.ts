@@ -14,7 +14,9 @@ function withoutMark(event: RaftEvent): RaftEvent {
   return { ...event, message };
 }
 
-const scenarios = Array.from({ length: 40 }, (_, index) => correctScenario(index + 1));
+/** Votes carry the voter's earlier term, and repeated pre-votes in the current term far outnumber them. */
+const rareSeeds = [305, 1658];
+const scenarios = [...Array.from({ length: 40 }, (_, index) => index + 1), ...rareSeeds].map(correctScenario);
 
 it.each(scenarios)('tells without marks whether a correct model has pre-votes, seed $seed', (scenario) => {
   const events = checkExecution(execute(scenario), fullSpelling).events.map(withoutMark);
