@@ -11,13 +11,15 @@ class Requests {
   readonly terms = new Set<number>();
   /** 0 if the last one was a pre-vote, whose reply may not be marked. */
   lastTerm = 0;
-  /** The highest term for which the voter has said yes, or that the candidate's log shows to have had a leader. */
-  usedTerm = 0;
+  /** The term of the candidate's last entry, which the voter may have from that term's leader. */
+  logTerm = 0;
 }
 
 /** It follows one end of each exchange: the voter's or the candidate's. */
 export class OldTermSurvey {
   readonly #links = byLink(() => new Requests());
+  /** By recording node and voter, the highest term that the voter may have taken from a request that it has answered. */
+  readonly #voters = byLink(() => ({ term: 0 }));
   readonly #poll = new Poll();
 
   get grantsWithOldTerm(): boolean {
@@ -33,16 +35,19 @@ export class OldTermSurvey {
     if (requests.unanswered++ === 0) requests.terms.clear();
     if (!isPreVote) requests.terms.add(term);
     requests.lastTerm = isPreVote ? 0 : term;
-    requests.usedTerm = Math.max(requests.usedTerm, last?.term ?? 0);
+    requests.logTerm = last?.term ?? 0;
   }
 
-  addReply({ node, peer }: Transfer, { term, granted, isPreVote }: VoteReply): void {
+  addReply({ kind, node, peer }: Transfer, { term, granted, isPreVote }: VoteReply): void {
     const requests = this.#links.of(node).of(peer);
-    const { unanswered, terms, lastTerm, usedTerm } = requests;
+    const { unanswered, terms, lastTerm, logTerm } = requests;
     requests.unanswered = Math.max(0, unanswered - 1);
-    if (!granted || isPreVote || term === undefined || lastTerm === 0) return;
-    requests.usedTerm = Math.max(usedTerm, terms.has(term) ? term : lastTerm);
-    const isTelling = term < lastTerm ? !terms.has(term) : term > usedTerm;
+    if (isPreVote || lastTerm === 0) return;
+    const voter = this.#voters.of(node).of(kind === 'send' ? node : peer);
+    const knownTerm = Math.max(voter.term, logTerm);
+    voter.term = Math.max(voter.term, lastTerm);
+    if (!granted || term === undefined) return;
+    const isTelling = term < lastTerm ? !terms.has(term) : term > knownTerm;
     if (isTelling) this.#poll.add(term < lastTerm);
   }
 }

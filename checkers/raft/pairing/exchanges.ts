@@ -158,7 +158,7 @@ export class Exchanges {
 
   /** Whether what the reply says allows that it answers this request. */
   #fits({ message: request }: MessageStep, { message: reply }: ReplyStep): boolean {
-    const { echoesPrevIndex, hasUnmarkedPreVoteReplies, grantsWithOldTerm } = this.#dialect;
+    const { echoesPrevIndex, hasUnmarkedPreVoteReplies, mayGrantWithOldTerm } = this.#dialect;
     if (reply.type === 'append-reply') {
       const isEcho = echoesPrevIndex && reply.prevIndex && request.type !== 'other';
       return !isEcho || (request.type === 'append' && request.prev?.index === reply.prevIndex);
@@ -166,7 +166,9 @@ export class Exchanges {
     if (request.type !== 'vote') return true;
     if (!hasUnmarkedPreVoteReplies && request.isPreVote !== reply.isPreVote) return false;
     if (!reply.granted || reply.term === undefined) return true;
-    return request.isPreVote || grantsWithOldTerm ? request.term >= reply.term : request.term === reply.term;
+    return request.isPreVote || mayGrantWithOldTerm
+      ? request.term >= reply.term
+      : request.term === reply.term;
   }
 
   /**

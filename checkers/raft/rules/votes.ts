@@ -19,7 +19,7 @@ export function grantedTerm(
 ): number | undefined {
   if (!message.granted || message.isPreVote || dialect.hasUnmarkedPreVotes) return undefined;
   const isSelfEvident =
-    !dialect.hasUnmarkedPreVoteReplies && !dialect.grantsWithOldTerm && message.term !== undefined;
+    !dialect.hasUnmarkedPreVoteReplies && !dialect.mayGrantWithOldTerm && message.term !== undefined;
   // A reply with a later term than its request grants nothing.
   if (isSelfEvident)
     return requests.some((request) => request.message.term === message.term) ? message.term : undefined;

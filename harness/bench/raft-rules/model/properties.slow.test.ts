@@ -62,6 +62,14 @@ describe('the checker', { timeout }, () => {
     expect(decided).toBeGreaterThan(0.15 * seeds.length);
   });
 
+  it.each([1397, 4604, 4883])(
+    'accepts votes with an earlier term that look like late ones, seed %i',
+    (seed) => {
+      expect(correctScenario(seed).habits).toContain('vote-replies-with-old-term');
+      expect(acceptsCorrectModel(seed)).toBe('holds');
+    },
+  );
+
   it.each(bugNames)('finds %s, with and without habits', (bug) => {
     expect(firstSeedThatShows(bug, [], maxSearchSeed)).toBeDefined();
     // A short run deals the habits out among the bugs.
