@@ -58,6 +58,8 @@ export class ElectionSurvey {
       return;
     }
     const { message, kind } = event;
+    const isAsVoter = message.type === (kind === 'send' ? 'vote-reply' : 'vote');
+    if (!isAsVoter) this.#atVoters.addOther(event);
     if (message.type === 'vote') {
       this.#addRequest(event, message, state);
       (kind === 'send' ? this.#atCandidates : this.#atVoters).addRequest(event, message);
@@ -107,7 +109,9 @@ export class ElectionSurvey {
   }
 
   result(): ElectionHabits {
-    const { grantsWithOldTerm, isUndecided } = this.#showsSentVotes ? this.#atVoters : this.#atCandidates;
+    const { grantsWithOldTerm, grantsWithNewTerm } = this.#showsSentVotes
+      ? this.#atVoters
+      : this.#atCandidates;
     const asksTwice = this.#rounds.asksTwice || (grantsWithOldTerm && !this.#rounds.winsWithOldTermGrants);
     const hasUnmarkedPreVotes = !this.#marksRequests && !this.#marksReplies && asksTwice;
     // A candidate's own record does not show which of its two rounds a reply belongs to.
@@ -119,7 +123,7 @@ export class ElectionSurvey {
       hasUnmarkedPreVoteReplies: this.#marksRequests && !this.#marksReplies,
       preVotesForNextTerm: this.#nextTerm.reaches(3 / 4),
       grantsWithOldTerm,
-      mayGrantWithOldTerm: grantsWithOldTerm || isUndecided || mixesRounds,
+      mayGrantWithOldTerm: grantsWithOldTerm || !grantsWithNewTerm || mixesRounds,
       isLastIndexComparable: !this.#understatedLogs().reaches(1 / 2),
     };
   }

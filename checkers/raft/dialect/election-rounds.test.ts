@@ -122,3 +122,26 @@ it("takes that grant for a late one if another vote has carried its request's te
   leadAfterEarlierTerm(c);
   expect(findingsInFileOf('n3', c).breaches).toMatchObject([{ rule: 'leader-without-majority' }]);
 });
+
+it('learns nothing from a vote whose request was repeated, since the first reply may be lost', () => {
+  const c = network();
+  c.send('n3', 'n2', { term: 1, lastLogIndex: 0, lastLogTerm: 0 });
+  c.ask('n3', 'n2', 1, [0, 0]);
+  c.append('n3', 'n2', 1, [0, 0], []);
+  leadAfterEarlierTerm(c);
+  expect(findingsInFileOf('n3', c).breaches).toEqual([]);
+});
+
+it("takes that grant for a late one if the voter's own record shows that its term was new", () => {
+  const c = network();
+  leadAfterEarlierTerm(c);
+  expect(c.rules()).toEqual(['leader-without-majority']);
+});
+
+it('finds a second vote while a request for a later term is open', () => {
+  const c = network();
+  for (const term of [1, 2]) c.send('n3', 'n2', { term, lastLogIndex: 0, lastLogTerm: 0 });
+  c.send('n2', 'n3', { term: 1, voteGranted: true });
+  c.ask('n1', 'n2', 1, [0, 0]);
+  expect(c.rules()).toEqual(['two-votes']);
+});

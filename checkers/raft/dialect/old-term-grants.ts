@@ -1,7 +1,7 @@
 // Whether a voter grants its vote with the term that it had before the request. A late reply to an earlier request looks the same, so
 // a grant counts only if no open request has its term. A voter that already had the request's term shows nothing either way.
 
-import { byLink } from '../collections.ts';
+import { byLink, DefaultMap } from '../collections.ts';
 import type { Transfer, VoteReply, VoteRequest } from '../events.ts';
 import { Poll } from './poll.ts';
 
@@ -15,27 +15,44 @@ class Requests {
   logTerm = 0;
 }
 
+interface Ballot {
+  /** Counted only at the candidates' end, where any of them may have given the voter its term unseen. */
+  sentRequests: number;
+  isGrantedInTerm: boolean;
+}
+
 /** It follows one end of each exchange: the voter's or the candidate's. */
 export class OldTermSurvey {
   readonly #links = byLink(() => new Requests());
-  /** By recording node and voter, the highest term that the voter may have taken from a request that it has answered. */
+  /** By recording node and voter, the highest term that the voter may have apart from its open requests. */
   readonly #voters = byLink(() => ({ term: 0 }));
+  /** By voter and term. */
+  readonly #ballots = new DefaultMap<string, Ballot>(() => ({ sentRequests: 0, isGrantedInTerm: false }));
   readonly #poll = new Poll();
 
   get grantsWithOldTerm(): boolean {
     return this.#poll.reaches(1 / 5);
   }
 
-  get isUndecided(): boolean {
-    return this.#poll.isEmpty;
+  /** Whether some grant has a term that its voter can have taken only from the request. */
+  get grantsWithNewTerm(): boolean {
+    return [...this.#ballots.values()].some((ballot) => ballot.isGrantedInTerm && ballot.sentRequests <= 1);
   }
 
-  addRequest({ node, peer }: Transfer, { term, last, isPreVote }: VoteRequest): void {
+  /** For a voter's messages other than the requests that it gets and its replies to them. */
+  addOther({ node, message }: Transfer): void {
+    if ('isPreVote' in message) return;
+    const voter = this.#voters.of(node).of(node);
+    voter.term = Math.max(voter.term, message.term ?? 0);
+  }
+
+  addRequest({ kind, node, peer }: Transfer, { term, last, isPreVote }: VoteRequest): void {
     const requests = this.#links.of(node).of(peer);
     if (requests.unanswered++ === 0) requests.terms.clear();
     if (!isPreVote) requests.terms.add(term);
     requests.lastTerm = isPreVote ? 0 : term;
     requests.logTerm = last?.term ?? 0;
+    if (kind === 'send' && !isPreVote) this.#ballots.of(`${peer} ${term}`).sentRequests++;
   }
 
   addReply({ kind, node, peer }: Transfer, { term, granted, isPreVote }: VoteReply): void {
@@ -43,11 +60,17 @@ export class OldTermSurvey {
     const { unanswered, terms, lastTerm, logTerm } = requests;
     requests.unanswered = Math.max(0, unanswered - 1);
     if (isPreVote || lastTerm === 0) return;
-    const voter = this.#voters.of(node).of(kind === 'send' ? node : peer);
+    const isAtVoter = kind === 'send';
+    const name = isAtVoter ? node : peer;
+    const voter = this.#voters.of(node).of(name);
     const knownTerm = Math.max(voter.term, logTerm);
     voter.term = Math.max(voter.term, lastTerm);
     if (!granted || term === undefined) return;
-    const isTelling = term < lastTerm ? !terms.has(term) : term > knownTerm;
-    if (isTelling) this.#poll.add(term < lastTerm);
+    if (term < lastTerm && !terms.has(term)) {
+      this.#poll.add(true);
+    } else if (term > knownTerm && (isAtVoter || term >= lastTerm)) {
+      this.#poll.add(false);
+      this.#ballots.of(`${name} ${term}`).isGrantedInTerm = true;
+    }
   }
 }

@@ -9,10 +9,6 @@ export class Poll {
     if (isYes) this.#yes++;
   }
 
-  get isEmpty(): boolean {
-    return this.#all === 0;
-  }
-
   /** False without any evidence. */
   reaches(share: number): boolean {
     return this.#yes > 0 && this.#yes >= share * this.#all;
