@@ -55,6 +55,7 @@ export class ElectionSurvey {
     const state = this.#nodes.of(event.node);
     if (event.kind === 'start') {
       state.preVoteTerm = undefined;
+      this.#atVoters.addStart(event.node);
       return;
     }
     const { message, kind } = event;

@@ -145,3 +145,11 @@ it('finds a second vote while a request for a later term is open', () => {
   c.ask('n1', 'n2', 1, [0, 0]);
   expect(c.rules()).toEqual(['two-votes']);
 });
+
+it('lists that vote as not checked if a rival may have given the voter its term', () => {
+  const c = network();
+  c.send('n1', 'n2', { term: 1, lastLogIndex: 0, lastLogTerm: 0 });
+  for (const term of [1, 2]) c.send('n3', 'n2', { term, lastLogIndex: 0, lastLogTerm: 0 });
+  for (const candidate of ['n1', 'n3']) c.send('n2', candidate, { term: 1, voteGranted: true });
+  expect(c.findings()).toMatchObject({ breaches: [], doubts: [{ what: 'some votes' }] });
+});

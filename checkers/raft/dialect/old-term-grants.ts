@@ -11,6 +11,7 @@ class Requests {
   readonly terms = new Set<number>();
   /** 0 if the last one was a pre-vote, whose reply may not be marked. */
   lastTerm = 0;
+  maxTerm = 0;
   /** The term of the candidate's last entry, which the voter may have from that term's leader. */
   logTerm = 0;
 }
@@ -39,6 +40,18 @@ export class OldTermSurvey {
     return [...this.#ballots.values()].some((ballot) => ballot.isGrantedInTerm && ballot.sentRequests <= 1);
   }
 
+  /** A voter may have stored the term of a request that it will never answer. */
+  addStart(node: string): void {
+    const voter = this.#voters.of(node).of(node);
+    voter.term = Math.max(voter.term, this.#requestedTerm(node));
+    this.#links.delete(node);
+  }
+
+  #requestedTerm(voter: string, except?: Requests): number {
+    const links = [...this.#links.of(voter).values()].filter((requests) => requests !== except);
+    return Math.max(0, ...links.map(({ maxTerm }) => maxTerm));
+  }
+
   /** For a voter's messages other than the requests that it gets and its replies to them. */
   addOther({ node, message }: Transfer): void {
     if ('isPreVote' in message) return;
@@ -51,6 +64,7 @@ export class OldTermSurvey {
     if (requests.unanswered++ === 0) requests.terms.clear();
     if (!isPreVote) requests.terms.add(term);
     requests.lastTerm = isPreVote ? 0 : term;
+    requests.maxTerm = Math.max(requests.maxTerm, requests.lastTerm);
     requests.logTerm = last?.term ?? 0;
     if (kind === 'send' && !isPreVote) this.#ballots.of(`${peer} ${term}`).sentRequests++;
   }
@@ -63,7 +77,8 @@ export class OldTermSurvey {
     const isAtVoter = kind === 'send';
     const name = isAtVoter ? node : peer;
     const voter = this.#voters.of(node).of(name);
-    const knownTerm = Math.max(voter.term, logTerm);
+    const rivalTerm = isAtVoter ? this.#requestedTerm(node, requests) : 0;
+    const knownTerm = Math.max(voter.term, logTerm, rivalTerm);
     voter.term = Math.max(voter.term, lastTerm);
     if (!granted || term === undefined) return;
     if (term < lastTerm && !terms.has(term)) {

@@ -65,12 +65,20 @@ export class ElectionRules {
       const reign = this.#knowledge.reignOf(node, message.term);
       if (reign?.since === number) return this.#beginReign(reign, number);
     } else if (is(step, 'send', 'vote-reply')) {
-      const term = grantedTerm(step, this.#knowledge.dialect);
-      if (term !== undefined) return this.#castVote(node, term, { candidate: peer, at: number });
+      return this.#sendReply(step);
     } else if (is(step, 'receive', 'vote-reply')) {
       this.#ballots.of(node).of(peer).lastReply = step;
       if (step.message.granted) return this.#receiveGrant(step);
     }
+    return undefined;
+  }
+
+  #sendReply(step: MessageStep<VoteReply>): Finding | undefined {
+    const { dialect, doubts } = this.#knowledge;
+    const term = grantedTerm(step, dialect);
+    if (term !== undefined) return this.#castVote(step.node, term, { candidate: step.peer, at: step.number });
+    if (grantedTerm(step, { ...dialect, mayGrantWithOldTerm: false }) !== undefined)
+      doubts.set('some votes', 'a reply fits requests of several terms');
     return undefined;
   }
 

@@ -62,7 +62,7 @@ describe('the checker', { timeout }, () => {
     expect(decided).toBeGreaterThan(0.15 * seeds.length);
   });
 
-  it.each([1397, 4604, 4883])(
+  it.each([1397, 4604, 4883, 8559, 12_866])(
     'accepts votes with an earlier term that look like late ones, seed %i',
     (seed) => {
       expect(correctScenario(seed).habits).toContain('vote-replies-with-old-term');
