@@ -3,22 +3,26 @@
 
 import { readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
-import { build } from 'rolldown';
 import { writePackageFilter } from './package-files.mjs';
-import { bundles, dist, root } from './project.mjs';
+import { bundles, dist, modifiedAt, root } from './project.mjs';
+import { writeBundles } from './write-bundles.mjs';
 
 const out = join(dist, 'bundle');
+const previousBuildAt = modifiedAt(join(out, 'library.js'));
 
 /** Modules locate other files relative to `import.meta.url`, so it must keep pointing to the unbundled module. */
 const addresses = {
   name: 'addresses',
   transform: {
     filter: { id: /[\\/]dist[\\/]/, code: /\bimport\.meta\.url\b/ },
-    handler: (code, id) =>
-      code.replaceAll(
+    handler: (code, id) => ({
+      // No line moves, so the module's source map still holds.
+      map: null,
+      code: code.replaceAll(
         'import.meta.url',
         `new URL(${JSON.stringify(relative(out, id).replaceAll(sep, '/'))}, import.meta.url).href`,
       ),
+    }),
   },
 };
 
@@ -83,7 +87,7 @@ const group = (name, ...modules) => ({
   test: new RegExp(`[\\\\/]dist[\\\\/](?:${modules.join('|').replaceAll('/', '[\\\\/]')})\\.js$`),
 });
 
-const { output } = await build({
+const output = await writeBundles({
   input: Object.fromEntries(
     Object.entries(bundles).map(([name, entry]) => [name, join(dist, `${entry}.js`)]),
   ),
@@ -129,7 +133,7 @@ function removeOthers(directory, files, before) {
 }
 
 // Running commands may still load chunks from the previous build.
-removeOthers(out, output, Date.now() - 3_600_000);
+removeOthers(out, output, previousBuildAt - 3_600_000);
 
 /** The processes that make up a cluster. Node images contain these bundles, and no npm packages. */
 const programs = [
@@ -138,7 +142,7 @@ const programs = [
   'harness/environments/local/agent/main',
 ];
 const programsDirectory = join(dist, 'programs');
-const programBundles = await build({
+const programBundles = await writeBundles({
   input: Object.fromEntries(programs.map((program) => [program, join(dist, `${program}.js`)])),
   platform: 'node',
   plugins: [licenses],
@@ -146,10 +150,10 @@ const programBundles = await build({
   // The directory is not emptied first, because a running cluster may restart its nodes.
   output: { dir: programsDirectory, comments: false, chunkFileNames: 'shared/[name].js' },
 });
-removeOthers(programsDirectory, programBundles.output, Date.now());
+removeOthers(programsDirectory, programBundles, Infinity);
 
 /** The libraries that `harness/run/traffic/libraries.ts` loads when a protocol needs them. */
-await build({
+await writeBundles({
   input: { protobuf: 'protobufjs', msgpack: '@msgpack/msgpack', hpack: 'hpack.js' },
   cwd: root,
   platform: 'node',
@@ -166,4 +170,4 @@ await build({
 
 const chunksIn = (directory, files) =>
   files.map(({ fileName, moduleIds = [] }) => ({ path: join(directory, fileName), moduleIds }));
-writePackageFilter([...chunksIn(out, output), ...chunksIn(programsDirectory, programBundles.output)]);
+writePackageFilter([...chunksIn(out, output), ...chunksIn(programsDirectory, programBundles)]);

@@ -4,10 +4,14 @@ import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join, posix, sep } from 'node:path';
 import esbuild from 'esbuild';
 import { transformSync } from 'rolldown/utils';
-import { dist, modifiedAt, relativeImports, root, writeFile } from './project.mjs';
+import { inputFiles, sourceDirectories } from './build-inputs.mjs';
+import { dist, relativeImports, root, writeFile } from './project.mjs';
 
-const directories = ['harness', 'cluster', 'checkers', 'workloads', 'reports', 'docker'];
-const testCode = /\/testdata\/|\.(?:test|contract|fixture)\.ts$/;
+/** It is bundled instead. */
+export const commandSource = 'harness/cli/main.ts';
+
+/** Only the built-in register has source maps, which locate its crashes. Maps of everything would slow the build and swell the package. */
+export const mappedDirectory = 'cluster/built-in/';
 
 /** Paths that the manual of a released version gave, and the modules that they stand for. */
 export const releasedPaths = { 'cluster/server/main.js': '../../programs/cluster/built-in/server/main.js' };
@@ -19,9 +23,7 @@ const filesIn = (base, directory) =>
       )
     : [];
 
-const modules = directories
-  .flatMap((directory) => filesIn(root, directory))
-  .filter((file) => file.endsWith('.ts') && !testCode.test(file));
+const modules = inputFiles().filter((file) => /(?<!\.fixture)\.ts$/.test(file));
 
 /** Benchmarks run compiled, and share some fixtures with the tests. */
 function benchmarksWithFixtures() {
@@ -33,38 +35,50 @@ function benchmarksWithFixtures() {
 }
 
 /** The TypeScript files that go into the build, relative to the root. */
-export const sources = [...new Set([...modules, ...benchmarksWithFixtures()])];
+const sources = [...new Set([...modules, ...benchmarksWithFixtures()])];
 
 /** Compiles the modules that changed, and removes those without a source. `dist` is never emptied, because a run may be using it. */
-export function compileModules() {
-  const toolsChangedAt = Math.max(
-    modifiedAt(import.meta.filename),
-    modifiedAt(join(root, 'package-lock.json')),
-  );
+export function compileModules(hasChanged) {
   const outputs = new Set(Object.keys(releasedPaths));
   for (const source of sources) {
     const output = source.replace(/ts$/, 'js');
     outputs.add(output);
-    if (Math.max(toolsChangedAt, modifiedAt(join(root, source))) >= modifiedAt(join(dist, output)))
-      writeFile(join(dist, output), compile(source));
+    if (source === commandSource || (!hasChanged(source) && existsSync(join(dist, output)))) continue;
+    const { code, map } = compile(source);
+    if (map) writeFile(join(dist, `${output}.map`), mapText([source], map.mappings));
+    writeFile(join(dist, output), code);
   }
   for (const [path, module] of Object.entries(releasedPaths))
     writeFile(join(dist, path), `import '${module}';\n`);
-  for (const file of directories.flatMap((directory) => filesIn(dist, directory))) {
-    const module = file.replace(/\.d\.ts$/, '.js');
+  for (const file of sourceDirectories.flatMap((directory) => filesIn(dist, directory))) {
+    const module = file.replace(/\.(?:d\.ts|js\.map)$/, '.js');
     if (module.endsWith('.js') && !outputs.has(module) && file !== 'reports/client.js')
       rmSync(join(dist, file));
   }
 }
 
 function compile(source) {
-  const { code, errors } = transformSync(source, readFileSync(join(root, source), 'utf8'), {
+  const { code, map, errors } = transformSync(source, readFileSync(join(root, source), 'utf8'), {
     tsconfig: false,
+    sourcemap: source.startsWith(mappedDirectory),
     target: 'esnext',
     sourceType: 'module',
     typescript: { onlyRemoveTypeImports: true, rewriteImportExtensions: 'rewrite' },
   });
-  if (errors.length > 0) throw new Error(errors.map(({ message }) => message).join('\n'));
-  // Node.js 20 lacks `using`. Unlike Rolldown, esbuild inlines its helpers, so the module needs no package.
-  return /\busing \w+ =/.test(code) ? esbuild.transformSync(code, { target: 'node20.19' }).code : code;
+  if (errors.length > 0) throw new AggregateError(errors, errors.map(({ message }) => message).join('\n'));
+  return /\busing \w+ =/.test(code) ? withoutUsing(code, map) : { code, map };
+}
+
+/** Node.js 20 lacks `using`. Unlike Rolldown, esbuild inlines its helpers, so the module needs no package. */
+function withoutUsing(code, map) {
+  const target = 'node20.19';
+  if (!map) return { code: esbuild.transformSync(code, { target }).code };
+  const url = `data:application/json;base64,${Buffer.from(JSON.stringify(map)).toString('base64')}`;
+  const lowered = esbuild.transformSync(`${code}\n//# sourceMappingURL=${url}`, { target, sourcemap: true });
+  return { code: lowered.code, map: JSON.parse(lowered.map) };
+}
+
+/** A source map with only what locates a frame. `files` are relative to the root. */
+export function mapText(files, mappings) {
+  return JSON.stringify({ version: 3, sources: files, names: [], mappings });
 }

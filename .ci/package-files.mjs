@@ -22,7 +22,8 @@ export function writePackageFilter(chunks) {
     ...[...bundled].flatMap(loadedByPath),
   ]);
   const shipped = [...chunks.map(({ path }) => path), ...modules, join(dist, 'reports/client.js')];
-  const lines = ['*.js', '*.stamp', '*.tsbuildinfo', '*-sanitized', ...exceptionsFor([...new Set(shipped)])];
+  const ignored = ['*.js', '*.map', '*.stamp', '*.lock', '*.new', '*.tsbuildinfo', '*-sanitized'];
+  const lines = [...ignored, ...exceptionsFor([...new Set(shipped)])];
   writeFileSync(join(dist, '.npmignore'), `${lines.join('\n')}\n`);
 }
 

@@ -11,10 +11,10 @@ function buildFlags() {
   return startedIn.startsWith(process.cwd()) ? ['--lazy'] : [];
 }
 
-// Another run may be using the build, and the command should start immediately.
-if (command !== 'exec' || !existsSync('dist/modules.stamp')) {
+// Once the command exists, it keeps the build up to date itself.
+if (command !== 'exec' || !existsSync('dist/inputs.stamp')) {
   const { status } = spawnSync(process.execPath, ['.ci/build.mjs', '--types', ...buildFlags()], {
     stdio: 'inherit',
   });
-  process.exitCode = status ?? 1;
+  process.exitCode = status ?? 3;
 }

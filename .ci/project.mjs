@@ -26,10 +26,11 @@ export function relativeImports(code) {
 }
 
 /** Replaces the file in one step, because a running command may be loading it. */
-export function writeFile(path, text) {
+export function writeFile(path, text, mode = 0o666) {
+  const temporary = `${path}.${process.pid}.new`;
   mkdirSync(dirname(path), { recursive: true });
-  writeFileSync(`${path}.new`, text);
-  renameSync(`${path}.new`, path);
+  writeFileSync(temporary, text, { mode });
+  renameSync(temporary, path);
 }
 
 /** 0 if the file does not exist. */

@@ -46,8 +46,8 @@ async function npm(...words: readonly string[]): Promise<string> {
 
 const buildFlags = () => readFile(join(directory, 'flags'), 'utf8').catch(() => 'not built');
 
-it('starts what is built, and leaves it to the runs that use it', async () => {
-  await writeFile(join(directory, 'dist/modules.stamp'), '');
+it('starts what is built, and leaves later builds to the command', async () => {
+  await writeFile(join(directory, 'dist/inputs.stamp'), '');
   expect(await npm('exec', 'faultline')).toBe('started');
   expect(await buildFlags()).toBe('not built');
 });
@@ -61,7 +61,7 @@ it.each([
   ['install', '--types --lazy'],
   ['pack', '--types --cross'],
 ])('npm %s builds with %s', async (command, flags) => {
-  await writeFile(join(directory, 'dist/modules.stamp'), '');
+  await writeFile(join(directory, 'dist/inputs.stamp'), '');
   await npm(command);
   expect(await buildFlags()).toBe(flags);
 });

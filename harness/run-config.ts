@@ -7,6 +7,7 @@ import { writeReports } from './check/write-reports.ts';
 import { EnvironmentError } from './core/errors.ts';
 import { rememberStart } from './core/started-here.ts';
 import { linuxSimulator } from './environments/simulator/provider.ts';
+import { requireCurrentBuild } from './loaded-build.ts';
 import { toSavedConfig } from './plan/config/saved-config.ts';
 import type { TestConfig } from './plan/config/test-config.ts';
 import { identityOf } from './plan/config/test-of-run.ts';
@@ -23,8 +24,9 @@ interface Finished {
   readonly folder: string;
 }
 
-/** Throws UsageError. */
+/** Throws UsageError, or EnvironmentError in a checkout whose build was out of date. */
 export async function runConfig(config: TestConfig, options: RunOptions): Promise<Finished> {
+  await requireCurrentBuild();
   const { plan, missingPin, ...planned } = await planConfig(config);
   const warnings = [...planned.warnings, ...(missingPin ? pinAdvice([missingPin]) : [])];
   const saved = toSavedConfig(config);

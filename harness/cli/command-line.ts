@@ -5,7 +5,8 @@ import { exitWith, guardProcess, settleExitCode, unfinishedCode } from '../core/
 import { servingVariable } from '../environments/simulator/commands.ts';
 import { exitCodes } from '../run/exit-codes.ts';
 import { reportError } from '../terminal/report-error.ts';
-import { adoptFirstLine, firstLineVariable } from './container/first-line.ts';
+import { adoptFirstLine } from './container/first-line.ts';
+import { firstLineVariable } from './container/first-line-variable.ts';
 import { RanElsewhere } from './container/ran-elsewhere.ts';
 import { parse } from './parse.ts';
 

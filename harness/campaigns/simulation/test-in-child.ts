@@ -5,7 +5,7 @@ import { execa } from 'execa';
 import type { RunOptions } from '../../api/run.ts';
 import { EnvironmentError, UsageError } from '../../core/errors.ts';
 import { loaderFlags } from '../../core/process/project-loader.ts';
-import { scriptPath } from '../../core/process/script-path.ts';
+import { childCommandPath } from '../../core/process/script-path.ts';
 import { runNameVariable } from '../../core/run-name.ts';
 import { parseSavedConfig } from '../../plan/config/saved-config.ts';
 import type { TestConfig } from '../../plan/config/test-config.ts';
@@ -27,7 +27,7 @@ export async function testInChild(
   refuseObjects(config);
   const argv = [...toArgv(parseSavedConfig(plan.summary.config)), `--out=${plan.directory}`, '--json'];
   observer?.stage?.('simulation');
-  const child = execa(process.execPath, [...loaderFlags(), scriptPath('harness/cli/main.ts'), ...argv], {
+  const child = execa(process.execPath, [...loaderFlags(), childCommandPath(), ...argv], {
     env: { [runNameVariable]: config.name },
     stdin: 'ignore',
     reject: false,

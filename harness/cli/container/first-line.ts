@@ -3,8 +3,7 @@
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { WriteStream } from 'node:tty';
-
-export const firstLineVariable = 'FAULTLINE_READS_FIRST_LINE';
+import { firstLineVariable } from './first-line-variable.ts';
 
 type Terminal = Pick<NodeJS.WriteStream, 'isTTY' | 'columns'>;
 

@@ -1,8 +1,8 @@
 // Compiles C sources into a Linux binary, with the first compiler that succeeds. Faultline's image runs it unbundled, so it imports no package.
 
 import { spawnSync } from 'node:child_process';
-import { accessSync, constants, existsSync, mkdirSync, renameSync, rmSync, statSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { accessSync, constants, existsSync, mkdirSync, renameSync } from 'node:fs';
+import { basename, dirname } from 'node:path';
 import {
   type Architecture,
   architectureOf,
@@ -103,12 +103,6 @@ function hasAccess(path: string, mode: number): boolean {
 /** This machine's architecture, or with `--cross` all of them. */
 export function architecturesToBuild(argv: readonly string[]): readonly Architecture[] {
   return architectures.filter((each) => argv.includes('--cross') || each === architectureOf(process));
-}
-
-/** Removes the binary if a source has changed since it was compiled. */
-export function removeIfOutdated({ directory, files, target }: Compilation): void {
-  const builtAt = statSync(target, { throwIfNoEntry: false })?.mtimeMs ?? Infinity;
-  if (files.some((file) => statSync(join(directory, file)).mtimeMs >= builtAt)) rmSync(target);
 }
 
 /**

@@ -5,7 +5,6 @@ import {
   type Architecture,
   architectureNamed,
   architectureOf,
-  architectures,
   binaryFor,
   targetTriple,
 } from './architectures.ts';
@@ -15,7 +14,6 @@ import {
   type Compilation,
   compileOnFirstUse,
   compilersFor,
-  removeIfOutdated,
 } from './compile-c.ts';
 import { scriptPath } from './script-path.ts';
 
@@ -46,12 +44,8 @@ export class NativeBinary {
 
   /** For the package's build. `consequence` tells users what a failure means. */
   build(argv: readonly string[], consequence: string): void {
-    for (const architecture of architectures) {
-      const compilation = this.#compilation(architecture);
-      removeIfOutdated(compilation);
-      if (architecturesToBuild(argv).includes(architecture))
-        buildBinary(architecture, compilation, consequence);
-    }
+    for (const architecture of architecturesToBuild(argv))
+      buildBinary(architecture, this.#compilation(architecture), consequence);
   }
 
   #compilation(architecture: Architecture): Compilation {

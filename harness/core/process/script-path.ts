@@ -18,3 +18,8 @@ export function scriptPath(relative: string): string {
 export function bundledScriptPath(relative: string): string {
   return scriptPath(`programs/${relative}`);
 }
+
+/** The command line for a child process. It skips the entry point, which in a checkout could start a build in the middle of a run. */
+export function childCommandPath(): string {
+  return scriptPath('bundle/command-line.js');
+}

@@ -6,7 +6,7 @@ import { execa } from 'execa';
 import { EnvironmentError } from '../../core/errors.ts';
 import type { UnpackedImage } from '../../core/images/image-config.ts';
 import type { NodeContainer } from '../../core/images/node-container.ts';
-import { scriptPath } from '../../core/process/script-path.ts';
+import { childCommandPath, scriptPath } from '../../core/process/script-path.ts';
 import { replaceJson } from '../../run/run-directory/series-directory.ts';
 import { insideVariable, mappingsVariable } from './commands.ts';
 import { controllerPreloads } from './controller-preloads.ts';
@@ -139,7 +139,7 @@ async function launchIn(root: string, simulation: Simulation): Promise<EndedSimu
       process.execPath,
       ...v8Flags,
       ...preloads.flags,
-      scriptPath('harness/cli/main.ts'),
+      childCommandPath(),
     ],
     env: {
       ...controllerEnvironment({ ...preloads.variables, ...variables }, path, { root, view }),
