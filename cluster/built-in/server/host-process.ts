@@ -10,7 +10,7 @@ import { type NodeOptions, parseNodeOptions } from './options.ts';
 import { PowerLossDisk } from './real-host/power-loss-disk.ts';
 import { Server } from './server.ts';
 import { correctServerRules } from './server-rules.ts';
-import { StorageError } from './storage/storage-error.ts';
+import { Damage, StorageError } from './storage/storage-error.ts';
 
 /** What the operating system provides besides the host. */
 export interface ProcessWorld {
@@ -73,6 +73,17 @@ export async function runServer<S extends { stop(): Promise<void> }>(
 /** The message that the process prints before it exits with an error. */
 export function fatalLine(error: unknown): string {
   if (!(error instanceof Error)) return `fatal: ${String(error)}`;
-  const isExpected = error instanceof StorageError || error instanceof AssertionError || 'syscall' in error;
-  return `fatal: ${isExpected ? error.message : (error.stack ?? error.message)}`;
+  const hasOwnWording = isExpected(error) || error instanceof AssertionError;
+  return `fatal: ${hasOwnWording ? error.message : String(error)}${framesOfBug(error)}`;
+}
+
+/** The stack frames, each after a line break. Empty unless the error or its cause is a bug. */
+export function framesOfBug(error: Error): string {
+  if (!isExpected(error)) return (error.stack?.match(/\n +at .*/g) ?? []).join('');
+  // The storage reports a missing or short file with a plain Error.
+  return error.cause instanceof Error && error.cause.name !== 'Error' ? framesOfBug(error.cause) : '';
+}
+
+function isExpected(error: Error): boolean {
+  return error instanceof StorageError || error instanceof Damage || 'syscall' in error;
 }

@@ -1,10 +1,11 @@
 // The node's process entry point: arguments, signals, exit code and stderr.
 
+import { withSourceLocations } from '../../../harness/core/process/source-locations.ts';
 import { fatalLine, type ProcessWorld, runNode } from './host-process.ts';
 import { realHost } from './real-host/real-host.ts';
 
 function exit(code: number, message?: string): never {
-  if (message !== undefined) process.stderr.write(`${message}\n`);
+  if (message !== undefined) process.stderr.write(`${withSourceLocations(message)}\n`);
   process.exit(code);
 }
 

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import type { HttpTransport } from '../../../harness/api/http-transport.ts';
 import type { Capability, Environment, EnvironmentProvider } from '../../../harness/core/environment.ts';
 import { EnvironmentError } from '../../../harness/core/errors.ts';
+import { withSourceLocations } from '../../../harness/core/process/source-locations.ts';
 import { whyNoSyscallFault } from '../../../harness/core/syscall-faults.ts';
 import type { RunTime } from '../../../harness/core/time/run-time.ts';
 import { runMutant } from '../mutants/run-mutant.ts';
@@ -92,7 +93,8 @@ class SimEnvironment implements Environment {
     this.nodes = world.machines.map((machine) => {
       const logFiles = directory === '' ? [] : [logFileOf(machine, directory)];
       const node = new SimNode({ world, machine, time: this.time, http, programs, logFiles });
-      machine.onUnexpectedExit = (exit) => onUnexpectedExit({ node: node.name, signal: null, ...exit });
+      machine.onUnexpectedExit = ({ code, lastWords }) =>
+        onUnexpectedExit({ node: node.name, signal: null, code, lastWords: withSourceLocations(lastWords) });
       return node;
     });
     this.net = new SimNet(nodes, world.network, this.time);
@@ -120,7 +122,7 @@ function logFileOf(machine: Machine, directory: string): string {
   const path = join(nodeDirectory, 'log.txt');
   appendFileSync(path, '');
   machine.onLog = ({ text }) => {
-    appendFileSync(path, `${new Date(machine.clock.wallMs()).toISOString()} ${text}\n`);
+    appendFileSync(path, `${new Date(machine.clock.wallMs()).toISOString()} ${withSourceLocations(text)}\n`);
   };
   return path;
 }

@@ -9,6 +9,7 @@ import type { ListedEvent } from '../../../reports/model/excused-events.ts';
 import type { Conclusion } from '../../run/finished-run.ts';
 import { verdictSentence } from '../../run/verdict/verdict-sentence.ts';
 import { type Campaign, campaignClaim } from '../fuzz/campaign.ts';
+import { hasSignature } from '../runner/attempt.ts';
 import { acceptanceNote, type ExpectedViolation, isAbout } from '../runner/expected-violations.ts';
 import { type Omission, omissionsText } from '../runner/omission.ts';
 import { blockedClause, withBlockedReason } from './blocked-text.ts';
@@ -257,6 +258,6 @@ function unexpectedPasses(
 export function trialsAcceptedBy(entry: ExpectedViolation, campaign: Campaign | undefined): number {
   return (campaign?.findings ?? [])
     .filter(({ accepted }) => accepted?.includes(acceptanceNote(entry)))
-    .filter(({ signature }) => signature === (entry.signature ?? signature))
+    .filter((finding) => entry.signature === undefined || hasSignature(finding, entry.signature))
     .reduce((sum, { trials }) => sum + trials, 0);
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { campaignOf, invalidTrial, plan, validTrial } from '../fuzz/campaign.fixture.ts';
-import { acceptanceOf } from '../runner/expected-violations.ts';
-import { concludeGate } from './conclude-gate.ts';
+import { acceptanceNote, acceptanceOf } from '../runner/expected-violations.ts';
+import { concludeGate, trialsAcceptedBy } from './conclude-gate.ts';
 import { fuzzOptionsOf } from './fuzz-config.ts';
 import { attempt, gateOf, testCase } from './gate.fixture.ts';
 import type { Gate } from './gate.ts';
@@ -68,6 +68,15 @@ describe('the configuration', () => {
     expect(() => refuseMisshapenGate({ fuzz: {}, minAvailability: 0.5, leastAvailability: 0.9 })).toThrow(
       'older name',
     );
+  });
+
+  it('counts the trials that an entry accepted under a former signature', () => {
+    const entry = { signature: 'crash: old', reason: 'ticket 1', until: today };
+    const names = { signature: 'crash: new', formerSignatures: ['crash: old'] };
+    const violations = [{ ...names, sentence: '', accepted: acceptanceNote(entry) }];
+    const campaign = campaignOf([invalidTrial(1, names.signature, { violations })]);
+    expect(trialsAcceptedBy(entry, campaign)).toBe(1);
+    expect(trialsAcceptedBy({ ...entry, signature: 'crash: other' }, campaign)).toBe(0);
   });
 
   it('accepts one crash by its signature, and no other', () => {

@@ -5,6 +5,7 @@ import type { NamedViolation, Validity } from '../../../checkers/checker.ts';
 import type { WatchEvidence } from '../../../checkers/counterexample.ts';
 import { defined } from '../../core/defined.ts';
 import { groupBy } from '../../core/group-by.ts';
+import { matchingSignatures } from '../../core/released/bundle-signatures.ts';
 import { conclusions } from '../../run/exit-codes.ts';
 import type { TestRun } from '../../run/finished-run.ts';
 import {
@@ -131,7 +132,7 @@ export function signatureOf({ signature, shape = 'other' }: ViolationName): stri
 
 /** Whether a stored signature, from any release, names this violation. */
 export function hasSignature(violation: ViolationName, signature: string): boolean {
-  return allSignatures(violation).includes(signature);
+  return matchingSignatures(signature).some((each) => allSignatures(violation).includes(each));
 }
 
 function allSignatures(violation: ViolationName): readonly string[] {

@@ -2,6 +2,7 @@
 
 import type { FatalException, LoggedFrame } from './fatal-exception.ts';
 import { isApplicationFrame } from './library-frames.ts';
+import { isInBundle, placeInBundle, registerDirectory } from './register-frames.ts';
 
 export const typeName = /(?:[\w$]{1,80}(?:\.|::|\\)){0,20}(?:[A-Z][\w$]{0,80})?(?:Error|Exception)\b/;
 
@@ -22,7 +23,18 @@ export function crashPlace(
   const type = isPanic
     ? 'panic'
     : typeName.exec(exception?.message.replace(/^Exception in thread ".*?" /, '') ?? '')?.[0];
-  return `${type ?? 'error'} in ${frame.function} (${frame.file.split('/').at(-1)}:${frame.line})`;
+  const place = `${type ?? 'error'} in ${frame.function} (${frame.file.split('/').at(-1)}:${frame.line})`;
+  return isInBundle(frame) ? placeInBundle(place) : place;
+}
+
+/**
+ * A place in the built-in register has no line, which any edit above it would change. Undefined for a failed assertion, whose claim is
+ * the better name.
+ */
+export function registerPlace(reason: string, frame: Required<LoggedFrame>): string | undefined {
+  const [type] = typeName.exec(reason) ?? [];
+  if (type === undefined || type === 'AssertionError') return undefined;
+  return `${type} in ${frame.function} (${frame.file.slice(registerDirectory.length)})`;
 }
 
 /** The stack of the goroutine that panicked, in which each function is followed by its file. */

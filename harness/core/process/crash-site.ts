@@ -1,10 +1,11 @@
 // Explains a crash with the decisive line of its log, and names it so that crashes from the same bug can be grouped.
 
 import type { UnexpectedExit } from '../environment.ts';
-import { crashPlace } from './crash-place.ts';
+import { crashPlace, registerPlace } from './crash-place.ts';
 import { exceptionReason, findCrashReport } from './crash-report.ts';
 import { type FatalException, findFatalException } from './fatal-exception.ts';
 import { errorLine, excerptParts, significantLines } from './process-log.ts';
+import { registerFrame } from './register-frames.ts';
 
 type Exit = Pick<UnexpectedExit, 'code' | 'signal' | 'lastWords'>;
 
@@ -14,7 +15,9 @@ const maxLength = 300;
 export function describeCrash(exit: Exit): string {
   const { reason, lastLine } = explain(exit);
   const crashed = `crashed with ${howOf(exit)}`;
-  if (reason !== undefined) return `${crashed}: ${reason.slice(0, maxLength)}`;
+  const frame = registerFrame(exceptionOf(exit));
+  const place = frame === undefined ? '' : `; in ${frame.function} (${frame.file}:${frame.line})`;
+  if (reason !== undefined) return `${crashed}: ${reason.slice(0, maxLength)}${place}`;
   return lastLine === undefined ? crashed : `${crashed}; its log ends with: ${lastLine.slice(0, maxLength)}`;
 }
 
@@ -24,7 +27,11 @@ export function describeCrash(exit: Exit): string {
  */
 export function crashSite(exit: Exit, nodes: readonly string[] = []): string {
   const { reason = '' } = explain(exit);
-  const place = crashPlace(reason, exceptionOf(exit), excerptParts(exit.lastWords).lines);
+  const exception = exceptionOf(exit);
+  const frame = registerFrame(exception);
+  const place = frame
+    ? registerPlace(reason, frame)
+    : crashPlace(reason, exception, excerptParts(exit.lastWords).lines);
   return place ?? (stableLine(reason, nodes) || howOf(exit));
 }
 

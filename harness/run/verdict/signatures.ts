@@ -3,6 +3,7 @@
 import { actions, stepPrefixes } from '../../../checkers/actions/steps.ts';
 import type { WatchEvidence } from '../../../checkers/counterexample.ts';
 import { stableLine } from '../../core/process/crash-site.ts';
+import { matchingSignatures } from '../../core/released/bundle-signatures.ts';
 import { assertionPrefix } from '../assertions/assertions.ts';
 
 export const raftCheck = 'raft-rules';
@@ -39,7 +40,7 @@ export function signatureIn(check: string, name: string): string {
 
 /** `known` has signatures and kinds. */
 export function isKnownViolation(known: readonly string[], check: string, name: string): boolean {
-  return known.includes(check) || known.includes(signatureIn(check, name));
+  return known.includes(check) || known.flatMap(matchingSignatures).includes(signatureIn(check, name));
 }
 
 export function namesWrongResult(signatureOrKind: string): boolean {

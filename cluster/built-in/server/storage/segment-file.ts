@@ -91,7 +91,9 @@ export function replayChain(replay: LogReplay, { records }: Chain): Index {
     try {
       replay.add(decodeBatch(body));
     } catch (error) {
-      throw new Damage(offset, `a record passes its checksum but is malformed: ${(error as Error).message}`);
+      throw new Damage(offset, `a record passes its checksum but is malformed: ${(error as Error).message}`, {
+        cause: error,
+      });
     }
     lastIndex = Math.max(lastIndex, replay.state.next - 1);
   }

@@ -11,8 +11,8 @@ export class Damage extends Error {
   /** In bytes from the start of the file. */
   readonly offset: number;
 
-  constructor(offset: number, what: string) {
-    super(`damaged at byte ${offset}: ${what}`);
+  constructor(offset: number, what: string, options?: ErrorOptions) {
+    super(`damaged at byte ${offset}: ${what}`, options);
     this.offset = offset;
   }
 }

@@ -2,6 +2,7 @@
 
 import type { NodeName, ProcessState } from '../../../../harness/core/environment.ts';
 import type { Host, Timer } from '../../server/host.ts';
+import { framesOfBug } from '../../server/host-process.ts';
 import type { Replica } from '../../server/replica.ts';
 import { processDisk } from './disk/process-disk.ts';
 import type { VirtualDisk } from './disk/virtual-disk.ts';
@@ -88,7 +89,8 @@ export class Machine {
     if (this.#running !== undefined) throw new Error(`${this.name}: a process is already running`);
     this.powerOn();
     const processRun = this.#world.processRun(this, (error) => {
-      const text = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
+      const text =
+        error instanceof Error ? `${error.name}: ${error.message}${framesOfBug(error)}` : String(error);
       this.#exit(1, `fatal: ${text}`);
     });
     const running: Running = { processRun, terminate: undefined, watched: undefined };

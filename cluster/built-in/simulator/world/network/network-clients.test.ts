@@ -87,7 +87,9 @@ describe('clients', () => {
     world.machine('b').onUnexpectedExit = (exit) => exits.push(exit);
     const connection = await client(lines);
     await world.time.runFor(connection.attempt({ method: 'GET', path: '/broken' }, never));
-    expect(exits).toEqual([{ code: 1, lastWords: 'fatal: Error: broken' }]);
+    expect(exits).toEqual([
+      { code: 1, lastWords: expect.stringMatching(/^fatal: Error: broken\n +at .*virtual-network/) },
+    ]);
     expect(world.machine('b').state()).toBe('dead');
   });
 });

@@ -1,0 +1,66 @@
+// A maintainer edits the register in a copy of this checkout, and runs commands without building.
+
+import { existsSync } from 'node:fs';
+import { appendFile, mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { execa } from 'execa';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { root } from './documents.fixture.ts';
+
+const copied =
+  '.ci dist harness cluster checkers workloads reports docker package.json package-lock.json tsconfig.json';
+const source = 'cluster/built-in/state-machine/register.ts';
+const original = await readFile(join(root, source), 'utf8');
+const slow = { timeout: 600_000 };
+let cwd: string;
+
+const faultline = (line: string) =>
+  execa(join(cwd, 'dist/harness/cli/main.js'), line.split(' '), { cwd, reject: false });
+const edit = (addition: string) => writeFile(join(cwd, source), original + addition);
+
+beforeAll(async () => {
+  cwd = await mkdtemp(join(tmpdir(), 'faultline-checkout-'));
+  await execa('cp', ['-R', ...copied.split(' '), cwd], { cwd: root });
+  await symlink(join(root, 'node_modules'), join(cwd, 'node_modules'));
+});
+
+afterAll(() => rm(cwd, { recursive: true, force: true }));
+
+it('runs nothing if the build fails, and says where', slow, async () => {
+  await edit('const = 1;\n');
+  const { exitCode, stdout, stderr } = await faultline('test register --env sim --json');
+  expect({ exitCode, stdout }).toEqual({ exitCode: 3, stdout: '' });
+  expect(stderr).toMatch(/^faultline: nothing was run, because the build .* failed:.*register\.ts:\d+/ms);
+  expect(stderr).not.toMatch(/^\s+at /m);
+});
+
+it.each(['sim', 'local'])('tests an edit with --env %s, and locates its crash', slow, async (environment) => {
+  await edit(`function slip(): never {
+    throw new RangeError('a slip');
+  }
+  RegisterMap.prototype.read = () => slip();`);
+  const location = `${source}:${original.split('\n').length + 1}`;
+  const { exitCode, stdout } = await faultline(
+    `test register --env ${environment} --nodes 1 --nemesis none --stop-on-crash --seed 1 --json`,
+  );
+  expect(exitCode).toBe(1);
+  expect(JSON.parse(stdout).sentence).toContain(`in slip (${location})`);
+  expect(stdout).toContain('"RangeError in slip (state-machine/register.ts)"');
+  expect(await readFile(join(cwd, 'faultline-runs/latest/nodes/n1/log.txt'), 'utf8')).toContain(location);
+});
+
+it('refuses a program that loaded an older build, and builds for its next start', slow, async () => {
+  await edit('');
+  const simulator = 'harness/environments/simulator';
+  const binary = join(cwd, 'dist', simulator, 'faultline-simulator');
+  await writeFile(binary, '');
+  await appendFile(join(cwd, simulator, 'native/main.c'), '// An edit.\n');
+  const script = `import { assertLinearizable, run } from 'faultline';
+    assertLinearizable(await run({ workload: 'register', environment: 'sim', nemesis: [], timeLimitMs: 3000, seed: 1 }));`;
+  const program = () => execa(process.execPath, ['--input-type=module', '--eval', script], { cwd });
+  await expect(program()).rejects.toThrow('start the program again');
+  expect((await program()).stderr).not.toContain('Building');
+  expect(existsSync(binary)).toBe(false);
+  expect(await readFile(join(cwd, 'dist', simulator, 'sources/main.c'), 'utf8')).toContain('// An edit.');
+});
