@@ -22,6 +22,8 @@ export interface Gate {
   readonly startedAt: string;
   /** The project's commit. A resumed or merged gate may have several. Absent outside a git checkout, and in earlier versions. */
   readonly commits?: readonly string[];
+  /** The project is Faultline's own checkout, so `commits` are also those of the built-in register. */
+  readonly isOwnCheckout?: true;
   /** All tests in execution order, including those in other shards. The member name is part of the stored format. */
   readonly cells: readonly TestCase[];
   readonly policy: Policy;

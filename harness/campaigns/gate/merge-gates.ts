@@ -73,6 +73,7 @@ export function mergedGate(gates: readonly (readonly [directory: string, gate: G
     format: gateFormat,
     startedAt: gates.map(([, { startedAt }]) => startedAt).sort()[0] ?? '',
     ...(gates.every(([, gate]) => gate.commits !== undefined) && { commits }),
+    ...(gates.every(([, gate]) => gate.isOwnCheckout) && { isOwnCheckout: true }),
     cells: tests,
     policy,
     ...(fuzz && { fuzz }),

@@ -17,6 +17,7 @@ import { gateDocument } from './reports/gate-document.ts';
 import { guaranteesOf } from './reports/guarantees.ts';
 import { runTests, type Schedule } from './run-tests.ts';
 import { continuingAfterAccepted, type TestOutcome, testOutcome } from './test-outcome.ts';
+import { isOwnCheckout } from './untested-project.ts';
 
 export interface GateRun extends Omit<Schedule, 'now' | 'jobsIn'> {
   /** If undefined, the default for each test's environment. */
@@ -38,7 +39,11 @@ export async function runGate(planned: Gate, directory: string, run: GateRun): P
   const { ended: _ended, verdict: _verdict, commits: _commits, ...rest } = planned;
   const hasWork = pendingTests(planned).length > 0 || run.campaign !== undefined;
   const commits = hasWork ? await testedCommits(planned) : planned.commits;
-  const started = { ...rest, ...defined({ commits }) };
+  const started = {
+    ...rest,
+    ...defined({ commits }),
+    ...(hasWork && isOwnCheckout() && { isOwnCheckout: true as const }),
+  };
   const results: Record<string, TestResult> = { ...planned.results };
   const earlier = (name: string): readonly Attempt[] => results[name]?.attempts ?? [];
   const gate = (): Gate => ({ ...started, results });

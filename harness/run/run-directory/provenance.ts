@@ -21,11 +21,13 @@ export async function provenance(): Promise<Record<string, string>> {
 export async function gitCommit(): Promise<Record<string, string>> {
   // Loaded lazily, because unsupported Node.js versions would fail on it before the entry point could report the version.
   const { execa } = await import('execa');
-  const git = (...args: string[]) => execa('git', args, { reject: false, timeout: 2000 });
+  const git = (...args: string[]) => execa('git', args, { reject: false, timeout: 10_000 });
   const head = await git('log', '-1', '--no-show-signature', '--abbrev=12', '--format=%h%n%cI%n%s');
   if (head.exitCode !== 0) return {};
   const [commit = '', date = '', subject = ''] = head.stdout.split('\n');
   const status = await git('status', '--porcelain', '--untracked-files=no');
+  // The commit alone would claim that nothing was changed.
+  if (status.exitCode !== 0) return {};
   return {
     commit: status.stdout === '' ? commit : `${commit}${withChanges}`,
     'commit date': date,

@@ -52,6 +52,8 @@ export function gateDocument(verdict: GateVerdict, directory: string, details: R
   const covered = rows.filter(({ isCoverage, status }) => isCoverage && status === 'met');
   const guarantees = rows.filter((row) => !covered.includes(row));
   const link = fuzzed && ({ kind: 'report', run: campaignKind, ...inFiles } as const);
+  const cases = [...tests.map((test) => caseOf(test, gate, directory)), ...(fuzzed?.cases ?? unfuzzed(gate))];
+  const commit = commitText(gate);
   return {
     directory,
     origin: `${gate.isRepetition ? 'repeated test' : 'gate'} · ${momentOfDay(gate.startedAt)}${part ? ` · ${part}` : ''}`,
@@ -92,9 +94,13 @@ export function gateDocument(verdict: GateVerdict, directory: string, details: R
         isFolded: true,
       },
     ],
-    cases: [...tests.map((test) => caseOf(test, gate, directory)), ...(fuzzed?.cases ?? unfuzzed(gate))],
+    cases: cases.map((each) => ({ ...each, properties: { ...each.properties, ...defined({ commit }) } })),
     leftOut: guarantees.filter(({ status }) => status === 'not checked'),
   };
+}
+
+function commitText({ commits }: Gate): string | undefined {
+  return commits?.join(', ');
 }
 
 function leadOf({ gate, tests, campaign, findings, conclusion, extent }: GateVerdict): Blocks {
@@ -107,6 +113,7 @@ function leadOf({ gate, tests, campaign, findings, conclusion, extent }: GateVer
     ...(campaign && { 'Fuzz trials': campaign.trials }),
     'Total run time': durationText(totalMs * 1e6),
     ...(retries > 0 && { 'Retries after harness failures': retries }),
+    ...defined({ Commit: commitText(gate) }),
   };
   return [
     ...findings.map((line): Block => ({ kind: 'paragraph', text: [line] })),

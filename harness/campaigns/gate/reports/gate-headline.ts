@@ -34,11 +34,12 @@ export function gateHeadline(verdict: GateVerdict): string {
   return `${subject} passed ${part === undefined ? '' : `${part} of `}${whole}${hasKnown ? ', with known violations' : ''}${extent}${but}`;
 }
 
-/** The commit is the project's, so it says nothing about the built-in register. */
-function subjectOf(systems: readonly string[], { gate: { commits = [] } }: GateVerdict): string {
+/** The commit is the project's, so it describes the built-in register only in Faultline's own checkout. */
+function subjectOf(systems: readonly string[], { gate }: GateVerdict): string {
+  const { commits = [], isOwnCheckout = false } = gate;
   const names = systems.map(systemText);
   const hashes = commits.map((commit) => commit.replace(/^([\da-f]{7})[\da-f]+/, '$1'));
-  const hasCommit = hashes.length > 0 && systems.some((name) => name !== 'register');
+  const hasCommit = hashes.length > 0 && (isOwnCheckout || systems.some((name) => name !== 'register'));
   return `${list(names) || 'the system'}${hasCommit ? ` at ${list(hashes)}` : ''}`;
 }
 

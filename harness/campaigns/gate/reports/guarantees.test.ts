@@ -9,7 +9,7 @@ import { concludeGate } from '../conclude-gate.ts';
 import { attempt, gateOf, testCase } from '../gate.fixture.ts';
 import type { Gate } from '../gate.ts';
 import { mergedGate } from '../merge-gates.ts';
-import { gatePage, gateSummary, gateText } from './formats.fixture.ts';
+import { gateJunit, gatePage, gateSummary, gateText } from './formats.fixture.ts';
 import { gateAdvice } from './gate-advice.ts';
 import { gateHeadline } from './gate-headline.ts';
 import { guaranteesOf } from './guarantees.ts';
@@ -168,6 +168,13 @@ describe('the headline of a gate', () => {
     );
   });
 
+  it("names the built-in register's commit only in Faultline's own checkout", () => {
+    const gate = gateOf([[{ ...passed[0], system: 'register' }, passed[1]]], { commits });
+    expect(gateHeadline(concluded(gate))).not.toContain('1a2b3c4');
+    const own = mergedGate([['a', { ...gate, isOwnCheckout: true }]]);
+    expect(gateHeadline(concluded(own))).toContain('register at 1a2b3c4 passed');
+  });
+
   it('names every commit of merged shards, and none if one is unknown', () => {
     const headline = (other: Partial<Gate>) =>
       gateHeadline(
@@ -184,6 +191,17 @@ describe('the headline of a gate', () => {
     expect(headline({})).toBe('my-store passed the gate');
   });
 });
+
+it.each(['valid', 'violation', 'unknown'] as const)(
+  'every file names the commit of a gate that is %s',
+  (conclusion) => {
+    const commit = 'fedcba987654 with uncommitted changes';
+    const verdict = concluded(gateOf([[test('a'), attempt(conclusion)]], { commits: [commit] }));
+    expect(gatePage(verdict)).toContain(commit);
+    expect(gateSummary(verdict)).toContain(commit);
+    expect(gateJunit(verdict)).toContain(`<property name="commit" value="${commit}"/>`);
+  },
+);
 
 it('an unknown gate says what to change, and a decided one does not', () => {
   const checklist = [notShown({ kind: 'fault', name: 'kill' }, 'kill was never attempted')];
