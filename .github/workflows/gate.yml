@@ -1,0 +1,45 @@
+name: Gate
+
+on:
+  pull_request:
+  # A release is published only after the gate has passed on its tag.
+  push:
+    tags: ["v*"]
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: gate-${{ github.ref }}
+  cancel-in-progress: true
+
+jobs:
+  register:
+    name: The gate of the register
+    runs-on: ubuntu-24.04
+    timeout-minutes: 40
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: "24"
+      - run: npm ci
+      # This is `npm run gate`. With exec, it gets the signal of a canceled job, heals its faults and writes a report.
+      - name: Run the gate
+        timeout-minutes: 30
+        run: exec node dist/harness/cli/main.js gate --config .ci/gate.config.mjs
+      - name: Rename the files that cannot be uploaded
+        if: always()
+        run: |
+          [ ! -d faultline-runs/gate ] || find faultline-runs/gate -depth -name '*[:"<>|*?]*' -execdir sh -c 'mv -- "$0" "$(printf %s "$0" | tr ":\"<>|*?" _______)"' {} \;
+      # Version 7 cannot upload to the artifact server of `act`, which runs workflows locally.
+      - name: Upload the report
+        if: always()
+        uses: actions/upload-artifact@v6
+        with:
+          name: gate-report
+          path: |
+            faultline-runs/gate
+            !faultline-runs/gate/**/latest
+          if-no-files-found: error
