@@ -1,9 +1,10 @@
-// Connections to a fake engine by TCP over IPv6 and by ssh.
+// Connections to a fake engine by its socket, by TCP over IPv6 and by ssh.
 
 import { chmodSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { type AddressInfo, connect, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
+import { Readable } from 'node:stream';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { Engine } from './engine.ts';
 import { type FakeEngine, fakeEngine } from './fake-engine.fixture.ts';
@@ -24,6 +25,18 @@ afterEach(async () => {
   vi.unstubAllEnvs();
   await fake[Symbol.asyncDispose]();
   rmSync(directory, { recursive: true, force: true });
+});
+
+it('asks the engine to keep each connection open, and closes it after one request', async () => {
+  vi.stubEnv('DOCKER_HOST', fake.host);
+  const engine = await Engine.open(60_000);
+  const archive = Buffer.alloc(700_000);
+  for (const body of [archive, Readable.from([archive])])
+    await engine.find('copy', (docker) => docker.getContainer('a').putArchive(body, { path: '/' }));
+  expect(new Set(fake.received.map(({ headers }) => headers.connection))).toEqual(new Set(['keep-alive']));
+  const sockets = fake.received.map((request) => request.socket);
+  expect(new Set(sockets).size).toBe(sockets.length);
+  await vi.waitUntil(() => sockets.every(({ readableEnded }) => readableEnded), 60_000);
 });
 
 it('is reached at an IPv6 address', async () => {

@@ -15,8 +15,15 @@ export class EngineAgent extends Agent {
   readonly #endpoint: EngineEndpoint;
 
   constructor(endpoint: EngineEndpoint) {
-    super();
+    // Asked to close, the engine does so as soon as it has answered. It may not have read the end of a large body by then, and the
+    // request's last write fails with EPIPE.
+    super({ keepAlive: true });
     this.#endpoint = endpoint;
+  }
+
+  /** Closes each connection after its request, since the engine or a proxy may close an idle one just as it is reused. */
+  override keepSocketAlive(): boolean {
+    return false;
   }
 
   override createConnection(): Duplex {

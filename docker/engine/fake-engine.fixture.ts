@@ -24,6 +24,7 @@ export interface ReceivedRequest {
   readonly request: string;
   readonly query: URLSearchParams;
   readonly headers: IncomingHttpHeaders;
+  readonly socket: IncomingMessage['socket'];
 }
 
 /** The answers of a healthy engine without objects. */
@@ -50,12 +51,17 @@ export async function fakeEngine(answer: FakeAnswer = healthy): Promise<FakeEngi
     // Requests after the first ones name a version of the API.
     const asked = `${request.method} ${url.pathname.replace(/^\/v1\.\d+(?=\/)/, '')}`;
     requests.push(asked);
-    received.push({ request: asked, query: url.searchParams, headers: request.headers });
+    received.push({
+      request: asked,
+      query: url.searchParams,
+      headers: request.headers,
+      socket: request.socket,
+    });
     const given = answer(asked, url.searchParams);
     if (given === undefined) return;
     const { status, body } = given;
     request.once('end', () => {
-      response.writeHead(status, { 'content-type': 'application/json', connection: 'close' });
+      response.writeHead(status, { 'content-type': 'application/json' });
       response.end(typeof body === 'string' ? body : JSON.stringify(body));
     });
   });
