@@ -2,12 +2,13 @@ import { PassThrough } from 'node:stream';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { CaptureTap } from './capture-tap.ts';
 
-/** Answers each request with a mark and a later tick, one byte at a time. */
+/** Answers each request with a mark and a later checkpoint, one byte at a time. */
 function fakeCapture() {
   const [stdin, stdout, stderr] = [new PassThrough(), new PassThrough(), new PassThrough()];
-  let seconds = Math.floor(Date.now() / 1000);
+  let time = 0;
+  const record = (kind: number) => [kind, 24, ++time, 0, 0, 0, 0, 0, 0, 0];
   stdin.on('data', () => {
-    const records = Uint32Array.of(2, ++seconds, 0, 0, 1, ++seconds, 0, 0);
+    const records = Uint32Array.of(...record(3), ...record(2));
     for (const byte of new Uint8Array(records.buffer)) stdout.write(Buffer.of(byte));
   });
   const streams = { stdin, stdout, stderr, closed: new Promise<void>(() => {}) };
@@ -44,9 +45,9 @@ it.each<[string, (capture: Fake) => unknown]>([
   ['the capture on a lost packets', ({ stderr }) => stderr.end('lost packets\n')],
   ['the capture on a exited unexpectedly', ({ stderr }) => stderr.end()],
   ['the engine could not run the capture on a', ({ stdout }) => stdout.write('OCI runtime exec failed')],
-  ['the capture on a did not answer within 20 s', () => vi.runAllTimersAsync()],
+  ['the capture on a did not answer within 60 s', () => vi.runAllTimersAsync()],
 ])('lets a node start when %s', async (reason, fail) => {
-  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
   onTestFinished(() => void vi.useRealTimers());
   const capture = fakeCapture();
   const tap = new CaptureTap([capture]);

@@ -21,12 +21,11 @@ interface Capture {
   readonly requests: ((time: number) => void)[];
 }
 
-const timeoutMs = 20_000;
+const timeoutSeconds = 60;
 
 export class CaptureTap implements TrafficTap {
   readonly #nodes: readonly CapturedNode[];
   readonly #recording: Recording;
-  readonly #originSeconds = Math.floor(Date.now() / 1000);
   /** Empty unless the tap is recording. */
   readonly #captures = new Map<NodeName, Capture>();
   readonly #waiters = new Set<() => void>();
@@ -41,7 +40,7 @@ export class CaptureTap implements TrafficTap {
     await Promise.all(this.#nodes.map((node) => this.#launch(node)));
     this.#update();
     // A capture answers once it is recording.
-    await Promise.all(this.#nodes.map(({ name }) => this.#mark(name)));
+    await this.#markAll();
     await this.#readClock();
   }
 
@@ -61,7 +60,7 @@ export class CaptureTap implements TrafficTap {
 
   async flush(): Promise<void> {
     const time = await this.#readClock();
-    if (time !== undefined) await this.#waitUntil(() => this.#recording.watermark > time, 'a capture');
+    if (time !== undefined) await this.#waitUntil(() => this.#recording.hasReached(time), 'a capture');
   }
 
   /** Must be awaited between the exit of a node's process and the start of the next. It never rejects. */
@@ -70,7 +69,9 @@ export class CaptureTap implements TrafficTap {
     if (capture === undefined) return;
     try {
       const maxQueueMs = await capture.node.maxQueueMs();
-      await this.#mark(node, (time) => this.#recording.add(node, time, { maxQueueMs }));
+      await this.#mark(node, (time) => this.#recording.addStart(node, time, { maxQueueMs }));
+      // No packet to the new process can then get a time before its start, even if the clock is set.
+      await this.#markAll();
     } catch {
       this.end(`the network helper of ${node} did not answer`);
     }
@@ -86,7 +87,7 @@ export class CaptureTap implements TrafficTap {
     try {
       const peers = this.#nodes.filter((other) => other !== node);
       const { stdin, stdout, stderr } = await node.launch(peers.flatMap(({ addresses }) => addresses));
-      const reader = new RecordReader(this.#originSeconds);
+      const reader = new RecordReader();
       this.#captures.set(name, { node, stdin, requests: [] });
       stdout.on('data', (chunk: Buffer) => this.#read(name, reader, chunk));
       void text(stderr).then((problem) =>
@@ -100,10 +101,9 @@ export class CaptureTap implements TrafficTap {
   #read(node: NodeName, reader: RecordReader, chunk: Buffer): void {
     const records = reader.read(chunk);
     if (records === undefined) this.end(`the engine could not run the capture on ${node}`);
-    for (const { kind, time, bytes } of records ?? []) {
-      if (kind === 'packet') this.#recording.add(node, time, bytes);
-      else if (kind === 'tick') this.#recording.tick(node, time);
-      else this.#captures.get(node)?.requests.shift()?.(time);
+    for (const record of records ?? []) {
+      this.#recording.add(node, record);
+      if (record.kind === 'mark') this.#captures.get(node)?.requests.shift()?.(record.time);
     }
     this.#update();
   }
@@ -111,6 +111,10 @@ export class CaptureTap implements TrafficTap {
   async #readClock(): Promise<number | undefined> {
     const [node] = this.#captures.keys();
     return node === undefined ? undefined : this.#mark(node);
+  }
+
+  async #markAll(): Promise<void> {
+    await Promise.all(this.#nodes.map(({ name }) => this.#mark(name)));
   }
 
   /** Returns the engine's time, or undefined if the tap is not recording. `onMark` runs before any later record is read. */
@@ -121,7 +125,7 @@ export class CaptureTap implements TrafficTap {
     let answer: number | undefined;
     capture.requests.push((time) => {
       answer = time;
-      this.#recording.clock.addSample(askedAt, time);
+      this.#recording.clock.addSample(askedAt, time, realTime.now());
       onMark?.(time);
     });
     capture.stdin.write('\n');
@@ -132,13 +136,14 @@ export class CaptureTap implements TrafficTap {
   /** Also resolves when the recording ends, which it does after a timeout. */
   #waitUntil(isDone: () => boolean, subject: string): Promise<void> {
     return new Promise((resolve) => {
-      const timer = setTimeout(
-        () => this.end(`${subject} did not answer within ${timeoutMs / 1000} s`),
-        timeoutMs,
-      );
+      // Counted in steps, since one timer would fire after a stall of this process, before the waiting answer is read.
+      let seconds = 0;
+      const timer = setInterval(() => {
+        if (++seconds === timeoutSeconds) this.end(`${subject} did not answer within ${timeoutSeconds} s`);
+      }, 1000);
       const check = (): void => {
         if (!isDone() && !this.#recording.hasEnded) return;
-        clearTimeout(timer);
+        clearInterval(timer);
         this.#waiters.delete(check);
         resolve();
       };

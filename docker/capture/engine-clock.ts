@@ -7,9 +7,11 @@ export class EngineClock {
   #best = { askedAt: -Infinity, engineTime: 0 };
   #latest = 0;
 
-  /** The engine read `engineTime` in answer to a request that the controller sent at `askedAt`. */
-  addSample(askedAt: number, engineTime: number): void {
-    if (askedAt > this.#earliest(engineTime)) this.#best = { askedAt, engineTime };
+  /** The engine read `engineTime` between these two times of the controller. */
+  addSample(askedAt: number, engineTime: number, answeredAt: number): void {
+    const estimate = this.#earliest(engineTime);
+    // An estimate can be late only if the engine's clock runs faster than `maxDrift` allows, as that of a virtual machine may.
+    if (estimate < askedAt || estimate > answeredAt) this.#best = { askedAt, engineTime };
   }
 
   /** Times must be converted in order. The results never decrease. */

@@ -51,13 +51,18 @@ export function segment(from: Side, flags: number, seq: number, ack: number, tex
   return ipv4(from, hosts[peerOf[from]], protocols.tcp, Buffer.concat([header, Buffer.from(text)]));
 }
 
+/** A whole datagram to 10.0.0.`host`. */
+export function datagram(text: string, host: number): Buffer {
+  return ipv4('a', host, protocols.udp, Buffer.concat([Buffer.alloc(8), Buffer.from(text)])).bytes;
+}
+
 /** A datagram from a, in fragments of 8 bytes. */
 export function udpFragments(text: string, port: number = ports.b, host: number = hosts.b): Packet[] {
-  const datagram = Buffer.concat([Buffer.alloc(8), Buffer.from(text)]);
-  datagram.writeUInt16BE(port, 2);
-  const count = Math.ceil(datagram.length / 8);
+  const whole = Buffer.concat([Buffer.alloc(8), Buffer.from(text)]);
+  whole.writeUInt16BE(port, 2);
+  const count = Math.ceil(whole.length / 8);
   return Array.from({ length: count }, (_, i) =>
-    ipv4('a', host, protocols.udp, datagram.subarray(8 * i, 8 * i + 8), i < count - 1 ? i | 0x2000 : i),
+    ipv4('a', host, protocols.udp, whole.subarray(8 * i, 8 * i + 8), i < count - 1 ? i | 0x2000 : i),
   );
 }
 

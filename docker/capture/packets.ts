@@ -25,12 +25,21 @@ export interface Segment {
 
 /** Ignores the length field: outgoing packets have no padding, and with segmentation offload they can exceed its range. */
 export function parseIp(bytes: Buffer): IpPacket {
-  return bytes.readUInt8(0) >> 4 === 4 ? parseIpv4(bytes) : parseIpv6(bytes);
+  return isVersion4(bytes) ? parseIpv4(bytes) : parseIpv6(bytes);
+}
+
+/** Never throws. */
+export function destinationOf(bytes: Buffer): string {
+  return isVersion4(bytes) ? bytes.toString('hex', 16, 20) : bytes.toString('hex', 24, 40);
+}
+
+function isVersion4(bytes: Buffer): boolean {
+  return (bytes[0] ?? 0) >> 4 === 4;
 }
 
 function parseIpv4(bytes: Buffer): IpPacket {
   const packet = {
-    destination: bytes.toString('hex', 16, 20),
+    destination: destinationOf(bytes),
     protocol: bytes.readUInt8(9),
     payload: bytes.subarray((bytes.readUInt8(0) & 0x0f) * 4),
   };
@@ -42,7 +51,7 @@ function parseIpv4(bytes: Buffer): IpPacket {
 }
 
 function parseIpv6(bytes: Buffer): IpPacket {
-  const destination = bytes.toString('hex', 24, 40);
+  const destination = destinationOf(bytes);
   const protocol = bytes.readUInt8(6);
   if (protocol !== protocols.ipv6Fragment) return { destination, protocol, payload: bytes.subarray(40) };
   const position = bytes.readUInt16BE(42);

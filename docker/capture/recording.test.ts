@@ -3,32 +3,23 @@ import { describe, expect, it } from 'vitest';
 import { nanosPerSecond } from '../../harness/core/time/clock.ts';
 import { overflow, type TrafficEvent } from '../../harness/core/traffic-tap.ts';
 import { probePort } from '../../harness/network/helper/protocol.ts';
+import { EngineClock } from './engine-clock.ts';
 import { conversation, type Packet, segment, udpFragments } from './network.fixture.ts';
 import { tcpFlags } from './packets.ts';
-import { Recording } from './recording.ts';
+import { Captures } from './recording.fixture.ts';
 import { streamsOf } from './traffic.fixture.ts';
 
 const { syn, ack, fin, rst } = tcpFlags;
 const seeded = { seed: 1, numRuns: 60 };
 
-function newRecording(maxBytes = 2 ** 24): Recording {
-  const recording = new Recording([
-    { name: 'a', addresses: ['10.0.0.1'] },
-    { name: 'b', addresses: ['10.0.0.2'] },
-  ]);
-  recording.maxBytes = maxBytes;
-  recording.clock.addSample(0, 0);
-  return recording;
-}
-
 /** A number stands for that many seconds of silence. */
-function record(steps: readonly (Packet | number)[], recording = newRecording()): TrafficEvent[] {
+function record(steps: readonly (Packet | number)[], captures = new Captures()): TrafficEvent[] {
   let time = 0;
   return steps.flatMap((step) => {
     if (typeof step === 'number') time += step * nanosPerSecond;
-    else recording.add(step.from, time++, step.bytes);
-    for (const node of ['a', 'b']) recording.tick(node, time);
-    return recording.take();
+    else captures.send(step.from, time++, step.bytes);
+    captures.checkpoint(time);
+    return captures.recording.take();
   });
 }
 
@@ -47,18 +38,18 @@ describe('TCP', () => {
       (all, seqs, numbers) => {
         const choose = (count: number): number => (numbers.next().value as number) % count;
         const packets = conversation(all, seqs, choose);
-        const recording = newRecording();
+        const captures = new Captures();
         const reported = { a: 0, b: 0 };
         const events: TrafficEvent[] = [];
         while (Math.min(reported.a, reported.b) < packets.length) {
           const node = choose(2) === 0 ? 'a' : 'b';
           for (let left = choose(20); left > 0; left--) {
             const packet = packets[reported[node]];
-            if (packet?.from === node) recording.add(node, reported[node], packet.bytes);
+            if (packet?.from === node) captures.send(node, reported[node], packet.bytes);
             reported[node]++;
           }
-          recording.tick(node, reported[node]);
-          events.push(...recording.take());
+          captures.checkpoint(reported[node], [node]);
+          events.push(...captures.recording.take());
         }
         expect(events).toEqual(record(packets));
         expect(streamsOf(events)).toEqual(
@@ -105,8 +96,8 @@ describe('TCP', () => {
 
   it('counts the bytes behind a hole against the limit, but not those that were taken', () => {
     const data = Array.from({ length: 20 }, (_, i) => segment('a', ack, 100 + 50 * i, 500, 'x'.repeat(50)));
-    expect(record([accepted, ...data], newRecording(500))).not.toContain(overflow);
-    expect(record([accepted, ...data.slice(1)], newRecording(500)).at(-1)).toBe(overflow);
+    expect(record([accepted, ...data], new Captures(['a', 'b'], 500))).not.toContain(overflow);
+    expect(record([accepted, ...data.slice(1)], new Captures(['a', 'b'], 500)).at(-1)).toBe(overflow);
   });
 });
 
@@ -136,9 +127,9 @@ describe('UDP', () => {
     [1, 'gap'],
     [4, 'deliver-datagram'],
   ])('%i s after a restart behind a queue of 1.5 s, ends with %s', (seconds, kind) => {
-    const recording = newRecording();
-    recording.add('a', 0, { maxQueueMs: 1500 });
-    expect(record([seconds, ...udpFragments(text)], recording).at(-1)?.kind).toBe(kind);
+    const captures = new Captures();
+    captures.recording.addStart('a', 0, { maxQueueMs: 1500 });
+    expect(record([seconds, ...udpFragments(text)], captures).at(-1)?.kind).toBe(kind);
   });
 
   it('leaves out a fragmented probe', () => {
@@ -151,24 +142,25 @@ describe('UDP', () => {
 });
 
 it('ends where the shortest capture does', () => {
-  const recording = newRecording();
-  for (const time of [10, 30]) recording.add('a', time, { maxQueueMs: 0 });
-  recording.tick('a', 40);
-  recording.tick('b', 20);
+  const captures = new Captures();
+  const { recording } = captures;
+  for (const time of [10, 30]) recording.addStart('a', time, { maxQueueMs: 0 });
+  captures.checkpoint(40, ['a']);
+  captures.checkpoint(20, ['b']);
   recording.end(overflow);
-  recording.tick('b', 40);
+  captures.checkpoint(40, ['b']);
   expect(recording.take()).toMatchObject([{ kind: 'start' }, overflow]);
 });
 
 it.each([0.9996, 1, 1.0004])(
   'converts times to slightly earlier ones if the engine runs at %d times the speed',
   (rate) => {
-    const { clock } = new Recording([]);
+    const clock = new EngineClock();
     const onEngine = (time: number): number => 5e12 + time * rate;
     for (let second = 1; second < 100; second++) {
       const now = second * nanosPerSecond;
       const latency = second % 3 === 1 ? 1e5 : 2e8;
-      clock.addSample(now - latency, onEngine(now));
+      clock.addSample(now - latency, onEngine(now), now + latency);
       const eventTime = now - 5e8;
       const error = eventTime - clock.convert(onEngine(eventTime));
       expect(error).toBeGreaterThanOrEqual(0);
@@ -176,3 +168,11 @@ it.each([0.9996, 1, 1.0004])(
     }
   },
 );
+
+it('does not run ahead with an engine whose clock is much too fast', () => {
+  const clock = new EngineClock();
+  for (let now = nanosPerSecond; now < 100 * nanosPerSecond; now += nanosPerSecond) {
+    clock.addSample(now - 1e5, now * 1.05, now + 1e5);
+    expect(clock.convert(now * 1.05)).toBe(now - 1e5);
+  }
+});

@@ -9,11 +9,23 @@
 #include <stdint.h>
 #include <sys/socket.h>
 
-#define ACCEPT UINT32_MAX
 #define REJECT 0
 
 // The filter's scratch memory.
-enum { IS_TO_PEER, PROTOCOL };
+enum { HAS_PEER, PROTOCOL };
+
+typedef struct {
+  // Where the IP header has the peer's address.
+  int ipv4PeerOffset, ipv6PeerOffset;
+  bool acceptsAnyGroup;
+  // The verdict for an accepted packet.
+  uint32_t keptBytes;
+} Direction;
+
+static const Direction outgoing = {
+    .ipv4PeerOffset = 16, .ipv6PeerOffset = 24, .acceptsAnyGroup = true, .keptBytes = UINT32_MAX};
+// An arrival only has to be matched with its departure.
+static const Direction incoming = {.ipv4PeerOffset = 12, .ipv6PeerOffset = 8, .keptBytes = 128};
 
 static struct sock_filter program[BPF_MAXINSNS];
 static unsigned length;
@@ -37,23 +49,35 @@ static void rejectUnless(uint16_t test, uint32_t value) {
   emit(BPF_RET, REJECT);
 }
 
-static void requirePeer(int family, int destinationOffset, char **addresses, int addressCount) {
+// The instructions up to `endIf` run only if A has this value.
+static unsigned beginIf(uint32_t value) {
+  jump(BPF_JMP | BPF_JEQ, value, 1, 0);
+  emit(BPF_JMP | BPF_JA, 0);
+  return length - 1;
+}
+
+static void endIf(unsigned skip) {
+  if (skip < BPF_MAXINSNS) program[skip].k = length - skip - 1;
+}
+
+static void requirePeer(Direction direction, int family, char **addresses, int addressCount) {
+  int peerOffset = family == AF_INET ? direction.ipv4PeerOffset : direction.ipv6PeerOffset;
   // The lowest bit of an Ethernet address's first byte marks a group.
   load(BPF_B, SKF_LL_OFF);
-  emit(BPF_ALU | BPF_AND, 1);
-  emit(BPF_ST, IS_TO_PEER);
+  emit(BPF_ALU | BPF_AND, direction.acceptsAnyGroup);
+  emit(BPF_ST, HAS_PEER);
   emit(BPF_LDX | BPF_IMM, 1);
   int wordCount = family == AF_INET ? 1 : 4;
   for (int i = 0; i < addressCount; i++) {
     uint32_t words[4];
     if (inet_pton(family, addresses[i], words) != 1) continue;
     for (int word = 0; word < wordCount; word++) {
-      load(BPF_W, destinationOffset + 4 * word);
+      load(BPF_W, peerOffset + 4 * word);
       jump(BPF_JMP | BPF_JEQ, ntohl(words[word]), 0, 2 * (wordCount - word) - 1);
     }
-    emit(BPF_STX, IS_TO_PEER);
+    emit(BPF_STX, HAS_PEER);
   }
-  emit(BPF_LD | BPF_MEM, IS_TO_PEER);
+  emit(BPF_LD | BPF_MEM, HAS_PEER);
   rejectUnless(BPF_JEQ, 1);
 }
 
@@ -65,15 +89,15 @@ static void requireTcpOrUdp(void) {
 }
 
 // Expects the IP header's size in X.
-static void filterTransport(unsigned ignoredPort) {
+static void filterTransport(Direction direction, unsigned ignoredPort) {
   for (int portOffset = 0; portOffset <= 2; portOffset += 2) {
     emit(BPF_LD | BPF_IND | BPF_H, portOffset);
     returnIf(BPF_JEQ, ignoredPort, REJECT);
   }
   emit(BPF_LD | BPF_MEM, PROTOCOL);
-  returnIf(BPF_JEQ, IPPROTO_UDP, ACCEPT);
+  returnIf(BPF_JEQ, IPPROTO_UDP, direction.keptBytes);
   emit(BPF_LD | BPF_IND | BPF_B, 13);
-  returnIf(BPF_JSET, TH_SYN | TH_FIN | TH_RST, ACCEPT);
+  returnIf(BPF_JSET, TH_SYN | TH_FIN | TH_RST, direction.keptBytes);
   // A segment has data if it is longer than its two headers.
   emit(BPF_LD | BPF_IND | BPF_B, 12);
   emit(BPF_ALU | BPF_RSH, 4);
@@ -81,41 +105,47 @@ static void filterTransport(unsigned ignoredPort) {
   emit(BPF_ALU | BPF_ADD | BPF_X, 0);
   emit(BPF_MISC | BPF_TAX, 0);
   emit(BPF_LD | BPF_LEN, 0);
-  returnIf(BPF_JGT | BPF_X, 0, ACCEPT);
+  returnIf(BPF_JGT | BPF_X, 0, direction.keptBytes);
   emit(BPF_RET, REJECT);
 }
 
-static void filterIpv4(unsigned ignoredPort, char **addresses, int addressCount) {
+static void filterIpv4(Direction direction, unsigned ignoredPort, char **addresses, int addressCount) {
   const uint32_t fragmentBits = 0x3fff;
-  requirePeer(AF_INET, 16, addresses, addressCount);
+  requirePeer(direction, AF_INET, addresses, addressCount);
   load(BPF_B, 9);
   requireTcpOrUdp();
   load(BPF_H, 6);
-  returnIf(BPF_JSET, fragmentBits, ACCEPT);
+  returnIf(BPF_JSET, fragmentBits, direction.keptBytes);
   emit(BPF_LDX | BPF_MSH | BPF_B, 0);
-  filterTransport(ignoredPort);
+  filterTransport(direction, ignoredPort);
 }
 
-static void filterIpv6(unsigned ignoredPort, char **addresses, int addressCount) {
-  requirePeer(AF_INET6, 24, addresses, addressCount);
+static void filterIpv6(Direction direction, unsigned ignoredPort, char **addresses, int addressCount) {
+  requirePeer(direction, AF_INET6, addresses, addressCount);
   load(BPF_B, 6);
-  returnIf(BPF_JEQ, IPPROTO_FRAGMENT, ACCEPT);
+  returnIf(BPF_JEQ, IPPROTO_FRAGMENT, direction.keptBytes);
   requireTcpOrUdp();
   emit(BPF_LDX | BPF_IMM, 40);
-  filterTransport(ignoredPort);
+  filterTransport(direction, ignoredPort);
+}
+
+static void filterIp(Direction direction, unsigned ignoredPort, char **addresses, int addressCount) {
+  load(BPF_W, SKF_AD_OFF + SKF_AD_PROTOCOL);
+  unsigned ifIpv4 = beginIf(ETH_P_IP);
+  filterIpv4(direction, ignoredPort, addresses, addressCount);
+  endIf(ifIpv4);
+  rejectUnless(BPF_JEQ, ETH_P_IPV6);
+  filterIpv6(direction, ignoredPort, addresses, addressCount);
 }
 
 bool attachFilter(int packetSocket, unsigned ignoredPort, char **addresses, int addressCount) {
   load(BPF_W, SKF_AD_OFF + SKF_AD_PKTTYPE);
-  rejectUnless(BPF_JEQ, PACKET_OUTGOING);
-  load(BPF_W, SKF_AD_OFF + SKF_AD_PROTOCOL);
-  jump(BPF_JMP | BPF_JEQ, ETH_P_IP, 1, 0);
-  unsigned skipIpv4 = length;
-  emit(BPF_JMP | BPF_JA, 0);
-  filterIpv4(ignoredPort, addresses, addressCount);
-  program[skipIpv4].k = length - skipIpv4 - 1;
-  rejectUnless(BPF_JEQ, ETH_P_IPV6);
-  filterIpv6(ignoredPort, addresses, addressCount);
+  unsigned ifOutgoing = beginIf(PACKET_OUTGOING);
+  filterIp(outgoing, ignoredPort, addresses, addressCount);
+  endIf(ifOutgoing);
+  // The bridge floods a packet if it does not know the receiver's port.
+  returnIf(BPF_JEQ, PACKET_OTHERHOST, REJECT);
+  filterIp(incoming, ignoredPort, addresses, addressCount);
   if (length > BPF_MAXINSNS) {
     errno = E2BIG;
     return false;

@@ -1,4 +1,4 @@
-// faultline-capture copies the packets that a node sends to its peers to standard output, until standard input closes.
+// faultline-capture copies the packets between a node and its peers to standard output, until standard input closes.
 // ../capture-records.ts describes the output. If a packet may be missing, it exits, and standard error has the rest of a
 // sentence that starts with "the capture".
 
@@ -22,17 +22,10 @@
 
 // The kernel hands over a block of packets when it is full, or after BATCH_MS.
 enum { BLOCK_BYTES = 256 * 1024, BLOCK_COUNT = 64, BATCH_MS = 200 };
-enum { RECORD_PACKET, RECORD_TICK, RECORD_MARK };
+enum { RECORD_DEPARTURE, RECORD_ARRIVAL, RECORD_CHECKPOINT, RECORD_MARK };
 
 static int packetSocket, clockWatch;
 static char *ring;
-static uint64_t writtenPackets;
-
-// By `time`, the kernel had captured no more than `packets`.
-static struct {
-  struct timespec time;
-  uint64_t packets;
-} checkpoint;
 
 static _Noreturn void fail(const char *problem) {
   fprintf(stderr, "%s\n", problem);
@@ -45,15 +38,30 @@ static void require(bool succeeded, const char *action) {
   exit(1);
 }
 
-static struct timespec now(void) {
+static int64_t toNanos(int64_t seconds, int64_t nanos) { return seconds * 1000000000 + nanos; }
+
+static int64_t readClock(clockid_t clock) {
   struct timespec time;
-  clock_gettime(CLOCK_REALTIME, &time);
-  return time;
+  require(clock_gettime(clock, &time) == 0, "read the clock");
+  return toNanos(time.tv_sec, time.tv_nsec);
 }
 
-static void writeHeader(uint32_t kind, struct timespec time, uint32_t size) {
-  uint32_t header[] = {kind, time.tv_sec, time.tv_nsec, size};
-  fwrite(header, sizeof header, 1, stdout);
+// The coarse clocks advance together, so their difference is exact, and the same in all captures.
+static int64_t readWallOffset(void) {
+  for (;;) {
+    int64_t monotonic = readClock(CLOCK_MONOTONIC_COARSE);
+    int64_t wall = readClock(CLOCK_REALTIME_COARSE);
+    if (readClock(CLOCK_MONOTONIC_COARSE) == monotonic) return wall - monotonic;
+  }
+}
+
+static void writeRecord(uint32_t kind, int64_t time, const void *body, uint32_t size) {
+  struct {
+    uint32_t kind, size;
+    int64_t time;
+  } header = {kind, size, time};
+  fwrite(&header, sizeof header, 1, stdout);
+  fwrite(body, size, 1, stdout);
 }
 
 static void openRing(unsigned ignoredPort, char **addresses, int addressCount) {
@@ -78,7 +86,6 @@ static void openRing(unsigned ignoredPort, char **addresses, int addressCount) {
   require(bind(packetSocket, (struct sockaddr *)&allInterfaces, sizeof allInterfaces) == 0, "bind its socket");
 }
 
-// The kernel stamps packets with the wall clock, so their order is lost if that clock is set.
 static void watchClock(void) {
   struct itimerspec never = {.it_value.tv_sec = UINT32_MAX};
   clockWatch = timerfd_create(CLOCK_REALTIME, TFD_NONBLOCK);
@@ -86,10 +93,10 @@ static void watchClock(void) {
           "watch the clock");
 }
 
-static void requireSteadyClock(void) {
+// Since the last call.
+static bool wasClockSet(void) {
   uint64_t expirations;
-  if (read(clockWatch, &expirations, sizeof expirations) < 0 && errno == ECANCELED)
-    fail("stopped when the clock of the engine's host was set");
+  return read(clockWatch, &expirations, sizeof expirations) < 0 && errno == ECANCELED;
 }
 
 static void writeNextBlock(void) {
@@ -97,44 +104,39 @@ static void writeNextBlock(void) {
   struct tpacket_block_desc *block = (void *)(ring + next * BLOCK_BYTES);
   struct tpacket_hdr_v1 *header = &block->hdr.bh1;
   if (!(__atomic_load_n(&header->block_status, __ATOMIC_ACQUIRE) & TP_STATUS_USER)) return;
-  requireSteadyClock();
   char *position = (char *)block + header->offset_to_first_pkt;
   for (uint32_t i = 0; i < header->num_pkts; i++) {
     struct tpacket3_hdr *packet = (void *)position;
-    if (packet->tp_snaplen != packet->tp_len) fail("saw a packet that was too large to copy");
-    writeHeader(RECORD_PACKET, (struct timespec){packet->tp_sec, packet->tp_nsec}, packet->tp_len);
-    fwrite(position + packet->tp_net, packet->tp_len, 1, stdout);
+    struct sockaddr_ll *link = (void *)(position + TPACKET_ALIGN(sizeof *packet));
+    bool isOutgoing = link->sll_pkttype == PACKET_OUTGOING;
+    if (isOutgoing && packet->tp_snaplen != packet->tp_len) fail("saw a packet that was too large to copy");
+    writeRecord(isOutgoing ? RECORD_DEPARTURE : RECORD_ARRIVAL, toNanos(packet->tp_sec, packet->tp_nsec),
+                position + packet->tp_net, packet->tp_snaplen);
     position += packet->tp_next_offset;
   }
-  writtenPackets += header->num_pkts;
   __atomic_store_n(&header->block_status, TP_STATUS_KERNEL, __ATOMIC_RELEASE);
   next = (next + 1) % BLOCK_COUNT;
 }
 
-static void takeCheckpoint(void) {
-  checkpoint.time = now();
-  requireSteadyClock();
+// The time is read before the count, so that later packets are later than it. Steps are looked for after the count, so that none is
+// missed that a counted packet has seen.
+static void writeCheckpoint(uint32_t kind) {
+  static int64_t packetCount;
+  int64_t time = readClock(CLOCK_MONOTONIC);
   // Reading the counters resets them.
   struct tpacket_stats_v3 counters;
   socklen_t size = sizeof counters;
   require(getsockopt(packetSocket, SOL_PACKET, PACKET_STATISTICS, &counters, &size) == 0, "count its packets");
   if (counters.tp_drops > 0) fail("lost packets");
-  checkpoint.packets += counters.tp_packets;
-}
-
-static void writeTick(void) {
-  if (writtenPackets < checkpoint.packets) return;
-  struct timespec reached = checkpoint.time;
-  takeCheckpoint();
-  writeHeader(RECORD_TICK, writtenPackets < checkpoint.packets ? reached : checkpoint.time, 0);
+  packetCount += counters.tp_packets;
+  int64_t body[] = {packetCount, readWallOffset(), wasClockSet()};
+  writeRecord(kind, time, body, sizeof body);
 }
 
 static void answerRequest(void) {
   char request;
   if (read(STDIN_FILENO, &request, 1) != 1) exit(0);
-  struct timespec time = now();
-  requireSteadyClock();
-  writeHeader(RECORD_MARK, time, 0);
+  writeCheckpoint(RECORD_MARK);
 }
 
 int main(int argc, char **argv) {
@@ -145,14 +147,14 @@ int main(int argc, char **argv) {
   setvbuf(stdout, output, _IOFBF, sizeof output);
   watchClock();
   openRing(atoi(argv[1]), argv + 2, argc - 2);
-  takeCheckpoint();
+  writeCheckpoint(RECORD_CHECKPOINT);
   for (;;) {
     struct pollfd inputs[] = {{.fd = STDIN_FILENO, .events = POLLIN}, {.fd = packetSocket, .events = POLLIN}};
     // Longer than a batch, so that the timeout only wakes an idle capture.
     require(poll(inputs, 2, BATCH_MS * 3 / 2) >= 0, "wait for packets");
     if (inputs[0].revents != 0) answerRequest();
     writeNextBlock();
-    writeTick();
+    writeCheckpoint(RECORD_CHECKPOINT);
     require(fflush(stdout) == 0 && !ferror(stdout), "write its output");
   }
 }
