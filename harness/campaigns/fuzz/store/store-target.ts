@@ -97,9 +97,14 @@ export async function storeTarget(
           signal,
           say,
         });
+      let tried = trials.search;
       let measurement = await measure();
-      if (trials.search.faults.length < search.faults.length && measurement.trial?.hasNewViolation !== true) {
+      while (
+        trials.search.faults.length < tried.faults.length &&
+        measurement.trial?.hasNewViolation !== true
+      ) {
         // Its fault has turned out to be impossible here.
+        tried = trials.search;
         await measurement.trial?.[Symbol.asyncDispose]();
         measurement = await measure();
       }

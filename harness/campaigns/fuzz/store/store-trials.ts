@@ -1,5 +1,6 @@
 // Runs the trials of one campaign of a store, and applies what it learns from each to the later ones.
 
+import { isDeepStrictEqual } from 'node:util';
 import { defined } from '../../../core/defined.ts';
 import type { System } from '../../../core/system.ts';
 import { flagsFromConfig } from '../../../plan/settings/config-flags.ts';
@@ -9,8 +10,8 @@ import type { Omission } from '../../runner/omission.ts';
 import type { FuzzPlan } from '../fuzz-plan.ts';
 import type { Deadline, PlannedTrial, TrialResult } from '../fuzz-target.ts';
 import type { OpeningSearch } from './opening/aims.ts';
-import type { OpeningTest } from './opening/opening-tests.ts';
 import { isDiskless, type Measured } from './remembered-probe.ts';
+import { replanTest, type StoreTest } from './replan-test.ts';
 import { aimedAtStorage } from './role-targets.ts';
 import { faultOf, type SearchOptions, type TrialConfig } from './search-space.ts';
 import { pointlessWithoutDisk } from './searched-faults.ts';
@@ -26,8 +27,6 @@ interface Setup {
   readonly executor: TrialExecutor;
 }
 
-type Test = Pick<OpeningTest, 'config'> & Partial<OpeningTest>;
-
 /** A bug seldom shows the first time that its situation arises. */
 const minTimesReached = 30;
 
@@ -39,6 +38,8 @@ export class StoreTrials {
   readonly #found = new Set<string>();
   /** How often trials have reached each of Raft's situations. */
   readonly #reached = new Map<string, number>();
+  /** The faults that were dropped because the environment cannot inject them. */
+  readonly #impossible = new Set<string>();
   #hasServed = false;
 
   constructor(search: OpeningSearch, setup: Setup) {
@@ -58,23 +59,38 @@ export class StoreTrials {
     this.search = { ...search, ...figures, faults, ...defined({ targeted }) };
   }
 
-  planned(test: Test): PlannedTrial {
+  planned(test: StoreTest): PlannedTrial {
     const { config, parts, aimsAt, lengthMs = config.timeLimitMs } = test;
     // A fixed range of seeds runs the same trials whatever they show.
     const isOptional = aimsAt !== undefined && this.#setup.plan.lastSeed === Infinity;
+    const isRare = (name: string): boolean => (this.#reached.get(name) ?? 0) < minTimesReached;
     return {
       seed: config.seed,
       features: featuresOf(config),
       faults: (config.nemesis ?? []).flatMap((entry) => [entry, faultOf(entry)]),
       ...defined({ opening: parts, lengthMs }),
-      ...(isOptional && {
-        isNeeded: () => aimsAt.some((name) => (this.#reached.get(name) ?? 0) < minTimesReached),
-      }),
-      run: (signal, deadline) => this.run(test, signal, deadline),
+      isNeeded: () => this.#possibleTest(test) !== undefined && (!isOptional || aimsAt.some(isRare)),
+      run: (signal, deadline) => this.#runPossible(this.#possibleTest(test) ?? test, signal, deadline),
     };
   }
 
-  async run({ config, parts }: Test, signal: AbortSignal, deadline?: Deadline): Promise<StoreTrial> {
+  /** The test itself, unless it has a fault that was dropped. */
+  #possibleTest(test: StoreTest): StoreTest | undefined {
+    const isPossible = (test.config.nemesis ?? []).every((entry) => !this.#impossible.has(faultOf(entry)));
+    return isPossible ? test : replanTest(this.search, test, this.#setup.plan.shard);
+  }
+
+  async #runPossible(test: StoreTest, signal: AbortSignal, deadline?: Deadline): Promise<StoreTrial> {
+    const trial = await this.run(test, signal, deadline);
+    if (trial.problem?.impossibleFault === undefined || trial.hasNewViolation === true || signal.aborted)
+      return trial;
+    const next = this.#possibleTest(test);
+    if (next === undefined || isDeepStrictEqual(next.config, test.config)) return trial;
+    await trial[Symbol.asyncDispose]();
+    return this.#runPossible(next, signal, deadline);
+  }
+
+  async run({ config, parts }: StoreTest, signal: AbortSignal, deadline?: Deadline): Promise<StoreTrial> {
     const { system, expected, options, plan } = this.#setup;
     const trial = await this.#execute(
       continuingAfterKnown(config, system, expected, this.#found),
@@ -124,13 +140,19 @@ export class StoreTrials {
     const { impossibleFault: fault, message: note = '' } = trial.problem ?? {};
     if (
       fault === undefined ||
-      this.#setup.options.nemesis !== undefined ||
+      this.#setup.options.nemesis?.map(faultOf).includes(fault) ||
       !trial.line.faults?.includes(fault)
     )
       return trial;
-    if (search.faults.includes(fault))
+    if (!this.#impossible.has(fault))
       this.omissions.push({ kind: 'fault', name: fault, why: note, isOfMachine: true });
-    this.search = { ...search, faults: search.faults.filter((name) => name !== fault) };
+    this.#impossible.add(fault);
+    const isOther = (name: string): boolean => name !== fault;
+    this.search = {
+      ...search,
+      faults: search.faults.filter(isOther),
+      ...defined({ undrawnFaults: search.undrawnFaults?.filter(isOther) }),
+    };
     const { finding: _, checklist: _checklist, workload: _workload, ...line } = trial.line;
     return { ...trial, line: { ...line, isUnknown: true, note } };
   }
