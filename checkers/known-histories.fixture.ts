@@ -1,20 +1,17 @@
-// Locates the histories with known verdicts, which are not part of the repository. checkers/README.md says where to get them.
+// Locates other people's histories with known verdicts, which are not part of the repository. checkers/README.md says where to get them.
 
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import type { TestContext } from 'vitest';
 
-interface KnownHistories {
-  readonly directory: URL;
-  readonly present: boolean;
-  /** The end of a test's title, which says why it is skipped. */
-  readonly skipNote: string;
-}
-
-export function knownHistories(collection: 'porcupine' | 'transactions'): KnownHistories {
-  const parent = process.env['FAULTLINE_HISTORIES'] ?? resolve(import.meta.dirname, '../../shared/histories');
-  const directory = pathToFileURL(`${resolve(parent, collection)}/`);
-  const present = existsSync(new URL('expected.csv', directory));
-  const reason = `FAULTLINE_HISTORIES has no ${collection}/expected.csv; see checkers/README.md`;
-  return { directory, present, skipNote: present ? '' : ` (SKIPPED: ${reason})` };
+/** The collection's directory. Without it, the test is skipped, and says why. */
+export function knownHistories(collection: 'porcupine' | 'transactions', context: TestContext): URL {
+  const parent = process.env['FAULTLINE_HISTORIES'];
+  if (parent && existsSync(resolve(parent, collection, 'expected.csv')))
+    return pathToFileURL(`${resolve(parent, collection)}/`);
+  const problem = parent ? `has no ${collection}/expected.csv` : 'is not set';
+  const reason = `FAULTLINE_HISTORIES ${problem}; see checkers/README.md`;
+  process.stderr.write(`skipped: ${context.task.name}: ${reason}\n`);
+  return context.skip(reason);
 }

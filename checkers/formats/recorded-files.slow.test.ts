@@ -9,11 +9,11 @@ import { check } from '../linearizability/check.ts';
 import { modelNamed } from '../objects/registry.ts';
 import { readHistoryFile } from './read-history-file.ts';
 
-const { directory, present, skipNote } = knownHistories('porcupine');
 const title =
   'every recorded file is read, with the number of operations and the verdict that are known for it';
 
-it.skipIf(!present)(title + skipNote, { timeout: 240_000 }, async () => {
+it(title, { timeout: 240_000 }, async (context) => {
+  const directory = knownHistories('porcupine', context);
   const rows = readFileSync(new URL('expected.csv', directory), 'utf8').trim().split('\n').slice(1);
   const wrong: string[] = [];
   for (const row of rows) {

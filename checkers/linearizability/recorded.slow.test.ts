@@ -9,8 +9,6 @@ import { knownHistories } from '../known-histories.fixture.ts';
 import { casRegister, strictCasRegister } from '../objects/register/cas-register-model.ts';
 import { check } from './check.ts';
 
-const { directory, present, skipNote } = knownHistories('porcupine');
-
 /**
  * Parses lines `INFO  jepsen.util - PROCESS :TYPE :F VALUE` of Jepsen logs. A failed cas does not report the value it
  * found there. The known verdicts are from a model that checks such failures. A history that is invalid without this
@@ -42,7 +40,8 @@ function parseLog(text: string): History {
 
 const title = 'recorded etcd registers get the verdicts that are known for them';
 
-it.skipIf(!present)(title + skipNote, { timeout: 60_000 }, async () => {
+it(title, { timeout: 60_000 }, async (context) => {
+  const directory = knownHistories('porcupine', context);
   const rows = readFileSync(new URL('expected.csv', directory), 'utf8').trim().split('\n').slice(1);
   const expected = new Map(
     rows.map((row) => row.split(',')).map((cells) => [cells[0] as string, cells.at(-1) as string]),

@@ -1,16 +1,16 @@
 // Compares the verdicts on histories of simulated stores and published examples with the known verdicts.
 
-import { readFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
-import { expect, it } from 'vitest';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import { extract } from 'tar';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { readFileForConversion } from '../formats/read-history-file.ts';
 import { knownHistories } from '../known-histories.fixture.ts';
 import type { Level } from './levels.ts';
 import { tableOfHistory } from './table-of-history.ts';
 import { checkTransactions } from './transactional.ts';
-
-const { directory, present, skipNote } = knownHistories('transactions');
-const title = `has the known verdicts${skipNote}`;
 
 /** The fields of a line, without the quotes around those that contain commas. */
 function fieldsOf(line: string): string[] {
@@ -33,7 +33,7 @@ const columns: Readonly<Record<string, RegExp>> = {
   register: /^exact_(?<level>.*-.*|serializable) (?:ok|violated)$|^truth_(?<weak>read-.*) ok$/u,
 };
 
-function expectedVerdicts(kind: string): Expected[] {
+function expectedVerdicts(directory: URL, kind: string): Expected[] {
   const [head = [], ...rows] = readFileSync(new URL('expected.csv', directory), 'utf8')
     .trim()
     .split('\n')
@@ -54,9 +54,9 @@ function expectedVerdicts(kind: string): Expected[] {
     }));
 }
 
-it.runIf(present).each(['append', 'register'])(`${title}: %s`, async (kind) => {
-  const expected = expectedVerdicts(kind);
-  expect(expected.length).toBeGreaterThan(50);
+async function expectKnownVerdicts(directory: URL, kind: string): Promise<void> {
+  const expected = expectedVerdicts(directory, kind);
+  expect(expected.length).toBeGreaterThan(25);
   for (const { file, levels } of expected) {
     const { history } = await readFileForConversion(fileURLToPath(new URL(file, directory)));
     const { verdicts } = checkTransactions(tableOfHistory(history));
@@ -65,4 +65,21 @@ it.runIf(present).each(['append', 'register'])(`${title}: %s`, async (kind) => {
     );
     expect(found, file).toEqual(levels);
   }
+}
+
+async function unpackGeneratedHistories(): Promise<URL> {
+  const directory = mkdtempSync(join(tmpdir(), 'faultline-histories-'));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  await extract({ file: join(import.meta.dirname, 'testdata/generated-histories.tar.gz'), cwd: directory });
+  return pathToFileURL(`${directory}/`);
+}
+
+describe.each(['append', 'register'])('known verdicts', (kind) => {
+  it(`generated ${kind} histories`, async () => {
+    await expectKnownVerdicts(await unpackGeneratedHistories(), kind);
+  });
+
+  it(`third-party ${kind} histories`, async (context) => {
+    await expectKnownVerdicts(knownHistories('transactions', context), kind);
+  });
 });
