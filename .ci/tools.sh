@@ -1,4 +1,4 @@
-# Installs what the tests need on a bare Debian machine with Node.js. Tools that are already installed are reused.
+# Installs what the tests need on a bare Debian 12 machine with Node.js. Tools that are already installed are reused.
 
 has() { command -v "$1" >/dev/null; }
 engine_answers() { has docker && timeout 20 docker version >/dev/null 2>&1; }
@@ -44,6 +44,8 @@ install_debian_packages() {
   # For --env ssh, whose tests use network namespaces as hosts.
   has sshd || wanted+=(openssh-server)
   has ip || wanted+=(iproute2)
+  # For the manual's example with TLS, and for the certificates of Kubernetes.
+  has openssl || wanted+=(openssl)
   # For clock faults in local processes.
   compgen -G '/usr/lib/*/faketime/libfaketime.so.1' >/dev/null || wanted+=(libfaketime)
 
@@ -52,7 +54,6 @@ install_debian_packages() {
     has dqlite-demo || wanted+=(go-dqlite)
     has catatonit || wanted+=(catatonit)
     has containerd || wanted+=(containerd)
-    has openssl || wanted+=(openssl)
     [ -e /usr/lib/podman/aardvark-dns ] || wanted+=(aardvark-dns)
     [ -e /usr/lib/cni/bridge ] || wanted+=(containernetworking-plugins)
   fi
@@ -73,8 +74,9 @@ install_debian_packages() {
 policy=/usr/sbin/policy-rc.d
 
 apt_install() {
+  grep -qsx VERSION_CODENAME=bookworm /etc/os-release ||
+    fail "this system is not Debian 12, and lacks these of its packages: $*; run .ci/in-debian instead"
   [ "$(id -u)" = 0 ] || fail "run as root to install the missing packages: $*"
-  has apt-get || fail "apt-get not found; install these packages manually: $*"
   echo "installing $*"
   # Keep the packages from starting their services, which could take ports that the tests pick.
   if [ ! -e "$policy" ]; then

@@ -13,22 +13,17 @@ concurrency:
   cancel-in-progress: true
 
 jobs:
-  full:
-    name: All tests on Node.js ${{ matrix.node }}
+  # This job and the next install no system packages, so they answer first.
+  lint:
+    name: Types, lint and format
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
-    strategy:
-      fail-fast: false
-      matrix:
-        node: ["20.19", "22", "24", "26"]
+    timeout-minutes: 15
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: ${{ matrix.node }}
-      - uses: mamba-org/setup-micromamba@v3
-      # The tests create network namespaces and mounts, so they need root.
-      - run: sudo --preserve-env env "PATH=$PATH" .ci/run
+          node-version: "24"
+      - run: .ci/run install lint format
 
   quick:
     name: Quick tests on ${{ matrix.os }}
@@ -37,7 +32,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        os: [macos-latest, ubuntu-24.04-arm]
+        os: [ubuntu-24.04, macos-latest, ubuntu-24.04-arm]
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
@@ -46,6 +41,28 @@ jobs:
       - run: npm ci
       # With CI set, a test fails if its tool is missing.
       - run: env -u CI npm test
+
+  # These stages need the packages of Debian 12, so the runner only hosts their container.
+  stages:
+    name: ${{ matrix.stages }} on Node.js ${{ matrix.node }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix:
+        node: ["20.19", "22", "24", "26"]
+        stages: [fast pack, slow, e2e]
+        include:
+          - node: "20.19"
+            stages: newer-node mutants
+    steps:
+      - uses: actions/checkout@v7
+      - uses: mamba-org/setup-micromamba@v3
+      # Ubuntu's kernel restricts user namespaces in containers too.
+      - run: sudo sysctl -e -w kernel.apparmor_restrict_unprivileged_userns=0
+      - run: .ci/in-debian tools binaries ${{ matrix.stages }}
+        env:
+          CI_IMAGE: node:${{ matrix.node }}-bookworm
 
   # As in the workflow that `faultline init --ci github` writes: its runner and its sysctl step, without root.
   init:

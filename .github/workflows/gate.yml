@@ -33,10 +33,9 @@ jobs:
         if: always()
         run: |
           [ ! -d faultline-runs/gate ] || find faultline-runs/gate -depth -name '*[:"<>|*?]*' -execdir sh -c 'mv -- "$0" "$(printf %s "$0" | tr ":\"<>|*?" _______)"' {} \;
-      # Version 7 cannot upload to the artifact server of `act`, which runs workflows locally.
       - name: Upload the report
         if: always()
-        uses: actions/upload-artifact@v6
+        uses: actions/upload-artifact@v7
         with:
           name: gate-report
           path: |

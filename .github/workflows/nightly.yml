@@ -12,13 +12,17 @@ jobs:
   long-tests:
     runs-on: ubuntu-24.04
     timeout-minutes: 360
+    strategy:
+      fail-fast: false
+      matrix:
+        stage: [fast, slow, e2e]
     steps:
       - uses: actions/checkout@v7
-      - uses: actions/setup-node@v7
-        with:
-          node-version: "24"
       - uses: mamba-org/setup-micromamba@v3
-      - run: sudo --preserve-env env "PATH=$PATH" FAULTLINE_LONG=1 .ci/run
+      - run: sudo sysctl -e -w kernel.apparmor_restrict_unprivileged_userns=0
+      - run: .ci/in-debian tools binaries ${{ matrix.stage }}
+        env:
+          FAULTLINE_LONG: "1"
 
   known-bugs:
     runs-on: ubuntu-24.04
