@@ -72,7 +72,10 @@ export const initSyntax = {
       'write a CI workflow (and no adapter, unless --object, --language or --image is given)',
       ciServers,
     ),
-    system: { ...text('with --ci: an existing adapter for the workflow to test'), placeholder: 'FILE' },
+    system: {
+      ...text('with --ci: an existing adapter or a bundled system for the workflow to test'),
+      placeholder: 'SYSTEM',
+    },
     force: toggle('overwrite existing files'),
   },
 };

@@ -29,9 +29,11 @@ import type { initSyntax } from './commands.ts';
 import { describeComposeProject } from './init/compose-project.ts';
 import {
   configPath,
+  firstTestOf,
   gateWarnings,
   mayConfigureCopy,
   provisionalStore,
+  refuseOwnRegister,
   storeForWorkflow,
 } from './init/project-config.ts';
 
@@ -214,6 +216,7 @@ async function initGate(ci: CiServer, system: string | undefined, force: boolean
   const configText = config === undefined ? undefined : await readFile(config, 'utf8');
   const lacksFuzzEntry = configText !== undefined && !/\bfuzz["']?\s*:/.test(configText);
   const store = await storeForWorkflow(system, config !== undefined);
+  if (config === undefined) refuseOwnRegister(store);
   const needsDocker = store.needsDocker === true || /["']docker["']/.test(configText ?? '');
   const { path, text } = workflowFile(ci, { ...project, lacksFuzzEntry, needsDocker });
   if (existsSync(path) && !force) {
@@ -222,7 +225,6 @@ async function initGate(ci: CiServer, system: string | undefined, force: boolean
       `init: ${path} already exists; add the lines above to it, or use --force to overwrite it`,
     );
   }
-  if (system !== undefined && !existsSync(system)) throw new UsageError(`--system ${system}: does not exist`);
   const files: GeneratedFile[] = [{ path, text }];
   if (config === undefined) files.push({ path: configPath, text: configFile(store) });
   else if (system !== undefined) note(`--system has no effect: the workflow runs the tests in ${config}`);
@@ -235,7 +237,9 @@ async function initGate(ci: CiServer, system: string | undefined, force: boolean
   if (!project.listsFaultline) adviseInstallation();
   if (config === undefined)
     process.stdout.write(`The gate tests ${store.system ?? "Faultline's built-in register"}\n`);
-  for (const warning of gateWarnings(system === undefined ? findAdapters() : [system])) note(warning);
+  // The warnings are for a user who gets the built-in register, or another system, without asking for it.
+  if (system !== 'register')
+    for (const warning of gateWarnings(system === undefined ? findAdapters() : [system])) note(warning);
   process.stdout.write(runnable('Next: npx faultline gate\n'));
 }
 
@@ -280,16 +284,15 @@ async function initSystem(name: string, force: boolean): Promise<void> {
   if (entry?.file === undefined)
     throw unknownName('init', name, [...copyableSystems(), goExample, ...courseLabs]);
   const { file, nodes } = entry;
-  const [workload = 'register'] = Object.keys(entry.make({}).objects ?? {});
+  const bundled = firstTestOf(entry);
   const size = nodes.max === 1 ? '--nodes 1 --nemesis kill' : '--nodes 3';
   const path = `${name}.mjs`;
   if (existsSync(path) && !force)
     throw new UsageError(`init: ${path} already exists; use --force to overwrite it`);
   await writeFiles([{ path, text: asWritten(await readFile(scriptPath(file), 'utf8')) }]);
-  const bundled = { workload, nodes: Math.min(3, nodes.max) };
   await configureCopy({ system: `./${path}`, needsDocker: true, bundled }, force);
   process.stdout.write(
-    runnable(`Next: npx faultline test ${workload} --system ./${path} --env docker ${size}\n`),
+    runnable(`Next: npx faultline test ${bundled.workload} --system ./${path} --env docker ${size}\n`),
   );
 }
 

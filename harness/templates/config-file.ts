@@ -1,12 +1,12 @@
 // The configuration file that `faultline init` writes. It imports nothing, so that it also works in projects without npm packages.
 
 export interface GatedStore {
-  /** The path of an adapter. Undefined for the built-in register. */
+  /** The path of an adapter, or the name of a bundled system. Undefined for the built-in register. */
   readonly system: string | undefined;
   readonly needsDocker?: boolean;
   /** How many nodes it always has, as with a Compose file, or 0 if the adapter sets a number that is not known. */
   readonly fixedNodes?: number | undefined;
-  /** For the copy of a bundled adapter, whose software is installed only in Docker. */
+  /** For a bundled system, or a copy of its adapter. */
   readonly bundled?: { readonly workload: string; readonly nodes: number } | undefined;
   readonly isFallback?: boolean;
 }

@@ -1,8 +1,9 @@
 // Finds the adapters of the project in the working directory by their text, without running any of its code.
 
 import { type Dirent, readdirSync, statSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { readOrUndefined } from '../../core/process/os-process.ts';
+import { scriptPath } from '../../core/process/script-path.ts';
 import { adapterHere } from '../../plan/user-files/system-file.ts';
 import { configIn } from './load-config.ts';
 
@@ -11,6 +12,8 @@ const maxDepth = 3;
 const maxBytes = 200_000;
 const skippedDirectory =
   /^(?:\.|faultline-(?:runs|corpus|findings)$|(?:node_modules|dist|build|target|vendor)$)/;
+/** In a checkout of Faultline, these hold the bundled adapters, the examples and the templates. */
+const ownDirectories = ['cluster', 'docs', 'harness'].map((name) => scriptPath(`../${name}`));
 const sourceFile = /(?<!\.(?:config|test|spec|d))\.[cm]?[jt]s$/;
 
 const defaultExport =
@@ -53,6 +56,7 @@ function sourcesIn(directory: string, depth: number): readonly string[] {
   return entriesOf(directory).flatMap((entry) => {
     const path = `${directory}/${entry.name}`;
     if (entry.isFile()) return sourceFile.test(entry.name) ? path : [];
+    if (ownDirectories.includes(resolve(path))) return [];
     const isSearched = entry.isDirectory() && depth > 0 && !skippedDirectory.test(entry.name);
     return isSearched && configIn(path) === undefined ? sourcesIn(path, depth - 1) : [];
   });

@@ -1,9 +1,12 @@
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
+import { systems } from '../../../cluster/systems/registry.ts';
+import { findAdapters } from '../../campaigns/gate/find-adapters.ts';
+import { root } from '../../documents.fixture.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
 import { commandDirectory } from '../end-to-end/tool-in-process.fixture.ts';
-import { configPath } from './project-config.ts';
+import { configPath, refuseOwnRegister, storeForWorkflow } from './project-config.ts';
 
 const adapter = "export default { name: 'mine', start: () => ['true'], read() {}, write() {} };";
 
@@ -39,6 +42,34 @@ it('init --ci does not guess among several adapters', async () => {
   const { exitCode, stderr } = await run('init --ci github');
   expect(stderr).toContain('several adapters (./a.mjs, ./b.mjs)');
   expect(exitCode).toBe(exitCodes.usage);
+});
+
+it.each(systems.map(({ name }) => name))('init --ci --system %s gates that bundled system', async (name) => {
+  const { run } = await project();
+  const written = await run(`init --ci github --system ${name}`);
+  expect(written.exitCode, written.stderr).toBe(0);
+  expect(written.stderr).not.toContain('warning');
+  const planned = await run('gate --dry-run');
+  expect(planned.exitCode, planned.stderr).toBe(0);
+  expect(planned.stdout).toContain(name);
+});
+
+it.each([
+  ['regster', /unknown 'regster'.*register/],
+  ['./register', /does not exist/],
+])('init --ci refuses --system %s', async (name, message) => {
+  const { run } = await project();
+  const { exitCode, stdout, stderr } = await run(`init --ci github --system ${name}`);
+  expect(stderr).toMatch(message);
+  expect([exitCode, stdout]).toEqual([exitCodes.usage, '']);
+});
+
+it("Faultline's repository has no adapter among its sources, and refers to its own gate", async () => {
+  expect(process.cwd()).toBe(resolve(root));
+  expect(findAdapters().filter((path) => /^\.\/(?:cluster|docs|harness)\//.test(path))).toEqual([]);
+  const register = await storeForWorkflow('register', false);
+  expect(() => refuseOwnRegister(register)).toThrow('"npm run gate"');
+  expect(() => refuseOwnRegister({ system: './store.mjs' })).not.toThrow();
 });
 
 it('a gate of the built-in register is called that, also once the project has an adapter', async () => {

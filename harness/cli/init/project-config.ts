@@ -1,13 +1,16 @@
 // Decides which store the configuration file gates after `init`, and says so if that is not the user's.
 
-import { readFileSync } from 'node:fs';
-import { normalize } from 'node:path';
+import { existsSync, readFileSync } from 'node:fs';
+import { normalize, resolve } from 'node:path';
+import { type SystemEntry, systemNamed, systems } from '../../../cluster/systems/registry.ts';
 import { findAdapters } from '../../campaigns/gate/find-adapters.ts';
 import { configIn, findConfig } from '../../campaigns/gate/load-config.ts';
 import { UsageError } from '../../core/errors.ts';
 import { readOrUndefined } from '../../core/process/os-process.ts';
+import { scriptPath } from '../../core/process/script-path.ts';
+import { unknownName } from '../../core/unknown-name.ts';
 import { imagesOf, systemOfConfig } from '../../plan/system-image.ts';
-import { adapterHere } from '../../plan/user-files/system-file.ts';
+import { adapterHere, isSystemFile } from '../../plan/user-files/system-file.ts';
 import { type GatedStore, storeOfConfig, withoutComments } from '../../templates/config-file.ts';
 import { composeFilesHere } from './compose-project.ts';
 
@@ -32,6 +35,9 @@ export async function storeForWorkflow(
   given: string | undefined,
   isConfigured: boolean,
 ): Promise<GatedStore> {
+  const entry = given === undefined ? undefined : systemNamed(given);
+  if (entry !== undefined) return bundledStore(entry);
+  if (given !== undefined && !existsSync(given)) throw missingSystem(given);
   const copied = provisionalStore();
   const chosen = given ?? adapterHere() ?? copied?.system;
   if (copied?.system !== undefined && normalize(chosen ?? '') === normalize(copied.system))
@@ -44,6 +50,30 @@ export async function storeForWorkflow(
     );
   const [system = chosen] = named;
   return { system, ...(await inspectAdapter(system, system === chosen)) };
+}
+
+function bundledStore(entry: SystemEntry): GatedStore {
+  if (entry.name === 'register') return { system: undefined };
+  return { system: entry.name, needsDocker: true, bundled: firstTestOf(entry) };
+}
+
+export function firstTestOf(entry: SystemEntry): NonNullable<GatedStore['bundled']> {
+  const [workload = 'register'] = Object.keys(entry.make({}).objects ?? {});
+  return { workload, nodes: Math.min(3, entry.nodes.max) };
+}
+
+function missingSystem(given: string): UsageError {
+  if (isSystemFile(given)) return new UsageError(`--system ${given}: does not exist`);
+  const names = systems.map(({ name }) => name);
+  return unknownName('--system', given, names);
+}
+
+/** A generated workflow would install another copy of Faultline, and test that copy's register. Throws UsageError. */
+export function refuseOwnRegister({ system = 'register' }: GatedStore): void {
+  if (resolve('.') !== resolve(scriptPath('..')) || !systemNamed(system)?.isBuiltIn) return;
+  throw new UsageError(
+    `init: nothing was written, because this is Faultline's own repository, where "npm run gate" and .github/workflows/gate.yml already gate the register; to gate your store, run init in its project`,
+  );
 }
 
 /** Without an adapter that loads, a Compose file suggests Docker. A file that only looks like an adapter is not run. */
