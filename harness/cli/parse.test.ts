@@ -1,6 +1,6 @@
 // Tests that every argument either has an effect or is named in a note or an error. Errors are found before any command runs.
 
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { UsageError } from '../core/errors.ts';
 import { parseArgs } from '../plan/flags/parse-args.ts';
 import { testSyntax } from '../plan/flags/test-options.ts';
@@ -151,11 +151,13 @@ describe('the last value of a repeated flag counts, with a note', () => {
   });
 
   it('and the parser uses the same value', async () => {
+    using notes = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
     expect(await complaint('test register --rate 10 --rate 0'.split(' '))).toBe(
       '--rate: 0; allowed: more than 0',
     );
     expect(await complaint('check none.jsonl --model register --model nosuch'.split(' '))).toContain(
       'nosuch',
     );
+    expect(notes).toHaveBeenCalledWith('--model: given more than once; using the last value: nosuch\n');
   });
 });

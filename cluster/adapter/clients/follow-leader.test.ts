@@ -11,7 +11,7 @@ const servers: Server[] = [];
 afterEach(() => {
   for (const server of servers.splice(0)) server.close().closeAllConnections();
 });
-const never = new AbortController().signal;
+const neverAborted = (): AbortSignal => new AbortController().signal;
 const write = { f: 'write', key: 'k', value: 1 };
 
 /** Three nodes. Each answers with a status, and with the address of the leader if there is one in `names`. */
@@ -65,7 +65,7 @@ async function cluster(statuses: readonly number[], names?: number, object?: str
 describe('a client that follows the leader', () => {
   it('goes to the node that the refusal names, and says who answered', async () => {
     const { client, asked } = await cluster([409, 200, 200], 3);
-    const outcome = await client.invoke(write, never);
+    const outcome = await client.invoke(write, neverAborted());
     expect(outcome).toEqual({ type: 'ok', node: 'n3' });
     expect(httpStatusBehind(outcome)).toBe(200);
     expect(asked).toEqual(['n1', 'n3']);
@@ -74,44 +74,47 @@ describe('a client that follows the leader', () => {
 
   it('without a name asks the others in turn, and then starts with the one that answered', async () => {
     const { client, asked } = await cluster([409, 409, 200]);
-    expect(await client.invoke(write, never)).toMatchObject({ type: 'ok', node: 'n3' });
-    expect(await client.invoke(write, never)).toMatchObject({ type: 'ok', node: 'n3' });
+    expect(await client.invoke(write, neverAborted())).toMatchObject({ type: 'ok', node: 'n3' });
+    expect(await client.invoke(write, neverAborted())).toMatchObject({ type: 'ok', node: 'n3' });
     expect(asked).toEqual(['n1', 'n2', 'n3', 'n1', 'n3']);
   });
 
   it('starts only every sixth call at its own node while that keeps refusing', async () => {
     const { client, asked } = await cluster([409, 200, 200], 3);
     for (let call = 0; call < 3 + 12; call++)
-      expect(await client.invoke(write, never)).toEqual({ type: 'ok', node: 'n3' });
+      expect(await client.invoke(write, neverAborted())).toEqual({ type: 'ok', node: 'n3' });
     expect(asked.filter((node) => node === 'n1')).toHaveLength(3 + 2);
   });
 
   it('still tries its own node if the leader is gone', async () => {
     const statuses = [409, 409, 200];
     const { client } = await cluster(statuses);
-    for (let call = 0; call < 3; call++) await client.invoke(write, never);
+    for (let call = 0; call < 3; call++) await client.invoke(write, neverAborted());
     statuses.reverse();
-    expect(await client.invoke(write, never)).toEqual({ type: 'ok', node: 'n1' });
+    expect(await client.invoke(write, neverAborted())).toEqual({ type: 'ok', node: 'n1' });
   });
 
   it('sends no call again that may have happened', async () => {
     const { client, asked } = await cluster([503, 200, 200]);
-    expect(await client.invoke(write, never)).toMatchObject({ type: 'info', node: 'n1' });
+    expect(await client.invoke(write, neverAborted())).toMatchObject({ type: 'info', node: 'n1' });
     expect(asked).toEqual(['n1']);
   });
 
   it('fails if every node refuses, each asked once', async () => {
     const { client, asked } = await cluster([409, 409, 409], 2);
-    expect(await client.invoke(write, never)).toMatchObject({ type: 'fail', error: { code: 'refused' } });
+    expect(await client.invoke(write, neverAborted())).toMatchObject({
+      type: 'fail',
+      error: { code: 'refused' },
+    });
     expect(asked).toEqual(['n1', 'n2', 'n3']);
   });
 
   it("keeps each node's reason if they refuse for different ones", async () => {
     const { client } = await cluster([409, 409, 409]);
-    expect(await client.invoke(write, never)).not.toHaveProperty('refusals');
+    expect(await client.invoke(write, neverAborted())).not.toHaveProperty('refusals');
     servers[1]?.close().closeAllConnections();
-    await client.invoke(write, never);
-    expect(await client.invoke(write, never)).toMatchObject({
+    await client.invoke(write, neverAborted());
+    expect(await client.invoke(write, neverAborted())).toMatchObject({
       error: { message: 'not the leader' },
       refusals: {
         n1: 'not the leader',
@@ -124,7 +127,7 @@ describe('a client that follows the leader', () => {
   it('takes a no for an answer: another node would not give the lock either', async () => {
     const { client, asked } = await cluster([423, 200, 200], undefined, 'lock');
     const acquire = { f: 'acquire', key: 'k', value: 'me' };
-    expect(await client.invoke(acquire, never)).toMatchObject({
+    expect(await client.invoke(acquire, neverAborted())).toMatchObject({
       type: 'fail',
       node: 'n1',
       error: { message: 'acquire returned false' },
@@ -135,7 +138,7 @@ describe('a client that follows the leader', () => {
   it('passes by a node that does not listen', async () => {
     const { client, asked } = await cluster([200, 200, 200]);
     servers[0]?.close().closeAllConnections();
-    expect(await client.invoke(write, never)).toMatchObject({ type: 'ok', node: 'n2' });
+    expect(await client.invoke(write, neverAborted())).toMatchObject({ type: 'ok', node: 'n2' });
     expect(asked).toEqual(['n2']);
   });
 });

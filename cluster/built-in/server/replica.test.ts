@@ -27,8 +27,9 @@ test('a new member takes no snapshot until its log has a membership', async () =
     saveSnapshot: async (snapshot: Snapshot) => void saved.push(snapshot),
     close: async () => {},
   };
+  const host = { ...realHost, log() {} };
   const replica = new Replica(
-    { host: realHost, raft, storage, serverRules: correctServerRules, snapshotEvery: 3, membership: initial },
+    { host, raft, storage, serverRules: correctServerRules, snapshotEvery: 3, membership: initial },
     {
       send() {},
       answer() {},

@@ -1,6 +1,6 @@
 // Every example in the help is accepted, and the examples that describe tests can be planned.
 
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { fuzzOptionsFromFlags } from '../../campaigns/fuzz/fuzz-options.ts';
 import { fuzzPlan } from '../../campaigns/fuzz/fuzz-plan.ts';
 import { parseArgs } from '../../plan/flags/parse-args.ts';
@@ -67,6 +67,8 @@ const planners: Readonly<Record<string, (argv: readonly string[]) => unknown>> =
     const before = process.cwd();
     onTestFinished(() => process.chdir(before));
     process.chdir(project.path);
+    // Planning prints notes about the project.
+    using _notes = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
     await planConfig(configFromFlags(await resolveNamedTest(parseArgs(testSyntax, argv), argv)));
   },
   gate: (argv) => succeeds('gate', ...argv, '--dry-run'),
