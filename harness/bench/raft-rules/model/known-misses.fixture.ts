@@ -36,4 +36,12 @@ export const knownMisses: readonly KnownMiss[] = [
     reason:
       "After an unreadable append to the learner n4, entries up to 27 may be committed, instead of 11. n5 then receives a forwarded call, and any message that is not Raft's may carry committed entries.",
   },
+  {
+    seed: 5053,
+    property: keepsDoubtLocal,
+    problem: 'hidden by earlier messages',
+    rule: 'old-term-committed',
+    reason:
+      "An unreadable vote from n1 may have told n3 a commit index. Only later appends from n1 would end that doubt, and n1 never leads. In files, such a doubt excuses the commit of an earlier term's entry.",
+  },
 ];
