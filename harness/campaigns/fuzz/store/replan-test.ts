@@ -1,4 +1,4 @@
-// Plans a trial again after one of its faults has turned out to be impossible in the environment. Pure.
+// Plans a trial again after one of its faults has turned out to be impossible in the environment.
 
 import { defined } from '../../../core/defined.ts';
 import type { Shard } from '../../runner/shard.ts';

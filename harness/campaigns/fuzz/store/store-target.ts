@@ -97,17 +97,7 @@ export async function storeTarget(
           signal,
           say,
         });
-      let tried = trials.search;
-      let measurement = await measure();
-      while (
-        trials.search.faults.length < tried.faults.length &&
-        measurement.trial?.hasNewViolation !== true
-      ) {
-        // Its fault has turned out to be impossible here.
-        tried = trials.search;
-        await measurement.trial?.[Symbol.asyncDispose]();
-        measurement = await measure();
-      }
+      const measurement = await measureWithPossibleFault(trials, measure);
       if (executor instanceof WorkerTrials) executor.onNote = undefined;
       const { measured, trial } = measurement;
       const problem = trial?.problem;
@@ -131,6 +121,19 @@ export async function storeTarget(
     },
     [Symbol.asyncDispose]: () => executor[Symbol.asyncDispose](),
   };
+}
+
+/** Measures again whenever the first trial's fault turns out to be impossible here. */
+async function measureWithPossibleFault(
+  trials: StoreTrials,
+  measure: () => ReturnType<typeof recallOrMeasure>,
+): ReturnType<typeof recallOrMeasure> {
+  const { faults } = trials.search;
+  const measurement = await measure();
+  if (trials.search.faults.length === faults.length || measurement.trial?.hasNewViolation === true)
+    return measurement;
+  await measurement.trial?.[Symbol.asyncDispose]();
+  return measureWithPossibleFault(trials, measure);
 }
 
 /**
