@@ -107,12 +107,7 @@ export class PowerLossDisk implements Disk {
   async #newOrReal(path: string, must?: 'there'): Promise<UnsyncedFile> {
     if (await this.#exists(path)) return new UnsyncedFile(this.#real, path, true);
     if (must !== undefined) throw new Error(`ENOENT: no such file, '${path}'`);
-    this.#createdFiles += 1;
-    const file = new UnsyncedFile(
-      this.#real,
-      join(dirname(path), `unsynced-${process.pid}-${this.#createdFiles}.tmp`),
-      false,
-    );
+    const file = new UnsyncedFile(this.#real, await this.#unusedPath(dirname(path)), false);
     this.#changes.push({
       directory: dirname(path),
       apply: async () => {
@@ -122,6 +117,15 @@ export class PowerLossDisk implements Disk {
       },
     });
     return file;
+  }
+
+  /** The files of a killed process stay on the real disk until their removal is synced. */
+  async #unusedPath(directory: string): Promise<string> {
+    for (;;) {
+      this.#createdFiles += 1;
+      const path = join(directory, `unsynced-${this.#createdFiles}.tmp`);
+      if (!(await this.#real.exists(path))) return path;
+    }
   }
 
   /** Operations on names have several steps, so they run one after the other. */
