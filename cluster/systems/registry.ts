@@ -27,6 +27,8 @@ export interface SystemOptions {
   readonly mutant?: string;
   /** The keys are divided among so many Raft groups. Only Faultline's register has groups. */
   readonly groups?: number;
+  /** Log entries between two snapshots. Only Faultline's register takes it. */
+  readonly snapshotEvery?: number;
   /** A container image to run instead of the Debian packages. Built-in systems take none. */
   readonly image?: string;
 }
@@ -53,7 +55,7 @@ export const systems: readonly SystemEntry[] = [
     about: 'the built-in Raft register; linearizable, unless --mutant injects a bug',
     nodes: anySize,
     isBuiltIn: true,
-    make: registerSystem,
+    make: (options) => registerSystem({ ...options, flags: compactionFlags(options) }),
   },
   registerWith('lease', 'the built-in register with lease reads; linearizable while clock drift is bounded'),
   registerWith('stale', 'the built-in register with local reads on any node; not linearizable'),
@@ -222,6 +224,11 @@ export function systemNamed(name: string): SystemEntry | undefined {
   return systems.find((system) => system.name === name);
 }
 
+/** The ratio of the node's defaults. With more entries kept, no follower would ever need a snapshot. */
+function compactionFlags({ snapshotEvery }: SystemOptions): readonly string[] {
+  return snapshotEvery === undefined ? [] : [`--keep-entries=${Math.floor(snapshotEvery / 10)}`];
+}
+
 /** Faultline's register with another consistency of reads. */
 function registerWith(reads: Consistency, about: string): SystemEntry {
   const entry = withoutMutants(`register-${reads}`, about, anySize, () => registerSystem({ reads }));
@@ -263,11 +270,13 @@ function withoutMutants(
     about,
     nodes,
     isBuiltIn: false,
-    make({ mutant, groups, image }) {
+    make({ mutant, groups, snapshotEvery, image }) {
       if (mutant !== undefined)
         throw new UsageError(`--mutant: only the register system has mutants, not ${name}`);
       if (groups !== undefined)
         throw new UsageError(`--groups: only the register system has Raft groups, not ${name}`);
+      if (snapshotEvery !== undefined)
+        throw new UsageError(`--snapshot-every: only the register system takes it, not ${name}`);
       return make(image);
     },
   };

@@ -251,13 +251,20 @@ function runName(workload: string, system: string): string {
   return system.startsWith(`${workload}-`) ? system : `${workload}-${system}`;
 }
 
-function systemOf({ system, mutant, groups, image }: TestConfig, entry: SystemEntry | undefined): System {
+function systemOf(
+  { system, mutant, groups, snapshotEvery, image }: TestConfig,
+  entry: SystemEntry | undefined,
+): System {
   if (mutant !== undefined && mutantNamed(mutant) === undefined) entryNamed('--mutant', mutant, mutants);
   if (typeof system !== 'object') {
     const chosen = entry ?? entryNamed('--system', 'register', systems);
-    return chosen.make(defined({ mutant, groups, image }));
+    return chosen.make(defined({ mutant, groups, snapshotEvery, image }));
   }
   if (mutant !== undefined) throw new UsageError('--mutant: only the built-in register has mutants');
+  if (snapshotEvery !== undefined)
+    throw new UsageError(
+      '--snapshot-every: only the built-in register takes it; give your adapter `settings`',
+    );
   if (groups === undefined) return system;
   throw new UsageError('--groups: only the built-in register has Raft groups');
 }

@@ -168,6 +168,10 @@ const flags: Readonly<
     { summary: { costLimits: { messages: 30, medianMs: 400, highestMs: 600, failed: 0.05 } } },
   ],
   mutant: ['--mutant stale-read', { flagsOfNodes: expect.arrayContaining(['--mutant=stale-read']) }],
+  'snapshot-every': [
+    '--snapshot-every 50',
+    { flagsOfNodes: expect.arrayContaining(['--snapshot-every=50', '--keep-entries=5']) },
+  ],
   groups: ['--groups 4', { flagsOfNodes: expect.arrayContaining(['--groups=4']) }],
   'op-timeout': ['--op-timeout 700ms', { summary: { opTimeoutMs: 700 } }],
   'start-timeout': ['--start-timeout 3m', { setUpMs: 180_000 }],

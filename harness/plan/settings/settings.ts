@@ -93,6 +93,13 @@ const cluster = {
     help: 'shard the built-in register over this many Raft groups',
     usedBy: [scope.builtInRegister],
   },
+  snapshotEvery: {
+    flag: 'snapshot-every',
+    type: type.integer(1, 999_999),
+    defaultText: '10000',
+    help: 'log entries between two snapshots of the built-in register, which keeps a tenth as many for slow followers',
+    usedBy: [scope.builtInRegister],
+  },
   keep: {
     flag: 'keep',
     type: type.boolean,
