@@ -32,11 +32,8 @@ const pureDirectories: readonly PureDirectory[] = [
   {
     directory: 'cluster/built-in/simulator',
     forbidden: [timeAndChance, inexactMath],
-    // They take turns with the real event loop, and do not read its time.
-    except: [
-      'cluster/built-in/simulator/world/event-loop.ts',
-      'cluster/built-in/simulator/simulated-time.ts',
-    ],
+    // It takes turns with the real event loop, whose time changes no run.
+    except: ['cluster/built-in/simulator/world/event-loop.ts'],
     mayUseFiles: ['simulated-environment.ts'],
   },
 ];

@@ -1,6 +1,7 @@
 // Virtual time for the harness: all waits, timestamps and timeouts of a simulated run use it.
 
 import type { RunTime } from '../../../harness/core/time/run-time.ts';
+import { withRejectionHandler } from './world/event-loop.ts';
 import type { World } from './world/world.ts';
 
 const nanosPerUs = 1_000;
@@ -66,10 +67,7 @@ async function drive<T>(time: World['time'], work: () => Promise<T>): Promise<T>
   const broken = new Promise<never>((_, reject) => {
     fail = reject;
   });
-  process.on('unhandledRejection', fail);
-  try {
-    return await time.runFor(Promise.race([work(), broken]));
-  } finally {
-    process.off('unhandledRejection', fail);
-  }
+  const result = await withRejectionHandler(fail, () => time.runFor(Promise.race([work(), broken])));
+  // A rejection in the last moments is reported only now.
+  return Promise.race([broken, Promise.resolve(result)]);
 }

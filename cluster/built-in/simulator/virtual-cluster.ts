@@ -31,28 +31,40 @@ export class VirtualCluster {
   }
 
   start(...names: readonly string[]): void {
-    const at = (node: string, port: string): string => addressText(this.world.address(node, port));
-    for (const name of names) {
-      const machine = this.world.machine(name);
-      const peers = this.names.filter((node) => node !== name);
-      const args = [
-        `--id=${name}`,
-        `--cluster=${this.names.join(',')}`,
-        `--data=${machine.dataDirectory}`,
-        `--listen-client=${at(name, 'client')}`,
-        `--listen-peer=${at(name, 'peer')}`,
-        ...peers.map((node) => `--peer=${node}=${at(node, 'peer')}`),
-        ...this.#flags,
-      ];
-      machine.start(async (context) => {
-        const server = await runMutant(args, { [mutantPermission]: '1' }, context);
-        if (server !== undefined) context.reveal(server);
-      });
-    }
+    for (const name of names) this.startAmong(this.names, name);
+  }
+
+  /** Starts a node whose command line lists only `known` as its peers. `flags` override all others. */
+  startAmong(known: readonly string[], name: string, ...flags: readonly string[]): void {
+    const machine = this.world.machine(name);
+    const peers = known.filter((node) => node !== name);
+    const args = [
+      `--id=${name}`,
+      `--cluster=${this.names.join(',')}`,
+      `--data=${machine.dataDirectory}`,
+      `--listen-client=${addressText(this.world.address(name, 'client'))}`,
+      `--listen-peer=${this.peerAddress(name)}`,
+      ...peers.map((node) => `--peer=${node}=${this.peerAddress(node)}`),
+      ...this.#flags,
+      ...flags,
+    ];
+    machine.start(async (context) => {
+      const server = await runMutant(args, { [mutantPermission]: '1' }, context);
+      if (server !== undefined) context.reveal(server);
+    });
+  }
+
+  peerAddress(name: string): string {
+    return addressText(this.world.address(name, 'peer'));
   }
 
   pass(ms: number): Promise<void> {
     return this.world.time.pass(ms);
+  }
+
+  /** Runs the simulation until the work is done. */
+  wait<T>(work: Promise<T>): Promise<T> {
+    return this.world.time.runFor(work);
   }
 
   /** Throws if the condition does not become true in time. */

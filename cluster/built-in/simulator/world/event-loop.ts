@@ -10,11 +10,13 @@ const turnsPerYieldCheck = 256;
 /** Cheaper than queueMicrotask, with the same effect. */
 const settled = Promise.resolve();
 
+// Shared by all pumps, since a script may run thousands of short ones in a row.
+let turns = 0;
+let yieldedAt = 0;
+
 /** Calls `turn` repeatedly. Resolves when it returns false, and rejects when it throws. */
 export function pump(turn: () => boolean): Promise<void> {
   return new Promise((resolve, reject) => {
-    let turns = 0;
-    let yieldedAt = performance.now();
     const take = (): void => {
       try {
         if (!turn()) {
@@ -42,4 +44,19 @@ export function pump(turn: () => boolean): Promise<void> {
     };
     void settled.then(afterMicrotasks);
   });
+}
+
+/** Passes the unhandled rejections during `work` to `handler`. */
+export async function withRejectionHandler<T>(
+  handler: (error: unknown) => void,
+  work: () => Promise<T>,
+): Promise<T> {
+  process.on('unhandledRejection', handler);
+  try {
+    return await work();
+  } finally {
+    // Node.js reports rejections only when the pump yields.
+    await new Promise(setImmediate);
+    process.off('unhandledRejection', handler);
+  }
 }

@@ -52,10 +52,14 @@ export class Machine {
   readonly log: LogLine[] = [];
   /** Called when a process ends without having received a signal. */
   onUnexpectedExit: (exit: { readonly code: number; readonly lastWords: string }) => void = () => {};
+  /** Called when a process exits, whether or not a signal asked it to. */
+  onExit: Machine['onUnexpectedExit'] = () => {};
   /** Called when a process has ended, for any reason. */
   onEnd: () => void = () => {};
   /** Called for each line of the log. */
   onLog: (line: LogLine) => void = () => {};
+  /** Each wraps the context of every later process, to watch or vary its calls. */
+  readonly wrappers: ((context: ProcessContext) => ProcessContext)[] = [];
   isOff = false;
   readonly #world: World;
   #program: Program | undefined;
@@ -97,7 +101,7 @@ export class Machine {
     this.#program = program;
     this.#running = running;
     this.#gotSignal = false;
-    const context = this.#contextOf(running);
+    const context = this.wrappers.reduce((inner, wrap) => wrap(inner), this.#contextOf(running));
     this.#world.time.after(0, () =>
       processRun.run(
         () => void Promise.resolve(program(context)).catch((error: unknown) => processRun.fail(error)),
@@ -180,8 +184,9 @@ export class Machine {
   #exit(code: number, lastWords: string | undefined): void {
     if (lastWords !== undefined) this.#log(lastWords);
     this.#end('exit');
-    if (!this.#gotSignal)
-      this.onUnexpectedExit({ code, lastWords: lastWords ?? this.log.at(-1)?.text ?? '' });
+    const exit = { code, lastWords: lastWords ?? this.log.at(-1)?.text ?? '' };
+    this.onExit(exit);
+    if (!this.#gotSignal) this.onUnexpectedExit(exit);
   }
 
   #log(text: string): void {

@@ -1,0 +1,93 @@
+// Checks that a feature of the register works. Under faults, a node may refuse or delay almost anything, so random trials pass a
+// feature that never works.
+
+import { describeUncaught } from '../node-errors.ts';
+import { withRejectionHandler } from '../world/event-loop.ts';
+import { StormError } from '../world/virtual-time.ts';
+import { CheckedCluster, slowDiskProfile } from './checked-cluster.ts';
+import { badInputChecks } from './checks/bad-input.ts';
+import { commandChecks } from './checks/commands.ts';
+import { connectionChecks } from './checks/connections.ts';
+import { damagedDataChecks } from './checks/damaged-data.ts';
+import { durabilityChecks } from './checks/durability.ts';
+import { leadershipChecks } from './checks/leadership.ts';
+import { loadChecks } from './checks/load.ts';
+import { membershipChecks } from './checks/membership.ts';
+import { monitoringChecks } from './checks/monitoring.ts';
+import { rejoiningChecks } from './checks/rejoining.ts';
+import { sessionChecks } from './checks/sessions.ts';
+import { shardingChecks } from './checks/sharding.ts';
+import { shutdownChecks } from './checks/shutdown.ts';
+import { snapshotChecks } from './checks/snapshots.ts';
+import { type FeatureCheck, FeatureError } from './feature-check.ts';
+
+/** Saved trials and signatures contain these names. */
+export const features = {
+  sharding: shardingChecks,
+  commands: commandChecks,
+  snapshots: snapshotChecks,
+  membership: [...membershipChecks, ...rejoiningChecks],
+  shutdown: shutdownChecks,
+  sessions: sessionChecks,
+  leadership: leadershipChecks,
+  durability: durabilityChecks,
+  'damaged data': damagedDataChecks,
+  connections: connectionChecks,
+  load: loadChecks,
+  'bad input': badInputChecks,
+  monitoring: monitoringChecks,
+} as const satisfies Record<string, readonly FeatureCheck[]>;
+
+export type FeatureName = keyof typeof features;
+
+export const featureNames = Object.keys(features) as readonly FeatureName[];
+
+export interface FeatureFailure {
+  readonly claim: string;
+  readonly sentence: string;
+  /** What happened up to the failure, one event per line. */
+  readonly transcript: readonly string[];
+}
+
+/** The first of its checks that fails, if any. The same seed gives the same result. */
+export async function checkFeature(
+  name: FeatureName,
+  options: { readonly seed: number; readonly mutant?: string },
+): Promise<FeatureFailure | undefined> {
+  for (const { claim, nodes = 3, flags = [], hasSlowDisks, run } of features[name]) {
+    const cluster = new CheckedCluster({
+      ...options,
+      ...(hasSlowDisks && { profile: slowDiskProfile }),
+      nodes: Array.from({ length: nodes }, (_, i) => `n${i + 1}`),
+      // Segments of the default size would take most of the time.
+      flags: ['--segment-bytes=65536', ...flags],
+    });
+    const failure = await runScript(cluster, run);
+    if (failure !== undefined)
+      return {
+        claim,
+        sentence: `the feature check "${claim}" failed: ${failure}`,
+        transcript: cluster.transcript,
+      };
+  }
+  return undefined;
+}
+
+/** Says what the cluster did wrong, if anything. Throws the errors of the script itself. */
+async function runScript(cluster: CheckedCluster, run: FeatureCheck['run']): Promise<string | undefined> {
+  const errors: unknown[] = [];
+  const record = (error: unknown): void => void errors.push(error);
+  await withRejectionHandler(record, async () => {
+    cluster.start(...cluster.nodes);
+    await cluster.settle();
+    await run(cluster);
+    // The last step may have broken a rule.
+    await cluster.pass(0);
+  }).catch(record);
+  if (errors.length === 0) return undefined;
+  const [error] = errors;
+  const failure =
+    error instanceof FeatureError || error instanceof StormError ? error.message : describeUncaught(error);
+  if (failure === undefined) throw error;
+  return failure;
+}

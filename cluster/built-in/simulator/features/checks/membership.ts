@@ -1,0 +1,98 @@
+// Adding, promoting and removing nodes.
+
+import { raftMessageOf } from '../../world/network/frames.ts';
+import { type ApiRequest, ensureCode } from '../api-client.ts';
+import { type CheckedCluster, spareNode } from '../checked-cluster.ts';
+import { ensure, ensureEqual, type FeatureCheck } from '../feature-check.ts';
+
+export const change = (body: object): ApiRequest => ['POST /membership', body];
+
+export function addition(cluster: CheckedCluster, node: string): ApiRequest {
+  return change({ add: node, address: cluster.peerAddress(node) });
+}
+
+/** Waits until all members serve, and requires each of them to know the membership. */
+async function ensureMembers(
+  cluster: CheckedCluster,
+  voters: readonly string[],
+  learners: readonly string[] = [],
+): Promise<void> {
+  const members = [...voters, ...learners];
+  await cluster.settle(members);
+  for (const node of members) {
+    const { membership } = await cluster.api.status(node);
+    ensureEqual(`${node}'s list of voters`, membership.voters.toSorted(), voters.toSorted());
+    ensureEqual(`${node}'s list of learners`, membership.learners, learners);
+    ensureEqual(`${node}'s list of outgoing voters`, membership.outgoing, undefined);
+  }
+}
+
+async function nodeJoins(cluster: CheckedCluster): Promise<void> {
+  const { api, nodes } = cluster;
+  const { leader, follower, other } = cluster.roles();
+  // This follower can learn the new node's address only from a snapshot.
+  cluster.kill(other);
+  await api.succeeds(follower, change({ add: spareNode, address: `${spareNode}:1` }));
+  await api.isRefused(follower, change({ promote: spareNode }), 'not-caught-up');
+  await api.isRefused(follower, ['POST /transfer', { to: spareNode }], 'unknown-node');
+  await api.succeeds(follower, addition(cluster, spareNode));
+  cluster.startAmong(nodes, spareNode, `--voters=${nodes.join(',')}`);
+  await cluster.settle([spareNode]);
+  // The repetition changes nothing.
+  for (const node of [follower, leader]) await api.succeeds(node, change({ promote: spareNode }));
+  await api.succeeds(leader, ['POST /snapshot', { keepEntries: 0 }]);
+  cluster.start(other);
+  await ensureMembers(cluster, cluster.names);
+  await api.eventuallySucceeds(leader, ['POST /transfer', { to: spareNode }]);
+  await ensureMembers(cluster, cluster.names);
+  await cluster.restartAll();
+  await ensureMembers(cluster, cluster.names);
+  await api.isRefused(follower, change({ remove: spareNode, joined: 0 }), 'joined-anew');
+  await api.eventuallySucceeds(leader, ['POST /transfer', { to: leader }]);
+  await api.succeeds(leader, change({ remove: spareNode }));
+  await ensureMembers(cluster, nodes);
+}
+
+async function learnerDoesNotVote(cluster: CheckedCluster): Promise<void> {
+  const { api, nodes } = cluster;
+  const { leader, follower, other } = cluster.roles();
+  await api.succeeds(leader, addition(cluster, spareNode));
+  await api.succeeds(leader, ['POST /snapshot', { keepEntries: 0 }]);
+  cluster.startAmong(nodes, spareNode, `--voters=${nodes.join(',')}`);
+  await ensureMembers(cluster, nodes, [spareNode]);
+  cluster.kill(follower, other);
+  const pending = api.send(leader, change({ remove: other }));
+  await cluster.pass(20);
+  ensureCode(await api.attempt(leader, change({ remove: spareNode })), 'change-pending');
+  ensureCode(await cluster.wait(pending), 'abandoned');
+  await cluster.pass(1_500);
+  ensureEqual('the leader without a majority', cluster.leader, undefined);
+  ensureEqual('the role of the learner', (await api.status(spareNode)).role, 'follower');
+}
+
+async function leaderLeaves(cluster: CheckedCluster): Promise<void> {
+  const { api } = cluster;
+  const { leader, follower, other } = cluster.roles();
+  await api.succeeds(leader, change({ voters: [follower, other] }));
+  await cluster.waitFor(() => (cluster.leader ?? leader) !== leader, 'no voter took over', 150);
+  await ensureMembers(cluster, [follower, other]);
+  const { term } = await api.status(follower);
+  await cluster.pass(1_500);
+  ensure((await api.status(follower)).term === term, 'the removed nodes caused an election');
+  await api.eventuallySucceeds(other, ['POST /transfer', { to: other }]);
+  // A removed leader also steps down if its successor does not get the word.
+  cluster.world.network.adversary = (_, frame) =>
+    raftMessageOf(frame)?.kind === 'timeout-now' ? 'drop' : 'pass';
+  await api.succeeds(other, change({ remove: other }));
+  ensure(cluster.leader !== other, `${other} still leads after its removal`);
+  await ensureMembers(cluster, [follower]);
+  cluster.kill(...cluster.nodes);
+  cluster.start(follower);
+  await ensureMembers(cluster, [follower]);
+}
+
+export const membershipChecks: readonly FeatureCheck[] = [
+  { claim: 'a new node can join, lead and leave', run: nodeJoins },
+  { claim: 'a membership change needs a majority of the voters', run: learnerDoesNotVote },
+  { claim: 'a cluster can shrink to one node, without its leader', nodes: 5, run: leaderLeaves },
+];
