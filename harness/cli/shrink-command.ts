@@ -6,11 +6,19 @@ import { plural } from '../../checkers/plural.ts';
 import { mutantNamed } from '../../cluster/built-in/mutants/catalogue.ts';
 import { systemNamed } from '../../cluster/systems/registry.ts';
 import { wrappedText } from '../../reports/text/wrap-text.ts';
-import { isRunPath, readTrial, saveScenario, trialFileOf } from '../campaigns/fuzz/corpus.ts';
+import {
+  isRunPath,
+  readTrial,
+  type SavedTrial,
+  saveScenario,
+  trialFileOf,
+} from '../campaigns/fuzz/corpus.ts';
 import { NothingSmallerError } from '../campaigns/fuzz/register/shrink/shrink.ts';
 import { shrinkToRule } from '../campaigns/fuzz/register/shrink/shrink-to-rule.ts';
+import { featureTrace } from '../campaigns/fuzz/register/trace/feature-trace.ts';
 import { scenarioTrace } from '../campaigns/fuzz/register/trace/scenario-trace.ts';
 import { type Scenario, sizeOf } from '../campaigns/fuzz/register/trial/scenario.ts';
+import { checkFeatureOf } from '../campaigns/fuzz/register/trial/trial-feature.ts';
 import { trialOfRun } from '../campaigns/fuzz/trial-of-run.ts';
 import type { WhyResult } from '../campaigns/why/why-result.ts';
 import { UsageError } from '../core/errors.ts';
@@ -51,7 +59,11 @@ export async function shrinkTrial({
   const timeoutMs = durationMs('time-budget', budget ?? '60s');
   const path = trialFileOf(given) ?? given;
   const isRun = await isRunPath(path);
-  const kept = isRun ? await trialOfRun(path) : await readTrial(path);
+  const saved = isRun ? await trialOfRun(path) : await readTrial(path);
+  if (saved.finding.kind === 'feature') return traceFeature(saved, path);
+  // The feature has no part in any other finding, and would slow down every attempt.
+  const { feature: _, ...trial } = saved.trial;
+  const kept = { ...saved, trial };
   const status = new StatusLine();
   const say = status.print;
   const begun = performance.now();
@@ -105,6 +117,14 @@ export async function shrinkTrial({
   } finally {
     interruption.release();
   }
+}
+
+async function traceFeature({ trial }: SavedTrial, path: string): Promise<WhyResult> {
+  const failure = await checkFeatureOf(trial);
+  if (failure === undefined)
+    throw new UsageError(`${path}: its feature checks pass now, so there is nothing to explain`);
+  for (const line of featureTrace(failure)) print(line);
+  return { verdict: 'violation', sentence: failure.sentence, file: resolve(path) };
 }
 
 /** Triggered faults are not steps of the scenario, and happened nevertheless. */

@@ -88,6 +88,8 @@ export interface RoleTraits extends api.RoleTraits {
   readonly raft?: true;
   /** They are built in or bundled, and are held to Raft's rules as far as their messages can be read. Their test stays the same. */
   readonly isKnownRaft?: true;
+  /** Their shutdown is known to wait for no peer or client, so one that hangs is a violation. */
+  readonly stopsUnaided?: true;
   /** The absolute paths of the `.proto` files for their gRPC calls. */
   readonly protoFiles?: readonly string[];
   /** A majority of these nodes serves without the others. */

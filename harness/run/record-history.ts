@@ -25,6 +25,7 @@ import { findNodesWithoutFiles } from './run-directory/empty-data.ts';
 import { keepCrashedData, keepLogs } from './run-directory/keep-files.ts';
 import type { RunState } from './run-state.ts';
 import { startCluster } from './start-cluster.ts';
+import { stopCluster } from './stop-cluster.ts';
 import type { TestPlan } from './test-plan.ts';
 import { killingFaults } from './verdict/kills-without-files.ts';
 import { settingFacts } from './verdict/unused-settings.ts';
@@ -77,7 +78,7 @@ export async function recordHistory(plan: TestPlan, state: RunState): Promise<Ha
         });
       });
       const sentence = plan.system.lostFirstWrite?.();
-      if (sentence !== undefined) state.seen.brokenChecks = [{ check: 'first-write', sentence }];
+      if (sentence !== undefined) state.addBrokenCheck({ check: 'first-write', sentence });
       rejectUnknownProcesses(plan);
       for (const text of await plan.system.warnings(environment.nodes, state.ending)) state.warn(text);
       state.addVersions(await plan.system.versions(environment.nodes));
@@ -90,7 +91,7 @@ export async function recordHistory(plan: TestPlan, state: RunState): Promise<Ha
       plan.system.closeConnections?.();
       const isKept = plan.keep && !state.isCutOff;
       if (isKept) for (const line of (await environment.keep?.()) ?? []) state.observer.note?.(line);
-      else if (!plan.killAtEnd) await state.stage('system down', () => stopAll(running));
+      else if (!plan.killAtEnd) await state.stage('system down', () => stopCluster(running));
       const { eventLoopLagMs, achievedRate, lateReplies } = report;
       return { eventLoopLagMs, achievedRate, lateReplies };
     });
@@ -198,23 +199,6 @@ async function readAssertions({ assertions: collector, state }: Running): Promis
   if (assertions.length > 0) state.seen.assertions = assertions;
   for (const message of problems) state.problem('assertions', message);
   for (const message of warnings) state.warn(message);
-}
-
-/** Stops the nodes gracefully so that their logs are complete. The environment kills any that remain. */
-async function stopAll({ plan, environment, state }: Running): Promise<void> {
-  await Promise.all(
-    environment.nodes.map(async (node) => {
-      try {
-        if ((await node.state()) === 'running') await plan.system.stop(node);
-      } catch (error) {
-        if ((await node.state().catch(() => 'dead')) === 'running')
-          state.seen.hungAtEnd = [...(state.seen.hungAtEnd ?? []), node.name];
-        state.observer.note?.(
-          `${node.name} did not stop gracefully: ${error instanceof Error ? error.message : String(error)}`,
-        );
-      }
-    }),
-  );
 }
 
 function watchLogTimes(plan: TestPlan, { nodes }: Environment, slowing: SlowingTimer | undefined) {

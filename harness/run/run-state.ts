@@ -32,7 +32,7 @@ import { conclude } from './verdict/conclude.ts';
 import { crashesOf, plainExit } from './verdict/crashes.ts';
 import type { JudgedRun } from './verdict/excuse.ts';
 import { overload, overloadNote } from './verdict/overload-note.ts';
-import type { RecordedExit, RecordedFacts } from './verdict/recorded-facts.ts';
+import type { BrokenCheck, RecordedExit, RecordedFacts } from './verdict/recorded-facts.ts';
 
 /** A stage that failed sooner than this did not time out, so the machine's load is not the cause. */
 const minSlowStageMs = 3_000;
@@ -155,6 +155,10 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
   }
 
   /** Versions that are known once the environment is up. */
+  addBrokenCheck(broken: BrokenCheck): void {
+    this.seen.brokenChecks = [...(this.seen.brokenChecks ?? []), broken];
+  }
+
   /** Earlier entries win, so that a store named `node` does not replace the version of Node.js. */
   addVersions(more: Readonly<Record<string, string>>): void {
     this.#versions = { ...this.#versions, ...more, ...this.#versions };

@@ -63,12 +63,14 @@ export async function runAndKeep<Keeper extends RunKeeper>(
   await state.open();
   if (state.directory.path !== undefined) saveComposeRecord(state.directory.path, plan.system.compose);
   let measures: HarnessMeasures | undefined;
+  let endedBy: unknown;
   try {
     using _ = plan.system.watchOwnSwitches?.((found) => state.warn(withdrawClaim(plan, found)));
     measures = await recordHistory(plan, state);
   } catch (error) {
     const usage = usageErrorOf(error);
     if (usage !== undefined) throw usage;
+    endedBy = error;
     const stage =
       error instanceof ImpossibleFaultError ? 'faults' : (state.failedStage ?? state.currentStage);
     // Being interrupted during startup does not count as a failure to start.
@@ -83,8 +85,12 @@ export async function runAndKeep<Keeper extends RunKeeper>(
     const { path } = state.directory;
     Object.assign(state.seen, await findAllForbiddenLines(path, never, logMarks(history)));
   }
-  const brokenChecks = plan.findBrokenChecks?.(history) ?? [];
-  if (brokenChecks.length > 0) state.seen.brokenChecks = brokenChecks;
+  try {
+    for (const broken of (await plan.findBrokenChecks?.(history, endedBy)) ?? [])
+      state.addBrokenCheck(broken);
+  } catch (error) {
+    state.problem('check', error);
+  }
   for (const problem of faultProblems(history)) state.problems.push(problem);
   state.problems.push(...hiddenReadProblems(history, plan.summary));
   const { summary, checkTimeoutMs, checkMemoryBytes: memoryBytes } = plan;

@@ -73,8 +73,8 @@ export interface TestPlan {
   readonly recovery?: RecoveryPlan | undefined;
   /** How soon after the last heal every node must be back, and each call be served as before. Absent: neither is checked. */
   readonly returnTimeoutMs?: number;
-  /** The rules that the run broke, among those that only its environment can check. Called at the end. */
-  readonly findBrokenChecks?: (history: History) => readonly BrokenCheck[];
+  /** The rules that the run broke, among those that only its environment can check. Called at the end, with any error that ended it. */
+  readonly findBrokenChecks?: (history: History, error: unknown) => Promise<readonly BrokenCheck[]>;
   /** The timeout for all final reads together. */
   readonly finalMs: number;
   /** The timeout for all nodes to become ready. */

@@ -180,11 +180,18 @@ async function logEndsOf(node: Node, groups: number, signal: AbortSignal): Promi
 const commonMembers: SystemDefaults &
   Pick<
     RoleSystem,
-    'isBuiltIn' | 'isKnownRaft' | 'availableWithMajority' | 'leaders' | 'wallClockMs' | 'stop'
+    | 'isBuiltIn'
+    | 'isKnownRaft'
+    | 'stopsUnaided'
+    | 'availableWithMajority'
+    | 'leaders'
+    | 'wallClockMs'
+    | 'stop'
   > = {
   ...systemDefaults,
   isBuiltIn: true,
   isKnownRaft: true,
+  stopsUnaided: true,
   availableWithMajority: true,
 
   async leaders(nodes, signal) {

@@ -31,7 +31,7 @@ export interface SavedTrial {
 /** Format 2 adds a scenario. */
 const formats = [1, 2] as const;
 export const findingShape = v.strictObject({
-  kind: v.picklist(['violation', 'invariant', 'crash', 'liveness', 'storm', 'harness']),
+  kind: v.picklist(['violation', 'invariant', 'crash', 'liveness', 'storm', 'feature', 'harness']),
   summary: v.string(),
   rule: v.exactOptional(v.string()),
 });

@@ -5,6 +5,7 @@ import { closeSync, writeSync } from 'node:fs';
 import { Session } from 'node:inspector';
 import { fileURLToPath } from 'node:url';
 import { workerData } from 'node:worker_threads';
+import { registerNodePlace } from '../../core/process/register-node-place.ts';
 import { exitCodes } from '../exit-codes.ts';
 
 const shared = workerData as Int32Array;
@@ -29,10 +30,10 @@ function stopProcess(): void {
   session.on('Debugger.scriptParsed', ({ params }) => files.set(params.scriptId, params.url));
   session.on('Debugger.paused', ({ params: { callFrames } }) => {
     const places = callFrames.map(
-      ({ location }) => `${files.get(location.scriptId)}:${location.lineNumber + 1}`,
+      ({ location }) =>
+        `${files.get(location.scriptId)}:${location.lineNumber + 1}:${(location.columnNumber ?? 0) + 1}`,
     );
-    const place = places.find((each) => each.startsWith('file:') && !each.startsWith(ownFiles));
-    const where = place === undefined ? 'the adapter' : fileURLToPath(place);
+    const where = culpritIn(places);
     writeSync(
       2,
       `faultline: ${where} has blocked the event loop for ${stuckSeconds} s, so the run was aborted; ${advice}\n`,
@@ -47,4 +48,11 @@ function stopProcess(): void {
   });
   session.post('Debugger.enable');
   session.post('Debugger.pause');
+}
+
+/** Each place is a URL with its line and column, innermost first. */
+function culpritIn(places: readonly string[]): string {
+  const ofUser = places.find((each) => each.startsWith('file:') && !each.startsWith(ownFiles));
+  if (ofUser !== undefined) return fileURLToPath(ofUser.replace(/:\d+$/, ''));
+  return registerNodePlace(places.map((place) => ` at ${place}`).join('\n')) ?? 'the adapter';
 }

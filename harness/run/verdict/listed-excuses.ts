@@ -7,7 +7,7 @@ export const slowShutdown = {
   effect: 'valid',
   text: {
     what: 'A shutdown that needed SIGKILL',
-    nodes: 'A node that is being stopped',
+    nodes: 'A node that is being stopped, except one of the built-in register at the end of a run',
     howLong: 'The whole run',
     why: 'A shutdown may wait for peers or clients.',
   },

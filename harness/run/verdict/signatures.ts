@@ -9,6 +9,9 @@ import { assertionPrefix } from '../assertions/assertions.ts';
 export const raftCheck = 'raft-rules';
 export const majorityCheck = 'healthy-majority';
 export const majoritySignature = 'a healthy majority served nothing';
+/** Only the built-in register has these two. */
+export const featuresCheck = 'register-features';
+export const shutdownCheck = 'hung-shutdown';
 
 /** Each is also the kind of its violations. */
 export const internalChecks: readonly string[] = [
@@ -19,6 +22,8 @@ export const internalChecks: readonly string[] = [
   'invariants',
   raftCheck,
   majorityCheck,
+  featuresCheck,
+  shutdownCheck,
   'assertions',
   actions,
 ];
@@ -31,6 +36,7 @@ const prefixes: Readonly<Record<string, string>> = {
   invariants: 'invariant: ',
   // A rule that a status sample can break too has one signature.
   [raftCheck]: 'invariant: ',
+  [featuresCheck]: 'broken feature: ',
 };
 
 /** `name` is what the check calls the violation. */

@@ -12,6 +12,7 @@ import { ownItems } from '../trial-checklist.ts';
 import type { TrialLine } from '../trial-line.ts';
 import { faultsToDraw } from './trial/draw-faults.ts';
 import { drawTrial, type Trial } from './trial/trial.ts';
+import { passedFeatureChecks, withFeature, withoutFaults } from './trial/trial-feature.ts';
 import { TrialRunner, type TrialSummary, type TrialTask } from './trial/trial-runner.ts';
 
 /** Throws UsageError for an invalid corpus. */
@@ -19,11 +20,11 @@ export async function registerTarget(plan: FuzzPlan): Promise<FuzzTarget> {
   const saved = await savedTrials(plan);
   const mutant = plan.mutant === undefined ? undefined : mutantNamed(plan.mutant);
   const runner = new TrialRunner();
-  const planned = (task: TrialTask): PlannedTrial => ({
-    seed: task.trial.seed,
-    features: featuresOf(task),
+  const planned = (drawn: TrialTask): PlannedTrial => ({
+    seed: drawn.trial.seed,
+    features: featuresOf(drawn),
     async run(signal) {
-      const summary = await runner.run(task, signal);
+      const { task, summary } = await runToReport(runner, drawn, signal);
       const line = lineOf(task.trial, summary);
       const { finding, digest } = line;
       const done = { trial: task.trial, digest, ...defined({ faults: summary.faults }) };
@@ -43,10 +44,24 @@ export async function registerTarget(plan: FuzzPlan): Promise<FuzzTarget> {
     countExtraTrials: async () => saved.length,
     start: async () => ({
       corpus: saved.map(({ trial, scenario, faults }) => planned({ trial, scenario, faults })),
-      draw: (seed) => planned({ trial: drawTrial(seed, mutant) }),
+      draw: (seed) => planned({ trial: withFeature(drawTrial(seed, mutant), plan.firstSeed) }),
     }),
     [Symbol.asyncDispose]: () => runner[Symbol.asyncDispose](),
   };
+}
+
+/** If the trial finds only a broken feature, its run without faults is reported. */
+async function runToReport(
+  runner: TrialRunner,
+  task: TrialTask,
+  signal: AbortSignal,
+): Promise<{ readonly task: TrialTask; readonly summary: TrialSummary }> {
+  const isOfFeature = ({ findings }: TrialSummary): boolean => findings[0]?.kind === 'feature';
+  const summary = await runner.run(task, signal);
+  if (!isOfFeature(summary)) return { task, summary };
+  const calm = { trial: withoutFaults(task.trial) };
+  const again = await runner.run(calm, signal);
+  return isOfFeature(again) ? { task: calm, summary: again } : { task, summary };
 }
 
 /** The saved trials that have the same mutant, or none. */
@@ -67,8 +82,9 @@ function featuresOf({ trial, scenario }: TrialTask): readonly string[] {
 
 function lineOf(trial: Trial, summary: TrialSummary): TrialLine {
   const { digest, simulatedMs, events, findings, missingVerdict, operations, unusedFaults = [] } = summary;
-  const { checklist, excused, violations: all = [] } = summary.outcome ?? {};
+  const { checklist: ofRun, excused, violations: all = [] } = summary.outcome ?? {};
   const [finding] = findings;
+  const checklist = ofRun && [...ofRun, ...(finding === undefined ? passedFeatureChecks(trial) : [])];
   const isUnknown = finding === undefined && conclusionOf(ownItems(checklist ?? [])) !== 'valid';
   const violations = onePerSignature(all);
   return {

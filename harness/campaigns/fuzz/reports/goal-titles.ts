@@ -3,7 +3,7 @@
 import type { Checklist, Goal } from '../../../../checkers/checklist.ts';
 import { type Situation, situations } from '../../../../checkers/raft/situations.ts';
 import { failoverGoal } from '../../../run/verdict/judge-failover.ts';
-import { majorityCheck, raftCheck } from '../../../run/verdict/signatures.ts';
+import { featuresCheck, majorityCheck, raftCheck, shutdownCheck } from '../../../run/verdict/signatures.ts';
 import type { Campaign } from '../campaign.ts';
 
 const checkNames = new Map([
@@ -13,6 +13,8 @@ const checkNames = new Map([
   ['invariants', 'Node invariants'],
   [raftCheck, "Raft's rules"],
   [majorityCheck, 'A healthy majority serves'],
+  [featuresCheck, "The register's features work"],
+  [shutdownCheck, 'Nodes shut down'],
   ['assertions', "The store's assertions"],
   ['stats', 'Operations succeed'],
 ]);

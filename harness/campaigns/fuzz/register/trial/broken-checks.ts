@@ -1,38 +1,50 @@
-// The checks that only a trial of the built-in register makes: Raft's rules, its last phase, and a bound on its events.
+// The checks that only a trial of the built-in register makes: Raft's rules, its last phase, a bound on its events, and its feature.
 
 import { liveness } from '../../../../../checkers/faults/liveness.ts';
 import type { History } from '../../../../../checkers/history/history.ts';
+import { describeUncaught } from '../../../../../cluster/built-in/simulator/node-errors.ts';
 import type { BrokenRule } from '../../../../../cluster/built-in/simulator/oracles/raft-oracle.ts';
 import { damagedNodes } from '../../../../run/nemesis/files/damaged-nodes.ts';
 import { invariants } from '../../../../run/status/invariant-checker.ts';
 import type { BrokenCheck } from '../../../../run/verdict/recorded-facts.ts';
+import { featuresCheck } from '../../../../run/verdict/signatures.ts';
 import { livenessFailures } from './liveness.ts';
+import type { Trial } from './trial.ts';
+import { checkFeatureOf } from './trial-feature.ts';
 
 interface Watched {
-  readonly concurrency: number;
   readonly broken: BrokenRule | undefined;
   /** Nodes that stay broken until the end of the run. */
   readonly left: ReadonlySet<string>;
   readonly storm: Error | undefined;
+  /** The error that ended the run, if any. */
+  readonly error: unknown;
 }
 
-export function brokenChecksOf(
+export async function brokenChecksOf(
+  trial: Trial,
   history: History,
-  { concurrency, broken, left, storm }: Watched,
-): readonly BrokenCheck[] {
+  watched: Watched,
+): Promise<readonly BrokenCheck[]> {
+  const { left, storm } = watched;
   // A node with damaged data may refuse to start for ever, and then the others may be too few.
-  const [stall] = damagedNodes(history).size === 0 ? livenessFailures(history, concurrency, left) : [];
+  const [stall] = damagedNodes(history).size === 0 ? livenessFailures(history, trial.concurrency, left) : [];
+  const feature = await checkFeatureOf(trial);
   return [
-    ...(broken === undefined
-      ? []
-      : [
-          {
-            check: invariants,
-            rule: broken.rule,
-            sentence: `${broken.rule}: ${broken.summary}, at ${(broken.atUs / 1e6).toFixed(3)} s`,
-          },
-        ]),
+    ...brokenInvariants(watched),
     ...(stall === undefined ? [] : [{ check: liveness, sentence: stall }]),
     ...(storm === undefined ? [] : [{ check: 'storm', sentence: storm.message }]),
+    ...(feature === undefined
+      ? []
+      : [{ check: featuresCheck, rule: feature.claim, sentence: feature.sentence }]),
   ];
+}
+
+function brokenInvariants({ broken, error }: Watched): readonly BrokenCheck[] {
+  if (broken !== undefined) {
+    const { rule, summary, atUs } = broken;
+    return [{ check: invariants, rule, sentence: `${rule}: ${summary}, at ${(atUs / 1e6).toFixed(3)} s` }];
+  }
+  const sentence = describeUncaught(error);
+  return sentence === undefined ? [] : [{ check: invariants, rule: 'error handling', sentence }];
 }

@@ -43,6 +43,7 @@ import { faultDescriptions } from '../../../../run/nemesis/registry.ts';
 import type { RunOptions } from '../../../../run/run-state.ts';
 import { runAndKeep } from '../../../../run/run-test.ts';
 import type { TestPlan } from '../../../../run/test-plan.ts';
+import { featuresCheck, shutdownCheck } from '../../../../run/verdict/signatures.ts';
 import { makeReleasedFault } from '../../../released/fuzz/trial-draws.ts';
 import { brokenChecksOf } from './broken-checks.ts';
 import { lastPhase, lastPhaseMs } from './last-phase.ts';
@@ -58,9 +59,18 @@ import type { Trial } from './trial.ts';
  * crash: a node exited unexpectedly.
  * liveness: the cluster did not recover after all faults were healed.
  * storm: the number of events grew without limit.
+ * feature: a feature check failed.
  * harness: the harness failed, which says nothing about the cluster.
  */
-export const findingKinds = ['violation', 'invariant', 'crash', 'liveness', 'storm', 'harness'] as const;
+export const findingKinds = [
+  'violation',
+  'invariant',
+  'crash',
+  'liveness',
+  'storm',
+  'feature',
+  'harness',
+] as const;
 export type FindingKind = (typeof findingKinds)[number];
 
 export interface Finding {
@@ -113,7 +123,8 @@ export function planTrial(drawn: Trial, options: TrialOptions = {}): WatchedPlan
   const { out, scenario, faults, onBroken, endsAt, happened, step } = options;
   const decisions = scenario && listOf(scenario);
   const trial = scenario === undefined ? drawn : scenarioTrial(drawn, scenario);
-  const { mutant: _, ...size } = trial;
+  // The system has these two.
+  const { mutant: _mutant, snapshotEvery: _snapshotEvery, ...size } = trial;
   const { seed, nemesis, events = [], eventPauseMs = 200, crash = 'kill', core, workload } = trial;
   const reports = { ...(happened && { happened }), ...(step && { step }) };
   const profile = profileOf({ ...trial, nemesis: drawn.nemesis });
@@ -165,8 +176,8 @@ export function planTrial(drawn: Trial, options: TrialOptions = {}): WatchedPlan
     recovery: undefined,
     ...(faults && { faultCalls: scriptOfFaults(faults) }),
     ...(trial.draws && { makeFault: makeReleasedFault }),
-    findBrokenChecks: (history: History) =>
-      brokenChecksOf(history, { concurrency: trial.concurrency, broken, left, storm: world?.time.storm }),
+    findBrokenChecks: (history: History, error: unknown) =>
+      brokenChecksOf(trial, history, { broken, left, storm: world?.time.storm, error }),
   };
   const watched = { world: () => world };
   if (scenario !== undefined) return { ...watched, plan: { ...plan, script: scriptOf(scenario) } };
@@ -307,6 +318,8 @@ const kindsOfChecks: Readonly<Record<string, FindingKind>> = {
   invariants: 'invariant',
   liveness: 'liveness',
   storm: 'storm',
+  [featuresCheck]: 'feature',
+  [shutdownCheck]: 'liveness',
 };
 
 function findingsOf({ result: { parts = {} }, problems }: TestRun): readonly Finding[] {

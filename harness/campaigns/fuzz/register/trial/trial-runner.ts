@@ -2,6 +2,8 @@
 // reports, which would take longer than the trial itself.
 
 import type { Extent } from '../../../../../checkers/coverage/extent.ts';
+import { liveness } from '../../../../../checkers/faults/liveness.ts';
+import { registerNodePlace } from '../../../../core/process/register-node-place.ts';
 import { scriptPath } from '../../../../core/process/script-path.ts';
 import { WorkerPool } from '../../../../core/workers/worker-pool.ts';
 import type { RunOutcome } from '../../../runner/attempt.ts';
@@ -33,21 +35,34 @@ export interface TrialSummary extends Pick<TrialResult, 'digest' | 'simulatedMs'
   readonly operations?: number;
 }
 
+const withoutRun = { digest: '', simulatedMs: 0, events: 0 } as const;
+
+function stoppedByNode(place: string): TrialSummary {
+  const sentence = `a node stopped the simulation at ${place}, by an endless loop or an uncaught error`;
+  const violations = [{ shape: liveness, signature: 'a node stopped the simulation', sentence }];
+  return {
+    ...withoutRun,
+    findings: [{ kind: 'liveness', summary: sentence }],
+    outcome: { conclusion: 'violation', sentence, violations },
+  };
+}
+
 export class TrialRunner implements AsyncDisposable {
   readonly #pool = new WorkerPool<TrialTask, TrialSummary>(scriptPath('bundle/trial-worker.js'));
 
-  /** A trial whose worker crashes, or is stopped by `signal`, is a harness failure. */
+  /** A trial whose worker crashes, or is stopped by `signal`, is a harness failure, unless its last words name a line of the node. */
   async run(task: TrialTask, signal?: AbortSignal): Promise<TrialSummary> {
-    const outcome = await this.#pool.run(task, signal && { signal });
+    let output = '';
+    const onOutput = (text: string): void => {
+      output += text;
+    };
+    const outcome = await this.#pool.run(task, { onOutput, ...(signal && { signal }) });
     if ('result' in outcome) return outcome.result;
     const { isOutOfMemory, exit } = outcome.crash;
+    const place = registerNodePlace(output);
+    if (place !== undefined) return stoppedByNode(place);
     const summary = `the trial's process ${isOutOfMemory ? 'ran out of memory' : `crashed with ${exit}`}`;
-    return {
-      digest: '',
-      simulatedMs: 0,
-      events: 0,
-      findings: [{ kind: 'harness', summary }],
-    };
+    return { ...withoutRun, findings: [{ kind: 'harness', summary }] };
   }
 
   [Symbol.asyncDispose](): Promise<void> {

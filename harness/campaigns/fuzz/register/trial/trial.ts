@@ -7,6 +7,7 @@ import {
   type EventFaultName,
   eventFaultNames,
 } from '../../../../../cluster/built-in/simulator/faults/registry.ts';
+import { featureNames } from '../../../../../cluster/built-in/simulator/features/check-feature.ts';
 import { Stream } from '../../../../core/random.ts';
 import { releasedDraws } from '../../../released/fuzz/trial-draws.ts';
 import { drawFaults } from './draw-faults.ts';
@@ -91,6 +92,8 @@ export const trialShape = v.object({
   ),
   /** What a triggered crash stops: the program, or the power of its machine. */
   crash: v.exactOptional(v.picklist(['kill', 'power'])),
+  /** The feature to check after the run. */
+  feature: v.exactOptional(v.picklist(featureNames)),
   /** The version whose fault schedules the seed refers to; by default the current one. */
   draws: v.exactOptional(v.literal(releasedDraws)),
 });
