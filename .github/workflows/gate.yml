@@ -28,7 +28,7 @@ jobs:
       # This is `npm run gate`. With exec, it gets the signal of a canceled job, heals its faults and writes a report.
       - name: Run the gate
         timeout-minutes: 30
-        run: exec node dist/harness/cli/main.js gate --config .ci/gate.config.mjs
+        run: exec node .ci/gate.mjs
       - name: Rename the files that cannot be uploaded
         if: always()
         run: |
