@@ -50,6 +50,30 @@ it.each(['sim', 'local'])('tests an edit with --env %s, and locates its crash', 
   expect(await readFile(join(cwd, 'faultline-runs/latest/nodes/n1/log.txt'), 'utf8')).toContain(location);
 });
 
+it.each([
+  ['an endless loop', 'for (;;) Math.random();'],
+  ['an error unhandled', "void Promise.reject(new Error('a slip'));"],
+])('blames the register, and not the harness, for %s', slow, async (words, statement) => {
+  await edit(`RegisterMap.prototype.read = () => { ${statement} return {}; };`);
+  const { exitCode, stdout } = await faultline(`fuzz --seeds 12 --corpus corpus-${words.length} --json`);
+  expect(exitCode).toBe(1);
+  expect(stdout).toContain(words);
+  expect(stdout).toContain(`${source}:${original.split('\n').length}`);
+});
+
+it('says at once that its gate needs Docker, and names a command that needs none', slow, async () => {
+  const env = { DOCKER_HOST: `unix://${cwd}/no-engine.sock` };
+  const gate = (...flags: string[]) =>
+    execa(process.execPath, ['.ci/gate.mjs', ...flags], { cwd, env, reject: false });
+  const { exitCode, stderr } = await gate();
+  expect(exitCode).toBe(3);
+  const [, flags = ''] = /needs Docker.*npm run gate -- (.+)$/s.exec(stderr) ?? [];
+  expect((await gate('--dry-run')).stdout).toMatch(/--env docker.*partition,kill,clock.*faultline fuzz/s);
+  const rest = await gate(...flags.split(' '), '--dry-run');
+  expect(rest.stdout).toContain('faultline fuzz');
+  expect(rest.stdout).not.toContain('docker');
+});
+
 it('refuses a program that loaded an older build, and builds for its next start', slow, async () => {
   await edit('');
   const simulator = 'harness/environments/simulator';
