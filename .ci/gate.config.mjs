@@ -5,8 +5,9 @@ const inDocker = { workload: 'register', environment: 'docker', rate: 100, snaps
 export default {
   tests: {
     cluster: { ...inDocker, nemesis: ['partition', 'kill', 'clock'] },
-    // The simulator replaces the node's entry point, its sockets and its files, so only this test sees a real process exit.
-    exits: { ...inDocker, nemesis: ['terminate', 'disk-full'], nodes: 3, timeLimitMs: 15_000 },
+    // The simulator replaces the node's entry point, its sockets and its files, so only these tests see a real exit or sync.
+    // Each fault runs alone, since a restart would hide a node that hangs after a disk error.
+    disks: { ...inDocker, nemesis: [['disk-full'], ['power:all']], nodes: 3, timeLimitMs: 12_000 },
   },
   fuzz: { for: '3m', minTrials: 50, corpus: '../faultline-runs/corpus' },
 };
