@@ -6,13 +6,7 @@ import { plural } from '../../checkers/plural.ts';
 import { mutantNamed } from '../../cluster/built-in/mutants/catalogue.ts';
 import { systemNamed } from '../../cluster/systems/registry.ts';
 import { wrappedText } from '../../reports/text/wrap-text.ts';
-import {
-  isRunPath,
-  readTrial,
-  type SavedTrial,
-  saveScenario,
-  trialFileOf,
-} from '../campaigns/fuzz/corpus.ts';
+import { isRunPath, readTrial, saveScenario, trialFileOf } from '../campaigns/fuzz/corpus.ts';
 import { NothingSmallerError } from '../campaigns/fuzz/register/shrink/shrink.ts';
 import { shrinkToRule } from '../campaigns/fuzz/register/shrink/shrink-to-rule.ts';
 import { featureTrace } from '../campaigns/fuzz/register/trace/feature-trace.ts';
@@ -60,7 +54,13 @@ export async function shrinkTrial({
   const path = trialFileOf(given) ?? given;
   const isRun = await isRunPath(path);
   const saved = isRun ? await trialOfRun(path) : await readTrial(path);
-  if (saved.finding.kind === 'feature') return traceFeature(saved, path);
+  const failure = await checkFeatureOf(saved.trial);
+  if (failure !== undefined) print(`${featureTrace(failure).join('\n')}\n`);
+  if (saved.finding.kind === 'feature') {
+    if (failure === undefined)
+      throw new UsageError(`${path}: its feature checks pass now, so there is nothing to explain`);
+    return { verdict: 'violation', sentence: failure.sentence, file: resolve(path) };
+  }
   // The feature has no part in any other finding, and would slow down every attempt.
   const { feature: _, ...trial } = saved.trial;
   const kept = { ...saved, trial };
@@ -117,14 +117,6 @@ export async function shrinkTrial({
   } finally {
     interruption.release();
   }
-}
-
-async function traceFeature({ trial }: SavedTrial, path: string): Promise<WhyResult> {
-  const failure = await checkFeatureOf(trial);
-  if (failure === undefined)
-    throw new UsageError(`${path}: its feature checks pass now, so there is nothing to explain`);
-  for (const line of featureTrace(failure)) print(line);
-  return { verdict: 'violation', sentence: failure.sentence, file: resolve(path) };
 }
 
 /** Triggered faults are not steps of the scenario, and happened nevertheless. */

@@ -86,6 +86,7 @@ function lineOf(trial: Trial, summary: TrialSummary): TrialLine {
   const [finding] = findings;
   const checklist = ofRun && [...ofRun, ...(finding === undefined ? passedFeatureChecks(trial) : [])];
   const isUnknown = finding === undefined && conclusionOf(ownItems(checklist ?? [])) !== 'valid';
+  const faults = [...trial.nemesis, ...(trial.events ?? [])];
   const violations = onePerSignature(all);
   return {
     seed: trial.seed,
@@ -97,7 +98,9 @@ function lineOf(trial: Trial, summary: TrialSummary): TrialLine {
     ...(isUnknown && missingVerdict),
     ...(violations.length > 0 && { violations }),
     ...(finding === undefined && unusedFaults.length > 0 && { unusedFaults }),
+    // A trial that ended its worker has no record of any fault.
+    ...(digest === '' && violations.length > 0 && { unusedFaults: faults }),
     workload: trial.workload ?? 'register',
-    faults: [...trial.nemesis, ...(trial.events ?? [])],
+    faults,
   };
 }
