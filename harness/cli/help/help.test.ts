@@ -68,7 +68,8 @@ const planners: Readonly<Record<string, (argv: readonly string[]) => unknown>> =
     onTestFinished(() => process.chdir(before));
     process.chdir(project.path);
     // Planning prints notes about the project.
-    using _notes = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+    const notes = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+    onTestFinished(() => notes.mockRestore());
     await planConfig(configFromFlags(await resolveNamedTest(parseArgs(testSyntax, argv), argv)));
   },
   gate: (argv) => succeeds('gate', ...argv, '--dry-run'),
