@@ -13,6 +13,14 @@ interface KnownMiss {
 
 export const knownMisses: readonly KnownMiss[] = [
   {
+    seed: 2547,
+    property: keepsDoubtLocal,
+    problem: 'hidden by earlier messages',
+    rule: 'term-decreased',
+    reason:
+      "n1's vote request for term 4 is unreadable, so n3's grant seems to answer the one for term 3. The store then seems to have unmarked pre-votes, and n2's vote no longer proves its term.",
+  },
+  {
     seed: 2549,
     property: findsBugInEverySpelling,
     problem: 'hidden by the spelling',
@@ -29,12 +37,28 @@ export const knownMisses: readonly KnownMiss[] = [
       "n1's hint proves a loss only after two refusals have shown that hints mean the end of the log. An unreadable append may have raised n2's commit index, which gives one of the run's two such refusals another meaning.",
   },
   {
+    seed: 4698,
+    property: findsBugInEverySpelling,
+    problem: 'hidden by the spelling',
+    rule: 'term-decreased',
+    reason:
+      'n2 had already acknowledged the same matchIndex in term 4. The second reply may thus be a repeat that n2 made before it led term 7. Without matchIndex, counting places it after its request.',
+  },
+  {
     seed: 4759,
     property: keepsDoubtLocal,
     problem: "hidden by other nodes' messages",
     rule: 'unmatched-append',
     reason:
       "After an unreadable append to the learner n4, entries up to 27 may be committed, instead of 11. n5 then receives a forwarded call, and any message that is not Raft's may carry committed entries.",
+  },
+  {
+    seed: 4763,
+    property: keepsDoubtLocal,
+    problem: "hidden by other nodes' messages",
+    rule: 'entries-forgotten',
+    reason:
+      "Refusals of acknowledged entries prove a loss only if at least half of them follow a restart or a shorter append. An unreadable append to n5 takes n5's refusals out of that count, which falls from 7 of 12 to 1 of 3.",
   },
   {
     seed: 5053,

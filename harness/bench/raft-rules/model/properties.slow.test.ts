@@ -23,7 +23,7 @@ const batchStarts = seeds.filter((seed) => seed % batchSize === 1);
 const timeout = 120_000 + seeds.length * 1_000;
 const maxSearchSeed = 1_000;
 
-/** About one seed in 1,500 hides a breach. Before you raise this, trace those seeds and list them as known misses. */
+/** About one seed in 1,000 hides a breach. Before you raise this, trace those seeds and list them as known misses. */
 const maxTracedSeed = 5_000;
 
 const properties: readonly [title: string, property: Property, maxSeed: number][] = [
