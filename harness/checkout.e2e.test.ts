@@ -61,6 +61,13 @@ it.each([
   expect(stdout).toContain(`${source}:${original.split('\n').length}`);
 });
 
+it('ends a simulated test whose node never yields', slow, async () => {
+  await edit('RegisterMap.prototype.read = () => { for (;;) Math.random(); };');
+  const { exitCode, stderr } = await faultline('test register --env sim --seed 1');
+  expect(exitCode).toBe(3);
+  expect(stderr).toMatch(/register\.ts:\d+ \(called from .* has blocked the event loop/);
+});
+
 it('says at once that its gate needs Docker, and names a command that needs none', slow, async () => {
   const env = { DOCKER_HOST: `unix://${cwd}/no-engine.sock` };
   const gate = (...flags: string[]) =>

@@ -9,10 +9,12 @@ import { writeReports } from '../check/write-reports.ts';
 import { UsageError } from '../core/errors.ts';
 import { exitCodes } from '../run/exit-codes.ts';
 import { runTest } from '../run/run-test.ts';
+import { watchSimulatedNodes } from '../run/stuck-code/watch-stuck-code.ts';
 import type { ReplayArguments } from './arguments/fuzz-arguments.ts';
 import { requireSimulatorFor } from './container/simulate-somewhere.ts';
 
 export async function replayCommand({ trial: given, out, system, debug }: ReplayArguments): Promise<number> {
+  watchSimulatedNodes();
   const path = trialFileOf(given) ?? given;
   if (await isRunPath(path)) return replayRun(path, out, { system, debug, prepare: requireSimulatorFor });
   if (debug !== undefined) throw cannotDebug(given);

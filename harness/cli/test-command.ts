@@ -1,6 +1,5 @@
 // `faultline test`: a run, its reports and its exit code.
 
-import { url } from 'node:inspector';
 import { basename } from 'node:path';
 import { resultsJson } from '../../reports/files/results-json.ts';
 import { withNodeEvidence } from '../check/with-node-evidence.ts';
@@ -33,7 +32,7 @@ import { exitCodeOf, exitCodes } from '../run/exit-codes.ts';
 import { survivingErrors, type UncaughtErrors } from '../run/failures/uncaught-errors.ts';
 import { locationOf } from '../run/run-directory/result-location.ts';
 import { runTest } from '../run/run-test.ts';
-import { watchStuckCode } from '../run/stuck-code/watch-stuck-code.ts';
+import { watchSimulatedNodes, watchUserCode } from '../run/stuck-code/watch-stuck-code.ts';
 import { confirmFaults } from '../terminal/confirm-faults.ts';
 import { onInterrupt } from '../terminal/interrupt.ts';
 import { printDryRun } from '../terminal/print-dry-run.ts';
@@ -86,8 +85,9 @@ export async function testCommand(
     () => environment?.abandon(),
   );
   const hasUserCode = isSystemFile(args.system);
-  // Code may be stopped in a debugger, and the Linux simulator has its own watchdog.
-  const watch = hasUserCode && inside === undefined && url() === undefined ? watchStuckCode() : () => {};
+  // The Linux simulator has its own watchdog.
+  const watch = hasUserCode && inside === undefined ? watchUserCode : () => {};
+  if (plan.environment.epochMs !== undefined && inside === undefined) watchSimulatedNodes();
   const work = async (uncaught: UncaughtErrors) => {
     const { run, directory } = await runTest(plan, {
       observer: {

@@ -9,6 +9,7 @@ import { testSyntax } from '../plan/flags/test-options.ts';
 import { hasLoadedUserCode } from '../plan/user-files/user-file.ts';
 import { exitCodeOf, exitCodes } from '../run/exit-codes.ts';
 import { stampOf } from '../run/run-directory/series-directory.ts';
+import { watchSimulatedNodes } from '../run/stuck-code/watch-stuck-code.ts';
 import { reportError } from '../terminal/report-error.ts';
 import { withCommonSpellings } from './arguments/prepare-arguments.ts';
 import { testCommand } from './test-command.ts';
@@ -21,6 +22,7 @@ async function replayTrial(file: string, directory: string): Promise<number> {
   const { readTrial } = await import('../campaigns/fuzz/corpus.ts');
   const { recordTrial } = await import('../campaigns/fuzz/register/trial/record-trial.ts');
   const { planReplay } = await import('../campaigns/fuzz/register/trial/replay-trial.ts');
+  watchSimulatedNodes();
   const saved = await readTrial(file);
   const { run } = await recordTrial(saved, join(directory, stampOf(new Date())), (out) =>
     planReplay(saved, out),

@@ -2,9 +2,20 @@
 
 import { withSourceLocations } from './source-locations.ts';
 
-const nodeSource = /cluster\/built-in\/(?:raft|server|state-machine|sharding)\/[\w/-]+\.ts:\d+/;
+const nodeSource = /cluster\/built-in\/(?:raft|server|state-machine|sharding)\/[\w/-]+\.ts:\d+/g;
+const maxCallers = 3;
 
 /** The innermost line of the built-in register's node in a stack, such as `cluster/built-in/raft/log.ts:12`. */
 export function registerNodePlace(stack: string): string | undefined {
-  return nodeSource.exec(withSourceLocations(stack))?.[0];
+  return placesIn(stack)[0];
+}
+
+/** That line with its callers, since a loop is often caught in a function that it calls. */
+export function registerNodeCalls(stack: string): string | undefined {
+  const [place, ...callers] = placesIn(stack);
+  return callers.length === 0 ? place : `${place} (called from ${callers.slice(0, maxCallers).join(', ')})`;
+}
+
+function placesIn(stack: string): readonly string[] {
+  return withSourceLocations(stack).match(nodeSource) ?? [];
 }

@@ -5,10 +5,11 @@ import { closeSync, writeSync } from 'node:fs';
 import { Session } from 'node:inspector';
 import { fileURLToPath } from 'node:url';
 import { workerData } from 'node:worker_threads';
-import { registerNodePlace } from '../../core/process/register-node-place.ts';
+import { registerNodeCalls } from '../../core/process/register-node-place.ts';
 import { exitCodes } from '../exit-codes.ts';
+import type { SharedState } from './watch-stuck-code.ts';
 
-const shared = workerData as Int32Array;
+const shared = workerData as SharedState;
 const ownFiles = new URL('../../../', import.meta.url).href;
 const advice = 'run `faultline check` on the run directory to check what was recorded';
 let seen = -1;
@@ -16,14 +17,16 @@ let stuckSeconds = 0;
 
 // Count ticks instead of measuring time, so that a suspended machine does not trigger the watchdog.
 setInterval(() => {
-  const [turns = 0, limit = 0] = shared;
+  const [turns, limit] = [Atomics.load(shared.turns, 0), Atomics.load(shared.limitSeconds, 0)];
   stuckSeconds = turns === seen ? stuckSeconds + 1 : 0;
   seen = turns;
   if (limit > 0 && stuckSeconds === limit) stopProcess();
 }, 1_000);
 
 function stopProcess(): void {
-  setTimeout(() => process.kill(process.pid, 'SIGKILL'), 5_000);
+  const onlyNodes = Atomics.load(shared.onlyNodes, 0) === 1;
+  // User code may be in a system call, where the debugger cannot pause it.
+  if (!onlyNodes) killSoon();
   const files = new Map<string, string>();
   const session = new Session();
   session.connectToMainThread();
@@ -33,7 +36,9 @@ function stopProcess(): void {
       ({ location }) =>
         `${files.get(location.scriptId)}:${location.lineNumber + 1}:${(location.columnNumber ?? 0) + 1}`,
     );
-    const where = culpritIn(places);
+    const where = onlyNodes ? nodePlaceIn(places) : userPlaceIn(places);
+    if (where === undefined) return void setImmediate(() => session.disconnect());
+    killSoon();
     writeSync(
       2,
       `faultline: ${where} has blocked the event loop for ${stuckSeconds} s, so the run was aborted; ${advice}\n`,
@@ -50,9 +55,16 @@ function stopProcess(): void {
   session.post('Debugger.pause');
 }
 
+function killSoon(): void {
+  setTimeout(() => process.kill(process.pid, 'SIGKILL'), 5_000);
+}
+
 /** Each place is a URL with its line and column, innermost first. */
-function culpritIn(places: readonly string[]): string {
-  const ofUser = places.find((each) => each.startsWith('file:') && !each.startsWith(ownFiles));
-  if (ofUser !== undefined) return fileURLToPath(ofUser.replace(/:\d+$/, ''));
-  return registerNodePlace(places.map((place) => ` at ${place}`).join('\n')) ?? 'the adapter';
+function userPlaceIn(places: readonly string[]): string {
+  const place = places.find((each) => each.startsWith('file:') && !each.startsWith(ownFiles));
+  return place === undefined ? 'the adapter' : fileURLToPath(place.replace(/:\d+$/, ''));
+}
+
+function nodePlaceIn(places: readonly string[]): string | undefined {
+  return registerNodeCalls(places.map((place) => ` at ${place}`).join('\n'));
 }

@@ -1,19 +1,40 @@
-// User code that never yields, such as an infinite loop, also blocks Ctrl-C and every timeout. A watchdog thread exits the
-// process in that case.
+// Code that never yields, such as an infinite loop, also blocks Ctrl-C and every timeout. A watchdog thread exits the process in
+// that case.
 
+import { url } from 'node:inspector';
 import { Worker } from 'node:worker_threads';
 
-/** How many seconds the event loop may be blocked in each stage. Setup functions may run slow commands synchronously. */
-const limits: Readonly<Record<string, number>> = { 'system up': 60, 'clients up': 60, operations: 20 };
+/** The watchdog's settings and its view of the main thread. Each has one element. */
+export type SharedState = Readonly<Record<'turns' | 'limitSeconds' | 'onlyNodes', Int32Array>>;
 
-/** Call the result with the name of each stage as it begins. */
-export function watchStuckCode(): (stage: string) => void {
-  /** The turns of the event loop, and the limit in seconds. */
-  const shared = new Int32Array(new SharedArrayBuffer(8));
-  setInterval(() => Atomics.add(shared, 0, 1), 500).unref();
-  new Worker(new URL('./stuck-code-thread.js', import.meta.url), {
-    workerData: shared,
-    execArgv: [],
-  }).unref();
-  return (stage) => void Atomics.store(shared, 1, limits[stage] ?? 0);
+/** How many seconds user code may block the event loop in each stage. Setup functions may run slow commands synchronously. */
+const limits: Readonly<Record<string, number>> = { 'system up': 60, 'clients up': 60, operations: 20 };
+const nodeLimitSeconds = 20;
+
+let shared: SharedState | undefined;
+
+/** Call it with the name of each stage as it begins. */
+export function watchUserCode(stage: string): void {
+  watch(limits[stage] ?? 0, false);
+}
+
+/** The built-in register's simulated nodes run in this thread. The harness's own work, such as a long check, is left alone. */
+export function watchSimulatedNodes(): void {
+  watch(nodeLimitSeconds, true);
+}
+
+function watch(limitSeconds: number, onlyNodes: boolean): void {
+  // Code may be stopped in a debugger.
+  if (url() !== undefined) return;
+  shared ??= startWatchdog();
+  Atomics.store(shared.onlyNodes, 0, Number(onlyNodes));
+  Atomics.store(shared.limitSeconds, 0, limitSeconds);
+}
+
+function startWatchdog(): SharedState {
+  const cell = (): Int32Array => new Int32Array(new SharedArrayBuffer(4));
+  const workerData = { turns: cell(), limitSeconds: cell(), onlyNodes: cell() };
+  setInterval(() => Atomics.add(workerData.turns, 0, 1), 500).unref();
+  new Worker(new URL('./stuck-code-thread.js', import.meta.url), { workerData, execArgv: [] }).unref();
+  return workerData;
 }

@@ -3,7 +3,7 @@
 
 import type { Extent } from '../../../../../checkers/coverage/extent.ts';
 import { liveness } from '../../../../../checkers/faults/liveness.ts';
-import { registerNodePlace } from '../../../../core/process/register-node-place.ts';
+import { registerNodeCalls } from '../../../../core/process/register-node-place.ts';
 import { scriptPath } from '../../../../core/process/script-path.ts';
 import { WorkerPool } from '../../../../core/workers/worker-pool.ts';
 import type { RunOutcome } from '../../../runner/attempt.ts';
@@ -59,7 +59,7 @@ export class TrialRunner implements AsyncDisposable {
     const outcome = await this.#pool.run(task, { onOutput, ...(signal && { signal }) });
     if ('result' in outcome) return outcome.result;
     const { isOutOfMemory, exit } = outcome.crash;
-    const place = registerNodePlace(output);
+    const place = registerNodeCalls(output);
     if (place !== undefined) return stoppedByNode(place);
     const summary = `the trial's process ${isOutOfMemory ? 'ran out of memory' : `crashed with ${exit}`}`;
     return { ...withoutRun, findings: [{ kind: 'harness', summary }] };

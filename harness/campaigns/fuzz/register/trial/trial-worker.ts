@@ -3,7 +3,7 @@
 import { extentOf } from '../../../../../checkers/coverage/extent.ts';
 import { serveTasks } from '../../../../core/workers/serve-tasks.ts';
 import { countInvocations } from '../../../../run/run-state.ts';
-import { watchStuckCode } from '../../../../run/stuck-code/watch-stuck-code.ts';
+import { watchSimulatedNodes } from '../../../../run/stuck-code/watch-stuck-code.ts';
 import { outcomeOf } from '../../../runner/attempt.ts';
 import { unusedFaultsOf } from '../../store/trial-coverage.ts';
 import { missingVerdictOf } from '../../trial-line.ts';
@@ -11,19 +11,17 @@ import { runTrial } from './run-trial.ts';
 import { faultsIn } from './saved-faults.ts';
 import type { TrialSummary, TrialTask } from './trial-runner.ts';
 
-// A simulated node runs in this thread, so its endless loop would stall the campaign.
-const watch = watchStuckCode();
+watchSimulatedNodes();
 
 serveTasks(async ({ trial, saveAs, ...options }: TrialTask): Promise<TrialSummary> => {
   const strikes = new Map<string, number>(trial.events?.map((fault) => [fault, 0]));
   const onStrike = (fault: string): void => void strikes.set(fault, (strikes.get(fault) ?? 0) + 1);
-  const observer = { stage: (name: string): void => watch(name === 'check' ? name : 'operations') };
   const {
     trial: _,
     run,
     ...summary
   } = saveAs === undefined
-    ? await runTrial(trial, { ...options, onStrike }, { observer })
+    ? await runTrial(trial, { ...options, onStrike })
     : await (await import('./record-trial.ts')).recordTrial({ trial, ...options }, saveAs);
   const { history } = run;
   const extent = extentOf(run);
