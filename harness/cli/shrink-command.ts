@@ -20,6 +20,7 @@ import { exitWith } from '../core/process/exit-guard.ts';
 import { readSimulatedTest } from '../plan/config/test-of-run.ts';
 import { durationMs } from '../plan/flags/duration.ts';
 import { exitCodeOf, exitCodes } from '../run/exit-codes.ts';
+import { watchSimulatedNodes } from '../run/stuck-code/watch-stuck-code.ts';
 import { onInterrupt } from '../terminal/interrupt.ts';
 import { print } from '../terminal/runnable-commands.ts';
 import { StatusLine } from '../terminal/status-line.ts';
@@ -52,11 +53,13 @@ export async function shrinkTrial({
 }: ShrinkArguments): Promise<WhyResult> {
   const timeoutMs = durationMs('time-budget', budget ?? '60s');
   const path = trialFileOf(given) ?? given;
+  watchSimulatedNodes();
   const isRun = await isRunPath(path);
   const saved = isRun ? await trialOfRun(path) : await readTrial(path);
-  const failure = await checkFeatureOf(saved.trial);
-  if (failure !== undefined) print(`${featureTrace(failure).join('\n')}\n`);
+  const failures = await checkFeatureOf(saved.trial);
+  for (const each of failures) print(`${featureTrace(each).join('\n')}\n`);
   if (saved.finding.kind === 'feature') {
+    const [failure] = failures;
     if (failure === undefined)
       throw new UsageError(`${path}: its feature checks pass now, so there is nothing to explain`);
     return { verdict: 'violation', sentence: failure.sentence, file: resolve(path) };

@@ -154,7 +154,6 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
     if (this.#plan.environment.epochMs !== undefined) this.#now = () => time.now() / nanosPerMs;
   }
 
-  /** Versions that are known once the environment is up. */
   addBrokenCheck(broken: BrokenCheck): void {
     this.seen.brokenChecks = [...(this.seen.brokenChecks ?? []), broken];
   }

@@ -41,6 +41,7 @@ function exercisedBy(line: TrialLine): Record<string, readonly (readonly [string
   return {
     faults: faults.map((name) => [name, !unusedFaults.includes(name)]),
     workloads: workload === undefined ? [] : [[workload, true]],
+    features: line.feature === undefined ? [] : [[line.feature, true]],
     settings: settings.map((name) => [name, true]),
     images: line.image === undefined ? [] : [[line.image, true]],
     assertions: Object.entries(coverage),

@@ -82,6 +82,8 @@ export const trialLineShape = v.object({
   atMs: optional(v.number()),
   workload: optional(v.string()),
   faults: optional(v.pipe(v.array(v.string()), v.readonly())),
+  /** The feature of the built-in register that it checked. */
+  feature: optional(v.string()),
   /** The drawn faults that never took effect, for example because the trial ended early. */
   unusedFaults: optional(v.pipe(v.array(v.string()), v.readonly())),
   /** The functions or log lines at which the last fault that hit rare code did so. Only with a violation. */

@@ -15,6 +15,7 @@ import { type ItemEvidence, noEvidence, oneRun } from '../../../checkers/item-ev
 import type { RaftFindings } from '../../../checkers/raft/check-raft.ts';
 import { stats } from '../../../checkers/stats.ts';
 import type { MessageCount } from '../../core/environment.ts';
+import { groupBy } from '../../core/group-by.ts';
 import { stableLine } from '../../core/process/crash-site.ts';
 import { type System } from '../../core/system.ts';
 import { forbiddenPatterns } from '../../core/system-roles.ts';
@@ -164,7 +165,7 @@ export async function checkRun(history: History, checks: RunChecks, budget: Budg
       asItems('coverage', await check(coverage(plan, recovery.stall?.items[0])), served),
       failover.items,
     ),
-    ...(checks.brokenChecks ?? []).map(judgeBroken),
+    ...[...groupBy(checks.brokenChecks ?? [], ({ check }) => check)].map(judgeBroken),
   );
   const { messageCounts, control } = checks;
   const costs = costsOf(resultsOf(judgements), history, { ...plan, messageCounts, control });
@@ -219,9 +220,16 @@ function caveatOnNodes(history: History, { nodes }: Recovery): Judgement | undef
   return result && asOneCheck(liveness, result, oneRun);
 }
 
-function judgeBroken({ check, rule, sentence }: BrokenCheck): Judgement {
-  const named = rule !== undefined && { violations: [{ name: rule, sentence }] };
-  return asOneCheck(check, { validity: 'invalid', summary: sentence, ...named }, noEvidence);
+function judgeBroken([check, broken]: readonly [string, readonly BrokenCheck[]]): Judgement {
+  const violations = broken.flatMap(({ rule, sentence }) =>
+    rule === undefined ? [] : { name: rule, sentence },
+  );
+  const summary = broken[0]?.sentence ?? '';
+  return asOneCheck(
+    check,
+    { validity: 'invalid', summary, ...(violations.length > 0 && { violations }) },
+    noEvidence,
+  );
 }
 
 type OfNodes = readonly { readonly node: string }[];

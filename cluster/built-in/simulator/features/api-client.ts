@@ -51,7 +51,9 @@ export class ApiClient {
     const sentUs = time.nowUs;
     const result = await this.#cluster.call(node, { method, path, body: text } as HttpRequest);
     const tookMs = (time.nowUs - sentUs) / 1_000;
-    this.#note(`${to}: ${result.kind === 'broken' ? result.error.message : excerpt(result.body)}`);
+    this.#note(
+      `${to}: ${result.kind === 'broken' ? result.error.message : excerpt(result.body).replaceAll('\n', ' ')}`,
+    );
     if (result.kind === 'broken')
       return { to, tookMs, status: 0, code: 'no-reply', isDefinite: !result.wasSent, body: {} };
     const body: Answer['body'] = result.body.startsWith('{')

@@ -17,6 +17,9 @@ import { checkFeature, type FeatureName, featureNames } from './check-feature.ts
 
 const seeds = process.env['FAULTLINE_LONG'] ? 100 : 1;
 
+const sentencesOf = async (name: FeatureName, seed: number) =>
+  (await checkFeature(name, seed)).map(({ sentence }) => sentence);
+
 afterEach(() => void vi.restoreAllMocks());
 
 test.each(featureNames)(
@@ -24,7 +27,7 @@ test.each(featureNames)(
   { timeout: seeds * 120_000 },
   async (name) => {
     for (let seed = 1; seed <= seeds; seed++)
-      expect((await checkFeature(name, { seed }))?.sentence, `seed ${seed}`).toBeUndefined();
+      expect(await sentencesOf(name, seed), `seed ${seed}`).toEqual([]);
   },
 );
 
@@ -77,7 +80,7 @@ const slips: [FeatureName, string, () => unknown][] = [
 
 test.each(slips)('the checks of %s fail a broken register with "%s"', async (name, words, inject) => {
   inject();
-  expect((await checkFeature(name, { seed: 1 }))?.sentence).toContain(words);
+  expect(await sentencesOf(name, 1)).toContainEqual(expect.stringContaining(words));
 });
 
 test('every feature has a broken register above', () => {
@@ -86,7 +89,7 @@ test('every feature has a broken register above', () => {
 
 test('a seed repeats its failure, step by step', async () => {
   vi.spyOn(Requests.prototype, 'drain').mockReturnValue(never);
-  const failure = await checkFeature('shutdown', { seed: 7 });
-  expect(failure?.transcript).toContainEqual(expect.stringContaining('SIGTERM to'));
-  expect(await checkFeature('shutdown', { seed: 7 })).toEqual(failure);
+  const failures = await checkFeature('shutdown', 7);
+  expect(failures[0]?.transcript).toContainEqual(expect.stringContaining('SIGTERM to'));
+  expect(await checkFeature('shutdown', 7)).toEqual(failures);
 });

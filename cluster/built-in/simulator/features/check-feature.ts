@@ -49,37 +49,45 @@ export interface FeatureFailure {
   readonly transcript: readonly string[];
 }
 
-/** The first of its checks that fails, if any. The same seed gives the same result. */
-export async function checkFeature(
-  name: FeatureName,
-  options: { readonly seed: number; readonly mutant?: string },
-): Promise<FeatureFailure | undefined> {
-  for (const { claim, nodes = 3, flags = [], hasSlowDisks, run } of features[name]) {
-    const cluster = new CheckedCluster({
-      ...options,
-      ...(hasSlowDisks && { profile: slowDiskProfile }),
-      nodes: Array.from({ length: nodes }, (_, i) => `n${i + 1}`),
-      // Segments of the default size would take most of the time.
-      flags: ['--segment-bytes=65536', ...flags],
-    });
-    const failure = await runScript(cluster, run);
-    if (failure !== undefined)
-      return {
-        claim,
-        sentence: `the feature check "${claim}" failed: ${failure}`,
-        transcript: cluster.transcript,
-      };
+/** Every check begins with this one. A register that fails it gets one finding instead of dozens. */
+const startup: FeatureCheck = {
+  claim: 'a new cluster serves',
+  async run(cluster) {
+    cluster.start(...cluster.nodes);
+    await cluster.settle();
+  },
+};
+
+/** Runs all checks, so that an accepted failure hides no other. The same seed gives the same result. */
+export async function checkFeature(name: FeatureName, seed: number): Promise<readonly FeatureFailure[]> {
+  const failures: FeatureFailure[] = [];
+  for (const check of features[name]) {
+    const cluster = clusterFor(check, seed);
+    const failure = (await runScript(cluster, startup)) ?? (await runScript(cluster, check));
+    if (failure !== undefined && failures.every(({ claim }) => claim !== failure.claim))
+      failures.push(failure);
   }
-  return undefined;
+  return failures;
+}
+
+function clusterFor({ nodes = 3, flags = [], hasSlowDisks }: FeatureCheck, seed: number): CheckedCluster {
+  return new CheckedCluster({
+    seed,
+    ...(hasSlowDisks && { profile: slowDiskProfile }),
+    nodes: Array.from({ length: nodes }, (_, i) => `n${i + 1}`),
+    // Segments of the default size would take most of the time.
+    flags: ['--segment-bytes=65536', ...flags],
+  });
 }
 
 /** Says what the cluster did wrong, if anything. Throws the errors of the script itself. */
-async function runScript(cluster: CheckedCluster, run: FeatureCheck['run']): Promise<string | undefined> {
+async function runScript(
+  cluster: CheckedCluster,
+  { claim, run }: FeatureCheck,
+): Promise<FeatureFailure | undefined> {
   const errors: unknown[] = [];
   const record = (error: unknown): void => void errors.push(error);
   await withRejectionHandler(record, async () => {
-    cluster.start(...cluster.nodes);
-    await cluster.settle();
     await run(cluster);
     // The last step may have broken a rule.
     await cluster.pass(0);
@@ -89,5 +97,9 @@ async function runScript(cluster: CheckedCluster, run: FeatureCheck['run']): Pro
   const failure =
     error instanceof FeatureError || error instanceof StormError ? error.message : describeUncaught(error);
   if (failure === undefined) throw error;
-  return failure;
+  return {
+    claim,
+    sentence: `the feature check "${claim}" failed: ${failure}`,
+    transcript: cluster.transcript,
+  };
 }

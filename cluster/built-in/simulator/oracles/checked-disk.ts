@@ -132,13 +132,9 @@ export class CheckedDisk implements Disk {
   #track<T>(call: string, work: Promise<T>, onDone?: () => void): Promise<T> {
     const entry = { call };
     this.#pending.add(entry);
-    work.then(
-      () => {
-        this.#pending.delete(entry);
-        onDone?.();
-      },
-      () => this.#pending.delete(entry),
-    );
+    const settle = (): void => void this.#pending.delete(entry);
+    work.then(settle, settle);
+    work.then(onDone, () => {});
     return work;
   }
 }

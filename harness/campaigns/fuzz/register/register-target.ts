@@ -2,6 +2,7 @@
 
 import { conclusionOf } from '../../../../checkers/checklist.ts';
 import { mutantNamed } from '../../../../cluster/built-in/mutants/catalogue.ts';
+import { featureNames } from '../../../../cluster/built-in/simulator/features/check-feature.ts';
 import { defined } from '../../../core/defined.ts';
 import { readMany } from '../../../core/read-many.ts';
 import { onePerSignature } from '../../runner/attempt.ts';
@@ -39,7 +40,11 @@ export async function registerTarget(plan: FuzzPlan): Promise<FuzzTarget> {
   });
   return {
     system: 'register',
-    space: { faults: faultsToDraw(mutant), workloads: ['register', 'list'] },
+    space: {
+      faults: faultsToDraw(mutant),
+      workloads: ['register', 'list'],
+      ...(mutant === undefined && { features: featureNames }),
+    },
     notes: [],
     countExtraTrials: async () => saved.length,
     start: async () => ({
@@ -94,7 +99,7 @@ function lineOf(trial: Trial, summary: TrialSummary): TrialLine {
     simulatedMs,
     events,
     isUnknown,
-    ...defined({ finding, operations, checklist, excused, extent: summary.extent }),
+    ...defined({ finding, operations, checklist, excused, extent: summary.extent, feature: trial.feature }),
     ...(isUnknown && missingVerdict),
     ...(violations.length > 0 && { violations }),
     ...(finding === undefined && unusedFaults.length > 0 && { unusedFaults }),

@@ -13,7 +13,7 @@ const checkNames = new Map([
   ['invariants', 'Node invariants'],
   [raftCheck, "Raft's rules"],
   [majorityCheck, 'A healthy majority serves'],
-  [featuresCheck, "The register's features work"],
+  [featuresCheck, "The register's feature checks"],
   [shutdownCheck, 'Nodes shut down'],
   ['assertions', "The store's assertions"],
   ['stats', 'Operations succeed'],

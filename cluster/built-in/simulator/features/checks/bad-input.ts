@@ -7,7 +7,9 @@ import type { FeatureCheck } from '../feature-check.ts';
 
 const text = (length: number): string => 'x'.repeat(length);
 const nested = (levels: number): Buffer => Buffer.from('['.repeat(levels) + ']'.repeat(levels));
-const reads = (count: number, key = 'k'): object => ({ then: Array(count).fill({ op: 'read', key }) });
+const reads = (count: number, key = 'k'): object => ({
+  then: Array.from({ length: count }, () => ({ op: 'read', key })),
+});
 
 /** By the code that each must get. */
 const requests = (): Readonly<Record<string, readonly ApiRequest[]>> => ({

@@ -3,18 +3,35 @@
 import type { CheckedCluster } from '../checked-cluster.ts';
 import { ensure, ensureEqual, type FeatureCheck } from '../feature-check.ts';
 
-/** Nothing in this check causes them, or they are zero in an idle cluster. */
-const mayBeZero = /^(?:pending_requests|waiting_proposals|slow_disk_syncs_total)$|_bucket(?!\{le="1000")/;
-const loggedEvents: readonly string[] = [
-  'started in term',
-  'starting an election',
-  'voting for',
-  'elected leader',
-  'following',
-  'stepped down',
-  'took a snapshot',
-  "installed the leader's snapshot",
+/** After the script below, each of these is positive on some node. */
+const activeMetrics: readonly string[] = [
+  'term',
+  'is_leader',
+  'last_index',
+  'commit_index',
+  'applied_index',
+  'snapshot_index',
+  'registers',
+  'sessions',
+  'log_segments',
+  'elections_started_total',
+  'leader_changes_total',
+  'proposals_dropped_total',
+  'snapshots_sent_total',
+  'rounds_total',
+  'batches_total',
+  'entries_applied_total',
+  'snapshots_taken_total',
+  'snapshots_restored_total',
+  'disk_bytes_written_total',
+  'disk_syncs_total',
+  'disk_sync_ms_sum',
+  'disk_sync_ms_bucket{le="1000"}',
+  'disk_sync_ms_bucket{le="+Inf"}',
+  'read_ms_count',
+  'read_ms_bucket{le="+Inf"}',
 ];
+const idleMetrics: readonly string[] = ['pending_requests', 'waiting_proposals', 'slow_disk_syncs_total'];
 
 async function statusIsTrue(cluster: CheckedCluster): Promise<void> {
   const { api, nodes } = cluster;
@@ -53,7 +70,7 @@ async function statusIsTrue(cluster: CheckedCluster): Promise<void> {
 }
 
 async function activityIsReported(cluster: CheckedCluster): Promise<void> {
-  const { api, world, nodes } = cluster;
+  const { api, nodes } = cluster;
   const { leader, follower } = cluster.roles();
   cluster.kill(follower);
   void api.send(leader, ['POST /transfer', { to: follower }]);
@@ -62,27 +79,39 @@ async function activityIsReported(cluster: CheckedCluster): Promise<void> {
   await api.succeeds(leader, ['POST /snapshot', { keepEntries: 0 }]);
   cluster.start(follower);
   await cluster.settle();
-  await api.succeeds(leader, ['POST /transfer']);
-  const totals = new Map<string, number>([['term', 0]]);
+  const totals = new Map<string, number>();
   for (const node of nodes)
     for (const [name, value] of Object.entries(await api.metrics(node)))
       totals.set(name, (totals.get(name) ?? 0) + value);
-  for (const [name, total] of totals)
-    ensure(total > 0 || mayBeZero.test(name), `the metric ${name} is ${total} on all nodes`);
-  ensureEqual('the number of slow syncs', totals.get('slow_disk_syncs_total'), 0);
-  const lines = (): readonly string[] => world.machines.flatMap(({ log }) => log.map(({ text }) => text));
-  for (const event of loggedEvents)
-    ensure(
-      lines().some((line) => line.startsWith(event)),
-      `no node logged "${event}"`,
-    );
-  await cluster.settle();
-  const { length } = lines();
-  await cluster.settle();
-  ensureEqual('the number of log lines for ordinary requests', lines().length - length, 0);
+  for (const name of activeMetrics) {
+    const total = totals.get(name);
+    ensure(total !== undefined && total > 0, `the metric ${name} is ${total ?? 'absent'} on all nodes`);
+  }
+  for (const name of idleMetrics) ensureEqual(`the metric ${name}`, totals.get(name), 0);
+}
+
+/** The wording is not specified. */
+async function logsEvents(cluster: CheckedCluster): Promise<void> {
+  const { nodes, world } = cluster;
+  const nodesThatLog = async (event: () => Promise<unknown>): Promise<readonly string[]> => {
+    const before = nodes.map((node) => world.machine(node).log.length);
+    await event();
+    return nodes.filter((node, i) => world.machine(node).log.length !== before[i]);
+  };
+  ensureEqual(
+    'the list of nodes that logged an election',
+    await nodesThatLog(() => cluster.transfer()),
+    nodes,
+  );
+  ensureEqual(
+    'the list of nodes that logged ordinary requests',
+    await nodesThatLog(() => cluster.settle()),
+    [],
+  );
 }
 
 export const monitoringChecks: readonly FeatureCheck[] = [
   { claim: 'the status of a node is true', run: statusIsTrue },
-  { claim: 'metrics and logs show what the nodes did', run: activityIsReported },
+  { claim: 'metrics show what the nodes did', run: activityIsReported },
+  { claim: 'nodes log elections, and no ordinary requests', run: logsEvents },
 ];

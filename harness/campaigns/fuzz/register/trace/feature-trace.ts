@@ -2,17 +2,18 @@
 
 import type { FeatureFailure } from '../../../../../cluster/built-in/simulator/features/check-feature.ts';
 import { wrappedText } from '../../../../../reports/text/wrap-text.ts';
+import { shellWords } from '../../../../core/process/shell-words.ts';
 
 const maxEvents = 40;
 const columns = 120;
 
-export function featureTrace({ sentence, transcript }: FeatureFailure): readonly string[] {
+export function featureTrace({ claim, sentence, transcript }: FeatureFailure): readonly string[] {
   return [
     "The script's last steps, and what the nodes logged:",
     '',
     ...transcript.slice(-maxEvents),
     '',
     wrappedText(`Finding: ${sentence}`, columns),
-    'The script is in cluster/built-in/simulator/features/checks/.',
+    `To find the script: ${shellWords(['git', 'grep', '-F', claim, 'cluster/built-in'])}`,
   ];
 }

@@ -29,14 +29,12 @@ export async function brokenChecksOf(
   const { left, storm } = watched;
   // A node with damaged data may refuse to start for ever, and then the others may be too few.
   const [stall] = damagedNodes(history).size === 0 ? livenessFailures(history, trial.concurrency, left) : [];
-  const feature = await checkFeatureOf(trial);
+  const failures = await checkFeatureOf(trial);
   return [
     ...brokenInvariants(watched),
     ...(stall === undefined ? [] : [{ check: liveness, sentence: stall }]),
     ...(storm === undefined ? [] : [{ check: 'storm', sentence: storm.message }]),
-    ...(feature === undefined
-      ? []
-      : [{ check: featuresCheck, rule: feature.claim, sentence: feature.sentence }]),
+    ...failures.map(({ claim, sentence }) => ({ check: featuresCheck, rule: claim, sentence })),
   ];
 }
 

@@ -3,6 +3,7 @@ import { mutantNamed } from '../../../../../cluster/built-in/mutants/catalogue.t
 import { Requests } from '../../../../../cluster/built-in/server/requests.ts';
 import { SnapshotTaker } from '../../../../../cluster/built-in/server/storage/snapshot-taker.ts';
 import { featureNames } from '../../../../../cluster/built-in/simulator/features/check-feature.ts';
+import { outcomeOf } from '../../../runner/attempt.ts';
 import { readTrial } from '../../corpus.ts';
 import { runTrial } from './run-trial.ts';
 import { drawTrial } from './trial.ts';
@@ -29,6 +30,16 @@ test('a saved trial fails for as long as its feature is broken', async () => {
   expect((await runTrial(trial)).findings).toEqual([]);
   vi.spyOn(SnapshotTaker.prototype, 'begin').mockReturnValue();
   expect((await runTrial(trial)).findings).toMatchObject([{ kind: finding.kind }]);
+});
+
+test('each failed check has its own signature, so that accepting one hides no other', async () => {
+  vi.spyOn(SnapshotTaker.prototype, 'begin').mockReturnValue();
+  const { run } = await runTrial({ ...withoutFaults(drawTrial(1)), feature: 'snapshots' });
+  expect(outcomeOf(run).violations.map(({ signature }) => signature)).toEqual([
+    'broken feature: snapshots keep the log short',
+    'broken feature: a node takes a durable snapshot on request',
+    'broken feature: a follower catches up from a large snapshot',
+  ]);
 });
 
 test('a shutdown that hangs at the end of a run is a violation', async () => {

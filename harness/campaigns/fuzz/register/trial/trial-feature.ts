@@ -22,8 +22,8 @@ export function withFeature(trial: Trial, firstSeed: number): Trial {
   return { ...trial, ...defined({ feature: featureNames[seed % featureNames.length] }) };
 }
 
-export async function checkFeatureOf({ feature, seed, mutant }: Trial): Promise<FeatureFailure | undefined> {
-  return feature && checkFeature(feature, { seed, ...defined({ mutant }) });
+export async function checkFeatureOf({ feature, seed }: Trial): Promise<readonly FeatureFailure[]> {
+  return feature === undefined ? [] : checkFeature(feature, seed);
 }
 
 /** The faults of a trial have no part in a broken feature, so its report must not show any. */
