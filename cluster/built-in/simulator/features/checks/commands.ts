@@ -26,7 +26,8 @@ async function versionsIncrease(cluster: CheckedCluster): Promise<void> {
   for (let round = 0; round < 4; round++) {
     await api.succeeds(cluster.anyNode(), ['PUT /registers/k', 1]);
     const { results } = await transact({ then: [{ op: 'read', key: 'k' }] });
-    const [{ version }] = results as [{ version: number }];
+    const version = (results as { version?: number }[] | undefined)?.[0]?.version;
+    ensure(version !== undefined, 'a read in a transaction returned no version');
     if (round === 2) await cluster.restartAll();
     ensure(await isAt(version), `a condition on the current version ${version} failed`);
     if (previous !== undefined) {
@@ -47,7 +48,7 @@ async function listsAreBounded({ api }: CheckedCluster): Promise<void> {
   await api.isRefused('n1', append(length), 'list-full');
   await api.succeeds('n1', append(length - 1));
   await api.isRefused('n1', ['POST /txn', { then: [{ op: 'append', key: 'list', value: 1 }] }], 'impossible');
-  const { value } = await api.succeeds('n1', ['GET /registers/list']);
+  const { value = [] } = await api.succeeds('n1', ['GET /registers/list']);
   ensureEqual('the size of the full list', JSON.stringify(value).length, 2 ** 20);
 }
 

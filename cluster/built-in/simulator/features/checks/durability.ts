@@ -35,8 +35,8 @@ async function writeUntilDown(cluster: CheckedCluster, node: string, first: numb
 async function ensureRecovers(cluster: CheckedCluster, node: string, acknowledged: number): Promise<void> {
   cluster.start(node);
   await cluster.api.eventuallySucceeds(node, ['GET /registers/k']);
-  const { value = [0] } = await cluster.api.succeeds(node, ['GET /registers/k']);
-  const [found] = value as [number];
+  const { value } = await cluster.api.succeeds(node, ['GET /registers/k']);
+  const found = Array.isArray(value) ? Number(value[0]) : 0;
   ensure(found >= acknowledged, `${node} has write ${found} after write ${acknowledged} was acknowledged`);
 }
 

@@ -29,8 +29,8 @@ async function shardsMove(cluster: CheckedCluster): Promise<void> {
     await follow(cluster, asTransaction(model.drawCommand()));
     const [node, key, to] = [cluster.anyNode(), random.pick(modelKeys), random.integer(groups)];
     await api.succeeds(node, move(key, to), { moved: true });
-    const owners = (await api.succeeds(node, ['GET /shards']))['groups'] as readonly number[];
-    ensureEqual('the group of the moved shard', owners[shardOf(key)], to);
+    const owners = (await api.succeeds(node, ['GET /shards']))['groups'] as number[] | undefined;
+    ensureEqual('the group of the moved shard', owners?.[shardOf(key)], to);
     // The other nodes still expect the shard in its old group.
     await follow(cluster, model.read(key));
     await follow(cluster, retried);
