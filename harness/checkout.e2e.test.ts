@@ -61,6 +61,13 @@ it.each([
   expect(stdout).toContain(`${source}:${original.split('\n').length}`);
 });
 
+it('blames the register for a crash before it has served', slow, async () => {
+  await edit("RegisterMap.prototype.hash = () => { throw new RangeError('a slip'); };");
+  const { exitCode, stdout } = await faultline('test register --nodes 1 --nemesis none --seed 1 --json');
+  expect(exitCode).toBe(1);
+  expect(JSON.parse(stdout).sentence).toContain(source);
+});
+
 it('ends a simulated test whose node never yields', slow, async () => {
   await edit('RegisterMap.prototype.read = () => { for (;;) Math.random(); };');
   const { exitCode, stderr } = await faultline('test register --env sim --seed 1');

@@ -2,8 +2,9 @@
 // whether an exit is a crash, here as in the final check.
 
 import type { Node, NodeName, UnexpectedExit } from '../../core/environment.ts';
-import { crashSite } from '../../core/process/crash-site.ts';
+import { crashSite, exceptionOf } from '../../core/process/crash-site.ts';
 import { fatalErrorOf, hasGivenUp, isPlainStop } from '../../core/process/exit-kind.ts';
+import { registerFrame } from '../../core/process/register-frames.ts';
 import { formerCrashSites } from '../../core/released/former-crash-names.ts';
 import { systemOfNode } from '../../core/system-roles.ts';
 import { type Clock, nanosPerMs } from '../../core/time/clock.ts';
@@ -162,8 +163,11 @@ export class ExitWatch {
       const { system, stopOnCrash } = this.#plan;
       const hasDied =
         exit.isSupervised !== true && systemOfNode(system, exit.node).hasServed?.(exit.node) === true;
+      // The built-in register prints a stack only for a bug, and has no start command that could be wrong.
+      const isRegisterBug = system.isBuiltIn && registerFrame(exceptionOf(exit)) !== undefined;
       // A campaign passes --stop-on-crash for a store that has served in another run.
-      if (hasDied || (stopOnCrash === true && exit.code !== 0)) return this.#state.endForCrash();
+      if (hasDied || isRegisterBug || (stopOnCrash === true && exit.code !== 0))
+        return this.#state.endForCrash();
     } else if (exit.plannedBecause !== undefined && exit.isSupervised !== true)
       return observer.note?.(`${exit.node} has exited: ${exit.plannedBecause}`);
     if (exit.isSupervised !== true || node === undefined)
