@@ -29,8 +29,8 @@ export interface NodeStatus extends Omit<RaftStatus, 'role'> {
 }
 
 const retryMs = 100;
-const maxRetries = 100;
-/** Besides status 503, these refusals end by themselves. */
+const retryTimeoutUs = 20_000_000;
+/** The refusals that are temporary although their status is not 503. */
 const temporaryCodes: readonly string[] = ['change-pending', 'not-caught-up'];
 
 export class ApiClient {
@@ -76,9 +76,11 @@ export class ApiClient {
 
   /** Repeats the request for a while if the answer says to try again later. */
   async ask(node: string, request: ApiRequest, mayRetry = isTemporary): Promise<Answer> {
-    for (let retries = 0; ; retries++) {
+    const { time } = this.#cluster.world;
+    const deadlineUs = time.nowUs + retryTimeoutUs;
+    for (;;) {
       const answer = await this.attempt(node, request);
-      if (retries === maxRetries || !mayRetry(answer)) return answer;
+      if (time.nowUs >= deadlineUs || !mayRetry(answer)) return answer;
       await this.#cluster.pass(retryMs);
     }
   }

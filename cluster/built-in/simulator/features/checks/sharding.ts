@@ -64,6 +64,27 @@ async function movesLoseNothing(cluster: CheckedCluster): Promise<void> {
   await api.succeeds('n1', ['GET /registers/count'], { value: sums.length });
 }
 
+async function laggingNodeCopiesNothing(cluster: CheckedCluster): Promise<void> {
+  const { api, world } = cluster;
+  await api.succeeds('n1', move('a', 0));
+  await api.succeeds('n1', move('b', 1));
+  const { leader, follower } = cluster.roles();
+  // Both learn where the shard is.
+  for (const node of [leader, follower]) await api.succeeds(node, ['GET /registers/a']);
+  // Without the new group, this node can only begin the move.
+  await api.succeeds(leader, ['POST /groups', { stop: 1 }]);
+  await api.eventuallySucceeds(follower, ['PUT /registers/b', 1]);
+  world.network.adversary = ({ to }, { bytes }) =>
+    to === follower && bytes.includes('latest') ? 'drop' : 'pass';
+  await api.succeeds(leader, ['PUT /registers/a', 'latest']);
+  await api.isRefused(leader, move('a', 1), 'no-leader');
+  // This request cannot change a string, but makes the follower try to complete the move.
+  await api.attempt(follower, ['POST /registers/a/add', 0]);
+  world.network.adversary = undefined;
+  await api.eventuallySucceeds(follower, ['GET /registers/a']);
+  await api.succeeds(follower, ['GET /registers/a'], { value: 'latest' });
+}
+
 async function groupsAreIndependent(cluster: CheckedCluster): Promise<void> {
   const { api, nodes } = cluster;
   await api.succeeds('n1', move('a', 0));
@@ -122,6 +143,7 @@ export const shardingChecks: readonly FeatureCheck[] = [
     flags,
     run: movesLoseNothing,
   },
+  { claim: 'a node that lags behind copies no outdated shard', flags, run: laggingNodeCopiesNothing },
   { claim: 'a stopped group affects only its own shards', flags, run: groupsAreIndependent },
   {
     claim: 'a sharded node refuses invalid requests and evicted sessions',
