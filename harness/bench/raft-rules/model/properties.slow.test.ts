@@ -23,17 +23,10 @@ const batchStarts = seeds.filter((seed) => seed % batchSize === 1);
 const timeout = 120_000 + seeds.length * 1_000;
 const maxSearchSeed = 1_000;
 
-/** About one seed in 1,000 hides a breach. Before you raise this, trace those seeds and list them as known misses. */
-const maxTracedSeed = 5_000;
-
-const properties: readonly [title: string, property: Property, maxSeed: number][] = [
-  ['accepts a correct model in any dialect, with any messages unreadable', acceptsCorrectModel, Infinity],
-  ['finds a bug in every spelling that carries the same facts', findsBugInEverySpelling, maxTracedSeed],
-  [
-    'finds a breach despite unreadable messages long before it or between other nodes',
-    keepsDoubtLocal,
-    maxTracedSeed,
-  ],
+const properties: readonly [title: string, property: Property][] = [
+  ['accepts a correct model in any dialect, with any messages unreadable', acceptsCorrectModel],
+  ['finds a bug in every spelling that carries the same facts', findsBugInEverySpelling],
+  ['finds a breach despite unreadable messages long before it or between other nodes', keepsDoubtLocal],
 ];
 
 describe('the model', { timeout }, () => {
@@ -68,7 +61,7 @@ describe('the checker', { timeout }, () => {
   describe.each(batchStarts)('from seed %i', (start) => {
     const batch = seeds.filter((seed) => seed >= start && seed < start + batchSize);
 
-    it.each(properties.filter(([, , maxSeed]) => start <= maxSeed))('%s', (_, property) => {
+    it.each(properties)('%s', (_, property) => {
       const listed = knownMisses.filter((miss) => miss.property === property).map(({ seed }) => seed);
       const misses: string[] = [];
       let decided = 0;
