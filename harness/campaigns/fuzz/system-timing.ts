@@ -9,7 +9,7 @@ export const systemTimingShape = v.object({
   latencyMs: v.number(),
   /** From the loss of the leader to the next write; at least the start, up to 5 s, if the leader was not known. Absent if nothing took over. */
   failoverMs: v.exactOptional(v.number()),
-  /** A better estimate of the failover itself, if clients noticed its end only after their timeouts. */
+  /** The median of up to three failovers, each until another node led. Absent if no known leader was replaced. */
   electionMs: v.exactOptional(v.number()),
   /** From the heal until the node is ready and a write has succeeded. Absent if that did not happen. */
   recoveryMs: v.exactOptional(v.number()),

@@ -10,7 +10,7 @@ import type { Environment, Node } from '../../core/environment.ts';
 import { type Clock, type Timer, withTimeout } from '../../core/time/clock.ts';
 import { isInferredBasis, type Leaders } from '../leaders/find-leaders.ts';
 
-const EVERY_MS = 500;
+export const leaderPollMs = 500;
 const ASKING_MS = 1_000;
 /** A line at least this often: the wall clock may be corrected during a long run. */
 const BEAT_MS = 10_000;
@@ -70,7 +70,7 @@ export function watchLeaders(options: WatchOptions): { stop(): Promise<void> } {
       if (end.signal.aborted) return;
       if (term !== known) tellClaim(node.name, term, isInferredBasis(basis));
       known = term;
-      await timer.sleep(EVERY_MS, end.signal);
+      await timer.sleep(leaderPollMs, end.signal);
     }
   }
 

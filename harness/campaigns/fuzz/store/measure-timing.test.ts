@@ -22,7 +22,13 @@ function timingOf(
     const fault = { 1_000: 'kill', 6_000: 'start' }[ms];
     if (fault !== undefined) {
       const value = { status: 'applied', evidence: { nodes: { n1: { ready } }, ...(note && { note }) } };
-      history.append({ time, process: 'nemesis', type: 'invoke', f: fault });
+      history.append({
+        time,
+        process: 'nemesis',
+        type: 'invoke',
+        f: fault,
+        ...(fault === 'kill' && { value: 'primaries' }),
+      });
       history.append({ time, process: 'nemesis', type: 'info', f: fault, value });
     }
     const calls = ['read', 'write'].map((f, process) => ({ f, process, key: 'k', value: ms }));
@@ -37,6 +43,7 @@ function timingOf(
   return measureTiming({
     history: history.build(),
     plan,
+    leaders: [],
     stages: [{ stage: 'system up', ms: timeouts?.startMs ?? 9_000 }],
   });
 }
@@ -46,6 +53,7 @@ it('measures the start, an operation, the failover and the recovery, rounded', (
     startMs: 10_000,
     latencyMs: 5,
     failoverMs: 3_000,
+    electionMs: 3_000,
     recoveryMs: 5,
   });
 });
@@ -67,11 +75,11 @@ it('takes the start, up to 5 s, for the failover if the fault may have missed th
   expect(timingOf(() => true, true, 'a random node was chosen')?.failoverMs).toBe(5_000);
 });
 
-it('estimates the election from the start if timeouts may have hidden the end of the failover', () => {
+it('takes the election from the failover, however quick the start was', () => {
   const withStart = (startMs: number) =>
     timingOf((ms) => ms < 1_000 || ms >= 2_000, true, undefined, { startMs });
-  expect(withStart(400)).toMatchObject({ failoverMs: 1_000, electionMs: 300 });
-  expect(withStart(9_000)).not.toHaveProperty('electionMs');
+  expect(withStart(400)).toMatchObject({ failoverMs: 1_000, electionMs: 1_000 });
+  expect(withStart(9_000)).toMatchObject({ failoverMs: 1_000, electionMs: 1_000 });
 });
 
 it('measures nothing without a write', () => {

@@ -8,10 +8,9 @@ import { defined } from '../../../core/defined.ts';
 import { nanosPerMs } from '../../../core/time/clock.ts';
 import type { TestRun } from '../../../run/finished-run.ts';
 import type { SystemTiming } from '../system-timing.ts';
+import { leaderLosses, measureElectionMs, type WatchedRun } from './measure-election.ts';
 
 const maxAssumedFailoverMs = 5_000;
-/** The rest of a restart goes into starting the processes, and into the first write. */
-const electionShare = 3 / 4;
 
 /** A successful operation, with the indexes of its invocation and completion. */
 interface Success {
@@ -22,9 +21,10 @@ interface Success {
 
 /** Undefined if no write succeeded. */
 export function measureTiming(
-  { history, plan, stages }: Pick<TestRun, 'history' | 'plan' | 'stages'>,
+  run: WatchedRun & Pick<TestRun, 'stages'>,
   isLeaderless = false,
 ): SystemTiming | undefined {
+  const { history, plan, stages } = run;
   const ms = (index: number): number => history.time(index) / nanosPerMs;
   const successes = successesOf(history, plan.reads);
   const firstWriteAfter = (index: number) =>
@@ -32,7 +32,7 @@ export function measureTiming(
   const first = firstWriteAfter(-1);
   if (first === undefined) return undefined;
   const spans = faultSpans(history, plan.faults);
-  const fault = spans.at(-1);
+  const fault = leaderLosses(run)[0] ?? spans.at(-1);
   const startMs = (stages.find(({ stage }) => stage === 'system up')?.ms ?? 0) + ms(first);
   const calm = successes.filter(({ completed }) => completed < (spans[0]?.startIndex ?? Infinity));
   const latencies = calm.map(({ invoked, completed }) => ms(completed) - ms(invoked)).sort((a, b) => a - b);
@@ -54,18 +54,13 @@ export function measureTiming(
     !isLeaderless && fault.outcome.evidence.note !== undefined ? assumedFailoverMs(startMs) : 0;
   // A heal does not wait long for a node that starts slowly.
   const minRecoveryMs = leftNodesStarting(history, fault) ? startMs : 0;
-  const failoverMs = failedOver < fault.healIndex ? Math.max(minFailoverMs, outageMs(failedOver)) : undefined;
-  // All clients may have been waiting for the lost leader. The restart of all nodes had an election too, and no client waited in it.
-  const restart = spans.at(-2)?.healIndex ?? Infinity;
-  const resumed = firstWriteAfter(restart);
-  const restartMs = Math.min(startMs, resumed === undefined ? Infinity : ms(resumed) - ms(restart));
-  const isOverstated = failoverMs !== undefined && hasTimeouts(history) && restartMs < failoverMs;
+  const electionMs = measureElectionMs(run);
+  const failoverMs =
+    failedOver < fault.healIndex ? Math.max(minFailoverMs, outageMs(failedOver)) : electionMs;
   return {
     ...timing,
-    ...(isOverstated && {
-      electionMs: rounded(Math.max(electionShare * restartMs, failoverMs - plan.opTimeoutMs)),
-    }),
     ...defined({
+      electionMs: electionMs === undefined ? undefined : rounded(electionMs),
       failoverMs: failoverMs === undefined ? undefined : rounded(failoverMs),
       recoveryMs: recovered && rounded(Math.max(minRecoveryMs, ms(recovered) - ms(fault.healIndex))),
     }),

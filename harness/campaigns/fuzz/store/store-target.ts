@@ -54,6 +54,7 @@ export async function storeTarget(
     ...searched,
     nodeNames: example.summary.nodes,
     roles,
+    hasFixedPrimary: example.system.hasFixedPrimary === true,
     declaresMajority: example.summary.nodesAvailableWithMajority !== undefined,
     ...defined({ declaresRaft: example.summary.declaresRaft }),
   };

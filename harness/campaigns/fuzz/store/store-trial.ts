@@ -15,6 +15,7 @@ import { EnvironmentError } from '../../../core/errors.ts';
 import { planConfig } from '../../../plan/plan-config.ts';
 import { isCoverage } from '../../../run/assertions/assertions.ts';
 import type { HarnessProblem, TestRun } from '../../../run/finished-run.ts';
+import { readLeaders } from '../../../run/run-directory/read-leaders.ts';
 import { readSavedAssertions, readSavedRun, type SavedRun } from '../../../run/run-directory/read-run.ts';
 import { makeRunDirectory, openRunDirectory } from '../../../run/run-directory/run-directory.ts';
 import { countInvocations } from '../../../run/run-state.ts';
@@ -34,6 +35,7 @@ import type { Deadline, FinishedTrial } from '../fuzz-target.ts';
 import { missingVerdict, ownItems } from '../trial-checklist.ts';
 import { missingVerdictOf, type TrialLine } from '../trial-line.ts';
 import { type CheckedTrial, checkTrial } from './check-trial.ts';
+import type { WatchedRun } from './measure-election.ts';
 import { isOverdue } from './overdue.ts';
 import type { TrialConfig } from './search-space.ts';
 import { trialChecklist, unusedFaultsOf } from './trial-coverage.ts';
@@ -95,7 +97,7 @@ export interface StoreTrial
   /** It or a rerun has a violation that its config does not continue after. */
   readonly hasNewViolation?: boolean;
   /** Absent if the trial left no run. */
-  readonly readRun?: () => Promise<SavedRun>;
+  readonly readRun?: () => Promise<SavedRun & WatchedRun>;
 }
 
 const maxRarePlaces = 5;
@@ -180,7 +182,7 @@ async function trialOf(
   };
   const observed = {
     ...defined({ functions, diskCalls, checkpoints, programs }),
-    readRun: () => readSavedRun(directory),
+    readRun: async () => ({ ...(await readSavedRun(directory)), leaders: await readLeaders(directory) }),
   };
   const check = () => checkTrial(execution, plan, signal);
   const saveChecked = async (to: string, { inCopy }: CheckedTrial): Promise<void> => {

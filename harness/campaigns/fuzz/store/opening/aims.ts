@@ -14,6 +14,7 @@ export interface OpeningSearch extends StoreSearch {
   readonly declaresRaft?: true;
   /** It has `availableWithMajority`. */
   readonly declaresMajority?: boolean;
+  readonly hasFixedPrimary?: boolean;
   /** Empty if all nodes are alike. */
   readonly roles: readonly (Role & { readonly syncsLater?: boolean; readonly raft?: boolean })[];
 }

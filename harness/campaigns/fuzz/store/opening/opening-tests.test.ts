@@ -58,8 +58,9 @@ const injectionsOf = (config: TrialConfig | undefined) =>
   callsOf(config).filter((call) => call.includes(' '));
 
 describe('the first trial', () => {
-  it('cuts the power of all nodes with the default settings, and then keeps the leader away', () => {
+  it('cuts the power of all nodes with the default settings, and then has three failovers', () => {
     const { config, parts } = first();
+    const failover = ['start-partition leader', 'await-write', 'stop-partition', 'await-write'];
     expect(parts).toEqual(['power loss']);
     expect(config).toMatchObject({ workload: 'set', settings: 'sync=lazy,snapshotEntries=1000', seed: 0 });
     expect(callsOf(config)).toEqual([
@@ -70,11 +71,27 @@ describe('the first trial', () => {
       'await-write',
       'power-on',
       'await-write',
+      ...failover,
+      ...failover,
     ]);
   });
 
+  it('waits only briefly for the later failovers, unless the store owes them', () => {
+    expect(first().config.faultCalls).toContain('"await-write",5000');
+    expect(first({ declaresMajority: true }).config.faultCalls).not.toContain('"await-write",');
+  });
+
   it.each<[string, Partial<OpeningSearch>, readonly string[]]>([
-    ['kills where it cannot cut the power', { faults: ['kill', 'pause'] }, ['kill all', 'pause primaries']],
+    [
+      'kills where it cannot cut the power',
+      { faults: ['kill', 'pause'] },
+      ['kill all', ...Array(3).fill('pause primaries')],
+    ],
+    [
+      'takes a fixed primary away only once',
+      { hasFixedPrimary: true },
+      ['power-off all', 'power-off primaries'],
+    ],
     [
       'leaves a majority of nodes that sync later their data',
       { syncsLater: true, targeted: { power: ['power'] } },
@@ -102,6 +119,7 @@ describe('the rest of the opening', () => {
     expect(names()).toEqual([
       'storms',
       'isolated leader',
+      'lagging follower',
       'small thresholds and catching up',
       'healthy majority',
       'other settings',
@@ -109,6 +127,7 @@ describe('the rest of the opening', () => {
     expect(names(withoutCuts)).toEqual([
       'storms',
       'isolated leader',
+      'lagging follower',
       'small thresholds and catching up',
       'healthy majority',
       'other settings',
@@ -236,9 +255,14 @@ describe('the rest of the opening', () => {
     expect(new Set(tests.flatMap(({ aimsAt = [] }) => aimsAt))).toEqual(new Set(situationNames));
   });
 
+  it('lets a follower catch up from a leader that no fault hits', () => {
+    expect(callsOf(part('lagging follower'))).toEqual(['kill follower', 'start', 'await-write']);
+    expect(names({ settings: {} })).not.toContain('lagging follower');
+  });
+
   it('has small thresholds only where a node must catch up', () => {
     expect(later(withoutCuts).map(({ config }) => config.settings?.split(',')[1])).toEqual(
-      [10, 1000, 10, 1000, 1000, 10].map((value) => `snapshotEntries=${value}`),
+      [10, 1000, 10, 10, 1000, 1000, 10].map((value) => `snapshotEntries=${value}`),
     );
   });
 
@@ -257,6 +281,7 @@ describe('the rest of the opening', () => {
     expect(names({ ...withoutCuts, stretch: 2 })).toEqual([
       'storms',
       'isolated leader + healthy majority',
+      'lagging follower',
       'small thresholds and catching up',
       'other settings',
       'snapshot for a deposed leader',

@@ -15,7 +15,15 @@ import { faultOf, isPacedByUser, type SearchedWorkload, type TrialConfig } from 
 import { stormSettings } from '../storm-trial.ts';
 import type { OpeningSearch } from './aims.ts';
 import { laterParts, type Part } from './part-list.ts';
-import { awaitMajority, firstPart, lengthOf, lossWorkloads, type Script, type Step } from './parts.ts';
+import {
+  awaitBriefly,
+  awaitMajority,
+  firstPart,
+  lengthOf,
+  lossWorkloads,
+  type Script,
+  type Step,
+} from './parts.ts';
 
 export interface OpeningTest extends Pick<Part, 'aimsAt'> {
   /** The names of the parts that it runs on one cluster. */
@@ -43,6 +51,7 @@ export function isOpeningSeed(seed: number): boolean {
 const defaultWarmUpMs = 1_000;
 /** Some stores take half a minute to replace their leader. */
 const maxFailoverMs = 45_000;
+const briefWaitMs = 5_000;
 /** Waiting costs little in virtual time. */
 const firstTimeouts = {
   simulated: { overtimeMs: maxFailoverMs, startTimeoutMs: 300_000 },
@@ -189,6 +198,7 @@ function callsOf(steps: readonly Step[], startMs: number, majorityMs: number) {
     if (typeof step === 'number') atMs += step;
     else if (step === awaitWriteCall) calls.push([atMs, step]);
     else if (step === awaitMajority) calls.push([atMs, awaitWriteCall, majorityMs]);
+    else if (step === awaitBriefly) calls.push([atMs, awaitWriteCall, briefWaitMs]);
     else {
       const { entry, value } = 'inject' in step ? step.inject : step.heal;
       for (const { from, to } of faultBands([faultOf(entry)]))

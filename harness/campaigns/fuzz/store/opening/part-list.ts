@@ -51,6 +51,7 @@ export const laterParts: readonly Part[] = [
   { number: 1, name: 'failing dependencies', script: parts.failingDependencies },
   { number: 2, name: 'restarts', script: parts.restartsWithoutStorms },
   { number: 3, name: 'disk errors', script: parts.diskErrors },
+  { number: 31, name: 'lagging follower', script: only(failsOver, parts.laggingFollower) },
   { number: 4, name: 'small thresholds and catching up', script: parts.smallThresholds },
   {
     number: 19,

@@ -5,6 +5,7 @@ import { awaitWriteCall } from '../../../../run/await-write.ts';
 import { stormFault } from '../../../../run/nemesis/storm/conditions.ts';
 import { smallestOf } from '../draw-combination.ts';
 import { affordableMs, assumedTiming } from '../draw-load.ts';
+import { isPacedByUser } from '../search-space.ts';
 import { canHaveTheme, stormFaults } from '../trial-themes.ts';
 import {
   type Aim,
@@ -21,11 +22,15 @@ import {
 /** A wait for a write that outlasts the recovery timeout, since a healthy majority owes one. */
 export const awaitMajority = 'await-majority';
 
+/** A short wait for a write, for a store that may never replace its leader. */
+export const awaitBriefly = 'await-briefly';
+
 /** A pause in milliseconds, a wait until a write succeeds, an injection, or its heal. */
 export type Step =
   | number
   | typeof awaitWriteCall
   | typeof awaitMajority
+  | typeof awaitBriefly
   | { readonly inject: Aim }
   | { readonly heal: Aim };
 
@@ -60,6 +65,8 @@ export const lossWorkloads = ['append', 'wr', 'log', 'kv', 'set'];
 export const briefMs = 300;
 /** Stores that sync in the background commonly do so once a second. */
 const loadMs = 1_200;
+/** Long enough for the other nodes to write past a small snapshot threshold. */
+const lagMs = 2_000;
 /** Long enough for a client of the old leader to give up on a write, and to read. */
 const twoLeadersMs = 2_500;
 /** A store whose first election took this long may need longer for a failover than the first trial waited. */
@@ -96,7 +103,7 @@ function blackout(search: OpeningSearch): readonly Step[] {
   return aim === undefined ? [] : [loadMs, ...strike(aim, briefMs)];
 }
 
-/** The aim of the last fault of the first trial, from which the campaign measures a failover and a recovery. */
+/** The aim of the first trial's fault from which the campaign measures a failover and a recovery. */
 export function measuringAim(search: OpeningSearch): Aim | undefined {
   return firstAim(
     search,
@@ -107,6 +114,16 @@ export function measuringAim(search: OpeningSearch): Aim | undefined {
 
 export function isAtLeader(aim: Aim | undefined): boolean {
   return aim?.entry.endsWith(':leader') === true;
+}
+
+/** Storms take their pace from three failovers, since any one may be slow. A partition saves the cost of a restart. */
+function furtherFailovers(search: OpeningSearch): readonly Step[] {
+  const first = measuringAim(search);
+  const mayStorm = stormFaults(search).length > 0 && !isPacedByUser(search);
+  if (!mayStorm || !isAtLeader(first) || search.hasFixedPrimary) return [];
+  const aim = firstAim(search, ['partition'], atLeader) ?? first;
+  const failover = [briefMs, ...strike(aim, search.declaresMajority ? awaitWriteCall : awaitBriefly)];
+  return [...failover, ...failover];
 }
 
 /**
@@ -120,7 +137,8 @@ export function firstPart(search: OpeningSearch): Script & { readonly name: stri
   const loss = firstAim(search, losses, atAll)?.entry;
   const name =
     loss === undefined ? 'first fault' : loss.startsWith('power') ? 'power loss' : 'crash of all nodes';
-  return { name, steps: [...blackout(search), ...measuring], workloads: lossWorkloads };
+  const steps = [...blackout(search), ...measuring, ...furtherFailovers(search)];
+  return { name, steps, workloads: lossWorkloads };
 }
 
 /** A storm moves on right after the new leader's first write, but the old one may go wrong seconds later. */
@@ -175,10 +193,19 @@ export function hasSmallerValues({ settings: choices = {} }: OpeningSearch): boo
   return Object.values(choices).some((values) => (smallestOf(values) ?? values[0]) !== values[0]);
 }
 
+/**
+ * The leader compacts its log while a follower is down. No other fault follows, since a new or restarted leader would forget what it
+ * knew about that follower, and so could free one that is stuck. With the default thresholds, `healthyMajority` ends in the same way.
+ */
+export function laggingFollower(search: OpeningSearch): Script {
+  const aim = hasSmallerValues(search) ? firstAim(search, crashes, atFollower) : undefined;
+  return { steps: strike(aim, lagMs), hasSmallThresholds: true, workloads: ['register', 'kv'] };
+}
+
 /** A small threshold may also be a lax one, such as how often the store syncs. */
 export function smallThresholds(search: OpeningSearch): Script {
   const hasSmallThresholds = hasSmallerValues(search);
-  const lagging = strike(firstAim(search, ['catch-up'], atFollower), 2_000);
+  const lagging = strike(firstAim(search, ['catch-up'], atFollower), lagMs);
   return hasSmallThresholds
     ? { steps: [...lagging, ...blackout(search)], hasSmallThresholds, workloads: lossWorkloads }
     : { steps: lagging };
