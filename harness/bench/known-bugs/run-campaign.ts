@@ -1,5 +1,6 @@
 // Runs one `faultline fuzz` campaign until it has shown all its known bugs or used its CPU budget, and classifies every finding.
 
+import { findingLabel } from '../../campaigns/fuzz/campaign-news.ts';
 import { chown, mkdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
@@ -23,6 +24,8 @@ export interface Sighting {
 export interface CampaignResult {
   readonly trials: number;
   readonly cpuMs: number;
+  /** Until the first finding was printed. Up to version 0.8.0, that happened only with its trial's line. */
+  readonly printedCpuMs?: number | undefined;
   /** The first sighting of each bug, by its number. */
   readonly found: ReadonlyMap<number, Sighting>;
   /** Findings that match none of the campaign's bugs. */
@@ -67,6 +70,12 @@ export async function runCampaign(
     lastSampleMs = sampleMs;
   };
   const sampler = setInterval(sample, 1_000).unref();
+  let printedCpuMs: number | undefined;
+  createInterface({ input: child.stderr }).on('line', (text) => {
+    if (isDone || !text.includes(`: ${findingLabel}`)) return;
+    sample();
+    printedCpuMs ??= cpuMs;
+  });
   for await (const text of createInterface({ input: child.stdout })) {
     if (isDone) continue;
     const line = migrateReleasedLine(JSON.parse(text) as TrialLine);
@@ -75,9 +84,11 @@ export async function runCampaign(
     trials++;
     onTrial(line, cpuMs);
     if (finding?.kind === 'violation') {
+      printedCpuMs ??= cpuMs;
+      const sighting = { seed, cpuMs, run };
       const violation = await readFinding(line);
       const shown = bugs.filter(({ matches }) => matches(violation));
-      for (const { number } of shown) found.set(number, found.get(number) ?? { seed, cpuMs, run });
+      for (const { number } of shown) found.set(number, found.get(number) ?? sighting);
       if (shown.length === 0) others.push(line);
     } else if (finding?.kind === 'harness') others.push(line);
     isDone = cpuMs >= budgetMs || found.size === bugs.length;
@@ -87,7 +98,7 @@ export async function runCampaign(
   }
   const { stderr } = await child;
   if (!isDone) throw new Error(`faultline ${argv.join(' ')} stopped: ${stderr.split('\n').at(-1)}`);
-  return { trials, cpuMs, found, others };
+  return { trials, cpuMs, printedCpuMs, found, others };
 }
 
 /** Without a saved run, only its violations and faults are known. */

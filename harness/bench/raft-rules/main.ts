@@ -1,6 +1,7 @@
 // `npm run bench:raft-bugs -- [--set tuning] [--only NAME] [--cpu 2m] [--seed 1] [--against CHECKOUT] [--out DIR]`:
 // which of the store's injected bugs the default `faultline fuzz` campaign finds, and after how much CPU time.
 
+import { median } from '../../../checkers/median.ts';
 import { existsSync } from 'node:fs';
 import { cp, mkdir, mkdtemp } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -37,6 +38,13 @@ type Outcome =
   | 'triggered and not seen'
   | 'no violation'
   | 'unexplained violation';
+
+interface Measurement {
+  readonly outcome: Outcome;
+  /** The CPU time until the finding was printed, and until it was repeated and saved. Infinite if the bug was not found. */
+  readonly printedMs: number;
+  readonly confirmedMs: number;
+}
 
 interface Options {
   readonly bugs: readonly string[];
@@ -82,10 +90,10 @@ function classify(bug: string, wasTriggered: boolean, hasViolation: boolean): Ou
 }
 
 /** Prints nothing about a finding, which would give a held-out bug away. */
-async function measure(bug: string, directory: string, options: Options): Promise<Outcome> {
+async function measure(bug: string, directory: string, options: Options): Promise<Measurement> {
   await cp(store, directory, { recursive: true });
   const env = { RAFT_BUG: bug === noBug ? '' : bug, RAFT_BUG_TRACE: traceFile };
-  const { found, cpuMs, trials, others } = await runCampaign(campaign, {
+  const { found, cpuMs, printedCpuMs = Infinity, trials, others } = await runCampaign(campaign, {
     ...options,
     directory,
     env,
@@ -93,25 +101,44 @@ async function measure(bug: string, directory: string, options: Options): Promis
   });
   const outcome = classify(bug, existsSync(join(directory, traceFile)), found.size > 0);
   const failures = others.length > 0 ? `, harness failures: ${others.length}` : '';
-  print(
-    `${bug.padEnd(30)}${outcome.padEnd(24)}${Math.round(cpuMs / 1_000)} CPU s, trials: ${trials}${failures}`,
-  );
-  return outcome;
+  const [sighting] = outcome === 'found' ? found.values() : [];
+  const times = sighting
+    ? `printed after ${cpuText(printedCpuMs)}, confirmed after ${cpuText(sighting.cpuMs)}`
+    : cpuText(cpuMs);
+  print(`${bug.padEnd(30)}${outcome.padEnd(24)}${times}, trials: ${trials}${failures}`);
+  return { outcome, printedMs: sighting ? printedCpuMs : Infinity, confirmedMs: sighting?.cpuMs ?? Infinity };
+}
+
+function cpuText(ms: number): string {
+  return `${Math.round(ms / 1_000)} CPU s`;
+}
+
+/** The median includes the bugs that were not found, or finding a hard one would make it worse. */
+function summaryOf(timesMs: readonly number[], budgetMs: number): string {
+  const medianMs = median(timesMs);
+  const middle = Number.isFinite(medianMs) ? cpuText(medianMs) : 'over the budget';
+  const inTime = timesMs.filter((ms) => ms <= budgetMs).length;
+  return `${inTime} of ${timesMs.length} within ${cpuText(budgetMs)}, median ${middle}`;
 }
 
 async function main(options: Options): Promise<number> {
   await mkdir(options.out, { recursive: true });
   const root = await mkdtemp(join(options.out, 'faultline-raft-bugs-'));
-  const outcomes: Outcome[] = [];
+  const measurements: Measurement[] = [];
   for (const bug of options.bugs) {
     try {
-      outcomes.push(await measure(bug, join(root, bug), options));
+      measurements.push(await measure(bug, join(root, bug), options));
     } catch (error) {
       print(`${bug}: not run: ${errorText(error)}`);
     }
   }
+  const outcomes = measurements.map(({ outcome }) => outcome);
   for (const outcome of new Set(outcomes))
     print(`${outcome}: ${outcomes.filter((other) => other === outcome).length} of ${options.bugs.length}`);
+  for (const event of outcomes.includes('found') ? (['printed', 'confirmed'] as const) : []) {
+    const timesMs = measurements.map((each) => each[`${event}Ms`]);
+    print(`${event}: ${summaryOf(timesMs, options.budgetMs)}`);
+  }
   print(`Campaigns: ${root}`);
   if (outcomes.includes('unexplained violation')) return exitCodes.violation;
   return outcomes.length < options.bugs.length ? exitCodes.harnessFailure : exitCodes.valid;

@@ -4,17 +4,22 @@ import { plural } from '../../../checkers/plural.ts';
 import { formatDurationMs } from '../../plan/flags/duration.ts';
 import type { StatusLine } from '../../terminal/status-line.ts';
 import { isLive } from '../../terminal/terminal.ts';
-import type { Campaign } from './campaign.ts';
 
 const logEverySeconds = 15;
 /** A trial is named once it has run this long. */
 const longTrialMs = 10_000;
 
+interface Totals {
+  readonly elapsedMs: number;
+  readonly trials: number;
+  readonly findings: number;
+}
+
 export class CampaignProgress implements Disposable {
   readonly #running = new Set<{ readonly seed: number; readonly begunMs: number }>();
   readonly #timer: NodeJS.Timeout;
 
-  constructor(status: StatusLine, soFar: () => Campaign) {
+  constructor(status: StatusLine, soFar: () => Totals) {
     let seconds = 0;
     this.#timer = setInterval(() => {
       seconds++;
@@ -33,12 +38,12 @@ export class CampaignProgress implements Disposable {
     clearInterval(this.#timer);
   }
 
-  #text({ elapsedMs, trials, findings }: Campaign): string {
+  #text({ elapsedMs, trials, findings }: Totals): string {
     const [oldest] = this.#running;
     const runningMs = oldest === undefined ? 0 : performance.now() - oldest.begunMs;
     const long =
       runningMs < longTrialMs ? '' : `; seed ${oldest?.seed} has run for ${wholeSeconds(runningMs)}`;
-    return `${wholeSeconds(elapsedMs)}: ${plural(trials, 'trial')}, ${plural(findings.length, 'finding')}${long}`;
+    return `${wholeSeconds(elapsedMs)}: ${plural(trials, 'trial')}, ${plural(findings, 'finding')}${long}`;
   }
 }
 

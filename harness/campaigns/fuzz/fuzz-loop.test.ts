@@ -14,6 +14,8 @@ const only = (seeds: readonly number[], line: (seed: number) => TrialLine) => (s
 const faultOf = (seed: number) =>
   ['kill', 'pause', 'clock'][Math.floor(Stream.of(seed).fork('fault').draw(0) * 3)];
 
+const unobserved = { onChecked() {}, [Symbol.dispose]() {} };
+
 type Options = Partial<Parameters<typeof fuzz>[1]> & {
   readonly corpus?: readonly number[];
   /** Interrupts the campaign when this seed starts. */
@@ -41,6 +43,7 @@ async function campaign(
   const lines: TrialLine[] = [];
   const fromCorpus: number[] = [];
   const timeUps: LeftOut[] = [];
+  const checked: number[] = [];
   const started: number[] = [];
   const draw = (seed: number): PlannedTrial => ({
     seed,
@@ -73,7 +76,7 @@ async function campaign(
     { ...plan, ...changes },
     {
       signal: interruption.signal,
-      onStart: () => ({ [Symbol.dispose]() {} }),
+      observe: () => ({ ...unobserved, onChecked: ({ seed }) => void checked.push(seed) }),
       withAcceptance: (line) => line,
       onTimeUp: (left) => void timeUps.push(left),
       async record(_, line, isFromCorpus) {
@@ -82,7 +85,7 @@ async function campaign(
       },
     },
   );
-  return { ended, lines, fromCorpus, started, left: timeUps[0], seeds: lines.map(({ seed }) => seed) };
+  return { ended, lines, fromCorpus, started, checked, left: timeUps[0], seeds: lines.map(({ seed }) => seed) };
 }
 
 describe('the fuzz loop', () => {
@@ -101,6 +104,11 @@ describe('the fuzz loop', () => {
   it('records a violation that comes after the harness failure that ends it', async () => {
     const lineOf = (seed: number) => (seed === 1 ? broken(seed) : violation(seed));
     expect(await campaign(lineOf, { untilFailure: true })).toMatchObject({ ended: 'failure', seeds: [1, 2] });
+  });
+
+  it('shows a finding while an earlier trial still runs, and keeps it if that one ends the campaign', async () => {
+    const lineOf = (seed: number) => invalidTrial(seed, `crash: ${seed}`);
+    expect(await campaign(lineOf, { untilFailure: true })).toMatchObject({ checked: [2, 1], seeds: [1, 2] });
   });
 
   it('starts no trial after the one that ends it', async () => {
@@ -222,7 +230,7 @@ describe('a trial that throws', () => {
       },
       {
         signal: new AbortController().signal,
-        onStart: () => ({ [Symbol.dispose]() {} }),
+        observe: () => unobserved,
         withAcceptance: (line) => line,
         record: async (_, { seed }) => void recorded.push(seed),
       },

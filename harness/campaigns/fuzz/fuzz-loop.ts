@@ -4,14 +4,13 @@
 import { mapConcurrently } from '../../core/workers/concurrently.ts';
 import type { Campaign } from './campaign.ts';
 import type { FuzzPlan } from './fuzz-plan.ts';
-import type { Deadline, PlannedTrial, TrialResult, TrialSource } from './fuzz-target.ts';
+import type { Deadline, ObserveTrial, PlannedTrial, TrialResult, TrialSource } from './fuzz-target.ts';
 import { missingVerdict } from './trial-checklist.ts';
-import { type TrialLine, violationsOf } from './trial-line.ts';
+import { newViolationsOf, type TrialLine, violationsOf } from './trial-line.ts';
 
 export interface LoopHooks {
   readonly signal: AbortSignal;
-  /** Called when a trial starts. The result is disposed of when it ends. */
-  readonly onStart: (seed: number) => Disposable;
+  readonly observe: ObserveTrial;
   /** Called when the time is up, before each trial. If it returns true, that trial starts nevertheless. */
   readonly needsMore?: () => boolean;
   readonly deadline?: Deadline;
@@ -57,20 +56,19 @@ const zeroCounts = {
   startupCrashes: 0,
   working: 0,
   reruns: 0,
-  invalid: 0,
 };
 
 type Ending = NonNullable<Campaign['ended']>;
 
 function newSignatures(line: TrialLine): readonly string[] {
-  return violationsOf(line).flatMap(({ signature, accepted }) => (accepted === undefined ? signature : []));
+  return newViolationsOf(line).map(({ signature }) => signature);
 }
 
 /** If a trial throws, the others are stopped and their violations recorded first. */
 export async function fuzz(
   source: TrialSource,
   plan: LoopPlan,
-  { signal, onStart, needsMore, deadline, onTimeUp, withAcceptance, record }: LoopHooks,
+  { signal, observe, needsMore, deadline, onTimeUp, withAcceptance, record }: LoopHooks,
 ): Promise<Ending> {
   const lastStartMs = performance.now() + plan.timeLimitMs;
   const enough = new AbortController();
@@ -78,6 +76,7 @@ export async function fuzz(
   const counts = { ...zeroCounts };
   const maxFailures = source.didNotStart === true ? 1 : maxInitialFailures;
   const errors: unknown[] = [];
+  const found = new Set<string>();
   let isExhausted = false;
   /** A trial that ends the campaign has finished. Saving it takes seconds, in which no other should start. */
   let isDecided = false;
@@ -104,13 +103,14 @@ export async function fuzz(
     isExhausted = true;
   }
   const run = async (scheduled: Scheduled) => {
-    using _ = onStart(scheduled.trial.seed);
+    using observer = observe(scheduled.trial);
     try {
-      const finished = await scheduled.trial.run(stop, deadline);
+      const finished = await scheduled.trial.run({ signal: stop, deadline, observer });
       const results = [finished, ...(finished.reruns ?? [])].map((result) => ({
         result,
         line: withAcceptance(result.line),
       }));
+      for (const { line } of results) observer.onChecked(line);
       isDecided ||= results.some(({ line }) => endsCampaign(line));
       return { ...scheduled, finished, results, wasCut: stop.aborted };
     } catch (error) {
@@ -120,7 +120,7 @@ export async function fuzz(
     }
   };
   const count = (line: TrialLine, isFromCorpus: boolean): void => {
-    if (newSignatures(line).length > 0) counts.invalid++;
+    for (const signature of newSignatures(line)) found.add(signature);
     if (line.finding?.kind === 'harness') counts.failures++;
     else if (line.crashedAtStartup !== true) counts.working++;
     else if (!isFromCorpus) counts.startupCrashes++;
@@ -135,8 +135,8 @@ export async function fuzz(
       const { isFromCorpus, results, wasCut } = ran;
       await using _ = ran.finished;
       const lines = results.map(({ line }) => line);
-      // What has ended the campaign must not hide its only violation.
-      const isNews = counts.invalid === 0 && lines.some((line) => newSignatures(line).length > 0);
+      // A finding has been announced, so it counts even if the campaign has ended.
+      const isNews = lines.flatMap(newSignatures).some((signature) => !found.has(signature));
       if ((ended !== undefined && !isNews) || (wasCut && lines.every(isVoid))) continue;
       if (ran.finished.line.isCutOff === true) cutOff.push(ran);
       counts.recorded++;

@@ -22,7 +22,7 @@ export interface FuzzTarget extends AsyncDisposable {
   /** It may grow while the campaign runs. */
   readonly omissions?: readonly Omission[];
   /** Measures the system, if its trials depend on that. Called once. */
-  start(signal: AbortSignal, say: (text: string) => void): Promise<TrialSource>;
+  start(signal: AbortSignal, say: (text: string) => void, observe: ObserveTrial): Promise<TrialSource>;
 }
 
 export interface TrialSource {
@@ -52,9 +52,26 @@ export interface PlannedTrial {
   readonly lengthMs?: number;
   /** Asked when its turn has come. Absent: it always is. */
   readonly isNeeded?: () => boolean;
-  /** Several trials run at once. `signal` ends this one early. */
-  run(signal: AbortSignal, deadline?: Deadline): Promise<FinishedTrial>;
+  /** Several trials run at once. */
+  run(control: TrialControl): Promise<FinishedTrial>;
 }
+
+export interface TrialControl {
+  /** Stops the trial at once. */
+  readonly signal: AbortSignal;
+  readonly deadline?: Deadline | undefined;
+  readonly observer?: TrialObserver | undefined;
+}
+
+export interface TrialObserver {
+  /** Gets a line whose violations will count, before any rerun. It may get them again. */
+  readonly onChecked: (line: TrialLine) => void;
+}
+
+export type TrialIdentity = Pick<PlannedTrial, 'seed' | 'opening'>;
+
+/** Call it when a trial starts, and dispose of the result when it ends. */
+export type ObserveTrial = (trial: TrialIdentity) => TrialObserver & Disposable;
 
 /** The end of the campaign's time. It cuts off a trial, unless that is overdue in its recovery. */
 export interface Deadline {

@@ -1,6 +1,7 @@
 // Runs a fuzz campaign into its directory, for `faultline fuzz` and for a gate.
 
-import { safeLine, shortened } from '../../../reports/text/safe-text.ts';
+import { CampaignNews } from './campaign-news.ts';
+import { safeLine } from '../../../reports/text/safe-text.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
 import { UsageError } from '../../core/errors.ts';
 import { noteViolation } from '../../core/process/exit-guard.ts';
@@ -18,7 +19,7 @@ import { CampaignRecorder } from './campaign-recorder.ts';
 import { fuzz } from './fuzz-loop.ts';
 import { type FuzzOptions, flagNeedingSystem } from './fuzz-options.ts';
 import { type FuzzPlan, fuzzPlan } from './fuzz-plan.ts';
-import type { FuzzTarget } from './fuzz-target.ts';
+import type { FuzzTarget, ObserveTrial } from './fuzz-target.ts';
 import { missedOpening } from './missed-opening.ts';
 import { whyCampaignNeverValid } from './never-valid.ts';
 import { namedFaults } from './reports/campaign-facts.ts';
@@ -86,7 +87,15 @@ export async function runCampaign(
   const say = (text: string): void => (isInGate ? status.show(text) : status.print(text));
   for (const line of introduction(prepared, directory)) say(line);
   for (const note of [...target.notes, ...omissionNotes(target.omissions)]) status.print(note);
-  using progress = new CampaignProgress(status, () => recorder.result());
+  const news = new CampaignNews(status.print);
+  using progress = new CampaignProgress(status, () => ({ ...recorder.result(), findings: news.findings }));
+  const observe: ObserveTrial = (trial) => ({
+    ...progress.onStart(trial.seed),
+    onChecked(line) {
+      news.announce(withAcceptance(line, prepared));
+      if (news.findings > 0) noteViolation();
+    },
+  });
   // A second Ctrl-C exits at once.
   const writeAtExit = (): void => void recorder.write(signal.aborted ? 'interrupted' : undefined);
   process.on('exit', writeAtExit);
@@ -98,7 +107,7 @@ export async function runCampaign(
   };
   try {
     const begunMs = performance.now();
-    const source = await target.start(signal, say);
+    const source = await target.start(signal, say, observe);
     recorder.timing = source.timing;
     for (const reason of whyCampaignNeverValid(plan, described, source))
       status.print(neverValidWarning('campaign', reason));
@@ -117,7 +126,7 @@ export async function runCampaign(
     const limited = { ...plan, timeLimitMs: clock.limitMs - measuringMs };
     const ended = await fuzz({ ...source, unopened: [...(source.unopened ?? []), ...required] }, limited, {
       signal,
-      onStart: progress.onStart,
+      observe,
       needsMore: overtime.needsMore,
       deadline: overtime.deadline,
       onTimeUp({ seed, finished, waiting }) {
@@ -127,23 +136,12 @@ export async function runCampaign(
       withAcceptance: (line) => withAcceptance(line, prepared),
       async record(trial, ran, isFromCorpus) {
         const { line, fresh } = await recorder.record(trial, ran, isFromCorpus);
-        if (fresh.some(({ accepted }) => accepted === undefined)) noteViolation();
         onTrial?.(line);
-        overtime.announce();
-        const news = fresh.map(
-          ({ sentence, accepted }) =>
-            `${accepted === undefined ? 'violation' : 'known violation'}: ${sentence}`,
-        );
-        const problem = line.note ?? (line.finding?.kind === 'harness' ? line.finding.summary : undefined);
+        news.confirm(line, fresh);
         // The verdict is about to say it.
         const isExpected = source.didNotStart === true && line.finding?.kind === 'harness';
-        if (problem !== undefined && !isExpected && (line.run !== undefined || line.finding !== undefined))
-          news.push(problem);
-        const repeats =
-          line.repeats === undefined ? '' : line.repeats ? ' [reproducible]' : ' [the rerun differed]';
-        const parts = line.opening === undefined ? '' : ` (opening: ${line.opening.join(', ')})`;
-        for (const text of news)
-          status.print(`seed ${line.seed}${parts}: ${safeLine(shortened(text, 400))}${repeats}`);
+        if (!isExpected) news.explain(line);
+        overtime.announce();
       },
     });
     return await finish(ended);

@@ -110,6 +110,11 @@ export function violationsOf({ violations = [] }: TrialLine): readonly TrialViol
   return violations.filter((each) => violations.find((first) => isSame(first, each)) === each);
 }
 
+/** Those that the configuration does not accept. */
+export function newViolationsOf(line: TrialLine): readonly TrialViolation[] {
+  return violationsOf(line).filter(({ accepted }) => accepted === undefined);
+}
+
 /** For the line of a run that is neither valid nor invalid. */
 export function missingVerdictOf({
   verdict,

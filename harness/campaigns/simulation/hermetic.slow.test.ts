@@ -111,9 +111,14 @@ describe.skipIf(!canSimulate())('a simulated run', { timeout: 600_000 }, () => {
 
   const short = (): SavedConfig => ({ ...config, timeLimitMs: 1_500, rate: 10 });
 
+  const withRerun = (warm: WarmRuns) => async (simulation: StoreSimulation) => {
+    const first = await warm.simulate(program.directory, simulation);
+    return (await first.rerun?.(simulation)) ?? first;
+  };
+
   it('is the same with a warm controller', async () => {
     await using warm = new WarmRuns();
-    const simulate = warm.simulate.bind(warm, program.directory);
+    const simulate = withRerun(warm);
     await run({ ...short(), seed: 1 }, simulate);
     await run({ ...short(), seed: 2 }, simulate);
     const third = await run(config, simulate);
@@ -131,10 +136,7 @@ describe.skipIf(!canSimulate())('a simulated run', { timeout: 600_000 }, () => {
       };`;
     const test = { ...short(), system: await project('stateful', stateful) };
     await using warm = new WarmRuns();
-    const simulate = async (simulation: StoreSimulation) => {
-      const first = await warm.simulate(program.directory, simulation);
-      return first.rerun ?? first;
-    };
+    const simulate = withRerun(warm);
     const runs = [await run(test, simulate), await run(test, simulate), await run(test, simulate)];
     expect([...new Set(runs.map(({ hash }) => hash))]).toEqual([expect.any(String)]);
     expect(runs.map(({ wasWarm }) => wasWarm)).toEqual([false, undefined, undefined]);

@@ -7,8 +7,8 @@ import { type Rerun, rerunCold, simulateTraced, type TracedSimulation } from './
 import type { StoreSimulation } from './simulate-store.ts';
 
 export interface WarmSimulation extends TracedSimulation {
-  /** The cold rerun of a run that is not valid. It may differ. */
-  readonly rerun?: Rerun;
+  /** Present if a run that is not valid needs a cold rerun, which may differ. The caller can report the run first. */
+  readonly rerun?: (simulation: StoreSimulation) => Promise<Rerun | undefined>;
 }
 
 /**
@@ -33,14 +33,20 @@ export class WarmRuns implements AsyncDisposable {
     });
     if (warm?.facts === undefined) return afterExit(scratch, simulation, warm);
     if (warm.wasWarm !== true || this.#isVerified() || simulation.signal.aborted) return warm;
-    if (warm.exitCode === exitCodes.valid && this.#uncheckedLeft-- > 0) return warm;
+    if (warm.exitCode !== exitCodes.valid)
+      return { ...warm, rerun: (again) => this.#verify(scratch, again, warm) };
+    if (this.#uncheckedLeft-- > 0) return warm;
+    return (await this.#verify(scratch, simulation, warm)) ?? warm;
+  }
+
+  /** Resolves to the cold rerun, if that is complete or has a violation. */
+  async #verify(scratch: string, simulation: StoreSimulation, warm: TracedSimulation): Promise<Rerun | undefined> {
     if (this.#state === 'unverified') this.#state = 'verifying';
     const cold = await rerunCold(scratch, simulation);
     const isComplete = cold !== undefined && !simulation.signal.aborted;
     if (isComplete && cold.facts?.courseHash !== warm.facts?.courseHash) this.distrust();
     if (this.#state === 'verifying') this.#state = isComplete ? 'warm' : 'unverified';
-    if (cold === undefined || (!isComplete && cold.exitCode !== exitCodes.violation)) return warm;
-    return warm.exitCode === exitCodes.valid ? cold : { ...warm, rerun: cold };
+    return isComplete || cold?.exitCode === exitCodes.violation ? cold : undefined;
   }
 
   /** Call this if a cold rerun differed from a warm run, as it does when a module that the adapter imports keeps state. */
@@ -66,6 +72,5 @@ async function afterExit(
   if (warm !== undefined && simulation.signal.aborted) return warm;
   if (warm?.folder === undefined || warm.exitCode === exitCodes.usage)
     return simulateTraced(scratch, simulation);
-  const rerun = await rerunCold(scratch, simulation);
-  return { ...warm, ...(rerun && { rerun }) };
+  return { ...warm, rerun: (again) => rerunCold(scratch, again) };
 }

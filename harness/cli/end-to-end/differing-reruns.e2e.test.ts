@@ -60,6 +60,25 @@ describe.skipIf(!canSimulate())('a store that does not repeat its runs', { timeo
     expect(await readFile(join(trial.run, 'run.json'), 'utf8')).toContain('First difference: at 0.');
   });
 
+  it.each([
+    ['the first trial', 1],
+    ['a reused controller', 2],
+  ])('prints a finding of %s before its rerun, and counts it after Ctrl-C', async (_, cluster) => {
+    await using place = await project({ [cluster]: 'forgets', [cluster + 1]: 'hangs' });
+    const running = place.start(...fuzz, '--json');
+    let printed = '';
+    running.stderr.on('data', (text: Buffer) => {
+      printed += String(text);
+    });
+    const isRepeating = (): boolean => existsSync(join(place.path, 'hanging'));
+    await eventually(300_000, async () => (isRepeating() && printed.includes(': violation: ')) || undefined);
+    expect(printed).not.toContain('saved in');
+    running.kill('SIGINT');
+    const { exitCode, stderr } = await running;
+    expect(stderr.match(/: violation: |: lost-write saved in runs/g)).toHaveLength(2);
+    expect(exitCode).toBe(exitCodes.violation);
+  });
+
   it('keeps both violations if the rerun has another', async () => {
     await using place = await project({ 2: 'forgets', 3: 'crashes' });
     await place.start(...fuzz);

@@ -24,7 +24,7 @@ export async function registerTarget(plan: FuzzPlan): Promise<FuzzTarget> {
   const planned = (drawn: TrialTask): PlannedTrial => ({
     seed: drawn.trial.seed,
     features: featuresOf(drawn),
-    async run(signal) {
+    async run({ signal }) {
       const { task, summary } = await runToReport(runner, drawn, signal);
       const line = lineOf(task.trial, summary);
       const { finding, digest } = line;

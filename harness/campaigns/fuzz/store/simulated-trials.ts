@@ -33,6 +33,8 @@ const minCheckMs = 30_000;
 /** What a trial's run shares with its reruns. */
 interface Circumstances extends Pick<Execution, 'stopped'> {
   readonly cpuLeftMs: number;
+  /** Makes the cold rerun that a reused controller calls for, if it does. */
+  readonly verify?: () => Promise<Rerun | undefined>;
   /** Absent if there must be no further rerun. */
   readonly runAgain?: () => Promise<Rerun | undefined>;
 }
@@ -107,6 +109,7 @@ export class SimulatedTrials implements TrialExecutor {
     return this.#executionOf(
       { ...recorded, folder },
       {
+        verify: async () => recorded.rerun?.({ ...simulation, signal, out: scratch, recordsCoverage: true }),
         cpuLeftMs: Math.min(maxCpuMs - usedMs, this.#maxCpuMs ?? Math.max(minCheckMs, usedMs)),
         ...(isOverLimit && { stopped }),
         ...(!limit.signal.aborted && { runAgain: () => rerunCold(scratch, again) }),
@@ -136,11 +139,11 @@ export class SimulatedTrials implements TrialExecutor {
   async #repeat(
     recorded: Rerun & WarmSimulation,
     signatures: readonly string[],
-    { runAgain, ...limits }: Circumstances,
+    { verify, runAgain, ...limits }: Circumstances,
   ): Promise<Repetition> {
     const isNew = signatures.some((signature) => !this.#repeated.has(signature));
     const isWhole = recorded.facts?.signaled === false;
-    const rerun = recorded.rerun ?? (isNew && isWhole ? await runAgain?.() : undefined);
+    const rerun = (await verify?.()) ?? (isNew && isWhole ? await runAgain?.() : undefined);
     if (rerun === undefined) return {};
     // Only a reused controller explains a difference, so only then is the rerun repeated in turn.
     const isCold = recorded.wasWarm === undefined;

@@ -76,7 +76,7 @@ export async function storeTarget(
       (hasOpening(plan) ? maxOpeningTests(search) : 0) + (await keptTests(plan.corpus, search)).length,
     notes,
     omissions: trials.omissions,
-    async start(signal, say) {
+    async start(signal, say, observe) {
       // Trials print nothing, so a long build would look like a hang. The first run reports an image that is not available.
       const images = isSimulated
         ? await unpackStoreImages(parseSavedConfig(example.summary.config), { note: say, signal }).catch(
@@ -93,7 +93,10 @@ export async function storeTarget(
             ...(images ?? []).map(({ id }) => id),
             JSON.stringify(example.system.compose?.shardVariables ?? {}),
           ],
-          run: (test) => trials.run(test, signal),
+          async run(test) {
+            using observer = observe(trials.planned(test));
+            return await trials.run(test, { signal, observer });
+          },
           signal,
           say,
         });

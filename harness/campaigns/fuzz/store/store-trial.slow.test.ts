@@ -31,7 +31,7 @@ async function cutOffAt(phase: string, changes: { readonly mutant?: string } = {
     ...changes,
   };
   const deadline = { signal: AbortSignal.abort(), onOverdue: vi.fn<(seed: number) => void>() };
-  await using trial = await runStoreTrial(config, executor, 'corpus', new AbortController().signal, deadline);
+  await using trial = await runStoreTrial(config, executor, 'corpus', { signal: new AbortController().signal, deadline });
   return { line: trial.line, overdue: deadline.onOverdue.mock.calls.flat() };
 }
 

@@ -5,7 +5,7 @@ import { runStoreTrial, TrialStopped } from './store-trial.ts';
 async function lineAfter(failure: Error) {
   const executor = { run: () => Promise.reject(failure), async [Symbol.asyncDispose]() {} };
   const config = { workload: 'register', environment: 'sim', seed: 1 };
-  return (await runStoreTrial(config, executor, 'corpus', new AbortController().signal)).line;
+  return (await runStoreTrial(config, executor, 'corpus', { signal: new AbortController().signal })).line;
 }
 
 it('a trial that reaches its CPU limit before it has recorded anything is unknown', async () => {

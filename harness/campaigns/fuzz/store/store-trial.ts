@@ -30,7 +30,7 @@ import {
 import { settingsOf } from '../../runner/expected-violations.ts';
 import { copyRun } from '../campaign-directory.ts';
 import type { FunctionCoverage } from '../coverage/function-coverage.ts';
-import type { Deadline, FinishedTrial } from '../fuzz-target.ts';
+import type { Deadline, FinishedTrial, TrialControl } from '../fuzz-target.ts';
 import { missingVerdict, ownItems } from '../trial-checklist.ts';
 import { missingVerdictOf, type TrialLine } from '../trial-line.ts';
 import { type CheckedTrial, checkTrial } from './check-trial.ts';
@@ -100,11 +100,10 @@ export interface StoreTrial
 
 const maxRarePlaces = 5;
 
-interface Context {
+interface Context extends TrialControl {
   readonly config: TrialConfig;
   readonly plan: TestPlan;
   readonly corpus: string;
-  readonly signal: AbortSignal;
 }
 
 /** A trial that a limit has stopped while it was overdue runs again, without the deadline and with more CPU time. */
@@ -112,11 +111,11 @@ export async function runStoreTrial(
   config: TrialConfig,
   executor: TrialExecutor,
   corpus: string,
-  signal: AbortSignal,
-  deadline?: Deadline,
+  control: TrialControl,
 ): Promise<StoreTrial> {
   const { plan } = await planConfig(config);
-  const context = { config, plan, corpus, signal };
+  const { signal, deadline } = control;
+  const context = { ...control, config, plan, corpus };
   const trial = await runOnce(executor, context, { signal, ...defined({ deadline }) });
   if (trial.hasNewViolation === true || signal.aborted) return trial;
   if (trial.wasOverdue !== true) return trial.stopped === timeWasUp ? asCutOff(trial) : trial;
@@ -167,7 +166,7 @@ async function trialOf(
   execution: Execution,
   context: Context,
 ): Promise<Omit<StoreTrial, typeof Symbol.asyncDispose>> {
-  const { config, plan, corpus, signal } = context;
+  const { config, plan, corpus, signal, observer } = context;
   const { directory, digest, simulatedMs, events, functions, diskCalls, checkpoints, programs } = execution;
   const line = {
     ...drawnOf(context),
@@ -198,6 +197,7 @@ async function trialOf(
   const newSignatures = violationsOf(run.result)
     .filter((each) => !isKnown(each, config))
     .map(signatureOf);
+  if (newSignatures.length > 0) observer?.onChecked({ ...line, ...outcomeOf(run, execution, undefined) });
   const saveRun = (to: string): Promise<void> => saveChecked(to, checked);
   const addToCorpus = async (): Promise<string> => {
     const to = makeRunDirectory(corpus, plan.summary.name, new Date());

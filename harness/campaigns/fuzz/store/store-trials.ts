@@ -1,5 +1,6 @@
 // Runs the trials of one campaign of a store, and applies what it learns from each to the later ones.
 
+import type { TrialLine } from '../trial-line.ts';
 import { isDeepStrictEqual } from 'node:util';
 import { defined } from '../../../core/defined.ts';
 import type { System } from '../../../core/system.ts';
@@ -8,7 +9,7 @@ import { isWrongResult } from '../../runner/attempt.ts';
 import { acceptedNames, type ExpectedViolation, isAbout, today } from '../../runner/expected-violations.ts';
 import type { Omission } from '../../runner/omission.ts';
 import type { FuzzPlan } from '../fuzz-plan.ts';
-import type { Deadline, PlannedTrial, TrialResult } from '../fuzz-target.ts';
+import type { PlannedTrial, TrialControl, TrialResult } from '../fuzz-target.ts';
 import type { OpeningSearch } from './opening/aims.ts';
 import { isDiskless, type Measured } from './remembered-probe.ts';
 import { replanTest, type StoreTest } from './replan-test.ts';
@@ -70,7 +71,7 @@ export class StoreTrials {
       faults: (config.nemesis ?? []).flatMap((entry) => [entry, faultOf(entry)]),
       ...defined({ opening: parts, lengthMs }),
       isNeeded: () => this.#possibleTest(test) !== undefined && (!isOptional || aimsAt.some(isRare)),
-      run: (signal, deadline) => this.#runPossible(this.#possibleTest(test) ?? test, signal, deadline),
+      run: (control) => this.#runPossible(this.#possibleTest(test) ?? test, control),
     };
   }
 
@@ -80,23 +81,29 @@ export class StoreTrials {
     return isPossible ? test : replanTest(this.search, test, this.#setup.plan.shard);
   }
 
-  async #runPossible(test: StoreTest, signal: AbortSignal, deadline?: Deadline): Promise<StoreTrial> {
-    const trial = await this.run(test, signal, deadline);
-    if (trial.problem?.impossibleFault === undefined || trial.hasNewViolation === true || signal.aborted)
+  async #runPossible(test: StoreTest, control: TrialControl): Promise<StoreTrial> {
+    const trial = await this.run(test, control);
+    if (trial.problem?.impossibleFault === undefined || trial.hasNewViolation === true || control.signal.aborted)
       return trial;
     const next = this.#possibleTest(test);
     if (next === undefined || isDeepStrictEqual(next.config, test.config)) return trial;
     await trial[Symbol.asyncDispose]();
-    return this.#runPossible(next, signal, deadline);
+    return this.#runPossible(next, control);
   }
 
-  async run({ config, parts }: StoreTest, signal: AbortSignal, deadline?: Deadline): Promise<StoreTrial> {
+  async run({ config, parts }: StoreTest, control: TrialControl): Promise<StoreTrial> {
     const { system, expected, options, plan } = this.#setup;
-    const trial = await this.#execute(
-      continuingAfterKnown(config, system, expected, this.#found),
-      signal,
-      deadline,
-    );
+    const namedLine = (line: TrialLine): TrialLine => ({
+      ...withNamedTargets(line, options.nemesis ?? []),
+      ...defined({ opening: parts }),
+    });
+    const onChecked = (line: TrialLine): void => {
+      if (!this.#mayBeFailedStart(line)) control.observer?.onChecked(namedLine(line));
+    };
+    const trial = await this.#execute(continuingAfterKnown(config, system, expected, this.#found), {
+      ...control,
+      observer: control.observer && { ...control.observer, onChecked },
+    });
     // A fixed range of seeds draws the same trials whatever it finds.
     const lines = [trial, ...(trial.reruns ?? [])].map(({ line }) => line);
     const violations = plan.lastSeed === Infinity ? lines.flatMap((line) => line.violations ?? []) : [];
@@ -106,7 +113,7 @@ export class StoreTrials {
         this.#reached.set(name, (this.#reached.get(name) ?? 0) + (evidence?.count ?? 0));
     const named = <Result extends TrialResult>(result: Result): Result => ({
       ...result,
-      line: { ...withNamedTargets(result.line, options.nemesis ?? []), ...defined({ opening: parts }) },
+      line: namedLine(result.line),
     });
     return this.#withoutImpossibleFault({ ...named(trial), reruns: (trial.reruns ?? []).map(named) });
   }
@@ -115,12 +122,12 @@ export class StoreTrials {
    * A store that has not served in any run has failed to start, which a run reports unless it stops on crashes. If it does start in
    * that run, its crash was a violation after all.
    */
-  async #execute(config: TrialConfig, signal: AbortSignal, deadline?: Deadline): Promise<StoreTrial> {
+  async #execute(config: TrialConfig, control: TrialControl): Promise<StoreTrial> {
     const { executor, plan } = this.#setup;
-    const trial = await runStoreTrial(config, executor, plan.corpus, signal, deadline);
+    const trial = await runStoreTrial(config, executor, plan.corpus, control);
     this.#hasServed ||= hasStarted(trial);
-    if (this.#hasServed || trial.line.crashedAtStartup !== true || signal.aborted) return trial;
-    const again = await runStoreTrial({ ...config, stopOnCrash: false }, executor, plan.corpus, signal);
+    if (!this.#mayBeFailedStart(trial.line) || control.signal.aborted) return trial;
+    const again = await runStoreTrial({ ...config, stopOnCrash: false }, executor, plan.corpus, { ...control, deadline: undefined });
     if (!hasStarted(again)) {
       await trial[Symbol.asyncDispose]();
       return again;
@@ -132,6 +139,10 @@ export class StoreTrials {
         await Promise.all([trial[Symbol.asyncDispose](), again[Symbol.asyncDispose]()]);
       },
     };
+  }
+
+  #mayBeFailedStart({ crashedAtStartup = false }: TrialLine): boolean {
+    return crashedAtStartup && !this.#hasServed;
   }
 
   /** Some faults turn out to be impossible only once the environment is up. Unless the user named them, they are dropped. */

@@ -101,8 +101,8 @@ describe.skipIf(!canSimulate())('faultline fuzz', { timeout: 1_800_000 }, () => 
 
   it.each(isLong ? patterns : ['mmap'])('finds the broken store: %s', async (pattern) => {
     const { exitCode, all } = await fuzz(pattern, 'wrong', '1..60');
-    expect(all).toMatch(/seed \d+(?: \(opening: .*\))?: .*(?:lost|missing) element.*\[reproducible\]/);
-    if (pattern === 'mmap') expect(all).toMatch(/lost element.*\[reproducible\]/);
+    expect(all).toMatch(/: violation: .*(?:lost|missing) element[^]* saved in runs\/.*\[reproducible\]/);
+    if (pattern === 'mmap') expect(all).toMatch(/: violation: .*lost element/);
     expect(exitCode).toBe(1);
   });
 

@@ -1,0 +1,59 @@
+// What a campaign prints about its trials: each finding as soon as it is seen, and later where it is saved. Pure.
+
+import { safeLine, shortened } from '../../../reports/text/safe-text.ts';
+import { newViolationsOf, type TrialLine, type TrialViolation } from './trial-line.ts';
+import { trialName } from './trial-name.ts';
+
+/** Follows the trial's name in the line that announces a finding. */
+export const findingLabel = 'violation: ';
+
+const [maxTextLength, maxSignatureLength] = [400, 60];
+
+export class CampaignNews {
+  readonly #print: (text: string) => void;
+  /** By signature, the seed that showed it first. With several jobs, another trial may be recorded before that one. */
+  readonly #announced = new Map<string, number>();
+
+  constructor(print: (text: string) => void) {
+    this.#print = print;
+  }
+
+  get findings(): number {
+    return this.#announced.size;
+  }
+
+  /** The line's accepted violations must be marked. */
+  announce(line: TrialLine): void {
+    for (const { signature, sentence } of newViolationsOf(line)) {
+      if (this.#announced.has(signature)) continue;
+      this.#announced.set(signature, line.seed);
+      this.#say(line, findingLabel + sentence);
+    }
+  }
+
+  /** For a recorded trial. `fresh` are the violations that no trial before it had. */
+  confirm(line: TrialLine, fresh: readonly TrialViolation[]): void {
+    const { seed, run, repeats } = line;
+    for (const { sentence, accepted } of fresh)
+      if (accepted !== undefined) this.#say(line, `known violation: ${sentence}`);
+    const isFirst = ({ signature }: TrialViolation): boolean =>
+      this.#announced.get(signature) === seed || fresh.some((each) => each.signature === signature);
+    const names = newViolationsOf(line)
+      .filter(isFirst)
+      .map(({ signature }) => shortened(signature, maxSignatureLength));
+    const place = run === undefined ? '' : ` saved in ${run}`;
+    const rerun = repeats === undefined ? '' : repeats ? ' [reproducible]' : ' [the rerun differed]';
+    if (names.length > 0 && place + rerun !== '') this.#say(line, names.join(', ') + place + rerun);
+  }
+
+  /** Says why a recorded trial has no verdict, if it is a harness failure or the first with its reason. */
+  explain(line: TrialLine): void {
+    const { note, finding, run } = line;
+    const problem = note ?? (finding?.kind === 'harness' ? finding.summary : undefined);
+    if (problem !== undefined && (run !== undefined || finding !== undefined)) this.#say(line, problem);
+  }
+
+  #say(line: TrialLine, text: string): void {
+    this.#print(`${trialName(line)}: ${safeLine(shortened(text, maxTextLength))}`);
+  }
+}
