@@ -4,7 +4,7 @@
 import { mapConcurrently } from '../../core/workers/concurrently.ts';
 import type { Campaign } from './campaign.ts';
 import type { FuzzPlan } from './fuzz-plan.ts';
-import type { Deadline, ObserveTrial, PlannedTrial, TrialResult, TrialSource } from './fuzz-target.ts';
+import type { ObserveTrial, PlannedTrial, TrialResult, TrialSource } from './fuzz-target.ts';
 import { missingVerdict } from './trial-checklist.ts';
 import { newViolationsOf, type TrialLine, violationsOf } from './trial-line.ts';
 
@@ -13,7 +13,7 @@ export interface LoopHooks {
   readonly observe: ObserveTrial;
   /** Called when the time is up, before each trial. If it returns true, that trial starts nevertheless. */
   readonly needsMore?: () => boolean;
-  readonly deadline?: Deadline;
+  readonly deadline?: AbortSignal;
   /** Called at the end, if the time limit has left anything out. */
   readonly onTimeUp?: (left: LeftOut) => void;
   /** Marks the violations that the configuration accepts. */

@@ -59,26 +59,22 @@ export interface PlannedTrial {
 export interface TrialControl {
   /** Stops the trial at once. */
   readonly signal: AbortSignal;
-  readonly deadline?: Deadline | undefined;
+  /** The end of the campaign's time. It cuts off the trial, unless that is overdue. */
+  readonly deadline?: AbortSignal | undefined;
   readonly observer?: TrialObserver | undefined;
 }
 
 export interface TrialObserver {
   /** Gets a line whose violations will count, before any rerun. It may get them again. */
   readonly onChecked: (line: TrialLine) => void;
+  /** Called if the trial continues beyond a limit. */
+  readonly onOverdue: () => void;
 }
 
 export type TrialIdentity = Pick<PlannedTrial, 'seed' | 'opening'>;
 
 /** Call it when a trial starts, and dispose of the result when it ends. */
 export type ObserveTrial = (trial: TrialIdentity) => TrialObserver & Disposable;
-
-/** The end of the campaign's time. It cuts off a trial, unless that is overdue in its recovery. */
-export interface Deadline {
-  readonly signal: AbortSignal;
-  /** Called for a trial that runs to its end for that reason. */
-  readonly onOverdue: (seed: number) => void;
-}
 
 export interface TrialResult {
   readonly line: TrialLine;

@@ -1,5 +1,6 @@
 // Runs a fuzz campaign into its directory, for `faultline fuzz` and for a gate.
 
+import { trialName } from './trial-name.ts';
 import { CampaignNews } from './campaign-news.ts';
 import { safeLine } from '../../../reports/text/safe-text.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
@@ -91,6 +92,7 @@ export async function runCampaign(
   using progress = new CampaignProgress(status, () => ({ ...recorder.result(), findings: news.findings }));
   const observe: ObserveTrial = (trial) => ({
     ...progress.onStart(trial.seed),
+    onOverdue: () => status.print(`${trialName(trial)} has yet to finish its recovery, so it gets more time`),
     onChecked(line) {
       news.announce(withAcceptance(line, prepared));
       if (news.findings > 0) noteViolation();
@@ -170,10 +172,7 @@ function watchTime(clock: CampaignClock, standing: () => Standing, say: (text: s
   const timer = setInterval(() => clock.mustStop(standing()) && stop.abort(), 1_000).unref();
   let [isExtended, hasSaid] = [false, false];
   return {
-    deadline: {
-      signal: stop.signal,
-      onOverdue: (seed: number) => say(`seed ${seed} has yet to finish its recovery, so it gets more time`),
-    },
+    deadline: stop.signal,
     needsMore(this: void): boolean {
       isExtended = !stop.signal.aborted && clock.whyLonger(standing()) !== undefined;
       return isExtended;

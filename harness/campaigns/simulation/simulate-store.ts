@@ -52,6 +52,7 @@ export interface StoreSimulation
     | 'signal'
     | 'onLine'
     | 'onSpawn'
+    | 'onRunning'
     | 'isWarm'
     | 'recordsCoverage'
   > {
@@ -132,6 +133,9 @@ async function simulateOnce(simulation: StoreSimulation): Promise<RecordedSimula
     ...(trace !== undefined && { trace }),
     ...(simulation.inspection !== undefined && { inspection: simulation.inspection }),
     ...(onSpawn && { onSpawn }),
+    onRunning(locate) {
+      simulation.onRunning?.(locate);
+    },
     ...(simulation.isWarm && { isWarm: true }),
     ...(simulation.recordsCoverage && { recordsCoverage: true }),
     signal,

@@ -1,5 +1,6 @@
 // Starts Faultline inside the simulator, and copies its run directory out afterward.
 
+import { findBegunRun } from '../../run/run-directory/read-run.ts';
 import { chmod, mkdir, readdir, readFile, realpath, rename, rm, writeFile } from 'node:fs/promises';
 import { dirname, join, relative, resolve } from 'node:path';
 import { execa } from 'execa';
@@ -53,6 +54,8 @@ export interface Simulation {
   readonly onLine: (text: string) => void;
   /** Receives the simulator's process, and a function that kills it. */
   readonly onSpawn?: (pid: number, kill: () => void) => void;
+  /** Receives a function that returns where the run's files can be read at the moment, once there are any. */
+  readonly onRunning?: (locate: () => string | undefined) => void;
 }
 
 export interface EndedSimulation {
@@ -151,6 +154,12 @@ async function launchIn(root: string, simulation: Simulation): Promise<EndedSimu
     out: copied,
     summary: join(runDirectory, factsFile),
     onLine: (line: string) => simulation.onLine(mapPaths(line, reversed(view.mappings))),
+    onSpawn(pid: number, kill: () => void): void {
+      // Until the run ends, its files exist only in the simulator's mount namespace.
+      const inside = join(`/proc/${pid}/root`, root, 'controller/latest');
+      simulation.onRunning?.(() => findBegunRun([runDirectory, join(copied, 'latest'), inside]));
+      simulation.onSpawn?.(pid, kill);
+    },
   };
   const startedAtMs = Date.now();
   const key = JSON.stringify([flags, project, command.env, simulation.recordsCoverage]);

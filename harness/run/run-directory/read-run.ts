@@ -1,5 +1,6 @@
 // Reads a run from its directory, so that it can be checked again.
 
+import { join } from 'node:path';
 import { existsSync } from 'node:fs';
 import { readFile, stat } from 'node:fs/promises';
 import * as v from 'valibot';
@@ -172,6 +173,11 @@ const runSchema = v.object({
   notes: v.exactOptional(listOf<string>()),
   measures: v.exactOptional(v.custom<HarnessMeasures>((given) => typeof given === 'object')),
 });
+
+/** The first of these directories in which a run has begun. */
+export function findBegunRun(directories: readonly string[]): string | undefined {
+  return directories.find((directory) => existsSync(join(directory, 'run.json')));
+}
 
 /** Reads only the plan. Throws UsageError if this is not a run directory. */
 export async function readSavedPlan(path: string): Promise<PlanSummary> {

@@ -1,5 +1,7 @@
 // Runs trials in the simulator for Linux binaries, each within a CPU limit.
 
+import { type Stop, TrialStop } from './trial-stop.ts';
+import type { TrialControl } from '../fuzz-target.ts';
 import { join } from 'node:path';
 import { EnvironmentError, UsageError } from '../../../core/errors.ts';
 import { formatDurationMs } from '../../../plan/flags/duration.ts';
@@ -9,7 +11,7 @@ import { usageMessageIn } from '../../runner/usage-message.ts';
 import { CpuLimit } from '../../simulation/cpu-limit.ts';
 import { keepRerun, type Rerun, rerunCold } from '../../simulation/reruns.ts';
 import { areIdentical } from '../../simulation/run-difference.ts';
-import { changeRun } from '../../simulation/simulate-store.ts';
+import { changeRun, type StoreSimulation } from '../../simulation/simulate-store.ts';
 import { WarmRuns, type WarmSimulation } from '../../simulation/warm-runs.ts';
 import { parseCoverage } from '../coverage/function-coverage.ts';
 import type { FuzzPlan } from '../fuzz-plan.ts';
@@ -20,9 +22,7 @@ import {
   type Execution,
   type Repetition,
   type TrialExecutor,
-  type TrialLimits,
   TrialStopped,
-  timeWasUp,
 } from './store-trial.ts';
 
 /** Until a trial needs a cold rerun anyway, this many may go without one. */
@@ -31,13 +31,22 @@ const maxUncheckedTrials = 20;
 const minCheckMs = 30_000;
 
 /** What a trial's run shares with its reruns. */
-interface Circumstances extends Pick<Execution, 'stopped'> {
-  readonly cpuLeftMs: number;
-  /** Makes the cold rerun that a reused controller calls for, if it does. */
-  readonly verify?: () => Promise<Rerun | undefined>;
-  /** Absent if there must be no further rerun. */
-  readonly runAgain?: () => Promise<Rerun | undefined>;
+interface Circumstances {
+  readonly simulation: StoreSimulation;
+  readonly scratch: string;
+  readonly control: TrialControl;
+  readonly maxCpuMs: number;
 }
+
+interface Limited<Recorded> {
+  readonly recorded: Recorded;
+  readonly stopped: Stop | undefined;
+  readonly usedMs: number;
+  /** What the CPU limit has left. */
+  readonly leftMs: number;
+}
+
+type TrialRun = Limited<Rerun & WarmSimulation>;
 
 export class SimulatedTrials implements TrialExecutor {
   readonly #maxCpuMs: number | undefined;
@@ -57,69 +66,44 @@ export class SimulatedTrials implements TrialExecutor {
     { seed }: TrialConfig,
     plan: TestPlan,
     scratch: string,
-    { signal, deadline, isExtended }: TrialLimits,
+    control: TrialControl,
   ): Promise<Execution> {
-    const ordinaryCpuMs =
+    const maxCpuMs =
       this.#maxCpuMs ??
       (seed === firstSeed
         ? probeCpuLimitMs(this.#campaignMs)
         : trialCpuLimitMs(this.#finishedCpuMs, plan.summary.timeLimitMs));
-    const maxCpuMs = ordinaryCpuMs * (isExtended ? overdueCpuFactor : 1);
     let lastLine = '';
     let usageMessage: string | undefined;
     const simulation = {
       plan: plan.summary,
       directory: process.cwd(),
+      out: scratch,
+      recordsCoverage: true,
+      signal: control.signal,
       onLine(line: string): void {
         lastLine = line;
         usageMessage = usageMessageIn(line) ?? usageMessage;
       },
     };
-    using limit = new CpuLimit(maxCpuMs);
-    const limits = AbortSignal.any([limit.signal, ...(deadline ? [deadline.signal] : [])]);
-    const whyStopped = (): string =>
-      limit.signal.aborted
-        ? `stopped at the CPU limit of ${formatDurationMs(maxCpuMs)}; raise it with --trial-cpu`
-        : timeWasUp;
-    const recorded = await this.#warm
-      .simulate(scratch, {
-        ...simulation,
-        out: scratch,
-        recordsCoverage: true,
-        signal: AbortSignal.any([signal, limits]),
-        onSpawn: limit.watch,
-      })
-      .catch((error: unknown) => {
-        throw error instanceof EnvironmentError && deadline?.signal.aborted
-          ? new TrialStopped(whyStopped())
-          : error;
-      });
+    const circumstances = { simulation, scratch, control, maxCpuMs };
+    const run = await withinLimits(circumstances, (limited) => this.#warm.simulate(scratch, limited));
+    const { recorded, stopped, usedMs } = run;
     const { folder, exitCode } = recorded;
     if (exitCode === exitCodes.usage) throw new UsageError(usageMessage ?? lastLine);
-    const isOverLimit = limits.aborted;
-    const usedMs = limit.usedMs();
     // The opening's trials are shorter than those that the limit is for.
     const isTypical = !isOpeningSeed(seed) || this.#finishedCpuMs.length === 0;
-    if (!isOverLimit && isTypical) this.#finishedCpuMs.push(usedMs);
-    const stopped = whyStopped();
-    if (folder === undefined && isOverLimit) throw new TrialStopped(stopped);
+    if (stopped === undefined && isTypical) this.#finishedCpuMs.push(usedMs);
+    if (folder === undefined && stopped !== undefined) throw new TrialStopped(stopped.reason);
     if (folder === undefined)
       throw new EnvironmentError(lastLine || `the simulation exited with code ${exitCode}`);
-    const again = { ...simulation, signal, out: join(scratch, 'again'), isRepetition: true };
-    return this.#executionOf(
-      { ...recorded, folder },
-      {
-        verify: async () => recorded.rerun?.({ ...simulation, signal, out: scratch, recordsCoverage: true }),
-        cpuLeftMs: Math.min(maxCpuMs - usedMs, this.#maxCpuMs ?? Math.max(minCheckMs, usedMs)),
-        ...(isOverLimit && { stopped }),
-        ...(!limit.signal.aborted && { runAgain: () => rerunCold(scratch, again) }),
-      },
-    );
+    return this.#executionOf({ ...run, recorded: { ...recorded, folder } }, circumstances);
   }
 
-  #executionOf(recorded: Rerun & WarmSimulation, circumstances: Circumstances): Execution {
+  /** Without `circumstances`, the run is not repeated. */
+  #executionOf(run: TrialRun, circumstances: Circumstances | undefined): Execution {
+    const { recorded, stopped, usedMs, leftMs } = run;
     const { folder: directory, exitCode, facts, coverage, programs } = recorded;
-    const { cpuLeftMs, stopped } = circumstances;
     return {
       directory,
       isValid: exitCode === exitCodes.valid,
@@ -127,27 +111,25 @@ export class SimulatedTrials implements TrialExecutor {
       digest: facts?.hash ?? '',
       simulatedMs: facts?.simulatedMs ?? 0,
       events: facts?.calls ?? 0,
-      cpuLeftMs,
+      cpuLeftMs: Math.min(leftMs, this.#maxCpuMs ?? Math.max(minCheckMs, usedMs)),
       ...(facts && { checkpoints: facts.checkpoints }),
       ...(facts?.diskCalls && { diskCalls: facts.diskCalls }),
       ...(stopped === undefined ? programs && { programs } : { stopped }),
       ...(coverage !== undefined && { functions: parseCoverage(coverage) }),
-      repeat: (signatures) => this.#repeat(recorded, signatures, circumstances),
+      ...(circumstances && { repeat: (signatures) => this.#repeat(run, signatures, circumstances) }),
     };
   }
 
-  async #repeat(
-    recorded: Rerun & WarmSimulation,
-    signatures: readonly string[],
-    { verify, runAgain, ...limits }: Circumstances,
-  ): Promise<Repetition> {
+  async #repeat(run: TrialRun, signatures: readonly string[], circumstances: Circumstances): Promise<Repetition> {
+    const { recorded } = run;
     const isNew = signatures.some((signature) => !this.#repeated.has(signature));
     const isWhole = recorded.facts?.signaled === false;
-    const rerun = (await verify?.()) ?? (isNew && isWhole ? await runAgain?.() : undefined);
+    const again = await (isNew && isWhole ? confirm : verify)(run, circumstances);
+    const rerun = again.recorded;
     if (rerun === undefined) return {};
     // Only a reused controller explains a difference, so only then is the rerun repeated in turn.
     const isCold = recorded.wasWarm === undefined;
-    const execution = this.#executionOf(rerun, { ...limits, ...(!isCold && runAgain && { runAgain }) });
+    const execution = this.#executionOf({ ...again, recorded: rerun }, isCold ? undefined : circumstances);
     if (!isWhole || rerun.facts?.signaled !== false) return { rerun: execution };
     if (await areIdentical(recorded.folder, rerun.folder)) {
       await recorded.saveCalls();
@@ -162,5 +144,37 @@ export class SimulatedTrials implements TrialExecutor {
 
   [Symbol.asyncDispose](): Promise<void> {
     return this.#warm[Symbol.asyncDispose]();
+  }
+}
+
+/** Repeats a new finding, whatever the limits. */
+async function confirm(run: TrialRun, { simulation, scratch }: Circumstances): Promise<Limited<Rerun | undefined>> {
+  const repetition = { ...simulation, out: join(scratch, 'again'), recordsCoverage: false, isRepetition: true };
+  return { ...run, recorded: await (run.recorded.rerun?.(simulation) ?? rerunCold(scratch, repetition)) };
+}
+
+/** Repeats any other run only if its reused controller calls for that. */
+async function verify(run: TrialRun, circumstances: Circumstances): Promise<Limited<Rerun | undefined>> {
+  const { rerun } = run.recorded;
+  return rerun === undefined ? { ...run, recorded: undefined } : withinLimits(circumstances, rerun);
+}
+
+async function withinLimits<Recorded>(
+  { simulation, control, maxCpuMs }: Circumstances,
+  simulate: (simulation: StoreSimulation) => Promise<Recorded>,
+): Promise<Limited<Recorded>> {
+  using stop = new TrialStop(control);
+  using limit = new CpuLimit(maxCpuMs, async (limitMs) => {
+    const reason = `stopped at the CPU limit of ${formatDurationMs(limitMs)}; raise it with --trial-cpu`;
+    if (limitMs > maxCpuMs) stop.now(reason);
+    else await stop.unlessOverdue(reason);
+    return stop.signal.aborted ? undefined : overdueCpuFactor * maxCpuMs;
+  });
+  try {
+    const recorded = await simulate({ ...simulation, signal: stop.signal, onSpawn: limit.watch, onRunning: stop.follow });
+    const usedMs = limit.usedMs();
+    return { recorded, stopped: stop.stopped, usedMs, leftMs: limit.limitMs - usedMs };
+  } catch (error) {
+    throw error instanceof EnvironmentError && stop.stopped ? new TrialStopped(stop.stopped.reason) : error;
   }
 }

@@ -30,29 +30,19 @@ import {
 import { settingsOf } from '../../runner/expected-violations.ts';
 import { copyRun } from '../campaign-directory.ts';
 import type { FunctionCoverage } from '../coverage/function-coverage.ts';
-import type { Deadline, FinishedTrial, TrialControl } from '../fuzz-target.ts';
+import type { FinishedTrial, TrialControl } from '../fuzz-target.ts';
 import { missingVerdict, ownItems } from '../trial-checklist.ts';
 import { missingVerdictOf, type TrialLine } from '../trial-line.ts';
 import { type CheckedTrial, checkTrial } from './check-trial.ts';
-import { isOverdue } from './overdue.ts';
+import { type Stop, timeWasUp } from './trial-stop.ts';
 import type { TrialConfig } from './search-space.ts';
-import { trialChecklist, unusedFaultsOf } from './trial-coverage.ts';
+import { isStalledAt, trialChecklist, unusedFaultsOf } from './trial-coverage.ts';
 
 /** Runs the tests of trials, in the simulator or in worker processes. */
 export interface TrialExecutor extends AsyncDisposable {
   /** Writes below `scratch`. Throws UsageError for an error in the adapter, and EnvironmentError if the test left no run. */
-  run(config: TrialConfig, plan: TestPlan, scratch: string, limits: TrialLimits): Promise<Execution>;
+  run(config: TrialConfig, plan: TestPlan, scratch: string, control: TrialControl): Promise<Execution>;
 }
-
-export interface TrialLimits {
-  /** Stops the test at once. */
-  readonly signal: AbortSignal;
-  readonly deadline?: Deadline;
-  /** The test was overdue when a limit stopped it, and now runs again. */
-  readonly isExtended?: true;
-}
-
-export const timeWasUp = "stopped when the campaign's time was up";
 
 /** The executor stopped the test before it had recorded anything. */
 export class TrialStopped extends EnvironmentError {}
@@ -73,7 +63,7 @@ export interface Execution extends Pick<TrialLine, 'digest' | 'simulatedMs' | 'e
   /** How many system calls the nodes had made by each second. Only the simulator knows. */
   readonly checkpoints?: readonly { readonly ms: number; readonly calls: number }[];
   /** Why the executor stopped the test. */
-  readonly stopped?: string;
+  readonly stopped?: Stop;
   /** Compares a run that is not valid with a rerun, if it has one or if one of these new violations needs one. */
   readonly repeat?: (signatures: readonly string[]) => Promise<Repetition>;
 }
@@ -87,9 +77,9 @@ export interface Repetition {
 
 export interface StoreTrial
   extends FinishedTrial,
-    Pick<Execution, 'diskCalls' | 'checkpoints' | 'programs' | 'stopped'> {
-  /** A limit stopped it while it was overdue in its recovery. */
-  readonly wasOverdue?: boolean;
+    Pick<Execution, 'diskCalls' | 'checkpoints' | 'programs'> {
+  /** The deadline stopped it, and it was not stalled. */
+  readonly isOutOfTime?: boolean;
   /** Why the trial is a harness failure, if it left a run. */
   readonly problem?: HarnessProblem;
   /** It or a rerun has a violation that its config does not continue after. */
@@ -106,7 +96,6 @@ interface Context extends TrialControl {
   readonly corpus: string;
 }
 
-/** A trial that a limit has stopped while it was overdue runs again, without the deadline and with more CPU time. */
 export async function runStoreTrial(
   config: TrialConfig,
   executor: TrialExecutor,
@@ -114,14 +103,9 @@ export async function runStoreTrial(
   control: TrialControl,
 ): Promise<StoreTrial> {
   const { plan } = await planConfig(config);
-  const { signal, deadline } = control;
-  const context = { ...control, config, plan, corpus };
-  const trial = await runOnce(executor, context, { signal, ...defined({ deadline }) });
-  if (trial.hasNewViolation === true || signal.aborted) return trial;
-  if (trial.wasOverdue !== true) return trial.stopped === timeWasUp ? asCutOff(trial) : trial;
-  deadline?.onOverdue(config.seed);
-  await trial[Symbol.asyncDispose]();
-  return runOnce(executor, context, { signal, isExtended: true });
+  const trial = await runInScratch(executor, { ...control, config, plan, corpus });
+  const isKept = trial.hasNewViolation === true || control.signal.aborted;
+  return trial.isOutOfTime === true && !isKept ? asCutOff(trial) : trial;
 }
 
 /** It shows nothing, and leaves nothing open. What the store did in it is still listed. */
@@ -136,12 +120,12 @@ function asCutOff(trial: StoreTrial): StoreTrial {
   };
 }
 
-async function runOnce(executor: TrialExecutor, context: Context, limits: TrialLimits): Promise<StoreTrial> {
+async function runInScratch(executor: TrialExecutor, context: Context): Promise<StoreTrial> {
   const { config, plan } = context;
   const scratch = await mkdtemp(join(tmpdir(), 'faultline-fuzz-'));
   const removal = { [Symbol.asyncDispose]: () => rm(scratch, { recursive: true, force: true }) };
   try {
-    return { ...(await trialOf(await executor.run(config, plan, scratch, limits), context)), ...removal };
+    return { ...(await trialOf(await executor.run(config, plan, scratch, context), context)), ...removal };
   } catch (error) {
     await removal[Symbol.asyncDispose]();
     if (!(error instanceof EnvironmentError)) throw error;
@@ -151,7 +135,7 @@ async function runOnce(executor: TrialExecutor, context: Context, limits: TrialL
         : { isUnknown: false, finding: { kind: 'harness', summary: error.message } as const };
     return {
       line: { ...drawnOf(context), digest: '', simulatedMs: 0, events: 0, ...outcome },
-      ...defined({ stopped: outcome.note }),
+      isOutOfTime: outcome.note === timeWasUp,
       ...removal,
     };
   }
@@ -211,7 +195,7 @@ async function trialOf(
   const { stopped } = execution;
   return {
     line: { ...line, ...outcomeOf(run, execution, repeats) },
-    ...(stopped !== undefined && { stopped, wasOverdue: isOverdue(run) }),
+    isOutOfTime: stopped?.reason === timeWasUp && !isStalledAt(stopped, run),
     reruns: reruns.filter((each) => each.line.finding?.kind === 'violation'),
     hasNewViolation: newSignatures.length > 0 || again?.hasNewViolation === true,
     ...(run.verdict.conclusion === 'harness-failure' && defined({ problem: run.problems[0] })),
@@ -244,7 +228,7 @@ function outcomeOf(run: TestRun, { stopped }: Execution, repeats: boolean | unde
     return {
       ...shown,
       isUnknown: true,
-      ...(stopped === undefined ? missingVerdictOf(run) : { note: openDetails(checklist)[0] ?? stopped }),
+      ...(stopped === undefined ? missingVerdictOf(run) : { note: openDetails(checklist)[0] ?? stopped.reason }),
     };
   const violations = onePerSignature(violationsOf(run.result));
   const remark = repeats === undefined ? 'not repeated' : repeats ? 'repeats' : 'the rerun differed';

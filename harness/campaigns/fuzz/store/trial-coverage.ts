@@ -1,5 +1,6 @@
 // What a trial's line records of its run's checklist.
 
+import type { Stop } from './trial-stop.ts';
 import { type Checklist, notShown } from '../../../../checkers/checklist.ts';
 import { faultCoverage } from '../../../../checkers/coverage/fault-coverage.ts';
 import type { TestRun } from '../../../run/finished-run.ts';
@@ -9,19 +10,23 @@ import { isLongOverdue } from './overdue.ts';
 import { faultOf } from './search-space.ts';
 
 /** `stopped` says why the campaign stopped the trial. That neither interrupts the campaign nor counts as a harness failure. */
-export function trialChecklist(run: TestRun, stopped: string | undefined): Checklist {
+export function trialChecklist(run: TestRun, stopped: Stop | undefined): Checklist {
   const { checklist = [] } = run.verdict;
   const isComplete = checklist.some(({ name, status }) => name === completionGoal.name && status === 'met');
   if (stopped === undefined || isComplete) return checklist;
   const others = checklist.filter(({ kind, status }) => status === 'violated' || kind !== 'run');
-  const isOnlyStall = isLongOverdue(run) && !others.some(({ obstacle }) => obstacle === 'stall');
+  const isOnlyStall = isStalledAt(stopped, run) && !others.some(({ obstacle }) => obstacle === 'stall');
   const completion = isOnlyStall
-    ? notShown(completionGoal, `the trial was overdue in its recovery when it was ${stopped}`, 'stall')
-    : notShown(completionGoal, stopped);
+    ? notShown(completionGoal, `the trial was overdue in its recovery when it was ${stopped.reason}`, 'stall')
+    : notShown(completionGoal, stopped.reason);
   // A stall is why the trial took so long, so it comes first.
   return [completion, ...others].toSorted(
     (a, b) => Number(b.obstacle === 'stall') - Number(a.obstacle === 'stall'),
   );
+}
+
+export function isStalledAt({ wasHealthy }: Stop, run: TestRun): boolean {
+  return !wasHealthy && isLongOverdue(run);
 }
 
 /** The faults that did not reach anything that the workload uses, whatever targets the trial drew for them. */

@@ -1,22 +1,19 @@
 // Runs trials as a gate runs its tests, each in a worker process. This is how trials run in real time.
 
-import { addAbortListener } from 'node:events';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { EnvironmentError, UsageError } from '../../../core/errors.ts';
 import { toArgv } from '../../../plan/flags/config-command.ts';
-import { readSavedRun } from '../../../run/run-directory/read-run.ts';
+import { findBegunRun } from '../../../run/run-directory/read-run.ts';
 import type { TestPlan } from '../../../run/test-plan.ts';
 import { TestRunner } from '../../runner/test-runner.ts';
-import type { Deadline } from '../fuzz-target.ts';
-import { isOverdue } from './overdue.ts';
+import type { TrialControl } from '../fuzz-target.ts';
+import { TrialStop } from './trial-stop.ts';
 import type { TrialConfig } from './search-space.ts';
 import {
   type Execution,
   type TrialExecutor,
-  type TrialLimits,
   TrialStopped,
-  timeWasUp,
 } from './store-trial.ts';
 
 export class WorkerTrials implements TrialExecutor {
@@ -28,7 +25,7 @@ export class WorkerTrials implements TrialExecutor {
     config: TrialConfig,
     { summary }: TestPlan,
     scratch: string,
-    limits: TrialLimits,
+    control: TrialControl,
   ): Promise<Execution> {
     // The name is short, because node data lives below it, and the path of a Unix socket is limited to 107 bytes.
     const test = {
@@ -37,15 +34,17 @@ export class WorkerTrials implements TrialExecutor {
       environment: summary.environment,
       words: toArgv(config),
     };
-    using cutOff = cutOffUnlessOverdue(join(scratch, test.name, 'latest'), config.seed, limits.deadline);
-    const signal = AbortSignal.any([limits.signal, cutOff.signal]);
+    const latest = join(scratch, test.name, 'latest');
+    using stop = new TrialStop(control);
+    stop.follow(() => findBegunRun([latest]));
+    const { signal } = stop;
     let attempt = await this.#runner.run(test, scratch, signal, this.onNote);
     // In real time a harness failure can be bad luck, such as a port that was taken.
     if (attempt.conclusion === 'harness-failure' && attempt.usageError === undefined && !signal.aborted)
       attempt = await this.#runner.run(test, scratch, signal);
     if (attempt.usageError !== undefined) throw new UsageError(attempt.usageError);
     if (attempt.folder === undefined) {
-      if (cutOff.signal.aborted) throw new TrialStopped(timeWasUp);
+      if (stop.stopped) throw new TrialStopped(stop.stopped.reason);
       const output = await readFile(join(scratch, test.name, 'output.txt'), 'utf8').catch(() => '');
       throw new EnvironmentError(output.trim().split('\n').at(-1) || attempt.sentence);
     }
@@ -54,7 +53,7 @@ export class WorkerTrials implements TrialExecutor {
       directory,
       isValid: attempt.conclusion === 'valid',
       isInvalid: attempt.conclusion === 'violation',
-      ...(cutOff.signal.aborted && { stopped: timeWasUp }),
+      ...(stop.stopped && { stopped: stop.stopped }),
       digest: '',
       simulatedMs: 0,
       events: 0,
@@ -64,20 +63,4 @@ export class WorkerTrials implements TrialExecutor {
   [Symbol.asyncDispose](): Promise<void> {
     return this.#runner[Symbol.asyncDispose]();
   }
-}
-
-/** A stall in real time may not recur, so the run's history is read before it is stopped. */
-function cutOffUnlessOverdue(
-  directory: string,
-  seed: number,
-  deadline: Deadline | undefined,
-): Disposable & { readonly signal: AbortSignal } {
-  const cutOff = new AbortController();
-  const decide = async (): Promise<void> => {
-    // A test that is still starting has no run.
-    if (await readSavedRun(directory).then(isOverdue, () => false)) deadline?.onOverdue(seed);
-    else cutOff.abort();
-  };
-  const listener = deadline && addAbortListener(deadline.signal, () => void decide());
-  return { signal: cutOff.signal, [Symbol.dispose]: () => listener?.[Symbol.dispose]() };
 }

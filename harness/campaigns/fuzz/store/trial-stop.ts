@@ -1,0 +1,58 @@
+// Stops a running trial at a limit, unless its history so far shows that it is overdue. Reading that does not change the run.
+
+import { addAbortListener } from 'node:events';
+import { readSavedRun } from '../../../run/run-directory/read-run.ts';
+import type { TrialControl } from '../fuzz-target.ts';
+import { isOverdue } from './overdue.ts';
+
+export const timeWasUp = "stopped when the campaign's time was up";
+
+export interface Stop {
+  readonly reason: string;
+  /** The trial was not overdue at its limit. It may look so by the time that it has stopped. */
+  readonly wasHealthy: boolean;
+}
+
+export class TrialStop implements Disposable {
+  /** Aborts at a limit, and when the campaign ends. */
+  readonly signal: AbortSignal;
+  /** Set once a limit has stopped the trial. */
+  stopped: Stop | undefined;
+  readonly #limit = new AbortController();
+  readonly #observer: TrialControl['observer'];
+  readonly #listener: Disposable | undefined;
+  #locate = (): string | undefined => undefined;
+  #state: 'running' | 'overdue' | 'ended' = 'running';
+
+  constructor({ signal, deadline, observer }: TrialControl) {
+    this.signal = AbortSignal.any([signal, this.#limit.signal]);
+    this.#observer = observer;
+    this.#listener = deadline && addAbortListener(deadline, () => void this.unlessOverdue(timeWasUp));
+  }
+
+  /** `locate` returns the run's directory, or undefined while the test is starting. */
+  readonly follow = (locate: () => string | undefined): void => {
+    this.#locate = locate;
+  };
+
+  /** A trial that was overdue at one limit passes the others too. */
+  async unlessOverdue(reason: string): Promise<void> {
+    const directory = this.#locate();
+    // A run that cannot be read has just ended, and is being moved.
+    const continues = directory !== undefined && (await readSavedRun(directory).then(isOverdue, () => true));
+    if (this.#state !== 'running' || this.signal.aborted) return;
+    if (!continues) return this.now(reason, directory !== undefined);
+    this.#state = 'overdue';
+    this.#observer?.onOverdue();
+  }
+
+  now(reason: string, wasHealthy = false): void {
+    this.stopped ??= { reason, wasHealthy };
+    this.#limit.abort();
+  }
+
+  [Symbol.dispose](): void {
+    this.#state = 'ended';
+    this.#listener?.[Symbol.dispose]();
+  }
+}
