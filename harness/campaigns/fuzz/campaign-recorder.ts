@@ -1,5 +1,6 @@
 // Keeps a running campaign's directory and the corpus up to date, so that nothing is lost if the campaign is killed.
 
+import { trialName } from './trial-name.ts';
 import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -29,6 +30,7 @@ export class CampaignRecorder {
   readonly #begunMs = performance.now();
   readonly #tally = new Tally();
   readonly #nameRun = runNamer();
+  readonly #notes: string[] = [];
   readonly #runs = new Set<string>();
   /** By signature: what the corpus has of it. */
   readonly #saved = new Map<string, { trials: number; readonly causes: Set<string> }>();
@@ -74,6 +76,14 @@ export class CampaignRecorder {
     return { line, fresh };
   }
 
+  /** Saves and names the run of a trial that does not count. */
+  async keepInterrupted({ line, saveRun }: TrialResult): Promise<void> {
+    if (saveRun === undefined) return;
+    const directory = join(this.#directory, this.#nameRun(line.seed));
+    await saveRun(directory);
+    this.#notes.push(`${trialName(line)} was interrupted; its run is in ${directory}`);
+  }
+
   /** The result so far. */
   result(ended?: Campaign['ended']): Campaign {
     const omissions = [...(this.#target.omissions ?? []), ...this.omissions];
@@ -88,7 +98,7 @@ export class CampaignRecorder {
         usageError: this.usageError,
       }),
       missing: [],
-      notes: [...this.#target.notes],
+      notes: [...this.#target.notes, ...this.#notes],
       ...(omissions.length > 0 && { omissions }),
       elapsedMs: this.#elapsedMs,
       ...this.#tally.totals(this.#plan.space),

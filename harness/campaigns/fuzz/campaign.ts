@@ -90,7 +90,7 @@ export const campaignShape = v.object({
   startedAt: v.string(),
   plan: campaignPlanShape,
   /** Absent while the campaign runs, and if it was killed. */
-  ended: optional(v.picklist(['finished', 'failure', 'interrupted', 'cannot-start'])),
+  ended: optional(v.picklist(['finished', 'failure', 'interrupted', 'cannot-start', 'never-valid'])),
   /** The error in the adapter that stopped it. */
   usageError: optional(v.string()),
   verdict: v.object({
@@ -186,6 +186,7 @@ function endingItem({ ended, usageError, trials }: Counted): ChecklistItem {
   if (ended === undefined)
     return notShown(goal, 'the campaign did not finish (it was killed, or is still running)');
   if (ended === 'cannot-start') return notShown(goal, 'no trial could run', 'harness-failure');
+  if (ended === 'never-valid') return notShown(goal, 'stopped, because a check could not read the store');
   return ended === 'interrupted'
     ? notShown(goal, 'stopped early', ended)
     : met(goal, 'the campaign finished', { count: trials, unit: 'runs' });
@@ -217,9 +218,11 @@ function claimOf(campaign: Counted, checklist: Checklist): string {
   const { trials, findings, ended, usageError } = campaign;
   if (usageError !== undefined && trials === 0) return usageError;
   if (ended === 'cannot-start') {
-    const cause = campaign.withoutVerdict[0]?.example ?? findings[0]?.first;
-    return `${trials === 1 ? 'no trial' : `none of the first ${trials} trials`} could run: ${cause?.sentence}`;
+    const first = campaign.withoutVerdict[0]?.example ?? findings[0]?.first;
+    return `${trials === 1 ? 'no trial' : `none of the first ${trials} trials`} could run: ${first?.sentence}`;
   }
+  const cause = conclusionOf(checklist) === 'unknown' ? commonCause(campaign) : undefined;
+  if (ended === 'never-valid' && cause !== undefined) return `no trial can be valid: ${cause}`;
   const found = groupFindings(newFindings(campaign)).length;
   const known = groupFindings(findings).length - found;
   const noun = known === 0 ? 'finding' : 'new finding';
@@ -239,6 +242,11 @@ function claimOf(campaign: Counted, checklist: Checklist): string {
   ].join('; ');
 }
 
+/** Why no trial has a verdict, if that is the same for all. */
+function commonCause({ trials, withoutVerdict: [first] }: Counted): string | undefined {
+  return first?.trials === trials ? first.example.sentence : undefined;
+}
+
 const maxShortcomings = 4;
 
 /** Why a campaign without findings is not valid. The report has the whole list. */
@@ -250,8 +258,10 @@ function shortcomings(campaign: Counted, checklist: Checklist): readonly string[
       ({ kind, obstacle }) => decidedTrials(campaign) > 0 || kind === 'run' || obstacle !== undefined,
     ),
   );
+  const cause = commonCause(campaign);
+  const causes = cause === undefined || open.some((detail) => detail.includes(cause)) ? [] : [`cause: ${cause}`];
   const more = open.length - maxShortcomings;
-  return more > 0 ? [...open.slice(0, maxShortcomings), `${plural(more, 'more item')} not shown`] : open;
+  return more > 0 ? [...open.slice(0, maxShortcomings), `${plural(more, 'more item')} not shown`] : [...open, ...causes];
 }
 
 export function newFindings({ findings }: Pick<Campaign, 'findings'>): readonly CampaignFinding[] {

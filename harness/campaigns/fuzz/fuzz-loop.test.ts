@@ -24,6 +24,7 @@ type Options = Partial<Parameters<typeof fuzz>[1]> & {
   readonly opening?: readonly number[];
   readonly unopened?: readonly string[];
   readonly didNotStart?: boolean;
+  readonly isNeverValid?: boolean;
 };
 
 /** By default, the seeds 1 to 8. Even seeds finish before the odd seed ahead of them. */
@@ -36,6 +37,7 @@ async function campaign(
     opening = [],
     unopened = [],
     didNotStart = false,
+    isNeverValid = false,
     ...changes
   }: Options = {},
 ) {
@@ -43,6 +45,7 @@ async function campaign(
   const lines: TrialLine[] = [];
   const fromCorpus: number[] = [];
   const timeUps: LeftOut[] = [];
+  const unfinished: number[] = [];
   const checked: number[] = [];
   const started: number[] = [];
   const draw = (seed: number): PlannedTrial => ({
@@ -69,6 +72,7 @@ async function campaign(
       corpus: corpus.map(draw),
       draw,
       didNotStart,
+      isNeverValid: () => isNeverValid,
       opening: opening.map(draw),
       unopened,
       ...(first !== undefined && { first: draw(first) }),
@@ -78,6 +82,7 @@ async function campaign(
       signal: interruption.signal,
       observe: () => ({ ...unobserved, onChecked: ({ seed }) => void checked.push(seed) }),
       withAcceptance: (line) => line,
+      onInterrupted: async ({ line }) => void unfinished.push(line.seed),
       onTimeUp: (left) => void timeUps.push(left),
       async record(_, line, isFromCorpus) {
         lines.push(line);
@@ -85,7 +90,7 @@ async function campaign(
       },
     },
   );
-  return { ended, lines, fromCorpus, started, checked, left: timeUps[0], seeds: lines.map(({ seed }) => seed) };
+  return { ended, lines, fromCorpus, started, checked, unfinished, left: timeUps[0], seeds: lines.map(({ seed }) => seed) };
 }
 
 describe('the fuzz loop', () => {
@@ -130,6 +135,7 @@ describe('the fuzz loop', () => {
     expect(await campaign(only([1, 3], broken), { interruptAt: 3 })).toMatchObject({
       ended: 'interrupted',
       seeds: [2],
+      unfinished: [1, 3],
     });
     const { seeds, lines } = await campaign(only([3], violation), { interruptAt: 3 });
     expect(seeds).toEqual([1, 2, 3]);
@@ -178,6 +184,11 @@ describe('the opening', () => {
     expect(seeds).toEqual([0, 102, 9, 101, 1, 2, 3]);
     expect(fromCorpus).toEqual([0, 102, 9]);
     expect(lines.at(-1)?.totalTrials).toBe(7);
+  });
+
+  it('is left out if no trial can be valid, unlike the corpus', async () => {
+    const { ended, started } = await campaign(validTrial, { ...opened, corpus: [9], isNeverValid: true });
+    expect([ended, started]).toEqual(['never-valid', [0, 9]]);
   });
 
   it('waits for the seeds that draw a named fault which it lacks', async () => {

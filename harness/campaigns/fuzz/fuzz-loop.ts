@@ -1,6 +1,7 @@
 // Runs the corpus, the opening and then one trial for each seed, until the seeds or the time are used up. Trials are reported in the
 // order in which they were drawn.
 
+import { FailedStarts } from './failed-starts.ts';
 import { mapConcurrently } from '../../core/workers/concurrently.ts';
 import type { Campaign } from './campaign.ts';
 import type { FuzzPlan } from './fuzz-plan.ts';
@@ -20,6 +21,8 @@ export interface LoopHooks {
   readonly withAcceptance: (line: TrialLine) => TrialLine;
   /** Called in order, for each trial that counts. */
   readonly record: (trial: TrialResult, line: TrialLine, isFromCorpus: boolean) => Promise<void>;
+  /** Called for a trial that `signal` stopped before it had a verdict. It does not count. */
+  readonly onInterrupted?: (trial: TrialResult) => Promise<void>;
 }
 
 /** What the time limit leaves out. */
@@ -40,23 +43,8 @@ interface Scheduled {
   readonly isDrawn?: true;
 }
 
-/** If this many first trials all fail in the harness, the rest would too. After a first trial that did not start, one is enough. */
-const maxInitialFailures = 3;
-/** A store that crashes during startup in this many drawn trials, and never starts, has a wrong command rather than a bug. */
-const maxInitialCrashes = 8;
-
 /** Enough to draw each named fault, unless only a larger cluster has its target. */
 const maxEarlySeeds = 12;
-
-const zeroCounts = {
-  skipped: 0,
-  started: 0,
-  recorded: 0,
-  failures: 0,
-  startupCrashes: 0,
-  working: 0,
-  reruns: 0,
-};
 
 type Ending = NonNullable<Campaign['ended']>;
 
@@ -68,16 +56,16 @@ function newSignatures(line: TrialLine): readonly string[] {
 export async function fuzz(
   source: TrialSource,
   plan: LoopPlan,
-  { signal, observe, needsMore, deadline, onTimeUp, withAcceptance, record }: LoopHooks,
+  { signal, observe, needsMore, deadline, onTimeUp, withAcceptance, record, onInterrupted }: LoopHooks,
 ): Promise<Ending> {
   const lastStartMs = performance.now() + plan.timeLimitMs;
   const enough = new AbortController();
   const stop = AbortSignal.any([signal, enough.signal]);
-  const counts = { ...zeroCounts };
-  const maxFailures = source.didNotStart === true ? 1 : maxInitialFailures;
+  const counts = { skipped: 0, started: 0, recorded: 0, reruns: 0 };
+  const starts = new FailedStarts(source.didNotStart === true);
   const errors: unknown[] = [];
   const found = new Set<string>();
-  let isExhausted = false;
+  let [isExhausted, hasGivenUp] = [false, false];
   /** A trial that ends the campaign has finished. Saving it takes seconds, in which no other should start. */
   let isDecided = false;
   const endsCampaign = (line: TrialLine): boolean =>
@@ -89,6 +77,9 @@ export async function fuzz(
     for (const scheduled of schedule(source, plan, head, nextSeed)) {
       const hasEnded = scheduled.trial === source.first;
       if ((stop.aborted || isDecided) && !hasEnded) return;
+      // A saved finding must still get its chance to fail.
+      hasGivenUp = !hasEnded && !scheduled.isFromCorpus && source.isNeverValid?.() === true;
+      if (hasGivenUp) return;
       if (scheduled.trial.isNeeded?.() === false) {
         counts.skipped++;
         continue;
@@ -121,11 +112,8 @@ export async function fuzz(
   };
   const count = (line: TrialLine, isFromCorpus: boolean): void => {
     for (const signature of newSignatures(line)) found.add(signature);
-    if (line.finding?.kind === 'harness') counts.failures++;
-    else if (line.crashedAtStartup !== true) counts.working++;
-    else if (!isFromCorpus) counts.startupCrashes++;
-    const isHopeless = counts.failures >= maxFailures || counts.startupCrashes >= maxInitialCrashes;
-    if (counts.working === 0 && isHopeless) ended ??= 'cannot-start';
+    starts.add(line, isFromCorpus);
+    if (starts.isHopeless) ended ??= 'cannot-start';
     else if (endsCampaign(line)) ended = 'failure';
     if (ended !== undefined) enough.abort();
   };
@@ -137,7 +125,9 @@ export async function fuzz(
       const lines = results.map(({ line }) => line);
       // A finding has been announced, so it counts even if the campaign has ended.
       const isNews = lines.flatMap(newSignatures).some((signature) => !found.has(signature));
-      if ((ended !== undefined && !isNews) || (wasCut && lines.every(isVoid))) continue;
+      const isUnfinished = wasCut && lines.every(isVoid);
+      if (isUnfinished && signal.aborted) await onInterrupted?.(ran.finished);
+      if ((ended !== undefined && !isNews) || isUnfinished) continue;
       if (ran.finished.line.isCutOff === true) cutOff.push(ran);
       counts.recorded++;
       counts.reruns += results.length - 1;
@@ -155,6 +145,7 @@ export async function fuzz(
   const unfinished = [...cutOff, ...unstarted];
   if (unfinished.length > 0)
     onTimeUp?.(leftOut(head, unfinished, unstarted.length > 0 ? nextSeed : undefined, plan));
+  if (!signal.aborted && (hasGivenUp || source.isNeverValid?.() === true)) ended ??= 'never-valid';
   return ended ?? (isExhausted && counts.recorded === counts.started ? 'finished' : 'interrupted');
 }
 

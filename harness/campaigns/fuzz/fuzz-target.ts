@@ -35,6 +35,8 @@ export interface TrialSource {
   readonly unopened?: readonly string[];
   /** The system did not start for the trial that was to measure it. */
   readonly didNotStart?: boolean;
+  /** Whether the trials so far show that none can be valid. */
+  readonly isNeverValid?: () => boolean;
   /** The trials in the corpus. */
   readonly corpus: readonly PlannedTrial[];
   draw(seed: number): PlannedTrial;

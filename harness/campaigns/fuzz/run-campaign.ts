@@ -136,13 +136,14 @@ export async function runCampaign(
         recorder.missedOpening = missedOpening(finished, waiting, performance.now() - begunMs);
       },
       withAcceptance: (line) => withAcceptance(line, prepared),
+      onInterrupted: (trial) => recorder.keepInterrupted(trial),
       async record(trial, ran, isFromCorpus) {
         const { line, fresh } = await recorder.record(trial, ran, isFromCorpus);
         onTrial?.(line);
         news.confirm(line, fresh);
         // The verdict is about to say it.
-        const isExpected = source.didNotStart === true && line.finding?.kind === 'harness';
-        if (!isExpected) news.explain(line);
+        const isExpected = line.finding?.kind === 'harness' ? source.didNotStart : source.isNeverValid?.();
+        if (isExpected !== true) news.explain(line);
         overtime.announce();
       },
     });

@@ -82,7 +82,7 @@ export function notesOf(campaign: Campaign): readonly string[] {
   return [
     ...notes,
     ...(trials > 0 && startupCrashes === trials ? [neverStarted] : []),
-    ...(conclusion === 'unknown' && open.length > 0 ? [openAdvice] : []),
+    ...(conclusion === 'unknown' && campaign.ended !== 'never-valid' && open.length > 0 ? [openAdvice] : []),
     ...(steeredTrials > 0 ? [steered] : []),
   ];
 }

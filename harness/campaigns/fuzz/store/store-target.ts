@@ -114,7 +114,8 @@ export async function storeTarget(
       trials.learn(measured, example.system);
       return {
         ...defined({ timing: measured.timing }),
-        ...(await openingOf(trials, unmeasured, measurement, options, plan)),
+        ...(await openingOf(trials, unmeasured, measurement, options, plan, signal)),
+        isNeverValid: () => hasOpening(plan) && trials.unreadable.isInEveryTrial(trials.search),
         didNotStart,
         corpus: (await keptTests(plan.corpus, trials.search)).map((config) =>
           trials.planned(withParts(trials.search, config)),
@@ -141,7 +142,7 @@ async function measureWithPossibleFault(
 
 /**
  * Every shard measures the store, but the first trial counts in only one, unless it has found something. If it reached no verdict,
- * it runs again with what was measured.
+ * it runs again with what was measured, unless it was interrupted or a check could not read the store.
  */
 async function openingOf(
   trials: StoreTrials,
@@ -149,6 +150,7 @@ async function openingOf(
   measurement: Awaited<ReturnType<typeof recallOrMeasure>>,
   { nemesis = [] }: SearchOptions,
   plan: FuzzPlan,
+  signal: AbortSignal,
 ): Promise<Pick<TrialSource, 'first' | 'opening' | 'unopened'>> {
   const { search } = trials;
   const { trial } = measurement;
@@ -160,6 +162,8 @@ async function openingOf(
   const isWanted = isOpened && hasPoint && shard.index === 1;
   const counts =
     trial?.hasNewViolation === true ||
+    (trial !== undefined && signal.aborted) ||
+    (isOpened && trial?.isUnreadable === true) ||
     (isWanted && trial !== undefined && missingVerdict(trial.line) === undefined);
   if (!counts) await trial?.[Symbol.asyncDispose]();
   const later = (of?: Shard) => (isOpened ? laterTests(search, of) : []);

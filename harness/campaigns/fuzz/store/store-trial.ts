@@ -1,5 +1,7 @@
 // One trial of a store: runs its test in a temporary directory, and turns the run into the trial's line.
 
+import { whyUnreadable } from './unreadable-store.ts';
+import { readStatusLines } from '../../../run/status/status-file.ts';
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -80,6 +82,8 @@ export interface StoreTrial
     Pick<Execution, 'diskCalls' | 'checkpoints' | 'programs'> {
   /** The deadline stopped it, and it was not stalled. */
   readonly isOutOfTime?: boolean;
+  /** It has no verdict, because a check could not read the store. */
+  readonly isUnreadable?: boolean;
   /** Why the trial is a harness failure, if it left a run. */
   readonly problem?: HarnessProblem;
   /** It or a rerun has a violation that its config does not continue after. */
@@ -193,8 +197,10 @@ async function trialOf(
   if (again !== undefined && run.verdict.conclusion !== 'violation' && !execution.isInvalid) return again;
   const reruns = again === undefined ? [] : [again, ...(again.reruns ?? [])];
   const { stopped } = execution;
+  const cause = run.verdict.conclusion === 'unknown' ? whyUnreadable(run, await readStatusLines(directory)) : undefined;
   return {
-    line: { ...line, ...outcomeOf(run, execution, repeats) },
+    line: { ...line, ...outcomeOf(run, execution, repeats), ...defined({ note: cause, cause }) },
+    isUnreadable: cause !== undefined,
     isOutOfTime: stopped?.reason === timeWasUp && !isStalledAt(stopped, run),
     reruns: reruns.filter((each) => each.line.finding?.kind === 'violation'),
     hasNewViolation: newSignatures.length > 0 || again?.hasNewViolation === true,

@@ -1,5 +1,6 @@
 // Runs the trials of one campaign of a store, and applies what it learns from each to the later ones.
 
+import { UnreadableTrials } from './unreadable-store.ts';
 import type { TrialLine } from '../trial-line.ts';
 import { isDeepStrictEqual } from 'node:util';
 import { defined } from '../../../core/defined.ts';
@@ -34,6 +35,7 @@ const minTimesReached = 30;
 export class StoreTrials {
   search: OpeningSearch;
   readonly omissions: Omission[] = [];
+  readonly unreadable = new UnreadableTrials();
   readonly #setup: Setup;
   /** The signatures of the crashes, invariants and assertions that an open-ended campaign has found. */
   readonly #found = new Set<string>();
@@ -104,6 +106,7 @@ export class StoreTrials {
       ...control,
       observer: control.observer && { ...control.observer, onChecked },
     });
+    this.unreadable.add(trial.line, trial.isUnreadable === true);
     // A fixed range of seeds draws the same trials whatever it finds.
     const lines = [trial, ...(trial.reruns ?? [])].map(({ line }) => line);
     const violations = plan.lastSeed === Infinity ? lines.flatMap((line) => line.violations ?? []) : [];

@@ -1,0 +1,51 @@
+import { expect, it } from 'vitest';
+import type { CheckResult } from '../../../../checkers/checker.ts';
+import { type Checklist, notShown } from '../../../../checkers/checklist.ts';
+import type { TestRun } from '../../../run/finished-run.ts';
+import type { StatusLine } from '../../../run/status/status-file.ts';
+import { campaignOf, validTrial } from '../campaign.fixture.ts';
+import { UnreadableTrials, whyUnreadable } from './unreadable-store.ts';
+
+const unknown: CheckResult = { validity: 'unknown', summary: 'unreadable' };
+const without = (kind: string): CheckResult => ({ ...unknown, details: { unreadKinds: [{ kind }] } });
+const runOf = (parts: Record<string, CheckResult>, checklist: Checklist = []) =>
+  ({ result: { parts }, verdict: { checklist } }) as TestRun;
+const unknownTrial = (...settings: string[]) => validTrial(1, { isUnknown: true, note: 'unreadable', settings });
+
+it.each([
+  ['no message was read', true, runOf({ raft: unknown })],
+  ['no append was read', true, runOf({ raft: without('append') })],
+  ['no vote was read', false, runOf({ raft: without('vote') })],
+  ['no write succeeded', false, runOf({ raft: unknown }, [notShown({ kind: 'call', name: 'write' }, '')])],
+  ['the run was stopped', false, runOf({ raft: unknown }, [notShown({ kind: 'run', name: 'completion' }, '')])],
+  ['a search ran out of time', false, runOf({ linearizable: unknown })],
+])('if %s, the store is unreadable: %s', (_, expected, run) => {
+  expect(whyUnreadable(run) !== undefined).toBe(expected);
+});
+
+it('a store is unreadable if its status always fails', () => {
+  const run = runOf({ invariants: unknown });
+  const [failure, sample] = [{ node: 'n1', error: 'HTTP 404' }, { node: 'n1', term: 1 }] as [StatusLine, StatusLine];
+  expect(whyUnreadable(run, [failure])).toBe('unreadable');
+  expect(whyUnreadable(run, [failure, sample])).toBeUndefined();
+});
+
+it('a campaign gives up only when no setting, version or verdict leaves hope', () => {
+  const search = { faults: ['kill'], settings: { wire: ['own', 'json'] } };
+  const trials = new UnreadableTrials();
+  expect(trials.isInEveryTrial({ faults: [] })).toBe(false);
+  trials.add(unknownTrial('wire=own'), true);
+  trials.add(unknownTrial('wire=json'), false);
+  expect(trials.isInEveryTrial(search)).toBe(false);
+  trials.add(unknownTrial('wire=json'), true);
+  expect(trials.isInEveryTrial(search)).toBe(true);
+  expect(trials.isInEveryTrial({ ...search, faults: ['upgrade'] })).toBe(false);
+  trials.add(validTrial(2), false);
+  expect(trials.isInEveryTrial(search)).toBe(false);
+});
+
+it('the verdict has the cause', () => {
+  const { verdict } = campaignOf([unknownTrial()], { ended: 'never-valid' });
+  expect(verdict.sentence).toBe('UNKNOWN: no trial can be valid: unreadable');
+  expect(campaignOf([unknownTrial(), unknownTrial()]).verdict.sentence).toMatch(/: unreadable$/);
+});
