@@ -118,4 +118,7 @@ export interface RecoveryPlan {
   readonly writes: readonly string[];
 }
 
-export interface RunObserver extends api.RunObserver {}
+export interface RunObserver extends api.RunObserver {
+  /** A wait that the history does not show, such as for `followers`. It lasts until the next one, or the next stage. */
+  onWaitFor?(what: string): void;
+}

@@ -116,6 +116,7 @@ export class NodeLifecycle {
         conditionsOf: (node: NodeName) => this.#conditionsOf(node),
         isGone: (node: NodeName) => this.isGone(node),
       };
+      state.observer.onWaitFor?.('nodes to return');
       const returns = await awaitReturns(cluster, state.ending);
       if (!isCutShort()) {
         state.seen.nodeReturns = returns;

@@ -43,6 +43,7 @@ export async function recordFollowers(
   };
   const isBack = (node: string): boolean =>
     nodeReturns.some((seen) => seen.node === node && seen.state === 'back');
+  state.observer.onWaitFor?.('followers to catch up');
   const lagging = await awaitFollowers(
     {
       timeline,
