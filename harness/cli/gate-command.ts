@@ -93,6 +93,7 @@ export async function gateCommand(args: GateArguments): Promise<number> {
     verdict = await runGate(gate, directory, {
       ...settings,
       signal,
+      onTestStart: progress.testStarted,
       onNote: progress.testNoted,
       onTestEnd: (checked, done, all) => progress.testEnded(checked, done, all),
       campaign: prepared && {

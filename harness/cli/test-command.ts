@@ -1,5 +1,7 @@
 // `faultline test`: a run, its reports and its exit code.
 
+import type { PlanSummary } from '../run/finished-run.ts';
+import { savingActivity } from '../terminal/activity-file.ts';
 import { basename } from 'node:path';
 import { resultsJson } from '../../reports/files/results-json.ts';
 import { withNodeEvidence } from '../check/with-node-evidence.ts';
@@ -37,7 +39,7 @@ import { confirmFaults } from '../terminal/confirm-faults.ts';
 import { onInterrupt } from '../terminal/interrupt.ts';
 import { printDryRun } from '../terminal/print-dry-run.ts';
 import { printVerdict } from '../terminal/print-verdict.ts';
-import { progress, relayingStart } from '../terminal/progress.ts';
+import { type Progress, progress, relayingStart } from '../terminal/progress.ts';
 import { printJson } from '../terminal/runnable-commands.ts';
 import { isLive } from '../terminal/terminal.ts';
 import { cleanUp } from './clean-command.ts';
@@ -78,7 +80,7 @@ export async function testCommand(
       // A gate tries each of its tests again where that was asked for.
       repeats: place.name === undefined,
     });
-  const display = relayingStart(progress(plan.summary, process.stderr, args.verbose), relay);
+  const display = displayOf(plan.summary, args, relay);
   let environment: Environment | undefined;
   const interruption = onInterrupt(
     (text) => display.say(text),
@@ -135,6 +137,12 @@ export async function testCommand(
     display.end();
     interruption.release();
   }
+}
+
+function displayOf(plan: PlanSummary, { verbose }: TestArguments, relay?: (text: string) => void): Progress {
+  const display = relayingStart(progress(plan, process.stderr, verbose), relay);
+  const isHidden = relay !== undefined || simulationDirectory() !== undefined;
+  return isHidden ? savingActivity(display, plan) : display;
 }
 
 async function dryRun({ plan, warnings, neverValid }: PlannedTest, { json }: TestArguments): Promise<number> {

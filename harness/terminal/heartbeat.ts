@@ -2,7 +2,7 @@
 
 import { formatDurationMs } from '../plan/flags/duration.ts';
 
-const silenceMs = 15_000;
+const silenceMs = 10_000;
 
 export interface Heartbeat extends Disposable {
   /** Call this whenever something else is printed. */

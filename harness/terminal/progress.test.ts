@@ -122,16 +122,25 @@ it('logs a simulated kill at the time that it struck, as the report does', () =>
   expect(lines).toEqual(['   4.2 s  kill n1']);
 });
 
-it('logs a slow start that has no error to show, until the operations begin', () => {
+it('logs what each long silence waits for', () => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
   const lines: string[] = [];
   const stream = { write: (line: string) => lines.push(line) } as unknown as NodeJS.WriteStream;
   const display = progress({ ...summary, environment: 'local' }, stream, false);
   display.stage?.('system up');
-  vi.advanceTimersByTime(30_000);
+  vi.advanceTimersByTime(20_000);
   display.stage?.('operations');
-  vi.advanceTimersByTime(30_000);
+  display.onWaitFor?.('followers to catch up');
+  vi.advanceTimersByTime(10_000);
+  display.stage?.('control run');
+  vi.advanceTimersByTime(10_000);
   display.end();
-  expect(lines.slice(1)).toEqual(['starting nodes … 15s\n', 'starting nodes … 30s\n']);
+  vi.advanceTimersByTime(10_000);
+  expect(lines.slice(1)).toEqual([
+    'starting nodes … 10s\n',
+    'starting nodes … 20s\n',
+    'waiting for followers to catch up … 30s\n',
+    'repeating the run without faults … 40s\n',
+  ]);
 });

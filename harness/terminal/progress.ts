@@ -99,19 +99,24 @@ export function logSimulatedFaults(
 }
 
 function plainProgress(plan: PlanSummary, stream: NodeJS.WriteStream, isVerbose: boolean): Progress {
-  const write = (line: string) => void stream.write(`${line}\n`);
+  const write = (line: string): void => {
+    beat?.postpone();
+    stream.write(`${line}\n`);
+  };
   const say = (text: string) => write(singleLine(text));
   // Inside the Linux simulator the directory is temporary, and every write is part of the replayed run.
   const isInside = simulationDirectory() !== undefined;
   const isSim = isSimulated({ plan }) && !isInside;
   const status = new RunStatus(plan, isSim);
+  const beat = isInside ? undefined : heartbeat((elapsed) => say(`${status.activity} … ${elapsed}`));
   let lastTotals = '';
   const sayTotals = () => {
     const { totals, counts } = status;
     if (counts.operations === 0 || totals === lastTotals) return;
     lastTotals = totals;
+    const phase = status.isClosing ? ` · ${status.activity}` : '';
     // The faults of such a run are logged after it, so a time in the same column would seem to go back.
-    write(isInside ? `so far: ${totals}` : logLine(totals, counts.seconds));
+    write(isInside ? `so far: ${totals}` : logLine(totals + phase, counts.seconds));
   };
   const sayEvent = isVerbose
     ? ({ text, seconds }: NemesisEvent) => write(logLine(text, seconds))
@@ -121,27 +126,26 @@ function plainProgress(plan: PlanSummary, stream: NodeJS.WriteStream, isVerbose:
   // Only an operation starts it, so that an idle simulation costs nothing.
   let timer: NodeJS.Timeout | undefined;
   const sayTotalsLater = (): void => {
-    timer ??= setTimeout(() => {
+    if (timer !== undefined) return;
+    timer = setTimeout(() => {
       timer = undefined;
       sayTotals();
     }, LINE_MS).unref();
-  };
-  const starting = isInside ? undefined : heartbeat((elapsed) => say(`${status.line(Infinity)} ${elapsed}`));
-  const sayOfStart = (text: string): void => {
-    starting?.postpone();
-    say(text);
+    beat?.postpone();
   };
   return {
     say,
-    note: sayOfStart,
-    ...(!isInside && { startError: startErrorLog((text) => hasEnded || sayOfStart(text)) }),
+    note: say,
+    ...(!isInside && { startError: startErrorLog((text) => hasEnded || say(text)) }),
     folder(path) {
       if (!isInside) say(`run directory ${path}`);
     },
     stage(name) {
       status.stage = name;
-      if (name === 'operations') starting?.[Symbol.dispose]();
       if (isVerbose) say(name);
+    },
+    onWaitFor(what) {
+      status.awaited = what;
     },
     op(op) {
       const event = status.add(op);
@@ -149,7 +153,7 @@ function plainProgress(plan: PlanSummary, stream: NodeJS.WriteStream, isVerbose:
       if (!hasEnded) sayTotalsLater();
     },
     end() {
-      starting?.[Symbol.dispose]();
+      beat?.[Symbol.dispose]();
       if (!hasEnded) sayTotals();
       clearTimeout(timer);
       hasEnded = true;
@@ -195,6 +199,9 @@ function liveProgress(plan: PlanSummary, stream: NodeJS.WriteStream): Progress {
     stage(name) {
       status.stage = name;
       draw();
+    },
+    onWaitFor(what) {
+      status.awaited = what;
     },
     op: (op) => void status.add(op),
     end() {

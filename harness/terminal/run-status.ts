@@ -1,11 +1,15 @@
 // The state of a run in one line: its phase, the active faults, and as many operation counts as fit. Pure.
 
+import { awaitRecoveryCall } from '../../checkers/faults/liveness.ts';
 import { groupedDigits } from '../../checkers/grouped-digits.ts';
 import { addedField } from '../../checkers/history/added-calls.ts';
 import type { Op } from '../../checkers/history/operation.ts';
 import type { PlanSummary } from '../run/finished-run.ts';
 import { type NemesisEvent, OperationCounts } from '../run/observers/operation-counts.ts';
 import type { Phase } from '../run/phases/fault-script.ts';
+
+export const controlRunLabel = 'repeating the run without faults';
+export const checkLabel = 'checking the history';
 
 const stageLabels: Readonly<Record<string, string>> = {
   start: 'starting',
@@ -15,7 +19,8 @@ const stageLabels: Readonly<Record<string, string>> = {
   'clients up': 'starting clients',
   'system down': 'stopping nodes',
   'environment down': 'cleaning up',
-  check: 'checking the history',
+  check: checkLabel,
+  'control run': controlRunLabel,
 };
 
 const phaseLabels: Readonly<Record<Phase, string>> = {
@@ -30,6 +35,9 @@ type Timing = Pick<PlanSummary, 'faults' | 'timeLimitMs' | 'addedWarmUpMs' | 'fa
 export class RunStatus {
   readonly counts: OperationCounts;
   stage = 'start';
+  /** What the run waits for after its last operation. */
+  awaited: string | undefined;
+  #laps = 0;
   readonly #limitSeconds: number;
   readonly #failoverTimeoutSeconds: number;
   /** What the first failover adds to the time limit: the most that it may take, until it is over. */
@@ -59,6 +67,7 @@ export class RunStatus {
       this.#phase = op.value;
       this.#phaseStartSeconds = this.counts.seconds;
     }
+    if (op.f === awaitRecoveryCall && op.type === 'invoke' && this.#phase === 'recovery') this.#laps++;
     this.#followFailover(op);
     return event;
   }
@@ -72,7 +81,7 @@ export class RunStatus {
 
   /** The most detailed line that fits. Counts are dropped first, then the targets of faults, then faults. */
   line(width: number): string {
-    if (this.stage !== 'operations') return `${stageLabels[this.stage] ?? this.stage} …`;
+    if (this.stage !== 'operations' || this.awaited !== undefined) return `${this.activity} …`;
     const { faults, ended } = this.counts;
     const names = [...faults.keys()];
     const ok = `${groupedDigits(ended.ok)} ok`;
@@ -87,6 +96,19 @@ export class RunStatus {
       ...names.map((_, i) => [`${names.slice(0, -i - 1).join(', ')} +${i + 1} more`.trim()]),
     ].map((parts) => [this.#phaseText, ...parts].filter((part) => part !== '').join(' · '));
     return candidates.find((line) => line.length <= width) ?? (candidates.at(-1) as string);
+  }
+
+  /** What the run does or waits for, in a few words. */
+  get activity(): string {
+    if (this.stage !== 'operations') return stageLabels[this.stage] ?? this.stage;
+    if (this.awaited !== undefined) return `waiting for ${this.awaited}`;
+    const lap = this.#phase === 'recovery' && this.#laps > 1 ? ` (closing lap ${this.#laps})` : '';
+    return phaseLabels[this.#phase] + lap;
+  }
+
+  /** The time limit does not cover what follows the main phase. */
+  get isClosing(): boolean {
+    return this.stage === 'operations' && (this.#phase === 'recovery' || this.#phase === 'final');
   }
 
   get totals(): string {
@@ -108,7 +130,7 @@ export class RunStatus {
       this.#phase === 'warm-up' || this.#phase === 'main'
         ? `${Math.floor(seconds)}/${Number(total.toFixed(1))}`
         : Math.floor(seconds - this.#phaseStartSeconds);
-    return `${phaseLabels[this.#phase]} ${time} ${this.#unit}`;
+    return `${this.activity} ${time} ${this.#unit}`;
   }
 }
 

@@ -1,13 +1,12 @@
 // Shows a campaign's progress on stderr, also while a long trial runs: live on a terminal, and now and then in a log.
 
+import { RunningTasks } from '../../terminal/running-tasks.ts';
 import { plural } from '../../../checkers/plural.ts';
 import { formatDurationMs } from '../../plan/flags/duration.ts';
 import type { StatusLine } from '../../terminal/status-line.ts';
 import { isLive } from '../../terminal/terminal.ts';
 
-const logEverySeconds = 15;
-/** A trial is named once it has run this long. */
-const longTrialMs = 10_000;
+const logEverySeconds = 10;
 
 interface Totals {
   readonly elapsedMs: number;
@@ -16,7 +15,7 @@ interface Totals {
 }
 
 export class CampaignProgress implements Disposable {
-  readonly #running = new Set<{ readonly seed: number; readonly begunMs: number }>();
+  readonly running = new RunningTasks();
   readonly #timer: NodeJS.Timeout;
 
   constructor(status: StatusLine, soFar: () => Totals) {
@@ -27,23 +26,12 @@ export class CampaignProgress implements Disposable {
     }, 1_000).unref();
   }
 
-  /** Counts the trial as running until the result is disposed of. */
-  readonly onStart = (seed: number): Disposable => {
-    const trial = { seed, begunMs: performance.now() };
-    this.#running.add(trial);
-    return { [Symbol.dispose]: () => void this.#running.delete(trial) };
-  };
-
   [Symbol.dispose](): void {
     clearInterval(this.#timer);
   }
 
   #text({ elapsedMs, trials, findings }: Totals): string {
-    const [oldest] = this.#running;
-    const runningMs = oldest === undefined ? 0 : performance.now() - oldest.begunMs;
-    const long =
-      runningMs < longTrialMs ? '' : `; seed ${oldest?.seed} has run for ${wholeSeconds(runningMs)}`;
-    return `${wholeSeconds(elapsedMs)}: ${plural(trials, 'trial')}, ${plural(findings, 'finding')}${long}`;
+    return this.running.after(`${wholeSeconds(elapsedMs)}: ${plural(trials, 'trial')}, ${plural(findings, 'finding')}`);
   }
 }
 

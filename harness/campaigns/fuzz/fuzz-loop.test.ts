@@ -14,7 +14,7 @@ const only = (seeds: readonly number[], line: (seed: number) => TrialLine) => (s
 const faultOf = (seed: number) =>
   ['kill', 'pause', 'clock'][Math.floor(Stream.of(seed).fork('fault').draw(0) * 3)];
 
-const unobserved = { onChecked() {}, onOverdue() {}, [Symbol.dispose]() {} };
+const unobserved = { onChecked() {}, onActivity() {}, onOverdue() {}, [Symbol.dispose]() {} };
 
 type Options = Partial<Parameters<typeof fuzz>[1]> & {
   readonly corpus?: readonly number[];

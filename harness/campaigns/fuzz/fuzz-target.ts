@@ -1,5 +1,6 @@
 // What a campaign needs from the system that it fuzzes: the built-in register, or any store.
 
+import type { Activity } from '../../terminal/activity-file.ts';
 import type { Omission } from '../runner/omission.ts';
 import type { FunctionCoverage } from './coverage/function-coverage.ts';
 import type { SystemTiming } from './system-timing.ts';
@@ -69,6 +70,7 @@ export interface TrialControl {
 export interface TrialObserver {
   /** Gets a line whose violations will count, before any rerun. It may get them again. */
   readonly onChecked: (line: TrialLine) => void;
+  readonly onActivity: (activity: Activity) => void;
   /** Called if the trial continues beyond a limit. */
   readonly onOverdue: () => void;
 }

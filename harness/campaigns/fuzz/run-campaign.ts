@@ -91,7 +91,7 @@ export async function runCampaign(
   const news = new CampaignNews(status.print);
   using progress = new CampaignProgress(status, () => ({ ...recorder.result(), findings: news.findings }));
   const observe: ObserveTrial = (trial) => ({
-    ...progress.onStart(trial.seed),
+    ...progress.running.add(trialName(trial)),
     onOverdue: () => status.print(`${trialName(trial)} has yet to finish its recovery, so it gets more time`),
     onChecked(line) {
       news.announce(withAcceptance(line, prepared));
@@ -138,6 +138,7 @@ export async function runCampaign(
       withAcceptance: (line) => withAcceptance(line, prepared),
       onInterrupted: (trial) => recorder.keepInterrupted(trial),
       async record(trial, ran, isFromCorpus) {
+        using _ = progress.running.add(trialName(ran), () => 'writing its reports');
         const { line, fresh } = await recorder.record(trial, ran, isFromCorpus);
         onTrial?.(line);
         news.confirm(line, fresh);

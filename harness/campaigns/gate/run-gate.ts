@@ -24,6 +24,8 @@ export interface GateRun extends Omit<Schedule, 'now' | 'jobsIn'> {
   readonly jobs?: number | undefined;
   /** Stop at the first test that does not pass. */
   readonly untilFailure: boolean;
+  /** The result is disposed of when the test ends. */
+  readonly onTestStart?: (testCase: TestCase) => Disposable;
   /** Called after each test, with the number of finished tests and the total. */
   readonly onTestEnd: (checked: TestOutcome, done: number, all: number) => void;
   /** Gets what holds up the start of a test. */
@@ -68,13 +70,15 @@ export async function runGate(planned: Gate, directory: string, run: GateRun): P
       now: () => performance.now() - begun,
     },
     {
-      run: (testCase) =>
-        runner.run(
+      async run(testCase) {
+        using _running = run.onTestStart?.(testCase);
+        return await runner.run(
           continuingAfterAccepted(resumedWithinThresholds(testCase, planned.policy), planned.policy, today()),
           directory,
           run.signal,
           (text) => run.onNote(testCase, text),
-        ),
+        );
+      },
       // One failure is enough.
       isNeedless: ({ finding }) =>
         finding !== undefined &&

@@ -41,7 +41,9 @@ export async function simulateTraced(
 /** Undefined if it left no run. It never throws, because an error in a rerun must not hide the first run's violation. */
 export async function rerunCold(scratch: string, simulation: StoreSimulation): Promise<Rerun | undefined> {
   if (simulation.signal.aborted) return undefined;
-  const rerun = await simulateTraced(scratch, simulation).catch(() => undefined);
+  const { onActivity, ...unobserved } = simulation;
+  onActivity?.(() => 'repeating the run');
+  const rerun = await simulateTraced(scratch, unobserved).catch(() => undefined);
   return rerun?.folder === undefined ? undefined : { ...rerun, folder: rerun.folder };
 }
 

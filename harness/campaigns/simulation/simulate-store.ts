@@ -1,5 +1,7 @@
 // Runs a store once in the simulator. The history is recorded inside the simulation, and checked outside.
 
+import { type Activity, readActivity } from '../../terminal/activity-file.ts';
+import { controlRunLabel } from '../../terminal/run-status.ts';
 import { existsSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { imageVersions } from '../../../docker/images/run-images.ts';
@@ -61,6 +63,7 @@ export interface StoreSimulation
   readonly out: string;
   /** Only the run's system calls matter, so it gets no control run. */
   readonly isRepetition?: boolean;
+  readonly onActivity?: ((activity: Activity) => void) | undefined;
 }
 
 export interface RecordedSimulation extends EndedSimulation {
@@ -78,7 +81,8 @@ export async function simulateStore(simulation: StoreSimulation): Promise<Record
   if (folder === undefined || isRepetition) return ended;
   const control = await simulateControl(folder, async (config, out) => {
     if (signal.aborted || ended.facts?.signaled) return undefined;
-    onLine('repeating the run without faults …');
+    onLine(`${controlRunLabel} …`);
+    simulation.onActivity?.(() => controlRunLabel);
     const common = { directory, signal, ...(onSpawn && { onSpawn }), onLine: () => {} };
     return (await simulateOnce({ ...common, plan: { ...plan, config }, out })).folder;
   });
@@ -135,6 +139,7 @@ async function simulateOnce(simulation: StoreSimulation): Promise<RecordedSimula
     ...(onSpawn && { onSpawn }),
     onRunning(locate) {
       simulation.onRunning?.(locate);
+      simulation.onActivity?.(() => readActivity(locate()));
     },
     ...(simulation.isWarm && { isWarm: true }),
     ...(simulation.recordsCoverage && { recordsCoverage: true }),

@@ -1,5 +1,7 @@
 // `faultline test … --env sim` with a store that is not built in.
 
+import type { Activity } from '../../terminal/activity-file.ts';
+import { checkLabel } from '../../terminal/run-status.ts';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -39,11 +41,22 @@ export async function simulatedTest(
   );
   const scratch = await mkdtemp(join(tmpdir(), 'faultline-traces-'));
   const common = { plan: plan.summary, directory: process.cwd(), signal: interruption.signal };
+  let activity: Activity = () => undefined;
+  // The simulation prints its progress by virtual time, which stands almost still while a large store starts.
+  using beat = heartbeat((elapsed) => status.show(`${activity() ?? 'simulating'} … ${elapsed}`));
   try {
-    const recorded = await simulateWithProgress(scratch, { ...common, out: plan.directory }, status);
+    const recorded = await simulateTraced(scratch, {
+      ...common,
+      out: plan.directory,
+      onLine: (text) => (text.startsWith('faultline: ') ? status.print(text) : status.show(text)),
+      onActivity(next) {
+        activity = next;
+      },
+    });
     const { folder: directory, facts, exitCode } = recorded;
     status.clear();
     if (directory === undefined || exitCode === exitCodes.usage) return exitCode;
+    activity = () => checkLabel;
     let run = await checkSimulation(directory, plan);
     if (run.verdict.conclusion === 'violation') noteViolation();
     if (run.verdict.conclusion !== 'valid' || (facts?.calls ?? 0) <= maxCallsOfValidTrace)
@@ -57,37 +70,24 @@ export async function simulatedTest(
       facts !== undefined &&
       !interruption.signal.aborted
     ) {
-      status.wait('found a violation; repeating the run …');
+      activity = () => 'found a violation; repeating the run';
+      status.wait(`${activity()} …`);
       const added = await repeatRun(recorded, directory, scratch, common);
       status.clear();
       const members = { ...added, notes: [...(run.notes ?? []), ...added.notes] };
       changeRun(directory, () => members);
       run = { ...run, ...members };
     }
-    await writeReports(run, openRunDirectory(directory), (text) => process.stderr.write(`${text}\n`));
+    activity = () => 'writing the reports';
+    await writeReports(run, openRunDirectory(directory), status.print);
+    beat[Symbol.dispose]();
+    status.clear();
     print(await withNodeEvidence(run, directory), directory, args);
     return exitCodeOf(run.verdict.conclusion, interruption.by());
   } finally {
     interruption.release();
     await rm(scratch, { recursive: true, force: true });
   }
-}
-
-/** The simulation prints its progress by virtual time, which stands almost still while a large store starts. */
-async function simulateWithProgress(
-  scratch: string,
-  simulation: Pick<StoreSimulation, 'plan' | 'directory' | 'signal' | 'out'>,
-  status: StatusLine,
-): Promise<TracedSimulation> {
-  using beat = heartbeat((elapsed) => isLive(process.stderr) || status.print(`simulating … ${elapsed}`));
-  return await simulateTraced(scratch, {
-    ...simulation,
-    onLine(text) {
-      beat.postpone();
-      if (text.startsWith('faultline: ')) status.print(text);
-      else status.show(text);
-    },
-  });
 }
 
 /** Reruns a violation, as a campaign does. Returns what that adds to the run's description. */

@@ -81,6 +81,7 @@ export class SimulatedTrials implements TrialExecutor {
       out: scratch,
       recordsCoverage: true,
       signal: control.signal,
+      onActivity: control.observer?.onActivity,
       onLine(line: string): void {
         lastLine = line;
         usageMessage = usageMessageIn(line) ?? usageMessage;

@@ -1,5 +1,6 @@
 // Fuzzes any store, in the simulator or in real time. Each trial is a whole test, and the corpus holds run directories.
 
+import type { Activity } from '../../../terminal/activity-file.ts';
 import { defined } from '../../../core/defined.ts';
 import type { System } from '../../../core/system.ts';
 import { requireSimulator } from '../../../environments/simulator/launch.ts';
@@ -95,7 +96,8 @@ export async function storeTarget(
           ],
           async run(test) {
             using observer = observe(trials.planned(test));
-            return await trials.run(test, { signal, observer });
+            const onActivity = (activity: Activity): void => observer.onActivity(() => `measuring, ${activity() ?? 'running'}`);
+            return await trials.run(test, { signal, observer: { ...observer, onActivity } });
           },
           signal,
           say,

@@ -38,7 +38,7 @@ async function cutOffAt(seen: string, reached = seen, changes: { readonly mutant
     rate: 30,
     ...changes,
   };
-  const observer = { onChecked() {}, onOverdue: vi.fn<() => void>() };
+  const observer = { onChecked() {}, onActivity() {}, onOverdue: vi.fn<() => void>() };
   const { signal } = new AbortController();
   await using trial = await runStoreTrial(config, executor, 'corpus', { signal, observer });
   return { line: trial.line, runs, isOverdue: observer.onOverdue.mock.calls.length > 0 };

@@ -1,5 +1,6 @@
 // One trial of a store: runs its test in a temporary directory, and turns the run into the trial's line.
 
+import { checkLabel } from '../../../terminal/run-status.ts';
 import { whyUnreadable } from './unreadable-store.ts';
 import { readStatusLines } from '../../../run/status/status-file.ts';
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
@@ -180,6 +181,7 @@ async function trialOf(
       saveRun: async (to) => saveChecked(to, await check()),
       ...observed,
     };
+  observer?.onActivity(() => checkLabel);
   const checked = await check();
   const { run } = checked;
   const newSignatures = violationsOf(run.result)

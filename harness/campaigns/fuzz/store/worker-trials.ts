@@ -1,5 +1,6 @@
 // Runs trials as a gate runs its tests, each in a worker process. This is how trials run in real time.
 
+import { readActivity } from '../../../terminal/activity-file.ts';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { EnvironmentError, UsageError } from '../../../core/errors.ts';
@@ -35,6 +36,7 @@ export class WorkerTrials implements TrialExecutor {
       words: toArgv(config),
     };
     const latest = join(scratch, test.name, 'latest');
+    control.observer?.onActivity(() => readActivity(latest));
     using stop = new TrialStop(control);
     stop.follow(() => findBegunRun([latest]));
     const { signal } = stop;
