@@ -1,7 +1,5 @@
 // `faultline test`: a run, its reports and its exit code.
 
-import type { PlanSummary } from '../run/finished-run.ts';
-import { savingActivity } from '../terminal/activity-file.ts';
 import { basename } from 'node:path';
 import { resultsJson } from '../../reports/files/results-json.ts';
 import { withNodeEvidence } from '../check/with-node-evidence.ts';
@@ -32,9 +30,11 @@ import { configFromFlags } from '../plan/settings/config-flags.ts';
 import { isSystemFile } from '../plan/user-files/system-file.ts';
 import { exitCodeOf, exitCodes } from '../run/exit-codes.ts';
 import { survivingErrors, type UncaughtErrors } from '../run/failures/uncaught-errors.ts';
+import type { PlanSummary } from '../run/finished-run.ts';
 import { locationOf } from '../run/run-directory/result-location.ts';
 import { runTest } from '../run/run-test.ts';
 import { watchSimulatedNodes, watchUserCode } from '../run/stuck-code/watch-stuck-code.ts';
+import { savingActivity } from '../terminal/activity-file.ts';
 import { confirmFaults } from '../terminal/confirm-faults.ts';
 import { onInterrupt } from '../terminal/interrupt.ts';
 import { printDryRun } from '../terminal/print-dry-run.ts';

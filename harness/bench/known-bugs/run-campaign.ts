@@ -1,11 +1,11 @@
 // Runs one `faultline fuzz` campaign until it has shown all its known bugs or used its CPU budget, and classifies every finding.
 
-import { findingLabel } from '../../campaigns/fuzz/campaign-news.ts';
 import { chown, mkdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { execa } from 'execa';
 import type { CheckResult } from '../../../checkers/checker.ts';
+import { findingLabel } from '../../campaigns/fuzz/campaign-news.ts';
 import type { TrialLine } from '../../campaigns/fuzz/trial-line.ts';
 import { migrateReleasedLine } from '../../campaigns/released/fuzz/trial-line.ts';
 import { treeCpuMs } from '../../core/process/cpu-time.ts';

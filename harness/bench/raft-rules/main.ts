@@ -1,13 +1,13 @@
 // `npm run bench:raft-bugs -- [--set tuning] [--only NAME] [--cpu 2m] [--seed 1] [--against CHECKOUT] [--out DIR]`:
 // which of the store's injected bugs the default `faultline fuzz` campaign finds, and after how much CPU time.
 
-import { median } from '../../../checkers/median.ts';
 import { existsSync } from 'node:fs';
 import { cp, mkdir, mkdtemp } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
+import { median } from '../../../checkers/median.ts';
 import { errorText } from '../../core/error-text.ts';
 import { UsageError } from '../../core/errors.ts';
 import { unknownName } from '../../core/unknown-name.ts';
@@ -93,7 +93,13 @@ function classify(bug: string, wasTriggered: boolean, hasViolation: boolean): Ou
 async function measure(bug: string, directory: string, options: Options): Promise<Measurement> {
   await cp(store, directory, { recursive: true });
   const env = { RAFT_BUG: bug === noBug ? '' : bug, RAFT_BUG_TRACE: traceFile };
-  const { found, cpuMs, printedCpuMs = Infinity, trials, others } = await runCampaign(campaign, {
+  const {
+    found,
+    cpuMs,
+    printedCpuMs = Infinity,
+    trials,
+    others,
+  } = await runCampaign(campaign, {
     ...options,
     directory,
     env,

@@ -1,4 +1,4 @@
-// What a campaign prints about its trials: each finding as soon as it is seen, and later where it is saved. Pure.
+// What a campaign prints about its trials: each finding as soon as it is seen, and later where it is saved.
 
 import { safeLine, shortened } from '../../../reports/text/safe-text.ts';
 import { newViolationsOf, type TrialLine, type TrialViolation } from './trial-line.ts';

@@ -1,8 +1,8 @@
 // Shows a campaign's progress on stderr, also while a long trial runs: live on a terminal, and now and then in a log.
 
-import { RunningTasks } from '../../terminal/running-tasks.ts';
 import { plural } from '../../../checkers/plural.ts';
 import { formatDurationMs } from '../../plan/flags/duration.ts';
+import { RunningTasks } from '../../terminal/running-tasks.ts';
 import type { StatusLine } from '../../terminal/status-line.ts';
 import { isLive } from '../../terminal/terminal.ts';
 
@@ -31,7 +31,9 @@ export class CampaignProgress implements Disposable {
   }
 
   #text({ elapsedMs, trials, findings }: Totals): string {
-    return this.running.after(`${wholeSeconds(elapsedMs)}: ${plural(trials, 'trial')}, ${plural(findings, 'finding')}`);
+    return this.running.after(
+      `${wholeSeconds(elapsedMs)}: ${plural(trials, 'trial')}, ${plural(findings, 'finding')}`,
+    );
   }
 }
 

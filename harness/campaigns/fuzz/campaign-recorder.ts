@@ -1,6 +1,5 @@
 // Keeps a running campaign's directory and the corpus up to date, so that nothing is lost if the campaign is killed.
 
-import { trialName } from './trial-name.ts';
 import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -12,6 +11,7 @@ import { type FunctionCoverage, mergeCoverage } from './coverage/function-covera
 import type { FuzzTarget, TrialResult } from './fuzz-target.ts';
 import { Tally } from './tally.ts';
 import { type CampaignPlan, type TrialLine, type TrialViolation, violationsOf } from './trial-line.ts';
+import { trialName } from './trial-name.ts';
 
 const writeIntervalMs = 5_000;
 /** Beyond this many trials of one signature, the corpus gets only those with a new fault, workload or setting. */

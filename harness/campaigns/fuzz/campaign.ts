@@ -259,9 +259,12 @@ function shortcomings(campaign: Counted, checklist: Checklist): readonly string[
     ),
   );
   const cause = commonCause(campaign);
-  const causes = cause === undefined || open.some((detail) => detail.includes(cause)) ? [] : [`cause: ${cause}`];
+  const causes =
+    cause === undefined || open.some((detail) => detail.includes(cause)) ? [] : [`cause: ${cause}`];
   const more = open.length - maxShortcomings;
-  return more > 0 ? [...open.slice(0, maxShortcomings), `${plural(more, 'more item')} not shown`] : [...open, ...causes];
+  return more > 0
+    ? [...open.slice(0, maxShortcomings), `${plural(more, 'more item')} not shown`]
+    : [...open, ...causes];
 }
 
 export function newFindings({ findings }: Pick<Campaign, 'findings'>): readonly CampaignFinding[] {

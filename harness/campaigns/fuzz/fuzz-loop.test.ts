@@ -90,7 +90,16 @@ async function campaign(
       },
     },
   );
-  return { ended, lines, fromCorpus, started, checked, unfinished, left: timeUps[0], seeds: lines.map(({ seed }) => seed) };
+  return {
+    ended,
+    lines,
+    fromCorpus,
+    started,
+    checked,
+    unfinished,
+    left: timeUps[0],
+    seeds: lines.map(({ seed }) => seed),
+  };
 }
 
 describe('the fuzz loop', () => {

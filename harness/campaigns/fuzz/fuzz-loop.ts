@@ -1,9 +1,9 @@
 // Runs the corpus, the opening and then one trial for each seed, until the seeds or the time are used up. Trials are reported in the
 // order in which they were drawn.
 
-import { FailedStarts } from './failed-starts.ts';
 import { mapConcurrently } from '../../core/workers/concurrently.ts';
 import type { Campaign } from './campaign.ts';
+import { FailedStarts } from './failed-starts.ts';
 import type { FuzzPlan } from './fuzz-plan.ts';
 import type { ObserveTrial, PlannedTrial, TrialResult, TrialSource } from './fuzz-target.ts';
 import { missingVerdict } from './trial-checklist.ts';

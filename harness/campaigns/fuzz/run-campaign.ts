@@ -1,7 +1,5 @@
 // Runs a fuzz campaign into its directory, for `faultline fuzz` and for a gate.
 
-import { trialName } from './trial-name.ts';
-import { CampaignNews } from './campaign-news.ts';
 import { safeLine } from '../../../reports/text/safe-text.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
 import { UsageError } from '../../core/errors.ts';
@@ -15,6 +13,7 @@ import { type Campaign, trialCounts } from './campaign.ts';
 import { CampaignClock, type Standing } from './campaign-clock.ts';
 import { writeFinishedCampaign } from './campaign-directory.ts';
 import { describeCampaign } from './campaign-identity.ts';
+import { CampaignNews } from './campaign-news.ts';
 import { CampaignProgress } from './campaign-progress.ts';
 import { CampaignRecorder } from './campaign-recorder.ts';
 import { fuzz } from './fuzz-loop.ts';
@@ -25,6 +24,7 @@ import { missedOpening } from './missed-opening.ts';
 import { whyCampaignNeverValid } from './never-valid.ts';
 import { namedFaults } from './reports/campaign-facts.ts';
 import { type CampaignPlan, type TrialLine } from './trial-line.ts';
+import { trialName } from './trial-name.ts';
 
 /** A campaign whose options are valid, and that has not started. */
 export interface PreparedCampaign extends AsyncDisposable {

@@ -1,11 +1,11 @@
 // Prints a gate's progress to stderr: one line per test. A terminal has a live status line, and keeps only those that are not valid.
 
 import { join } from 'node:path';
-import { readActivity } from '../../terminal/activity-file.ts';
-import { RunningTasks } from '../../terminal/running-tasks.ts';
 import { plural } from '../../../checkers/plural.ts';
 import { formatDurationMs } from '../../plan/flags/duration.ts';
+import { readActivity } from '../../terminal/activity-file.ts';
 import { heartbeat } from '../../terminal/heartbeat.ts';
+import { RunningTasks } from '../../terminal/running-tasks.ts';
 import { StatusLine } from '../../terminal/status-line.ts';
 import { stateNames } from './conclude-gate.ts';
 import type { TestCase } from './gate.ts';
@@ -17,7 +17,8 @@ export function gateProgress(tests: number, hasCampaign: boolean, directory: str
   const line = new StatusLine();
   const running = new RunningTasks();
   let finished = 0;
-  const textAt = (elapsed: string): string => running.after(`${plural(finished, 'test')} finished, ${elapsed}`);
+  const textAt = (elapsed: string): string =>
+    running.after(`${plural(finished, 'test')} finished, ${elapsed}`);
   if (tests > 0)
     line.print(`${plural(tests, 'test')}${hasCampaign ? ', then fuzzing' : ''}; results in ${directory}`);
   const timer = setInterval(() => {

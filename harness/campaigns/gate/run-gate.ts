@@ -71,7 +71,7 @@ export async function runGate(planned: Gate, directory: string, run: GateRun): P
     },
     {
       async run(testCase) {
-        using _running = run.onTestStart?.(testCase);
+        using _ = run.onTestStart?.(testCase);
         return await runner.run(
           continuingAfterAccepted(resumedWithinThresholds(testCase, planned.policy), planned.policy, today()),
           directory,

@@ -1,7 +1,5 @@
 // Runs a store once in the simulator. The history is recorded inside the simulation, and checked outside.
 
-import { type Activity, readActivity } from '../../terminal/activity-file.ts';
-import { controlRunLabel } from '../../terminal/run-status.ts';
 import { existsSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { imageVersions } from '../../../docker/images/run-images.ts';
@@ -37,6 +35,8 @@ import { readSavedRun } from '../../run/run-directory/read-run.ts';
 import { makeRunDirectory } from '../../run/run-directory/run-directory.ts';
 import { replaceJson } from '../../run/run-directory/series-directory.ts';
 import type { TestPlan } from '../../run/test-plan.ts';
+import { type Activity, readActivity } from '../../terminal/activity-file.ts';
+import { controlRunLabel } from '../../terminal/run-status.ts';
 import { readCheckedRun } from '../runner/read-checked-run.ts';
 import { recordInputs } from './input-files.ts';
 import { simulateControl } from './simulated-control.ts';

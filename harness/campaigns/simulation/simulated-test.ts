@@ -1,7 +1,5 @@
 // `faultline test … --env sim` with a store that is not built in.
 
-import type { Activity } from '../../terminal/activity-file.ts';
-import { checkLabel } from '../../terminal/run-status.ts';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -16,10 +14,12 @@ import { exitCodeOf, exitCodes } from '../../run/exit-codes.ts';
 import type { TestRun } from '../../run/finished-run.ts';
 import { locationOf } from '../../run/run-directory/result-location.ts';
 import { openRunDirectory } from '../../run/run-directory/run-directory.ts';
+import type { Activity } from '../../terminal/activity-file.ts';
 import { heartbeat } from '../../terminal/heartbeat.ts';
 import { onInterrupt } from '../../terminal/interrupt.ts';
 import { printVerdict } from '../../terminal/print-verdict.ts';
 import { logSimulatedFaults } from '../../terminal/progress.ts';
+import { checkLabel } from '../../terminal/run-status.ts';
 import { StatusLine } from '../../terminal/status-line.ts';
 import { isLive } from '../../terminal/terminal.ts';
 import { keepRerun, rerunCold, simulateTraced, type TracedSimulation } from './reruns.ts';

@@ -40,7 +40,11 @@ export class WarmRuns implements AsyncDisposable {
   }
 
   /** Resolves to the cold rerun, if that is complete or has a violation. */
-  async #verify(scratch: string, simulation: StoreSimulation, warm: TracedSimulation): Promise<Rerun | undefined> {
+  async #verify(
+    scratch: string,
+    simulation: StoreSimulation,
+    warm: TracedSimulation,
+  ): Promise<Rerun | undefined> {
     if (this.#state === 'unverified') this.#state = 'verifying';
     const cold = await rerunCold(scratch, simulation);
     const isComplete = cold !== undefined && !simulation.signal.aborted;

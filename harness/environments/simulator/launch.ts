@@ -1,6 +1,5 @@
 // Starts Faultline inside the simulator, and copies its run directory out afterward.
 
-import { findBegunRun } from '../../run/run-directory/read-run.ts';
 import { chmod, mkdir, readdir, readFile, realpath, rename, rm, writeFile } from 'node:fs/promises';
 import { dirname, join, relative, resolve } from 'node:path';
 import { execa } from 'execa';
@@ -8,6 +7,7 @@ import { EnvironmentError } from '../../core/errors.ts';
 import type { UnpackedImage } from '../../core/images/image-config.ts';
 import type { NodeContainer } from '../../core/images/node-container.ts';
 import { childCommandPath, scriptPath } from '../../core/process/script-path.ts';
+import { findBegunRun } from '../../run/run-directory/read-run.ts';
 import { replaceJson } from '../../run/run-directory/series-directory.ts';
 import { insideVariable, mappingsVariable } from './commands.ts';
 import { controllerPreloads } from './controller-preloads.ts';

@@ -1,8 +1,8 @@
 // Reads a run from its directory, so that it can be checked again.
 
-import { join } from 'node:path';
 import { existsSync } from 'node:fs';
 import { readFile, stat } from 'node:fs/promises';
+import { join } from 'node:path';
 import * as v from 'valibot';
 import type { ChecklistItem } from '../../../checkers/checklist.ts';
 import type { ExcusedEvent } from '../../../checkers/excused-event.ts';

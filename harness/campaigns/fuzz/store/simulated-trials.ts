@@ -1,7 +1,5 @@
 // Runs trials in the simulator for Linux binaries, each within a CPU limit.
 
-import { type Stop, TrialStop } from './trial-stop.ts';
-import type { TrialControl } from '../fuzz-target.ts';
 import { join } from 'node:path';
 import { EnvironmentError, UsageError } from '../../../core/errors.ts';
 import { formatDurationMs } from '../../../plan/flags/duration.ts';
@@ -15,15 +13,12 @@ import { changeRun, type StoreSimulation } from '../../simulation/simulate-store
 import { WarmRuns, type WarmSimulation } from '../../simulation/warm-runs.ts';
 import { parseCoverage } from '../coverage/function-coverage.ts';
 import type { FuzzPlan } from '../fuzz-plan.ts';
+import type { TrialControl } from '../fuzz-target.ts';
 import { overdueCpuFactor, probeCpuLimitMs, trialCpuLimitMs } from './cpu-limits.ts';
 import { firstSeed, isOpeningSeed } from './opening/opening-tests.ts';
 import type { TrialConfig } from './search-space.ts';
-import {
-  type Execution,
-  type Repetition,
-  type TrialExecutor,
-  TrialStopped,
-} from './store-trial.ts';
+import { type Execution, type Repetition, type TrialExecutor, TrialStopped } from './store-trial.ts';
+import { type Stop, TrialStop } from './trial-stop.ts';
 
 /** Until a trial needs a cold rerun anyway, this many may go without one. */
 const maxUncheckedTrials = 20;
@@ -121,7 +116,11 @@ export class SimulatedTrials implements TrialExecutor {
     };
   }
 
-  async #repeat(run: TrialRun, signatures: readonly string[], circumstances: Circumstances): Promise<Repetition> {
+  async #repeat(
+    run: TrialRun,
+    signatures: readonly string[],
+    circumstances: Circumstances,
+  ): Promise<Repetition> {
     const { recorded } = run;
     const isNew = signatures.some((signature) => !this.#repeated.has(signature));
     const isWhole = recorded.facts?.signaled === false;
@@ -149,8 +148,16 @@ export class SimulatedTrials implements TrialExecutor {
 }
 
 /** Repeats a new finding, whatever the limits. */
-async function confirm(run: TrialRun, { simulation, scratch }: Circumstances): Promise<Limited<Rerun | undefined>> {
-  const repetition = { ...simulation, out: join(scratch, 'again'), recordsCoverage: false, isRepetition: true };
+async function confirm(
+  run: TrialRun,
+  { simulation, scratch }: Circumstances,
+): Promise<Limited<Rerun | undefined>> {
+  const repetition = {
+    ...simulation,
+    out: join(scratch, 'again'),
+    recordsCoverage: false,
+    isRepetition: true,
+  };
   return { ...run, recorded: await (run.recorded.rerun?.(simulation) ?? rerunCold(scratch, repetition)) };
 }
 
@@ -172,7 +179,12 @@ async function withinLimits<Recorded>(
     return stop.signal.aborted ? undefined : overdueCpuFactor * maxCpuMs;
   });
   try {
-    const recorded = await simulate({ ...simulation, signal: stop.signal, onSpawn: limit.watch, onRunning: stop.follow });
+    const recorded = await simulate({
+      ...simulation,
+      signal: stop.signal,
+      onSpawn: limit.watch,
+      onRunning: stop.follow,
+    });
     const usedMs = limit.usedMs();
     return { recorded, stopped: stop.stopped, usedMs, leftMs: limit.limitMs - usedMs };
   } catch (error) {

@@ -1,6 +1,5 @@
 // Fuzzes any store, in the simulator or in real time. Each trial is a whole test, and the corpus holds run directories.
 
-import type { Activity } from '../../../terminal/activity-file.ts';
 import { defined } from '../../../core/defined.ts';
 import type { System } from '../../../core/system.ts';
 import { requireSimulator } from '../../../environments/simulator/launch.ts';
@@ -9,6 +8,7 @@ import { planConfig } from '../../../plan/plan-config.ts';
 import { pinAdvice } from '../../../plan/released/pin-advice.ts';
 import { ignoredFlagIn } from '../../../plan/settings/ignored-settings.ts';
 import { imagesOf } from '../../../plan/system-image.ts';
+import type { Activity } from '../../../terminal/activity-file.ts';
 import type { ExpectedViolation } from '../../runner/expected-violations.ts';
 import type { Omission } from '../../runner/omission.ts';
 import type { Shard } from '../../runner/shard.ts';
@@ -96,7 +96,8 @@ export async function storeTarget(
           ],
           async run(test) {
             using observer = observe(trials.planned(test));
-            const onActivity = (activity: Activity): void => observer.onActivity(() => `measuring, ${activity() ?? 'running'}`);
+            const onActivity = (activity: Activity): void =>
+              observer.onActivity(() => `measuring, ${activity() ?? 'running'}`);
             return await trials.run(test, { signal, observer: { ...observer, onActivity } });
           },
           signal,

@@ -16,7 +16,8 @@ async function cutOffAt(seen: string, reached = seen, changes: { readonly mutant
       const execution = { directory, isValid: false, digest: '', simulatedMs: 0, events: 0 };
       const file = join(directory, 'history.jsonl');
       const text = await readFile(file, 'utf8');
-      const until = (phase: string): string => text.slice(0, text.indexOf('\n', text.indexOf(`"${phase}"`)) + 1);
+      const until = (phase: string): string =>
+        text.slice(0, text.indexOf('\n', text.indexOf(`"${phase}"`)) + 1);
       await writeFile(file, until(seen));
       using stop = new TrialStop(control);
       stop.follow(() => directory);
@@ -44,9 +45,12 @@ async function cutOffAt(seen: string, reached = seen, changes: { readonly mutant
   return { line: trial.line, runs, isOverdue: observer.onOverdue.mock.calls.length > 0 };
 }
 
-it.each(['main', 'final'])('the deadline cuts off a healthy trial that stops in the phase %s', async (phase) => {
-  expect(await cutOffAt('main', phase)).toMatchObject({ line: { isCutOff: true }, isOverdue: false });
-});
+it.each(['main', 'final'])(
+  'the deadline cuts off a healthy trial that stops in the phase %s',
+  async (phase) => {
+    expect(await cutOffAt('main', phase)).toMatchObject({ line: { isCutOff: true }, isOverdue: false });
+  },
+);
 
 it('an overdue trial continues to its verdict', async () => {
   expect(await cutOffAt('final')).toMatchObject({ line: { isUnknown: false }, runs: 1, isOverdue: true });

@@ -1,8 +1,5 @@
 // One trial of a store: runs its test in a temporary directory, and turns the run into the trial's line.
 
-import { checkLabel } from '../../../terminal/run-status.ts';
-import { whyUnreadable } from './unreadable-store.ts';
-import { readStatusLines } from '../../../run/status/status-file.ts';
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -21,7 +18,9 @@ import type { HarnessProblem, TestRun } from '../../../run/finished-run.ts';
 import { readSavedAssertions, readSavedRun, type SavedRun } from '../../../run/run-directory/read-run.ts';
 import { makeRunDirectory, openRunDirectory } from '../../../run/run-directory/run-directory.ts';
 import { countInvocations } from '../../../run/run-state.ts';
+import { readStatusLines } from '../../../run/status/status-file.ts';
 import type { TestPlan } from '../../../run/test-plan.ts';
+import { checkLabel } from '../../../terminal/run-status.ts';
 import {
   hasSignature,
   onePerSignature,
@@ -37,9 +36,10 @@ import type { FinishedTrial, TrialControl } from '../fuzz-target.ts';
 import { missingVerdict, ownItems } from '../trial-checklist.ts';
 import { missingVerdictOf, type TrialLine } from '../trial-line.ts';
 import { type CheckedTrial, checkTrial } from './check-trial.ts';
-import { type Stop, timeWasUp } from './trial-stop.ts';
 import type { TrialConfig } from './search-space.ts';
 import { isStalledAt, trialChecklist, unusedFaultsOf } from './trial-coverage.ts';
+import { type Stop, timeWasUp } from './trial-stop.ts';
+import { whyUnreadable } from './unreadable-store.ts';
 
 /** Runs the tests of trials, in the simulator or in worker processes. */
 export interface TrialExecutor extends AsyncDisposable {
@@ -78,9 +78,7 @@ export interface Repetition {
   readonly rerun?: Execution;
 }
 
-export interface StoreTrial
-  extends FinishedTrial,
-    Pick<Execution, 'diskCalls' | 'checkpoints' | 'programs'> {
+export interface StoreTrial extends FinishedTrial, Pick<Execution, 'diskCalls' | 'checkpoints' | 'programs'> {
   /** The deadline stopped it, and it was not stalled. */
   readonly isOutOfTime?: boolean;
   /** It has no verdict, because a check could not read the store. */
@@ -199,7 +197,8 @@ async function trialOf(
   if (again !== undefined && run.verdict.conclusion !== 'violation' && !execution.isInvalid) return again;
   const reruns = again === undefined ? [] : [again, ...(again.reruns ?? [])];
   const { stopped } = execution;
-  const cause = run.verdict.conclusion === 'unknown' ? whyUnreadable(run, await readStatusLines(directory)) : undefined;
+  const cause =
+    run.verdict.conclusion === 'unknown' ? whyUnreadable(run, await readStatusLines(directory)) : undefined;
   return {
     line: { ...line, ...outcomeOf(run, execution, repeats), ...defined({ note: cause, cause }) },
     isUnreadable: cause !== undefined,
@@ -236,7 +235,9 @@ function outcomeOf(run: TestRun, { stopped }: Execution, repeats: boolean | unde
     return {
       ...shown,
       isUnknown: true,
-      ...(stopped === undefined ? missingVerdictOf(run) : { note: openDetails(checklist)[0] ?? stopped.reason }),
+      ...(stopped === undefined
+        ? missingVerdictOf(run)
+        : { note: openDetails(checklist)[0] ?? stopped.reason }),
     };
   const violations = onePerSignature(violationsOf(run.result));
   const remark = repeats === undefined ? 'not repeated' : repeats ? 'repeats' : 'the rerun differed';

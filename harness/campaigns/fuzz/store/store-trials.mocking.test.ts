@@ -55,7 +55,8 @@ async function runWithout(
   });
   const lines = [];
   for (const trial of tests.map((test) => trials.planned(test)))
-    if (trial.isNeeded?.() !== false) lines.push((await trial.run({ signal: new AbortController().signal })).line);
+    if (trial.isNeeded?.() !== false)
+      lines.push((await trial.run({ signal: new AbortController().signal })).line);
   const undecided = lines.filter(({ isUnknown, finding }) => isUnknown || finding !== undefined);
   return { lines, undecided, refused, omitted: trials.omissions.map(({ name }) => name) };
 }

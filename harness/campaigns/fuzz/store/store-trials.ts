@@ -1,7 +1,5 @@
 // Runs the trials of one campaign of a store, and applies what it learns from each to the later ones.
 
-import { UnreadableTrials } from './unreadable-store.ts';
-import type { TrialLine } from '../trial-line.ts';
 import { isDeepStrictEqual } from 'node:util';
 import { defined } from '../../../core/defined.ts';
 import type { System } from '../../../core/system.ts';
@@ -11,6 +9,7 @@ import { acceptedNames, type ExpectedViolation, isAbout, today } from '../../run
 import type { Omission } from '../../runner/omission.ts';
 import type { FuzzPlan } from '../fuzz-plan.ts';
 import type { PlannedTrial, TrialControl, TrialResult } from '../fuzz-target.ts';
+import type { TrialLine } from '../trial-line.ts';
 import type { OpeningSearch } from './opening/aims.ts';
 import { isDiskless, type Measured } from './remembered-probe.ts';
 import { replanTest, type StoreTest } from './replan-test.ts';
@@ -19,6 +18,7 @@ import { faultOf, type SearchOptions, type TrialConfig } from './search-space.ts
 import { pointlessWithoutDisk } from './searched-faults.ts';
 import { runStoreTrial, type StoreTrial, type TrialExecutor } from './store-trial.ts';
 import { withNamedTargets } from './trial-coverage.ts';
+import { UnreadableTrials } from './unreadable-store.ts';
 
 interface Setup {
   /** The system's name. */
@@ -85,7 +85,11 @@ export class StoreTrials {
 
   async #runPossible(test: StoreTest, control: TrialControl): Promise<StoreTrial> {
     const trial = await this.run(test, control);
-    if (trial.problem?.impossibleFault === undefined || trial.hasNewViolation === true || control.signal.aborted)
+    if (
+      trial.problem?.impossibleFault === undefined ||
+      trial.hasNewViolation === true ||
+      control.signal.aborted
+    )
       return trial;
     const next = this.#possibleTest(test);
     if (next === undefined || isDeepStrictEqual(next.config, test.config)) return trial;
@@ -130,7 +134,10 @@ export class StoreTrials {
     const trial = await runStoreTrial(config, executor, plan.corpus, control);
     this.#hasServed ||= hasStarted(trial);
     if (!this.#mayBeFailedStart(trial.line) || control.signal.aborted) return trial;
-    const again = await runStoreTrial({ ...config, stopOnCrash: false }, executor, plan.corpus, { ...control, deadline: undefined });
+    const again = await runStoreTrial({ ...config, stopOnCrash: false }, executor, plan.corpus, {
+      ...control,
+      deadline: undefined,
+    });
     if (!hasStarted(again)) {
       await trial[Symbol.asyncDispose]();
       return again;

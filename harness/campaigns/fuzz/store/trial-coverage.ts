@@ -1,6 +1,5 @@
 // What a trial's line records of its run's checklist.
 
-import type { Stop } from './trial-stop.ts';
 import { type Checklist, notShown } from '../../../../checkers/checklist.ts';
 import { faultCoverage } from '../../../../checkers/coverage/fault-coverage.ts';
 import type { TestRun } from '../../../run/finished-run.ts';
@@ -8,6 +7,7 @@ import { completionGoal } from '../../../run/verdict/run-checklist.ts';
 import type { TrialLine } from '../trial-line.ts';
 import { isLongOverdue } from './overdue.ts';
 import { faultOf } from './search-space.ts';
+import type { Stop } from './trial-stop.ts';
 
 /** `stopped` says why the campaign stopped the trial. That neither interrupts the campaign nor counts as a harness failure. */
 export function trialChecklist(run: TestRun, stopped: Stop | undefined): Checklist {

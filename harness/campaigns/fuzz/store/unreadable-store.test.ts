@@ -3,6 +3,7 @@ import type { CheckResult } from '../../../../checkers/checker.ts';
 import { type Checklist, notShown } from '../../../../checkers/checklist.ts';
 import type { TestRun } from '../../../run/finished-run.ts';
 import type { StatusLine } from '../../../run/status/status-file.ts';
+import { raftCheck } from '../../../run/verdict/signatures.ts';
 import { campaignOf, validTrial } from '../campaign.fixture.ts';
 import { UnreadableTrials, whyUnreadable } from './unreadable-store.ts';
 
@@ -10,14 +11,19 @@ const unknown: CheckResult = { validity: 'unknown', summary: 'unreadable' };
 const without = (kind: string): CheckResult => ({ ...unknown, details: { unreadKinds: [{ kind }] } });
 const runOf = (parts: Record<string, CheckResult>, checklist: Checklist = []) =>
   ({ result: { parts }, verdict: { checklist } }) as TestRun;
-const unknownTrial = (...settings: string[]) => validTrial(1, { isUnknown: true, note: 'unreadable', settings });
+const unknownTrial = (...settings: string[]) =>
+  validTrial(1, { isUnknown: true, note: 'unreadable', settings });
 
 it.each([
-  ['no message was read', true, runOf({ raft: unknown })],
-  ['no append was read', true, runOf({ raft: without('append') })],
-  ['no vote was read', false, runOf({ raft: without('vote') })],
-  ['no write succeeded', false, runOf({ raft: unknown }, [notShown({ kind: 'call', name: 'write' }, '')])],
-  ['the run was stopped', false, runOf({ raft: unknown }, [notShown({ kind: 'run', name: 'completion' }, '')])],
+  ['no message was read', true, runOf({ [raftCheck]: unknown })],
+  ['no append was read', true, runOf({ [raftCheck]: without('append') })],
+  ['no vote was read', false, runOf({ [raftCheck]: without('vote') })],
+  ['no write succeeded', false, runOf({ [raftCheck]: unknown }, [notShown({ kind: 'call', name: 'write' }, '')])],
+  [
+    'the run was stopped',
+    false,
+    runOf({ [raftCheck]: unknown }, [notShown({ kind: 'run', name: 'completion' }, '')]),
+  ],
   ['a search ran out of time', false, runOf({ linearizable: unknown })],
 ])('if %s, the store is unreadable: %s', (_, expected, run) => {
   expect(whyUnreadable(run) !== undefined).toBe(expected);
@@ -25,7 +31,10 @@ it.each([
 
 it('a store is unreadable if its status always fails', () => {
   const run = runOf({ invariants: unknown });
-  const [failure, sample] = [{ node: 'n1', error: 'HTTP 404' }, { node: 'n1', term: 1 }] as [StatusLine, StatusLine];
+  const [failure, sample] = [
+    { node: 'n1', error: 'HTTP 404' },
+    { node: 'n1', term: 1 },
+  ] as [StatusLine, StatusLine];
   expect(whyUnreadable(run, [failure])).toBe('unreadable');
   expect(whyUnreadable(run, [failure, sample])).toBeUndefined();
 });

@@ -1,20 +1,24 @@
-// Recognizes a store that a check cannot read. No seed, fault or cluster size changes that, so more trials would not help. Pure.
+// Recognizes a store that a check cannot read. No seed, fault or cluster size changes that, so more trials would not help.
 
+import type { RaftFindings } from '../../../../checkers/raft/check-raft.ts';
 import type { TestRun } from '../../../run/finished-run.ts';
 import { invariants } from '../../../run/status/invariant-checker.ts';
 import { isSample, type StatusLine } from '../../../run/status/status-file.ts';
-import type { RaftFindings } from '../../../../checkers/raft/check-raft.ts';
 import { raftCheck } from '../../../run/verdict/signatures.ts';
 import { missingVerdict } from '../trial-checklist.ts';
 import type { TrialLine } from '../trial-line.ts';
 import type { StoreSearch } from './search-space.ts';
 
 /** The cause and its remedy, if the store served its clients through a whole run, and a check still lacked its input. */
-export function whyUnreadable({ result, verdict }: Pick<TestRun, 'result' | 'verdict'>, statusLines: readonly StatusLine[] = []): string | undefined {
+export function whyUnreadable(
+  { result, verdict }: Pick<TestRun, 'result' | 'verdict'>,
+  statusLines: readonly StatusLine[] = [],
+): string | undefined {
   const ofService = (verdict.checklist ?? []).filter(({ kind }) => kind === 'run' || kind === 'call');
   if (ofService.some(({ status }) => status !== 'met')) return undefined;
   const { [raftCheck]: raft, [invariants]: status } = result.parts ?? {};
-  if (raft?.validity === 'unknown' && lacksMessages(raft.details as RaftReading | undefined)) return raft.summary;
+  if (raft?.validity === 'unknown' && lacksMessages(raft.details as RaftReading | undefined))
+    return raft.summary;
   const lacksSamples = statusLines.length > 0 && !statusLines.some(isSample);
   return status?.validity === 'unknown' && lacksSamples ? status.summary : undefined;
 }

@@ -1,21 +1,17 @@
 // Runs trials as a gate runs its tests, each in a worker process. This is how trials run in real time.
 
-import { readActivity } from '../../../terminal/activity-file.ts';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { EnvironmentError, UsageError } from '../../../core/errors.ts';
 import { toArgv } from '../../../plan/flags/config-command.ts';
 import { findBegunRun } from '../../../run/run-directory/read-run.ts';
 import type { TestPlan } from '../../../run/test-plan.ts';
+import { readActivity } from '../../../terminal/activity-file.ts';
 import { TestRunner } from '../../runner/test-runner.ts';
 import type { TrialControl } from '../fuzz-target.ts';
-import { TrialStop } from './trial-stop.ts';
 import type { TrialConfig } from './search-space.ts';
-import {
-  type Execution,
-  type TrialExecutor,
-  TrialStopped,
-} from './store-trial.ts';
+import { type Execution, type TrialExecutor, TrialStopped } from './store-trial.ts';
+import { TrialStop } from './trial-stop.ts';
 
 export class WorkerTrials implements TrialExecutor {
   readonly #runner = new TestRunner();

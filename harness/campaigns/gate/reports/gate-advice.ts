@@ -20,7 +20,9 @@ export function gateAdvice(verdict: GateVerdict): readonly string[] {
   const isFuzzingOpen = checklist.some(({ name, status }) => name === 'fuzzing' && status === 'not-shown');
   const lines = [
     ...tests.filter((test) => !isSkipped(test)).flatMap((test) => adviceOnTest(test) ?? []),
-    ...(campaign?.ended === 'never-valid' ? [`fix the adapter or the store, and then ${resume}`] : open.map(adviceOnCampaign)),
+    ...(campaign?.ended === 'never-valid'
+      ? [`fix the adapter or the store, and then ${resume}`]
+      : open.map(adviceOnCampaign)),
     ...(isFuzzingOpen ? [resume] : []),
     ...missing.map((what) => `the gate lacks ${what}: add such a test, or change the requirement`),
   ];
