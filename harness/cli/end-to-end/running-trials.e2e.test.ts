@@ -117,7 +117,8 @@ describe.skipIf(!canSimulate())('a simulated trial', { timeout: 400_000 }, () =>
         /no trial can be valid: status never returned a result: .*404/i,
       );
       expect(stdout).not.toMatch(/for longer|more trials/);
-      expect([exitCode, await clustersOf(place)]).toEqual([exitCodes.unknown, 1]);
+      expect(stdout).toContain(' 1 trial, such as');
+      expect(exitCode).toBe(exitCodes.unknown);
     },
   );
 });

@@ -118,7 +118,7 @@ export async function storeTarget(
       return {
         ...defined({ timing: measured.timing }),
         ...(await openingOf(trials, unmeasured, measurement, options, plan, signal)),
-        isNeverValid: () => hasOpening(plan) && trials.unreadable.isInEveryTrial(trials.search),
+        isNeverValid: () => hasOpening(plan) && trials.unreadable.isInEveryTrial(trials.search, plan),
         didNotStart,
         corpus: (await keptTests(plan.corpus, trials.search)).map((config) =>
           trials.planned(withParts(trials.search, config)),

@@ -5,6 +5,8 @@ import type { TestRun } from '../../../run/finished-run.ts';
 import type { StatusLine } from '../../../run/status/status-file.ts';
 import { raftCheck } from '../../../run/verdict/signatures.ts';
 import { campaignOf, validTrial } from '../campaign.fixture.ts';
+import { drawTest } from './draw-test.ts';
+import type { OpeningSearch } from './opening/aims.ts';
 import { UnreadableTrials, whyUnreadable } from './unreadable-store.ts';
 
 const unknown: CheckResult = { validity: 'unknown', summary: 'unreadable' };
@@ -18,7 +20,11 @@ it.each([
   ['no message was read', true, runOf({ [raftCheck]: unknown })],
   ['no append was read', true, runOf({ [raftCheck]: without('append') })],
   ['no vote was read', false, runOf({ [raftCheck]: without('vote') })],
-  ['no write succeeded', false, runOf({ [raftCheck]: unknown }, [notShown({ kind: 'call', name: 'write' }, '')])],
+  [
+    'no write succeeded',
+    false,
+    runOf({ [raftCheck]: unknown }, [notShown({ kind: 'call', name: 'write' }, '')]),
+  ],
   [
     'the run was stopped',
     false,
@@ -39,18 +45,34 @@ it('a store is unreadable if its status always fails', () => {
   expect(whyUnreadable(run, [failure, sample])).toBeUndefined();
 });
 
-it('a campaign gives up only when no setting, version or verdict leaves hope', () => {
-  const search = { faults: ['kill'], settings: { wire: ['own', 'json'] } };
+const search: OpeningSearch = {
+  fixed: { timeLimitMs: 3_000 },
+  workloads: [{ name: 'register' }],
+  faults: ['kill'],
+  settings: { wire: ['own', 'json'] },
+  nodeNames: ['n1', 'n2', 'n3'],
+  roles: [],
+};
+const endless = { firstSeed: 1, lastSeed: Infinity };
+
+it('a value that no seed of the range draws leaves no hope', () => {
   const trials = new UnreadableTrials();
-  expect(trials.isInEveryTrial({ faults: [] })).toBe(false);
+  trials.add(unknownTrial(drawTest(search, 1).settings ?? ''), true);
+  expect(trials.isInEveryTrial(search, { firstSeed: 1, lastSeed: 1 })).toBe(true);
+  expect(trials.isInEveryTrial(search, { firstSeed: 1, lastSeed: 20 })).toBe(false);
+});
+
+it('a campaign gives up only when no setting, version or verdict leaves hope', () => {
+  const trials = new UnreadableTrials();
+  expect(trials.isInEveryTrial({ ...search, settings: {} }, endless)).toBe(false);
   trials.add(unknownTrial('wire=own'), true);
   trials.add(unknownTrial('wire=json'), false);
-  expect(trials.isInEveryTrial(search)).toBe(false);
+  expect(trials.isInEveryTrial(search, endless)).toBe(false);
   trials.add(unknownTrial('wire=json'), true);
-  expect(trials.isInEveryTrial(search)).toBe(true);
-  expect(trials.isInEveryTrial({ ...search, faults: ['upgrade'] })).toBe(false);
+  expect(trials.isInEveryTrial(search, endless)).toBe(true);
+  expect(trials.isInEveryTrial({ ...search, faults: ['upgrade'] }, endless)).toBe(false);
   trials.add(validTrial(2), false);
-  expect(trials.isInEveryTrial(search)).toBe(false);
+  expect(trials.isInEveryTrial(search, endless)).toBe(false);
 });
 
 it('the verdict has the cause', () => {

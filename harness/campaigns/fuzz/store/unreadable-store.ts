@@ -5,9 +5,12 @@ import type { TestRun } from '../../../run/finished-run.ts';
 import { invariants } from '../../../run/status/invariant-checker.ts';
 import { isSample, type StatusLine } from '../../../run/status/status-file.ts';
 import { raftCheck } from '../../../run/verdict/signatures.ts';
+import type { FuzzPlan } from '../fuzz-plan.ts';
 import { missingVerdict } from '../trial-checklist.ts';
 import type { TrialLine } from '../trial-line.ts';
-import type { StoreSearch } from './search-space.ts';
+import { drawTest } from './draw-test.ts';
+import type { OpeningSearch } from './opening/aims.ts';
+import { laterTests } from './opening/opening-tests.ts';
 
 /** The cause and its remedy, if the store served its clients through a whole run, and a check still lacked its input. */
 export function whyUnreadable(
@@ -43,10 +46,25 @@ export class UnreadableTrials {
   }
 
   /** Another value of a setting may choose another protocol, and so may another version. */
-  isInEveryTrial({ settings = {}, faults }: Pick<StoreSearch, 'settings' | 'faults'>): boolean {
-    if (this.#count === 0 || this.#hasVerdict || faults.includes('upgrade')) return false;
-    return Object.entries(settings).every(([name, values]) =>
-      values.every((value) => this.#settings.has(`${name}=${value}`)),
-    );
+  isInEveryTrial(search: OpeningSearch, seeds: SeedRange): boolean {
+    if (this.#count === 0 || this.#hasVerdict || search.faults.includes('upgrade')) return false;
+    return plannedSettings(search, seeds).every((setting) => this.#settings.has(setting));
   }
+}
+
+type SeedRange = Pick<FuzzPlan, 'firstSeed' | 'lastSeed'>;
+
+/** More seeds than this are taken to draw every value. */
+const maxDrawnSeeds = 20;
+
+/** The values that the campaign's trials use, such as `sync=false`. */
+function plannedSettings(search: OpeningSearch, { firstSeed, lastSeed }: SeedRange): readonly string[] {
+  const length = lastSeed - firstSeed + 1;
+  if (length > maxDrawnSeeds)
+    return Object.entries(search.settings ?? {}).flatMap(([name, values]) =>
+      values.map((value) => `${name}=${value}`),
+    );
+  const opening = laterTests(search).map(({ config }) => config);
+  const drawn = Array.from({ length }, (_, i) => drawTest(search, firstSeed + i));
+  return [...opening, ...drawn].flatMap(({ settings }) => settings?.split(',') ?? []);
 }
