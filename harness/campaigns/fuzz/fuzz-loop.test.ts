@@ -14,6 +14,8 @@ const only = (seeds: readonly number[], line: (seed: number) => TrialLine) => (s
 const faultOf = (seed: number) =>
   ['kill', 'pause', 'clock'][Math.floor(Stream.of(seed).fork('fault').draw(0) * 3)];
 
+const unobserved = { onChecked() {}, onActivity() {}, onOverdue() {}, [Symbol.dispose]() {} };
+
 type Options = Partial<Parameters<typeof fuzz>[1]> & {
   readonly corpus?: readonly number[];
   /** Interrupts the campaign when this seed starts. */
@@ -22,6 +24,7 @@ type Options = Partial<Parameters<typeof fuzz>[1]> & {
   readonly opening?: readonly number[];
   readonly unopened?: readonly string[];
   readonly didNotStart?: boolean;
+  readonly isNeverValid?: boolean;
 };
 
 /** By default, the seeds 1 to 8. Even seeds finish before the odd seed ahead of them. */
@@ -34,6 +37,7 @@ async function campaign(
     opening = [],
     unopened = [],
     didNotStart = false,
+    isNeverValid = false,
     ...changes
   }: Options = {},
 ) {
@@ -41,6 +45,8 @@ async function campaign(
   const lines: TrialLine[] = [];
   const fromCorpus: number[] = [];
   const timeUps: LeftOut[] = [];
+  const unfinished: number[] = [];
+  const checked: number[] = [];
   const started: number[] = [];
   const draw = (seed: number): PlannedTrial => ({
     seed,
@@ -66,6 +72,7 @@ async function campaign(
       corpus: corpus.map(draw),
       draw,
       didNotStart,
+      isNeverValid: () => isNeverValid,
       opening: opening.map(draw),
       unopened,
       ...(first !== undefined && { first: draw(first) }),
@@ -73,8 +80,9 @@ async function campaign(
     { ...plan, ...changes },
     {
       signal: interruption.signal,
-      onStart: () => ({ [Symbol.dispose]() {} }),
+      observe: () => ({ ...unobserved, onChecked: ({ seed }) => void checked.push(seed) }),
       withAcceptance: (line) => line,
+      onInterrupted: async ({ line }) => void unfinished.push(line.seed),
       onTimeUp: (left) => void timeUps.push(left),
       async record(_, line, isFromCorpus) {
         lines.push(line);
@@ -82,7 +90,16 @@ async function campaign(
       },
     },
   );
-  return { ended, lines, fromCorpus, started, left: timeUps[0], seeds: lines.map(({ seed }) => seed) };
+  return {
+    ended,
+    lines,
+    fromCorpus,
+    started,
+    checked,
+    unfinished,
+    left: timeUps[0],
+    seeds: lines.map(({ seed }) => seed),
+  };
 }
 
 describe('the fuzz loop', () => {
@@ -101,6 +118,11 @@ describe('the fuzz loop', () => {
   it('records a violation that comes after the harness failure that ends it', async () => {
     const lineOf = (seed: number) => (seed === 1 ? broken(seed) : violation(seed));
     expect(await campaign(lineOf, { untilFailure: true })).toMatchObject({ ended: 'failure', seeds: [1, 2] });
+  });
+
+  it('shows a finding while an earlier trial still runs, and keeps it if that one ends the campaign', async () => {
+    const lineOf = (seed: number) => invalidTrial(seed, `crash: ${seed}`);
+    expect(await campaign(lineOf, { untilFailure: true })).toMatchObject({ checked: [2, 1], seeds: [1, 2] });
   });
 
   it('starts no trial after the one that ends it', async () => {
@@ -122,6 +144,7 @@ describe('the fuzz loop', () => {
     expect(await campaign(only([1, 3], broken), { interruptAt: 3 })).toMatchObject({
       ended: 'interrupted',
       seeds: [2],
+      unfinished: [1, 3],
     });
     const { seeds, lines } = await campaign(only([3], violation), { interruptAt: 3 });
     expect(seeds).toEqual([1, 2, 3]);
@@ -170,6 +193,11 @@ describe('the opening', () => {
     expect(seeds).toEqual([0, 102, 9, 101, 1, 2, 3]);
     expect(fromCorpus).toEqual([0, 102, 9]);
     expect(lines.at(-1)?.totalTrials).toBe(7);
+  });
+
+  it('is left out if no trial can be valid, unlike the corpus', async () => {
+    const { ended, started } = await campaign(validTrial, { ...opened, corpus: [9], isNeverValid: true });
+    expect([ended, started]).toEqual(['never-valid', [0, 9]]);
   });
 
   it('waits for the seeds that draw a named fault which it lacks', async () => {
@@ -222,7 +250,7 @@ describe('a trial that throws', () => {
       },
       {
         signal: new AbortController().signal,
-        onStart: () => ({ [Symbol.dispose]() {} }),
+        observe: () => unobserved,
         withAcceptance: (line) => line,
         record: async (_, { seed }) => void recorded.push(seed),
       },

@@ -3,24 +3,26 @@
 
 import { mapConcurrently } from '../../core/workers/concurrently.ts';
 import type { Campaign } from './campaign.ts';
+import { FailedStarts } from './failed-starts.ts';
 import type { FuzzPlan } from './fuzz-plan.ts';
-import type { Deadline, PlannedTrial, TrialResult, TrialSource } from './fuzz-target.ts';
+import type { ObserveTrial, PlannedTrial, TrialResult, TrialSource } from './fuzz-target.ts';
 import { missingVerdict } from './trial-checklist.ts';
-import { type TrialLine, violationsOf } from './trial-line.ts';
+import { newViolationsOf, type TrialLine, violationsOf } from './trial-line.ts';
 
 export interface LoopHooks {
   readonly signal: AbortSignal;
-  /** Called when a trial starts. The result is disposed of when it ends. */
-  readonly onStart: (seed: number) => Disposable;
+  readonly observe: ObserveTrial;
   /** Called when the time is up, before each trial. If it returns true, that trial starts nevertheless. */
   readonly needsMore?: () => boolean;
-  readonly deadline?: Deadline;
+  readonly deadline?: AbortSignal;
   /** Called at the end, if the time limit has left anything out. */
   readonly onTimeUp?: (left: LeftOut) => void;
   /** Marks the violations that the configuration accepts. */
   readonly withAcceptance: (line: TrialLine) => TrialLine;
   /** Called in order, for each trial that counts. */
   readonly record: (trial: TrialResult, line: TrialLine, isFromCorpus: boolean) => Promise<void>;
+  /** Called for a trial that `signal` stopped before it had a verdict. It does not count. */
+  readonly onInterrupted?: (trial: TrialResult) => Promise<void>;
 }
 
 /** What the time limit leaves out. */
@@ -41,44 +43,29 @@ interface Scheduled {
   readonly isDrawn?: true;
 }
 
-/** If this many first trials all fail in the harness, the rest would too. After a first trial that did not start, one is enough. */
-const maxInitialFailures = 3;
-/** A store that crashes during startup in this many drawn trials, and never starts, has a wrong command rather than a bug. */
-const maxInitialCrashes = 8;
-
 /** Enough to draw each named fault, unless only a larger cluster has its target. */
 const maxEarlySeeds = 12;
-
-const zeroCounts = {
-  skipped: 0,
-  started: 0,
-  recorded: 0,
-  failures: 0,
-  startupCrashes: 0,
-  working: 0,
-  reruns: 0,
-  invalid: 0,
-};
 
 type Ending = NonNullable<Campaign['ended']>;
 
 function newSignatures(line: TrialLine): readonly string[] {
-  return violationsOf(line).flatMap(({ signature, accepted }) => (accepted === undefined ? signature : []));
+  return newViolationsOf(line).map(({ signature }) => signature);
 }
 
 /** If a trial throws, the others are stopped and their violations recorded first. */
 export async function fuzz(
   source: TrialSource,
   plan: LoopPlan,
-  { signal, onStart, needsMore, deadline, onTimeUp, withAcceptance, record }: LoopHooks,
+  { signal, observe, needsMore, deadline, onTimeUp, withAcceptance, record, onInterrupted }: LoopHooks,
 ): Promise<Ending> {
   const lastStartMs = performance.now() + plan.timeLimitMs;
   const enough = new AbortController();
   const stop = AbortSignal.any([signal, enough.signal]);
-  const counts = { ...zeroCounts };
-  const maxFailures = source.didNotStart === true ? 1 : maxInitialFailures;
+  const counts = { skipped: 0, started: 0, recorded: 0, reruns: 0 };
+  const starts = new FailedStarts(source.didNotStart === true);
   const errors: unknown[] = [];
-  let isExhausted = false;
+  const found = new Set<string>();
+  let [isExhausted, hasGivenUp] = [false, false];
   /** A trial that ends the campaign has finished. Saving it takes seconds, in which no other should start. */
   let isDecided = false;
   const endsCampaign = (line: TrialLine): boolean =>
@@ -90,6 +77,9 @@ export async function fuzz(
     for (const scheduled of schedule(source, plan, head, nextSeed)) {
       const hasEnded = scheduled.trial === source.first;
       if ((stop.aborted || isDecided) && !hasEnded) return;
+      // A saved finding must still get its chance to fail.
+      hasGivenUp = !hasEnded && !scheduled.isFromCorpus && source.isNeverValid?.() === true;
+      if (hasGivenUp) return;
       if (scheduled.trial.isNeeded?.() === false) {
         counts.skipped++;
         continue;
@@ -104,13 +94,14 @@ export async function fuzz(
     isExhausted = true;
   }
   const run = async (scheduled: Scheduled) => {
-    using _ = onStart(scheduled.trial.seed);
+    using observer = observe(scheduled.trial);
     try {
-      const finished = await scheduled.trial.run(stop, deadline);
+      const finished = await scheduled.trial.run({ signal: stop, deadline, observer });
       const results = [finished, ...(finished.reruns ?? [])].map((result) => ({
         result,
         line: withAcceptance(result.line),
       }));
+      for (const { line } of results) observer.onChecked(line);
       isDecided ||= results.some(({ line }) => endsCampaign(line));
       return { ...scheduled, finished, results, wasCut: stop.aborted };
     } catch (error) {
@@ -120,12 +111,9 @@ export async function fuzz(
     }
   };
   const count = (line: TrialLine, isFromCorpus: boolean): void => {
-    if (newSignatures(line).length > 0) counts.invalid++;
-    if (line.finding?.kind === 'harness') counts.failures++;
-    else if (line.crashedAtStartup !== true) counts.working++;
-    else if (!isFromCorpus) counts.startupCrashes++;
-    const isHopeless = counts.failures >= maxFailures || counts.startupCrashes >= maxInitialCrashes;
-    if (counts.working === 0 && isHopeless) ended ??= 'cannot-start';
+    for (const signature of newSignatures(line)) found.add(signature);
+    starts.add(line, isFromCorpus);
+    if (starts.isHopeless) ended ??= 'cannot-start';
     else if (endsCampaign(line)) ended = 'failure';
     if (ended !== undefined) enough.abort();
   };
@@ -135,9 +123,11 @@ export async function fuzz(
       const { isFromCorpus, results, wasCut } = ran;
       await using _ = ran.finished;
       const lines = results.map(({ line }) => line);
-      // What has ended the campaign must not hide its only violation.
-      const isNews = counts.invalid === 0 && lines.some((line) => newSignatures(line).length > 0);
-      if ((ended !== undefined && !isNews) || (wasCut && lines.every(isVoid))) continue;
+      // A finding has been announced, so it counts even if the campaign has ended.
+      const isNews = lines.flatMap(newSignatures).some((signature) => !found.has(signature));
+      const isUnfinished = wasCut && lines.every(isVoid);
+      if (isUnfinished && signal.aborted) await onInterrupted?.(ran.finished);
+      if ((ended !== undefined && !isNews) || isUnfinished) continue;
       if (ran.finished.line.isCutOff === true) cutOff.push(ran);
       counts.recorded++;
       counts.reruns += results.length - 1;
@@ -155,6 +145,7 @@ export async function fuzz(
   const unfinished = [...cutOff, ...unstarted];
   if (unfinished.length > 0)
     onTimeUp?.(leftOut(head, unfinished, unstarted.length > 0 ? nextSeed : undefined, plan));
+  if (!signal.aborted && (hasGivenUp || source.isNeverValid?.() === true)) ended ??= 'never-valid';
   return ended ?? (isExhausted && counts.recorded === counts.started ? 'finished' : 'interrupted');
 }
 

@@ -1,5 +1,6 @@
 // What a campaign needs from the system that it fuzzes: the built-in register, or any store.
 
+import type { Activity } from '../../terminal/activity-file.ts';
 import type { Omission } from '../runner/omission.ts';
 import type { FunctionCoverage } from './coverage/function-coverage.ts';
 import type { SystemTiming } from './system-timing.ts';
@@ -22,7 +23,7 @@ export interface FuzzTarget extends AsyncDisposable {
   /** It may grow while the campaign runs. */
   readonly omissions?: readonly Omission[];
   /** Measures the system, if its trials depend on that. Called once. */
-  start(signal: AbortSignal, say: (text: string) => void): Promise<TrialSource>;
+  start(signal: AbortSignal, say: (text: string) => void, observe: ObserveTrial): Promise<TrialSource>;
 }
 
 export interface TrialSource {
@@ -35,6 +36,8 @@ export interface TrialSource {
   readonly unopened?: readonly string[];
   /** The system did not start for the trial that was to measure it. */
   readonly didNotStart?: boolean;
+  /** Whether the trials so far show that none can be valid. */
+  readonly isNeverValid?: () => boolean;
   /** The trials in the corpus. */
   readonly corpus: readonly PlannedTrial[];
   draw(seed: number): PlannedTrial;
@@ -52,16 +55,30 @@ export interface PlannedTrial {
   readonly lengthMs?: number;
   /** Asked when its turn has come. Absent: it always is. */
   readonly isNeeded?: () => boolean;
-  /** Several trials run at once. `signal` ends this one early. */
-  run(signal: AbortSignal, deadline?: Deadline): Promise<FinishedTrial>;
+  /** Several trials run at once. */
+  run(control: TrialControl): Promise<FinishedTrial>;
 }
 
-/** The end of the campaign's time. It cuts off a trial, unless that is overdue in its recovery. */
-export interface Deadline {
+export interface TrialControl {
+  /** Stops the trial at once. */
   readonly signal: AbortSignal;
-  /** Called for a trial that runs to its end for that reason. */
-  readonly onOverdue: (seed: number) => void;
+  /** The end of the campaign's time. It cuts off the trial, unless that is overdue. */
+  readonly deadline?: AbortSignal | undefined;
+  readonly observer?: TrialObserver | undefined;
 }
+
+export interface TrialObserver {
+  /** Gets a line whose violations will count, before any rerun. It may get them again. */
+  readonly onChecked: (line: TrialLine) => void;
+  readonly onActivity: (activity: Activity) => void;
+  /** Called if the trial continues beyond a limit. */
+  readonly onOverdue: () => void;
+}
+
+export type TrialIdentity = Pick<PlannedTrial, 'seed' | 'opening'>;
+
+/** Call it when a trial starts, and dispose of the result when it ends. */
+export type ObserveTrial = (trial: TrialIdentity) => TrialObserver & Disposable;
 
 export interface TrialResult {
   readonly line: TrialLine;

@@ -1,6 +1,6 @@
 // Runs a fuzz campaign into its directory, for `faultline fuzz` and for a gate.
 
-import { safeLine, shortened } from '../../../reports/text/safe-text.ts';
+import { safeLine } from '../../../reports/text/safe-text.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
 import { UsageError } from '../../core/errors.ts';
 import { noteViolation } from '../../core/process/exit-guard.ts';
@@ -13,16 +13,18 @@ import { type Campaign, trialCounts } from './campaign.ts';
 import { CampaignClock, type Standing } from './campaign-clock.ts';
 import { writeFinishedCampaign } from './campaign-directory.ts';
 import { describeCampaign } from './campaign-identity.ts';
+import { CampaignNews } from './campaign-news.ts';
 import { CampaignProgress } from './campaign-progress.ts';
 import { CampaignRecorder } from './campaign-recorder.ts';
 import { fuzz } from './fuzz-loop.ts';
 import { type FuzzOptions, flagNeedingSystem } from './fuzz-options.ts';
 import { type FuzzPlan, fuzzPlan } from './fuzz-plan.ts';
-import type { FuzzTarget } from './fuzz-target.ts';
+import type { FuzzTarget, ObserveTrial } from './fuzz-target.ts';
 import { missedOpening } from './missed-opening.ts';
 import { whyCampaignNeverValid } from './never-valid.ts';
 import { namedFaults } from './reports/campaign-facts.ts';
 import { type CampaignPlan, type TrialLine } from './trial-line.ts';
+import { trialName } from './trial-name.ts';
 
 /** A campaign whose options are valid, and that has not started. */
 export interface PreparedCampaign extends AsyncDisposable {
@@ -86,7 +88,16 @@ export async function runCampaign(
   const say = (text: string): void => (isInGate ? status.show(text) : status.print(text));
   for (const line of introduction(prepared, directory)) say(line);
   for (const note of [...target.notes, ...omissionNotes(target.omissions)]) status.print(note);
-  using progress = new CampaignProgress(status, () => recorder.result());
+  const news = new CampaignNews(status.print);
+  using progress = new CampaignProgress(status, () => ({ ...recorder.result(), findings: news.findings }));
+  const observe: ObserveTrial = (trial) => ({
+    ...progress.running.add(trialName(trial)),
+    onOverdue: () => status.print(`${trialName(trial)} has yet to finish its recovery, so it gets more time`),
+    onChecked(line) {
+      news.announce(withAcceptance(line, prepared));
+      if (news.findings > 0) noteViolation();
+    },
+  });
   // A second Ctrl-C exits at once.
   const writeAtExit = (): void => void recorder.write(signal.aborted ? 'interrupted' : undefined);
   process.on('exit', writeAtExit);
@@ -98,7 +109,7 @@ export async function runCampaign(
   };
   try {
     const begunMs = performance.now();
-    const source = await target.start(signal, say);
+    const source = await target.start(signal, say, observe);
     recorder.timing = source.timing;
     for (const reason of whyCampaignNeverValid(plan, described, source))
       status.print(neverValidWarning('campaign', reason));
@@ -117,7 +128,7 @@ export async function runCampaign(
     const limited = { ...plan, timeLimitMs: clock.limitMs - measuringMs };
     const ended = await fuzz({ ...source, unopened: [...(source.unopened ?? []), ...required] }, limited, {
       signal,
-      onStart: progress.onStart,
+      observe,
       needsMore: overtime.needsMore,
       deadline: overtime.deadline,
       onTimeUp({ seed, finished, waiting }) {
@@ -125,25 +136,16 @@ export async function runCampaign(
         recorder.missedOpening = missedOpening(finished, waiting, performance.now() - begunMs);
       },
       withAcceptance: (line) => withAcceptance(line, prepared),
+      onInterrupted: (trial) => recorder.keepInterrupted(trial),
       async record(trial, ran, isFromCorpus) {
+        using _ = progress.running.add(trialName(ran), () => 'writing its reports');
         const { line, fresh } = await recorder.record(trial, ran, isFromCorpus);
-        if (fresh.some(({ accepted }) => accepted === undefined)) noteViolation();
         onTrial?.(line);
-        overtime.announce();
-        const news = fresh.map(
-          ({ sentence, accepted }) =>
-            `${accepted === undefined ? 'violation' : 'known violation'}: ${sentence}`,
-        );
-        const problem = line.note ?? (line.finding?.kind === 'harness' ? line.finding.summary : undefined);
+        news.confirm(line, fresh);
         // The verdict is about to say it.
-        const isExpected = source.didNotStart === true && line.finding?.kind === 'harness';
-        if (problem !== undefined && !isExpected && (line.run !== undefined || line.finding !== undefined))
-          news.push(problem);
-        const repeats =
-          line.repeats === undefined ? '' : line.repeats ? ' [reproducible]' : ' [the rerun differed]';
-        const parts = line.opening === undefined ? '' : ` (opening: ${line.opening.join(', ')})`;
-        for (const text of news)
-          status.print(`seed ${line.seed}${parts}: ${safeLine(shortened(text, 400))}${repeats}`);
+        const isExpected = line.finding?.kind === 'harness' ? source.didNotStart : source.isNeverValid?.();
+        if (isExpected !== true) news.explain(line);
+        overtime.announce();
       },
     });
     return await finish(ended);
@@ -172,10 +174,7 @@ function watchTime(clock: CampaignClock, standing: () => Standing, say: (text: s
   const timer = setInterval(() => clock.mustStop(standing()) && stop.abort(), 1_000).unref();
   let [isExtended, hasSaid] = [false, false];
   return {
-    deadline: {
-      signal: stop.signal,
-      onOverdue: (seed: number) => say(`seed ${seed} has yet to finish its recovery, so it gets more time`),
-    },
+    deadline: stop.signal,
     needsMore(this: void): boolean {
       isExtended = !stop.signal.aborted && clock.whyLonger(standing()) !== undefined;
       return isExtended;

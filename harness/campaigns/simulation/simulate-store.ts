@@ -35,6 +35,8 @@ import { readSavedRun } from '../../run/run-directory/read-run.ts';
 import { makeRunDirectory } from '../../run/run-directory/run-directory.ts';
 import { replaceJson } from '../../run/run-directory/series-directory.ts';
 import type { TestPlan } from '../../run/test-plan.ts';
+import { type Activity, readActivity } from '../../terminal/activity-file.ts';
+import { controlRunLabel } from '../../terminal/run-status.ts';
 import { readCheckedRun } from '../runner/read-checked-run.ts';
 import { recordInputs } from './input-files.ts';
 import { simulateControl } from './simulated-control.ts';
@@ -52,6 +54,7 @@ export interface StoreSimulation
     | 'signal'
     | 'onLine'
     | 'onSpawn'
+    | 'onRunning'
     | 'isWarm'
     | 'recordsCoverage'
   > {
@@ -60,6 +63,7 @@ export interface StoreSimulation
   readonly out: string;
   /** Only the run's system calls matter, so it gets no control run. */
   readonly isRepetition?: boolean;
+  readonly onActivity?: ((activity: Activity) => void) | undefined;
 }
 
 export interface RecordedSimulation extends EndedSimulation {
@@ -77,7 +81,8 @@ export async function simulateStore(simulation: StoreSimulation): Promise<Record
   if (folder === undefined || isRepetition) return ended;
   const control = await simulateControl(folder, async (config, out) => {
     if (signal.aborted || ended.facts?.signaled) return undefined;
-    onLine('repeating the run without faults …');
+    onLine(`${controlRunLabel} …`);
+    simulation.onActivity?.(() => controlRunLabel);
     const common = { directory, signal, ...(onSpawn && { onSpawn }), onLine: () => {} };
     return (await simulateOnce({ ...common, plan: { ...plan, config }, out })).folder;
   });
@@ -132,6 +137,10 @@ async function simulateOnce(simulation: StoreSimulation): Promise<RecordedSimula
     ...(trace !== undefined && { trace }),
     ...(simulation.inspection !== undefined && { inspection: simulation.inspection }),
     ...(onSpawn && { onSpawn }),
+    onRunning(locate) {
+      simulation.onRunning?.(locate);
+      simulation.onActivity?.(() => readActivity(locate()));
+    },
     ...(simulation.isWarm && { isWarm: true }),
     ...(simulation.recordsCoverage && { recordsCoverage: true }),
     signal,

@@ -7,6 +7,7 @@ import { EnvironmentError } from '../../core/errors.ts';
 import type { UnpackedImage } from '../../core/images/image-config.ts';
 import type { NodeContainer } from '../../core/images/node-container.ts';
 import { childCommandPath, scriptPath } from '../../core/process/script-path.ts';
+import { findBegunRun } from '../../run/run-directory/read-run.ts';
 import { replaceJson } from '../../run/run-directory/series-directory.ts';
 import { insideVariable, mappingsVariable } from './commands.ts';
 import { controllerPreloads } from './controller-preloads.ts';
@@ -53,6 +54,8 @@ export interface Simulation {
   readonly onLine: (text: string) => void;
   /** Receives the simulator's process, and a function that kills it. */
   readonly onSpawn?: (pid: number, kill: () => void) => void;
+  /** Receives a function that returns where the run's files can be read at the moment, once there are any. */
+  readonly onRunning?: (locate: () => string | undefined) => void;
 }
 
 export interface EndedSimulation {
@@ -151,6 +154,12 @@ async function launchIn(root: string, simulation: Simulation): Promise<EndedSimu
     out: copied,
     summary: join(runDirectory, factsFile),
     onLine: (line: string) => simulation.onLine(mapPaths(line, reversed(view.mappings))),
+    onSpawn(pid: number, kill: () => void): void {
+      // Until the run ends, its files exist only in the simulator's mount namespace.
+      const inside = join(`/proc/${pid}/root`, root, 'controller/latest');
+      simulation.onRunning?.(() => findBegunRun([runDirectory, join(copied, 'latest'), inside]));
+      simulation.onSpawn?.(pid, kill);
+    },
   };
   const startedAtMs = Date.now();
   const key = JSON.stringify([flags, project, command.env, simulation.recordsCoverage]);

@@ -8,6 +8,7 @@ import { planConfig } from '../../../plan/plan-config.ts';
 import { pinAdvice } from '../../../plan/released/pin-advice.ts';
 import { ignoredFlagIn } from '../../../plan/settings/ignored-settings.ts';
 import { imagesOf } from '../../../plan/system-image.ts';
+import type { Activity } from '../../../terminal/activity-file.ts';
 import type { ExpectedViolation } from '../../runner/expected-violations.ts';
 import type { Omission } from '../../runner/omission.ts';
 import type { Shard } from '../../runner/shard.ts';
@@ -77,7 +78,7 @@ export async function storeTarget(
       (hasOpening(plan) ? maxOpeningTests(search) : 0) + (await keptTests(plan.corpus, search)).length,
     notes,
     omissions: trials.omissions,
-    async start(signal, say) {
+    async start(signal, say, observe) {
       // Trials print nothing, so a long build would look like a hang. The first run reports an image that is not available.
       const images = isSimulated
         ? await unpackStoreImages(parseSavedConfig(example.summary.config), { note: say, signal }).catch(
@@ -94,7 +95,12 @@ export async function storeTarget(
             ...(images ?? []).map(({ id }) => id),
             JSON.stringify(example.system.compose?.shardVariables ?? {}),
           ],
-          run: (test) => trials.run(test, signal),
+          async run(test) {
+            using observer = observe(trials.planned(test));
+            const onActivity = (activity: Activity): void =>
+              observer.onActivity(() => `measuring, ${activity() ?? 'running'}`);
+            return await trials.run(test, { signal, observer: { ...observer, onActivity } });
+          },
           signal,
           say,
         });
@@ -112,7 +118,8 @@ export async function storeTarget(
       trials.learn(measured, example.system);
       return {
         ...defined({ timing: measured.timing }),
-        ...(await openingOf(trials, unmeasured, measurement, options, plan)),
+        ...(await openingOf(trials, unmeasured, measurement, options, plan, signal)),
+        isNeverValid: () => hasOpening(plan) && trials.unreadable.isInEveryTrial(trials.search, plan),
         didNotStart,
         corpus: (await keptTests(plan.corpus, trials.search)).map((config) =>
           trials.planned(withParts(trials.search, config)),
@@ -139,7 +146,7 @@ async function measureWithPossibleFault(
 
 /**
  * Every shard measures the store, but the first trial counts in only one, unless it has found something. If it reached no verdict,
- * it runs again with what was measured.
+ * it runs again with what was measured, unless it was interrupted or a check could not read the store.
  */
 async function openingOf(
   trials: StoreTrials,
@@ -147,6 +154,7 @@ async function openingOf(
   measurement: Awaited<ReturnType<typeof recallOrMeasure>>,
   { nemesis = [] }: SearchOptions,
   plan: FuzzPlan,
+  signal: AbortSignal,
 ): Promise<Pick<TrialSource, 'first' | 'opening' | 'unopened'>> {
   const { search } = trials;
   const { trial } = measurement;
@@ -158,6 +166,8 @@ async function openingOf(
   const isWanted = isOpened && hasPoint && shard.index === 1;
   const counts =
     trial?.hasNewViolation === true ||
+    (trial !== undefined && signal.aborted) ||
+    (isOpened && trial?.isUnreadable === true) ||
     (isWanted && trial !== undefined && missingVerdict(trial.line) === undefined);
   if (!counts) await trial?.[Symbol.asyncDispose]();
   const later = (of?: Shard) => (isOpened ? laterTests(search, of) : []);

@@ -7,21 +7,26 @@ import { completionGoal } from '../../../run/verdict/run-checklist.ts';
 import type { TrialLine } from '../trial-line.ts';
 import { isLongOverdue } from './overdue.ts';
 import { faultOf } from './search-space.ts';
+import type { Stop } from './trial-stop.ts';
 
 /** `stopped` says why the campaign stopped the trial. That neither interrupts the campaign nor counts as a harness failure. */
-export function trialChecklist(run: TestRun, stopped: string | undefined): Checklist {
+export function trialChecklist(run: TestRun, stopped: Stop | undefined): Checklist {
   const { checklist = [] } = run.verdict;
   const isComplete = checklist.some(({ name, status }) => name === completionGoal.name && status === 'met');
   if (stopped === undefined || isComplete) return checklist;
   const others = checklist.filter(({ kind, status }) => status === 'violated' || kind !== 'run');
-  const isOnlyStall = isLongOverdue(run) && !others.some(({ obstacle }) => obstacle === 'stall');
+  const isOnlyStall = isStalledAt(stopped, run) && !others.some(({ obstacle }) => obstacle === 'stall');
   const completion = isOnlyStall
-    ? notShown(completionGoal, `the trial was overdue in its recovery when it was ${stopped}`, 'stall')
-    : notShown(completionGoal, stopped);
+    ? notShown(completionGoal, `the trial was overdue in its recovery when it was ${stopped.reason}`, 'stall')
+    : notShown(completionGoal, stopped.reason);
   // A stall is why the trial took so long, so it comes first.
   return [completion, ...others].toSorted(
     (a, b) => Number(b.obstacle === 'stall') - Number(a.obstacle === 'stall'),
   );
+}
+
+export function isStalledAt({ wasHealthy }: Stop, run: TestRun): boolean {
+  return !wasHealthy && isLongOverdue(run);
 }
 
 /** The faults that did not reach anything that the workload uses, whatever targets the trial drew for them. */

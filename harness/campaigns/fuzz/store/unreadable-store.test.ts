@@ -1,0 +1,82 @@
+import { expect, it } from 'vitest';
+import type { CheckResult } from '../../../../checkers/checker.ts';
+import { type Checklist, notShown } from '../../../../checkers/checklist.ts';
+import type { TestRun } from '../../../run/finished-run.ts';
+import type { StatusLine } from '../../../run/status/status-file.ts';
+import { raftCheck } from '../../../run/verdict/signatures.ts';
+import { campaignOf, validTrial } from '../campaign.fixture.ts';
+import { drawTest } from './draw-test.ts';
+import type { OpeningSearch } from './opening/aims.ts';
+import { UnreadableTrials, whyUnreadable } from './unreadable-store.ts';
+
+const unknown: CheckResult = { validity: 'unknown', summary: 'unreadable' };
+const without = (kind: string): CheckResult => ({ ...unknown, details: { unreadKinds: [{ kind }] } });
+const runOf = (parts: Record<string, CheckResult>, checklist: Checklist = []) =>
+  ({ result: { parts }, verdict: { checklist } }) as TestRun;
+const unknownTrial = (...settings: string[]) =>
+  validTrial(1, { isUnknown: true, note: 'unreadable', settings });
+
+it.each([
+  ['no message was read', true, runOf({ [raftCheck]: unknown })],
+  ['no append was read', true, runOf({ [raftCheck]: without('append') })],
+  ['no vote was read', false, runOf({ [raftCheck]: without('vote') })],
+  [
+    'no write succeeded',
+    false,
+    runOf({ [raftCheck]: unknown }, [notShown({ kind: 'call', name: 'write' }, '')]),
+  ],
+  [
+    'the run was stopped',
+    false,
+    runOf({ [raftCheck]: unknown }, [notShown({ kind: 'run', name: 'completion' }, '')]),
+  ],
+  ['a search ran out of time', false, runOf({ linearizable: unknown })],
+])('if %s, the store is unreadable: %s', (_, expected, run) => {
+  expect(whyUnreadable(run) !== undefined).toBe(expected);
+});
+
+it('a store is unreadable if its status always fails', () => {
+  const run = runOf({ invariants: unknown });
+  const [failure, sample] = [
+    { node: 'n1', error: 'HTTP 404' },
+    { node: 'n1', term: 1 },
+  ] as [StatusLine, StatusLine];
+  expect(whyUnreadable(run, [failure])).toBe('unreadable');
+  expect(whyUnreadable(run, [failure, sample])).toBeUndefined();
+});
+
+const search: OpeningSearch = {
+  fixed: { timeLimitMs: 3_000 },
+  workloads: [{ name: 'register' }],
+  faults: ['kill'],
+  settings: { wire: ['own', 'json'] },
+  nodeNames: ['n1', 'n2', 'n3'],
+  roles: [],
+};
+const endless = { firstSeed: 1, lastSeed: Infinity };
+
+it('a value that no seed of the range draws leaves no hope', () => {
+  const trials = new UnreadableTrials();
+  trials.add(unknownTrial(drawTest(search, 1).settings ?? ''), true);
+  expect(trials.isInEveryTrial(search, { firstSeed: 1, lastSeed: 1 })).toBe(true);
+  expect(trials.isInEveryTrial(search, { firstSeed: 1, lastSeed: 20 })).toBe(false);
+});
+
+it('a campaign gives up only when no setting, version or verdict leaves hope', () => {
+  const trials = new UnreadableTrials();
+  expect(trials.isInEveryTrial({ ...search, settings: {} }, endless)).toBe(false);
+  trials.add(unknownTrial('wire=own'), true);
+  trials.add(unknownTrial('wire=json'), false);
+  expect(trials.isInEveryTrial(search, endless)).toBe(false);
+  trials.add(unknownTrial('wire=json'), true);
+  expect(trials.isInEveryTrial(search, endless)).toBe(true);
+  expect(trials.isInEveryTrial({ ...search, faults: ['upgrade'] }, endless)).toBe(false);
+  trials.add(validTrial(2), false);
+  expect(trials.isInEveryTrial(search, endless)).toBe(false);
+});
+
+it('the verdict has the cause', () => {
+  const { verdict } = campaignOf([unknownTrial()], { ended: 'never-valid' });
+  expect(verdict.sentence).toBe('UNKNOWN: no trial can be valid: unreadable');
+  expect(campaignOf([unknownTrial(), unknownTrial()]).verdict.sentence).toMatch(/: unreadable$/);
+});
