@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { rising, risingOnOneNode, type Store, scoreOf, steady } from './draw-run.ts';
+import { rising, risingOnOneNode, type Store, scoreOf, steady, withConflicts } from './draw-run.ts';
 
 const onLeader = (leader: number) => (node: number) => (node === leader ? 0.3 : 0.01);
 
@@ -13,13 +13,21 @@ it.each<[string, Store]>([
 });
 
 it.each<[string, Store]>([
-  ['from 3% to 15%', rising(0.03, 0.15)],
+  ['in conflicts to nearly every write', withConflicts(rising(0.25, 0.95))],
   ['from none to one call in eight', rising(0, 1 / 8)],
   ['from 40% to 90%', rising(0.4, 0.9)],
   ['to all calls of one node', risingOnOneNode(0.03, 1)],
 ])('a rise %s is found in 19 of 20 runs', (_, store) => {
   expect(scoreOf(store, 60, 1).invalid).toBeGreaterThanOrEqual(57);
 });
+
+it.each([0.1, 0.25, 0.4])(
+  'steady conflicts at a share of %d pass within two laps in 19 of 20 runs',
+  (share) => {
+    const store = { ...withConflicts(steady(share)), warmUpCalls: 15 };
+    expect(scoreOf(store, 400, 1).prompt).toBeGreaterThanOrEqual(380);
+  },
+);
 
 it('a store without errors gets one lap', () => {
   expect(scoreOf(steady(0), 20, 1).calls).toBeLessThanOrEqual(20 * 60);

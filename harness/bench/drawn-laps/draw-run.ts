@@ -6,7 +6,7 @@ import { lapSize } from '../../run/liveness/laps.ts';
 import { isOpen } from '../../run/liveness/lost-services.ts';
 import { controlSampleOf } from '../../run/liveness/read-laps.ts';
 import { type CountedCall, type Tally, tallyOfLap } from '../../run/liveness/tally.ts';
-import { controlLapsFor, needsAnotherLap, weighLaps } from '../../run/liveness/weigh-laps.ts';
+import { controlLapsFor, doubtsOf, needsAnotherLap, weighLaps } from '../../run/liveness/weigh-laps.ts';
 import { answerOfControl, isNewError } from '../../run/verdict/control-evidence.ts';
 
 /** The chance that a call fails, by the node's number from 0. `isOverdue`: the recovery timeout has passed. */
@@ -15,6 +15,12 @@ type ErrorRate = (node: number, isOverdue: boolean) => number;
 export interface Store {
   readonly before: ErrorRate;
   readonly after: ErrorRate;
+  /** By default, its calls fail with words that say nothing about the cause. */
+  readonly error?: string;
+  /** Its reads never fail. */
+  readonly failsOnlyWrites?: boolean;
+  /** By default, as many as in a lap. */
+  readonly warmUpCalls?: number;
   /** Its test lacks the addition `error-sample`. */
   readonly isUnpinned?: boolean;
 }
@@ -26,48 +32,59 @@ export const risingOnOneNode = (from: number, to: number): Store => ({
   after: (node) => (node === 0 ? to : from),
 });
 
+export const withConflicts = (store: Store): Store => ({
+  ...store,
+  error: 'the version has changed',
+  failsOnlyWrites: true,
+});
+
 type Verdict = 'valid' | 'unknown' | 'invalid';
 
-/** `calls` counts the calls in all closing laps, including the control run. */
-export type Score = Record<Verdict | 'calls', number>;
+interface DrawnRun {
+  readonly verdict: Verdict;
+  /** The calls in all closing laps, including the control run. */
+  readonly calls: number;
+  /** It passed within two laps, and so without a control run or a suspicion. */
+  readonly isPrompt: boolean;
+}
 
-/** Each run has 1 to 5 nodes, 1 to 3 kinds of calls, a warm-up of one lap, and 1 to 16 laps before its recovery timeout. */
+export type Score = Record<Verdict | 'calls' | 'prompt', number>;
+
+/** Each run has 1 to 5 nodes, 1 to 3 kinds of calls, and 1 to 16 laps before its recovery timeout. */
 export function scoreOf(store: Store, runs: number, seed: number): Score {
   const random = Stream.of(seed).fork('laps').source();
-  const score = { valid: 0, unknown: 0, invalid: 0, calls: 0 };
+  const score = { valid: 0, unknown: 0, invalid: 0, calls: 0, prompt: 0 };
   for (let i = 0; i < runs; i++) {
-    const { verdict, calls } = drawRun(store, random);
+    const { verdict, calls, isPrompt } = drawRun(store, random);
     score[verdict]++;
+    if (isPrompt) score.prompt++;
     score.calls += calls;
   }
   return score;
 }
 
-function drawRun(
-  { before, after, isUnpinned = false }: Store,
-  random: Random,
-): { verdict: Verdict; calls: number } {
+function drawRun(store: Store, random: Random): DrawnRun {
+  const { before, after, error = 'busy', failsOnlyWrites = false, warmUpCalls, isUnpinned = false } = store;
   const nodes = random.pick([1, 2, 3, 4, 5]);
   const kinds = ['write', 'read', 'cas'].slice(0, random.pick([1, 2, 3]));
   const earlyLaps = random.pick([1, 2, 8, 16]);
   const hasVirtualTime = random.pick([true, false]);
   const size = lapSize({ concurrency: 2 * nodes, rate: 100, environment: hasVirtualTime ? 'sim' : 'local' });
-  const drawLap = (rate: ErrorRate, isOverdue: boolean): readonly CountedCall[] =>
-    Array.from({ length: size.calls }, (_, i) => ({
-      client: i % size.clients,
-      node: `n${i % nodes}`,
-      call: random.pick(kinds),
-      error: random.next() < rate(i % nodes, isOverdue) ? 'busy' : undefined,
-    }));
+  const drawLap = (rate: ErrorRate, isOverdue: boolean, length = size.calls): readonly CountedCall[] =>
+    Array.from({ length }, (_, i) => {
+      const call = random.pick(kinds);
+      const fails = random.next() < rate(i % nodes, isOverdue) && !(failsOnlyWrites && call === 'read');
+      return { client: i % size.clients, node: `n${i % nodes}`, call, error: fails ? error : undefined };
+    });
 
-  const warmUp = warmUpOf(drawLap(before, false));
+  const warmUp = warmUpOf(drawLap(before, false, warmUpCalls));
   const laps: Tally[] = [];
   for (;;) {
     laps.push(tallyOfLap(drawLap(after, laps.length >= earlyLaps)));
     const sampledLaps = Math.max(0, laps.length - earlyLaps);
     const series: LapSeries = { ...warmUp, lead: [], laps, sampledLaps };
-    const weighing = weighLaps([series], {
-      hasVirtualTime,
+    const weighing = weighLaps([doubtsOf(series)], {
+      sampledLaps,
       samplesErrors: !isUnpinned,
       isDisturbed: true,
       keepsCrashing: false,
@@ -75,8 +92,8 @@ function drawRun(
     const sample = { laps: sampledLaps, ms: sampledLaps * size.lengthMs, callsPerLap: size.calls };
     if (needsAnotherLap(weighing, sample, hasVirtualTime)) continue;
     const calls = laps.length * size.calls;
-    if (weighing.silences.length > 0) return { verdict: 'invalid', calls };
-    if (weighing.rises.length === 0) return { verdict: 'valid', calls };
+    if (weighing.silences.length > 0) return { verdict: 'invalid', calls, isPrompt: false };
+    if (weighing.rises.length === 0) return { verdict: 'valid', calls, isPrompt: laps.length <= 2 };
 
     const length = controlLapsFor(sampledLaps);
     const controlLaps = Array.from({ length: (isUnpinned ? earlyLaps : 0) + length }, () =>
@@ -88,6 +105,6 @@ function drawRun(
     const isUnexplained = answer === 'open' && isNewError(weighing, control);
     const isConvicted = answer === 'worse' || (isUnexplained && !isOpen(weighing));
     const verdict = isConvicted ? 'invalid' : isUnexplained ? 'unknown' : 'valid';
-    return { verdict, calls: calls + (earlyLaps + length) * size.calls };
+    return { verdict, calls: calls + (earlyLaps + length) * size.calls, isPrompt: false };
   }
 }

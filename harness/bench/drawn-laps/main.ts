@@ -1,13 +1,24 @@
-// `npm run bench:laps -- [--runs 10000]`: how often the comparison of laps accuses a store that fails a steady share of its calls, and how
-// often it finds a rise. Each steady share gets that many runs, and each rise a tenth of them.
+// `npm run bench:laps -- [--runs 10000]`: how soon the comparison of laps passes a store that fails a steady share of its calls, how often
+// it accuses one, and how often it finds a broken one. Each steady store gets that many runs, and each broken one a tenth of them.
 
 import { parseArgs } from 'node:util';
 import { UsageError } from '../../core/errors.ts';
-import { rising, risingOnOneNode, type Score, type Store, scoreOf, steady } from './draw-run.ts';
+import {
+  rising,
+  risingOnOneNode,
+  type Score,
+  type Store,
+  scoreOf,
+  steady,
+  withConflicts,
+} from './draw-run.ts';
 
 const maxFalseAlarms = 1 / 10_000;
+const minPrompt = 19 / 20;
 const minFound = 19 / 20;
-const steadyPercents = [0, 1, 3, 5, 10, 20, 35, 50];
+const conflictPercents = [10, 20, 30, 40];
+const errorPercents = [0, 1, 3, 10, 20, 35, 50];
+const shortWarmUp = { warmUpCalls: 15 };
 
 const { values } = parseArgs({ options: { runs: { type: 'string', default: '10000' } } });
 if (!/^[1-9]\d*$/.test(values.runs)) throw new UsageError('--runs must be a positive integer');
@@ -17,19 +28,41 @@ const risingRuns = Math.ceil(steadyRuns / 10);
 let seed = 0;
 function measure(name: string, store: Store, runs: number): Score {
   const score = scoreOf(store, runs, ++seed);
-  const { invalid, unknown, calls } = score;
+  const { invalid, unknown, prompt, calls } = score;
   process.stdout.write(
-    `${name}: ${invalid} invalid and ${unknown} unknown of ${runs}, with ${Math.round(calls / runs)} calls each\n`,
+    `${name}: ${invalid} invalid, ${unknown} unknown and ${prompt} valid within two laps of ${runs}, with ${Math.round(calls / runs)} calls each\n`,
   );
   return score;
 }
 
-const found = measure('3% to 15%', rising(0.03, 0.15), risingRuns).invalid;
-measure('3% to 15% on one node', risingOnOneNode(0.03, 0.15), risingRuns);
-measure('3% to 15% without a pin', { ...rising(0.03, 0.15), isUnpinned: true }, risingRuns);
-let falseAlarms = 0;
-for (const percent of steadyPercents)
-  falseAlarms += steadyRuns - measure(`steady at ${percent}%`, steady(percent / 100), steadyRuns).valid;
+function measureWarmUps(name: string, store: Store, runs: number): readonly Score[] {
+  return [measure(name, store, runs), measure(`${name}, after 15 calls`, { ...store, ...shortWarmUp }, runs)];
+}
+
+const conflicting = conflictPercents.flatMap((percent) =>
+  measureWarmUps(`${percent}% conflicts`, withConflicts(steady(percent / 100)), steadyRuns),
+);
+const failing = errorPercents.map((percent) =>
+  measure(`${percent}% other errors`, steady(percent / 100), steadyRuns),
+);
+const broken = [
+  ...measureWarmUps('a new error in one call of eight', rising(0, 1 / 8), risingRuns),
+  ...measureWarmUps('conflicts from 10% to 95%', withConflicts(rising(0.1, 0.95)), risingRuns),
+  ...measureWarmUps('conflicts from 40% to 95%', withConflicts(rising(0.4, 0.95)), risingRuns),
+];
+// These have no goal.
+measure('conflicts from 25% to 95% on one node', withConflicts(risingOnOneNode(0.25, 0.95)), risingRuns);
+measure(
+  'conflicts from 25% to 95% without a pin',
+  { ...withConflicts(rising(0.25, 0.95)), isUnpinned: true },
+  risingRuns,
+);
+measure('other errors from 3% to 15%', rising(0.03, 0.15), risingRuns);
+
+const correct = [...conflicting, ...failing];
+const falseAlarms = correct.reduce((sum, { invalid, unknown }) => sum + invalid + unknown, 0);
 const isMet =
-  falseAlarms < maxFalseAlarms * steadyRuns * steadyPercents.length && found >= minFound * risingRuns;
+  falseAlarms < maxFalseAlarms * steadyRuns * correct.length &&
+  conflicting.every(({ prompt }) => prompt >= minPrompt * steadyRuns) &&
+  broken.every(({ invalid }) => invalid >= minFound * risingRuns);
 process.exitCode = isMet ? 0 : 1;

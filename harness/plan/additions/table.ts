@@ -79,7 +79,7 @@ export const additions: Readonly<Record<AdditionName, Addition>> = {
     needs: mayGrow,
   },
   'error-sample': {
-    about: 'further laps, if there are too few calls to tell whether an error has become more frequent',
+    about: 'further laps, to measure an error that is new or has clearly become more frequent',
     since: '0.8',
     needs: (test) =>
       test.faults.length > 0 && additions.laps.needs(test) && asksFor('laps', test.config, test.system),

@@ -98,7 +98,7 @@ export function awaitRecovery(size: LapSize, cluster: Cluster): NamedNemesis & {
       keepsCrashing: keepsCrashing && timeline.hasExitAfterHeal,
       to: timeline.history.length,
     };
-    const lap = timeline.lapAt(from, facts);
+    const lap = timeline.lapAt(from, { ...facts, acceptsUsualErrors: true });
     const isStall = stalledWrite(lap, plan, timeline) !== undefined;
     if (cluster.hasCrashed()) return skipped(crashedReason, isStall ? { crashed: true } : {});
     const timeoutMs = cluster.timeoutMs();
@@ -107,7 +107,7 @@ export function awaitRecovery(size: LapSize, cluster: Cluster): NamedNemesis & {
     // However long a lap takes, the system has the whole timeout before one counts against it.
     const isOverdue = Math.round((startedAt - since) / nanosPerMs) >= timeoutMs;
     if (isOverdue || sampledLaps > 0) sampledLaps++;
-    const evidence = { ...facts, ...(sampledLaps > 0 && { sampledLaps }) };
+    const evidence = { ...facts, ...(sampledLaps > 0 && { sampledLaps, acceptsUsualErrors: true }) };
     const pauseMs = Math.min(ms / 4, timeoutMs - ms);
     isDown = isStall && isOverdue;
     if (isStall) return isOverdue ? notRecovered(cluster, evidence) : again('not yet', pauseMs);

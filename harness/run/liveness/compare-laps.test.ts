@@ -17,6 +17,7 @@ const completions: Record<string, (index: number) => Pick<Op, 'type' | 'error' |
   '+': () => ({ type: 'ok' }),
   '-': () => error('HTTP 503'),
   '!': () => error('HTTP 500'),
+  x: () => ({ type: 'fail', error: { code: 'refused', message: 'a key has changed' } }),
   '?': () => ({ type: 'info', error: { code: 'timeout' } }),
   '>': () => ({ type: 'info', error: { code: 'timeout' }, node: 'b' }),
   '~': () => ({ type: 'fail', error: { code: 'cas-mismatch' } }),
@@ -90,6 +91,7 @@ function runOf(opening: string, closing: string, sampledLaps: number, facts: obj
     gone: [],
     keepsCrashing: false,
     sampledLaps,
+    acceptsUsualErrors: true,
     ...facts,
   });
   return [last, plan, timeline] as const;
@@ -198,7 +200,7 @@ it('judges a call that a lap leaves out by its last outcome, and waits for one t
     const history = History.of([...before, ...calls('buy', '+')].map((op, time) => ({ ...op, time })));
     const both = { ...plan, lapCalls: ['buy', 'list'] };
     const { timeline } = judgedRun(both, history, { exits: [] }, false);
-    const facts = { to: history.length, gone: [], keepsCrashing: false };
+    const facts = { to: history.length, gone: [], keepsCrashing: false, acceptsUsualErrors: true };
     return shortfallOf(timeline.lapAt(before.length, facts), both, timeline);
   };
   expect(judge()).toMatchObject({ lost: [], isIncomplete: true });
@@ -228,7 +230,7 @@ function shortfallOfTransactions(opening: readonly Txn[], closing: readonly Txn[
   const history = History.of([...before, ...rounds(closing)]);
   const ofTxn = { ...plan, progressCalls: ['txn'], lapCalls: ['txn'] };
   const { timeline } = judgedRun(ofTxn, history, { exits: [] }, false);
-  const facts = { to: history.length, gone: [], keepsCrashing: false };
+  const facts = { to: history.length, gone: [], keepsCrashing: false, acceptsUsualErrors: true };
   return shortfallOf(timeline.lapAt(before.length, facts), ofTxn, timeline);
 }
 
@@ -276,11 +278,26 @@ it.each([
   ['steady errors', '++++- ++++-', '++++- +++-', true],
   ['one mishap on each node, and then steady errors', '+++!|+ +++!|+', '++++++! ++++++!', false],
   ['a new error', '+ +', `${'+'.repeat(20)}! +`, false],
-])('whether an unpinned test ends after one lap with %s', (_, opening, closing, hasPassed) => {
+  ['steady conflicts', '+++x +++x', '++x +++x', true],
+  ['a few conflicts that the warm-up missed', '+ +', '+++++++++x +', true],
+  ['far more conflicts', '+++++x +++++x', '+xxx +xxx', false],
+  ['nothing but conflicts on one node', '+++x +++x', '+++x x', false],
+])('whether a test ends after one lap with %s', (_, opening, closing, hasPassed) => {
   const [last, , timeline] = runOf(opening, closing, 1, { sampledLaps: 0 }, { exits: [{ ...exit, at: 97 }] });
   expect(shortfallOf(last, plan, timeline).weighing.hasPassed).toBe(hasPassed);
   const pinned = { ...plan, additions: ['error-sample'] as const };
-  expect(shortfallOf(last, pinned, timeline).weighing.hasPassed).toBe(false);
+  expect(shortfallOf(last, pinned, timeline).weighing.hasPassed).toBe(hasPassed);
+});
+
+it('still weighs a small rise in a run that 0.8.0 has sampled', () => {
+  const risesIn = (facts: object) => {
+    const [last, , timeline] = runOf('+++x|+ +++x|+', '+++++++x +++++++x', 10, facts, {
+      exits: [{ ...exit, at: 97 }],
+    });
+    return named(shortfallOf(last, { ...plan, additions: ['error-sample'] }, timeline).lost);
+  };
+  expect(risesIn({ acceptsUsualErrors: undefined })).toBe('a: a key has changed, b: a key has changed');
+  expect(risesIn({})).toBe('');
 });
 
 it('ends the sample of an unpinned test after six laps', () => {

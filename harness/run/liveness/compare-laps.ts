@@ -5,16 +5,17 @@ import { actions } from '../../../checkers/actions/steps.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { adds } from '../additions.ts';
+import { doubtsWithOpenRises } from '../released/open-rises.ts';
 import type { JudgedPlan } from '../verdict/recorded-facts.ts';
 import type { Lap, Timeline } from '../verdict/timeline.ts';
 import { isAnswer } from './call-errors.ts';
 import { type Ended, serviceOf, writesAmong } from './ended-calls.ts';
-import type { LapSeries } from './lap-series.ts';
+import { type LapSeries, withUsualCalls } from './lap-series.ts';
 import { isDeclined, type Loss, lossesOf } from './lost-services.ts';
 import { baselineOf, countedCallsOf, healedCalls, sampleOf, seriesUpTo } from './read-laps.ts';
 import { type Slowdown, slowdownsOf } from './slowdowns.ts';
 import { hasAnswers } from './tally.ts';
-import { type Weighing, weighLaps } from './weigh-laps.ts';
+import { doubtsOf, type Weighing, weighLaps } from './weigh-laps.ts';
 
 /** A kind of call that has not come in this many times its usual interval is one that the workload no longer makes. */
 const maxIntervals = 8;
@@ -46,13 +47,17 @@ export function shortfallOf(lap: Lap, plan: JudgedPlan, timeline: Timeline): Sho
   // A sample from before the quiet time gets its own verdict, so later laps need only do as well as it did.
   const earlier = lap.isLate ? timeline.lastLaps.find(({ isLate }) => !isLate) : undefined;
   const samples = earlier === undefined ? [] : shortfallOf(earlier, plan, timeline).series.map(sampleOf);
-  const series = seriesUpTo(lap, calls, plan, timeline).map((each, role) => ({
-    ...each,
-    usual: [...each.usual, ...(samples[role] ?? []).filter(hasAnswers)],
-  }));
-  const weighing = weighLaps(series, {
-    hasVirtualTime: traitsOf(plan.environment).hasVirtualTime,
-    samplesErrors: adds(plan, 'error-sample'),
+  const series = seriesUpTo(lap, calls, plan, timeline).map((each, role) =>
+    withUsualCalls(each, (samples[role] ?? []).filter(hasAnswers)),
+  );
+  const samplesErrors = adds(plan, 'error-sample');
+  const { hasVirtualTime } = traitsOf(plan.environment);
+  const doubts = series.map((each) =>
+    lap.acceptsUsualErrors ? doubtsOf(each) : doubtsWithOpenRises(each, samplesErrors, hasVirtualTime),
+  );
+  const weighing = weighLaps(doubts, {
+    sampledLaps: lap.sampledLaps ?? 0,
+    samplesErrors,
     isDisturbed: timeline.hasFaults || timeline.firstServerExitAt < Infinity,
     keepsCrashing: lap.keepsCrashing,
   });

@@ -1,4 +1,4 @@
-// The one rule by which two shares of failed calls are compared: Fisher's exact test, once for a rise and once against it. Pure.
+// Compares two shares of failed calls by Fisher's exact test, once for a rise and once against it. Pure.
 
 export interface Share {
   readonly errors: number;
@@ -18,8 +18,18 @@ const minOddsRatio = 3;
 
 /** `comparisons` is the number of chances that the caller gives a false alarm. */
 export function compareShares(now: Share, usual: Share, comparisons: number): Answer {
-  if (hasRisen(now, usual) && tails(now, usual, 1).upper < falseAlarmRate / comparisons) return 'worse';
+  if (hasClearlyRisen(now, usual, falseAlarmRate / comparisons)) return 'worse';
   return tails(now, usual, soughtOddsRatio).lower < missRate ? 'same' : 'open';
+}
+
+/** `maxChance` is the chance of true for equal error rates. */
+export function hasClearlyRisen(now: Share, usual: Share, maxChance: number): boolean {
+  return hasRisen(now, usual) && tails(now, usual, 1).upper < maxChance;
+}
+
+/** `maxChance` is the chance of true if half of the calls fail. */
+export function isClearlyMost({ errors, calls }: Share, maxChance: number): boolean {
+  return chanceOfAtMost({ errors: calls - errors, calls }, 1 / 2) < maxChance;
 }
 
 /** Whether the observed odds of an error have grown by more than this factor, by chance or not. */

@@ -1,5 +1,6 @@
 // The completed calls of a part of a run, as laps compare them.
 
+import { addedMarkOf } from '../../../checkers/history/added-calls.ts';
 import type { History } from '../../../checkers/history/history.ts';
 import type { Op } from '../../../checkers/history/operation.ts';
 import { isRead } from '../../../checkers/history/reads.ts';
@@ -12,6 +13,7 @@ export type Ended = Op & {
   /** Another node, if the client was redirected. */
   readonly triedLast: string;
   readonly isReadOnly: boolean;
+  readonly isInLap: boolean;
   readonly nanos: number;
 };
 
@@ -27,6 +29,7 @@ export function callsBetween(history: History, plan: JudgedPlan, from: number, t
       node,
       triedLast: op.node ?? node,
       isReadOnly: isRead(call, []),
+      isInLap: addedMarkOf(history, call.index) === 'lap',
       nanos: op.time - call.time,
     };
     // Each lap reads all earlier ones again, and a copy would take most of that time.

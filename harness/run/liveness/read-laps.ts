@@ -43,6 +43,7 @@ export function countedCallsOf(ops: readonly Ended[], plan: JudgedPlan): readonl
       call: kindOfCall(op),
       client: Number(op.process) % (plan.concurrency ?? 1),
       error: isAnswer(op) ? undefined : errorKind(op),
+      isInLap: op.isInLap,
     }));
   const byError = groupBy(calls, ({ error }) => error);
   return calls.map((each) =>

@@ -3,7 +3,7 @@
 import { groupBy } from '../../core/group-by.ts';
 import { type Answer, compareShares, hasRisen, type Share } from './compare-shares.ts';
 import { isSameService, type LapSeries } from './lap-series.ts';
-import { hasAnswers, pooled, type Service, shareOf, type Tally } from './tally.ts';
+import { hasAnswers, pooled, type Service, shareOf, type Tally, wholeAndParts } from './tally.ts';
 
 /** An error that has come in this many laps counts as lasting. */
 const lastingLaps = 5;
@@ -20,6 +20,8 @@ export interface Rise {
   readonly usual: Share;
   /** The warm-up had the error in these kinds of calls, even if `usual` does not count it. */
   readonly isKnown: boolean;
+  /** The warm-up is enough to show the rise. */
+  readonly isProven: boolean;
   readonly isLasting: boolean;
   readonly isInLastLap: boolean;
   /** The number of shares that are compared with it. */
@@ -51,10 +53,10 @@ export function risesOf(series: LapSeries): readonly Rise[] {
     // A node that does as well as its peers is covered by the share of all nodes.
     const peers = counterparts(candidate, pool).filter((each) => !services.includes(each));
     const isSame = [usual, shareOf(peers, error)].some((other) => compareShares(share, other, 1) === 'same');
-    const isKnown = series.knownErrors.some(
-      (known) => known.error === error && services.some(({ call }) => call === known.call),
-    );
-    return isSame ? [] : { ...candidate, usual, isKnown, comparisons: candidates.length };
+    if (isSame) return [];
+    const isKnown = shareOf(counterparts(candidate, series.onceUp), error).errors > 0;
+    const rise = { ...candidate, usual, isKnown, comparisons: candidates.length };
+    return { ...rise, isProven: answerFor(rise, series.usual) === 'worse' };
   });
 }
 
@@ -74,27 +76,15 @@ function hasEnded(hits: readonly boolean[]): boolean {
   return cleanLaps > Math.min(hits.filter(Boolean).length, lastingLaps);
 }
 
-function wholeAndParts(tally: Tally, by: keyof Service): readonly Tally[] {
-  const parts = [...groupBy(tally, (each) => each[by]).values()];
-  return parts.length > 1 ? [tally, ...parts] : parts;
-}
-
 /** The same kinds of calls on all nodes of the role. */
-function counterparts({ services, nodes }: Pick<Rise, 'services' | 'nodes'>, tally: Tally): Tally {
+export function counterparts({ services, nodes }: Pick<Rise, 'services' | 'nodes'>, tally: Tally): Tally {
   return tally.filter(
     ({ node, call }) => nodes.includes(node) && services.some((each) => each.call === call),
   );
 }
 
-/** The warm-up's share, unless no node had the error twice. One error on each node may belong to its start, and gives no rate. */
-export function steadyShare(rise: Rise, warmUp: Tally): Share {
-  const byNode = [...groupBy(counterparts(rise, warmUp), ({ node }) => node).values()];
-  const isSteady = byNode.some((own) => shareOf(own, rise.error).errors > 1);
-  return isSteady ? rise.usual : { ...rise.usual, errors: 0 };
-}
-
 /** Compares a rise with calls that no fault has disturbed: those of the warm-up, or of a control run. */
-export function answerFor(rise: Rise, undisturbed: Tally): Answer {
+export function answerFor(rise: Omit<Rise, 'isProven'>, undisturbed: Tally): Answer {
   const { error, share, services, comparisons } = rise;
   const usual = counterparts(rise, undisturbed);
   const answer = compareShares(share, shareOf(usual, error), comparisons);

@@ -3,8 +3,11 @@
 
 import { groupBy } from '../../core/group-by.ts';
 import { compareShares } from './compare-shares.ts';
-import type { LapSeries } from './lap-series.ts';
+import { isSameService, type LapSeries } from './lap-series.ts';
 import { hasAnswers, type Service, serviceKey, shareOf, type Tally } from './tally.ts';
+
+/** If two calls in five meet a conflict, more than this many in a row do so about once in a hundred tries. */
+const maxUnluckyCalls = 4;
 
 export interface Silence extends Service {
   /** Its calls since the last lap in which it answered. */
@@ -12,7 +15,7 @@ export interface Silence extends Service {
 }
 
 export interface Silences {
-  /** They answered nothing in their last lap, which may be chance. */
+  /** They answered nothing in their last lap, which may be chance. A few usual errors after an earlier answer are not listed. */
   readonly all: readonly Silence[];
   /** Chance does not explain these. */
   readonly proven: readonly Silence[];
@@ -20,7 +23,10 @@ export interface Silences {
   readonly lasting: readonly Silence[];
 }
 
-export function silencesOf({ usual, serving, lead, laps, sampledLaps }: LapSeries): Silences {
+export function silencesOf(
+  { usual, serving, lead, laps, sampledLaps }: LapSeries,
+  usualErrors: readonly string[],
+): Silences {
   const tallies = [lead, ...laps];
   const services = [...groupBy(tallies.flat(), serviceKey).values()];
   const nodeCount = new Set(services.map(([first]) => first?.node)).size;
@@ -32,7 +38,7 @@ export function silencesOf({ usual, serving, lead, laps, sampledLaps }: LapSerie
         some.filter((each) => each.call === call).length > spareFor(call),
     );
   const silent = services.flatMap((own): Silence[] => {
-    const streak = own.slice(own.findLastIndex(hasAnswers) + 1);
+    const streak = streakOf(own);
     return streak.slice(0, 1).map(({ node, call }) => ({ node, call, errors: shareOf(streak).errors }));
   });
 
@@ -51,6 +57,21 @@ export function silencesOf({ usual, serving, lead, laps, sampledLaps }: LapSerie
   );
   const sample = laps.slice(laps.length - sampledLaps).flat();
   const answering = new Set(sample.filter(hasAnswers).map(serviceKey));
-  const lasting = silent.filter((each) => !answering.has(serviceKey(each)));
-  return { all: unreplaced(silent), proven: unreplaced(proven), lasting: unreplaced(lasting) };
+  const isUnlucky = (silence: Silence): boolean => {
+    const own = laps.flat().filter((each) => isSameService(each, silence));
+    const errors = streakOf(own).flatMap((each) => Object.keys(each.errors));
+    return (
+      own.some(hasAnswers) &&
+      silence.errors <= maxUnluckyCalls &&
+      errors.every((error) => usualErrors.includes(error))
+    );
+  };
+  const doubtful = silent.filter((each) => proven.includes(each) || !isUnlucky(each));
+  const lasting = doubtful.filter((each) => !answering.has(serviceKey(each)));
+  return { all: unreplaced(doubtful), proven: unreplaced(proven), lasting: unreplaced(lasting) };
+}
+
+/** One service's laps since the last in which it answered. */
+function streakOf(laps: Tally): Tally {
+  return laps.slice(laps.findLastIndex(hasAnswers) + 1);
 }

@@ -13,6 +13,7 @@ export interface CountedCall extends Service {
   readonly client: number;
   /** The kind of its error. Undefined if it was answered. */
   readonly error: string | undefined;
+  readonly isInLap?: boolean;
 }
 
 export interface ServiceCount extends Service {
@@ -77,6 +78,18 @@ export function shareOf(tally: Tally, error?: string): Share {
     errors += error === undefined ? each.calls - each.answers : (each.errors[error] ?? 0);
   }
   return { errors, calls };
+}
+
+/** A warm-up's share, unless no node had the error twice. One error on each node may belong to its start, and gives no rate. */
+export function steadyShareOf(warmUp: Tally, error: string): Share {
+  const byNode = [...groupBy(warmUp, ({ node }) => node).values()];
+  const share = shareOf(warmUp, error);
+  return byNode.some((own) => shareOf(own, error).errors > 1) ? share : { ...share, errors: 0 };
+}
+
+export function wholeAndParts(tally: Tally, by: keyof Service): readonly Tally[] {
+  const parts = [...groupBy(tally, (each) => each[by]).values()];
+  return parts.length > 1 ? [tally, ...parts] : parts;
 }
 
 /** The nodes that served these calls of one kind side by side, which a leader and its successor did not. */

@@ -3,25 +3,32 @@
 // Until the recovery timeout, they can only acquit. If they have not, the laps after it are a fresh sample, which grows until it is
 // large enough. A warm-up has few calls, so that sample's errors are then compared, once, with as many laps of a control run.
 
-import { chanceOfAtMost, hasRisen } from './compare-shares.ts';
-import type { LapSeries } from './lap-series.ts';
-import { answerFor, type Rise, risesOf, steadyShare } from './rises.ts';
-import { type Silence, silencesOf } from './silences.ts';
-import { shareOf } from './tally.ts';
+import { type LapSeries, minPooledLaps } from './lap-series.ts';
+import { type Rise, risesOf } from './rises.ts';
+import { type Silence, type Silences, silencesOf } from './silences.ts';
+import { usualErrorsOf } from './usual-errors.ts';
 
 /** With this many errors, a share is known to about a tenth of its size. */
 const enoughErrors = 100;
 const maxSampledCalls = 2_000;
 const maxRealSampleMs = 60_000;
-/** This many laps give a rough share. */
-const minPooledLaps = 6;
-/** An open answer is pursued if the odds of the error are over this many times the warm-up's. */
-const pursuedOddsRatio = 1.5;
-/** A rise is likely if, at the laps' rate, a warm-up has so few errors less often than this. */
-const maxChanceOfWarmUp = 0.025;
+
+/** What the laps of one role leave in doubt. */
+export interface Doubts {
+  readonly silences: Silences;
+  readonly rises: readonly Rise[];
+}
+
+export function doubtsOf(series: LapSeries): Doubts {
+  const usualErrors = usualErrorsOf(series);
+  return {
+    silences: silencesOf(series, usualErrors),
+    rises: risesOf(series).filter(({ error }) => !usualErrors.includes(error)),
+  };
+}
 
 export interface Circumstances {
-  readonly hasVirtualTime: boolean;
+  readonly sampledLaps: number;
   /** The test has the addition `error-sample`. */
   readonly samplesErrors: boolean;
   /** A fault or an exit came before the laps. Otherwise a control run would only be the same run again. */
@@ -37,20 +44,24 @@ export interface Weighing {
   readonly isSettled: boolean;
   /** The last lap had none of the errors in question. */
   readonly wasClean: boolean;
-  /** What stands against the system if the laps end here. `isProven`: the warm-up is enough to show the rise. */
+  /** What stands against the system if the laps end here. */
   readonly silences: readonly Silence[];
-  readonly rises: readonly (Rise & { readonly isProven: boolean })[];
+  readonly rises: readonly Rise[];
 }
 
-export function weighLaps(roles: readonly LapSeries[], circumstances: Circumstances): Weighing {
-  const silences = roles.map(silencesOf);
+export function weighLaps(roles: readonly Doubts[], circumstances: Circumstances): Weighing {
+  const { sampledLaps, samplesErrors, isDisturbed, keepsCrashing } = circumstances;
+  const silences = roles.map((each) => each.silences);
   const silent = silences.flatMap(({ all }) => all);
   const proven = silences.flatMap((each) => each.proven);
-  const rises = circumstances.keepsCrashing ? [] : roles.flatMap((each) => pursuedRises(each, circumstances));
+  const compared = keepsCrashing ? [] : roles.flatMap((each) => each.rises);
+  // An error that has not come again since the timeout is waited for only with the addition.
+  const rises = compared.filter(
+    ({ isProven, share }) => isProven || (isDisturbed && (samplesErrors || share.errors > 0)),
+  );
   const standing = rises.filter(({ isLasting, isProven }) => isLasting || isProven);
   // Without the addition, a test was sized for the six laps that released versions could make after the timeout.
-  const isAtLimit =
-    !circumstances.samplesErrors && roles.some(({ sampledLaps }) => sampledLaps >= minPooledLaps);
+  const isAtLimit = !samplesErrors && sampledLaps >= minPooledLaps;
   const isMeasured = ({ error }: Rise): boolean =>
     standing.some((each) => each.error === error && (isAtLimit || each.share.errors >= enoughErrors));
   const hasEnough = rises.every(isMeasured) && silent.every(({ errors }) => errors >= enoughErrors);
@@ -61,29 +72,6 @@ export function weighLaps(roles: readonly LapSeries[], circumstances: Circumstan
     silences: proven.length > 0 ? proven : silences.flatMap(({ lasting }) => lasting),
     rises: proven.length > 0 ? standing.filter(({ isProven }) => isProven) : standing,
   };
-}
-
-function pursuedRises(series: LapSeries, circumstances: Circumstances): Weighing['rises'] {
-  return risesOf(series)
-    .map((rise) => ({ ...rise, isProven: answerFor(rise, series.usual) === 'worse' }))
-    .filter(
-      (rise) => rise.isProven || (circumstances.isDisturbed && isWorthMoreLaps(rise, series, circumstances)),
-    );
-}
-
-/** For an open answer. A test without the addition was not sized for more laps, so it gets them only for a new error or a likely rise. */
-function isWorthMoreLaps(
-  rise: Rise,
-  series: LapSeries,
-  { hasVirtualTime, samplesErrors }: Circumstances,
-): boolean {
-  const { share, error } = rise;
-  const steady = steadyShare(rise, series.usual);
-  if (samplesErrors && (series.sampledLaps || series.laps.length) < minPooledLaps) return true;
-  if (!hasRisen(share, steady, pursuedOddsRatio)) return false;
-  if (samplesErrors && (hasVirtualTime || hasRisen(share, rise.usual, pursuedOddsRatio))) return true;
-  const isNew = shareOf(series.usual, error).errors === 0;
-  return isNew || chanceOfAtMost(steady, share.errors / share.calls) < maxChanceOfWarmUp;
 }
 
 export interface Sample {
