@@ -121,7 +121,7 @@ export function objectChecker(
   analysis: ObjectAnalysis,
   options: { readonly allow?: readonly string[] } = {},
 ): Checker {
-  const allow = (options.allow ?? []).flatMap((kind) => [kind, ...(analysis.implies?.[kind] ?? [])]);
+  const allow = withImplied(analysis, options.allow ?? []);
   return {
     name: analysis.name,
     async check(history, budget, recording) {
@@ -146,6 +146,26 @@ export function objectChecker(
       return requireFinalRead(result, history, { ...counts, withoutFinalRead });
     },
   };
+}
+
+function withImplied({ implies }: ObjectAnalysis, allow: readonly string[]): readonly string[] {
+  return allow.flatMap((kind) => [kind, ...(implies?.[kind] ?? [])]);
+}
+
+/** The first counterexample of {@link objectChecker} for an unfinished history, computed synchronously. */
+export function firstAnomaly(
+  analysis: ObjectAnalysis,
+  history: History,
+  allow: readonly string[],
+): Counterexample | undefined {
+  if (refusedOperation(history, analysis.refuses) !== undefined) return undefined;
+  const objects =
+    analysis.split?.(history, { isPartial: true }) ?? objectsOf(history, analysis.isWhole === true);
+  const all = [...objects].map(([key, object]) => {
+    const found = new Anomalies();
+    return { key, object, found, undecided: analysis.analyse(object, found) };
+  });
+  return resultOf(analysis, all, withImplied(analysis, allow)).counterexamples?.[0];
 }
 
 /** Like {@link requireEvidence}, and also makes a run unknown whose workload rests on a final read that failed. */

@@ -20,7 +20,6 @@ async function verdict(config: Omit<TestConfig, 'environment' | 'out'>) {
 const light = { timeLimitMs: 5000, nodes: 3, rate: 50 };
 
 describe.each(workloads.map(({ name }) => name))('the workload %s', (workload) => {
-  // The other checkers need the whole history.
   const failFast = ['register', 'lock', 'append', 'wr'].includes(workload);
 
   it('accepts the correct register', async () => {
