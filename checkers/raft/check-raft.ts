@@ -1,14 +1,16 @@
 // Checks Raft's safety rules on the messages of a run. A breach is a proof: where the messages can be read in several ways, each rule
 // takes the reading that is best for the store, and does not count that case as decided.
 
+import type { Dialect } from './dialect/dialect.ts';
 import { type RaftRecording, reachedLimit } from './events.ts';
-import { type GroupFindings, groupCheck } from './group-check.ts';
+import { type GroupCheck, type GroupFindings, groupCheck } from './group-check.ts';
 import type { UnreadKind } from './legibility.ts';
 import { overviewOf, type RaftOverview } from './overview/overview.ts';
 import { type Breach, type RaftRuleName, raftRuleNames } from './rule-names.ts';
-import { Knowledge, undisturbed } from './rules/knowledge.ts';
+import { type Circumstances, Knowledge, undisturbed } from './rules/knowledge.ts';
 import { type Situation, situationNames } from './situations.ts';
-import { walk } from './walk.ts';
+import { runToEnd, type Sliced } from './slices.ts';
+import { walkInSlices } from './walk.ts';
 
 export type RaftFindings = {
   /** How many of the messages that the nodes sent were checked, and how many were not understood. */
@@ -31,15 +33,22 @@ export type RaftFindings = {
   readonly overview: RaftOverview;
 };
 
-export function checkRaft(
+export function checkRaft(recording: RaftRecording, circumstances = undisturbed): RaftFindings {
+  return runToEnd(checkRaftInSlices(recording, circumstances));
+}
+
+export function* checkRaftInSlices(
   { events, source, isCutOff, cutOffReason = reachedLimit }: RaftRecording,
-  circumstances = undisturbed,
-): RaftFindings {
-  const groups = walk(events, (dialect, group, groupCount) => {
+  circumstances: Circumstances,
+  revise?: (surveyed: Dialect) => Dialect,
+): Sliced<RaftFindings> {
+  const checkOf = (dialect: Dialect, group: string, groupCount: number): GroupCheck => {
     // A status does not say which group it is about, and files need not list every message.
     const samples = groupCount === 1 && source === 'network' ? circumstances.commitSamples : [];
     return groupCheck(group, new Knowledge(dialect, source, circumstances), samples);
-  }).map((check) => check.finish());
+  };
+  const checks = yield* walkInSlices(events, checkOf, revise);
+  const groups = checks.map((check) => check.finish());
   const sum = (countOf: (group: GroupFindings) => number): number =>
     groups.reduce((total, group) => total + countOf(group), 0);
   const breaches = groups.flatMap((group) => group.breaches).sort((a, b) => a.at - b.at);

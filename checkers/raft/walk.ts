@@ -4,21 +4,31 @@ import { type Dialect, dialectsOf } from './dialect/dialect.ts';
 import { inPaperTerms } from './dialect/translate.ts';
 import { groupOf, type RaftEvent } from './events.ts';
 import { Pairing } from './pairing/pairing.ts';
+import { eventsPerSlice, runToEnd, type Sliced } from './slices.ts';
 import { type Step, unknownAnswer } from './steps.ts';
 
 export interface Visitor {
   visit(step: Step): void;
 }
 
+type VisitorMaker<V> = (dialect: Dialect, group: string, groupCount: number) => V;
+
 /** Reads the events twice, first for the dialects. Returns the visitors once they have seen all steps. */
-export function walk<V extends Visitor>(
+export function walk<V extends Visitor>(events: Iterable<RaftEvent>, create: VisitorMaker<V>): readonly V[] {
+  return runToEnd(walkInSlices(events, create));
+}
+
+/** `revise` changes the dialect in which a group's events are read. */
+export function* walkInSlices<V extends Visitor>(
   events: Iterable<RaftEvent>,
-  create: (dialect: Dialect, group: string, groupCount: number) => V,
-): readonly V[] {
+  create: VisitorMaker<V>,
+  revise?: (surveyed: Dialect) => Dialect,
+): Sliced<readonly V[]> {
   const visitors: V[] = [];
   const feeds = new Map<string, (event: RaftEvent, number: number) => void>();
-  const dialects = dialectsOf(events);
-  for (const [group, dialect] of dialects) {
+  const dialects = yield* dialectsOf(events);
+  for (const [group, surveyed] of dialects) {
+    const dialect = revise?.(surveyed) ?? surveyed;
     const visitor = create(dialect, group, dialects.size);
     const pairing = new Pairing(dialect);
     visitors.push(visitor);
@@ -34,7 +44,7 @@ export function walk<V extends Visitor>(
     const group = groupOf(event);
     if (group !== undefined && feeds.size > 1) feeds.get(group)?.(event, number);
     else for (const feed of feeds.values()) feed(event, number);
-    number++;
+    if (++number % eventsPerSlice === 0) yield;
   }
   return visitors;
 }

@@ -40,7 +40,7 @@ export interface PlannedTest {
 }
 
 const partialFailFastWarning =
-  '--fail-fast: only invariants, assertions and log lines can stop this run; its operations are checked at the end';
+  '--fail-fast: only the checks of the nodes, such as invariants and assertions, can stop this run; its operations are checked at the end';
 
 /** Throws UsageError. */
 export async function planConfig(asked: TestConfig): Promise<PlannedTest> {

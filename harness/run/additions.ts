@@ -13,6 +13,7 @@ export type AdditionName =
   | 'recovery-wait'
   | 'replica-wait'
   | 'last-look'
+  | 'raft-stop'
   | 'control-run'
   | 'rerun';
 

@@ -6,6 +6,7 @@ import { faultSpans } from '../../checkers/faults/fault-spans.ts';
 import { rarePlacesIn } from '../../checkers/faults/rare-places.ts';
 import type { Op } from '../../checkers/history/operation.ts';
 import type { Environment, Node } from '../core/environment.ts';
+import { traitsOf } from '../core/environment-traits.ts';
 import { diskTimeoutMs } from '../core/process/lossy-disk.ts';
 import { clientNodes } from '../core/roles.ts';
 import { forbiddenPatterns, rolesOf, systemOfNode } from '../core/system-roles.ts';
@@ -40,11 +41,14 @@ import { trackReachedNodes } from './nemesis/roles/reached-roles.ts';
 import { withinRoleOf, withoutCompleted } from './nemesis/roles/role-context.ts';
 import { rareStep } from './nemesis/storm/waits.ts';
 import type { SlowingTimer } from './observers/slowing-timer.ts';
+import { BreachWatch } from './observers/watch-breaches.ts';
 import { ExceptionWatch } from './observers/watch-exceptions.ts';
 import { hasInternalChecks, InternalsWatch } from './observers/watch-internals.ts';
 import { leaderLines, watchLeaders } from './observers/watch-leaders.ts';
+import { MajorityWatch } from './observers/watch-majority.ts';
 import { runPhases } from './phases/phases.ts';
 import type { ScheduleOptions } from './phases/schedule-options.ts';
+import { isHeldToRaft } from './raft/raft-roles.ts';
 import type { RaftWatch } from './raft/raft-watch.ts';
 import type { RunState } from './run-state.ts';
 import { runStreams } from './run-streams.ts';
@@ -112,8 +116,9 @@ export async function operate(running: Running): Promise<InterpreterReport> {
   const nodesByName = new Map(nodes.map((node) => [node.name, node]));
   const watch = recordLeaders(running, context, clock);
   const internals = watchInternals(running);
+  const { breaches, majority } = watchConsensus(running);
   const exceptions = new ExceptionWatch(nodes, plan.summary.faults);
-  const sampler = startSampler(running, clock, internals);
+  const sampler = startSampler(running, clock, [internals, breaches]);
   const recorder: OpObserver = { observe: (op) => state.record(op) };
   // Those after the recorder read the history, and need the event in it.
   const observers: readonly (OpObserver | undefined)[] = [
@@ -127,6 +132,8 @@ export async function operate(running: Running): Promise<InterpreterReport> {
     exceptions,
     recorder,
     internals,
+    breaches,
+    majority,
     lifecycle,
   ];
   try {
@@ -169,6 +176,7 @@ export async function operate(running: Running): Promise<InterpreterReport> {
     });
   } finally {
     state.ending.removeEventListener('abort', healEarly);
+    breaches?.stop();
     state.failFast?.end();
     const unwatched = watch?.stop();
     await restore(nemesis, state);
@@ -234,10 +242,29 @@ function watchInternals({ plan, environment, state, assertions }: Running): Inte
   });
 }
 
+function watchConsensus({ plan, state, raft }: Running): {
+  breaches?: BreachWatch;
+  majority?: MajorityWatch;
+} {
+  const { summary } = plan;
+  if (plan.failFast !== true || !adds(summary, 'raft-stop')) return {};
+  const options = {
+    known: plan.continueAfter ?? [],
+    run: () => state.judgedSoFar(),
+    onViolation: (sentence: string) => state.endForViolation(sentence),
+  };
+  // In real time, an outage is never a violation.
+  const owesService = summary.nodesAvailableWithMajority && traitsOf(summary.environment).hasVirtualTime;
+  return {
+    ...(isHeldToRaft(summary) && { breaches: new BreachWatch({ ...options, raft }) }),
+    ...(owesService && { majority: new MajorityWatch(options) }),
+  };
+}
+
 function startSampler(
   { plan, environment, time, slowing, state }: Running,
   clock: Clock,
-  internals: InternalsWatch | undefined,
+  watches: readonly (InternalsWatch | BreachWatch | undefined)[],
 ): StatusSampler | undefined {
   const { status } = plan.system;
   if (status === undefined || state.directory.path === undefined) return undefined;
@@ -250,7 +277,7 @@ function startSampler(
     timer: slowing ?? time,
     write(line) {
       write(line);
-      internals?.addSample(line);
+      for (const watch of watches) watch?.addSample(line);
     },
     onAdapterError: report,
   });

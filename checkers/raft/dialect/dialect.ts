@@ -3,6 +3,7 @@
 
 import { DefaultMap } from '../collections.ts';
 import { groupOf, type RaftEvent } from '../events.ts';
+import { eventsPerSlice, type Sliced } from '../slices.ts';
 import { type ElectionHabits, ElectionSurvey } from './election-habits.ts';
 import { type ReplyHabits, ReplySurvey } from './reply-habits.ts';
 import { type Spelling, SpellingSurvey } from './spelling.ts';
@@ -10,18 +11,25 @@ import { type Spelling, SpellingSurvey } from './spelling.ts';
 export type Dialect = Spelling & ElectionHabits & ReplyHabits;
 
 /** By the name of the group. If there is only one, all events belong to it. */
-export function dialectsOf(events: Iterable<RaftEvent>): ReadonlyMap<string, Dialect> {
-  const dialects = survey(events, groupOf);
+export function* dialectsOf(events: Iterable<RaftEvent>): Sliced<ReadonlyMap<string, Dialect>> {
+  const dialects = yield* survey(events, groupOf);
   // A store with one group may name it only in its requests.
-  return dialects.size === 2 && dialects.get('')?.showsLogs === false ? survey(events, () => '') : dialects;
+  return dialects.size === 2 && dialects.get('')?.showsLogs === false
+    ? yield* survey(events, () => '')
+    : dialects;
 }
 
-function survey(events: Iterable<RaftEvent>, groupFor: typeof groupOf): ReadonlyMap<string, Dialect> {
+function* survey(
+  events: Iterable<RaftEvent>,
+  groupFor: typeof groupOf,
+): Sliced<ReadonlyMap<string, Dialect>> {
   const surveys = new DefaultMap<string, Survey>(() => new Survey());
+  let count = 0;
   for (const event of events) {
     const group = groupFor(event);
     if (group !== undefined) surveys.of(group).add(event);
     else for (const each of surveys.values()) each.add(event);
+    if (++count % eventsPerSlice === 0) yield;
   }
   if (surveys.size === 0) surveys.of('');
   return new Map([...surveys].map(([group, each]) => [group, each.result()]));

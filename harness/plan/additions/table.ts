@@ -7,6 +7,7 @@ import { actions } from '../../../checkers/actions/steps.ts';
 import { pinnedVersions } from '../../core/pinned-versions.ts';
 import type { System } from '../../core/system.ts';
 import type { AdditionName, PlannedAdditions, TestVersion } from '../../run/additions.ts';
+import { hasConsensusChecks } from '../../run/raft/raft-roles.ts';
 import type { TestPlan } from '../../run/test-plan.ts';
 import type { ResolvedConfig, TestConfig } from '../config/test-config.ts';
 import { hadNoFailover, unpinnedVersionOf } from '../released/unpinned-tests.ts';
@@ -95,6 +96,12 @@ export const additions: Readonly<Record<AdditionName, Addition>> = {
     since: '0.6',
     needs: (test) => mayGrow(test) && test.config.failFast && test.workload.finalReadsOf !== undefined,
   },
+  'raft-stop': {
+    about:
+      "checks during the run, with which --fail-fast stops at a breach of Raft's rules or a stalled majority",
+    since: '0.6',
+    needs: (test) => mayGrow(test) && test.config.failFast && hasConsensusChecks(test.system),
+  },
   'control-run': {
     about: 'a run without faults, if only the end of the test shows a failure',
     since: '0.6',
@@ -110,7 +117,13 @@ export const additions: Readonly<Record<AdditionName, Addition>> = {
 export const additionNames = Object.keys(additions) as readonly AdditionName[];
 
 /** Its seeds give the same runs in every version. */
-const ofBuiltInRegister: readonly AdditionName[] = ['laps', 'recovery-wait', 'last-look', 'control-run'];
+const ofBuiltInRegister: readonly AdditionName[] = [
+  'laps',
+  'recovery-wait',
+  'last-look',
+  'raft-stop',
+  'control-run',
+];
 
 type VersionedSystem = Pick<System, 'isBuiltIn' | 'pin' | 'usesFieldOf07' | 'hasFixedPrimary'>;
 

@@ -9,8 +9,8 @@ import { allWorkloads, smallestSize } from '../../../workloads/registry.ts';
 import { UsageError } from '../../core/errors.ts';
 import type { System } from '../../core/system.ts';
 import { entryNamed } from '../../core/unknown-name.ts';
-import { hasInternalChecks } from '../../run/observers/watch-internals.ts';
-import { namesWrongResult } from '../../run/verdict/signatures.ts';
+import { canStopWithoutClients } from '../../run/observers/watch-internals.ts';
+import { majoritySignature, namesWrongResult } from '../../run/verdict/signatures.ts';
 import type { Workload } from '../../run/workload.ts';
 import { separated } from '../flags/flag-values.ts';
 import { customChecker, pinned } from '../user-files/custom-checker.ts';
@@ -52,7 +52,7 @@ export function workloadSpec(name: string, allow: string | undefined): HistoryCh
 }
 
 /**
- * Checks operations during the run. Undefined if only the system's status, assertions and logs can end it early. Throws
+ * Checks operations during the run. Undefined if only the system's own checks, such as its invariants, can end it early. Throws
  * UsageError if nothing can.
  */
 export function liveCheckerOf(
@@ -62,9 +62,9 @@ export function liveCheckerOf(
   known: readonly string[] = [],
 ): LiveChecker | undefined {
   // A live checker sees nothing after its first violation.
-  if (known.some(namesWrongResult)) return undefined;
+  if (known.some((name) => name !== majoritySignature && namesWrongResult(name))) return undefined;
   const found = makeLiveChecker(spec ?? { checker: 'linearizable', model }, known);
-  if (found !== undefined || hasInternalChecks(system)) return found;
+  if (found !== undefined || canStopWithoutClients(system)) return found;
   if (spec === undefined || spec.checker === 'linearizable')
     return refuseModel(`--fail-fast: the workload ${name}`, modelOfSpec(spec) ?? model);
   throw new UsageError(`--fail-fast: the checker of the workload ${name} needs the whole history`);

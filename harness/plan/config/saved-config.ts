@@ -41,18 +41,23 @@ export function without(
   return { ...Object.fromEntries(kept), workload: config.workload };
 }
 
+export function withoutFailFast(config: SavedConfig): SavedConfig {
+  // Without --fail-fast, a test warns that it has no such addition to leave out.
+  const leftOut = (config.without ?? []).filter((name) => name !== 'raft-stop');
+  return { ...without(config, 'failFast', 'without'), ...(leftOut.length > 0 && { without: leftOut }) };
+}
+
 /** The test without its seed and without the settings that recorded faults replace or that suit only a single run. */
 export function withoutSchedule(config: SavedConfig): SavedConfig {
   const varied = ['faultCalls', 'stopClients', 'stopKeys', 'reseed'] as const;
   return without(
-    config,
+    withoutFailFast(config),
     ...varied,
     'seed',
     'faults',
     'nemesis',
     'timeLimitMs',
     'warmUpMs',
-    'failFast',
     'keep',
   );
 }

@@ -8,6 +8,7 @@ import { readSavedPlan } from '../../run/run-directory/read-run.ts';
 import { versionOfRun } from '../additions/recorded-version.ts';
 import { splitCommand, toArgv } from '../flags/config-command.ts';
 import { withRecordedStart } from '../released/recorded-start.ts';
+import { withRecordedStop } from '../released/recorded-stop.ts';
 import { testOfCommand } from '../released/saved-command.ts';
 import { settings } from '../settings/settings.ts';
 import { parseSavedConfig, type SavedConfig, without } from './saved-config.ts';
@@ -37,7 +38,7 @@ export function testOfRun(
     if (plan.config !== undefined) {
       const config = parseSavedConfig(plan.config);
       return {
-        config: withRecordedStart(config, recorded),
+        config: withRecordedStop(withRecordedStart(config, recorded), plan),
         identity: identityOf(config),
         writtenFor: versionOfRun(plan),
       };

@@ -12,6 +12,7 @@ import { nanosPerMs } from '../../core/time/clock.ts';
 import { type Assertion, assertionChecker } from '../assertions/assertions.ts';
 import { logMarks } from '../nemesis/files/log-marks.ts';
 import { isWait } from '../nemesis/waits.ts';
+import { hasConsensusChecks } from '../raft/raft-roles.ts';
 import { invariantChecker } from '../status/invariant-checker.ts';
 import type { StatusLine } from '../status/status-file.ts';
 import { nodesOf } from '../verdict/check-run.ts';
@@ -22,6 +23,12 @@ import { followLog } from './follow-log.ts';
 const minIntervalMs = 250;
 /** Each look reads the whole history, so a long run looks less often. */
 const intervalShare = 1 / 20;
+
+/** Whether --fail-fast can stop a run of this system with any workload. */
+export function canStopWithoutClients(system: System): boolean {
+  // The built-in register's simulator has neither messages to read nor additions.
+  return hasInternalChecks(system) || (!system.isBuiltIn && hasConsensusChecks(system));
+}
 
 export function hasInternalChecks(whole: System): boolean {
   const { status, assertionOutput, logs, roles = [] } = whole;

@@ -15,16 +15,9 @@ export function circumstancesOf(run: JudgedRun, statusLines: readonly StatusLine
   const stateLostAt = new Map<NodeName, number>();
   const changedMembers = new Set<NodeName>();
   for (const band of plan.faults) {
-    // An adapter's own fault may do anything, and a node that is added again starts empty.
-    // A storm that hits nodes itself is an adapter's.
-    const mayDestroy =
-      ['corrupt', 'membership', 'storm'].includes(band.name) || !faultNames.includes(band.name);
-    const volatile = (plan.stateLosses ?? []).flatMap(({ faults, nodes }) =>
-      faults.includes(band.name) ? nodes : [],
-    );
     for (const { node, call } of hits(timeline.calls, band.from)) {
       if (band.name === 'membership') changedMembers.add(node);
-      if (mayDestroy || volatile.includes(node))
+      if (mayDestroyState(band.name, node, run))
         stateLostAt.set(node, Math.min(timeOf(call), stateLostAt.get(node) ?? Infinity));
     }
   }
@@ -40,6 +33,28 @@ export function circumstancesOf(run: JudgedRun, statusLines: readonly StatusLine
         commitIndex === undefined ? [] : { node, time, index: Math.min(commitIndex, appliedIndex) },
       ),
   };
+}
+
+/** For a run that has not ended: as if each of its faults hit every node next, or already has in a call that is still open. */
+export function possibleCircumstancesOf(run: JudgedRun, actual: Circumstances): Circumstances {
+  const { plan, timeline } = run;
+  // The built-in storm only schedules the other faults.
+  const faults = plan.faults.map(({ name }) => name).filter((name) => name !== 'storm');
+  const lastCall = timeline.calls.at(-1);
+  const since = lastCall === undefined ? 0 : timeline.history.time(lastCall.index);
+  const exposed = plan.nodes.filter((node) => faults.some((fault) => mayDestroyState(fault, node, run)));
+  return {
+    ...actual,
+    stateLostAt: new Map([...exposed.map((node) => [node, since] as const), ...actual.stateLostAt]),
+    changedMembers: faults.includes('membership') ? plan.nodes : actual.changedMembers,
+  };
+}
+
+function mayDestroyState(fault: string, node: NodeName, { plan }: JudgedRun): boolean {
+  // An adapter's own fault may do anything, and a node that is added again starts empty.
+  // A storm that hits nodes itself is an adapter's.
+  if (['corrupt', 'membership', 'storm'].includes(fault) || !faultNames.includes(fault)) return true;
+  return (plan.stateLosses ?? []).some(({ faults, nodes }) => faults.includes(fault) && nodes.includes(node));
 }
 
 /** Also the targets of calls that failed or were given up, since they may have acted all the same. */

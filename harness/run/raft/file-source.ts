@@ -88,6 +88,16 @@ export class FileSource implements MessageSource {
     this.#takeLines();
   }
 
+  /** Whether {@link readRest} would find lines that {@link read} cannot reach. */
+  async hasLinesInContainers(): Promise<boolean> {
+    using copies = new OutputCopies();
+    for (const { node } of this.#writers.filter(({ files }) => files === undefined)) {
+      const files = new LocalFiles(await copies.add(node, outputPrefixes.raft));
+      for (const line of files.newLines(true)) if (typeof line === 'string' && line !== '') return true;
+    }
+    return false;
+  }
+
   /** They hold the entries' contents, and would stay in the run directory. */
   removeFiles(): void {
     for (const { files } of this.#writers) files?.remove();

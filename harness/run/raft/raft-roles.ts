@@ -2,7 +2,7 @@
 
 import type { NodeName } from '../../core/environment.ts';
 import type { System } from '../../core/system.ts';
-import { rolesOf } from '../../core/system-roles.ts';
+import { rolesOf, roleTraitsOf } from '../../core/system-roles.ts';
 import type { PlanSummary } from '../finished-run.ts';
 import type { RaftRole } from './read-message.ts';
 
@@ -29,4 +29,13 @@ export function raftClaimOf(system: System, nodes: readonly NodeName[]): RaftCla
 /** Whether a breach of Raft's rules is a violation. */
 export function isHeldToRaft({ declaresRaft, isKnownRaft }: RaftClaim): boolean {
   return declaresRaft === true || isKnownRaft === true;
+}
+
+/** Whether some role must keep Raft's rules, or serve with a majority. */
+export function hasConsensusChecks(whole: System): boolean {
+  const { raft, isKnownRaft, availableWithMajority } = roleTraitsOf(whole);
+  return (
+    [raft, isKnownRaft, availableWithMajority].includes(true) ||
+    (whole.roles ?? []).some(({ system }) => hasConsensusChecks(system))
+  );
 }

@@ -50,6 +50,7 @@ export class RaftWatch {
   #hasFailed = false;
   /** It counts only if the nodes write no files, since `raftMessage` may be meant for their lines alone. */
   #networkError: unknown;
+  #final: RaftRecording | undefined;
 
   /** `onError` is called for the first unusable message, at which the recording ends. */
   constructor(
@@ -133,16 +134,33 @@ export class RaftWatch {
     if (!this.#hasFailed) await this.#files?.readRest().catch((error: unknown) => this.#fail(error));
     this.#files?.removeFiles();
     if (this.#networkError !== undefined && !this.#files?.hasMessages) this.#fail(this.#networkError);
-    return { recording: this.#recording(), facts: this.#facts() };
+    return { recording: this.#final ?? this.recording(), facts: this.#facts() };
   }
 
   /** The messages so far; undefined unless they can be seen as they are sent. */
   peek(): RaftRecording | undefined {
     this.#read();
-    return this.isLive ? this.#recording() : undefined;
+    return this.isLive ? this.recording() : undefined;
   }
 
-  #recording(): RaftRecording | undefined {
+  /** How many events have been read. */
+  get eventCount(): number {
+    return this.#source()?.logs.reduce((sum, { length }) => sum + length, 0) ?? 0;
+  }
+
+  /** Whether the tap has turned out to miss messages, or the nodes' files would take the place of this recording. */
+  async mayBeReplaced({ source }: RaftRecording): Promise<boolean> {
+    await this.flush();
+    return this.#source()?.name !== source || (await this.#files?.hasLinesInContainers()) === true;
+  }
+
+  /** Makes this the run's recording, so that the final check reads the very messages that stopped the run. */
+  endWith(recording: RaftRecording): void {
+    this.#final = recording;
+  }
+
+  /** The events that have been read. It reads no further ones, so it cannot change a simulated run. */
+  recording(): RaftRecording | undefined {
     const showsExample =
       this.#claim.declaresRaft && this.#network?.hasUnmappedMessages && !this.#network.isVoid;
     const source = this.#source() ?? (showsExample ? this.#network : undefined);

@@ -116,7 +116,9 @@ function ignoredFields({ plan }: JudgedRun): readonly ExcusedEvent[] {
 
 function additionsLeftOut({ plan }: JudgedRun): readonly ExcusedEvent[] {
   const ruling = { ...turnedOff, reason: '--without turns it off' };
-  return (plan.turnedOff ?? []).flatMap((name) =>
+  // A run that does not stop early checks no less.
+  const leftOut = (plan.turnedOff ?? []).filter((name) => name !== 'raft-stop');
+  return leftOut.flatMap((name) =>
     excusedEvent(`the addition ${name}`, `the addition ${name} was left out`, ruling),
   );
 }

@@ -31,19 +31,21 @@ interface MajorityOutcome {
 }
 
 /** A recovery timeout may have been chosen without an election in mind. */
-const minTimeoutMs = 5_000;
+export const minTimeoutMs = 5_000;
 
-/** Says nothing about a run in which no such period outlasted the timeout. */
-export function judgeMajority(run: JudgedRun): MajorityOutcome {
+/** Says nothing about a run in which no such period outlasted the timeout. Only the periods that end before `endTime` count. */
+export function judgeMajority(run: JudgedRun, endTime = Infinity): MajorityOutcome {
   const { recoveryTimeoutMs, nodesAvailableWithMajority: declaring = [] } = run.plan;
   if (recoveryTimeoutMs === undefined) return {};
   const timeoutNanos = Math.max(minTimeoutMs, recoveryTimeoutMs) * nanosPerMs;
   const isDeclared = ({ down, cutOff }: HealthyPeriod): boolean =>
     declaring.length > 0 && [...down, ...cutOff].every((node) => declaring.includes(node));
-  const periods = healthyPeriods(run, timeoutNanos).filter(
-    // Two nodes have no majority but both, which is the same as having no fault.
-    ({ majority, down, cutOff }) => majority.length + down.length + cutOff.length > 2,
-  );
+  const periods = healthyPeriods(run, timeoutNanos)
+    .filter(({ to }) => run.timeline.history.time(to) < endTime)
+    .filter(
+      // Two nodes have no majority but both, which is the same as having no fault.
+      ({ majority, down, cutOff }) => majority.length + down.length + cutOff.length > 2,
+    );
   const outages = periods.flatMap((period) => outageIn(period, timeoutNanos, run) ?? []);
   const owed = outages.find(({ period }) => isDeclared(period));
   if (owed !== undefined) return judgeOutage(owed, timeoutNanos, run);
@@ -57,6 +59,16 @@ export function judgeMajority(run: JudgedRun): MajorityOutcome {
   const summary = `writes were acknowledged while ${sidesText(first)}`;
   const evidence = { count: served.length, unit: 'cases' } as const;
   return { judgement: asOneCheck(majorityCheck, { validity: 'valid', summary }, evidence), events };
+}
+
+/** For a run that has not ended: the sentence of a violation that nothing later can excuse. */
+export function settledOutage(run: JudgedRun): string | undefined {
+  // A large clock error excuses all outages of a run, even earlier ones.
+  if (run.plan.faults.some(({ name }) => name === 'clock' || name === 'monotonic')) return undefined;
+  // A period must be over, because an exit of one of its nodes voids all of it.
+  const { history } = run.timeline;
+  const result = judgeMajority(run, history.time(history.length - 1)).judgement?.result;
+  return result?.validity === 'invalid' ? result.summary : undefined;
 }
 
 function hasServedWithoutOthers({ from, to, down, cutOff }: HealthyPeriod, { timeline }: JudgedRun): boolean {

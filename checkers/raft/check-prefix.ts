@@ -1,0 +1,46 @@
+// Checks the messages of a run that has not ended, and tells which breaches the rest of the run is not expected to explain.
+
+import { checkRaftInSlices, type RaftFindings } from './check-raft.ts';
+import type { ElectionHabits } from './dialect/election-habits.ts';
+import type { RaftRecording } from './events.ts';
+import type { Breach } from './rule-names.ts';
+import type { Circumstances } from './rules/knowledge.ts';
+import type { Sliced } from './slices.ts';
+
+/** Fewer say too little about the store's dialect. */
+const minMessages = 100;
+/** Until so many have been elected, the store may have any of the habits below. */
+const minLeaders = 5;
+const lenientElections: Partial<ElectionHabits> = {
+  hasUnmarkedPreVotes: true,
+  preVotesForNextTerm: false,
+  grantsWithOldTerm: true,
+  mayGrantWithOldTerm: true,
+  isLastIndexComparable: false,
+};
+
+export interface CheckedPrefix {
+  /** What the final check finds if the run ends here. */
+  readonly findings: RaftFindings;
+  readonly settled: readonly Breach[];
+}
+
+/** `possible` also has what the run's faults may still do. */
+export function* checkPrefix(
+  recording: RaftRecording,
+  actual: Circumstances,
+  possible: Circumstances = actual,
+): Sliced<CheckedPrefix> {
+  const findings = yield* checkRaftInSlices(recording, actual);
+  const { breaches, messages, unreadKinds, cases } = findings;
+  if (breaches.length === 0 || messages < minMessages || unreadKinds.length > 0)
+    return { findings, settled: [] };
+  const lenient = yield* checkRaftInSlices(recording, possible, (dialect) => ({
+    ...dialect,
+    ...(cases['two-leaders'] < minLeaders && lenientElections),
+    // One such entry lowers the majorities of the whole run.
+    hasConfigurationEntries: true,
+  }));
+  const settled = breaches.filter(({ rule }) => lenient.breaches.some((each) => each.rule === rule));
+  return { findings, settled };
+}

@@ -1,0 +1,16 @@
+// Up to version 0.8.0, --fail-fast ran on after a breach of Raft's rules or a stalled majority. Pure.
+
+import { adds } from '../../run/additions.ts';
+import type { PlanSummary } from '../../run/finished-run.ts';
+import { isHeldToRaft } from '../../run/raft/raft-roles.ts';
+import type { SavedConfig } from '../config/saved-config.ts';
+import { isBuiltIn } from '../environments.ts';
+
+/** A rerun of such a run must go as far as it did, or it would miss the later violations. */
+export function withRecordedStop(config: SavedConfig, plan: Partial<PlanSummary>): SavedConfig {
+  const wouldStop = config.failFast && (isHeldToRaft(plan) || plan.nodesAvailableWithMajority !== undefined);
+  const isSimulatedRegister =
+    plan.environment === 'sim' && config.bin === undefined && isBuiltIn(config.system);
+  if (!wouldStop || isSimulatedRegister || adds(plan, 'raft-stop')) return config;
+  return { ...config, without: [...new Set([...(config.without ?? []), 'raft-stop' as const])] };
+}
