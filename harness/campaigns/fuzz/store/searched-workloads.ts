@@ -9,7 +9,7 @@ import type { System } from '../../../core/system.ts';
 import { planConfig } from '../../../plan/plan-config.ts';
 import { servedObjects } from '../../../plan/refuse-impossible.ts';
 import { skippableCalls } from '../../../plan/skip-calls.ts';
-import { hasInternalChecks } from '../../../run/observers/watch-internals.ts';
+import { canStopWithoutClients } from '../../../run/observers/watch-internals.ts';
 import { drawTest } from './draw-test.ts';
 import type { SearchedWorkload, SearchOptions, StoreSearch } from './search-space.ts';
 
@@ -77,7 +77,7 @@ async function inspectWorkload(
     // Many databases show an isolation anomaly within a second, before any fault. A lost write shows only in the final reads.
     endsEarly:
       summary.checker?.checker !== 'transactions' &&
-      (hasInternalChecks(system) ||
+      (canStopWithoutClients(system) ||
         (summary.checker !== undefined && makeLiveChecker(summary.checker) !== undefined)),
   };
 }

@@ -2,7 +2,7 @@
 
 import { phases } from '../../../../checkers/faults/fault-spans.ts';
 import { nanosPerMs } from '../../../core/time/clock.ts';
-import { type SavedConfig, without } from '../../../plan/config/saved-config.ts';
+import { type SavedConfig, without, withoutFailFast } from '../../../plan/config/saved-config.ts';
 import {
   type FaultRecording,
   faultRecording,
@@ -88,7 +88,7 @@ export function configOf(pinned: SavedConfig, schedule: Schedule): SavedConfig {
   const { injections, endMs, stopClients, stopKeys, reseed } = schedule;
   const reseeds = reseed.length > 0 && { reseed };
   if (schedule.script !== undefined)
-    return { ...without(pinned, 'nemesis', 'timeLimitMs', 'failFast'), ...reseeds };
+    return { ...without(withoutFailFast(pinned), 'nemesis', 'timeLimitMs'), ...reseeds };
   const calls = injections.flat().toSorted((a, b) => a.atMs - b.atMs);
   const warmUpMs = Math.min(pinned.warmUpMs ?? 0, Math.max(0, Math.ceil(endMs) - 1));
   return {
