@@ -3,7 +3,7 @@
 /** A computation that yields after each slice of its work. */
 export type Sliced<Result> = Generator<void, Result, void>;
 
-export const eventsPerSlice = 500;
+export const eventsPerSlice = 100;
 
 export function runToEnd<Result>(work: Sliced<Result>): Result {
   let step = work.next();

@@ -53,7 +53,7 @@ import type { RaftWatch } from './raft/raft-watch.ts';
 import type { RunState } from './run-state.ts';
 import { runStreams } from './run-streams.ts';
 import { type StatusSampler, sampleStatus } from './status/sample-status.ts';
-import { statusWriter } from './status/status-file.ts';
+import { type StatusLine, statusWriter } from './status/status-file.ts';
 import type { TestPlan } from './test-plan.ts';
 import { isKnownViolation, majorityCheck, majoritySignature } from './verdict/signatures.ts';
 import { clientsWaitForResume, resumingLate } from './wait-for-resume.ts';
@@ -78,6 +78,11 @@ export interface Running {
 /** Receives every event of the history. */
 interface OpObserver {
   observe(op: Op): void;
+}
+
+interface ViolationWatch extends OpObserver {
+  addSample(line: StatusLine): void;
+  stop(): void;
 }
 
 export function servingNodes({ plan, environment }: Running): readonly Node[] {
@@ -115,10 +120,9 @@ export async function operate(running: Running): Promise<InterpreterReport> {
   const outages = outagesOf(plan, environment, streams.faults);
   const nodesByName = new Map(nodes.map((node) => [node.name, node]));
   const watch = recordLeaders(running, context, clock);
-  const internals = watchInternals(running);
-  const { breaches, majority } = watchConsensus(running);
+  const violations = watchViolations(running);
   const exceptions = new ExceptionWatch(nodes, plan.summary.faults);
-  const sampler = startSampler(running, clock, [internals, breaches]);
+  const sampler = startSampler(running, clock, violations);
   const recorder: OpObserver = { observe: (op) => state.record(op) };
   // Those after the recorder read the history, and need the event in it.
   const observers: readonly (OpObserver | undefined)[] = [
@@ -131,9 +135,7 @@ export async function operate(running: Running): Promise<InterpreterReport> {
     running.raft,
     exceptions,
     recorder,
-    internals,
-    breaches,
-    majority,
+    violations,
     lifecycle,
   ];
   try {
@@ -176,7 +178,7 @@ export async function operate(running: Running): Promise<InterpreterReport> {
     });
   } finally {
     state.ending.removeEventListener('abort', healEarly);
-    breaches?.stop();
+    violations.stop();
     state.failFast?.end();
     const unwatched = watch?.stop();
     await restore(nemesis, state);
@@ -242,29 +244,36 @@ function watchInternals({ plan, environment, state, assertions }: Running): Inte
   });
 }
 
-function watchConsensus({ plan, state, raft }: Running): {
-  breaches?: BreachWatch;
-  majority?: MajorityWatch;
-} {
+/** The checks with which --fail-fast stops a run for something other than a wrong result. */
+function watchViolations(running: Running): ViolationWatch {
+  const { plan, state, raft } = running;
   const { summary } = plan;
-  if (plan.failFast !== true || !adds(summary, 'raft-stop')) return {};
   const options = {
     known: plan.continueAfter ?? [],
     run: () => state.judgedSoFar(),
     onViolation: (sentence: string) => state.endForViolation(sentence),
   };
+  const hasRaftStop = plan.failFast === true && adds(summary, 'raft-stop');
   // In real time, an outage is never a violation.
   const owesService = summary.nodesAvailableWithMajority && traitsOf(summary.environment).hasVirtualTime;
+  const internals = watchInternals(running);
+  const breaches = hasRaftStop && isHeldToRaft(summary) ? new BreachWatch({ ...options, raft }) : undefined;
+  const majority = hasRaftStop && owesService ? new MajorityWatch(options) : undefined;
   return {
-    ...(isHeldToRaft(summary) && { breaches: new BreachWatch({ ...options, raft }) }),
-    ...(owesService && { majority: new MajorityWatch(options) }),
+    observe(op) {
+      for (const watch of [internals, breaches, majority]) watch?.observe(op);
+    },
+    addSample(line) {
+      for (const watch of [internals, breaches]) watch?.addSample(line);
+    },
+    stop: () => breaches?.stop(),
   };
 }
 
 function startSampler(
   { plan, environment, time, slowing, state }: Running,
   clock: Clock,
-  watches: readonly (InternalsWatch | BreachWatch | undefined)[],
+  violations: ViolationWatch,
 ): StatusSampler | undefined {
   const { status } = plan.system;
   if (status === undefined || state.directory.path === undefined) return undefined;
@@ -277,7 +286,7 @@ function startSampler(
     timer: slowing ?? time,
     write(line) {
       write(line);
-      for (const watch of watches) watch?.addSample(line);
+      violations.addSample(line);
     },
     onAdapterError: report,
   });

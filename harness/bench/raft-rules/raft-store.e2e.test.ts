@@ -78,15 +78,20 @@ describe.skipIf(process.platform !== 'linux')('a Raft store', { timeout: 400_000
     expect(await mainPhase('again')).toBe(await mainPhase('first'));
   });
 
-  it('is invalid in storms if a follower takes its term from a snapshot', async () => {
+  it('stops in storms if a follower takes its term from a snapshot', async () => {
     const test =
       'test register --system ./store.mjs --env sim --nodes 3 --rate 40 --op-timeout 300ms --seed 1';
     const storms =
       '--nemesis storm,partition --nemesis-interval 300ms --time-limit 60s --settings snapshotEntries=5';
     const words = `${test} ${storms} --without failover,rerun --fail-fast`.split(' ');
     const { exitCode, stdout } = await place.startWith({ RAFT_BUG: 'term-from-snapshot' }, ...words);
-    expect(stdout).toMatch(/^INVALID: .*term-decreased/);
+    expect(stdout).toMatch(/^INVALID: .*term-decreased.*the run stopped at its first violation/);
     expect(exitCode).toBe(exitCodes.violation);
+    const latest = 'faultline-runs/latest';
+    expect(await readFile(join(place.path, latest, 'history.jsonl'), 'utf8')).not.toContain('"recovery"');
+    expect((await place.start('check', latest)).stdout).toMatch(/^INVALID: .*term-decreased/);
+    const replay = await place.startWith({ RAFT_BUG: 'term-from-snapshot' }, 'replay', latest);
+    expect(replay.stdout).toContain('The replay is identical');
   });
 
   const locally = ['--env', 'local', '--nemesis', 'none'];

@@ -1,5 +1,6 @@
 // Up to version 0.8.0, --fail-fast ran on after a breach of Raft's rules or a stalled majority. Pure.
 
+import { traitsOf } from '../../core/environment-traits.ts';
 import { adds } from '../../run/additions.ts';
 import type { PlanSummary } from '../../run/finished-run.ts';
 import { isHeldToRaft } from '../../run/raft/raft-roles.ts';
@@ -10,7 +11,7 @@ import { isBuiltIn } from '../environments.ts';
 export function withRecordedStop(config: SavedConfig, plan: Partial<PlanSummary>): SavedConfig {
   const wouldStop = config.failFast && (isHeldToRaft(plan) || plan.nodesAvailableWithMajority !== undefined);
   const isSimulatedRegister =
-    plan.environment === 'sim' && config.bin === undefined && isBuiltIn(config.system);
+    traitsOf(plan.environment ?? '').hasVirtualTime && config.bin === undefined && isBuiltIn(config.system);
   if (!wouldStop || isSimulatedRegister || adds(plan, 'raft-stop')) return config;
   return { ...config, without: [...new Set([...(config.without ?? []), 'raft-stop' as const])] };
 }

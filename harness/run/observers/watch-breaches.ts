@@ -1,6 +1,7 @@
-// --fail-fast for Raft's rules: checks all messages again whenever their number has grown by a factor, so the total cost is linear.
+// --fail-fast for Raft's rules: checks all messages again whenever their number has doubled, so the total cost is linear.
 
 import { setImmediate } from 'node:timers/promises';
+import type { Op } from '../../../checkers/history/operation.ts';
 import { checkPrefix } from '../../../checkers/raft/check-prefix.ts';
 import type { RaftRecording } from '../../../checkers/raft/events.ts';
 import type { Sliced } from '../../../checkers/raft/slices.ts';
@@ -12,9 +13,9 @@ import type { JudgedRun } from '../verdict/excuse.ts';
 import { judgeRaft } from '../verdict/judge-raft.ts';
 import { isKnownViolation, raftCheck } from '../verdict/signatures.ts';
 
-const firstCheckEvents = 200;
-/** All checks together then read at most three times as much as the final one. */
-const growth = 1.5;
+const firstCheckEvents = 250;
+/** All checks together then read at most twice as much as the final one. */
+const growth = 2;
 
 export interface BreachWatchOptions {
   readonly raft: Pick<RaftWatch, 'eventCount' | 'recording' | 'mayBeReplaced' | 'endWith'>;
@@ -40,8 +41,10 @@ export class BreachWatch {
     this.#samples.push(line);
   }
 
-  /** Must be called after every event of the history. */
-  observe(): void {
+  /** Must receive every event of the history, after it has been recorded. */
+  observe({ process, f, value }: Pick<Op, 'process' | 'f' | 'value'>): void {
+    // The final check is near, so another would cost more than it can save.
+    if (process === 'nemesis' && f === 'phase' && value === 'recovery') this.#nextCount = Infinity;
     const { eventCount } = this.#options.raft;
     if (eventCount < this.#nextCount || this.#isLooking || this.#isStopped) return;
     this.#nextCount = eventCount * growth;

@@ -34,6 +34,12 @@ export function checkExecution(execution: Execution, spelling: Spelling, damage?
   return { execution, spelling, damage, sightings, events, breaches, overview };
 }
 
+export function withoutPreVoteMark(event: RaftEvent): RaftEvent {
+  if (event.kind === 'start' || !('isPreVote' in event.message)) return event;
+  const { isPreVote: _, ...message } = event.message;
+  return { ...event, message };
+}
+
 function eventsOf(sightings: readonly Sighting[], spelling: Spelling): RaftEvent[] {
   const sends = new Map<Frame, { message: RaftMessage; sentAs: number }>();
   return sightings.map((sighting, index): RaftEvent => {
