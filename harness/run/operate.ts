@@ -6,6 +6,7 @@ import { faultSpans } from '../../checkers/faults/fault-spans.ts';
 import { rarePlacesIn } from '../../checkers/faults/rare-places.ts';
 import type { Op } from '../../checkers/history/operation.ts';
 import type { Environment, Node } from '../core/environment.ts';
+import { traitsOf } from '../core/environment-traits.ts';
 import { diskTimeoutMs } from '../core/process/lossy-disk.ts';
 import { clientNodes } from '../core/roles.ts';
 import { forbiddenPatterns, rolesOf, systemOfNode } from '../core/system-roles.ts';
@@ -40,16 +41,19 @@ import { trackReachedNodes } from './nemesis/roles/reached-roles.ts';
 import { withinRoleOf, withoutCompleted } from './nemesis/roles/role-context.ts';
 import { rareStep } from './nemesis/storm/waits.ts';
 import type { SlowingTimer } from './observers/slowing-timer.ts';
+import { BreachWatch } from './observers/watch-breaches.ts';
 import { ExceptionWatch } from './observers/watch-exceptions.ts';
 import { hasInternalChecks, InternalsWatch } from './observers/watch-internals.ts';
 import { leaderLines, watchLeaders } from './observers/watch-leaders.ts';
+import { MajorityWatch } from './observers/watch-majority.ts';
 import { runPhases } from './phases/phases.ts';
 import type { ScheduleOptions } from './phases/schedule-options.ts';
+import { isHeldToRaft } from './raft/raft-roles.ts';
 import type { RaftWatch } from './raft/raft-watch.ts';
 import type { RunState } from './run-state.ts';
 import { runStreams } from './run-streams.ts';
 import { type StatusSampler, sampleStatus } from './status/sample-status.ts';
-import { statusWriter } from './status/status-file.ts';
+import { type StatusLine, statusWriter } from './status/status-file.ts';
 import type { TestPlan } from './test-plan.ts';
 import { isKnownViolation, majorityCheck, majoritySignature } from './verdict/signatures.ts';
 import { clientsWaitForResume, resumingLate } from './wait-for-resume.ts';
@@ -74,6 +78,11 @@ export interface Running {
 /** Receives every event of the history. */
 interface OpObserver {
   observe(op: Op): void;
+}
+
+interface ViolationWatch extends OpObserver {
+  addSample(line: StatusLine): void;
+  stop(): void;
 }
 
 export function servingNodes({ plan, environment }: Running): readonly Node[] {
@@ -111,9 +120,9 @@ export async function operate(running: Running): Promise<InterpreterReport> {
   const outages = outagesOf(plan, environment, streams.faults);
   const nodesByName = new Map(nodes.map((node) => [node.name, node]));
   const watch = recordLeaders(running, context, clock);
-  const internals = watchInternals(running);
+  const violations = watchViolations(running);
   const exceptions = new ExceptionWatch(nodes, plan.summary.faults);
-  const sampler = startSampler(running, clock, internals);
+  const sampler = startSampler(running, clock, violations);
   const recorder: OpObserver = { observe: (op) => state.record(op) };
   // Those after the recorder read the history, and need the event in it.
   const observers: readonly (OpObserver | undefined)[] = [
@@ -126,7 +135,7 @@ export async function operate(running: Running): Promise<InterpreterReport> {
     running.raft,
     exceptions,
     recorder,
-    internals,
+    violations,
     lifecycle,
   ];
   try {
@@ -169,6 +178,7 @@ export async function operate(running: Running): Promise<InterpreterReport> {
     });
   } finally {
     state.ending.removeEventListener('abort', healEarly);
+    violations.stop();
     state.failFast?.end();
     const unwatched = watch?.stop();
     await restore(nemesis, state);
@@ -234,10 +244,36 @@ function watchInternals({ plan, environment, state, assertions }: Running): Inte
   });
 }
 
+/** The checks with which --fail-fast stops a run for something other than a wrong result. */
+function watchViolations(running: Running): ViolationWatch {
+  const { plan, state, raft } = running;
+  const { summary } = plan;
+  const options = {
+    known: plan.continueAfter ?? [],
+    run: () => state.judgedSoFar(),
+    onViolation: (sentence: string) => state.endForViolation(sentence),
+  };
+  const hasRaftStop = plan.failFast === true && adds(summary, 'raft-stop');
+  // In real time, an outage is never a violation.
+  const owesService = summary.nodesAvailableWithMajority && traitsOf(summary.environment).hasVirtualTime;
+  const internals = watchInternals(running);
+  const breaches = hasRaftStop && isHeldToRaft(summary) ? new BreachWatch({ ...options, raft }) : undefined;
+  const majority = hasRaftStop && owesService ? new MajorityWatch(options) : undefined;
+  return {
+    observe(op) {
+      for (const watch of [internals, breaches, majority]) watch?.observe(op);
+    },
+    addSample(line) {
+      for (const watch of [internals, breaches]) watch?.addSample(line);
+    },
+    stop: () => breaches?.stop(),
+  };
+}
+
 function startSampler(
   { plan, environment, time, slowing, state }: Running,
   clock: Clock,
-  internals: InternalsWatch | undefined,
+  violations: ViolationWatch,
 ): StatusSampler | undefined {
   const { status } = plan.system;
   if (status === undefined || state.directory.path === undefined) return undefined;
@@ -250,7 +286,7 @@ function startSampler(
     timer: slowing ?? time,
     write(line) {
       write(line);
-      internals?.addSample(line);
+      violations.addSample(line);
     },
     onAdapterError: report,
   });
