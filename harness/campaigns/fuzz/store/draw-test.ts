@@ -58,8 +58,10 @@ export function drawTest(search: StoreSearch, seed: number): TrialConfig {
   const nemesis = drawTargets(search, combination, stream);
   const load = drawShape(combination, stream);
   const chosen = settings.length > 0 && { settings: settings.map((entry) => entry.join('=')).join(',') };
-  if (load === 'storm')
-    return trialConfig(search, workload, seed, { nodes, ...stormSettings(search), ...chosen });
+  if (load === 'storm') {
+    const storm = stormSettings(search, (combination.theme?.turn ?? 0) % 2 === 0 ? 'light' : 'heavy');
+    return trialConfig(search, workload, seed, { nodes, ...storm, ...chosen });
+  }
   const skippedShare = combination.isFirst ? 0 : oneOf('skipped share', [0, 0, 1 / 3, 1 / 2]);
   const skipped = workload.skippableCalls?.filter((f) => chance(`skip ${f}`, skippedShare)) ?? [];
   // A stale leader is exposed only if requests from clients that stay with it are waiting when it resumes.

@@ -1,26 +1,37 @@
 // The faults, length and load of a trial of storms, as multiples of the store's election time.
 
+import { traitsOf } from '../../../core/environment-traits.ts';
 import type { SavedConfig } from '../../../plan/config/saved-config.ts';
 import { stormFault } from '../../../run/nemesis/storm/conditions.ts';
 import { affordableMs, assumedTiming, electionMsOf, timeoutsFor } from './draw-load.ts';
 import type { StoreSearch } from './search-space.ts';
 import { stormFaults } from './trial-themes.ts';
 
-/** In elections. A violation is simulated twice, so two short trials find it sooner than a long one. */
+/** In elections. */
 const lengths = { min: 12, max: 64 };
-const callsPerElection = 8;
-/** Long logs and stale reads need some calls, however slow the elections are. */
-const minRate = 8;
+
+/** Neither load can replace the other. Laps keep to the rate, so a lower `minRate` would spend a slow store's trial on them. */
+const loads = {
+  /** Long logs and frequent reads show most bugs soonest. */
+  heavy: { callsPerElection: 8, minRate: 8, lengthFactor: 1 },
+  /** Logs stay close, so elections are contested, which shows bugs in voting. */
+  light: { callsPerElection: 3, minRate: 4, lengthFactor: 2.5 },
+};
+
+export type StormLoad = keyof typeof loads;
 
 /** How many election times one trial may last at the store's cost. */
 export function affordableElections(search: StoreSearch): number {
   return affordableMs(search) / electionMsOf(search);
 }
 
-export function stormSettings(search: StoreSearch): Omit<SavedConfig, 'workload'> {
-  const { timing = assumedTiming, targeted, checksLogs } = search;
+/** In real time, fewer calls save nothing, so the load is always heavy. */
+export function stormSettings(search: StoreSearch, load: StormLoad = 'heavy'): Omit<SavedConfig, 'workload'> {
+  const { timing = assumedTiming, targeted, checksLogs, fixed } = search;
+  const { hasVirtualTime } = traitsOf(fixed.environment ?? 'sim');
+  const { callsPerElection, minRate, lengthFactor } = loads[hasVirtualTime ? load : 'heavy'];
   const electionMs = electionMsOf(search);
-  const elections = Math.min(lengths.max, Math.max(lengths.min, affordableElections(search)));
+  const elections = Math.max(lengths.min, lengthFactor * Math.min(lengths.max, affordableElections(search)));
   const warmUpMs = Math.max(300, 5 * timing.latencyMs);
   return {
     nemesis: stormFaults(search).map((fault) => (fault === stormFault && targeted?.[fault]?.[0]) || fault),

@@ -247,7 +247,19 @@ describe('the rest of the opening', () => {
   it('has more trials of storms for a Raft store that costs less', () => {
     const trials = (callsPerSecond: number) =>
       names({ declaresRaft: true, callsPerSecond }).filter((name) => name === 'more storms').length;
-    expect([50_000, 2_000, 500].map(trials)).toEqual([1, 4, 6]);
+    expect([50_000, 2_000, 500].map(trials)).toEqual([1, 3, 4]);
+  });
+
+  it('has longer storms with fewer calls too, but only in the simulator', () => {
+    const timing = { startMs: 500, latencyMs: 5, failoverMs: 300 };
+    const loads = (environment: string) =>
+      later({ declaresRaft: true, timing, fixed: { environment } })
+        .filter(({ config }) => config.nemesis?.includes('storm'))
+        .map(({ config }) => [config.rate, config.timeLimitMs]);
+    const heavy = [27, 19_500];
+    const light = [10, 48_300];
+    expect(loads('sim')).toEqual([heavy, light, heavy, heavy, light]);
+    expect(loads('local')).toEqual(Array(5).fill(heavy));
   });
 
   it("aims at each of Raft's situations", () => {

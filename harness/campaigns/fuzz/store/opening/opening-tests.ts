@@ -84,22 +84,22 @@ export function laterTests(search: OpeningSearch, { index, count }: Shard = whol
   const used = [chooseWorkload(search, firstPart(search), [])];
   const parts = laterParts.flatMap(({ script: write, number, ...part }) => {
     const script = write(search);
-    if (script.steps.length === 0 && !script.isStorm) return [];
+    if (script.steps.length === 0 && script.storm === undefined) return [];
     const workload = chooseWorkload(search, script, used);
     used.push(workload);
     // Shards may measure different timings, and so leave out different parts. A part's number is the same for all.
     return (number + 1) % count === index - 1 ? { ...part, script, workload, seed: laterSeeds + number } : [];
   });
   const isExpensive = (search.stretch ?? 1) > 1;
-  const needsOwnCluster = ({ isStorm, hasSmallThresholds, settings }: Script): boolean =>
-    isStorm === true || hasSmallThresholds === true || settings !== undefined;
+  const needsOwnCluster = ({ storm, hasSmallThresholds, settings }: Script): boolean =>
+    storm !== undefined || hasSmallThresholds === true || settings !== undefined;
   const groups = groupBy(parts, ({ seed, script, aimsAt }) =>
     isExpensive && !needsOwnCluster(script) && aimsAt === undefined ? 'shared' : seed,
   );
   return [...groups.values()].map((group) => {
     const [{ script: first, workload, seed, aimsAt }] = group as [(typeof parts)[number]];
     const script = { ...first, steps: group.flatMap((part) => part.script.steps) };
-    const storm = script.isStorm ? stormSettings(search) : undefined;
+    const storm = script.storm && stormSettings(search, script.storm);
     const lengthMs = storm?.timeLimitMs ?? lengthOf(search, [defaultWarmUpMs, ...script.steps]);
     const scripts = group.map((part) => part.script);
     const config = configOf(search, script, workload, seed, storm ?? loadOf(search, scripts, lengthMs));

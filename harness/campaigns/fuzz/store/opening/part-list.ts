@@ -30,29 +30,25 @@ const failsOver = ({ nodeNames, roles, timing }: OpeningSearch): boolean =>
 
 const ofStorms = situationNames.filter((name) => name !== 'voter-restarted');
 
-const electionsPerTrial = 10;
-
-/** A Raft store gets a further trial of storms, and more the less it costs. Every third has the default settings. */
-const moreStorms = [25, 26, 27, 28, 29, 30].map(
-  (number, index): Part => ({
+/** A Raft store gets further storms, if it is cheap enough for a trial to last that many elections. */
+function moreStorms(number: number, minElections: number, script: Part['script']): Part {
+  return {
     number,
     name: 'more storms',
     aimsAt: ofStorms,
-    script: only(
-      (search) => isRaft(search) && index <= affordableElections(search) / electionsPerTrial,
-      parts.storms(index % 3 === 0 ? 'default' : 'smallest'),
-    ),
-  }),
-);
+    script: only((search) => isRaft(search) && affordableElections(search) >= minElections, script),
+  };
+}
 
 export const laterParts: readonly Part[] = [
-  { number: 24, name: 'storms', script: parts.storms('smallest') },
+  { number: 24, name: 'storms', script: parts.storms('smallest', 'heavy') },
   { number: 0, name: 'isolated leader', script: parts.isolatedLeader },
   { number: 1, name: 'failing dependencies', script: parts.failingDependencies },
   { number: 2, name: 'restarts', script: parts.restartsWithoutStorms },
   { number: 3, name: 'disk errors', script: parts.diskErrors },
   { number: 31, name: 'lagging follower', script: only(failsOver, parts.laggingFollower) },
   { number: 4, name: 'small thresholds and catching up', script: parts.smallThresholds },
+  moreStorms(32, 20, parts.storms('smallest', 'light')),
   {
     number: 19,
     name: 'crashed voter',
@@ -71,5 +67,7 @@ export const laterParts: readonly Part[] = [
   },
   { number: 11, name: 'unfinished transfers', script: only(failsOver, meeting.unfinishedTransfers) },
   { number: 14, name: 'membership change', script: only(failsOver, meeting.membershipChange) },
-  ...moreStorms,
+  moreStorms(25, 0, parts.storms('default', 'heavy')),
+  moreStorms(26, 10, parts.storms('smallest', 'heavy')),
+  moreStorms(33, 40, parts.storms('smallest', 'light')),
 ];

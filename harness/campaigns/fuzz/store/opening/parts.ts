@@ -6,6 +6,7 @@ import { stormFault } from '../../../../run/nemesis/storm/conditions.ts';
 import { smallestOf } from '../draw-combination.ts';
 import { affordableMs, assumedTiming } from '../draw-load.ts';
 import { isPacedByUser } from '../search-space.ts';
+import type { StormLoad } from '../storm-trial.ts';
 import { canHaveTheme, stormFaults } from '../trial-themes.ts';
 import {
   type Aim,
@@ -37,8 +38,8 @@ export type Step =
 export interface Script {
   /** Empty if the system or the user's flags do not allow the part. */
   readonly steps: readonly Step[];
-  /** Storms take the place of the steps. */
-  readonly isStorm?: boolean;
+  /** Storms under this load take the place of the steps. */
+  readonly storm?: StormLoad;
   /** The workloads that show its bugs soonest, the best first. */
   readonly workloads?: readonly string[];
   /** Its settings have their smallest values instead of their defaults. */
@@ -167,10 +168,13 @@ export function stormsStrikeWith(search: OpeningSearch, faults: readonly string[
 }
 
 /** Small thresholds make for many snapshots, and the default ones for long logs. */
-export function storms(thresholds: 'smallest' | 'default'): (search: OpeningSearch) => Script {
+export function storms(
+  thresholds: 'smallest' | 'default',
+  load: StormLoad,
+): (search: OpeningSearch) => Script {
   return (search) => ({
     steps: [],
-    isStorm: hasStorms(search),
+    ...(hasStorms(search) && { storm: load }),
     workloads: ['register', 'kv'],
     hasSmallThresholds: thresholds === 'smallest',
   });
