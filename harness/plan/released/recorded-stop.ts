@@ -1,4 +1,4 @@
-// Up to version 0.8.0, --fail-fast ran on after a breach of Raft's rules or a stalled majority. Pure.
+// Up to version 0.8.0, --fail-fast ran on after a breach of Raft's rules or a stalled majority.
 
 import { traitsOf } from '../../core/environment-traits.ts';
 import { adds } from '../../run/additions.ts';

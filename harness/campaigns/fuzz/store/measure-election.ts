@@ -1,4 +1,4 @@
-// How long a store takes to replace its leader, from the failovers of its first trial. Storms keep this pace. Pure.
+// How long a store takes to replace its leader, from the failovers of its first trial. Storms keep this pace.
 
 import { cutOffNodes } from '../../../../checkers/faults/connectivity.ts';
 import { type FaultSpan, faultSpans, whyWithoutEffect } from '../../../../checkers/faults/fault-spans.ts';

@@ -28,7 +28,7 @@ describe('trials with a theme', () => {
     expect(storms).toMatchObject({
       nemesis: ['storm', 'partition', 'kill', 'pause', 'reset', 'delay'],
       nemesisIntervalMs: 2_000,
-      timeLimitMs: 24_300,
+      timeLimitMs: 37_800,
     });
     expect(retries).toMatchObject({ nemesis: ['reset'] });
   });
