@@ -102,7 +102,13 @@ export async function planConfig(asked: TestConfig): Promise<PlannedTest> {
   const aimed = { ...recording, calls };
   const script = recordedScript(aimed);
   const summary = { ...plan.summary, ...(recording.isFinding && { isOnceEnough: true as const }) };
-  const repeated = { ...plan, summary, schedule: recordedSchedule(aimed), ...(script && { script }) };
+  const repeated = {
+    ...plan,
+    summary,
+    schedule: recordedSchedule(aimed),
+    ...(script && { script }),
+    ...(recording.isOfRecovery && { samplesSmallRises: true }),
+  };
   return { ...planned, plan: repeated, recording };
 }
 

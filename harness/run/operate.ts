@@ -219,6 +219,7 @@ function watchRecovery(running: Running, clock: Clock, isGone: (node: string) =>
     opTimeoutMs,
     timeoutMs: () => timeoutMs + extraMs(),
     extraLaps: plan.extraLaps ?? 0,
+    samplesSmallRises: plan.samplesSmallRises,
     judgedSoFar: () => state.judgedSoFar(),
     facts: () => ({
       gone: nodes.map(({ name }) => name).filter(isGone),

@@ -15,16 +15,17 @@ it.each<[string, Store]>([
 it.each<[string, Store]>([
   ['in conflicts to nearly every write', withConflicts(rising(0.25, 0.95))],
   ['from none to one call in eight', rising(0, 1 / 8)],
+  ['from no conflict to one in four writes', { ...withConflicts(rising(0, 1 / 4)), warmUpCalls: 15 }],
   ['from 40% to 90%', rising(0.4, 0.9)],
   ['to all calls of one node', risingOnOneNode(0.03, 1)],
 ])('a rise %s is found in 19 of 20 runs', (_, store) => {
   expect(scoreOf(store, 60, 1).invalid).toBeGreaterThanOrEqual(57);
 });
 
-it.each([0.1, 0.25, 0.4])(
-  'steady conflicts at a share of %d pass within two laps in 19 of 20 runs',
-  (share) => {
-    const store = { ...withConflicts(steady(share)), warmUpCalls: 15 };
+it.each([[0.1, 60], [0.25, 30], [0.4, 15]])(
+  'steady conflicts at a share of %d, after %d calls, pass within two laps in 19 of 20 runs',
+  (share, warmUpCalls) => {
+    const store = { ...withConflicts(steady(share)), warmUpCalls };
     expect(scoreOf(store, 400, 1).prompt).toBeGreaterThanOrEqual(380);
   },
 );

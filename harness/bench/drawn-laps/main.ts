@@ -35,11 +35,11 @@ function measure(name: string, store: Store, runs: number): Score {
   return score;
 }
 
-function measureWarmUps(name: string, store: Store, runs: number): readonly Score[] {
+function measureWarmUps(name: string, store: Store, runs: number): readonly [Score, Score] {
   return [measure(name, store, runs), measure(`${name}, after 15 calls`, { ...store, ...shortWarmUp }, runs)];
 }
 
-const conflicting = conflictPercents.flatMap((percent) =>
+const conflicting = conflictPercents.map((percent) =>
   measureWarmUps(`${percent}% conflicts`, withConflicts(steady(percent / 100)), steadyRuns),
 );
 const failing = errorPercents.map((percent) =>
@@ -47,6 +47,7 @@ const failing = errorPercents.map((percent) =>
 );
 const broken = [
   ...measureWarmUps('a new error in one call of eight', rising(0, 1 / 8), risingRuns),
+  ...measureWarmUps('new conflicts in one write of four', withConflicts(rising(0, 1 / 4)), risingRuns),
   ...measureWarmUps('conflicts from 10% to 95%', withConflicts(rising(0.1, 0.95)), risingRuns),
   ...measureWarmUps('conflicts from 40% to 95%', withConflicts(rising(0.4, 0.95)), risingRuns),
 ];
@@ -59,10 +60,11 @@ measure(
 );
 measure('other errors from 3% to 15%', rising(0.03, 0.15), risingRuns);
 
-const correct = [...conflicting, ...failing];
+const correct = [...conflicting.flat(), ...failing];
 const falseAlarms = correct.reduce((sum, { invalid, unknown }) => sum + invalid + unknown, 0);
 const isMet =
   falseAlarms < maxFalseAlarms * steadyRuns * correct.length &&
-  conflicting.every(({ prompt }) => prompt >= minPrompt * steadyRuns) &&
+  // A short warm-up may have no conflict, and a new error must get its laps.
+  conflicting.every(([{ prompt }]) => prompt >= minPrompt * steadyRuns) &&
   broken.every(({ invalid }) => invalid >= minFound * risingRuns);
 process.exitCode = isMet ? 0 : 1;

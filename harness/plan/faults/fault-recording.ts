@@ -35,6 +35,8 @@ export interface FaultRecording {
    * time.
    */
   readonly isFinding?: true;
+  /** The finding's violation is that a node did not come back. */
+  readonly isOfRecovery?: true;
   /** What nodes wrote before the first operation was synced, so that faults could not destroy it. */
   readonly durableStart?: true;
   readonly writtenFor?: TestVersion;

@@ -31,6 +31,7 @@ const fileShape = v.strictObject({
   durableStart: v.exactOptional(v.literal(true)),
   writtenFor: v.exactOptional(v.picklist(testVersions)),
   isFinding: v.exactOptional(v.literal(true)),
+  isOfRecovery: v.exactOptional(v.literal(true)),
   operations: v.exactOptional(
     v.array(
       v.strictObject({

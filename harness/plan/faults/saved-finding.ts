@@ -5,6 +5,7 @@ import * as v from 'valibot';
 import type { Json } from '../../../checkers/json.ts';
 import { defined } from '../../core/defined.ts';
 import { UsageError } from '../../core/errors.ts';
+import { nodesCheck } from '../../run/verdict/recovery.ts';
 import { testVersions } from '../additions/table.ts';
 import { jsonOf, shaped } from '../config/json-text.ts';
 import type { SavedConfig } from '../config/saved-config.ts';
@@ -98,8 +99,18 @@ export function recordingOf({
   lengthMs,
   calls,
   durableStart,
+  kinds,
   failedOn,
   writtenFor = versionOfReleasedFinding(failedOn),
 }: KeptFinding): FaultRecording {
-  return { nodes, faults, seed, lengthMs, calls, isFinding: true, ...defined({ durableStart, writtenFor }) };
+  return {
+    nodes,
+    faults,
+    seed,
+    lengthMs,
+    calls,
+    isFinding: true,
+    ...(kinds.includes(nodesCheck) && { isOfRecovery: true }),
+    ...defined({ durableStart, writtenFor }),
+  };
 }

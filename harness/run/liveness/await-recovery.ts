@@ -36,6 +36,7 @@ interface Cluster {
   readonly timeoutMs: () => number;
   /** At least this many laps follow the timeout, unless a node is down or has exited. */
   readonly extraLaps: number;
+  readonly samplesSmallRises?: boolean | undefined;
   readonly judgedSoFar: () => JudgedRun;
   readonly facts: () => Pick<Lap, 'gone' | 'keepsCrashing'>;
   /** Whether a crash has already decided the run. An accepted one has not. */
@@ -45,6 +46,7 @@ interface Cluster {
 /** `observe` must receive every event of the history. */
 export function awaitRecovery(size: LapSize, cluster: Cluster): NamedNemesis & { observe(op: Op): void } {
   const { clock, timer, opTimeoutMs } = cluster;
+  const rule = cluster.samplesSmallRises ? {} : { acceptsUsualErrors: true };
   const open = new Map<Process, number>();
   /** The calls of the current lap, and the index at which it began. */
   let calls = 0;
@@ -98,7 +100,7 @@ export function awaitRecovery(size: LapSize, cluster: Cluster): NamedNemesis & {
       keepsCrashing: keepsCrashing && timeline.hasExitAfterHeal,
       to: timeline.history.length,
     };
-    const lap = timeline.lapAt(from, { ...facts, acceptsUsualErrors: true });
+    const lap = timeline.lapAt(from, { ...facts, ...rule });
     const isStall = stalledWrite(lap, plan, timeline) !== undefined;
     if (cluster.hasCrashed()) return skipped(crashedReason, isStall ? { crashed: true } : {});
     const timeoutMs = cluster.timeoutMs();
@@ -107,7 +109,7 @@ export function awaitRecovery(size: LapSize, cluster: Cluster): NamedNemesis & {
     // However long a lap takes, the system has the whole timeout before one counts against it.
     const isOverdue = Math.round((startedAt - since) / nanosPerMs) >= timeoutMs;
     if (isOverdue || sampledLaps > 0) sampledLaps++;
-    const evidence = { ...facts, ...(sampledLaps > 0 && { sampledLaps, acceptsUsualErrors: true }) };
+    const evidence = { ...facts, ...(sampledLaps > 0 && { sampledLaps, ...rule }) };
     const pauseMs = Math.min(ms / 4, timeoutMs - ms);
     isDown = isStall && isOverdue;
     if (isStall) return isOverdue ? notRecovered(cluster, evidence) : again('not yet', pauseMs);

@@ -24,7 +24,8 @@ function isUsual(warmUp: readonly CountedCall[], lap: readonly CountedCall[]): b
 it.each([
   ['busy', 4, 15, 141, 512, true],
   ['busy', 0, 15, 2, 16, false],
-  ['conflict', 0, 15, 2, 16, true],
+  ['conflict', 0, 15, 2, 16, false],
+  ['conflict', 1, 15, 2, 16, true],
   ['conflict', 0, 500, 2, 16, false],
   ['conflict', 2, 4, 15, 16, false],
   ['conflict', 12, 15, 13, 16, true],

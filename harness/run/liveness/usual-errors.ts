@@ -22,8 +22,8 @@ export function usualErrorsOf(series: LapSeries): readonly string[] {
   return [...errors].filter((error) => {
     const isIn = (tally: Tally): boolean => shareOf(tally, error).errors > 0;
     if (!isConflictKind(error)) return isIn(onceUp) && !isMoreFrequent(error, answering, onceUp, maxChance);
-    // Bursts cause more conflicts than other calls do. A short warm-up may have had none by luck.
-    return !isMoreFrequent(error, recent, isIn(onceUp) || isIn(bursts) ? bursts : onceUp, maxChance);
+    // Bursts cause more conflicts than other calls do. Its words alone excuse no error: a lock that was never released has them too.
+    return (isIn(onceUp) || isIn(bursts)) && !isMoreFrequent(error, recent, bursts, maxChance);
   });
 }
 

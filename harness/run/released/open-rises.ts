@@ -1,4 +1,5 @@
-// Version 0.8.0 also sampled a usual error whose share might have risen, and let a control run decide. Its runs keep their verdicts.
+// Version 0.8.0 also sampled a usual error whose share might have risen, and let a control run decide. Its runs and findings keep
+// their verdicts.
 
 import { chanceOfAtMost, hasRisen } from '../liveness/compare-shares.ts';
 import { type LapSeries, minPooledLaps } from '../liveness/lap-series.ts';
