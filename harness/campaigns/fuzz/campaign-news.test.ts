@@ -20,7 +20,7 @@ it('prints and counts a finding once, and confirms it without its sentence', () 
   news.confirm(later, []);
   expect(lines).toEqual([
     'opening (storms): violation: stale-read with seed 7',
-    'opening (storms): stale-read saved in runs/seed-7 [reproducible]',
+    'opening (storms): "stale-read" saved in runs/seed-7 [reproducible]',
   ]);
 });
 
@@ -33,8 +33,8 @@ it('confirms a finding that a later trial showed first', () => {
   news.confirm(slow, violationsOf(slow));
   news.confirm(quick, []);
   expect(lines.slice(1)).toEqual([
-    'seed 1: stale-read saved in runs/seed-1',
-    'seed 2: stale-read [the rerun differed]',
+    'seed 1: "stale-read" saved in runs/seed-1',
+    'seed 2: "stale-read" [the rerun differed]',
   ]);
 });
 

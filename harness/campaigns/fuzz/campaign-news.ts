@@ -40,7 +40,7 @@ export class CampaignNews {
       this.#announced.get(signature) === seed || fresh.some((each) => each.signature === signature);
     const names = newViolationsOf(line)
       .filter(isFirst)
-      .map(({ signature }) => shortened(signature, maxSignatureLength));
+      .map(({ signature }) => `"${shortened(signature, maxSignatureLength)}"`);
     const place = run === undefined ? '' : ` saved in ${run}`;
     const rerun = repeats === undefined ? '' : repeats ? ' [reproducible]' : ' [the rerun differed]';
     if (names.length > 0 && place + rerun !== '') this.#say(line, names.join(', ') + place + rerun);

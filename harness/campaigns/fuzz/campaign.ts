@@ -222,7 +222,8 @@ function claimOf(campaign: Counted, checklist: Checklist): string {
     return `${trials === 1 ? 'no trial' : `none of the first ${trials} trials`} could run: ${first?.sentence}`;
   }
   const cause = conclusionOf(checklist) === 'unknown' ? commonCause(campaign) : undefined;
-  if (ended === 'never-valid' && cause !== undefined) return `no trial can be valid: ${cause}`;
+  if (ended === 'never-valid' && cause !== undefined)
+    return `gave up after ${plural(trials, 'trial')}: ${cause}`;
   const found = groupFindings(newFindings(campaign)).length;
   const known = groupFindings(findings).length - found;
   const noun = known === 0 ? 'finding' : 'new finding';

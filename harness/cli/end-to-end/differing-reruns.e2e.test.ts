@@ -75,7 +75,7 @@ describe.skipIf(!canSimulate())('a store that does not repeat its runs', { timeo
     expect(printed).not.toContain('saved in');
     running.kill('SIGINT');
     const { exitCode, stderr } = await running;
-    expect(stderr.match(/: violation: |: lost-write saved in runs/g)).toHaveLength(2);
+    expect(stderr.match(/: violation: |: "lost-write" saved in runs/g)).toHaveLength(2);
     expect(exitCode).toBe(exitCodes.violation);
   });
 

@@ -114,7 +114,7 @@ describe.skipIf(!canSimulate())('a simulated trial', { timeout: 400_000 }, () =>
       await using place = await project(`status: () => Promise.reject(new Error('HTTP 404'))`);
       const { stdout, exitCode } = await place.start(...command.split(' '), ...flags);
       expect(stdout.replaceAll(/\s+/g, ' ')).toMatch(
-        /no trial can be valid: status never returned a result: .*404/i,
+        /gave up after 1 trial: status never returned a result: .*404/i,
       );
       expect(stdout).not.toMatch(/for longer|more trials/);
       expect(stdout).toContain(' 1 trial, such as');

@@ -77,6 +77,6 @@ it('a campaign gives up only when no setting, version or verdict leaves hope', (
 
 it('the verdict has the cause', () => {
   const { verdict } = campaignOf([unknownTrial()], { ended: 'never-valid' });
-  expect(verdict.sentence).toBe('UNKNOWN: no trial can be valid: unreadable');
+  expect(verdict.sentence).toBe('UNKNOWN: gave up after 1 trial: unreadable');
   expect(campaignOf([unknownTrial(), unknownTrial()]).verdict.sentence).toMatch(/: unreadable$/);
 });
