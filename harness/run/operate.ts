@@ -6,10 +6,9 @@ import { faultSpans } from '../../checkers/faults/fault-spans.ts';
 import { rarePlacesIn } from '../../checkers/faults/rare-places.ts';
 import type { Op } from '../../checkers/history/operation.ts';
 import type { Environment, Node } from '../core/environment.ts';
-import { traitsOf } from '../core/environment-traits.ts';
 import { diskTimeoutMs } from '../core/process/lossy-disk.ts';
 import { clientNodes } from '../core/roles.ts';
-import { forbiddenPatterns, rolesOf, systemOfNode } from '../core/system-roles.ts';
+import { rolesOf, systemOfNode } from '../core/system-roles.ts';
 import { type Clock, nanosPerMs } from '../core/time/clock.ts';
 import { clockFromNow, type RunTime } from '../core/time/run-time.ts';
 import { adds } from './additions.ts';
@@ -31,7 +30,6 @@ import { awaitLeader } from './nemesis/await-leader.ts';
 import { needsRareCode } from './nemesis/await-rare-code.ts';
 import { composeNemesis, type NamedNemesis } from './nemesis/compose.ts';
 import { type FaultContext, nodeNames } from './nemesis/fault-context.ts';
-import { assertionExcuses } from './nemesis/files/log-marks.ts';
 import type { Fault, Nemesis } from './nemesis/nemesis.ts';
 import { linkRules } from './nemesis/network/link-rules.ts';
 import { outagesOf } from './nemesis/outages.ts';
@@ -41,19 +39,16 @@ import { trackReachedNodes } from './nemesis/roles/reached-roles.ts';
 import { withinRoleOf, withoutCompleted } from './nemesis/roles/role-context.ts';
 import { rareStep } from './nemesis/storm/waits.ts';
 import type { SlowingTimer } from './observers/slowing-timer.ts';
-import { BreachWatch } from './observers/watch-breaches.ts';
 import { ExceptionWatch } from './observers/watch-exceptions.ts';
-import { hasInternalChecks, InternalsWatch } from './observers/watch-internals.ts';
 import { leaderLines, watchLeaders } from './observers/watch-leaders.ts';
-import { MajorityWatch } from './observers/watch-majority.ts';
+import { type ViolationWatch, watchViolations } from './observers/watch-violations.ts';
 import { runPhases } from './phases/phases.ts';
 import type { ScheduleOptions } from './phases/schedule-options.ts';
-import { isHeldToRaft } from './raft/raft-roles.ts';
 import type { RaftWatch } from './raft/raft-watch.ts';
 import type { RunState } from './run-state.ts';
 import { runStreams } from './run-streams.ts';
 import { type StatusSampler, sampleStatus } from './status/sample-status.ts';
-import { type StatusLine, statusWriter } from './status/status-file.ts';
+import { statusWriter } from './status/status-file.ts';
 import type { TestPlan } from './test-plan.ts';
 import { isKnownViolation, majorityCheck, majoritySignature } from './verdict/signatures.ts';
 import { clientsWaitForResume, resumingLate } from './wait-for-resume.ts';
@@ -78,11 +73,6 @@ export interface Running {
 /** Receives every event of the history. */
 interface OpObserver {
   observe(op: Op): void;
-}
-
-interface ViolationWatch extends OpObserver {
-  addSample(line: StatusLine): void;
-  stop(): void;
 }
 
 export function servingNodes({ plan, environment }: Running): readonly Node[] {
@@ -229,46 +219,6 @@ function watchRecovery(running: Running, clock: Clock, isGone: (node: string) =>
   });
   const withoutLaps = !adds(plan.summary, 'laps') && { isStalled: () => isStalled(state.judgedSoFar()) };
   return { recovery, lap, extraMs, ...withoutLaps };
-}
-
-function watchInternals({ plan, environment, state, assertions }: Running): InternalsWatch | undefined {
-  if (plan.failFast !== true || !hasInternalChecks(plan.system)) return undefined;
-  return new InternalsWatch({
-    nodes: environment.nodes,
-    neverLogged: forbiddenPatterns(plan.system, plan.summary.nodes),
-    allow: plan.summary.allow ?? [],
-    known: plan.continueAfter ?? [],
-    history: () => state.history(),
-    exits: () => state.crashes,
-    assertions: () => assertions.peek(assertionExcuses(state.history())),
-    onViolation: (sentence) => state.endForViolation(sentence),
-  });
-}
-
-/** The checks with which --fail-fast stops a run for something other than a wrong result. */
-function watchViolations(running: Running): ViolationWatch {
-  const { plan, state, raft } = running;
-  const { summary } = plan;
-  const options = {
-    known: plan.continueAfter ?? [],
-    run: () => state.judgedSoFar(),
-    onViolation: (sentence: string) => state.endForViolation(sentence),
-  };
-  const hasRaftStop = plan.failFast === true && adds(summary, 'raft-stop');
-  // In real time, an outage is never a violation.
-  const owesService = summary.nodesAvailableWithMajority && traitsOf(summary.environment).hasVirtualTime;
-  const internals = watchInternals(running);
-  const breaches = hasRaftStop && isHeldToRaft(summary) ? new BreachWatch({ ...options, raft }) : undefined;
-  const majority = hasRaftStop && owesService ? new MajorityWatch(options) : undefined;
-  return {
-    observe(op) {
-      for (const watch of [internals, breaches, majority]) watch?.observe(op);
-    },
-    addSample(line) {
-      for (const watch of [internals, breaches]) watch?.addSample(line);
-    },
-    stop: () => breaches?.stop(),
-  };
 }
 
 function startSampler(
