@@ -22,7 +22,11 @@ it.each<[string, Store]>([
   expect(scoreOf(store, 60, 1).invalid).toBeGreaterThanOrEqual(57);
 });
 
-it.each([[0.1, 60], [0.25, 30], [0.4, 15]])(
+it.each([
+  [0.1, 60],
+  [0.25, 30],
+  [0.4, 15],
+])(
   'steady conflicts at a share of %d, after %d calls, pass within two laps in 19 of 20 runs',
   (share, warmUpCalls) => {
     const store = { ...withConflicts(steady(share)), warmUpCalls };

@@ -4,7 +4,7 @@ import type { RaftEvent, RaftMessage } from '../../../checkers/raft/events.ts';
 import type { StatusSample } from '../status/status-file.ts';
 import { Timeline } from '../verdict/timeline.ts';
 import { awaitFollowers, type Followers } from './await-followers.ts';
-import { futileSnapshots, positionsInMessages, positionsInStatus } from './positions.ts';
+import { futileSnapshots, positionsInMessages, positionsInStatus, refusedAppends } from './positions.ts';
 
 const nemesis = (seconds: number, f: string, value: string | null = null) =>
   (['invoke', 'info'] as const).map(
@@ -46,6 +46,7 @@ async function waitFor(
       positions: () => positionsInStatus(samples),
       refresh,
       futileSnapshots: () => 0,
+      refusals: () => 0,
       isGone: () => false,
       ...more,
     },
@@ -91,6 +92,13 @@ it('ends the wait early for a node that snapshots do not help', async () => {
   expect(seconds).toBeLessThan(60);
 });
 
+it('ends the wait early for a node that refuses appends in a tight loop, but not at the pace of heartbeats', async () => {
+  const looping = await waitFor(frozen, { refusals: () => 50_000 });
+  expect(looping.lagging).toMatchObject([{ node: 'n2', refusals: 50_000 }]);
+  expect(looping.seconds).toBeLessThan(60);
+  expect((await waitFor(frozen, { refusals: () => 3_000 })).seconds).toBe(612);
+});
+
 const exchange = (request: RaftMessage, success: boolean): RaftEvent[] => [
   { kind: 'send', time: 1, node: 'n1', peer: 'n2', message: request },
   { kind: 'receive', time: 1, node: 'n2', peer: 'n1', message: request },
@@ -124,4 +132,5 @@ it('counts a snapshot as futile only if a refusal follows it', () => {
   const refusal = append(30, false);
   const events = [...snapshot, ...snapshot, ...refusal, ...refusal, ...snapshot, ...refusal, ...snapshot];
   expect([futileSnapshots(events, 'n2', 0), futileSnapshots(events, 'n2', 2)]).toEqual([2, 0]);
+  expect([refusedAppends(events, 'n2', 0), refusedAppends(events, 'n1', 0)]).toEqual([3, 0]);
 });

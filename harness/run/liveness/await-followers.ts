@@ -13,6 +13,8 @@ const minPauseMs = 200;
 const pauseShare = 1 / 5;
 /** A node that has got this many snapshots without advancing is not waiting for a timer, so it gets only one final timeout. */
 const minFutileSnapshots = 20;
+/** Nor is one that refuses appends faster than any leader sends heartbeats. Waiting for it would also take many minutes of CPU time. */
+const minRefusalsPerSecond = 200;
 
 export interface Followers {
   readonly timeline: Timeline;
@@ -26,6 +28,8 @@ export interface Followers {
   readonly positions: () => readonly LogPositions[];
   /** How many snapshots have not helped the node since that time. */
   readonly futileSnapshots: (node: string, since: number) => number;
+  /** How many appends the node has refused since that time. */
+  readonly refusals: (node: string, since: number) => number;
   /** Asks the nodes for their positions. */
   readonly refresh: () => Promise<void>;
   /** Whether waiting for the node is pointless, because it is down or need not come back. */
@@ -54,11 +58,10 @@ export async function awaitFollowers(
   const measure = (lag: Lag): Waited => {
     const since = Math.max(finalAt, lag.advancedAt);
     const waitedMs = Math.floor((clock.now() - since) / nanosPerMs);
-    const snapshots = waitedMs < finalTimeoutMs ? 0 : followers.futileSnapshots(lag.node, since);
-    const isLooping = snapshots >= minFutileSnapshots;
+    const loop = waitedMs < finalTimeoutMs ? undefined : loopOf(lag, since, waitedMs, followers);
     return {
-      fact: { node: lag.node, index: lag.index, owed: lag.owed, waitedMs, ...(isLooping && { snapshots }) },
-      leftMs: isLooping ? 0 : waitMs() - waitedMs,
+      fact: { node: lag.node, index: lag.index, owed: lag.owed, waitedMs, ...loop },
+      leftMs: loop ? 0 : waitMs() - waitedMs,
       isSilent: lag.seenAt < (since + clock.now()) / 2,
     };
   };
@@ -72,6 +75,20 @@ export async function awaitFollowers(
     if (!signal.aborted) await followers.refresh();
   }
   return [];
+}
+
+/** The evidence that the node and its leader keep repeating one exchange, if they do. */
+function loopOf(
+  { node, owed }: Lag,
+  since: number,
+  waitedMs: number,
+  followers: Followers,
+): Pick<LaggingFollower, 'snapshots' | 'refusals'> | undefined {
+  const snapshots = followers.futileSnapshots(node, since);
+  if (snapshots >= minFutileSnapshots) return { snapshots };
+  const refusals = followers.refusals(node, since);
+  // A correct leader may go back through its whole log, one entry at a time.
+  return refusals > 2 * owed + (minRefusalsPerSecond * waitedMs) / 1_000 ? { refusals } : undefined;
 }
 
 /** Returns a function that gives the length of the wait, which shrinks once the wait is no longer cheap. */

@@ -98,3 +98,12 @@ export function futileSnapshots(events: Iterable<RaftEvent>, node: string, since
   }
   return count;
 }
+
+export function refusedAppends(events: Iterable<RaftEvent>, node: string, since: number): number {
+  let count = 0;
+  for (const event of events) {
+    if (event.kind !== 'send' || event.node !== node || event.time < since) continue;
+    if (event.message.type === 'append-reply' && event.message.success === false) count++;
+  }
+  return count;
+}

@@ -10,7 +10,13 @@ import type { RunState } from '../run-state.ts';
 import type { StatusSampler } from '../status/sample-status.ts';
 import type { TestPlan } from '../test-plan.ts';
 import { awaitFollowers } from './await-followers.ts';
-import { futileSnapshots, type LogPositions, positionsInMessages, positionsInStatus } from './positions.ts';
+import {
+  futileSnapshots,
+  type LogPositions,
+  positionsInMessages,
+  positionsInStatus,
+  refusedAppends,
+} from './positions.ts';
 
 interface Run {
   readonly plan: TestPlan;
@@ -37,6 +43,10 @@ export async function recordFollowers(
   // A system that has not recovered is reported as such.
   if (timeline.calls.some(({ f, outcome }) => f === awaitRecoveryCall && outcome.status === 'failed')) return;
   const messages = () => (declaresRaft === true ? (raft.peek()?.events ?? []) : []);
+  const { hasVirtualTime } = traitsOf(environment);
+  // A loop may overflow the recording, whose messages still prove it.
+  const recorded = () =>
+    declaresRaft === true && hasVirtualTime ? ((raft.peek() ?? raft.recording())?.events ?? []) : messages();
   const positions = (): readonly LogPositions[] => {
     const logs = positionsInStatus(sampler?.samples ?? []);
     return logs.length === 0 ? positionsInMessages(messages()) : logs;
@@ -50,10 +60,11 @@ export async function recordFollowers(
       clock,
       timer: time,
       finalTimeoutMs: plan.finalMs + extraMs(),
-      hasVirtualTime: traitsOf(environment).hasVirtualTime,
+      hasVirtualTime,
       systemCalls: plan.environment.systemCalls,
       positions,
-      futileSnapshots: (node, since) => futileSnapshots(messages(), node, since),
+      futileSnapshots: (node, since) => futileSnapshots(recorded(), node, since),
+      refusals: (node, since) => refusedAppends(recorded(), node, since),
       refresh: async () => sampler?.sampleAgain(),
       isGone: (node) => !isBack(node) || lifecycle.isGone(node),
     },

@@ -48,6 +48,8 @@ export interface LaggingFollower {
   readonly waitedMs: number;
   /** How many snapshots it got in that time, if they ended the wait. */
   readonly snapshots?: number;
+  /** How many appends it was seen to refuse in that time, if they ended the wait. */
+  readonly refusals?: number;
 }
 
 export interface ForbiddenLine {

@@ -112,17 +112,21 @@ function staleFailures(run: JudgedRun): readonly Failure[] {
   }));
 }
 
+function remarkOn({ snapshots, refusals }: LaggingFollower): string {
+  if (snapshots !== undefined) return `it was sent a snapshot ${snapshots} times in that time`;
+  if (refusals !== undefined) return `it refused at least ${plural(refusals, 'append')} in that time`;
+  return slowSyncAdvice;
+}
+
 function followerFailure(follower: LaggingFollower, run: JudgedRun): Failure {
-  const { node, index, owed, waitedMs, snapshots } = follower;
-  const remark =
-    snapshots === undefined ? slowSyncAdvice : `it was sent a snapshot ${snapshots} times in that time`;
+  const { node, index, owed, waitedMs } = follower;
   return {
     node,
     kind: 'stale',
     isFollower: true,
     signature: `${roleOf(node, run)} lacks committed entries`,
     share: 1,
-    detail: `it stayed at index ${index} for ${Math.floor(waitedMs / 1000)} s, although index ${owed} was committed before the last heal; ${remark}`,
+    detail: `it stayed at index ${index} for ${Math.floor(waitedMs / 1000)} s, although index ${owed} was committed before the last heal; ${remarkOn(follower)}`,
   };
 }
 
