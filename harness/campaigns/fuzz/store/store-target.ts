@@ -57,7 +57,7 @@ export async function storeTarget(
     roles,
     hasFixedPrimary: example.system.hasFixedPrimary === true,
     declaresMajority: example.summary.nodesAvailableWithMajority !== undefined,
-    ...defined({ declaresRaft: example.summary.declaresRaft }),
+    ...defined({ declaresRaft: example.summary.declaresRaft, isKnownRaft: example.summary.isKnownRaft }),
   };
   const executor = isSimulated ? new SimulatedTrials(plan) : new WorkerTrials();
   const trials = new StoreTrials(search, {

@@ -12,6 +12,8 @@ import { faultOf, type StoreSearch } from '../search-space.ts';
 export interface OpeningSearch extends StoreSearch {
   readonly nodeNames: readonly NodeName[];
   readonly declaresRaft?: true;
+  /** It is a bundled system whose Raft messages are checked, although faults do not aim by them. */
+  readonly isKnownRaft?: true;
   /** It has `availableWithMajority`. */
   readonly declaresMajority?: boolean;
   readonly hasFixedPrimary?: boolean;

@@ -250,6 +250,12 @@ describe('the rest of the opening', () => {
     expect([50_000, 2_000, 500].map(trials)).toEqual([1, 3, 4]);
   });
 
+  it('has further storms, but no crashed voter, for a bundled Raft store', () => {
+    const parts = names({ isKnownRaft: true, faults: ['partition', 'crash-voter'] });
+    expect(parts).toContain('more storms');
+    expect(parts).not.toContain('crashed voter');
+  });
+
   it('has longer storms with fewer calls too, but only in the simulator', () => {
     const timing = { startMs: 500, latencyMs: 5, failoverMs: 300 };
     const loads = (environment: string) =>

@@ -1,6 +1,7 @@
 // The parts of the opening after its first trial, in the order in which they run.
 
 import { type Situation, situationNames } from '../../../../../checkers/raft/situations.ts';
+import { isHeldToRaft } from '../../../../run/raft/raft-roles.ts';
 import { affordableElections } from '../storm-trial.ts';
 import type { OpeningSearch } from './aims.ts';
 import * as meeting from './meeting-parts.ts';
@@ -21,8 +22,10 @@ function only(applies: (search: OpeningSearch) => boolean, script: Part['script'
 }
 
 /** Its messages show a broken rule at once, so a trial only has to reach the situations in which the rules matter. */
-const isRaft = ({ declaresRaft, nodeNames }: OpeningSearch): boolean =>
-  declaresRaft === true && nodeNames.length >= 3;
+const isRaft = (search: OpeningSearch): boolean => isHeldToRaft(search) && search.nodeNames.length >= 3;
+
+/** Only a declaration lets faults aim by the messages. */
+const isDeclaredRaft = (search: OpeningSearch): boolean => isRaft(search) && search.declaresRaft === true;
 
 /** Its nodes are all alike, and it has been seen to replace its leader. */
 const failsOver = ({ nodeNames, roles, timing }: OpeningSearch): boolean =>
@@ -53,7 +56,7 @@ export const laterParts: readonly Part[] = [
     number: 19,
     name: 'crashed voter',
     aimsAt: ['voter-restarted'],
-    script: only(isRaft, meeting.crashedVoter),
+    script: only(isDeclaredRaft, meeting.crashedVoter),
   },
   { number: 5, name: 'long outage', script: parts.longOutage },
   { number: 6, name: 'healthy majority', script: parts.healthyMajority },
