@@ -279,7 +279,7 @@ it.each([
   ['one mishap on each node, and then steady errors', '+++!|+ +++!|+', '++++++! ++++++!', false],
   ['a new error', '+ +', `${'+'.repeat(20)}! +`, false],
   ['steady conflicts', '+++x +++x', '++x +++x', true],
-  ['a few conflicts that the warm-up missed', '+ +', '+++++++++x +', true],
+  ['a few conflicts that the warm-up missed', '+ +', '+++++++++x +', false],
   ['far more conflicts', '+++++x +++++x', '+xxx +xxx', false],
   ['nothing but conflicts on one node', '+++x +++x', '+++x x', false],
 ])('whether a test ends after one lap with %s', (_, opening, closing, hasPassed) => {

@@ -265,7 +265,7 @@ describe('the rest of the opening', () => {
     const heavy = [27, 19_500];
     const light = [10, 48_300];
     expect(loads('sim')).toEqual([heavy, light, heavy, heavy, light]);
-    expect(loads('local')).toEqual(Array(5).fill(heavy));
+    expect(loads('local')).toEqual([heavy, heavy, heavy, heavy, heavy]);
   });
 
   it("aims at each of Raft's situations", () => {
