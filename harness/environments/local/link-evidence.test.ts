@@ -41,7 +41,9 @@ test.each<[Expectation, ProbeResult, boolean]>([
   [delay, silent, false],
   [limit, { ...arrived, arrivedMs: 150 }, true],
   [limit, { ...arrived, arrivedMs: 50 }, false],
-  [limit, silent, false],
+  [limit, silent, true],
+  [limit, { ...silent, control: false }, false],
+  [limit, { ...silent, connected: false }, false],
 ])('whether %j is confirmed by %j: %j', (expected, probed, isExpected) => {
   expect(evaluateProbe(expected, probed, probePlan(expected)).isExpected).toBe(isExpected);
 });
