@@ -122,7 +122,7 @@ describe('a saved test', () => {
     [{ failedOn: '2027-01-05', writtenFor: '0.6' }, pinned, '0.6'],
     [{ failedOn: '2027-01-05', writtenFor: '0.8' }, pinned, undefined],
   ])('in the finding %j has its own additions with the adapter %j', (finding, fields, version) => {
-    const recording = recordingOf(finding as Parameters<typeof recordingOf>[0]);
+    const recording = recordingOf({ kinds: ['lost-write'], ...finding } as Parameters<typeof recordingOf>[0]);
     expect(withVersion(config, recording.writtenFor, systemWith(fields)).faultline).toBe(version);
   });
 });
