@@ -9,7 +9,7 @@ const plan = planTest({ workload: 'register', nodes: 3, nemesis: ['partition'] }
 const grudge = { n1: ['n2', 'n3'], n2: ['n1'], n3: ['n1'] };
 const absenceMs = 30_000;
 
-/** n1 is cut off once for each failover, and goes on acknowledging writes. n2 does so once that failover is over. */
+/** n1 is cut off once for each failover, and keeps acknowledging writes. n2 does so once that failover is over. */
 function electionOf(
   failoversMs: readonly number[],
   { gapMs = 100, evidence = {}, leaders = [] as LeaderLine[] } = {},
