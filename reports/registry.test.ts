@@ -251,9 +251,7 @@ describe('the text for a terminal', () => {
       '  - Partition (4.0 s to 7.2 s).',
       expect.stringMatching(/ Reduced from 58 operations on this key to 3\.$/),
       '',
-      expect.stringMatching(
-        /^Operations: 63: \d+ ok \([\d.]+ %\), \d+ failed, \d+ unknown; 6 keys, median \d+ operations\.$/,
-      ),
+      expect.stringMatching(/^Operations: 63: \d+ ok \([\d.]+ %\), \d+ failed, \d+ unknown\.$/),
       'Faults: partition applied 1 time, kill applied 1 time (1 skipped), pause applied 1 time.',
       '',
       `Repeat:  ${run.plan.command}`,

@@ -4,7 +4,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
-import { uncheckedLines } from '../../reports/model/verdict-parts.ts';
+import { ignoredLines } from '../../reports/model/run-remarks.ts';
 import { checkOptionsOf } from '../cli/arguments/check-argument.ts';
 import { checkSyntax } from '../cli/arguments/check-arguments.ts';
 import { parseArgs } from '../plan/flags/parse-args.ts';
@@ -32,7 +32,7 @@ export async function checkPath(path: string, flags = ''): Promise<string> {
       run.verdict.sentence + unchecked,
       ...notes,
       ...(run.notes ?? []),
-      ...uncheckedLines(run).map((line) => `not checked: ${line}`),
+      ...ignoredLines(run).map((line) => `not checked: ${line}`),
     ].join('\n');
   } catch (error) {
     return `refused: ${(error as Error).message.replace(path, 'h')}`;

@@ -1,6 +1,5 @@
 // `faultline explain`: describes a violation, with a diagram.
 
-import { terminalText } from '../../reports/document/plain-text.ts';
 import { explanationText } from '../../reports/model/verdict-text.ts';
 import { safeLine } from '../../reports/text/safe-text.ts';
 import { wrappedText } from '../../reports/text/wrap-text.ts';
@@ -12,6 +11,7 @@ import { withNodeEvidence } from '../check/with-node-evidence.ts';
 import { shellWords } from '../core/process/shell-words.ts';
 import { exitCodeOf, exitCodes } from '../run/exit-codes.ts';
 import { isRunDirectory } from '../run/run-directory/is-run-directory.ts';
+import { printDocument } from '../terminal/print-document.ts';
 import { print } from '../terminal/runnable-commands.ts';
 import { outputWidth } from '../terminal/terminal.ts';
 import { checkArgument } from './arguments/check-argument.ts';
@@ -22,7 +22,7 @@ export async function explainCommand(args: CheckedRunArguments): Promise<number>
   const result = await chosenResult(args);
   const campaign = isCampaignDirectory(result) ? await readCampaign(result) : undefined;
   if (campaign !== undefined && representativeRun(campaign) === undefined) {
-    print(terminalText(campaignDocument(campaign, result)));
+    printDocument(campaignDocument(campaign, result));
     return exitCodeOf(campaign.verdict.conclusion);
   }
   const path = await chosenRun(args);

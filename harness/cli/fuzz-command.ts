@@ -3,6 +3,7 @@
 import { resolve } from 'node:path';
 import { terminalText } from '../../reports/document/plain-text.ts';
 import { campaignKind } from '../campaigns/fuzz/campaign-directory.ts';
+import { mainNodes, withOverrides } from '../campaigns/fuzz/cluster-sizes.ts';
 import { type FuzzOptions, fuzzOptionsFromFlags } from '../campaigns/fuzz/fuzz-options.ts';
 import { withDrawnSeed } from '../campaigns/fuzz/fuzz-plan.ts';
 import { campaignDocument } from '../campaigns/fuzz/reports/campaign-document.ts';
@@ -15,7 +16,8 @@ import { exitCodeOf } from '../run/exit-codes.ts';
 import { locationOf } from '../run/run-directory/result-location.ts';
 import { createSeriesDirectory } from '../run/run-directory/series-directory.ts';
 import { onInterrupt } from '../terminal/interrupt.ts';
-import { print, printJson, runnable } from '../terminal/runnable-commands.ts';
+import { printDocument } from '../terminal/print-document.ts';
+import { printJson, runnable } from '../terminal/runnable-commands.ts';
 import { StatusLine } from '../terminal/status-line.ts';
 import type { FuzzArguments } from './arguments/fuzz-arguments.ts';
 import { announce, type LoadedConfig, loadNearestConfig } from './arguments/plan-gate.ts';
@@ -26,10 +28,10 @@ export async function fuzzCommand(args: FuzzArguments): Promise<number> {
   using status = new StatusLine();
   const loaded = await loadNearestConfig(args.config, false);
   const given = fuzzOptionsFromFlags(args);
-  const asked = { ...configuredOptions(given, loaded), ...given };
+  const asked = withOverrides(configuredOptions(given, loaded), given);
   await warnOfUntestedAdapter(asked);
-  const { system, image, nodes, startTimeoutMs, environment = 'sim' } = asked;
-  await requireSimulatorFor(defined({ system, image, nodes, startTimeoutMs, environment }));
+  const { system, image, startTimeoutMs, environment = 'sim' } = asked;
+  await requireSimulatorFor(defined({ system, image, nodes: mainNodes(asked), startTimeoutMs, environment }));
   const options = withDrawnSeed(asked, status.print);
   await using prepared = await prepareCampaign(options, loaded?.config.expectedViolations ?? []);
   if (args.steer) status.print('--steer has no effect; remove it');
@@ -48,22 +50,21 @@ export async function fuzzCommand(args: FuzzArguments): Promise<number> {
   reportToGithub({ ...campaign.verdict, campaign }, directory);
   const { usageError, verdict } = campaign;
   if (usageError !== undefined && verdict.conclusion !== 'violation') throw new UsageError(usageError);
-  const text = terminalText(campaignDocument(campaign, directory));
-  if (args.json) process.stderr.write(`${runnable(text)}\n`);
-  else print(text);
+  const document = campaignDocument(campaign, directory);
+  if (args.json) process.stderr.write(`${runnable(terminalText(document))}\n`);
+  else printDocument(document);
   return exitCodeOf(verdict.conclusion, interruption.by());
 }
 
 /** The `fuzz` entry of the configuration file, unless the flags name another system or a mutant. */
-function configuredOptions(
-  { system, mutant, seeds }: FuzzOptions,
-  loaded: LoadedConfig | undefined,
-): FuzzOptions {
+function configuredOptions(given: FuzzOptions, loaded: LoadedConfig | undefined): FuzzOptions {
   if (loaded?.config.fuzz === undefined) return {};
+  const { system, mutant, seeds } = given;
   const { minTrials: _ofGate, ...options } = fuzzOptionsOf(
     loaded.config,
     loaded.path,
     loaded.config.fuzz.system === undefined ? system : undefined,
+    given,
   );
   const isOtherSystem = system !== undefined && resolve(system) !== resolve(options.system ?? '');
   if (isOtherSystem || (mutant !== undefined && options.system !== undefined)) {

@@ -1,7 +1,6 @@
 // `faultline gate`: many runs, one verdict.
 
 import { rm } from 'node:fs/promises';
-import { terminalText } from '../../reports/document/plain-text.ts';
 import { readCampaign } from '../campaigns/fuzz/campaign-directory.ts';
 import {
   type FuzzFlags,
@@ -12,6 +11,7 @@ import {
 } from '../campaigns/fuzz/fuzz-options.ts';
 import { whyTooFewTrials } from '../campaigns/fuzz/never-valid.ts';
 import { type PreparedCampaign, prepareCampaign, runCampaign } from '../campaigns/fuzz/run-campaign.ts';
+import { namedWorkloads } from '../campaigns/fuzz/store/searched-workloads.ts';
 import { type GateVerdict, shardOf } from '../campaigns/gate/conclude-gate.ts';
 import type { Gate } from '../campaigns/gate/gate.ts';
 import { campaignDirectoryOf, printedGate, readGate } from '../campaigns/gate/gate-directory.ts';
@@ -36,6 +36,7 @@ import { exitCodeOf, exitCodes } from '../run/exit-codes.ts';
 import { gitCommit } from '../run/run-directory/provenance.ts';
 import { createSeriesDirectory, latestSeries } from '../run/run-directory/series-directory.ts';
 import { onInterrupt } from '../terminal/interrupt.ts';
+import { printDocument } from '../terminal/print-document.ts';
 import { print, printJson } from '../terminal/runnable-commands.ts';
 import { StatusLine } from '../terminal/status-line.ts';
 import { type GateArguments, gateSettings, refuseReplanning } from './arguments/gate-arguments.ts';
@@ -77,15 +78,13 @@ export async function gateCommand(args: GateArguments): Promise<number> {
     rememberStart(['plan', identityOf(gate)]);
   const directory =
     resumed?.directory ?? (await createSeriesDirectory(args.out, 'gate', new Date(gate.startedAt)));
-  if (isBlocked) return report(await finishGate(gate, directory), directory, args, undefined);
-  const elsewhere = args.out === defaults.out ? [] : ['--out', args.out];
-  const next = shellWords(['faultline', 'gate', '--resume', ...elsewhere]);
-  const progress = gateProgress(shardOf(gate).length, prepared !== undefined, directory);
+  if (isBlocked) return report(await finishGate(gate, directory), directory, args);
+  const progress = gateProgress(gate, directory, args.json ? undefined : print);
   for (const note of notes) progress.say(note);
   using interruption = onInterrupt(
     progress.say,
     () => {},
-    `canceling the running tests; resume with: ${next}`,
+    `canceling the running tests; resume with: ${commandOnLatest(args, 'gate', '--resume')}`,
   );
   const { signal } = interruption;
   let verdict: GateVerdict;
@@ -95,7 +94,7 @@ export async function gateCommand(args: GateArguments): Promise<number> {
       signal,
       onTestStart: progress.testStarted,
       onNote: progress.testNoted,
-      onTestEnd: (checked, done, all) => progress.testEnded(checked, done, all),
+      onTestEnd: progress.testEnded,
       campaign: prepared && {
         timeLimitMs: prepared.plan.timeLimitMs,
         async run(maxMs) {
@@ -116,8 +115,7 @@ export async function gateCommand(args: GateArguments): Promise<number> {
   } finally {
     progress.end();
   }
-  const why = hasRunToMinimize(verdict) ? shellWords(['faultline', 'why', ...elsewhere]) : undefined;
-  return report(verdict, directory, args, interruption.by() === undefined ? why : next, interruption.by());
+  return report(verdict, directory, args, progress.printed, interruption.by());
 }
 
 async function whyNeverValid(
@@ -138,15 +136,17 @@ async function whyNeverValid(
 function report(
   verdict: GateVerdict,
   directory: string,
-  { json }: GateArguments,
-  next: string | undefined,
+  args: GateArguments,
+  printed?: ReadonlySet<string>,
   signal?: NodeJS.Signals,
 ): number {
-  if (json) printJson(printedGate(directory));
-  else
-    print(
-      `${terminalText(gateDocument(verdict, directory))}${next === undefined ? '' : `\nNext:   ${next}`}`,
-    );
+  const document = gateDocument(verdict, directory);
+  const next =
+    signal === undefined
+      ? document.next && commandOnLatest(args, 'why')
+      : commandOnLatest(args, 'gate', '--resume');
+  if (args.json) printJson(printedGate(directory));
+  else printDocument({ ...document, next }, printed);
   reportToGithub(verdict, directory);
   const isAdapterWrong =
     verdict.campaign?.usageError !== undefined && verdict.conclusion === 'harness-failure';
@@ -166,9 +166,8 @@ async function withSimulator(earlier: Gate): Promise<Gate> {
   };
 }
 
-/** A gate can also fail on a requirement, which no single run explains. */
-function hasRunToMinimize({ tests, campaign }: GateVerdict): boolean {
-  return campaign?.verdict.conclusion === 'violation' || tests.some(({ state }) => state === 'violation');
+function commandOnLatest({ out }: GateArguments, ...words: readonly string[]): string {
+  return shellWords(['faultline', ...words, ...(out === defaults.out ? [] : ['--out', out])]);
 }
 
 /** The options of the campaign that the gate has yet to run. One without a definite verdict starts over. */
@@ -189,7 +188,7 @@ function externalArgv(fuzz: FuzzFlags): readonly string[] {
   const [, ...flags] = fuzzArgv(
     selectOptions(options, ({ type }, name) => type.isExternal ?? name === 'system'),
   );
-  return ['test', options.workload ?? 'register', ...flags];
+  return ['test', ...namedWorkloads(options.workload ?? 'register').slice(0, 1), ...flags];
 }
 
 async function earlierGate(

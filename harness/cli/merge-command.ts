@@ -1,7 +1,6 @@
 // `faultline merge`: combines the shards of a gate or of a fuzz campaign into one result.
 
 import { statSync } from 'node:fs';
-import { terminalText } from '../../reports/document/plain-text.ts';
 import { campaignKind, isCampaignDirectory } from '../campaigns/fuzz/campaign-directory.ts';
 import { mergeCampaigns } from '../campaigns/fuzz/merge/merge-campaigns.ts';
 import { readShards } from '../campaigns/fuzz/merge/read-shards.ts';
@@ -19,7 +18,7 @@ import { gateDocument } from '../campaigns/gate/reports/gate-document.ts';
 import { finishGate } from '../campaigns/gate/run-gate.ts';
 import { exitCodeOf, worstExitCode } from '../run/exit-codes.ts';
 import { createSeriesDirectory } from '../run/run-directory/series-directory.ts';
-import { print } from '../terminal/runnable-commands.ts';
+import { printDocument } from '../terminal/print-document.ts';
 
 export async function mergeCommand(paths: readonly string[], out: string): Promise<number> {
   const isFile = (path: string): boolean => statSync(path, { throwIfNoEntry: false })?.isFile() === true;
@@ -38,7 +37,7 @@ async function mergeFuzzShards(paths: readonly string[], out: string): Promise<n
   const shards = await readShards(paths);
   const directory = await createSeriesDirectory(out, campaignKind, new Date());
   const campaign = await mergeCampaigns(shards, directory);
-  print(terminalText(campaignDocument(campaign, directory)));
+  printDocument(campaignDocument(campaign, directory));
   reportToGithub({ ...campaign.verdict, campaign }, directory);
   return exitCodeOf(campaign.verdict.conclusion);
 }
@@ -51,7 +50,7 @@ async function mergeGateShards(directories: readonly string[], out: string): Pro
   const campaign =
     shards.length === 0 ? undefined : await mergeCampaigns(shards, campaignDirectoryOf(directory));
   const verdict = await finishGate({ ...gate, ...(campaign && { campaign }) }, directory);
-  print(terminalText(gateDocument(verdict, directory)));
+  printDocument(gateDocument(verdict, directory));
   reportToGithub(verdict, directory);
   return exitCodeOf(verdict.conclusion);
 }

@@ -152,7 +152,7 @@ async function dryRun({ plan, warnings, neverValid }: PlannedTest, { json }: Tes
     await printDryRun({ environment, nodes, faults, targets: nodes, keys: ownKeysInWords });
   if (json && environment.attached === undefined)
     printJson(`${JSON.stringify({ plan: summary, warnings, neverValid }, undefined, 2)}\n`);
-  else process.stdout.write(`${describeAdditions(summary).join('\n')}\n`);
+  else process.stdout.write(`${[summary.command, ...describeAdditions(summary)].join('\n')}\n`);
   return exitCodes.valid;
 }
 

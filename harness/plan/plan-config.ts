@@ -39,7 +39,7 @@ export interface PlannedTest {
   readonly recording?: FaultRecording;
 }
 
-const partialFailFastWarning =
+export const partialFailFastWarning =
   '--fail-fast: only the checks of the nodes, such as invariants and assertions, can stop this run; its operations are checked at the end';
 
 /** Throws UsageError. */

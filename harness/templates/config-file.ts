@@ -21,6 +21,10 @@ const fallbackMember = `
   // Remove this line to always use it.
   fallback: true,`;
 
+const sizesMember = `
+    // Some trials have five nodes. Remove this line if your store's members are fixed.
+    sizes: nodes === 3 ? [3, 5] : [nodes],`;
+
 export function configFile(store: GatedStore): string {
   const { system, fixedNodes, bundled, isFallback } = store;
   const [alone, together] = ["['kill', 'pause']", "['partition', 'kill', 'pause']"];
@@ -61,7 +65,9 @@ export function storeOfConfig(text: string): GatedStore | undefined {
     bundled: system && workload ? { workload, nodes: Number(nodes) } : undefined,
     isFallback: code.includes('fallback: true'),
   };
-  return withoutComments(configFile(store)) === code ? store : undefined;
+  // Versions up to 0.8.0 wrote no sizes.
+  const written = [configFile(store), configFile(store).replace(sizesMember, '')];
+  return written.map(withoutComments).includes(code) ? store : undefined;
 }
 
 /** Also drops empty lines. */
@@ -84,7 +90,7 @@ function testMembers({ system, needsDocker, bundled }: GatedStore): string {
       ${environment}`;
 }
 
-function fuzzEntry({ system, bundled }: GatedStore): string {
+function fuzzEntry({ system, bundled, fixedNodes }: GatedStore): string {
   if (system === undefined) return "  fuzz: { for: '5m', minTrials: 10 },";
   const members = bundled
     ? `minTrials: 3,
@@ -96,7 +102,7 @@ function fuzzEntry({ system, bundled }: GatedStore): string {
     environment: 'sim',`;
   return `  fuzz: {
     for: '5m',
-    ${members}
+    ${members}${fixedNodes === undefined ? sizesMember : ''}
     // Remove this line once your store handles failed disk writes.
     except: ['disk-error', 'disk-full'],
   },`;

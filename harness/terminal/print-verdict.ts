@@ -12,7 +12,7 @@ export interface PrintOptions {
   readonly directory: string | undefined;
   /** Whether commands find the run without its name. */
   readonly isLatest?: boolean;
-  /** The complete text on a terminal too. */
+  /** The complete text with all details, on a terminal too. */
   readonly isVerbose?: boolean;
 }
 
@@ -29,7 +29,7 @@ export function printVerdict(
           colours: stdout.hasColors(),
           ...(directory === undefined ? {} : { directory: nearer(directory) }),
         })
-      : verdictText(run, directory);
+      : verdictText(run, directory, isVerbose);
   print(text);
 }
 

@@ -1,3 +1,4 @@
+import { conclusionLooks } from '../html/icons.ts';
 import { describe, expect, it } from 'vitest';
 import { type Block, type Document, onPage } from './document.ts';
 import { markdownText } from './markdown.ts';
@@ -15,9 +16,12 @@ function documentOf(blocks: readonly Block[], text = 'plain'): Document {
     headline: text,
     reason: text,
     sentence: `VALID: ${text}`,
-    remarks: [text],
+    warnings: [text],
+ advice: [text],
+ tests: [{ id: 'a', look: conclusionLooks.valid, name: text, scope: text, time: '1s', note: text, failures: [] }],
+ details: [],
     lead: [],
-    sections: [{ id: 'all', title: 'All', blocks }],
+    answer: [{ id: 'all', title: 'All', blocks }],
     cases: [{ ...identity, startedAt: '', ms: 0, properties: {}, blocks: [] }],
   };
 }
@@ -34,7 +38,7 @@ function blocksWith(text: string): readonly Block[] {
       subject: 'Item',
       rows: [{ name: `${text}4`, status: 'not checked', detail: `${text}5` }],
     },
-    { kind: 'table', caption: 'Table', columns: ['Column'], rows: [[`${text}6`]] },
+    { kind: 'paragraph', text: [{ code: `${text}6` }] },
     { kind: 'details', summary: 'More', blocks: [{ kind: 'command', label: 'Run', text: `${text}7` }] },
     { kind: 'entry', title: `${text}8`, look, blocks: [{ kind: 'log', node: 'n1', lines: [`${text}9`] }] },
   ];
@@ -50,6 +54,13 @@ describe.each(renderers)('%o', (render) => {
     expect(render(documentOf([{ kind: 'paragraph', text: 'Detail', ...onPage }])).includes('Detail')).toBe(
       render === pageText,
     );
+  });
+
+  it('shows every warning, and leaves the details to the page and junit.xml', () => {
+    const details = [{ id: 'more', title: 'More', blocks: ['Detail'] }];
+    const text = render({ ...documentOf([]), warnings: ['Beware'], details });
+    expect(text).toContain('Beware');
+    expect(text.includes('Detail')).toBe(render === pageText || render === junitText);
   });
 
   it('keeps recorded text as text', () => {

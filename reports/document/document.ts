@@ -5,20 +5,18 @@ import type { LeftOut, RunCase } from '../files/junit-xml.ts';
 import type { Html } from '../html/escape.ts';
 import type { Look } from '../html/icons.ts';
 import type { StatusRow } from '../html/status-list.ts';
-import type { Column } from '../html/table.ts';
 
-/** A `run` is a directory with a report, relative to the document's. Only the page has badges and links, so other formats spell out a run without a text. */
-export type Inline =
-  | { readonly code: string }
-  | { readonly run: string | undefined; readonly text?: string; readonly badge?: Look };
+/** A `run` is a directory with a report, relative to the document's. Only the page has links, so other formats spell out a run without a text. */
+export type Inline = { readonly code: string } | { readonly run: string | undefined; readonly text?: string };
 
 export type Text = string | readonly (string | Inline)[];
 
-/** `ci` stands for summary.md and junit.xml. */
-export type Medium = 'terminal' | 'ci' | 'page';
+/** `log` is standard output in a pipe, and `ci` stands for summary.md and junit.xml. */
+export type Medium = 'terminal' | 'log' | 'ci' | 'page';
 
-/** For details. A violation, and what was left out, are shown everywhere. */
 export const inFiles = { only: ['ci', 'page'] } as const;
+/** For the lines that scripts look for. */
+export const inLogsAndFiles = { only: ['log', 'ci', 'page'] } as const;
 export const onPage = { only: ['page'] } as const;
 
 export type Block = { readonly only?: readonly Medium[] } & Readonly<
@@ -26,16 +24,16 @@ export type Block = { readonly only?: readonly Medium[] } & Readonly<
   | { kind: 'list'; rows: readonly Text[] }
   | { kind: 'facts'; facts: Readonly<Record<string, string | number>> }
   | { kind: 'statuses'; subject: string; rows: readonly StatusRow[] }
-  | { kind: 'table'; caption: string; columns: readonly Column[]; rows: readonly (readonly Text[])[] }
   /** `portable` replaces the command for readers on another machine. */
   | { kind: 'command'; label: string; text: string; portable?: string }
   | { kind: 'report'; run: string }
   | { kind: 'log'; node: string; lines: readonly string[] }
+  /** Markup that only the page has. */
   | { kind: 'picture'; draw: () => Html | undefined }
   /** The page collapses these blocks. Other formats show them without the summary. */
   | { kind: 'details'; summary: Text; blocks: Blocks }
   /** A test or a finding, under its own heading. */
-  | { kind: 'entry'; title: Text; look: Look; blocks: Blocks }
+  | { kind: 'entry'; title: Text; look: Look; blocks: Blocks; repeatsRow?: true }
 >;
 
 /** A string is a paragraph. */
@@ -43,6 +41,22 @@ export type Blocks = readonly (Block | string | false | undefined)[];
 
 /** One with nothing to show is omitted. */
 export type DocumentSection = Readonly<{ id: string; title: string; blocks: Blocks; isFolded?: boolean }>;
+
+/** A test, a saved finding or the campaign, in the list of a gate. */
+export interface TestRow {
+  /** Unique within the document. */
+  readonly id: string;
+  readonly look: Look;
+  readonly name: string;
+  /** Such as `sim: partition, kill`. */
+  readonly scope: string;
+  /** Absent if it did not run. */
+  readonly time?: string | undefined;
+  readonly note?: string | undefined;
+  readonly run?: string | undefined;
+  /** Entries. The page has them inside the row, and other formats below the list. */
+  readonly failures: Blocks;
+}
 
 /** A JUnit test case, whose text is that of its blocks. */
 export interface DocumentCase extends Omit<RunCase, 'result' | 'output'> {
@@ -63,18 +77,24 @@ export interface Document {
   readonly sentence: string;
   /** Such as `part 1 of 2`, if other documents have the rest. */
   readonly part?: string | undefined;
-  /** Notes and advice. */
-  readonly remarks: readonly string[];
-  /** What stands beside the verdict. */
+  /** How much was tested. */
   readonly lead: Blocks;
-  /** The most important first. */
-  readonly sections: readonly DocumentSection[];
+  readonly tests: readonly TestRow[];
+  /** The rest of the answer, which every format shows. */
+  readonly answer: readonly DocumentSection[];
+  /** What to change for a verdict. */
+  readonly advice: readonly string[];
+  /** The command to run next. */
+  readonly next?: string | undefined;
+  readonly warnings: readonly string[];
+  /** Only the page and junit.xml have these. */
+  readonly details: readonly DocumentSection[];
   readonly cases: readonly DocumentCase[];
-  /** For junit.xml. The remarks or a section must say the same. */
+  /** For junit.xml. The warnings or the details must say the same. */
   readonly leftOut?: readonly LeftOut[];
 }
 
-const maxEntries = { terminal: 5, ci: 20, page: Infinity };
+const maxEntries = { terminal: 5, log: 5, ci: 20, page: Infinity };
 
 /** What the medium shows of them. Blocks without rows are left out, and so are too many entries. */
 export function blocksFor(medium: Medium, blocks: Blocks): readonly Block[] {
@@ -91,20 +111,36 @@ function paragraph(text: string): Block {
   return { kind: 'paragraph', text };
 }
 
-/** What the text formats show below the verdict's line. */
-export function besideVerdict({ sentence, reason, remarks, lead }: Document): Blocks {
+/** What the text formats show next to the verdict's line. */
+export function besideVerdict({ sentence, reason, lead }: Document): Blocks {
   const isSaid = sentence.replace(/ \(systems?: [^)]*\)/, '').includes(reason);
-  return [!isSaid && reason, ...remarks, ...lead];
+  return [!isSaid && reason, ...lead];
+}
+
+export function adviceLines({ advice }: Document): readonly string[] {
+  return advice.map((line) => `To get a verdict: ${line}`);
+}
+
+/** What the text formats show below the list of tests. */
+export function textSections({ tests, answer, warnings }: Document): readonly DocumentSection[] {
+  return [
+    { id: 'failures', title: 'Failures', blocks: failedFirst(tests).flatMap(({ failures }) => failures) },
+    ...answer,
+    { id: 'warnings', title: 'Warnings', blocks: [{ kind: 'list', rows: warnings }] },
+  ];
+}
+
+export function failedFirst(tests: readonly TestRow[]): readonly TestRow[] {
+  return ['bad', 'info', 'good', 'plain'].flatMap((tone) => tests.filter(({ look }) => look.tone === tone));
 }
 
 type Spell = (text: string) => string;
 
-/** The text without links and badges. `directory` is the document's. */
+/** The text without links. `directory` is the document's. */
 export function joinText(text: Text, directory: string, words: Spell = String, code: Spell = String): string {
   const pieces = [text].flat().map((each) => {
     if (typeof each === 'string') return words(each);
     if ('code' in each) return code(each.code);
-    if (each.badge !== undefined) return '';
     return each.text === undefined ? code(`${directory}/${each.run}/report.html`) : words(each.text);
   });
   return pieces.join('');

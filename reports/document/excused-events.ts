@@ -3,16 +3,16 @@
 import { plural } from '../../checkers/plural.ts';
 import { excusedIntroduction } from '../html/excused-section.ts';
 import {
+  excusedCount,
   excusedLine,
   excusedTitle,
-  fewEvents,
   isRoutine,
   type ListedEvent,
   listedEvents,
 } from '../model/excused-events.ts';
-import { type Blocks, type DocumentSection, inFiles, onPage, type Text } from './document.ts';
+import { type Blocks, type DocumentSection, onPage, type Text } from './document.ts';
 
-/** Outages during faults are what a correct system has, so they share one line, which the terminal leaves out. */
+/** Outages during faults are what a correct system has, so they share one line. */
 export function excusedEvents(events: readonly ListedEvent[]): DocumentSection {
   const outages = events.filter(isRoutine);
   const others = listedEvents(events).filter((event) => !isRoutine(event));
@@ -23,11 +23,14 @@ export function excusedEvents(events: readonly ListedEvent[]): DocumentSection {
     excusedLine(event),
     ...(run ? [' See ', { run }] : []),
   ];
-  const { shown, rest } = fewEvents(events);
   const blocks: Blocks = [
     others.length > 0 && { kind: 'paragraph', text: excusedIntroduction(others), isQuiet: true, ...onPage },
-    { kind: 'list', rows: [...shown.map(itemOf), ...rest], only: ['terminal'] },
-    { kind: 'list', rows: [...others.map(itemOf), ...counted], ...inFiles },
+    { kind: 'list', rows: [...others.map(itemOf), ...counted] },
   ];
-  return { id: 'excused', title: excusedTitle, blocks, isFolded: others.length === 0 };
+  return { id: 'excused', title: excusedTitle, blocks, isFolded: true };
+}
+
+/** Their number, for the formats that lack the section. */
+export function excusedLead(events: readonly ListedEvent[]): Blocks {
+  return excusedCount(events).map((text) => ({ kind: 'paragraph', text, only: ['terminal', 'log', 'ci'] }));
 }

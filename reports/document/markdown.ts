@@ -2,18 +2,31 @@
 
 import { codeBlock, escapedMarkdown, fittingMarkdown, inCode, verdictIcons } from '../files/markdown-text.ts';
 import { byUrgency, statusLooks } from '../html/status-list.ts';
-import { type Column, titleOf } from '../html/table.ts';
 import { safeLine, shortened } from '../text/safe-text.ts';
-import { type Blocks, besideVerdict, blocksFor, type Document, joinText, type Text } from './document.ts';
+import {
+  adviceLines,
+  type Blocks,
+  besideVerdict,
+  blocksFor,
+  type Document,
+  failedFirst,
+  joinText,
+  type TestRow,
+  type Text,
+  textSections,
+} from './document.ts';
 
 const icons = { bad: '❌', info: '❔', good: '✅', plain: '➖' } as const;
 
+const maxTests = 50;
+
 export function markdownText(document: Document): string {
-  const { conclusion, sentence, sections, directory } = document;
+  const { conclusion, sentence, tests, directory } = document;
   return fittingMarkdown([
     `## ${verdictIcons[conclusion]} ${words(sentence)}`,
-    ...paragraphsOf(besideVerdict(document), directory),
-    ...sections.flatMap(({ title, blocks }) => {
+    ...paragraphsOf([...besideVerdict(document), ...adviceLines(document)], directory),
+    ...(tests.length === 0 ? [] : testTable(tests)),
+    ...textSections(document).flatMap(({ title, blocks }) => {
       const paragraphs = paragraphsOf(blocks, directory);
       return paragraphs.length === 0 ? [] : [`### ${words(title)}`, ...paragraphs];
     }),
@@ -39,8 +52,6 @@ function paragraphsOf(blocks: Blocks, directory: string): readonly string[] {
         ]);
         return table([block.subject, 'Status', 'Result'], cells);
       }
-      case 'table':
-        return table(block.columns, block.rows);
       case 'command':
         return markup([`${block.label}: `, { code: block.portable ?? block.text }]);
       case 'report':
@@ -60,12 +71,22 @@ function paragraphsOf(blocks: Blocks, directory: string): readonly string[] {
   });
 }
 
-/** Without the columns that have only badges. */
-function table(columns: readonly Column[], rows: readonly (readonly Text[])[]): string {
-  const cells = rows.map((row) => row.map((cell) => words(joinText(cell, '.'))));
-  const line = (row: readonly string[]): string =>
-    `| ${row.filter((_, i) => cells.some((each) => each[i] !== '')).join(' | ')} |`;
-  return [columns.map(titleOf), columns.map(() => '---'), ...cells].map(line).join('\n');
+function testTable(tests: readonly TestRow[]): readonly string[] {
+  const rows = failedFirst(tests)
+    .slice(0, maxTests)
+    .map(({ look, name, scope, time = '', note = look.word }) => [
+      `${icons[look.tone]} ${name}`,
+      scope,
+      note,
+      time,
+    ]);
+  const more = tests.length > maxTests ? [`${tests.length - maxTests} more in the report.`] : [];
+  return [table(['Test', 'What it ran', 'Result', 'Time'], rows), ...more];
+}
+
+function table(columns: readonly string[], rows: readonly (readonly string[])[]): string {
+  const cells = rows.map((row) => row.map(words));
+  return [columns, columns.map(() => '---'), ...cells].map((row) => `| ${row.join(' | ')} |`).join('\n');
 }
 
 /** Keeps a space at either end, which separates it from the next piece. */

@@ -8,13 +8,25 @@ import { reportAddress, summaryPage } from '../html/page.ts';
 import { countBarsStyle } from '../html/pictures/count-bars.ts';
 import { renderSection } from '../html/section.ts';
 import { statusList } from '../html/status-list.ts';
-import { table } from '../html/table.ts';
-import { titledVerdict } from '../html/verdict-heading.ts';
+import { titledVerdict, warningList } from '../html/verdict-heading.ts';
 import { asSentence } from '../model/describe-violation.ts';
+import { withNpx } from '../text/npx-commands.ts';
 import { shortened } from '../text/safe-text.ts';
-import { type Block, type Blocks, blocksFor, type Document, type Text } from './document.ts';
+import {
+  adviceLines,
+  type Block,
+  type Blocks,
+  blocksFor,
+  type Document,
+  failedFirst,
+  type TestRow,
+  type Text,
+} from './document.ts';
 
-const style = `a:has(.badge){display:inline-block;margin:3px 6px 3px 0;text-decoration:none}
+const style = `.tests>li{margin:0;padding:8px 0;overflow-wrap:anywhere}
+.tests>li+li{border-top:1px solid var(--border)}
+.tests .row{display:flex;flex-wrap:wrap;gap:2px 12px;align-items:baseline}
+.tests .row>:last-child{margin-left:auto}
 article+article{border-top:1px solid var(--border);margin-top:14px}
 article h3,article p,summary,details p{overflow-wrap:anywhere}
 article h3{margin-top:14px}
@@ -23,9 +35,15 @@ details details{margin:2px 0 2px 18px}
 `;
 
 export function pageText(document: Document): string {
-  const { conclusion, headline, reason, origin, remarks, lead } = document;
+  const { conclusion, headline, reason, origin, lead, tests, answer, next, warnings, details } = document;
   const look = conclusionLooks[conclusion];
-  const warnings = remarks.map((text) => html`<li>${prose(shortened(text, 600))}</li>`);
+  const sections = [
+    { id: 'tests', title: 'Tests', body: () => testList(tests) },
+    ...[...answer, ...details].map(({ blocks, ...section }) => ({
+      ...section,
+      body: () => markupOf(blocks),
+    })),
+  ];
   return summaryPage({
     title: `${headline} · ${look.word}: ${reason}`,
     look,
@@ -33,14 +51,22 @@ export function pageText(document: Document): string {
     banner: html`<header class="banner ${look.tone}">
 <p class="eyebrow">Faultline · ${prose(origin)}</p>
 ${titledVerdict(conclusion, headline, reason)}
-${warnings.length === 0 ? undefined : html`<ul class="warnings">${warnings}</ul>`}
-${markupOf(lead)}
+${markupOf([...adviceLines(document), ...lead])}
+${next && html`<p class="next"><strong>Next</strong>: ${code(withNpx(next))}</p>`}
+${warningList(warnings.map((text) => asSentence(shortened(text, 600))))}
 </header>`,
-    sections: document.sections.flatMap(
-      ({ blocks, ...section }) => renderSection({ ...section, body: () => markupOf(blocks) })?.markup ?? [],
-    ),
+    sections: sections.flatMap((section) => renderSection(section)?.markup ?? []),
     footer: 'The linked reports are in directories next to this file.',
   });
+}
+
+function testList(tests: readonly TestRow[]): Html | undefined {
+  const rows = failedFirst(tests).map(({ look, name, scope, time, note, run, failures }, i) => {
+    const failure = markupOf(failures);
+    return html`<li><div class="row">${badge(look)} <strong>${inline([{ run, text: name }])}</strong> <span>${prose(scope)}</span> <span class="quiet">${time}</span></div>
+${markupOf([note !== look.word && note])}${failure && folded('What happened', failure, i === 0)}</li>`;
+  });
+  return rows.length === 0 ? undefined : html`<ul class="plain tests">${rows}</ul>`;
 }
 
 /** Undefined if there is nothing to show. */
@@ -59,10 +85,6 @@ function blockMarkup(block: Block): Html | undefined {
       return factList(Object.entries(block.facts));
     case 'statuses':
       return statusList(block.subject, block.rows);
-    case 'table': {
-      const rows = block.rows.map((row) => row.map(inline));
-      return table(block.caption, block.columns, rows, { captioned: false, stacked: true });
-    }
     case 'command':
       return html`<h4>${block.label}</h4>${commandBlock(block.text)}`;
     case 'report':
@@ -74,6 +96,7 @@ function blockMarkup(block: Block): Html | undefined {
     case 'details':
       return folded(inline(block.summary), html`${markupOf(block.blocks)}`);
     case 'entry':
+      if (block.repeatsRow) return markupOf(block.blocks);
       return html`<article><h3>${badge(block.look)} ${inline(block.title)}</h3>\n${markupOf(block.blocks)}</article>`;
   }
 }
@@ -87,9 +110,7 @@ function inline(text: Text): Content {
   return [text].flat().map((each) => {
     if (typeof each === 'string') return prose(shortened(each, 20_000));
     if ('code' in each) return code(shortened(each.code, 200));
-    const { run, text: label = 'its report', badge: look } = each;
-    const content = look === undefined ? prose(label) : badge(look);
-    const name = look && html` aria-label="${label}"`;
-    return run === undefined ? content : html`<a href="${reportAddress(run)}"${name}>${content}</a>`;
+    const { run, text: label = 'its report' } = each;
+    return run === undefined ? prose(label) : html`<a href="${reportAddress(run)}">${prose(label)}</a>`;
   });
 }

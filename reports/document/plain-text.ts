@@ -1,45 +1,84 @@
 // Renders a document as plain text: short and in 80 columns for a terminal, and complete for junit.xml.
 
+import { groupBy } from '../../harness/core/group-by.ts';
 import { junitXml } from '../files/junit-xml.ts';
-import { byUrgency, metText, type StatusRow, statusLooks } from '../html/status-list.ts';
+import { byUrgency, type StatusRow, statusLooks } from '../html/status-list.ts';
 import { safeLine, shortened, singleLine } from '../text/safe-text.ts';
-import { textTable } from '../text/text-table.ts';
 import { wrappedText } from '../text/wrap-text.ts';
-import { type Blocks, besideVerdict, blocksFor, type Document, joinText, type Text } from './document.ts';
+import {
+  adviceLines,
+  type Blocks,
+  besideVerdict,
+  blocksFor,
+  type Document,
+  type DocumentSection,
+  joinText,
+  type Medium,
+  type TestRow,
+  type Text,
+  textSections,
+} from './document.ts';
 
-const layouts = {
-  terminal: { medium: 'terminal', width: 80, maxLength: 400, maxFailed: 8, maxMet: 6 },
-  ci: { medium: 'ci', width: Infinity, maxLength: 2_000, maxFailed: Infinity, maxMet: Infinity },
-} as const;
+const screenWidth = 80;
+const maxNameWidth = 45;
 
 const marks = { bad: '✗', info: '?', good: '✓', plain: '-' } as const;
 
-type Layout = (typeof layouts)[keyof typeof layouts] & { readonly directory: string };
+interface Layout {
+  readonly medium: Medium;
+  readonly directory: string;
+  readonly width: number;
+  readonly maxLength: number;
+}
 
-/** A terminal is read from the bottom, so everything comes in reverse order. Has no trailing newline. */
-export function terminalText(document: Document): string {
-  const { directory, sentence } = document;
-  const layout = { ...layouts.terminal, directory };
+export interface TerminalOptions {
+  readonly medium?: 'terminal' | 'log';
+  /** The ids of the rows that were printed when their tests ended. */
+  readonly printed?: ReadonlySet<string>;
+}
+
+/** A terminal is read from the bottom, so the verdict comes last. Has no trailing newline. */
+export function terminalText(document: Document, { medium = 'log', printed }: TerminalOptions = {}): string {
+  const { directory, sentence, tests, next } = document;
+  const layout = { medium, directory, width: screenWidth, maxLength: 600 };
+  const rows = tests.filter(({ id, time }) => time !== undefined && !printed?.has(id));
   const verdict = [
-    wrappedText(safeLine(sentence), layout.width),
+    wrappedText(safeLine(sentence), screenWidth),
+    ...linesOf(adviceLines(document), layout),
     `Report: ${singleLine(directory)}/report.html`,
+    ...(next === undefined ? [] : [`Next:   ${singleLine(next)}`]),
   ];
   const paragraphs = [
-    verdict,
+    ...sectionsOf(textSections(document), layout),
     linesOf(besideVerdict(document).toReversed(), layout),
-    ...sectionsOf(document, layout),
+    verdict,
   ];
-  return paragraphs
-    .reduce((below, lines) => (lines.length === 0 ? below : [...lines, '', ...below]))
-    .join('\n');
+  const rest = paragraphs.flatMap((lines) => (lines.length === 0 ? [] : ['', ...lines]));
+  return [...rows.map((row) => rowText(row, tests)), ...rest.slice(tests.length === 0 ? 1 : 0)].join('\n');
+}
+
+/** `all` are the rows with which it lines up. */
+export function rowText({ look, name, scope, time = '', note }: TestRow, all: readonly TestRow[]): string {
+  const nameWidth = Math.min(
+    maxNameWidth,
+    all.reduce((max, row) => Math.max(max, row.name.length), 0),
+  );
+  const start = `  ${marks[look.tone]} ${safeLine(name).padEnd(nameWidth)}`;
+  const end = `${safeLine(scope)} (${time})`;
+  const lines =
+    start.length + end.length + 2 <= screenWidth ? [`${start}  ${end}`] : [start.trimEnd(), `      ${end}`];
+  return wrappedText(
+    [...lines, ...(note === undefined ? [] : [`      ${safeLine(note)}`])].join('\n'),
+    screenWidth,
+  );
 }
 
 /** JUnit has no place for text about all of its test cases, so the output of the first one has the whole document. */
 export function junitText(document: Document): string {
-  const layout = { ...layouts.ci, directory: document.directory };
+  const layout: Layout = { medium: 'ci', directory: document.directory, width: Infinity, maxLength: 2_000 };
   const whole = [
-    linesOf([document.sentence, ...besideVerdict(document)], layout),
-    ...sectionsOf(document, layout),
+    linesOf([document.sentence, ...besideVerdict(document), ...adviceLines(document)], layout),
+    ...sectionsOf([...textSections(document), ...document.details], layout),
   ];
   const runs = document.cases.map(({ result, blocks = [], ...run }, i) => {
     const lines = linesOf(blocks, layout);
@@ -53,7 +92,7 @@ export function junitText(document: Document): string {
   return junitXml(runs, document);
 }
 
-function sectionsOf({ sections }: Document, layout: Layout): readonly (readonly string[])[] {
+function sectionsOf(sections: readonly DocumentSection[], layout: Layout): readonly (readonly string[])[] {
   return sections.map(({ title, blocks }) => {
     const lines = linesOf(blocks, layout, '  ');
     return lines.length === 0 ? [] : [`${title}:`, ...lines];
@@ -74,13 +113,7 @@ function linesOf(blocks: Blocks, layout: Layout, indent = ''): readonly string[]
       case 'facts':
         return Object.entries(block.facts).map(([name, value]) => wrapped(`${name}: ${value}`));
       case 'statuses':
-        return statusLines(block.rows, layout).map((text) => wrapped(text));
-      case 'table': {
-        const cells = block.rows.map((row) => row.map(line));
-        return textTable(cells, 30).map((row) =>
-          wrappedText(indent + row, width - 4).replaceAll('\n', '\n    '),
-        );
-      }
+        return statusLines(block.rows).map((text) => wrapped(text));
       case 'command':
         return `${indent}${block.label}: ${singleLine((medium === 'ci' && block.portable) || block.text)}`;
       case 'report':
@@ -100,17 +133,16 @@ function linesOf(blocks: Blocks, layout: Layout, indent = ''): readonly string[]
   });
 }
 
-/** If something failed, the items that are met share a line. Those that were not checked are never cut off. */
-function statusLines(rows: readonly StatusRow[], { maxFailed, maxMet }: Layout): readonly string[] {
+/** Items that rest on the same operations share a line. */
+function statusLines(rows: readonly StatusRow[]): readonly string[] {
   const { failed, met, others } = byUrgency(rows);
-  const lineOf = ({ name, status, detail, brief = `(${detail})` }: StatusRow): string =>
-    `${marks[statusLooks[status].tone]} ${name}: ${status} ${brief}`;
-  return [
-    ...failed.slice(0, maxFailed).map(lineOf),
-    ...(failed.length > maxFailed ? [`${failed.length - maxFailed} more in the report.`] : []),
-    ...(failed.length === 0 || met.length === 0
-      ? met.map(({ name, detail }) => `${marks.good} ${name}: ${detail}`)
-      : [`${marks.good} ${met.length} met: ${metText(met, maxMet)}`]),
-    ...others.map(lineOf),
-  ];
+  const lineOf = ({ name, status, detail }: StatusRow): string =>
+    `${marks[statusLooks[status].tone]} ${name}: ${status} (${detail})`;
+  const groups = groupBy(met, ({ name, evidence }) =>
+    evidence?.unit.includes('operations') ? evidence.count : name,
+  );
+  const held = [...groups.values()].map(
+    (group) => `${marks.good} ${group.map(({ name }) => name).join('; ')}: ${group[0]?.detail}`,
+  );
+  return [...failed.map(lineOf), ...held, ...others.map(lineOf)];
 }

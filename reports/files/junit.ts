@@ -4,7 +4,7 @@
 import type { TestRun } from '../../harness/run/finished-run.ts';
 import { counterexampleTitle } from '../model/describe-violation.ts';
 import { eventLines } from '../model/excused-events.ts';
-import { incidentParts, violationParts } from '../model/verdict-parts.ts';
+import { incidentParts, remarkParts, violationParts } from '../model/verdict-parts.ts';
 import { plainLines } from '../model/verdict-text.ts';
 import type { Report } from '../report.ts';
 import { junitXml, type RunCase } from './junit-xml.ts';
@@ -47,7 +47,13 @@ function textOf(run: TestRun): string {
     .slice(0, maxExplainedViolations)
     .flatMap((each) => ['', `${counterexampleTitle(each)}:`, ...plainLines(violationParts(each, run))]);
   const others = counterexamples.slice(maxExplainedViolations).map(counterexampleTitle);
-  return [run.verdict.sentence, ...plainLines(incidentParts(run)), ...explained, '', ...others]
+  return [
+    run.verdict.sentence,
+    ...plainLines([...incidentParts(run), ...remarkParts(run)]),
+    ...explained,
+    '',
+    ...others,
+  ]
     .join('\n')
     .trimEnd();
 }

@@ -7,6 +7,7 @@ import {
   factLines,
   incidentParts,
   type Part,
+  remarkParts,
   repeatedSections,
   verdictParts,
   violationParts,
@@ -32,7 +33,7 @@ function summary(run: TestRun): string {
     ...(plan.mutant === undefined
       ? []
       : [`**Mutant ${inCode(plan.mutant)}**: this system has an injected bug.`]),
-    ...verdictParts(run).map(markdownOf),
+    ...[...verdictParts(run), ...remarkParts(run)].map(markdownOf),
     ...factLines(run).map(escapedMarkdown),
     ...(plan.command === '' ? [] : [`Repeat: ${inCode(plan.command)}`]),
     ...raftParts(run).map(markdownOf),

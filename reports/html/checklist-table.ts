@@ -1,9 +1,12 @@
-// The checklist of a run, with the items that are not met first.
+// The checklist of a run, with the items that are not met first, and its gaps.
 
 import type { Checklist, ChecklistItem } from '../../checkers/checklist.ts';
 import { evidenceText } from '../../checkers/item-evidence.ts';
+import { textsAt } from '../../checkers/remark.ts';
+import type { TestRun } from '../../harness/run/finished-run.ts';
+import { runGaps } from '../model/run-remarks.ts';
 import { shortened } from '../text/safe-text.ts';
-import type { Html } from './escape.ts';
+import { type Html, html, prose } from './escape.ts';
 import { statusRow, statusTable, worstFirst } from './status-list.ts';
 
 const labels: Readonly<Record<ChecklistItem['kind'], string>> = {
@@ -32,4 +35,10 @@ export function checklistTable(items: Checklist | undefined): Html | undefined {
       evidence ? evidenceText(evidence) : '',
     ])
   );
+}
+
+/** What the run did not check, apart from the warnings in the banner. */
+export function gapList(run: TestRun): Html | undefined {
+  const items = textsAt('detail', runGaps(run)).map((text) => html`<li>${prose(shortened(text, 600))}</li>`);
+  return items.length === 0 ? undefined : html`<ul>${items}</ul>`;
 }

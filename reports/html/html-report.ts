@@ -5,11 +5,11 @@
 import { liveness } from '../../checkers/faults/liveness.ts';
 import type { Conclusion, TestRun } from '../../harness/run/finished-run.ts';
 import { nodesCheck } from '../../harness/run/verdict/recovery.ts';
-import { isRoutine, listedEvents } from '../model/excused-events.ts';
+import { excusedWarnings } from '../model/excused-events.ts';
 import { isImported } from '../model/run-facts.ts';
 import type { Report } from '../report.ts';
 import { shortened } from '../text/safe-text.ts';
-import { checklistTable } from './checklist-table.ts';
+import { checklistTable, gapList } from './checklist-table.ts';
 import { html } from './escape.ts';
 import { excusedSection } from './excused-section.ts';
 import { conclusionLooks } from './icons.ts';
@@ -88,6 +88,7 @@ ${guarded(() => availability(view))}`,
       title: 'Checklist',
       body: () => checklistTable(run.verdict.checklist ?? run.result.checklist),
     },
+    { id: 'gaps', title: 'Gaps', body: () => gapList(run) },
     { id: 'logs', title: 'Node logs', body: () => nodeLogs(view) },
     { id: 'harness', title: 'Harness', body: () => harnessSection(view) },
     { id: 'environment', title: 'Environment', body: () => environmentSection(view) },
@@ -121,7 +122,7 @@ function openSections({ verdict, result }: TestRun): readonly string[] {
   const isNodeDown = (result.parts?.[nodesCheck]?.validity ?? 'valid') !== 'valid';
   const logs = result.parts?.[liveness] !== undefined || isNodeDown ? ['logs'] : [];
   const details = result.counterexamples === undefined ? overviewSections : evidenceSections;
-  const excused = listedEvents(verdict.excused ?? []).every(isRoutine) ? [] : ['excused'];
+  const excused = excusedWarnings(verdict.excused ?? []).length === 0 ? [] : ['excused'];
   const orders: Record<Conclusion, readonly string[]> = {
     valid: ['raft', ...excused, 'properties', ...overviewSections],
     violation: [

@@ -24,8 +24,6 @@ export interface StatusRow {
   readonly status: keyof typeof statusLooks;
   readonly detail: string;
   readonly evidence?: ItemEvidence;
-  /** Replaces the detail in plain text, if that describes it elsewhere. */
-  readonly brief?: string;
   /** It describes what the tests did, and not the system. */
   readonly isCoverage?: boolean;
 }
@@ -55,7 +53,7 @@ export function byUrgency(rows: readonly StatusRow[]) {
   return { failed: toned('bad', 'info'), met: toned('good'), others: toned('plain') };
 }
 
-export function metText(met: readonly StatusRow[], maxNamed: number): string {
+function metText(met: readonly StatusRow[], maxNamed: number): string {
   const names = met.slice(0, maxNamed).map(({ name }) => shortened(name, 80));
   return [...names, ...(met.length > maxNamed ? ['…'] : [])].join('; ');
 }

@@ -25,7 +25,8 @@ h1 .story{margin-top:6px;font-size:17px;line-height:1.5;font-weight:400;max-widt
 .banner .facts{margin-top:18px}
 .next{margin:14px 0 0}
 .next code{user-select:all}
-.warnings details{margin:2px 0 0}
+.aside{margin:8px 0 0;overflow-wrap:anywhere}
+.aside details{margin:2px 0 0}
 .warnings>li+li{margin-top:4px}
 .facts{display:flex;flex-wrap:wrap;gap:8px 34px;margin:0}
 .facts dt{color:var(--muted);font-size:12.5px}

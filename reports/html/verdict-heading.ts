@@ -24,6 +24,11 @@ export function titledVerdict(conclusion: Conclusion, title: string, reason: str
   );
 }
 
+export function warningList(warnings: readonly string[]): Html | undefined {
+  const items = warnings.map((text) => html`<li>${prose(text)}</li>`);
+  return items.length === 0 ? undefined : html`<ul class="warnings" aria-label="Warnings">${items}</ul>`;
+}
+
 function heading(conclusion: Conclusion, content: Html): Html {
   const look = conclusionLooks[conclusion];
   return html`<div class="verdict">${icon(look, 52)}<div><p class="word">${look.word}</p>

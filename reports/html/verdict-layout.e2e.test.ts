@@ -53,7 +53,7 @@ it('an unknown run is inconclusive, and its header has the reason, advice and th
   const header = headerOf(runOf(History.of([]), { conclusion: 'unknown', verdict }));
   expect(header).toContain('Inconclusive: kill was never attempted');
   expect(header).toContain('To get a verdict: Use a longer --time-limit.');
-  expect(header).toMatch(/Requested but never applied: partition, .*kill/);
+  expect(header).toContain('Requested but never applied: partition');
   expect(headerOf(validRun())).not.toContain('never applied');
 });
 
@@ -69,17 +69,19 @@ it('a valid run leads with the nodes, performance and its command', () => {
   expect(openSections(staleRun())[0]).toBe('violation');
 });
 
-it('the header explains why fewer operations were checked than recorded', async () => {
+it('the page explains why fewer operations were checked than recorded', async () => {
   const ops = [
     ...call(0, 'write', 1),
     ...call(0, 'write', 2, 'fail'),
     ...call(0, 'write', 3, 'fail', 'c'),
     ...call(0, 'read', 1),
   ];
-  expect(headerOf(await checked(ops, register))).toContain(
+  expect(htmlReport.render(await checked(ops, register))[0]?.content).toContain(
     'Of the 4 operations, 2 failed without effect and need no check. 1 key had no result to check.',
   );
-  expect(headerOf(await checked(call(0, 'write', 1), register))).not.toContain('rejected');
+  expect(htmlReport.render(await checked(call(0, 'write', 1), register))[0]?.content).not.toContain(
+    'need no check',
+  );
 });
 
 it('a simulated run has its real date', () => {

@@ -3,6 +3,7 @@
 import { outageWords } from '../../checkers/coverage/outages.ts';
 import { type ExcusedEvent, mostTellingFirst, timesText } from '../../checkers/excused-event.ts';
 import { plural } from '../../checkers/plural.ts';
+import { levelOf } from '../../harness/run/verdict/excuses.ts';
 import { gapExcuses } from '../../harness/run/verdict/listed-excuses.ts';
 import { safeLine, shortened } from '../text/safe-text.ts';
 
@@ -26,17 +27,14 @@ export function uncheckedEvents(events: readonly ListedEvent[]): readonly Listed
   return events.filter(({ excuse }) => gapExcuses.some(({ id }) => id === excuse));
 }
 
-/** Such as `failover (no partition cut off the leader)`. */
+/** Such as `Not checked: failover (no partition cut off the leader)`. */
 export function uncheckedLine({ signature, reason }: ExcusedEvent): string {
-  return safeLine(`${shortened(signature, 200)} (${shortened(reason, 300)})`);
+  return safeLine(`Not checked: ${shortened(signature, 200)} (${shortened(reason, 300)})`);
 }
 
 /** A line for each event, for a format without sections. */
 export function eventLines(events: readonly ListedEvent[]): readonly string[] {
-  return [
-    ...listedEvents(events).map(excusedLine),
-    ...uncheckedEvents(events).map((event) => `Not checked: ${uncheckedLine(event)}`),
-  ];
+  return [...listedEvents(events).map(excusedLine), ...uncheckedEvents(events).map(uncheckedLine)];
 }
 
 /** An outage during a fault, which almost every run has. */
@@ -57,17 +55,14 @@ export function listedEvents(all: readonly ListedEvent[]): readonly ListedEvent[
   return [...mostTellingFirst(events.filter((event) => !over.includes(event))), ...counted];
 }
 
-const maxShown = 5;
+export function excusedWarnings(events: readonly ListedEvent[]): readonly string[] {
+  return listedEvents(events)
+    .filter((event) => levelOf(event) === 'warning')
+    .map(excusedLine);
+}
 
-/** The events that a terminal shows, and a line that counts the others. */
-export function fewEvents(events: readonly ListedEvent[]): {
-  readonly shown: readonly ListedEvent[];
-  readonly rest: readonly string[];
-} {
-  const listed = listedEvents(events).filter((event) => !isRoutine(event));
-  const more = listed.length - maxShown;
-  return {
-    shown: listed.slice(0, maxShown),
-    rest: more > 0 ? [`${plural(more, 'more excused event')} in the report.`] : [],
-  };
+/** All that a terminal says about the other events. */
+export function excusedCount(events: readonly ListedEvent[]): readonly string[] {
+  const { length } = listedEvents(events).filter((event) => levelOf(event) === 'detail' && !isRoutine(event));
+  return length === 0 ? [] : [`${excusedTitle}: ${plural(length, 'event')}, listed in the report.`];
 }

@@ -139,15 +139,8 @@ function countError(errors: Map<string, ErrorCount>, history: History, index: nu
 }
 
 /** The share of ok operations, and the median number of operations per key. */
-export function operationTotals({ byKey, outcomes, operations }: RunFacts): {
-  okShare: string;
-  perKey: number;
-} {
-  const counts = byKey.map(({ ok, fail, info }) => ok + fail + info).sort((a, b) => a - b);
-  return {
-    okShare: shareText(outcomes.ok, operations),
-    perKey: counts[Math.floor(counts.length / 2)] ?? 0,
-  };
+export function okShareText({ outcomes, operations }: RunFacts): string {
+  return shareText(outcomes.ok, operations);
 }
 
 /** Such as `97.3 %`. `100 %` and `0 %` only for all and none. */

@@ -2,21 +2,22 @@
 // complete text of verdict-text.ts.
 
 import { styleText } from 'node:util';
+import { plural } from '../../checkers/plural.ts';
 import { shellWords } from '../../harness/core/process/shell-words.ts';
 import type { Conclusion, TestRun } from '../../harness/run/finished-run.ts';
+import { reasonOf } from '../../harness/run/verdict/verdict-sentence.ts';
 import { safeLine, shortened, singleLine } from '../text/safe-text.ts';
+import { durationText } from '../text/time-text.ts';
 import { splitTrailingCommand } from '../text/trailing-command.ts';
 import { wrappedText } from '../text/wrap-text.ts';
 import { canMinimize } from './can-minimize.ts';
 import { asSentence, violationSections } from './describe-violation.ts';
-import { excusedLine, fewEvents } from './excused-events.ts';
 import { rivalWriters } from './rival-writers.ts';
-import { isImported } from './run-facts.ts';
+import { isImported, isSimulated, okShareText, runFacts } from './run-facts.ts';
+import { answerNotes } from './run-remarks.ts';
 import { sentenceParts } from './sentence-parts.ts';
-import { uncheckedText } from './unchecked-operations.ts';
-import { unconnectedNodes } from './unconnected-nodes.ts';
-import { checkedLine, raftLine, uncheckedLines } from './verdict-parts.ts';
-import { diagramOf } from './verdict-text.ts';
+import { checkedLine, lineOf, raftLine, remarkParts } from './verdict-parts.ts';
+import { diagramOf, plainLines } from './verdict-text.ts';
 
 export interface TerminalInput {
   readonly columns: number;
@@ -39,7 +40,7 @@ const colorOf: Readonly<Record<Conclusion, 'green' | 'red' | 'yellow'>> = {
 /** A taller diagram would push the verdict out of view. */
 const maxDiagramLines = 9;
 const maxProblems = 2;
-const maxUnchecked = 8;
+const maxWarnings = 8;
 const maxAdvice = 3;
 const maxLogLines = 5;
 
@@ -55,21 +56,20 @@ export function terminalSummary(
   });
   const wrap = (text: string): string[] => wrappedText(text, columns).split('\n');
   const checked = checkedLine(run);
-  const headline = wrap(safeLine(checked === undefined ? word + claim : verdict.sentence));
+  const headline = wrap(safeLine(checked === undefined ? word + claim : word + reasonOf(verdict)));
   const style = colours ? (['bold', colorOf[verdict.conclusion]] as const) : undefined;
   return [
     ...fittingDiagram(run, columns),
     ...headline.map((line) => (style === undefined ? line : styleText([...style], line, skipStreamCheck))),
     ...rivalWriters(run).flatMap(wrap),
-    ...(checked === undefined
-      ? []
-      : [checked, uncheckedText(run) ?? [], raftLine(run) ?? []].flat().flatMap(wrap)),
+    ...(checked === undefined ? [] : [extentLine(run), raftLine(run) ?? []].flat().flatMap(wrap)),
     ...(story === '' || checked !== undefined ? [] : wrap(asSentence(safeLine(story)))),
     ...(run.result.consistency === undefined ? [] : wrap(safeLine(run.result.consistency.summary))),
     ...(checked === undefined ? wrap(safeLine(circumstances).replace(/^\((.*)\)$/, '$1')) : []),
     ...contextOf(run).flatMap(wrap),
     ...logOfProblem(run).flatMap(wrap),
-    ...omittedFromVerdict(run).flatMap(wrap),
+    ...answerNotes(run).map(lineOf).flatMap(wrap),
+    ...plainLines(remarkParts(run, { listsDetails: directory === undefined, maxWarnings })).flatMap(wrap),
     '',
     ...(directory === undefined ? [] : [`Report:  ${singleLine(directory)}/report.html`]),
     `Next:    ${nextCommand(run, directory, isLatest)}`,
@@ -97,7 +97,7 @@ function contextOf(run: TestRun): string[] {
     const sections = violationSections(counterexample, run).filter(({ name }) =>
       ['own-faults', 'first', 'first-faults', 'faults'].includes(name),
     );
-    return [...sections.map(({ title, lines }) => `${title}: ${lines.join(' ')}`), ...unconnectedNodes(run)];
+    return sections.map(({ title, lines }) => `${title}: ${lines.join(' ')}`);
   }
   const advice = (verdict.advice ?? []).filter((line) => commandIn(line) === undefined);
   return [
@@ -114,18 +114,15 @@ function logOfProblem({ problems: [problem], verdict }: TestRun): string[] {
   return [safeLine(`Log of ${problem.node ?? 'the node'}:`), ...lines];
 }
 
-function omittedFromVerdict(run: TestRun): string[] {
-  const { excused = [], sentence } = run.verdict;
-  const { shown, rest } = fewEvents(
-    excused.filter((event) => !event.exception || !sentence.includes(event.sentence)),
-  );
-  const notes = isImported(run) ? (run.notes ?? []) : [];
+/** `3 nodes · 1,551 operations, 86.1 % ok · 26 s`. */
+function extentLine(run: TestRun): string {
+  const { nodes, hasFixedPrimary } = run.plan;
+  const facts = runFacts(run.history);
   return [
-    ...notes.map((note) => safeLine(shortened(note, 600))),
-    ...shown.map(excusedLine),
-    ...rest,
-    ...uncheckedLines(run, maxUnchecked).map((line) => `Not checked: ${line}`),
-  ];
+    plural(nodes.length, 'node') + (hasFixedPrimary ? ', fixed primary' : ''),
+    `${plural(facts.operations, 'operation')}, ${okShareText(facts)} ok`,
+    durationText(facts.end) + (isSimulated(run) ? ' simulated' : ''),
+  ].join(' · ');
 }
 
 function commandIn(advice: string): string | undefined {

@@ -1,10 +1,8 @@
 import { expect, it } from 'vitest';
-import { History } from '../../checkers/history/history.ts';
-import { runOf } from '../testdata/synthetic-run.ts';
-import { terminalSummary } from './terminal-summary.ts';
-import { verdictText } from './verdict-text.ts';
+import { htmlReport } from '../html/html-report.ts';
+import { runOf, validRun } from '../testdata/synthetic-run.ts';
 
-it('counts the writes that a failed read left unchecked below the verdict', () => {
+it('counts the writes that a failed read left unchecked on the page', () => {
   const part = {
     validity: 'valid',
     summary: 'linearizable: 3 keys',
@@ -12,12 +10,10 @@ it('counts the writes that a failed read left unchecked below the verdict', () =
   } as const;
   const result = { ...part, parts: { linearizable: part } };
   const run = {
-    ...runOf(History.of([]), { result }),
+    ...runOf(validRun().history, { result }),
     verdict: { conclusion: 'valid', sentence: 'VALID: a store', partial: false },
   } as const;
-  for (const text of [
-    verdictText(run),
-    terminalSummary(run, { columns: 80, isLatest: true, colours: false }),
-  ])
-    expect(text).toMatch(/^VALID.*\nA failed read left 2 of 73 acknowledged writes unchecked\./s);
+  expect(htmlReport.render(run)[0]?.content).toMatch(
+    /id="operations".*A failed read left 2 of 73 acknowledged writes unchecked\./s,
+  );
 });

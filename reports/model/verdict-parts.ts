@@ -1,28 +1,21 @@
 // The parts of a verdict in words. The terminal, junit.xml and summary.md show them with their own markup.
 
 import type { Counterexample } from '../../checkers/counterexample.ts';
-import { ignoredIn, ignoredLine } from '../../checkers/ignored.ts';
 import { plural } from '../../checkers/plural.ts';
+import { textsAt } from '../../checkers/remark.ts';
 import type { TestRun } from '../../harness/run/finished-run.ts';
 import { workloadSummary } from '../../harness/run/verdict/conclude.ts';
+import { levelOf } from '../../harness/run/verdict/excuses.ts';
 import { raftCheck } from '../../harness/run/verdict/signatures.ts';
 import { countText, safeLine, shortened } from '../text/safe-text.ts';
 import { asSentence, reductionText, type ViolationSection, violationSections } from './describe-violation.ts';
-import {
-  excusedLine,
-  excusedTitle,
-  fewEvents,
-  listedEvents,
-  uncheckedEvents,
-  uncheckedLine,
-} from './excused-events.ts';
+import { excusedCount, excusedLine, excusedTitle, listedEvents } from './excused-events.ts';
 import { faultActions, faultTotals } from './fault-history.ts';
 import { forbiddenLogExcerpts } from './forbidden-lines.ts';
 import { rivalWriters } from './rival-writers.ts';
-import { isImported, operationTotals, type RunFacts, runFacts } from './run-facts.ts';
+import { isImported, okShareText, type RunFacts, runFacts } from './run-facts.ts';
+import { answerNotes, runGaps, runWarnings } from './run-remarks.ts';
 import { stallLogs } from './stall-logs.ts';
-import { uncheckedText } from './unchecked-operations.ts';
-import { unconnectedNodes } from './unconnected-nodes.ts';
 
 /** A paragraph, or a list with a title. All text is safe to print. */
 export type Part = string | { readonly title: string; readonly lines: readonly string[] };
@@ -45,28 +38,24 @@ export function raftLine({ verdict, result }: TestRun): string | undefined {
 /** What qualifies the verdict. */
 export function verdictParts(run: TestRun): Part[] {
   const { result } = run;
-  const { partial, advice = [] } = run.verdict;
-  const unchecked = uncheckedLines(run);
+  const { advice = [] } = run.verdict;
   return [
     ...rivalWriters(run),
-    ...[checkedLine(run) ?? [], uncheckedText(run) ?? [], raftLine(run) ?? []].flat(),
+    ...[checkedLine(run) ?? [], raftLine(run) ?? []].flat(),
     ...(result.consistency === undefined ? [] : [safeLine(result.consistency.summary)]),
-    ...(partial ? ['The history is partial: it ends before the planned end of the run.'] : []),
     ...list('To get a verdict, try', advice),
-    ...(unchecked.length === 0 ? [] : [{ title: 'Not checked', lines: unchecked }]),
   ];
 }
 
-export function uncheckedLines(run: TestRun, maxLines = 200): string[] {
-  return [...uncheckedEvents(run.verdict.excused ?? []).map(uncheckedLine), ...ignoredLines(run, maxLines)];
-}
-
-/** What the check left out, unless the verdict names all of it. */
-function ignoredLines({ verdict, result }: TestRun, maxLines: number): string[] {
-  const lines = ignoredIn(result).map(ignoredLine);
-  if (lines.every((line) => verdict.sentence.includes(line))) return [];
-  const more = lines.length > maxLines ? [`and ${lines.length - maxLines} more, which --json lists`] : [];
-  return [...lines.slice(0, maxLines).map((line) => safeLine(shortened(line, 300))), ...more];
+/** The warnings, and the details or their number. */
+export function remarkParts(run: TestRun, { listsDetails = false, maxWarnings = 200 } = {}): Part[] {
+  const { excused = [] } = run.verdict;
+  const warnings = runWarnings(run, maxWarnings);
+  const events = listedEvents(excused).filter((event) => levelOf(event) === 'detail');
+  const details = listsDetails
+    ? [...list(excusedTitle, events.map(excusedLine)), ...textsAt('detail', runGaps(run)).map(lineOf)]
+    : excusedCount(excused);
+  return [...(warnings.length === 0 ? [] : [{ title: 'Warnings', lines: warnings }]), ...details];
 }
 
 /** The sentence is omitted if the verdict already contains it. `omitted` names sections to leave out. */
@@ -87,11 +76,10 @@ export function repeatedSections({ evidence, because }: Counterexample): Violati
   return evidence === undefined && because.length > 0 ? ['mentioned', 'details'] : [];
 }
 
-/** Problems, excused events, notes and log lines that must never appear. `isBrief` leaves most excused events to the report. */
-export function incidentParts(run: TestRun, isBrief = false): Part[] {
-  const { problems, notes = [], result, verdict } = run;
-  const { excused = [], sentence } = verdict;
-  const { shown, rest } = isBrief ? fewEvents(excused) : { shown: listedEvents(excused), rest: [] };
+/** Problems, notes and log lines that must never appear. */
+export function incidentParts(run: TestRun): Part[] {
+  const { problems, result, verdict } = run;
+  const { sentence } = verdict;
   const unquoted = problems.filter(
     ({ stage, message }) =>
       !['environment up', 'system up', 'environment'].includes(stage) || !sentence.includes(message),
@@ -109,8 +97,7 @@ export function incidentParts(run: TestRun, isBrief = false): Part[] {
       ),
     ),
     ...problems.flatMap(({ node, log = [] }) => excerptOf(safeLine(node ?? ''), log)),
-    ...(shown.length === 0 ? [] : [{ title: excusedTitle, lines: [...shown.map(excusedLine), ...rest] }]),
-    ...list('Notes', [...notes, ...unconnectedNodes(run)]),
+    ...list('Notes', answerNotes(run)),
   ];
 }
 
@@ -121,7 +108,7 @@ function excerptOf(place: string, lines: readonly string[]): Part[] {
 
 const maxListed = 20;
 
-function list(title: string, clauses: readonly string[]): Part[] {
+export function list(title: string, clauses: readonly string[]): Part[] {
   if (clauses.length === 0) return [];
   const more = clauses.length - maxListed;
   return [
@@ -136,12 +123,9 @@ export function lineOf(clause: string): string {
 /** How much was recorded, and which faults were applied. */
 export function factLines(run: TestRun): string[] {
   const facts = runFacts(run.history);
-  const { okShare, perKey } = operationTotals(facts);
   const { ok, fail, info } = facts.outcomes;
-  const count = facts.byKey.length;
-  const keys = count === 0 ? '' : `; ${plural(count, 'key')}, median ${plural(perKey, 'operation')}`;
   return [
-    `Operations: ${countText(facts.operations)}: ${countText(ok)} ok (${okShare}), ${countText(fail)} failed, ${countText(info)} unknown${keys}.`,
+    `Operations: ${countText(facts.operations)}: ${countText(ok)} ok (${okShareText(facts)}), ${countText(fail)} failed, ${countText(info)} unknown.`,
     ...frequentError(facts),
     ...costLine(run),
     ...(isImported(run) ? [] : [`Faults: ${faultsText(run)}.`]),

@@ -17,7 +17,9 @@ import {
   factLines,
   incidentParts,
   lineOf,
+  list,
   type Part,
+  remarkParts,
   repeatedSections,
   verdictParts,
   violationParts,
@@ -27,8 +29,8 @@ const maxListed = 10;
 /** A text diagram has little room for operations outside the counterexample. */
 const maxCited = 3;
 
-/** Several lines without a final newline. `directory` is the run directory, if there is one. Never throws. */
-export function verdictText(run: TestRun, directory?: string): string {
+/** Several lines without a final newline. `directory` is the run directory, if there is one. Without its report, the text lists the details too. Never throws. */
+export function verdictText(run: TestRun, directory?: string, isVerbose = false): string {
   if (run.verdict.conclusion === 'harness-failure' && run.history.length === 0)
     return failedStartText(run, directory);
   const [first] = run.result.counterexamples ?? [];
@@ -40,7 +42,11 @@ export function verdictText(run: TestRun, directory?: string): string {
         : ['', ...plainLines(violationParts(first, run, ['causes', ...repeatedSections(first)]))],
     () => (first === undefined ? [] : furtherLines(run, 1)),
     () => raftLines(run),
-    () => incidentParts(run, true).flatMap((part) => ['', ...plainLines([part])]),
+    () =>
+      [
+        ...incidentParts(run),
+        ...remarkParts(run, { listsDetails: isVerbose || directory === undefined }),
+      ].flatMap((part) => ['', ...plainLines([part])]),
     () => ['', ...factLines(run)],
     () => ['', ...nextLines(run, directory)],
   ]);
@@ -51,9 +57,12 @@ function failedStartText(run: TestRun, directory: string | undefined): string {
   const { sentence, advice = [] } = run.verdict;
   return joinSafely([
     () => [safeLine(shortened(sentence, 2_000))],
+    () => plainLines(list('To get a verdict, try', advice)),
     () =>
-      advice.length === 0 ? [] : plainLines([{ title: 'To get a verdict, try', lines: advice.map(lineOf) }]),
-    () => incidentParts(run, true).flatMap((part) => ['', ...plainLines([part])]),
+      [...incidentParts(run), ...list('Warnings', run.notes ?? [])].flatMap((part) => [
+        '',
+        ...plainLines([part]),
+      ]),
     () => ['', ...nextLines(run, directory)],
   ]);
 }
@@ -70,6 +79,7 @@ export function explanationText(run: TestRun): string {
     return joinSafely([
       () => summaryLines(run),
       () => (run.watched?.raft === undefined ? ['', why] : raftLines(run)),
+      () => plainLines(remarkParts(run)),
     ]);
   }
   const otherLines = others.map((each) => `${counterexampleTitle(each)}: ${lineOf(withoutShape(each))}`);
@@ -81,6 +91,7 @@ export function explanationText(run: TestRun): string {
       others.length === 0 ? [] : ['', ...plainLines([{ title: 'Other violations', lines: otherLines }])],
     () => furtherLines(run, 1 + others.length),
     () => raftLines(run),
+    () => plainLines(remarkParts(run)),
   ]);
 }
 

@@ -12,7 +12,7 @@ import { writeDocument } from '../runner/write-document.ts';
 import { type Campaign, campaignFormat, campaignShape } from './campaign.ts';
 import { campaignDocument } from './reports/campaign-document.ts';
 import { shownTrial } from './reports/campaign-facts.ts';
-import { findingPictures, type RunDetails } from './reports/finding-pictures.ts';
+import { findingPictures, type RunDetails, wrongResultsOf } from './reports/finding-pictures.ts';
 
 /** The directory that holds campaigns below the results, and the campaign's directory in a gate's. */
 export const campaignKind = 'fuzz';
@@ -36,7 +36,7 @@ export async function writeFinishedCampaign(directory: string, campaign: Campaig
 
 export async function readRunDetails(campaign: Campaign, directory: string): Promise<RunDetails> {
   return {
-    pictures: await findingPictures(campaign, directory),
+    pictures: await findingPictures(wrongResultsOf(campaign), directory),
     causes: await readCauses(directory, runsOfFindings(campaign)),
   };
 }

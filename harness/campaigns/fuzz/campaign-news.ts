@@ -11,11 +11,14 @@ const [maxTextLength, maxSignatureLength] = [400, 60];
 
 export class CampaignNews {
   readonly #print: (text: string) => void;
+  readonly #mention: (text: string) => void;
   /** By signature, the seed that showed it first. With several jobs, another trial may be recorded before that one. */
   readonly #announced = new Map<string, number>();
 
-  constructor(print: (text: string) => void) {
+  /** `mention` gets the lines that a terminal need not keep. */
+  constructor(print: (text: string) => void, mention = print) {
     this.#print = print;
+    this.#mention = mention;
   }
 
   get findings(): number {
@@ -35,7 +38,7 @@ export class CampaignNews {
   confirm(line: TrialLine, fresh: readonly TrialViolation[]): void {
     const { seed, run, repeats } = line;
     for (const { sentence, accepted } of fresh)
-      if (accepted !== undefined) this.#say(line, `known violation: ${sentence}`);
+      if (accepted !== undefined) this.#say(line, `known violation: ${sentence}`, this.#mention);
     const isFirst = ({ signature }: TrialViolation): boolean =>
       this.#announced.get(signature) === seed || fresh.some((each) => each.signature === signature);
     const names = newViolationsOf(line)
@@ -43,17 +46,19 @@ export class CampaignNews {
       .map(({ signature }) => `"${shortened(signature, maxSignatureLength)}"`);
     const place = run === undefined ? '' : ` saved in ${run}`;
     const rerun = repeats === undefined ? '' : repeats ? ' [reproducible]' : ' [the rerun differed]';
-    if (names.length > 0 && place + rerun !== '') this.#say(line, names.join(', ') + place + rerun);
+    if (names.length > 0 && place + rerun !== '')
+      this.#say(line, names.join(', ') + place + rerun, this.#mention);
   }
 
   /** Says why a recorded trial has no verdict, if it is a harness failure or the first with its reason. */
   explain(line: TrialLine): void {
     const { note, finding, run } = line;
     const problem = note ?? (finding?.kind === 'harness' ? finding.summary : undefined);
-    if (problem !== undefined && (run !== undefined || finding !== undefined)) this.#say(line, problem);
+    if (problem !== undefined && (run !== undefined || finding !== undefined))
+      this.#say(line, problem, this.#mention);
   }
 
-  #say(line: TrialLine, text: string): void {
-    this.#print(`${trialName(line)}: ${safeLine(shortened(text, maxTextLength))}`);
+  #say(line: TrialLine, text: string, print = this.#print): void {
+    print(`${trialName(line)}: ${safeLine(shortened(text, maxTextLength))}`);
   }
 }

@@ -6,7 +6,8 @@ import { RunningTasks } from '../../terminal/running-tasks.ts';
 import type { StatusLine } from '../../terminal/status-line.ts';
 import { isLive } from '../../terminal/terminal.ts';
 
-const logEverySeconds = 10;
+/** A log gets a line after this long without a finished trial, and otherwise one each minute. */
+const waitSeconds = 10;
 
 interface Totals {
   readonly elapsedMs: number;
@@ -19,10 +20,15 @@ export class CampaignProgress implements Disposable {
   readonly #timer: NodeJS.Timeout;
 
   constructor(status: StatusLine, soFar: () => Totals) {
-    let seconds = 0;
+    let [seconds, quietSeconds, trials] = [0, 0, 0];
     this.#timer = setInterval(() => {
+      const totals = soFar();
       seconds++;
-      if (isLive(process.stderr) || seconds % logEverySeconds === 0) status.show(this.#text(soFar()));
+      quietSeconds = totals.trials === trials ? quietSeconds + 1 : 0;
+      trials = totals.trials;
+      if (!isLive(process.stderr) && quietSeconds < waitSeconds && seconds < 60) return;
+      [seconds, quietSeconds] = [0, 0];
+      status.show(this.#text(totals));
     }, 1_000).unref();
   }
 

@@ -31,6 +31,8 @@ const optional = v.exactOptional;
 /** A trial that stands for others like it. */
 const exampleShape = v.object({
   seed: v.number(),
+  /** The parts of the opening that it ran. Absent up to version 0.8.0. */
+  opening: optional(v.pipe(v.array(v.string()), v.readonly())),
   sentence: v.string(),
   /** Relative to the campaign's directory, which it cannot leave. Absent if the run was not saved. */
   run: optional(v.pipe(v.string(), v.regex(/^runs\/\w[\w-]*$/))),

@@ -46,8 +46,8 @@ it.each([
 it('a group counts as one finding, with one command in sight and an entry for each kind', () => {
   const campaign = campaignWith(['stale-read power', 'lost-write power']);
   expect(campaign.verdict.sentence).toBe('INVALID: 1 finding in 2 trials');
-  const [visible = '', folded = ''] =
+  const [visible = '', ...folded] =
     campaignPage(campaign, 'out').split('<article')[1]?.split('<details') ?? [];
   expect(visible.replaceAll(/<[^>]*>/g, '').match(/faultline \w+/g)).toEqual(['faultline why']);
-  expect(folded).toMatch(/signature[^}]*stale-read.*signature[^}]*lost-write/s);
+  expect(folded.join()).toMatch(/signature[^}]*stale-read.*signature[^}]*lost-write/s);
 });

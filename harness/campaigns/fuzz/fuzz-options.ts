@@ -84,7 +84,7 @@ export const fuzzOptions = {
     flag: 'workload',
     type: type.keyword('NAME'),
     defaultText: 'all that the system supports',
-    help: 'the workload',
+    help: 'the workload, or several, such as register,set',
     effect: 'search',
   }),
   nemesis: needingSystem({
@@ -100,7 +100,18 @@ export const fuzzOptions = {
     help: 'faults to leave out of the default ones, such as kill,power',
     effect: 'search',
   }),
-  nodes: needingSystem({ ...settings.nodes, defaultText: '3, or 5 in some trials', effect: 'search' }),
+  nodes: needingSystem({
+    ...settings.nodes,
+    defaultText: "those of the configuration's tests, or as --sizes says",
+    effect: 'search',
+  }),
+  sizes: needingSystem({
+    flag: 'sizes',
+    type: type.integers(1, 15),
+    defaultText: '3,5',
+    help: 'numbers of nodes, of which most trials have the smallest',
+    effect: 'search',
+  }),
   settings: needingSystem({
     ...settings.settings,
     defaultText: 'all are randomized',
@@ -217,7 +228,9 @@ export function fuzzArgv(options: FuzzOptions): readonly string[] {
 /** Throws UsageError for a value that is out of range. */
 export function validateFuzzOptions(options: FuzzOptions): void {
   for (const { option, value } of givenOptions(options)) option.type.validate?.(value, option.flag);
-  const { shortestWaitMs, nemesisIntervalMs = 0 } = options;
+  const { shortestWaitMs, nemesisIntervalMs = 0, nodes, sizes } = options;
+  if (nodes !== undefined && sizes !== undefined)
+    throw new UsageError('fuzz: nodes and sizes both set the number of nodes; remove one of them');
   if (shortestWaitMs !== undefined && shortestWaitMs >= nemesisIntervalMs)
     throw new UsageError('fuzz: shortestWaitMs needs a longer nemesisIntervalMs');
 }

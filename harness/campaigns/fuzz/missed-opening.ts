@@ -52,9 +52,17 @@ export function openingOmissions(missed: MissedOpening | undefined): readonly Om
   const time = formatDurationMs(missed.neededMs);
   return [
     {
+      level: 'warning',
       kind: 'other',
       name: `the opening's ${list(missed.parts.map((part) => `"${part}"`))}`,
       why: `the campaign's time was up; --for ${time} would cover the opening, or --fuzz ${time} in a gate`,
     },
   ];
 }
+
+export const noRandomTrials: Omission = {
+  level: 'warning',
+  kind: 'other',
+  name: 'random trials',
+  why: 'the scripted trials used all of the time; raise --for, or --fuzz in a gate',
+};

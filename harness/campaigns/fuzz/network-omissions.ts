@@ -9,10 +9,17 @@ export function networkOmissions(extent: Extent | undefined): readonly Omission[
   if (!hasRuns(extent)) return [];
   const name = 'partitions and other network faults';
   if (extent.nodes.every((size) => size === 1))
-    return [{ kind: 'other', name: `replication, ${name}`, why: 'every run had only 1 node' }];
+    return [
+      { level: 'warning', kind: 'other', name: `replication, ${name}`, why: 'every run had only 1 node' },
+    ];
   const planned = Object.entries(extent.faults).filter(([fault]) => hitsOnlyLinks(faultTraits(fault)));
   if (planned.some(([, count]) => count > 0)) return [];
   return [
-    { kind: 'other', name, why: planned.length === 0 ? 'no run with a verdict had one' : 'none took effect' },
+    {
+      level: 'warning',
+      kind: 'other',
+      name,
+      why: planned.length === 0 ? 'no run with a verdict had one' : 'none took effect',
+    },
   ];
 }

@@ -18,6 +18,7 @@ export function raftOmissions(items: Checklist): readonly Omission[] {
     .filter((name) => !has('situation', name))
     .map(
       (name): Omission => ({
+        level: 'detail',
         kind: 'other',
         name: `a run in which ${situations[name]}`,
         why: 'no Raft message showed it',
@@ -28,7 +29,7 @@ export function raftOmissions(items: Checklist): readonly Omission[] {
   );
   // The runs of 0.7.0 did not count their cases.
   if (idle.length === 0 || idle.length === raftRuleNames.length) return unreached;
-  return [{ kind: 'other', name: rulesText(idle), why: noCaseText }, ...unreached];
+  return [{ level: 'detail', kind: 'other', name: rulesText(idle), why: noCaseText }, ...unreached];
 }
 
 /** Drops what one run did not check, since another may have. `raftOmissions` lists the rules that were idle in all. */

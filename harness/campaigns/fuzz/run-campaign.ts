@@ -1,5 +1,6 @@
 // Runs a fuzz campaign into its directory, for `faultline fuzz` and for a gate.
 
+import { textsAt } from '../../../checkers/remark.ts';
 import { safeLine } from '../../../reports/text/safe-text.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
 import { UsageError } from '../../core/errors.ts';
@@ -8,7 +9,7 @@ import { formatDurationMs } from '../../plan/flags/duration.ts';
 import { neverValidWarning } from '../../plan/never-valid.ts';
 import type { StatusLine } from '../../terminal/status-line.ts';
 import { acceptanceOf, type ExpectedViolation, isAbout, today } from '../runner/expected-violations.ts';
-import { type Omission, omissionNotes } from '../runner/omission.ts';
+import { type Omission, omissionRemarks } from '../runner/omission.ts';
 import { type Campaign, trialCounts } from './campaign.ts';
 import { CampaignClock, type Standing } from './campaign-clock.ts';
 import { writeFinishedCampaign } from './campaign-directory.ts';
@@ -20,10 +21,10 @@ import { fuzz } from './fuzz-loop.ts';
 import { type FuzzOptions, flagNeedingSystem } from './fuzz-options.ts';
 import { type FuzzPlan, fuzzPlan } from './fuzz-plan.ts';
 import type { FuzzTarget, ObserveTrial } from './fuzz-target.ts';
-import { missedOpening } from './missed-opening.ts';
+import { missedOpening, noRandomTrials } from './missed-opening.ts';
 import { whyCampaignNeverValid } from './never-valid.ts';
 import { namedFaults } from './reports/campaign-facts.ts';
-import { type CampaignPlan, type TrialLine } from './trial-line.ts';
+import type { CampaignPlan, TrialLine } from './trial-line.ts';
 import { trialName } from './trial-name.ts';
 
 /** A campaign whose options are valid, and that has not started. */
@@ -87,8 +88,9 @@ export async function runCampaign(
   // A gate has named its directory, and its result says what was exercised, so a terminal need not keep these lines.
   const say = (text: string): void => (isInGate ? status.show(text) : status.print(text));
   for (const line of introduction(prepared, directory)) say(line);
-  for (const note of [...target.notes, ...omissionNotes(target.omissions)]) status.print(note);
-  const news = new CampaignNews(status.print);
+  const gaps = textsAt('warning', omissionRemarks(target.omissions ?? [], 'unknown'));
+  for (const note of [...target.notes, ...gaps]) say(note);
+  const news = new CampaignNews(status.print, say);
   using progress = new CampaignProgress(status, () => ({ ...recorder.result(), findings: news.findings }));
   const observe: ObserveTrial = (trial) => ({
     ...progress.running.add(trialName(trial)),
@@ -126,6 +128,7 @@ export async function runCampaign(
       standingOf(recorder.result('finished'), required, performance.now() - begunMs);
     using overtime = watchTime(clock, standing, status.print);
     const limited = { ...plan, timeLimitMs: clock.limitMs - measuringMs };
+    let hasRandomTrial = false;
     const ended = await fuzz({ ...source, unopened: [...(source.unopened ?? []), ...required] }, limited, {
       signal,
       observe,
@@ -133,6 +136,7 @@ export async function runCampaign(
       deadline: overtime.deadline,
       onTimeUp({ seed, finished, waiting }) {
         if (seed !== undefined) recorder.omissions.push(...lostToTime(plan, seed, maxMs));
+        if (!hasRandomTrial && finished.length > 0) recorder.omissions.push(noRandomTrials);
         recorder.missedOpening = missedOpening(finished, waiting, performance.now() - begunMs);
       },
       withAcceptance: (line) => withAcceptance(line, prepared),
@@ -140,6 +144,7 @@ export async function runCampaign(
       async record(trial, ran, isFromCorpus) {
         using _ = progress.running.add(trialName(ran), () => 'writing its reports');
         const { line, fresh } = await recorder.record(trial, ran, isFromCorpus);
+        hasRandomTrial ||= !isFromCorpus && line.opening === undefined;
         onTrial?.(line);
         news.confirm(line, fresh);
         // The verdict is about to say it.
@@ -194,9 +199,17 @@ function watchTime(clock: CampaignClock, standing: () => Standing, say: (text: s
 function lostToTime({ lastSeed, timeLimitMs }: FuzzPlan, seed: number, maxMs: number): readonly Omission[] {
   const isOverBudget = maxMs < timeLimitMs;
   const why = isOverBudget ? '--budget ended the campaign' : "the campaign's time was up";
-  if (lastSeed !== Infinity) return [{ kind: 'other', name: `fuzzing the seeds ${seed}..${lastSeed}`, why }];
+  if (lastSeed !== Infinity)
+    return [{ level: 'warning', kind: 'other', name: `fuzzing the seeds ${seed}..${lastSeed}`, why }];
   return isOverBudget
-    ? [{ kind: 'other', name: `fuzzing for the whole ${formatDurationMs(timeLimitMs)}`, why }]
+    ? [
+        {
+          level: 'warning',
+          kind: 'other',
+          name: `fuzzing for the whole ${formatDurationMs(timeLimitMs)}`,
+          why,
+        },
+      ]
     : [];
 }
 

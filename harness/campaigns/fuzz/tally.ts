@@ -269,8 +269,13 @@ function isShorter({ operations = Infinity }: TrialLine, than: ExampleTrial): bo
 }
 
 function exampleOf(
-  { seed, run, operations, workload, rarePlaces, log, faults = [] }: TrialLine,
+  { seed, opening, run, operations, workload, rarePlaces, log, faults = [] }: TrialLine,
   sentence: string,
 ): ExampleTrial {
-  return { seed, sentence, ...defined({ run, operations, workload, rarePlaces, log }), faults: [...faults] };
+  return {
+    seed,
+    sentence,
+    ...defined({ opening, run, operations, workload, rarePlaces, log }),
+    faults: [...faults],
+  };
 }

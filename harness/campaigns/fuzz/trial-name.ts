@@ -1,4 +1,4 @@
-// What progress lines call a trial. Pure.
+// What progress lines and reports call a trial. Pure.
 
 import type { TrialIdentity } from './fuzz-target.ts';
 

@@ -13,7 +13,6 @@ import { hasSignature } from '../runner/attempt.ts';
 import { acceptanceNote, type ExpectedViolation, isAbout } from '../runner/expected-violations.ts';
 import { type Omission, omissionsText } from '../runner/omission.ts';
 import { blockedClause, withBlockedReason } from './blocked-text.ts';
-import { findingLines } from './findings/finding-lines.ts';
 import type { Gate, TestCase } from './gate.ts';
 import { omissionsOf, testWarnings } from './gate-omissions.ts';
 import { hasVerdict, type TestOutcome, type TestState, testOutcome } from './test-outcome.ts';
@@ -39,8 +38,8 @@ export interface GateVerdict {
   /** Policy requirements that the gate did not cover. */
   readonly missing: readonly string[];
   readonly omissions: readonly Omission[];
-  /** One line for each saved finding. */
-  readonly findings: readonly string[];
+  /** The ISO date on which it was concluded. */
+  readonly today: string;
   /** Observations that do not change the verdict, such as an unexpected pass. */
   readonly notes: readonly string[];
 }
@@ -101,7 +100,7 @@ export function concludeGate(gate: Gate, today: string): GateVerdict {
     ...(campaign && { campaign }),
     missing,
     omissions,
-    findings: findingLines(tests, today),
+    today,
     notes: [...(gate.notes ?? []), ...testWarnings(gate.cells), ...unexpectedPasses(tests, gate, today)],
   };
 }
@@ -231,7 +230,7 @@ export function testsNotValid(tests: readonly TestOutcome[]): readonly TestOutco
 }
 
 /** `1 invalid, 11 valid`. */
-export function countsText(tests: readonly TestOutcome[]): string {
+function countsText(tests: readonly TestOutcome[]): string {
   return Object.entries(stateNames)
     .map(([state, name]) => [tests.filter((each) => each.state === state).length, name] as const)
     .filter(([count]) => count > 0)

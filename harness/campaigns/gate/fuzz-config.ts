@@ -4,8 +4,10 @@ import { dirname, relative, resolve } from 'node:path';
 import { defined } from '../../core/defined.ts';
 import { UsageError } from '../../core/errors.ts';
 import { shapeOf, testConfigShape } from '../../plan/config/config-shape.ts';
+import { runningEnvironments } from '../../plan/settings/scopes.ts';
 import { defaultCorpus, type FuzzOptions, fuzzOptions } from '../fuzz/fuzz-options.ts';
-import type { GateConfig } from './gate-config.ts';
+import { nodeCount } from '../fuzz/store/search-space.ts';
+import type { GateConfig, GateTest } from './gate-config.ts';
 import { systemFromHere } from './system-from-here.ts';
 
 const { shard: _shard, ...configurable } = fuzzOptions;
@@ -26,24 +28,30 @@ function durationText(given: string | number | undefined): string | undefined {
  * The options with paths relative to the working directory. `system` overrides the configured one. Throws UsageError if the
  * system to fuzz is ambiguous.
  */
-export function fuzzOptionsOf(config: GateConfig, path: string, system?: string): FuzzOptions {
+export function fuzzOptionsOf(
+  config: GateConfig,
+  path: string,
+  system?: string,
+  flags: FuzzOptions = {},
+): FuzzOptions {
   const fromHere = (name: string): string => systemFromHere(name, dirname(path));
   const configured = config.fuzz?.system ?? (system === undefined ? systemOfTests(config, path) : undefined);
   const chosen = system ?? (configured && fromHere(configured));
-  const test = Object.values(config.tests).find((each) =>
+  const tests = Object.values(config.tests).filter((each) =>
     [each.system ?? []].flat().some((name) => resolve(fromHere(name)) === resolve(chosen ?? '')),
   );
-  // The tests state what the store guarantees, and whether it is replicated.
+  const [test] = tests;
+  // The tests state what the store guarantees.
   const inherited = defined({
     consistency: test?.consistency,
     allow: test?.allow,
     faultline: test?.faultline,
     without: test?.without,
     image: test?.image,
-    nodes: test?.nodes === 1 ? 1 : undefined,
   });
   return {
     ...inherited,
+    ...nodesOfTests(tests, { ...config.fuzz, ...flags }),
     ...defined({
       ...config.fuzz,
       system: chosen,
@@ -52,6 +60,33 @@ export function fuzzOptionsOf(config: GateConfig, path: string, system?: string)
     }),
     corpus: relative('.', resolve(dirname(path), config.fuzz?.corpus ?? defaultCorpus)) || '.',
   };
+}
+
+/** The clusters that these tests ask for. None if the campaign has its own, or aims a fault at a node that they lack. */
+export function nodesOfTests(
+  tests: readonly GateTest[],
+  own: Pick<FuzzOptions, 'nodes' | 'sizes' | 'nemesis'>,
+): Pick<FuzzOptions, 'nodes' | 'sizes'> {
+  // The nodes of a running cluster are hosts, which a campaign does not use.
+  const clusters = tests
+    .filter(({ environment }) =>
+      [environment].flat().some((name = '') => !runningEnvironments.includes(name)),
+    )
+    .flatMap(({ nodes }) => (nodes === undefined ? [] : [nodes]));
+  const [first] = clusters;
+  if (first === undefined || (own.nodes ?? own.sizes) !== undefined) return {};
+  const sizes = [...new Set(clusters.map(nodeCount))];
+  const isNamed = sizes.length === 1 && typeof first !== 'number';
+  const hasNode = (name: string): boolean =>
+    isNamed ? first.includes(name) : Number(name.slice(1)) <= Math.max(...sizes);
+  if (
+    own.nemesis
+      ?.join()
+      .match(/\bn\d+\b/g)
+      ?.every(hasNode) === false
+  )
+    return {};
+  return sizes.length === 1 ? { nodes: first } : { sizes };
 }
 
 /** Undefined for the built-in register. Fuzzing that in place of the tests' store would prove nothing. */

@@ -10,13 +10,17 @@ import { locatedJson } from '../../run/run-directory/result-location.ts';
 import { replaceJson } from '../../run/run-directory/series-directory.ts';
 import { campaignShape } from '../fuzz/campaign.ts';
 import { campaignKind, runsOfFindings } from '../fuzz/campaign-directory.ts';
-import { findingPictures, type RunDetails } from '../fuzz/reports/finding-pictures.ts';
-import { attemptShape } from '../runner/attempt.ts';
+import { findingPictures, type RunDetails, wrongResultsOf } from '../fuzz/reports/finding-pictures.ts';
+import { attemptShape, isWrongResult, signatureOf } from '../runner/attempt.ts';
 import { readCauses } from '../runner/found-causes.ts';
 import { omissionShape } from '../runner/omission.ts';
 import { type Gate, gateFormat } from './gate.ts';
+import { newViolationOf, testOutcome } from './test-outcome.ts';
 
 export const gateFile = 'gate.json';
+
+/** Many failed tests usually have one bug. */
+const maxDrawnTests = 3;
 
 const texts = v.array(v.string());
 
@@ -57,13 +61,22 @@ export function campaignDirectoryOf(gateDirectory: string): string {
   return join(gateDirectory, campaignKind);
 }
 
-export async function readGateDetails({ results, campaign }: Gate, directory: string): Promise<RunDetails> {
+export async function readGateDetails(gate: Gate, directory: string): Promise<RunDetails> {
+  const { results, campaign = { findings: [] } } = gate;
   const tests = Object.values(results).flatMap(({ attempts }) =>
     attempts.flatMap(({ folder }) => folder ?? []),
   );
-  const trials = runsOfFindings(campaign ?? { findings: [] }).map((run) => `${campaignKind}/${run}`);
+  const trials = runsOfFindings(campaign).map((run) => `${campaignKind}/${run}`);
+  const ofTests = gate.cells.flatMap((testCase) => {
+    const test = testOutcome(testCase, gate, gate.startedAt.slice(0, 10));
+    const [folder, violation] = [test.attempt?.folder, newViolationOf(test)];
+    // gate.json is untrusted, so a path must not leave its directory.
+    if (folder === undefined || folder.split('/').includes('..') || violation === undefined) return [];
+    return isWrongResult(violation) ? [[folder, signatureOf(violation)] as const] : [];
+  });
+  const drawn = [...ofTests.slice(0, maxDrawnTests), ...wrongResultsOf(campaign, `${campaignKind}/`)];
   return {
-    pictures: await findingPictures(campaign, campaignDirectoryOf(directory)),
+    pictures: await findingPictures(drawn, directory),
     causes: await readCauses(directory, [...tests, ...trials]),
   };
 }

@@ -89,7 +89,7 @@ it.each([gateText, gateSummary, gateJunit, gatePage])(
   (format) => {
     const omissions = [{ kind: 'other', name: 'your own system', why: 'no adapter is configured' }] as const;
     const verdict = concludeGate(gateOf([[testCase('a'), valid]], { omissions }), '2026-01-02');
-    expect(format(verdict)).toMatch(/Your own system.*not checked.*no adapter is configured/is);
+    expect(format(verdict)).toContain('Not checked: your own system (no adapter is configured)');
   },
 );
 
@@ -102,7 +102,7 @@ it('what the gate left out is a skipped case in JUnit', () => {
   );
 });
 
-it("the terminal counts the simulator's timed faults, and leaves unmeasured functions to the files", () => {
+it("the page counts the simulator's timed faults, and only it has the unmeasured functions", () => {
   const faults = { 'late-kind': 1, 'cut-at-handover': 0, 'cut-leader': 0 };
   const campaign = campaignOf([invalidTrial(1, 'stale-read', { faults: ['late-kind'] })], {
     plan: { ...plan, system: 'register' },
@@ -114,8 +114,8 @@ it("the terminal counts the simulator's timed faults, and leaves unmeasured func
   });
   const verdict = concludeGate(gateOf([], { fuzz: {}, campaign }), '2026-01-02');
   expect(gateText(verdict)).not.toMatch(/late-kind|cut-at-handover|functions:/);
-  expect(gateText(verdict)).toContain('2 faults timed at Raft events: not checked');
-  expect(gateSummary(verdict)).toMatch(/not measured.*libz/s);
+  expect(gatePage(verdict)).toContain('Not checked: 2 faults timed at Raft events');
+  expect(gatePage(verdict)).toMatch(/not measured.*libz/s);
 });
 
 it('lists a setting unless a test that was given it has read it', () => {
@@ -124,4 +124,18 @@ it('lists a setting unless a test that was given it has read it', () => {
   const unread = [testCase('a', { words }), { ...valid, excused }] as const;
   expect(notChecked(gateOf([unread, [testCase('b'), valid]]))).toEqual([expect.stringContaining("'size'")]);
   expect(notChecked(gateOf([unread, [testCase('b', { words }), valid]]))).toEqual([]);
+});
+
+it.each([
+  ['warning', 'valid', true],
+  ['warning', 'unknown', true],
+  ['warning', 'violation', false],
+  ['detail', 'valid', false],
+] as const)('a gap that is a %s stands beside the verdict %s: %s', (level, conclusion, isShown) => {
+  const omissions = [{ level, kind: 'other', name: 'zebras', why: 'none came' }] as const;
+  const verdict = concludeGate(gateOf([[testCase('a'), attempt(conclusion)]], { omissions }), '2026-01-02');
+  const [banner = '', sections = ''] = gatePage(verdict).split('</header>');
+  for (const text of [gateText(verdict), gateSummary(verdict), banner])
+    expect(text.includes('zebras')).toBe(isShown);
+  expect(sections.includes('zebras')).toBe(!isShown);
 });

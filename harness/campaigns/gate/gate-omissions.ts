@@ -1,12 +1,10 @@
 // Everything that a gate was asked to test and did not, for its closing list.
 
 import { plural } from '../../../checkers/plural.ts';
-import { type ListedEvent, uncheckedEvents } from '../../../reports/model/excused-events.ts';
 import { ignoredFlagIn } from '../../plan/settings/ignored-settings.ts';
 import { decidedTrials } from '../fuzz/campaign.ts';
+import { gapsInRuns } from '../fuzz/gaps-in-runs.ts';
 import { openingOmissions } from '../fuzz/missed-opening.ts';
-import { networkOmissions } from '../fuzz/network-omissions.ts';
-import { raftOmissions } from '../fuzz/raft-omissions.ts';
 import { exercisedNames, isTimedFault, namedFaults } from '../fuzz/reports/campaign-facts.ts';
 import { distinctOmissions, type Omission } from '../runner/omission.ts';
 import type { Gate, TestCase } from './gate.ts';
@@ -36,16 +34,8 @@ export function omissionsOf(
 
 function gapsOfSystem({ label, tests, campaign, excused, extent }: TestedSystem): readonly Omission[] {
   const items = [...tests.flatMap(({ checklist }) => checklist), ...(campaign?.verdict.checklist ?? [])];
-  const gaps = [...networkOmissions(extent), ...gapsInRuns(excused), ...raftOmissions(items)];
+  const gaps = gapsInRuns(extent, excused, items);
   return gaps.map((gap) => ({ ...gap, name: gap.name + label }));
-}
-
-function gapsInRuns(events: readonly ListedEvent[]): readonly Omission[] {
-  return uncheckedEvents(events).map(({ signature, reason }) => ({
-    kind: 'other',
-    name: signature,
-    why: reason,
-  }));
 }
 
 /** The warnings of the tests, which only their workers print. Those about flags are omissions. */
@@ -61,7 +51,7 @@ function skippedTests({ ended }: Gate, left: readonly TestCase[]): readonly Omis
     ...(left.length > maxNamedTests ? ['…'] : []),
   ];
   const why = `skipped by ${ended === 'budget' ? '--budget' : '--until-failure'}: ${names.join(', ')}`;
-  return [{ kind: 'other', name: plural(left.length, 'more test'), why }];
+  return [{ level: 'warning', kind: 'other', name: plural(left.length, 'more test'), why }];
 }
 
 /** A flag that several tests get has done its job if one of them uses it. */
@@ -72,6 +62,7 @@ export function ignoredFlags(tests: readonly TestCase[]): readonly Omission[] {
       .filter(({ flag }) => !usesFlag(tests, flag))
       .map(
         ({ flag, reason }): Omission => ({
+          level: 'warning',
           kind: 'other',
           name: `testing ${testCase.test === undefined ? '' : `${testCase.test} `}with ${flag}`,
           why: `the flag has no effect: ${reason}`,
@@ -104,11 +95,16 @@ function unexercised({ campaign, tests }: TestedSystem): readonly Omission[] {
   const omitted = (['fault', 'workload', 'setting'] as const).flatMap((kind) =>
     exercisedNames(campaign, `${kind}s`, false)
       .filter((name) => !tested[kind].includes(name) && !isListed(kind, name))
-      .map((name) => ({
-        kind,
-        name,
-        why: ineffectiveFaults.includes(name) ? 'tried, but never took effect' : 'not covered by this search',
-      })),
+      .map(
+        (name): Omission => ({
+          level: 'detail',
+          kind,
+          name,
+          why: ineffectiveFaults.includes(name)
+            ? 'tried, but never took effect'
+            : 'not covered by this search',
+        }),
+      ),
   );
   const timed = omitted.filter(({ kind, name }) => kind === 'fault' && isTimedFault(name, plan));
   const counts = namedFaults(
@@ -117,6 +113,8 @@ function unexercised({ campaign, tests }: TestedSystem): readonly Omission[] {
   );
   return [
     ...omitted.filter((each) => !timed.includes(each)),
-    ...counts.map((count): Omission => ({ kind: 'other', name: count, why: 'no trial had them' })),
+    ...counts.map(
+      (count): Omission => ({ level: 'detail', kind: 'other', name: count, why: 'no trial had them' }),
+    ),
   ];
 }

@@ -1,26 +1,35 @@
-// Prints a gate's progress to stderr: one line per test. A terminal has a live status line, and keeps only those that are not valid.
+// Shows a gate while it runs: a row for each test that has ended, and on stderr what it is waiting for.
 
 import { join } from 'node:path';
 import { plural } from '../../../checkers/plural.ts';
+import { rowText } from '../../../reports/document/plain-text.ts';
 import { formatDurationMs } from '../../plan/flags/duration.ts';
 import { readActivity } from '../../terminal/activity-file.ts';
 import { heartbeat } from '../../terminal/heartbeat.ts';
 import { RunningTasks } from '../../terminal/running-tasks.ts';
 import { StatusLine } from '../../terminal/status-line.ts';
-import { stateNames } from './conclude-gate.ts';
-import type { TestCase } from './gate.ts';
-import { testName } from './reports/test-groups.ts';
-import { type TestOutcome } from './test-outcome.ts';
+import { today } from '../runner/expected-violations.ts';
+import { shardOf } from './conclude-gate.ts';
+import type { Gate, TestCase } from './gate.ts';
+import { testName } from './reports/test-names.ts';
+import { rowIdOf, testRows } from './reports/test-rows.ts';
+import { pendingTests } from './run-gate.ts';
+import { type TestOutcome, testOutcome } from './test-outcome.ts';
 
-export function gateProgress(tests: number, hasCampaign: boolean, directory: string) {
+/** `printRow` gets the rows, unless they belong on stderr too. */
+export function gateProgress(gate: Gate, directory: string, printRow?: (text: string) => void) {
   const begun = performance.now();
   const line = new StatusLine();
   const running = new RunningTasks();
-  let finished = 0;
+  const place = { directory, today: today() };
+  const tests = new Map(shardOf(gate).map((each) => [each.name, testOutcome(each, gate, place.today)]));
+  const pending = new Set(pendingTests(gate).map(({ name }) => name));
+  const planned = testRows([...tests.values()], place);
+  const printed = new Set<string>();
   const textAt = (elapsed: string): string =>
-    running.after(`${plural(finished, 'test')} finished, ${elapsed}`);
-  if (tests > 0)
-    line.print(`${plural(tests, 'test')}${hasCampaign ? ', then fuzzing' : ''}; results in ${directory}`);
+    running.after(`${tests.size - pending.size} of ${plural(tests.size, 'test')} finished, ${elapsed}`);
+  if (tests.size > 0)
+    line.print(`${plural(tests.size, 'test')}${gate.fuzz ? ', then fuzzing' : ''}; results in ${directory}`);
   const timer = setInterval(() => {
     const seconds = Math.floor((performance.now() - begun) / 1000);
     line.wait(textAt(formatDurationMs(seconds * 1000)));
@@ -31,14 +40,23 @@ export function gateProgress(tests: number, hasCampaign: boolean, directory: str
     testStarted: (testCase: TestCase): Disposable =>
       running.add(testName(testCase), () => readActivity(join(directory, testCase.name, 'latest'))),
     testNoted: (testCase: TestCase, text: string) => line.print(`${testName(testCase)}: ${text}`),
-    testEnded({ testCase, state, attempt }: TestOutcome, done: number, all: number) {
-      finished++;
+    testEnded(this: void, test: TestOutcome) {
+      tests.set(test.testCase.name, test);
+      pending.delete(test.testCase.name);
+      const group = [...tests.values()].filter(
+        ({ testCase }) => rowIdOf(testCase) === rowIdOf(test.testCase),
+      );
+      const [row] = testRows(group, place);
+      // One failure decides a saved finding.
+      const isOpen = test.state !== 'violation' && group.some(({ testCase }) => pending.has(testCase.name));
+      if (row === undefined || isOpen || printed.has(row.id)) return;
+      printed.add(row.id);
       beat.postpone();
-      const seconds = ((attempt?.ms ?? 0) / 1000).toFixed(1);
-      const text = `${String(done).padStart(String(all).length)}/${all}  ${stateNames[state]}: ${testName(testCase)} (${seconds} s)`;
-      if (state === 'valid') line.show(text);
-      else line.print(text);
+      line.clear();
+      for (const text of rowText(row, planned).split('\n')) (printRow ?? line.print)(text);
     },
+    /** The ids of the rows so far. */
+    printed,
     end() {
       clearInterval(timer);
       beat[Symbol.dispose]();

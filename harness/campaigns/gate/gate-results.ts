@@ -20,7 +20,9 @@ import { campaignKind, isCampaignDirectory, readCampaign } from '../fuzz/campaig
 import { exercisedNames } from '../fuzz/reports/campaign-facts.ts';
 import { today } from '../runner/expected-violations.ts';
 import { concludeGate, testsNotValid } from './conclude-gate.ts';
+import type { Gate } from './gate.ts';
 import { campaignDirectoryOf, gateFile, readGate } from './gate-directory.ts';
+import { gateHeadline, gateSentence } from './reports/gate-headline.ts';
 
 export function isGateDirectory(path: string): boolean {
   return existsSync(join(path, gateFile));
@@ -137,7 +139,8 @@ async function campaignListing(root: string, path: string): Promise<RunListing> 
 async function gateListing(root: string, path: string): Promise<RunListing> {
   const id = relative(root, path);
   try {
-    const { startedAt, cells, results, verdict, campaign } = await readGate(path);
+    const gate = await readGate(path);
+    const { startedAt, cells, results, verdict, campaign } = gate;
     const fuzzed =
       campaign?.plan.space['workloads']?.map((workload) => ({ ...campaign.plan, workload })) ?? [];
     const faults = [
@@ -155,6 +158,7 @@ async function gateListing(root: string, path: string): Promise<RunListing> {
       conclusion: verdict?.conclusion ?? 'unfinished',
       sentence: verdict?.sentence ?? '',
       reason: verdict?.reason,
+      ...undecidedHeadline(gate),
       workload: all('workload'),
       system: all('system'),
       environment: all('environment'),
@@ -163,4 +167,13 @@ async function gateListing(root: string, path: string): Promise<RunListing> {
   } catch (error) {
     return { kind: 'gate', ...unreadable(path, id, (error as Error).message) };
   }
+}
+
+/** The counts of an unknown gate, such as "2 tests: 2 valid", would read as a pass. */
+function undecidedHeadline(gate: Gate): Partial<RunListing> {
+  if (gate.verdict?.conclusion !== 'unknown') return {};
+  const verdict = concludeGate(gate, gate.startedAt.slice(0, 10));
+  return verdict.conclusion === 'unknown'
+    ? { sentence: gateSentence(verdict), reason: gateHeadline(verdict) }
+    : {};
 }

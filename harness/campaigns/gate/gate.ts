@@ -8,9 +8,9 @@ import type { Conclusion, VerdictSentence } from '../../run/finished-run.ts';
 import type { Upgrade } from '../../run/nemesis/process/version-pair.ts';
 import type { Campaign } from '../fuzz/campaign.ts';
 import type { FuzzFlags } from '../fuzz/fuzz-options.ts';
-import { type Attempt } from '../runner/attempt.ts';
+import type { Attempt } from '../runner/attempt.ts';
 import type { ExpectedViolation } from '../runner/expected-violations.ts';
-import type { Omission } from '../runner/omission.ts';
+import type { StoredOmission } from '../runner/omission.ts';
 import type { Shard } from '../runner/shard.ts';
 import type { Reproduction } from './findings/tries.ts';
 
@@ -38,7 +38,7 @@ export interface Gate {
   /** How the plan was adapted to this machine. */
   readonly notes?: readonly string[];
   /** What planning left out. */
-  readonly omissions?: readonly Omission[];
+  readonly omissions?: readonly StoredOmission[];
   /** Why the gate did not start: it asks for the simulator, and there is none. */
   readonly blockedBy?: string;
   /** Why some tests have no result. Absent while the gate is running, or if every test has one. */

@@ -4,9 +4,9 @@ import { defined } from '../../core/defined.ts';
 import { noteViolation } from '../../core/process/exit-guard.ts';
 import { gitCommit } from '../../run/run-directory/provenance.ts';
 import type { Campaign } from '../fuzz/campaign.ts';
-import { type RunDetails } from '../fuzz/reports/finding-pictures.ts';
+import type { RunDetails } from '../fuzz/reports/finding-pictures.ts';
 import { resumedWithinThresholds } from '../released/gate/resumed-thresholds.ts';
-import { type Attempt } from '../runner/attempt.ts';
+import type { Attempt } from '../runner/attempt.ts';
 import { today } from '../runner/expected-violations.ts';
 import { defaultJobs, TestRunner } from '../runner/test-runner.ts';
 import { writeDocument } from '../runner/write-document.ts';
@@ -26,8 +26,8 @@ export interface GateRun extends Omit<Schedule, 'now' | 'jobsIn'> {
   readonly untilFailure: boolean;
   /** The result is disposed of when the test ends. */
   readonly onTestStart?: (testCase: TestCase) => Disposable;
-  /** Called after each test, with the number of finished tests and the total. */
-  readonly onTestEnd: (checked: TestOutcome, done: number, all: number) => void;
+  /** Called after each test, with the number of finished tests. */
+  readonly onTestEnd: (checked: TestOutcome, done: number) => void;
   /** Gets what holds up the start of a test. */
   readonly onNote: (testCase: TestCase, text: string) => void;
   /** The gate's fuzz campaign, unless it has none or has run it. */
@@ -91,7 +91,7 @@ export async function runGate(planned: Gate, directory: string, run: GateRun): P
         writeGate(directory, gate());
         const checked = testOutcome(testCase, gate(), today());
         if (checked.state === 'violation') noteViolation();
-        run.onTestEnd(checked, Object.keys(results).length, tests.length);
+        run.onTestEnd(checked, Object.keys(results).length);
         return run.untilFailure && checked.state !== 'valid' && checked.state !== 'expected';
       },
     },
@@ -127,7 +127,7 @@ export async function finishGate(gate: Gate, directory: string): Promise<GateVer
 function closeGate(gate: Gate, directory: string, details?: RunDetails): GateVerdict {
   const verdict = concludeGate(gate, today());
   const { conclusion, sentence, reason, excused, extent } = verdict;
-  const guarantees = guaranteesOf(verdict).map(({ brief: _brief, isCoverage: _isCoverage, ...row }) => row);
+  const guarantees = guaranteesOf(verdict).map(({ isCoverage: _isCoverage, ...row }) => row);
   writeGate(directory, {
     ...gate,
     verdict: { conclusion, sentence, reason, excused, ...defined({ extent }), guarantees },

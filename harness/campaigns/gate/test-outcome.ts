@@ -12,7 +12,7 @@ import {
 } from '../../../checkers/checklist.ts';
 import { oneRun } from '../../../checkers/item-evidence.ts';
 import { sentences } from '../../plan/settings/value-types.ts';
-import type { Attempt } from '../runner/attempt.ts';
+import { type Attempt, signatureOf, type Violation } from '../runner/attempt.ts';
 import {
   acceptanceOf,
   acceptedNames,
@@ -41,6 +41,14 @@ export interface TestOutcome {
 
 export function hasVerdict({ state }: TestOutcome): boolean {
   return state !== 'not-run' && state !== 'harness-failure' && state !== 'unknown';
+}
+
+/** The violation that the reports of a failed test are about: the first that is not accepted. */
+export function newViolationOf({ state, attempt, entries }: TestOutcome): Violation | undefined {
+  if (state !== 'violation') return undefined;
+  const name = entries?.[0]?.signature ?? entries?.[0]?.kind;
+  const violations = attempt?.violations ?? [];
+  return violations.find((each) => signatureOf(each) === name) ?? violations[0];
 }
 
 /** The test as it runs. An accepted violation must not end it, or keep a node down, because the rest of its checklist still counts. */

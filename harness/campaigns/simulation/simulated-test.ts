@@ -4,6 +4,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { resultsJson } from '../../../reports/files/results-json.ts';
+import { reproducibleNote } from '../../../reports/model/run-remarks.ts';
 import { withNodeEvidence } from '../../check/with-node-evidence.ts';
 import { writeReports } from '../../check/write-reports.ts';
 import { noteViolation } from '../../core/process/exit-guard.ts';
@@ -105,8 +106,7 @@ async function repeatRun(
   });
   if (rerun === undefined || simulation.signal.aborted)
     return { notes: ['not repeated: the rerun did not finish, so it was not compared'] };
-  if (await areIdentical(directory, rerun.folder))
-    return { notes: ['reproducible: the same seed produced an identical run, down to each system call'] };
+  if (await areIdentical(directory, rerun.folder)) return { notes: [reproducibleNote] };
   return { notes: [await keepRerun({ ...recorded, folder: directory }, rerun)], mayNotRepeat: true };
 }
 

@@ -36,7 +36,12 @@ export function unnamedSystem(
 ): readonly Omission[] {
   if (usesOfBuiltIn(tests, fuzz).length === 0 || hasSubject(args)) return [];
   return [
-    { kind: 'other', name: 'your own system', why: 'without --system, it tests the built-in register' },
+    {
+      level: 'warning',
+      kind: 'other',
+      name: 'your own system',
+      why: 'without --system, it tests the built-in register',
+    },
   ];
 }
 
@@ -56,7 +61,7 @@ export function untestedAdapters(
   const why = `the gate ${uses} the built-in register, not ${adapter}`;
   return {
     warning: `warning: this gate ${uses} Faultline's built-in register, not ${adapter}; if that file is your adapter, add --system ${adapter}`,
-    omissions: hasOthers ? [] : [{ kind: 'other', name: 'your own system', why }],
+    omissions: hasOthers ? [] : [{ level: 'warning', kind: 'other', name: 'your own system', why }],
   };
 }
 
@@ -68,6 +73,7 @@ export function emptyTests(matrices: readonly Matrix[]): readonly Omission[] {
     if (test === undefined || flag === undefined) return [];
     return [
       {
+        level: 'warning',
         kind: 'other',
         name: `the test ${test}`,
         why: `its ${flag === 'env' ? 'environment' : flag} is an empty list`,

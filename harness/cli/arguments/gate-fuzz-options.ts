@@ -1,5 +1,7 @@
 // The options of a gate's fuzz campaign: the `fuzz` entry of the configuration file, overridden by the gate's flags.
 
+import { allWorkloads } from '../../../workloads/registry.ts';
+import { withOverrides } from '../../campaigns/fuzz/cluster-sizes.ts';
 import {
   type FuzzOptions,
   flagNeedingSystem,
@@ -7,7 +9,8 @@ import {
   fuzzOptionsFromFlags,
 } from '../../campaigns/fuzz/fuzz-options.ts';
 import { fuzzEnvironments, fuzzPlan, withDrawnSeed } from '../../campaigns/fuzz/fuzz-plan.ts';
-import { fuzzOptionsOf } from '../../campaigns/gate/fuzz-config.ts';
+import { fuzzOptionsOf, nodesOfTests } from '../../campaigns/gate/fuzz-config.ts';
+import type { GateConfig } from '../../campaigns/gate/gate-config.ts';
 import { parseSeeds } from '../../campaigns/gate/matrix.ts';
 import type { Omission } from '../../campaigns/runner/omission.ts';
 import { UsageError } from '../../core/errors.ts';
@@ -38,8 +41,11 @@ export async function gateFuzzOptions(
     throw new UsageError('--system: a gate fuzzes one system; name one, or add --fuzz none');
   if (givenFlags(args)['bin'] !== undefined)
     throw new UsageError('--bin: Maelstrom nodes cannot be fuzzed; add --fuzz none');
-  const configured = loaded === undefined ? {} : fuzzOptionsOf(loaded.config, loaded.path, args.system);
-  const given = await withAdapterHere({ ...configured, ...optionsOfFlags(args) }, args, loaded);
+  const flags = optionsOfFlags(args);
+  const configured =
+    loaded === undefined ? {} : fuzzOptionsOf(loaded.config, loaded.path, args.system, flags);
+  const asked = await withAdapterHere(withOverrides(configured, flags), args, loaded);
+  const given = withOverrides(asked, followedTests(args, asked, loaded?.config ?? { tests: {} }));
   // The gate stores its own shard.
   const { shard: _, ...options } = withDrawnSeed(given, say);
   const { firstSeed, lastSeed } = fuzzPlan(options);
@@ -48,6 +54,31 @@ export async function gateFuzzOptions(
     // The built-in register's own trials cannot be restricted, but ordinary tests of it can.
     ...(flagNeedingSystem(options) !== undefined && { system: 'register' }),
     ...options,
+  };
+}
+
+/** What the campaign takes from the tests that the command line has chosen. */
+function followedTests(
+  args: GateArguments,
+  options: FuzzOptions,
+  { tests, fuzz, requiredWorkloads = [] }: GateConfig,
+): FuzzOptions {
+  const { names, system } = args;
+  const workloads = names.filter((name) => !Object.hasOwn(tests, name));
+  // The built-in register has trials of its own, and `register` is also its name.
+  const hasOwnTrials = (options.system ?? flagNeedingSystem(options)) === undefined;
+  if (hasOwnTrials && workloads.every((name) => name === 'register')) return {};
+  const areKnown = workloads.every((name) => allWorkloads.some((each) => each.name === name));
+  const isLimited = workloads.length > 0 && areKnown && options.workload === undefined;
+  const chosen = workloads.length === names.length ? Object.keys(tests) : names;
+  // `fuzz.system` may be another system than that of the tests.
+  const isSameSystem = system !== undefined || fuzz?.system === undefined;
+  const ofSystem = chosen
+    .flatMap((name) => tests[name] ?? [])
+    .filter((test) => (system ?? test.system) !== undefined);
+  return {
+    ...(isSameSystem && nodesOfTests(ofSystem, { ...fuzz, ...optionsOfFlags(args) })),
+    ...(isLimited && { workload: [...new Set([...workloads, ...requiredWorkloads])].join(',') }),
   };
 }
 
@@ -94,7 +125,7 @@ export function unfollowedFlags(args: GateArguments): readonly Omission[] {
   const chosen = fuzzEnvironmentOf(args);
   const others = chosen === undefined ? [] : separated(args.env ?? '').filter((name) => name !== chosen);
   const omitted = (names: readonly string[], what: string, why: string): readonly Omission[] =>
-    names.length === 0 ? [] : [{ kind: 'other', name: `fuzzing with ${what}`, why }];
+    names.length === 0 ? [] : [{ level: 'detail', kind: 'other', name: `fuzzing with ${what}`, why }];
   return [
     ...omitted(flags, flags.join(', '), 'fuzzing draws its own trials, so only the tests follow these flags'),
     ...omitted(

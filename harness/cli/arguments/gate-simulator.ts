@@ -1,6 +1,7 @@
 // Decides what a gate does if there is no simulator. What the user has stated is never replaced. A campaign that only defaults to
 // the simulator runs in real time, and the gate names the faults that it loses.
 
+import { mainNodes } from '../../campaigns/fuzz/cluster-sizes.ts';
 import type { FuzzOptions } from '../../campaigns/fuzz/fuzz-options.ts';
 import { fuzzPlan } from '../../campaigns/fuzz/fuzz-plan.ts';
 import type { SearchOptions } from '../../campaigns/fuzz/store/search-space.ts';
@@ -17,7 +18,10 @@ import { hasImage } from '../../plan/system-image.ts';
 import { isSystemFile } from '../../plan/user-files/system-file.ts';
 import { needsSimulator, type SimulatedStore, type Simulations } from '../container/simulate-somewhere.ts';
 
-type Planned = Pick<Gate, 'cells' | 'omissions'> & { readonly fuzz: FuzzOptions | undefined };
+type Planned = Pick<Gate, 'cells'> & {
+  readonly fuzz: FuzzOptions | undefined;
+  readonly omissions?: readonly Omission[];
+};
 
 const configOf = ({ words }: TestCase) =>
   (words[0] === 'test' ? configFromArgv(words) : {}) as Parameters<typeof needsSimulator>[0] & SimulatedStore;
@@ -28,7 +32,10 @@ const isFuzzSimulated = (fuzz: FuzzOptions | undefined): fuzz is FuzzOptions =>
 export function simulationsOf(tests: readonly TestCase[], fuzz: FuzzOptions | undefined): Simulations {
   const environments = [...tests, ...(fuzz ? [fuzz] : [])].flatMap(({ environment }) => environment ?? []);
   return {
-    stores: [...tests.filter(isSimulated).map(configOf), ...(isFuzzSimulated(fuzz) ? [fuzz] : [])],
+    stores: [
+      ...tests.filter(isSimulated).map(configOf),
+      ...(isFuzzSimulated(fuzz) ? [defined({ ...fuzz, nodes: mainNodes(fuzz) })] : []),
+    ],
     environments: [...new Set(environments)].filter((environment) => !traitsOf(environment).isDeterministic),
   };
 }
@@ -56,6 +63,7 @@ export async function inRealTime(
         ...(await testsOfFinding({ ...saved, finding: unmeasured }, defined({ environment, image }))),
       );
       omissions.push({
+        level: 'warning',
         kind: 'simulation',
         name: `the finding ${saved.name}`,
         why: whyOf(environment, reason),
@@ -85,12 +93,19 @@ async function fuzzInRealTime(
     (await storeSearch({ ...fuzz, environment: name } as SearchOptions)).faults;
   const [wanted, possible] = [await faultsIn(fuzzPlan(given).environment), await faultsIn(environment)];
   const lost = wanted.filter((fault) => !possible.includes(fault));
-  const common = { why: whyOf(environment, reason), isOfMachine: true } as const;
+  const common = { level: 'warning', why: whyOf(environment, reason), isOfMachine: true } as const;
   const faults = lost.map((name): Omission => ({ kind: 'fault', name, ...common }));
   const limit: readonly Omission[] =
     given.trialCpu === undefined
       ? []
-      : [{ kind: 'other', name: 'fuzzing with --trial-cpu', why: 'it limits only simulated trials' }];
+      : [
+          {
+            level: 'detail',
+            kind: 'other',
+            name: 'fuzzing with --trial-cpu',
+            why: 'it limits only simulated trials',
+          },
+        ];
   return { fuzz, omissions: [...faults, { kind: 'simulation', name: 'fuzzing', ...common }, ...limit] };
 }
 

@@ -88,3 +88,30 @@ it("a gate's threshold leaves out the failover and the keys without a pin, and o
   expect(stdout).toContain('--faultline 0.6 --failover-timeout 0s --seed 2');
   expect(stderr.match(/not pinned.* would add the first failover, write-once keys/g)).toHaveLength(1);
 });
+
+it.each([
+  [[3], {}, '', '--nodes 3'],
+  [[5, 3], {}, '', '--sizes 5,3'],
+  [[['a', 'b', 'c']], {}, '', '--nodes a,b,c'],
+  [[undefined], {}, '', ''],
+  [[3], { sizes: [3, 5] }, '', '--sizes 3,5'],
+  [[3], { sizes: [3, 5] }, '--nodes 4', '--nodes 4'],
+  [[3], { nemesis: ['kill:n5'] }, '', ''],
+  [[3, 5], {}, 't1', '--nodes 5'],
+  [[3], {}, '--system register-stale', '--nodes 3'],
+  [[3], {}, 'register', '--workload register --nodes 3'],
+  [[3], {}, 'register set', '--workload register,set --nodes 3'],
+  [[3], { workload: 'set' }, 'register', '--workload set --nodes 3'],
+])(
+  'with tests of %j nodes and the fuzz entry %j, "gate %s" fuzzes with "%s"',
+  async (clusters, fuzz, words, expected) => {
+    await using directory = await commandDirectory();
+    const test = { system: 'register', environment: 'sim', workload: 'register' };
+    const tests = Object.fromEntries(clusters.map((nodes, i) => [`t${i}`, { ...test, nodes }]));
+    await writeFile(join(directory.path, 'faultline.config.json'), JSON.stringify({ tests, fuzz }));
+    const { stdout, stderr } = await directory.start(...`gate ${words} --fuzz 1m --dry-run`.split(/ +/));
+    const [command] = /^faultline fuzz .*/m.exec(stdout) ?? [];
+    expect(command, stderr).toBeDefined();
+    expect(command?.match(/--(?:workload|nodes|sizes) \S+/g)?.join(' ') ?? '').toBe(expected);
+  },
+);

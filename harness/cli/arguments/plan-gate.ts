@@ -108,6 +108,7 @@ export async function planGate(args: GateArguments, { rounds, shard }: GateSetti
     } catch (error) {
       if (!(error instanceof UsageError)) throw error;
       omissions.push({
+        level: 'warning',
         kind: 'other',
         name: 'tests beside the campaign',
         why: `these flags describe no test: ${error.message}`,

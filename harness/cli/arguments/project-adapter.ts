@@ -1,5 +1,6 @@
 // The adapter of the project in the working directory, for commands that name no system.
 
+import { mainNodes } from '../../campaigns/fuzz/cluster-sizes.ts';
 import { fuzzOptionsOf } from '../../campaigns/gate/fuzz-config.ts';
 import type { GateConfig } from '../../campaigns/gate/gate-config.ts';
 import { untestedProjectWarning } from '../../campaigns/gate/untested-project.ts';
@@ -12,7 +13,8 @@ export function fuzzedSystemFlags(
   config: GateConfig,
   path: string,
 ): { readonly system?: string; readonly image?: string; readonly nodes?: string; readonly nemesis?: string } {
-  const { system, nodes, image } = fuzzOptionsOf(config, path);
+  const { system, image, ...options } = fuzzOptionsOf(config, path);
+  const nodes = mainNodes(options);
   // The default faults include partitions, which need two nodes.
   return defined({
     system,

@@ -35,7 +35,7 @@ it('the shards of a campaign merge into a result that is listed, explained, repl
   const replay = await start(`replay faultline-runs/fuzz/latest/${findings[0]?.shortest.run}`);
   expect(replay.stdout).toContain('This run is identical to the saved one');
   expect((await start('keep --name early')).stdout).toContain('reproduced in 1 of 1 run');
-  expect((await start('gate')).stdout).toContain('early: still invalid in 1 of 1 run');
+  expect((await start('gate')).stdout).toMatch(/✗ early \(saved\).*still invalid in 1 of 1 run/s);
 });
 
 it('an interrupted gate leaves the reports of its campaign', async () => {

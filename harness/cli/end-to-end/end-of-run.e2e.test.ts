@@ -23,7 +23,7 @@ async function test(habits: string, more: string) {
 describe.skipIf(!canSimulate)('a failure after the quiet time', () => {
   it('is listed if the control run has it too', async () => {
     const { stdout, control } = await test('expires', '--nemesis kill --final-timeout 2s --fail-fast');
-    expect(stdout).toMatch(/^VALID[^]*Excused:\n.*a mail is missing.*it also happens without faults/);
+    expect(stdout).toMatch(/^VALID[^]*Warnings:\n.*a mail is missing.*it also happens without faults/);
     expect(control.failures).toContainEqual(expect.stringContaining('each mail is sent once'));
   });
 

@@ -63,5 +63,5 @@ it('a missing Docker engine is reported once, without statistics of an empty his
   const variables = { DOCKER_HOST: `unix://${empty.path}/none` };
   const { stdout, stderr } = await empty.startWith(variables, 'test', 'register', '--env', 'docker');
   expect(`${stdout}${stderr}`.match(/no Docker engine/g)).toHaveLength(1);
-  expect(stdout).not.toMatch(/^(?:Operations|Check|Not checked):/m);
+  expect(stdout).not.toMatch(/^(?:Operations|Check|Warnings):/m);
 });

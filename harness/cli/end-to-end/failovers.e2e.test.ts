@@ -32,7 +32,7 @@ describe.skipIf(!canSimulate())('a store with a fixed leader', { timeout: 400_00
       '--time-limit 3s --nemesis partition --failover-timeout 2s',
     );
     expect(stdout.match(/.*\n.*failover \(.*/g)).toEqual([
-      'Not checked:\n  - failover (no new leader acknowledged a write while n1 was cut off for 2.0 s; see --failover-timeout)',
+      'Warnings:\n  - Not checked: failover (no new leader acknowledged a write while n1 was cut off for 2.0 s; see --failover-timeout)',
     ]);
     expect(stdout).toContain('n2 and n3 never served a client');
     expect(exitCode).toBe(exitCodes.valid);
@@ -81,7 +81,7 @@ describe.skipIf(!canSimulate())('a store with a fixed leader', { timeout: 400_00
       '',
       '--time-limit 10s --final-timeout 300ms --nemesis none',
     );
-    expect(stdout).toMatch(/Not checked:\n.*keys that were written once \(\d+ of \d+ were not read/);
+    expect(stdout).toMatch(/Not checked: .*keys that were written once \(\d+ of \d+ were not read/);
     expect(exitCode).toBe(exitCodes.valid);
   });
 

@@ -92,7 +92,7 @@ describe.skipIf(!canSimulate())('a store in which only the leader serves', { tim
     expect(output).toMatch(
       /INVALID: .*\nn1 and n3 both acknowledged writes before any fault, while n2 refused them/,
     );
-    expect(output).toMatch(/Not checked:\n.*partition on the leader \(.*add `leads`/s);
+    expect(output).toMatch(/Not checked: .*partition on the leader \(.*add `leads`/s);
   });
 
   it("shows the leader's error first if it does not start, and what the adapter printed", async () => {

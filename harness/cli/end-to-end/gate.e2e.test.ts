@@ -29,7 +29,7 @@ describe('a gate', { timeout: 300_000 }, () => {
     await writeFile(join(project.path, 'faultline.config.json'), JSON.stringify({ tests }));
     await git('init');
     await git('commit', '--allow-empty', '-m', 'first');
-    expect((await project.start('gate')).stdout).toContain('The test cluster: not checked');
+    expect((await project.start('gate')).stdout).toContain('Not checked: the test cluster');
     expect((await project.start('gate', '--resume')).exitCode).toBe(exitCodes.valid);
     await git('commit', '--allow-empty', '-m', 'second');
     const { exitCode, stderr } = await project.start('gate', '--resume');

@@ -44,7 +44,7 @@ it('a violation is explained, saved, and rerun by the gate until it is fixed', {
   expect(kept.stdout).toMatch(/^Kept as faultline-findings\/old-leader\.json: reproduced in \d of 4 runs/);
   expect((await place.start('replay', run)).stdout).toContain('The replay is identical');
   const failing = await place.start(...gate, '--jobs', '1');
-  expect(failing.stdout).toMatch(/^old-leader: still invalid in 1 of \d runs?$/m);
+  expect(failing.stdout).toMatch(/✗ old-leader \(saved\).*\n +still invalid in 1 of \d runs?$/m);
   expect(failing.stdout.replaceAll('\n', ' ')).toMatch(/more runs? skipped, because one failure decides/);
   expect(failing.exitCode).toBe(exitCodes.violation);
 
@@ -54,8 +54,8 @@ it('a violation is explained, saved, and rerun by the gate until it is fixed', {
   expect(text).toContain('--warm-up 1666ms');
   await writeFile(file, text.replace(' --mutant stale-read', ''));
   const passing = await place.start(...gate);
-  expect(passing.stdout.replaceAll('\n', ' ')).toMatch(
-    /old-leader: last invalid on \d+ \w+, now valid in 4 of 4 runs; it failed \d of 4 runs when it was saved, so the unfixed bug would pass 4 runs at most [\d.]+% of the time/,
+  expect(passing.stdout.replaceAll(/\s+/g, ' ')).toMatch(
+    /✓ old-leader \(saved\).* last invalid on \d+ \w+, now valid in 4 of 4 runs; it failed \d of 4 runs when it was saved, so the unfixed bug would pass 4 runs at most [\d.]+% of the time/,
   );
   expect(passing.exitCode).toBe(exitCodes.valid);
 });

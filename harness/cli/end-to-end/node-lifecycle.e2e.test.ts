@@ -17,7 +17,7 @@ describe.skipIf(!canSimulate)('the nodes of a simulated system', () => {
   afterAll(() => place[Symbol.asyncDispose]());
 
   async function test(nemesis: string, env: Record<string, string>): Promise<string> {
-    const flags = `--system ./lifecycle.mjs --env sim --without rerun --rate 20 --seed 1 --time-limit 4s --recovery-timeout 20s --nemesis ${nemesis}`;
+    const flags = `--system ./lifecycle.mjs --env sim --verbose --without rerun --rate 20 --seed 1 --time-limit 4s --recovery-timeout 20s --nemesis ${nemesis}`;
     const { stdout, stderr } = await place.startWith(env, 'test', 'set', ...flags.split(' '));
     return stdout + stderr;
   }

@@ -75,7 +75,8 @@ await describeDocker('a Compose project', (engine) => {
         'too early\nsees: made-by-setup changed 1234 0 77 /work front 14\n',
       );
       expect(await readFile(join(place.path, 'conf/greeting'), 'utf8')).toBe('from the host\n');
-      expect(ended.stdout).toMatch(/Excused:\s.*app-\d exited with code 3/s);
+      expect(ended.stdout).toContain('Excused: ');
+      expect(await place.read('report.html')).toMatch(/id="excused".*app-\d exited with code 3/s);
       expect(JSON.parse(await place.read('compose.json')).variables).toEqual({
         BASE: '***',
         DB_PASSWORD: '***',

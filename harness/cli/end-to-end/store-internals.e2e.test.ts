@@ -99,11 +99,13 @@ describe.skipIf(!canSimulate)('the internals of a store', { timeout: 600_000 }, 
       '--until-failure',
       '--json',
     ];
-    const { stdout, stderr, exitCode } = await place.start(...argv);
+    const { stdout, exitCode } = await place.start(...argv);
     const trial = JSON.parse(stdout);
     expect(trial.finding.summary).toMatch(/exit code 2: panic: no snapshot .*\[repeats\]/);
     expect(trial.simulatedMs).toBeLessThan(10_000);
-    expect(stderr).toContain('assertions: 0 of 2 exercised; never: ');
+    expect(await readFile(join(place.path, 'faultline-runs/fuzz/latest/report.html'), 'utf8')).toContain(
+      'assertions: 0 of 2 exercised; never: ',
+    );
     expect(exitCode).toBe(exitCodes.violation);
   });
 

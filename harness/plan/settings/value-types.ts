@@ -77,6 +77,22 @@ export const keywords: ValueType<readonly string[], 'text'> = {
   format: (names) => names.join(','),
 };
 
+export function integers(min: number, max: number): ValueType<readonly number[], 'text'> {
+  const checked = (values: readonly number[], flag: string, text: string): readonly number[] => {
+    const isAllowed = (value: number): boolean => Number.isInteger(value) && value >= min && value <= max;
+    if (values.length > 0 && values.every(isAllowed)) return values;
+    throw new UsageError(`--${flag}: ${text}; allowed: a list of integers from ${min} to ${max}`);
+  };
+  return {
+    kinds: ['an array'],
+    flagKind: 'text',
+    placeholder: 'N,M',
+    parse: (text, { flag }) => checked(separated(text).map(Number), flag, `"${text}"`),
+    format: String,
+    validate: (values, flag) => void checked(values, flag, JSON.stringify(values)),
+  };
+}
+
 /** Texts that may contain commas, as a JSON array. Any other text is a single entry. */
 export const sentences: ValueType<readonly string[], 'text'> = {
   ...keywords,

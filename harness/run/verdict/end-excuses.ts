@@ -12,6 +12,7 @@ const isSymptom = ({ kind }: EndFailure): boolean => kind === 'errors' || kind =
 
 export const withoutControl = {
   id: 'no-control',
+  level: 'detail',
   effect: 'stall',
   text: {
     what: 'What `without-faults` would excuse',
@@ -28,6 +29,7 @@ export const withoutControl = {
 
 export const withoutFaults = {
   id: 'without-faults',
+  level: 'warning',
   text: {
     what:
       'A failure after the quiet time, a call that keeps failing in part, an action that is always ' +
@@ -49,6 +51,7 @@ export const withoutFaults = {
 
 const unreplicated = {
   id: 'unreplicated',
+  level: 'detail',
   effect: 'stall',
   text: {
     what: 'A node that lacks writes, even without faults',
@@ -71,6 +74,7 @@ const unreplicated = {
 
 const unclearControl = {
   id: 'unclear-control',
+  level: 'detail',
   effect: 'stall',
   text: {
     what: 'What `without-faults` would excuse',
@@ -94,6 +98,7 @@ const unclearControl = {
 
 export const tooFewCalls = {
   id: 'too-few-calls',
+  level: 'detail',
   text: {
     what: 'An error that may have become more frequent',
     nodes: 'Every node',
@@ -118,6 +123,7 @@ export const endExcuses = [
   tooFewCalls,
   {
     id: 'load',
+    level: 'detail',
     effect: 'stall',
     text: {
       what: 'Answering every call with an error',
@@ -135,6 +141,7 @@ export const endExcuses = [
   },
   {
     id: 'late-work',
+    level: 'detail',
     effect: 'stall',
     text: {
       what: 'A missed deadline',
@@ -151,6 +158,7 @@ export const endExcuses = [
   },
   {
     id: 'running-cluster',
+    level: 'warning',
     text: {
       what: 'What `without-faults` would excuse',
       nodes: 'A running cluster',

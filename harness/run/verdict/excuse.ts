@@ -2,6 +2,8 @@
 
 import type { Wait } from '../../../checkers/actions/doubts.ts';
 import type { Step } from '../../../checkers/actions/steps.ts';
+import type { ExcusedEvent } from '../../../checkers/excused-event.ts';
+import type { RemarkLevel } from '../../../checkers/remark.ts';
 import type { NodeName } from '../../core/environment.ts';
 import type { Loss } from '../liveness/lost-services.ts';
 import type { ExitCondition, JudgedPlan, RecordedExit, RecordedFacts } from './recorded-facts.ts';
@@ -69,6 +71,7 @@ export interface ExcuseText {
 
 export interface Excuse {
   readonly id: string;
+  readonly level: RemarkLevel | ((event: ExcusedEvent) => RemarkLevel);
   readonly text: ExcuseText;
   /** `valid`, the default: the run can pass. `unknown`: it cannot, but a campaign's other trials can make up for it. `stall`: they cannot. */
   readonly effect?: 'valid' | 'unknown' | 'stall';

@@ -1,5 +1,7 @@
 // The table of excuses: everything that a run may see go wrong without calling it a violation. The first row that applies decides.
 
+import type { ExcusedEvent } from '../../../checkers/excused-event.ts';
+import type { RemarkLevel } from '../../../checkers/remark.ts';
 import { exitKind } from '../../core/process/exit-kind.ts';
 import { endExcuses } from './end-excuses.ts';
 import type { Excuse, JudgedRun, Rule } from './excuse.ts';
@@ -16,6 +18,12 @@ export const excuses: readonly Excuse[] = [
   ...endExcuses,
   ...listedExcuses,
 ];
+
+/** A stored run may name a row that no longer exists. */
+export function levelOf(event: ExcusedEvent): RemarkLevel {
+  const level = excuses.find(({ id }) => id === event.excuse)?.level ?? 'detail';
+  return typeof level === 'function' ? level(event) : level;
+}
 
 export interface Ruling extends Required<Pick<Excuse, 'id' | 'effect'>> {
   readonly reason: string;

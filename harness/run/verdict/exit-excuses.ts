@@ -29,6 +29,7 @@ function hadDiskError(exit: RecordedExit): boolean {
 
 export const afterDiskFault = {
   id: 'disk-error',
+  level: 'detail',
   effect: 'valid',
   text: {
     what: 'Any exit, forbidden log lines, and assertions that it had not failed before',
@@ -45,6 +46,7 @@ export const exitExcuses = [
   afterDiskFault,
   {
     id: 'damaged-data',
+    level: 'detail',
     text: {
       what: 'Any exit, and staying down',
       nodes: 'A node whose data a fault has damaged',
@@ -56,6 +58,7 @@ export const exitExcuses = [
   },
   {
     id: 'joining',
+    level: 'detail',
     text: {
       what: 'Giving up',
       nodes: 'A joining node, while another fault hits it, its peers or its links',
@@ -74,6 +77,7 @@ export const exitExcuses = [
   },
   {
     id: 'removed',
+    level: 'detail',
     text: {
       what: 'Giving up, and staying down',
       nodes: 'A node that is being removed from the cluster',
@@ -87,6 +91,7 @@ export const exitExcuses = [
   },
   {
     id: 'stopping',
+    level: 'detail',
     text: {
       what: 'Any exit after SIGTERM, and giving up under a restart policy while the cluster stops',
       nodes: 'A node that is being stopped',
@@ -100,6 +105,7 @@ export const exitExcuses = [
   },
   {
     id: 'startup',
+    level: 'detail',
     text: {
       what: 'Giving up, and other uncaught errors',
       nodes: 'A node with a restart policy',
@@ -114,6 +120,7 @@ export const exitExcuses = [
   },
   {
     id: 'service-down',
+    level: 'detail',
     text: {
       what: 'Giving up',
       nodes:
@@ -129,6 +136,7 @@ export const exitExcuses = [
   },
   {
     id: 'idle-connection',
+    level: 'detail',
     text: {
       what: 'Giving up once more',
       nodes: 'The same nodes',
@@ -142,6 +150,7 @@ export const exitExcuses = [
   },
   {
     id: 'job-or-worker',
+    level: 'detail',
     effect: 'stall',
     text: {
       what: 'Exit code 0',
@@ -158,6 +167,7 @@ export const exitExcuses = [
   },
   {
     id: 'job',
+    level: 'detail',
     text: {
       what: 'Exit code 0, and giving up under a restart policy before that',
       nodes: 'A service that may be a job',
@@ -175,6 +185,7 @@ export const exitExcuses = [
   },
   {
     id: 'recycling',
+    level: 'detail',
     text: {
       what: 'Exit code 0, unless the log ends with an exception',
       nodes: 'A node whose restart policy starts it again after that code',
@@ -185,6 +196,7 @@ export const exitExcuses = [
   },
   {
     id: 'orchestrator',
+    level: 'detail',
     text: {
       what: 'Any exit',
       nodes: 'A node of a running cluster that other tooling restarts',
@@ -196,6 +208,7 @@ export const exitExcuses = [
   },
   {
     id: 'planned',
+    level: 'detail',
     text: {
       what: 'Any exit',
       nodes: 'A node of a `System` whose own code announces the exit',

@@ -133,8 +133,7 @@ function whyNot(
   { isLeaderKnown, hasClaims }: { readonly isLeaderKnown: boolean; readonly hasClaims: boolean },
   plan: JudgedRun['plan'],
 ): string {
-  if (plan.hasFixedPrimary && plan.failoverTimeoutMs === 0)
-    return 'the adapter has `fixedPrimary: true`; remove that if another node can take over';
+  if (plan.hasFixedPrimary && plan.failoverTimeoutMs === 0) return 'the adapter has `fixedPrimary: true`';
   const [longest] = isolations
     .filter(({ nodes, hasLeader, writer }) => (isLeaderKnown ? hasLeader : nodes.length === 1 && !writer))
     .toSorted((a, b) => b.seconds - a.seconds);

@@ -5,6 +5,7 @@ import { checkRaft } from '../../../checkers/raft/check-raft.ts';
 import { cluster, network } from '../../../checkers/raft/cluster.fixture.ts';
 import { raftOmissions, withoutCheckedRules } from '../../campaigns/fuzz/raft-omissions.ts';
 import type { JudgedRun } from './excuse.ts';
+import { levelOf } from './excuses.ts';
 import { judgeRaft } from './judge-raft.ts';
 import type { Judgement } from './judgement.ts';
 
@@ -23,8 +24,10 @@ it('counts what a valid run has checked, and lists the rules without a case', ()
   expect(items.map(({ name }) => name)).not.toContain('term-lost');
   expect(excused).toMatchObject([
     { excuse: 'idle-raft-rules', signature: expect.stringContaining('term-lost') },
+    { excuse: 'raft-doubt', signature: expect.stringContaining('not understood') },
   ]);
-  expect(withoutCheckedRules(excused, items)).toEqual([]);
+  expect(excused.map(levelOf)).toEqual(['detail', 'warning']);
+  expect(withoutCheckedRules(excused, items)).toEqual(excused.slice(1));
 });
 
 it('lists a rule for many runs only if none had a case', () => {

@@ -79,7 +79,7 @@ function judgeFindings(findings: RaftFindings, run: JudgedRun): Judgement {
   const total = raftRuleNames.reduce((sum, name) => sum + cases[name], 0);
   const judgement = withItems(asOneCheck(raftCheck, result, inCases(total)), items);
   if (result.validity !== 'valid') return judgement;
-  const excused = [...allowedText(findings).flatMap(toleratedEvent), ...gapsOf(findings)];
+  const excused = [...allowedText(findings).flatMap(toleratedEvent), ...gapsOf(findings, run)];
   return { ...judgement, excused, listsCaveat: true };
 }
 
@@ -103,11 +103,17 @@ function inCases(count: number): ItemEvidence {
   return { count, unit: 'cases' };
 }
 
-function gapsOf({ cases, doubts }: RaftFindings): readonly ExcusedEvent[] {
+const unreadDoubt = {
+  what: 'the messages that were not understood',
+  why: "they may be Raft's; map them with `raftMessage` in the adapter",
+};
+
+function gapsOf({ cases, doubts, unread }: RaftFindings, { plan }: JudgedRun): readonly ExcusedEvent[] {
   const idle = raftRuleNames.filter((name) => cases[name] === 0);
+  const all = unread === 0 || plan.isKnownRaft ? doubts : [...doubts, unreadDoubt];
   return [
     ...(idle.length === 0 ? [] : gap(rulesText(idle), { ...idleRaftRules, reason: noCaseText })),
-    ...doubts.flatMap(({ what, why }) => gap(`Raft's rules for ${what}`, { ...raftDoubt, reason: why })),
+    ...all.flatMap(({ what, why }) => gap(`Raft's rules for ${what}`, { ...raftDoubt, reason: why })),
   ];
 }
 

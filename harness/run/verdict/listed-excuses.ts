@@ -4,6 +4,7 @@ import type { Excuse } from './excuse.ts';
 
 export const slowShutdown = {
   id: 'slow-shutdown',
+  level: 'warning',
   effect: 'valid',
   text: {
     what: 'A shutdown that needed SIGKILL',
@@ -15,6 +16,7 @@ export const slowShutdown = {
 
 export const slowLap = {
   id: 'slow-lap',
+  level: 'warning',
   effect: 'valid',
   text: {
     what: 'A kind of call that stays far slower than in the warm-up',
@@ -26,6 +28,7 @@ export const slowLap = {
 
 export const slowUnderLoad = {
   id: 'slow-under-load',
+  level: 'detail',
   effect: 'valid',
   text: {
     what: 'What `slow-lap` covers, whatever your limits',
@@ -38,6 +41,7 @@ export const slowUnderLoad = {
 
 export const idleReplica = {
   id: 'idle-replica',
+  level: 'detail',
   effect: 'valid',
   text: {
     what: 'A replica that may catch up only with the next write',
@@ -49,6 +53,8 @@ export const idleReplica = {
 
 export const loggedException = {
   id: 'logged-exception',
+  level: ({ exception }) =>
+    exception?.kind === 'bug' || exception?.kind === 'dead-thread' ? 'warning' : 'detail',
   effect: 'valid',
   text: {
     what: 'A logged exception',
@@ -61,6 +67,7 @@ export const loggedException = {
 
 export const unknownLeader = {
   id: 'unknown-leader',
+  level: 'warning',
   effect: 'valid',
   text: {
     what: 'A fault for the leader that only hit random nodes',
@@ -72,6 +79,7 @@ export const unknownLeader = {
 
 export const noFailover = {
   id: 'no-failover',
+  level: ({ reason }) => (reason.includes('fixedPrimary: true') ? 'detail' : 'warning'),
   effect: 'valid',
   text: {
     what: 'A test with partitions that has not been through a failover',
@@ -83,6 +91,7 @@ export const noFailover = {
 
 export const majorityOutage = {
   id: 'majority-outage',
+  level: 'detail',
   effect: 'valid',
   text: {
     what: 'A healthy majority that serves nothing',
@@ -94,6 +103,7 @@ export const majorityOutage = {
 
 export const controlViolation = {
   id: 'control-violation',
+  level: 'warning',
   effect: 'valid',
   text: {
     what: 'A failure in the control run, other than a wrong result',
@@ -105,6 +115,7 @@ export const controlViolation = {
 
 export const unreadKeys = {
   id: 'unread-keys',
+  level: 'warning',
   effect: 'valid',
   text: {
     what: 'Keys that were written once, and were refused or could not be read back',
@@ -116,6 +127,7 @@ export const unreadKeys = {
 
 export const unshownReplication = {
   id: 'unshown-replication',
+  level: 'warning',
   effect: 'valid',
   text: {
     what: 'A run in which one node served all calls, no node returned a write to another, or a write crossed a partition',
@@ -128,6 +140,7 @@ export const unshownReplication = {
 
 export const recurringExits = {
   id: 'recurring-exits',
+  level: 'detail',
   effect: 'valid',
   text: {
     what: 'Errors in the closing lap, as long as each kind of call also succeeds',
@@ -140,6 +153,7 @@ export const recurringExits = {
 
 export const turnedOff = {
   id: 'turned-off',
+  level: 'detail',
   effect: 'valid',
   text: {
     what: 'What an addition would have shown',
@@ -151,6 +165,7 @@ export const turnedOff = {
 
 export const undeclaredRaft = {
   id: 'undeclared-raft',
+  level: 'warning',
   effect: 'valid',
   text: {
     what: 'A breach of Raft’s rules',
@@ -162,6 +177,7 @@ export const undeclaredRaft = {
 
 export const unseenRaft = {
   id: 'unseen-raft',
+  level: 'warning',
   effect: 'valid',
   text: {
     what: 'A run in which Raft’s messages cannot be seen',
@@ -173,6 +189,7 @@ export const unseenRaft = {
 
 export const idleRaftRules = {
   id: 'idle-raft-rules',
+  level: 'detail',
   effect: 'valid',
   text: {
     what: 'A rule of Raft that had no case to decide',
@@ -182,8 +199,12 @@ export const idleRaftRules = {
   },
 } as const satisfies Excuse;
 
+/** These cost more than single cases: the check was cut short, messages were not understood, or pre-votes have no mark. */
+const wideRaftDoubts = /for (?:the messages|single votes)/;
+
 export const raftDoubt = {
   id: 'raft-doubt',
+  level: ({ signature }) => (wideRaftDoubts.test(signature) ? 'warning' : 'detail'),
   effect: 'valid',
   text: {
     what: 'A case that Raft’s messages leave open',
@@ -195,6 +216,7 @@ export const raftDoubt = {
 
 export const refusedCas = {
   id: 'refused-cas',
+  level: 'detail',
   effect: 'valid',
   text: {
     what: 'A `cas` that returned `false` although the value matched',
@@ -206,6 +228,7 @@ export const refusedCas = {
 
 export const unaimedFault = {
   id: 'unaimed-fault',
+  level: 'detail',
   effect: 'valid',
   text: {
     what: 'A `crash-voter` fault that never struck between two vote requests',
@@ -217,6 +240,7 @@ export const unaimedFault = {
 
 export const unconnectedProgram = {
   id: 'unconnected-program',
+  level: 'warning',
   effect: 'valid',
   text: {
     what: 'A test program that passes without a connection to a node, or whose address Faultline cannot follow',
@@ -228,6 +252,7 @@ export const unconnectedProgram = {
 
 export const misspelledField = {
   id: 'misspelled-field',
+  level: 'warning',
   effect: 'valid',
   text: {
     what: 'An ignored member of the adapter whose name resembles a field, or a setting that it reads without declaring it',
@@ -239,6 +264,7 @@ export const misspelledField = {
 
 export const unreadSetting = {
   id: 'unread-setting',
+  level: 'warning',
   effect: 'valid',
   text: {
     what: 'A setting that was given, and that the adapter never read',
@@ -250,6 +276,7 @@ export const unreadSetting = {
 
 export const tolerated = {
   id: 'tolerated',
+  level: 'detail',
   effect: 'valid',
   text: {
     what:

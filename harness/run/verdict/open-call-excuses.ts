@@ -8,6 +8,7 @@ export const minHealthyActions = 5;
 export const openCallExcuses = [
   {
     id: 'outage-error',
+    level: 'detail',
     text: {
       what: 'An outage error or a timeout of an action or a property',
       nodes: 'Every node',
@@ -18,6 +19,7 @@ export const openCallExcuses = [
   },
   {
     id: 'unrecognized-error',
+    level: 'warning',
     text: {
       what: 'An unrecognized error of an action or a property',
       nodes: 'Every node',
@@ -36,6 +38,7 @@ export const openCallExcuses = [
   },
   {
     id: 'hanging-call',
+    level: 'warning',
     text: {
       what: 'A function that never ends after its call has timed out',
       nodes: 'Every node',

@@ -18,6 +18,7 @@ function withNeeded(outage: Outage, run: JudgedRun): readonly NodeName[] {
 
 export const allowedStall = {
   id: 'allowed',
+  level: 'detail',
   effect: 'unknown',
   text: {
     what: 'Not serving, and a missed deadline',
@@ -33,6 +34,7 @@ const faultExcuses: readonly Excuse[] = [
   allowedStall,
   {
     id: 'needs-operator',
+    level: 'detail',
     effect: 'unknown',
     text: {
       what: 'Not serving',
@@ -51,6 +53,7 @@ const faultExcuses: readonly Excuse[] = [
   },
   {
     id: 'lost-state',
+    level: 'detail',
     effect: 'unknown',
     text: {
       what: 'Not serving',
@@ -70,6 +73,7 @@ const faultExcuses: readonly Excuse[] = [
   },
   {
     id: 'known-crash',
+    level: 'detail',
     effect: 'unknown',
     text: {
       what: 'Not serving',
@@ -84,6 +88,7 @@ const faultExcuses: readonly Excuse[] = [
   },
   {
     id: 'untried',
+    level: 'detail',
     effect: 'unknown',
     text: {
       what: 'Accepting no write',
@@ -95,6 +100,7 @@ const faultExcuses: readonly Excuse[] = [
   },
   {
     id: 'clock',
+    level: 'detail',
     effect: 'stall',
     text: {
       what: 'Not serving, and a missed deadline',
@@ -114,6 +120,7 @@ const faultExcuses: readonly Excuse[] = [
 export const outageExcuses = [
   {
     id: 'disturbed-follower',
+    level: 'detail',
     text: {
       what: 'A position in the log that stays behind',
       nodes: 'A node that serves no stale reads, and that one of the rows from `allowed` to `clock` covers',
@@ -129,6 +136,7 @@ export const outageExcuses = [
   },
   {
     id: 'slow-repair',
+    level: 'detail',
     text: {
       what: 'A position in the log that stays behind, or missing keys that were written once',
       nodes: 'Every node outside of the simulator, without `raft: true`, if another node has the data',
@@ -144,6 +152,7 @@ export const outageExcuses = [
   ...faultExcuses,
   {
     id: 'real-time',
+    level: 'detail',
     effect: 'stall',
     text: {
       what: 'Not serving, and a missed deadline',
@@ -158,6 +167,7 @@ export const outageExcuses = [
   },
   {
     id: 'cut-short',
+    level: 'detail',
     effect: 'stall',
     text: {
       what: 'Accepting no write',

@@ -17,17 +17,13 @@ export const countBarsStyle = `.count-bars{margin:0 0 10px}
 .count-bars li{display:grid;grid-template-columns:8em 1fr 5.5em;font-size:14px;gap:8px;align-items:center;margin:0;padding:2px 0;break-inside:avoid;overflow-wrap:anywhere}
 .count-bars .track{height:12px;border-radius:3px;background:var(--sunken)}
 .count-bars svg{display:block;width:100%;height:100%}
-.count-bars .quiet .track{background:none;border:1px dashed var(--edge)}
 .count-bars li>:last-child{text-align:right;font-variant-numeric:tabular-nums}
 `;
 
-/** `emptyText` stands in place of a count of zero. */
-export function countBars(title: string, bars: readonly CountBar[], emptyText: string): Html {
+export function countBars(title: string, bars: readonly CountBar[]): Html {
   const maxCount = Math.max(...bars.map(({ count }) => count));
   const rows = bars.map(({ name, count }) => {
     const label = html`<span>${prose(shortened(name, 80))}</span>`;
-    if (count === 0)
-      return html`<li class="quiet">${label} <span class="track"></span> <span>${emptyText}</span></li>`;
     const percent = Math.max(minPercent, (100 * count) / maxCount).toFixed(1);
     const bar = html`<svg aria-hidden="true"><rect width="${percent}%" height="100%" rx="3" ${paint({ fill: 'ok' })}/></svg>`;
     return html`<li>${label} <span class="track">${bar}</span> <span>${countText(count)}</span></li>`;

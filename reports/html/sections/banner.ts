@@ -4,14 +4,12 @@ import { faultCalls, isStorm } from '../../../checkers/faults/fault-spans.ts';
 import { plural } from '../../../checkers/plural.ts';
 import type { TestRun } from '../../../harness/run/finished-run.ts';
 import { reasonOf } from '../../../harness/run/verdict/verdict-sentence.ts';
-import { answerTimes } from '../../model/availability.ts';
 import { asSentence, capitalized } from '../../model/describe-violation.ts';
 import { type FaultAction, faultTotals } from '../../model/fault-history.ts';
 import { rivalWriters } from '../../model/rival-writers.ts';
-import { isImported, isSimulated, operationTotals } from '../../model/run-facts.ts';
-import { thinEvidenceText } from '../../model/thin-evidence.ts';
-import { uncheckedText } from '../../model/unchecked-operations.ts';
-import { checkedLine, raftLine, uncheckedLines } from '../../model/verdict-parts.ts';
+import { isImported, isSimulated, okShareText } from '../../model/run-facts.ts';
+import { answerNotes, runWarnings } from '../../model/run-remarks.ts';
+import { checkedLine, raftLine } from '../../model/verdict-parts.ts';
 import { withNpx } from '../../text/npx-commands.ts';
 import { countText, shortened } from '../../text/safe-text.ts';
 import { durationText, momentOfDay } from '../../text/time-text.ts';
@@ -23,7 +21,7 @@ import { conclusionLooks } from '../icons.ts';
 import { operationAddress } from '../operation-links.ts';
 import type { RunView } from '../run-view.ts';
 import { guarded } from '../section.ts';
-import { titledVerdict, verdictHeading } from '../verdict-heading.ts';
+import { titledVerdict, verdictHeading, warningList } from '../verdict-heading.ts';
 
 export function banner(view: RunView): Html {
   const { verdict, result } = view.run;
@@ -36,7 +34,8 @@ ${checked === undefined ? verdictHeading(verdict, result.counterexamples?.[0]) :
 ${guarded(() => html`${rivalWriters(view.run).map((line) => html`<p><strong>${prose(line)}</strong></p>`)}`)}
 ${consistency === undefined ? undefined : html`<p>${prose(consistency.summary)} <a href="#consistency">Details</a>${oldestRead(view)}</p>`}
 ${raft === undefined ? undefined : html`<p>${prose(raft)}</p>`}
-${guarded(() => warnings(view))}
+${guarded(() => restOfAnswer(view.run))}
+${guarded(() => warningList(runWarnings(view.run, 20)))}
 ${view.run.watched?.explanation === undefined ? guarded(() => totals(view)) : undefined}
 ${wayToCause(view.run)}
 </header>`;
@@ -73,22 +72,10 @@ function datesText(run: TestRun): string {
   return madeAt === undefined ? ` · ${simulated}` : ` · ${momentOfDay(madeAt)} (${simulated})`;
 }
 
-function warnings({ run, actions, facts }: RunView): Html | undefined {
-  const { plan, verdict, problems, notes = [] } = run;
+function restOfAnswer(run: TestRun): Html {
+  const { plan, verdict, problems } = run;
   const [advice, ...otherAdvice] = verdict.advice ?? [];
-  // A minimized run lists its fault calls, and leaves out the other faults on purpose.
-  const requested = 'faultCalls' in (plan.config ?? {}) ? [] : faultTotals(actions, plan.faults);
-  const unapplied = requested.filter(({ applied }) => applied === 0);
-  const unchecked = uncheckedLines(run, 20);
-  const thin =
-    verdict.conclusion === 'valid' &&
-    thinEvidenceText(answerTimes(run.history, facts).length, facts.operations);
   const lines = [
-    thin &&
-      html`<strong>${thin}</strong>, so the verdict rests on little evidence. See <a href="#operations">Operations</a> for the errors.`,
-    unapplied.length > 0 &&
-      html`<strong>Requested but never applied</strong>: ${prose(unapplied.map(({ name }) => shortened(name, 60)).join(', '))}. See <a href="#faults">Faults</a>.`,
-    unchecked.length > 0 && html`<strong>Not checked</strong>: ${prose(unchecked.join(', '))}.`,
     advice !== undefined &&
       html`<strong>To get a verdict</strong>: ${withCommand(advice)}${
         otherAdvice.length === 0
@@ -102,16 +89,13 @@ function warnings({ run, actions, facts }: RunView): Html | undefined {
       html`<strong>Mutant ${code(plan.mutant)}</strong>: this system has an injected bug that the test should detect.`,
     plan.timeless &&
       html`<strong>No times were recorded</strong>: events are shown one millisecond apart, in file order.`,
-    verdict.partial &&
-      !stoppedAtViolation(plan, verdict) &&
-      html`<strong>Partial history</strong>: it ends before the planned end of the run. The verdict covers only what was recorded.`,
     problems.length > 0 &&
       html`<strong>${plural(problems.length, 'harness problem')}</strong>: see <a href="#harness">Harness</a>.`,
-    ...notes
+    ...answerNotes(run)
       .filter((note) => note !== run.watched?.explanation?.sentence)
-      .map((note) => html`<strong>Note</strong>: ${prose(asSentence(shortened(note, 1_000)))}`),
-  ].flatMap((line) => (line ? html`<li>${line}</li>` : []));
-  return lines.length === 0 ? undefined : html`<ul class="warnings">${lines}</ul>`;
+      .map((note) => prose(asSentence(shortened(note, 1_000)))),
+  ];
+  return html`${lines.flatMap((line) => (line ? html`<div class="aside">${line}</div>` : []))}`;
 }
 
 function withCommand(line: string): Html {
@@ -123,15 +107,12 @@ function withCommand(line: string): Html {
 
 /** Facts that do not apply to this history are omitted. */
 function totals({ facts, actions, run }: RunView): Html {
-  const { okShare, perKey } = operationTotals(facts);
-  const keys = facts.byKey.length;
   const nodes = run.plan.nodes.length;
   const entries: ([string, Content] | false)[] = [
     [
       'Operations',
-      html`${countText(facts.operations)} <small>${facts.operations === 0 ? 'none recorded' : `${okShare} ok`}</small>`,
+      html`${countText(facts.operations)} <small>${facts.operations === 0 ? 'none recorded' : `${okShareText(facts)} ok`}</small>`,
     ],
-    keys > 0 && ['Keys', html`${countText(keys)} <small>median ${plural(perKey, 'operation')}</small>`],
     !isImported(run) && ['Faults applied', effectiveFaults(actions, run)],
     !run.plan.timeless && [
       isSimulated(run) ? 'Simulated time' : 'Duration',
@@ -139,9 +120,7 @@ function totals({ facts, actions, run }: RunView): Html {
     ],
     !isImported(run) && ['Seed', html`<span class="seed">${run.plan.seed}</span>`],
   ];
-  const unchecked = uncheckedText(run);
-  return html`${factList(entries.filter((entry) => entry !== false))}
-${unchecked === undefined ? undefined : html`<p class="quiet">${unchecked}</p>`}`;
+  return factList(entries.filter((entry) => entry !== false));
 }
 
 function effectiveFaults(actions: readonly FaultAction[], { history }: TestRun): Html {
@@ -155,10 +134,4 @@ function effectiveFaults(actions: readonly FaultAction[], { history }: TestRun):
   const applied = effective.reduce((sum, fault) => sum + fault.applied, 0);
   const each = effective.map((fault) => `${fault.name} ${fault.applied}`).join(', ');
   return html`${applied} <small>${each === '' ? 'none' : each}</small>`;
-}
-
-/** The run was planned to end at its first violation or crash, as fuzz trials are. */
-function stoppedAtViolation({ config }: TestRun['plan'], { conclusion }: TestRun['verdict']): boolean {
-  const { failFast, stopOnCrash } = Object(config) as Record<string, unknown>;
-  return conclusion === 'violation' && (failFast === true || stopOnCrash === true);
 }

@@ -3,6 +3,7 @@
 import { latenciesOf } from '../../model/performance.ts';
 import { shareText } from '../../model/run-facts.ts';
 import { quantiles } from '../../model/time-windows.ts';
+import { uncheckedText } from '../../model/unchecked-operations.ts';
 import { countText, safeLine, shortened } from '../../text/safe-text.ts';
 import { durationText } from '../../text/time-text.ts';
 import { code, type Html, html, prose } from '../escape.ts';
@@ -12,7 +13,9 @@ import { numbers, table } from '../table.ts';
 export function operationTables(view: RunView): Html {
   const { facts } = view;
   if (facts.operations === 0) return html`<p>No operation was recorded.</p>`;
+  const unchecked = uncheckedText(view.run);
   return html`${functionTable(view)}
+${unchecked === undefined ? undefined : html`<p class="quiet">${unchecked}</p>`}
 ${facts.errors.length === 0 ? undefined : errorTable(view)}`;
 }
 

@@ -42,6 +42,12 @@ const symptoms: readonly (readonly [RegExp, string])[] = [
   [/^released-by-another$/, "lets a client release another's lock"],
   [/^token-went-back$/, 'issues fencing tokens out of order'],
   [/^stale-write$/, 'accepts writes from a former lock holder'],
+  [/^watch: missed$/, 'skips watch events'],
+  [/^watch: overtaken$/, "reports a watch's progress too early"],
+  [/^watch: unordered$/, 'delivers watch events out of order'],
+  [/^watch: duplicated$/, 'delivers watch events twice'],
+  [/^watch: .*/, 'delivers wrong watch events'],
+  [/^a healthy majority served nothing$/, 'stalls although a majority is healthy'],
   [/^crash(?:es$|: .*)/s, 'crashes'],
   [/^liveness$/, 'does not recover'],
   [/^(?:nodes$|down: .*)/s, 'has a node that does not recover'],
@@ -80,6 +86,9 @@ export function breakagesIn(campaign: Campaign): readonly Breakage[] {
 export function breakageText(first: Breakage, others: readonly Breakage[]): string {
   const more = new Set(others.map(({ system, what }) => `${system} ${what}`));
   more.delete(`${first.system} ${first.what}`);
+  const second = others.find(({ system, what }) => system === first.system && what !== first.what);
+  if (more.size === 1 && second !== undefined)
+    return `${first.what}${first.circumstances}, and ${second.what}`;
   const rest = more.size === 0 ? '' : ` (and ${plural(more.size, 'other problem')})`;
   return `${first.what}${first.circumstances}${rest}`;
 }

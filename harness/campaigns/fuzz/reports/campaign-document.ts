@@ -2,6 +2,7 @@
 
 import { extentText, hasRuns } from '../../../../checkers/coverage/extent.ts';
 import { plural } from '../../../../checkers/plural.ts';
+import { textsAt } from '../../../../checkers/remark.ts';
 import {
   type Block,
   type Blocks,
@@ -9,20 +10,20 @@ import {
   inFiles,
   onPage,
 } from '../../../../reports/document/document.ts';
-import { excusedEvents } from '../../../../reports/document/excused-events.ts';
+import { excusedEvents, excusedLead } from '../../../../reports/document/excused-events.ts';
 import { conclusionLooks } from '../../../../reports/html/icons.ts';
-import { uncheckedEvents, uncheckedLine } from '../../../../reports/model/excused-events.ts';
+import { excusedWarnings } from '../../../../reports/model/excused-events.ts';
 import { countText } from '../../../../reports/text/safe-text.ts';
 import { durationText, momentOfDay } from '../../../../reports/text/time-text.ts';
 import { defined } from '../../../core/defined.ts';
 import { nanosPerMs } from '../../../core/time/clock.ts';
-import { omissionNotes, omissionsByReason } from '../../runner/omission.ts';
+import { distinctOmissions, omissionRemarks, omissionsByReason } from '../../runner/omission.ts';
 import { type Campaign, campaignClaim, decidedTrials, excusedOf, newFindings } from '../campaign.ts';
+import { gapsInRuns } from '../gaps-in-runs.ts';
 import { openingOmissions } from '../missed-opening.ts';
-import { networkOmissions } from '../network-omissions.ts';
-import { raftOmissions } from '../raft-omissions.ts';
+import { trialName } from '../trial-name.ts';
 import { breakagesIn, breakageText, systemText } from './breakage.ts';
-import { namedFaults, notesOf, scopeBlocks, subjectText } from './campaign-facts.ts';
+import { campaignAdvice, campaignWarnings, namedFaults, scopeBlocks, subjectText } from './campaign-facts.ts';
 import { coverageDetails } from './coverage-facts.ts';
 import { discoveryPicture } from './discovery-picture.ts';
 import { faultCountBlocks, faultsSection } from './fault-counts.ts';
@@ -44,19 +45,22 @@ export function campaignDocument(
   const known = findings.filter(({ accepted }) => accepted !== undefined);
   // Otherwise the verdict has the reason, and nothing was exercised.
   const hasBegun = ended === 'cannot-start' ? findings.length > 0 : usageError === undefined || trials > 0;
-  const tried = `tried, but never took effect: ${namedFaults(ineffectiveFaults, plan).join(', ')}`;
-  const omissions = [
+  const omissions = distinctOmissions([
     ...(campaign.omissions ?? []),
     ...openingOmissions(campaign.missedOpening),
-    ...networkOmissions(extent),
-    ...raftOmissions(campaign.verdict.checklist ?? []),
-  ];
-  const gaps = uncheckedEvents(campaign.excused ?? []);
-  const leftOut = [
-    ...omissionNotes(omissions),
-    ...gaps.map((gap) => `not checked: ${uncheckedLine(gap)}`),
-    ...(ineffectiveFaults.length > 0 ? [tried] : []),
-  ];
+    ...gapsInRuns(extent, campaign.excused ?? [], verdict.checklist ?? []),
+  ]);
+  const gaps = hasBegun ? omissionRemarks(omissions, conclusion) : [];
+  const tried =
+    ineffectiveFaults.length > 0 &&
+    `tried, but never took effect: ${namedFaults(ineffectiveFaults, plan).join(', ')}`;
+  const excused = excusedOf(campaign);
+  const undecided = {
+    id: 'no-verdict',
+    title: 'Trials without a verdict',
+    blocks: undecidedTrials(campaign, prefix),
+  };
+  const isDecided = conclusion === 'valid' || conclusion === 'violation';
   const rows = guaranteeRows([], campaign);
   const tested = hasRuns(extent) && `Tested: ${extentText(extent)}`;
   const overTime = [{ kind: 'picture', draw: () => discoveryPicture(campaign) }] as const;
@@ -68,22 +72,25 @@ export function campaignDocument(
     reason: campaignClaim(campaign),
     sentence,
     part: plan.shard && `part ${plan.shard.index} of ${plan.shard.count}`,
-    // A gate lists what was left out among its guarantees.
-    remarks: hasBegun
-      ? [...(prefix === '' ? leftOut : []), ...notesOf(campaign)].map((note) => `Note: ${note}`)
-      : [],
-    lead: [tested, factsOf(campaign)],
-    sections: [
+    lead: [tested, ...excusedLead(excused), factsOf(campaign)],
+    tests: [],
+    answer: [
       { id: 'findings', title: 'Findings', blocks: findingEntries(newFindings(campaign), place) },
+      ...(isDecided ? [] : [undecided]),
+    ],
+    advice: campaignAdvice(campaign),
+    warnings: [
+      ...textsAt('warning', gaps),
+      ...excusedWarnings(excused),
+      ...(hasBegun ? campaignWarnings(campaign) : []),
+    ],
+    details: [
       { id: 'known', title: 'Known findings', blocks: findingEntries(known, place) },
       { ...faultsSection, blocks: faultCountBlocks({ name: plan.system, extent, campaign }) },
-      excusedEvents(excusedOf(campaign)),
-      { id: 'no-verdict', title: 'Trials without a verdict', blocks: undecidedTrials(campaign, prefix) },
-      {
-        id: 'checklist',
-        title: 'Checklist',
-        blocks: [{ kind: 'statuses', subject: 'Item', rows, ...inFiles }],
-      },
+      excusedEvents(excused),
+      ...(isDecided ? [{ ...undecided, isFolded: true }] : []),
+      { id: 'checklist', title: 'Checklist', blocks: [{ kind: 'statuses', subject: 'Item', rows }] },
+      { id: 'gaps', title: 'Gaps', blocks: [...textsAt('detail', gaps), tried], isFolded: true },
       {
         id: 'exercised',
         title: 'What was exercised',
@@ -110,19 +117,14 @@ export function campaignDocument(
       },
       ...findingCases(place),
     ],
-    leftOut: [
-      ...omissionsByReason(omissions).map(({ what, why }) => ({ name: what, detail: why })),
-      ...gaps.map(({ signature, reason }) => ({ name: signature, detail: reason })),
-    ],
+    leftOut: omissionsByReason(omissions).map(({ what, why }) => ({ name: what, detail: why })),
   };
 }
 
-/** The verdict counts them, which is enough for the terminal if they did not matter. */
 function undecidedTrials({ withoutVerdict, verdict }: Campaign, prefix: string): Blocks {
-  return withoutVerdict.map(({ trials, isHarnessFailure, example: { seed, sentence, log, run } }) => ({
+  return withoutVerdict.map(({ trials, isHarnessFailure, example: { sentence, log, run, ...trial } }) => ({
     kind: 'entry',
-    ...(verdict.conclusion === 'valid' && !isHarnessFailure && inFiles),
-    title: `${plural(trials, 'trial')}, such as seed ${seed}`,
+    title: `${plural(trials, 'trial')}, such as ${trialName(trial)}`,
     look: conclusionLooks[isHarnessFailure ? 'harness-failure' : 'unknown'],
     blocks: [
       !verdict.sentence.includes(sentence) && sentence,
@@ -144,12 +146,13 @@ function headlineOf(campaign: Campaign): string {
 const timeText = (ms: number | undefined) => (ms === undefined ? undefined : durationText(ms * nanosPerMs));
 
 export function factsOf(campaign: Campaign): Block {
-  const { trials, validTrials, elapsedMs, simulatedMs } = campaign;
+  const { trials, validTrials, elapsedMs, simulatedMs, steeredTrials } = campaign;
   const facts = defined({
     Trials: countText(trials),
     Valid: countText(validTrials),
     Invalid: countText(decidedTrials(campaign) - validTrials),
     'Without a verdict': countText(trials - decidedTrials(campaign)),
+    'Steered away from a finding': steeredTrials || undefined,
     Duration: timeText(elapsedMs || undefined),
     'Simulated time': timeText(simulatedMs || undefined),
   });

@@ -2,10 +2,12 @@
 
 import { plural } from '../../../../checkers/plural.ts';
 import { eventFaultNames } from '../../../../cluster/built-in/simulator/faults/registry.ts';
-import { type Blocks, inFiles, onPage } from '../../../../reports/document/document.ts';
+import { type Blocks, onPage } from '../../../../reports/document/document.ts';
+import { type Html, prose } from '../../../../reports/html/escape.ts';
+import { table } from '../../../../reports/html/table.ts';
 import { countText, shortened } from '../../../../reports/text/safe-text.ts';
 import type { Campaign, CampaignFinding, ExampleTrial } from '../campaign.ts';
-import { coverageSentence, isOwnCoverage } from './coverage-facts.ts';
+import { coverageSentence } from './coverage-facts.ts';
 
 const maxNamed = 10;
 
@@ -36,27 +38,25 @@ export function exercisedNames(campaign: Campaign, dimension: string, isExercise
 export function scopeBlocks(campaign: Campaign, isInGate: boolean): Blocks {
   const { exercised, functions = [] } = campaign;
   const dimensions = Object.keys(exercised).filter((name) => !isInGate || name !== 'faults');
-  // "1 of 1" is not worth a line in the terminal.
-  const telling = dimensions.filter(
-    (name) =>
-      name === 'images' ||
-      Object.keys(exercised[name] ?? {}).length > 1 ||
-      exercisedNames(campaign, name, false).length > 0,
-  );
-  const lines = (names: readonly string[], executables: typeof functions): readonly string[] => [
-    ...names.map((name) => dimensionText(campaign, name)),
-    ...executables.map((each) => `functions: ${coverageSentence(each)}`),
+  const lines = [
+    subjectText(campaign),
+    ...dimensions.map((name) => dimensionText(campaign, name)),
+    ...functions.map((each) => `functions: ${coverageSentence(each)}`),
   ];
   const rows = Object.entries(exercised).flatMap(([dimension, counts]) =>
     Object.entries(counts)
       .sort(([, a], [, b]) => b - a)
-      .map(([name, trials]) => [dimension, shortened(name, 200), trials === 0 ? 'never' : countText(trials)]),
+      .map(([name, trials]) => [
+        dimension,
+        prose(shortened(name, 200)),
+        trials === 0 ? 'never' : countText(trials),
+      ]),
   );
   const columns = ['Dimension', 'Name', { title: 'Trials with a verdict', numeric: true }] as const;
-  const blocks = [{ kind: 'table', caption: 'What was exercised', columns, rows }] as const;
+  const draw = (): Html => table('What was exercised', columns, rows, { captioned: false, stacked: true });
+  const blocks = [{ kind: 'picture', draw }] as const;
   return [
-    { kind: 'list', rows: lines(telling, functions.filter(isOwnCoverage)), only: ['terminal'] },
-    { kind: 'list', rows: [subjectText(campaign), ...lines(dimensions, functions)], ...inFiles },
+    { kind: 'list', rows: lines },
     { kind: 'details', summary: 'How many trials exercised each', blocks, ...onPage },
   ];
 }
@@ -72,18 +72,26 @@ function dimensionText(campaign: Campaign, dimension: string): string {
   return `${dimension}: ${all.length - never.length} of ${all.length} exercised${missing}`;
 }
 
-export function notesOf(campaign: Campaign): readonly string[] {
-  const { notes, trials, startupCrashes, steeredTrials, verdict } = campaign;
-  const { conclusion, checklist = [] } = verdict;
-  const open = checklist.filter(({ kind, status }) => kind === 'fault' && status === 'not-shown');
-  const openAdvice = `to get a verdict on ${open.map(({ name }) => name).join(', ')}, run more trials, or raise --trial-cpu if that limit stopped them`;
+export function campaignWarnings(campaign: Campaign): readonly string[] {
+  const { notes, trials, startupCrashes, verdict } = campaign;
+  const hasUnreached =
+    verdict.conclusion === 'valid' && exercisedNames(campaign, 'assertions', false).length > 0;
   const neverStarted = "the store crashed during startup in every trial; check the adapter's start command";
-  const steered = `${plural(steeredTrials, 'trial')} got another seed, to avoid tests that keep hitting a finding`;
   return [
     ...notes,
     ...(trials > 0 && startupCrashes === trials ? [neverStarted] : []),
-    ...(conclusion === 'unknown' && campaign.ended !== 'never-valid' && open.length > 0 ? [openAdvice] : []),
-    ...(steeredTrials > 0 ? [steered] : []),
+    ...(hasUnreached ? [dimensionText(campaign, 'assertions')] : []),
+  ];
+}
+
+export function campaignAdvice({
+  verdict: { conclusion, checklist = [] },
+  ended,
+}: Campaign): readonly string[] {
+  const open = checklist.filter(({ kind, status }) => kind === 'fault' && status === 'not-shown');
+  if (conclusion !== 'unknown' || ended === 'never-valid' || open.length === 0) return [];
+  return [
+    `run more trials with ${open.map(({ name }) => name).join(', ')}, or raise --trial-cpu if that limit stopped them`,
   ];
 }
 

@@ -3,7 +3,7 @@ import { refuseMisshapenGate } from '../../gate/gate-config.ts';
 import { type ExpectedViolation, isAbout } from '../../runner/expected-violations.ts';
 import { campaignOf, invalidTrial, plan } from '../campaign.fixture.ts';
 import { Tally } from '../tally.ts';
-import { campaignSummary, campaignText } from './formats.fixture.ts';
+import { campaignJunit, campaignSummary } from './formats.fixture.ts';
 
 const lost = (seed: number, sync: string, fault: string) =>
   invalidTrial(seed, 'lost-write', { settings: [`sync=${sync}`], faults: [fault] });
@@ -15,7 +15,7 @@ it('keeps and shows a run for each value of a setting', () => {
   const saved = lines.map((line) => [tally.isExample(line), tally.add(line)][0]);
   expect(saved).toEqual([true, false, true]);
   expect([...tally.keptRuns()]).toEqual(['runs/seed-1', 'runs/seed-3']);
-  expect(campaignText(campaignOf(lines), 'out').replaceAll(/\n {6}/g, ' ')).toContain(`
+  expect(campaignJunit(campaignOf(lines), 'out')).toContain(`
     - under power (2 trials), disk-error (1 trial)
     - with sync=lazy (2 trials), as in seed 1 (power); see out/runs/seed-1/report.html
     - with sync=always (1 trial), as in seed 3 (disk-error); see out/runs/seed-3/report.html

@@ -4,6 +4,7 @@ import { plural } from '../../../../checkers/plural.ts';
 import type { Text } from '../../../../reports/document/document.ts';
 import { groupBy } from '../../../core/group-by.ts';
 import type { Campaign, CampaignFinding } from '../campaign.ts';
+import { trialName } from '../trial-name.ts';
 import { namedFaults } from './campaign-facts.ts';
 
 /** The faults, and then one item for each trial that is the first with some value of a setting. `prefix` leads to the campaign's directory. */
@@ -21,9 +22,9 @@ export function circumstancesOf(
   return [
     ...(faultTexts.length === 0 ? [] : [`under ${faultTexts.join(', ')}`]),
     ...byTrial.flatMap((group) =>
-      group.slice(0, 1).map(({ example: { seed, faults, run } }) => {
+      group.slice(0, 1).map(({ example: { faults, run, ...trial } }) => {
         const values = group.map(({ setting, trials }) => counted(setting, trials)).join(', ');
-        const text = `with ${values}, as in seed ${seed} (${faults.join(' + ') || 'no faults'})`;
+        const text = `with ${values}, as in ${trialName(trial)} (${faults.join(' + ') || 'no faults'})`;
         return run === undefined ? text : [`${text}; see `, { run: prefix + run }];
       }),
     ),

@@ -49,11 +49,6 @@ export function coverageSentence(executable: ExecutableCoverage): string {
   return sentences[source];
 }
 
-/** Whether the figure is about the store's own code. A stripped executable exports little but what it has from system libraries. */
-export function isOwnCoverage({ name, source }: ExecutableCoverage): boolean {
-  return (source === 'go' || source === 'symbols') && !/\.so(?:\.|$)/.test(name);
-}
-
 /** By package or file, the store's functions that no trial entered. */
 export function coverageDetails({ functions = [] }: Campaign): Blocks {
   const text =

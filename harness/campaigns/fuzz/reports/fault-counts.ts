@@ -1,7 +1,7 @@
-// How often each kind of fault took effect: as a picture on the page, and as a line in the other formats.
+// How often each kind of fault took effect: as a picture on the page, and as a line in junit.xml.
 
 import { type Extent, hasRuns } from '../../../../checkers/coverage/extent.ts';
-import { type Blocks, onPage } from '../../../../reports/document/document.ts';
+import type { Blocks } from '../../../../reports/document/document.ts';
 import { countBars } from '../../../../reports/html/pictures/count-bars.ts';
 import { countText } from '../../../../reports/text/safe-text.ts';
 import { groupBy } from '../../../core/group-by.ts';
@@ -20,7 +20,7 @@ interface FaultedSystem {
   readonly campaign: Campaign | undefined;
 }
 
-/** The faults of nodes and links that any store should survive. They have a row even if nobody asked for them. */
+/** The faults of nodes and links that any store should survive. They are named even if nobody asked for them. */
 const generalFaults = faultDescriptions
   .filter(({ targets, storeOwes }) => targets !== 'none' && targets !== 'versions' && storeOwes !== 'nothing')
   .map(({ name }) => name);
@@ -32,16 +32,17 @@ export function faultCountBlocks({ name: system, label = '', extent, campaign }:
   // A storm's strikes are counted under their own faults. Only an adapter's fault of this name has a count.
   if (!counts.get(stormFault)) names.delete(stormFault);
   const kinds = groupBy([...names], (name) => (isTimedFault(name, { system }) ? 'at Raft events' : name));
-  const bars = [...kinds].map(([name, members]) => ({
+  const all = [...kinds].map(([name, members]) => ({
     name,
     count: members.reduce((sum, member) => sum + (counts.get(member) ?? 0), 0),
   }));
-  const line = bars
-    .flatMap(({ name, count }) => (count === 0 ? [] : `${name} ${countText(count)}`))
-    .join(', ');
+  const bars = all.filter(({ count }) => count > 0);
+  const untested = all.filter(({ count }) => count === 0).map(({ name }) => name);
+  const line = bars.map(({ name, count }) => `${name} ${countText(count)}`).join(', ');
   const title = `How often each kind of fault took effect in the runs with a verdict${label}`;
   return [
-    { kind: 'paragraph', text: (line || 'none') + label, only: ['terminal', 'ci'] },
-    { kind: 'picture', draw: () => countBars(title, bars, 'not tested'), ...onPage },
+    { kind: 'paragraph', text: (line || 'none') + label, only: ['ci'] },
+    bars.length > 0 && { kind: 'picture', draw: () => countBars(title, bars) },
+    untested.length > 0 && `Not checked${label}: ${untested.join(', ')}`,
   ];
 }

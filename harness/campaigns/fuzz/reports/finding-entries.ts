@@ -2,7 +2,13 @@
 
 import { basename, dirname, join } from 'node:path';
 import { plural } from '../../../../checkers/plural.ts';
-import { type Blocks, type DocumentCase, inFiles, type Text } from '../../../../reports/document/document.ts';
+import {
+  type Blocks,
+  type DocumentCase,
+  inFiles,
+  inLogsAndFiles,
+  type Text,
+} from '../../../../reports/document/document.ts';
 import { statusLooks } from '../../../../reports/html/status-list.ts';
 import { defined } from '../../../core/defined.ts';
 import { traitsOf } from '../../../core/environment-traits.ts';
@@ -11,6 +17,7 @@ import { findingName } from '../../runner/finding-name.ts';
 import { causeBlocks } from '../../runner/found-causes.ts';
 import type { Campaign, CampaignFinding } from '../campaign.ts';
 import { type FindingGroup, groupFindings } from '../finding-groups.ts';
+import { trialName } from '../trial-name.ts';
 import { shownTrial } from './campaign-facts.ts';
 import { circumstancesOf, commonSettings } from './circumstances.ts';
 import { pictureOf, type RunDetails } from './finding-pictures.ts';
@@ -72,32 +79,44 @@ function entryOf(group: FindingGroup, place: Place) {
     text: acceptingEntry(each, place),
     ...inFiles,
   }));
-  const more = { kind: 'details', summary: 'More commands' } as const;
+  const { sentence, run } = shownTrial(finding);
+  const rows = group.flatMap((each) => occurrence(each, place, each === finding));
   const blocks: Blocks = [
-    shownTrial(finding).sentence,
-    ...causeBlocks(place.causes, place.prefix + shownTrial(finding).run, finding.signature),
-    { kind: 'picture', draw: () => pictureOf(finding, place) },
-    { kind: 'list', rows: group.flatMap((each) => occurrence(each, place, each === finding)) },
-    isNew && next,
-    isNew ? { ...more, blocks: [...later, ...accepting] } : { ...more, blocks: [next, ...later], ...inFiles },
+    sentence,
+    finding.accepted ?? finding.expired,
+    ...causeBlocks(place.causes, place.prefix + run, finding.signature),
+    { kind: 'picture', draw: () => pictureOf(place, place.prefix + run, finding.signature) },
+    next,
+    { kind: 'details', summary: 'Trials, faults and settings', blocks: [{ kind: 'list', rows }], ...inFiles },
+    {
+      kind: 'details',
+      summary: 'More commands',
+      blocks: [...later, ...(isNew ? accepting : [])],
+      ...(place.prefix === '' ? inLogsAndFiles : inFiles),
+    },
   ];
-  const title = [isNew ? 'Finding ' : 'Known finding ', { code: finding.signature }];
+  const settings = commonSettings(finding, place.campaign).join(', ');
+  const title = [
+    isNew ? 'Finding ' : 'Known finding ',
+    { code: finding.signature },
+    ` (${finding.trials} of ${plural(place.campaign.trials, 'trial')}${settings && `, with ${settings}`})`,
+    ...group.slice(1).flatMap(({ signature }) => [', also as ', { code: signature }]),
+  ];
   const look = { ...statusLooks[isNew ? 'violated' : 'accepted'], word: isNew ? 'invalid' : 'known' };
   return { kind: 'entry', title, look, blocks } as const;
 }
 
-/** How often and under what it appeared, whether it can be replayed, and whether it is accepted. */
+/** How often and under what it appeared, and whether it can be replayed. */
 function occurrence(finding: CampaignFinding, { campaign, prefix }: Place, isMain: boolean): readonly Text[] {
-  const { signature, trials, first, shortest, repeats, rerunSeed, accepted, expired } = finding;
-  const link = ({ seed, run }: typeof first) => ({ text: `seed ${seed}`, run: run && prefix + run });
+  const { signature, trials, first, shortest, repeats, rerunSeed } = finding;
+  const link = (trial: typeof first) => ({ text: trialName(trial), run: trial.run && prefix + trial.run });
   const { rarePlaces, seed } = shownTrial(finding);
-  const rerun = `a rerun of ${rerunSeed === undefined ? 'one of its seeds' : `seed ${rerunSeed}`}`;
+  const rerun = `a rerun of ${rerunSeed === undefined ? 'one of its seeds' : trialName(rerunSeed === first.seed ? first : { seed: rerunSeed })}`;
   const remarks = [
     rarePlaces && `the last fault in rare code hit ${rarePlaces.join(', ')} (seed ${seed})`,
     !traitsOf(campaign.plan.environment).isDeterministic &&
       'not deterministic: it ran in real time, so its seed may not reproduce it',
     repeats !== undefined && `${rerun} ${repeats ? 'was identical' : 'differed'}`,
-    accepted ?? expired,
   ];
   const trialsText = [
     `${trials} of ${plural(campaign.trials, 'trial')}; first with `,

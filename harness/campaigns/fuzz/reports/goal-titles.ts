@@ -46,10 +46,11 @@ export function goalTitle({ kind, name }: Goal): string {
   return goalTitles[kind](name);
 }
 
-const systemKinds: readonly Goal['kind'][] = ['check', 'property', 'action', 'recovery', 'node'];
+const systemKinds: readonly Goal['kind'][] = ['property', 'action', 'recovery', 'node'];
 
 /** Whether the goal is about the tests, and not about the system. */
 export function isCoverageGoal({ kind, name }: Goal): boolean {
+  if (kind === 'check') return name === 'stats';
   return !systemKinds.includes(kind) && !(kind === failoverGoal.kind && name === failoverGoal.name);
 }
 

@@ -44,13 +44,7 @@ function failedRow(name: string, group: readonly Sighting[]): StatusRow | undefi
   const { status, detail } = worst;
   const alike = group.filter((sighting) => sighting.status === status);
   const places = placesText(alike, group);
-  if (places === '') return { name, status, detail };
-  return {
-    name,
-    status,
-    detail: `in ${places}: ${detail}`,
-    ...(status === 'violated' && { brief: `in ${places}` }),
-  };
+  return { name, status, detail: places === '' ? detail : `in ${places}: ${detail}` };
 }
 
 /** The counts add up, so one run that put the guarantee to the test is enough. */

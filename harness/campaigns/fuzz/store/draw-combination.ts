@@ -122,11 +122,12 @@ class Block {
   }
 
   #draw(index: number): Combination {
-    const { settings = {}, nodes } = this.#search;
+    const { settings = {}, nodes, largerSizes = [nodes ?? largeClusterSize] } = this.#search;
     const shape = shapes[index % shapes.length] as Shape;
     const random = this.#stream.fork(index).source();
     // These are the same for all candidates, since the candidate with the most features would always win.
     const isLarge = random.next() < (shape.largeShare ?? 0);
+    const size = isLarge ? this.#stream.fork(`size ${index}`).source().pick(largerSizes) : (nodes ?? 3);
     const theme = shape.themes?.find((each) => canHaveTheme(this.#search, each));
     const workload = workloadOfTheme(this.#search, theme) ?? this.#nextWorkload(random);
     const choices = Object.entries(settings).map(
@@ -136,7 +137,7 @@ class Block {
       const setup = {
         workload,
         settings: choices.map(([name, values]) => [name, random.pick(values)] as const),
-        nodes: nodes ?? (isLarge ? largeClusterSize : 3),
+        nodes: size,
       };
       // Trials with one fault go through the faults by weight. Chasing the last pairs would spend them on the least productive ones.
       const others = shape.faults === 1 ? [alone] : featuresOf(setup, settings);

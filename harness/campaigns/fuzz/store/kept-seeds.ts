@@ -61,10 +61,11 @@ async function readDrawnTest(directory: string): Promise<DrawnTest> {
 function isWithin(search: StoreSearch, workload: SearchedWorkload, drawn: DrawnSettings): boolean {
   const { nemesis, skipCalls = [], settings } = drawn;
   const allowed = { ...search, faults: [...search.faults, ...(search.undrawnFaults ?? [])] };
+  const sizes = [search.nodes, ...(search.largerSizes ?? [])].map(String);
   const hasValue = ([name = '', value = '']: string[]) => search.settings?.[name]?.includes(value) === true;
   return (
     nemesis?.every((entry) => entry === 'none' || allowsTarget(allowed, entry)) === true &&
-    (search.nodes === undefined || String(drawn.nodes) === String(search.nodes)) &&
+    (search.nodes === undefined || sizes.includes(String(drawn.nodes))) &&
     (drawn.maxOutageMs ?? 0) <= (search.maxOutageMs ?? Infinity) &&
     (drawn.faultCalls?.includes(awaitWriteCall) !== true || !isPacedByUser(search)) &&
     (drawn.followLeader !== true || search.canFollowLeader === true) &&

@@ -40,6 +40,8 @@ export interface StoreSearch {
   readonly backends?: readonly string[];
   /** If absent, the cluster size is random. */
   readonly nodes?: NonNullable<SavedConfig['nodes']>;
+  /** Some trials have one of these numbers of nodes instead. */
+  readonly largerSizes?: readonly number[];
   /** Its nodes must not all lose power at once. */
   readonly syncsLater?: boolean;
   /** The values to draw from, by setting. */

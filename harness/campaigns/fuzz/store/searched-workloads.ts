@@ -6,6 +6,8 @@ import { allWorkloads, workloads } from '../../../../workloads/registry.ts';
 import { UsageError } from '../../../core/errors.ts';
 import { allowedInstead } from '../../../core/nearest-word.ts';
 import type { System } from '../../../core/system.ts';
+import { entryNamed } from '../../../core/unknown-name.ts';
+import { separated } from '../../../plan/flags/flag-values.ts';
 import { planConfig } from '../../../plan/plan-config.ts';
 import { servedObjects } from '../../../plan/refuse-impossible.ts';
 import { skippableCalls } from '../../../plan/skip-calls.ts';
@@ -24,7 +26,7 @@ export async function searchedWorkloads(
 ): Promise<Pick<StoreSearch, 'workloads' | 'leftOut'>> {
   const planned: SearchedWorkload[] = [];
   const refusals = new Map<string, UsageError>();
-  for (const name of workload === undefined ? servedWorkloads(system) : [workload]) {
+  for (const name of workload === undefined ? servedWorkloads(system) : namedWorkloads(workload)) {
     try {
       planned.push(await inspectWorkload(search, name, skipCalls));
     } catch (error) {
@@ -42,8 +44,19 @@ export async function searchedWorkloads(
   }
   return {
     workloads: planned,
-    leftOut: [...refusals].map(([name, { message }]) => ({ kind: 'workload', name, why: message })),
+    leftOut: [...refusals].map(([name, { message }]) => ({
+      level: workload === undefined ? 'detail' : 'warning',
+      kind: 'workload',
+      name,
+      why: message,
+    })),
   };
+}
+
+/** The path of a workload file may contain commas. Throws UsageError. */
+export function namedWorkloads(text: string): readonly string[] {
+  if (!/^[\w -]+(?:,[\w -]+)+$/.test(text)) return [text];
+  return [...new Set(separated(text))].map((name) => entryNamed('--workload', name, allWorkloads).name);
 }
 
 /** If there is none, planning the register says what the system lacks. */

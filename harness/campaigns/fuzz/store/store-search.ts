@@ -11,6 +11,7 @@ import { resolveSettings, settingNames } from '../../../plan/system-settings.ts'
 import { isStoreFile, isSystemFile, systemFromFile } from '../../../plan/user-files/system-file.ts';
 import { stormFault } from '../../../run/nemesis/storm/conditions.ts';
 import { hasStorm } from '../../../run/nemesis/storm/storm-faults.ts';
+import { drawnSizes } from '../cluster-sizes.ts';
 import { testSettingsOf } from '../fuzz-options.ts';
 import { drawTest } from './draw-test.ts';
 import {
@@ -31,22 +32,25 @@ export async function storeSearch(options: SearchOptions): Promise<StoreSearch> 
   } catch (error) {
     if (!(error instanceof UsageError) || options.nemesis === undefined) throw error;
     // A target such as n5 exists only in the larger of the clusters that trials use.
-    return plannedSearch(options, largeClusterSize).catch(() => Promise.reject(error));
+    return plannedSearch(options, drawnSizes(options).at(-1) ?? largeClusterSize).catch(() =>
+      Promise.reject(error),
+    );
   }
 }
 
-async function plannedSearch(options: SearchOptions, defaultNodes?: number): Promise<StoreSearch> {
+async function plannedSearch(options: SearchOptions, onlySize?: number): Promise<StoreSearch> {
   const entry = isSystemFile(options.system) ? undefined : entryNamed('--system', options.system, systems);
   const system = entry?.make({}) ?? (await systemFromFile(options.system, options.environment));
-  const nodes =
-    options.nodes ??
-    system.roles?.flatMap((role) => role.nodes) ??
-    (entry?.nodes.max === 1 ? 1 : defaultNodes);
+  const fixedNodes =
+    options.nodes ?? system.roles?.flatMap((role) => role.nodes) ?? (entry?.nodes.max === 1 ? 1 : onlySize);
+  const [smallest, ...largerSizes] = fixedNodes === undefined ? drawnSizes(options) : [];
+  const nodes = fixedNodes ?? smallest;
   const search: StoreSearch = {
     fixed: testSettingsOf(options),
     workloads: [],
     ...searchedFaults(system, options, nodeCount(nodes ?? 3)),
     ...defined({ nodes, maxOutageMs: options.maxOutageMs }),
+    ...(largerSizes.length > 0 && { largerSizes }),
     ...(serverRoles(system).every((role) => role.system.syncsLater === true) && { syncsLater: true }),
     backends: (system.roles ?? [])
       .filter(({ clientNodes, isOneShot }) => clientNodes.length === 0 && isOneShot !== true)

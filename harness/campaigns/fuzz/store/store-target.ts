@@ -4,7 +4,7 @@ import { defined } from '../../../core/defined.ts';
 import type { System } from '../../../core/system.ts';
 import { requireSimulator } from '../../../environments/simulator/launch.ts';
 import { parseSavedConfig } from '../../../plan/config/saved-config.ts';
-import { planConfig } from '../../../plan/plan-config.ts';
+import { partialFailFastWarning, planConfig } from '../../../plan/plan-config.ts';
 import { pinAdvice } from '../../../plan/released/pin-advice.ts';
 import { ignoredFlagIn } from '../../../plan/settings/ignored-settings.ts';
 import { imagesOf } from '../../../plan/system-image.ts';
@@ -13,6 +13,7 @@ import type { ExpectedViolation } from '../../runner/expected-violations.ts';
 import type { Omission } from '../../runner/omission.ts';
 import type { Shard } from '../../runner/shard.ts';
 import { unpackStoreImages } from '../../simulation/store-images.ts';
+import { undrawnSizes } from '../cluster-sizes.ts';
 import type { FuzzPlan } from '../fuzz-plan.ts';
 import type { FuzzTarget, TrialSource } from '../fuzz-target.ts';
 import { missingVerdict } from '../trial-checklist.ts';
@@ -39,10 +40,9 @@ export async function storeTarget(
   const { plan: example, warnings, missingPin } = await planConfig(drawTest(searched, 1));
   const isSimulated = example.environment.simulatesController === true;
   const restrictions = isSimulated ? await requireSimulator(imagesOf(example.system).length > 0) : [];
-  // Whether a setting has an effect depends on what a trial draws.
   const notes = [
     ...restrictions,
-    ...warnings.filter((warning) => ignoredFlagIn(warning) === undefined),
+    ...warnings.filter(appliesToEveryTrial),
     ...(await ignoredOptionWarnings(searched, plan.isUsedElsewhere)),
     ...(missingPin ? pinAdvice([missingPin]) : []),
   ];
@@ -67,7 +67,7 @@ export async function storeTarget(
     executor,
     system: example.summary.system.name,
   });
-  trials.omissions.push(...(search.leftOut ?? []), ...overriddenExceptions(options, search));
+  trials.omissions.push(...leftOutOf(search, options));
   return {
     system: example.summary.system.name,
     ...prebuiltImage(example.system),
@@ -191,11 +191,27 @@ function hasOpening({ firstSeed, lastSeed }: FuzzPlan): boolean {
   return firstSeed !== lastSeed;
 }
 
+/** Whether a setting has an effect depends on what a trial draws. */
+function appliesToEveryTrial(warning: string): boolean {
+  return ignoredFlagIn(warning) === undefined && warning !== partialFailFastWarning;
+}
+
+function leftOutOf(search: StoreSearch, options: SearchOptions): readonly Omission[] {
+  return [...(search.leftOut ?? []), ...overriddenExceptions(options, search), ...undrawnSizes(options)];
+}
+
 function overriddenExceptions({ except = [] }: SearchOptions, { faults }: StoreSearch): readonly Omission[] {
   const both = except.filter((fault) => faults.includes(fault)).join(',');
   return both === ''
     ? []
-    : [{ kind: 'other', name: `applying --except ${both}`, why: '--nemesis names the same' }];
+    : [
+        {
+          level: 'warning',
+          kind: 'other',
+          name: `applying --except ${both}`,
+          why: '--nemesis names the same',
+        },
+      ];
 }
 
 function prebuiltImage({ software }: System): Pick<FuzzTarget, 'image'> {

@@ -57,7 +57,7 @@ export class StoreTrials {
     const isDefault = this.#setup.options.nemesis === undefined;
     const skipped = isDefault && isDiskless(defined({ diskCalls })) ? pointlessWithoutDisk(search) : [];
     const why = 'no node wrote to its disk when the store was measured; --nemesis can name them';
-    for (const name of skipped) this.omissions.push({ kind: 'fault', name, why });
+    for (const name of skipped) this.omissions.push({ level: 'detail', kind: 'fault', name, why });
     const faults = search.faults.filter((fault) => !skipped.includes(fault));
     this.search = { ...search, ...figures, faults, ...defined({ targeted }) };
   }
@@ -166,7 +166,7 @@ export class StoreTrials {
     )
       return trial;
     if (!this.#impossible.has(fault))
-      this.omissions.push({ kind: 'fault', name: fault, why: note, isOfMachine: true });
+      this.omissions.push({ level: 'warning', kind: 'fault', name: fault, why: note, isOfMachine: true });
     this.#impossible.add(fault);
     const isOther = (name: string): boolean => name !== fault;
     this.search = {

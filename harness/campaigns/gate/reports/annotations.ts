@@ -6,7 +6,7 @@ import { newFindings } from '../../fuzz/campaign.ts';
 import { omissionsByReason } from '../../runner/omission.ts';
 import type { GateVerdict } from '../conclude-gate.ts';
 import type { TestOutcome } from '../test-outcome.ts';
-import { explanationOf, testName } from './test-groups.ts';
+import { notesOn, testName } from './test-names.ts';
 
 const maxAnnotations = 10;
 
@@ -26,7 +26,7 @@ export function annotations(verdict: AnnotatedVerdict): readonly string[] {
   const about = (level: Level, ...states: readonly TestOutcome['state'][]): readonly string[] =>
     tests
       .filter(({ state }) => states.includes(state))
-      .map((each) => annotation(level, testName(each.testCase), explanationOf(each).join('\n')));
+      .map((each) => annotation(level, testName(each.testCase), explanationOf(each)));
   const lines = [
     ...limited('error', [...about('error', 'violation', 'missed-limit'), ...found]),
     ...limited('warning', [
@@ -40,6 +40,13 @@ export function annotations(verdict: AnnotatedVerdict): readonly string[] {
   if (conclusion !== 'valid') return lines.length > 0 ? lines : [annotation('error', 'Faultline', sentence)];
   // A shard's job may be green, but it should not look as if the whole gate had passed.
   return part === undefined ? lines : [...lines, annotation('notice', 'Faultline', sentence)];
+}
+
+function explanationOf(test: TestOutcome): string {
+  const { sentence = test.state, advice } = test.attempt ?? {};
+  return [sentence, ...notesOn(test), ...(advice === undefined ? [] : [`To get a verdict: ${advice}`])].join(
+    '\n',
+  );
 }
 
 function limited(level: Level, lines: readonly string[]): readonly string[] {

@@ -1,6 +1,7 @@
 // What to change so that a gate without a verdict gets one. Pure.
 
-import type { ChecklistItem } from '../../../../checkers/checklist.ts';
+import { list } from '../../../../checkers/linearizability/explain/describe-operation.ts';
+import type { Checklist, ChecklistItem } from '../../../../checkers/checklist.ts';
 import type { GateVerdict } from '../conclude-gate.ts';
 import type { TestOutcome } from '../test-outcome.ts';
 
@@ -22,7 +23,7 @@ export function gateAdvice(verdict: GateVerdict): readonly string[] {
     ...tests.filter((test) => !isSkipped(test)).flatMap((test) => adviceOnTest(test) ?? []),
     ...(campaign?.ended === 'never-valid'
       ? [`fix the adapter or the store, and then ${resume}`]
-      : open.map(adviceOnCampaign)),
+      : adviceOnCampaign(open)),
     ...(isFuzzingOpen ? [resume] : []),
     ...missing.map((what) => `the gate lacks ${what}: add such a test, or change the requirement`),
   ];
@@ -36,14 +37,20 @@ function adviceOnTest({ state, attempt }: TestOutcome): string | undefined {
   return attempt?.advice ?? 'open the report of each unknown test, whose checklist says what it did not show';
 }
 
-function adviceOnCampaign({ kind, name, obstacle }: ChecklistItem): string {
+/** An obstacle, or too few trials, usually explains the other items. */
+function adviceOnCampaign(open: Checklist): readonly string[] {
+  const causes = open.filter(({ kind, obstacle }) => kind === 'run' || obstacle !== undefined);
+  if (causes.length > 0 || open.length === 0) return causes.map(adviceOnCause);
+  const faults = open.filter(({ kind }) => kind === 'fault' || kind === 'target').map(({ name }) => name);
+  return [faults.length === 0 ? fuzzLonger : `${fuzzLonger}, or leave ${list(faults)} out of the campaign`];
+}
+
+function adviceOnCause({ name, obstacle }: ChecklistItem): string {
   if (name === 'campaign' && obstacle === 'harness-failure')
     return `fix the harness failure, and then ${resume}`;
   if (obstacle !== undefined) return "find out in the campaign's report why some trials reached no verdict";
   if (name === 'shards') return 'merge the results of all shards';
   if (name === 'campaign') return resume;
   if (name === 'trials') return `${fuzzLonger}, or lower --min-trials`;
-  if (kind === 'fault' || kind === 'target')
-    return `${fuzzLonger}, or leave the fault ${name} out of the campaign`;
   return fuzzLonger;
 }

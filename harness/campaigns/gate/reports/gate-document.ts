@@ -1,173 +1,148 @@
-// What a gate reports, in every format: what it means for the release, its guarantees, its failures, and all of its tests.
+// What a gate reports, in every format: what it means for the release, its tests, its warnings and its details.
 
 import { extentText, hasRuns } from '../../../../checkers/coverage/extent.ts';
-import type { Block, Blocks, Document, DocumentCase } from '../../../../reports/document/document.ts';
+import { textsAt } from '../../../../checkers/remark.ts';
+import type {
+  Block,
+  Blocks,
+  Document,
+  DocumentCase,
+  DocumentSection,
+} from '../../../../reports/document/document.ts';
 import { inFiles } from '../../../../reports/document/document.ts';
-import { excusedEvents } from '../../../../reports/document/excused-events.ts';
-import { conclusionLooks, type Look } from '../../../../reports/html/icons.ts';
-import { statusLooks } from '../../../../reports/html/status-list.ts';
-import { eventLines } from '../../../../reports/model/excused-events.ts';
+import { excusedEvents, excusedLead } from '../../../../reports/document/excused-events.ts';
+import { eventLines, excusedWarnings } from '../../../../reports/model/excused-events.ts';
 import { durationText, momentOfDay } from '../../../../reports/text/time-text.ts';
 import { defined } from '../../../core/defined.ts';
 import { shellWords } from '../../../core/process/shell-words.ts';
-import { isSystemFile } from '../../../plan/user-files/system-file.ts';
-import { verdictSentence } from '../../../run/verdict/verdict-sentence.ts';
 import { campaignKind } from '../../fuzz/campaign-directory.ts';
 import { fuzzOptionsFromFlags } from '../../fuzz/fuzz-options.ts';
-import { mutantClause } from '../../fuzz/reports/breakage.ts';
 import { campaignDocument, factsOf } from '../../fuzz/reports/campaign-document.ts';
+import { campaignWarnings } from '../../fuzz/reports/campaign-facts.ts';
 import { faultCountBlocks, faultsSection } from '../../fuzz/reports/fault-counts.ts';
-import { acceptCommand } from '../../fuzz/reports/finding-entries.ts';
 import type { RunDetails } from '../../fuzz/reports/finding-pictures.ts';
-import { entryLines } from '../../runner/expected-violations.ts';
-import { causeBlocks } from '../../runner/found-causes.ts';
+import { omissionRemarks } from '../../runner/omission.ts';
 import { blockedClause, withBlockedReason } from '../blocked-text.ts';
-import { type GateVerdict, imagesOf, stateNames, testsNotValid } from '../conclude-gate.ts';
+import { type GateVerdict, imagesOf } from '../conclude-gate.ts';
 import type { Gate } from '../gate.ts';
-import type { TestOutcome, TestState } from '../test-outcome.ts';
+import type { TestOutcome } from '../test-outcome.ts';
 import { gateAdvice } from './gate-advice.ts';
-import { gateHeadline } from './gate-headline.ts';
+import { gateHeadline, gateSentence } from './gate-headline.ts';
 import { guaranteesOf } from './guarantees.ts';
-import { commandOf, explanationOf, mutantOf, testGroups, testName } from './test-groups.ts';
+import { commandOf } from './test-names.ts';
+import { campaignRow, looks, testEntry, testRows } from './test-rows.ts';
 
-const looks: Readonly<Record<TestState, Omit<Look, 'word'>>> = {
-  ...conclusionLooks,
-  'missed-limit': statusLooks['not met'],
-  expected: statusLooks.accepted,
-  'not-run': statusLooks['not checked'],
-};
-
-export function gateDocument(verdict: GateVerdict, directory: string, details: RunDetails = {}): Document {
-  const { gate, conclusion, reason, part, tests, campaign } = verdict;
-  const headline = gateHeadline(verdict);
-  const isDecided = conclusion === 'valid' || conclusion === 'violation';
-  const fuzzed = campaign && campaignDocument(campaign, directory, details, `${campaignKind}/`);
-  const ofCampaign = (id: string): Blocks => fuzzed?.sections.find((each) => each.id === id)?.blocks ?? [];
-  const entries = (isExpected: boolean): Blocks =>
-    testsNotValid(tests).map(
-      (test) => (test.state === 'expected') === isExpected && entryOf(test, directory, details),
-    );
-  const rows = guaranteesOf(verdict);
+export function gateDocument(verdict: GateVerdict, directory: string, runs: RunDetails = {}): Document {
+  const { gate, conclusion, reason, part, tests, campaign, excused, today } = verdict;
+  const place = { directory, today, ...runs };
+  const fuzzed = campaign && campaignDocument(campaign, directory, runs, `${campaignKind}/`);
+  const ofCampaign = (id: string): Blocks => fuzzed?.details.find((each) => each.id === id)?.blocks ?? [];
+  const expected = tests.filter(({ state }) => state === 'expected').map((test) => testEntry(test, place));
+  const gaps = omissionRemarks(verdict.omissions, conclusion);
+  const rows = guaranteesOf({ ...verdict, omissions: [] });
   // What the tests had to cover matters for the verdict only if they did not.
-  const covered = rows.filter(({ isCoverage, status }) => isCoverage && status === 'met');
-  const guarantees = rows.filter((row) => !covered.includes(row));
-  const link = fuzzed && ({ kind: 'report', run: campaignKind, ...inFiles } as const);
-  const cases = [...tests.map((test) => caseOf(test, gate, directory)), ...(fuzzed?.cases ?? unfuzzed(gate))];
+  const covered = rows.filter(
+    ({ isCoverage, status }) => isCoverage && ['met', 'not checked'].includes(status),
+  );
+  const guarantees: DocumentSection = {
+    id: 'guarantees',
+    title: 'Guarantees',
+    blocks: [{ kind: 'statuses', subject: 'Guarantee', rows: rows.filter((row) => !covered.includes(row)) }],
+  };
+  const folded: readonly DocumentSection[] = [
+    excusedEvents(excused),
+    { id: 'gaps', title: 'Gaps', blocks: textsAt('detail', gaps) },
+    { id: 'no-verdict', title: 'Trials without a verdict', blocks: ofCampaign('no-verdict') },
+    {
+      id: 'fuzzing',
+      title: 'Fuzz campaign',
+      blocks: [campaign && factsOf(campaign), ...ofCampaign('exercised')],
+    },
+    {
+      id: 'coverage',
+      title: 'What was tested',
+      blocks: [totalsOf(verdict), { kind: 'statuses', subject: 'Item', rows: covered }],
+    },
+  ];
+  const cases = [
+    ...tests.map((test) => caseOf(test, verdict, directory)),
+    ...(fuzzed?.cases ?? unfuzzed(gate)),
+  ];
   const commit = commitText(gate);
   return {
     directory,
     origin: `${gate.isRepetition ? 'repeated test' : 'gate'} · ${momentOfDay(gate.startedAt)}${part ? ` · ${part}` : ''}`,
     conclusion,
-    headline,
+    headline: gateHeadline(verdict),
     reason,
-    // Without a verdict, the headline says less than the reason.
-    sentence: isDecided ? verdictSentence(conclusion, headline).sentence : verdict.sentence,
+    sentence: gateSentence(verdict),
     part,
-    remarks: [
-      ...gateAdvice(verdict).map((line) => `To get a verdict: ${line}`),
-      // The tests and the campaign have the same warnings about an adapter.
-      ...new Set([...verdict.notes.map((note) => `Note: ${note}`), ...(fuzzed?.remarks ?? [])]),
-    ],
     lead: leadOf(verdict),
-    sections: [
-      {
-        id: 'guarantees',
-        title: 'Guarantees',
-        blocks: [{ kind: 'statuses', subject: 'Guarantee', rows: guarantees }],
-      },
-      { id: 'failures', title: 'Failures', blocks: entries(false) },
-      { id: 'findings', title: 'Found by fuzzing', blocks: ofCampaign('findings') },
+    tests: [
+      ...testRows(tests, place),
+      ...(fuzzed
+        ? [
+            campaignRow(
+              campaign,
+              fuzzed.answer.flatMap(({ blocks }) => blocks),
+            ),
+          ]
+        : []),
+    ],
+    // Only a pass rests on them.
+    answer: conclusion === 'valid' ? [guarantees] : [],
+    advice: gateAdvice(verdict),
+    next: hasRunToMinimize(verdict) ? shellWords(['faultline', 'why', directory]) : undefined,
+    warnings: [
+      ...textsAt('warning', gaps),
+      ...excusedWarnings(excused),
+      // The tests and the campaign have the same warnings about an adapter.
+      ...new Set([...verdict.notes, ...(campaign ? campaignWarnings(campaign) : [])]),
+    ],
+    details: [
+      ...(conclusion === 'valid' ? [] : [guarantees]),
       { ...faultsSection, blocks: verdict.bySystem.flatMap(faultCountBlocks) },
-      excusedEvents(verdict.excused),
-      { id: 'expected', title: 'Expected violations', blocks: [...entries(true), ...ofCampaign('known')] },
-      { id: 'no-verdict', title: 'Trials without a verdict', blocks: ofCampaign('no-verdict') },
-      {
-        id: 'fuzzing',
-        title: 'Fuzz campaign',
-        blocks: [campaign && factsOf(campaign), ...ofCampaign('exercised'), link],
-      },
-      { id: 'tests', title: gate.isRepetition ? 'All runs' : 'All tests', blocks: [testTable(tests)] },
-      {
-        id: 'coverage',
-        title: 'What was tested',
-        blocks: [{ kind: 'statuses', subject: 'Item', rows: covered, ...inFiles }],
-        isFolded: true,
-      },
+      { id: 'expected', title: 'Expected violations', blocks: [...expected, ...ofCampaign('known')] },
+      ...folded.map((section) => ({ ...section, isFolded: true })),
     ],
     cases: cases.map((each) => ({ ...each, properties: { ...each.properties, ...defined({ commit }) } })),
-    leftOut: guarantees.filter(({ status }) => status === 'not checked'),
+    leftOut: guaranteesOf(verdict).filter(({ status }) => status === 'not checked'),
   };
+}
+
+/** A gate can also fail on a requirement, which no single run explains. */
+function hasRunToMinimize({ tests, campaign }: GateVerdict): boolean {
+  return campaign?.verdict.conclusion === 'violation' || tests.some(({ state }) => state === 'violation');
 }
 
 function commitText({ commits }: Gate): string | undefined {
   return commits?.join(', ');
 }
 
-function leadOf({ gate, tests, campaign, findings, conclusion, extent }: GateVerdict): Blocks {
-  const attempts = Object.values(gate.results).flatMap((result) => result.attempts);
-  const totalMs = attempts.reduce((sum, { ms }) => sum + ms, campaign?.elapsedMs ?? 0);
+function leadOf({ gate, tests, campaign, conclusion, extent, excused }: GateVerdict): Blocks {
   const images = imagesOf(tests, campaign).flatMap((code) => [' ', { code }]);
-  const retries = tests.reduce((sum, each) => sum + each.retries, 0);
-  const facts = {
-    ...((tests.length > 0 || !campaign) && { [gate.isRepetition ? 'Runs' : 'Tests']: tests.length }),
-    ...(campaign && { 'Fuzz trials': campaign.trials }),
-    'Total run time': durationText(totalMs * 1e6),
-    ...(retries > 0 && { 'Retries after harness failures': retries }),
-    ...defined({ Commit: commitText(gate) }),
-  };
+  const commit = commitText(gate);
   return [
-    ...findings.map((line): Block => ({ kind: 'paragraph', text: [line] })),
     // The headline of a valid gate has it.
     conclusion !== 'valid' && hasRuns(extent) && `Tested: ${extentText(extent)}`,
-    { kind: 'facts', facts, ...inFiles },
+    commit && { kind: 'paragraph', text: ['Commit: ', { code: commit }], ...inFiles },
     images.length > 0 && { kind: 'paragraph', text: ['Tested images:', ...images], ...inFiles },
+    ...excusedLead(excused),
   ];
 }
 
-function testTable(tests: readonly TestOutcome[]): Block {
-  const badgeOf = ({ testCase: { seed }, state, attempt }: TestOutcome) => {
-    const text = `seed ${seed}: ${stateNames[state]}`;
-    return {
-      badge: { ...looks[state], word: state === 'valid' ? `seed ${seed}` : text },
-      text,
-      run: attempt?.folder,
-    };
+function totalsOf({ gate, tests, campaign }: GateVerdict): Block {
+  const attempts = Object.values(gate.results).flatMap((result) => result.attempts);
+  const totalMs = attempts.reduce((sum, { ms }) => sum + ms, campaign?.elapsedMs ?? 0);
+  const retries = tests.reduce((sum, each) => sum + each.retries, 0);
+  const facts = {
+    'Total run time': durationText(totalMs * 1e6),
+    ...(retries > 0 && { 'Retries after harness failures': retries }),
   };
-  const rows = testGroups(tests).map((group) => [...group.texts, group.tests.map(badgeOf)]);
-  const columns = ['Test', 'Environment', 'Faults', 'Result', 'Runs'];
-  return { kind: 'table', caption: 'Runs by combination', columns, rows };
+  return { kind: 'facts', facts };
 }
 
-function entryOf(test: TestOutcome, directory: string, { causes }: RunDetails = {}) {
-  const { testCase, state, attempt } = test;
-  const { violations = [], folder, log } = attempt ?? {};
-  const rows = violations
-    .filter(({ sentence }) => !attempt?.sentence.includes(sentence))
-    .map(({ key, sentence }) =>
-      key === undefined || sentence.includes(' on key ') ? sentence : `key ${key}: ${sentence}`,
-    );
-  const why = shellWords(['faultline', 'why', `${directory}/${folder}`]);
-  // On another machine, a run's adapter is loaded only if the command names it.
-  const [, adapter] = testCase.words.flatMap((word, i, words) =>
-    word === '--system' ? words.slice(i, i + 2) : [],
-  );
-  const portable = isSystemFile(adapter) ? `${why} ${shellWords(['--system', adapter])}` : why;
-  const blocks: Blocks = [
-    // The run of a test that missed a threshold is valid, so its own sentence would mislead.
-    ...explanationOf(test).slice(state === 'missed-limit' ? 1 : 0),
-    ...(folder === undefined ? [] : causeBlocks(causes, folder)),
-    { kind: 'list', rows, ...inFiles },
-    log && { kind: 'log', ...log },
-    folder && { kind: 'report', run: folder },
-    folder && state === 'violation' && { kind: 'command', label: 'Cause', text: why, portable },
-    { kind: 'command', label: 'Repeat', text: commandOf(testCase) },
-    ...entryLines(test.entries).map((text) => ({ ...acceptCommand, text })),
-  ];
-  const title = testName(testCase) + mutantClause(mutantOf(testCase));
-  return { kind: 'entry', title, look: { ...looks[state], word: stateNames[state] }, blocks } as const;
-}
-
-function caseOf(test: TestOutcome, gate: Gate, directory: string): DocumentCase {
+function caseOf(test: TestOutcome, { gate, today }: GateVerdict, directory: string): DocumentCase {
   const { testCase, state, attempt, note } = test;
   const { sentence, folder, image } = attempt ?? {};
   const attempts = gate.results[testCase.name]?.attempts ?? [];
@@ -181,7 +156,8 @@ function caseOf(test: TestOutcome, gate: Gate, directory: string): DocumentCase 
     ms: attempts.reduce((sum, { ms }) => sum + ms, 0),
     ...(state !== 'valid' && { result: message === undefined ? notRun(gate) : { kind, message } }),
     properties: defined({ sentence, command: commandOf(testCase), report, image }),
-    blocks: attempt === undefined ? [] : [...entryOf(test, directory).blocks, { kind: 'list', rows }],
+    blocks:
+      attempt === undefined ? [] : [...testEntry(test, { directory, today }).blocks, { kind: 'list', rows }],
   };
 }
 

@@ -49,14 +49,15 @@ describe('a valid gate', () => {
     );
   });
 
-  it('draws each kind of fault to scale, and the untested ones empty', () => {
+  it('draws each kind of fault to scale, and only names the untested ones', () => {
     const page = gatePage(concluded(gate));
     const barOf = (fault: string) =>
       page.split('<li').find((row) => row.includes(`>${fault}<`) && row.includes('"track"'));
     expect(barOf('kill')).toContain('width="100.0%"');
     expect(barOf('partition')).toContain('width="50.0%"');
-    for (const fault of ['pause', 'power']) expect(barOf(fault)).toMatch(/"track"><\/span>.*not tested/);
-    expect(gateText(concluded(gate))).toContain('partition 3, kill 6');
+    for (const fault of ['pause', 'power']) expect(barOf(fault)).toBeUndefined();
+    expect(page).toMatch(/Not checked: [^<]*pause[^<]*power/);
+    expect(gateJunit(concluded(gate))).toContain('partition 3, kill 6');
   });
 });
 
@@ -81,7 +82,7 @@ it.each([gateText, gateSummary, gateJunit, gatePage])(
   (format) => {
     const text = format(concluded(gateOf([test('a', runOf(1, { kill: 1 }))])));
     expect(text).toContain('(1 node, 1 fault, 1,000 operations)');
-    expect(text).toMatch(/Replication, partitions and other network faults.*not checked/s);
+    expect(text).toContain('Not checked: replication, partitions and other network faults');
   },
 );
 

@@ -1,7 +1,11 @@
 // What a gate's result means for a release, in one line: the system, the commit and what broke.
 
+import { openDetails } from '../../../../checkers/checklist.ts';
 import { extentText, hasRuns } from '../../../../checkers/coverage/extent.ts';
 import { list } from '../../../../checkers/linearizability/explain/describe-operation.ts';
+import { plural } from '../../../../checkers/plural.ts';
+import { verdictSentence } from '../../../run/verdict/verdict-sentence.ts';
+import { type Campaign, campaignClaim, trialCounts } from '../../fuzz/campaign.ts';
 import {
   type Breakage,
   breakagesIn,
@@ -14,7 +18,8 @@ import {
 import { signatureOf } from '../../runner/attempt.ts';
 import { omissionsText } from '../../runner/omission.ts';
 import type { GateVerdict } from '../conclude-gate.ts';
-import { mutantOf } from './test-groups.ts';
+import { newViolationOf } from '../test-outcome.ts';
+import { mutantOf } from './test-names.ts';
 
 export function gateHeadline(verdict: GateVerdict): string {
   const { conclusion, tests, campaign, part } = verdict;
@@ -23,7 +28,7 @@ export function gateHeadline(verdict: GateVerdict): string {
   const subject = subjectOf(verdict.systems, verdict);
   const whole = verdict.gate.isRepetition ? 'the repeated test' : 'the gate';
   if (conclusion === 'violation') return `${subject} failed ${whole}`;
-  if (conclusion !== 'valid') return `No verdict on ${subject}`;
+  if (conclusion !== 'valid') return whyUndecided(verdict);
   // Several nodes in the headline suggest that replication was tested.
   const untested = omissionsText(
     verdict.omissions.filter(({ isOfMachine, name }) => isOfMachine ?? /^replication(?:$| )/.test(name)),
@@ -32,6 +37,35 @@ export function gateHeadline(verdict: GateVerdict): string {
   const extent = hasRuns(verdict.extent) ? ` (${extentText(verdict.extent)})` : '';
   const hasKnown = tests.some(({ state }) => state === 'expected') || (campaign?.findings.length ?? 0) > 0;
   return `${subject} passed ${part === undefined ? '' : `${part} of `}${whole}${hasKnown ? ', with known violations' : ''}${extent}${but}`;
+}
+
+/** The verdict's line. A stored verdict has the counts instead. */
+export function gateSentence(verdict: GateVerdict): string {
+  const { conclusion, sentence, reason } = verdict;
+  const headline = gateHeadline(verdict);
+  return headline === reason ? sentence : verdictSentence(conclusion, headline).sentence;
+}
+
+function whyUndecided({ conclusion, gate, tests, campaign, missing, reason }: GateVerdict): string {
+  if (gate.blockedBy !== undefined || conclusion === 'interrupted') return reason;
+  const share = ({ length }: readonly unknown[]): string =>
+    `${length} of ${plural(tests.length, gate.isRepetition ? 'run' : 'test')}`;
+  const undecided = tests.filter(({ state }) => state === conclusion);
+  if (undecided.length > 0) return `${share(undecided)} reached no verdict`;
+  if (campaign?.verdict.conclusion === conclusion) return whyCampaignUndecided(campaign);
+  const left = tests.filter(({ state }) => state === 'not-run');
+  if (left.length > 0 && gate.ended === undefined) return `${share(left)} did not run`;
+  return missing.length > 0 ? `the gate lacks ${list(missing)}` : reason;
+}
+
+function whyCampaignUndecided(campaign: Campaign): string {
+  const { required, decided } = trialCounts(campaign);
+  const { conclusion, checklist = [] } = campaign.verdict;
+  const [open] = openDetails(checklist);
+  if (campaign.ended !== 'finished' || (decided === 0 && conclusion === 'unknown') || open === undefined)
+    return `fuzzing: ${campaignClaim(campaign)}`;
+  const isShort = conclusion === 'unknown' && decided < required && campaign.missing.length === 0;
+  return isShort ? `fuzzing finished ${decided} of the ${required} required trials` : `fuzzing: ${open}`;
 }
 
 /** The commit is the project's, so it describes the built-in register only in Faultline's own checkout. */
@@ -47,10 +81,10 @@ function subjectOf(systems: readonly string[], { gate }: GateVerdict): string {
 function breakagesOf({ tests, campaign }: GateVerdict): readonly Breakage[] {
   const inTests = tests
     .filter(({ state }) => state === 'violation')
-    .map(({ testCase, attempt, entries }) => {
+    .map((test) => {
+      const { testCase, attempt } = test;
       const violations = attempt?.violations ?? [];
-      // The entries name the violations that are not accepted yet.
-      const signature = entries?.[0]?.signature ?? entries?.[0]?.kind ?? signatureOf(violations[0] ?? {});
+      const signature = signatureOf(newViolationOf(test) ?? {});
       const examples = violations.filter((each) => signatureOf(each) === signature);
       return {
         system: testCase.system,

@@ -7,7 +7,7 @@ import { shellWords } from '../../../core/process/shell-words.ts';
 import { type FuzzOptions, fuzzArgv } from '../../fuzz/fuzz-options.ts';
 import { shardOf } from '../conclude-gate.ts';
 import type { Gate, TestCase } from '../gate.ts';
-import { commandOf } from './test-groups.ts';
+import { commandOf } from './test-names.ts';
 
 type PlannedTest = Pick<
   TestCase,

@@ -58,26 +58,14 @@ it('the page links to the runs, and shows hostile text as text', () => {
   expect(page.match(/<script|<\/script/g)).toHaveLength(2);
 });
 
-it('all reports have the same row for each combination', () => {
-  const rows = [
-    ['register', 'sim', 'partition', '1 valid, 1 not run'],
-    ['register', 'sim', 'partition, kill', '1 invalid'],
-    ['register on a-system-with-quite-a-long-name', 'sim', 'partition', '1 harness failure'],
-  ];
-  const inPage = tableRows(gatePage(verdict), 'Runs by combination');
-  expect(inPage.map(({ Test, Environment, Faults, Result }) => [Test, Environment, Faults, Result])).toEqual(
-    rows,
-  );
-  expect(inPage.map(({ Runs }) => Runs)).toEqual([
-    'seed 1seed 4: not run',
-    'seed 2: invalid',
-    'seed 3: harness failure',
+it('all reports have a row for each test, and the files begin with the failed ones', () => {
+  const seedsIn = (text: string) => [...new Set(text.match(/(?<=, seed )\d/g))].join();
+  expect([gatePage(verdict), gateSummary(verdict), gateText(verdict)].map(seedsIn)).toEqual([
+    '2,3,1,4',
+    '2,3,1,4',
+    '1,2,3',
   ]);
-  const summary = gateSummary(verdict);
-  expect(summary).toContain(['Test', 'Environment', 'Faults', 'Result'].join(' | '));
-  for (const row of rows) expect(summary).toContain(`| ${row.join(' | ')} |`);
-  const text = gateText(verdict, 'x').replaceAll(/\s+/g, ' ');
-  for (const row of rows) expect(text).toContain(row.join(' '));
+  expect(gateSummary(verdict)).toContain('| ❌ register, seed 2 | sim: partition, kill | invalid | 2s |');
 });
 
 it('the page has the time of all runs and the repetitions', () => {
@@ -85,13 +73,12 @@ it('the page has the time of all runs and the repetitions', () => {
   const page = gatePage(concludeGate({ ...gate, results }, '2026-05-01'));
   const facts = [...page.matchAll(/<dt>(.*?)<\/dt><dd>(.*?)<\/dd>/g)].map(([, name, value]) => [name, value]);
   expect(facts).toEqual([
-    ['Tests', '4'],
     ['Total run time', '6 s'],
     ['Retries after harness failures', '1'],
   ]);
 });
 
-it('the guarantees come first, with each requirement and its status', () => {
+it('the guarantees follow the tests, with each requirement and its status', () => {
   const policy = { requiredFaults: ['partition', 'clock'], leastAvailability: 0.9, longestRecoveryMs: 500 };
   const strict = gateOf(
     [
@@ -105,9 +92,8 @@ it('the guarantees come first, with each requirement and its status', () => {
   const concluded = concludeGate(strict, '2026-05-01');
   const page = gatePage(concluded);
   expect([...page.matchAll(/<section id="(\w+)"/g)].map(([, id]) => id)).toEqual([
-    'guarantees',
-    'failures',
     'tests',
+    'guarantees',
     'coverage',
   ]);
   const rows = [
@@ -126,8 +112,7 @@ it('the guarantees come first, with each requirement and its status', () => {
   expect(shown('Guarantees')).toEqual(inPage.slice(0, 3));
   expect(shown('Items')).toContainEqual(inPage[3]);
   expect(shown('Guarantees: met')).toContainEqual(inPage[4]);
-  const summary = gateSummary(concluded).replaceAll(/[❌✅➖] /gu, '');
-  for (const row of rows) expect(summary).toContain(`| ${row.join(' | ')} |`);
+  expect(gateSummary(concluded)).toMatch(/the required fault clock.*below the required 90 %/s);
 });
 
 it('the summary has the verdict, the violation and its command', () => {
@@ -141,7 +126,7 @@ it('the text fits 80 columns, except for paths and commands', () => {
   const lines = gateText(verdict, 'faultline-runs/gate/2026').split('\n');
   const long = lines.filter((line) => line.length > 80 && !/^ *(Report|Cause|Repeat): /.test(line));
   expect(long).toEqual([]);
-  expect(lines.at(-1)).toBe('Report: faultline-runs/gate/2026/report.html');
+  expect(lines.at(-2)).toBe('Report: faultline-runs/gate/2026/report.html');
 });
 
 it('a shard is never presented as the whole gate', () => {

@@ -75,16 +75,11 @@ describe('the guarantees of a gate', () => {
     expect(page).not.toContain('Check: ');
   });
 
-  it('close the terminal output', () => {
-    const lines = gateText(concluded(gateOf([passed, failed], { commits })), 'g').split('\n');
-    expect(lines.slice(-8, -1)).toEqual([
-      'Guarantees:',
-      '  ✗ Linearizability: violated in 1 of 2 tests',
-      '  ✓ 1 met: No crashes',
-      '',
-      '2 tests: 1 invalid, 1 valid',
-      '',
-      'INVALID: my-store at 1a2b3c4 loses writes in a test with partition faults',
+  it('are only on the page if the gate has failed', () => {
+    const verdict = concluded(gateOf([passed, failed]));
+    expect(gateText(verdict)).not.toContain('Guarantees');
+    expect(tableRows(gatePage(verdict), 'Guarantees')).toMatchObject([
+      { Guarantee: 'Linearizability', Status: 'violated' },
     ]);
   });
 
@@ -98,13 +93,9 @@ describe('the guarantees of a gate', () => {
     const verdict = concluded(
       gateOf([[test('a'), attempt('valid', { checklist: held, excused })]], { omissions }),
     );
-    expect(tableRows(gatePage(verdict), 'Guarantees').map(({ Status }) => Status)).toEqual([
-      'met',
-      'met',
-      'not checked',
-    ]);
-    expect(gateSummary(verdict)).toContain('- 4 outages during faults');
-    expect(gateText(verdict)).toMatch(/1 valid\n\nGuarantees:\n {2}✓ Linearizability/);
+    expect(tableRows(gatePage(verdict), 'Guarantees').map(({ Status }) => Status)).toEqual(['met', 'met']);
+    expect(gatePage(verdict)).toContain('4 outages during faults');
+    expect(gateText(verdict)).toMatch(/\n\nGuarantees:\n {2}✓ Linearizability/);
   });
 
   it('are about the system, unless the tests did not cover what they had to', () => {
@@ -132,9 +123,9 @@ describe('the guarantees of a gate', () => {
         [test('b'), run],
       ]),
     );
-    expect(gateText(verdict).match(/.*leads.*/g)).toEqual([`  - Failover: not checked (${reason})`]);
+    expect(gateText(verdict).match(/.*leads.*/g)).toEqual([`  - Not checked: failover (${reason})`]);
     expect(gateSummary(verdict)).toContain(reason);
-    expect(gatePage(verdict)).toContain('Add <code><bdi>leads</bdi></code> to the adapter');
+    expect(gatePage(verdict)).toContain('add <code><bdi>leads</bdi></code> to the adapter');
     expect(gatePage(verdict)).not.toContain('Excused');
   });
 });
@@ -211,7 +202,10 @@ it('an unknown gate says what to change, and a decided one does not', () => {
     campaign: few,
   });
   const verdict = concluded(gate);
-  expect(gateHeadline(verdict)).toBe('No verdict on my-store');
+  expect(gateHeadline(verdict)).toBe('1 of 1 test reached no verdict');
+  expect(gateHeadline(concluded({ ...fuzzed, campaign: few }))).toBe(
+    'fuzzing finished 1 of the 10 required trials',
+  );
   expect(gateAdvice(verdict)).toEqual([
     'use a longer --time-limit',
     'fuzz for longer with "faultline gate --resume --fuzz DURATION", or lower --min-trials',
