@@ -31,6 +31,8 @@ export type RaftFindings = {
   /** What was not checked, as a noun phrase, and why, as a clause. */
   readonly doubts: readonly { readonly what: string; readonly why: string }[];
   readonly overview: RaftOverview;
+  /** What the nodes sent each other during the stall that a check has found. */
+  readonly stalls?: readonly { readonly check: string; readonly text: string }[];
 };
 
 export function checkRaft(recording: RaftRecording, circumstances = undisturbed): RaftFindings {

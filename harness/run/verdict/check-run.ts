@@ -53,6 +53,7 @@ import { judgeRecovery, type Recovery } from './recovery.ts';
 import { listedRefusals, refusalChecker, refusedCasCheck } from './refused-cas.ts';
 import { replicationGaps } from './replication-gaps.ts';
 import { internalChecks } from './signatures.ts';
+import { withActivity } from './stall-activity.ts';
 import { Timeline } from './timeline.ts';
 
 export interface RunChecks extends RecordedFacts {
@@ -171,7 +172,8 @@ export async function checkRun(history: History, checks: RunChecks, budget: Budg
   const costs = costsOf(resultsOf(judgements), history, { ...plan, messageCounts, control });
   if (costs) judgements.push(asOneCheck('costs', costs, checked));
   judgements.push(...judgeControl(run, judgements));
-  const result = addUpJudgements(judgements, [
+  const described = judgements.map((each) => withActivity(each, checks.raftFindings));
+  const result = addUpJudgements(described, [
     ...(raft.events ?? []),
     ...(refusals && !plan.strictCas ? listedRefusals(refusals) : []),
     ...(majority.events ?? []),

@@ -5,6 +5,7 @@ import type { ExcusedEvent } from '../../../checkers/excused-event.ts';
 import type { Op } from '../../../checkers/history/operation.ts';
 import { list } from '../../../checkers/linearizability/explain/describe-operation.ts';
 import { plural } from '../../../checkers/plural.ts';
+import type { ActivityScope } from '../../../checkers/raft/activity.ts';
 import { clientNodes, homeNodes } from '../../core/roles.ts';
 import { nanosPerMs, nanosPerSecond } from '../../core/time/clock.ts';
 import { refusingNodes } from '../leaders/write-evidence.ts';
@@ -27,6 +28,8 @@ interface Outage {
 
 interface MajorityOutcome {
   readonly judgement?: Judgement;
+  /** The outage that the judgement is about. */
+  readonly stall?: ActivityScope;
   readonly events?: readonly ExcusedEvent[];
 }
 
@@ -116,7 +119,8 @@ function judgeOutage(outage: Outage, timeoutNanos: number, run: JudgedRun): Majo
   const result: CheckResult = ruling
     ? { validity: 'unknown', summary: item.detail }
     : { validity: 'invalid', summary: sentence, violations };
-  return { judgement: { name: majorityCheck, result, items: [item] }, events };
+  const stall = { nodes: outage.period.majority, from: outage.from, to: outage.to };
+  return { judgement: { name: majorityCheck, result, items: [item] }, stall, events };
 }
 
 function briefText({ period, from, to }: Outage): string {

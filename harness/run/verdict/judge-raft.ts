@@ -24,6 +24,7 @@ import type { Ruling } from './excuses.ts';
 import { asOneCheck, excusedEvent, type Judgement, toleratedEvent, withItems } from './judgement.ts';
 import { idleRaftRules, raftDoubt, undeclaredRaft, unseenRaft } from './listed-excuses.ts';
 import { raftCheck } from './signatures.ts';
+import { withStalls } from './stall-activity.ts';
 import { noMessagesText, unreadKindsText } from './unread-raft.ts';
 
 export function raftFindingsOf(
@@ -31,7 +32,7 @@ export function raftFindingsOf(
   run: JudgedRun,
   statusLines: readonly StatusLine[] | undefined,
 ): RaftFindings | undefined {
-  return recording && checkRaft(recording, circumstancesOf(run, statusLines));
+  return recording && withStalls(checkRaft(recording, circumstancesOf(run, statusLines)), recording, run);
 }
 
 interface RaftOutcome {
@@ -136,7 +137,7 @@ function raftWarnings(
 
 function resultOf(findings: RaftFindings, { plan: { allow = [] }, raftObstacle }: JudgedRun): CheckResult {
   const { messages, unreadKinds, breaches } = findings;
-  const { overview: _onlyForReports, ...published } = findings;
+  const { overview: _onlyForReports, stalls: _ofOtherChecks, ...published } = findings;
   const details = { ...published, doubts: findings.doubts.map(({ what, why }) => `${what}, since ${why}`) };
   const forbidden = breaches.filter(({ rule }) => !allow.includes(rule));
   if (forbidden.length > 0)

@@ -11,6 +11,7 @@ import {
 import type { Op } from '../../../checkers/history/operation.ts';
 import { noEvidence } from '../../../checkers/item-evidence.ts';
 import { plural } from '../../../checkers/plural.ts';
+import type { ActivityScope } from '../../../checkers/raft/activity.ts';
 import { clientNodes } from '../../core/roles.ts';
 import { refusingNodes } from '../leaders/write-evidence.ts';
 import { errorKind, isAnswer, isReply } from '../liveness/call-errors.ts';
@@ -92,6 +93,14 @@ export function failuresAtEnd(run: JudgedRun): { all: readonly Failure[]; lost: 
     .filter(({ node }) => !stale.some((failure) => failure.node === node))
     .map((follower) => followerFailure(follower, run));
   return { all: [...stall, ...nodes, ...stale, ...followers], lost };
+}
+
+/** The period in which the healed cluster accepted no write; undefined if it recovered. */
+export function finalStall({ plan, timeline }: JudgedRun): ActivityScope | undefined {
+  const lap = timeline.lastLaps.find((each) => stalledWrite(each, plan, timeline) !== undefined);
+  return (
+    lap && { nodes: plan.nodes, from: timeline.recoveringSince(lap, true), to: timeline.history.time(lap.to) }
+  );
 }
 
 function lostIn(lap: Lap, { plan, timeline }: JudgedRun): readonly Loss[] {
