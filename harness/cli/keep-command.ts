@@ -6,7 +6,6 @@ import { mkdir, readFile, realpath, writeFile } from 'node:fs/promises';
 import { basename, dirname, join, relative } from 'node:path';
 import { plural } from '../../checkers/plural.ts';
 import { safeLine } from '../../reports/text/safe-text.ts';
-import { wrappedText } from '../../reports/text/wrap-text.ts';
 import { readTrial, type SavedTrial, trialFileOf, writeTrial } from '../campaigns/fuzz/corpus.ts';
 import { runTrial } from '../campaigns/fuzz/register/trial/run-trial.ts';
 import { faultsIn } from '../campaigns/fuzz/register/trial/saved-faults.ts';
@@ -42,9 +41,8 @@ import { exitCodeOf, exitCodes } from '../run/exit-codes.ts';
 import { minimizedFile, readMinimized } from '../run/observers/explanation.ts';
 import { createSeriesDirectory } from '../run/run-directory/series-directory.ts';
 import { onInterrupt } from '../terminal/interrupt.ts';
-import { print } from '../terminal/runnable-commands.ts';
+import { printProse } from '../terminal/runnable-commands.ts';
 import { StatusLine } from '../terminal/status-line.ts';
-import { outputWidth } from '../terminal/terminal.ts';
 import { chosenRun } from './arguments/chosen-run.ts';
 import { enterProject } from './arguments/results-directory.ts';
 import type { KeepArguments } from './arguments/run-arguments.ts';
@@ -97,22 +95,22 @@ export async function keepCommand(given: KeepArguments): Promise<number> {
     );
     status.clear();
     if (interruption.signal.aborted) {
-      print(`Not kept: interrupted after it had ${countText(reproduced)}.`);
+      printProse(`Not kept: interrupted after it had ${countText(reproduced)}.`);
       return exitCodeOf('interrupted', interruption.by());
     }
     if (problem !== undefined) {
-      print(`Not kept: the test could not run: ${safeLine(problem)}`);
+      printProse(`Not kept: the test could not run: ${safeLine(problem)}`);
       return exitCodes.harnessFailure;
     }
     if (reproduced.failures === 0) {
-      print(
+      printProse(
         `Not kept: the violation was not reproduced in ${plural(reproduced.runs, 'run')}, so a regression test would not catch it. Minimize it first with "faultline why", or raise --tries.`,
       );
       return exitCodes.unknown;
     }
-    print(`Kept as ${shownPath}: ${countText(reproduced)}.`);
+    printProse(`Kept as ${shownPath}: ${countText(reproduced)}.`);
     if ('trial' in finding)
-      print('"faultline gate" replays it first, and is invalid as long as it reproduces.');
+      printProse('"faultline gate" replays it first, and is invalid as long as it reproduces.');
     else
       await saveMeasured(
         path,
@@ -159,9 +157,9 @@ async function saveMeasured(
   await writeFile(path, findingText(finding));
   const cost = formatDurationMs(1_000 * Math.ceil((finding.tries * msPerRun) / 1_000));
   const text = `"faultline gate" runs it first; ${passChanceText(finding.reproduced, finding.tries)}. Once it is fixed, these runs take about ${cost}; a smaller "tries" in the file shortens that.`;
-  print(wrappedText(text, outputWidth()));
+  printProse(text);
   if (!existsSync(join(run, causeFile)))
-    print('This run was not minimized. For a smaller test, run "faultline why" before you keep it.');
+    printProse('This run was not minimized. For a smaller test, run "faultline why" before you keep it.');
 }
 
 /** The minimized trial from "faultline why" if there is one. */

@@ -2,7 +2,7 @@
 
 import { withNpx } from '../../reports/text/npx-commands.ts';
 import { withoutLogCommands } from '../../reports/text/safe-text.ts';
-import { wrappedCommands } from '../../reports/text/wrap-text.ts';
+import { wrappedCommands, wrappedText } from '../../reports/text/wrap-text.ts';
 import { outputWidth } from './terminal.ts';
 
 const isThroughNpm =
@@ -19,6 +19,17 @@ export function printToStderr(): void {
 /** Prints lines on standard output. */
 export function print(text: string): void {
   process[printedTo].write(`${wrappedCommands(runnable(withoutLogCommands(text)), outputWidth())}\n`);
+}
+
+/** Prints sentences. They are wrapped only after their commands have become longer. */
+export function printProse(text: string): void {
+  print(wrappedProse(text, outputWidth()));
+}
+
+export function wrappedProse(text: string, width: number): string {
+  // A break after `npx` would have it inserted again.
+  const joined = runnable(text).replaceAll(/(npx|yarn) faultline /g, '$1\u00a0faultline\u00a0');
+  return wrappedText(joined, width).replaceAll('\u00a0faultline\u00a0', ' faultline ');
 }
 
 /** Prints JSON, which ends with a newline, on standard output. */

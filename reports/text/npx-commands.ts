@@ -2,5 +2,5 @@
 
 /** Quoted log lines may have the words of the simulator's directory, which are not a command. */
 export function withNpx(text: string): string {
-  return text.replace(/(?<![\w/.-]|npx (?:--no )?)faultline(?= (?!sim )(?:-|[a-z]))/g, 'npx faultline');
+  return text.replace(/(?<![\w/.-]|yarn |npx (?:--no )?)faultline(?= (?!sim )(?:-|[a-z]))/g, 'npx faultline');
 }

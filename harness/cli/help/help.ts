@@ -3,7 +3,7 @@
 import { wrappedText } from '../../../reports/text/wrap-text.ts';
 import type { Flag, Flags } from '../../plan/flags/flag.ts';
 import { exitCodeMeanings } from '../../run/exit-codes.ts';
-import { runnable } from '../../terminal/runnable-commands.ts';
+import { runnable, wrappedProse } from '../../terminal/runnable-commands.ts';
 import { helpWidth } from '../../terminal/terminal.ts';
 import { type Command, commandGroups, commands } from '../commands.ts';
 import { type Example, firstExamples, helpPages, mainCommands } from './help-pages.ts';
@@ -78,7 +78,7 @@ export function commandHelp(command: Command, showsAll: boolean): string {
   const hidden = Object.keys(flags).length - shown.size;
   return page([
     ['Usage: faultline', name, ...usage, ...(shown.size === 0 ? [] : ['[flags]'])].join(' '),
-    wrappedText(`${about.charAt(0).toUpperCase()}${about.slice(1)}.`, columns),
+    wrappedProse(`${about.charAt(0).toUpperCase()}${about.slice(1)}.`, columns),
     examplesSection(examples, columns),
     ...(described.length === 0 ? [] : [nameSection('Arguments', described, columns)]),
     ...flagSections,
@@ -92,7 +92,7 @@ function page(sections: readonly string[]): string {
 
 function examplesSection(examples: readonly Example[], columns: number): string {
   const lines = examples.flatMap(([comment, command]) => [
-    `  # ${wrappedText(comment, columns - 4).replaceAll('\n', '\n  # ')}`,
+    `  # ${wrappedProse(comment, columns - 4).replaceAll('\n', '\n  # ')}`,
     `  ${fitted(runnable(command), columns)}`,
   ]);
   return ['Examples', ...lines].join('\n');

@@ -1,6 +1,6 @@
 // A title, and below it names with descriptions that continue in their own column.
 
-import { wrappedText } from '../../../reports/text/wrap-text.ts';
+import { wrappedProse } from '../../terminal/runnable-commands.ts';
 
 export function nameSection(
   title: string,
@@ -9,7 +9,7 @@ export function nameSection(
 ): string {
   const width = Math.max(...entries.map(({ name }) => name.length)) + 4;
   const lines = entries.map(({ name, about }) => {
-    const wrapped = wrappedText(about, Math.max(30, columns - width));
+    const wrapped = wrappedProse(about, Math.max(30, columns - width));
     return `  ${name}`.padEnd(width) + wrapped.replaceAll('\n', `\n${' '.repeat(width)}`);
   });
   return [title, ...lines].join('\n');
