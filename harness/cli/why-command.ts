@@ -6,7 +6,6 @@ import { citedActionLines } from '../../reports/model/cited-actions.ts';
 import { violationSections } from '../../reports/model/describe-violation.ts';
 import { evidenceLines, exceptionLines, guessText } from '../../reports/model/evidence-lines.ts';
 import { safeLine, shortened, singleLine } from '../../reports/text/safe-text.ts';
-import { wrappedText } from '../../reports/text/wrap-text.ts';
 import { exceptionsOf } from '../campaigns/evidence/log-evidence.ts';
 import { trialFileOf } from '../campaigns/fuzz/corpus.ts';
 import { showCauseInSeries } from '../campaigns/gate/show-cause.ts';
@@ -44,7 +43,7 @@ import { locationOf } from '../run/run-directory/result-location.ts';
 import { createSeriesDirectory } from '../run/run-directory/series-directory.ts';
 import { confirmFaults } from '../terminal/confirm-faults.ts';
 import { onInterrupt } from '../terminal/interrupt.ts';
-import { print, printJson, printToStderr } from '../terminal/runnable-commands.ts';
+import { print, printJson, printProse, printToStderr } from '../terminal/runnable-commands.ts';
 import { StatusLine } from '../terminal/status-line.ts';
 import { outputWidth } from '../terminal/terminal.ts';
 import { chosenRun } from './arguments/chosen-run.ts';
@@ -265,7 +264,8 @@ async function printEvidence(answer: Answer, signal: AbortSignal): Promise<void>
   printExceptions(evidence.exceptions);
   const cited = citedActionLines(answer.run, signatureOf(answer.violation ?? {}));
   if (cited.length > 0) print(['', ...cited.map(singleLine)].join('\n'));
-  for (const guess of guessesOf(answer, evidence)) printParagraph(guessText(guess));
+  const [guess] = guessesOf(answer, evidence);
+  if (guess !== undefined) printParagraph(guessText(guess));
   const lines = evidenceLines(evidence, answer.directory, outputWidth());
   if (lines.length > 0) print(lines.join('\n'));
 }
@@ -294,7 +294,7 @@ async function showOnOriginalPage(original: OriginalRun, minimized: string): Pro
 }
 
 function printParagraph(text: string): void {
-  print(`\n${wrappedText(safeLine(text), outputWidth())}`);
+  printProse(`\n${safeLine(text)}`);
 }
 
 /** `command` repeats the result. */
@@ -304,7 +304,7 @@ function printCommands(directory: string, command: readonly string[]): void {
       '',
       `Report:  ${directory}/report.html`,
       `Repeat:  ${shellWords(['faultline', ...command])}`,
-      `Keep:    ${shellWords(['faultline', 'keep', directory, '--name', 'NAME'])}`,
+      `Next:    ${shellWords(['faultline', 'keep', directory])}`,
     ].join('\n'),
   );
 }

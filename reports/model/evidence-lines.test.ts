@@ -49,3 +49,15 @@ it('shows only the frames of a reply that another operation does not have', () =
   expect(linesWith(write, read)).toEqual(['  in get', '  after running cache']);
   expect(linesWith(read)).toHaveLength(5);
 });
+
+it('prints one possible cause, and every fact', () => {
+  const step: Step = { time: 1, kind: 'disk', from: 'n1', text: '' };
+  const guesses = ['first', 'second'].map((text) => ({ text, step, isGuess: true as const }));
+  const highlights = [...guesses, { text: 'A fact', step }];
+  expect(evidenceLines({ highlights, diagrams: [], gaps: [] }, '.', 80)).toEqual([
+    '',
+    'Possible cause (a guess): first.',
+    '',
+    'A fact.',
+  ]);
+});

@@ -138,7 +138,10 @@ export function debugCommand(directory: string, moment: string): string {
 /** Each paragraph begins with an empty line. */
 export function evidenceLines(evidence: Evidence, directory: string, width: number): readonly string[] {
   const { logs = [], elections = [], gaps } = evidence;
-  const highlights = distinctHighlights(evidence);
+  // Further guesses tend to restate the first, and the report has them.
+  const guess = evidence.highlights.find(({ isGuess }) => isGuess);
+  const shown = evidence.highlights.filter((each) => !each.isGuess || each === guess);
+  const highlights = distinctHighlights({ ...evidence, highlights: shown });
   const paragraph = (text: string): string[] => ['', wrappedText(safeLine(text), width)];
   const moment = highlights.find(({ step }) => step.code !== undefined)?.step.moment;
   return [

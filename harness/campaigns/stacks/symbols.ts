@@ -44,10 +44,8 @@ const unknownGo = 'was built by a Go version whose tables Faultline cannot read'
 /** `directory` has the program's copy. */
 export async function loadSymbols(directory: string, program: Program): Promise<Symbols> {
   const name = basename(program.path);
-  if (isInterpreter(program.path))
-    return withoutSymbols(
-      `${name} is an interpreter or a virtual machine, so a stack is shown only if a crash prints one in the log.`,
-    );
+  // Nothing that the user could do would give an interpreter's stacks.
+  if (isInterpreter(program.path)) return withoutSymbols();
   if (!hasCopy(program)) return withoutSymbols(`There are no stacks, because ${name} cannot be read.`);
   try {
     const elf = new ElfFile(await readFile(join(directory, copyName(program.file))));
@@ -63,8 +61,12 @@ export async function loadSymbols(directory: string, program: Program): Promise<
   }
 }
 
-function withoutSymbols(gap: string): Symbols {
-  return { hasStacks: false, watched: [], resolve: async () => ({ stacks: new Map(), gap }) };
+function withoutSymbols(gap?: string): Symbols {
+  return {
+    hasStacks: false,
+    watched: [],
+    resolve: async () => ({ stacks: new Map(), ...(gap !== undefined && { gap }) }),
+  };
 }
 
 function goSymbols({ number, path }: Program, table: GoTable, bias: number): Symbols {
