@@ -217,7 +217,12 @@ export async function checkSafely(
 export function join(parts: Readonly<Record<string, CheckResult>>): CheckResult {
   const results = Object.values(parts);
   const validity = worst(results.map((part) => part.validity));
-  const summaries = results.filter((part) => part.validity === validity).map((part) => part.summary);
+  // Reports show the first counterexample, so the headline must be about it.
+  const hasProof = (part: CheckResult): number => Math.sign(part.counterexamples?.length ?? 0);
+  const summaries = results
+    .filter((part) => part.validity === validity)
+    .sort((a, b) => hasProof(b) - hasProof(a))
+    .map((part) => part.summary);
   const counterexamples = results.flatMap((part) => part.counterexamples ?? []);
   return {
     validity,

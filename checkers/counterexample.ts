@@ -209,6 +209,8 @@ export interface Counterexample {
    * @internal
    */
   readonly failed?: number;
+  /** @internal The id of the write that is lost, where the shape and the operations do not tell. */
+  readonly lost?: number;
   /** The ids of operations that are not shown, but distinguish a stale read from a lost write. */
   readonly context?: readonly number[];
   /** The value before these operations that the search assumed; absent if any value was allowed. */

@@ -92,6 +92,7 @@ function neverTaken<State>(
   return {
     shape: 'lost-element',
     title: 'lost value',
+    lost: put,
     happened: `${acted(empty)} and missed ${confirmed(input, put, empty)}`,
     because: [`no ${calls.take} ever returned ${valueText(put.call.value)}`],
   };
@@ -111,9 +112,11 @@ function wronglyEmpty<State>(input: ExplanationInput<State>, calls: Calls): Expl
       !all.some((take) => mayTake(take, put, calls) && take.invokedAt < empty.completedAt),
   );
   if (empty === undefined || lost === undefined) return undefined;
+  const isGone = !all.some((take) => mayTake(take, lost, calls));
   return {
     shape: 'wrongly-empty',
-    title: all.some((take) => mayTake(take, lost, calls)) ? 'missed value' : 'lost value',
+    title: isGone ? 'lost value' : 'missed value',
+    ...(isGone && { lost }),
     happened: `${acted(empty)} and missed ${confirmed(input, lost, empty)}`,
     because: [
       `no ${calls.take} that may have taken ${valueText(lost.call.value)} had begun by ${timeAt(input, empty.completedAt)}`,

@@ -18,12 +18,13 @@ import { type Shrunk, shrink } from '../shrink/shrink.ts';
 import type { Subhistory } from '../subhistory.ts';
 import { assumptionFor } from './assumptions.ts';
 import { noun, observation, seconds } from './describe-operation.ts';
+import { withEarliestFirst } from './earliest.ts';
 import { explainMoves } from './explain-moves.ts';
 import { acted, type Explanation, type ExplanationInput, spanOf } from './explanation.ts';
-import { firstAndLastWrong } from './first-and-last.ts';
 import { firstReadOfLoss } from './first-read.ts';
 import { longestOrders } from './longest-orders.ts';
 import { MAX_STALEST_READ_OPERATIONS, oldestRead, type StaleRead } from './oldest-read.ts';
+import { firstAndLast, type Proof, wrongResults } from './wrong-results.ts';
 
 const MAX_EXPLAINED_KEYS = 5;
 /** Time limit for shrinking one key: the larger of this value and a multiple of the time spent on checking it. */
@@ -38,7 +39,8 @@ const STALENESS_THRESHOLD_NS = 100e6;
 /**
  * Explains the keys with the stalest reads, then those with the shortest histories, which are the easiest to understand.
  * The result is sorted by severity: lost writes, other wrong values, then stale reads. Stale reads that happened during the
- * same fault as the write they missed come first, followed by the stalest.
+ * same fault as the write they missed come first, followed by the stalest. That order decides the worst kind, whose earliest
+ * violation then leads.
  */
 export async function explainWorst<State>(
   history: History,
@@ -64,12 +66,28 @@ export async function explainWorst<State>(
     result.push(explained);
     await setImmediate();
   }
+  const ranked = result
+    .sort((a, b) => compareViolations(history, a.worst, b.worst))
+    .map(({ shown }) => shown);
+  const proofs = wrongResults(invalidKeys, firstByKey, limit);
   return {
-    counterexamples: result
-      .sort((a, b) => compareViolations(history, a.worst, b.worst))
-      .map(({ shown }) => shown),
-    wrongAnswers: firstAndLastWrong(invalidKeys, firstByKey, limit),
+    counterexamples: withEarliestFirst(history, ranked, proofs, explainProof),
+    wrongAnswers: firstAndLast(proofs),
   };
+
+  /** Undefined if time has run out, or if the key's violations may be recording artifacts. */
+  function explainProof({ subhistory, shrunk }: Proof<State>): Counterexample | undefined {
+    if (limit.giveUp(0) !== undefined) return undefined;
+    const { key, model, size } = subhistory;
+    const { culprit } = firstByKey.get(subhistory) ?? shrunk;
+    return modelGuard(
+      model,
+      budget,
+    )(() => {
+      if (assumptionModel && assumptionFor(subhistory, assumptionModel, culprit, limit)) return undefined;
+      return explain({ history, model, key, all: subhistory.operations(), size, shrunk });
+    });
+  }
 
   function explainInvalidKey({
     subhistory,
@@ -190,6 +208,7 @@ export function explain<State>(input: ExplanationInput<State> & { readonly size:
     because: [...forcedOrder(history, operations), ...because],
     operations,
     culprit: culprit.id,
+    ...(explanation.lost && { lost: explanation.lost.id }),
     ...(failed && { failed: failed.id }),
     ...(refusals === undefined ? {} : { among: shrunk.operations.map(({ id }) => id) }),
     ...(context.length === 0 ? {} : { context: context.map(({ id }) => id) }),

@@ -28,6 +28,8 @@ export interface Explanation {
   readonly title: string;
   /** What happened, without operation ids. Follows the title and the key. */
   readonly happened: string;
+  /** @internal The write that is lost, where the shape and the proof do not tell. */
+  readonly lost?: Operation;
   /** Why that is impossible, one clause each, in addition to the order that real time forces. */
   readonly because: readonly string[];
   /** Observations in addition to the operations of the counterexample. */

@@ -35,10 +35,10 @@ const lateByMilliseconds = [
   [30, 'a', 'read 2'],
 ] as const;
 
-it('the oldest read of a key is reported, not the first one', async () => {
+it('the first stale read is reported, not the oldest one', async () => {
   const [first] = await sentences([...lateByMilliseconds, [4011, 'a', 'read 1']]);
   expect(first).toMatch(
-    /^stale read on key a: n2 read 1 and missed the write of 2 that it had acknowledged 4\.0 s earlier$/,
+    /^stale read on key a: n3 read 1 and missed the write of 2 that n2 had acknowledged 9 ms earlier$/,
   );
 });
 
@@ -93,13 +93,15 @@ it('a write may be kept by a node that has not answered since', async () => {
   expect((await sentences([...calls, [440, 'a', 'read 1']]))[0]).toMatch(/^lost write on key a: /);
 });
 
-it('a read inside the partition is preferred to an older one after the heal', async () => {
+it('on a further key, a read inside the partition is preferred to an older one after the heal', async () => {
   const fault = (f: string, at: number): NewOp[] => [
     { type: 'invoke', process: 'nemesis', f, time: at * ms },
     { type: 'info', process: 'nemesis', f, time: (at + 1) * ms, value: { status: 'applied', evidence: {} } },
   ];
   const calls = [
     [0, 'a', 'write 1'],
+    [10, 'b', 'write 1'],
+    [20, 'b', 'read 7'],
     [200, 'a', 'write 2'],
     [401, 'a', 'read 1'],
     [901, 'a', 'read 1'],
@@ -107,6 +109,13 @@ it('a read inside the partition is preferred to an older one after the heal', as
     [2000, 'a', 'read 2'],
   ] as const;
   const partition = [...fault('start-partition', 100), ...fault('stop-partition', 1000)];
-  expect(await sentences(calls, partition)).toEqual([expect.stringContaining('700 ms earlier')]);
-  expect(await sentences(calls)).toEqual([expect.stringContaining('1.3 s earlier')]);
+  expect((await sentences(calls, partition))[1]).toContain('700 ms earlier');
+  expect((await sentences(calls))[1]).toContain('1.3 s earlier');
+});
+
+it('the first stale read leads even if five keys have older ones', async () => {
+  const older = ['b', 'c', 'd', 'e', 'f'].flatMap((key) =>
+    lateByMilliseconds.map(([at, , call]) => [100 + 50 * at, key, call] as const),
+  );
+  expect((await sentences([...lateByMilliseconds, ...older]))[0]).toMatch(/^stale read on key a: /);
 });

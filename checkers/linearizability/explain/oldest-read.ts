@@ -1,5 +1,5 @@
-// Finds a key's stalest read: the one that missed an acknowledged write by the longest time. It is more convincing than the
-// first stale read, which may be only milliseconds behind. A lost write is reported at its first read instead.
+// Finds a key's stalest read: the one that missed an acknowledged write by the longest time. It ranks the keys, and tells
+// more about the fate of that write than a read that is only milliseconds behind.
 
 import { countSharedFaults } from '../../faults/shared-faults.ts';
 import { firstIndex } from '../../first-index.ts';

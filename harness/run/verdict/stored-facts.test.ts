@@ -53,7 +53,7 @@ it('convicts an intact majority that stops serving after one node has lost unsyn
 
 it('convicts a store whose leader was inferred, and whose nodes all refused some calls', async () => {
   const { conclusion, reason } = await verdictOf(join(import.meta.dirname, 'testdata/inferred-leader-run'));
-  expect([conclusion, reason]).toEqual(['violation', expect.stringContaining('lost write on key k0')]);
+  expect([conclusion, reason]).toEqual(['violation', expect.stringContaining('lost write on key long-2')]);
 });
 
 it('leaves late work unknown by its control run, and lists a recurring exception and an idle program', async () => {
@@ -70,7 +70,7 @@ it('leaves late work unknown by its control run, and lists a recurring exception
 it('convicts a healthy majority that served nothing, and knows of its missing files and failover', async () => {
   const { reason, excused } = await verdictOf(join(import.meta.dirname, 'testdata/majority-run'));
   expect(reason).toMatch(
-    /^n1 was killed, and has no file .*lost write on key once-.*a healthy majority served nothing/,
+    /^n1 was killed, and has no file .*lost write on key long-2.*a healthy majority served nothing/,
   );
   expect(excused?.map(({ excuse }) => excuse)).toEqual(['no-failover']);
 });

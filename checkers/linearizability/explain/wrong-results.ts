@@ -1,4 +1,4 @@
-// Finds when a history began and ceased to be wrong. The violations that are explained are the worst ones, on a few keys.
+// Finds the wrong results on all invalid keys, of which only a few are explained.
 
 import { type Budget, withDeadline } from '../../checker.ts';
 import type { WrongAnswer } from '../../counterexample.ts';
@@ -12,28 +12,30 @@ import { MAX_STALEST_READ_OPERATIONS, missedWrites } from './oldest-read.ts';
 const MAX_SEARCH_MS = 3000;
 const MAX_CONFIGURATIONS = 200_000;
 
-type Proof = Pick<Shrunk, 'culprit' | 'operations' | 'refusals'>;
+export interface Proof<State> {
+  readonly subhistory: Subhistory<State>;
+  readonly shrunk: Shrunk;
+}
 
 /**
  * `shrunk` has the first violation of the keys that were already shrunk. After a key's first violation its state is unknown, so
- * only reads of replaced values count from there on.
+ * only reads of replaced values count from there on. The result is sorted by completion.
  */
-export function firstAndLastWrong<State>(
+export function wrongResults<State>(
   invalidKeys: readonly { readonly subhistory: Subhistory<State>; readonly decision: Invalid }[],
   shrunk: ReadonlyMap<Subhistory<State>, Shrunk>,
   budget: Budget,
-): WrongAnswer[] {
+): Proof<State>[] {
   const limits = { budget: withDeadline(MAX_SEARCH_MS, budget), configurations: MAX_CONFIGURATIONS };
-  let first: Proof | undefined;
-  let last: Proof | undefined;
-  const include = (proof: Proof): void => {
+  const proofs: Proof<State>[] = [];
+  let firstEnd: number | undefined;
+  const include = (subhistory: Subhistory<State>, proof: Shrunk): void => {
     // Time may have run out before the wrong result was located.
     if (proof.refusals?.length === 0) return;
-    const { completedAt } = proof.culprit;
-    if (first === undefined || completedAt < first.culprit.completedAt) first = proof;
-    if (last === undefined || completedAt > last.culprit.completedAt) last = proof;
+    proofs.push({ subhistory, shrunk: proof });
+    firstEnd = Math.min(firstEnd ?? Infinity, proof.culprit.completedAt);
   };
-  for (const proof of shrunk.values()) include(proof);
+  for (const [subhistory, proof] of shrunk) include(subhistory, proof);
   for (const { subhistory, decision } of invalidKeys) {
     const { model, size } = subhistory;
     if (size > MAX_STALEST_READ_OPERATIONS || limits.budget.giveUp(0) !== undefined) continue;
@@ -41,14 +43,18 @@ export function firstAndLastWrong<State>(
     guard(() => {
       const all = subhistory.operations();
       for (const { newer, read } of missedWrites(model, all))
-        include({ culprit: read, operations: [newer, read] });
-      const end = first?.culprit.completedAt ?? 0;
+        include(subhistory, { culprit: read, operations: [newer, read], start: 'any', shape: 'stale-read' });
+      const end = firstEnd ?? 0;
       if (shrunk.has(subhistory) || (decision.reached ?? 0) >= end) return;
       if (invalidityTest(model, limits)(prefix(model, all, end - 1), 'initial'))
-        include(shrink(subhistory, decision, limits.budget));
+        include(subhistory, shrink(subhistory, decision, limits.budget));
     });
   }
-  return [first, last]
+  return proofs.sort((a, b) => a.shrunk.culprit.completedAt - b.shrunk.culprit.completedAt);
+}
+
+export function firstAndLast<State>(proofs: readonly Proof<State>[]): WrongAnswer[] {
+  return [proofs[0]?.shrunk, proofs.at(-1)?.shrunk]
     .filter((proof) => proof !== undefined)
     .map(({ culprit, operations, refusals }) => ({
       culprit: culprit.id,
