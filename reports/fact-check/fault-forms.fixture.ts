@@ -250,7 +250,7 @@ export const faultLines: readonly Form[] = [
         heal === undefined,
     ),
   ),
-  form`${integer} more ${oneOf('faults', 'fault')} had ended by then; the report's nemesis log has them all`(
+  form`${integer} more ${oneOf('faults', 'fault')} ${oneOf('had ended by then', 'came before the wrong answer')}; the report's nemesis log has them all`(
     (evidence, count) => faultsInWindow(evidence).length === evidence.section.length - 1 + count,
   ),
   form`none`((evidence) => faultsInWindow(evidence).length === 0),

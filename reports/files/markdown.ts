@@ -16,8 +16,6 @@ import type { Report } from '../report.ts';
 import { shortened } from '../text/safe-text.ts';
 import { codeBlock, escapedMarkdown, fittingMarkdown, inCode, verdictIcons } from './markdown-text.ts';
 
-const maxCounterexamples = 3;
-
 export const markdownReport: Report = {
   name: 'markdown',
   render: (run) => [{ path: 'summary.md', content: summary(run) }],
@@ -25,7 +23,7 @@ export const markdownReport: Report = {
 
 function summary(run: TestRun): string {
   const { verdict, plan, result } = run;
-  const counterexamples = (result.counterexamples ?? []).slice(0, maxCounterexamples);
+  const counterexamples = (result.counterexamples ?? []).slice(0, 1);
   // The command comes before parts that may be long, so that it is never cut off.
   return fittingMarkdown([
     `## ${verdictIcons[verdict.conclusion]} ${escapedMarkdown(shortened(verdict.sentence, 2_000))}`,

@@ -95,6 +95,7 @@ function counterexampleObject(counterexample: Counterexample): object {
   return {
     ...counterexample,
     failed: undefined,
+    lost: undefined,
     operations: counterexample.operations.map((operation) => ({
       ...operation,
       completedAt: Number.isFinite(operation.completedAt) ? operation.completedAt : undefined,

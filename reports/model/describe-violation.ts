@@ -4,7 +4,6 @@ import type { CheckResult } from '../../checkers/checker.ts';
 import { isOnlyMissing } from '../../checkers/consistency/missing-data.ts';
 import type { Counterexample, ViolationShape } from '../../checkers/counterexample.ts';
 import type { History } from '../../checkers/history/history.ts';
-import { operationRef } from '../../checkers/operation-reference.ts';
 import { plural } from '../../checkers/plural.ts';
 import type { TestRun } from '../../harness/run/finished-run.ts';
 import { keyText, valueText } from '../text/operation-text.ts';
@@ -12,12 +11,13 @@ import { countText, safeLine, shortened } from '../text/safe-text.ts';
 import { shownViolation } from '../violations/violation-kinds.ts';
 import { describeFaultsBetween } from './faults-at-answer.ts';
 import { hypotheses } from './hypotheses.ts';
+import { incidentOf } from './incident.ts';
 import { invalidKeysWithoutCounterexample } from './key-verdicts.ts';
 import { mentionedOperations } from './mentioned-operations.ts';
 import { describeNodeStates, nodeStates } from './node-states.ts';
 import { withOperationNumbers } from './operation-numbers.ts';
 import { isImported } from './run-facts.ts';
-import { beforeOnset, certainAt, describeWrongAnswers, isRepetition, onsetOf } from './wrong-answers.ts';
+import { certainAt } from './wrong-answers.ts';
 
 /** Titles for the shapes whose identifiers do not read well. */
 const shapeNames: Partial<Record<ViolationShape, string>> = {
@@ -57,17 +57,7 @@ export function withoutShape({ sentence, happened }: Counterexample): string {
 }
 
 export interface ViolationSection {
-  readonly name:
-    | 'observed'
-    | 'reasons'
-    | 'mentioned'
-    | 'details'
-    | 'own-faults'
-    | 'first'
-    | 'first-faults'
-    | 'faults'
-    | 'nodes'
-    | 'causes';
+  readonly name: 'observed' | 'reasons' | 'mentioned' | 'details' | 'faults' | 'nodes' | 'causes';
   readonly title: string;
   /** Complete sentences, safe to print. */
   readonly lines: readonly string[];
@@ -82,33 +72,18 @@ export function violationSections(
   isWhole = false,
 ): ViolationSection[] {
   const { reasonsTitle, details } = shownViolation(counterexample);
-  const onset = onsetOf(run, counterexample);
-  const earlier = beforeOnset(run, counterexample);
-  // A heading names its operation unless that can only be the counterexample's own wrong answer.
-  const other =
-    onset === counterexample && earlier === undefined
-      ? undefined
-      : withOperationNumbers(operationRef(onset.culprit), run.history);
-  const isSeparate = certainAt(run.history, onset) < counterexample.from;
-  const states = nodeStates(run, onset);
-  const stateLines = describeNodeStates(run.history, onset, states);
-  // `why` may have followed any of the violations.
-  const isGuessedAbove = isRepetition(run, counterexample) && run.watched?.explanation === undefined;
-  const guesses = isGuessedAbove ? [] : hypotheses(run, onset, states);
+  const states = nodeStates(run, counterexample);
   const { title, lines } = details(isWhole);
   const sentence = (line: string) =>
     asSentence(safeLine(shortened(withOperationNumbers(line, run.history), maxLineLength)));
   const sections: [ViolationSection['name'], string, readonly string[]][] = [
     ['observed', 'Observed', counterexample.observed],
     ['reasons', reasonsTitle, counterexample.because],
-    ['mentioned', 'Other operations mentioned', mentionedOperations(counterexample, run.history, stateLines)],
+    ['mentioned', 'Other operations mentioned', mentionedOperations(counterexample, run.history)],
     ['details', title, lines],
-    ['own-faults', 'Faults during these operations', isSeparate ? faultLines(run, counterexample) : []],
-    ['first', 'First wrong answer', describeWrongAnswers(run, counterexample)],
-    ['first-faults', 'Faults at the first wrong answer', earlier ? faultLines(run, earlier) : []],
-    ['faults', `Faults at ${other ?? 'that time'}`, faultLines(run, onset)],
-    ['nodes', `Node states${other ? ` at ${other}` : ''}`, stateLines],
-    ['causes', `Possible causes${other ? ` of the answer to ${other}` : ''} (guesses, not tested)`, guesses],
+    ['faults', 'Faults at that time', faultLines(run, counterexample)],
+    ['nodes', 'Node states', describeNodeStates(run.history, counterexample, states)],
+    ['causes', 'Possible causes (guesses, not tested)', hypotheses(run, counterexample, states)],
   ];
   return sections.flatMap(([name, heading, clauses]) =>
     clauses.length === 0 ? [] : [{ name, title: heading, lines: clauses.map(sentence) }],
@@ -118,7 +93,7 @@ export function violationSections(
 function faultLines(run: TestRun, violation: Counterexample): readonly string[] {
   const { history, plan } = run;
   const period = { from: violation.from, to: certainAt(history, violation) };
-  const faults = describeFaultsBetween(history, plan, period, history.node(violation.culprit));
+  const faults = describeFaultsBetween(history, plan, period, incidentOf(history, violation));
   return faults.length > 0 || isImported(run) ? faults : ['none'];
 }
 

@@ -7,23 +7,24 @@ import { plural } from '../../checkers/plural.ts';
 import type { TestRun } from '../../harness/run/finished-run.ts';
 import { abandonedOutages } from './abandoned-outages.ts';
 import { describeTargets, spanText } from './fault-history.ts';
+import type { Incident } from './incident.ts';
 import { struckSpans } from './struck-spans.ts';
 
 /** Hundreds of faults may come and go between a write and the read that misses it. */
-const maxEnded = 4;
+const maxInactive = 4;
 
 /** How a fault concerns the node that answered, in the order of the list. */
 const reach = { node: 0, someLinks: 1, others: 2 } as const;
 
 /**
- * One clause for each injection that overlaps the period, beginning with those on `node`. All that are active at its end are
- * listed. Of the others, those nearest to either end are, and the rest are counted.
+ * One clause for each injection that overlaps the period, beginning with those on `node`. All that are active at `time` are
+ * listed. Of the others, those nearest to it or to the period's start are, and the rest are counted.
  */
 export function describeFaultsBetween(
   history: History,
   plan: Pick<TestRun['plan'], 'faults' | 'nodes'>,
   period: { readonly from: number; readonly to: number },
-  node?: string,
+  { node, time = period.to }: Partial<Incident> = {},
 ): string[] {
   const own = nodeFaults(history, plan.faults, plan.nodes, Infinity).filter((fault) => fault.node === node);
   const reachOf = ({ startIndex, outcome: { evidence } }: FaultSpan): number => {
@@ -49,12 +50,12 @@ export function describeFaultsBetween(
     reach: outage.node === node ? reach.node : reach.others,
   }));
   const all = [...injected, ...abandoned];
-  const hasEnded = ({ to }: typeof period): boolean => to < period.to;
-  const distance = ({ from, to }: typeof period): number => Math.min(from - period.from, period.to - to);
+  const isInactive = ({ from, to }: typeof period): boolean => to < time || from > time;
+  const distance = ({ from, to }: typeof period): number => Math.min(from - period.from, Math.abs(time - to));
   const omitted = all
-    .filter(hasEnded)
+    .filter(isInactive)
     .sort((a, b) => a.reach - b.reach || distance(a) - distance(b))
-    .slice(maxEnded);
+    .slice(maxInactive);
   const lines = all
     .filter((fault) => !omitted.includes(fault))
     .sort((a, b) => a.reach - b.reach || a.from - b.from)
@@ -62,6 +63,6 @@ export function describeFaultsBetween(
   if (omitted.length === 0) return lines;
   return [
     ...lines,
-    `${plural(omitted.length, 'more fault')} had ended by then; the report's nemesis log has them all`,
+    `${plural(omitted.length, 'more fault')} ${time < period.to ? 'came before the wrong answer' : 'had ended by then'}; the report's nemesis log has them all`,
   ];
 }

@@ -47,7 +47,7 @@ function guesses(run: TestRun, counterexample: Counterexample, states: NodeState
     return [causeAfterRestart(counterexample)];
   const specific = [
     ...missingWriteBack(run, counterexample),
-    ...causesOnNodes(counterexample, states, run.plan.reads),
+    ...causesOnNodes(counterexample, states, run.plan),
   ];
   const early = earlyAnswer(run, counterexample, states);
   const isExplained = specific.length > 0 || (early.length > 0 && staleShapes.includes(counterexample.shape));
@@ -145,6 +145,7 @@ function mayRestart(fault: string): boolean {
 /** False only if the run rules it out. Imported histories record neither faults nor leaders. */
 function mayHave(premise: Premise, run: TestRun, counterexample: Counterexample): boolean {
   if (isImported(run)) return true;
+  if (premise === 'failover' && run.plan.hasFixedPrimary) return false;
   if (premise === 'leader' || premise === 'failover') {
     const lines = run.watched?.leaders ?? [];
     const until = certainAt(run.history, counterexample) + maxPollDelayNanos;
@@ -175,13 +176,13 @@ const lostShapes: readonly ViolationShape[] = ['lost-write', 'lost-element', 'lo
 function causesOnNodes(
   { shape, culprit }: Counterexample,
   { faults }: NodeStates,
-  reads: readonly string[] | undefined,
+  { reads, hasFixedPrimary }: TestRun['plan'],
 ): string[] {
   if (lostShapes.includes(shape)) {
     const writes = faults.filter(
       ({ operation }) => operation.id !== culprit && !isRead(operation.call, reads),
     );
-    return [...new Set(writes.flatMap((each) => causeOfLoss(each) ?? []))];
+    return [...new Set(writes.flatMap((each) => causeOfLoss(each, hasFixedPrimary !== true) ?? []))];
   }
   if (!staleShapes.includes(shape)) return [];
   const own = faults.filter(({ operation }) => operation.id === culprit);
@@ -189,9 +190,12 @@ function causesOnNodes(
 }
 
 /** `fault` is a fault on the node that acknowledged the lost write. */
-function causeOfLoss({ fault: { node, kind, fault }, timing }: FaultAtOperation): string | undefined {
+function causeOfLoss(
+  { fault: { node, kind, fault }, timing }: FaultAtOperation,
+  canFailOver: boolean,
+): string | undefined {
   if (kind === 'cut-off')
-    return `${node} may have acknowledged the write before a majority had it, and discarded it after a failover.`;
+    return `${node} may have acknowledged the write before a majority had it${canFailOver ? ', and discarded it after a failover' : ''}.`;
   if (kind !== 'dead' || timing === 'healing') return undefined;
   // Only a power loss drops the page cache.
   const step = fault === 'power' ? 'synced' : 'written';

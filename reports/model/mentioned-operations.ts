@@ -11,13 +11,9 @@ import { openWriters } from './open-writers.ts';
 
 const maxListed = 12;
 
-/** One clause for each operation, by invocation. `remarks` are further sentences about the counterexample. */
-export function mentionedOperations(
-  counterexample: Counterexample,
-  history: History,
-  remarks: readonly string[] = [],
-): string[] {
-  const ids = mentionedIds(counterexample, history, remarks);
+/** One clause for each operation, by invocation. */
+export function mentionedOperations(counterexample: Counterexample, history: History): string[] {
+  const ids = mentionedIds(counterexample, history);
   const lines = ids.slice(0, maxListed).map((id) => clause(history, id));
   const more = ids.length - lines.length;
   return more > 0 ? [...lines, plural(more, 'more operation')] : lines;
@@ -56,14 +52,10 @@ export function operationAt(history: History, id: number): Operation {
 }
 
 /** Operations that the text mentions, but does not show. */
-export function mentionedIds(
-  counterexample: Counterexample,
-  history: History,
-  remarks: readonly string[] = [],
-): number[] {
+export function mentionedIds(counterexample: Counterexample, history: History): number[] {
   const shown = new Set(counterexample.operations.map(({ id }) => id));
   const { sentence, observed, because } = counterexample;
-  const ids = new Set([sentence, ...observed, ...because, ...remarks].flatMap(referencedIds));
+  const ids = new Set([sentence, ...observed, ...because].flatMap(referencedIds));
   const isCall = (id: number): boolean =>
     id < history.length && history.type(id) === 'invoke' && !history.isNemesis(id);
   return [...ids].filter((id) => !shown.has(id) && isCall(id)).sort((a, b) => a - b);

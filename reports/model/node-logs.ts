@@ -5,9 +5,10 @@ import type { TestRun } from '../../harness/run/finished-run.ts';
 import type { LeaderLine } from '../../harness/run/observers/watch-leaders.ts';
 import type { LogLine } from '../../harness/run/observers/watched-nodes.ts';
 import { citedActions, stepReports } from './cited-actions.ts';
+import { incidentOf } from './incident.ts';
 import { type Aligned, aligned, type ClockSample, stampOf } from './log-times.ts';
 import { missedRecovery } from './missed-recovery.ts';
-import { certainAt, onsetOf } from './wrong-answers.ts';
+import { certainAt } from './wrong-answers.ts';
 
 export const shownViolations = 3;
 /** The time shown before the first operation of a violation and after its last, in nanoseconds. */
@@ -36,17 +37,16 @@ export interface LogWindow {
 /** The periods that are shown of a long log, sorted by start. Overlapping windows are merged. */
 export function logWindows(run: TestRun): LogWindow[] {
   const { history, result } = run;
-  const windows = (result.counterexamples ?? [])
-    .slice(0, shownViolations)
-    .flatMap((counterexample) => [...new Set([onsetOf(run, counterexample), counterexample])])
-    .map((counterexample): LogWindow => {
-      const certain = certainAt(history, counterexample);
-      return {
-        from: Math.max(0, counterexample.from - aroundViolation, certain - maxWindowNanos),
-        to: Math.min(Math.max(counterexample.to, certain), certain + maxWindowNanos) + aroundViolation,
-        moments: [counterexample.from, certain],
-      };
-    });
+  const windows = (result.counterexamples ?? []).slice(0, 1).flatMap((counterexample): LogWindow[] => {
+    const certain = certainAt(history, counterexample);
+    const proof = {
+      from: Math.max(0, counterexample.from - aroundViolation, certain - maxWindowNanos),
+      to: Math.min(Math.max(counterexample.to, certain), certain + maxWindowNanos) + aroundViolation,
+      moments: [counterexample.from, certain],
+    };
+    const { time } = incidentOf(history, counterexample);
+    return time === certain ? [proof] : [windowAround(time), proof];
+  });
   const missed = missedRecovery(history);
   // The cause of a stall is usually logged near the heal. Later lines tend to repeat, and the verdict quotes the last ones.
   if (missed !== undefined)
@@ -61,8 +61,7 @@ export function logWindows(run: TestRun): LogWindow[] {
     ...cited.map(({ index }) => history.time(index)),
     ...timedViolations(run).map(({ time }) => time),
   ];
-  for (const time of moments.slice(0, shownViolations))
-    windows.push({ from: Math.max(0, time - aroundViolation), to: time + aroundViolation, moments: [time] });
+  windows.push(...moments.slice(0, shownViolations).map(windowAround));
   const merged: LogWindow[] = [];
   for (const window of windows.sort((a, b) => a.from - b.from)) {
     const last = merged.at(-1);
@@ -73,6 +72,10 @@ export function logWindows(run: TestRun): LogWindow[] {
     }
   }
   return merged;
+}
+
+function windowAround(time: number): LogWindow {
+  return { from: Math.max(0, time - aroundViolation), to: time + aroundViolation, moments: [time] };
 }
 
 /** The violations that have a time instead of a counterexample, such as crashes and failed properties. */

@@ -9,6 +9,7 @@ import { list } from '../../checkers/linearizability/explain/describe-operation.
 import { operationRef } from '../../checkers/operation-reference.ts';
 import type { TestRun } from '../../harness/run/finished-run.ts';
 import { durationText, momentText } from '../text/time-text.ts';
+import { incidentOf } from './incident.ts';
 import { type LeadSpan, type NodeStrip, timelinesOf } from './node-timelines.ts';
 import { struckSpans } from './struck-spans.ts';
 
@@ -26,7 +27,7 @@ export interface FaultAtOperation {
 type Leadership = LeadSpan & { readonly node: string };
 
 export interface NodeStates {
-  /** The culprit's faults come first. */
+  /** The faults at the incident come first. */
   readonly faults: readonly FaultAtOperation[];
   /** A leadership that began around the time of the culprit, preferably on the culprit's node. */
   readonly newLeadership?: Leadership;
@@ -53,7 +54,10 @@ export function nodeStates(run: TestRun, counterexample: Counterexample): NodeSt
     from: starts.get(fault.startIndex) ?? fault.from,
   }));
   const others = counterexample.operations.filter((one) => one !== culprit && one.completedAt !== Infinity);
-  const near = [culprit, ...others].flatMap((operation) => nearestFaults(history, all, operation, culprit));
+  const incident = incidentOf(history, counterexample);
+  const near = [culprit, ...others]
+    .sort((a, b) => Number(b.id === incident.id) - Number(a.id === incident.id))
+    .flatMap((operation) => nearestFaults(history, all, operation, culprit));
   // These states are given as facts, which an inferred leader is not.
   const strips = timelinesOf(run).map((strip) => ({
     ...strip,

@@ -8,6 +8,7 @@ import { violation } from '../html/sections/violation.ts';
 import { kill, onNode, type Step, scriptedRun, start } from '../testdata/scripted-run.ts';
 import { causeSentence, isAbout } from './cause-sentence.ts';
 import { counterexampleTitle } from './describe-violation.ts';
+import { logWindows } from './node-logs.ts';
 import { terminalSummary } from './terminal-summary.ts';
 import { explanationText } from './verdict-text.ts';
 import { wrongPeriod } from './wrong-answers.ts';
@@ -36,16 +37,8 @@ describe('stale reads that began before the clock of their node was skewed', asy
     ['Markdown', String(markdownReport.render(run)[0]?.content).replaceAll('\\', '')],
     ['the page', violation(view)?.markup.replaceAll(/<svg.*?<\/svg>|<[^>]*>/gs, '')],
   ])('start at the first one in %s, with all faults of that moment and no later one', (_, text) => {
-    expect(text).toMatch(
-      /Operation 3 on key x, from n2 at 5\.001\ss.*Partition: n2 is deaf.*Clock: n3.*Kill: n3/s,
-    );
+    expect(text).toMatch(/Faults at that time.*Partition: n2 is deaf.*Clock: n3.*Kill: n3/s);
     expect(text).not.toMatch(/skewed clock|Clock: n2/);
-  });
-
-  it('describe an operation that only the node states mention', () => {
-    expect(explanationText(run)).toMatch(
-      /mentioned:.*Operation 3, process \d+ on n2: read → 1.*n2 answered operation 3/s,
-    );
   });
 
   it('have a band from the first to the last', () => {
@@ -72,7 +65,7 @@ describe('stale reads that began before the clock of their node was skewed', asy
   });
 
   it('have rows with the process and the node of the counterexample', () => {
-    expect(timeline(view).markup).toContain('process 7+ at n2+');
+    expect(timeline(view).markup).toContain('process 5+ at n2+');
   });
 });
 
@@ -87,27 +80,16 @@ it('finds the first wrong answer on a key that is not among those explained', as
   expect(wrongPeriod(run)).toMatchObject({ from: 1.001e9, to: 16.001e9 });
 });
 
-it('tells the faults of a counterexample from those of an earlier wrong answer', async () => {
-  const early = ['n1 write y 1', 'n1 write y 2', 'n2 read y 1', 'n2 read y 2'];
-  const checked = await scriptedRun([...early, deaf, ...writes, 'n2 read x 1', 'n1 read x 2']);
-  const counterexamples = (checked.result.counterexamples ?? []).toSorted((a, b) => b.from - a.from);
-  const run = { ...checked, result: { ...checked.result, counterexamples } };
-  const markdown = String(markdownReport.render(run)[0]?.content);
-  for (const text of [
-    markdown,
-    terminalSummary(run, terminal),
-    violation(new RunView(run))?.markup.replaceAll(/<[^>]*>/g, ''),
-  ])
-    expect(text).toMatch(/Faults during these operations\W*Partition.*Faults at operation 3\W*None/s);
-  expect(markdown).toMatch(/causes of the answer to operation 3 .*this wrong answer does not need one/s);
-});
-
-it('keeps the faults of both a loss and an unrelated stale read before it', async () => {
-  const loss = ['n1 write y 1', 'n1 write y 2', kill('n1'), start('n1'), 'n1 cas y [1,3]'];
-  const run = await scriptedRun([deaf, ...writes, 'n2 read x 1', 'n2 read x 2', ...loss]);
-  expect(terminalSummary(run, terminal)).toMatch(
-    /Operation 3 on key x.*of this kind is operation 7 on key y.*\nFaults at the first wrong answer: Partition(?!.*Kill).*\nFaults at operation 7: Kill: n1/,
+it('shows a loss at its acknowledgment, and nothing of an earlier stale read', async () => {
+  const stale = [deaf, ...writes, 'n2 read x 1', 'n2 read x 2', { f: 'stop-partition', evidence: {} }];
+  const quiet = Array.from({ length: 20 }, () => 'n1 read x 2');
+  const loss = ['n1 write y 1', kill('n2'), 'n3 write y 2', start('n2'), ...quiet, 'n1 cas y [1,3]'];
+  const run = await scriptedRun([...stale, ...loss]);
+  expect(terminalSummary(run, terminal)).toMatch(/Faults at that time: Kill: n2(?!.*Partition)/);
+  expect(violation(new RunView(run))?.markup.replaceAll(/<[^>]*>/g, '')).toMatch(
+    /The cluster at 8\.001\ss, when n3 acknowledged the write.*n2 was down/s,
   );
+  expect(logWindows(run)[0]).toMatchObject({ from: 6.001e9, to: 10.001e9 });
 });
 
 it('counts the ended faults that it does not list', async () => {

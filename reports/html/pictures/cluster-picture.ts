@@ -2,6 +2,7 @@
 
 import { type ClusterState, describeCluster, type NodeState } from '../../model/cluster-state.ts';
 import { asSentence } from '../../model/describe-violation.ts';
+import type { Incident } from '../../model/incident.ts';
 import { shortened } from '../../text/safe-text.ts';
 import { type Html, html, prose, svgProse } from '../escape.ts';
 import { legend } from '../legend.ts';
@@ -32,8 +33,7 @@ const linkMeanings = {
 
 type LinkKind = keyof typeof linkMeanings;
 
-/** `answering` is the node that gave the wrong answer. */
-export function clusterPicture(state: ClusterState, answering: string | undefined): Html {
+export function clusterPicture(state: ClusterState, { node: answering, act }: Incident): Html {
   const facts = html`<ul>${describeCluster(state).map((fact) => html`<li>${prose(asSentence(shortened(fact, 1_000)))}</li>`)}</ul>`;
   if (state.nodes.length > maxNodes) return facts;
   const nodes = onCircle(state.nodes);
@@ -44,7 +44,7 @@ ${nodes.map((node) => nodeCircle(node, node.node === answering))}`;
   const height = Math.ceil(Math.max(...nodes.map(({ y }) => y)) + margin);
   const key = legend([
     ...kinds.map((kind) => [linkLine(kind, { x: 1, y: 8 }, { x: 29, y: 8 }, 0), linkMeanings[kind]] as const),
-    ...(answering === undefined ? [] : [[cross(20, 8), 'gave the wrong answer'] as const]),
+    ...(answering === undefined ? [] : [[cross(20, 8), act] as const]),
   ]);
   return html`<figure class="cluster">${drawing('The nodes and their links', width, height, content)}<figcaption>${facts}${key}</figcaption></figure>`;
 }

@@ -3,6 +3,7 @@
 import { plural } from '../../../checkers/plural.ts';
 import type { NodeLog } from '../../../harness/run/observers/watched-nodes.ts';
 import { counterexampleTitle } from '../../model/describe-violation.ts';
+import { incidentOf } from '../../model/incident.ts';
 import {
   historyBegan,
   type LogWindow,
@@ -12,7 +13,6 @@ import {
   timedViolations,
 } from '../../model/node-logs.ts';
 import { operationNumber } from '../../model/operation-numbers.ts';
-import { certainAt, onsetOf } from '../../model/wrong-answers.ts';
 import { countText, shortened } from '../../text/safe-text.ts';
 import { durationText, momentText } from '../../text/time-text.ts';
 import { type Content, code, type Html, html, prose } from '../escape.ts';
@@ -57,27 +57,21 @@ export function nodeLogs({ run, actions }: RunView): Html | undefined {
       who: 'nemesis',
       what: html`${band && swatch(band.colour)} <strong>${prose(shortened(f, 60))}</strong> ${prose(shortened(target, 200))}${status === 'applied' ? '' : ` (${status})`}`,
     }));
-  const violations: Row[] = (result.counterexamples ?? []).slice(0, 3).map((counterexample) => ({
-    time: certainAt(history, counterexample),
-    who: html`<strong class="bad-text whole">violation</strong>`,
-    what: html`<strong class="bad-text">${prose(counterexampleTitle(counterexample))}: operation ${operationNumber(history, counterexample.culprit)} completed</strong>`,
-  }));
-  const [worst] = result.counterexamples ?? [];
-  const onset = worst && onsetOf(run, worst);
-  if (onset !== undefined && onset !== worst)
-    violations.push({
-      time: certainAt(history, onset),
-      who: html`<strong class="bad-text whole">violation</strong>`,
-      what: html`<strong class="bad-text">First wrong answer of its kind: operation ${operationNumber(history, onset.culprit)} completed</strong>`,
-    });
-  const failures: Row[] = timedViolations(run)
-    .slice(0, shownViolations)
-    .map(({ time, sentence }) => ({
+  const incident = (result.counterexamples ?? []).slice(0, 1).map((counterexample) => {
+    const { id, time } = incidentOf(history, counterexample);
+    return {
+      time,
+      sentence: `${counterexampleTitle(counterexample)}: operation ${operationNumber(history, id)} completed`,
+    };
+  });
+  const violations: Row[] = [...incident, ...timedViolations(run).slice(0, shownViolations)].map(
+    ({ time, sentence }) => ({
       time,
       who: html`<strong class="bad-text whole">violation</strong>`,
       what: html`<strong class="bad-text">${prose(shortened(sentence, 300))}</strong>`,
-    }));
-  const rows = [...lines, ...messageRows, ...steps.slice(0, maxSteps), ...violations, ...failures].sort(
+    }),
+  );
+  const rows = [...lines, ...messageRows, ...steps.slice(0, maxSteps), ...violations].sort(
     (a, b) => a.time - b.time,
   );
   const leftOut = logs.reduce((sum, log) => sum + log.leftOut, 0);

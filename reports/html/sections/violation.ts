@@ -14,11 +14,11 @@ import {
   withoutShape,
 } from '../../model/describe-violation.ts';
 import { forbiddenLogExcerpts } from '../../model/forbidden-lines.ts';
+import { incidentOf } from '../../model/incident.ts';
 import { invalidKeysWithoutCounterexample } from '../../model/key-verdicts.ts';
 import { drawnOperations } from '../../model/mentioned-operations.ts';
 import { isImported } from '../../model/run-facts.ts';
 import { stallLogs } from '../../model/stall-logs.ts';
-import { certainAt, isRepetition, onsetOf } from '../../model/wrong-answers.ts';
 import { countText, shortened } from '../../text/safe-text.ts';
 import { momentText } from '../../text/time-text.ts';
 import { shownViolation } from '../../violations/violation-kinds.ts';
@@ -102,14 +102,15 @@ function explanation(counterexample: Counterexample, view: RunView): Html {
   const lists = (...names: readonly ViolationSection['name'][]): Html[] =>
     sections.filter(({ name }) => names.includes(name)).map(list);
   const isOpen = addsToDiagram(counterexample);
-  const causes = lists('causes');
+  const isFirst = counterexample === view.run.result.counterexamples?.[0];
+  const causes = isFirst ? lists('causes') : [];
   return html`${guarded(() => violationPicture(counterexample, view))}
 <p class="quiet">${hint}${omitted > 0 ? ` The diagram omits ${plural(omitted, 'operation')}; the timeline marks all of them.` : undefined}</p>
 <p class="scripted"><a href="${operationAddress(history, counterexample.culprit)}">Show in the timeline</a></p>
 ${lists('reasons')}
 ${isOpen ? lists('details') : undefined}
-${lists('own-faults', 'first', 'first-faults', 'faults')}
-${guarded(() => cluster(counterexample, view))}
+${lists('faults')}
+${isFirst ? guarded(() => cluster(counterexample, view)) : undefined}
 ${lists('nodes')}
 ${causes.length === 0 ? undefined : html`<div class="guesses">${causes}</div>`}
 ${folded(
@@ -120,11 +121,11 @@ ${folded(
 }
 
 function cluster(counterexample: Counterexample, { run }: RunView): Html {
-  if (isImported(run) || run.plan.nodes.length < 2 || isRepetition(run, counterexample)) return html``;
-  const onset = onsetOf(run, counterexample);
-  const time = certainAt(run.history, onset);
-  return html`<h3>The cluster at ${momentText(time)}</h3>
-${clusterPicture(clusterAt(run, time), run.history.node(onset.culprit))}`;
+  if (isImported(run) || run.plan.nodes.length < 2) return html``;
+  const incident = incidentOf(run.history, counterexample);
+  const { time, node = 'the store', act } = incident;
+  return html`<h3>The cluster at ${momentText(time)}, when ${prose(shortened(node, 40))} ${act}</h3>
+${clusterPicture(clusterAt(run, time), incident)}`;
 }
 
 /** Whether the details of the evidence say something that the diagram and the proof do not. */
