@@ -94,9 +94,7 @@ function contextOf(run: TestRun): string[] {
   const [counterexample] = result.counterexamples ?? [];
   if (counterexample !== undefined) {
     if (isImported(run)) return [];
-    const sections = violationSections(counterexample, run).filter(({ name }) =>
-      ['own-faults', 'first', 'first-faults', 'faults'].includes(name),
-    );
+    const sections = violationSections(counterexample, run).filter(({ name }) => name === 'faults');
     return [...sections.map(({ title, lines }) => `${title}: ${lines.join(' ')}`), ...unconnectedNodes(run)];
   }
   const advice = (verdict.advice ?? []).filter((line) => commandIn(line) === undefined);
