@@ -6,7 +6,7 @@ import { RunningTasks } from '../../terminal/running-tasks.ts';
 import type { StatusLine } from '../../terminal/status-line.ts';
 import { isLive } from '../../terminal/terminal.ts';
 
-/** A log gets a line after this long without a finished trial, and otherwise one each minute. */
+/** After this long without a finished trial, a log says once what it waits for. It also gets a line each minute. */
 const waitSeconds = 10;
 
 interface Totals {
@@ -21,14 +21,18 @@ export class CampaignProgress implements Disposable {
 
   constructor(status: StatusLine, soFar: () => Totals) {
     let [seconds, quietSeconds, trials] = [0, 0, 0];
+    let lastWait = '';
     this.#timer = setInterval(() => {
       const totals = soFar();
       seconds++;
       quietSeconds = totals.trials === trials ? quietSeconds + 1 : 0;
       trials = totals.trials;
-      if (!isLive(process.stderr) && quietSeconds < waitSeconds && seconds < 60) return;
-      [seconds, quietSeconds] = [0, 0];
-      status.show(this.#text(totals));
+      const text = this.#text(totals);
+      const wait = text.replaceAll(/\d+[hms] ?/g, '');
+      const isNewWait = quietSeconds >= waitSeconds && wait !== lastWait;
+      if (!isLive(process.stderr) && !isNewWait && seconds < 60) return;
+      [seconds, quietSeconds, lastWait] = [0, 0, wait];
+      status.show(text);
     }, 1_000).unref();
   }
 

@@ -2,7 +2,7 @@
 
 import { actions } from '../../../checkers/actions/steps.ts';
 import { type Budget, type Checker, type CheckResult, checkSafely } from '../../../checkers/checker.ts';
-import { type Goal } from '../../../checkers/checklist.ts';
+import type { Goal } from '../../../checkers/checklist.ts';
 import { withMissingData } from '../../../checkers/consistency/missing-data.ts';
 import { withConsistency } from '../../../checkers/consistency/with-consistency.ts';
 import { successfulOperations } from '../../../checkers/coverage/call-coverage.ts';
@@ -17,12 +17,12 @@ import { stats } from '../../../checkers/stats.ts';
 import type { MessageCount } from '../../core/environment.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { stableLine } from '../../core/process/crash-site.ts';
-import { type System } from '../../core/system.ts';
+import type { System } from '../../core/system.ts';
 import { forbiddenPatterns } from '../../core/system-roles.ts';
 import { type Assertion, assertionChecker, assertionsPart } from '../assertions/assertions.ts';
 import { excusedFailures } from '../assertions/excused-failures.ts';
 import type { PlanSummary } from '../finished-run.ts';
-import { type LeaderLine } from '../observers/watch-leaders.ts';
+import type { LeaderLine } from '../observers/watch-leaders.ts';
 import { releasedRules } from '../released/facts.ts';
 import { invariantChecker, invariants } from '../status/invariant-checker.ts';
 import { memberComparisons } from '../status/member-invariant.ts';
@@ -53,6 +53,7 @@ import { judgeRecovery, type Recovery } from './recovery.ts';
 import { listedRefusals, refusalChecker, refusedCasCheck } from './refused-cas.ts';
 import { replicationGaps } from './replication-gaps.ts';
 import { internalChecks } from './signatures.ts';
+import { withActivity } from './stall-activity.ts';
 import { Timeline } from './timeline.ts';
 
 export interface RunChecks extends RecordedFacts {
@@ -171,7 +172,8 @@ export async function checkRun(history: History, checks: RunChecks, budget: Budg
   const costs = costsOf(resultsOf(judgements), history, { ...plan, messageCounts, control });
   if (costs) judgements.push(asOneCheck('costs', costs, checked));
   judgements.push(...judgeControl(run, judgements));
-  const result = addUpJudgements(judgements, [
+  const described = judgements.map((each) => withActivity(each, checks.raftFindings));
+  const result = addUpJudgements(described, [
     ...(raft.events ?? []),
     ...(refusals && !plan.strictCas ? listedRefusals(refusals) : []),
     ...(majority.events ?? []),

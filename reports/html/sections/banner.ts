@@ -18,7 +18,6 @@ import { type Content, code, type Html, html, prose } from '../escape.ts';
 import { factList } from '../fact-list.ts';
 import { folded } from '../folded.ts';
 import { conclusionLooks } from '../icons.ts';
-import { operationAddress } from '../operation-links.ts';
 import type { RunView } from '../run-view.ts';
 import { guarded } from '../section.ts';
 import { titledVerdict, verdictHeading, warningList } from '../verdict-heading.ts';
@@ -32,7 +31,7 @@ export function banner(view: RunView): Html {
 <p class="eyebrow">${guarded(() => origin(view.run))}</p>
 ${checked === undefined ? verdictHeading(verdict, result.counterexamples?.[0]) : titledVerdict('valid', reasonOf(verdict).replace(/^the /, 'The '), checked)}
 ${guarded(() => html`${rivalWriters(view.run).map((line) => html`<p><strong>${prose(line)}</strong></p>`)}`)}
-${consistency === undefined ? undefined : html`<p>${prose(consistency.summary)} <a href="#consistency">Details</a>${oldestRead(view)}</p>`}
+${consistency === undefined ? undefined : html`<p>${prose(consistency.summary)} <a href="#consistency">Details</a></p>`}
 ${raft === undefined ? undefined : html`<p>${prose(raft)}</p>`}
 ${guarded(() => restOfAnswer(view.run))}
 ${guarded(() => warningList(runWarnings(view.run, 20)))}
@@ -47,12 +46,6 @@ function wayToCause(run: TestRun): Html | undefined {
   if (run.verdict.conclusion !== 'violation' || isImported(run) || (explanation ?? minimized))
     return undefined;
   return html`<p class="next"><strong>Find the cause</strong>: <code id="why-command">${withNpx('faultline why')}</code> <span id="why-hint" class="quiet">Add this run’s directory unless it is the latest run.</span></p>`;
-}
-
-function oldestRead({ run }: RunView): Html | undefined {
-  const id = run.result.consistency?.staleReads?.oldest;
-  if (id === undefined) return undefined;
-  return html`<span class="scripted inline"> · <a href="${operationAddress(run.history, id)}">Show the oldest read</a></span>`;
 }
 
 function origin(run: TestRun): Html {
