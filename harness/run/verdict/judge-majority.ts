@@ -25,7 +25,7 @@ interface Outage {
   readonly attempts: number;
 }
 
-interface MajorityOutcome {
+export interface MajorityOutcome {
   readonly judgement?: Judgement;
   readonly events?: readonly ExcusedEvent[];
 }
@@ -63,12 +63,16 @@ export function judgeMajority(run: JudgedRun, endTime = Infinity): MajorityOutco
 
 /** For a run that has not ended: the sentence of a violation that nothing later can excuse. */
 export function settledOutage(run: JudgedRun): string | undefined {
-  // A large clock error excuses all outages of a run, even earlier ones.
-  if (run.plan.faults.some(({ name }) => name === 'clock' || name === 'monotonic')) return undefined;
+  if (mayYetBeExcused(run)) return undefined;
   // A period must be over, because an exit of one of its nodes voids all of it.
   const { history } = run.timeline;
   const result = judgeMajority(run, history.time(history.length - 1)).judgement?.result;
   return result?.validity === 'invalid' ? result.summary : undefined;
+}
+
+/** A large clock error excuses all outages of a run, even earlier ones. */
+export function mayYetBeExcused({ plan }: JudgedRun): boolean {
+  return plan.faults.some(({ name }) => name === 'clock' || name === 'monotonic');
 }
 
 function hasServedWithoutOthers({ from, to, down, cutOff }: HealthyPeriod, { timeline }: JudgedRun): boolean {
@@ -100,7 +104,7 @@ function outageIn(period: HealthyPeriod, timeoutNanos: number, run: JudgedRun): 
 }
 
 /** A timeout names the node that was tried last, to which the client's own node had passed the call. */
-function askedNodes(completion: Op, { plan }: JudgedRun): readonly (string | undefined)[] {
+export function askedNodes(completion: Op, { plan }: JudgedRun): readonly (string | undefined)[] {
   const own = completion.error?.code === 'timeout' ? [homeNodes(plan)(completion.process)] : [];
   return [...own, completion.node, ...refusingNodes(completion, completion)];
 }
