@@ -32,10 +32,10 @@ export function traffic(calls: OpGenerator, test: ScheduleOptions): OpGenerator 
 }
 
 function paceOf(test: ScheduleOptions): Wrapper {
-  const { rate, faults, workload } = test;
+  const { rate, nodes, faults, workload } = test;
   const stream = test.stream.fork('stagger');
   return faults.some(({ takeover }) => takeover !== undefined)
-    ? pacedByStorms({ rate, stream, nodeCount: clientNodes(test).length, readOf: workload.readOf })
+    ? pacedByStorms({ rate, stream, nodes, nodeCount: clientNodes(test).length, readOf: workload.readOf })
     : stagger(1000 / rate, stream);
 }
 

@@ -8,7 +8,7 @@ export const stormFault = 'storm';
 export const [startStorm, stopStorm] = ['start-storm', 'stop-storm'] as const;
 
 /** A steady stream of writes repairs many bugs before they show. */
-export const clientPaces = ['steady', 'bursts', 'idle', 'reads'] as const;
+export const clientPaces = ['steady', 'bursts', 'idle', 'reads', 'turns'] as const;
 
 const conditionsShape = v.strictObject({
   /** About how long the store takes to replace its leader. */

@@ -22,6 +22,7 @@ function callsWith(clients: string): (fromMs: number, toMs: number) => readonly 
   );
   const paced = pacedByStorms({
     rate: 50,
+    nodes: ['n1', 'n2', 'n3'],
     nodeCount: 3,
     readOf: (key) => ({ f: 'read', key }),
     stream: Stream.of(1),

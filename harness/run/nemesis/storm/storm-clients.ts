@@ -13,11 +13,9 @@ import {
   wrapper,
 } from '../../generator/generator.ts';
 import { type Conditions, conditionsAfter } from './conditions.ts';
+import { nextInTurn, silence, type Turn, type TurnOptions, turnAfter } from './turns.ts';
 
-export interface ClientOptions {
-  readonly rate: number;
-  /** How many nodes have clients. Threads are spread over them in turn. */
-  readonly nodeCount: number;
+export interface ClientOptions extends TurnOptions {
   /** Absent if the workload has no read of one key. */
   readonly readOf: ((key: string) => Call) | undefined;
   readonly stream: Stream;
@@ -35,6 +33,8 @@ interface Pace {
   readonly probedAt: number;
   /** No write has been acknowledged since the last strike. */
   readonly awaitsWrite: boolean;
+  /** Present while clients take turns. */
+  readonly turn?: Turn | undefined;
 }
 
 const burstSize = 12;
@@ -46,11 +46,24 @@ export function pacedByStorms(options: ClientOptions): Wrapper {
   return wrapper<Pace>(
     { count: 0, due: 0, unprobed: [], probedAt: 0, awaitsWrite: false },
     {
-      next: (self, context) => nextProbe(self, context, options) ?? nextCall(self, context, options),
-      update: (self, context, event) =>
-        self.around(self.inner.update(context, event), paceAfter(self.state, event, options)),
+      next: (self, context) =>
+        nextTurn(self, context, options) ??
+        nextProbe(self, context, options) ??
+        nextCall(self, context, options),
+      update(self, context, event) {
+        const pace = paceAfter(self.state, event, options);
+        const turn = pace.turn && turnAfter(pace.turn, event, context, options);
+        return self.around(self.inner.update(context, event), turn ? { ...pace, turn } : pace);
+      },
     },
   );
+}
+
+function nextTurn(self: Wrapped<Pace>, context: Context, options: ClientOptions): Next | undefined {
+  const { turn, probe } = self.state;
+  if (turn === undefined || probe === undefined) return undefined;
+  const [next, after] = nextInTurn(turn, { workload: self.inner, read: probe }, context, options);
+  return self.pass(next, { ...self.state, turn: after });
 }
 
 function nextProbe(
@@ -90,8 +103,10 @@ function gapMs({ conditions, count }: Pace, { rate, stream }: ClientOptions): nu
 /** A probe at a strike meets a node right after its rare step. One after the next write meets a leader that has been deposed. */
 function paceAfter(pace: Pace, op: Op, { nodeCount, readOf }: ClientOptions): Pace {
   const conditions = conditionsAfter(pace.conditions, op);
-  if (conditions !== pace.conditions)
-    return { ...pace, conditions, due: 0, unprobed: [], awaitsWrite: false };
+  if (conditions !== pace.conditions) {
+    const turn = conditions?.clients === 'turns' ? silence : undefined;
+    return { ...pace, conditions, turn, due: 0, unprobed: [], awaitsWrite: false };
+  }
   const round = () => ({ unprobed: Array.from({ length: nodeCount }, (_, node) => node), probedAt: op.time });
   if (op.process === 'nemesis') {
     if (op.type !== 'invoke' || conditions === undefined || conditions.clients === 'idle') return pace;
