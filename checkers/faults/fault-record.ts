@@ -143,6 +143,7 @@ const evidenceMembers = {
   /** `crash-voter`: the links that it cut, the nodes that it restarted, and those that asked for the vote. */
   cut: json,
   programs: nodes,
+  /** Also `partition`: the node that was elected behind the leader's cut link. */
   candidates: texts,
   /** `catch-up`: what it did before and after it reconnected the node. */
   restarted: restart,

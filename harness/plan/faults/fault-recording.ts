@@ -80,9 +80,9 @@ export function faultRecording(plan: PlanSummary, history: History): FaultRecord
       const wasBegun = beginning !== -1 && calls[beginning]?.f !== f;
       const wasCutShort = evidence.unfinished === true || abandonedKills(evidence).length > 0;
       if (status === 'skipped' && !wasBegun && !wasCutShort) continue;
-      // A fault in rare code has to wait for that code again.
+      // A fault in rare code has to wait for that code again, and the cut of a leader's link for the election.
       const targets =
-        evidence.reached === undefined
+        evidence.reached === undefined && evidence.shape !== 'leader-link'
           ? (evidence.grudge ?? evidence.between ?? evidence.targets ?? evidence.conditions)
           : history.value(history.partner(index));
       const how = defined({ program: evidence.program, force: evidence.force });

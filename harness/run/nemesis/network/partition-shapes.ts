@@ -44,6 +44,13 @@ const shapes = {
   leader: isolateLeader,
   /** Isolates the leader, then its successor, and so on. */
   'each-leader': isolateLeader,
+  'leader-link'(nodes, _random, leader, pickOne) {
+    const near = leader ?? pickOne(nodes);
+    const far = pickOne(nodes.filter((node) => node !== near));
+    const who =
+      leader === undefined ? `no leader is known, so a random node, ${near},` : `the leader ${near}`;
+    return { grudge: components([[near], [far]]), note: `${who} loses its link to ${far}` };
+  },
   'last-writer'(nodes, _random, writer, pickOne) {
     const isolated = writer ?? pickOne(nodes);
     const note =
@@ -94,7 +101,7 @@ export function parseShape(value: Json | undefined): Shape | undefined {
 }
 
 export function needsLeader(shape: Shape): boolean {
-  return ['leader', 'each-leader', 'follower', 'one-way'].some((name) => name === shape);
+  return ['leader', 'each-leader', 'leader-link', 'follower', 'one-way'].some((name) => name === shape);
 }
 
 /**

@@ -35,6 +35,7 @@ import { changeNet } from './change-net.ts';
 import { cutLinks } from './cut-links.ts';
 import { failover } from './failover.ts';
 import { describeGrudge, grudgeJson } from './grudges.ts';
+import { cutLeaderLink } from './leader-link.ts';
 import { needsLeader, parseShape, planPartition, type Shape, type ShapeName } from './partition-shapes.ts';
 
 const description: FaultDescription = {
@@ -51,7 +52,9 @@ const description: FaultDescription = {
 };
 
 /** Isolating the leader finds the most violations. The excluded shapes are used only on request. */
-const weights: Readonly<Record<Exclude<ShapeName, (typeof namedOnly)[number] | 'each-leader'>, number>> = {
+const weights: Readonly<
+  Record<Exclude<ShapeName, (typeof namedOnly)[number] | 'each-leader' | 'leader-link'>, number>
+> = {
   leader: 6,
   'random-halves': 2,
   'one-way': 2,
@@ -172,9 +175,9 @@ function make(context: FaultContext): Fault {
         const { role, target = call.value } = parseRoleTarget(call.value) ?? {};
         const random = stream.fork('roles').fork(callKey(context, invocations)).source();
         const shape = parseShape(target === twoRoles ? chooseTwoRoles(context, random) : target);
-        return shape === undefined
-          ? failed(`unknown shape ${JSON.stringify(call.value)}`)
-          : start(shape, role, signal);
+        if (shape === undefined) return failed(`unknown shape ${JSON.stringify(call.value)}`);
+        const cutBy = (each: Shape) => start(each, role, signal);
+        return shape === 'leader-link' ? cutLeaderLink(context, cutBy, signal) : cutBy(shape);
       },
       restore: stop,
     },
