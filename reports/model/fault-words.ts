@@ -92,7 +92,11 @@ const corrupt: Describe = (who, evidence, [node = '']) => {
   };
 };
 
-const partition: Describe = (_, { grudge }) => ({ ...cutWords(grudge), heal: healNetwork });
+const partition: Describe = (_, { grudge, candidates: [rival] = [] }) => {
+  const cut = { ...cutWords(grudge), heal: healNetwork };
+  if (rival === undefined) return cut;
+  return { ...cut, harm: `cut the leader's link to ${rival} until ${rival} is elected, then ${cut.harm}` };
+};
 
 function cutWords(grudge: Evidence['grudge'] = {}): Pick<FaultWords, 'nodes' | 'harm'> {
   if (Object.keys(grudge).length === 0) return { nodes: [], harm: 'cut links' };
@@ -207,6 +211,7 @@ const stormClients = new Map([
   ['bursts', ' with calls in bursts'],
   ['idle', ' with almost idle clients'],
   ['reads', ' with clients that only read'],
+  ['turns', ' with clients that write only after a successful read'],
 ]);
 
 const storm: Describe = (_, { conditions }) => ({
