@@ -10,7 +10,7 @@ import { UsageError } from '../../core/errors.ts';
 import type { System } from '../../core/system.ts';
 import { entryNamed } from '../../core/unknown-name.ts';
 import { canStopWithoutClients } from '../../run/observers/watch-internals.ts';
-import { majoritySignature, namesWrongResult } from '../../run/verdict/signatures.ts';
+import { idleReadsSignature, majoritySignature, namesWrongResult } from '../../run/verdict/signatures.ts';
 import type { Workload } from '../../run/workload.ts';
 import { separated } from '../flags/flag-values.ts';
 import { customChecker, pinned } from '../user-files/custom-checker.ts';
@@ -61,8 +61,9 @@ export function liveCheckerOf(
   system: System,
   known: readonly string[] = [],
 ): LiveChecker | undefined {
+  const stalls = [majoritySignature, idleReadsSignature];
   // A live checker sees nothing after its first violation.
-  if (known.some((name) => name !== majoritySignature && namesWrongResult(name))) return undefined;
+  if (known.some((name) => !stalls.includes(name) && namesWrongResult(name))) return undefined;
   const found = makeLiveChecker(spec ?? { checker: 'linearizable', model }, known);
   if (found !== undefined || canStopWithoutClients(system)) return found;
   if (spec === undefined || spec.checker === 'linearizable')

@@ -1,11 +1,18 @@
-// --fail-fast for a healthy majority that serves nothing.
+// --fail-fast for a healthy majority that serves nothing, or no read without a write.
 
 import { liveness } from '../../../checkers/faults/liveness.ts';
 import type { Op } from '../../../checkers/history/operation.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
 import type { JudgedRun } from '../verdict/excuse.ts';
+import { settledReadStall } from '../verdict/judge-idle-reads.ts';
 import { minTimeoutMs, settledOutage } from '../verdict/judge-majority.ts';
-import { isKnownViolation, majorityCheck, majoritySignature } from '../verdict/signatures.ts';
+import {
+  idleReadsCheck,
+  idleReadsSignature,
+  isKnownViolation,
+  majorityCheck,
+  majoritySignature,
+} from '../verdict/signatures.ts';
 
 /** Each look reads the whole history, so a long run looks less often. */
 const intervalShare = 1 / 10;
@@ -19,7 +26,8 @@ export interface MajorityWatchOptions {
 
 export class MajorityWatch {
   readonly #options: MajorityWatchOptions;
-  readonly #isAccepted: boolean;
+  /** Those whose violations are not known. */
+  readonly #checks: readonly ((run: JudgedRun) => string | undefined)[];
   #nextAt = minTimeoutMs * nanosPerMs;
   /** Only a call of the nemesis ends a healthy period. */
   #hasNewCall = false;
@@ -29,12 +37,17 @@ export class MajorityWatch {
     const { known } = options;
     this.#options = options;
     // If the system never recovers, the whole run reports that in place of the outage.
-    this.#isAccepted = known.includes(liveness) || isKnownViolation(known, majorityCheck, majoritySignature);
+    const isOutageKnown =
+      known.includes(liveness) || isKnownViolation(known, majorityCheck, majoritySignature);
+    this.#checks = [
+      ...(isOutageKnown ? [] : [settledOutage]),
+      ...(isKnownViolation(known, idleReadsCheck, idleReadsSignature) ? [] : [settledReadStall]),
+    ];
   }
 
   /** Must receive every event of the history, after it has been recorded. */
   observe({ process, type, time }: Op): void {
-    if (this.#isAccepted) return;
+    if (this.#checks.length === 0) return;
     if (this.#hasNewCall && time > this.#lastCallAt && time >= this.#nextAt) this.#look(time);
     if (process !== 'nemesis' || type === 'invoke') return;
     this.#hasNewCall = true;
@@ -44,7 +57,8 @@ export class MajorityWatch {
   #look(time: number): void {
     this.#hasNewCall = false;
     this.#nextAt = time * (1 + intervalShare);
-    const sentence = settledOutage(this.#options.run());
+    const run = this.#options.run();
+    const [sentence] = this.#checks.flatMap((check) => check(run) ?? []);
     // The interpreter may be in the middle of starting a call.
     if (sentence !== undefined) queueMicrotask(() => this.#options.onViolation(sentence));
   }

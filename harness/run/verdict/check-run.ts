@@ -35,6 +35,7 @@ import { judgeActions } from './judge-actions.ts';
 import { eventsOfControl, judgeControl } from './judge-control.ts';
 import { harmlessEvents } from './judge-events.ts';
 import { judgeFailover } from './judge-failover.ts';
+import { judgeIdleReads } from './judge-idle-reads.ts';
 import { judgeLogs } from './judge-logs.ts';
 import { judgeMajority } from './judge-majority.ts';
 import { judgeRaft } from './judge-raft.ts';
@@ -151,6 +152,8 @@ export async function checkRun(history: History, checks: RunChecks, budget: Budg
   // A system that never recovered is reported as that.
   const majority = recovery.stall?.result.validity === 'invalid' ? {} : judgeMajority(run);
   if (majority.judgement) judgements.push(majority.judgement);
+  const idleReads = judgeIdleReads(run);
+  if (idleReads.judgement) judgements.push(idleReads.judgement);
   if (statusLines || memberComparisons(history).count > 0)
     judgements.push(selfCounted(invariants, await check(invariantChecker(statusLines, plan.allow ?? []))));
   const unexplained = judgements.slice(0, 1).find(({ result }) => !hasPlainCause(result, run))?.result;
@@ -175,6 +178,7 @@ export async function checkRun(history: History, checks: RunChecks, budget: Budg
     ...(raft.events ?? []),
     ...(refusals && !plan.strictCas ? listedRefusals(refusals) : []),
     ...(majority.events ?? []),
+    ...(idleReads.events ?? []),
     ...failover.events,
     ...harmlessEvents(
       run,

@@ -17,7 +17,7 @@ import { type ItemEvidence, noEvidence } from '../../../checkers/item-evidence.t
 import { stableLine } from '../../core/process/crash-site.ts';
 import { type Ruling } from './excuses.ts';
 import { tolerated } from './listed-excuses.ts';
-import { majorityCheck } from './signatures.ts';
+import { idleReadsCheck, majorityCheck } from './signatures.ts';
 
 export interface Judgement {
   /** The name of its part in `results.json`. */
@@ -118,7 +118,9 @@ export function addUpJudgements(
     ...events,
   ]);
   // An outage during a fault is not excused where it is the violation.
-  const isOutageInvalid = resultsOf(judgements)[majorityCheck]?.validity === 'invalid';
+  const isOutageInvalid = [majorityCheck, idleReadsCheck].some(
+    (check) => resultsOf(judgements)[check]?.validity === 'invalid',
+  );
   const excused = all.filter(({ sentence }) => !isOutageInvalid || !sentence.startsWith(outageWords));
   return {
     ...join(resultsOf(judgements)),

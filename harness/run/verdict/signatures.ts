@@ -9,6 +9,8 @@ import { assertionPrefix } from '../assertions/assertions.ts';
 export const raftCheck = 'raft-rules';
 export const majorityCheck = 'healthy-majority';
 export const majoritySignature = 'a healthy majority served nothing';
+export const idleReadsCheck = 'idle-reads';
+export const idleReadsSignature = 'no read was served without a write';
 /** Only the built-in register has these two. */
 export const featuresCheck = 'register-features';
 export const shutdownCheck = 'hung-shutdown';
@@ -22,6 +24,7 @@ export const internalChecks: readonly string[] = [
   'invariants',
   raftCheck,
   majorityCheck,
+  idleReadsCheck,
   featuresCheck,
   shutdownCheck,
   'assertions',

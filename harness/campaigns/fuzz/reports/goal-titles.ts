@@ -3,7 +3,13 @@
 import type { Checklist, Goal } from '../../../../checkers/checklist.ts';
 import { type Situation, situations } from '../../../../checkers/raft/situations.ts';
 import { failoverGoal } from '../../../run/verdict/judge-failover.ts';
-import { featuresCheck, majorityCheck, raftCheck, shutdownCheck } from '../../../run/verdict/signatures.ts';
+import {
+  featuresCheck,
+  idleReadsCheck,
+  majorityCheck,
+  raftCheck,
+  shutdownCheck,
+} from '../../../run/verdict/signatures.ts';
 import type { Campaign } from '../campaign.ts';
 
 const checkNames = new Map([
@@ -13,6 +19,7 @@ const checkNames = new Map([
   ['invariants', 'Node invariants'],
   [raftCheck, "Raft's rules"],
   [majorityCheck, 'A healthy majority serves'],
+  [idleReadsCheck, 'Reads need no write'],
   [featuresCheck, "The register's feature checks"],
   [shutdownCheck, 'Nodes shut down'],
   ['assertions', "The store's assertions"],
