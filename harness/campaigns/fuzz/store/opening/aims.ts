@@ -36,6 +36,12 @@ export function firstAim(search: OpeningSearch, faults: readonly string[], aimin
   return faults.flatMap((fault) => (search.faults.includes(fault) && aiming(search, fault)) || [])[0];
 }
 
+/** Undefined if the campaign lacks the fault, or the user has named its targets. */
+export function aimAt(search: OpeningSearch, fault: string, value: Json): Aim | undefined {
+  const isFree = (search.targeted?.[fault] ?? [fault]).includes(fault);
+  return isFree && search.faults.includes(fault) ? { entry: fault, value } : undefined;
+}
+
 function aimOf({ nodeNames, roles }: OpeningSearch, entry: string): Aim {
   const [value = 'one'] = splitTargets(entry, nodeNames, roles).targets[faultOf(entry)] ?? [];
   const { role, target = 'one' } = parseRoleTarget(value) ?? {};

@@ -1,10 +1,9 @@
 // The parts of the opening in which a second event strikes inside a fault, or right after it.
 
-import type { Json } from '../../../../../checkers/json.ts';
 import type { NodeName } from '../../../../core/environment.ts';
 import { awaitWriteCall } from '../../../../run/await-write.ts';
 import { failoverMsOf } from '../draw-load.ts';
-import { type Aim, atAnyNode, atLeader, firstAim, type OpeningSearch } from './aims.ts';
+import { type Aim, aimAt, atAnyNode, atLeader, firstAim, type OpeningSearch } from './aims.ts';
 import {
   awaitMajority,
   briefMs,
@@ -17,12 +16,6 @@ import {
 
 /** Long enough for a node to install a snapshot. */
 const installMs = 1_500;
-
-/** Undefined if the campaign lacks the fault, or the user has named its targets. */
-function aimAt(search: OpeningSearch, fault: string, value: Json): Aim | undefined {
-  const isFree = (search.targeted?.[fault] ?? [fault]).includes(fault);
-  return isFree && search.faults.includes(fault) ? { entry: fault, value } : undefined;
-}
 
 function cutOff(search: OpeningSearch, node: NodeName): Aim | undefined {
   return aimAt(search, 'partition', [[node], search.nodeNames.filter((name) => name !== node)]);

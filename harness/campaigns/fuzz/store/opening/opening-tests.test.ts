@@ -260,7 +260,7 @@ describe('the rest of the opening', () => {
     const timing = { startMs: 500, latencyMs: 5, failoverMs: 300 };
     const loads = (environment: string) =>
       later({ declaresRaft: true, timing, fixed: { environment } })
-        .filter(({ config }) => config.nemesis?.includes('storm'))
+        .filter(({ parts }) => parts.some((name) => name.endsWith('storms')))
         .map(({ config }) => [config.rate, config.timeLimitMs]);
     const heavy = [27, 19_500];
     const light = [10, 48_300];

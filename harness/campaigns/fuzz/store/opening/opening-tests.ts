@@ -86,7 +86,7 @@ export function laterTests(search: OpeningSearch, { index, count }: Shard = whol
     const script = write(search);
     if (script.steps.length === 0 && script.storm === undefined) return [];
     const workload = chooseWorkload(search, script, used);
-    used.push(workload);
+    if (script.onlyWorkload === undefined) used.push(workload);
     // Shards may measure different timings, and so leave out different parts. A part's number is the same for all.
     return (number + 1) % count === index - 1 ? { ...part, script, workload, seed: laterSeeds + number } : [];
   });
@@ -142,13 +142,13 @@ function loadOf(search: OpeningSearch, scripts: readonly Script[], lengthMs: num
 /** Without a preference, the workloads take turns, and one with many different calls comes more often. */
 function chooseWorkload(
   { workloads }: OpeningSearch,
-  { workloads: preferred = [] }: Script,
+  { onlyWorkload, workloads: preferred = [] }: Script,
   used: readonly SearchedWorkload[],
 ): SearchedWorkload {
   const need = (workload: SearchedWorkload): number =>
     Math.max(3, workload.calls ?? 0) / (used.filter((each) => each === workload).length + 1);
   const [best = { name: 'register' }] = [
-    ...preferred.flatMap((name) => workloads.filter((workload) => workload.name === name)),
+    ...[onlyWorkload, ...preferred].flatMap((name) => workloads.filter((workload) => workload.name === name)),
     ...workloads.toSorted((a, b) => need(b) - need(a)),
   ];
   return best;

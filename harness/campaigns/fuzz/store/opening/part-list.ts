@@ -4,6 +4,7 @@ import { type Situation, situationNames } from '../../../../../checkers/raft/sit
 import { isHeldToRaft } from '../../../../run/raft/raft-roles.ts';
 import { affordableElections } from '../storm-trial.ts';
 import type { OpeningSearch } from './aims.ts';
+import { idleReads } from './idle-reads.ts';
 import * as meeting from './meeting-parts.ts';
 import * as parts from './parts.ts';
 
@@ -46,6 +47,7 @@ function moreStorms(number: number, minElections: number, script: Part['script']
 export const laterParts: readonly Part[] = [
   { number: 24, name: 'storms', script: parts.storms('smallest', 'heavy') },
   { number: 0, name: 'isolated leader', script: parts.isolatedLeader },
+  { number: 36, name: 'idle reads', script: only(isRaft, idleReads) },
   { number: 1, name: 'failing dependencies', script: parts.failingDependencies },
   { number: 2, name: 'restarts', script: parts.restartsWithoutStorms },
   { number: 3, name: 'disk errors', script: parts.diskErrors },

@@ -42,6 +42,8 @@ export interface Script {
   readonly storm?: StormLoad;
   /** The workloads that show its bugs soonest, the best first. */
   readonly workloads?: readonly string[];
+  /** It needs this workload, which does not count as that workload's turn. */
+  readonly onlyWorkload?: string;
   /** Its settings have their smallest values instead of their defaults. */
   readonly hasSmallThresholds?: boolean;
   /** These settings have these values. */
