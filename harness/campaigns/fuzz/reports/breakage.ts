@@ -48,6 +48,7 @@ const symptoms: readonly (readonly [RegExp, string])[] = [
   [/^watch: duplicated$/, 'delivers watch events twice'],
   [/^watch: .*/, 'delivers wrong watch events'],
   [/^a healthy majority served nothing$/, 'stalls although a majority is healthy'],
+  [/^no read was served without a write$/, 'serves no reads until a client writes'],
   [/^crash(?:es$|: .*)/s, 'crashes'],
   [/^liveness$/, 'does not recover'],
   [/^(?:nodes$|down: .*)/s, 'has a node that does not recover'],
