@@ -111,7 +111,7 @@ describe('the compiler', { timeout: 300_000 }, () => {
     adapter('start() { return [this.name]; }'),
     adapter("faultline: '0.8', own: { flags: ['-v'] }, start() { return this.own.flags; }"),
     "class Kv implements Adapter { name = 'kv'; faultline = { runs: 0 }; own(key: string) { return key; } } storeSystem(new Kv())",
-    ...['faultline', 'own', 'fixedPrimary', 'protoFiles'].map(
+    ...['faultline', 'own', 'fixedPrimary', 'protoFiles', 'delete', 'maxValueBytes'].map(
       (member) =>
         `class Kv implements Store, Adapter, StoreRole { private ${member} = 1; name = 'kv'; start() { return []; } } storeSystem(new Kv()); defineAdapter(new Kv())`,
     ),
@@ -119,6 +119,10 @@ describe('the compiler', { timeout: 300_000 }, () => {
     adapter('start() { return [(this as Adapter & { binary: string }).binary]; }'),
     'type Given = Parameters<typeof defineAdapter>[0]; interface Options extends Given { binary: string }',
     adapter(pinned),
+    adapter("faultline: '0.8', connect: () => ({ n: 1 }), delete: ({ n }, key) => n + key.length"),
+    adapter("faultline: '0.8', delete: ({ url }, key, signal) => fetch(url + key, { signal })"),
+    adapter("faultline: '0.8', maxValueBytes: 9, write: (_node, _key, value: number | string) => value"),
+    "const own = { name: 'kv', delete: (key: string) => key, read: (node: StoreNode) => node.url }; defineAdapter(own); storeSystem(own)",
     `storeSystem({ name: 'kv', ${pinned} })`,
     `const kv: PinnedAdapter = { name: 'kv', ${pinned} }; run({ workload: 'set', system: kv }); defineAdapter(kv)`,
     "class Kv implements PinnedAdapter { faultline = '0.8'; name = 'kv'; start() { return []; } } storeSystem(new Kv())",

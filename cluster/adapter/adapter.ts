@@ -6,4 +6,4 @@ import type { PinnedFields } from '../../harness/api/pinned-adapter.ts';
 export type * from '../../harness/api/adapter.ts';
 
 /** An adapter with or without a pin. */
-export type Store<Connection = StoreNode> = UnpinnedStore<Connection> & Partial<PinnedFields>;
+export type Store<Connection = StoreNode> = UnpinnedStore<Connection> & Partial<PinnedFields<Connection>>;

@@ -3,7 +3,7 @@
 import { nearestWord } from '../../harness/core/nearest-word.ts';
 import { actionFields } from './actions/declared-steps.ts';
 import type { Store } from './adapter.ts';
-import { fieldShapes, firstFunctions } from './field-shapes.ts';
+import { fieldShapes, firstFunctions, pinOnlyShapes } from './field-shapes.ts';
 import { systemFields } from './roles/role-fields.ts';
 
 /** The fields that describe a store's nodes and clients. */
@@ -15,6 +15,7 @@ export const adapterFields: readonly string[] = [
   ...storeFields,
   ...layoutFields,
   ...actionFields,
+  ...Object.keys(pinOnlyShapes),
   'faultline',
   'own',
 ];

@@ -14,8 +14,9 @@ export type Shapes = Readonly<Record<string, Shape>>;
 
 /** These have always been reserved, so validate-adapter.ts checks them, with or without a pin. */
 export const firstFunctions = ['start', 'connect', 'disconnect', 'read', 'write', 'cas', 'leads'] as const;
+type PinOnlyField = 'delete' | 'maxValueBytes';
 type ShapedField =
-  | Exclude<keyof Store, 'name' | 'faultline' | 'own' | (typeof firstFunctions)[number]>
+  | Exclude<keyof Store, 'name' | 'faultline' | 'own' | PinOnlyField | (typeof firstFunctions)[number]>
   | 'actions'
   | 'always'
   | 'eventually'
@@ -131,6 +132,18 @@ export const fieldShapes: Readonly<Record<ShapedField, Shape>> = {
   always: steps,
   eventually: steps,
   outageErrors: errors("['no leader', 429]"),
+};
+
+/** Without a pin, a member with one of these names is the adapter's own, whatever its shape. */
+export const pinOnlyShapes: Readonly<Record<PinOnlyField, Shape>> = {
+  delete: {
+    expected: 'a function, or true if the client process or objects.register has that call',
+    matches: (value) => isFunction(value) || typeof value === 'boolean',
+  },
+  maxValueBytes: {
+    expected: 'a positive integer, such as 1_000_000',
+    matches: (value) => Number.isSafeInteger(value) && Number(value) > 0,
+  },
 };
 
 const { ports: _, ...inheritedFields } = fieldShapes;

@@ -49,6 +49,49 @@ it.each<[object, true | undefined]>([
   expect(unpinned(fields).usesFieldOf07).toBe(expected);
 });
 
+describe('the fields delete and maxValueBytes', () => {
+  const client = () => ['true'];
+  const register = { read: nothing, write: nothing };
+
+  it.each<object>([
+    { delete: nothing },
+    { delete: nothing, ...withRole({}) },
+    { delete: nothing, objects: { register } },
+    { delete: true, objects: { register: { ...register, delete: nothing } } },
+    { delete: true, client },
+    { delete: true, client, objects: { register: ['read', 'write', 'delete'] } },
+  ])('reach the system from %o', (fields) => {
+    expect(pinned({ ...fields, maxValueBytes: 500 })).toMatchObject({
+      deletesRegisters: true,
+      maxValueBytes: 500,
+      objects: { register: ['read', 'write', 'delete'] },
+    });
+  });
+
+  it.each([nothing, 500, 'text'])("are the adapter's own without a pin, as %o", (value) => {
+    const system = unpinned({ delete: value, maxValueBytes: value, deleted: [] });
+    expect(system).toMatchObject({ objects: { register: ['read', 'write'] }, definitionWarnings: [] });
+    expect([system.deletesRegisters, system.maxValueBytes]).toEqual([undefined, undefined]);
+  });
+
+  it('are not implied by a call in objects', () => {
+    const objects = { register: { ...register, delete: nothing }, kv: { delete: nothing } };
+    expect(pinned({ objects }).deletesRegisters).toBeUndefined();
+  });
+
+  it.each<[object, string]>([
+    [{ delete: 'DEL' }, 'an invalid delete'],
+    [{ delete: true }, 'no such call'],
+    [{ delete: nothing, client }, 'write delete: true'],
+    [{ maxValueBytes: '1MB' }, 'a positive integer'],
+    [{ maxValueBytes: 0 }, 'a positive integer'],
+    [{ maxValueBytes: 9, client, objects: { set: ['add', 'read'] } }, 'is for registers'],
+    [withRole({ delete: nothing }), 'move it to the top'],
+  ])('are refused as %o', (fields, message) => {
+    expect(() => pinned(fields)).toThrow(message);
+  });
+});
+
 describe('a pinned adapter', () => {
   class Helpers {
     request(): void {}

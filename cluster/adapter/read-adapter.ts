@@ -9,7 +9,7 @@ import type { AdapterReading } from './adapter-reading.ts';
 import type { StoreWithRoles } from './roles/role-fields.ts';
 import { validateRoles } from './roles/validate-roles.ts';
 import { findMemberError } from './strict-members.ts';
-import { minimalAdapter } from './validate-adapter.ts';
+import { findRegisterError, minimalAdapter } from './validate-adapter.ts';
 
 /** `subject` is how errors name the adapter, and `source` is the text of its file. Throws UsageError. */
 export function readAdapter(written: unknown, subject: string, source?: string): AdapterReading {
@@ -30,12 +30,19 @@ function readByVersion(written: unknown, source: string | undefined): AdapterRea
   const hasSteps = stepFields.some((field) => Reflect.get(adapter, field) !== undefined);
   const hasFixedPrimary = adapter.fixedPrimary === true && adapter.raft !== true;
   return (
-    findMemberError(adapter) ?? {
+    findMemberError(adapter) ??
+    findRegisterError(adapter) ?? {
       adapter,
       hasRoles: adapter.roles !== undefined || adapter.compose !== undefined,
       ...(hasSteps && { actions: { runsByDefault: true, problem: findActionError(Object(adapter)) } }),
       hasStrictSettings: true,
-      complete: (build) => ({ ...build(), pin, ...(hasFixedPrimary && { hasFixedPrimary }) }),
+      complete: (build) => ({
+        ...build(),
+        pin,
+        ...(hasFixedPrimary && { hasFixedPrimary }),
+        ...(adapter.delete && { deletesRegisters: true }),
+        ...(adapter.maxValueBytes !== undefined && { maxValueBytes: adapter.maxValueBytes }),
+      }),
     }
   );
 }

@@ -7,6 +7,7 @@ import {
   fieldShapes,
   isRecord,
   misshapenFields,
+  pinOnlyShapes,
   roleFieldShapes,
   type Shapes,
 } from './field-shapes.ts';
@@ -17,7 +18,11 @@ const ownAdvice = "move a helper or state into the module, or under 'own'";
 
 /** A clause without its subject, or `undefined` if all members are valid. */
 export function findMemberError(adapter: StoreWithRoles): string | undefined {
-  const problem = findFieldError(adapter, adapterFields, { ...fieldShapes, state: aFunction });
+  const problem = findFieldError(adapter, adapterFields, {
+    ...fieldShapes,
+    ...pinOnlyShapes,
+    state: aFunction,
+  });
   if (problem !== undefined) return `has ${problem}`;
   const { roles, compose, clients } = adapter;
   if (clients !== undefined && roles === undefined && compose === undefined)

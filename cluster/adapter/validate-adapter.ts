@@ -1,6 +1,7 @@
 // Validates an adapter before any of its functions is called.
 
 import { isImageName } from '../../harness/core/images/image-name.ts';
+import type { Store } from './adapter.ts';
 import { isImageVersion } from './adapter-images.ts';
 import type { AdapterReading } from './adapter-reading.ts';
 import { firstFunctions } from './field-shapes.ts';
@@ -47,6 +48,22 @@ export function validateStore(adapter: object, actions?: AdapterReading['actions
     (actions?.runsByDefault === true ? actions.problem : undefined) ??
     findFaultError(store['faults'])
   );
+}
+
+/** For a pinned adapter whose fields have their shapes. */
+export function findRegisterError(store: Omit<Store, 'start'>): string | undefined {
+  const field = (['delete', 'maxValueBytes'] as const).find((name) => store[name]);
+  if (field === undefined) return undefined;
+  const listed = store.objects?.['register'];
+  const hasClient = store.client !== undefined;
+  const hasDefaultRegister = hasClient ? store.objects === undefined : store.write !== undefined;
+  if (listed === undefined && !hasDefaultRegister)
+    return `has ${field}, which is for registers and requires read and write`;
+  if (hasClient && typeof store.delete === 'function')
+    return 'has both client and the function delete; handle the call in the client process, and write delete: true';
+  if (!hasClient && store.delete === true && !Object.hasOwn(listed ?? {}, 'delete'))
+    return 'has delete: true, but no such call; write a function, such as delete(connection, key, signal) { … }';
+  return undefined;
 }
 
 function findLeaderError({ leaderless, leads }: Fields): string | undefined {

@@ -22,6 +22,8 @@ export const systemFields = [
   'write',
   'cas',
   'strictCas',
+  'delete',
+  'maxValueBytes',
   'objects',
 ] as const satisfies readonly (keyof Store | keyof PinnedFields)[];
 

@@ -54,7 +54,9 @@ type OwnFunctions = ThisType<Adapter<any, any> & { readonly own?: any }>;
  * `object` lets an adapter without a pin use these names for other things. In `Parameters<typeof defineAdapter>`, `Erased` is `unknown`,
  * and there must be no union, since programs extend that type.
  */
-type OptionalPin<Erased> = unknown extends Erased ? unknown : (PinnedFields & PinnedRoles) | object;
+type OptionalPin<Connection, Erased> = unknown extends Erased
+  ? unknown
+  : (PinnedFields<Connection> & PinnedRoles) | object;
 
 /** Accepts every `Adapter`. */
 type InferredAdapter<
@@ -78,7 +80,7 @@ type InferredAdapter<
 } & {
   [Each in NodeFunction]?: WithNode<Adapter[Each], KnownNode<Name, Port, Setting, Parts>>;
 } & OwnFunctions &
-  OptionalPin<Erased>;
+  OptionalPin<Connection, Erased>;
 
 /**
  * Returns the adapter unchanged. TypeScript infers the connection's type from `connect`, the state's from `state`, and the names of a

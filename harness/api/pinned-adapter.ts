@@ -22,11 +22,23 @@ export interface PinnedNodeFields {
   readonly faults?: Readonly<Record<string, PinnedFault>>;
 }
 
-export interface PinnedFields extends PinnedNodeFields {
+export interface PinnedFields<Connection = StoreNode> extends PinnedNodeFields {
   /** The version of Faultline that the adapter was written for, such as `'0.8'`. With it, an unknown or malformed field is an error. */
   readonly faultline: string;
   /** Set if no node ever takes over from the primary, so that tests do not wait for a failover. `raft: true` overrides it. */
   readonly fixedPrimary?: boolean;
+  /**
+   * Removes a register's key, and returns once the store has acknowledged that. With it, the register workload also deletes keys.
+   * `true` says that the client process, or `objects.register`, has the call `delete`.
+   */
+  readonly delete?:
+    | { method(connection: Connection, key: string, signal: AbortSignal): unknown }['method']
+    | boolean;
+  /**
+   * The size of the largest value that the store accepts. In one trial of a campaign, `write` and `cas` then get ASCII strings of up to
+   * this many bytes in place of integers, and `read` must return them unchanged.
+   */
+  readonly maxValueBytes?: number;
 }
 
 export interface PinnedRoles {
@@ -36,5 +48,5 @@ export interface PinnedRoles {
 /** An adapter that names the version of Faultline that it was written for. */
 export interface PinnedAdapter<Connection = StoreNode, State = unknown>
   extends Omit<Adapter<Connection, State>, 'faults' | 'roles'>,
-    PinnedFields,
+    PinnedFields<Connection>,
     PinnedRoles {}

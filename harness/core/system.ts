@@ -53,6 +53,10 @@ export interface RunnableNodes extends Omit<api.RunnableNodes, Defaulted | 'excu
   expectSingleValues?(): void;
   /** A `cas` is refused only if the value differs. */
   readonly strictCas?: true;
+  /** It asks for deletes in the register workload. A call `delete` in `objects` does not, since a custom workload may be its only user. */
+  readonly deletesRegisters?: true;
+  /** Its registers also hold ASCII strings of up to this size. */
+  readonly maxValueBytes?: number;
   readonly misspelledFields?: readonly MisspelledField[];
   /** The version that its adapter was written for. */
   readonly pin?: PinnedVersion;

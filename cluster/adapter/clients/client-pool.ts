@@ -5,6 +5,7 @@ import type { RunTime } from '../../../harness/core/time/run-time.ts';
 import type { Store, StoreCall, StoreNode } from '../adapter.ts';
 import { ClientProcess, maxUnknownMs } from './client-process.ts';
 import { untilAborted } from './fresh-signal.ts';
+import { deleteOf } from './register-delete.ts';
 import { resolveShim } from './resolve-shim.ts';
 
 /** The assumed startup time until one has been measured. */
@@ -39,8 +40,11 @@ export function withClientProcess(store: Store, pool = new ClientPool(store)): S
   });
 }
 
-function callNames({ objects }: Store): Readonly<Record<string, readonly string[]>> {
-  return (objects ?? { register: ['read', 'write'] }) as Readonly<Record<string, readonly string[]>>;
+function callNames(store: Store): Readonly<Record<string, readonly string[]>> {
+  const names = (store.objects ?? { register: ['read', 'write'] }) as Readonly<
+    Record<string, readonly string[]>
+  >;
+  return deleteOf(store) === true ? { ...names, register: [...(names['register'] ?? []), 'delete'] } : names;
 }
 
 export class ClientPool {

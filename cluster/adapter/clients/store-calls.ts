@@ -1,6 +1,7 @@
 // The calls that an adapter supports, by object. Register calls are top-level functions, and the rest are in `objects`.
 
 import type { Store, StoreFunction } from '../adapter.ts';
+import { deleteOf } from './register-delete.ts';
 
 export type StoreCalls<Connection> = Readonly<
   Record<string, Readonly<Record<string, StoreFunction<Connection>>>>
@@ -19,7 +20,13 @@ export function callsOf<Connection>(store: Store<Connection>): StoreCalls<Connec
     ),
   ]);
   const register = registerCalls(store);
-  return { ...(register && { register }), ...Object.fromEntries(others) } as StoreCalls<Connection>;
+  const calls = { ...(register && { register }), ...Object.fromEntries(others) } as StoreCalls<Connection>;
+  const remove = deleteOf(store);
+  if (typeof remove !== 'function') return calls;
+  return {
+    ...calls,
+    register: { ...calls['register'], delete: (at, { key }, signal) => remove.call(store, at, key, signal) },
+  };
 }
 
 function registerCalls<Connection>(store: Store<Connection>): StoreCalls<Connection>[string] | undefined {
