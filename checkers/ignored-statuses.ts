@@ -30,7 +30,9 @@ function hasIgnoredStatus(history: History, id: number): boolean {
   if (status < 300) return false;
   const [call, completion] = [history.op(id), history.op(history.partner(id))];
   const isWrite = call.value !== undefined && !isRead(call);
-  if (isWrite && completion.type === 'ok') return true;
+  // Deleting a key that is absent does no harm.
+  const isDelete = call.f === 'delete' && completion.value === undefined && status !== 404;
+  if ((isWrite || isDelete) && completion.type === 'ok') return true;
   // Stores answer with a status such as 404 or 409 if a key is absent, or if the value of a `cas` differs.
   return status >= 500 && (completion.type === 'ok' || completion.error?.code === 'cas-mismatch');
 }

@@ -15,6 +15,17 @@ import { decideSequential } from './sequential.ts';
 
 /** `isPartial` means that the history is truncated, so no guarantee can be shown to hold. */
 export function checkGuarantees(objects: Objects, isPartial: boolean, budget: Budget): GuaranteeVerdicts {
+  const verdicts = checkKnownReads(objects, isPartial, budget);
+  const guessed = objects.withDeletes?.();
+  if (typeof guessed !== 'object') return verdicts;
+  const ofGuess = checkKnownReads(guessed, isPartial, budget);
+  const shown = guarantees.filter(
+    (name) => verdicts[name].verdict === 'unknown' && ofGuess[name].verdict === 'holds',
+  );
+  return { ...verdicts, ...Object.fromEntries(shown.map((name) => [name, ofGuess[name]])) };
+}
+
+function checkKnownReads(objects: Objects, isPartial: boolean, budget: Budget): GuaranteeVerdicts {
   // A value that was never written fits no order of the writes.
   const verdicts =
     objects.reads.anomalies.names.length > 0

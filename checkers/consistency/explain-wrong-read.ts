@@ -4,6 +4,7 @@ import type { Counterexample, ElementFault, ViolationEvidence } from '../counter
 import type { History } from '../history/history.ts';
 import type { Operation } from '../history/operation.ts';
 import { sameValue } from '../json.ts';
+import { describeMissedDelete } from '../linearizability/explain/deleted-key.ts';
 import { callNoun, noun, valueText } from '../linearizability/explain/describe-operation.ts';
 import {
   acted,
@@ -71,21 +72,23 @@ function wordingOf(history: History, wrong: WrongRead, isSet: boolean): Explanat
   if ('newer' in wrong) {
     const newer = operationAt(history, wrong.newer);
     const f = { overwritten: 'write', missed: 'remove', removed: 'add' }[wrong.kind];
-    const replaced = `every ${f} of ${value} that had begun by ${end} had completed before ${noun(newer)} began`;
+    const sources = wrong.value === undefined ? 'delete' : `${f} of ${value}`;
+    const replaced = `every ${sources} that had begun by ${end} had completed before ${noun(newer)} began`;
     const origin =
       wrong.source !== undefined
         ? replaced
         : wrong.value === undefined
           ? 'nothing had deleted the key'
           : neverBegun(f);
-    const happened = `${acted(read)} and missed ${confirmed({ history }, newer, read)}`;
+    const missedDelete = describeMissedDelete(history, newer, read);
+    const happened = missedDelete ?? `${acted(read)} and missed ${confirmed({ history }, newer, read)}`;
     const stale = { shape: 'stale-read', title: 'stale read', happened, because: [origin] } as const;
     if (wrong.kind === 'removed') return stale;
     if (wrong.kind === 'overwritten') {
       if (wrong.witness !== undefined) return stale;
       return {
         ...stale,
-        happened: `${happened}, which may be lost: no later read returned it`,
+        happened: missedDelete ?? `${happened}, which may be lost: no later read returned it`,
         mayBeLost: true,
       };
     }

@@ -40,6 +40,7 @@ export function findUnsupportedCall(history: History, kind: ObjectKind): string 
     if (history.isNemesis(index) || history.type(index) !== 'invoke') continue;
     const f = history.f(index);
     const value = history.value(index);
+    if (kind === 'register' && f === 'delete' && value === undefined) continue;
     if (!calls.has(f)) return `operation ${index} is a ${f}`;
     if (f === 'cas' && casPair({ f, ...(value === undefined ? {} : { value }) }) === undefined) {
       return `the cas in operation ${index} has no [from, to] pair`;

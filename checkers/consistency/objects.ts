@@ -9,6 +9,7 @@ import type { TransactionTable } from '../transactions/transaction-table.ts';
 import { withoutKeys } from '../transactions/without-repeated-writes.ts';
 import { Writers } from '../transactions/writers.ts';
 import { type ElementTable, elementTable } from './element-table.ts';
+import { withTombstones } from './guess-deletes.ts';
 import { findUnsupportedCall, type ObjectKind } from './object-kind.ts';
 import { registerTable } from './register-table.ts';
 import { findInitialValues } from './unknown-start.ts';
@@ -37,6 +38,8 @@ export interface Objects extends ElementTable {
    * after "because".
    */
   readonly caveat?: string;
+  /** Registers with deletes are left out. This includes them, with a guess at what their reads saw. */
+  readonly withDeletes?: () => Objects | string;
 }
 
 /** Returns the reason if nothing can be checked. */
@@ -58,8 +61,12 @@ export function objectsOf(
   const { table } = known;
   // Without known clients there are no sessions, so each call gets its own process.
   if (areClientsUnknown) for (let t = 0; t < table.size; t++) table.process[t] = t;
+  const hasDeletes =
+    repeated !== undefined &&
+    history.opsWhere(({ f, process }) => f === 'delete' && process !== 'nemesis').length > 0;
+  const withDeletes = () => objectsOf(withTombstones(history), kind, { initial, areClientsUnknown });
   const caveat =
-    repeated ??
+    (hasDeletes ? 'a read of an absent key may or may not have seen its delete' : repeated) ??
     (areClientsUnknown ? 'the history does not identify its clients (add a process column)' : undefined);
   return {
     ...known,
@@ -67,6 +74,7 @@ export function objectsOf(
     ...(initial === 'unknown' ? { anyStart: findInitialValues(table) } : {}),
     reads: registerReads(table),
     ...(caveat === undefined ? {} : { caveat }),
+    ...(hasDeletes && { withDeletes }),
   };
 }
 

@@ -28,6 +28,8 @@ export function registerTable(history: History, initial?: Json): TransactionTabl
     if (found !== undefined) table.addOp(0, key, codeOf(found.value));
     else if (f === 'read') table.addOp(0, key, codeOf(history.value(completion)));
     else if (f === 'write') table.addOp(1, key, codeOf(history.value(invocation)));
+    // A read of an absent key does not identify its delete, just as with a write of the initial value.
+    else if (f === 'delete') table.addOp(1, key, table.initial);
     else {
       const [from, to] = (history.value(invocation) as readonly [Json, Json]).map(codeOf) as [number, number];
       if (isCertain) table.addOp(0, key, from);

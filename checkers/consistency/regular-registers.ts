@@ -18,7 +18,9 @@ export function checkRegularRegisters(
 ): CheckedReads | string {
   const { columns, dictionary, found } = history.raw;
   const { type, process, partner, f, key, value } = columns;
-  const [READ, WRITE, CAS] = ['read', 'write', 'cas'].map((name) => dictionary.intern(name));
+  const [READ, WRITE, CAS, DELETE] = ['read', 'write', 'cas', 'delete'].map((name) =>
+    dictionary.intern(name),
+  );
   const registers = new Registers(history, initial);
   /** By invocation: the newest write on its key that had been acknowledged by then. */
   const newestAt = new Int32Array(type.length);
@@ -35,7 +37,7 @@ export function checkRegularRegisters(
     // A cas from a value to the same value only reads.
     const writes = !isRead && written !== expected;
     if (isInvocation) {
-      if (!(isRead || (isCas ? expected !== NO_PAIR : f[id] === WRITE && written !== ABSENT)))
+      if (!(isRead || (isCas ? expected !== NO_PAIR : f[id] === (written === ABSENT ? DELETE : WRITE))))
         return findUnsupportedCall(history, 'register') as string;
       if (isRead || isCas) newestAt[id] = registers.writes.newest(key[id]!);
       if (writes) registers.writes.begin(id, written);

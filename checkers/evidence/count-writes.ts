@@ -31,9 +31,11 @@ export function countWrites(history: History, calls: ObjectCalls, options: Count
       (part) => (reads?.parts?.get(part) ?? -1) > partner[id]!,
     );
   let [acknowledged, unchecked, missed, hasDelete] = [0, 0, 0, false];
+  const [remove] = numbersOf(history, ['delete']);
   for (let id = 0; id < type.length; id++) {
-    if (type[id] !== INVOKE || process[id] === NEMESIS || !writes.includes(f[id]!)) continue;
-    if (type[partner[id]!] !== typeCode.ok) continue;
+    if (type[id] !== INVOKE || process[id] === NEMESIS || type[partner[id]!] !== typeCode.ok) continue;
+    hasDelete ||= f[id] === remove;
+    if (!writes.includes(f[id]!)) continue;
     hasDelete ||= value[id] === idle && calls.idleArgument === null;
     if (value[id] === idle) continue;
     acknowledged++;

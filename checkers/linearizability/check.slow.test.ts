@@ -239,7 +239,7 @@ describe('validity', () => {
     const result = await runCheck('0 invoke cas [0,1]\n0 ok cas [0,1]', register());
     expect(result).toMatchObject({
       validity: 'unknown',
-      summary: 'cannot be checked: operation 0 is cas, but a register supports only read and write',
+      summary: 'cannot be checked: operation 0 is cas, but a register supports only read, write and delete',
     });
   });
 

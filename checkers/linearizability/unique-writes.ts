@@ -18,15 +18,16 @@
 
 import type { Algorithm } from './algorithm.ts';
 import { directAlgorithm } from './direct-algorithm.ts';
+import { withDeletedState } from './single-delete.ts';
 import { INITIAL, type Moves, NEVER, NONE } from './subhistory.ts';
 
 export const uniqueWrites: Algorithm = directAlgorithm({
   name: 'unique-writes',
   applies: (subhistory) => {
     const moves = subhistory.moves();
-    return moves !== undefined && hasUniqueWrites(moves);
+    return moves !== undefined && hasUniqueWrites(withDeletedState(moves));
   },
-  orderAt: (subhistory, end) => orderUntil(subhistory.moves() as Moves, end + 1),
+  orderAt: (subhistory, end) => orderUntil(withDeletedState(subhistory.moves() as Moves), end + 1),
 });
 
 function hasUniqueWrites({ needs, leaves, completed, states }: Moves): boolean {

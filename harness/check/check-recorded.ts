@@ -165,7 +165,12 @@ async function prepare(
   const object = objectOf(spec);
   // An initial value may stand for an absent key, and a broker may say "empty" while messages are in flight.
   const doubtsErrors = typeof initial === 'object' || spec.checker === 'queue';
-  const known = withKnownCalls(recorded, file, object, { nilReads, reading, doubtsErrors });
+  // With another start, null identifies the delete that a read saw, which the weaker guarantees need.
+  const deletesWriteNull =
+    spec.checker === 'consistency'
+      ? initial !== undefined
+      : typeof initial === 'object' && initial.value === null;
+  const known = withKnownCalls(recorded, file, object, { nilReads, reading, doubtsErrors, deletesWriteNull });
   const loaded = allow === undefined ? known : withoutRepeatedElements(known);
   const options = { ...(loaded.initial && { initial: loaded.initial }), ...requested };
   const search = { algorithm, threads, nilReads, orders };

@@ -201,6 +201,15 @@ describe('a deleted key', () => {
     },
   );
 
+  it.each(['', '--initial 0', '--consistency read-after-write'])(
+    'is said to come back with "%s"',
+    async (flags) => {
+      const text = await checkText(jsonLines(write(1), ['delete'], read(null), read(1)), flags);
+      expect(text).toMatch(/^INVALID.*the deleted key came back/);
+      expect(text).not.toContain('write of null');
+    },
+  );
+
   it('is not assumed if no write has a value', async () => {
     expect(await checkText(jsonLines(['write'], read()), '--model register')).toContain(
       'a write needs a value',

@@ -68,6 +68,18 @@ function register(checkers: readonly BuiltInChecker[], nextValue: (random: Draw)
   });
 }
 
+const deletedRegister = define<{ value?: Json | undefined }>({
+  checkers: [linearizable('register'), readAfterWrite('register')],
+  keys,
+  initial: () => ({}),
+  draw: ({ below, unique }) => [{ f: 'write', value: unique() }, { f: 'delete' }][below(5)] ?? read,
+  apply(state, { f, value }) {
+    if (f === 'read') return { result: state.value };
+    state.value = value;
+    return {};
+  },
+});
+
 /** `take` removes and returns an element; without it, reads return all of them. */
 function collection(checkers: readonly BuiltInChecker[], put: string, take?: string): ObjectUnderTest {
   return define<Json[]>({
@@ -198,6 +210,7 @@ function transactions(write: 'append' | 'w'): ObjectUnderTest {
 }
 
 export const objects: Readonly<Record<string, ObjectUnderTest>> = {
+  'register with deletes': deletedRegister,
   register: register(
     [linearizable('cas-register'), causal('cas-register'), readAfterWrite('cas-register')],
     ({ unique }) => unique(),

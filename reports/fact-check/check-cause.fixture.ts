@@ -36,6 +36,7 @@ const healVerbs: Readonly<Record<string, readonly string[]>> = {
 const meanings: Readonly<Record<string, RegExp>> = {
   'a stale read': /^stale read(?!.*may be lost)/,
   'a stale read or a lost write': /^stale read.*may be lost/,
+  'the deleted key came back': /: the deleted key came back when /,
   'an acknowledged write is lost': /^lost write/,
   'an acknowledged write is missing': /^missing write/,
   'an operation that was reported as failed took effect': /^failed operation took effect/,
@@ -61,7 +62,7 @@ export function checkCause(run: TestRun, found: Counterexample, sentence: string
   const steps = stepsText.split(/, (?!n\d)/).flatMap(expanded);
   const culprit = calls.find(({ start }) => start === found.culprit);
   // A write that is still in flight shows nothing, so no step may begin after the last other result.
-  const results = shown.filter((call) => call === culprit || !['write', 'add'].includes(call.f));
+  const results = shown.filter((call) => call === culprit || !['write', 'delete', 'add'].includes(call.f));
   const shownAt = Math.min(found.to, Math.max(...results.map(({ endTime }) => endTime)));
   let earliest = 0;
   for (const step of steps.filter((each) => !/^after \d+ earlier faults$|^\d+ other /.test(each))) {

@@ -64,6 +64,11 @@ describe('the fact check notices', () => {
         text.replace(/((?:took effect|not lost): operation )(\d+)/, (_, before: string) => `${before}1`),
     ],
     ['a wrong value', 'register', (text) => text.replace(/(\) read )(\d+)/, increment)],
+    [
+      'a wrong value of a deleted key',
+      'register with deletes',
+      (text) => text.replace(/(came back when \w+ read )(\d+)/, increment),
+    ],
     ['a wrong time', 'register', (text) => text.replace(/(acknowledged )(\d+)/, increment)],
     ['a wrong state of a node', 'register', (text) => text.replace('was paused', 'was down')],
     [

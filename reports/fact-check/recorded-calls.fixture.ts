@@ -116,6 +116,7 @@ export function deedsOf({ f, argument, result, outcome, reply }: RecordedCall): 
     return [`failed the cas ${change}`, ...(found ?? [])];
   }
   if (outcome !== 'ok') return [];
+  if (f === 'delete') return ['deleted the key'];
   const verb = verbs[f] ?? `called ${f}`;
   if (argument !== undefined) {
     const deed = `${verb} ${show(argument)}`;

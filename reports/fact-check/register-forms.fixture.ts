@@ -28,6 +28,7 @@ import {
 export function written({ f, argument, outcome }: RecordedCall): string | undefined {
   const [from, to] = listOf(argument);
   if (outcome === 'fail') return undefined;
+  if (f === 'delete') return 'absent';
   return f === 'write' ? show(argument) : f === 'cas' && from !== to ? show(to) : undefined;
 }
 
@@ -54,11 +55,26 @@ function isSeenAfter({ calls }: Evidence, write: RecordedCall, read: RecordedCal
   return calls.some((call) => precedes(read, call) && observed(call) === written(write));
 }
 
+/** Whether the read found `old` after another call had written or found `newer`. */
+function readsAfter({ calls }: Evidence, read: RecordedCall, old: string, newer: string): boolean {
+  return (
+    observed(read) === old &&
+    calls.some((call) => precedes(call, read) && [written(call), observed(call)].includes(newer))
+  );
+}
+
 function misses(read: RecordedCall, write: RecordedCall): boolean {
   return observed(read) !== undefined && written(write) !== undefined && observed(read) !== written(write);
 }
 
 const onlyWriters = [
+  form`only ${operations} deleted the key`(({ calls }, named) => {
+    const deletes = calls.filter((call) => written(call) === 'absent');
+    return named.are(deletes) && deletes.every(isOk);
+  }),
+  form`only ${operations} could have deleted the key by ${time}`(
+    (evidence, named, is) => is(evidence.culprit.endTime) && named.are(writersOf(evidence, 'absent')),
+  ),
   form`only ${operations} wrote ${value}`(({ calls }, named, stored) => {
     const writers = calls.filter((call) => written(call) === stored);
     return named.are(writers) && writers.every(isOk);
@@ -70,10 +86,12 @@ const onlyWriters = [
 
 /** Matches the clause of {@link onlyWriters} about the value that the culprit saw, and gives the writers if it is true. */
 const writers = pattern(
-  /only operation .*? (?:wrote \S+|could have written \S+ by \S+ s)(?=, and )/,
+  /only operation .*? (?:wrote \S+|deleted the key|could have (?:written \S+|deleted the key) by \S+ s)(?=, and )/,
   ([text], evidence) => {
     const stored = observed(evidence.culprit) ?? '';
-    const isTrue = onlyWriters.some((each) => each.check(text, evidence)) && text.split(' ').includes(stored);
+    const isTrue =
+      onlyWriters.some((each) => each.check(text, evidence)) &&
+      text.split(' ').includes(stored === 'absent' ? 'deleted' : stored);
     return isTrue ? writersOf(evidence, stored) : undefined;
   },
 );
@@ -87,6 +105,22 @@ const becauseSeen = pattern(/(?:, because (.+) had seen it)?/, ([, text], eviden
 });
 
 export const registerHeadlines: readonly Form[] = [
+  form`${oneOf('stale read', 'lost write')}: the deleted key came back when ${acted}, despite ${acknowledged}`(
+    (evidence, kind, read, { call, isBefore }) =>
+      call.f === 'delete' &&
+      isBefore(read) &&
+      misses(read, call) &&
+      writersOf(evidence, observed(read) ?? '').every((old) => tookEffectBefore(evidence, old, call)) &&
+      (kind === 'stale read' || !isSeenAfter(evidence, call, read)),
+  ),
+  form`reads going backwards: the deleted key came back when ${acted}, although ${gap} ${actor} had ${deed}, which is newer`(
+    (evidence, read, isGap, by, first) =>
+      by === first &&
+      isGap(first, read) &&
+      observed(first) === 'absent' &&
+      writersOf(evidence, 'absent', first).length > 0 &&
+      writersOf(evidence, observed(read) ?? '').every((old) => tookEffectBefore(evidence, old, first)),
+  ),
   form`stale read: ${acted} and missed ${acknowledged}`(
     (_, read, { call, isBefore }) => isBefore(read) && misses(read, call),
   ),
@@ -151,6 +185,22 @@ export const registerReasons: readonly Form[] = [
     (evidence, stored, is, newer) =>
       is(evidence.culprit.endTime) && writersOf(evidence, stored).every((old) => precedes(old, newer)),
   ),
+  form`every delete that had begun by ${time} had completed before ${numberedNoun} began`(
+    (evidence, is, newer) =>
+      is(evidence.culprit.endTime) && writersOf(evidence, 'absent').every((old) => precedes(old, newer)),
+  ),
+  form`if the key was deleted first (by ${operations}), ${value} had been written before ${numberedNoun} began${becauseSeen}`(
+    (evidence, named, second, read, wasSeenBefore) =>
+      named.are(writersOf(evidence, 'absent', read)) &&
+      wasSeenBefore(read) &&
+      readsAfter(evidence, read, 'absent', second),
+  ),
+  form`if ${value} was written first (by ${operations}), it had been deleted before ${numberedNoun} began${becauseSeen}`(
+    (evidence, first, named, read, wasSeenBefore) =>
+      named.are(writersOf(evidence, first, read)) &&
+      wasSeenBefore(read) &&
+      readsAfter(evidence, read, first, 'absent'),
+  ),
   form`nothing had deleted the key`(
     (evidence) => observed(evidence.culprit) === 'absent' && writersOf(evidence, 'absent').length === 0,
   ),
@@ -168,18 +218,19 @@ export const registerReasons: readonly Form[] = [
       sources.every((call) => evidence.shown.includes(call))
     );
   }),
-  form`${operations} still found ${value} after that write`(({ calls, shown, culprit }, named, old) => {
-    const write = shown.find((call) => call !== culprit);
-    return named.areAmong(
-      calls.filter((call) => write !== undefined && precedes(write, call) && observed(call) === old),
-    );
-  }),
+  form`${operations} still found ${value} after that ${oneOf('write', 'delete')}`(
+    ({ calls, shown, culprit }, named, old, f) => {
+      const write = shown.find((call) => call !== culprit && (call.f === 'delete') === (f === 'delete'));
+      return named.areAmong(
+        calls.filter((call) => write !== undefined && precedes(write, call) && observed(call) === old),
+      );
+    },
+  ),
   form`if ${value} was written first (by ${operations}), ${value} had replaced it before ${numberedNoun} began${becauseSeen}`(
     (evidence, first, named, second, read, wasSeenBefore) =>
-      observed(read) === first &&
       named.are(writersOf(evidence, first, read)) &&
       wasSeenBefore(read) &&
-      evidence.calls.some((call) => precedes(call, read) && [written(call), observed(call)].includes(second)),
+      readsAfter(evidence, read, first, second),
   ),
   form`the first of the two replaced ${value}, so the other cannot have found it`(({ shown }, from) =>
     shown.every((cas) => observed(cas) === from),

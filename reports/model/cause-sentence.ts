@@ -4,6 +4,7 @@
 import { isOnlyMissing } from '../../checkers/consistency/missing-data.ts';
 import type { Counterexample, ViolationShape } from '../../checkers/counterexample.ts';
 import { faultSpans, phases } from '../../checkers/faults/fault-spans.ts';
+import { cameBack, missesDelete } from '../../checkers/linearizability/explain/deleted-key.ts';
 import type { TestRun } from '../../harness/run/finished-run.ts';
 import { safeLine } from '../text/safe-text.ts';
 import { faultSteps, type TimedStep } from './fault-steps.ts';
@@ -97,6 +98,7 @@ const nouns: Partial<Record<ViolationShape, string>> = {
 
 function violationNoun(violation: Counterexample): string {
   const { shape, title, evidence, mayBeLost } = violation;
+  if (missesDelete(violation)) return cameBack;
   if (shape === 'lost-write' && isOnlyMissing(violation)) return 'an acknowledged write is missing';
   if (shape === 'cycle' && evidence?.kind === 'cycle')
     return `the transactions contradict each other (${safeLine(evidence.anomaly)})`;

@@ -5,6 +5,7 @@ import type { Counterexample, ViolationShape } from '../../checkers/counterexamp
 import { nodeFaults } from '../../checkers/faults/node-faults.ts';
 import { isRead } from '../../checkers/history/reads.ts';
 import { losesAcknowledgedWrite } from '../../checkers/known-violations.ts';
+import { missesDelete } from '../../checkers/linearizability/explain/deleted-key.ts';
 import { operationRef } from '../../checkers/operation-reference.ts';
 import type { TestRun } from '../../harness/run/finished-run.ts';
 import { hitsOnlyLinks } from '../../harness/run/nemesis/fault-traits.ts';
@@ -32,7 +33,26 @@ export function hypotheses(run: TestRun, counterexample: Counterexample, states:
   // A guess from the system calls is better than one from the history.
   if (explanation?.highlights.some(({ isGuess }) => isGuess)) return [];
   // `why` says itself whether a fault is needed.
-  return [...guesses(run, counterexample, states), ...(explanation ? [] : noFault(run, counterexample))];
+  return [
+    ...causesOfReturn(run, counterexample, states),
+    ...guesses(run, counterexample, states),
+    ...(explanation ? [] : noFault(run, counterexample)),
+  ];
+}
+
+/** A node that is cut off may just not have heard of the delete. */
+function causesOfReturn(
+  run: TestRun,
+  counterexample: Counterexample,
+  { faults }: NodeStates,
+): readonly string[] {
+  const isCutOff = faults.some(
+    ({ operation, fault }) => operation.id === counterexample.culprit && fault.kind === 'cut-off',
+  );
+  if (!missesDelete(counterexample) || isCutOff || !mayHave('fault', run, counterexample)) return [];
+  return [
+    'A node may have merged a snapshot into its state instead of replacing that state, or dropped a tombstone too early.',
+  ];
 }
 
 function guesses(run: TestRun, counterexample: Counterexample, states: NodeStates): readonly string[] {

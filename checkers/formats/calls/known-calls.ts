@@ -33,6 +33,8 @@ interface CallSettings {
   readonly skipResults?: boolean;
   /** Even a clear "not found" or "empty" may not be an answer that this check can use. */
   readonly doubtsErrors?: boolean;
+  /** The check needs null as the value of a deleted register. */
+  readonly deletesWriteNull?: boolean;
   readonly reading: Reading;
 }
 

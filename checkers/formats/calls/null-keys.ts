@@ -6,9 +6,9 @@ import type { CallReader } from './known-calls.ts';
 /**
  * A cas from null creates a key. A cas to null, a delete and a write of nil delete it. In such a history null
  * is the value of an absent key, and the initial value of every key. Only JSON lines can distinguish null
- * from absent, and only if both occur.
+ * from absent, and only if both occur. If no call has null for a value, deletes stay what they are.
  */
-export const nullKeys: CallReader = (loaded, { nilReads }) => {
+export const nullKeys: CallReader = (loaded, { nilReads, deletesWriteNull }) => {
   const { history, format, notes } = loaded;
   const hasNullCas = someCall(history, 'cas', (value) => isPair(value) && value.includes(null));
   const hasDelete = someCall(history, 'delete', isNil);
@@ -18,6 +18,8 @@ export const nullKeys: CallReader = (loaded, { nilReads }) => {
     (someCall(history, 'write', (value) => value !== undefined) || someCall(history, 'cas', isPair));
   if (!hasNullCas && !hasDelete && !hasNilWrite) return loaded;
   const storesNull = casStoresNull(history) || someCall(history, 'write', (value) => value === null);
+  if (!hasNullCas && !hasNilWrite && !storesNull && deletesWriteNull !== true)
+    return { ...loaded, history: history.changed(withoutNull) };
   if (format === 'jsonl' && storesNull && readsAbsent(history)) return loaded;
   const isDeletion = ({ type, f, index }: Op): boolean => {
     const argument = history.value(type === 'invoke' ? index : history.partner(index));
@@ -43,6 +45,16 @@ export const nullKeys: CallReader = (loaded, { nilReads }) => {
     notes: [...notes, ...added],
   };
 };
+
+/** The result of a delete is an acknowledgement, which has been checked already. */
+function withoutNull({ value, found, ...op }: Op): Op {
+  const isAcknowledgement = op.f === 'delete' && op.type !== 'invoke';
+  return {
+    ...op,
+    ...(value !== undefined && value !== null && !isAcknowledgement && { value }),
+    ...(found && { found: isNil(found.value) ? {} : found }),
+  };
+}
 
 function isNil(value: Op['value']): boolean {
   return (value ?? null) === null;

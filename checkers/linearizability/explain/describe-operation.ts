@@ -70,6 +70,7 @@ const pastTense: ReadonlyMap<string, string> = new Map([
 /** The call and its result, as a clause after a process or node name: `read 1`, `changed the value from 1 to 2`. */
 export function did({ call, result }: Operation): string {
   const { f, value } = call;
+  if (f === 'delete' && value === undefined && result?.value === undefined) return 'deleted the key';
   const verb = pastTense.get(f) ?? `called ${f}`;
   const returned = result?.value;
   if (f === 'cas' && result?.mismatch === true) {

@@ -6,6 +6,7 @@ import type { Operation } from '../../history/operation.ts';
 import type { Json } from '../../json.ts';
 import { operationRef } from '../../operation-reference.ts';
 import { isImpossible, sourcesOf, stateKeys } from '../shrink/direct-contradiction.ts';
+import { cameBack, describeMissedDelete } from './deleted-key.ts';
 import { did, noun, numbered, valueText } from './describe-operation.ts';
 import {
   acted,
@@ -92,15 +93,16 @@ function explainStaleValue<State>(input: ExplanationInput<State>, newer: Operati
   const because = [whyOverwritten(input, newer)];
   const { isLost, foundBy, context = [], survivor } = finalFateOf(input, newer);
   const wasLost = seemedLost(input, newer);
+  const missedDelete = describeMissedDelete(input.history, newer, culprit);
   if (isLost === true) {
     return {
       ...(wasLost === false && { formerShape: 'stale-read' }),
       shape: 'lost-write',
       title: 'lost write',
-      happened: `${acted(culprit)}, and ${confirmed(input, newer, culprit)} is gone`,
+      happened: missedDelete ?? `${acted(culprit)}, and ${confirmed(input, newer, culprit)} is gone`,
       because: [
         ...because,
-        `${numbered(foundBy)} still found ${foundText(seenText(input))} after that write`,
+        `${numbered(foundBy)} still found ${foundText(seenText(input))} after that ${missedDelete === undefined ? 'write' : 'delete'}`,
       ],
     };
   }
@@ -121,7 +123,8 @@ function explainStaleValue<State>(input: ExplanationInput<State>, newer: Operati
     const open = explainBothOrders(input, newer);
     if (open !== undefined) return open;
     const happened = `${acted(culprit)}, although${earlier(input.history, newer, culprit)} ${actor(newer)} had ${did(newer)}, which is newer`;
-    return { shape, title: 'reads going backwards', happened, because };
+    const lead = observedText(input, newer) === 'absent' ? `${cameBack} when ` : '';
+    return { shape, title: 'reads going backwards', happened: lead + happened, because };
   }
   const happened = `${acted(culprit)} and missed ${confirmed(input, newer, culprit)}`;
   const mayBeLost = isLost !== false;
@@ -131,7 +134,7 @@ function explainStaleValue<State>(input: ExplanationInput<State>, newer: Operati
   return {
     shape,
     title: 'stale read',
-    happened: `${happened}${caveat}`,
+    happened: missedDelete ?? `${happened}${caveat}`,
     because,
     context,
     mayBeLost,
@@ -162,7 +165,12 @@ function explainBothOrders<State>(input: ExplanationInput<State>, first: Operati
     because: likely.map(({ reader, value, writers }) => {
       const other = reader === first ? later : earlier;
       const shown = reader === first ? observedEarlierClause(input, first) : '';
-      return `if ${value} was written first (by ${numbered(writers)}), ${other.value} had replaced it before ${noun(reader)} began${shown}`;
+      const change = value === 'absent' ? 'the key was deleted' : `${value} was written`;
+      const next =
+        other.value === 'absent'
+          ? 'it had been deleted'
+          : `${other.value} had ${value === 'absent' ? 'been written' : 'replaced it'}`;
+      return `if ${change} first (by ${numbered(writers)}), ${next} before ${noun(reader)} began${shown}`;
     }),
   };
 }

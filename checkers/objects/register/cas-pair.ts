@@ -10,6 +10,11 @@ export function casPair(call: Call): readonly [from: Json, to: Json] | undefined
 
 export const casRegisterCalls = { read: undefined, write: 'a value', cas: 'a value [from, to]' };
 
-export function hasValue(call: Call): boolean {
+/** A value may be a condition, which a register would ignore. */
+export const deleteCall = { delete: 'to have no value' };
+
+/** Whether the call has the value that its function takes. */
+export function hasArgument(call: Call): boolean {
+  if (call.f === 'delete') return call.value === undefined;
   return call.f === 'cas' ? casPair(call) !== undefined : call.value !== undefined;
 }

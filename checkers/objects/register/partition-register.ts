@@ -25,7 +25,9 @@ export function partitionRegister<State>(
   const { columns, dictionary, found, untold } = history.raw;
   if (untold.size > 0) return undefined;
   const { type, process, partner, f, value } = columns;
-  const [read, write, cas] = ['read', 'write', 'cas'].map((name) => dictionary.intern(name));
+  const [read, write, cas, remove] = ['read', 'write', 'cas', 'delete'].map((name) =>
+    dictionary.intern(name),
+  );
   const { pairs } = dictionary;
   const hasCas = model.refuses?.({ f: 'cas', value: [0, 0] }) === undefined;
   const groups = groupByKey(history, model.keyed);
@@ -42,6 +44,7 @@ export function partitionRegister<State>(
     if (f[index] === read) {
       if (outcome === OK) needs = value[end] as number;
     } else if (f[index] === write && argument !== ABSENT) leaves = argument;
+    else if (f[index] === remove && argument === ABSENT) leaves = ABSENT;
     else if (hasCas && f[index] === cas && argument >= 0 && pairs[2 * argument + 1] !== NO_PAIR) {
       needs = pairs[2 * argument] as number;
       leaves = pairs[2 * argument + 1] as number;

@@ -1,4 +1,4 @@
-// Registers: one value that can be read, overwritten and, with compare-and-set, replaced if it is the expected one. An
+// Registers: one value that can be read, overwritten, deleted and, with compare-and-set, replaced if it is the expected one. An
 // absent key is a separate state, different from null.
 
 import type { Call, Result } from '../../history/operation.ts';
@@ -7,15 +7,15 @@ import { illegal, legal, type Model, type Move, type Step } from '../../model.ts
 import { withType } from '../../object-type.ts';
 import { readableJson } from '../../readable-json.ts';
 import { allowedCalls } from '../unsupported-input.ts';
-import { casPair } from './cas-pair.ts';
+import { casPair, deleteCall, hasArgument } from './cas-pair.ts';
 import { partitionRegister } from './partition-register.ts';
 
 /** Undefined: the key is absent. */
 export type RegisterState = Json | undefined;
 
-/** Calls are `read` and `write`. Without `initial` the key is absent at first. */
+/** Calls are `read`, `write` and `delete`. Without `initial` the key is absent at first. */
 export function register(initial?: Json): Model<RegisterState> {
-  const refuses = allowedCalls('register', { read: undefined, write: 'a value' });
+  const refuses = allowedCalls('register', { read: undefined, write: 'a value', ...deleteCall }, hasArgument);
   return registerModel({ name: 'register', refuses }, register, import.meta.url, initial);
 }
 
@@ -61,6 +61,7 @@ function step(state: RegisterState, call: Call, result: Result | undefined): Ste
     return observe(state, result.value, `its ${f} found`);
   }
   if (f === 'write') return legal(value);
+  if (f === 'delete') return legal(undefined);
   if (pair === undefined || f === 'read')
     return result === undefined ? legal(state) : observe(state, result.value, 'it read');
   const [from, to] = pair;
@@ -95,6 +96,7 @@ function move(call: Call, result: Result | undefined): Move<RegisterState> {
     return { needs: { state: from }, ...(sameValue(from, to) ? {} : { leaves: { state: to } }) };
   }
   if (call.f === 'write') return { leaves: { state: call.value } };
+  if (call.f === 'delete') return { leaves: { state: undefined } };
   return result === undefined ? {} : { needs: { state: result.value } };
 }
 

@@ -9,7 +9,7 @@ import { type ObjectType, withType } from '../../object-type.ts';
 import { isInteger } from '../counter/amount.ts';
 import type { Refuses } from '../refused-operation.ts';
 import { allowedCalls, refuseInitial } from '../unsupported-input.ts';
-import { casPair, casRegisterCalls, hasValue } from './cas-pair.ts';
+import { casPair, casRegisterCalls, hasArgument } from './cas-pair.ts';
 import { describeRegister, observe, registerKey } from './register-model.ts';
 
 /** Undefined: never written, which is version 0. */
@@ -56,7 +56,7 @@ export function versionedCalls(model: string): Refuses {
     allowed: '[version, value]',
     fits: (answer: Json) => answer === null || versioned(answer) !== undefined,
   };
-  const refuses = allowedCalls(model, casRegisterCalls, hasValue, { read: form, write: form, cas: form });
+  const refuses = allowedCalls(model, casRegisterCalls, hasArgument, { read: form, write: form, cas: form });
   return (call, answer) => refuses(call, call.f === 'read' ? answer : reportedWrite(call, answer));
 }
 

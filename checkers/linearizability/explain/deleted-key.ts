@@ -1,0 +1,27 @@
+// The words for a register that has a value again after its delete. The shape is that of any other missed write, so that a gate
+// which accepts stale reads also accepts them on a deleted key.
+
+import type { Counterexample } from '../../counterexample.ts';
+import type { History } from '../../history/history.ts';
+import type { Operation } from '../../history/operation.ts';
+import { acted, confirmed, isBefore } from './explanation.ts';
+
+export const cameBack = 'the deleted key came back';
+
+/** Undefined unless `missed` is a delete. */
+export function describeMissedDelete(
+  history: History,
+  missed: Operation,
+  reader: Operation,
+): string | undefined {
+  if (missed.call.f !== 'delete') return undefined;
+  return `${cameBack} when ${acted(reader)}, despite ${confirmed({ history }, missed, reader)}`;
+}
+
+/** Whether the write that a register's wrong answer missed is a delete. */
+export function missesDelete({ shape, evidence, operations, culprit }: Counterexample): boolean {
+  if (evidence !== undefined || (shape !== 'stale-read' && shape !== 'lost-write')) return false;
+  const reader = operations.find(({ id }) => id === culprit);
+  if (reader === undefined || !['read', 'cas'].includes(reader.call.f)) return false;
+  return operations.findLast((each) => isBefore(each, reader))?.call.f === 'delete';
+}
