@@ -7,4 +7,6 @@ export default {
   start: store.start,
   client: ({ host, port }) => ['python3', `${import.meta.dirname}/client.py`, `${host}:${port}`],
   objects: { register: ['read', 'write'] },
+  delete: true,
+  maxValueBytes: 1_000_000,
 };

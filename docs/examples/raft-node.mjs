@@ -11,7 +11,7 @@ const isMajority = (count) => count > (peers.length + 1) / 2;
 
 // Persistent state. The first entry is a placeholder, so that indexes start at 1.
 const state = { term: 0, votedFor: '' };
-const log = [{ term: 0, key: '', value: null }];
+const log = [{ term: 0, key: '', value: null, deletes: false }];
 
 let role = 'follower';
 let commitIndex = 0;
@@ -124,16 +124,17 @@ function onAppend({ term, prevLogIndex, prevLogTerm, entries, leaderCommit }) {
 function commit(index) {
   while (commitIndex < index) {
     const entry = log[++commitIndex];
-    if (entry.value !== null) values.set(entry.key, entry.value);
+    if (entry.deletes) values.delete(entry.key);
+    else if (entry.value !== null) values.set(entry.key, entry.value);
     waitingClients.get(entry)?.({ value: values.get(entry.key) });
     waitingClients.delete(entry);
   }
 }
 
-/** A command without a value is a read. */
-function onCommand({ key, value = null }) {
+/** A command without a value is a read, unless it deletes. */
+function onCommand({ key, value = null, deletes }) {
   if (role !== 'leader') return { error: 'not the leader' };
-  const entry = { term: state.term, key, value };
+  const entry = { term: state.term, key, value, deletes };
   save({ entries: [entry] });
   followers.forEach(replicate);
   return new Promise((resolve) => waitingClients.set(entry, resolve));

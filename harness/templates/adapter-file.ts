@@ -20,6 +20,15 @@ const fixedPrimary = `  // Remove this line if another node can take over when t
   fixedPrimary: true,
 `;
 
+const maxValueBytes = `  // One fuzz trial writes strings of up to this size in place of integers.
+  // Remove this line if your store holds only numbers.
+  maxValueBytes: 1_000_000,
+`;
+
+const clientRegister = `  // With this, Faultline checks that deleted keys stay deleted.
+  delete: true,
+${maxValueBytes}`;
+
 const registerFunctions = `  // read returns the value, or null if the key is absent.
   read: ({ url }, key, signal) => request(url, { f: 'read', key }, signal),
   // write gets an integer, and returns once the store has acknowledged it.
@@ -30,7 +39,9 @@ const registerFunctions = `  // read returns the value, or null if the key is ab
     request(url, { f: 'cas', key, value: [from, to] }, signal),
   // Its false means that the value differed, so any other refusal is a violation.
   strictCas: true,
-`;
+  // delete is optional. With it, Faultline checks that deleted keys stay deleted.
+  delete: ({ url }, key, signal) => request(url, { f: 'delete', key }, signal),
+${maxValueBytes}`;
 
 const definite = `  // After an error, an operation may still have taken effect, so its outcome is
   // unknown (info). List only the errors that guarantee it did not (fail). The
@@ -97,7 +108,7 @@ function clientCommand({ command, path }: ClientProcess, object: string, calls: 
   // ${path} decides which errors are definite.
   client: ({ url }) => ${command},
   objects: { ${object}: [${calls.map((f) => `'${f}'`).join(', ')}] },
-`;
+${object === 'register' ? clientRegister : ''}`;
 }
 
 function requestFunction(isTyped: boolean): string {

@@ -50,7 +50,6 @@ const go = `// A Faultline client. It reads one operation per line from stdin, s
 package main
 
 import (
-	"bufio"
 	"bytes"
 	"encoding/json"
 	"errors"
@@ -84,8 +83,13 @@ func invoke(url string, op []byte) (result any, err error) {
 
 func main() {
 	answers := json.NewEncoder(os.Stdout)
-	for lines := bufio.NewScanner(os.Stdin); lines.Scan(); {
-		result, err := invoke(os.Args[1], lines.Bytes())
+	// A bufio.Scanner would stop at the first line of more than 64 KiB.
+	for ops := json.NewDecoder(os.Stdin); ; {
+		var op json.RawMessage
+		if ops.Decode(&op) != nil {
+			return
+		}
+		result, err := invoke(os.Args[1], op)
 		if err != nil {
 			// "info" means that the operation may or may not have taken effect.
 			outcome := "info"

@@ -14,6 +14,7 @@ export const firstObjects = {
       read: '(current) => [current, current]',
       write: '(_current, value) => [value]',
       cas: '(current, [from, to]) => (current === from ? [to, true] : [current, false])',
+      delete: '() => [undefined]',
     },
   },
   set: {

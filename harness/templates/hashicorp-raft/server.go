@@ -1,7 +1,9 @@
 // A key-value store, replicated with hashicorp/raft. Its leader answers:
 //
 //	GET  /keys/NAME         the value
-//	PUT  /keys/NAME         writes the body; with ?if=OLD only if the value is OLD
+//	PUT  /keys/NAME         writes the body
+//	POST /keys/NAME         with the form from=OLD&to=NEW, writes NEW only if the value is OLD
+//	DELETE /keys/NAME
 //	GET  /raft/leads        any node answers whether it is the leader
 //	GET  /raft/members
 //	GET  /raft/status       any node answers with its term, role, indexes and a hash of its state
@@ -38,6 +40,8 @@ type write struct {
 	Key, Value string
 	// Only if the key has this value.
 	If *string
+	// Removes the key instead.
+	Delete bool `json:",omitempty"`
 }
 
 // values is the replicated state machine.
@@ -53,7 +57,7 @@ type contents struct {
 	Index uint64
 }
 
-// Apply returns whether the value was written.
+// Apply returns whether the write took effect.
 func (v *values) Apply(entry *raft.Log) interface{} {
 	var w write
 	if err := json.Unmarshal(entry.Data, &w); err != nil {
@@ -65,7 +69,11 @@ func (v *values) Apply(entry *raft.Log) interface{} {
 	if now, exists := v.ByKey[w.Key]; w.If != nil && (!exists || now != *w.If) {
 		return false
 	}
-	v.ByKey[w.Key] = w.Value
+	if w.Delete {
+		delete(v.ByKey, w.Key)
+	} else {
+		v.ByKey[w.Key] = w.Value
+	}
 	return true
 }
 
@@ -78,6 +86,7 @@ func (v *values) Snapshot() (raft.FSMSnapshot, error) {
 
 func (v *values) Restore(from io.ReadCloser) error {
 	defer from.Close()
+	// Decoding into the current map would keep the keys that have been deleted since.
 	var restored contents
 	if err := json.NewDecoder(from).Decode(&restored); err != nil {
 		return err
@@ -184,16 +193,21 @@ func (s server) read(w http.ResponseWriter, key string) {
 	io.WriteString(w, value)
 }
 
-func (s server) write(w http.ResponseWriter, r *http.Request, key string) {
+func parseWrite(r *http.Request, key string) (write, error) {
+	if r.Method == http.MethodPost {
+		err := r.ParseForm()
+		from := r.PostForm.Get("from")
+		return write{Key: key, Value: r.PostForm.Get("to"), If: &from}, err
+	}
 	body, err := io.ReadAll(r.Body)
+	return write{Key: key, Value: string(body), Delete: r.Method == http.MethodDelete}, err
+}
+
+func (s server) write(w http.ResponseWriter, r *http.Request, key string) {
+	entry, err := parseWrite(r, key)
 	if err != nil {
 		http.Error(w, err.Error(), http.StatusBadRequest)
 		return
-	}
-	entry := write{Key: key, Value: string(body)}
-	if r.URL.Query().Has("if") {
-		old := r.URL.Query().Get("if")
-		entry.If = &old
 	}
 	data, _ := json.Marshal(entry)
 	result := s.Apply(data, patience)
@@ -279,7 +293,7 @@ func (s server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		s.administrate(w, r)
 	case s.State() == raft.Shutdown:
 		http.Error(w, "this node has left the cluster", http.StatusMisdirectedRequest)
-	case r.Method == http.MethodPut:
+	case r.Method == http.MethodPut, r.Method == http.MethodPost, r.Method == http.MethodDelete:
 		s.write(w, r, key)
 	default:
 		s.read(w, key)

@@ -57,9 +57,12 @@ export default {
   write: ({ url }, key, value, signal) =>
     send(`${url}/keys/${key}`, { method: 'PUT', body: String(value), signal }),
   async cas({ url }, key, from, to, signal) {
-    const reply = await send(`${url}/keys/${key}?if=${from}`, { method: 'PUT', body: String(to), signal });
-    return reply.ok;
+    const body = new URLSearchParams({ from, to });
+    return (await send(`${url}/keys/${key}`, { method: 'POST', body, signal })).ok;
   },
+  delete: ({ url }, key, signal) => send(`${url}/keys/${key}`, { method: 'DELETE', signal }),
+  // One fuzz trial writes strings of up to this size in place of integers.
+  maxValueBytes: 500_000,
 
   // For the invariants: one leader per term, no regression, equal hashes.
   status: async ({ url }, signal) => (await send(`${url}/raft/status`, { signal })).json(),

@@ -9,6 +9,8 @@ func apply(now string, c call) (next string, result interface{}) {
 		return now, numbers(now)
 	case "write":
 		return string(c.Value), nil
+	case "delete":
+		return "", nil
 	case "add":
 		return now + " " + string(c.Value), nil
 	case "cas":

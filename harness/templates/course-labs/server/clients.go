@@ -52,6 +52,10 @@ func serveClients(objects []interface{}, answer func(call) (interface{}, error))
 
 // numbers is the value of a key, a text such as "1 2 3", as a list. A register has a single number, and an absent key none.
 func numbers(text string) json.RawMessage {
+	// A register's large value is a JSON string, which may have spaces.
+	if strings.HasPrefix(text, `"`) {
+		return json.RawMessage("[" + text + "]")
+	}
 	return json.RawMessage("[" + strings.Join(strings.Fields(text), ",") + "]")
 }
 

@@ -7,5 +7,8 @@ export default {
   name: 'mit-kvraft',
   client: clerk,
   objects: { register: ['read', 'write', 'cas'], set: ['add', 'read'] },
+  // The lab has no delete, so a clerk puts the empty string.
+  delete: true,
+  maxValueBytes: 500_000,
   faults: { unreliable },
 };

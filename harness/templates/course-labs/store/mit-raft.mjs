@@ -10,6 +10,8 @@ export default {
     register: { read: async (...call) => (await send(...call))[0], write: send, cas: send },
     set: { add: send, read: send },
   },
+  delete: (node, key, signal) => send(node, { f: 'delete', key }, signal),
+  maxValueBytes: 500_000,
   clientsFollowLeader: true,
   faults: { unreliable },
 };

@@ -8,6 +8,9 @@ export default {
   prepare: (node, signal) => send(node, { f: 'begin' }, signal),
   client: clerk,
   objects: { register: ['read', 'write', 'cas'], set: ['add', 'read'] },
+  // The lab has no delete, so a clerk puts the empty string.
+  delete: true,
+  maxValueBytes: 500_000,
   faults: {
     unreliable,
     rebalance: {

@@ -11,6 +11,8 @@ func clerkOf(ck interface {
 			return numbers(ck.Get(c.Key)), nil
 		case "write":
 			ck.Put(c.Key, string(c.Value))
+		case "delete":
+			ck.Put(c.Key, "")
 		case "add":
 			ck.Append(c.Key, " "+string(c.Value))
 		}
